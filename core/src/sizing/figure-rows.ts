@@ -1,46 +1,7 @@
 /** Which formulas are printed, under which names. */
-
-export interface FigureRow {
-  readonly name: string;
-  readonly formula: string;
-  /** `cluster`, or the component of which it is one node's. */
-  readonly scope: string;
-  /** Without it the figure would say nothing. */
-  readonly needs?: 'data' | 'queries' | 'tiflash';
-}
-
-const storage: readonly FigureRow[] = [
-  { name: 'storage.logical', formula: 'data', scope: 'cluster', needs: 'data' },
-  { name: 'storage.replicated', formula: 'storage_replicated', scope: 'cluster', needs: 'data' },
-  { name: 'storage.provisioned', formula: 'storage_provisioned', scope: 'cluster', needs: 'data' },
-  { name: 'storage.perStore', formula: 'storage_per_store', scope: 'tikv', needs: 'data' },
-  {
-    name: 'storage.perStoreWithHeadroom',
-    formula: 'storage_per_store_with_headroom',
-    scope: 'tikv',
-    needs: 'data',
-  },
-  { name: 'storage.diskClass', formula: 'disk_class', scope: 'tikv', needs: 'data' },
-  { name: 'storage.disk', formula: 'store_disk', scope: 'tikv' },
-];
-
-const regions: readonly FigureRow[] = [
-  { name: 'regions.size', formula: 'region_size', scope: 'cluster' },
-  { name: 'regions.count', formula: 'regions_count', scope: 'cluster', needs: 'data' },
-  { name: 'regions.peersPerStore', formula: 'peers_per_store', scope: 'tikv', needs: 'data' },
-  { name: 'memory.peers', formula: 'memory_peers', scope: 'tikv', needs: 'data' },
-  { name: 'pd.heartbeats', formula: 'region_heartbeats', scope: 'cluster', needs: 'data' },
-  { name: 'pd.regionMemory', formula: 'pd_region_memory', scope: 'pd', needs: 'data' },
-  { name: 'pd.timestamps', formula: 'tso_rate', scope: 'cluster', needs: 'queries' },
-];
-
-const compute: readonly FigureRow[] = [
-  { name: 'tidb.traffic', formula: 'tidb_traffic', scope: 'cluster', needs: 'queries' },
-  { name: 'tikv.diskTraffic', formula: 'disk_traffic', scope: 'cluster', needs: 'queries' },
-  { name: 'tikv.diskOperations', formula: 'disk_operations', scope: 'cluster', needs: 'queries' },
-  { name: 'tidb.coresNeeded', formula: 'tidb_cores_needed', scope: 'cluster', needs: 'queries' },
-  { name: 'tikv.coresNeeded', formula: 'tikv_cores_needed', scope: 'cluster', needs: 'queries' },
-];
+import { computeFigures } from './compute-figures';
+import type { FigureRow } from './figure-row';
+import { storageFigures } from './storage-figures';
 
 const roles = ['tikv', 'tidb', 'pd', 'tiflash'] as const;
 const sums = ['cores', 'memory', 'disk'] as const;
@@ -81,9 +42,8 @@ export const uses: readonly FigureRow[] = [
 ];
 
 export const figureRows: readonly FigureRow[] = [
-  ...storage,
-  ...regions,
-  ...compute,
+  ...storageFigures,
+  ...computeFigures,
   ...nodes,
   ...totals,
   ...uses,

@@ -5,19 +5,18 @@ import type { Profile } from '../formula/catalogue';
 import { printFigure } from '../formula/derivation';
 import type { GivenValue } from '../formula/sheet';
 import { type Message, message, type Template } from '../messages/message';
-import { exactly, type Interval } from '../units/quantity';
+import type { Interval } from '../units/quantity';
 import { assumed, sources } from './assumptions';
 import { failureInputs } from './failure-rate';
+import { type Inputs, value } from './given';
 import type { StatedShape } from './hardware';
+import { storageInputs } from './storage-inputs';
 import type { Subject } from './subject';
-
-export interface Inputs {
-  readonly given: readonly (readonly [string, GivenValue])[];
-  readonly assumptions: readonly Message[];
-}
 
 export function inputsOf(subject: Subject, profile: Profile): Inputs {
   const nodes = nodeInputs(subject, profile);
+  const storage = storageInputs(subject);
+  const line = subject.plan?.network.bandwidth?.value;
   const survival = survivalInputs(subject);
   return {
     given: [
@@ -25,16 +24,13 @@ export function inputsOf(subject: Subject, profile: Profile): Inputs {
       ...clusterInputs(subject),
       ...nodes.given,
       ...survival.given,
-      ...deviceInputs(subject),
+      ...storage.given,
+      ...(line === undefined ? [] : [['machine_bandwidth', value(line, sources.plan)] as const]),
       ...priceInputs(subject),
       ...failureInputs(subject),
     ],
-    assumptions: [...survival.assumptions, ...nodes.assumptions],
+    assumptions: [...survival.assumptions, ...nodes.assumptions, ...storage.assumptions],
   };
-}
-
-function value(number: number | Interval, source: Template): GivenValue {
-  return { value: typeof number === 'number' ? exactly(number) : number, source };
 }
 
 function clusterInputs({
@@ -111,22 +107,6 @@ function survivalInputs({ plan, wanted }: Subject): Inputs {
     ],
     assumptions: missing === undefined ? [] : [message(assumed.survive, { level: missing })],
   };
-}
-
-/** What disks and lines do a second, where the plan says it, and what the caches spare them. */
-function deviceInputs({ plan, shapes, blockCacheBytes }: Subject): [string, GivenValue][] {
-  const { diskIops, diskBytesPerSecond } = shapes.tikv;
-  const line = plan?.network.bandwidth?.value;
-  return [
-    ['block_caches', value(blockCacheBytes, sources.topology)],
-    ...(diskIops === undefined ? [] : [inputOf('tikv_disk_iops', diskIops)]),
-    ...(diskBytesPerSecond === undefined ? [] : [inputOf('tikv_disk_bandwidth', diskBytesPerSecond)]),
-    ...(line === undefined ? [] : [inputOf('machine_bandwidth', line)]),
-  ];
-}
-
-function inputOf(name: string, number: number | Interval): [string, GivenValue] {
-  return [name, value(number, sources.plan)];
 }
 
 /** What the plan has no price for costs nothing; without the price of a node there is no total. */

@@ -1,0 +1,10 @@
+/** The printed figures of the work that queries cause. */
+import type { FigureRow } from './figure-row';
+
+export const computeFigures: readonly FigureRow[] = [
+  { name: 'tidb.traffic', formula: 'tidb_traffic', scope: 'cluster', needs: 'queries' },
+  { name: 'tikv.diskTraffic', formula: 'disk_traffic', scope: 'cluster', needs: 'queries' },
+  { name: 'tikv.diskOperations', formula: 'disk_operations', scope: 'cluster', needs: 'queries' },
+  { name: 'tidb.coresNeeded', formula: 'tidb_cores_needed', scope: 'cluster', needs: 'queries' },
+  { name: 'tikv.coresNeeded', formula: 'tikv_cores_needed', scope: 'cluster', needs: 'queries' },
+];

@@ -1,0 +1,29 @@
+/** The printed figures of data, disks and Regions. */
+import type { FigureRow } from './figure-row';
+
+const storage: readonly FigureRow[] = [
+  { name: 'storage.logical', formula: 'data', scope: 'cluster', needs: 'data' },
+  { name: 'storage.replicated', formula: 'storage_replicated', scope: 'cluster', needs: 'data' },
+  { name: 'storage.provisioned', formula: 'storage_provisioned', scope: 'cluster', needs: 'data' },
+  { name: 'storage.perStore', formula: 'storage_per_store', scope: 'tikv', needs: 'data' },
+  {
+    name: 'storage.perStoreWithHeadroom',
+    formula: 'storage_per_store_with_headroom',
+    scope: 'tikv',
+    needs: 'data',
+  },
+  { name: 'storage.diskClass', formula: 'disk_class', scope: 'tikv', needs: 'data' },
+  { name: 'storage.disk', formula: 'store_disk', scope: 'tikv' },
+];
+
+const regions: readonly FigureRow[] = [
+  { name: 'regions.size', formula: 'region_size', scope: 'cluster' },
+  { name: 'regions.count', formula: 'regions_count', scope: 'cluster', needs: 'data' },
+  { name: 'regions.peersPerStore', formula: 'peers_per_store', scope: 'tikv', needs: 'data' },
+  { name: 'memory.peers', formula: 'memory_peers', scope: 'tikv', needs: 'data' },
+  { name: 'pd.heartbeats', formula: 'region_heartbeats', scope: 'cluster', needs: 'data' },
+  { name: 'pd.regionMemory', formula: 'pd_region_memory', scope: 'pd', needs: 'data' },
+  { name: 'pd.timestamps', formula: 'tso_rate', scope: 'cluster', needs: 'queries' },
+];
+
+export const storageFigures: readonly FigureRow[] = [...storage, ...regions];
