@@ -1,0 +1,122 @@
+/** The model of RocksDB against runs of db_bench, one run a line: a fill with random keys, then overwrites. */
+import { fillLsm } from '#core/sizing/lsm/filling';
+import type { LsmSettings } from '#core/sizing/lsm/levels';
+import type { Aim, Suite } from './suite';
+
+interface RunInputs extends LsmSettings {
+  readonly entries: number;
+  readonly keyBytes: number;
+  readonly valueBytes: number;
+  readonly overwriteFactor: number;
+  readonly compression: string;
+  readonly valueCompressibility: number;
+}
+
+interface Stage {
+  readonly flushBytes: number;
+  readonly compactionWriteBytes: number;
+}
+
+interface Run {
+  readonly inputs: RunInputs;
+  readonly fill: Stage;
+  readonly over: Stage;
+  readonly sstBytesAfterOverwrite: number;
+  readonly sstBytesAfterFullCompaction: number;
+}
+
+/** The aims are absolute relative errors. */
+const judged = [
+  { key: 'fill', name: 'W_c of the fill', median: 0.1, p90: 0.2 },
+  { key: 'over', name: 'W_c of the overwrites', median: 0.1, p90: 0.2 },
+  { key: 'space', name: 'S', median: 0.05, p90: 0.1 },
+] as const;
+
+type Figures = Readonly<Record<(typeof judged)[number]['key'], number>>;
+
+export const lsm: Suite = {
+  kind: 'aims',
+  endings: ['.jsonl'],
+  run: (files) => {
+    const lines = files.flatMap(({ text }) => text.split('\n')).filter((line) => line.trim() !== '');
+    return lines.length === 0 ? [] : aimsOf(lines.map((line) => JSON.parse(line) as Run));
+  },
+};
+
+function aimsOf(runs: readonly Run[]): Aim[] {
+  const rows = runs.map((run) => ({
+    real: measured(run),
+    ours: predicted(run.inputs),
+    neighbour: nearest(run, runs),
+  }));
+  return judged.flatMap(({ key, name, median, p90 }) => {
+    const aim = (what: string, rank: number, most: number): Aim => {
+      const errorOf = (who: 'ours' | 'neighbour') =>
+        quantile(
+          rows.map((row) => Math.abs((row[who]?.[key] ?? Number.NaN) / row.real[key] - 1)),
+          rank,
+        );
+      const beside =
+        runs.length > 1 ? ` (nearest neighbour ${percent(errorOf('neighbour'))}, ${runs.length} runs)` : '';
+      const error = errorOf('ours');
+      return {
+        name: `${name}, ${what}`,
+        wanted: `at most ${percent(most)}`,
+        got: percent(error) + beside,
+        ok: error <= most,
+      };
+    };
+    return [aim('median error', 0.5, median), aim('90th percentile', 0.9, p90)];
+  });
+}
+
+function measured({ fill, over, sstBytesAfterOverwrite, sstBytesAfterFullCompaction }: Run): Figures {
+  return {
+    fill: fill.compactionWriteBytes / fill.flushBytes,
+    over: over.compactionWriteBytes / over.flushBytes,
+    space: sstBytesAfterOverwrite / sstBytesAfterFullCompaction,
+  };
+}
+
+function predicted(inputs: RunInputs): Figures {
+  const { entries, keyBytes, valueBytes, overwriteFactor } = inputs;
+  const shape = { keys: entries, bytes: keyBytes + valueBytes, storedBytes: storedBytes(inputs) };
+  const [fill, over] = fillLsm(inputs, shape, [entries, entries * overwriteFactor]);
+  return { fill: fill?.write ?? 0, over: over?.write ?? 0, space: over?.space ?? 0 };
+}
+
+/** An entry of db_bench in a file, with its part of the index. Its keys are mostly padding, which compresses away. */
+function storedBytes({ keyBytes, valueBytes, compression, valueCompressibility }: RunInputs): number {
+  return compression === 'none'
+    ? (keyBytes + valueBytes + 5) * 1.01
+    : valueBytes * (valueCompressibility + 0.055) + 12;
+}
+
+/** What the other run with the most similar inputs measured. */
+function nearest(run: Run, runs: readonly Run[]): Figures | undefined {
+  const own = placeOf(run.inputs);
+  const distance = ({ inputs }: Run) =>
+    Math.hypot(...placeOf(inputs).map((value, at) => value - (own[at] ?? 0)));
+  const [other] = runs.filter((one) => one !== run).sort((a, b) => distance(a) - distance(b));
+  return other === undefined ? undefined : measured(other);
+}
+
+function placeOf(inputs: RunInputs): number[] {
+  const { entries, writeBufferBytes, levelBaseBytes, multiplier, l0Trigger, overwriteFactor } = inputs;
+  const sizes = [
+    (entries * storedBytes(inputs)) / levelBaseBytes,
+    (writeBufferBytes * l0Trigger) / levelBaseBytes,
+  ];
+  return [...[...sizes, multiplier, overwriteFactor].map(Math.log), Number(inputs.dynamicLevelBytes)];
+}
+
+function quantile(values: readonly number[], rank: number): number {
+  const sorted = [...values].sort((a, b) => a - b);
+  const at = rank * (sorted.length - 1);
+  const [below = 0, above = below] = sorted.slice(Math.floor(at));
+  return below + (above - below) * (at % 1);
+}
+
+function percent(share: number): string {
+  return `${(share * 100).toFixed(1)} %`;
+}
