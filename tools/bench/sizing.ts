@@ -1,16 +1,22 @@
 import { analyse } from '#core/analysis/analyse';
+import { formulasOf } from '#core/formula/catalogue';
+import { type Sampling, usualSampling } from '#core/formula/sampling';
 import { sizeLenses } from '#core/sizing/lens';
+import { fillSheet } from '#core/sizing/sheet';
+import { subjectOf } from '#core/sizing/subject';
 import type { Figure } from './figures';
 import { topology } from './topologies';
 
 const runs = 15;
 
+const tables = Array.from({ length: 100 }, (_, at) => `{ name: t${at}, rows: 2e10, row: 200 B }`);
+
 const plan = `version: v8.5.0
-workload: { data: 400 TB, growth: 30 %/year, qps: 800000 }
+workload: { growth: 30 %/year, qps: 800000, tables: [${tables.join(', ')}] }
 hardware: { default: { cpu: 16, memory: 64 GiB, disk: 2 TB } }
 `;
 
-/** The sizing lenses of a topology with 1,000 instances and a plan. The first run is cold. */
+/** The sizing lenses of a topology with 1,000 instances and a plan. */
 export function measureLenses(): Figure[] {
   const files = [
     { path: 'topology.yaml', text: topology({ pd: 5, tidb: 195, tikv: 800 }, -1) },
@@ -19,10 +25,31 @@ export function measureLenses(): Figure[] {
   const { clusters, plans } = analyse(files, { language: 'en' });
   const [cluster] = clusters;
   if (cluster === undefined) throw new Error('the topology holds one cluster');
+  const subject = subjectOf(cluster, plans.get(cluster));
+  const sheetBy = (sampling: Partial<Sampling>) =>
+    fillSheet(subject, 'physical', [], { ...usualSampling, ...sampling }).sheet;
+  const start = performance.now();
+  const sheet = sheetBy({ samples: 10_000 });
+  const ends = formulasOf.physical.flatMap(({ name }) => sheet.value(name)?.high ?? []);
+  const sampledMs = performance.now() - start;
+  const errors = ['storage_provisioned', 'tikv_cores_needed', 'tidb_cores_needed'].map((name) => {
+    const highs = Array.from({ length: runs }, (_, seed) => sheetBy({ seed }).value(name)?.high ?? 0);
+    const mean = highs.reduce((sum, high) => sum + high, 0) / runs;
+    return 100 * Math.max(...highs.map((high) => Math.abs(high / mean - 1)));
+  });
   const valuesMs = Array.from({ length: runs }, () => {
     const from = performance.now();
     sizeLenses(cluster, plans.get(cluster), 'en');
     return performance.now() - from;
   });
-  return [{ name: 'the sizing lenses of 1,000 instances', unit: 'ms', aim: 20, values: valuesMs }];
+  return [
+    { name: 'the sizing lenses of 1,000 instances and 100 tables', unit: 'ms', aim: 20, values: valuesMs },
+    { name: `10,000 samples of ${ends.length} formulas, cold`, unit: 'ms', aim: 250, values: [sampledMs] },
+    {
+      name: 'the high end of a range with other seeds, largest error',
+      unit: '%',
+      aim: 2,
+      values: [Math.max(...errors)],
+    },
+  ];
 }

@@ -2,9 +2,8 @@
 import { nearestWords } from '../messages/nearest';
 import { type Exponents, sameExponents } from '../units/dimension';
 import { dimensionOf, unitText } from './dimensions';
-import { type Expression, namesIn, partsOf } from './expression';
+import { type Expression, namesIn, type ReadExpression, readExpression } from './expression';
 import { type Formula, type Input, unitOf } from './formula';
-import { parseExpression } from './parse';
 import { type FormulaProblem, problem, said } from './problem';
 
 /** Names with what they measure. */
@@ -18,16 +17,16 @@ export function scopeOf(
   return scope;
 }
 
-export type Checked =
-  | { readonly ok: true; readonly expression: Expression }
-  | { readonly ok: false; readonly problem: FormulaProblem };
-
 /**
  * Whether `text` may stand for the formula `name`: readable, only known names, alike added to alike, and the
  * formula's own dimension. A plain number passes for any dimension that a plain number can measure only.
  */
-export function checkExpression(text: string, name: string, scope: ReadonlyMap<string, Exponents>): Checked {
-  const parsed = parseExpression(text);
+export function checkExpression(
+  text: string,
+  name: string,
+  scope: ReadonlyMap<string, Exponents>,
+): ReadExpression {
+  const parsed = readExpression(text);
   if (!parsed.ok) return parsed;
   const { expression } = parsed;
   const unknown = firstUnknown(expression, scope);
@@ -37,7 +36,7 @@ export function checkExpression(text: string, name: string, scope: ReadonlyMap<s
   const wanted = scope.get(name);
   if (wanted !== undefined && !sameExponents(wanted, measured.exponents)) {
     const args = { name, wanted: unitText(wanted), got: unitText(measured.exponents) };
-    return { ok: false, problem: problem(expression, said.result, args) };
+    return { ok: false, problem: problem({ from: 0, to: text.length }, said.result, args) };
   }
   return { ok: true, expression };
 }
@@ -46,28 +45,21 @@ function firstUnknown(
   expression: Expression,
   scope: ReadonlyMap<string, Exponents>,
 ): FormulaProblem | undefined {
-  const name = namesIn(expression).find((used) => !scope.has(used));
-  if (name === undefined) return undefined;
+  const at = [...expression.operands.values()]
+    .filter((operand) => 'name' in operand)
+    .find(({ name }) => !scope.has(name));
+  if (at === undefined) return undefined;
+  const { name } = at;
   const [near] = nearestWords(name, [...scope.keys()]);
-  const at = placeOf(expression, name) ?? expression;
   return near === undefined
     ? problem(at, said.unknownName, { name })
     : problem(at, said.unknownNameNear, { name, near });
 }
 
-function placeOf(expression: Expression, name: string): Expression | undefined {
-  if (expression.kind === 'name' && expression.name === name) return expression;
-  for (const part of partsOf(expression)) {
-    const found = placeOf(part, name);
-    if (found !== undefined) return found;
-  }
-  return undefined;
-}
-
 /** The names of a circle through `name`, in order; nothing where there is none. */
 export function findCycle(
   name: string,
-  expressions: ReadonlyMap<string, readonly Expression[]>,
+  expressions: ReadonlyMap<string, readonly string[]>,
 ): readonly string[] | undefined {
   const path: string[] = [];
   const finished = new Set<string>();

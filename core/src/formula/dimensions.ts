@@ -1,6 +1,10 @@
 /** Whether an expression adds like to like, and what it measures. */
+import type { FunctionNode, MathNode } from 'mathjs/number';
+import type { Arguments, Template } from '../messages/message';
 import { combine, dimensionless, type Exponents, raise, sameExponents } from '../units/dimension';
-import type { Arithmetic, Call, Comparison, Condition, Expression } from './expression';
+import type { Expression } from './expression';
+import { mathjs } from './mathjs';
+import type { Operand } from './operands';
 import { type FormulaProblem, problem, said } from './problem';
 
 /** What a name stands for; nothing where there is no such name. */
@@ -10,81 +14,111 @@ export type Measured =
   | { readonly ok: true; readonly exponents: Exponents }
   | { readonly ok: false; readonly problem: FormulaProblem };
 
-/** The dimension of an expression, known before any value is. */
-export function dimensionOf(expression: Expression, scope: Scope): Measured {
-  switch (expression.kind) {
-    case 'literal':
-      return { ok: true, exponents: expression.exponents };
-    case 'name': {
-      const exponents = scope(expression.name);
-      return exponents === undefined
-        ? refuse(problem(expression, said.unknownName, { name: expression.name }))
-        : { ok: true, exponents };
-    }
-    case 'negation':
-      return dimensionOf(expression.of, scope);
-    case 'arithmetic':
-      return ofArithmetic(expression, scope);
-    case 'comparison':
-      return refuse(problem(expression, said.truth));
-    case 'condition':
-      return ofCondition(expression, scope);
-    case 'call':
-      return ofCall(expression, scope);
-  }
+interface Context {
+  readonly operands: Expression['operands'];
+  readonly scope: Scope;
 }
 
-function ofArithmetic(expression: Arithmetic, scope: Scope): Measured {
-  const { operator } = expression;
-  if (operator === '+' || operator === '-') return alike(expression, operator, scope);
-  const left = dimensionOf(expression.left, scope);
+const comparisons = ['<', '<=', '>', '>=', '==', '!='];
+const exponentMax = 64;
+
+/** The dimension of an expression, known before any value is. It refuses every node of mathjs that a formula may not have. */
+export function dimensionOf({ tree, operands }: Expression, scope: Scope): Measured {
+  return tree === undefined ? ofOperand([...operands.values()][0], scope) : ofNode(tree, { operands, scope });
+}
+
+function ofOperand(operand: Operand | undefined, scope: Scope): Measured {
+  if (operand === undefined) return { ok: false, problem: problem({ from: 0, to: 0 }, said.empty) };
+  if ('value' in operand) return { ok: true, exponents: operand.exponents };
+  const exponents = scope(operand.name);
+  return exponents === undefined
+    ? { ok: false, problem: problem(operand, said.unknownName, { name: operand.name }) }
+    : { ok: true, exponents };
+}
+
+function ofNode(node: MathNode, context: Context): Measured {
+  const math = mathjs();
+  if (math.isSymbolNode(node)) return ofOperand(context.operands.get(node.name), context.scope);
+  if (math.isParenthesisNode(node)) return ofNode(node.content, context);
+  if (math.isFunctionNode(node)) return ofCall(node, context);
+  if (math.isConditionalNode(node)) {
+    const test = ofTest(node.condition, context);
+    return test.ok ? allAlike(node, [node.trueExpr, node.falseExpr], '? :', context) : test;
+  }
+  if (!math.isOperatorNode(node) || comparisons.includes(node.op)) return refuse(node, context, said.truth);
+  const [first, second] = node.args;
+  if (first === undefined || second === undefined || node.op === '+' || node.op === '-') {
+    return allAlike(node, node.args, node.op, context);
+  }
+  if (node.op === '^') return ofPower(first, second, context);
+  const [left, right] = [ofNode(first, context), ofNode(second, context)];
   if (!left.ok) return left;
-  if (operator === '^') {
-    const by = expression.right.kind === 'literal' ? expression.right.value : 1;
-    return { ok: true, exponents: raise(left.exponents, by) };
-  }
-  const right = dimensionOf(expression.right, scope);
   if (!right.ok) return right;
-  return { ok: true, exponents: combine(left.exponents, right.exponents, operator === '*' ? 1 : -1) };
+  return { ok: true, exponents: combine(left.exponents, right.exponents, node.op === '*' ? 1 : -1) };
 }
 
-function alike(expression: Arithmetic | Comparison, operator: string, scope: Scope): Measured {
-  return allAlike(expression, [expression.left, expression.right], operator, scope);
+function ofTest(node: MathNode, context: Context): Measured {
+  const math = mathjs();
+  if (math.isParenthesisNode(node)) return ofTest(node.content, context);
+  return math.isOperatorNode(node) && comparisons.includes(node.op)
+    ? allAlike(node, node.args, node.op, context)
+    : refuse(node, context, said.noTruth);
 }
 
-function ofCondition(expression: Condition, scope: Scope): Measured {
-  const { test } = expression;
-  if (test.kind !== 'comparison') return refuse(problem(test, said.noTruth));
-  const compared = alike(test, test.operator, scope);
-  if (!compared.ok) return compared;
-  return allAlike(expression, [expression.yes, expression.no], '? :', scope);
+function ofPower(base: MathNode, exponent: MathNode, context: Context): Measured {
+  const written = exponent.toString();
+  const by = context.operands.get(written.replace(/^-/, ''));
+  const isPlain = by !== undefined && 'value' in by && sameExponents(by.exponents, dimensionless);
+  if (!isPlain || !Number.isInteger(by.value) || by.value > exponentMax)
+    return refuse(exponent, context, said.exponent);
+  const bare = context.operands.get(base.toString());
+  if (bare !== undefined && 'value' in bare && !sameExponents(bare.exponents, dimensionless)) {
+    return refuse(base, context, said.unitPower);
+  }
+  const measured = ofNode(base, context);
+  if (!measured.ok) return measured;
+  return { ok: true, exponents: raise(measured.exponents, written.startsWith('-') ? -by.value : by.value) };
 }
 
-function ofCall(expression: Call, scope: Scope): Measured {
-  const measured = allAlike(expression, expression.args, expression.name, scope);
-  if (!measured.ok || expression.name !== 'sqrt') return measured;
+function ofCall(node: FunctionNode, context: Context): Measured {
+  const { name } = node.fn;
+  const got = node.args.length;
+  const takesMany = name === 'min' || name === 'max';
+  if (takesMany ? got < 2 : got !== 1)
+    return refuse(node, context, said.arity, { name, wanted: takesMany ? '2+' : 1, got });
+  const measured = allAlike(node, node.args, name, context);
+  if (!measured.ok || name !== 'sqrt') return measured;
   const root = raise(measured.exponents, 0.5);
-  const whole = Object.values(root).every((power) => Number.isInteger(power));
-  if (whole) return { ok: true, exponents: root };
-  return refuse(problem(expression, said.root, { unit: unitText(measured.exponents) }));
+  if (Object.values(root).every((power) => Number.isInteger(power))) return { ok: true, exponents: root };
+  return refuse(node, context, said.root, { unit: unitText(measured.exponents) });
 }
 
-function allAlike(at: Expression, parts: readonly Expression[], operator: string, scope: Scope): Measured {
+function allAlike(at: MathNode, parts: readonly MathNode[], operator: string, context: Context): Measured {
   let first: Exponents | undefined;
   for (const part of parts) {
-    const measured = dimensionOf(part, scope);
+    const measured = ofNode(part, context);
     if (!measured.ok) return measured;
     if (first !== undefined && !sameExponents(first, measured.exponents)) {
-      const args = { left: unitText(first), right: unitText(measured.exponents), operator };
-      return refuse(problem(at, said.mixed, args));
+      return refuse(at, context, said.mixed, {
+        left: unitText(first),
+        right: unitText(measured.exponents),
+        operator,
+      });
     }
     first ??= measured.exponents;
   }
   return { ok: true, exponents: first ?? dimensionless };
 }
 
-function refuse(found: FormulaProblem): Measured {
-  return { ok: false, problem: found };
+/** Marks a node from its first operand to its last. */
+function refuse(node: MathNode, { operands }: Context, template: Template, args: Arguments = {}): Measured {
+  const within = node
+    .filter(mathjs().isSymbolNode)
+    .flatMap((symbol) => operands.get(symbol.toString()) ?? []);
+  return {
+    ok: false,
+    problem: problem({ from: within[0]?.from ?? 0, to: within.at(-1)?.to ?? 0 }, template, args),
+  };
 }
 
 const symbols: readonly (readonly [keyof Exponents, string])[] = [

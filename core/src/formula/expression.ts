@@ -1,91 +1,97 @@
-/** The tree of an expression. Offsets point into its text, from 0. */
-import type { Exponents } from '../units/dimension';
+/** The text of a formula, read and compiled by mathjs. */
+import type { MathNode } from 'mathjs/number';
+import type { Column } from './columns';
+import { mathjs } from './mathjs';
+import { type Operand, type Symbolic, withSymbols } from './operands';
+import { type FormulaProblem, problem, said } from './problem';
 
-interface Span {
-  readonly from: number;
-  readonly to: number;
+/** Also bounds the depth and the time of a formula: there are no loops. */
+export const charactersMax = 500;
+
+export interface Expression {
+  /** By their symbols in the tree. */
+  readonly operands: ReadonlyMap<string, Operand>;
+  /** None where the expression is one operand: most constants need no mathjs. */
+  readonly tree: MathNode | undefined;
+  /** In bytes, seconds, cores and US dollars; NaN after a division by zero, or where a needed value is NaN. */
+  readonly evaluate: (columnOf: (name: string) => Column) => Column;
 }
 
-/** A number, with its unit taken in: bytes, seconds, cores, US dollars. */
-export interface Literal extends Span {
-  readonly kind: 'literal';
-  readonly value: number;
-  readonly exponents: Exponents;
+export type ReadExpression =
+  | { readonly ok: true; readonly expression: Expression }
+  | { readonly ok: false; readonly problem: FormulaProblem };
+
+const known = new Map<string, ReadExpression>();
+const knownMax = 2000;
+
+/** Reads a formula, or says where its syntax is wrong. `checkExpression` judges its names and dimensions. */
+export function readExpression(text: string): ReadExpression {
+  if (known.size > knownMax) known.clear();
+  const found = known.get(text) ?? read(text);
+  known.set(text, found);
+  return found;
 }
 
-/** Another formula, or an input. */
-export interface Name extends Span {
-  readonly kind: 'name';
-  readonly name: string;
+/** The names that a formula uses, each once; none where it cannot be read. */
+export function namesIn(text: string): readonly string[] {
+  const found = readExpression(text);
+  const operands = found.ok ? [...found.expression.operands.values()] : [];
+  return [...new Set(operands.flatMap((operand) => ('name' in operand ? [operand.name] : [])))];
 }
 
-export interface Negation extends Span {
-  readonly kind: 'negation';
-  readonly of: Expression;
-}
-
-export type ArithmeticOperator = '+' | '-' | '*' | '/' | '^';
-
-export interface Arithmetic extends Span {
-  readonly kind: 'arithmetic';
-  readonly operator: ArithmeticOperator;
-  readonly left: Expression;
-  readonly right: Expression;
-}
-
-export type ComparisonOperator = '<' | '<=' | '>' | '>=' | '==' | '!=';
-
-/** Only as the test of a condition. */
-export interface Comparison extends Span {
-  readonly kind: 'comparison';
-  readonly operator: ComparisonOperator;
-  readonly left: Expression;
-  readonly right: Expression;
-}
-
-/** `test ? yes : no`. */
-export interface Condition extends Span {
-  readonly kind: 'condition';
-  readonly test: Expression;
-  readonly yes: Expression;
-  readonly no: Expression;
-}
-
-export const functionNames = ['min', 'max', 'ceil', 'floor', 'round', 'abs', 'sqrt'] as const;
-export type FunctionName = (typeof functionNames)[number];
-
-export interface Call extends Span {
-  readonly kind: 'call';
-  readonly name: FunctionName;
-  readonly args: readonly Expression[];
-}
-
-export type Expression = Literal | Name | Negation | Arithmetic | Comparison | Condition | Call;
-
-/** The names that an expression uses, each once. */
-export function namesIn(expression: Expression): readonly string[] {
-  const names = new Set<string>();
-  const visit = (node: Expression): void => {
-    if (node.kind === 'name') names.add(node.name);
-    for (const part of partsOf(node)) visit(part);
-  };
-  visit(expression);
-  return [...names];
-}
-
-export function partsOf(node: Expression): readonly Expression[] {
-  switch (node.kind) {
-    case 'literal':
-    case 'name':
-      return [];
-    case 'negation':
-      return [node.of];
-    case 'arithmetic':
-    case 'comparison':
-      return [node.left, node.right];
-    case 'condition':
-      return [node.test, node.yes, node.no];
-    case 'call':
-      return node.args;
+function read(text: string): ReadExpression {
+  const whole = { from: 0, to: text.length };
+  if (text.length > charactersMax)
+    return { ok: false, problem: problem(whole, said.tooLong, { limit: charactersMax }) };
+  if (text.trim() === '') return { ok: false, problem: problem(whole, said.empty) };
+  const symbolic = withSymbols(text);
+  if ('message' in symbolic) return { ok: false, problem: symbolic };
+  const { operands } = symbolic;
+  const only = operands.get(symbolic.text);
+  if (only !== undefined) {
+    return {
+      ok: true,
+      expression: { operands, tree: undefined, evaluate: (columnOf) => resolved(only, columnOf) },
+    };
   }
+  const unfit = unfitSyntax.exec(symbolic.text);
+  if (unfit !== null) return { ok: false, problem: syntaxProblem(text, symbolic, unfit.index) };
+  try {
+    return { ok: true, expression: compiled(mathjs().parse(symbolic.text), operands) };
+  } catch (error) {
+    const char = error instanceof Error && 'char' in error ? Number(error.char) : 1;
+    return { ok: false, problem: syntaxProblem(text, symbolic, char - 1) };
+  }
+}
+
+/** mathjs would read `2 data` as a product and `(a)(b)` as a call; in a plan they are slips. */
+const unfitSyntax = /(?<=[\d)] )[a-z(]/;
+
+function compiled(tree: MathNode, operands: Expression['operands']): Expression {
+  const code = bySample(tree).compile();
+  const evaluate: Expression['evaluate'] = (columnOf) => {
+    const scope = new Map<string, Column>();
+    for (const [symbol, operand] of operands) scope.set(symbol, resolved(operand, columnOf));
+    return code.evaluate(scope);
+  };
+  return { operands, tree, evaluate };
+}
+
+function resolved(operand: Operand, columnOf: (name: string) => Column): Column {
+  return 'name' in operand ? columnOf(operand.name) : operand.value;
+}
+
+/** The `? :` of mathjs takes one branch for all samples. */
+function bySample(node: MathNode): MathNode {
+  const math = mathjs();
+  return math.isConditionalNode(node)
+    ? new math.FunctionNode('choose', [node.condition, node.trueExpr, node.falseExpr].map(bySample))
+    : node.map(bySample);
+}
+
+function syntaxProblem(written: string, { text, origins }: Symbolic, index: number): FormulaProblem {
+  const at = index < text.length ? origins[index] : undefined;
+  return at === undefined
+    ? problem(origins.at(-1) ?? { from: 0, to: written.length }, said.endsEarly)
+    : problem(at, said.unexpected, { text: written.slice(at.from, at.to) });
 }

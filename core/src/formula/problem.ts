@@ -1,17 +1,17 @@
 import { type Arguments, type Message, message, type Template } from '../messages/message';
 
-/** What is wrong with an expression: offsets into its text. */
-export interface FormulaProblem {
+/** Offsets into the text of an expression, from 0. */
+export interface Span {
   readonly from: number;
   readonly to: number;
+}
+
+/** What is wrong with an expression, and where. */
+export interface FormulaProblem extends Span {
   readonly message: Message;
 }
 
-export function problem(
-  at: { readonly from: number; readonly to: number },
-  template: Template,
-  args: Arguments = {},
-): FormulaProblem {
+export function problem(at: Span, template: Template, args: Arguments = {}): FormulaProblem {
   return { from: at.from, to: at.to, message: message(template, args) };
 }
 
@@ -21,23 +21,19 @@ export const said = {
     en: 'The expression has more than {limit} characters',
     'zh-cn': '表达式超过 {limit} 个字符',
   },
-  tooLarge: { en: 'The expression has more than {limit} parts', 'zh-cn': '表达式的组成部分超过 {limit} 个' },
-  tooDeep: {
-    en: 'The expression is nested deeper than {limit} levels',
-    'zh-cn': '表达式的嵌套超过 {limit} 层',
-  },
   character: {
     en: '“{text}” has no place in a formula; it may hold numbers with units, names, + - * / ^, \
 comparisons, ? : and the functions {functions}',
     'zh-cn': '公式中不能出现“{text}”；可用带单位的数字、名称、+ - * / ^、比较运算、? : 以及函数 {functions}',
   },
-  expected: { en: '{expected} is expected before “{text}”', 'zh-cn': '“{text}”之前应为 {expected}' },
-  expectedAtEnd: {
-    en: 'The expression ends too early: {expected} is missing',
-    'zh-cn': '表达式不完整：缺少 {expected}',
+  unexpected: {
+    en: '“{text}” is not expected here; a value or an operator is missing',
+    'zh-cn': '此处不应出现“{text}”：缺少值或运算符',
   },
-  operand: { en: 'a value', 'zh-cn': '一个值' },
-  operator: { en: 'an operator', 'zh-cn': '运算符' },
+  endsEarly: {
+    en: 'The expression ends too early; a value, “)” or “:” is missing',
+    'zh-cn': '表达式不完整：缺少值、“)”或“:”',
+  },
   unknownFunction: {
     en: 'There is no function {name}; the functions are {functions}',
     'zh-cn': '没有函数 {name}；可用函数为 {functions}',
@@ -74,6 +70,4 @@ comparisons, ? : and the functions {functions}',
     'zh-cn': '公式 {name} 的量纲为 {wanted}，而此处为 {got}',
   },
   cycle: { en: 'The formulas {names} depend on each other', 'zh-cn': '公式 {names} 循环引用' },
-  division: { en: 'A division by zero', 'zh-cn': '除数为零' },
-  notFinite: { en: 'The result is not a finite number', 'zh-cn': '结果不是有限数值' },
 } as const satisfies Readonly<Record<string, Template>>;

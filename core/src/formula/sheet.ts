@@ -1,11 +1,11 @@
 /** Formulas and inputs put together: what a name stands for, evaluated once, and how it came about. */
 import { type Language, render, type Template } from '../messages/message';
-import type { Interval } from '../units/quantity';
+import { exactly, type Interval } from '../units/quantity';
+import { type Column, operators } from './columns';
 import type { Derivation } from './derivation';
-import { evaluate } from './evaluate';
-import { type Expression, namesIn } from './expression';
+import { namesIn, readExpression } from './expression';
 import { type Formula, type Input, type UncertainConstant, unitOf } from './formula';
-import { parseExpression } from './parse';
+import { drawn, rangeOf, type Sampling, usualSampling } from './sampling';
 
 /** A value from outside, in the unit of its `Input`. */
 export interface GivenValue {
@@ -14,6 +14,8 @@ export interface GivenValue {
   readonly source: string | Template;
   /** Names of what it was worked out from, where no expression can say how. */
   readonly from?: readonly string[];
+  /** The share with which it adds up to 1 in every sample. */
+  readonly restOf?: string;
 }
 
 /** What a user writes over a formula: an expression or a constant with bounds. */
@@ -30,7 +32,8 @@ interface Entry {
   readonly explanation: Template;
   readonly source: string | Template;
   readonly text: string;
-  readonly parts: readonly Expression[];
+  /** One expression, or three for low, mid and high. */
+  readonly parts: readonly string[];
 }
 
 /** A value in the unit of its formula. */
@@ -44,42 +47,41 @@ const derivationMax = 300;
 const silent: Template = { en: '', 'zh-cn': '' };
 
 /**
- * Evaluates formulas on demand. A name whose inputs are not known has no value (`missing` says which), and a
- * division by zero likewise: a figure that cannot be told is left out, never guessed.
+ * Evaluates formulas on demand. `mid` comes from the middle value of every input. `low` and `high` hold 80 % of the
+ * samples, and are worked out only when they are read. A name whose inputs are not known has no value, and a division
+ * by zero likewise: a figure that cannot be told is left out, never guessed.
  */
 export class Sheet {
   private readonly entries = new Map<string, Entry>();
-  private readonly values = new Map<string, Interval | undefined>();
-  private readonly lacking = new Map<string, string>();
+  private readonly values = new Map<string, Value | undefined>();
+  private readonly columns = { middle: new Map<string, Column>(), samples: new Map<string, Column>() };
 
   constructor(
     formulas: readonly Formula[],
     private readonly inputs: ReadonlyMap<string, Input>,
     private readonly given: ReadonlyMap<string, GivenValue>,
     overrides: readonly Override[] = [],
+    private readonly sampling: Sampling = usualSampling,
   ) {
     const own = new Map(overrides.map((override) => [override.name, override]));
-    for (const formula of formulas) {
-      const override = own.get(formula.name);
-      const entry = entryOf(formula, override);
-      if (entry !== undefined) this.entries.set(formula.name, entry);
-    }
+    for (const formula of formulas) this.entries.set(formula.name, entryOf(formula, own.get(formula.name)));
   }
 
   /** The value of a formula or an input, in its own unit. */
   value(name: string): Value | undefined {
-    const unit = this.unit(name);
-    const base = this.base(name);
-    if (base === undefined || unit === undefined) return undefined;
-    const { factor } = unitOf(unit);
-    const scaled = { low: base.low / factor, mid: base.mid / factor, high: base.high / factor };
-    // The input as it was given, without the noise of the way to seconds and back.
-    return { ...(this.entries.has(name) ? scaled : (this.given.get(name)?.value ?? scaled)), unit };
+    if (!this.values.has(name)) this.values.set(name, this.workOut(name));
+    return this.values.get(name);
   }
 
-  /** The first input that is not known and without which `name` has no value. */
-  missing(name: string): string | undefined {
-    return this.base(name) === undefined ? (this.lacking.get(name) ?? name) : undefined;
+  /** The inputs and constants that are given as ranges and that `name` depends on. */
+  uncertaintiesOf(name: string): string[] {
+    const reached = new Set([name]);
+    for (const at of reached)
+      for (const used of this.entries.get(at)?.parts.flatMap(namesIn) ?? []) reached.add(used);
+    return [...reached].filter((at) => {
+      const given = this.given.get(at)?.value;
+      return new Set(this.entries.get(at)?.parts).size > 1 || given?.low !== given?.high;
+    });
   }
 
   /**
@@ -129,68 +131,72 @@ export class Sheet {
       .filter((derivation) => derivation !== undefined);
   }
 
-  private unit(name: string): string | undefined {
-    return this.entries.get(name)?.unit ?? this.inputs.get(name)?.unit;
+  private workOut(name: string): Value | undefined {
+    const unit = this.entries.get(name)?.unit ?? this.inputs.get(name)?.unit;
+    if (unit === undefined) return undefined;
+    if (!this.entries.has(name)) {
+      const given = this.given.get(name)?.value;
+      return given && { ...(this.sampling.pinned.has(name) ? exactly(given.mid) : given), unit };
+    }
+    const { factor } = unitOf(unit);
+    const mid = Number(this.column(name, 'middle'));
+    if (!Number.isFinite(mid)) return undefined;
+    let range: Interval | undefined;
+    const end = (which: keyof Interval) => {
+      range ??= rangeOf(this.column(name, 'samples'), mid);
+      return range[which] / factor;
+    };
+    return {
+      get low() {
+        return end('low');
+      },
+      mid: mid / factor,
+      get high() {
+        return end('high');
+      },
+      unit,
+    };
   }
 
   /** In bytes, seconds, cores, dollars. */
-  private base(name: string): Interval | undefined {
-    if (this.values.has(name)) return this.values.get(name);
+  private column(name: string, of: 'middle' | 'samples'): Column {
+    const known = this.columns[of].get(name);
+    if (known !== undefined) return known;
     // A name that needs itself finds no value here, and so has none.
-    this.values.set(name, undefined);
-    const value = this.compute(name);
-    this.values.set(name, value);
-    return value;
+    this.columns[of].set(name, Number.NaN);
+    const unit = this.entries.get(name)?.unit ?? this.inputs.get(name)?.unit;
+    const [low = Number.NaN, mid = low, high = low] = unit === undefined ? [] : this.ends(name, unit, of);
+    const isCertain = of === 'middle' || Object.is(low, high) || this.sampling.pinned.has(name);
+    const column = isCertain ? mid : drawn({ name, unit, low, mid, high }, this.sampling);
+    this.columns[of].set(name, column);
+    return column;
   }
 
-  private compute(name: string): Interval | undefined {
+  private ends(name: string, unit: string, of: 'middle' | 'samples'): Column[] {
     const entry = this.entries.get(name);
-    if (entry === undefined) {
-      const unit = this.inputs.get(name)?.unit;
-      const found = this.given.get(name);
-      return unit === undefined || found === undefined ? undefined : scale(found.value, unitOf(unit).factor);
+    if (entry !== undefined) {
+      return entry.parts
+        .map(readExpression)
+        .map((read) => (read.ok ? read.expression.evaluate((used) => this.column(used, of)) : Number.NaN));
     }
-    const [low, mid = low, high = low] = entry.parts.map((part) => this.evaluated(name, part));
-    if (low === undefined || mid === undefined || high === undefined) return undefined;
-    return { low: low.low, mid: mid.mid, high: high.high };
-  }
-
-  private evaluated(name: string, part: Expression): Interval | undefined {
-    const found = evaluate(part, (wanted) => this.base(wanted));
-    if (found.ok) return found.value;
-    if ('missing' in found) this.lacking.set(name, this.lacking.get(found.missing) ?? found.missing);
-    return undefined;
+    const { value: given, restOf } = this.given.get(name) ?? {};
+    if (restOf !== undefined) return [operators.subtract(1, this.column(restOf, of))];
+    const { factor } = unitOf(unit);
+    return given === undefined ? [] : [given.low * factor, given.mid * factor, given.high * factor];
   }
 }
 
-function entryOf(formula: Formula, override: Override | undefined): Entry | undefined {
+function entryOf(formula: Formula, override: Override | undefined): Entry {
   const { name, unit, title } = formula;
   const expression = override?.expression ?? formula.expression;
-  const texts =
+  const parts =
     typeof expression === 'string' ? [expression] : [expression.low, expression.mid, expression.high];
-  const parts = texts.map(treeOf).filter((part) => part !== undefined);
-  // What cannot be read was told where it stands, in the plan; it is then as if it were not there.
-  if (parts.length < texts.length) return override === undefined ? undefined : entryOf(formula, undefined);
+  // `check` marks what cannot be read in the plan; here it counts as left out.
+  if (override !== undefined && !parts.every((part) => readExpression(part).ok))
+    return entryOf(formula, undefined);
   const text =
     typeof expression === 'string' ? expression : `${expression.mid} (${expression.low}–${expression.high})`;
   const explanation = override === undefined ? formula.explanation : silent;
   const source = override === undefined ? formula.source : override.source;
   return { name, unit, title, explanation, source, text, parts };
-}
-
-const trees = new Map<string, Expression>();
-
-/** Trees are kept by their text; only our own formulas and a few of a user's pass here. */
-function treeOf(text: string): Expression | undefined {
-  const known = trees.get(text);
-  if (known !== undefined) return known;
-  const parsed = parseExpression(text);
-  if (!parsed.ok) return undefined;
-  if (trees.size > 1000) trees.clear();
-  trees.set(text, parsed.expression);
-  return parsed.expression;
-}
-
-function scale({ low, mid, high }: Interval, by: number): Interval {
-  return { low: low * by, mid: mid * by, high: high * by };
 }

@@ -15,6 +15,10 @@ export interface SizeResult extends Warned {
   readonly answer: string;
   /** The machines to have, by component. */
   readonly needs: readonly Need[];
+  /** The machines to add, the earliest first. */
+  readonly additions: readonly Addition[];
+  /** What would narrow the ranges of the counts, the best first. */
+  readonly measureNext: readonly Measurement[];
   /** What reaches its limit first; null where nothing is known of any. */
   readonly bottleneck: Bottleneck | null;
   /** All that was looked at for it, the first to reach its limit first. */
@@ -69,6 +73,26 @@ export interface Need {
   readonly sentence: string;
 }
 
+export interface Addition {
+  readonly component: Component;
+  /** The first month in which those that are there are too few; 0 is now. */
+  readonly month: number;
+  readonly more: number;
+  /** The total afterwards. */
+  readonly count: number;
+  readonly sentence: string;
+}
+
+export interface Measurement {
+  /** Of the plan: `observed.tikvCpu`. */
+  readonly key: string;
+  readonly component: Component;
+  /** Its count now, and if the measurement confirmed the middle value. */
+  readonly before: Interval;
+  readonly after: Interval;
+  readonly sentence: string;
+}
+
 /** How much of a resource is used, all nodes up. */
 export interface Use {
   /** A component, or the one node or domain that is used most. */
@@ -112,5 +136,7 @@ export interface GrowthLimit {
   readonly high: number | null;
   /** The data with which it is reached. */
   readonly bytes: number;
+  readonly lowBytes: number;
+  readonly highBytes: number;
   readonly sentence: string;
 }

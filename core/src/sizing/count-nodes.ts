@@ -1,5 +1,7 @@
 /** From the load to the counts, and from the counts to the machines: the formulas of a profile with all that they need. */
+
 import type { Profile } from '../formula/catalogue';
+import { type Sampling, usualSampling } from '../formula/sampling';
 import type { GivenValue } from '../formula/sheet';
 import type { Language } from '../messages/message';
 import type { Need } from '../report/size-result';
@@ -21,11 +23,17 @@ export interface Counted extends FilledSheet {
   readonly counted: readonly (readonly [string, GivenValue])[];
 }
 
-export function countNodes(subject: Subject, profile: Profile, horizon: number, language: Language): Counted {
-  const load = loadOf(subject, fillSheet(subject, profile).sheet);
+export function countNodes(
+  subject: Subject,
+  profile: Profile,
+  horizon: number,
+  language: Language,
+  sampling: Sampling = usualSampling,
+): Counted {
+  const load = loadOf(subject, fillSheet(subject, profile, [], sampling).sheet);
   const demands = demandsOf(subject, load);
   const counted = countedInputs(demands, horizon);
-  const filled = fillSheet(subject, profile, counted);
+  const filled = fillSheet(subject, profile, counted, sampling);
   const needs = needsOf(subject, filled.sheet, { demands, load, horizon, language });
   return { ...filled, load, needs, counted };
 }

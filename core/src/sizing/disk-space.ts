@@ -4,7 +4,7 @@ import type { Interval } from '../units/quantity';
 import { type Survived, survivedBy } from './failure';
 import { fewest } from './fewest';
 import { extended, type Fleet, type NewStore, newFleet, presentFleet, roomOf, survivorsOf } from './fleet';
-import type { End, Growing } from './growing';
+import { type End, type Growing, grown } from './growing';
 import { evenSpread, hasRoomFor, type Room, rebuiltSpread } from './room';
 import type { Subject } from './subject';
 import type { StoreDisks } from './usable';
@@ -57,7 +57,7 @@ export function diskSpaceOf(
     if (more < 0 || subject.shapes.tikv.count === 0) return newFleet(stores, survived.domains, each);
     return more === 0 ? present : extended(present, more, survived.domains !== undefined, each);
   };
-  const data = (month: number, end: End) => held.copy[end] * growing.data(month, end);
+  const data = (month: number, end: End) => grown(held.copy, growing.data, month, end);
   const spread = { replicas: Math.round(subject.replicas), isolated: isIsolated(subject) };
   return {
     limit,

@@ -24,3 +24,14 @@ export function growingOf({ plan }: Pick<Subject, 'plan'>, sheet: Sheet): Growin
     queries: (month, end) => (qpsGrowth === undefined ? 1 : dataAfter(1, month, qpsGrowth, end)),
   };
 }
+
+/**
+ * One end of the range of an amount after some months. The amount and its growth are uncertain independently, so their
+ * errors add by squares: both at their 90th percentile would be far rarer than one case in ten.
+ */
+export function grown(amount: Interval, growth: Growing[Grower], month: number, end: End): number {
+  const factor = growth(month, 'mid');
+  const [ofAmount, ofGrowth] = [Math.log(amount[end] / amount.mid), Math.log(growth(month, end) / factor)];
+  if (!(ofAmount * ofGrowth > 0)) return amount[end] * growth(month, end);
+  return amount.mid * factor * Math.exp(Math.sign(ofAmount) * Math.hypot(ofAmount, ofGrowth));
+}

@@ -12,6 +12,10 @@ const said = {
   already: { en: '{limit}: reached already', 'zh-cn': '{limit}：已达到' },
   soon: { en: '{limit}: within a month', 'zh-cn': '{limit}：一个月内' },
   month: { en: '{limit}: in {month} months', 'zh-cn': '{limit}：{month} 个月后' },
+  range: {
+    en: '{limit}: in {month} months, perhaps in {earliest}',
+    'zh-cn': '{limit}：{month} 个月后，最早 {earliest} 个月后',
+  },
   lowSpace: {
     en: 'Disks {share} full, where PD places nothing more',
     'zh-cn': '磁盘使用率 {share}（PD 停止放置副本）',
@@ -41,16 +45,20 @@ export function growthOf(
       const low = monthsUntil(data.high, at.low, growth, 'high');
       const high = monthsUntil(data.low, at.high, growth, 'low');
       const month = Math.floor(mid);
-      const template = mid === 0 ? said.already : month === 0 ? said.soon : said.month;
+      const earliest = Math.floor(low);
+      const later = earliest < month ? said.range : said.month;
+      const template = mid === 0 ? said.already : month === 0 ? said.soon : later;
       return [
         {
           limit,
           month,
           reached: mid === 0,
-          low: Math.floor(low),
+          low: earliest,
           high: Number.isFinite(high) ? Math.floor(high) : null,
           bytes: Math.round(at.mid),
-          message: message(template, { limit: name, month }),
+          lowBytes: Math.round(at.low),
+          highBytes: Math.round(at.high),
+          message: message(template, { limit: name, month, earliest }),
         },
       ];
     })

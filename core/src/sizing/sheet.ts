@@ -1,5 +1,7 @@
 /** The formulas of a profile over one cluster and its plan. */
+
 import { allInputs, formulasOf, type Profile } from '../formula/catalogue';
+import { type Sampling, usualSampling } from '../formula/sampling';
 import { type GivenValue, type Override, Sheet } from '../formula/sheet';
 import type { Message } from '../messages/message';
 import { sources } from './assumptions';
@@ -12,16 +14,17 @@ export interface FilledSheet {
   readonly assumptions: readonly Message[];
 }
 
-/** The sheet of one profile, with what it takes for granted. `counted`: the nodes that are needed, once they are known. */
+/** The sheet of one profile, with its assumptions. `counted`: the nodes that are needed, once they are known. */
 export function fillSheet(
   subject: Subject,
   profile: Profile,
   counted: readonly (readonly [string, GivenValue])[] = [],
+  sampling: Sampling = usualSampling,
 ): FilledSheet {
   const { given, assumptions } = inputsOf(subject, profile);
   const values = new Map([...given, ...counted]);
   return {
-    sheet: new Sheet(formulasOf[profile], allInputs, values, overridesOf(subject, profile)),
+    sheet: new Sheet(formulasOf[profile], allInputs, values, overridesOf(subject, profile), sampling),
     assumptions,
   };
 }

@@ -1,10 +1,12 @@
 /** What a workload needs of a cluster, and what the cluster has: the figures of `size`. */
+
 import type { Cluster } from '../cluster/cluster';
 import type { Plan } from '../formats/plan/plan';
 import { profiles } from '../formula/catalogue';
 import type { Sheet } from '../formula/sheet';
 import { type Language, render } from '../messages/message';
 import type { Figure, SizeResult } from '../report/size-result';
+import { additionsOf } from './additions';
 import { assumptionsOf } from './assumption-list';
 import { machineCaches } from './block-cache';
 import { bottleneckOf } from './bottleneck';
@@ -15,6 +17,7 @@ import { familiesOf } from './families';
 import type { FigureRow } from './figure-row';
 import { figureRows } from './figure-rows';
 import { forecastOf, growthOf } from './growth';
+import { measureNext } from './measure-next';
 import { orderSentence } from './order';
 import { subjectOf } from './subject';
 import { figure, type Teller } from './teller';
@@ -63,6 +66,8 @@ export function sizeCluster(cluster: Cluster, plan: Plan | undefined, options: S
     profile,
     answer: orderSentence(needs, uses, teller.families, language),
     needs,
+    additions: additionsOf(needs, language),
+    measureNext: measureNext(subject, main, { profile, horizon, language }),
     bottleneck: bottleneckOf(uses, language),
     uses,
     figures,

@@ -3,7 +3,7 @@ import type { Resource } from '../report/resource';
 import type { Interval } from '../units/quantity';
 import { leftOf, type Survived } from './failure';
 import { fewest } from './fewest';
-import type { End, Grower, Growing } from './growing';
+import { type End, type Grower, type Growing, grown } from './growing';
 
 export interface Work {
   readonly resource: Resource;
@@ -26,7 +26,7 @@ export interface Crew {
 
 /** The nodes that are busy with it after some months. */
 export function busyNodes({ nodes, grows }: Work, growing: Growing, month: number, end: End): number {
-  return nodes[end] * growing[grows](month, end);
+  return grown(nodes, growing[grows], month, end);
 }
 
 /** The fewest nodes with which the rest does the work below its limit after any one failure. */

@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { allInputs, formulasOf, profiles } from '#core/formula/catalogue';
 import { checkExpression, findCycle, scopeOf } from '#core/formula/check';
-import { parseExpression } from '#core/formula/parse';
 import { units } from '#core/units/unit';
 
 for (const profile of profiles) {
@@ -32,15 +31,10 @@ for (const profile of profiles) {
       const trees = new Map(
         formulas.map(({ name, expression }) => {
           const texts = typeof expression === 'string' ? [expression] : Object.values(expression);
-          return [name, texts.flatMap((text) => parsedOf(text))];
+          return [name, texts];
         }),
       );
       for (const name of names) assert.equal(findCycle(name, trees), undefined);
     });
   });
-}
-
-function parsedOf(text: string) {
-  const parsed = parseExpression(text);
-  return parsed.ok ? [parsed.expression] : [];
 }

@@ -218,7 +218,7 @@ change it there',
     ],
     [
       'formulas: {space_amplification: 1.4 +}',
-      ['plan/bad-formula: +: The expression ends too early: a value is missing'],
+      ['plan/bad-formula: +: The expression ends too early; a value, “)” or “:” is missing'],
     ],
     [
       'formulas: {space_amplification: 5 GB}',
@@ -226,7 +226,7 @@ change it there',
     ],
     [
       'formulas: {gc_lag: "2 * (1 h + data)"}',
-      ['plan/bad-formula: (1 h + data): s and B cannot be combined by +'],
+      ['plan/bad-formula: 1 h + data: s and B cannot be combined by +'],
     ],
     [
       'formulas: {gc_lag: gc_life_tme}',
@@ -248,7 +248,7 @@ each other',
     [
       'formulas: {gc_lag: import("x")}',
       [
-        'plan/bad-formula: ": “"” has no place in a formula; it may hold numbers with units, names, + - * / ^, comparisons, ? : and the functions min, max, ceil, floor, round, abs, sqrt',
+        'plan/bad-formula: import: There is no function import; the functions are min, max, ceil, floor, round, abs, sqrt',
       ],
     ],
   ];

@@ -5,7 +5,7 @@ import type { ForecastPoint, GrowthLimit, SizeResult } from '#core/report/size-r
 import { componentNames, scopeName } from '#core/sizing/components';
 import { isEnough } from '#core/sizing/order';
 import { printBytes, printNumber } from '#core/units/print';
-import { lineChart } from './chart';
+import { type Band, lineChart } from './chart';
 import { html, type Markup } from './markup';
 
 const words = {
@@ -28,8 +28,8 @@ const words = {
   data: { en: 'Data, one copy', 'zh-cn': '数据（单副本）' },
   growth: { en: 'Data over the coming months', 'zh-cn': '未来数月的数据量' },
   growthTo: {
-    en: 'Data over the coming months: {now} now, {later} in {months} months. {limit}.',
-    'zh-cn': '未来数月的数据量：当前 {now}，{months} 个月后 {later}。{limit}。',
+    en: 'Data over the coming months: {now} now, {later} in {months} months. {limit}. Shaded: the range of 80 %.',
+    'zh-cn': '未来数月的数据量：当前 {now}，{months} 个月后 {later}。{limit}。阴影为 80 % 区间。',
   },
   limit: { en: 'limit: {bytes}', 'zh-cn': '上限：{bytes}' },
   now: { en: 'now', 'zh-cn': '现在' },
@@ -47,9 +47,13 @@ export function capacitySection(size: SizeResult, id: string, language: Language
   const ok = isEnough(size.needs);
   const growth = growthFigure(size, id, language);
   const table = needsTable(size, language);
+  const steps = [...size.additions, ...size.measureNext.slice(0, 1)].map(
+    ({ sentence }) => html`<li>${sentence}</li>`,
+  );
+  const advice = steps.length === 0 ? undefined : html`<ul>${steps}</ul>`;
   const body = isPlanned
     ? html`<p class="verdict ${ok === false ? 'outage' : 'serves'}">${size.answer}</p>
-<div class="split">${growth}<div>${useTable(size, language)}${growth === undefined ? undefined : table}</div>${growth === undefined ? table : undefined}</div>`
+<div class="split">${growth}<div>${useTable(size, language)}${growth === undefined ? undefined : table}</div>${growth === undefined ? table : undefined}</div>${advice}`
     : html`<p class="note">${words.noLoad[language]}</p>`;
   const assumed = html`<details><summary>${words.assumptions[language]}</summary><ul class="assumptions">${size.assumptions.map((text) => html`<li>${text}</li>`)}</ul></details>`;
   return html`<section class="capacity" aria-labelledby="${id}-capacity"><h3 id="${id}-capacity">${words.title[language]}</h3>
@@ -128,8 +132,9 @@ function growthFigure(size: SizeResult, id: string, language: Language): Markup 
     id: `${id}-growth`,
     caption,
     series: [{ name: words.growth[language], className: 'blue', points: forecast.map(toPoint) }],
+    bands: bandsOf(forecast, limit),
     xMax: last.month,
-    yMax: roundUp(Math.max(last.bytes, shownLimit(limit, last) ?? 0) * 1.05),
+    yMax: roundUp(Math.max(last.high, shownLimit(limit, last) ?? 0) * 1.05),
     xLabel: monthLabel,
     yLabel: (bytes) => printBytes(bytes),
     ...markOf(limit, last, language),
@@ -138,6 +143,17 @@ function growthFigure(size: SizeResult, id: string, language: Language): Markup 
       : { moment: { x: limit.month, label: monthLabel(limit.month) } }),
   });
   return html`<figure class="curve">${chart}${growthTable(forecast, language)}</figure>`;
+}
+
+/** The range of the data, and that of the limit, which depends on how well the data compresses. */
+function bandsOf(forecast: readonly ForecastPoint[], limit: GrowthLimit | undefined): Band[] {
+  const data = {
+    className: 'data',
+    points: forecast.map(({ month, low, high }) => ({ x: month, low, high })),
+  };
+  if (limit === undefined) return [data];
+  const points = [0, forecast.length - 1].map((x) => ({ x, low: limit.lowBytes, high: limit.highBytes }));
+  return [data, { className: 'limit', points }];
 }
 
 /** To a number whose quarters are short: 1, 2, 4 or 8 with zeros. */

@@ -9,12 +9,19 @@ export interface Series {
   readonly steps?: boolean;
 }
 
+export interface Band {
+  readonly className: string;
+  readonly points: readonly { readonly x: number; readonly low: number; readonly high: number }[];
+}
+
 export interface Chart {
   /** Unique in the page. */
   readonly id: string;
   /** What the picture shows, in a sentence: the caption, and what a screen reader says. */
   readonly caption: string;
   readonly series: readonly Series[];
+  /** Shaded areas behind the lines: what is uncertain. */
+  readonly bands?: readonly Band[];
   readonly xMax: number;
   readonly yMax: number;
   readonly xLabel: (x: number) => string;
@@ -55,8 +62,13 @@ export function lineChart(chart: Chart): Markup {
     (series) =>
       html`<path class="series ${series.className}" d="${path(series, x, y, chart.xMax)}"><title>${series.name}</title></path>`,
   );
+  const bands = chart.bands?.map(({ className, points }) => {
+    const edge = (end: 'low' | 'high') =>
+      points.map((point) => `${x(point.x)},${y(Math.min(point[end], chart.yMax))}`);
+    return html`<polygon class="band ${className}" points="${[...edge('low'), ...edge('high').reverse()].join(' ')}"/>`;
+  });
   const cursor = html`<line class="cursor" x1="${size.left}" x2="${size.left}" y1="${size.top}" y2="${size.height - size.bottom}" data-max="${chart.xMax}" data-left="${size.left}" data-width="${inner.width}"/>`;
-  return html`<figcaption id="${chart.id}">${chart.caption}</figcaption><svg class="chart" viewBox="0 0 ${size.width} ${size.height}" width="${size.width}" height="${size.height}" role="img" aria-labelledby="${chart.id}">${across}${along}${mark}${moment}${lines}${cursor}</svg>`;
+  return html`<figcaption id="${chart.id}">${chart.caption}</figcaption><svg class="chart" viewBox="0 0 ${size.width} ${size.height}" width="${size.width}" height="${size.height}" role="img" aria-labelledby="${chart.id}">${bands}${across}${along}${mark}${moment}${lines}${cursor}</svg>`;
 }
 
 /** Its label stands on the side that has more room. */

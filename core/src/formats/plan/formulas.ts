@@ -3,8 +3,6 @@ import type { Finding } from '../../findings/finding';
 import { nearest } from '../../findings/nearest';
 import { allInputs, formulaNames, formulasOf, type Profile, profiles } from '../../formula/catalogue';
 import { checkExpression, findCycle, scopeOf } from '../../formula/check';
-import type { Expression } from '../../formula/expression';
-import { parseExpression } from '../../formula/parse';
 import { type FormulaProblem, said as saidOfFormulas } from '../../formula/problem';
 import type { Template } from '../../messages/message';
 import type { MapNode, Place, ScalarNode, YamlNode } from '../../text/node';
@@ -122,21 +120,16 @@ function within(scalar: ScalarNode, from: number, to: number): Place {
 /** The names of a circle that an override closes. */
 function circle(formula: WrittenFormula, written: readonly WrittenFormula[]): Finding[] {
   for (const profile of profilesOf(formula.name)) {
-    const trees = new Map<string, readonly Expression[]>();
+    const expressions = new Map<string, readonly string[]>();
     for (const { name, expression } of [...formulasOf[profile], ...written]) {
       const texts = typeof expression === 'string' ? [expression] : Object.values(expression);
-      trees.set(name, texts.flatMap(treesOf));
+      expressions.set(name, texts);
     }
-    const cycle = findCycle(formula.name, trees);
+    const cycle = findCycle(formula.name, expressions);
     if (cycle !== undefined) {
       const [at = formula.key] = formula.scalars;
       return [tell('plan/bad-formula', at, saidOfFormulas.cycle, { names: cycle.join(' → ') })];
     }
   }
   return [];
-}
-
-function treesOf(text: string): Expression[] {
-  const parsed = parseExpression(text);
-  return parsed.ok ? [parsed.expression] : [];
 }

@@ -23,6 +23,8 @@ const words = {
   scope: { en: 'of', 'zh-cn': '范围' },
   value: { en: 'value', 'zh-cn': '值' },
   other: { en: 'by {profile}', 'zh-cn': '按 {profile}' },
+  additions: { en: 'What to add, and when', 'zh-cn': '扩容时间表' },
+  measure: { en: 'For a narrower range', 'zh-cn': '如何缩小范围' },
   growth: { en: 'As the data grows', 'zh-cn': '随数据增长' },
   assumptions: { en: 'Assumptions', 'zh-cn': '前提假设' },
   explain: {
@@ -48,10 +50,17 @@ export function sizeText(result: SizeResult, print: SizePrint): string {
   }
   lines.push(style.faint(head.map(sanitizeLine).join(' · ')), '', ...needLines(result, print));
   if (all) lines.push('', ...figureLines(result, print));
-  if (result.growth.length > 0) {
-    lines.push('', style.strong(words.growth[language]));
-    lines.push(...result.growth.map(({ sentence }) => `  ${sanitizeLine(sentence)}`));
-  }
+  const section = (title: Template, rows: readonly { readonly sentence: string }[]) => {
+    if (rows.length === 0) return;
+    lines.push(
+      '',
+      style.strong(title[language]),
+      ...rows.map(({ sentence }) => `  ${sanitizeLine(sentence)}`),
+    );
+  };
+  section(words.additions, result.additions);
+  section(words.growth, result.growth);
+  section(words.measure, result.measureNext.slice(0, 2));
   if (result.assumptions.length > 0) {
     lines.push('', style.strong(words.assumptions[language]));
     lines.push(...result.assumptions.map((assumption) => `  - ${sanitizeLine(assumption)}`));

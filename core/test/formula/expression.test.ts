@@ -1,24 +1,27 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { all, create } from 'mathjs/number';
-import { evaluate } from '#core/formula/evaluate';
-import { limits, parseExpression } from '#core/formula/parse';
+import { checkExpression } from '#core/formula/check';
+import { charactersMax } from '#core/formula/expression';
 import { render } from '#core/messages/message';
+import { dimensionless } from '#core/units/dimension';
 import { runs } from '../../../tools/mocha/runs';
 
-/** mathjs is the judge of what an expression means; it is used in tests alone. */
+/** mathjs with its own arithmetic judges ours on columns. */
 const judge = create(all ?? {});
 
 const scope = { a: 3, b: 0.5, c: 7, e: -2 };
 
+const dimensions = new Map(Object.keys(scope).map((name) => [name, dimensionless]));
+const checked = (text: string) => checkExpression(text, 'a', dimensions);
+
 function ours(text: string): number | undefined {
-  const parsed = parseExpression(text);
+  const parsed = checked(text);
   assert.ok(parsed.ok, `${text}: ${JSON.stringify(parsed)}`);
-  const found = evaluate(parsed.expression, (name) => {
-    const value = Object.entries(scope).find(([key]) => key === name)?.[1];
-    return value === undefined ? undefined : { low: value, mid: value, high: value };
-  });
-  return found.ok ? found.value.mid : undefined;
+  const value = Number(
+    parsed.expression.evaluate((name) => new Map(Object.entries(scope)).get(name) ?? Number.NaN),
+  );
+  return Number.isFinite(value) ? value : undefined;
 }
 
 // No percentages: mathjs takes `x + 10%` for `x * 1.1` as pocket calculators do, we for `x + 0.1`.
@@ -52,7 +55,7 @@ describe('expressions', () => {
   it('mean what they mean to mathjs', () => {
     fc.assert(
       fc.property(expressionText, (text) => {
-        const parsed = parseExpression(text);
+        const parsed = checked(text);
         fc.pre(parsed.ok);
         const mine = ours(text);
         const theirs: unknown = judge.evaluate(text, { ...scope });
@@ -86,6 +89,9 @@ describe('expressions', () => {
     ['(1 day / 1 h) ^ 2', 576],
     ['ceil(0.1 * 3 / 0.1)', 3],
     ['--1', 1],
+    ['1 / 2 GB * 1 GB', 0.5],
+    ['1_000 * 2', 2000],
+    ['(a > 1) ? 2 : 1 / 0', 2],
   ];
   for (const [text, expected] of values) {
     it(`${text} = ${expected}`, () => assert.equal(ours(text), expected));
@@ -93,11 +99,15 @@ describe('expressions', () => {
 
   const refused: readonly (readonly [string, string, string])[] = [
     ['', '', 'Expected an expression'],
-    ['1 +', '+', 'The expression ends too early: a value is missing'],
-    ['1 2', '2', 'an operator is expected before “2”'],
-    ['(1 + 2', '2', 'The expression ends too early: “)” is missing'],
-    ['a ? 1', '1', 'The expression ends too early: “:” is missing'],
-    ['import("fs")', '"', ''],
+    ['1 +', '+', 'The expression ends too early; a value, “)” or “:” is missing'],
+    ['1 2', '2', '“2” is not expected here; a value or an operator is missing'],
+    ['20 GB * / a', '/', ''],
+    ['(a)(b)', '(', ''],
+    ['(1 + 2', '2', ''],
+    ['a ? 1', '1', ''],
+    ['1 : 1e9', '1 : 1e9', ''],
+    ['a < b < c', 'a < b < c', ''],
+    ['import("fs")', 'import', ''],
     ['a = 1', '=', ''],
     ['a.b', '.', ''],
     ['[1]', '[', ''],
@@ -106,7 +116,7 @@ describe('expressions', () => {
       'evaluate',
       'There is no function evaluate; the functions are min, max, ceil, floor, round, abs, sqrt',
     ],
-    ['min(1)', 'min', 'min takes 2+, not 1 values'],
+    ['min(1)', '1', 'min takes 2+, not 1 values'],
     ['2^100', '100', 'An exponent is a whole number from -64 to 64, as written'],
     ['2^a', 'a', 'An exponent is a whole number from -64 to 64, as written'],
     ['5 GB ^ 2', '5 GB', 'Put parentheses round the value: it is not clear what the power is of'],
@@ -114,7 +124,7 @@ describe('expressions', () => {
   ];
   for (const [text, at, sentence] of refused) {
     it(`refuses ${text === '' ? 'nothing' : text}`, () => {
-      const parsed = parseExpression(text);
+      const parsed = checked(text);
       assert.ok(!parsed.ok);
       const { from, to } = parsed.problem;
       assert.equal(text.slice(from, to), at);
@@ -124,12 +134,11 @@ describe('expressions', () => {
     });
   }
 
-  it('keeps to its limits, and returns from all of them', () => {
-    const long = '1+'.repeat(limits.characters);
-    const wide = `${Array.from({ length: 150 }, () => '1').join('+')}`;
-    const deep = `${'('.repeat(60)}1${')'.repeat(60)}`;
-    const signs = `${'-'.repeat(400)}1`;
-    for (const text of [long, wide, deep, signs]) assert.ok(!parseExpression(text).ok, text.slice(0, 20));
+  it('takes the longest and deepest formulas, and refuses longer ones', () => {
+    assert.equal(ours(`${'1+'.repeat(249)}1`), 250);
+    assert.equal(ours(`${'('.repeat(60)}1${')'.repeat(60)}`), 1);
+    assert.equal(ours(`${'-'.repeat(400)}1`), 1);
+    assert.ok(!checked(`${'1+'.repeat(charactersMax)}1`).ok);
   });
 
   it('never throws, whatever is typed', () => {
@@ -137,7 +146,7 @@ describe('expressions', () => {
       fc.property(
         fc.string({ unit: fc.constantFrom(...'12.e+-*/^()<>=!?:,% GBabminceil[]"`$'), maxLength: 60 }),
         (text) => {
-          const parsed = parseExpression(text);
+          const parsed = checked(text);
           if (!parsed.ok)
             assert.ok(parsed.problem.from <= parsed.problem.to && parsed.problem.to <= text.length);
         },
