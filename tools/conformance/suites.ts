@@ -1,6 +1,8 @@
 import { corpus } from './corpus';
+import { lsm } from './lsm';
 import { operator } from './operator';
 import { pd } from './pd';
+import { published } from './published';
 import { raftConfchange } from './raft/confchange';
 import { raftInteraction } from './raft/interaction';
 import { raftQuorum } from './raft/quorum';
@@ -18,4 +20,6 @@ export const suites: ReadonlyMap<string, Suite> = new Map([
   ['raft-quorum', raftQuorum],
   ['raft-confchange', raftConfchange],
   ['raft-tables', raftTables],
+  ['published', published],
+  ['lsm', lsm],
 ]);

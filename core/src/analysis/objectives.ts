@@ -10,6 +10,7 @@ import type { LevelResult, SimulateResult, SurviveResult } from '../report/resul
 import type { SizeResult } from '../report/size-result';
 import { failureStates } from '../report/state';
 import { simulating } from '../simulation/simulate';
+import { latencyVerdict } from '../sizing/latency-verdict';
 import { printShare } from '../units/print';
 import { withObjectives } from './simulate';
 
@@ -55,6 +56,17 @@ export function judgeHeadroom(plan: Plan, size: SizeResult, language: Language):
   const wanted = plan.objectives.headroom?.value.mid;
   if (use === undefined || wanted === undefined) return undefined;
   return { sentence: say(use > 1 ? said.notFree : said.free, language, { share: printShare(wanted) }) };
+}
+
+/** `objectives.p99`, by the physical profile: the other has no latency. */
+export function judgeP99(plan: Plan, size: SizeResult, language: Language): ObjectiveAnswer | undefined {
+  const wanted = plan.objectives.p99?.value;
+  if (wanted === undefined) return undefined;
+  const figure = (named: string) =>
+    size.figures.find(({ name }) => name === named || name === `${named}@physical`)?.derivation;
+  return {
+    sentence: render(latencyVerdict(wanted, figure('latency.p99'), figure('latency.cpuUse')), language),
+  };
 }
 
 /** `objectives.rto`: the slowest recovery from one failure of the level that must be survived, played as `simulate` does. */

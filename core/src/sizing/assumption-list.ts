@@ -4,6 +4,7 @@ import type { Sheet } from '../formula/sheet';
 import { type Message, message, type Template } from '../messages/message';
 import { printBytes, printNumber } from '../units/print';
 import { assumed } from './assumptions';
+import { computeNotes } from './compute-notes';
 import { hasTiFlashTables, isDisaggregated, type Subject } from './subject';
 import type { StoreDisks } from './usable';
 
@@ -48,7 +49,8 @@ export function assumptionsOf(
   add(isDisaggregated(cluster), assumed.disaggregated);
   const counted = shapes.tiflash.count > 0 && !isDisaggregated(cluster) && !hasTiFlashTables(plan);
   add(counted, assumed.tiflashTables);
-  add(plan?.objectives.p99 !== undefined, assumed.latency);
+  if (physical) said.push(...computeNotes(subject, sheet));
+  add(!physical && plan?.objectives.p99 !== undefined, assumed.noLatency);
   add(profile === 'textbook', assumed.slip);
   return said;
 }

@@ -85,9 +85,27 @@ as the topology has it.',
 topology.',
     'zh-cn': 'TiFlash 为存算分离架构：数据位于 S3；Write Node 与 Compute Node 数取自拓扑。',
   },
+  statements: {
+    en: 'Queries are assumed to cost what those of sysbench do. Yours may cost several times that: observed.qps, \
+tidbCpu and tikvCpu replace the model.',
+    'zh-cn':
+      '查询开销按 sysbench 估算，实际业务可能高出数倍：填写 observed.qps、tidbCpu 与 tikvCpu 后以实测为准。',
+  },
+  measuredCpu: {
+    en: 'By its measured CPU, {role} needs {measured} cores; the model gave {modelled}. The interval goes from \
+±{before} % to ±{after} %.',
+    'zh-cn':
+      '按实测 CPU，{role} 需要 {measured} 核，模型估算为 {modelled} 核。误差范围由 ±{before} % 变为 ±{after} %。',
+  },
   latency: {
-    en: 'objectives.p99 is not worked out here: the figures are for throughput and space. `check` compares it with the round trips.',
-    'zh-cn': '此处不计算 objectives.p99：结果只涉及吞吐与空间。`check` 会将其与网络往返延迟比较。',
+    en: 'The p99 is that of one statement on the nodes present, with leaders in every place, no lock conflicts and \
+no waiting for disks. If placement rules keep leaders near, set leader_trip and majority_trip under formulas.',
+    'zh-cn':
+      'p99 指现有节点上单条语句的延迟，假定 leader 分布在各处、无锁冲突、磁盘无排队。若放置规则使 leader 就近，请在 formulas 中设置 leader_trip 与 majority_trip。',
+  },
+  noLatency: {
+    en: 'The textbook profile has no latency: compare objectives.p99 with latency.p99@physical.',
+    'zh-cn': 'textbook 模型不含延迟：请将 objectives.p99 与 latency.p99@physical 比较。',
   },
   slip: {
     en: 'The capacity-planning text itself adds its example up to 66 cores and 312 GB. That is a slip: \

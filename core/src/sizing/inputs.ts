@@ -1,6 +1,7 @@
 /** What the formulas take from the topology and the plan. */
 import { isWithinZone } from '../cluster/level-names';
 import { advisedShapes, type SizedRole, shapeSource, sizedRoles } from '../facts/hardware';
+import { newestLts, parseVersion } from '../facts/versions';
 import type { Profile } from '../formula/catalogue';
 import { printFigure } from '../formula/derivation';
 import type { GivenValue } from '../formula/sheet';
@@ -10,6 +11,7 @@ import { assumed, sources } from './assumptions';
 import { failureInputs } from './failure-rate';
 import { type Inputs, value } from './given';
 import type { StatedShape } from './hardware';
+import { roundTripInputs } from './round-trips';
 import { storageInputs } from './storage-inputs';
 import type { Subject } from './subject';
 
@@ -26,6 +28,7 @@ export function inputsOf(subject: Subject, profile: Profile): Inputs {
       ...survival.given,
       ...storage.given,
       ...(line === undefined ? [] : [['machine_bandwidth', value(line, sources.plan)] as const]),
+      ...roundTripInputs(subject),
       ...priceInputs(subject),
       ...failureInputs(subject),
     ],
@@ -44,7 +47,9 @@ function clusterInputs({
   const { replication } = cluster;
   const headroom = plan?.objectives.headroom?.value;
   const written = replication.maxReplicas.origin === 'default' ? sources.pd : sources.topology;
+  const { major = 0 } = parseVersion(cluster.version.value) ?? parseVersion(newestLts) ?? {};
   return [
+    ['major_version', value(major, sources.topology)],
     ['replicas', value(replicas, written)],
     ['stores', value(stores, shapes.tikv.count > 0 ? sources.topology : sources.assumption)],
     ['tidb_servers', value(Math.max(1, shapes.tidb.count), sources.topology)],

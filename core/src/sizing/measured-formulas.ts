@@ -13,12 +13,16 @@ export function measuredCores(plan: Plan | undefined): Override[] {
   const { qps, tidbCpu, tikvCpu } = plan?.observed ?? {};
   const wanted = plan?.workload.qps;
   // Both loads are known, or the use is that of the planned load.
-  const times =
-    wanted === undefined || qps === undefined || qps.value.mid <= 0 ? 1 : wanted.value.mid / qps.value.mid;
+  const isScaled =
+    wanted !== undefined &&
+    qps !== undefined &&
+    qps.value.mid > 0 &&
+    (wanted.value.low !== qps.value.low || wanted.value.high !== qps.value.high);
+  const scale = isScaled ? ` * qps * 1 s / ${qps.value.mid} * load_error` : '';
   const cores = (role: 'tidb' | 'tikv', use: typeof tidbCpu, nodes: string): Override[] => {
     if (use === undefined) return [];
     const at = (end: keyof Interval) =>
-      `${use.value[end] * times} * ${nodes} * ${role}_node_cores / cpu_limit`;
+      `${use.value[end]} * ${nodes} * ${role}_node_cores / cpu_limit${scale}`;
     return [
       {
         name: `${role}_cores_needed`,

@@ -1,4 +1,4 @@
-/** Objectives of a plan that can be judged. The latency of queries cannot: nothing here plays a load. */
-export const judgedObjectives = ['survive', 'rto', 'rpo', 'headroom'] as const;
+/** Objectives of a plan that can be judged. */
+export const judgedObjectives = ['survive', 'rto', 'rpo', 'p99', 'headroom'] as const;
 
 export type JudgedObjective = (typeof judgedObjectives)[number];

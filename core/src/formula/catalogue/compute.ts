@@ -1,5 +1,10 @@
 /** Cores that the queries need. */
 import { assumed, derived, type Formula } from '../formula';
+import { latency } from './latency';
+import { statementCosts } from './statement-costs';
+
+/** The share of the cores to plan for. */
+export const cpuLimit = 0.8;
 
 export const compute: readonly Formula[] = [
   {
@@ -88,7 +93,7 @@ export const physicalCompute: readonly Formula[] = [
   {
     name: 'cpu_limit',
     unit: 'share',
-    expression: '80 %',
+    expression: `${100 * cpuLimit} %`,
     title: { en: 'CPU use to plan for', 'zh-cn': '规划的 CPU 使用率上限' },
     explanation: {
       en: 'Above it waiting times grow faster than the load.',
@@ -96,67 +101,8 @@ export const physicalCompute: readonly Formula[] = [
     },
     source: assumed,
   },
-  {
-    name: 'tidb_point_cost',
-    unit: 'us',
-    expression: { low: '190 us', mid: '204 us', high: '423 us' },
-    title: { en: 'TiDB’s CPU time of a point get', 'zh-cn': '点查的 TiDB CPU 时间' },
-    explanation: {
-      en: 'Measured behind TiProxy; the upper end follows from TiDB Cloud’s table.',
-      'zh-cn': '经 TiProxy 实测；上限由 TiDB Cloud 的规格表推得。',
-    },
-    source:
-      'TiDB documentation: tiproxy-performance-test (v8.0); TiDB Cloud, size-your-cluster (18,900 QPS on 8 \
-cores)',
-  },
-  {
-    name: 'tidb_range_cost',
-    unit: 'us',
-    expression: { low: '340 us', mid: '345 us', high: '423 us' },
-    title: { en: 'TiDB’s CPU time of a range scan', 'zh-cn': '范围扫描的 TiDB CPU 时间' },
-    explanation: { en: 'A hundred rows, as sysbench reads them.', 'zh-cn': 'sysbench 的百行范围读取。' },
-    source: 'TiDB documentation: tiproxy-performance-test (v8.0); TiDB Cloud, size-your-cluster',
-  },
-  {
-    name: 'tidb_read_cost',
-    unit: 'us',
-    expression: { low: '190 us', mid: '275 us', high: '423 us' },
-    title: { en: 'TiDB’s CPU time of a read', 'zh-cn': '读语句的 TiDB CPU 时间' },
-    explanation: {
-      en: 'Of unknown kind: between a point get and a range scan. The plan’s statements narrow it.',
-      'zh-cn': '类型未知：介于点查与范围扫描之间。可用规划文件的 statements 细化。',
-    },
-    source: 'TiDB documentation: tiproxy-performance-test (v8.0); TiDB Cloud, size-your-cluster',
-  },
-  {
-    name: 'tidb_write_cost',
-    unit: 'us',
-    expression: { low: '444 us', mid: '465 us', high: '480 us' },
-    title: { en: 'TiDB’s CPU time of a write', 'zh-cn': '写语句的 TiDB CPU 时间' },
-    explanation: { en: 'A row inserted, updated or deleted.', 'zh-cn': '插入、更新或删除一行。' },
-    source: 'TiDB documentation: tiproxy-performance-test (v8.0); TiDB Cloud, size-your-cluster',
-  },
-  {
-    name: 'tidb_cost',
-    unit: 'us',
-    expression:
-      'point_share * tidb_point_cost + range_share * tidb_range_cost + read_share * tidb_read_cost + \
-write_share * tidb_write_cost',
-    title: { en: 'TiDB’s CPU time of a query', 'zh-cn': '平均每查询的 TiDB CPU 时间' },
-    explanation: { en: 'The mix of the plan.', 'zh-cn': '按规划的语句比例。' },
-    source: derived,
-  },
-  {
-    name: 'tidb_cores_needed',
-    unit: 'cores',
-    expression: 'qps * tidb_cost / cpu_limit * 1 cores',
-    title: { en: 'Cores that TiDB needs', 'zh-cn': 'TiDB 所需核数' },
-    explanation: {
-      en: 'Queries times their CPU time, at the planned CPU use.',
-      'zh-cn': '查询数乘以 CPU 时间，按规划的使用率。',
-    },
-    source: derived,
-  },
+  ...statementCosts,
+  ...latency,
   {
     name: 'tidb_servers_for_load',
     unit: 'count',
@@ -177,46 +123,6 @@ write_share * tidb_write_cost',
     source: derived,
   },
   {
-    name: 'tikv_read_cost',
-    unit: 'us',
-    expression: { low: '44 us', mid: '150 us', high: '286 us' },
-    title: { en: 'TiKV’s CPU time of a read', 'zh-cn': '读语句的 TiKV CPU 时间' },
-    explanation: {
-      en: 'From a bank’s point gets (a fifth of TiDB’s) to TiDB Cloud’s table; the middle is an assumption.',
-      'zh-cn': '下限取自银行点查负载（约为 TiDB 的五分之一），上限取自 TiDB Cloud 规格表；中间值为假设。',
-    },
-    source:
-      'TiDB documentation: performance-tuning-practices; TiDB Cloud, size-your-cluster (28,000 QPS on 8 \
-cores)',
-  },
-  {
-    name: 'tikv_write_cost',
-    unit: 'us',
-    expression: { low: '450 us', mid: '552 us', high: '820 us' },
-    title: { en: 'TiKV’s CPU time of a write', 'zh-cn': '写语句的 TiKV CPU 时间' },
-    explanation: {
-      en: 'All three replicas together; the upper end is TPC-C, where TiKV takes 1.8 times TiDB’s CPU; the \
-lower is an assumption.',
-      'zh-cn': '三个副本合计；上限为 TPC-C（TiKV CPU 约为 TiDB 的 1.8 倍）；下限为假设。',
-    },
-    source:
-      'TiDB Cloud, size-your-cluster (14,500 QPS on 8 cores); TiDB documentation: \
-performance-tuning-practices',
-  },
-  {
-    name: 'tikv_cores_needed',
-    unit: 'cores',
-    expression:
-      'qps * ((point_share + range_share + read_share) * tikv_read_cost + write_share * tikv_write_cost) / \
-cpu_limit * 1 cores',
-    title: { en: 'Cores that TiKV needs', 'zh-cn': 'TiKV 所需核数' },
-    explanation: {
-      en: 'Queries times their CPU time, at the planned CPU use.',
-      'zh-cn': '查询数乘以 CPU 时间，按规划的使用率。',
-    },
-    source: derived,
-  },
-  {
     name: 'tikv_cpu_use',
     unit: 'share',
     expression: 'tikv_cores_needed / (stores * tikv_node_cores)',
@@ -230,7 +136,7 @@ cpu_limit * 1 cores',
   {
     name: 'tikv_hot_cores',
     unit: 'cores',
-    expression: 'qps * write_share * hot_share * tikv_write_cost / 2 / cpu_limit * 1 cores',
+    expression: 'qps * write_share * hot_share * tikv_write_cost * cpu_error / 2 / cpu_limit * 1 cores',
     title: { en: 'Cores for the Region that takes all inserts', 'zh-cn': '承受全部插入的 Region 所需核数' },
     explanation: {
       en: 'Rows with rising keys all go to the last Region. The store of its leader does about half of the work.',

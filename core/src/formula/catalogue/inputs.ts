@@ -36,6 +36,13 @@ const rows: readonly Input[] = [
     title: { en: 'Regions that tables and indexes need at least', 'zh-cn': '表和索引至少需要的 Region 数' },
   },
   { name: 'qps', unit: '/s', title: { en: 'Queries a second', 'zh-cn': '每秒查询数' } },
+  { name: 'major_version', unit: 'count', title: { en: 'Major version of TiDB', 'zh-cn': 'TiDB 主版本号' } },
+  { name: 'host_trip', unit: 'ms', title: { en: 'Round trip within a zone', 'zh-cn': '可用区内的往返延迟' } },
+  {
+    name: 'widest_trip',
+    unit: 'ms',
+    title: { en: 'Longest round trip between stores', 'zh-cn': 'TiKV 节点间最长的往返延迟' },
+  },
   { name: 'point_share', unit: 'share', title: { en: 'Share of point gets', 'zh-cn': '点查占比' } },
   { name: 'range_share', unit: 'share', title: { en: 'Share of range scans', 'zh-cn': '范围扫描占比' } },
   {

@@ -1,6 +1,7 @@
 import type { Analysis } from '#core/analysis/analyse';
 import {
   judgeHeadroom,
+  judgeP99,
   judgeRpo,
   judgeSurvive,
   judgingRto,
@@ -33,6 +34,7 @@ export function* plan(
   const [cluster] = subjectsOf(analysis, path);
   const own = cluster && analysis.plans.get(cluster);
   if (cluster === undefined || own === undefined) return undefined;
+  if (question === 'p99') return judgeP99(own, sizeDescribed(cluster, own, language), language);
   if (question === 'needs' || question === 'headroom') {
     const size = sizeDescribed(cluster, own, language);
     return question === 'needs'

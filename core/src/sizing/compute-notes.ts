@@ -1,0 +1,40 @@
+/** What `size` says of its model of CPU and latency, and of what measurements changed in it. */
+import { printFigure, printFigureInterval } from '../formula/derivation';
+import type { Sheet } from '../formula/sheet';
+import { type Message, message } from '../messages/message';
+import type { Interval } from '../units/quantity';
+import { assumed } from './assumptions';
+import { latencyVerdict } from './latency-verdict';
+import type { Subject } from './subject';
+
+/** `sheet`: of the physical profile. */
+export function computeNotes({ plan, workload }: Subject, sheet: Sheet): Message[] {
+  if (plan === undefined) return [];
+  const { tidbCpu, tikvCpu } = plan.observed;
+  const wanted = plan.objectives.p99?.value;
+  const notes: Message[] = [];
+  if (workload.knowsQueries && (tidbCpu === undefined || tikvCpu === undefined))
+    notes.push(message(assumed.statements));
+  if (tidbCpu !== undefined) notes.push(...correction(sheet, 'TiDB'));
+  if (tikvCpu !== undefined) notes.push(...correction(sheet, 'TiKV'));
+  if (wanted === undefined) return notes;
+  const use = workload.knowsQueries ? sheet.value('busiest_cpu_use') : undefined;
+  notes.push(latencyVerdict(wanted, sheet.value('query_p99'), use));
+  return use === undefined ? notes : [...notes, message(assumed.latency)];
+}
+
+function correction(sheet: Sheet, role: 'TiDB' | 'TiKV'): Message[] {
+  const modelled = sheet.value(`${role.toLowerCase()}_cores_modelled`);
+  const measured = sheet.value(`${role.toLowerCase()}_cores_needed`);
+  if (!modelled?.mid || !measured?.mid) return [];
+  const width = ({ low, mid, high }: Interval) => Math.round((50 * (high - low)) / mid);
+  return [
+    message(assumed.measuredCpu, {
+      role,
+      measured: printFigureInterval(measured, 'count'),
+      modelled: printFigure(modelled.mid, 'count'),
+      before: width(modelled),
+      after: width(measured),
+    }),
+  ];
+}

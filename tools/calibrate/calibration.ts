@@ -1,0 +1,28 @@
+/** All that `size` takes from the published runs. */
+import { band, errorsOf } from './errors';
+import { type HeldOut, kinds, ratioOf } from './held-out';
+import type { Run } from './points';
+import { Predictor } from './predictor';
+
+/** The coefficients, the 80 % bands of their errors as factors, the errors in percent with each report left out, and the reports. */
+export function calibrationOf(runs: readonly Run[], heldOut: readonly HeldOut[]) {
+  const predictor = new Predictor(runs);
+  const errors = Object.entries(kinds).map(([kind, is]) => [kind, errorsOf(heldOut.filter(is).map(ratioOf))]);
+  return {
+    coefficients: predictor.fit.coefficients,
+    cpuError: predictor.cpuError(),
+    latencyError: band(predictor.ratiosAbroad('p95')),
+    loadError: band(acrossLoads(runs)),
+    errors: Object.fromEntries(errors),
+    reports: [...new Set(runs.map(({ report }) => report))],
+  };
+}
+
+/** The CPU time of a query, by that of the same benchmark under another load. */
+function acrossLoads(runs: readonly Run[]): number[] {
+  return runs.flatMap((a) =>
+    runs.flatMap((b) =>
+      a.cpu && b.cpu && a.benchmark === b.benchmark && a.threads < b.threads ? [a.cpu / b.cpu] : [],
+    ),
+  );
+}

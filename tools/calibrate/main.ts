@@ -1,0 +1,42 @@
+/** `npm run calibrate -- DIR`: fits the model to DIR/points.json, and writes the coefficients, the runs and the plot. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { calibrationOf } from './calibration';
+import { holdOut, kinds } from './held-out';
+import { plot } from './plot';
+import { readPoints, runsOf } from './points';
+import { printRuns } from './run-table';
+
+const note =
+  "// Written by `npm run calibrate` from the benchmark reports in TiDB's documentation. Do not edit.";
+
+function calibrate([folder, ...surplus]: readonly string[]): void {
+  if (folder === undefined || surplus.length > 0) throw new Error('usage: npm run calibrate -- DIR');
+  const runs = runsOf(readPoints(readFileSync(join(folder, 'points.json'), 'utf8')));
+  const heldOut = holdOut(runs, runs);
+  const lacking = Object.entries(kinds).flatMap(([kind, is]) => (heldOut.some(is) ? [] : [kind]));
+  if (lacking.length > 0) throw new Error(`${folder} has no points of these kinds: ${lacking.join(', ')}`);
+  const short = (_: string, value: unknown) =>
+    typeof value === 'number' ? Number(value.toPrecision(3)) : value;
+  const data = JSON.stringify(calibrationOf(runs, heldOut), short, 2);
+  const units = '// tools/calibrate/model.ts and calibration.ts give the meanings and units.';
+  write(
+    'core/src/facts/generated/calibration.ts',
+    `${note}\n${units}\nexport const calibration = ${data} as const;\n`,
+  );
+  write('tools/calibrate/generated/runs.ts', `${note}\nexport const fittedRuns = \`${printRuns(runs)}\`;\n`);
+  write('docs/images/sizing-published.svg', plot(heldOut));
+}
+
+function write(path: string, text: string): void {
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, text);
+  process.stdout.write(`wrote ${path}\n`);
+}
+
+try {
+  calibrate(process.argv.slice(2));
+} catch (error) {
+  process.stderr.write(`calibrate: ${error instanceof Error ? error.message : error}\n`);
+  process.exitCode = 1;
+}

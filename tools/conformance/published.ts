@@ -1,0 +1,105 @@
+/** The model of CPU and latency against published measurements. Each report is judged by a fit to all others that are known. */
+import { cpuLimit } from '#core/formula/catalogue/compute';
+import { errorsOf } from '../calibrate/errors';
+import { fittedRuns } from '../calibrate/generated/runs';
+import { capacityRatio, type HeldOut, holdOut, kinds, ratioOf } from '../calibrate/held-out';
+import { type Point, readPoints, runsOf } from '../calibrate/points';
+import { parseRuns, printRun } from '../calibrate/run-table';
+import { lossProbability } from './published-loss';
+import type { Aim, Suite } from './suite';
+
+/** Absolute errors in percent. `beside` is quoted from the survey that gathered the reports, not computed here. */
+const aims = [
+  {
+    kind: 'seen',
+    name: 'throughput, known environment',
+    median: 6,
+    p90: 18,
+    beside: 'repeated runs 2.3 / 9.3 %, nearest neighbour 4.5 / 17.5 %, simple two-tier model 8 / 27 %',
+  },
+  { kind: 'unseen', name: 'throughput, new environment', median: 20, p90: 50 },
+  { kind: 'p95', name: 'p95', median: 10, p90: 28, beside: 'repeated runs 3.6 / 19.7 %' },
+  { kind: 'pointP95', name: 'p95 of point gets', median: 20, p90: 40 },
+  { kind: 'cpu', name: 'CPU time of a query', median: 10, p90: 20 },
+] as const;
+
+export const published: Suite = {
+  kind: 'aims',
+  endings: ['.json'],
+  run: (files) => {
+    const points = files.flatMap(({ text }) => readPoints(text));
+    const losses = points.filter(({ group }) => group === 'durability');
+    const runs = runsOf(points);
+    const known = new Map([...parseRuns(fittedRuns), ...runs].map((run) => [printRun(run), run]));
+    const heldOut = holdOut(runs, [...known.values()]);
+    const peaks = heldOut.filter(kinds.peak).map(capacityRatio);
+    const held = heldOut.filter(
+      ({ predicted: { low, high }, measured }) => low <= measured && measured <= high,
+    );
+    return [
+      ...shareAim('points predicted', runs.length + losses.length, points.length, 100, 100),
+      ...aims.flatMap((aim) => errorAim(aim, heldOut.filter(kinds[aim.kind]))),
+      ...lossAim(losses),
+      ...shareAim('figures within the 80 % interval', held.length, heldOut.length, 70, 90),
+      ...shareAim(
+        'peaks below the load that size allows',
+        peaks.filter((ratio) => ratio * cpuLimit > 1).length,
+        peaks.length,
+        0,
+        10,
+      ).map((aim) => ({ ...aim, got: `${aim.got}; its capacity errs by ${printErrors(peaks)}` })),
+    ];
+  },
+};
+
+function errorAim(aim: (typeof aims)[number], judged: readonly HeldOut[]): Aim[] {
+  if (judged.length === 0) return [];
+  const ours = judged.map(ratioOf);
+  const nearest = judged.flatMap(({ neighbour, measured }) =>
+    neighbour === undefined ? [] : [neighbour / measured],
+  );
+  const { median, p90 } = errorsOf(ours);
+  const beside = 'beside' in aim ? `; quoted for comparison: ${aim.beside}` : '';
+  return [
+    {
+      name: `${aim.name} (median / 90th percentile)`,
+      wanted: `${aim.median} / ${aim.p90} %`,
+      got: `${printErrors(ours)}; nearest neighbour ${printErrors(nearest)}${beside}`,
+      ok: median <= aim.median && p90 <= aim.p90,
+    },
+  ];
+}
+
+function printErrors(ratios: readonly number[]): string {
+  const { points, median, p90 } = errorsOf(ratios);
+  return points === 0 ? 'none' : `${median.toFixed(1)} / ${p90.toFixed(1)} % on ${points} points`;
+}
+
+function lossAim(points: readonly Point[]): Aim[] {
+  const errors = points.flatMap(({ inputs, predict = [] }) =>
+    predict.map(
+      ({ value }) => (100 * Math.abs(lossProbability(inputs) - value)) / Math.max(value, Number.MIN_VALUE),
+    ),
+  );
+  const worst = Math.max(...errors);
+  const got = `${worst.toFixed(2)} % on ${errors.length} points`;
+  return errors.length === 0
+    ? []
+    : [{ name: 'loss probability (largest error)', wanted: '1 %', got, ok: worst <= 1 }];
+}
+
+/** `least` and `most` in percent. */
+function shareAim(name: string, some: number, all: number, least: number, most: number): Aim[] {
+  const share = (100 * some) / all;
+  const wanted = least === most ? `${most} %` : `${least}–${most} %`;
+  return all === 0
+    ? []
+    : [
+        {
+          name,
+          wanted,
+          got: `${share.toFixed(1)} % (${some} of ${all})`,
+          ok: least <= share && share <= most,
+        },
+      ];
+}
