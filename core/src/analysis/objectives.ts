@@ -65,7 +65,10 @@ export function judgeP99(plan: Plan, size: SizeResult, language: Language): Obje
   const figure = (named: string) =>
     size.figures.find(({ name }) => name === named || name === `${named}@physical`)?.derivation;
   return {
-    sentence: render(latencyVerdict(wanted, figure('latency.p99'), figure('latency.cpuUse')), language),
+    sentence: render(
+      latencyVerdict(wanted, figure('latency.p99'), figure('latency.cpuUse'), size.uses),
+      language,
+    ),
   };
 }
 

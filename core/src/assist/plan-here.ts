@@ -51,10 +51,6 @@ const said = {
   here: { en: 'Here: {what}.', 'zh-cn': '在此集群中：{what}。' },
   host: { en: 'Runs {what}.', 'zh-cn': '运行 {what}。' },
   assumed: { en: 'Assumed, since no file says it:', 'zh-cn': '以下内容文件中未说明，按假设处理：' },
-  latency: {
-    en: 'Compared with the round trips between the copies, and no more: the figures are of throughput and space.',
-    'zh-cn': '只与副本之间的往返延迟比较：结果只涉及吞吐与空间。',
-  },
 } satisfies Readonly<Record<string, Template>>;
 
 /** Paragraphs on a key of the plan of this cluster. `key`: `hosts.*`; `name`: the key as it stands there. */
@@ -71,7 +67,6 @@ export function planHere(
       .map(({ role, id }) => `${role} ${id}`);
     return here.length === 0 ? [] : [say(said.host, here.join(', '))];
   }
-  if (key === 'objectives.p99') return [say(said.latency)];
   if (key === 'workload') {
     return size.assumptions.length === 0
       ? []

@@ -5,10 +5,13 @@ import { type Message, message } from '../messages/message';
 import type { Interval } from '../units/quantity';
 import { assumed } from './assumptions';
 import { latencyVerdict } from './latency-verdict';
+import { loadOf } from './load';
 import type { Subject } from './subject';
+import { usesOf } from './uses';
 
 /** `sheet`: of the physical profile. */
-export function computeNotes({ plan, workload }: Subject, sheet: Sheet): Message[] {
+export function computeNotes(subject: Subject, sheet: Sheet): Message[] {
+  const { plan, workload } = subject;
   if (plan === undefined) return [];
   const { tidbCpu, tikvCpu } = plan.observed;
   const wanted = plan.objectives.p99?.value;
@@ -19,7 +22,8 @@ export function computeNotes({ plan, workload }: Subject, sheet: Sheet): Message
   if (tikvCpu !== undefined) notes.push(...correction(sheet, 'TiKV'));
   if (wanted === undefined) return notes;
   const use = workload.knowsQueries ? sheet.value('busiest_cpu_use') : undefined;
-  notes.push(latencyVerdict(wanted, sheet.value('query_p99'), use));
+  const uses = usesOf(subject, sheet, loadOf(subject, sheet), 0);
+  notes.push(latencyVerdict(wanted, sheet.value('query_p99'), use, uses));
   return use === undefined ? notes : [...notes, message(assumed.latency)];
 }
 

@@ -1,6 +1,8 @@
 /** The modelled latency against `objectives.p99`, in the same words for `size` and the lens. */
 import { printFigure, printFigureInterval } from '../formula/derivation';
 import { type Message, message, type Template } from '../messages/message';
+import type { Resource } from '../report/resource';
+import type { Use } from '../report/size-result';
 import type { Interval } from '../units/quantity';
 
 const said = {
@@ -8,8 +10,8 @@ const said = {
   missed: { en: '✕ p99 of about {got}, wanted {wanted}', 'zh-cn': '✕ p99 约为 {got}，目标为 {wanted}' },
   open: { en: '? p99 of about {got} may miss {wanted}', 'zh-cn': '? p99 约为 {got}，不一定能达到 {wanted}' },
   overloaded: {
-    en: '✕ no p99 of {wanted}: the CPUs cannot carry the load',
-    'zh-cn': '✕ p99 无法达到 {wanted}：现有 CPU 承载不了该负载',
+    en: '✕ no p99 of {wanted}: the nodes cannot carry the load',
+    'zh-cn': '✕ p99 无法达到 {wanted}：现有节点承载不了该负载',
   },
   nearlyFull: {
     en: '? p99 may miss {wanted}: the CPUs may be full',
@@ -18,14 +20,19 @@ const said = {
   unknown: { en: '? p99 is not known without workload.qps', 'zh-cn': '? 未给出 workload.qps，无法估算 p99' },
 } satisfies Readonly<Record<string, Template>>;
 
+/** What queries wait for. */
+const queued: readonly Resource[] = ['cpu', 'iops', 'disk-bandwidth', 'network', 'timestamps'];
+
 /** Times in ms; `use`: of the busiest CPUs, as a share. Met or missed only if the whole interval is. */
 export function latencyVerdict(
   wanted: Interval,
   p99: Interval | undefined,
   use: Interval | undefined,
+  uses: readonly Use[],
 ): Message {
   const args = { wanted: printFigure(wanted.mid, 'ms') };
-  if (use !== undefined && use.mid >= 1) return message(said.overloaded, args);
+  const isFull = uses.some((one) => one.use >= 1 && queued.includes(one.resource));
+  if (isFull || (use?.mid ?? 0) >= 1) return message(said.overloaded, args);
   if (p99 === undefined || use === undefined) return message(said.unknown);
   const told = { ...args, got: printFigureInterval(p99, 'ms') };
   if (p99.low > wanted.high) return message(said.missed, told);

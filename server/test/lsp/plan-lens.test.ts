@@ -57,6 +57,7 @@ describe('language server: the lenses of a plan', () => {
       'workload: ✕ Order 153 more TiKV, 159 in all (120 to 279), with 16 cores, 64 GB, 1 TB: disk space decides, too little now; Order 33 more TiDB, 35 in all (14 to 69), with 16 cores, 48 GB: CPU decides, too little now',
       'objectives: ? whether a zone may fail is not known',
       'objectives: ✓ loses no writes',
+      'objectives: ✕ no p99 of 5 ms: the nodes cannot carry the load',
       'objectives: ✕ less than 20 % of the disks stays free',
     ]);
     assert.deepEqual(await lenses(open('workload:\nobjectives: { survive: rack }\n', healthy)), [
@@ -131,7 +132,7 @@ describe('language server: the lenses of a plan', () => {
       ['data:', /^Here: 1\.5 TB in all copies, 733 GB \(.*\) on the disks, 122 GB \(.*\) on each TiKV/],
       ['qps:', /^Here: needs 2 TiDB, 11 % \(.*\) of what the TiDB servers carry/],
       ['survive', /^✓ any one host may fail$/],
-      ['p99', /^Compared with the round trips/],
+      ['p99', /^✕ p99 of about .*, wanted 5 ms$/],
       ['10.1.1.1', /^Runs pd 10\.1\.1\.1:2379\.$/],
       ['workload', /^Assumed, since no file says it:\n- (.*\n)*- Headroom of 20 % is assumed\./],
     ];

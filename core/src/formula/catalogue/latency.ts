@@ -42,7 +42,8 @@ export const latency: readonly Formula[] = [
   {
     name: 'queue_length',
     unit: 'factor',
-    expression: `min(busiest_cpu_use, 1) / (1 + ${c.batching} - min(busiest_cpu_use, 1))`,
+    // Dividing by zero leaves an overloaded cluster without a latency.
+    expression: `busiest_cpu_use / (busiest_cpu_use < 1 ? 1 + ${c.batching} - busiest_cpu_use : 0)`,
     title: { en: 'Queue before the CPUs', 'zh-cn': 'CPU 排队长度' },
     explanation: {
       en: 'It holds up to full use. Beyond that, queues grow without end.',

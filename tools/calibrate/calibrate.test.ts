@@ -1,0 +1,31 @@
+import { strict as assert } from 'node:assert';
+import { calibration } from '#core/facts/generated/calibration';
+import { fitTo } from './fit';
+import { fittedRuns } from './generated/runs';
+import { holdOut } from './held-out';
+import type { Run } from './points';
+import { parseRuns } from './run-table';
+
+const runs = parseRuns(fittedRuns);
+
+describe('calibration', () => {
+  it('ships the coefficients that the runs give', () => {
+    const fitted = Object.entries(fitTo(runs).coefficients).map(([name, value]) => [
+      name,
+      Number(value.toPrecision(3)),
+    ]);
+    assert.deepEqual(Object.fromEntries(fitted), calibration.coefficients);
+  });
+
+  it('predicts a report the same, whatever it measured', () => {
+    const tpcc = runs.filter(({ benchmark }) => benchmark === 'tpcc');
+    const isJudged = ({ report }: Run) => report === tpcc[0]?.report;
+    const predicted = (all: Run[]) =>
+      holdOut(all.filter(isJudged), all).map((one) => [one.predicted, one.neighbour]);
+    assert.notDeepEqual(predicted(tpcc), []);
+    assert.deepEqual(
+      predicted(tpcc.map((run) => (isJudged(run) ? { ...run, throughput: 1 } : run))),
+      predicted(tpcc),
+    );
+  });
+});

@@ -1,0 +1,85 @@
+import { strict as assert } from 'node:assert';
+import { size } from '#core/analysis/size';
+import { calibration } from '#core/facts/generated/calibration';
+import { general, modelOf } from './model';
+
+const topology = `server_configs: { pd: { replication.location-labels: [zone] } }
+pd_servers: [{ host: 10.0.2.1 }]
+tidb_servers: [{ host: 10.0.3.1 }, { host: 10.0.3.2 }]
+tikv_servers:
+${[1, 2, 3].map((n) => `  - { host: 10.0.1.${n}, config: { server.labels: { zone: z${n} } } }`).join('\n')}`;
+
+function sized(plan: string) {
+  const files = [
+    { path: 'a.yaml', text: topology },
+    { path: 'a.plan.yaml', text: `${plan}\nhardware: { default: { cpu: 16 } }` },
+  ];
+  const answer = size(files, { language: 'en' });
+  assert.ok(answer.ok);
+  const { figures, assumptions } = answer.result;
+  return {
+    said: assumptions.join('\n'),
+    figure: (named: string) => figures.find(({ name }) => name === named)?.value ?? Number.NaN,
+  };
+}
+
+describe('CPU in size', () => {
+  const rows = [
+    ['point_select', 'v8.5.0', 1, 'pointGet: 100 %', ''],
+    ['write_only', 'v4.0.0', 6, 'write: 100 %', ''],
+    ['read_write', 'v5.4.0', 20, 'pointGet: 50 %, rangeScan: 20 %, write: 30 %', ''],
+    ['update_index', 'v8.5.0', 1, 'write: 100 %', 'formulas: { keys_per_write: 3, commits_per_write: 1 }'],
+  ] as const;
+  for (const [benchmark, version, queries, statements, more] of rows) {
+    it(`is full at the capacity of the calibrated model: ${benchmark}`, () => {
+      const cluster = {
+        environment: '',
+        threads: 1,
+        tidbNodes: 2,
+        tidbCores: 16,
+        tikvNodes: 3,
+        tikvCores: 16,
+      };
+      const { capacity } = modelOf({ ...cluster, benchmark, version })(calibration.coefficients, general);
+      const qps = Math.round((capacity * queries) / calibration.cpuError.mid);
+      const { figure } = sized(
+        `version: ${version}\nworkload: { qps: ${qps}, statements: { ${statements} } }\n${more}`,
+      );
+      assert.equal(figure('latency.cpuUse').toFixed(3), '1.000');
+    });
+  }
+
+  it('follows a measurement, and says how the interval shrinks', () => {
+    // 20 % of 32 cores, twice the load, at 80 % use.
+    const { said } = sized('workload: { qps: 20000 }\nobserved: { qps: 10000, tidbCpu: 20 % }');
+    assert.match(said, /TiDB needs 16 \(.*\) cores.* from ±\d\d % to ±\d %/);
+  });
+});
+
+describe('latency in size', () => {
+  const rows = [
+    ['qps: 4000', 'zone: 1 ms', '100 ms', /^✓ p99/m],
+    ['qps: 4000', 'zone: 1 ms', '14 ms', /^\? p99 of about/m],
+    ['qps: 4000', 'zone: 3 ms', '2 ms', /^✕ p99/m],
+    ['qps: 4000', 'zone: 30 ms', '100 ms', /^✕ p99/m],
+    ['qps: 4000, reads: 100 %', 'zone: 30 ms', '100 ms', /^✓ p99/m],
+    ['qps: 62000', 'zone: 1 ms', '1 s', /the CPUs may be full/],
+    ['qps: 400000', 'zone: 1 ms', '1 s', /cannot carry the load/],
+    ['qps: 4000', 'bandwidth: 1 Mbit/s', '1 s', /cannot carry the load/],
+    ['data: 1 TB', 'zone: 1 ms', '1 s', /not known without workload.qps/],
+  ] as const;
+  for (const [workload, network, p99, verdict] of rows) {
+    it(`judges ${p99} with ${workload} and ${network}`, () => {
+      assert.match(
+        sized(`workload: { ${workload} }\nnetwork: { ${network} }\nobjectives: { p99: ${p99} }`).said,
+        verdict,
+      );
+    });
+  }
+
+  it('grows with the load, and has no value once the CPUs are full', () => {
+    const at = (qps: number) => sized(`workload: { qps: ${qps} }`).figure('latency.p99');
+    assert.ok(at(1000) < at(30_000));
+    assert.equal(at(400_000), Number.NaN);
+  });
+});
