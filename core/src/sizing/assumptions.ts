@@ -86,10 +86,10 @@ topology.',
     'zh-cn': 'TiFlash 为存算分离架构：数据位于 S3；Write Node 与 Compute Node 数取自拓扑。',
   },
   statements: {
-    en: 'Queries are assumed to cost what those of sysbench do. Yours may cost several times that: observed.qps, \
-tidbCpu and tikvCpu replace the model.',
+    en: 'Queries are assumed to cost what those of sysbench do, with six writes to a transaction. Writes in autocommit \
+and complex queries may cost several times that: observed.qps, tidbCpu and tikvCpu replace the model.',
     'zh-cn':
-      '查询开销按 sysbench 估算，实际业务可能高出数倍：填写 observed.qps、tidbCpu 与 tikvCpu 后以实测为准。',
+      '查询开销按 sysbench 估算，每个事务六条写语句。自动提交的写入与复杂查询可能高出数倍：填写 observed.qps、tidbCpu 与 tikvCpu 后以实测为准。',
   },
   measuredCpu: {
     en: 'By its measured CPU, {role} needs {measured} cores; the model gave {modelled}. The interval goes from \

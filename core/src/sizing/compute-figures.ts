@@ -8,7 +8,7 @@ export const computeFigures: readonly FigureRow[] = [
   { name: 'tidb.coresNeeded', formula: 'tidb_cores_needed', scope: 'cluster', needs: 'queries' },
   { name: 'tikv.coresNeeded', formula: 'tikv_cores_needed', scope: 'cluster', needs: 'queries' },
   { name: 'latency.cpuUse', formula: 'busiest_cpu_use', scope: 'cluster', needs: 'queries' },
-  { name: 'latency.readP99', formula: 'read_p99', scope: 'cluster', needs: 'queries' },
-  { name: 'latency.writeP99', formula: 'write_p99', scope: 'cluster', needs: 'queries' },
-  { name: 'latency.p99', formula: 'query_p99', scope: 'cluster', needs: 'queries' },
+  { name: 'latency.readP99', formula: 'read_latency', scope: 'cluster', needs: 'queries' },
+  { name: 'latency.writeP99', formula: 'write_latency', scope: 'cluster', needs: 'queries' },
+  { name: 'latency.p99', formula: 'query_latency', scope: 'cluster', needs: 'queries' },
 ];

@@ -23,7 +23,7 @@ export function computeNotes(subject: Subject, sheet: Sheet): Message[] {
   if (wanted === undefined) return notes;
   const use = workload.knowsQueries ? sheet.value('busiest_cpu_use') : undefined;
   const uses = usesOf(subject, sheet, loadOf(subject, sheet), 0);
-  notes.push(latencyVerdict(wanted, sheet.value('query_p99'), use, uses));
+  notes.push(latencyVerdict(wanted, sheet.value('query_latency'), use, uses));
   return use === undefined ? notes : [...notes, message(assumed.latency)];
 }
 

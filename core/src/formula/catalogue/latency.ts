@@ -23,7 +23,8 @@ export const latency: readonly Formula[] = [
   {
     name: 'tail_factor',
     unit: 'factor',
-    expression: `(1 + ${c.tail}) ^ (2.326 / 1.645) * release_factor * latency_error`,
+    // The 99th and 95th percentiles of the standard normal distribution.
+    expression: `${((1 + c.tail) ** (2.326 / 1.645)).toFixed(2)} * release_factor * latency_error`,
     title: { en: 'From the mean to the 99th percentile', 'zh-cn': 'p99 与平均值之比' },
     explanation: {
       en: 'The reports give the 95th percentile. A log-normal tail is assumed beyond it.',
@@ -85,7 +86,7 @@ export const latency: readonly Formula[] = [
     source: breakdown,
   },
   {
-    name: 'read_p99',
+    name: 'read_latency',
     unit: 'ms',
     expression: `host_trip + leader_trip + (range_share + read_share > 0.01 ? leader_trip : 0 ms) + \
 (range_share + read_share > 0.01 ? range_time * scan_factor : point_time) * (1 + ${c.readQueueing} * queue_length) * tail_factor`,
@@ -97,7 +98,7 @@ export const latency: readonly Formula[] = [
     source: breakdown,
   },
   {
-    name: 'write_p99',
+    name: 'write_latency',
     unit: 'ms',
     expression: `host_trip + 3 * leader_trip + commit_phases * (leader_trip + majority_trip) + \
 (commit_time + key_time * keys_per_write / commits_per_write) * (1 + ${c.writeQueueing} * queue_length) * tail_factor`,
@@ -109,9 +110,9 @@ export const latency: readonly Formula[] = [
     source: breakdown,
   },
   {
-    name: 'query_p99',
+    name: 'query_latency',
     unit: 'ms',
-    expression: 'write_share > 0.01 ? max(read_p99, write_p99) : read_p99',
+    expression: 'write_share > 0.01 ? max(read_latency, write_latency) : read_latency',
     title: { en: 'Latency of 99 % of the queries', 'zh-cn': '查询的 p99 延迟' },
     explanation: {
       en: 'That of the slowest class with more than 1 % of the queries.',
