@@ -18,11 +18,11 @@ export function measuredCores(plan: Plan | undefined): Override[] {
     qps !== undefined &&
     qps.value.mid > 0 &&
     (wanted.value.low !== qps.value.low || wanted.value.high !== qps.value.high);
-  const scale = isScaled ? ` * qps * 1 s / ${qps.value.mid} * load_error` : '';
+  const scale = (role: string) => (isScaled ? ` * qps * 1 s / ${qps.value.mid} * ${role}_load_error` : '');
   const cores = (role: 'tidb' | 'tikv', use: typeof tidbCpu, nodes: string): Override[] => {
     if (use === undefined) return [];
     const at = (end: keyof Interval) =>
-      `${use.value[end]} * ${nodes} * ${role}_node_cores / cpu_limit${scale}`;
+      `${use.value[end]} * ${nodes} * ${role}_node_cores / cpu_limit${scale(role)}`;
     return [
       {
         name: `${role}_cores_needed`,

@@ -136,7 +136,7 @@ export const physicalCompute: readonly Formula[] = [
   {
     name: 'tikv_hot_cores',
     unit: 'cores',
-    expression: 'qps * write_share * hot_share * tikv_write_cost * cpu_error / 2 / cpu_limit * 1 cores',
+    expression: 'qps * write_share * hot_share * tikv_write_cost * tikv_cpu_error / 2 / cpu_limit * 1 cores',
     title: { en: 'Cores for the Region that takes all inserts', 'zh-cn': '承受全部插入的 Region 所需核数' },
     explanation: {
       en: 'Rows with rising keys all go to the last Region. The store of its leader does about half of the work.',

@@ -6,24 +6,6 @@ import { fitted, fittedError, fittedSource } from './fitted';
 const c = calibration.coefficients;
 
 export const statementCosts: readonly Formula[] = [
-  fittedError(
-    'cpu_error',
-    calibration.cpuError,
-    { en: 'Error of the CPU model', 'zh-cn': 'CPU 模型的误差' },
-    {
-      en: 'On machines that the fit has not seen. The middle is cautious: nine of ten published clusters carry the load that it allows.',
-      'zh-cn': '在未参与拟合的机器上测得。中间值偏保守：九成公开集群能承载按此算出的负载。',
-    },
-  ),
-  fittedError(
-    'load_error',
-    calibration.loadError,
-    { en: 'Error of measured CPU at another load', 'zh-cn': '实测 CPU 换算到其他负载的误差' },
-    {
-      en: 'The CPU time of a query changes a little with the load.',
-      'zh-cn': '单个查询的 CPU 时间随负载略有变化。',
-    },
-  ),
   {
     name: 'release_factor',
     unit: 'factor',
@@ -76,9 +58,38 @@ export const statementCosts: readonly Formula[] = [
     explanation: { en: '1 in autocommit.', 'zh-cn': '自动提交时为 1。' },
     source: 'sysbench: oltp_write_only',
   },
+  ...errorsOf('tidb', 'TiDB'),
+  ...errorsOf('tikv', 'TiKV'),
   ...costsOf('tidb', 'TiDB'),
   ...costsOf('tikv', 'TiKV'),
 ];
+
+/** Each component has its own: a measurement of one settles nothing of the other. */
+function errorsOf(role: 'tidb' | 'tikv', name: string): Formula[] {
+  return [
+    fittedError(
+      `${role}_cpu_error`,
+      calibration.cpuError,
+      { en: `Error of the model of ${name}’s CPU`, 'zh-cn': `${name} CPU 模型的误差` },
+      {
+        en: 'On machines that the fit has not seen. The middle is cautious: nine of ten published clusters carry the load that it allows.',
+        'zh-cn': '在未参与拟合的机器上测得。中间值偏保守：九成公开集群能承载按此算出的负载。',
+      },
+    ),
+    fittedError(
+      `${role}_load_error`,
+      calibration.loadError,
+      {
+        en: `Error of ${name}’s measured CPU at another load`,
+        'zh-cn': `${name} 实测 CPU 换算到其他负载的误差`,
+      },
+      {
+        en: 'The CPU time of a query changes a little with the load.',
+        'zh-cn': '单个查询的 CPU 时间随负载略有变化。',
+      },
+    ),
+  ];
+}
 
 function costsOf(role: 'tidb' | 'tikv', name: string): Formula[] {
   const title = (en: string, zh: string) => ({
@@ -116,7 +127,7 @@ function costsOf(role: 'tidb' | 'tikv', name: string): Formula[] {
       unit: 'us',
       expression: `((point_share * ${role}_point_cost + range_share * ${role}_range_cost * scan_factor + \
 read_share * ${role}_read_cost) * mix_factor + write_share * ${role}_write_cost) * \
-(1 + ${c.idleCores} cores / ${role}_node_cores) * release_factor * cpu_error`,
+(1 + ${c.idleCores} cores / ${role}_node_cores) * release_factor * ${role}_cpu_error`,
       title: title('a query', '平均每查询'),
       explanation: {
         en: 'The mix of the plan. Small nodes get less done with each core.',
