@@ -5,9 +5,10 @@ import { failures } from './catalogue/failures';
 import { inputs } from './catalogue/inputs';
 import { memory, memoryInputs } from './catalogue/memory';
 import { nodes } from './catalogue/nodes';
-import { regions } from './catalogue/regions';
-import { physicalStorage, storage, textbookStorage } from './catalogue/storage';
-import { traffic } from './catalogue/traffic';
+import { regionInputs, regions } from './catalogue/regions';
+import { engineInputs, physicalStorage, storage, textbookStorage } from './catalogue/storage';
+import { tiflash, tiflashInputs } from './catalogue/tiflash';
+import { traffic, trafficInputs } from './catalogue/traffic';
 import type { Formula, Input } from './formula';
 
 /** The factors of TiDB's capacity-planning text, or what the engines are known to do. */
@@ -15,7 +16,17 @@ export type Profile = 'textbook' | 'physical';
 
 export const profiles: readonly Profile[] = ['textbook', 'physical'];
 
-const shared = [...storage, ...regions, ...compute, ...nodes, ...traffic, ...cost, ...failures, ...memory];
+const shared = [
+  ...storage,
+  ...regions,
+  ...compute,
+  ...nodes,
+  ...traffic,
+  ...cost,
+  ...failures,
+  ...memory,
+  ...tiflash,
+];
 
 export const formulasOf: Readonly<Record<Profile, readonly Formula[]>> = {
   textbook: [...shared, ...textbookStorage, ...textbookCompute],
@@ -24,7 +35,9 @@ export const formulasOf: Readonly<Record<Profile, readonly Formula[]>> = {
 
 export const allInputs: ReadonlyMap<string, Input> = new Map([
   ...inputs,
-  ...memoryInputs.map((input) => [input.name, input] as const),
+  ...[...memoryInputs, ...engineInputs, ...regionInputs, ...trafficInputs, ...tiflashInputs].map(
+    (input) => [input.name, input] as const,
+  ),
 ]);
 
 /** The names that a plan may override, those of both profiles. */

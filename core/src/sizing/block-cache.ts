@@ -13,6 +13,8 @@ export interface BlockCache {
   readonly configuredBytes?: number;
   /** What the process sees: the machine's memory, or its own limit. */
   readonly memoryBytes?: number;
+  /** With the engine `partitioned-raft-kv`, which takes a smaller share. */
+  readonly isPartitioned?: boolean;
 }
 
 export interface MachineCaches {
@@ -25,6 +27,7 @@ export interface MachineCaches {
 /** The TiKV instances by machine; on Kubernetes each Pod is a machine of its own. */
 export const machineCaches = remembered((cluster: Cluster): readonly MachineCaches[] => {
   const shared = configured(sharedConfig(cluster, 'tikv'));
+  const sharedEngine = engineIn(sharedConfig(cluster, 'tikv'));
   const byMachine = new Map<string, BlockCache[]>();
   for (const instance of cluster.instances) {
     if (instance.role !== 'tikv') continue;
@@ -35,6 +38,7 @@ export const machineCaches = remembered((cluster: Cluster): readonly MachineCach
     byMachine.set(machine, list);
     list.push({
       instance,
+      isPartitioned: (engineIn(asMap(instance.config)) ?? sharedEngine) === 'partitioned-raft-kv',
       ...(configuredBytes === undefined ? {} : { configuredBytes }),
       ...(memoryBytes === undefined ? {} : { memoryBytes }),
     });
@@ -46,6 +50,10 @@ export const machineCaches = remembered((cluster: Cluster): readonly MachineCach
     return { machine, caches, ...(memoryBytes === undefined ? {} : { memoryBytes }) };
   });
 });
+
+function engineIn(map: MapNode | undefined): string | undefined {
+  return asScalar(findPath(map, 'storage.engine')?.value)?.text;
+}
 
 function configured(map: MapNode | undefined): number | undefined {
   const scalar = asScalar(findPath(map, 'storage.block-cache.capacity')?.value);

@@ -53,7 +53,7 @@ export function bottleneckOf([first]: readonly Use[], language: Language): Bottl
 }
 
 function figureOf(scope: string, resource: Resource): string {
-  if (resource === 'memory' && scope.startsWith('machine=')) return 'memory.blockCacheUse';
+  if (resource === 'memory' && scope.startsWith('machine=')) return 'memory.machineUse';
   const component = scopeName(scope) === scope ? 'tikv' : scope;
   return figures[`${component} ${resource}`] ?? `${component}.count`;
 }

@@ -10,11 +10,15 @@ export const memoryFormulas: readonly Formula[] = formulasOf.physical.filter(({ 
 
 const share = new Sheet(memoryFormulas, allInputs, new Map()).value('block_cache_share')?.mid ?? 0;
 
+/** Source: TiKV, RAFTSTORE_V2_BLOCK_CACHE_RATE. */
+export const partitionedShare = 0.3;
+
 /** What a TiKV takes: as it is set, else its share of the memory that it sees. */
 export function cacheBytes({
   configuredBytes,
   memoryBytes,
-}: Pick<BlockCache, 'configuredBytes' | 'memoryBytes'>): number | undefined {
+  isPartitioned,
+}: Omit<BlockCache, 'instance'>): number | undefined {
   if (configuredBytes !== undefined || memoryBytes === undefined) return configuredBytes;
-  return share * memoryBytes;
+  return (isPartitioned === true ? partitionedShare : share) * memoryBytes;
 }

@@ -8,7 +8,7 @@ import { printBytes } from '../units/print';
 import { exactly } from '../units/quantity';
 import { assumed, sources } from './assumptions';
 import type { BlockCache, MachineCaches } from './block-cache';
-import { memoryFormulas } from './cache-bytes';
+import { memoryFormulas, partitionedShare } from './cache-bytes';
 import { computed, figure, type Teller } from './teller';
 
 const titles = {
@@ -24,7 +24,7 @@ const titles = {
 export function cacheFigures(teller: Teller, machines: readonly MachineCaches[]): Figure[] {
   const known = new Map<string, Derivation | undefined>();
   const derivationOf = (cache: BlockCache) => {
-    const kind = `${cache.configuredBytes} ${cache.memoryBytes} ${cache.instance.resources.memoryBytes?.origin}`;
+    const kind = `${cache.configuredBytes} ${cache.memoryBytes} ${cache.isPartitioned} ${cache.instance.resources.memoryBytes?.origin}`;
     if (!known.has(kind)) known.set(kind, cacheDerivation(teller, cache));
     return known.get(kind);
   };
@@ -49,7 +49,7 @@ export function cacheFigures(teller: Teller, machines: readonly MachineCaches[])
 
 function cacheDerivation(
   teller: Teller,
-  { configuredBytes, memoryBytes, instance }: BlockCache,
+  { configuredBytes, memoryBytes, instance, isPartitioned }: BlockCache,
 ): Derivation | undefined {
   if (configuredBytes !== undefined) {
     const value = exactly(configuredBytes);
@@ -59,7 +59,15 @@ function cacheDerivation(
   const planned = instance.resources.memoryBytes?.origin === 'plan';
   const source = planned ? sources.plan : sources.topology;
   const given = new Map<string, GivenValue>([['memory_seen', { value: exactly(memoryBytes), source }]]);
-  return new Sheet(memoryFormulas, allInputs, given).derivation('block_cache', teller.language);
+  const smaller = {
+    name: 'block_cache_share',
+    expression: `${partitionedShare}`,
+    source: 'TiKV: storage.engine',
+  };
+  return new Sheet(memoryFormulas, allInputs, given, isPartitioned === true ? [smaller] : []).derivation(
+    'block_cache',
+    teller.language,
+  );
 }
 
 function machineFigures(

@@ -62,7 +62,7 @@ export function demandsOf(subject: Subject, load: Load): Demands[] {
   return [
     tikv,
     tidb,
-    ...tiflashDemands(cluster, plan, worksOf(load.works.tiflash, shapes.tiflash.count, copies)),
+    ...tiflashDemands(cluster, plan, worksOf(load.works.tiflash, shapes.tiflash.count, copies), copies),
   ];
 }
 
@@ -77,6 +77,7 @@ function tiflashDemands(
   cluster: Subject['cluster'],
   plan: Plan | undefined,
   known: readonly Demand[],
+  copies: number,
 ): Demands[] {
   const [coupled, write, compute] = (['tiflash', 'tiflash-write', 'tiflash-compute'] as const).map(
     (component) => ({ component, present: instancesOf(cluster, component).length, least: 0, step: 1 }),
@@ -85,13 +86,13 @@ function tiflashDemands(
   if (write.present + compute.present > 0) {
     const scheduled = Math.max(0, ...(plan?.computeNodes ?? []).map(({ replicas }) => replicas));
     return [
-      { ...write, least: 2, known: [] },
+      { ...write, least: Math.max(2, copies), known: [] },
       { ...compute, least: scheduled, known: [] },
     ];
   }
   const hasTables = hasTiFlashTables(plan);
   if (coupled.present === 0 && !hasTables) return [];
-  return [{ ...coupled, least: hasTables ? 2 : 0, known: hasTables ? known : [] }];
+  return [{ ...coupled, least: hasTables ? Math.max(2, copies) : 0, known: hasTables ? known : [] }];
 }
 
 /** The total after some months, for all resources or for some. */

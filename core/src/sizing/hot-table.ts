@@ -1,27 +1,30 @@
 import type { Table } from '../formats/plan/plan';
 import { sum } from './intervals';
-import { tableBytes } from './table-bytes';
+import { isClustered } from './table-bytes';
+import type { SizedTable } from './table-regions';
 
-/** Keys that rise, so that each new row comes behind all others. */
-const rising: readonly string[] = ['auto_increment', 'sequential'];
-
-export interface HotTable {
-  readonly name: string;
-  /** Of all writes: as much as the table has of the data, all of them taken to be inserts. */
+export interface HotTable extends SizedTable {
+  /** Of all writes: as much as the table has of the tables' data, all of them taken to be inserts. */
   readonly share: number;
 }
 
-/** The largest table whose inserts all go to its last Region. */
-export function hotTable(tables: readonly Table[]): HotTable | undefined {
-  const sizes = tables.map((table) => tableBytes(table)?.mid ?? 0);
-  const all = sum(sizes);
-  const [hottest] = tables
-    .flatMap(({ primary, name, partitions }, at) =>
-      // Each partition has a last Region of its own.
-      rising.includes(primary?.value ?? '')
-        ? [{ name: name?.value ?? '', share: (sizes[at] ?? 0) / all / (partitions?.value ?? 1) }]
-        : [],
-    )
+/** The tables whose inserts all go to their last Region, the largest first. */
+export function hotTables(tables: readonly SizedTable[]): HotTable[] {
+  const bytesOf = ({ rows, indexes }: SizedTable) => rows.bytes + indexes.bytes;
+  const all = sum(tables.map(bytesOf));
+  // Each partition has a last Region of its own.
+  const shareOf = (one: SizedTable) =>
+    (all > 0 ? bytesOf(one) / all : 1 / tables.length) / (one.table.partitions?.value ?? 1);
+  return tables
+    .filter(({ table }) => hasRisingKeys(table))
+    .map((one) => ({ ...one, share: shareOf(one) }))
     .sort((a, b) => b.share - a.share);
-  return all > 0 ? hottest : undefined;
+}
+
+/** Without a clustered primary key, rows are stored by _tidb_rowid, which rises whatever the primary key is. */
+function hasRisingKeys(table: Table): boolean {
+  const primary = table.primary?.value;
+  return isClustered(table)
+    ? primary === 'auto_increment' || primary === 'sequential'
+    : primary !== 'shard_row_id';
 }

@@ -1,10 +1,10 @@
 /** All that the workload asks of one cluster: its disks, its memory, and the work of each component. */
 import type { SizedRole } from '../facts/hardware';
 import type { Sheet } from '../formula/sheet';
-import { machineCaches } from './block-cache';
 import { type DiskSpace, diskSpaceOf } from './disk-space';
 import { type Growing, growingOf } from './growing';
 import { fullestMemory, type MemoryUse } from './memory';
+import { machineMemories } from './process-memory';
 import type { Subject } from './subject';
 import { storeDisks } from './usable';
 import type { Work } from './work';
@@ -14,14 +14,14 @@ export interface Load {
   readonly growing: Growing;
   /** Of TiKV; nothing where the data is not known. */
   readonly disk: DiskSpace | undefined;
-  /** Of TiKV; nothing where no file gives the memory. */
+  /** Of the fullest machine; nothing where no file gives the memory. */
   readonly memory: MemoryUse | undefined;
   readonly works: Readonly<Record<SizedRole, readonly Work[]>>;
 }
 
 export function loadOf(subject: Subject, sheet: Sheet): Load {
   const growing = growingOf(subject, sheet);
-  const memory = fullestMemory(machineCaches(subject.cluster), sheet, growing);
+  const memory = fullestMemory(machineMemories(subject.cluster), sheet, growing);
   return {
     growing,
     disk: diskSpaceOf(subject, sheet, storeDisks(subject), growing),

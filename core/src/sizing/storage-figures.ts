@@ -26,4 +26,19 @@ const regions: readonly FigureRow[] = [
   { name: 'pd.timestamps', formula: 'tso_rate', scope: 'cluster', needs: 'queries' },
 ];
 
-export const storageFigures: readonly FigureRow[] = [...storage, ...regions];
+const writes: readonly FigureRow[] = [
+  { name: 'tikv.diskWork', formula: 'disk_work', scope: 'tikv', needs: 'queries' },
+  { name: 'tikv.backgroundTraffic', formula: 'background_traffic', scope: 'tikv', needs: 'queries' },
+  { name: 'tikv.diskSaturation', formula: 'disk_saturation', scope: 'tikv' },
+  { name: 'tikv.writeLimit', formula: 'cluster_disk_saturation', scope: 'cluster' },
+  { name: 'tikv.hotWrites', formula: 'hot_writes', scope: 'tikv', needs: 'queries' },
+];
+
+const tiflash: readonly FigureRow[] = [
+  { name: 'tiflash.storage', formula: 'tiflash_storage', scope: 'cluster', needs: 'tiflash' },
+  { name: 'tiflash.firstDisk', formula: 'tiflash_first_disk', scope: 'tiflash', needs: 'tiflash' },
+  { name: 'tiflash.cacheShare', formula: 'tiflash_cache_share', scope: 'cluster', needs: 'tiflash' },
+  { name: 'tiflash.objectStorage', formula: 'object_bytes', scope: 'cluster', needs: 'tiflash' },
+];
+
+export const storageFigures: readonly FigureRow[] = [...storage, ...regions, ...writes, ...tiflash];

@@ -1,5 +1,6 @@
 /** What sizing reads out of a cluster and its plan, the same for both profiles. */
 import type { Cluster } from '../cluster/cluster';
+import { instanceSettings } from '../config/instance-settings';
 import { mergeBytes } from '../config/merge-size';
 import { regionSplitBytes, statedSplitBytes } from '../config/region-size';
 import type { SizedRole } from '../facts/hardware';
@@ -59,10 +60,18 @@ export function subjectOf(cluster: Cluster, plan: Plan | undefined, copies?: num
     statesRegionSize: statedSplitBytes(cluster) !== undefined,
     workload: workloadInputs(plan, measured, {
       regionBytes,
+      regionKeys: regionKeys(cluster, regionBytes),
       mergeBytes: mergeBytes(cluster),
       copies: held,
     }),
   };
+}
+
+/** TiKV's default is 10,000 keys for each MiB of the Region size. */
+function regionKeys(cluster: Cluster, regionBytes: number): number {
+  const { stated } = instanceSettings(cluster, 'tikv')(cluster.instances.find(({ role }) => role === 'tikv'));
+  const keys = Number(stated('coprocessor.region-split-keys'));
+  return keys >= 1 ? keys : (regionBytes / 2 ** 20) * 10_000;
 }
 
 export function isDisaggregated(cluster: Cluster): boolean {

@@ -1,26 +1,24 @@
 /** What the plan says of data and queries, as inputs of the formulas. */
-import type { Plan, Planned, Table } from '../formats/plan/plan';
+import type { Plan, Planned } from '../formats/plan/plan';
 import type { GivenValue } from '../formula/sheet';
 import { type Message, message, type Template } from '../messages/message';
 import { exactly, type Interval } from '../units/quantity';
 import { assumed, sources } from './assumptions';
-import { hotTable } from './hot-table';
 import { add, times } from './intervals';
 import type { Measured, Measurement } from './measured';
 import { tableBytes } from './table-bytes';
-import { regionsOfTables } from './table-regions';
+import { tableInputs } from './table-inputs';
+import { type RegionLimits, type SizedTable, sizedTables } from './table-regions';
 
 export interface WorkloadInputs {
   readonly given: ReadonlyMap<string, GivenValue>;
   readonly assumptions: readonly Message[];
+  readonly tables: readonly SizedTable[];
   readonly knowsData: boolean;
   readonly knowsQueries: boolean;
 }
 
-export interface RegionSizes {
-  readonly regionBytes: number;
-  /** Up to which PD merges Regions of different tables; undefined where it does not. */
-  readonly mergeBytes: number | undefined;
+export interface RegionSizes extends RegionLimits {
   /** Of a Region, the mean. */
   readonly copies: number;
 }
@@ -29,8 +27,9 @@ export interface RegionSizes {
 export function workloadInputs(
   plan: Plan | undefined,
   measured: Measured,
-  { regionBytes, mergeBytes, copies }: RegionSizes,
+  sizes: RegionSizes,
 ): WorkloadInputs {
+  const { regionBytes, copies } = sizes;
   const given = new Map<string, GivenValue>();
   const assumptions: Message[] = [];
   const give = (name: string, value: Interval, source: Template) =>
@@ -40,24 +39,19 @@ export function workloadInputs(
     give('data', data.value, data.source);
     assumptions.push(message(data.said));
   }
-  const tables = plan?.workload.tables ?? [];
+  const tables = sizedTables(plan?.workload.tables ?? [], data?.value.mid, sizes);
   const qps = plan?.workload.qps ?? plan?.observed.qps;
-  const tableRegions = regionsOfTables(tables, data?.value.mid ?? 0, mergeBytes);
-  give('table_regions', exactly(tableRegions), sources.plan);
-  give(
-    'row_bytes',
-    rowBytes(tables),
-    tables.some(({ row }) => row !== undefined) ? sources.plan : sources.assumption,
-  );
-  const hot = hotTable(tables);
-  give('hot_share', exactly(hot?.share ?? 0), sources.plan);
-  if (hot !== undefined && qps !== undefined)
-    assumptions.push(message(assumed.hotRegion, { table: hot.name }));
-  const columnar = tables.map(tiflashBytes).filter((bytes) => bytes !== undefined);
-  give('tiflash_data', add(columnar), sources.plan);
+  const ofTables = tableInputs(tables, regionBytes);
+  for (const [name, one] of ofTables.given) given.set(name, one);
+  assumptions.push(...ofTables.assumptions);
   if (qps !== undefined) give('qps', qps.value, sources.plan);
   assumptions.push(...giveMix(plan, give, qps !== undefined));
+  const writes = (qps?.value.mid ?? 0) * (given.get('write_share')?.value.mid ?? 0);
+  const ingest = plan?.observed.ingest?.value;
+  if (ingest !== undefined && writes > 0)
+    give('indexed_row_bytes', times(ingest, exactly(1 / writes)), sources.measured);
   return {
+    tables,
     given,
     assumptions,
     knowsData: data !== undefined,
@@ -101,21 +95,6 @@ function dataOf(
 
 export function sourceOf({ isCounted }: Measurement): Template {
   return isCounted ? sources.counted : sources.measured;
-}
-
-/** The mean over all rows; where no table gives it, what a row mostly is. */
-function rowBytes(tables: readonly Table[]): Interval {
-  const sized = tables.flatMap(({ rows, row }) =>
-    row === undefined ? [] : [{ rows: rows?.value.mid ?? 1, row: row.value }],
-  );
-  const all = sized.reduce((total, { rows }) => total + rows, 0);
-  if (all <= 0) return { low: 200, mid: 1000, high: 4000 };
-  return add(sized.map(({ rows, row }) => times(row, exactly(rows / all))));
-}
-
-function tiflashBytes({ rows, row, tiflash }: Table): Interval | undefined {
-  if (rows === undefined || row === undefined || tiflash === undefined) return undefined;
-  return times(times(rows.value, row.value), exactly(tiflash.value));
 }
 
 function giveMix(

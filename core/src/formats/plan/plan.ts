@@ -54,6 +54,7 @@ export interface Table {
   readonly rows?: Planned<'count'>;
   readonly row?: Planned<'bytes'>;
   readonly primary?: Sourced<string>;
+  readonly clustered?: Sourced<boolean>;
   readonly indexes?: Sourced<number>;
   readonly partitions?: Sourced<number>;
   readonly tiflash?: Sourced<number>;

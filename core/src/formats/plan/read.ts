@@ -3,6 +3,7 @@ import type { Sourced } from '../../cluster/source';
 import type { Finding } from '../../findings/finding';
 import { type Profile, profiles } from '../../formula/catalogue';
 import type { MapNode, ParsedFile, YamlNode } from '../../text/node';
+import { booleanOf } from '../../text/scalar';
 import { asMap, asScalar, asSequence, entries, find } from '../../text/walk';
 import type { DimensionName } from '../../units/dimension';
 import type { Quantity } from '../../units/quantity';
@@ -115,6 +116,12 @@ class Reader {
     return planned(scalar.text, scalar);
   }
 
+  boolean(key: string): Sourced<boolean> | undefined {
+    const scalar = asScalar(find(this.map, key)?.value);
+    const value = booleanOf(scalar?.text);
+    return scalar === undefined || value === undefined ? undefined : planned(value, scalar);
+  }
+
   integer(key: string): Sourced<number> | undefined {
     const type = childOf(this.node, key)?.spec?.type;
     const scalar = asScalar(find(this.map, key)?.value);
@@ -175,6 +182,7 @@ function readTable(at: Reader, place: MapNode): Table {
     rows: at.quantity('rows', 'count'),
     row: at.quantity('row', 'bytes'),
     primary: at.text('primary'),
+    clustered: at.boolean('clustered'),
     indexes: at.integer('indexes'),
     partitions: at.integer('partitions'),
     tiflash: at.integer('tiflash'),

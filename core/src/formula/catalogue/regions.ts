@@ -1,5 +1,16 @@
 /** Regions, and what they cost TiKV and PD. */
-import type { Formula } from '../formula';
+import type { Formula, Input } from '../formula';
+
+export const regionInputs: readonly Input[] = [
+  {
+    name: 'extra_regions',
+    unit: 'count',
+    title: {
+      en: 'Regions added by small tables and short keys',
+      'zh-cn': '小表与短 key 额外产生的 Region 数',
+    },
+  },
+];
 
 export const regions: readonly Formula[] = [
   {
@@ -16,7 +27,7 @@ export const regions: readonly Formula[] = [
   {
     name: 'regions_count',
     unit: 'count',
-    expression: 'max(ceil(data / (region_size * region_fill)), table_regions, 1)',
+    expression: 'max(ceil(data / (region_size * region_fill) + extra_regions), table_regions, 1)',
     title: { en: 'Regions', 'zh-cn': 'Region 数量' },
     explanation: {
       en: 'Data over the Region size, before compression. Small tables and partitions leave more, as far as PD does not merge them.',

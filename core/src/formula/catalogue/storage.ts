@@ -1,5 +1,23 @@
 /** What data becomes on the disks of TiKV. */
-import { derived, type Formula } from '../formula';
+import { derived, type Formula, type Input } from '../formula';
+
+export const engineInputs: readonly Input[] = [
+  {
+    name: 'steady_space',
+    unit: 'factor',
+    title: { en: 'All files against the live data, at rest', 'zh-cn': '稳态下全部文件与有效数据之比' },
+  },
+  {
+    name: 'codec_loss',
+    unit: 'share',
+    title: { en: 'Saving lost against Zstandard', 'zh-cn': '相比 Zstandard 损失的压缩收益' },
+  },
+  {
+    name: 'purge_setting',
+    unit: 'B',
+    title: { en: 'raft-engine.purge-threshold', 'zh-cn': 'raft-engine.purge-threshold' },
+  },
+];
 
 /** Source: TiDB's capacity-planning text; 4 TB is the most that its documentation advises for one store. */
 const diskClasses = ['500 GB', '750 GB', '1 TB', '1.5 TB', '2 TB', '3 TB', '4 TB'] as const;
@@ -127,12 +145,16 @@ export const physicalStorage: readonly Formula[] = [
   {
     name: 'compression_ratio',
     unit: 'factor',
-    expression: { low: '0.33', mid: '0.4', high: '0.52' },
+    expression: {
+      low: '0.33 + 0.67 * codec_loss',
+      mid: '0.4 + 0.6 * codec_loss',
+      high: '0.52 + 0.48 * codec_loss',
+    },
     title: { en: 'Size after compression', 'zh-cn': '压缩后大小的比例' },
     explanation: {
-      en: 'LZ4 in the middle levels, Zstandard in the last ones. It depends on the data: measure it and \
+      en: 'The last level decides, with Zstandard by default. It depends on the data: measure it and \
 write it over this.',
-      'zh-cn': '中间层用 LZ4，末层用 Zstandard。取决于数据本身：请实测并覆盖此值。',
+      'zh-cn': '由最底层的压缩算法决定，默认为 Zstandard。取决于数据本身：请实测并覆盖此值。',
     },
     source:
       'TiDB Cloud, size-your-cluster (0.40); TiDB Lightning’s check (0.33, pingcap/tidb#41943); BR v6 test \
@@ -141,7 +163,7 @@ write it over this.',
   {
     name: 'space_amplification',
     unit: 'factor',
-    expression: { low: '1', mid: '1.11', high: '1.4' },
+    expression: { low: '1', mid: 'steady_space', high: 'steady_space + 0.29' },
     title: { en: 'Space amplification', 'zh-cn': '空间放大' },
     explanation: {
       en: 'Obsolete entries that compaction has not removed yet: 1 + 1/10 + 1/100 … with levels ten times \
@@ -198,11 +220,11 @@ by. A long transaction or TiCDC’s gc-ttl adds to it.',
   {
     name: 'raft_engine_purge_threshold',
     unit: 'B',
-    expression: '10 GiB',
+    expression: 'purge_setting',
     title: { en: 'Raft log at which Raft Engine purges', 'zh-cn': 'Raft Engine 清理阈值' },
     explanation: {
-      en: 'The default of raft-engine.purge-threshold.',
-      'zh-cn': 'raft-engine.purge-threshold 的默认值。',
+      en: '10 GiB unless the topology sets it.',
+      'zh-cn': '拓扑未设置时为 10 GiB。',
     },
     source: 'TiKV: raft-engine.purge-threshold',
   },

@@ -1,11 +1,42 @@
 /** What queries move over the network, and what they ask of the disks. */
-import { assumed, derived, type Formula } from '../formula';
+import { assumed, derived, type Formula, type Input } from '../formula';
+
+export const trafficInputs: readonly Input[] = [
+  {
+    name: 'indexed_row_bytes',
+    unit: 'B',
+    title: { en: 'A row with its index entries', 'zh-cn': '一行及其索引项的大小' },
+  },
+  {
+    name: 'log_work',
+    unit: 'factor',
+    title: { en: 'Raft log and write-ahead log for each byte', 'zh-cn': '每字节产生的 Raft 日志与 WAL' },
+  },
+  {
+    name: 'flush_work',
+    unit: 'factor',
+    title: { en: 'Flushes for each byte', 'zh-cn': '每字节产生的 flush 流量' },
+  },
+  {
+    name: 'random_compaction_work',
+    unit: 'factor',
+    title: {
+      en: 'Compaction for each byte, with random keys',
+      'zh-cn': '随机写入时每字节产生的 compaction 流量',
+    },
+  },
+  {
+    name: 'disk_write_speed',
+    unit: 'B/s',
+    title: { en: 'Speed of a TiKV’s disk for long writes', 'zh-cn': 'TiKV 磁盘的顺序写入速度' },
+  },
+];
 
 export const traffic: readonly Formula[] = [
   {
     name: 'write_bytes',
     unit: 'B',
-    expression: { low: '200 B', mid: '1 kB', high: '4 kB' },
+    expression: 'indexed_row_bytes',
     title: { en: 'Bytes that a write statement adds', 'zh-cn': '每条写语句写入的字节数' },
     explanation: {
       en: 'Row and index entries. If the plan has observed.ingest, that is used instead.',
@@ -71,17 +102,82 @@ export const traffic: readonly Formula[] = [
     source: derived,
   },
   {
+    name: 'scattered_share',
+    unit: 'share',
+    expression: { low: '25 %', mid: '50 %', high: '100 %' },
+    title: { en: 'Compaction against that of random keys', 'zh-cn': 'compaction 流量相对随机写入的比例' },
+    explanation: {
+      en: 'Writes to neighbouring keys rewrite less. TPC-C had 5 bytes of compaction for each byte, inserts of 6 KiB had 14.',
+      'zh-cn':
+        '写入的 key 越集中，重写越少。实测每写入一字节，TPC-C 产生 5 字节 compaction，6 KiB 的插入产生 14 字节。',
+    },
+    source: 'TiDB documentation: performance-tuning-methods; the bounds are an assumption of Regionwise',
+  },
+  {
+    name: 'background_work',
+    unit: 'factor',
+    expression: 'flush_work + random_compaction_work * scattered_share',
+    title: { en: 'Background I/O for each byte written', 'zh-cn': '每写入一字节的后台 I/O' },
+    explanation: {
+      en: 'Flushes, compaction and Titan’s garbage collection, read and written.',
+      'zh-cn': 'flush、compaction 与 Titan GC 的读写合计。',
+    },
+    source: derived,
+  },
+  {
     name: 'disk_work',
     unit: 'factor',
-    expression: { low: '6', mid: '12', high: '25' },
+    expression: 'log_work + background_work',
     title: { en: 'Disk traffic for each byte written', 'zh-cn': '每写入一字节的磁盘流量' },
     explanation: {
-      en: 'Raft log, flush and compaction, read and written. A TPC-C run had 5 bytes of compaction for each that RocksDB took; leveled \
-compaction can take 20 and more.',
-      'zh-cn':
-        'Raft 日志、flush 与 compaction 的读写合计。TPC-C 实测中 RocksDB 每写入一字节产生 5 字节 compaction；分层 compaction 可达 20 以上。',
+      en: 'The logs and the background I/O, all on the data disk.',
+      'zh-cn': '日志与后台 I/O 之和，均计入数据盘。',
     },
-    source: 'TiDB documentation: performance-tuning-methods; RocksDB tuning guide',
+    source: derived,
+  },
+  {
+    name: 'background_traffic',
+    unit: 'B/s',
+    expression: 'write_rate * min(replicas / stores, 1) * background_work',
+    title: { en: 'Background I/O of a store', 'zh-cn': '单节点的后台 I/O' },
+    explanation: {
+      en: 'With writes spread evenly over the stores.',
+      'zh-cn': '按写入均匀分布到各节点计算。',
+    },
+    source: derived,
+  },
+  {
+    name: 'disk_saturation',
+    unit: '/s',
+    expression: 'disk_write_speed / (write_bytes * disk_work)',
+    title: { en: 'Writes at which one disk saturates', 'zh-cn': '单块磁盘饱和时的写入速率' },
+    explanation: {
+      en: 'Write statements that the store applies, as leader or follower, with no reads beside them.',
+      'zh-cn': '该节点作为 leader 或 follower 应用的写语句数，不计读取。',
+    },
+    source: derived,
+  },
+  {
+    name: 'cluster_disk_saturation',
+    unit: '/s',
+    expression: 'disk_saturation * max(stores / replicas, 1)',
+    title: { en: 'Writes at which all disks saturate', 'zh-cn': '全部磁盘饱和时的写入速率' },
+    explanation: {
+      en: 'Write statements of the application: each goes to every replica.',
+      'zh-cn': '应用发出的写语句数：每条都写入全部副本。',
+    },
+    source: derived,
+  },
+  {
+    name: 'hot_writes',
+    unit: '/s',
+    expression: 'qps * write_share * hot_share',
+    title: { en: 'Writes to the hottest Region', 'zh-cn': '最热 Region 的写入速率' },
+    explanation: {
+      en: 'Rows with rising keys all go to the last Region of their table.',
+      'zh-cn': 'key 递增的行都写入表的最后一个 Region。',
+    },
+    source: 'TiDB documentation: troubleshoot-hot-spot-issues',
   },
   {
     name: 'disk_traffic',

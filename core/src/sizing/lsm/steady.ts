@@ -16,6 +16,8 @@ export interface SteadyLsm {
   readonly compaction: number;
   /** Bytes of all levels below level 0 for each byte of the last one. */
   readonly space: number;
+  /** Counted over the levels that are in use. */
+  readonly lastLevel: number;
 }
 
 /** `dataBytes`: live data before compression. */
@@ -27,7 +29,9 @@ export function steadyLsm(
   const ratioAt = (level: number) => compression.byLevel[level] ?? compression.byLevel.at(-1) ?? 1;
   const batchBytes = settings.writeBufferBytes * settings.l0Trigger;
   const allBytes = Math.max(dataBytes, batchBytes);
-  const lastRatio = compression.bottommost ?? ratioAt(settings.levels - 1);
+  const lastLevel =
+    levelBytes(settings, allBytes * (compression.bottommost ?? ratioAt(settings.levels - 1))).length + 1;
+  const lastRatio = compression.bottommost ?? ratioAt(lastLevel);
   let [lot, compaction, upperBytes] = [batchBytes / allBytes, 0, 0];
   for (const [at, bytes] of levelBytes(settings, allBytes * lastRatio).entries()) {
     const size = bytes / ratioAt(at + 1) / allBytes;
@@ -37,6 +41,7 @@ export function steadyLsm(
     lot = lotOut(size, lot);
   }
   return {
+    lastLevel,
     flush: ratioAt(0),
     compaction: compaction + rewrites(1, lot, upperBytes === 0) * lastRatio,
     space: 1 + upperBytes / (allBytes * lastRatio),

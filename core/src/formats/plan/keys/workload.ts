@@ -156,6 +156,16 @@ const tables: readonly KeySpec[] = [
     example: 'auto_random',
   },
   {
+    path: 'workload.tables[].clustered',
+    type: { kind: 'boolean' },
+    description: {
+      en: 'Whether rows are stored by their primary key. If not, the key is one more index, and rows get rising IDs.',
+      'zh-cn': '是否为聚簇索引表。非聚簇表的主键是一个额外的索引，行按递增的隐式 ID 存储。',
+    },
+    fallback: 'true',
+    example: 'false',
+  },
+  {
     path: 'workload.tables[].indexes',
     type: { kind: 'integer', min: 0, max: 512 },
     description: { en: 'Secondary indexes of the table.', 'zh-cn': '二级索引数。' },
