@@ -9,6 +9,7 @@ import { exactly } from '../units/quantity';
 import { assumed, sources } from './assumptions';
 import type { BlockCache, MachineCaches } from './block-cache';
 import { memoryFormulas, partitionedShare } from './cache-bytes';
+import { processFigures } from './memory-figures';
 import { computed, figure, type Teller } from './teller';
 
 const titles = {
@@ -18,10 +19,15 @@ const titles = {
   configured: { en: 'storage.block-cache.capacity', 'zh-cn': 'storage.block-cache.capacity' },
 } as const satisfies Readonly<Record<string, Template>>;
 
+/** The block caches, and the processes that they are a part of. */
+export function cacheFigures(teller: Teller, machines: readonly MachineCaches[]): Figure[] {
+  return [...blockCacheFigures(teller, machines), ...processFigures(teller)];
+}
+
 /**
  * Derivations of block caches by what they depend on, since a thousand stores share a few kinds of machines.
  */
-export function cacheFigures(teller: Teller, machines: readonly MachineCaches[]): Figure[] {
+function blockCacheFigures(teller: Teller, machines: readonly MachineCaches[]): Figure[] {
   const known = new Map<string, Derivation | undefined>();
   const derivationOf = (cache: BlockCache) => {
     const kind = `${cache.configuredBytes} ${cache.memoryBytes} ${cache.isPartitioned} ${cache.instance.resources.memoryBytes?.origin}`;

@@ -2,11 +2,15 @@ import type { Cluster } from '../../cluster/cluster';
 import { isMachineLevel } from '../../cluster/level-names';
 import type { Plan } from '../../formats/plan/plan';
 import type { Template } from '../../messages/message';
-import { asMap, asScalar, find } from '../../text/walk';
+import type { MapNode, Pair, YamlNode } from '../../text/node';
+import { asMap, asScalar, asSequence, find } from '../../text/walk';
 import type { RuleContext } from '../context';
 import type { Rule } from '../rule';
 import { removalFix } from '../say';
 import { threeZones } from './example';
+import { idleHardware } from './idle-hardware';
+import { idlePairs } from './idle-pairs';
+import { type IdleKey, reasons } from './idle-reasons';
 import { levelNamed } from './voters';
 
 export const idleKey: Rule = {
@@ -29,16 +33,30 @@ that it belongs to is missing. It is a warning for `objectives.survive`, since e
   check: function* (cluster, context) {
     if (context.plan === undefined) return;
     const facts = factsOf(cluster, context.plan, context);
-    for (const { section, key, reason } of idleKeys(facts)) {
-      const map = asMap(find(context.plan.root, section)?.value);
+    const told = new Set<Pair>();
+    const idle = [
+      ...idleKeys(facts),
+      ...idlePairs(cluster, context.plan),
+      ...idleHardware(cluster, context.plan),
+    ];
+    for (const { path, reason, other = '', unless = '' } of idle) {
+      const map = mapAt(context.plan.root, path.slice(0, -1));
+      const key = String(path.at(-1));
       const pair = find(map, key);
-      if (map === undefined || pair === undefined) continue;
-      const isSurvive = section === 'objectives';
+      if (map === undefined || pair === undefined || told.has(pair) || find(map, unless) !== undefined)
+        continue;
+      told.add(pair);
+      const isSurvive = reason === reasons.survive;
       yield {
         at: isSurvive ? (asScalar(pair.value) ?? pair.key) : pair.key,
         severity: isSurvive ? 'warning' : 'information',
         template: reason,
-        args: { key: `${section}.${key}`, name: names[key] ?? key, level: asScalar(pair.value)?.text ?? key },
+        args: {
+          key: path.join('.'),
+          other,
+          name: names[key] ?? key,
+          level: asScalar(pair.value)?.text ?? key,
+        },
         fixes: removalFix(map, key),
       };
     }
@@ -76,68 +94,34 @@ function factsOf(cluster: Cluster, plan: Plan, { ofRole }: RuleContext): Facts {
   };
 }
 
-interface IdleKey {
-  readonly section: string;
-  readonly key: string;
-  readonly reason: Template;
+function mapAt(root: YamlNode | undefined, path: IdleKey['path']): MapNode | undefined {
+  let node = root;
+  for (const step of path)
+    node = typeof step === 'number' ? asSequence(node)?.items[step] : find(asMap(node), step)?.value;
+  return asMap(node);
 }
 
 function idleKeys({ plan, has, hasS3, hasLevel }: Facts): IdleKey[] {
   const { workload, observed, objectives, failures } = plan;
   const idle: IdleKey[] = [];
   const add = (isIdle: boolean, section: string, key: string, reason: Template) => {
-    if (isIdle) idle.push({ section, key, reason });
+    if (isIdle) idle.push({ path: [section, key], reason });
   };
   for (const role of Object.keys(names)) {
-    for (const section of ['hardware', 'prices']) add(!has(role), section, role, said.role);
+    for (const section of ['hardware', 'prices']) add(!has(role), section, role, reasons.role);
   }
-  add(!hasS3, 'prices', 's3', said.s3);
-  add(!hasS3, 'schedule', 'computeNodes', said.compute);
-  add(!hasLevel('zone') && !hasLevel('region'), 'prices', 'traffic', said.traffic);
+  add(!hasS3, 'prices', 's3', reasons.s3);
+  add(!hasS3, 'schedule', 'computeNodes', reasons.compute);
+  add(!hasLevel('zone') && !hasLevel('region'), 'prices', 'traffic', reasons.traffic);
   const survive = objectives.survive?.value;
   const isWord = survive === undefined || survive === 'none' || survive === 'store';
-  add(!isWord && !hasLevel(survive), 'objectives', 'survive', said.survive);
+  add(!isWord && !hasLevel(survive), 'objectives', 'survive', reasons.survive);
   for (const level of failures.levels.keys()) {
-    add(level !== 'disk' && !hasLevel(level), 'failures', level, said.level);
+    add(level !== 'disk' && !hasLevel(level), 'failures', level, reasons.level);
   }
-  for (const level of ['zone', 'region']) add(!hasLevel(level), 'network', level, said.level);
-  add(workload.qps === undefined && observed.qps === undefined, 'workload', 'qpsGrowth', said.noQps);
+  for (const level of ['zone', 'region']) add(!hasLevel(level), 'network', level, reasons.level);
+  add(workload.qps === undefined && observed.qps === undefined, 'workload', 'qpsGrowth', reasons.noQps);
   const hasCpu = observed.tidbCpu !== undefined || observed.tikvCpu !== undefined;
-  add(!hasCpu && workload.qps !== undefined, 'observed', 'qps', said.noCpu);
+  add(!hasCpu && workload.qps !== undefined, 'observed', 'qps', reasons.noCpu);
   return idle;
 }
-
-const said = {
-  role: {
-    en: '{key} changes no answer: the topology has no {name}.',
-    'zh-cn': '{key} 不影响任何结果：拓扑中没有 {name}。',
-  },
-  s3: {
-    en: '{key} changes no answer: no TiFlash here keeps its data in S3.',
-    'zh-cn': '{key} 不影响任何结果：此处没有将数据存放在 S3 的 TiFlash。',
-  },
-  traffic: {
-    en: '{key} changes no answer: no store has a label for its zone.',
-    'zh-cn': '{key} 不影响任何结果：没有 store 带有可用区标签。',
-  },
-  compute: {
-    en: '{key} changes no answer: there are no TiFlash Compute Nodes.',
-    'zh-cn': '{key} 不影响任何结果：没有 TiFlash Compute Node。',
-  },
-  survive: {
-    en: 'No store has a label {level}, so the answers are for the loss of one machine. Add the label, or name another level.',
-    'zh-cn': '没有 store 带有标签 {level}，因此结果只针对单台机器失效。请添加该标签，或改用其他级别。',
-  },
-  level: {
-    en: '{key} changes no answer: no store has a label {name}.',
-    'zh-cn': '{key} 不影响任何结果：没有 store 带有标签 {name}。',
-  },
-  noQps: {
-    en: '{key} changes no answer: the plan gives no queries (workload.qps).',
-    'zh-cn': '{key} 不影响任何结果：规划没有给出查询量（workload.qps）。',
-  },
-  noCpu: {
-    en: '{key} changes no answer without tidbCpu or tikvCpu, which were measured with it.',
-    'zh-cn': '{key} 不影响任何结果：缺少同时测得的 tidbCpu 或 tikvCpu。',
-  },
-} as const satisfies Readonly<Record<string, Template>>;

@@ -1,0 +1,59 @@
+/** Keys of a plan that need another key, or give way to one. */
+import type { Cluster } from '../../cluster/cluster';
+import { sizedRoles } from '../../facts/hardware';
+import type { Plan, Table } from '../../formats/plan/plan';
+import { isClustered } from '../../sizing/table-bytes';
+import { type IdleKey, reasons } from './idle-reasons';
+
+type Row = readonly [isIdle: boolean, keys: readonly string[], other: string];
+
+export function idlePairs(cluster: Cluster, plan: Plan): IdleKey[] {
+  const { workload, prices } = plan;
+  const roles = sizedRoles.filter(
+    (role) => role !== 'tiflash' || cluster.instances.some((one) => one.role === role),
+  );
+  const unpriced = roles.find((role) => !prices.nodes.has(role));
+  const outranked: readonly Row[] = [
+    [workload.statements !== undefined, ['workload.reads'], 'workload.statements'],
+    [
+      sizedRoles.every((role) => prices.nodes.has(role)),
+      ['prices.node'],
+      sizedRoles.map((role) => `prices.${role}`).join(', '),
+    ],
+  ];
+  const keysOf = (rows: readonly Row[], reason: IdleKey['reason']) =>
+    rows.flatMap(([isIdle, keys, other]) =>
+      isIdle ? keys.map((key) => ({ path: key.split('.'), reason, other })) : [],
+    );
+  return [
+    ...keysOf(lacking(cluster, plan, unpriced), reasons.without),
+    ...keysOf(outranked, reasons.outranked),
+    ...workload.tables.flatMap(ofTable),
+  ];
+}
+
+function lacking({ running }: Cluster, plan: Plan, unpriced: string | undefined): Row[] {
+  const { workload, observed, failures, prices } = plan;
+  const hasQueries = (workload.qps ?? observed.qps) !== undefined;
+  const hasData =
+    (workload.data ?? workload.tables[0] ?? observed.regions ?? observed.storeUsed ?? running) !== undefined;
+  const allPrices = [...sizedRoles, 's3', 'traffic'].map((key) => `prices.${key}`);
+  return [
+    [!hasQueries, ['workload.reads', 'workload.statements'], 'workload.qps'],
+    [!hasQueries && observed.ingest === undefined, ['prices.traffic'], 'workload.qps'],
+    [!hasData, ['workload.growth'], 'workload.data'],
+    [failures.levels.size === 0, ['failures.repair'], 'failures.host'],
+    [unpriced !== undefined && !prices.nodes.has('node'), allPrices, `prices.${unpriced}`],
+  ];
+}
+
+function ofTable(table: Table, at: number): IdleKey[] {
+  if (table.clustered === undefined || table.clustered.value === isClustered(table)) return [];
+  return [
+    {
+      path: ['workload', 'tables', at, 'clustered'],
+      reason: reasons.outranked,
+      other: `primary: ${table.primary?.value}`,
+    },
+  ];
+}
