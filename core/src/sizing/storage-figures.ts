@@ -35,10 +35,9 @@ const writes: readonly FigureRow[] = [
 ];
 
 const tiflash: readonly FigureRow[] = [
-  { name: 'tiflash.storage', formula: 'tiflash_storage', scope: 'cluster', needs: 'tiflash' },
+  { name: 'tiflash.perReplica', formula: 'tiflash_replica_storage', scope: 'cluster', needs: 'tiflash' },
   { name: 'tiflash.firstDisk', formula: 'tiflash_first_disk', scope: 'tiflash', needs: 'tiflash' },
   { name: 'tiflash.cacheShare', formula: 'tiflash_cache_share', scope: 'cluster', needs: 'tiflash' },
-  { name: 'tiflash.objectStorage', formula: 'object_bytes', scope: 'cluster', needs: 'tiflash' },
 ];
 
 export const storageFigures: readonly FigureRow[] = [...storage, ...regions, ...writes, ...tiflash];

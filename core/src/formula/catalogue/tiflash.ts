@@ -1,5 +1,5 @@
 /** What TiFlash keeps on its first disk and in the caches of Compute Nodes. */
-import type { Formula, Input } from '../formula';
+import { derived, type Formula, type Input } from '../formula';
 
 export const tiflashInputs: readonly Input[] = [
   {
@@ -16,9 +16,20 @@ export const tiflashInputs: readonly Input[] = [
 
 export const tiflash: readonly Formula[] = [
   {
+    name: 'tiflash_replica_storage',
+    unit: 'B',
+    expression: 'tiflash_storage / tiflash_replicas',
+    title: { en: 'One TiFlash replica, on disks or in S3', 'zh-cn': '单个 TiFlash 副本在磁盘或 S3 中的大小' },
+    explanation: {
+      en: 'Of the tables to which the plan gives TiFlash replicas.',
+      'zh-cn': '仅含规划文件中设有 TiFlash 副本的表。',
+    },
+    source: derived,
+  },
+  {
     name: 'tiflash_first_disk',
     unit: 'B',
-    expression: '10 % * tiflash_storage / tiflash_count',
+    expression: '10 % * tiflash_replica_storage * tiflash_replicas / tiflash_count',
     title: { en: 'First disk of a TiFlash node, at least', 'zh-cn': 'TiFlash 节点首块磁盘的下限' },
     explanation: {
       en: 'With several disks, the latest data goes to the first: about a tenth of all.',
@@ -29,7 +40,7 @@ export const tiflash: readonly Formula[] = [
   {
     name: 'tiflash_cache_share',
     unit: 'share',
-    expression: 'min(80 % * compute_caches * tiflash_replicas / tiflash_storage, 1)',
+    expression: 'min(80 % * compute_caches / tiflash_replica_storage, 1)',
     title: { en: 'Data that the Compute Nodes can cache', 'zh-cn': 'Compute Node 可缓存的数据占比' },
     explanation: {
       en: 'Of one replica. Data files get 80 % of a cache; queries read the rest from S3.',
