@@ -4,6 +4,7 @@ import { type Case, sceneOf } from './advice';
 import { diskFull } from './cases/disk-full';
 import { failoverRoom } from './cases/failover-room';
 import { oneByOne } from './cases/one-by-one';
+import { partialFailures } from './cases/partial-failures';
 import { pdMajority } from './cases/pd-majority';
 import { pdRebuild } from './cases/pd-rebuild';
 import { pdSpare } from './cases/pd-spare';
@@ -27,6 +28,7 @@ import type { Trouble } from './trouble';
 const cases: readonly Case[] = [
   oneByOne,
   plannedWork,
+  partialFailures,
   pdMajority,
   pdRebuild,
   quorums,

@@ -16,6 +16,8 @@ export interface Reached extends Pick<Trouble, 'noQuorum' | 'lost' | 'missing' |
   /** What failed. */
   readonly domains: readonly FailedDomain[];
   readonly service: Pick<Service, 'pd' | 'tidb' | 'tidbUnknown'>;
+  /** What could have been spared, where all that failed is back. */
+  readonly hindsight?: Pick<Trouble, 'away' | 'together'>;
   /** PD's ids of the stores that matter; all where it is absent. */
   readonly about?: ReadonlySet<number>;
 }
@@ -26,6 +28,7 @@ export function stepsFrom(reached: Reached, language: Language): readonly NextSt
   return nextSteps(
     {
       ...subjectOf(cluster, domains),
+      ...reached.hindsight,
       pd: service.pd,
       tidbLost: service.tidb === 0 && service.tidbUnknown === undefined,
       stores,

@@ -10,6 +10,7 @@ import { remembered } from '../text/remembered';
 import { crossClusterFindings } from './cross-cluster';
 import type { InputFile } from './files';
 import { leftToBase } from './patches';
+import { scenarioFindings } from './scenarios';
 import { settingsFindings, silencedBySettings } from './settings';
 import { type Clock, Stopwatch } from './stopwatch';
 import { readSuppressions } from './suppress';
@@ -50,6 +51,7 @@ export function analyse(files: readonly InputFile[], options: AnalysisOptions): 
     const { kind, findings } = file.read;
     if (kind === 'none') continue;
     all.push(...syntaxFindings(file.parsed, holdsClusters(kind)), ...findings);
+    if (!options.withoutRules && !file.companion) all.push(...scenarioFindings(file, workspace));
     if (file.encoding !== undefined) all.push(encodingFinding(file.parsed, file.encoding));
   }
   for (const cluster of options.withoutRules ? [] : workspace.clusters) {

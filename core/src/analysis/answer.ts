@@ -5,7 +5,7 @@ import { type Language, type Message, render } from '../messages/message';
 import { chooseCluster } from './choose-cluster';
 import type { InputFile } from './files';
 import { brokenDump, unreadParts } from './unread';
-import { openWorkspace, type VersionOptions } from './workspace';
+import { openWorkspace, type VersionOptions, type Workspace } from './workspace';
 
 export interface AnswerOptions extends VersionOptions {
   readonly language: Language;
@@ -33,13 +33,21 @@ export function answerFrom<Result extends object>(
 ): Answer<Result & { readonly warnings?: readonly string[] }> {
   const workspace = openWorkspace(files, options);
   const chosen = chooseCluster(workspace, options.cluster);
-  if (!chosen.ok) return chosen;
-  const { cluster } = chosen;
+  return chosen.ok ? answerOn(workspace, chosen.cluster, options.language, ask) : chosen;
+}
+
+/** The same for a cluster that is chosen already. */
+export function answerOn<Result extends object>(
+  workspace: Workspace,
+  cluster: Cluster,
+  language: Language,
+  ask: (cluster: Cluster, plan: Plan | undefined) => Answer<Result>,
+): Answer<Result & { readonly warnings?: readonly string[] }> {
   const problem = brokenDump(workspace);
   if (problem !== undefined) return { ok: false, problem };
   const answer = ask(cluster, workspace.plans.get(cluster));
   const parts = unreadParts(cluster, workspace);
   if (!answer.ok || parts.length === 0) return answer;
-  const warnings = parts.map((part) => render(part, options.language));
+  const warnings = parts.map((part) => render(part, language));
   return { ok: true, result: { ...answer.result, warnings } };
 }

@@ -1,4 +1,5 @@
 /** Which files belong to another one. The command line and the editor both ask here, and so read the same cluster. */
+import type { Scenario } from '../formats/scenario/scenario';
 import { isSettings } from '../formats/settings/read';
 import { mayBeManifest, mayBeOurs } from '../formats/sniff';
 import type { Directive } from '../text/node';
@@ -51,11 +52,19 @@ export function neighboursOf(path: string, directives: readonly Directive[]): re
   return [...unnamed([planPath(own), `${stem}.scenario.yaml`]), ...(namesBase ? bases : unnamed(dumps))];
 }
 
-/** YAML on the same drive: a text from elsewhere must not have us read anything else, or ask another machine. */
+/** The topologies that a scenario names. What belongs to these belongs to the scenario too. */
+export function topologiesOf({ topology, events }: Scenario): readonly string[] {
+  const named = [topology, ...events.map((event) => (event.kind === 'do' ? event.topology : undefined))];
+  return [...new Set(named.flatMap((name) => name?.value ?? []))].filter(isLocalYaml);
+}
+
 function basesOf(directives: readonly Directive[]): string[] {
-  return directives
-    .filter(({ name, value }) => name === 'base' && /^(?!\/\/)[^\\:]+\.ya?ml$/i.test(value))
-    .map(({ value }) => value);
+  return directives.flatMap(({ name, value }) => (name === 'base' ? [value] : [])).filter(isLocalYaml);
+}
+
+/** YAML on the same drive: a text from elsewhere must not have us read anything else, or ask another machine. */
+function isLocalYaml(name: string): boolean {
+  return /^(?!\/\/)[^\\:]+\.ya?ml$/i.test(name);
 }
 
 function isPlacementName(name: string): boolean {

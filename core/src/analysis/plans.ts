@@ -43,7 +43,7 @@ export function applyPlans(clusters: readonly Cluster[], plans: readonly PlanAtH
   const planned = clusters.map((cluster) => {
     const [plan] = filesOf(cluster).flatMap((path) => byPath.get(planPath(path).toLowerCase()) ?? []);
     if (plan === undefined) return cluster;
-    const made = withPlan(cluster, hardwareOf(plan));
+    const made = plannedBy(cluster, plan);
     found.set(made, plan);
     return made;
   });
@@ -52,6 +52,11 @@ export function applyPlans(clusters: readonly Cluster[], plans: readonly PlanAtH
     return users.length === 0 ? [] : unknownHosts(plan, users);
   });
   return { clusters: planned, plans: found, findings };
+}
+
+/** The cluster with the version, the hardware and the places of a plan. */
+export function plannedBy(cluster: Cluster, plan: Plan): Cluster {
+  return withPlan(cluster, hardwareOf(plan));
 }
 
 function unknownHosts(plan: Plan, users: readonly Cluster[]): Finding[] {

@@ -2,10 +2,12 @@ import { describeCluster } from '../description/describe';
 import type { Plan } from '../formats/plan/plan';
 import { toEnd } from '../placement/settle/sample';
 import type { SimulateResult } from '../report/results';
-import type { FailureRequest } from '../simulation/ending';
-import { simulating } from '../simulation/simulate';
-import { type Answer, type AnswerOptions, answerFrom } from './answer';
+import { type FailureRequest, type PlayRequest, simulating, simulatingScript } from '../simulation/simulate';
+import { type Answer, type AnswerOptions, answerFrom, answerOn } from './answer';
+import { chooseCluster } from './choose-cluster';
 import type { InputFile } from './files';
+import { playable } from './scenarios';
+import { openWorkspace } from './workspace';
 
 /** `simulate` of the command line and of the worker: one failure of one cluster, played to its end. */
 export function simulate(
@@ -17,8 +19,37 @@ export function simulate(
   );
 }
 
+export interface ScenarioRequest extends AnswerOptions {
+  /** The path of the scenario among the files. */
+  readonly scenario: string;
+  /** Both outrank the scenario's own. */
+  readonly seed?: number;
+  readonly untilMs?: number;
+}
+
+/** Plays a scenario on the topology that it names, or on the only other one that was asked about. */
+export function simulateScenario(
+  files: readonly InputFile[],
+  request: ScenarioRequest,
+): Answer<SimulateResult> {
+  const workspace = openWorkspace(files, request);
+  const chosen = chooseCluster(workspace, request.cluster);
+  if (!chosen.ok && request.cluster !== undefined) return chosen;
+  const isGiven =
+    chosen.ok &&
+    (request.cluster !== undefined ||
+      files.some(({ path, companion }) => path === chosen.cluster.path && companion !== true));
+  const found = playable(workspace, request.scenario, isGiven ? chosen.cluster : undefined);
+  if (!found.ok) return found;
+  const { script, cluster } = found.value;
+  const { seed = script.seed, untilMs = script.untilMs } = request;
+  return answerOn(workspace, cluster, request.language, (_, plan) =>
+    toEnd(simulatingScript({ ...script, seed, untilMs }, withObjectives(request, plan)), request.onStep),
+  );
+}
+
 /** The request with what the plan wants of a failure. */
-export function withObjectives<R extends FailureRequest>(request: R, plan: Plan | undefined): R {
+export function withObjectives<R extends PlayRequest>(request: R, plan: Plan | undefined): R {
   const rtoMs = plan?.objectives.rto?.value.mid;
   return rtoMs === undefined ? request : { ...request, objectives: { rtoMs } };
 }

@@ -2,6 +2,7 @@
  * One cluster as it runs, as plain data, made once from files, plan and dumps: what every command, lens and report
  * answers from. Where nothing is known an assumption is made, and said.
  */
+
 import { asRunning, partsOf } from '../cluster/as-running';
 import type { Cluster } from '../cluster/cluster';
 import type { RunningRegions } from '../cluster/running';
@@ -24,6 +25,7 @@ import { failoverPodsOf } from './failover';
 import { type Node, nodesOf } from './nodes';
 import { pdConfigOf } from './pd-config';
 import { type RegionSource, regionSource } from './regions';
+import { type Requests, requestsOf } from './requests';
 import { rulesOf } from './rules';
 import { said } from './said';
 import { type Schedulers, schedulersOf } from './schedulers';
@@ -74,6 +76,7 @@ export interface Description {
   /** Of a dump. */
   readonly regions: RegionSource | undefined;
   readonly raftstore: RaftstoreSettings;
+  readonly requests: Requests;
   readonly snapshotBytesPerSecond: number;
   /** Which dumps were given, by the commands of pd-ctl. */
   readonly dumps: readonly string[];
@@ -153,6 +156,7 @@ function make(cluster: Cluster, plan: Plan | undefined): Description {
     data,
     regions: dump === undefined ? undefined : regionSource(dump, isWhole),
     raftstore: raftstoreOf(cluster),
+    requests: requestsOf(cluster, plan),
     snapshotBytesPerSecond: snapshotBytesPerSecond(cluster),
     dumps: dumpsOf(cluster),
     ...(isolation === asked.replication.isolationLevel ? {} : { refusedIsolation: isolation }),

@@ -31,7 +31,7 @@ const oneOf =
     words.includes(text) ? text : undefined;
 
 /** PD's key below `schedule` and how it is read. A value that PD would refuse counts as not said. */
-const scheduleRows = {
+export const scheduleRows = {
   maxSnapshotCount: ['max-snapshot-count', count],
   maxPendingPeerCount: ['max-pending-peer-count', count],
   maxMergeRegionSizeMib: ['max-merge-region-size', count],
@@ -126,7 +126,8 @@ function scheduleOf(cluster: Cluster): Schedule {
   return { ...defaultConfig.schedule, ...(Object.fromEntries(values) as Partial<Schedule>) };
 }
 
-function settingOf(maps: readonly MapNode[], path: string): string | undefined {
+/** The text of a setting in the first map that has it. */
+export function settingOf(maps: readonly MapNode[], path: string): string | undefined {
   for (const map of maps) {
     const text = asScalar(findPath(map, path)?.value)?.text;
     if (text !== undefined && text !== '') return text;

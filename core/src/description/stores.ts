@@ -148,7 +148,10 @@ interface Fill {
   readonly leaders: number;
 }
 
-function plannedFill({ data, copies }: StoresFrom, stores: number): Fill | undefined {
+export function plannedFill(
+  { data, copies }: Pick<StoresFrom, 'data' | 'copies'>,
+  stores: number,
+): Fill | undefined {
   if (data.isAssumed || stores === 0) return undefined;
   const regions = (data.regions * copies) / stores;
   return {
@@ -158,7 +161,8 @@ function plannedFill({ data, copies }: StoresFrom, stores: number): Fill | undef
   };
 }
 
-function filled(capacityBytes: number, fill: Fill | undefined, sharing: number): Partial<Store> {
+/** The figures of a store that holds `fill`, on a disk that `sharing` stores share. */
+export function filled(capacityBytes: number, fill: Fill | undefined, sharing: number): Partial<Store> {
   const { usedBytes = 0, regions = 0, leaders = 0 } = fill ?? {};
   const used = capacityBytes === 0 ? usedBytes : Math.min(usedBytes, capacityBytes / sharing);
   const available = Math.max(0, capacityBytes - used * sharing);

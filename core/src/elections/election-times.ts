@@ -9,9 +9,11 @@ export type { ElectionTimes };
 /**
  * How stores are lost:
  * - `crash`: the processes end and their connections break at once.
- * - `hang`: hosts lose power or the network, or processes stand still: only unanswered pings tell.
+ * - `silence`: hosts lose power or the network: only unanswered pings tell.
+ * - `hang`: the connections stay open and answer pings, so nothing wakes a Region that sleeps.
+ * - `deaf`: the stores still send and hear nothing: a leader keeps its followers quiet until it steps down.
  */
-export type Loss = 'crash' | 'hang';
+export type Loss = 'crash' | 'silence' | 'hang' | 'deaf';
 
 /** Regions lose the store of their leader. */
 export interface ElectionQuestion {
@@ -25,6 +27,8 @@ export interface ElectionQuestion {
    * let them. No file tells it; half is assumed.
    */
   readonly quietShare?: number;
+  /** One way between two stores. */
+  readonly latencyMs?: number;
   readonly seed: number;
 }
 
@@ -45,9 +49,11 @@ export interface ReturnQuestion {
  * silent host is pinged within 10 s, and has 3 s to answer. Source: tikv/tikv src/server/config.rs,
  * `grpc-keepalive-time` and `grpc-keepalive-timeout`.
  */
-const noticedMs: Readonly<Record<Loss, readonly [number, number]>> = {
+export const noticedMs: Readonly<Record<Loss, readonly [number, number]>> = {
   crash: [1, 500],
-  hang: [3000, 13_000],
+  silence: [3000, 13_000],
+  deaf: [3000, 13_000],
+  hang: [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY],
 };
 
 /**
@@ -56,8 +62,15 @@ const noticedMs: Readonly<Record<Loss, readonly [number, number]>> = {
  * time of half of them is off by 0.2 s, that of nine tenths by 0.5 s, that of 99 in a hundred by 1 s.
  */
 export const electionTimes: (question: ElectionQuestion) => ElectionTimes = answered(
-  ({ settings, voters, survivors, how, quietShare = 0.5, seed }) => {
-    const failover = { settings, voters, survivors, noticedMs: noticedMs[how] };
+  ({ settings, voters, survivors, how, quietShare = 0.5, latencyMs = 1, seed }) => {
+    const failover = {
+      settings,
+      voters,
+      survivors,
+      noticedMs: noticedMs[how],
+      latencyMs,
+      isDeaf: how === 'deaf',
+    };
     return distributionOf(seed, [
       { share: 1 - quietShare, play: (random) => playFailover({ ...failover, written: true }, random) },
       { share: quietShare, play: (random) => playFailover({ ...failover, written: false }, random) },

@@ -16,13 +16,17 @@ export interface Failover {
    * leader's store is broken. Infinite where that store hangs but answers pings.
    */
   readonly noticedMs: readonly [number, number];
+  /** The lost stores keep running and sending. */
+  readonly isDeaf?: boolean;
+  /** One way between two stores. */
+  readonly latencyMs?: number;
 }
 
 /** Plays one Region by real Raft nodes as TiKV drives them: how long after the loss a new leader can serve. */
 export function playFailover(failover: Failover, random: RandomStream): Played {
   const { voters, survivors, settings, noticedMs } = failover;
   if (survivors <= voters / 2) return { ms: Number.POSITIVE_INFINITY, events: 0 };
-  const group = new RegionGroup(voters, settings, random);
+  const group = new RegionGroup(voters, settings, random, failover.latencyMs);
   loseStores(group, failover, random);
   const [from, to] = noticedMs;
   for (let id = voters - survivors + 1; id <= voters; id++)
@@ -35,7 +39,10 @@ function loseStores(group: RegionGroup, failover: Failover, random: RandomStream
   const { voters, survivors, settings, written, noticedMs } = failover;
   const { electionTicks, heartbeatTicks, baseTickMs, staleCheckMs, hibernateRegions } = settings;
   const lose = () => {
-    for (let id = 1; id <= voters - survivors; id++) group.stop(id);
+    for (let id = 1; id <= voters - survivors; id++) {
+      if (failover.isDeaf === true) group.deafen(id);
+      else group.stop(id);
+    }
   };
   if (written) {
     group.pass(random.below(baseTickMs));

@@ -11,9 +11,8 @@ import { coreSettings, type RaftstoreSettings } from '../raft/tikv/settings';
 import type { RandomStream } from '../random/random';
 import { TimeQueue } from './time-queue';
 
-const latencyMs = 1;
-/** Enough for an election where nobody is in the way, and for a write. */
-const roundMs = 10;
+/** Messages in a row: enough for an election where nobody is in the way, and for a write. */
+const roundHops = 10;
 
 /** Groups that elect a leader stay far below, but where ticks are shorter than messages are under way. */
 const maxEvents = 20_000;
@@ -30,7 +29,7 @@ interface Seat {
 
 /**
  * One Region, played message by message on stores that fail and come back: real Raft nodes as TiKV drives them. Disks
- * cost nothing and messages take a millisecond. A peer that is woken ticks one interval later, and an interval of 0 is
+ * cost nothing and messages take `latencyMs`. A peer that is woken ticks one interval later, and an interval of 0 is
  * no tick. The next interval begins when a tick was handled, so that ticks come up to a hundredth later than set: that
  * is assumed. Without it a peer would tick with the one that woke it ever after, and they would split the vote too
  * often. Source: tikv/tikv components/raftstore/src/store/fsm/peer.rs, schedule_tick, and peer.rs, Peer::new.
@@ -44,6 +43,9 @@ export class RegionGroup {
   private scheduled = 0;
   private readonly seats = new Map<number, Seat>();
   private readonly storages = new Map<number, MemoryStorage>();
+  private readonly deaf = new Set<number>();
+  /** Who led in each term. */
+  private readonly leaders = new Map<number, number>();
   private readonly core: Settings;
 
   /**
@@ -54,6 +56,7 @@ export class RegionGroup {
     private readonly voters: number,
     private readonly settings: RaftstoreSettings,
     private readonly random: RandomStream,
+    private readonly latencyMs = 1,
   ) {
     this.core = coreSettings(settings, random.below);
     const ids = Array.from({ length: voters }, (_, at) => at + 1);
@@ -65,9 +68,9 @@ export class RegionGroup {
     }
     const first = this.seats.get(1);
     if (first !== undefined) this.act(first, () => campaign(first.peer.node));
-    this.pass(roundMs);
+    this.pass(roundHops * latencyMs);
     this.write();
-    this.pass(roundMs);
+    this.pass(roundHops * latencyMs);
   }
 
   /** The store's process starts again with what is on its disk. Who is alone in its group does not wait to lead it. */
@@ -80,6 +83,11 @@ export class RegionGroup {
   /** The store is gone at once; what is under way to it is lost. */
   stop(id: number): void {
     this.seats.delete(id);
+  }
+
+  /** From now on nothing reaches the store; what it sends still arrives. */
+  deafen(id: number): void {
+    this.deaf.add(id);
   }
 
   /** After `delayMs` a store sees that its connection to another is broken; never where that is infinite. */
@@ -121,9 +129,9 @@ export class RegionGroup {
 
   /** A leader has committed an entry of its term. */
   private get serves(): boolean {
-    for (const { peer } of this.seats.values()) {
+    for (const { id, peer } of this.seats.values()) {
       const { log, term } = peer.node;
-      if (peer.isLeader && log.termAt(log.committed) === term) return true;
+      if (peer.isLeader && !this.deaf.has(id) && log.termAt(log.committed) === term) return true;
     }
     return false;
   }
@@ -193,6 +201,11 @@ export class RegionGroup {
     task();
     const { peer, storage } = seat;
     const { node } = peer;
+    if (peer.isLeader) {
+      if ((this.leaders.get(node.term) ?? seat.id) !== seat.id)
+        throw new Error('a term of Raft has one leader');
+      this.leaders.set(node.term, seat.id);
+    }
     while (hasReady(node)) {
       const { hardState, entries, messages } = takeReady(node);
       if (hardState !== null) storage.saveHardState(hardState);
@@ -210,11 +223,13 @@ export class RegionGroup {
 
   private send(message: Message): void {
     const seat = this.seats.get(message.to);
-    if (seat !== undefined) this.later(latencyMs, seat, () => seat.peer.receive(message, this.nowMs));
+    if (seat !== undefined && !this.deaf.has(seat.id))
+      this.later(this.latencyMs, seat, () => seat.peer.receive(message, this.nowMs));
   }
 
   private sendExtra(extra: Extra): void {
     const seat = this.seats.get(extra.to);
-    if (seat !== undefined) this.later(latencyMs, seat, () => seat.peer.receiveExtra(extra));
+    if (seat !== undefined && !this.deaf.has(seat.id))
+      this.later(this.latencyMs, seat, () => seat.peer.receiveExtra(extra));
   }
 }

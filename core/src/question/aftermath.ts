@@ -40,7 +40,7 @@ export function aftermathOf(
       yield settled(isWhole ? { ...one, want: { what: 'well' } } : one, isShort, isMoved);
     }
   };
-  const before = new World(whole, layout, () => true);
+  const before = new World(whole, layout);
   const momentsOf = (one: World) => [...whole.stores.keys()].map((place) => one.momentOf(place));
   const fill = roomUpTo(whole, momentsOf(before), momentsOf(world));
   return {

@@ -1,7 +1,7 @@
 /** The same cluster with stores that have been gone for longer than `max-store-down-time`. */
 import type { Description } from '../description/describe';
+import { withFigures } from '../description/with-stores';
 import type { Region } from '../placement/model/region';
-import { withStores } from './with-stores';
 
 const beyondMs = 60_000;
 
@@ -9,7 +9,7 @@ const beyondMs = 60_000;
 export function withFailed(cluster: Description, failed: ReadonlySet<number>): Description {
   const { nowMs, config } = cluster.view;
   const lastHeartbeatMs = nowMs - config.schedule.maxStoreDownMs - beyondMs;
-  return withStores(cluster, ({ store }) =>
+  return withFigures(cluster, ({ store }) =>
     failed.has(store.id) ? { lastHeartbeatMs, leaderCount: 0 } : {},
   );
 }

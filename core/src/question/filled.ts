@@ -1,7 +1,7 @@
 import type { Description } from '../description/describe';
+import { withFigures } from '../description/with-stores';
 import type { Layout } from '../layout/regions';
 import { World } from '../repair/world';
-import { withStores } from './with-stores';
 
 /** A dump has counted what stores hold, and of an unknown amount nothing can be said. */
 export function isToBeFilled({ dumps, data }: Description): boolean {
@@ -10,8 +10,8 @@ export function isToBeFilled({ dumps, data }: Description): boolean {
 
 /** The same cluster with its Regions on its stores: some disks are fuller than others. */
 export function filled(cluster: Description, layout: Layout): Description {
-  const world = new World(cluster, layout, () => true);
-  return withStores(cluster, ({ store }, place) => {
+  const world = new World(cluster, layout);
+  return withFigures(cluster, ({ store }, place) => {
     const { leaders, peers } = world.momentOf(place);
     const { limit: _, ...seen } = world.now.stores[place] ?? store;
     const leaderSizeMib = peers === 0 ? 0 : Math.round((seen.regionSizeMib * leaders) / peers);

@@ -1,4 +1,5 @@
 /** PD's balance-region and balance-leader, while there is something to even out. */
+
 import type { Choose } from '../placement/choice';
 import type { ClusterView } from '../placement/model/cluster-view';
 import type { Operator } from '../placement/model/operator';
@@ -6,7 +7,9 @@ import type { Region } from '../placement/model/region';
 import { Influence } from '../placement/operator/influence';
 import { balanceLeader, balanceLeaderBatch } from '../placement/schedulers/balance-leader';
 import { balanceRegion } from '../placement/schedulers/balance-region';
+import { evictLeader } from '../placement/schedulers/evict-leader';
 import { allKeys, type Scheduling, searchSome } from '../placement/schedulers/scheduling';
+import { tolerantRatio } from '../placement/score/tolerance';
 import type { Timing } from './pace';
 import { type Done, run } from './patrol';
 import type { World } from './world';
@@ -23,26 +26,38 @@ export function balanceRegions(
 ): boolean {
   let moved = false;
   const influence = new Influence();
+  const view = withPlayedTolerance(world);
   for (let quiet = 0; quiet < quietRounds && pace.canRun('region'); ) {
-    const [operator] = balanceRegion(roundOf(world, world.now, choose, influence));
+    const [operator] = balanceRegion(roundOf(world, view, choose, influence));
     const region = world.regions[(operator?.regionId ?? 0) - 1];
-    if (operator === undefined || region === undefined) {
+    const done = operator && region && run(world, pace, region, operator, 'region');
+    if (operator === undefined || region === undefined || done === undefined) {
       quiet++;
       continue;
     }
     influence.add(operator, region);
-    note(region, run(world, pace, region, operator, 'region'));
+    note(region, done);
     moved = true;
     quiet = 0;
   }
   return moved;
 }
 
+/** PD tolerates a difference of so many Regions; a played Region stands for several of them. */
+function withPlayedTolerance({ now, weight }: World): ClusterView {
+  const most = now.stores.reduce((count, { regionCount }) => Math.max(count, regionCount), 0);
+  const tolerantSizeRatio = Math.max(
+    1,
+    tolerantRatio(now.config, { resource: 'region', policy: 'size' }, most) / weight,
+  );
+  return { ...now, config: { ...now.config, schedule: { ...now.config.schedule, tolerantSizeRatio } } };
+}
+
 /**
- * Transfers leaders until they are even: that takes no time to speak of. In steps of some milliseconds, each of which tells
- * the share of those that are moved.
+ * Transfers played leaders until they are even or `most` have moved, and returns how many did. In steps of some
+ * milliseconds, each of which tells the share that is done.
  */
-export function* balancingLeaders(world: World, choose: Choose): Generator<number, void> {
+export function* balancingLeaders(world: World, choose: Choose, most: number): Generator<number, number> {
   const { regions } = world;
   const { schedule } = world.now.config;
   // Where a played leader stands for several, five of them are too many to tolerate.
@@ -51,7 +66,7 @@ export function* balancingLeaders(world: World, choose: Choose): Generator<numbe
   const config = { ...world.now.config, schedule: { ...schedule, tolerantSizeRatio } };
   const tooMany = leadersTooMany(world);
   let moved = 0;
-  for (let rounds = regions.length, quiet = 0; rounds > 0 && quiet < quietRounds; rounds--) {
+  for (let rounds = regions.length, quiet = 0; rounds > 0 && moved < most && quiet < quietRounds; rounds--) {
     yield Math.min(1, moved / Math.max(1, tooMany));
     world.hear();
     const made: readonly Operator[] = balanceLeader(
@@ -59,15 +74,38 @@ export function* balancingLeaders(world: World, choose: Choose): Generator<numbe
       balanceLeaderBatch,
     );
     quiet = made.length === 0 ? quiet + 1 : 0;
-    for (const { regionId, steps } of made) {
-      const region = regions[regionId - 1];
-      const [step] = steps;
-      if (region === undefined || step?.type !== 'TransferLeader') continue;
-      const leader = region.peers.find(({ storeId }) => storeId === step.toStore) ?? region.leader;
-      world.put({ ...region, leader });
-      moved++;
-    }
+    moved += transfer(world, made);
   }
+  return moved;
+}
+
+/** PD's evict-leader moves up to `most` played leaders off a store; returns how many could go. */
+export function evictLeaders(world: World, choose: Choose, place: number, most: number): number {
+  const stores = new Map([[world.now.stores[place]?.id ?? 0, allKeys]]);
+  const round = roundOf(world, world.now, choose, new Influence());
+  let moved = 0;
+  // It draws one Region at a time, and many may have no follower that can lead.
+  for (let misses = 0; moved < most && misses < 3 * world.leadersOn(place); ) {
+    const more = transfer(world, evictLeader(round, stores, 1));
+    moved += more;
+    misses = more === 0 ? misses + 1 : 0;
+  }
+  return moved;
+}
+
+function transfer(world: World, operators: readonly Operator[]): number {
+  let moved = 0;
+  for (const { regionId, steps } of operators) {
+    const region = world.regions[regionId - 1];
+    const [step] = steps;
+    if (region === undefined || step?.type !== 'TransferLeader' || !world.isUp(step.toStore)) continue;
+    world.put({
+      ...region,
+      leader: region.peers.find(({ storeId }) => storeId === step.toStore) ?? region.leader,
+    });
+    moved++;
+  }
+  return moved;
 }
 
 /** Played leaders that stores have beyond the mean of those that are up. */

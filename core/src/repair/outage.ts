@@ -1,97 +1,74 @@
-/** What a failure does to the Regions at once, and when each is served again. */
+/** What failures do to the Regions at once: which elect another leader, and which cannot. */
 import { isLearner, type Peer, type Region } from '../placement/model/region';
 import type { RandomStream } from '../random/random';
-import type { World } from '../repair/world';
+import type { World } from './world';
 
-/** Counts are Regions of the cluster, times in ms, ascending. */
+/** A Region whose leader has changed, or is missing. */
+export interface Election {
+  readonly before: Region;
+  readonly hasQuorum: boolean;
+  readonly voters: number;
+  /** Voters that are up. */
+  readonly up: number;
+}
+
+/** Whether two stores, by their ids, can talk to each other. */
+export type Reaches = (one: number, other: number) => boolean;
+
+/**
+ * Gives every Region a leader that a majority of its voters can hear, or none. Learners have no vote, and a witness
+ * never leads for long. Without `reaches` no line is cut.
+ */
+export function elect(world: World, random: RandomStream, reaches?: Reaches): Election[] {
+  const elections: Election[] = [];
+  for (const before of world.regions) {
+    const { leader, peers } = before;
+    if (reaches === undefined && leader !== null && world.copiesOf(before) === peers.length) continue;
+    const voters = peers.filter((peer) => !isLearner(peer));
+    const up = voters.filter(({ storeId }) => world.isUp(storeId));
+    const heardBy = ({ storeId }: Peer) =>
+      reaches === undefined ? up : up.filter((other) => reaches(storeId, other.storeId));
+    const candidates = up.filter((peer) => !peer.isWitness && heardBy(peer).length * 2 > voters.length);
+    if (candidates.some(({ storeId }) => storeId === leader?.storeId)) continue;
+    const next = candidates[random.below(Math.max(1, candidates.length))] ?? null;
+    if (next !== leader) world.put({ ...before, leader: next });
+    elections.push({ before, hasQuorum: next !== null, voters: voters.length, up: up.length });
+  }
+  return elections;
+}
+
+/** Shares of the Regions, 0..1. */
 export interface Outage {
-  /** Regions whose leader was lost and that keep a quorum: how long until a new one serves. */
-  readonly electedMs: Float64Array;
   readonly noQuorum: number;
-  /** No voter with data is left. */
+  /** No voter's disk is left. */
   readonly lost: number;
+  /** With a quorum, and with a copy on a store that is down. */
   readonly degraded: number;
 }
 
-/** How long a Region of so many voters, of which so many are up, takes to elect. `unit` is drawn from [0, 1). */
-export type ElectionMs = (voters: number, survivors: number, unit: number) => number;
-
-/** The same for one that had no quorum, from the return of some of its voters on. */
-export type ReturnMs = (voters: number, survivors: number, returning: number, unit: number) => number;
-
-/** Lets every Region whose leader is gone elect another. The stores are down already. */
-export function strike(world: World, random: RandomStream, electionMs: ElectionMs): Outage {
-  const elected: number[] = [];
+/** After the elections. `isGone`: whether the disk of a store, by its id, is gone for good. */
+export function outageOf(world: World, isGone: (storeId: number) => boolean): Outage {
   let [noQuorum, lost, degraded] = [0, 0, 0];
   for (const region of world.regions) {
-    const { voters, up, candidates } = votersOf(world, region);
-    const copies = world.copiesOf(region);
-    if (copies === region.peers.length && region.leader !== null) continue;
-    if (up * 2 <= voters) {
+    if (region.leader === null) {
       noQuorum++;
-      if (candidates.length === 0) lost++;
-      if (region.leader !== null) world.put({ ...region, leader: null });
-      continue;
-    }
-    if (copies < region.peers.length) degraded++;
-    if (region.leader !== null && world.isUp(region.leader.storeId)) continue;
-    elected.push(electionMs(voters, up, random.unit()));
-    world.put({ ...region, leader: candidates[random.below(Math.max(1, candidates.length))] ?? null });
+      if (region.peers.every((peer) => isLearner(peer) || peer.isWitness || isGone(peer.storeId))) lost++;
+    } else if (world.copiesOf(region) < region.peers.length) degraded++;
   }
-  const { weight } = world;
-  return {
-    electedMs: Float64Array.from(elected).sort(),
-    noQuorum: noQuorum * weight,
-    lost: lost * weight,
-    degraded: degraded * weight,
-  };
+  const all = Math.max(1, world.regions.length);
+  return { noQuorum: noQuorum / all, lost: lost / all, degraded: degraded / all };
 }
 
-/** These stores are back: Regions that had no quorum elect. Returns how long each takes from then on, in ms, ascending. */
-export function revive(
-  world: World,
-  random: RandomStream,
-  returned: ReadonlySet<number>,
-  returnMs: ReturnMs,
-): Float64Array {
-  const served: number[] = [];
-  for (const region of world.regions) {
-    const peers = new Map(region.peers.map((peer) => [peer.id, peer]));
-    const downPeers = region.downPeers.filter(({ peerId }) => !world.isUp(peers.get(peerId)?.storeId ?? 0));
-    const heard = downPeers.length === region.downPeers.length ? region : { ...region, downPeers };
-    const { voters, up, candidates } = votersOf(world, region);
-    if (region.leader !== null || up * 2 <= voters) {
-      if (heard !== region) world.put(heard);
-      continue;
-    }
-    const back = region.peers.filter(
-      (peer) => !isLearner(peer) && returned.has(world.place(peer.storeId)),
-    ).length;
-    served.push(returnMs(voters, up - back, back, random.unit()));
-    world.put({ ...heard, leader: candidates[random.below(Math.max(1, candidates.length))] ?? null });
-  }
-  return Float64Array.from(served).sort();
-}
-
-/** Leaders tell PD of peers that have been silent for too long. */
-export function reportDown(world: World, silentMs: number): readonly number[] {
+/** Leaders tell PD of the peers that have been silent for `afterMs`, and of no others. Returns the Regions concerned. */
+export function reportDown(world: World, afterMs: number): readonly number[] {
   const ids: number[] = [];
   for (const region of world.regions) {
-    const silent = region.peers.filter(({ storeId }) => !world.isUp(storeId));
-    if (silent.length === 0) continue;
+    if (region.downPeers.length === 0 && world.copiesOf(region) === region.peers.length) continue;
+    const downPeers = region.peers
+      .filter(({ storeId }) => !world.isUp(storeId) && world.silentMs(storeId) >= afterMs)
+      .map(({ id, storeId }) => ({ peerId: id, downSeconds: Math.round(world.silentMs(storeId) / 1000) }));
     ids.push(region.id);
-    const downPeers = silent.map(({ id }) => ({ peerId: id, downSeconds: Math.round(silentMs / 1000) }));
     world.put({ ...region, downPeers });
   }
   return ids;
-}
-
-/** Learners have no vote, and a witness never leads for long. */
-function votersOf(
-  world: World,
-  { peers }: Region,
-): { readonly voters: number; readonly up: number; readonly candidates: readonly Peer[] } {
-  const voters = peers.filter((peer) => !isLearner(peer));
-  const up = voters.filter(({ storeId }) => world.isUp(storeId));
-  return { voters: voters.length, up: up.length, candidates: up.filter(({ isWitness }) => !isWitness) };
 }

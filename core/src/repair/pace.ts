@@ -2,8 +2,15 @@
  * How fast PD and TiKV move copies: store limits, operators that run at once, and the bandwidth of snapshots. A played
  * copy stands for several, and takes as long as all of them.
  */
+
 import type { Description } from '../description/describe';
-import { defaultPeersPerMinute, unlimitedPeersPerMinute } from '../placement/controller/store-limit';
+import type { LimitKind } from '../description/store-limits';
+import {
+  defaultPeersPerMinute,
+  limitCost,
+  removalCost,
+  unlimitedPeersPerMinute,
+} from '../placement/controller/store-limit';
 
 /** Heartbeats between the steps of an operator. Ours, from PD's push intervals. */
 const operatorMs = 1000;
@@ -19,14 +26,34 @@ export interface Trip {
 
 export type Kind = 'replica' | 'region';
 
+/** The stores of one operator, by their places; -1 where it has none. */
+export interface Move {
+  readonly kind: Kind;
+  /** The leader, which sends the snapshot. */
+  readonly sender: number;
+  /** The store that gets a copy, and the one that gives one up. */
+  readonly target: number;
+  readonly source: number;
+}
+
+/** What moves wait for: a setting with its value, and on how many stores it counts. */
+export interface Limit {
+  readonly name: 'add-peer' | 'remove-peer' | 'snapshots' | `${Kind}-schedule-limit`;
+  /** Peers a minute, bytes a second, or operators at once. */
+  readonly value: number;
+  readonly stores: number;
+}
+
 /** What decides when operators run. Stores go by their places. */
 export interface Timing {
   /** A moment, or a slice of time, for which limits are open anew. */
   open(nowMs: number): void;
   /** Whether a store takes one more copy now. */
   hasRoom(place: number): boolean;
+  /** Whether one more copy may leave a store now. */
+  canGive(place: number): boolean;
   canRun(kind: Kind): boolean;
-  move(kind: Kind, from: number, to: number): Trip;
+  move(move: Move): Trip;
   /** Regions in a row that no store can take at the moment: the slice ends with them. */
   readonly missesMost: number;
 }
@@ -57,75 +84,178 @@ export class InTurns implements Timing {
     return true;
   }
 
-  move(_: Kind, __: number, to: number): Trip {
+  canGive(): boolean {
+    return true;
+  }
+
+  move({ target: to }: Move): Trip {
     this.taken.set(to, (this.taken.get(to) ?? 0) + 1);
     return { fromMs: 0, toMs: 0 };
   }
 }
 
+/** Of any Region that is not small. */
+const downStoreCost = removalCost(96, true) / limitCost(96);
+
 export class Pace implements Timing {
   readonly missesMost = 200;
-  /** When each store can take the next copy, and send one. */
+  /** Stores that are scaled in: PD lifts their limit for copies that leave. */
+  readonly drained: Set<number>;
+  /** Within a slice of time each store takes some copies. */
+  sliceMs = 1;
+  /** Moves that began although a store's limit was used up; an invariant of every play says that there are none. */
+  overruns = 0;
+  private readonly down: Set<number>;
+  /** When each store can take the next copy, give one up, and send one. */
   private readonly takes: Float64Array;
+  private readonly gives: Float64Array;
   private readonly sends: Float64Array;
-  private readonly takeMs: Float64Array;
-  private readonly copyMs: number;
-  private endMs = 0;
   /** When PD can run the next operator of a kind. */
   private readonly runs = { replica: 0, region: 0 };
-  private readonly runMs: Readonly<Record<Kind, number>>;
+  /** Peers a minute of each store. */
+  private rates: readonly Readonly<Record<LimitKind, number>>[] = [];
+  private nowMs = 0;
+  private endMs = 0;
 
-  constructor(cluster: Description, weight: number) {
-    const { stores, storeLimits, data, view, snapshotBytesPerSecond } = cluster;
-    const { replicaScheduleLimit, regionScheduleLimit } = view.config.schedule;
-    const oneCopyMs = (data.copyBytes * 1000) / snapshotBytesPerSecond;
+  constructor(
+    private cluster: Description,
+    private readonly weight: number,
+  ) {
+    const { stores } = cluster;
+    const placesIn = (...states: string[]) =>
+      new Set(stores.flatMap(({ state }, place) => (states.includes(state) ? [place] : [])));
+    this.drained = placesIn('Offline');
+    this.down = placesIn('Down', 'Disconnected');
     this.takes = new Float64Array(stores.length);
+    this.gives = new Float64Array(stores.length);
     this.sends = new Float64Array(stores.length);
-    this.copyMs = oneCopyMs * weight;
-    this.takeMs = Float64Array.from(stores, ({ store, node }) => {
-      const usual = defaultPeersPerMinute[node.role === 'tiflash' ? 'tiflash' : 'tikv'];
-      const limit = storeLimits(store.id, 'add-peer') ?? usual;
-      const isOpen = limit <= 0 || limit >= unlimitedPeersPerMinute;
-      return Math.max(this.copyMs, isOpen ? 0 : (60_000 / limit) * weight);
-    });
-    const held = (data.regions * 3) / Math.max(1, stores.length * weight);
-    this.sliceMs = Math.max(1, Math.min(...this.takeMs) * Math.max(1, Math.floor(held / slicesMost)));
-    const run = (limit: number) => ((operatorMs + oneCopyMs) * weight) / Math.max(1, limit);
-    this.runMs = { replica: run(replicaScheduleLimit), region: run(regionScheduleLimit) };
+    this.configure(cluster);
   }
 
-  /** Within a slice of time each store takes some copies. */
-  readonly sliceMs: number;
+  /** The limits of this description count from now on. */
+  configure(cluster: Description): void {
+    const { stores, storeLimits, data } = cluster;
+    this.cluster = cluster;
+    this.rates = stores.map(({ store, node }) => {
+      const rateOf = (kind: LimitKind) => {
+        const limit =
+          storeLimits(store.id, kind) ?? defaultPeersPerMinute[node.role === 'tiflash' ? 'tiflash' : 'tikv'];
+        return limit <= 0 || limit >= unlimitedPeersPerMinute ? Number.POSITIVE_INFINITY : limit;
+      };
+      return { 'add-peer': rateOf('add-peer'), 'remove-peer': rateOf('remove-peer') };
+    });
+    const held = (data.regions * 3) / Math.max(1, stores.length * this.weight);
+    const quickestMs = Math.min(...stores.map((_, place) => this.takeMs(place)));
+    this.sliceMs = Math.ceil(Math.max(operatorMs, quickestMs * Math.max(1, Math.floor(held / slicesMost))));
+  }
 
-  /** From now on until the end of the slice. */
-  open(nowMs: number): void {
-    this.endMs = nowMs + this.sliceMs;
+  /** A copy on a store that is down costs a fifth of its limit. */
+  setDown(place: number, isDown: boolean): void {
+    if (isDown) this.down.add(place);
+    else this.down.delete(place);
+  }
+
+  open(nowMs: number, endMs = nowMs + this.sliceMs): void {
+    this.nowMs = nowMs;
+    this.endMs = endMs;
     for (const kind of ['replica', 'region'] as const) this.runs[kind] = Math.max(this.runs[kind], nowMs);
-    for (const times of [this.takes, this.sends]) {
+    for (const times of [this.takes, this.gives, this.sends]) {
       for (let place = 0; place < times.length; place++) times[place] = Math.max(times[place] ?? 0, nowMs);
     }
+  }
+
+  /** Opens all limits: whoever asks PD now learns what is in its way for good. */
+  lift(): void {
+    this.endMs = Number.POSITIVE_INFINITY;
   }
 
   hasRoom(place: number): boolean {
     return (this.takes[place] ?? 0) < this.endMs;
   }
 
+  canGive(place: number): boolean {
+    return (this.gives[place] ?? 0) < this.endMs;
+  }
+
   canRun(kind: Kind): boolean {
     return this.runs[kind] < this.endMs;
   }
 
-  /** Sends a copy; when it begins and when it is there. */
-  move(kind: Kind, from: number, to: number): Trip {
-    const fromMs = Math.max(this.runs[kind], this.takes[to] ?? 0, this.sends[from] ?? 0);
-    // Each limit has a clock of its own: what waits for one does not use up the others.
-    this.runs[kind] += this.runMs[kind];
-    this.takes[to] = (this.takes[to] ?? 0) + (this.takeMs[to] ?? 0);
-    if (from >= 0) this.sends[from] = (this.sends[from] ?? 0) + this.copyMs;
+  /** When an operator begins, and when it is done. Each limit has its own clock: waiting for one does not use up the others. */
+  move({ kind, sender, target, source }: Move): Trip {
+    if (!this.hasRoom(target) || !this.canGive(source)) this.overruns++;
+    const givenMs = this.gives[source] ?? this.nowMs;
+    if (source >= 0) this.gives[source] = givenMs + this.limitMs(source, 'remove-peer');
+    if (target < 0) return { fromMs: givenMs, toMs: givenMs };
+    const fromMs = Math.max(givenMs, this.runs[kind], this.takes[target] ?? 0, this.sends[sender] ?? 0);
+    this.runs[kind] += this.runMs(kind);
+    this.takes[target] = (this.takes[target] ?? 0) + this.takeMs(target);
+    if (sender >= 0) this.sends[sender] = (this.sends[sender] ?? 0) + this.copyMs;
     return { fromMs, toMs: fromMs + this.copyMs + operatorMs };
   }
 
   /** Whether a limit is used up for now: what waits for it will be helped later. */
   get isUsedUp(): boolean {
-    return !this.canRun('replica') || this.takes.some((_, place) => !this.hasRoom(place));
+    const isFull = (_: number, place: number) => !this.hasRoom(place) || !this.canGive(place);
+    return !this.canRun('replica') || !this.canRun('region') || this.takes.some(isFull);
+  }
+
+  /** The limit that these moves keep busy for the longest time. */
+  limitOf(moves: readonly Move[]): Limit | undefined {
+    const byStore = (name: Limit['name'], end: 'target' | 'source' | 'sender') => {
+      const counts = new Map<number, number>();
+      for (const { [end]: place } of moves) if (place >= 0) counts.set(place, (counts.get(place) ?? 0) + 1);
+      const isRate = name === 'add-peer' || name === 'remove-peer';
+      const most = Math.max(...counts.values());
+      // Balancing touches other stores too, a little.
+      const stores = [...counts.values()].filter((count) => count > most / 4).length;
+      return [...counts].map(([place, count]) => ({
+        limit: {
+          name,
+          value: isRate ? this.rateOf(place, name) : this.cluster.snapshotBytesPerSecond,
+          stores,
+        },
+        busyMs: count * (isRate ? this.limitMs(place, name) : this.copyMs),
+      }));
+    };
+    const ofPd = (['replica', 'region'] as const).map((kind) => ({
+      limit: { name: `${kind}-schedule-limit` as const, value: this.operatorsOf(kind), stores: 0 },
+      busyMs: moves.filter((move) => move.kind === kind).length * this.runMs(kind),
+    }));
+    const all = [
+      ...byStore('add-peer', 'target'),
+      ...byStore('remove-peer', 'source'),
+      ...byStore('snapshots', 'target'),
+      ...byStore('snapshots', 'sender'),
+      ...ofPd,
+    ];
+    return all.sort((a, b) => b.busyMs - a.busyMs).find(({ busyMs }) => busyMs > 0)?.limit;
+  }
+
+  private get copyMs(): number {
+    return (this.cluster.data.copyBytes * this.weight * 1000) / this.cluster.snapshotBytesPerSecond;
+  }
+
+  private rateOf(place: number, kind: LimitKind): number {
+    const rate = this.rates[place]?.[kind] ?? Number.POSITIVE_INFINITY;
+    if (kind === 'add-peer') return rate;
+    if (this.drained.has(place)) return Number.POSITIVE_INFINITY;
+    return this.down.has(place) ? rate / downStoreCost : rate;
+  }
+
+  private limitMs(place: number, kind: LimitKind): number {
+    return (60_000 / this.rateOf(place, kind)) * this.weight;
+  }
+
+  private takeMs(place: number): number {
+    return Math.max(this.copyMs, this.limitMs(place, 'add-peer'));
+  }
+
+  private operatorsOf(kind: Kind): number {
+    return this.cluster.view.config.schedule[`${kind}ScheduleLimit`];
+  }
+
+  private runMs(kind: Kind): number {
+    return (operatorMs * this.weight + this.copyMs) / Math.max(1, this.operatorsOf(kind));
   }
 }

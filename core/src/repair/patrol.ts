@@ -1,11 +1,14 @@
 /** PD's checkers over the Regions that may want something, as fast as limits and disks allow. */
+
 import type { Choose } from '../placement/choice';
 import { checkRegion } from '../placement/controller/check-region';
+import { type ClusterView, clusterView } from '../placement/model/cluster-view';
 import type { Operator } from '../placement/model/operator';
 import type { Region } from '../placement/model/region';
 import { applyOperator } from '../placement/operator/apply';
 import { toEnd } from '../placement/settle/sample';
-import type { Kind, Timing, Trip } from './pace';
+import { remembered } from '../text/remembered';
+import type { Kind, Move, Timing, Trip } from './pace';
 import type { World } from './world';
 
 /** A Region that needs more operators in a row is caught between two decisions. */
@@ -16,11 +19,17 @@ const looksAtOnce = 64;
 
 const noMerges = Number.POSITIVE_INFINITY;
 
+const withoutLimits = remembered((view: ClusterView) => {
+  const limit = { addPeer: true, removePeer: true, sendSnapshot: true };
+  return clusterView({ ...view, stores: view.stores.map((store) => ({ ...store, limit })) });
+});
+
 export class Patrol {
   /** Ids of Regions to look at, and of those for which no store would do. */
   private waiting: number[] = [];
   private stuck: number[] = [];
   private readonly operators = new Map<number, number>();
+  private isSurveying = false;
 
   constructor(
     private readonly world: World,
@@ -48,6 +57,14 @@ export class Patrol {
   retry(): void {
     this.enlist(this.stuck);
     this.stuck = [];
+  }
+
+  /** Stores or rules have changed: every Region is looked at, also for a better place. */
+  survey(): void {
+    this.isSurveying = true;
+    this.stuck = [];
+    this.operators.clear();
+    this.enlist(this.world.regions.map(({ id }) => id));
   }
 
   /** Looks at Regions until the slice of time is used up. Whether an operator ran. Each step tells how many Regions are left. */
@@ -90,40 +107,61 @@ export class Patrol {
   private look(id: number): 'well' | 'moved' | 'later' | 'stuck' {
     const region = this.world.regions[id - 1];
     if (region === undefined) return 'well';
-    const { operators, waiting } = checkRegion({
-      view: this.world.now,
+    const { operators, waiting } = this.check(region, this.world.now);
+    const [operator] = operators;
+    if (operator === undefined) {
+      if (waiting !== undefined) return waiting === 'temporary' ? 'later' : 'stuck';
+      // PD says nothing of a better place whose store is at its limit: its next patrol finds it.
+      return this.isSurveying && this.check(region, withoutLimits(this.world.now)).operators.length > 0
+        ? 'later'
+        : 'well';
+    }
+    const count = (this.operators.get(id) ?? 0) + 1;
+    if (count > operatorsMost || operator.steps.some(({ type }) => type === 'SplitRegion')) return 'stuck';
+    const done = run(this.world, this.pace, region, operator, 'replica');
+    if (done === undefined) return 'later';
+    this.operators.set(id, count);
+    this.note(region, done);
+    return 'moved';
+  }
+
+  private check(region: Region, view: ClusterView) {
+    return checkRegion({
+      view,
       region,
       neighbours: { previous: undefined, next: undefined },
       choose: this.choose,
       running: (kind) => (kind === 'merge' ? noMerges : 0),
       memory: { merge: { recentlySplit: new Set(), runningMs: 0 } },
     });
-    const [operator] = operators;
-    if (operator === undefined)
-      return waiting === 'temporary' ? 'later' : waiting === undefined ? 'well' : 'stuck';
-    const count = (this.operators.get(id) ?? 0) + 1;
-    this.operators.set(id, count);
-    if (count > operatorsMost || operator.steps.some(({ type }) => type === 'SplitRegion')) return 'stuck';
-    this.note(region, run(this.world, this.pace, region, operator, 'replica'));
-    return 'moved';
   }
 }
 
 /** What an operator did to a Region, and when. */
-export interface Done extends Trip {
+export interface Done extends Move, Trip {
   readonly after: Region;
-  /** The store that got a copy; -1 for none. */
-  readonly target: number;
 }
 
-/** Does all steps of an operator at once; its time is counted. */
-export function run(world: World, pace: Timing, region: Region, operator: Operator, kind: Kind): Done {
-  const added = operator.steps.find(({ type }) => type === 'AddPeer' || type === 'AddLearner');
+/** Does all steps of an operator at once, and counts its time. Nothing where the limit of one of its stores is used up. */
+export function run(
+  world: World,
+  pace: Timing,
+  region: Region,
+  operator: Operator,
+  kind: Kind,
+): Done | undefined {
+  const added = operator.steps.find((step) => step.type === 'AddPeer' || step.type === 'AddLearner');
+  const removed = operator.steps.find((step) => step.type === 'RemovePeer');
   const target = added !== undefined && 'toStore' in added ? world.place(added.toStore) : -1;
-  const sender = region.leader === null ? -1 : world.place(region.leader.storeId);
-  const { nowMs } = world;
-  const times = target < 0 ? { fromMs: nowMs, toMs: nowMs } : pace.move(kind, sender, target);
+  const source = removed === undefined ? -1 : world.place(removed.fromStore);
+  if ((target >= 0 && !pace.hasRoom(target)) || !pace.canGive(source)) return undefined;
+  const move = {
+    kind,
+    target,
+    source,
+    sender: region.leader === null ? -1 : world.place(region.leader.storeId),
+  };
   const after = applyOperator(region, operator);
   world.put(after);
-  return { after, target, ...times };
+  return { after, ...move, ...pace.move(move) };
 }

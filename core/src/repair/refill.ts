@@ -5,7 +5,7 @@ import type { Choose } from '../placement/choice';
 import type { Region } from '../placement/model/region';
 import { randomStream } from '../random/random';
 import { balanceRegions } from './balance';
-import { reportDown, strike } from './outage';
+import { elect, reportDown } from './outage';
 import { InTurns } from './pace';
 import { Patrol } from './patrol';
 import { SureRoom } from './sure-room';
@@ -46,12 +46,12 @@ export class Refill {
   after(failed: readonly number[], classes: ReadonlySet<number>): Shortfall {
     const { cluster, layout } = this;
     const turns = new InTurns(cluster, layout.regions.length * 3);
-    const world = new World(cluster, layout, (place) => turns.hasRoom(place));
+    const world = new World(cluster, layout, turns);
     const dice = randomStream(1, 'refill');
     const choose: Choose = (equals) => equals[equals.length <= 1 ? 0 : dice.below(equals.length)];
     const wanted = world.regions.map((region) => world.copiesOf(region));
     for (const place of failed) world.switch(place, false);
-    strike(world, dice, () => 0);
+    elect(world, dice);
     const downMs = cluster.view.config.schedule.maxStoreDownMs + 1;
     world.hear(downMs);
     const patrol = new Patrol(world, turns, choose);

@@ -1,4 +1,5 @@
 /** The cluster as PD sees it while a failure is played: its Regions, and what its stores hold. */
+import { assumedDiskBytes } from '../description/data';
 import type { Description } from '../description/describe';
 import type { Layout } from '../layout/regions';
 import type { Choose } from '../placement/choice';
@@ -6,7 +7,8 @@ import type { ClusterView } from '../placement/model/cluster-view';
 import { isLearner, type Region } from '../placement/model/region';
 import type { Store } from '../placement/model/store';
 import { DrawnRegions } from '../placement/settle/drawn-regions';
-import { isLowSpace } from '../placement/store/state';
+import { isLowSpace, isUp } from '../placement/store/state';
+import type { Timing } from './pace';
 
 /** A store at one moment, in figures of the whole cluster. */
 export interface Moment {
@@ -44,15 +46,19 @@ export class World {
   private readonly silentSinceMs = new Map<number, number>();
   private readonly stores: Store[];
   private readonly changed = new Set<number>();
+  /** Bytes that something else than the store has put on its disk. */
+  private readonly foreignBytes = new Map<number, number>();
+  /** How many reasons there are to keep leaders off a store. */
+  private readonly pauses = new Map<number, number>();
   private view: ClusterView;
   private timeMs = 0;
   private index: DrawnRegions | undefined;
 
-  /** `hasRoom`: whether a store's limit lets one more peer in. */
+  /** Without `limits` every store takes and gives any number of copies. */
   constructor(
-    private readonly cluster: Description,
+    private cluster: Description,
     { regions, weight }: Layout,
-    hasRoom: (place: number) => boolean,
+    limits?: Pick<Timing, 'hasRoom' | 'canGive'>,
   ) {
     const { stores, data } = cluster;
     this.weight = weight;
@@ -74,13 +80,19 @@ export class World {
       ...store,
       limit: {
         get addPeer() {
-          return hasRoom(place);
+          return limits?.hasRoom(place) ?? true;
         },
-        removePeer: true,
+        get removePeer() {
+          return limits?.canGive(place) ?? true;
+        },
         sendSnapshot: true,
       },
     }));
-    for (const place of stores.keys()) this.changed.add(place);
+    for (const [place, { store }] of stores.entries()) {
+      this.changed.add(place);
+      if (this.alive[place] === 0)
+        this.silentSinceMs.set(place, (store.lastHeartbeatMs ?? 0) - cluster.view.nowMs);
+    }
     this.view = this.viewNow();
   }
 
@@ -89,7 +101,7 @@ export class World {
     return this.view;
   }
 
-  /** Milliseconds from the failure. */
+  /** Milliseconds from the start of the play. */
   get nowMs(): number {
     return this.timeMs;
   }
@@ -115,6 +127,65 @@ export class World {
     if (isUp) this.silentSinceMs.delete(place);
     else this.silentSinceMs.set(place, this.timeMs);
     this.changed.add(place);
+  }
+
+  /** For how long a store, by its id, has been silent. */
+  silentMs(storeId: number): number {
+    return this.timeMs - (this.silentSinceMs.get(this.place(storeId)) ?? this.timeMs);
+  }
+
+  /** What an operator or a scheduler changes of a store in PD. */
+  change(place: number, part: Partial<Store>): void {
+    const store = this.stores[place];
+    if (store !== undefined) this.stores[place] = { ...store, ...part };
+    this.changed.add(place);
+    this.hear();
+  }
+
+  /** PD counts who pauses the transfer of leaders to a store, and resumes when all have let go. */
+  keepLeadersOff(place: number, isPaused: boolean): void {
+    const before = this.pauses.get(place) ?? Number(this.stores[place]?.pauseLeaderIn);
+    this.pauses.set(place, before + (isPaused ? 1 : -1));
+    this.change(place, { pauseLeaderIn: isPaused || before > 1 });
+  }
+
+  /** Something else takes all free space of the store's disk, or gives it back. */
+  fillDisk(place: number, isFull: boolean): void {
+    const taken = (this.foreignBytes.get(place) ?? 0) + (this.stores[place]?.availableBytes ?? 0);
+    this.foreignBytes.set(place, isFull ? taken : 0);
+    this.change(place, {});
+  }
+
+  /** Other settings, rules, labels and disks for the same stores. */
+  configure(cluster: Description): void {
+    this.cluster = cluster;
+    for (const [place, { store }] of cluster.stores.entries()) {
+      this.change(place, { labels: store.labels, capacityBytes: store.capacityBytes });
+    }
+  }
+
+  /** Played copies on a store. */
+  peersOn(place: number): number {
+    return this.held[place]?.peers ?? 0;
+  }
+
+  leadersOn(place: number): number {
+    return this.held[place]?.leaders ?? 0;
+  }
+
+  /** Where no disk is known, one is assumed for the figures. */
+  capacityOf(place: number): number {
+    return this.stores[place]?.capacityBytes || assumedDiskBytes;
+  }
+
+  /** Share of the disk that the store's data takes. */
+  usedShare(place: number): number {
+    return this.momentOf(place).usedBytes / this.capacityOf(place);
+  }
+
+  /** Share of the disk that was free when PD last heard of it. */
+  freeShare(place: number): number {
+    return (this.stores[place]?.availableBytes ?? 0) / this.capacityOf(place);
   }
 
   /** The Regions by store, as PD's schedulers draw them. */
@@ -162,7 +233,8 @@ export class World {
   get hasTaker(): boolean {
     const { lowSpaceRatio } = this.view.config.schedule;
     return this.view.stores.some(
-      (store, place) => this.alive[place] === 1 && store.limit.addPeer && !isLowSpace(store, lowSpaceRatio),
+      (store, place) =>
+        this.alive[place] === 1 && isUp(store) && store.limit.addPeer && !isLowSpace(store, lowSpaceRatio),
     );
   }
 
@@ -206,12 +278,7 @@ export class World {
     const { peers, usedBytes } = this.momentOf(place);
     const availableBytes = capacityBytes === 0 ? 0 : this.availableBytes(place, described.store);
     return {
-      lastHeartbeatMs:
-        silentSinceMs === undefined
-          ? this.alive[place] === 1
-            ? nowMs
-            : described.store.lastHeartbeatMs
-          : nowMs - (this.timeMs - silentSinceMs),
+      lastHeartbeatMs: nowMs - (this.timeMs - (silentSinceMs ?? this.timeMs)),
       // Leaders are balanced by number: a played one counts as one.
       leaderCount: held.leaders,
       leaderSizeMib: held.leaders * this.sizeMib,
@@ -238,7 +305,7 @@ export class World {
       const usedBefore = isCounted ? (this.cluster.stores[neighbour]?.store.usedBytes ?? 0) : 0;
       free -= this.momentOf(neighbour).usedBytes - usedBefore;
     }
-    return Math.max(0, free);
+    return Math.max(0, free - (this.foreignBytes.get(place) ?? 0));
   }
 }
 

@@ -1,8 +1,10 @@
 /** The JSON that the commands print: plain data, keys may be added and never renamed within a version. */
+
 import type { DocumentKind } from '../cluster/cluster';
 import type { Severity } from '../findings/finding';
 import type { Range } from '../text/lines';
 import type { NextStep } from './next-step';
+import type { Resource } from './resource';
 
 export interface CheckResult {
   readonly schema: 'regionwise/check/1';
@@ -189,25 +191,32 @@ export interface SimulateResult extends Warned {
   readonly schema: 'regionwise/simulate/1';
   readonly cluster: string;
   readonly path: string;
+  /** The path of the scenario file, where one was played. All times count from its first event. */
+  readonly scenario?: string;
   readonly seed: number;
-  /** What failed, as given. */
+  /** What failed, as given; empty where nothing did. */
   readonly failure: string;
-  /** How long it lasts; absent where it is for good. */
+  /** When the last failure is over; absent where one is for good. */
   readonly healsMs?: number;
   readonly horizonMs: number;
   /** The ids of all processes that fail, and of those that may, since nothing says where they stand. */
   readonly failed: readonly string[];
   readonly perhapsFailed: readonly string[];
   readonly verdict: SimulateVerdict;
-  /** Over the Regions that lost their leader and keep a quorum; null where none did. From the failure. */
+  /** One for each expectation of the scenario, and for each of its `do` events. */
+  readonly expect: readonly ExpectationResult[];
+  readonly operations: readonly OperationResult[];
+  /** Over the Regions that lost their leader and keep a quorum; null where none did. For each from its loss. */
   readonly rtoMs: { readonly p50: number; readonly p99: number; readonly max: number } | null;
   /** Share of Regions without a quorum or a leader. Whether applications are served is in `client`. */
   readonly unavailable: readonly { readonly tMs: number; readonly share: number }[];
   readonly client: ClientResult;
+  readonly load: readonly LoadResult[];
   /** Null where PD was not there to repair anything. */
   readonly repair: RepairResult | null;
   readonly stores: readonly SimulatedStore[];
-  readonly events: readonly { readonly tMs: number; readonly what: string; readonly subject: string }[];
+  readonly absences: readonly Absence[];
+  readonly events: readonly SimulatedEvent[];
   /** Fill and missing copies over time, for the curves of the report. */
   readonly curve: readonly CurvePoint[];
   /** The share of a disk from which on PD puts nothing more there; absent where the amount of data is assumed, and so its fill. */
@@ -215,10 +224,73 @@ export interface SimulateResult extends Warned {
   readonly assumptions: readonly string[];
 }
 
+export interface SimulatedEvent {
+  readonly tMs: number;
+  readonly what: string;
+  readonly subject: string;
+  /** Of the event in the scenario file that led to it, from 0. */
+  readonly line?: number;
+}
+
+export interface ExpectationResult {
+  readonly text: string;
+  /** The worst value, for people. */
+  readonly got: string;
+  readonly ok: boolean;
+  /** In the scenario file, from 0. */
+  readonly line: number;
+}
+
+export interface OperationResult {
+  readonly what: 'set' | 'scaleIn' | 'scaleOut' | 'evictLeader' | 'restart' | 'apply';
+  readonly subject: string;
+  /** Null where it is refused, and where it does not end within the horizon. */
+  readonly startsMs: number | null;
+  readonly endsMs: number | null;
+  /** Copies that were moved for it, their size, and leaders that were. */
+  readonly regions: number;
+  readonly bytes: number;
+  readonly leaders: number;
+  /** What decides how long it takes, and why it does not start or end. */
+  readonly bottleneck: string | null;
+  readonly blockedBy: string | null;
+}
+
+/** Shares of what the nodes of a component that serve have together. */
+export interface LoadResult {
+  readonly scope: string;
+  readonly resource: Resource;
+  readonly before: number;
+  readonly peak: number;
+  readonly atMs: number;
+}
+
+/** A time in which a node is not a healthy member. With `slowDisk`, `fullDisk`, `clock`, `cut` and `leaving` it still runs. */
+export interface Absence {
+  readonly id: string;
+  readonly why:
+    | 'crash'
+    | 'power'
+    | 'hang'
+    | 'partition'
+    | 'restart'
+    | 'notJoined'
+    | 'removed'
+    | 'slowDisk'
+    | 'fullDisk'
+    | 'clock'
+    | 'cut'
+    | 'leaving';
+  readonly fromMs: number;
+  readonly toMs: number | null;
+}
+
 /** What an application sees. */
 export interface ClientResult {
   /** When requests succeed again as before; null where they do not. */
   readonly recoveredMs: TimeRange | null;
+  /** The longest single interruption at the high end, which `objectives.rto` limits. After one failure it is `recoveredMs.high`. */
+  readonly longestMs: number | null;
   /** The share of requests that fail: at the failure, and from each change on. */
   readonly errors: readonly { readonly tMs: number; readonly share: number }[];
 }
@@ -231,7 +303,7 @@ export interface TimeRange {
 }
 
 export interface SimulateVerdict {
-  /** Service returns by itself, nothing is lost, and every objective is met. */
+  /** Service returns and carries the load, every operation ends, and all objectives and expectations are met. */
   readonly ok: boolean;
   readonly sentence: string;
   readonly objectives: readonly {
@@ -274,7 +346,7 @@ export interface StoreMoment {
 
 export interface SimulatedStore {
   readonly address: string;
-  readonly role: 'tikv' | 'tiflash' | 'tiflash-write';
+  readonly role: 'tikv' | 'tiflash' | 'tiflash-write' | 'tiflash-compute';
   readonly capacityBytes: number;
   readonly before: StoreMoment;
   readonly after: StoreMoment;

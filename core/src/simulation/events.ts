@@ -1,20 +1,37 @@
 /** What happens when, in the order of time. */
-import { message, render, type Template } from '../messages/message';
-import { disconnectedAfterMs } from '../placement/store/state';
+import type { FailureMode } from '../formats/scenario/scenario';
+import { type Message, message, render, type Template } from '../messages/message';
 import { printDuration } from '../report/amounts';
-import type { SimulatedStore, SimulateResult, TimeRange } from '../report/results';
+import type { SimulatedEvent, SimulatedStore, TimeRange } from '../report/results';
+import { nodesIn, type Step, silences } from '../script/script';
 import type { Ending } from './ending';
+import { electionsOf, gapMs } from './leaderless';
+import { operationName } from './operations';
+import { repairSoFar } from './repair-result';
 
-type Event = SimulateResult['events'][number];
-type Add = (
-  tMs: number,
-  template: Template,
-  subject: string,
-  args?: Readonly<Record<string, string>>,
-) => void;
+type Add = (tMs: number, what: Template | Message, subject: string, step?: Step) => void;
+
+const fails: Readonly<Record<FailureMode['kind'], Template>> = {
+  crash: { en: 'fails', 'zh-cn': '发生故障' },
+  power: { en: 'loses power', 'zh-cn': '断电' },
+  hang: { en: 'hangs', 'zh-cn': '卡住' },
+  partition: { en: 'is cut off', 'zh-cn': '网络中断' },
+  slowDisk: { en: 'has a slow disk', 'zh-cn': '磁盘变慢' },
+  fullDisk: { en: 'has a full disk', 'zh-cn': '磁盘写满' },
+  clock: { en: 'has a wrong clock', 'zh-cn': '时钟跳变' },
+};
 
 const said = {
-  fails: { en: 'fails', 'zh-cn': '发生故障' },
+  slow: { en: 'is slow for PD, which evicts its leaders', 'zh-cn': '被 PD 判定为慢节点，开始驱逐 leader' },
+  fast: { en: 'may have leaders again', 'zh-cn': '可重新承载 leader' },
+  handsOver: { en: 'hands its leaders over', 'zh-cn': '让出 leader' },
+  hasSpace: { en: 'writes again, since PD has moved copies away', 'zh-cn': 'PD 已迁走部分副本，恢复写入' },
+  timeout: { en: 'still has leaders at the transfer timeout', 'zh-cn': 'leader 迁移超时' },
+  restarted: { en: 'is up again', 'zh-cn': '重启完成' },
+  tombstone: { en: 'is empty and becomes Tombstone', 'zh-cn': '已清空，变为 Tombstone' },
+  begins: { en: 'begins', 'zh-cn': '开始' },
+  ends: { en: 'is done', 'zh-cn': '完成' },
+  refused: { en: 'is refused', 'zh-cn': '被拒绝' },
   half: {
     en: 'half of those without a leader have a new one',
     'zh-cn': '中失去 leader 的已有半数选出新 leader',
@@ -47,64 +64,67 @@ const said = {
 /** Of many Regions; Chinese has no plural. */
 const regionsName: Template = { en: 'Regions', 'zh-cn': 'Region' };
 
-/** `served`: when applications notice nothing any more, if they do. `isBlocked`: copies stay missing at the end. */
+/** `served`: when applications notice nothing any more, if they do. */
 export function timeline(
   ending: Ending,
   stores: readonly SimulatedStore[],
   served: TimeRange | null,
-  isBlocked: boolean,
-): Event[] {
-  const { cluster, request, service, domains, played } = ending;
-  const { fail, language, healsMs = Number.POSITIVE_INFINITY } = request;
-  const events: Event[] = [];
-  const regions = regionsName[language];
-  const add: Add = (tMs, template, subject, args = {}) => {
-    if (tMs <= played.horizonMs)
-      events.push({ tMs, what: render(message(template, args), language), subject });
+): SimulatedEvent[] {
+  const { stage, script, language, horizonMs } = ending;
+  const events: SimulatedEvent[] = [];
+  const add: Add = (tMs, told, subject, step) => {
+    const what = render('template' in told ? told : message(told), language);
+    if (tMs <= horizonMs)
+      events.push({ tMs, what, subject, ...(step?.line === undefined ? {} : { line: step.line }) });
   };
-  const pdFailed = domains.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'pd'));
-  add(0, said.fails, fail);
-  if (service.pd === 'lost') add(0, said.pd, 'PD');
-  else if (pdFailed.length > 0) add(0, said.pdMember, pdFailed.map(({ name }) => name).join(', '));
-  const { electedMs } = played.outage;
-  if (electedMs.length > 0) {
-    add(electedMs[Math.floor(electedMs.length / 2)] ?? 0, said.half, regions);
-    add(electedMs[electedMs.length - 1] ?? 0, said.all, regions);
+  for (const step of script.steps) if (step.atMs !== 'next') stepEvents(ending, step, step.atMs, add);
+  const elections = electionsOf(ending);
+  for (const fromMs of new Set(elections.map((gap) => gap.fromMs))) {
+    const together = elections.filter((gap) => gap.fromMs === fromMs);
+    add(fromMs + gapMs(together, 0.5), said.half, regionsName[language]);
+    add(fromMs + gapMs(together, 1), said.all, regionsName[language]);
   }
-  if (domains.some(({ nodes }) => nodes.some(({ role }) => role === 'tikv' || role === 'tiflash'))) {
-    const steps: readonly (readonly [number, Template])[] = [
-      [disconnectedAfterMs, said.disconnected],
-      [cluster.raftstore.maxPeerDownMs, said.reported],
-      [cluster.view.config.schedule.maxStoreDownMs, said.down],
-    ];
-    // Without PD nobody calls a store so.
-    const told = service.pd === 'lost' ? steps.slice(1, 2) : steps;
-    for (const [tMs, what] of told) if (healsMs > tMs) add(tMs, what, fail);
+  for (const { tMs, what, subject, step } of stage.happenings) add(tMs, said[what], subject, step);
+  for (const progress of ending.operations) {
+    const { startsMs, endsMs, operation } = progress;
+    if (endsMs !== undefined && endsMs !== startsMs)
+      add(endsMs, said.ends, render(operationName(progress), language), operation);
   }
   if (served !== null && served.mid > 0) {
-    const applications = render(message(said.applications), language);
-    add(served.mid, said.served, applications, { high: printDuration(served.high, language) });
+    add(
+      served.mid,
+      message(said.served, { high: printDuration(served.high, language) }),
+      said.applications[language],
+    );
   }
-  repairEvents(ending, stores, isBlocked, add);
-  if (request.healsMs !== undefined) add(request.healsMs, said.heals, fail);
+  // Where labels that nobody knows decide, no event is promised.
+  if (ending.cluster.openIsolation.length === 0) repairEvents(ending, stores, add);
   return events.sort((a, b) => a.tMs - b.tMs);
 }
 
-function repairEvents(
-  { cluster, request, played }: Ending,
-  stores: readonly SimulatedStore[],
-  isBlocked: boolean,
-  add: Add,
-): void {
-  const { repair } = played;
-  // Where labels that nobody knows decide, no event is promised.
-  if (repair?.startsMs === undefined || cluster.openIsolation.length > 0) return;
-  add(repair.startsMs, said.repair, 'PD');
-  for (const { address, fullAtMs } of stores) if (fullAtMs !== null) add(fullAtMs, said.full, address);
-  if (repair.endsMs === undefined) return;
-  if (isBlocked) add(repair.endsMs, said.stopped, 'PD');
-  else {
-    const isWhole = (played.unavailable.at(-1)?.share ?? 0) === 0;
-    add(repair.endsMs, isWhole ? said.repaired : said.repairedRest, regionsName[request.language]);
+function stepEvents({ operations, stage, language }: Ending, step: Step, tMs: number, add: Add): void {
+  if (step.kind === 'heal') add(tMs, said.heals, step.subject, step);
+  const progress = operations.find(({ operation }) => operation === step);
+  if (progress !== undefined) {
+    const what =
+      progress.startsMs === undefined ? said.refused : progress.endsMs === tMs ? said.ends : said.begins;
+    add(tMs, what, render(operationName(progress), language), step);
   }
+  if (step.kind !== 'fail') return;
+  add(tMs, fails[step.how.kind], step.subject, step);
+  const members = nodesIn(step.domains).flatMap(({ role, name }) => (role === 'pd' ? [name] : []));
+  if (!silences(step) || members.length === 0) return;
+  if (stage.scenes.some((scene) => scene.tMs === tMs && scene.service.pd === 'lost'))
+    add(tMs, said.pd, 'PD', step);
+  else add(tMs, said.pdMember, members.join(', '), step);
+}
+
+function repairEvents(ending: Ending, stores: readonly SimulatedStore[], add: Add): void {
+  const { startsMs, endsMs } = repairSoFar(ending);
+  if (startsMs !== undefined) add(startsMs, said.repair, 'PD');
+  for (const { address, fullAtMs } of stores) if (fullAtMs !== null) add(fullAtMs, said.full, address);
+  if (endsMs === undefined) return;
+  if (ending.stage.ledger.lacking().length > 0) add(endsMs, said.stopped, 'PD');
+  else
+    add(endsMs, ending.last.noQuorum === 0 ? said.repaired : said.repairedRest, regionsName[ending.language]);
 }

@@ -1,46 +1,58 @@
 /** What to do in the state that a play ends in. */
-import { nextSteps } from '../advice/next-steps';
-import { obstacleOf } from '../advice/obstacle';
+import { lowSpace, obstacleOf } from '../advice/obstacle';
 import { stepsFrom } from '../advice/reached';
-import { subjectOf } from '../advice/subject';
+import type { Trouble, TroubleObstacle } from '../advice/trouble';
 import { patienceMs } from '../description/patience';
-import type { Obstacle } from '../repair/obstacles';
 import type { NextStep } from '../report/next-step';
+import { nodesIn } from '../script/script';
 import type { Ending } from './ending';
 
-export function nextStepsOf(ending: Ending, obstacles: readonly Obstacle[]): readonly NextStep[] {
-  const { cluster, request, service, domains, played } = ending;
-  if (request.healsMs !== undefined) return beforeWork(ending, request.healsMs);
-  const { outage, world } = played;
-  const regions = world.regions.length * world.weight;
+export function nextStepsOf(ending: Ending): readonly NextStep[] {
+  const { cluster, script, last, obstacles, stuck, language } = ending;
+  const blocked = [...obstacles, ...[...stuck.values()].flat()];
+  // The advice tells stores that fail in the play from those that a dump shows down.
+  const stores = cluster.stores.map((one, place) =>
+    one.state === 'Down' || one.state === 'Disconnected' ? (script.cluster.stores[place] ?? one) : one,
+  );
   return stepsFrom(
     {
-      cluster,
-      domains,
-      service,
-      noQuorum: outage.noQuorum / regions,
-      lost: outage.lost / regions,
-      missing: obstacles.reduce((sum, obstacle) => sum + obstacle.regions, 0) / regions,
-      obstacles: obstacles.flatMap(({ want }) => obstacleOf(cluster, want)),
+      cluster: { ...cluster, stores },
+      domains: last.domains.map((domain) => ({
+        ...domain,
+        nodes: domain.nodes.filter((node) => last.members.includes(node)),
+      })),
+      service: last.service,
+      noQuorum: last.noQuorum,
+      lost: last.lost,
+      missing: obstacles.reduce((sum, { regions }) => sum + regions, 0) / cluster.data.regions,
+      obstacles: [...blocked.flatMap(({ want }) => obstacleOf(cluster, want)), ...lastingFaults(ending)],
+      hindsight: hindsightOf(ending),
     },
-    request.language,
+    language,
   );
 }
 
-/** What failed is back by itself: only the time without a quorum and the copies that PD made could have been spared. */
-function beforeWork({ cluster, domains, request, played }: Ending, forMs: number): readonly NextStep[] {
-  const stores = domains.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'tikv'));
-  const together = played.outage.noQuorum > 0 ? [...new Set(stores.map(({ id }) => id))] : [];
-  const isCopied = played.repair?.startsMs !== undefined;
-  const well = {
-    pd: 'quorum',
-    tidbLost: false,
-    stores: [],
-    noQuorum: 0,
-    lost: 0,
-    missing: 0,
-    obstacles: [],
-  } as const;
-  const away = isCopied ? { away: { forMs, downMs: patienceMs(cluster) } } : {};
-  return nextSteps({ ...subjectOf(cluster, []), ...well, ...away, together }, request.language);
+function lastingFaults({ stage, cluster }: Ending): TroubleObstacle[] {
+  return stage.faults.lasting.flatMap(({ failure: { how, cut }, nodes }): TroubleObstacle[] => {
+    const placed = stage.storesOf(nodes);
+    const stores = placed.map(({ node }) => node.id);
+    if (how.kind === 'fullDisk') return [{ reason: 'disk-full', stores }, ...lowSpace(cluster, stores)];
+    if (cut !== undefined) return [{ reason: 'line-cut', stores }];
+    if (how.kind === 'hang' && stores.length > 0) return [{ reason: 'hanging', stores }];
+    if (how.kind !== 'slowDisk') return [];
+    return [
+      {
+        reason: placed.some(({ place }) => stage.world.leadersOn(place) > 0) ? 'slow-leaders' : 'slow-store',
+        stores,
+      },
+    ];
+  });
+}
+
+/** Where all is back by itself, only the time without a quorum and the copies that PD made could have been spared. */
+function hindsightOf({ cluster, stage, worst, healsMs }: Ending): Pick<Trouble, 'away' | 'together'> {
+  if (healsMs === undefined) return {};
+  const stores = nodesIn(worst.domains).flatMap(({ id, role }) => (role === 'tikv' ? [id] : []));
+  const away = { forMs: stage.faults.longestMs, downMs: patienceMs(cluster) };
+  return { together: worst.noQuorum > 0 ? stores : [], ...(stage.ledger.made.length > 0 ? { away } : {}) };
 }

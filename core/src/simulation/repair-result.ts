@@ -1,24 +1,22 @@
 /** What PD rebuilt, how long it took, and how that changes with the amount of data. */
 import type { Description } from '../description/describe';
 import { assumedFill } from '../facts/assumed-fill';
-import type { Obstacle } from '../repair/obstacles';
+import type { RepairOutcome as Repair } from '../play/ledger';
 import type { RepairResult } from '../report/results';
 import type { Ending } from './ending';
-import type { Played } from './play';
 
-export function startedRepair({ repair }: Played) {
-  if (repair?.startsMs === undefined) return undefined;
-  return { bytes: repair.bytes, startsMs: repair.startsMs, endsMs: repair.endsMs };
+/** What PD has rebuilt; without an end where the time was up while it was at it. */
+export function repairSoFar({ stage, isCutShort }: Ending): Repair {
+  const repair = stage.ledger.outcome();
+  const isUnfinished = isCutShort && !stage.pd.patrol.isIdle && stage.ledger.lacking().length > 0;
+  return isUnfinished ? { ...repair, endsMs: undefined } : repair;
 }
 
 /** `roomUpTo`: how full disks may be for all copies to find room, where the amount of data is assumed. */
-export function repairOf(
-  { cluster, played }: Ending,
-  obstacles: readonly Obstacle[],
-  roomUpTo: number | undefined,
-): RepairResult | null {
-  const { repair } = played;
-  if (repair === undefined) return null;
+export function repairOf(ending: Ending, roomUpTo: number | undefined): RepairResult | null {
+  const { cluster, obstacles, worst } = ending;
+  const repair = repairSoFar(ending);
+  if (worst.service.pd === 'lost' && repair.startsMs === undefined) return null;
   return {
     startsMs: repair.startsMs ?? null,
     endsMs: repair.endsMs ?? null,
@@ -29,7 +27,6 @@ export function repairOf(
   };
 }
 
-type Repair = NonNullable<Played['repair']>;
 type Range = NonNullable<RepairResult['range']>;
 
 /** Where an isolation level depends on labels that nobody knows, PD may as well rebuild nothing. */

@@ -1,45 +1,18 @@
-/** The answer in a few sentences: serving first, healing second, since they are two things. */
-import { untoldPlace } from '../availability/untold-place';
+/** Sentences on lost nodes and copies: serving first, healing second, since they are two things. */
+
+import { perhapsFailed, untoldPlace } from '../availability/untold-place';
 import { ifIsolationAllows } from '../description/untold-labels';
-import { type Language, type Message, message, render, type Template } from '../messages/message';
-import { punctuation } from '../messages/punctuation';
-import type { Rule } from '../placement/model/rule';
-import { togetherMessage } from '../repair/together';
+import { type Message, message, type Template } from '../messages/message';
+import { togetherMessage, togetherShare } from '../repair/together';
 import { repairWords } from '../repair/words';
 import { printBytes, printDuration } from '../report/amounts';
 import { percent } from '../report/percent';
-import type { Service } from '../report/results';
-
-/** What the sentences are made of. Times in ms from the failure, shares 0..1. */
-export interface Verdict {
-  readonly failure: string;
-  readonly healsMs: number | undefined;
-  readonly unavailableAtOnce: number;
-  readonly unavailableForGood: number;
-  readonly lost: number;
-  readonly degraded: number;
-  readonly rto: { readonly p50: number; readonly max: number } | undefined;
-  readonly service: Service;
-  readonly isKubernetes: boolean;
-  /** Members of PD, and TiDB servers, that may have failed too: nothing tells their place. */
-  readonly perhapsPd: readonly string[];
-  readonly perhapsTidb: readonly string[];
-  readonly patienceMs: number;
-  readonly repair:
-    | { readonly bytes: number; readonly startsMs: number; readonly endsMs: number | undefined }
-    | undefined;
-  readonly obstacles: readonly { readonly share: number; readonly sentence: string }[];
-  readonly firstFull: { readonly address: string; readonly tMs: number } | undefined;
-  readonly lowSpaceRatio: number;
-  /** How full the disks may be for all copies to find room, where the amount of data is not known. */
-  readonly roomUpTo: number | undefined;
-  /** A rule whose isolation level depends on labels that no file gives. */
-  readonly openIsolation: Rule | undefined;
-  /** Share of the Regions of which two copies end on one machine. */
-  readonly together: number;
-  /** TiDB Operator starts further Pods for stores that stay away. */
-  readonly hasFailover: boolean;
-}
+import type { SimulatedStore } from '../report/results';
+import { nodesIn, silences } from '../script/script';
+import type { Ending } from './ending';
+import { electionsOf, rtoOf } from './leaderless';
+import { limitMessage } from './operations';
+import { repairSoFar } from './repair-result';
 
 const said = {
   nothing: {
@@ -54,6 +27,19 @@ const said = {
     en: '{failure} fails: {share} of the Regions have no quorum and stay unavailable until the stores return.',
     'zh-cn': '{failure} 故障：{share} 的 Region 失去多数派，在 store 恢复前不可用。',
   },
+  meanwhile: {
+    en: 'Meanwhile up to {share} of the Regions have no quorum.',
+    'zh-cn': '其间最多 {share} 的 Region 失去多数派。',
+  },
+  noCompute: {
+    en: 'No Compute Node is left: queries cannot use TiFlash.',
+    'zh-cn': '没有剩余的 Compute Node：查询无法使用 TiFlash。',
+  },
+  noColumns: {
+    en: '{share} of the Regions in TiFlash have no copy there: queries on their tables cannot use TiFlash meanwhile.',
+    'zh-cn': 'TiFlash 中 {share} 的 Region 没有可用副本：其间相关表的查询无法使用 TiFlash。',
+  },
+  limit: { en: 'It is limited by {limit}.', 'zh-cn': '瓶颈是{limit}。' },
   lost: {
     en: '{share} have no copy left to restore them from.',
     'zh-cn': '{share} 的 Region 已没有可用于恢复的副本。',
@@ -84,8 +70,8 @@ const said = {
     'zh-cn': 'TiFlash 剩余 {share}，不影响 TiKV。',
   },
   back: {
-    en: 'It is back after {time}, before PD gives the stores up ({down}): nothing is moved.',
-    'zh-cn': '{time}后恢复，早于 PD 判定 store 失效的时间（{down}）：无数据迁移。',
+    en: 'It is back after {time}, before PD gives the stores up: nothing is moved.',
+    'zh-cn': '{time}后恢复，早于 PD 判定 store 失效的时间：无数据迁移。',
   },
   backLater: {
     en: 'The stores are back after {time}, with the copies that were not rebuilt by then.',
@@ -106,69 +92,124 @@ const said = {
   full: { en: '{address} reaches {ratio} after {time}.', 'zh-cn': '{address} 在 {time}后达到 {ratio}。' },
 } satisfies Record<string, Template>;
 
-export function verdictSentence(verdict: Verdict, language: Language): string {
-  const parts = [...serving(verdict, language), ...healing(verdict, language)];
-  return parts.map((part) => render(part, language)).join(punctuation[language].sentence);
+/** `roomUpTo`: how full the disks may be for all copies to find room, where the amount of data is not known. */
+export function lossMessages(
+  ending: Ending,
+  stores: readonly SimulatedStore[],
+  roomUpTo: number | undefined,
+): Message[] {
+  const { language, cluster } = ending;
+  const [full] = stores
+    .filter(({ fullAtMs }) => fullAtMs !== null)
+    .sort((a, b) => (a.fullAtMs ?? 0) - (b.fullAtMs ?? 0));
+  const ratio = percent(cluster.view.config.schedule.lowSpaceRatio, language);
+  return [
+    ...quorums(ending),
+    ...services(ending),
+    ...healing(ending),
+    ...(full === undefined
+      ? []
+      : [
+          message(said.full, {
+            address: full.address,
+            ratio,
+            time: printDuration(full.fullAtMs ?? 0, language),
+          }),
+        ]),
+    ...(roomUpTo === undefined ? [] : [message(repairWords.room, { fill: percent(roomUpTo, language) })]),
+  ];
 }
 
-function serving(v: Verdict, language: Language): Message[] {
-  const { failure, service } = v;
+function quorums(ending: Ending): Message[] {
+  const { worst, language, stage } = ending;
+  const failure = [...new Set(ending.failures.filter(silences).map(({ subject }) => subject))].join(' + ');
+  const noQuorum = stage.scenes.reduce((most, scene) => Math.max(most, scene.noQuorum), 0);
   const parts: Message[] = [];
-  if (v.unavailableForGood > 0)
-    parts.push(message(said.outage, { failure, share: percent(v.unavailableForGood, language) }));
-  else if (v.degraded > 0) parts.push(message(said.serves, { failure }));
-  else parts.push(message(said.nothing, { failure }));
-  if (v.lost > 0) parts.push(message(said.lost, { share: percent(v.lost, language) }));
-  if (v.rto !== undefined) {
-    const share = percent(v.unavailableAtOnce - v.unavailableForGood, language);
-    const [max, p50] = [v.rto.max, v.rto.p50].map((ms) => printDuration(ms, language));
-    // A leader alone serves nobody.
-    const isServed = service.pd !== 'lost' && service.tidb > 0;
-    parts.push(message(isServed ? said.elects : said.leads, { share, max: max ?? '', p50: p50 ?? '' }));
-  }
+  if (noQuorum > 0)
+    parts.push(
+      message(failure === '' ? said.meanwhile : said.outage, { failure, share: percent(noQuorum, language) }),
+    );
+  else if (failure !== '')
+    parts.push(
+      message(stage.scenes.some(({ degraded }) => degraded > 0) ? said.serves : said.nothing, { failure }),
+    );
+  if (worst.lost > 0) parts.push(message(said.lost, { share: percent(worst.lost, language) }));
+  const rto = rtoOf(ending);
+  if (rto === null) return parts;
+  const share = percent(
+    new Set(electionsOf(ending).map(({ region }) => region)).size / stage.world.regions.length,
+    language,
+  );
+  // A leader alone serves nobody.
+  const template = worst.service.pd !== 'lost' && worst.service.tidb > 0 ? said.elects : said.leads;
+  return [
+    ...parts,
+    message(template, {
+      share,
+      max: printDuration(rto.max, language),
+      p50: printDuration(rto.p50, language),
+    }),
+  ];
+}
+
+function services({ worst, cluster, language, stage }: Ending): Message[] {
+  const { service, domains, members, serving } = worst;
+  const why = (role: 'pd' | 'tidb') => ({
+    why: untoldPlace(cluster, perhapsFailed(domains, role), language),
+  });
+  const parts: Message[] = [];
   if (service.pd === 'lost') parts.push(message(said.pd));
-  if (service.pd === 'unknown')
-    parts.push(message(said.pdUnknown, { why: untoldPlace(v, v.perhapsPd, language) }));
-  if (service.tidb === 0) {
-    const isUnknown = service.tidbUnknown !== undefined;
-    const why = untoldPlace(v, v.perhapsTidb, language);
-    parts.push(isUnknown ? message(said.tidbUnknown, { why }) : message(said.tidb));
-  }
+  if (service.pd === 'unknown') parts.push(message(said.pdUnknown, why('pd')));
+  if (service.tidb === 0)
+    parts.push(
+      service.tidbUnknown === undefined ? message(said.tidb) : message(said.tidbUnknown, why('tidb')),
+    );
   if (service.tiflash !== undefined && service.tiflash < 1)
     parts.push(message(said.tiflash, { share: percent(service.tiflash, language) }));
-  return parts;
+  const computes = (nodes: typeof members) => nodes.some(({ tiflashMode }) => tiflashMode === 'compute');
+  if (computes(members) && !computes(serving)) parts.push(message(said.noCompute));
+  const noColumns = stage.scenes.reduce((most, scene) => Math.max(most, scene.noColumns), 0);
+  return noColumns === 0
+    ? parts
+    : [...parts, message(said.noColumns, { share: percent(noColumns, language) })];
 }
 
-function repairTemplate(endsMs: number | undefined, isBlocked: boolean): Template {
-  if (endsMs === undefined) return said.rebuilding;
-  return isBlocked ? said.rebuiltInPart : said.rebuilt;
+function healing(ending: Ending): Message[] {
+  const { cluster, stage, obstacles, healsMs, language, last, layout } = ending;
+  const time = printDuration(stage.faults.longestMs, language);
+  const wasAway =
+    healsMs !== undefined &&
+    ending.failures.some(silences) &&
+    stage.scenes.some(({ degraded }) => degraded > 0);
+  const wasGivenUp = stage.ledger.made.length > 0 || stage.happenings.some(({ what }) => what === 'down');
+  const gone = stage.storesOf(nodesIn(last.domains)).length;
+  const hasFailover = obstacles.length > 0 && gone > 0 && cluster.failoverPods >= gone;
+  return [
+    ...rebuilding(ending),
+    ...(wasAway ? [message(wasGivenUp ? said.backLater : said.back, { time })] : []),
+    ...obstacles.map(({ regions, sentence }) =>
+      message(repairWords.stays, { share: percent(regions / cluster.data.regions, language), why: sentence }),
+    ),
+    ...(hasFailover ? [message(repairWords.failover)] : []),
+    ...togetherMessage(togetherShare(cluster, layout.regions, stage.world.regions), language),
+  ];
 }
 
-function healing(v: Verdict, language: Language): Message[] {
-  if (v.degraded === 0) return [];
-  const time = (ms: number) => printDuration(ms, language);
-  if (v.healsMs !== undefined && v.healsMs < v.patienceMs) {
-    return [message(said.back, { time: time(v.healsMs), down: time(v.patienceMs) })];
-  }
-  const parts: Message[] = [];
-  if (v.repair !== undefined) {
-    const { bytes, startsMs, endsMs } = v.repair;
-    const args = { bytes: printBytes(bytes), start: time(startsMs), end: time(endsMs ?? 0) };
-    const isBlocked = v.obstacles.length > 0;
-    const rebuilt = message(repairTemplate(endsMs, isBlocked), args);
-    parts.push(...ifIsolationAllows(isBlocked ? undefined : v.openIsolation, rebuilt));
-  }
-  if (v.healsMs !== undefined) return [...parts, message(said.backLater, { time: time(v.healsMs) })];
-  for (const { share, sentence } of v.obstacles) {
-    parts.push(message(repairWords.stays, { share: percent(share, language), why: sentence }));
-  }
-  if (v.obstacles.length > 0 && v.hasFailover) parts.push(message(repairWords.failover));
-  parts.push(...togetherMessage(v.together, language));
-  if (v.firstFull !== undefined) {
-    const { address, tMs } = v.firstFull;
-    parts.push(message(said.full, { address, ratio: percent(v.lowSpaceRatio, language), time: time(tMs) }));
-  }
-  if (v.roomUpTo !== undefined)
-    parts.push(message(repairWords.room, { fill: percent(v.roomUpTo, language) }));
-  return parts;
+function rebuilding(ending: Ending): readonly Message[] {
+  const { cluster, stage, obstacles, language } = ending;
+  const { bytes, startsMs, endsMs } = repairSoFar(ending);
+  if (startsMs === undefined) return [];
+  const isBlocked = obstacles.length > 0;
+  const template = endsMs === undefined ? said.rebuilding : isBlocked ? said.rebuiltInPart : said.rebuilt;
+  const args = {
+    bytes: printBytes(bytes),
+    start: printDuration(startsMs, language),
+    end: printDuration(endsMs ?? 0, language),
+  };
+  const limit =
+    isBlocked || ending.healsMs !== undefined ? undefined : stage.pd.pace.limitOf(stage.ledger.made);
+  return [
+    ...ifIsolationAllows(isBlocked ? undefined : cluster.openIsolation[0], message(template, args)),
+    ...(limit === undefined ? [] : [message(said.limit, { limit: limitMessage(limit) })]),
+  ];
 }

@@ -1,29 +1,24 @@
-/** A failure of a cluster, played from beginning to end, and what is to be said of it. */
-import { serviceWithout } from '../availability/service-without';
-import { perhapsFailed } from '../availability/untold-place';
-import { assumedDiskBytes } from '../description/data';
+/** A failure or a scenario, played from beginning to end. */
 import type { Description } from '../description/describe';
-import { resolveFailure } from '../description/failure-domain';
-import type { Node } from '../description/nodes';
-import { patienceMs } from '../description/patience';
-import type { DescribedStore } from '../description/stores';
 import { layingOut } from '../layout/regions';
-import { type Message, message } from '../messages/message';
+import { type Language, type Message, message } from '../messages/message';
 import { retelling, toEnd } from '../placement/settle/sample';
-import { disconnectedAfterMs } from '../placement/store/state';
-import { roomUpTo, withAnyRoom } from '../repair/any-room';
-import { obstaclesOf } from '../repair/obstacles';
-import { togetherShare } from '../repair/together';
+import { brokenInvariants } from '../play/invariants';
+import { playedMost, playing } from '../play/play';
 import { printDuration } from '../report/amounts';
-import type { SimulatedStore, SimulateResult, StoreState } from '../report/results';
-import { assumptionsOf } from './assumptions';
-import { clientOf } from './client';
-import type { Ending, FailureRequest } from './ending';
-import { timeline } from './events';
-import { nextStepsOf } from './next';
-import { type Played, playing } from './play';
-import { repairOf, startedRepair } from './repair-result';
-import { verdictSentence } from './sentence';
+import type { SimulateResult } from '../report/results';
+import { failureScript, type OneFailure, type Resolved } from '../script/failure';
+import type { Script } from '../script/script';
+import { type Ending, endingOf } from './ending';
+import { resultOf } from './result';
+
+export interface PlayRequest {
+  readonly language: Language;
+  /** What the plan wants: longest time until applications are served again, in ms. */
+  readonly objectives?: { readonly rtoMs?: number };
+}
+
+export interface FailureRequest extends PlayRequest, OneFailure {}
 
 export type Simulated =
   | { readonly ok: true; readonly result: SimulateResult }
@@ -31,12 +26,6 @@ export type Simulated =
 
 const horizonMaxDays = 30;
 const horizonMaxMs = horizonMaxDays * 86_400_000;
-
-/** Regions that are asked what they lack. */
-const askedMost = 60;
-
-/** Regions that are played one by one; beyond it each stands for several. */
-const playedMost = 8192;
 
 const said = {
   noStores: {
@@ -46,6 +35,10 @@ const said = {
   tooFar: {
     en: 'Until {until} after the failure is too far: {max} days are played at the most.',
     'zh-cn': '故障后 {until} 过长：最多模拟 {max} 天。',
+  },
+  broken: {
+    en: 'The simulation failed its own checks ({names}), so it gives no answer. Please report this with your files.',
+    'zh-cn': '模拟未通过自检（{names}），因此不给出结果。请附上所用文件反馈此问题。',
   },
 } as const;
 
@@ -66,190 +59,46 @@ export function* simulating(
   request: FailureRequest,
   most = playedMost,
 ): Generator<unknown, Simulated> {
-  const { untilMs = horizonMaxMs, language, healsMs, seed } = request;
+  const script = failureScript(cluster, request);
+  return script.ok ? yield* simulatingScript(script.value, request, most) : script;
+}
+
+/** The same for any script, such as that of a scenario. */
+export function* simulatingScript(
+  script: Script,
+  request: PlayRequest,
+  most = playedMost,
+): Generator<unknown, Simulated> {
+  const { language, objectives } = request;
+  const { untilMs = horizonMaxMs } = script;
   if (untilMs > horizonMaxMs) {
-    const until = printDuration(untilMs, language);
-    return { ok: false, problem: message(said.tooFar, { until, max: horizonMaxDays }) };
+    return {
+      ok: false,
+      problem: message(said.tooFar, { until: printDuration(untilMs, language), max: horizonMaxDays }),
+    };
   }
-  if (!cluster.nodes.some(({ role }) => role === 'tikv')) {
+  const ending = yield* playingOut(script, untilMs, language, most);
+  return ending.ok ? { ok: true, result: resultOf(ending.value, objectives?.rtoMs) } : ending;
+}
+
+/** Lays the Regions out and plays the script up to `untilMs` at most. */
+export function* playingOut(
+  script: Script,
+  untilMs: number,
+  language: Language,
+  most = playedMost,
+): Generator<unknown, Resolved<Ending>> {
+  if (!script.start.nodes.some(({ role }) => role === 'tikv'))
     return { ok: false, problem: message(said.noStores) };
-  }
-  const resolved = resolveFailure(cluster, request.fail);
-  if (!resolved.ok) return resolved;
-  const service = serviceWithout(cluster, resolved.domains);
-  const gone = new Set(resolved.domains.flatMap(({ nodes }) => nodes));
-  const layout = yield* layingOut(cluster, most);
+  const layout = yield* layingOut(script.start, most);
   yield doneAfter.layout;
-  const play = playing({
-    cluster: withAnyRoom(cluster),
-    layout,
-    failed: [...cluster.stores.keys()].filter((place) => gone.has(nodeAt(cluster, place))),
-    healsMs,
-    hasPd: service.pd !== 'lost',
-    untilMs,
-    how: request.how === 'power' ? 'hang' : 'crash',
-    seed,
-  });
   const played = yield* retelling(
-    play,
+    playing(script, layout, untilMs),
     (share) => doneAfter.layout + (doneAfter.play - doneAfter.layout) * share,
   );
-  return {
-    ok: true,
-    result: resultOf({ cluster, request, service, domains: resolved.domains, layout, played }),
-  };
-}
-
-function nodeAt({ stores }: Description, place: number): Node {
-  return (stores[place] as DescribedStore).node;
-}
-
-function resultOf(ending: Ending): SimulateResult {
-  const { cluster, request, service, domains, played } = ending;
-  const { language, healsMs } = request;
-  const { outage, unavailable, world } = played;
-  const regions = world.regions.length * world.weight;
-  const stores = storesOf(ending);
-  const rto = rtoOf(played);
-  const forGood = unavailable.at(-1)?.share ?? 0;
-  const members = cluster.nodes.filter(({ role }) => role === 'pd');
-  const pdFailed = domains.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'pd'));
-  const perhapsPd = perhapsFailed(domains, 'pd');
-  const client = clientOf({
-    service,
-    pdFailed: pdFailed.length,
-    pdPerhaps: perhapsPd.length,
-    pdMembers: members.length,
-    unavailable,
-    healsMs,
-  });
-  const obstacles =
-    healsMs === undefined && played.repair !== undefined
-      ? obstaclesOf(cluster, world, played.lacking, language, askedMost)
-      : [];
-  const objectives = objectivesOf(request, client.recoveredMs?.high);
-  // What is not known is no outage: the sentence names it.
-  const isServed = client.recoveredMs !== null && forGood === 0;
-  const fill = healsMs === undefined ? roomUpTo(cluster, played.before, played.after) : undefined;
-  const sentence = verdictSentence(
-    {
-      failure: request.fail,
-      healsMs,
-      unavailableAtOnce: unavailable[0]?.share ?? 0,
-      unavailableForGood: outage.noQuorum / regions,
-      lost: outage.lost / regions,
-      degraded: outage.degraded / regions,
-      rto: rto ?? undefined,
-      service,
-      isKubernetes: cluster.isKubernetes,
-      perhapsPd,
-      perhapsTidb: perhapsFailed(domains, 'tidb'),
-      patienceMs: patienceMs(cluster),
-      repair: startedRepair(played),
-      obstacles: obstacles.map((obstacle) => ({ ...obstacle, share: obstacle.regions / regions })),
-      firstFull: firstFull(stores),
-      lowSpaceRatio: cluster.view.config.schedule.lowSpaceRatio,
-      roomUpTo: fill,
-      openIsolation: cluster.openIsolation[0],
-      together: togetherShare(cluster, ending.layout.regions, world.regions),
-      hasFailover: cluster.failoverPods >= played.gone.length && played.gone.length > 0,
-    },
-    language,
-  );
-  return {
-    schema: 'regionwise/simulate/1',
-    cluster: cluster.name,
-    path: cluster.path,
-    seed: request.seed,
-    failure: request.fail,
-    ...(healsMs === undefined ? {} : { healsMs }),
-    horizonMs: played.horizonMs,
-    failed: idsOf(domains.flatMap(({ nodes }) => nodes)),
-    perhapsFailed: idsOf(domains.flatMap(({ perhaps }) => perhaps)),
-    verdict: {
-      ok: isServed && objectives.every(({ ok }) => ok),
-      sentence,
-      objectives,
-      next: nextStepsOf(ending, obstacles),
-    },
-    rtoMs: rto,
-    unavailable,
-    client,
-    repair: repairOf(ending, obstacles, fill),
-    stores,
-    events: timeline(ending, stores, client.recoveredMs, obstacles.length > 0),
-    curve: played.curve.map(({ tMs, underReplicated, usedBytes }) => ({
-      tMs,
-      underReplicated: underReplicated / regions,
-      usedShare: usedBytes.map((bytes, place) => bytes / capacityOf(cluster, place)),
-    })),
-    ...(cluster.data.isAssumed ? {} : { lowSpaceRatio: cluster.view.config.schedule.lowSpaceRatio }),
-    assumptions: assumptionsOf(ending, language),
-  };
-}
-
-function idsOf(nodes: readonly Node[]): string[] {
-  return [...new Set(nodes.map(({ id }) => id))];
-}
-
-function rtoOf({ outage }: Played): SimulateResult['rtoMs'] {
-  const { electedMs } = outage;
-  const last = electedMs.length - 1;
-  if (last < 0) return null;
-  const at = (share: number) => electedMs[Math.min(last, Math.floor(share * electedMs.length))] ?? 0;
-  return { p50: at(0.5), p99: at(0.99), max: electedMs[last] ?? 0 };
-}
-
-/** Where no disk is known, one is assumed to draw the figures. */
-function capacityOf({ stores }: Description, place: number): number {
-  const capacity = stores[place]?.store.capacityBytes ?? 0;
-  return capacity > 0 ? capacity : assumedDiskBytes;
-}
-
-function storesOf({ cluster, played }: Ending): SimulatedStore[] {
-  const nobody = { leaders: 0, peers: 0, usedBytes: 0 };
-  return cluster.stores.map(({ node, state }, place) => {
-    const fullAtMs = played.fullAtMs[place] ?? Number.NaN;
-    const isGone = played.gone.includes(place);
-    const left = state === 'Disconnected' ? 'Down' : state;
-    return {
-      address: node.id,
-      role: node.role === 'tikv' ? 'tikv' : node.tiflashMode === 'write' ? 'tiflash-write' : 'tiflash',
-      capacityBytes: capacityOf(cluster, place),
-      before: { state, ...(played.before[place] ?? nobody) },
-      after: {
-        state: isGone ? stateAt(cluster, played.horizonMs) : left,
-        ...(played.after[place] ?? nobody),
-      },
-      fullAtMs: Number.isFinite(fullAtMs) ? fullAtMs : null,
-    };
-  });
-}
-
-function stateAt({ view }: Description, tMs: number): StoreState {
-  if (tMs >= view.config.schedule.maxStoreDownMs) return 'Down';
-  return tMs > disconnectedAfterMs ? 'Disconnected' : 'Up';
-}
-
-function firstFull(stores: readonly SimulatedStore[]) {
-  const filled = stores.flatMap(({ address, fullAtMs }) =>
-    fullAtMs === null ? [] : [{ address, tMs: fullAtMs }],
-  );
-  return filled.sort((a, b) => a.tMs - b.tMs)[0];
-}
-
-function objectivesOf(
-  { objectives, language }: FailureRequest,
-  recoveredMs: number | undefined,
-): SimulateResult['verdict']['objectives'] {
-  const wanted = objectives?.rtoMs;
-  if (wanted === undefined) return [];
-  return [
-    {
-      name: 'rto',
-      wanted: printDuration(wanted, language),
-      got: recoveredMs === undefined ? '∞' : printDuration(recoveredMs, language),
-      ok: recoveredMs !== undefined && recoveredMs <= wanted,
-    },
-  ];
+  const broken = brokenInvariants(played);
+  if (broken.length > 0) return { ok: false, problem: message(said.broken, { names: broken.join(', ') }) };
+  const ending = endingOf(played, layout, language);
+  yield doneAfter.play;
+  return { ok: true, value: ending };
 }

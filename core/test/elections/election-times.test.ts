@@ -22,7 +22,7 @@ describe('how long Regions are without a leader', () => {
     ['written to, process ended', { quietShare: 0 }, [9.5, 12, 15.8]],
     ['asleep, process ended', { quietShare: 1 }, [3.5, 6.2, 10.2]],
     ['half of them asleep', {}, [4.3, 9.6, 14.5]],
-    ['host lost', { how: 'hang' }, [11.4, 15.6, 20.3]],
+    ['host lost', { how: 'silence' }, [11.4, 15.6, 20.3]],
     ['two stores of five', { voters: 5, survivors: 3 }, [4.2, 9.3, 13.5]],
     ['one store of five', { voters: 5, survivors: 4 }, [4, 8.9, 12.3]],
     [

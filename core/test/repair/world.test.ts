@@ -16,7 +16,7 @@ function worldOf(): { readonly world: World; readonly stores: readonly number[] 
   const [cluster] = clusters;
   assert.ok(cluster !== undefined);
   const described = describeCluster(cluster);
-  const world = new World(described, toEnd(layingOut(described, 64)), () => true);
+  const world = new World(described, toEnd(layingOut(described, 64)));
   return { world, stores: described.stores.map(({ store }) => store.id) };
 }
 

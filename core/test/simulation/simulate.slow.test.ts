@@ -4,8 +4,7 @@ import { analyse } from '#core/analysis/analyse';
 import { simulate } from '#core/analysis/simulate';
 import { describeCluster } from '#core/description/describe';
 import type { SimulateResult } from '#core/report/results';
-import type { FailureRequest } from '#core/simulation/ending';
-import { simulateCluster } from '#core/simulation/simulate';
+import { type FailureRequest, simulateCluster } from '#core/simulation/simulate';
 import { runs } from '../../../tools/mocha/runs';
 import { zoned } from '../cluster-of';
 

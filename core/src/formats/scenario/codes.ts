@@ -1,5 +1,7 @@
 /** What the reader of scenarios reports, described for the pages. */
+
 import type { Described } from '../../findings/described';
+import type { Template } from '../../messages/message';
 
 const scenario = (event: string, rest = '') => `topology: topology.yaml
 events:
@@ -13,7 +15,84 @@ const leftOut = {
   'zh-cn': 'Regionwise 会忽略无法读取的内容，所模拟的就不是本来的场景。',
 } as const;
 
-export const scenarioDescribed: readonly Described[] = [
+/** What only the topology shows. */
+export const scriptCodes = {
+  noFile: { code: 'scenario/no-topology', severity: 'warning' },
+  unknownName: { code: 'scenario/unknown-name', severity: 'error' },
+  notDown: { code: 'scenario/heal-without-failure', severity: 'error' },
+  overlap: { code: 'scenario/bad-time', severity: 'warning' },
+  badSetting: { code: 'scenario/bad-setting', severity: 'error' },
+  incomplete: { code: 'scenario/incomplete-operation', severity: 'error' },
+} as const;
+
+const cannotPlay = {
+  en: 'The event cannot be played as it is written, so the result would not answer your question.',
+  'zh-cn': '该事件无法按所写内容模拟，结果也就回答不了你的问题。',
+} as const;
+
+/** `bad` and `good`: an event an hour after the failure. */
+function unplayable(kind: keyof typeof scriptCodes, title: Template, bad: string, good: string): Described {
+  const later = (event: string) => scenario(`  - { at: 1 h, ${event} }\n`);
+  return {
+    ...scriptCodes[kind],
+    title,
+    why: cannotPlay,
+    sources,
+    example: { bad: later(bad), good: later(good) },
+  };
+}
+
+const zones = [1, 2, 3];
+const topology = `server_configs:
+  pd: { replication.location-labels: [zone, host] }
+pd_servers:
+${zones.map((zone) => `  - host: 10.0.${zone}.1`).join('\n')}
+tidb_servers:
+${zones.map((zone) => `  - host: 10.0.${zone}.2`).join('\n')}
+tikv_servers:
+${zones.map((zone) => `  - { host: 10.0.${zone}.3, config: { server.labels: { zone: z${zone}, host: h${zone} } } }`).join('\n')}
+`;
+
+const described: readonly Described[] = [
+  unplayable(
+    'noFile',
+    { en: 'A scenario names a topology that is not there', 'zh-cn': '场景所指的拓扑文件不存在' },
+    'do: apply, topology: topolgy.yaml',
+    'do: apply, topology: topology.yaml',
+  ),
+  unplayable(
+    'unknownName',
+    { en: 'A store or a domain that the cluster does not have', 'zh-cn': '集群中没有的 store 或故障域' },
+    'fail: zone=z4',
+    'fail: zone=z2',
+  ),
+  unplayable(
+    'notDown',
+    { en: 'Something heals that has not failed', 'zh-cn': '恢复了并未故障的对象' },
+    'heal: zone=z2',
+    'heal: zone=z3',
+  ),
+  unplayable(
+    'overlap',
+    {
+      en: 'An event overlaps another, or comes after the end',
+      'zh-cn': '事件与其他事件重叠，或晚于结束时间',
+    },
+    'fail: host=h3',
+    'fail: host=h2',
+  ),
+  unplayable(
+    'badSetting',
+    { en: 'A setting that PD refuses', 'zh-cn': 'PD 会拒绝的配置' },
+    'do: set, config: { store-limt: 30 }',
+    'do: set, config: { store-limit: 30 }',
+  ),
+  unplayable(
+    'incomplete',
+    { en: 'An operation without anything to work on', 'zh-cn': '操作缺少对象' },
+    'do: evictLeader',
+    'do: evictLeader, store: 10.0.1.3:20160',
+  ),
   {
     code: 'scenario/unknown-key',
     severity: 'error',
@@ -64,3 +143,8 @@ export const scenarioDescribed: readonly Described[] = [
     },
   },
 ];
+
+export const scenarioDescribed: readonly Described[] = described.map((one) => ({
+  ...one,
+  example: { ...one.example, path: 'zone.scenario.yaml', beside: { 'topology.yaml': topology } },
+}));

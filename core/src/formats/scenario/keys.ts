@@ -137,6 +137,7 @@ const event: readonly KeySpec[] = [
     path: 'events[].how.slowDisk.factor',
     type: { kind: 'quantity', dimension: 'factor', min: '1', max: '1000000', interval: false },
     description: { en: 'How many times slower the disk is.', 'zh-cn': '磁盘变慢的倍数。' },
+    fallback: '1000',
     example: '10',
   },
   {
@@ -214,7 +215,10 @@ const expectation: readonly KeySpec[] = [
   {
     path: 'expect[].percentile',
     type: { kind: 'quantity', dimension: 'count', min: '0', max: '100', interval: false },
-    description: { en: 'Over the Regions and the seeds.', 'zh-cn': '按 Region 与种子统计的百分位。' },
+    description: {
+      en: 'Of `rto`: over the Regions that lost their leader.',
+      'zh-cn': '用于 `rto`：按失去 leader 的 Region 统计的百分位。',
+    },
     example: '99',
   },
   {

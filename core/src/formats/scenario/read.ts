@@ -11,7 +11,15 @@ import { parseQuantity } from '../../units/parse-quantity';
 import { codesOf, tell } from '../schema/said';
 import { validate } from '../schema/validate';
 import { actions, metrics, scenarioTree } from './keys';
-import type { Comparison, Expectation, FailureMode, Scenario, ScenarioEvent } from './scenario';
+import {
+  type Comparison,
+  type Expectation,
+  type FailureMode,
+  type Scenario,
+  type ScenarioEvent,
+  type Setting,
+  usualSlowness,
+} from './scenario';
 
 export const scenarioCodes = codesOf('scenario');
 
@@ -22,6 +30,10 @@ const said = {
     'zh-cn': '事件需要 `fail`、`heal`、`do` 之一',
   },
   twoWhats: { en: 'An event does one thing; make two of it', 'zh-cn': '一个事件只做一件事；请拆成两个' },
+  noMoment: {
+    en: '“{text}” is not a time; write `45 min` or `end`',
+    'zh-cn': '“{text}”不是时间；请写 `45 min` 或 `end`',
+  },
   noMetric: { en: 'An expectation names one of {known}', 'zh-cn': '期望需要指定其一：{known}' },
   domain: {
     en: '“{text}” is not a failure domain; write its path, such as zone=z3 or machine=10.0.1.5',
@@ -48,7 +60,7 @@ export function readScenario(parsed: ParsedFile): ScenarioFile {
     to: 0,
   };
   const events = itemsOf(root, 'events').map(readEvent);
-  const expectations = itemsOf(root, 'expect').map(readExpectation);
+  const expectations = itemsOf(root, 'expect').flatMap(readExpectations);
   const state = asMap(find(root, 'state')?.value);
   const seed = asScalar(find(root, 'seed')?.value)?.text;
   const scenario: Scenario = {
@@ -156,13 +168,19 @@ function eventOf(map: MapNode, atMs: number): ScenarioEvent | undefined {
     ...base,
     kind: 'do',
     action,
-    config: (config === undefined ? [] : entries(config)).flatMap(({ key, value }) => {
-      const scalar = asScalar(value);
-      return scalar === undefined ? [] : [{ key: key.text, value: scalar.text, at: scalar }];
-    }),
+    config: settingsOf(config),
     ...named('store', textAt(map, 'store')),
     ...named('topology', textAt(map, 'topology')),
   };
+}
+
+/** Nested maps are paths, and a list is its items with commas, as pd-ctl takes them. */
+function settingsOf(map: MapNode | undefined, above = ''): Setting[] {
+  return (map === undefined ? [] : entries(map)).flatMap(({ key, value }) => {
+    if (asMap(value) !== undefined) return settingsOf(asMap(value), `${above}${key.text}.`);
+    const texts = (asSequence(value)?.items ?? [value]).map((item) => asScalar(item)?.text ?? '');
+    return [{ key: above + key.text, value: texts.join(','), at: key }];
+  });
 }
 
 /** A word alone takes the details' defaults. */
@@ -182,7 +200,7 @@ function modeOf(map: MapNode): FailureMode {
       return { kind, ...named('from', from), ...named('to', to), oneWay };
     }
     case 'slowDisk':
-      return { kind, factor: quantityAt(details, 'factor', 'factor')?.value ?? 10 };
+      return { kind, factor: quantityAt(details, 'factor', 'factor')?.value ?? usualSlowness };
     case 'clock':
       return { kind, byMs: quantityAt(details, 'by', 'duration')?.value ?? 0 };
     default:
@@ -195,25 +213,41 @@ interface ReadExpectation {
   readonly findings: readonly Finding[];
 }
 
-function readExpectation(map: MapNode): ReadExpectation {
-  const metric = metrics.find(({ name }) => find(map, name) !== undefined);
-  if (metric === undefined) {
-    const known = metrics.map(({ name }) => name).join(', ');
-    return {
+/** One for each metric that the item names. */
+function readExpectations(map: MapNode): ReadExpectation[] {
+  const asked = metrics.filter(({ name }) => find(map, name) !== undefined);
+  if (asked.length > 0) return asked.map((metric) => readExpectation(map, metric));
+  const known = metrics.map(({ name }) => name).join(', ');
+  return [
+    {
       expectation: undefined,
       findings: [tell(scenarioCodes.value, map.pairs[0]?.key ?? map, said.noMetric, { known })],
-    };
-  }
+    },
+  ];
+}
+
+function readExpectation(map: MapNode, metric: (typeof metrics)[number]): ReadExpectation {
   const text = asScalar(find(map, metric.name)?.value)?.text ?? '';
   const compared = /^\s*(<=|>=|<|>|=|!=)?\s*(.*)$/.exec(text);
   const parsed = parseQuantity(compared?.[2] ?? '', metric.dimension);
   if (!parsed.ok) return { expectation: undefined, findings: [] };
   const when = asScalar(find(map, 'at')?.value)?.text;
   const at: number | 'end' | undefined = when === 'end' ? when : quantityAt(map, 'at', 'duration')?.value;
+  if (at === undefined && when !== undefined && /^\d/.test(when)) {
+    return {
+      expectation: undefined,
+      findings: [tell(scenarioCodes.value, find(map, 'at')?.value ?? map, said.noMoment, { text: when })],
+    };
+  }
+  const written = [metric.name, 'store', 'percentile', 'from', 'at'].flatMap((key) => {
+    const value = textAt(map, key)?.value;
+    return value === undefined ? [] : [`${key} ${value}`];
+  });
   return {
     findings: [],
     expectation: {
       place: map,
+      text: written.join(', '),
       metric: metric.name,
       comparison: comparisonOf(compared?.[1]),
       value: parsed.value.mid,

@@ -44,6 +44,9 @@ export type FailureMode =
   | { readonly kind: 'slowDisk'; readonly factor: number }
   | { readonly kind: 'clock'; readonly byMs: number };
 
+/** How many times slower a slow disk is where no factor is given: enough for every version of TiKV to notice. */
+export const usualSlowness = 1000;
+
 export type Action = 'set' | 'scaleIn' | 'scaleOut' | 'evictLeader' | 'restart' | 'apply';
 
 /** `schedule.max-store-down-time: 2h`, the value as written. */
@@ -57,6 +60,8 @@ export type Comparison = '<' | '<=' | '>' | '>=' | '=' | '!=';
 
 export interface Expectation {
   readonly place: Place;
+  /** As written, on one line. */
+  readonly text: string;
   /** A key of the result of `simulate`, or a short name. */
   readonly metric: string;
   readonly comparison: Comparison;

@@ -1,17 +1,21 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { analyse } from '#core/analysis/analyse';
+import type { Answer } from '#core/analysis/answer';
 import type { InputFile } from '#core/analysis/files';
 import { report } from '#core/analysis/report';
-import { simulate as play } from '#core/analysis/simulate';
+import { scenarioIn } from '#core/analysis/scenarios';
+import { simulate as play, simulateScenario } from '#core/analysis/simulate';
 import { message, render } from '#core/messages/message';
 import { toJson } from '#core/report/json';
 import type { SimulateResult } from '#core/report/results';
+import { failureWords } from '#core/script/failure';
 import { version } from '../../version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { commandLine } from '../command-line';
 import { type ExitCode, exitCode } from '../exit';
 import { readForAnswer } from '../files/input';
+import type { InputSet } from '../files/read';
 import { writeReport } from '../files/write-report';
 import { clusterFlag, clusterVersionFlag, formatFlag, htmlFlag, stateFlag } from '../flags';
 import { simulateText } from '../output/simulate-text';
@@ -23,18 +27,26 @@ import { words } from '../words';
 
 const said = {
   noFailure: {
-    en: 'nothing fails: give a failure domain, such as --fail zone=z1 or --fail machine=10.0.0.1',
-    'zh-cn': '未指定故障：请给出故障域，例如 --fail zone=z1 或 --fail machine=10.0.0.1',
+    en: 'nothing fails: give a failure domain, such as --fail zone=z1 or --fail machine=10.0.0.1, or a scenario file',
+    'zh-cn': '未指定故障：请给出故障域，例如 --fail zone=z1 或 --fail machine=10.0.0.1，或给出场景文件',
+  },
+  notWithScenario: {
+    en: '--{flag} does not go with a scenario: write it into the file',
+    'zh-cn': '--{flag} 不能与场景文件同用：请写入场景文件',
+  },
+  several: {
+    en: 'one scenario is played at a time: choose one of {names}',
+    'zh-cn': '一次只能模拟一个场景：请从 {names} 中选择',
   },
 } as const;
 
-/** `regionwise simulate`: one failure, played to its end. */
+/** `regionwise simulate`: a failure or a scenario, played to its end. */
 export const simulate: Command = {
   name: 'simulate',
   operands: 'PATH… --fail DOMAIN',
   about: {
-    en: 'play a failure: what is lost, when service returns, when redundancy returns, which disks fill',
-    'zh-cn': '模拟一次故障：丢失什么、服务何时恢复、冗余何时恢复、哪些磁盘写满',
+    en: 'play a failure or a scenario file: what is lost, when service returns, how long repairs and operations take',
+    'zh-cn': '模拟故障或场景文件：丢失什么、服务何时恢复、补副本与运维操作需要多久',
   },
   examples: [
     {
@@ -45,8 +57,21 @@ export const simulate: Command = {
       line: 'regionwise simulate topology.yaml --fail machine=10.0.0.1 --for 45min',
       about: { en: 'a machine is back after 45 minutes', 'zh-cn': '一台机器 45 分钟后恢复' },
     },
+    {
+      line: 'regionwise simulate scale-in.scenario.yaml',
+      about: { en: 'several events, and what must hold', 'zh-cn': '多个事件及其必须满足的条件' },
+    },
   ],
   flags: [
+    {
+      name: 'scenario',
+      type: 'text',
+      placeholder: 'FILE',
+      about: {
+        en: 'play this scenario, on the topology of PATH if one is given',
+        'zh-cn': '模拟此场景；若给出 PATH，则使用其中的拓扑',
+      },
+    },
     {
       name: 'fail',
       type: 'text',
@@ -67,11 +92,12 @@ export const simulate: Command = {
     {
       name: 'how',
       type: 'text',
-      values: ['crash', 'power'],
+      values: failureWords,
       placeholder: 'HOW',
       about: {
-        en: 'crash (default: processes and machines are gone) or power',
-        'zh-cn': 'crash（默认：进程与机器消失）或 power（断电）',
+        en: 'crash (default), power, hang, partition, slow-disk or full-disk',
+        'zh-cn':
+          'crash（默认）、power（断电）、hang（卡住）、partition（网络分区）、slow-disk（慢盘）或 full-disk（磁盘写满）',
       },
     },
     {
@@ -95,8 +121,8 @@ export const simulate: Command = {
       'zh-cn': '服务自行恢复，且满足 plan 中的全部目标',
     },
     findings: {
-      en: 'service does not return by itself, or an objective is missed',
-      'zh-cn': '服务不能自行恢复，或未达到某项目标',
+      en: 'service does not return by itself, an operation does not end, or an objective or expectation is missed',
+      'zh-cn': '服务不能自行恢复、某项操作无法完成，或未达到某项目标或期望',
     },
   },
   run,
@@ -107,28 +133,15 @@ function timeFlag(name: string, en: string, zh: string) {
 }
 
 async function run(call: Call): Promise<ExitCode | Refusal> {
-  const { flags, language, terminal } = call;
-  const fail = flags.text('fail');
-  if (call.paths.length === 0) return refuse(message(words.noPaths, { command: 'simulate' }));
-  if (fail === undefined) return refuse(message(said.noFailure));
+  const { flags, terminal } = call;
+  const scenario = flags.text('scenario');
+  const paths = scenario === undefined ? call.paths : [...call.paths, scenario];
+  if (paths.length === 0) return refuse(message(words.noPaths, { command: 'simulate' }));
   const times = readTimes(call);
   if (isRefusal(times)) return times;
-  const input = await readForAnswer(call);
+  const input = await readForAnswer({ ...call, paths });
   if (isRefusal(input)) return input;
-  const progress = new Progress('simulate', terminal);
-  const cluster = flags.text('cluster');
-  const clusterVersion = flags.text('cluster-version');
-  const answer = play(input.files, {
-    onStep: (share) => progress.reached(share),
-    fail,
-    seed: flags.number('seed') ?? 1,
-    language,
-    ...(flags.text('how') === 'power' ? { how: 'power' } : {}),
-    ...(times.for === undefined ? {} : { healsMs: times.for }),
-    ...(times.until === undefined ? {} : { untilMs: Math.max(0, times.until - (times.at ?? 0)) }),
-    ...(cluster === undefined ? {} : { cluster }),
-    ...(clusterVersion === undefined ? {} : { clusterVersion }),
-  });
+  const answer = answerOf(call, input, times);
   if (!answer.ok) return refuse(answer.problem);
   tellWarnings(answer.result, call);
   const { result } = answer;
@@ -137,6 +150,57 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const html = flags.text('html');
   const refused = html === undefined ? undefined : await writePage(call, input.files, result, html);
   return refused ?? (result.verdict.ok ? exitCode.clean : exitCode.findings);
+}
+
+function answerOf(call: Call, input: InputSet, times: Times): Answer<SimulateResult> {
+  const { flags, language, terminal } = call;
+  const progress = new Progress('simulate', terminal);
+  const [fail, cluster, clusterVersion] = ['fail', 'cluster', 'cluster-version'].map((flag) =>
+    flags.text(flag),
+  );
+  const seed = flags.number('seed');
+  const options = {
+    onStep: (share?: number) => progress.reached(share),
+    language,
+    ...(seed === undefined ? {} : { seed }),
+    ...(times.until === undefined ? {} : { untilMs: Math.max(0, times.until - (times.at ?? 0)) }),
+    ...(cluster === undefined ? {} : { cluster }),
+    ...(clusterVersion === undefined ? {} : { clusterVersion }),
+  };
+  if (fail !== undefined && flags.text('scenario') === undefined) {
+    const how = failureWords.find((word) => word === flags.text('how')) ?? 'crash';
+    return play(input.files, {
+      seed: 1,
+      ...options,
+      fail,
+      how,
+      ...(times.for === undefined ? {} : { healsMs: times.for }),
+    });
+  }
+  const [scenario, ...more] = scenariosOf(call, input);
+  const flag = ['fail', 'how', 'for', 'at'].find((name) => flags.text(name) !== undefined);
+  if (scenario === undefined) return { ok: false, problem: message(said.noFailure) };
+  if (more.length > 0)
+    return { ok: false, problem: message(said.several, { names: [scenario, ...more].join(', ') }) };
+  if (flag !== undefined) return { ok: false, problem: message(said.notWithScenario, { flag }) };
+  return simulateScenario(input.files, { ...options, scenario });
+}
+
+/** The file of `--scenario`, else the scenarios among the operands; not those that only stand beside a topology. */
+function scenariosOf({ flags, paths, terminal }: Call, { files, locations, stdin }: InputSet): string[] {
+  const flagged = flags.text('scenario');
+  const named = new Set(
+    (flagged === undefined ? paths : [flagged]).map((path) => resolve(terminal.cwd, path)),
+  );
+  return files
+    .filter(
+      ({ path }) => named.has(locations.get(path) ?? '') || (path === stdin && (flagged ?? '-') === '-'),
+    )
+    .filter(
+      (file) =>
+        flagged !== undefined || /\.scenario\.ya?ml$/i.test(file.path) || scenarioIn(file) !== undefined,
+    )
+    .map(({ path }) => path);
 }
 
 /** The report of the files with the played failure in it. Where it is goes to standard error: the answer alone is output. */
@@ -149,8 +213,9 @@ async function writePage(
   const command = commandLine([
     'simulate',
     ...paths,
-    '--fail',
-    flags.text('fail') ?? '',
+    ...['scenario', 'fail', 'how', 'for', 'until', 'state'].flatMap((flag) =>
+      flags.text(flag) === undefined ? [] : [`--${flag}`, flags.text(flag) ?? ''],
+    ),
     '--seed',
     String(result.seed),
   ]);

@@ -1,4 +1,5 @@
 /** The files that belong to those of a run and were not named themselves. */
+
 import { readdir } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import type { InputFile } from '#core/analysis/files';
@@ -10,8 +11,10 @@ import {
   mayBelong,
   neighboursMost,
   neighboursOf,
+  topologiesOf,
 } from '#core/analysis/neighbours';
 import { resolvePath } from '#core/analysis/paths';
+import { scenarioIn } from '#core/analysis/scenarios';
 import { analyseFile } from '#core/analysis/workspace';
 import { mayBeOurs } from '#core/formats/sniff';
 import { findDirectives } from '#core/text/directives';
@@ -43,7 +46,20 @@ export class Companions {
   /** What belongs to a file of the run and is not known yet. */
   async of(own: LocatedFile): Promise<LocatedFile[]> {
     if (!mayBeOurs(own.file.path, own.file.text)) return [];
-    return [...(await this.byName(own)), ...(await this.byContent(own))];
+    const found = [...(await this.byName(own)), ...(await this.byContent(own))];
+    for (const file of [own, ...found]) found.push(...(await this.ofScenario(file)));
+    return found;
+  }
+
+  /** The topologies that a scenario names, and what belongs to them. */
+  private async ofScenario({ file, absolute }: LocatedFile): Promise<LocatedFile[]> {
+    const scenario = scenarioIn(file);
+    const found: LocatedFile[] = [];
+    for (const name of scenario === undefined ? [] : topologiesOf(scenario)) {
+      const taken = await this.take(resolve(dirname(absolute), name), resolvePath(file.path, name), {});
+      for (const topology of taken) found.push(topology, ...(await this.of(topology)));
+    }
+    return found.map((one) => ({ ...one, file: { ...one.file, companion: true } }));
   }
 
   private async byName({ file, absolute }: LocatedFile): Promise<LocatedFile[]> {

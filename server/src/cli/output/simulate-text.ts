@@ -3,19 +3,20 @@ import { punctuation } from '#core/messages/punctuation';
 import { sanitizeLine } from '#core/messages/sanitize';
 import { printBytes, printDuration } from '#core/report/amounts';
 import { percent } from '#core/report/percent';
+import { playVerdict } from '#core/report/play-verdict';
+import { resourceNames } from '#core/report/resource';
 import type { SimulatedStore, SimulateResult } from '#core/report/results';
+import { scopeName } from '#core/sizing/components';
 import { nextStepLines } from '../text/next-steps';
 import { type Column, table } from '../text/table';
 import type { Print } from './check-text';
 
 const words = {
   fails: { en: '{failure} fails', 'zh-cn': '{failure} 故障' },
-  serves: { en: 'Service returns by itself.', 'zh-cn': '服务可自行恢复。' },
-  stands: { en: 'Service does not return by itself.', 'zh-cn': '服务无法自行恢复。' },
-  misses: {
-    en: 'Service returns by itself, but an objective is missed.',
-    'zh-cn': '服务可自行恢复，但未达到某项目标。',
-  },
+  expect: { en: 'Expectations', 'zh-cn': '期望' },
+  load: { en: 'Load', 'zh-cn': '负载' },
+  before: { en: 'before', 'zh-cn': '此前' },
+  peak: { en: 'peak', 'zh-cn': '峰值' },
   events: { en: 'What happens when', 'zh-cn': '事件时间线' },
   stores: { en: 'Stores before and after', 'zh-cn': '故障前后的 store' },
   store: { en: 'store', 'zh-cn': 'store' },
@@ -46,20 +47,25 @@ export function simulateText(result: SimulateResult, print: Print): string {
   const { style, language } = print;
   const say = (template: Template, args: Readonly<Record<string, string | number>> = {}) =>
     template[language].replace(/\{(\w+)\}/g, (hole, name: string) => String(args[name] ?? hole));
-  const head = [result.cluster, result.path, say(words.fails, { failure: result.failure })];
-  const stands = result.client.recoveredMs === null ? words.stands : words.misses;
-  const verdict = result.verdict.ok ? style.good(say(words.serves)) : style.bad(say(stands));
+  const head = [
+    result.cluster,
+    result.path,
+    result.scenario ?? say(words.fails, { failure: result.failure }),
+  ];
+  const verdict = (result.verdict.ok ? style.good : style.bad)(playVerdict(result, language));
   const lines = [
     style.faint(head.map(sanitizeLine).join(' · ')),
     style.strong(sanitizeLine(result.verdict.sentence)),
     verdict,
     ...nextStepLines(result.verdict.next, print),
+    ...expectationLines(result, print),
     '',
     style.strong(say(words.events)),
     ...eventLines(result, language),
     '',
     style.strong(say(words.stores)),
     ...storeLines(result.stores, print),
+    ...loadLines(result, print),
     ...objectiveLines(result, print),
     ...rangeLines(result, print, say),
   ];
@@ -104,6 +110,28 @@ function storeLines(stores: readonly SimulatedStore[], { style, language }: Prin
     fullAtMs === null ? '' : style.doubtful(printDuration(fullAtMs, language)),
   ]);
   return table(columns, rows, style.faint).map((line) => `  ${line}`);
+}
+
+function expectationLines({ expect }: SimulateResult, { style, language }: Print): string[] {
+  const lines = expect.map(
+    ({ text, got, ok }) =>
+      `  ${ok ? style.good('✓') : style.bad('✕')} ${sanitizeLine(text)}${punctuation[language].colon}${got}`,
+  );
+  return lines.length === 0 ? [] : ['', style.strong(words.expect[language]), ...lines];
+}
+
+function loadLines({ load }: SimulateResult, { style, language }: Print): string[] {
+  const columns: Column[] = [
+    { head: words.load[language], align: 'left' },
+    { head: words.before[language], align: 'right' },
+    { head: words.peak[language], align: 'right' },
+  ];
+  const rows = load.map(({ scope, resource, before, peak }) => [
+    `${scopeName(scope)} ${resourceNames[resource][language]}`,
+    percent(before, language),
+    peak > 1 ? style.bad(percent(peak, language)) : percent(peak, language),
+  ]);
+  return rows.length === 0 ? [] : ['', ...table(columns, rows, style.faint).map((line) => `  ${line}`)];
 }
 
 function objectiveLines({ verdict }: SimulateResult, { style, language }: Print): string[] {

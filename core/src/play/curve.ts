@@ -19,6 +19,7 @@ export class Curve {
 
   /** A moment that every picture of it must have. */
   pin(sample: Sample): void {
+    if (this.pinned.at(-1)?.tMs === sample.tMs) this.pinned.pop();
     this.pinned.push(sample);
   }
 

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { Curve } from '#core/simulation/curve';
+import { Curve } from '#core/play/curve';
 
 describe('the curve of a play', () => {
   it('ends with what is there at the end, also where the last copy arrives later than it was sent', () => {

@@ -1,4 +1,5 @@
 /** What comes of the repair: copies that were made anew, stores that filled up, and the way there as a curve. */
+import type { ClusterView } from '../placement/model/cluster-view';
 import type { Region } from '../placement/model/region';
 import type { Done } from '../repair/patrol';
 import type { World } from '../repair/world';
@@ -15,11 +16,12 @@ export interface RepairOutcome {
 export class Ledger {
   /** By place: when the store crossed the low-space line, NaN where it did not. */
   readonly fullAtMs: Float64Array;
+  /** The copies that replaced missing ones. */
+  readonly made: Done[] = [];
   private readonly curve = new Curve();
   private readonly wanted: Uint8Array;
   private startsMs: number | undefined;
   private endsMs: number | undefined;
-  private made = 0;
   private missing = 0;
 
   constructor(private readonly world: World) {
@@ -37,12 +39,26 @@ export class Ledger {
     this.curve.pin({ tMs: this.world.nowMs, ...this.sample() });
   }
 
+  /** Rules have changed since `before`: a Region wants as many copies as they ask for now. */
+  followRules(before: ClusterView): void {
+    for (const region of this.world.regions) {
+      const copies = copiesBy(this.world.now, region);
+      if (copies !== copiesBy(before, region)) this.wanted[region.id - 1] = copies;
+    }
+  }
+
+  /** Share of the Regions that have fewer copies than they want. */
+  get missingShare(): number {
+    return this.missing / Math.max(1, this.wanted.length);
+  }
+
   /** An operator is done. What schedulers move is no repair, though it may bring a copy back. */
-  note(before: Region, { after, target, fromMs, toMs }: Done, isRepair: boolean): void {
+  note(before: Region, done: Done, isRepair: boolean): void {
+    const { after, target, fromMs, toMs } = done;
     const { world } = this;
     this.missing += this.lacks(after) - this.lacks(before);
     if (isRepair && target >= 0 && world.copiesOf(after) > world.copiesOf(before)) {
-      this.made++;
+      this.made.push(done);
       this.startsMs = Math.min(this.startsMs ?? fromMs, fromMs);
       this.endsMs = Math.max(this.endsMs ?? toMs, toMs);
     }
@@ -53,7 +69,7 @@ export class Ledger {
 
   outcome(): RepairOutcome {
     const { startsMs, endsMs, made, world } = this;
-    return { startsMs, endsMs, regions: made * world.weight, bytes: made * world.copyBytes };
+    return { startsMs, endsMs, regions: made.length * world.weight, bytes: made.length * world.copyBytes };
   }
 
   /** Regions with a leader that have fewer copies than at the start. */
@@ -76,4 +92,11 @@ export class Ledger {
       usedBytes: Array.from(world.alive, (_, place) => world.momentOf(place).usedBytes),
     };
   }
+}
+
+function copiesBy({ config, rules }: ClusterView, region: Region): number {
+  const { enablePlacementRules, maxReplicas } = config.replication;
+  return enablePlacementRules
+    ? rules.rulesFor(region.startKey, region.endKey).reduce((sum, { count }) => sum + count, 0)
+    : maxReplicas;
 }
