@@ -128,21 +128,32 @@ interface DiskPart {
 
 /** The disk under the data directory, or the machine's only one, shared with the stores that stand on it too. */
 function diskOf(instance: Instance, host: PlannedHost, stores: readonly Instance[]): DiskPart | undefined {
-  const mine = mountOf(instance, host);
+  const [mine, ...more] = mountsOf(instance, host);
   if (mine === undefined) return undefined;
-  const sharing = isStore(instance) ? stores.filter((store) => mountOf(store, host) === mine).length : 1;
+  const sharers = (disk: PlannedDisk) =>
+    isStore(instance) ? stores.filter((store) => mountsOf(store, host).includes(disk)).length : 1;
+  const sharing = sharers(mine);
   const partOf = (whole: Sourced<number>) =>
     sharing <= 1 ? whole : { ...whole, value: Math.floor(whole.value / sharing) };
+  const first = partOf(mine.sizeBytes);
+  const all = more.reduce((sum, disk) => sum + Math.floor(disk.sizeBytes.value / sharers(disk)), first.value);
   return {
-    part: partOf(mine.sizeBytes),
+    // TiFlash needs a tenth of its data on the first of several disks.
+    part: { ...first, value: Math.min(all, 10 * first.value) },
     ...(mine.iops === undefined ? {} : { iops: partOf(mine.iops) }),
     ...(mine.bytesPerSecond === undefined ? {} : { bytesPerSecond: partOf(mine.bytesPerSecond) }),
     ...(sharing <= 1 ? {} : { shared: `${instance.host?.value ?? ''} ${mine.path ?? ''}` }),
   };
 }
 
-function mountOf(instance: Instance, { disks }: PlannedHost): PlannedDisk | undefined {
-  const directory = asScalar(find(asMap(instance.node), 'data_dir')?.value)?.text ?? '';
+/** TiFlash alone takes several directories. */
+function mountsOf({ node, role }: Instance, host: PlannedHost): PlannedDisk[] {
+  const written = asScalar(find(asMap(node), 'data_dir')?.value)?.text ?? '';
+  const directories = role === 'tiflash' ? written.split(',') : [written];
+  return [...new Set(directories.flatMap((directory) => mountOf(directory.trim(), host) ?? []))];
+}
+
+function mountOf(directory: string, { disks }: PlannedHost): PlannedDisk | undefined {
   const under = disks.filter(({ path }) => path !== undefined && isUnder(directory, path));
   const longest = under.sort((a, b) => (b.path ?? '').length - (a.path ?? '').length)[0];
   return longest ?? disks[0];

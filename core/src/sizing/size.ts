@@ -20,6 +20,7 @@ import { forecastOf, growthOf } from './growth';
 import { measureNext } from './measure-next';
 import { orderSentence } from './order';
 import { subjectOf } from './subject';
+import { tableFigures } from './table-figures';
 import { figure, type Teller } from './teller';
 import { storeDisks } from './usable';
 import { usesOf } from './uses';
@@ -50,6 +51,7 @@ export function sizeCluster(cluster: Cluster, plan: Plan | undefined, options: S
     ...presentFigures(teller),
     ...capacityFigures(teller),
     ...cacheFigures(teller, caches),
+    ...tableFigures(teller),
   ];
   const figures = [...own, ...figuresOf(teller, second.sheet, `@${other}`)];
   const assumptions = [

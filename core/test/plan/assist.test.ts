@@ -92,7 +92,7 @@ describe('completion', () => {
   it('offers the formulas that may be overridden', () => {
     const { text, offset } = at('formulas:\n  space_|');
     const found = planCompletions(text, offset, 'en').find(({ label }) => label === 'space_amplification');
-    assert.equal(found?.detail, '1 … 1.11 … 1.4');
+    assert.equal(found?.detail, '1 … steady_space … steady_space + 0.29');
     const value = at('formulas: {gc_life_time: |');
     assert.deepEqual(
       planCompletions(value.text, value.offset, 'en').map(({ newText }) => newText),

@@ -59,10 +59,10 @@ describe('Regions', () => {
     assert.ok(!result.assumptions.some((line) => line.startsWith('Regions are taken')));
   });
 
-  const partitions = 'tables: [{ name: a, rows: 3e8, row: 100 B, partitions: 1000 }]';
+  const partitions = 'tables: [{ name: a, rows: 1.5e8, row: 200 B, partitions: 1000 }]';
   const merged: readonly (readonly [why: string, settings: string, version: string, count: number])[] = [
     // 30 GB in partitions of 30 MB, which grow to 1.6 times the size up to which PD merges.
-    ['are merged by PD where they are small, across tables too', '', 'v8.5.0', 332],
+    ['are merged by PD where they are small, across tables too', '', 'v8.5.0', 331],
     ['stay where PD merges only smaller ones', '', 'v8.1.0', 1000],
     ['stay where PD may not merge tables', 'schedule.enable-cross-table-merge: false', 'v8.5.0', 1000],
     ['are merged as PD is set', 'schedule.max-merge-region-size: 40', 'v8.1.0', 448],
@@ -195,7 +195,7 @@ ${[0, 1, 2, 3].map((n) => `  - { host: 10.0.1.1, port: ${20160 + n}, status_port
     assert.equal(value(result, 'memory.blockCache', 'machine=10.0.1.1'), Math.round(230.4 * gib));
     assert.equal(value(result, 'memory.blockCacheUse', 'machine=10.0.1.1'), 1.8);
     assert.ok(result.assumptions.some((line) => /230 GiB of 128 GiB/.test(line)));
-    assert.equal(result.bottleneck?.figure, 'memory.blockCacheUse');
+    assert.equal(result.bottleneck?.figure, 'memory.machineUse');
     assert.equal(value(result, 'storage.capacity', '10.0.1.1:20161'), 2e12, 'a shared disk is divided');
     assert.equal(value(result, 'tikv.cores'), 32, 'and so are the cores');
   });

@@ -105,6 +105,7 @@ describe('a table of a billion rows of 1 kB under 1,000 writes a second', () => 
         `workload: { qps: 1000, reads: 0 %, tables: [{ rows: 1e9, row: 1 kB, ${keys} }] }`,
       );
       near(value(result, 'regions.count'), regions, 0.001);
+      assert.equal(value(result, 'table.rowRegions'), 3726);
       assert.equal(value(result, 'tikv.hotWrites'), hotWrites);
     });
   }
@@ -137,6 +138,27 @@ describe('TiFlash', () => {
   it('needs a node for each replica', () => {
     assert.equal(sized(plan).needs.find(({ component }) => component === 'tiflash')?.count.mid, 3);
   });
+
+  it('compresses whatever TiKV does', () => {
+    near(
+      value(
+        sized(plan, 'tikv: { rocksdb.defaultcf.bottommost-level-compression: "no" }'),
+        'tiflash.perReplica',
+      ),
+      444e9,
+    );
+  });
+
+  for (const [first, usable] of [
+    [1000, 5000],
+    [200, 2000],
+  ] as const) {
+    it(`uses ${usable} GB of a first disk of ${first} GB and another of 4 TB`, () => {
+      const disks = `hardware: { tiflash: { disks: [{ path: /a, size: ${first} GB }, { path: /b, size: 4 TB }] } }`;
+      const { needs } = sized(disks, '', 'tiflash_servers: [{ host: 10.0.4.1, data_dir: "/a/f,/b/f" }]');
+      assert.equal(needs.find(({ component }) => component === 'tiflash')?.each.diskBytes, usable * 1e9);
+    });
+  }
 
   it('caches 80 of the 444 GB of a replica on a Compute Node with 100 GB', () => {
     const node =

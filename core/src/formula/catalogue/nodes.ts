@@ -64,7 +64,7 @@ export const nodes: readonly Formula[] = [
   {
     name: 'tiflash_storage',
     unit: 'B',
-    expression: 'tiflash_data * disk_per_byte',
+    expression: 'tiflash_data * disk_per_byte / tuned_space',
     title: { en: 'TiFlash’s data on disk', 'zh-cn': 'TiFlash 磁盘占用' },
     explanation: {
       en: 'Columns with LZ4 take about what the rows take in TiKV.',

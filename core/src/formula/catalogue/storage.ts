@@ -81,6 +81,14 @@ TB）；更大的数据量需要更多节点。',
 /** The factors of the capacity-planning text. */
 export const textbookStorage: readonly Formula[] = [
   {
+    name: 'tuned_space',
+    unit: 'factor',
+    expression: '1',
+    title: { en: 'TiKV’s space against its defaults', 'zh-cn': 'TiKV 空间占用相对默认配置的比例' },
+    explanation: { en: 'The text counts no settings.', 'zh-cn': '教材不考虑配置。' },
+    source: derived,
+  },
+  {
     name: 'textbook_space_factor',
     unit: 'factor',
     expression: '1.5',
@@ -142,6 +150,17 @@ is left out.',
 
 /** What RocksDB, Raft Engine and PD do to the data. */
 export const physicalStorage: readonly Formula[] = [
+  {
+    name: 'tuned_space',
+    unit: 'factor',
+    expression: '(1 + 1.5 * codec_loss) * steady_space / 1.11',
+    title: { en: 'TiKV’s space against its defaults', 'zh-cn': 'TiKV 空间占用相对默认配置的比例' },
+    explanation: {
+      en: 'TiKV’s compression, levels and Titan do not apply to TiFlash.',
+      'zh-cn': 'TiKV 的压缩、分层与 Titan 配置不影响 TiFlash。',
+    },
+    source: derived,
+  },
   {
     name: 'compression_ratio',
     unit: 'factor',

@@ -1,19 +1,8 @@
-import type { Instance } from '../../cluster/cluster';
-import { atLeast } from '../../facts/versions';
-import { machineCaches } from '../../sizing/block-cache';
-import { cacheBytes } from '../../sizing/cache-bytes';
+import { machineMemories } from '../../sizing/process-memory';
 import { printBytes } from '../../units/print';
 import type { Rule } from '../rule';
 import { relatedAll } from '../say';
 import { cachesWithin } from './example';
-
-/** Of the memory that the process sees, since the version that has a limit; before it queries may take all of it. */
-const limits = {
-  tidb: { share: 0.8, since: 'v6.5.0' },
-  tiflash: { share: 0.8, since: 'v6.6.0' },
-} as const;
-/** Memtables of one TiKV in steady state, beside its block cache. */
-const memtableBytes = 1024 ** 3;
 
 const topology = (cache: string) => `# regionwise: version=v8.5.0\n${cachesWithin('32G', cache)}`;
 
@@ -45,23 +34,16 @@ the memory; limits set by SQL are not seen.',
     good: topology('8GiB'),
     beside: { 'topology.plan.yaml': 'hardware: { default: { memory: 36 GiB } }\n' },
   },
-  check: function* (cluster, { plan, byHost }) {
+  check: function* (cluster, { plan }) {
     if (plan === undefined) return;
-    const version = cluster.version.value;
-    const caches = new Map(
-      machineCaches(cluster).flatMap((machine) =>
-        machine.caches.map((cache) => [cache.instance, cacheBytes(cache)]),
-      ),
-    );
-    const machines = [...byHost].flatMap(([host, instances]) => {
+    const machines = machineMemories(cluster).flatMap(({ machine: host, memoryBytes, processes }) => {
       const memory =
-        plan.hosts.get(host)?.memory?.value.mid ?? plan.hardware.get('default')?.memory?.value.mid;
-      const takers = instances.filter(({ role }) => role === 'tikv' || role === 'tidb' || role === 'tiflash');
+        plan.hosts.get(host)?.memory?.value.mid ??
+        memoryBytes ??
+        plan.hardware.get('default')?.memory?.value.mid;
+      const takers = processes.map(({ instance }) => instance);
       if (memory === undefined || new Set(takers.map(({ role }) => role)).size < 2) return [];
-      const sum = takers.reduce(
-        (total, taker) => total + mostOf(taker, memory, caches.get(taker), version),
-        0,
-      );
+      const sum = processes.reduce((total, { bytes }) => total + bytes, 0);
       return sum > memory ? [{ host, memory, sum, takers }] : [];
     });
     const [worst] = [...machines].sort((a, b) => b.sum / b.memory - a.sum / a.memory);
@@ -92,16 +74,3 @@ cache, `tidb_server_memory_limit` or TiFlash’s limit.',
     };
   },
 };
-
-/** What a process takes before anything stops it. */
-function mostOf(
-  { role, resources }: Instance,
-  memory: number,
-  cache: number | undefined,
-  version: string,
-): number {
-  const seen = Math.min(memory, resources.memoryBytes?.value ?? memory);
-  if (role === 'tikv') return (cache ?? cacheBytes({ memoryBytes: seen }) ?? 0) + memtableBytes;
-  const { share, since } = limits[role === 'tiflash' ? 'tiflash' : 'tidb'];
-  return atLeast(version, since) ? share * seen : seen;
-}
