@@ -23,6 +23,8 @@ export interface SizeResult extends Warned {
   readonly bottleneck: Bottleneck | null;
   /** All that was looked at for it, the first to reach its limit first. */
   readonly uses: readonly Use[];
+  /** Whether `objectives.p99` is met on the nodes that are there, in a sentence; null without that objective. */
+  readonly latency: string | null;
   readonly figures: readonly Figure[];
   readonly growth: readonly GrowthLimit[];
   /** The data of the coming months, for a curve; empty where the plan gives no growth. */

@@ -4,10 +4,7 @@ import type { Sheet } from '../formula/sheet';
 import { type Message, message } from '../messages/message';
 import type { Interval } from '../units/quantity';
 import { assumed } from './assumptions';
-import { latencyVerdict } from './latency-verdict';
-import { loadOf } from './load';
 import type { Subject } from './subject';
-import { usesOf } from './uses';
 
 /** `sheet`: of the physical profile. */
 export function computeNotes(subject: Subject, sheet: Sheet): Message[] {
@@ -20,11 +17,7 @@ export function computeNotes(subject: Subject, sheet: Sheet): Message[] {
     notes.push(message(assumed.statements));
   if (tidbCpu !== undefined) notes.push(...correction(sheet, 'TiDB'));
   if (tikvCpu !== undefined) notes.push(...correction(sheet, 'TiKV'));
-  if (wanted === undefined) return notes;
-  const use = workload.knowsQueries ? sheet.value('busiest_cpu_use') : undefined;
-  const uses = usesOf(subject, sheet, loadOf(subject, sheet), 0);
-  notes.push(latencyVerdict(wanted, sheet.value('query_latency'), use, uses));
-  return use === undefined ? notes : [...notes, message(assumed.latency)];
+  return wanted === undefined || !workload.knowsQueries ? notes : [...notes, message(assumed.latency)];
 }
 
 function correction(sheet: Sheet, role: 'TiDB' | 'TiKV'): Message[] {

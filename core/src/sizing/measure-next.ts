@@ -39,7 +39,9 @@ export function measureNext(subject: Subject, { sheet, needs }: Counted, asked: 
     const sampling = { ...usualSampling, pinned: new Set(pinned) };
     return narrowed(key, needs, countNodes(of, profile, horizon, language, sampling).needs, language);
   };
+  const measured = new Set(Object.keys(subject.plan?.observed ?? {}).map((key) => `observed.${key}`));
   const ofFormulas = Object.entries(settledBy).flatMap(([key, name]) => {
+    if (measured.has(key)) return [];
     // A measurement of today does not say how many queries there will be.
     const pinned = sheet.uncertaintiesOf(name).filter((other) => other !== 'qps' || name === 'qps');
     return pinned.length === 0 ? [] : tried(key, subject, pinned);

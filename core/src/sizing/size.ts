@@ -17,6 +17,7 @@ import { familiesOf } from './families';
 import type { FigureRow } from './figure-row';
 import { figureRows } from './figure-rows';
 import { forecastOf, growthOf } from './growth';
+import { latencyVerdict } from './latency-verdict';
 import { measureNext } from './measure-next';
 import { orderSentence } from './order';
 import { subjectOf } from './subject';
@@ -61,6 +62,10 @@ export function sizeCluster(cluster: Cluster, plan: Plan | undefined, options: S
   ];
   const growth = growthOf(teller, sheet);
   const uses = usesOf(subject, sheet, main.load, horizon);
+  const physical = profile === 'physical' ? sheet : second.sheet;
+  const cpuUse = subject.workload.knowsQueries ? physical.value('busiest_cpu_use') : undefined;
+  const p99 = plan?.objectives.p99?.value;
+  const latency = p99 && latencyVerdict(p99, physical.value('query_latency'), cpuUse, uses);
   return {
     schema: 'regionwise/size/1',
     cluster: cluster.name,
@@ -72,6 +77,7 @@ export function sizeCluster(cluster: Cluster, plan: Plan | undefined, options: S
     measureNext: measureNext(subject, main, { profile, horizon, language }),
     bottleneck: bottleneckOf(uses, language),
     uses,
+    latency: latency === undefined ? null : render(latency, language),
     figures,
     growth: growth.map(({ message: said, ...row }) => ({ ...row, sentence: render(said, language) })),
     forecast: forecastOf(subject, sheet, growth),

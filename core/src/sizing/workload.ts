@@ -46,6 +46,9 @@ export function workloadInputs(
   assumptions.push(...ofTables.assumptions);
   if (qps !== undefined) give('qps', qps.value, sources.plan);
   assumptions.push(...giveMix(plan, give, qps !== undefined));
+  const reads = given.get('read_share');
+  if (reads !== undefined && reads.value.high > 0)
+    given.set('read_share', { ...reads, restOf: 'write_share' });
   const writes = (qps?.value.mid ?? 0) * (given.get('write_share')?.value.mid ?? 0);
   const ingest = plan?.observed.ingest?.value;
   if (ingest !== undefined && writes > 0)

@@ -1,5 +1,6 @@
 import { derivationLines } from '#core/formula/derivation';
 import type { Language, Template } from '#core/messages/message';
+import { punctuation } from '#core/messages/punctuation';
 import { sanitizeLine } from '#core/messages/sanitize';
 import { resourceNames } from '#core/report/resource';
 import type { Figure, SizeResult } from '#core/report/size-result';
@@ -48,6 +49,9 @@ export function sizeText(result: SizeResult, print: SizePrint): string {
     const { sentence, month } = result.bottleneck;
     lines.push(month === 0 ? style.doubtful(sanitizeLine(sentence)) : sanitizeLine(sentence));
   }
+  if (result.latency !== null) lines.push(result.latency);
+  const saturation = result.figures.find(({ name }) => name === 'tikv.diskSaturation');
+  if (saturation !== undefined) lines.push(saturation.title + punctuation[language].colon + saturation.text);
   lines.push(style.faint(head.map(sanitizeLine).join(' · ')), '', ...needLines(result, print));
   if (all) lines.push('', ...figureLines(result, print));
   const section = (title: Template, rows: readonly { readonly sentence: string }[]) => {
