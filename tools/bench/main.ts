@@ -14,7 +14,7 @@ import { measureAnswers, measureKeys, measureOpen, measureStart } from './langua
 import { measurePlacement } from './placement';
 import { measureRaft } from './raft';
 import { measureRival } from './rival';
-import { measureZoneFailure } from './simulation';
+import { measureScenarios, measureZoneFailure } from './simulation';
 import { measureLenses } from './sizing';
 import { measureSteady } from './steady';
 import { measureMatrix } from './survival';
@@ -39,7 +39,7 @@ async function main(words: readonly string[]): Promise<void> {
     { name: 'steady', run: async () => measureSteady() },
     { name: 'lenses', run: async () => measureLenses() },
     { name: 'placement', run: async () => measurePlacement() },
-    { name: 'simulation', run: async () => measureZoneFailure() },
+    { name: 'simulation', run: async () => [...measureZoneFailure(), ...measureScenarios()] },
     { name: 'exactness', run: async () => measureExactness() },
     { name: 'inputs', run: async () => measureInputs() },
     { name: 'raft', run: async () => measureRaft() },

@@ -1,5 +1,9 @@
 import { analyse } from '#core/analysis/analyse';
+import { simulateScenario } from '#core/analysis/simulate';
 import { describeCluster } from '#core/description/describe';
+import { RegionGroup } from '#core/elections/region-group';
+import { raftstoreDefaults } from '#core/raft/tikv/settings';
+import { randomStream } from '#core/random/random';
 import { simulateCluster } from '#core/simulation/simulate';
 import type { Figure } from './figures';
 
@@ -33,7 +37,63 @@ export function measureZoneFailure(): Figure[] {
   });
 }
 
-function clusterOf(stores: number, regions: number) {
+/** Milliseconds of processor time, for each of some runs. */
+export function processorMs(work: (run: number) => void): number[] {
+  return Array.from({ length: runs }, (_, run) => {
+    const from = process.cpuUsage();
+    work(run);
+    const { user, system } = process.cpuUsage(from);
+    return (user + system) / 1000;
+  });
+}
+
+const day = `topology: topology.yaml
+events:
+  - { at: 0 s, fail: host=h0-3 }
+  - { at: 3 h, fail: host=h0-7 }
+  - { at: 6 h, do: scaleOut, topology: more.yaml }
+until: 1 day
+`;
+
+/** The two zooms: Raft message by message, and PD over a day. */
+export function measureScenarios(): Figure[] {
+  const more = 'tikv_servers:\n  - { host: 10.0.9.1, config: { server.labels: { zone: z0, host: new } } }\n';
+  const files = [
+    ...clusterOf(150, 10_000_000),
+    { path: 'more.yaml', text: more },
+    { path: 'day.scenario.yaml', text: day },
+  ];
+  const days = processorMs((run) => {
+    const answer = simulateScenario(files, { scenario: 'day.scenario.yaml', seed: run + 1, language: 'en' });
+    if (!answer.ok) throw new Error(answer.problem.template.en);
+  });
+  const minutes = processorMs((run) => {
+    const random = randomStream(run, 'bench');
+    for (let groups = 0; groups < 1000; groups++) {
+      const group = new RegionGroup(3, raftstoreDefaults('v8.1.0'), random);
+      group.pass(5000);
+      group.stop(1);
+      for (const id of [2, 3]) group.noticeLoss(id, 1, 1);
+      group.pass(55_000);
+    }
+  });
+  return [
+    {
+      name: '60 s around a crash, 1,000 Raft groups, processor time',
+      unit: 'ms',
+      aim: 2000,
+      values: minutes,
+    },
+    {
+      name: 'a day of 10 million Regions, two failures and a scale-out, processor time',
+      unit: 'ms',
+      aim: 5000,
+      values: days,
+    },
+  ];
+}
+
+export function clusterOf(stores: number, regions: number) {
   const places = Array.from({ length: stores }, (_, at) => [at % zones, Math.floor(at / zones)] as const);
   const topology = [
     'server_configs:',

@@ -1,8 +1,10 @@
 /**
  * `npm run swarm -- [--seeds N] [--from S] [--threads N]` plays groups from seeds and holds them against what Raft
  * promises; `--seed S` plays one with a trace, and shrinks what fails; `--mutants [--limit N] [--only WORDS]` plants faults in the
- * core and looks whether they are found. Exit code 1 where something is violated, or a fault is not found.
+ * core and looks whether they are found; `--scenarios` plays whole clusters through drawn failures and operations.
+ * Exit code 1 where something is violated, or a fault is not found.
  */
+
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { isMainThread } from 'node:worker_threads';
@@ -10,6 +12,7 @@ import { runPool } from '../threads/pool';
 import { scenarioOf } from './draw';
 import { runMutants } from './mutant-run';
 import { add, noCounts, play } from './play';
+import { runScenarios } from './scenarios/run';
 import { shrink } from './shrink';
 import { type Done, type Failure, serve, type Work } from './worker';
 import { writeScenario } from './write';
@@ -27,11 +30,18 @@ async function main(): Promise<number> {
       seed: { type: 'string' },
       threads: { type: 'string', default: `${availableParallelism()}` },
       mutants: { type: 'boolean', default: false },
+      scenarios: { type: 'boolean', default: false },
       only: { type: 'string', default: '' },
       limit: { type: 'string', default: '3000' },
       quiet: { type: 'boolean', default: false },
     },
   });
+  if (values.scenarios)
+    return runScenarios(
+      Number(values.seed ?? values.from),
+      values.seed === undefined ? Number(values.seeds) : 1,
+      print,
+    );
   if (values.seed !== undefined) return playOne(Number(values.seed), values.quiet);
   const threads = Number(values.threads);
   if (values.mutants) return runMutants({ threads, limit: Number(values.limit), only: values.only, print });
