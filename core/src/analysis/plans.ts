@@ -42,7 +42,14 @@ export function applyPlans(clusters: readonly Cluster[], plans: readonly PlanAtH
   const byPath = new Map(plans.map(({ path, plan }) => [path.toLowerCase(), plan]));
   const planned = clusters.map((cluster) => {
     const [plan] = filesOf(cluster).flatMap((path) => byPath.get(planPath(path).toLowerCase()) ?? []);
-    if (plan === undefined) return cluster;
+    if (plan === undefined) {
+      // A scale-out file has the machines of its base's plan. What that plan observed is of fewer stores.
+      const ofBase =
+        cluster.kind === 'tiup-scale-out'
+          ? byPath.get(planPath(cluster.root?.block.path ?? '').toLowerCase())
+          : undefined;
+      return ofBase === undefined ? cluster : plannedBy(cluster, ofBase);
+    }
     const made = plannedBy(cluster, plan);
     found.set(made, plan);
     return made;

@@ -57,10 +57,23 @@ describe('a scenario', () => {
     ]);
     const expected = scenario.expectations.map(({ place: _place, ...rest }) => rest);
     assert.deepEqual(expected, [
-      { metric: 'rto', comparison: '<', value: 30_000, percentile: 99 },
-      { metric: 'unavailable', comparison: '=', value: 0, fromMs: 30_000 },
-      { metric: 'repair.startsMs', comparison: '>=', value: 1_800_000 },
-      { metric: 'usedShare', comparison: '<', value: 0.8, at: 'end', store: 'tikv-7' },
+      { text: 'rto < 30 s, percentile 99', metric: 'rto', comparison: '<', value: 30_000, percentile: 99 },
+      {
+        text: 'unavailable = 0, from 30 s',
+        metric: 'unavailable',
+        comparison: '=',
+        value: 0,
+        fromMs: 30_000,
+      },
+      { text: 'repair.startsMs >= 30 min', metric: 'repair.startsMs', comparison: '>=', value: 1_800_000 },
+      {
+        text: 'usedShare < 80 %, store tikv-7, at end',
+        metric: 'usedShare',
+        comparison: '<',
+        value: 0.8,
+        at: 'end',
+        store: 'tikv-7',
+      },
     ]);
   });
 

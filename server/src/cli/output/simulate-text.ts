@@ -77,8 +77,17 @@ export function simulateText(result: SimulateResult, print: Print): string {
   return `${lines.join('\n')}\n`;
 }
 
-function eventLines({ events }: SimulateResult, language: Language): string[] {
-  const times = events.map(({ tMs }) => printDuration(tMs, language));
+/** `5:00:18`: late in a scenario, seconds still matter. */
+function clockTime(ms: number): string {
+  const seconds = Math.round(ms / 1000);
+  const twoDigits = (value: number) => String(Math.floor(value) % 60).padStart(2, '0');
+  return `${Math.floor(seconds / 3600)}:${twoDigits(seconds / 60)}:${twoDigits(seconds)}`;
+}
+
+function eventLines({ events, scenario }: SimulateResult, language: Language): string[] {
+  const times = events.map(({ tMs }) =>
+    scenario === undefined ? printDuration(tMs, language) : clockTime(tMs),
+  );
   const width = Math.max(0, ...times.map((time) => time.length));
   return events.map(({ what, subject }, index) => {
     return `  ${(times[index] ?? '').padStart(width)}  ${sanitizeLine(subject + punctuation[language].colon + what)}`;
