@@ -14,7 +14,7 @@ const bytesMost = 16 * 1024 * 1024;
  * repository in the browser.
  */
 export async function readFile({ uri }: ReadFileParams): Promise<ReadFileAnswer> {
-  if (!/\.ya?ml$|\/state\/\w+\.json$/i.test(uri)) return null;
+  if (!/\.(?:ya?ml|json|sql)$/i.test(uri)) return null;
   try {
     const file = Uri.parse(uri, true);
     const { size } = await workspace.fs.stat(file);

@@ -31,6 +31,10 @@ export function isPlanName(path: string): boolean {
   return planName.test(path);
 }
 
+export function isScenarioName(path: string): boolean {
+  return /\.scenario\.ya?ml$/i.test(path);
+}
+
 /** Whether a file has the output of pd-ctl, by its place beside a topology. */
 export function isDumpName(path: string): boolean {
   return dumps.some((name) => path === name || path.endsWith(`/${name}`));
@@ -63,7 +67,7 @@ function basesOf(directives: readonly Directive[]): string[] {
 }
 
 /** YAML on the same drive: a text from elsewhere must not have us read anything else, or ask another machine. */
-function isLocalYaml(name: string): boolean {
+export function isLocalYaml(name: string): boolean {
   return /^(?!\/\/)[^\\:]+\.ya?ml$/i.test(name);
 }
 
@@ -74,7 +78,7 @@ function isPlacementName(name: string): boolean {
 /** Whether a file of the same folder may belong, by its name alone. */
 export function mayBelong(name: string): boolean {
   if (isPlacementName(name)) return true;
-  return /\.ya?ml$/i.test(name) && !/\.scenario\.ya?ml$/i.test(name) && !isSettings(name);
+  return /\.ya?ml$/i.test(name) && !isScenarioName(name) && !isSettings(name);
 }
 
 /** Whether the text of such a file is worth reading: plans, whole topologies, manifests, rules and policies. */

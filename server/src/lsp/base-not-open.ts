@@ -1,12 +1,14 @@
 import type { Analysis } from '#core/analysis/analyse';
+import { isLocalYaml } from '#core/analysis/neighbours';
 import { resolvePath } from '#core/analysis/paths';
 import type { Finding } from '#core/findings/finding';
+import { scriptCodes } from '#core/formats/scenario/codes';
 import { message } from '#core/messages/message';
 import { texts } from './texts';
 
 /**
- * Where nobody reads files for the server, it sees open documents alone. That the base of a scale-out file is none
- * of them does not say that it is missing: then the reader is asked to open it, and not told of a mistake.
+ * Where nobody reads files for the server, it sees open documents alone. That the base of a scale-out file, or the topology
+ * of a scenario, is none of them does not say that it is missing: then the reader is asked to open it, and not told of a mistake.
  */
 export function baseNotOpen(
   finding: Finding,
@@ -14,8 +16,14 @@ export function baseNotOpen(
   analysis: Analysis,
   absent: ReadonlySet<string>,
 ): Finding {
-  if (finding.code !== 'regionwise/base-not-found') return finding;
-  const base = resolvePath(path, String(finding.message.args.base));
+  const { args } = finding.message;
+  const isOfScenario = finding.code === scriptCodes.noFile.code && isLocalYaml(String(args.file));
+  if (!isOfScenario && finding.code !== 'regionwise/base-not-found') return finding;
+  const base = resolvePath(path, String(isOfScenario ? args.file : args.base));
   if (absent.has(base) || analysis.files.some((file) => file.path === base)) return finding;
-  return { ...finding, severity: 'information', message: message(texts.baseNotOpen, finding.message.args) };
+  return {
+    ...finding,
+    severity: 'information',
+    message: message(isOfScenario ? texts.topologyNotOpen : texts.baseNotOpen, args),
+  };
 }

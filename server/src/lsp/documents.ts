@@ -1,18 +1,24 @@
 import type { WorkspaceFoldersChangeEvent } from 'vscode-languageserver';
 import { sameFolder } from '#core/analysis/paths';
+import type { AnalysedFile } from '#core/analysis/workspace';
 import { isSettings } from '#core/formats/settings/read';
 import type { Beside, Companions } from './companions';
 import { toPath } from './convert';
-import type { OpenDocument, Reading } from './document';
+import { OpenDocument, type Reading } from './document';
 import { type SettingsOver, settingsOver } from './folder-settings';
 import { type Folders, folderUri } from './folders';
-import { type Neighbour, neighboursOf } from './neighbours';
+import { type Neighbour, namedTopologies, neighboursOf } from './neighbours';
 import { changeOpenFolders, type OpenFolders } from './open-folders';
 import { Siblings } from './siblings';
+
+/** A scenario names a topology, which may name a base, which has a plan: each is known only when the one before is read. */
+const scenarioRounds = 3;
 
 /** The open documents, and the files beside them that they are read with. What is open wins over its file. */
 export class Documents {
   private readonly byUri = new Map<string, OpenDocument>();
+  /** Files that are not open, and are read as documents for the time of a request. */
+  private readonly borrowed = new Set<OpenDocument>();
   private readonly siblings = new Siblings();
 
   constructor(
@@ -79,10 +85,34 @@ export class Documents {
 
   /** The same, once the files that belong to it are there, unless they take too long. */
   async settled(document: OpenDocument): Promise<Reading> {
-    this.read(document);
-    await this.inFolders.quiet();
-    await this.companions.quiet();
+    const rounds = this.read(document).kind === 'scenario' ? scenarioRounds : 1;
+    for (let round = 0; round < rounds; round++) {
+      await this.inFolders.quiet();
+      await this.companions.quiet();
+      this.read(document);
+    }
     return this.read(document);
+  }
+
+  /** What a file says now: in the editor where it is open. */
+  async textOf(uri: string): Promise<string | undefined> {
+    return this.at(this.pathOf(uri))?.getText() ?? this.companions.textOf(uri);
+  }
+
+  /** Lets `use` work on a YAML file and all that belongs to it, whether or not it is open; nothing where there is no such file. */
+  async borrow<T>(uri: string, use: (document: OpenDocument) => Promise<T>): Promise<T | undefined> {
+    const path = this.pathOf(uri);
+    const text = await this.textOf(uri);
+    if (text === undefined) return undefined;
+    const document = this.at(path) ?? new OpenDocument(uri, path, 'yaml', 0, text, 0);
+    if (!this.has(document)) this.borrowed.add(document);
+    try {
+      await this.settled(document);
+      return await use(document);
+    } finally {
+      // Nobody watches what was read for it alone.
+      if (this.borrowed.delete(document)) this.forgetOthers();
+    }
   }
 
   private readBeside(document: OpenDocument): Reading {
@@ -104,18 +134,36 @@ export class Documents {
   /** The files that belong to a document that is one of ours; whether they exist is not known. */
   neighbours(document: OpenDocument): Neighbour[] {
     const { uri, path, file } = document;
-    const beside = neighboursOf(uri, path, file?.parsed.directives ?? []);
-    const fixed = [...beside, ...settingsOver(uri, path, this.folders)];
-    const others = this.inFolders
-      .siblings(uri)
-      .filter((one) => fixed.every((other) => other.uri !== one.uri));
-    return [...fixed, ...others];
+    const topologies = this.topologies(document);
+    const all = [
+      ...topologies,
+      ...neighboursOf(uri, path, file?.parsed.directives ?? []),
+      ...topologies.flatMap((one) =>
+        neighboursOf(one.uri, one.path, this.analysed(one)?.parsed.directives ?? []),
+      ),
+      ...settingsOver(uri, path, this.folders),
+      ...[document, ...topologies].flatMap((one) => this.inFolders.siblings(one.uri)),
+    ];
+    const first = new Map<string, Neighbour>();
+    for (const one of all) if (!first.has(one.uri)) first.set(one.uri, one);
+    return [...first.values()].filter((one) => one.path !== path || isSettings(path));
+  }
+
+  /** Those that a scenario names. What belongs to them belongs to it too. */
+  private topologies({ uri, file }: OpenDocument): Neighbour[] {
+    const scenario = file?.read.scenario;
+    return scenario === undefined ? [] : namedTopologies(uri, scenario);
+  }
+
+  private analysed({ uri, path }: Neighbour): AnalysedFile | undefined {
+    const file = this.at(path) ?? this.companions.get(uri);
+    return file && this.siblings.analysed(file);
   }
 
   /** Forgets what no open document is read beside any more. */
   forgetOthers(): void {
-    const all = this.all();
-    const open = all.map(({ uri }) => uri);
+    const all = [...this.all(), ...this.borrowed];
+    const open = all.flatMap((document) => [document, ...this.topologies(document)]).map(({ uri }) => uri);
     const wanted = all.flatMap((document) => this.neighbours(document).map(({ uri }) => uri));
     this.companions.keepOnly(new Set(wanted));
     this.inFolders.keepOnly(open);
@@ -124,13 +172,17 @@ export class Documents {
 
   /** Has the files read that are in a folder, beside open documents. */
   learnFolder(folder: string): void {
-    const here = this.all().filter((document) => isOurs(document) && folderUri(document.uri) === folder);
+    const here = [...this.all(), ...this.borrowed].filter(
+      (document) =>
+        isOurs(document) &&
+        [document, ...this.topologies(document)].some(({ uri }) => folderUri(uri) === folder),
+    );
     for (const document of here) this.learnNeighbours(document);
   }
 
   /** Has the files read that are not open. */
   private learnNeighbours(document: OpenDocument): void {
-    this.inFolders.learn(document);
+    for (const one of [document, ...this.topologies(document)]) this.inFolders.learn(one);
     for (const neighbour of this.neighbours(document)) {
       if (this.at(neighbour.path) === undefined) this.companions.learn(neighbour);
     }
@@ -157,7 +209,8 @@ export class Documents {
     );
     const own = document.file;
     if (own === undefined) return [...fixed, ...open];
-    return [...fixed, ...this.siblings.of(own, [...candidates, ...open])];
+    const named = this.topologies(document).flatMap((one) => this.analysed(one) ?? []);
+    return [...fixed, ...this.siblings.of([own, ...named], [...candidates, ...open])];
   }
 
   /** The settings over a document that are there, nearest first, one a folder. */

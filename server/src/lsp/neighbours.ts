@@ -1,5 +1,6 @@
-import { neighboursOf as byName } from '#core/analysis/neighbours';
+import { neighboursOf as byName, topologiesOf } from '#core/analysis/neighbours';
 import { resolvePath } from '#core/analysis/paths';
+import type { Scenario } from '#core/formats/scenario/scenario';
 import type { Directive } from '#core/text/node';
 
 /** A file that belongs to a document, or may. */
@@ -15,8 +16,21 @@ export interface Neighbour {
 
 /** What belongs to a document by name, with its URI. A document without a file has nothing beside it. */
 export function neighboursOf(uri: string, path: string, directives: readonly Directive[]): Neighbour[] {
+  return located(uri, path, byName(path, directives));
+}
+
+/** The topologies that a scenario names, with their URIs. */
+export function namedTopologies(uri: string, scenario: Scenario): Neighbour[] {
+  return located(
+    uri,
+    scenario.path,
+    topologiesOf(scenario).map((name) => ({ name, named: true })),
+  );
+}
+
+function located(uri: string, path: string, names: ReturnType<typeof byName>): Neighbour[] {
   if (uri.startsWith('untitled:')) return [];
-  return byName(path, directives).flatMap(({ name, named }) => {
+  return names.flatMap(({ name, named }) => {
     const beside = resolveUri(uri, name);
     return beside === undefined ? [] : [{ uri: beside, path: resolvePath(path, name), named }];
   });

@@ -9,10 +9,10 @@ export class Siblings {
     { readonly revision: Beside['revision']; readonly file: AnalysedFile }
   >();
 
-  /** `own`: the document as it was last read, since what it is about seldom changes with a key. */
-  of(own: AnalysedFile, files: readonly Beside[]): Beside[] {
+  /** `own`: the document as it was last read, since what it is about seldom changes with a key; and the topologies that it names. */
+  of(own: readonly AnalysedFile[], files: readonly Beside[]): Beside[] {
     const analysed = files.flatMap((file) => this.analysed(file) ?? []);
-    const theirs = new Set(belonging(own, analysed).map(({ path }) => path));
+    const theirs = new Set(own.flatMap((one) => belonging(one, analysed)).map(({ path }) => path));
     return files.filter(({ path }) => theirs.has(path));
   }
 
@@ -20,7 +20,8 @@ export class Siblings {
     for (const uri of this.read.keys()) if (!uris.has(uri)) this.read.delete(uri);
   }
 
-  private analysed(file: Beside): AnalysedFile | undefined {
+  /** Nothing for a file that is not there. */
+  analysed(file: Beside): AnalysedFile | undefined {
     const text = file.getText();
     if (text === undefined) return undefined;
     const before = this.read.get(file.uri);

@@ -20,6 +20,10 @@ Until then, rules that need the whole cluster are skipped.',
     'zh-cn':
       '请在编辑器中同时打开“{base}”，以便与基准文件一起检查此扩容文件。在此之前只做不依赖整个集群的检查。',
   },
+  topologyNotOpen: {
+    en: 'Open “{file}” in the editor too, so that this scenario is checked against it.',
+    'zh-cn': '请在编辑器中同时打开“{file}”，以便对照该拓扑检查此场景。',
+  },
   failure: { en: 'Failure', 'zh-cn': '故障' },
   count: { en: 'Alike', 'zh-cn': '同类数' },
   unavailable: { en: 'Unavailable', 'zh-cn': '不可用' },
