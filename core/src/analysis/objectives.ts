@@ -10,7 +10,6 @@ import type { LevelResult, SimulateResult, SurviveResult } from '../report/resul
 import type { SizeResult } from '../report/size-result';
 import { failureStates } from '../report/state';
 import { simulating } from '../simulation/simulate';
-import { latencyVerdict } from '../sizing/latency-verdict';
 import { printShare } from '../units/print';
 import { withObjectives } from './simulate';
 
@@ -58,18 +57,9 @@ export function judgeHeadroom(plan: Plan, size: SizeResult, language: Language):
   return { sentence: say(use > 1 ? said.notFree : said.free, language, { share: printShare(wanted) }) };
 }
 
-/** `objectives.p99`, by the physical profile: the other has no latency. */
-export function judgeP99(plan: Plan, size: SizeResult, language: Language): ObjectiveAnswer | undefined {
-  const wanted = plan.objectives.p99?.value;
-  if (wanted === undefined) return undefined;
-  const figure = (named: string) =>
-    size.figures.find(({ name }) => name === named || name === `${named}@physical`)?.derivation;
-  return {
-    sentence: render(
-      latencyVerdict(wanted, figure('latency.p99'), figure('latency.cpuUse'), size.uses),
-      language,
-    ),
-  };
+/** `objectives.p99`; nothing where the plan does not have it. */
+export function judgeP99({ latency }: SizeResult): ObjectiveAnswer | undefined {
+  return latency === null ? undefined : { sentence: latency };
 }
 
 /** `objectives.rto`: the slowest recovery from one failure of the level that must be survived, played as `simulate` does. */

@@ -14,15 +14,11 @@ export function* judgingAlone(
   count?: (failed: Parameters<Judge>[0]) => string,
 ): Generator<void, LoneResult[]> {
   const domains = loneDomains(levels, where);
-  const numbers = new Map<string, number>();
   const classes = new Classes(true);
   for (const domain of domains) {
     const footing = equivalence.footing(domain);
     const counted = count === undefined || domains.length > countedMax ? '' : count([domain]);
-    const text = `${footing.key} ${counted}`;
-    const key = numbers.get(text) ?? numbers.size;
-    numbers.set(text, key);
-    classes.put(key, footing, undefined, 1);
+    classes.put(`${footing.key} ${counted}`, footing, undefined, 1);
     yield;
   }
   const found: LoneResult[] = [];

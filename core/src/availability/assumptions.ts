@@ -1,3 +1,4 @@
+import { loadAssumptions } from '../description/load';
 import { type Node, placeOf } from '../description/nodes';
 import { type Language, message, render, type Template } from '../messages/message';
 import { untoldLabels } from './levels';
@@ -110,6 +111,7 @@ export function assumptionsOf(models: SurvivalModels, language: Language): strin
   sayPlaces(model, say, language);
   if (where.pd.length === 0) say(said.noPd);
   say(where.tidb.length === 0 ? said.noTidb : said.balancer);
+  for (const { template, args } of loadAssumptions(cluster.load)) say(template, args);
   if (model.refill() === undefined) say(said.room);
   const roles = ['tso', 'scheduling'].filter((role) => cluster.nodes.some((node) => node.role === role));
   if (roles.length > 0) say(said.microservices, { roles: roles.join(', ') });

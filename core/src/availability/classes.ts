@@ -17,14 +17,14 @@ const alikeMax = 128;
 /** Counts failures by their keys. */
 export class Classes {
   private readonly byKey = new Map<
-    number,
+    number | string,
     { example: FailureDomain[]; count: number; members: FailureDomain[][]; alike: FailureDomain[][] }
   >();
 
   constructor(private readonly keepMembers: boolean) {}
 
   /** Adds `count` failures like the one of `a`, or of `a` and `b`. */
-  put(key: number, a: Footing, b: Footing | undefined, count: number): void {
+  put(key: number | string, a: Footing, b: Footing | undefined, count: number): void {
     const known = this.byKey.get(key);
     if (known === undefined) {
       const failed = domainsOf(a, b);

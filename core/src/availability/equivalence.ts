@@ -1,5 +1,6 @@
 import { type Hit, hitOf, markOf } from './hit';
-import type { FailureDomain } from './levels';
+import { type FailureDomain, kinds, type Members } from './levels';
+import type { MemberSigns } from './marks';
 import type { PlacementNode, PlacementTree } from './placement-tree';
 
 /** Bounds of what a pair's key packs into 53 bits; what lies beyond is described in full. */
@@ -21,7 +22,10 @@ export class Equivalence {
   private readonly described = new Numbers();
   private readonly footings = new Map<FailureDomain, Footing>();
 
-  constructor(private readonly tree: PlacementTree) {}
+  constructor(
+    private readonly tree: PlacementTree,
+    private readonly signs: MemberSigns,
+  ) {}
 
   /** Made once for a domain; its `key` is equal for equivalent domains. */
   footing(domain: FailureDomain): Footing {
@@ -29,7 +33,7 @@ export class Equivalence {
     if (known !== undefined) return known;
     const made = {
       domain,
-      key: this.singles.of(describe(this.tree, [domain])),
+      key: this.singles.of(describe(this.tree, this.signs, [domain])),
       perhaps: this.unions.of(JSON.stringify(domain.perhaps)),
       ...standingOf(this.tree, domain.stores),
     };
@@ -47,7 +51,7 @@ export class Equivalence {
       union >= unionsMax ||
       Math.max(a.key, b.key) >= keysMax
     ) {
-      return -1 - this.described.of(describe(this.tree, [a.domain, b.domain]));
+      return -1 - this.described.of(describe(this.tree, this.signs, [a.domain, b.domain]));
     }
     const [low, high] = a.key < b.key ? [a.key, b.key] : [b.key, a.key];
     return ((low * keysMax + high) * depthsMax + depth) * unionsMax + union;
@@ -58,7 +62,7 @@ export class Equivalence {
     const key = Math.min(a.perhaps, b.perhaps) * 2 ** 26 + Math.max(a.perhaps, b.perhaps);
     const known = this.unionsOfTwo.get(key);
     if (known !== undefined) return known;
-    const made = this.unions.of(perhapsOf([a.domain, b.domain]));
+    const made = this.unions.of(perhapsOf(this.signs, [a.domain, b.domain]));
     this.unionsOfTwo.set(key, made);
     return made;
   }
@@ -128,18 +132,28 @@ function overlap(a: readonly number[], b: readonly number[]): boolean {
   return a.some((part) => b.includes(part));
 }
 
-function perhapsOf(domains: readonly FailureDomain[]): string {
+function signsIn(signs: MemberSigns, members: readonly Members[]): string {
+  const of = (kind: keyof Members) =>
+    [...new Set(members.flatMap((each) => each[kind]))].map((at) => signs[kind][at]);
+  return kinds.map((kind) => (signs[kind][0] ? of(kind).sort().join('') : '')).join();
+}
+
+function perhapsOf(signs: MemberSigns, domains: readonly FailureDomain[]): string {
   // Who may stand in either falls once.
   const all = (kind: 'pd' | 'tidb') => new Set(domains.flatMap(({ perhaps }) => perhaps[kind])).size;
-  return `${all('pd')} ${all('tidb')}`;
+  return `${all('pd')} ${all('tidb')} ${signsIn(
+    signs,
+    domains.map(({ perhaps }) => perhaps),
+  )}`;
 }
 
 /** A failure up to exchanging equals. */
-function describe(tree: PlacementTree, domains: readonly FailureDomain[]): string {
+function describe(tree: PlacementTree, signs: MemberSigns, domains: readonly FailureDomain[]): string {
   const stores = new Set(domains.flatMap((domain) => [...domain.stores, ...domain.perhaps.stores]));
   const all = (kind: 'pd' | 'tidb' | 'tiflash') =>
     domains.reduce((sum, domain) => sum + domain[kind].length, 0);
-  return `${all('pd')} ${all('tidb')} ${all('tiflash')} ${perhapsOf(domains)} ${trace(tree, tree.root, hitOf(tree, stores))}`;
+  const members = `${all('pd')} ${all('tidb')} ${all('tiflash')} ${signsIn(signs, domains)}`;
+  return `${members} ${perhapsOf(signs, domains)} ${trace(tree, tree.root, hitOf(tree, stores))}`;
 }
 
 function trace(tree: PlacementTree, node: PlacementNode, hit: Hit): string {

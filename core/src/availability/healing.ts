@@ -4,7 +4,7 @@ import { type Language, type Message, message, render, type Template } from '../
 import type { Rule } from '../placement/model/rule';
 import { printDuration } from '../report/amounts';
 import type { Healing, Service } from '../report/results';
-import { heldUp } from './held-up';
+import { type HeldUp, heldUp } from './held-up';
 import { type Hit, hitOf, survivorsOf } from './hit';
 import { isTorn } from './marks';
 import type { SurvivalModel } from './model';
@@ -91,14 +91,18 @@ for it, PD fills it.',
   },
 } satisfies Record<string, Template>;
 
-type Repair = Omit<Healing, 'reason'> & { readonly why: Message };
+type Repair = Omit<Healing, 'reason'> & Omit<HeldUp, 'outcome'>;
 
 /**
  * What PD does with the missing copies once their stores are Down. It places each as far from the others as
  * it still can; only an isolation level, or no store left, keeps it from doing so.
  * Source: tikv/pd pkg/schedule/checker/replica_strategy.go, SelectStoreToFix: the location may get worse.
  */
-export function healingOf(model: SurvivalModel, wound: Wound, language: Language): Healing {
+export function healingOf(
+  model: SurvivalModel,
+  wound: Wound,
+  language: Language,
+): Healing & Pick<HeldUp, 'usedBytes'> {
   const { placed } = model;
   const { hit, shares, most, pd } = wound;
   const say = (parts: readonly Message[]) =>
@@ -115,7 +119,7 @@ export function healingOf(model: SurvivalModel, wound: Wound, language: Language
   const repair = repairByPlaces(model, hit, language);
   const reason = say([...noQuorum, repair.why, ...(pd === 'unknown' ? [message(said.perhapsPd)] : [])]);
   const outcome = noQuorum.length > 0 ? 'no-quorum' : repair.outcome;
-  return { outcome, copies: repair.copies, reason };
+  return { outcome, copies: repair.copies, reason, usedBytes: repair.usedBytes };
 }
 
 /**

@@ -13,6 +13,8 @@ import type { SurvivalModel } from './model';
 export interface HeldUp {
   readonly outcome: 'blocked' | 'same-machine';
   readonly why: Message;
+  /** By the store's id, where PD rebuilt a part of the copies. */
+  readonly usedBytes?: ReadonlyMap<number, number> | undefined;
 }
 
 /** Different levels ask about the same stores: answers are kept as long as the Regions that were played. */
@@ -51,5 +53,10 @@ function played(
   }
   const [first] = obstaclesOf(cluster, world, lacking, language, 1);
   const share = percent(lacking.length / regions, language);
-  return { outcome: 'blocked', why: message(repairWords.stays, { share, why: first?.sentence ?? '' }) };
+  const usedBytes = new Map(world.now.stores.map((store) => [store.id, store.usedBytes]));
+  return {
+    outcome: 'blocked',
+    usedBytes,
+    why: message(repairWords.stays, { share, why: first?.sentence ?? '' }),
+  };
 }

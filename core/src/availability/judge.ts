@@ -1,5 +1,6 @@
 import type { Language } from '../messages/message';
-import type { FailureResult, Service, ShareRange } from '../report/results';
+import { busyShare } from '../report/overload';
+import type { FailureResult, Overload, Service, ShareRange } from '../report/results';
 import type { Copysets } from './copysets';
 import { healingOf, heals } from './healing';
 import { type Hit, hitOf } from './hit';
@@ -9,12 +10,16 @@ import { boundsOf, chancesOf, type RulePart, sumOf } from './rule-parts';
 import { serviceAfter } from './service';
 import { anyPlacement, looseRangeOf, rangeOf, rangeWithin, type Shares, sharesOf, tidy } from './shares';
 import { type Steady, spreadOf } from './steady';
+import { diskSpaceWithout, loadWithout } from './survivors-load';
 
 /** One failure judged: everything but its name and how many others are like it. */
 export type Judgement = Omit<FailureResult, 'count' | 'domains'>;
 
 /** What a failure does to the Regions and to the service, healing left aside. */
-export interface Damage {
+export interface Damage extends Loss, Pick<FailureResult, 'overloaded'> {}
+
+/** The same without the load. */
+interface Loss {
   readonly hit: Hit;
   /** Chance of 0, 1, 2… failed voters of a Region; empty where Regions were counted. */
   readonly chances: readonly number[];
@@ -34,6 +39,21 @@ type Failed = readonly FailureDomain[];
  * failures that a symmetry takes into this one: of a sample all of them are counted.
  */
 export function damageOf(model: SurvivalModel, failed: Failed, alike: readonly Failed[] = [failed]): Damage {
+  const all = [...failed, model.gone];
+  const loss = lossOf(model, all, alike);
+  const atWorst = loadWithout(
+    model,
+    all.flatMap((domain) => [domain, domain.perhaps]),
+  );
+  const ok = loss.service.ok && atWorst.every(({ at }) => at <= 1);
+  return { ...loss, service: { ...loss.service, ok }, overloaded: busiestOf(loadWithout(model, all)) };
+}
+
+function busiestOf(load: readonly Overload[]): Overload[] {
+  return load.filter(({ at }) => at >= busyShare).sort((a, b) => b.at - a.at);
+}
+
+function lossOf(model: SurvivalModel, failed: Failed, alike: readonly Failed[]): Loss {
   if (model.copysets !== undefined) return countedDamage(model, model.copysets, failed);
   const steady = model.steady();
   return steady === undefined ? expectedDamage(model, failed) : sampledDamage(model, steady, failed, alike);
@@ -58,7 +78,7 @@ function sumOfParts(parts: readonly RulePart[], failed: ReadonlySet<number>): re
 }
 
 /** Where a formula tells the chances: rules that share no store are independent of one another. */
-function expectedDamage(model: SurvivalModel, failed: Failed): Damage {
+function expectedDamage(model: SurvivalModel, failed: Failed): Loss {
   const { placed, replicas, where, tree } = model;
   const { certain, worst } = fallenOf(model, failed);
   const parts = votingParts(model);
@@ -97,12 +117,7 @@ function gone({ voterShares }: Steady, stores: readonly number[]): number {
 }
 
 /** Of a sample: the failures that are alike are counted together. What is attainable follows from each rule by itself. */
-function sampledDamage(
-  model: SurvivalModel,
-  steady: Steady,
-  failed: Failed,
-  alike: readonly Failed[],
-): Damage {
+function sampledDamage(model: SurvivalModel, steady: Steady, failed: Failed, alike: readonly Failed[]): Loss {
   const { placed, where, tree } = model;
   const touched =
     gone(
@@ -110,7 +125,7 @@ function sampledDamage(
       failed.flatMap(({ stores }) => stores),
     ) * steady.count;
   const enough = Math.max(alikeMin, Math.ceil(regionsToCount / Math.max(1, touched)));
-  const counts = alike.slice(0, enough).map((each) => steady.copysets.count(worstOf(each)));
+  const counts = alike.slice(0, enough).map((each) => steady.copysets.count(worstOf([...each, model.gone])));
   const share = (what: keyof Shares) =>
     tidy(counts.reduce((sum, counted) => sum + counted[what], 0) / Math.max(1, counts.length));
   const shares = { unavailable: share('unavailable'), lost: share('lost'), degraded: share('degraded') };
@@ -150,7 +165,7 @@ function countedDamage(
   { tree, where, down }: SurvivalModel,
   copysets: Copysets,
   failed: readonly FailureDomain[],
-): Damage {
+): Loss {
   const { most, ...shares } = copysets.count(worstOf(failed));
   const unsure = failed.some(({ perhaps }) => perhaps.stores.length > 0);
   const low = unsure ? copysets.count(failed.map(({ stores }) => stores)).unavailable : shares.unavailable;
@@ -169,7 +184,7 @@ export function toldApart(model: SurvivalModel): ((failed: Failed) => string) | 
   const copysets = model.copysets ?? (model.isSymmetric ? undefined : model.steady()?.copysets);
   if (copysets === undefined) return undefined;
   return (failed) => {
-    const { unavailable, lost, degraded } = copysets.count(worstOf(failed));
+    const { unavailable, lost, degraded } = copysets.count(worstOf([...failed, model.gone]));
     return `${unavailable} ${lost} ${degraded}`;
   };
 }
@@ -180,8 +195,8 @@ export function judge(
   language: Language,
   alike?: readonly Failed[],
 ): Judgement {
-  const { hit, most, shares, range, spread, service } = damageOf(model, failed, alike);
-  const healing = healingOf(model, { hit, shares, most, pd: service.pd }, language);
+  const { hit, most, shares, range, spread, service, overloaded } = damageOf(model, failed, alike);
+  const { usedBytes, ...healing } = healingOf(model, { hit, shares, most, pd: service.pd }, language);
   const estimate = spread === undefined ? {} : { spread };
   return {
     ...shares,
@@ -190,6 +205,6 @@ export function judge(
     service,
     heals: heals(healing, service.pd),
     healing,
-    overloaded: [],
+    overloaded: busiestOf([...overloaded, ...diskSpaceWithout(model, hit.stores, healing, usedBytes)]),
   };
 }

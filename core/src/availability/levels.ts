@@ -1,5 +1,5 @@
 import { processDomain } from '../cluster/location';
-import { hostKeys, placeOf } from '../description/nodes';
+import { hostKeys, type Node, placeOf } from '../description/nodes';
 import type { Whereabouts } from './whereabouts';
 
 /** TiKV and TiFlash stores, PD members and TiDB servers, as indexes into the lists of `Whereabouts`. */
@@ -164,6 +164,13 @@ export function loneDomains(levels: readonly FailureLevel[], where: Whereabouts)
   return [...new Map(all.map((domain) => [domain.path, domain])).values()];
 }
 
+/** These nodes as indexes. */
+export function membersAmong(where: Whereabouts, nodes: readonly Node[]): Members {
+  const wanted = new Set(nodes);
+  const of = (list: readonly Node[]) => list.flatMap((node, index) => (wanted.has(node) ? [index] : []));
+  return { stores: of(where.stores), tiflash: of(where.tiflash), pd: of(where.pd), tidb: of(where.tidb) };
+}
+
 function machineDomains(where: Whereabouts): FailureDomain[] {
   const found = new Map<string, Building>();
   for (const kind of kinds) {
@@ -216,7 +223,8 @@ function machineAt(domain: Members, where: Whereabouts): string | undefined {
   return kinds.flatMap((kind) => where[kind][domain[kind][0] ?? -1] ?? [])[0]?.machine;
 }
 
-function storeDomains({ stores }: Whereabouts): FailureDomain[] {
+/** Each TiKV store by itself. */
+export function storeDomains({ stores }: Whereabouts): FailureDomain[] {
   return stores.map(({ id }, index) => ({
     ...nobody,
     path: `store=${id}`,

@@ -1,10 +1,11 @@
 /** What keeps stores from being exchanged with others, beside the places that their labels name. */
+import type { SharedLoad } from '../description/load';
 import { matchesConstraints } from '../placement/label-constraint';
 import { pairScore } from '../placement/location';
 import type { Rule } from '../placement/model/rule';
 import type { Store } from '../placement/model/store';
 import { kindOf } from '../placement/settle/load';
-import type { FailureLevel } from './levels';
+import type { FailureDomain, FailureLevel, Members } from './levels';
 import type { PlacementNode, PlacementTree, StoreLocations } from './placement-tree';
 import type { Whereabouts } from './whereabouts';
 
@@ -108,4 +109,24 @@ export function marksOf(
     for (const store of unknown) marks[store] = `${marks[store] ?? ''}?${level}`;
   }
   return marks.map((mark, store) => `${mark}${signs[store] ?? ''}`);
+}
+
+/** For each member, what sets it apart from the others of its kind; empty where nothing sets any apart. */
+export type MemberSigns = { readonly [Kind in keyof Members]: readonly string[] };
+
+/** The loss of a large node is not that of a small one, and one that is gone already cannot fail again. */
+export function memberSigns(
+  where: Whereabouts,
+  load: readonly SharedLoad[],
+  gone: FailureDomain,
+): MemberSigns {
+  const of = (kind: keyof Members) => {
+    const [certain, perhaps] = [new Set(gone[kind]), new Set(gone.perhaps[kind])];
+    return numbered(
+      where[kind].map(({ id }, at) =>
+        [certain.has(at), perhaps.has(at), ...load.map(({ capacities }) => capacities.get(id))].join(),
+      ),
+    );
+  };
+  return { stores: of('stores'), tiflash: of('tiflash'), pd: of('pd'), tidb: of('tidb') };
 }

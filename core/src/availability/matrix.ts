@@ -1,3 +1,4 @@
+import { overloadOf } from '../report/overload';
 import type { FailureResult, LevelResult } from '../report/results';
 import { stopsService } from '../report/state';
 import { Classes, countPairs, everyPair, type FailureClass } from './classes';
@@ -117,6 +118,7 @@ function worstFirst(one: JudgedClass, other: JudgedClass): number {
     b.unavailable - a.unavailable ||
     b.range.high - a.range.high ||
     outage(b) - outage(a) ||
+    (overloadOf(b)?.at ?? 0) - (overloadOf(a)?.at ?? 0) ||
     b.degraded - a.degraded ||
     other.count - one.count
   );

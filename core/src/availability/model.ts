@@ -1,4 +1,5 @@
 import type { Description } from '../description/describe';
+import type { FailedDomain } from '../description/failure-domain';
 import type { DescribedStore } from '../description/stores';
 import { type EmptyStores, emptyStores } from '../layout/sampled';
 import { matchesConstraints } from '../placement/label-constraint';
@@ -11,8 +12,16 @@ import { Copysets } from './copysets';
 import { type SurvivalClass, survivalClasses } from './data-classes';
 import { Equivalence } from './equivalence';
 import { copysetsOf } from './gathered';
-import { type FailureLevel, failureLevels } from './levels';
-import { marksOf, refined, type StoresByState, signsOf, tellsApart, tornMachines } from './marks';
+import { type FailureDomain, type FailureLevel, failureLevels, membersAmong } from './levels';
+import {
+  marksOf,
+  memberSigns,
+  refined,
+  type StoresByState,
+  signsOf,
+  tellsApart,
+  tornMachines,
+} from './marks';
 import { type PlacementTree, placementTree, type StoreLocations } from './placement-tree';
 import { isExact, isolationIndexOf, type RulePart, rulePart } from './rule-parts';
 import { type Steady, sampledStoresMax, settling, steadyOf } from './steady';
@@ -22,6 +31,8 @@ import { type Whereabouts, whereabouts } from './whereabouts';
 export interface SurvivalModel extends StoresByState {
   readonly cluster: Description;
   readonly data: SurvivalClass;
+  /** What has failed already, beside the TiKV stores in `down`. */
+  readonly gone: FailureDomain;
   readonly where: Whereabouts;
   readonly levels: readonly FailureLevel[];
   /** All stores by the location labels that tell them apart, to find failures that are alike. */
@@ -71,8 +82,9 @@ export function survivalModel(cluster: Description): SurvivalModel {
 export function survivalModels(
   cluster: Description,
   classes: readonly SurvivalClass[] = survivalClasses(cluster),
+  down: readonly FailedDomain[] = [],
 ): SurvivalModels {
-  const ground = groundOf(cluster);
+  const ground = groundOf(cluster, down);
   const [main = { names: [], rules: [], parts: new Set<number>() }, ...others] = classes;
   return {
     main: modelOf(ground, main),
@@ -83,6 +95,7 @@ export function survivalModels(
 
 /** What all classes of data have in common. */
 interface Ground extends StoresByState {
+  readonly gone: FailureDomain;
   readonly cluster: Description;
   readonly where: Whereabouts;
   readonly levels: readonly FailureLevel[];
@@ -93,13 +106,20 @@ interface Ground extends StoresByState {
   readonly refilling: () => Generator<void>;
 }
 
-function groundOf(cluster: Description): Ground {
+function groundOf(cluster: Description, failed: readonly FailedDomain[]): Ground {
   let refill: Refill | undefined;
   const where = whereabouts(cluster.nodes);
   const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
   const isDown = ({ state }: DescribedStore) => state === 'Down' || state === 'Disconnected';
-  const down = new Set(tikv.flatMap((store, index) => (isDown(store) ? [index] : [])));
+  const dumped = cluster.stores.filter(isDown).map(({ node }) => node);
+  const members = membersAmong(where, [...dumped, ...failed.flatMap(({ nodes }) => nodes)]);
+  const perhaps = membersAmong(
+    where,
+    failed.flatMap((domain) => domain.perhaps),
+  );
+  const down = new Set(members.stores);
   return {
+    gone: { path: '', ...members, stores: [], perhaps },
     cluster,
     where,
     levels: failureLevels(cluster.levels, where),
@@ -155,7 +175,11 @@ function modelOf(ground: Ground, data: SurvivalClass): SurvivalModel {
     where,
     levels,
     tree,
-    equivalence: new Equivalence(tree),
+    gone: ground.gone,
+    equivalence: new Equivalence(
+      tree,
+      memberSigns(where, cluster.load, { ...ground.gone, stores: [...down] }),
+    ),
     isSymmetric: isNested && labelLists.size <= 1 && tellsApart(tree),
     parts,
     nowhere,

@@ -11,8 +11,10 @@ import type { FailureLevel } from './levels';
 import { type Judge, type JudgedClass, judgingLevel, levelResult, type MatrixOptions } from './matrix';
 import { levelsMax, replicasMax, type SurvivalModel, survivalModels } from './model';
 import { placementAssumptions } from './placement-assumptions';
+import type { SafetyQuestion } from './question';
 import type { RulePart } from './rule-parts';
 import { ruleWords } from './rule-words';
+import { judgingSafety, unknownSafety } from './safety';
 import { type VerdictPart, verdictLine, verdictParts } from './verdict';
 
 export interface SurviveOptions extends MatrixOptions {
@@ -50,25 +52,48 @@ export function surviveCluster(cluster: Description, options: SurviveOptions): S
 }
 
 /** The same in steps of some milliseconds, some of which tell the share that is done. */
-export function* surviving(cluster: Description, options: SurviveOptions): Generator<unknown, SurviveResult> {
+export function* surviving(
+  cluster: Description,
+  options: SurviveOptions,
+  question?: SafetyQuestion,
+): Generator<unknown, SurviveResult> {
   const { language } = options;
+  const schema = 'regionwise/survive/1';
   const result = {
-    schema: 'regionwise/survive/1',
     cluster: cluster.name,
     path: cluster.path,
     stores: cluster.nodes.filter(({ role }) => role === 'tikv').length,
-  } as const;
+  };
   const classes = survivalClasses(cluster);
   const beyond = beyondReach(classes, language);
   if (beyond !== undefined) {
     const replicas = votersOf(classes[0]);
-    return { ...result, replicas, verdict: beyond, levels: [], cuts: [], assumptions: [] };
+    const safety = question && unknownSafety(question, beyond, language);
+    return {
+      schema,
+      ...(safety && { safety }),
+      ...result,
+      replicas,
+      verdict: beyond,
+      levels: [],
+      cuts: [],
+      assumptions: [],
+    };
   }
-  const models = survivalModels(cluster, classes);
+  const models = survivalModels(cluster, classes, question?.down);
   const main = yield* answering(models.main, options);
   const others: DataClassResult[] = [];
   for (const model of models.others) others.push(yield* classResult(model, options));
+  // Data under a rule that PD refuses stays under the others.
+  const placed = models.others.filter((model) => refusedPart(model) === undefined);
+  const safety =
+    question &&
+    (refusedPart(models.main) === undefined
+      ? yield* judgingSafety([models.main, ...placed], question, language)
+      : unknownSafety(question, main.verdict, language));
   return {
+    schema,
+    ...(safety && { safety }),
     ...result,
     replicas: models.main.replicas,
     ...main,

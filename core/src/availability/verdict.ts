@@ -7,6 +7,7 @@ import {
   type Template,
 } from '../messages/message';
 import { levelWord, shortName } from '../report/names';
+import { overloadMessage, overloadOf } from '../report/overload';
 import { percent } from '../report/percent';
 import { type Recovery, recoveryOf, stopsService } from '../report/state';
 import type { FailureLevel } from './levels';
@@ -22,7 +23,7 @@ export interface VerdictPart {
 }
 
 /** What the verdict is about. */
-type Subject = Pick<SurvivalModel, 'cluster' | 'where'>;
+type Subject = Pick<SurvivalModel, 'cluster' | 'where' | 'gone'>;
 
 /** A level with its failures, worst first, single domains before pairs. */
 export interface JudgedLevel {
@@ -75,6 +76,7 @@ const said = {
     en: 'no service if {domain} fails: no TiDB is left',
     'zh-cn': '若 {domain} 故障，没有剩余的 TiDB，服务中断',
   },
+  overloaded: { en: 'overloaded if {domain} fails: {load}', 'zh-cn': '若 {domain} 故障则过载：{load}' },
   unknown: {
     en: 'Regions keep a quorum through {failures}, but it is not known whether PD and TiDB serve: {why}',
     'zh-cn': '{failures}故障时 Region 保有多数派，但 PD 与 TiDB 能否服务未知：{why}',
@@ -92,14 +94,14 @@ const said = {
  * failure does, or else two: an answer for a lens.
  */
 export function verdictParts(
-  { cluster, where }: Subject,
+  { cluster, where, gone }: Subject,
   levels: readonly JudgedLevel[],
   language: Language,
 ): VerdictPart[] {
   const say = sayIn(language);
   const stores = where.stores.length;
   const why = (failures: readonly JudgedClass[]) => {
-    const perhaps = failures.flatMap(({ example }) => example.map((domain) => domain.perhaps));
+    const perhaps = failures.flatMap(({ example }) => [gone, ...example].map((domain) => domain.perhaps));
     const names = (['pd', 'tidb'] as const).flatMap((kind) =>
       [...new Set(perhaps.flatMap((members) => members[kind]))].flatMap((at) => nameOf(where[kind][at])),
     );
@@ -170,7 +172,8 @@ function worstSingle({ classes }: JudgedLevel): JudgedClass | undefined {
 function isOpen({ classes }: JudgedLevel): boolean {
   const single = classes.filter(({ example }) => example.length === 1);
   return single.every(({ judgement }) => {
-    return judgement.range.high === 0 && !judgement.service.ok && !stopsService(judgement.service);
+    const { range, service } = judgement;
+    return range.high === 0 && !service.ok && !stopsService(service) && overloadOf(judgement) === undefined;
   });
 }
 
@@ -209,6 +212,13 @@ function failurePart(
   }
   if (service.pd === 'lost') return { kind: 'fails', text: say(said.pdLost, args) };
   if (stopsService(service)) return { kind: 'fails', text: say(said.tidbLost, args) };
+  const overload = overloadOf(judgement);
+  if (overload !== undefined) {
+    return {
+      kind: 'fails',
+      text: say(said.overloaded, { ...args, load: overloadMessage(overload, language) }),
+    };
+  }
   return { kind: 'unknown', text: say(said.unknownOne, { ...args, why }) };
 }
 

@@ -22,6 +22,7 @@ import { classesOf, type DataClass } from './classes';
 import { copiesOf, type Data, dataOf } from './data';
 import { type DiskReserve, diskReserveOf } from './disk-reserve';
 import { failoverPodsOf } from './failover';
+import { type SharedLoad, sharedLoads } from './load';
 import { type Node, nodesOf } from './nodes';
 import { pdConfigOf } from './pd-config';
 import { type RegionSource, regionSource } from './regions';
@@ -73,6 +74,8 @@ export interface Description {
   /** Nothing tells how much data each class has: they are taken to have equal parts. */
   readonly areSharesAssumed: boolean;
   readonly data: Data;
+  /** Empty where no plan gives it. */
+  readonly load: readonly SharedLoad[];
   /** Of a dump. */
   readonly regions: RegionSource | undefined;
   readonly raftstore: RaftstoreSettings;
@@ -113,10 +116,11 @@ function make(cluster: Cluster, plan: Plan | undefined): Description {
   const isWhole = dump !== undefined && isWholeDump(dump, cluster.running?.state.stores ?? []);
   const splitBytes = config.regionLimits.splitSizeMib * 1024 ** 2;
   const data = dataOf(cluster, plan, classes, splitBytes);
+  const copies = copiesOf(classes, nodes.filter(({ role }) => role === 'tikv').length);
   const at = storesOf(cluster, {
     nodes,
     data,
-    copies: copiesOf(classes, nodes.filter(({ role }) => role === 'tikv').length),
+    copies,
     maxStoreDownMs: config.schedule.maxStoreDownMs,
     splitBytes,
     schedulers: schedulers.running,
@@ -154,6 +158,7 @@ function make(cluster: Cluster, plan: Plan | undefined): Description {
     classes,
     areSharesAssumed,
     data,
+    load: sharedLoads(cluster, plan, copies),
     regions: dump === undefined ? undefined : regionSource(dump, isWhole),
     raftstore: raftstoreOf(cluster),
     requests: requestsOf(cluster, plan),

@@ -5,6 +5,7 @@ import type { Severity } from '../findings/finding';
 import type { Range } from '../text/lines';
 import type { NextStep } from './next-step';
 import type { Resource } from './resource';
+import type { Safety } from './safety';
 
 export interface CheckResult {
   readonly schema: 'regionwise/check/1';
@@ -82,7 +83,7 @@ export interface Service {
   readonly tidbUnknown?: number;
   /** Share of TiFlash nodes left; absent without TiFlash. */
   readonly tiflash?: number;
-  /** For certain: PD and TiDB still serve, and no Region is without a quorum. */
+  /** For certain: PD and TiDB still serve, no Region is without a quorum, and nothing is overloaded. */
   readonly ok: boolean;
 }
 
@@ -109,7 +110,15 @@ export interface FailureResult {
   readonly heals: boolean;
   /** What PD does with the missing copies, and why not where it does not. */
   readonly healing: Healing;
-  readonly overloaded: readonly { readonly scope: string; readonly resource: string; readonly at: number }[];
+  /** Resources at 80 % or more, the busiest first. */
+  readonly overloaded: readonly Overload[];
+}
+
+export interface Overload {
+  readonly scope: 'tidb' | 'tikv';
+  readonly resource: Resource;
+  /** Share of what the nodes that are left have together. */
+  readonly at: number;
 }
 
 export interface Healing {
@@ -158,6 +167,8 @@ export interface Warned {
 
 export interface SurviveResult extends Warned {
   readonly schema: 'regionwise/survive/1';
+  /** With `--down` or `--require`. */
+  readonly safety?: Safety;
   readonly cluster: string;
   readonly path: string;
   readonly replicas: number;

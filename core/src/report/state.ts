@@ -1,11 +1,12 @@
+import { overloadOf } from './overload';
 import type { FailureResult, Service } from './results';
 
 /**
  * What a failure means for who uses the cluster, from best to worst. `thin`: keeps serving, but is less safe
  * afterwards; `partial`: some Regions are unavailable; `outage`: all are, or PD or TiDB is gone; `loss`: Regions
- * without any copy; `unknown`: it depends on what the files do not say.
+ * without any copy; `unknown`: it depends on what the files do not say; `overload`: the rest cannot carry the load.
  */
-export const failureStates = ['serves', 'thin', 'unknown', 'partial', 'outage', 'loss'] as const;
+export const failureStates = ['serves', 'thin', 'unknown', 'overload', 'partial', 'outage', 'loss'] as const;
 
 export type FailureState = (typeof failureStates)[number];
 
@@ -13,6 +14,7 @@ export function failureState(failure: FailureResult): FailureState {
   if (failure.lost > 0) return 'loss';
   if (failure.unavailable >= 1 || stopsService(failure.service)) return 'outage';
   if (failure.unavailable > 0) return 'partial';
+  if (overloadOf(failure) !== undefined) return 'overload';
   if (!failure.service.ok || failure.service.pd === 'unknown' || failure.range.high > 0) return 'unknown';
   if (failure.healing.outcome === 'unknown') return 'unknown';
   return failure.heals ? 'serves' : 'thin';

@@ -1,5 +1,8 @@
 /** What the nodes that are left have to carry, at the worst moment of a play. */
+import { carriedBy, fillOf } from '../description/carried';
+import type { Node } from '../description/nodes';
 import { type Language, type Message, message, type Template } from '../messages/message';
+import { busyShare } from '../report/overload';
 import { percent } from '../report/percent';
 import { resourceNames } from '../report/resource';
 import type { LoadResult } from '../report/results';
@@ -17,47 +20,56 @@ const said = {
   },
 } satisfies Record<string, Template>;
 
-const busyShare = 0.8;
-
+/** One entry for each resource of a component whose load is known. */
 export function loadOf(ending: Ending): LoadResult[] {
-  return diskSpace(ending);
+  return [...work(ending), ...diskSpace(ending)];
+}
+
+function work({ script: { start }, stage }: Ending): LoadResult[] {
+  return start.load.flatMap((load) =>
+    peakOf(
+      load,
+      carriedBy(load, start.nodes),
+      stage.scenes.map(({ tMs, serving }) => ({ tMs, share: carriedBy(load, serving) })),
+    ),
+  );
 }
 
 /** Of the stores that serve at each moment, together. */
 function diskSpace({ cluster, script, stage, curve }: Ending): LoadResult[] {
   if (cluster.data.isAssumed) return [];
-  return (['tikv', 'tiflash'] as const).flatMap((scope): LoadResult[] => {
-    const shareOf = (nodes: Ending['last']['serving'], usedBytes: readonly number[]) => {
-      const disks = new Map<number, number>();
-      let used = 0;
-      for (const { node, place } of stage.storesOf(nodes)) {
-        const described = cluster.stores[place];
-        // Write Nodes keep their data in S3.
-        if (
-          described === undefined ||
-          node.role !== scope ||
-          node.tiflashMode === 'write' ||
-          described.store.capacityBytes === 0
-        )
-          continue;
-        disks.set(described.disk, described.store.capacityBytes);
-        used += usedBytes[place] ?? 0;
-      }
-      return used / [...disks.values()].reduce((sum, bytes) => sum + bytes, 0);
+  const places = new Map(cluster.stores.map((store, place) => [store, place]));
+  return (['tikv', 'tiflash'] as const).flatMap((scope) => {
+    const shareOf = (nodes: readonly Node[], usedBytes: readonly number[]) => {
+      const stores = stage
+        .storesOf(nodes.filter(({ role }) => role === scope))
+        .flatMap(({ place }) => cluster.stores[place] ?? []);
+      return fillOf(stores, (store) => usedBytes[places.get(store) ?? -1] ?? 0);
     };
     const before = shareOf(
       script.start.nodes,
       stage.before.map(({ usedBytes }) => usedBytes),
     );
-    let worst = { peak: before, atMs: 0 };
-    for (const { tMs, usedBytes } of curve) {
-      const share = shareOf(stage.scenes.findLast((scene) => scene.tMs <= tMs)?.serving ?? [], usedBytes);
-      if (share > worst.peak + 1e-9) worst = { peak: share, atMs: tMs };
-    }
-    return Number.isFinite(before) ? [{ scope, resource: 'disk-space', before, ...worst }] : [];
+    const points = curve.map(({ tMs, usedBytes }) => ({
+      tMs,
+      share: shareOf(stage.scenes.findLast((scene) => scene.tMs <= tMs)?.serving ?? [], usedBytes),
+    }));
+    return peakOf({ scope, resource: 'disk-space' }, before, points);
   });
 }
 
+function peakOf(
+  { scope, resource }: Pick<LoadResult, 'scope' | 'resource'>,
+  before: number | undefined,
+  points: readonly { readonly tMs: number; readonly share: number | undefined }[],
+): LoadResult[] {
+  if (before === undefined) return [];
+  let worst = { peak: before, atMs: 0 };
+  for (const { tMs, share = 0 } of points) if (share > worst.peak + 1e-9) worst = { peak: share, atMs: tMs };
+  return [{ scope, resource, before, ...worst }];
+}
+
+/** A sentence for each resource that gets busy or overloaded. */
 export function loadMessages(load: readonly LoadResult[], language: Language): Message[] {
   return load
     .filter(({ peak }) => peak > busyShare)

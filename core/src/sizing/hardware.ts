@@ -41,6 +41,12 @@ export function statedShapes(cluster: Cluster): Readonly<Record<SizedRole, State
   return { tidb: shapeOf('tidb'), tikv: shapeOf('tikv'), pd: shapeOf('pd'), tiflash: shapeOf('tiflash') };
 }
 
+/** The cores of an instance: its part of the machine's, where several share one. */
+export function coreParts(cluster: Cluster): (instance: Instance) => number | undefined {
+  const shared = sharers(cluster);
+  return (instance) => shareOf(instance, 'cpuCores', shared);
+}
+
 /** Instances on each machine that take cores and memory to be reckoned with. */
 function sharers(cluster: Cluster): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();

@@ -1,4 +1,5 @@
 /** What the formulas take from the topology and the plan. */
+
 import { isWithinZone } from '../cluster/level-names';
 import { advisedShapes, type SizedRole, shapeSource, sizedRoles } from '../facts/hardware';
 import { newestLts, parseVersion } from '../facts/versions';
@@ -8,6 +9,7 @@ import type { GivenValue } from '../formula/sheet';
 import { type Message, message, type Template } from '../messages/message';
 import type { Interval } from '../units/quantity';
 import { assumed, sources } from './assumptions';
+import { meanConnectionLimit } from './connections';
 import { failureInputs } from './failure-rate';
 import { type Inputs, value } from './given';
 import type { StatedShape } from './hardware';
@@ -28,6 +30,7 @@ export function inputsOf(subject: Subject, profile: Profile): Inputs {
       ...survival.given,
       ...storage.given,
       ...(line === undefined ? [] : [['machine_bandwidth', value(line, sources.plan)] as const]),
+      ...connectionInputs(subject),
       ...roundTripInputs(subject),
       ...priceInputs(subject),
       ...failureInputs(subject),
@@ -59,6 +62,16 @@ function clusterInputs({
     ],
     ['low_space_ratio', value(replication.lowSpaceRatio.value, sources.pd)],
     ['headroom', value(headroom?.mid ?? 0.2, headroom === undefined ? sources.assumption : sources.plan)],
+  ];
+}
+
+function connectionInputs({ cluster, plan }: Subject): [string, GivenValue][] {
+  const open = plan?.workload.connections?.value;
+  const limit = open && meanConnectionLimit(cluster);
+  if (open === undefined || limit === undefined) return [];
+  return [
+    ['connections', value(open, sources.plan)],
+    ['tidb_connection_limit', value(limit, sources.topology)],
   ];
 }
 

@@ -29,14 +29,16 @@ export function busyNodes({ nodes, grows }: Work, growing: Growing, month: numbe
   return grown(nodes, growing[grows], month, end);
 }
 
+/** The share of it that remains with `left` nodes: no node holds two copies of a Region. */
+export function workLeft({ copied }: Pick<Work, 'copied'>, left: number, copies: number): number {
+  return 1 - copied * (1 - Math.min(1, left / copies));
+}
+
 /** The fewest nodes with which the rest does the work below its limit after any one failure. */
 export function nodesFor(work: Work, crew: Crew, growing: Growing, month: number, end: End): number {
   const { survived, onMachine, copies } = crew;
   const busy = busyNodes(work, growing, month, end);
-  const does = (left: number) => {
-    const held = Math.min(1, left / copies);
-    return left >= busy * (1 - work.copied * (1 - held));
-  };
+  const does = (left: number) => left >= busy * workLeft(work, left, copies);
   const isEnough = (count: number) =>
     count >= busy &&
     survived.failures.every((failure) => does(leftOf(count, failure, survived.domains ?? count, onMachine)));

@@ -1,5 +1,7 @@
 /** The work of each component that its nodes share, by the formulas of a profile. Nothing of what is not known. */
+
 import type { Sheet } from '../formula/sheet';
+import { busyShare } from '../report/overload';
 import type { Resource } from '../report/resource';
 import type { Interval } from '../units/quantity';
 import type { MemoryUse } from './memory';
@@ -14,7 +16,8 @@ export function tidbWorks(sheet: Sheet): Work[] {
       grows: 'queries',
       copied: 0,
     },
-    lineWork(sheet, 'tidb_traffic'),
+    queryWork(sheet, 'network', 'tidb_traffic', 'machine_bandwidth'),
+    queryWork(sheet, 'connections', 'connections', 'tidb_connection_limit'),
   ]);
 }
 
@@ -33,28 +36,25 @@ export function tikvWorks(sheet: Sheet, memory: MemoryUse | undefined): Work[] {
     { resource: 'memory', nodes: quotient(peers, room), limit: 1, grows: 'data', copied: 1 },
     diskWork(sheet, 'iops', 'disk_operations', 'tikv_disk_iops'),
     diskWork(sheet, 'disk-bandwidth', 'disk_traffic', 'tikv_disk_bandwidth'),
-    lineWork(sheet, 'tikv_traffic'),
+    queryWork(sheet, 'network', 'tikv_traffic', 'machine_bandwidth'),
   ]);
 }
 
-/** Above it requests queue, whatever it is that is busy. */
-const busyLimit = 0.8;
-
 function diskWork(sheet: Sheet, resource: Resource, work: string, disk: string): PerhapsWork {
   const capacity = sheet.value(disk)?.mid;
-  const nodes = quotient(sheet.value(work), capacity === undefined ? undefined : capacity * busyLimit);
+  const nodes = quotient(sheet.value(work), capacity === undefined ? undefined : capacity * busyShare);
   const all = sheet.value('disk_traffic')?.mid ?? 0;
   const reads = (sheet.value('disk_reads')?.mid ?? 0) * blockBytes;
-  return { resource, nodes, limit: busyLimit, grows: 'queries', copied: all <= 0 ? 0 : 1 - reads / all };
+  return { resource, nodes, limit: busyShare, grows: 'queries', copied: all <= 0 ? 0 : 1 - reads / all };
 }
 
 const blockBytes = 32 * 1024;
 
-/** The line of each machine. */
-function lineWork(sheet: Sheet, work: string): PerhapsWork {
-  const capacity = sheet.value('machine_bandwidth')?.mid;
-  const nodes = quotient(sheet.value(work), capacity === undefined ? undefined : capacity * busyLimit);
-  return { resource: 'network', nodes, limit: busyLimit, grows: 'queries', copied: 0 };
+/** Work that follows the queries to whichever nodes are left. */
+function queryWork(sheet: Sheet, resource: Resource, work: string, ofNode: string): PerhapsWork {
+  const capacity = sheet.value(ofNode)?.mid;
+  const nodes = quotient(sheet.value(work), capacity === undefined ? undefined : capacity * busyShare);
+  return { resource, nodes, limit: busyShare, grows: 'queries', copied: 0 };
 }
 
 /** One leader does it all: more members are no help. */

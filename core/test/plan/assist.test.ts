@@ -60,6 +60,7 @@ describe('completion', () => {
       'growth',
       'qps',
       'qpsGrowth',
+      'connections',
       'reads',
       'statements',
       'replicaRead',

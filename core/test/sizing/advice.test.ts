@@ -31,12 +31,12 @@ describe('what to measure next', () => {
 });
 
 describe('what to add, and when', () => {
-  it('keeps up with the need of every month, by orders that are three months apart', () => {
+  it('keeps up with the need of every month, by orders that are at least three months apart', () => {
     const { additions, needs } = sized('workload: { data: 20 TB, growth: 200 %/year }');
     const orders = additions.filter(({ component }) => component === 'tikv');
     assert.deepEqual(
       orders.map(({ month }) => month),
-      [0, 3, 6, 9, 12],
+      [0, 4, 7, 10],
     );
     for (const { month, count } of needs[0]?.byMonth ?? []) {
       assert.ok(orders.reduce((sum, order) => (order.month <= month ? sum + order.more : sum), 6) >= count);

@@ -2,6 +2,7 @@ import { matrixDomainsMax } from '#core/analysis/report';
 import { type Language, message, render } from '#core/messages/message';
 import { punctuation } from '#core/messages/punctuation';
 import { shortName } from '#core/report/names';
+import { overloadMessage } from '#core/report/overload';
 import { percent, percentRange } from '#core/report/percent';
 import type { CutResult, FailureResult, LevelResult, Service, SurviveResult } from '#core/report/results';
 import { type FailureState, failureState, recoveryOf } from '#core/report/state';
@@ -93,7 +94,14 @@ export function sentence(failure: FailureResult, language: Language): string {
     tidb: tidbLeft(failure.service, language),
   };
   const reason = failure.healing.reason === '' ? '' : punctuation[language].sentence + failure.healing.reason;
-  return render(message(words.said, args), language) + reason;
+  const load = loadLines(failure, language).map((line) => punctuation[language].sentence + line);
+  return render(message(words.said, args), language) + load.join('') + reason;
+}
+
+function loadLines({ overloaded }: FailureResult, language: Language): string[] {
+  return overloaded.map((one) =>
+    render(message(words.load, { load: overloadMessage(one, language) }), language),
+  );
 }
 
 function pdWord({ pd }: Service, language: Language): string {
@@ -133,7 +141,7 @@ function failureRow(
 <td class="n">${unavailable(failure, language)}</td>
 <td class="n">${percent(failure.lost, language)}</td>
 <td class="n">${percent(failure.degraded, language)}</td>
-<td>${serviceCell(service, language)}</td>
+<td>${serviceCell(service, language)}${aside(loadLines(failure, language).join(' '))}</td>
 <td>${heals(failure, language)}${aside(isTold ? '' : healing.reason)}</td></tr>`;
 }
 

@@ -50,6 +50,7 @@ export const words = {
   pdQuorum: { en: 'quorum', 'zh-cn': '多数派尚在' },
   pdLost: { en: 'no quorum', 'zh-cn': '失去多数派' },
   pdUnknown: { en: 'unknown', 'zh-cn': '未知' },
+  load: { en: '{load}.', 'zh-cn': '{load}。' },
   said: {
     en: '{domains}: {state}. Regions: {unavailable} unavailable, {lost} lost, {degraded} degraded. PD: {pd}. TiDB left: {tidb}.',
     'zh-cn':
@@ -89,6 +90,7 @@ export const stateWords: Readonly<Record<FailureState, Template>> = {
   serves: { en: 'keeps serving and heals', 'zh-cn': '继续服务并自愈' },
   thin: { en: 'keeps serving, but is less safe', 'zh-cn': '继续服务，但此后冗余降低' },
   unknown: { en: 'cannot be said for certain', 'zh-cn': '无法确定' },
+  overload: { en: 'the rest is overloaded', 'zh-cn': '剩余节点过载' },
   partial: { en: 'some Regions unavailable', 'zh-cn': '部分 Region 不可用' },
   outage: { en: 'outage', 'zh-cn': '服务中断' },
   loss: { en: 'data lost', 'zh-cn': '数据丢失' },
@@ -99,6 +101,7 @@ export const stateSigns: Readonly<Record<FailureState, string>> = {
   serves: '✓',
   thin: '◐',
   unknown: '?',
+  overload: '!',
   partial: '▲',
   outage: '✕',
   loss: '✖✖',

@@ -31,22 +31,22 @@ describe('the capacity in the report', () => {
       'what is full first, and the month in which it is',
       `workload: { data: 1 TB, growth: 10 GB/day, qps: 9000 }\n${hardware}`,
       [
-        'Order 6 more TiKV, 12 in all (9 to 18), with 16 cores, 64 GB, 1 TB: disk space decides, too little from month 3 on if one fails',
+        'Order 6 more TiKV, 12 in all (12 to 15), with 16 cores, 64 GB, 1 TB: disk space decides, too little from month 3 on if one fails',
         'limit: 3.51 TB',
         'month 8',
-        'Data over the coming months: 1 TB now, 4.65 TB in 12 months. Disks 80 % full, where PD places nothing more: in 8 months.',
+        'Data over the coming months: 1 TB now, 4.65 TB in 12 months. Disks 80 % full, where PD places nothing more: in 8 months, perhaps in 4. Shaded: the range of 80 %.',
         'TiKV: disk space full first 23.3 %',
-        'Data, one copy 1 TB 3.51 TB (2.07 TB–4.72 TB)',
-        'TiKV 12 (9–18) ✕ 6',
+        'Data, one copy 1 TB 3.51 TB (2.47 TB–4.31 TB)',
+        'TiKV 12 (12–15) ✕ 6',
       ],
     ],
     [
       'what is missing',
       `workload: { data: 20 TB }\n${hardware}`,
       [
-        'Order 33 more TiKV, 39 in all (30 to 60), with 16 cores, 64 GB, 1 TB: disk space decides, too little now',
+        'Order 33 more TiKV, 39 in all (33 to 54), with 16 cores, 64 GB, 1 TB: disk space decides, too little now',
         'TiKV: disk space too little 445.1 %',
-        'TiKV 39 (30–60) ✕ 6',
+        'TiKV 39 (33–54) ✕ 6',
       ],
     ],
     [

@@ -35,6 +35,8 @@ export interface Workload {
   /** A second. */
   readonly qps?: Planned<'rate'>;
   readonly qpsGrowth?: Planned<'growth'>;
+  /** Of clients, to all TiDB servers together. */
+  readonly connections?: Planned<'count'>;
   readonly reads?: Planned<'share'>;
   readonly statements?: Statements;
   readonly replicaRead?: Sourced<string>;

@@ -159,6 +159,7 @@ function readWorkload(at: Reader): Workload {
     growth: at.quantity('growth', 'growth') ?? at.quantity('growth', 'byteRate'),
     qps: at.quantity('qps', 'rate'),
     qpsGrowth: at.quantity('qpsGrowth', 'growth'),
+    connections: at.quantity('connections', 'count'),
     reads: at.quantity('reads', 'share'),
     statements: readStatements(at.below('statements')),
     replicaRead: at.text('replicaRead'),

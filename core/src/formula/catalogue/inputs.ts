@@ -76,6 +76,12 @@ const rows: readonly Input[] = [
     unit: 'B/s',
     title: { en: 'Bandwidth of a TiKV’s disk', 'zh-cn': 'TiKV 磁盘的带宽' },
   },
+  { name: 'connections', unit: 'count', title: { en: 'Connections of clients', 'zh-cn': '客户端连接数' } },
+  {
+    name: 'tidb_connection_limit',
+    unit: 'count',
+    title: { en: 'Connections that a TiDB server accepts', 'zh-cn': '单个 TiDB 节点的最大连接数' },
+  },
   { name: 'machine_bandwidth', unit: 'B/s', title: { en: 'Bandwidth of a machine', 'zh-cn': '单机带宽' } },
   {
     name: 'tidb_for_load',

@@ -1,7 +1,9 @@
 /** Keys of a plan that need another key, or give way to one. */
+
 import type { Cluster } from '../../cluster/cluster';
 import { sizedRoles } from '../../facts/hardware';
 import type { Plan, Table } from '../../formats/plan/plan';
+import { meanConnectionLimit } from '../../sizing/connections';
 import { isClustered } from '../../sizing/table-bytes';
 import { type IdleKey, reasons } from './idle-reasons';
 
@@ -32,15 +34,21 @@ export function idlePairs(cluster: Cluster, plan: Plan): IdleKey[] {
   ];
 }
 
-function lacking({ running }: Cluster, plan: Plan, unpriced: string | undefined): Row[] {
+function lacking(cluster: Cluster, plan: Plan, unpriced: string | undefined): Row[] {
   const { workload, observed, failures, prices } = plan;
   const hasQueries = (workload.qps ?? observed.qps) !== undefined;
   const hasData =
-    (workload.data ?? workload.tables[0] ?? observed.regions ?? observed.storeUsed ?? running) !== undefined;
+    (workload.data ?? workload.tables[0] ?? observed.regions ?? observed.storeUsed ?? cluster.running) !==
+    undefined;
   const allPrices = [...sizedRoles, 's3', 'traffic'].map((key) => `prices.${key}`);
   return [
     [!hasQueries, ['workload.reads', 'workload.statements'], 'workload.qps'],
     [!hasQueries && observed.ingest === undefined, ['prices.traffic'], 'workload.qps'],
+    [
+      workload.connections !== undefined && meanConnectionLimit(cluster) === undefined,
+      ['workload.connections'],
+      'instance.max_connections (TiDB)',
+    ],
     [!hasData, ['workload.growth'], 'workload.data'],
     [failures.levels.size === 0, ['failures.repair'], 'failures.host'],
     [unpriced !== undefined && !prices.nodes.has('node'), allPrices, `prices.${unpriced}`],

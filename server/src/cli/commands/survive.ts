@@ -28,6 +28,10 @@ export const survive: Command = {
       line: 'regionwise survive manifests/ --cluster orders --all',
       about: { en: 'one cluster of several, every failure', 'zh-cn': '多个集群之一，列出每个故障' },
     },
+    {
+      line: 'regionwise survive topology.yaml --down zone=z2 --require host',
+      about: { en: 'is it safe to restart a host now?', 'zh-cn': '现在重启一台主机是否安全？' },
+    },
   ],
   flags: [
     formatFlag('text', 'json'),
@@ -46,11 +50,37 @@ export const survive: Command = {
       placeholder: 'N',
       about: { en: 'only the worst N of each level', 'zh-cn': '每级只列最严重的 N 个' },
     },
+    {
+      name: 'down',
+      type: 'text',
+      repeatable: true,
+      placeholder: 'DOMAIN',
+      about: {
+        en: 'what has failed already, with no copy rebuilt yet, such as zone=z2; can be repeated',
+        'zh-cn': '已经故障且副本尚未重建的故障域，例如 zone=z2；可重复指定',
+      },
+    },
+    {
+      name: 'require',
+      type: 'text',
+      placeholder: 'LEVEL',
+      about: {
+        en: 'exit with 1 unless any one domain of this level may fail, such as host or zone',
+        'zh-cn': '若不能承受该级（如 host、zone）任意一个故障域的故障，则以 1 退出',
+      },
+    },
     stateFlag,
     clusterVersionFlag,
   ],
   exits: {
-    clean: { en: 'worked out, whatever the answer', 'zh-cn': '已得出结果，无论结论如何' },
+    clean: {
+      en: 'worked out; with --require, the answer is that it is safe',
+      'zh-cn': '已得出结果；指定 --require 时表示安全',
+    },
+    findings: {
+      en: 'with --require: one failure interrupts service, loses data or overloads the rest, or the files cannot rule that out',
+      'zh-cn': '指定 --require 时：单个故障会中断服务、丢失数据或导致过载，或根据文件无法排除这种可能',
+    },
   },
   run,
 };
@@ -66,10 +96,13 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const all = flags.has('all');
   const top = flags.number('top');
   const cluster = flags.text('cluster');
+  const level = flags.text('require');
   const answer = surviveFiles(input.files, {
     onStep: (share) => progress.reached(share),
     language,
     all,
+    down: flags.all('down'),
+    ...(level === undefined ? {} : { require: level }),
     ...versions,
     ...(top === undefined ? {} : { top }),
     ...(cluster === undefined ? {} : { cluster }),
@@ -79,5 +112,5 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const asJson = flags.text('format') === 'json';
   const print = { style, language, all: all || top !== undefined };
   terminal.out(asJson ? toJson(answer.result) : surviveText(answer.result, print));
-  return exitCode.clean;
+  return level === undefined || answer.result.safety?.answer === 'safe' ? exitCode.clean : exitCode.findings;
 }

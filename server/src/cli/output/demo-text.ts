@@ -53,6 +53,7 @@ function paintOf(state: ReturnType<typeof worstSingle>, style: Style): (text: st
     case 'thin':
     case 'unknown':
       return style.doubtful;
+    case 'overload':
     case 'partial':
     case 'outage':
     case 'loss':

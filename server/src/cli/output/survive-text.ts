@@ -1,5 +1,7 @@
 import { type Language, message, render } from '#core/messages/message';
+import { punctuation } from '#core/messages/punctuation';
 import { sanitizeLine } from '#core/messages/sanitize';
+import { overloadMessage } from '#core/report/overload';
 import { percent, percentRange } from '#core/report/percent';
 import type {
   CutResult,
@@ -9,13 +11,15 @@ import type {
   Service,
   SurviveResult,
 } from '#core/report/results';
-import { failureState, recoveryOf } from '#core/report/state';
+import { failureState, recoveryOf, stopsService } from '#core/report/state';
 import { type Column, table } from '../text/table';
 import type { Print } from './check-text';
 import { words } from './words';
 
 /** Rows of a level that are printed unless all are asked for; the engine sorts the worst to the top. */
 const rowsShown = 12;
+
+const overloaded = { en: 'overloaded', 'zh-cn': '过载' };
 
 export interface SurvivePrint extends Print {
   readonly all: boolean;
@@ -29,6 +33,7 @@ export function surviveText(result: SurviveResult, print: SurvivePrint): string 
   const assumptions = result.assumptions.map((assumption) => `  - ${sanitizeLine(assumption)}`);
   // Parts, not one list with all pushed onto it: every failure of a large cluster is half a million lines.
   const parts = [
+    safetyLines(result, print),
     [style.faint(head), style.strong(sanitizeLine(result.verdict))],
     ...result.levels.map((level) => levelLines(level, print)),
     cutLines(result.cuts, print),
@@ -38,6 +43,12 @@ export function surviveText(result: SurviveResult, print: SurvivePrint): string 
   ];
   const shown = parts.filter((lines) => lines.length > 0).map((lines) => lines.join('\n'));
   return `${shown.join('\n\n')}\n`;
+}
+
+function safetyLines({ safety }: SurviveResult, { style }: Print): string[] {
+  if (safety === undefined) return [];
+  const paint = { safe: style.good, unsafe: style.bad, unknown: style.doubtful }[safety.answer];
+  return [paint(sanitizeLine(safety.sentence))];
 }
 
 /** Data under rules of its own: what they are and what it survives; the tables where all is asked for. */
@@ -96,7 +107,7 @@ function failureRow(failure: FailureResult, reasons: Map<string, number>, print:
     percent(failure.degraded, language),
     pd(failure.service, print),
     tidb(failure.service, language),
-    serves(failure, print),
+    serves(failure, print) + loadNote(failure, reasons, print),
     heals(failure, reasons, print),
   ];
 }
@@ -104,7 +115,20 @@ function failureRow(failure: FailureResult, reasons: Map<string, number>, print:
 function serves(failure: FailureResult, { style, language }: Print): string {
   if (failure.service.ok) return style.good(words.yes[language]);
   if (failureState(failure) === 'unknown') return style.doubtful(words.unknown[language]);
-  return style.bad(words.no[language]);
+  return style.bad((failureState(failure) === 'overload' ? overloaded : words.no)[language]);
+}
+
+/** Where Regions or servers are gone, the load is not what matters. */
+function loadNote(failure: FailureResult, reasons: Map<string, number>, print: Print): string {
+  if (failure.overloaded.length === 0 || failure.unavailable > 0 || stopsService(failure.service)) return '';
+  const { language } = print;
+  const parts = failure.overloaded.map((one) => render(overloadMessage(one, language), language));
+  return footnote(parts.join(punctuation[language].comma), reasons, print);
+}
+
+function footnote(reason: string, reasons: Map<string, number>, { style }: Print): string {
+  if (!reasons.has(reason)) reasons.set(reason, reasons.size + 1);
+  return ` ${style.faint(`${reasons.get(reason)})`)}`;
 }
 
 const recoveries = { back: words.yes, together: words.together, unknown: words.unknown, missing: words.no };
@@ -118,8 +142,7 @@ function heals(failure: FailureResult, reasons: Map<string, number>, print: Surv
   const said = (heals ? style.good : style.doubtful)(recoveries[recovery][language]);
   const reason = sanitizeLine(healing.reason);
   if (reason === '' || (heals && healing.outcome !== 'isolation-lowered')) return said;
-  if (!reasons.has(reason)) reasons.set(reason, reasons.size + 1);
-  return `${said} ${style.faint(`${reasons.get(reason)})`)}`;
+  return said + footnote(reason, reasons, print);
 }
 
 function unavailable(failure: FailureResult, print: SurvivePrint): string {

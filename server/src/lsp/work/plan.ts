@@ -34,7 +34,7 @@ export function* plan(
   const [cluster] = subjectsOf(analysis, path);
   const own = cluster && analysis.plans.get(cluster);
   if (cluster === undefined || own === undefined) return undefined;
-  if (question === 'p99') return judgeP99(own, sizeDescribed(cluster, own, language), language);
+  if (question === 'p99') return judgeP99(sizeDescribed(cluster, own, language));
   if (question === 'needs' || question === 'headroom') {
     const size = sizeDescribed(cluster, own, language);
     return question === 'needs'

@@ -59,6 +59,15 @@ const load: readonly KeySpec[] = [
     example: '30 %/year',
   },
   {
+    path: 'workload.connections',
+    type: count('1e9'),
+    description: {
+      en: 'Open connections to all TiDB servers at the peak. They grow with the queries and count against `instance.max_connections`.',
+      'zh-cn': '峰值时全部 TiDB 节点的连接总数。随查询量增长，受 `instance.max_connections` 限制。',
+    },
+    example: '3000',
+  },
+  {
     path: 'workload.reads',
     type: share,
     description: { en: 'Share of reads among the queries.', 'zh-cn': '查询中读的占比。' },

@@ -1,0 +1,11 @@
+/** The answer of `survive` to "is it safe now?": whether any one more domain of a level may fail, for all data. */
+export interface Safety {
+  readonly answer: 'safe' | 'unsafe' | 'unknown';
+  readonly sentence: string;
+  readonly level: string;
+  /** What was given as gone already. */
+  readonly down: readonly string[];
+  /** The domains that must not fail, and those of which it is not known. */
+  readonly unsafe: readonly string[];
+  readonly unknown: readonly string[];
+}
