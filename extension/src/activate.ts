@@ -1,3 +1,6 @@
+import { play } from './play';
+import { playScenario } from './commands/playScenario';
+import { ScenarioTests } from './scenario-tests';
 import { type ExtensionContext, commands as editorCommands } from 'vscode';
 import { commands } from '../../server/src/protocol/requests';
 import { ReportPanels } from '../webview/panel';
@@ -22,7 +25,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
   });
   const outcomes: Outcomes = new Outcomes({
     follows: (uri) => reports.follows(uri),
-    again: (uri, { fail, cluster }) => void simulateFailure(desk, uri, fail, cluster),
+    again: (uri, shown) => void play(desk, uri, shown),
   });
   const reports = new ReportPanels(context.extensionUri, session, outcomes);
   const desk = { session, outcomes, reports };
@@ -32,6 +35,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     status,
     reports,
     outcomes,
+    new ScenarioTests(session),
     registerRulePages(session),
     editorCommands.registerCommand(commands.showReport, (uri: unknown) =>
       showReport(reports, status.atHand(uri)),
@@ -41,6 +45,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
       (uri: unknown, fail: unknown, cluster: unknown) =>
         simulateFailure(desk, status.atHand(uri), fail, cluster),
     ),
+    editorCommands.registerCommand(commands.playScenario, (uri: unknown, beside: unknown) => playScenario(desk, status.atHand(uri), beside)),
     editorCommands.registerCommand(commands.createPlan, (uri: unknown) =>
       createPlan(session, status.atHand(uri)),
     ),

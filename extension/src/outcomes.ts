@@ -9,12 +9,12 @@ import {
   type TextDocument,
   type TextEditorDecorationType,
   ThemeColor,
-  type Uri,
+  Uri,
   window,
   workspace,
 } from 'vscode';
-import type { OutcomeLine } from '../../server/src/protocol/requests';
-import type { PlayedFailure } from '../webview/messages';
+import type { OutcomeLine, Shown } from '../../server/src/protocol/requests';
+import { runName } from '../../server/src/protocol/run-name';
 import { moveMarks } from './marks';
 
 /** The colour of each outcome, from the editor's theme. */
@@ -36,7 +36,7 @@ interface FileMarks {
 
 interface Drawn {
   readonly uri: Uri;
-  readonly failure: PlayedFailure;
+  readonly failure: Shown;
   readonly files: ReadonlyMap<string, FileMarks>;
   /** The text has changed and nobody plays the failure again: what is drawn would be untrue. */
   outdated: boolean;
@@ -46,7 +46,7 @@ interface Drawn {
 export interface Player {
   /** Whether the failure is played again without being asked: its report is in sight. */
   readonly follows: (uri: Uri) => boolean;
-  readonly again: (uri: Uri, failure: PlayedFailure) => void;
+  readonly again: (uri: Uri, failure: Shown) => void;
 }
 
 /**
@@ -69,14 +69,16 @@ export class Outcomes implements Disposable {
   }
 
   /** The failure that is drawn for a topology. */
-  failureOf(uri: Uri): PlayedFailure | undefined {
+  failureOf(uri: Uri): Shown | undefined {
     return this.drawn.get(uri.toString())?.failure;
   }
 
-  draw(uri: Uri, failure: PlayedFailure, lines: readonly OutcomeLine[]): void {
+  draw(uri: Uri, failure: Shown, lines: readonly OutcomeLine[]): void {
     const files = new Map<string, FileMarks>();
-    const fileOf = (line: OutcomeLine) => line.uri ?? uri.toString();
-    for (const file of new Set(lines.map(fileOf))) {
+    const fileOf = (line: OutcomeLine) => (line.uri === undefined ? uri : Uri.parse(line.uri)).toString();
+    // An edit of the scenario outdates the marks too.
+    const scenario = failure.scenario === undefined ? [] : [Uri.parse(failure.scenario).toString()];
+    for (const file of new Set([...lines.map(fileOf), ...scenario])) {
       const told = lines.filter((line) => fileOf(line) === file);
       const document = workspace.textDocuments.find((each) => each.uri.toString() === file);
       const text = document?.getText();
@@ -113,7 +115,8 @@ export class Outcomes implements Disposable {
 
   private async tellOutdated({ uri, failure }: Drawn): Promise<void> {
     const again = l10n.t('Simulate Again');
-    const sentence = l10n.t('The topology changed: the outcome of {0} is no longer shown.', failure.fail);
+    const name = runName(failure);
+    const sentence = failure.scenario === undefined ? l10n.t('The topology changed: the outcome of {0} is no longer shown.', name) : l10n.t('A file changed: the outcome of {0} is no longer shown.', name);
     if ((await window.showInformationMessage(sentence, again)) === again) this.player.again(uri, failure);
   }
 
@@ -128,7 +131,7 @@ export class Outcomes implements Disposable {
         file.textNow ??= text;
         // Changed while it was closed: nobody knows where the lines have gone.
         if (file.textNow !== text) return [];
-        return moveMarks(file.told, file.text, text).map((line) => ({ line, fail: drawn.failure.fail }));
+        return moveMarks(file.told, file.text, text).map((line) => ({ line, fail: runName(drawn.failure) }));
       });
       for (const state of Object.keys(colours) as OutcomeLine['state'][]) {
         const here = marks.filter(({ line }) => line.state === state);

@@ -2,7 +2,7 @@
  * Runs inside the page of the report. The page knows nothing of the editor; this makes its `data-line` elements
  * links into the source, lets its `data-simulate` and `data-ask` buttons play failures, and keeps what is needed to show the page again where it was.
  */
-import { type PageMessage, type PageState, readState } from './messages';
+import { type PageMessage, type PageState, readState, readShown, asks } from './messages';
 
 interface EditorApi {
   postMessage(message: PageMessage): void;
@@ -13,15 +13,14 @@ declare function acquireVsCodeApi(): EditorApi;
 
 const api = acquireVsCodeApi();
 const uri = document.currentScript?.dataset.uri ?? '';
-const simulation = document.querySelector<HTMLElement>('[data-failure]');
-const { failure: fail, cluster } = simulation?.dataset ?? {};
+const simulation = document.querySelector<HTMLElement>('.comparison, .simulation');
+const played = readShown(JSON.parse(document.querySelector('main')?.dataset.shown ?? 'null'));
 
 const before = readState(api.getState());
 const keep = (scrollPx: number): void => {
-  const played = fail === undefined ? undefined : { fail, ...(cluster === undefined ? {} : { cluster }) };
   api.setState({ uri, scrollPx, ...(played === undefined ? {} : { played }) });
 };
-const isSame = before?.uri === uri && before.played?.fail === fail && before.played?.cluster === cluster;
+const isSame = before?.uri === uri && JSON.stringify(before.played) === JSON.stringify(played);
 // A failure that was just played is what the reader wants to see; otherwise they go on where they were.
 if (simulation !== null && !isSame) simulation.scrollIntoView({ behavior: 'instant' });
 else if (before?.uri === uri) window.scrollTo({ top: before.scrollPx, behavior: 'instant' });
@@ -43,7 +42,8 @@ document.addEventListener('click', (event) => {
 });
 
 function messageOf({ ask, simulate, cluster: name, ...place }: DOMStringMap): PageMessage | undefined {
-  if (ask === 'another' || ask === 'clear') return { type: ask };
+  const type = asks.find((known) => known === ask);
+  if (type !== undefined) return { type };
   if (simulate !== undefined) {
     // Empty until something is chosen in the drawing.
     if (simulate === '') return undefined;

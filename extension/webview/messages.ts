@@ -1,4 +1,5 @@
 /** What the page of the report and the extension tell each other, checked on receipt: a page is not trusted. */
+import type { Run, Shown } from '../../server/src/protocol/requests';
 
 /** A click on something that has a place in the source. */
 export interface RevealMessage {
@@ -11,28 +12,24 @@ export interface RevealMessage {
 }
 
 /** A click on the button that plays the failure chosen in the drawing. */
-export interface SimulateMessage extends PlayedFailure {
+export interface SimulateMessage extends Run {
   readonly type: 'simulate';
 }
 
-/** A click on a button beside a played failure: to choose another, or to have it gone. */
+/** A click on a button beside a played failure: to choose another, a scenario or a second run, or to have it gone. */
 export interface AskMessage {
-  readonly type: 'another' | 'clear';
+  readonly type: (typeof asks)[number];
 }
+
+export const asks = ['another', 'scenarios', 'compare', 'clear'] as const;
 
 export type PageMessage = RevealMessage | SimulateMessage | AskMessage;
-
-/** A failure that is played: of which cluster of the file, where it has several. */
-export interface PlayedFailure {
-  readonly fail: string;
-  readonly cluster?: string;
-}
 
 /** What a page leaves behind, so that it can be shown again after a restart. */
 export interface PageState {
   readonly uri: string;
-  /** The failure that is played in it. */
-  readonly played?: PlayedFailure;
+  /** What is played in it. */
+  readonly played?: Shown;
   /** How far the reader had scrolled, in CSS pixels. */
   readonly scrollPx: number;
 }
@@ -41,10 +38,11 @@ export interface PageState {
 export function readMessage(value: unknown): PageMessage | undefined {
   if (!isRecord(value)) return undefined;
   if (value.type === 'simulate') {
-    const played = readPlayed(value);
+    const played = readRun(value);
     return played === undefined ? undefined : { type: 'simulate', ...played };
   }
-  if (value.type === 'another' || value.type === 'clear') return { type: value.type };
+  const ask = asks.find((type) => type === value.type);
+  if (ask !== undefined) return { type: ask };
   if (value.type !== 'reveal') return undefined;
   const { path, line, character } = value;
   if (!isPosition(line) || !isPosition(character)) return undefined;
@@ -56,7 +54,7 @@ export function readMessage(value: unknown): PageMessage | undefined {
 export function readState(value: unknown): PageState | undefined {
   if (!isRecord(value) || typeof value.uri !== 'string' || value.uri === '') return undefined;
   const { uri, scrollPx } = value;
-  const played = readPlayed(value.played);
+  const played = readShown(value.played);
   return {
     uri,
     ...(played === undefined ? {} : { played }),
@@ -64,10 +62,22 @@ export function readState(value: unknown): PageState | undefined {
   };
 }
 
-function readPlayed(value: unknown): PlayedFailure | undefined {
-  if (!isRecord(value) || typeof value.fail !== 'string' || value.fail === '') return undefined;
-  const { fail, cluster } = value;
-  return typeof cluster === 'string' && cluster !== '' ? { fail, cluster } : { fail };
+/** Reads what is played in a page; nothing where it names no run. */
+export function readShown(value: unknown): Shown | undefined {
+  const run = readRun(value);
+  const compared = isRecord(value) ? readRun(value.compared) : undefined;
+  return run && { ...run, ...(compared && { compared }) };
+}
+
+function readRun(value: unknown): Run | undefined {
+  if (!isRecord(value)) return undefined;
+  const { operation } = value;
+  const texts = ['fail', 'how', 'store', 'scenario', 'cluster'].filter((key) => typeof value[key] === 'string' && value[key] !== '');
+  const run: Run = {
+    ...Object.fromEntries(texts.map((key) => [key, value[key]])),
+    ...(operation === 'restart' || operation === 'scaleIn' ? { operation } : {}),
+  };
+  return (run.fail ?? run.operation ?? run.scenario) === undefined ? undefined : run;
 }
 
 function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {

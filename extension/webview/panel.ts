@@ -19,6 +19,7 @@ import {
   type ReportAnswer,
   type ReportParams,
   reportRequest,
+  type Shown,
   type SimulateAnswer,
   type SimulateParams,
   settingsSection,
@@ -26,7 +27,7 @@ import {
 } from '../../server/src/protocol/requests';
 import type { Session } from '../src/client';
 import type { Outcomes } from '../src/outcomes';
-import { type PageMessage, type PlayedFailure, type RevealMessage, readMessage, readState } from './messages';
+import { type PageMessage, type RevealMessage, readMessage, readState } from './messages';
 import { messagePage, webviewPage } from './page';
 
 export const reportViewType = 'regionwise.report';
@@ -116,7 +117,7 @@ export class ReportPanels implements WebviewPanelSerializer {
 
 /** A failure to be shown in a report, with the answer where it has just been played. */
 interface Playing {
-  readonly failure: PlayedFailure;
+  readonly failure: Shown;
   readonly answer?: SimulateAnswer;
 }
 
@@ -130,7 +131,7 @@ class ReportPanel {
   /** The document changed while the panel was out of sight. */
   private stale = false;
   /** The failure that is played in it. */
-  private failure: PlayedFailure | undefined;
+  private failure: Shown | undefined;
   /** Counts the requests, so that a late answer does not overwrite a newer one. */
   private latest = 0;
   /** Ends the request under way when a newer one makes it useless. */
@@ -152,7 +153,8 @@ class ReportPanel {
         if (panel.visible && this.stale) void this.refresh();
       }),
       workspace.onDidChangeTextDocument(({ document }) => {
-        if (!isBeside(document.uri, uri)) return;
+        const scenarios = [this.failure?.scenario, this.failure?.compared?.scenario].flatMap((one) => one ?? []);
+        if (![uri, ...scenarios.map((one) => Uri.parse(one))].some((one) => isBeside(document.uri, one))) return;
         // An answer that is under way would be of the text before.
         this.begin();
         this.refreshSoon();
@@ -197,6 +199,10 @@ class ReportPanel {
         );
       case 'another':
         return editorCommands.executeCommand(commands.simulateFailure, this.uri);
+      case 'scenarios':
+        return editorCommands.executeCommand(commands.playScenario, this.uri);
+      case 'compare':
+        return editorCommands.executeCommand(commands.playScenario, this.uri, this.failure);
       case 'clear':
         this.outcomes.clear(this.uri);
         return this.stop();
@@ -270,7 +276,7 @@ class ReportPanel {
   }
 
   /** Nothing where the failure cannot be played any more: the domain is gone from the text. It may come back. */
-  private async fetchPlayed(failure: PlayedFailure, mine: number): Promise<ReportAnswer | null> {
+  private async fetchPlayed(failure: Shown, mine: number): Promise<ReportAnswer | null> {
     const params: SimulateParams = { uri: this.uri.toString(), ...failure };
     const { token } = this.current;
     const answer = await this.session.request<SimulateAnswer | null>(simulateRequest, params, token);

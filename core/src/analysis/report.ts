@@ -1,3 +1,5 @@
+import { withJoining } from './joining';
+import { playable } from './scenarios';
 import { surviving } from '../availability/survive';
 import type { Cluster } from '../cluster/cluster';
 import { clusterId } from '../cluster/cluster-id';
@@ -32,10 +34,21 @@ export function* reporting(analysis: Analysis, options: ReportOptions): Generato
   const files = toCheckResult(analysis).files;
   const byPath = new Map(files.map((file) => [file.path, file]));
   const clusters: ClusterReport[] = [];
+  const scenarios = analysis.files.flatMap(({ companion, read }) => (companion ? [] : (read.scenario ?? [])));
+  const played = scenarios.flatMap(({ path }) => {
+    const found = playable(analysis, path);
+    return found.ok ? [found.value.cluster] : [];
+  });
   for (const cluster of analysis.clusters) {
     const [file] = filesOf(cluster).flatMap((path) => byPath.get(path) ?? []);
     // Without one it was read only as the base of another file.
-    if (file !== undefined) clusters.push(yield* clusterReport(cluster, file, analysis));
+    if (file === undefined && !played.includes(cluster)) continue;
+    const grown = scenarios.flatMap((scenario) => {
+      const whole = withJoining(cluster, scenario, analysis);
+      return whole.instances.length > cluster.instances.length ? [[scenario.path, topologyOf(whole, analysis.lines)] as const] : [];
+    });
+    const made = yield* clusterReport(cluster, file, analysis);
+    clusters.push(grown.length === 0 ? made : { ...made, scaledOut: Object.fromEntries(grown) });
   }
   const told = new Set(clusters.map(({ path }) => path));
   const otherFiles = files.filter(({ path, findings }) => !told.has(path) && findings.length > 0);
@@ -44,7 +57,7 @@ export function* reporting(analysis: Analysis, options: ReportOptions): Generato
 
 function* clusterReport(
   cluster: Cluster,
-  file: CheckedFile,
+  file: CheckedFile | undefined,
   analysis: Analysis,
 ): Generator<unknown, ClusterReport> {
   const { language, lines, plans } = analysis;
@@ -54,7 +67,7 @@ function* clusterReport(
   return {
     id: clusterId(cluster),
     name: cluster.name,
-    path: file.path,
+    path: file?.path ?? cluster.path,
     kind: cluster.kind,
     version: cluster.version.value,
     topology: topologyOf(cluster, lines),

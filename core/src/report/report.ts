@@ -36,7 +36,12 @@ export interface ClusterReport {
   readonly survive: SurviveResult | undefined;
   /** What it holds and needs; absent for the same. */
   readonly size?: SizeResult;
-  readonly file: CheckedFile;
-  /** Failures that were played for this report. */
+  /** Absent where the cluster was not checked, but only read for a scenario. */
+  readonly file: CheckedFile | undefined;
+  /** The drawing with the nodes that a scenario adds, by the path of the scenario. */
+  readonly scaledOut?: Readonly<Record<string, TopologyNode>>;
+  /** Another run, which is shown side by side with the first of `simulations`. */
+  readonly compared?: SimulateResult;
+  /** Failures and scenarios that were played for this report. */
   readonly simulations?: readonly SimulateResult[];
 }

@@ -55,6 +55,11 @@ function together(outcomes: readonly Outcome[], language: Language): Omit<LineOu
   if (gone.length === count) return { state: 'failed', text: say(said.all, { count }), detail };
   const text = other?.text ?? '';
   if (gone.length === 0) {
+    // What only some Pods go through, such as a slow disk, is not said of each.
+    const troubled = outcomes.find(({ state }) => state === 'filling' || state === 'full') ?? other;
+    if (troubled !== undefined && outcomes.some((each) => each.text[0] !== troubled.text[0])) {
+      return { state: troubled.state, text: `${troubled.id} ${troubled.text}`, detail };
+    }
     return {
       state: other?.state ?? 'same',
       text: text === '' ? '' : say(said.each, { count, text }),

@@ -1,3 +1,5 @@
+import { idsIn } from '../report/absences';
+import { absenceOutcome } from './absence-outcome';
 import type { Instance } from '../cluster/cluster';
 import { type Language, message, render, type Template } from '../messages/message';
 import { printBytes, printDuration } from '../report/amounts';
@@ -42,7 +44,9 @@ const said = {
     'zh-cn':
       'leader {leadersBefore} → {leadersAfter}，peer {peersBefore} → {peersAfter}，{usedBefore} → {usedAfter}，共 {capacity}',
   },
-  back: { en: '✗ gone for {time}, then back', 'zh-cn': '✗ 丢失 {time}后恢复' },
+  shrinks: { en: '▼ {before} → {after}', 'zh-cn': '▼ {before} → {after}' },
+  lessData: { en: '▼ {data} times the data', 'zh-cn': '▼ 数据量为原来的 {data} 倍' },
+  noLeaders: { en: '▼ no leaders', 'zh-cn': '▼ 不再承载 leader' },
   gone: { en: '✗ gone', 'zh-cn': '✗ 丢失' },
   goneOf: {
     en: '✗ gone · {left} of {count} {role} left',
@@ -66,6 +70,11 @@ const said = {
 /** A store that ends within this of the low-space line is drawn as filling. */
 const nearlyFull = 0.75;
 
+/** A store that keeps more of its peers than this is as it was. */
+const nearlyAll = 0.95;
+
+const endMs = Number.POSITIVE_INFINITY;
+
 /** How the roles without data are called. */
 const roleNames: Readonly<Partial<Record<Instance['role'], string>>> = {
   pd: 'PD',
@@ -80,51 +89,64 @@ export function outcomesOf(
   language: Language,
 ): Outcome[] {
   const stores = new Map(result.stores.map((store) => [store.address, store]));
-  const failed = new Set(result.failed);
-  const perhaps = new Set(result.perhapsFailed);
+  const failed = idsIn(result.absences, 'failed', endMs);
   const say = (template: Template, args: Readonly<Record<string, string | number>> = {}) =>
     render(message(template, args), language);
-  const serverOutcome = serverOutcomes(instances, { failed, perhaps }, say, language);
+  const serverOutcome = serverOutcomes(instances, result, say, language);
   return instances.map((instance): Outcome => {
     const { id } = instance;
     const store = stores.get(id);
-    const detail = store === undefined ? say(said.serves) : say(said.store, argumentsOf(store, language));
-    if (failed.has(id) && result.healsMs !== undefined) {
-      const text = say(said.back, { time: printDuration(result.healsMs, language) });
-      return { id, state: 'failed', text, detail: store === undefined ? text : detail };
-    }
-    if (store === undefined) return serverOutcome(instance);
+    const past = absenceOutcome(result.absences.filter((absence) => absence.id === id), language);
+    if (store === undefined) return past === undefined ? serverOutcome(instance) : { id, ...past, detail: past.text };
     const isKnown = result.lowSpaceRatio !== undefined;
+    const args = argumentsOf(store, language);
+    const detail = isKnown ? say(said.store, args) : '';
     const state = isKnown ? stateOf(store) : stateWithoutDisks(store);
-    const template = isKnown ? templateOf(store, state) : templateWithoutDisks(store, state);
-    return { id, state, text: say(template, argumentsOf(store, language)), detail: isKnown ? detail : '' };
+    if (past !== undefined && (past.state === 'failed' || state === 'failed')) {
+      const text = state === 'failed' ? `${past.text} · ${store.after.state}` : past.text;
+      return { id, state: past.state, text, detail };
+    }
+    // The play ended before PD missed it.
+    if (failed.has(id) && state !== 'failed') return { id, state: 'failed', text: say(said.gone), detail };
+    const change = say(isKnown ? templateOf(store, state) : templateWithoutDisks(store, state), args);
+    const text = [past?.text ?? '', change].filter((part) => part !== '').join(' · ');
+    return { id, state: past?.state === 'filling' && state !== 'full' ? 'filling' : state, text, detail };
   });
 }
 
-/** PD members count, and TiDB and TiProxy share the connections of those that fail. */
+/** PD members count, and TiDB and TiProxy share the connections of those that fail. One that stays up tells its worst time. */
 function serverOutcomes(
   instances: readonly Instance[],
-  { failed, perhaps }: { readonly failed: ReadonlySet<string>; readonly perhaps: ReadonlySet<string> },
+  { absences, perhapsFailed }: SimulateResult,
   say: (template: Template, args?: Readonly<Record<string, string | number>>) => string,
   language: Language,
 ): (instance: Instance) => Outcome {
   const told = (id: string, state: OutcomeState, text: string): Outcome => {
     return { id, state, text, detail: text === '' ? say(said.serves) : text };
   };
+  const perhaps = new Set(perhapsFailed);
+  const at = (tMs: number) => ({ failed: idsIn(absences, 'failed', tMs), outside: idsIn(absences, 'outside', tMs) });
+  const joining = new Set(absences.flatMap(({ id, why }) => (why === 'notJoined' ? [id] : [])));
+  const end = at(endMs);
+  const times = [...new Set(absences.map(({ fromMs }) => fromMs))].map(at);
   return ({ id, role }) => {
     const all = instances.filter((each) => each.role === role);
-    const left = all.filter((each) => !failed.has(each.id)).length;
+    const countAt = ({ failed, outside }: typeof end) => {
+      const members = all.filter((each) => !outside.has(each.id));
+      return { count: members.length, left: members.filter((each) => !failed.has(each.id)).length };
+    };
     const name = roleNames[role];
-    if (failed.has(id)) {
-      const args = { left, count: all.length, role: name ?? '' };
-      return told(id, 'failed', name === undefined ? say(said.gone) : say(said.goneOf, args));
+    if (end.failed.has(id)) {
+      return told(id, 'failed', name === undefined ? say(said.gone) : say(said.goneOf, { ...countAt(end), role: name }));
     }
     if (perhaps.has(id)) return told(id, 'filling', say(said.perhaps));
-    if (role === 'pd' && left <= all.length / 2) {
-      return told(id, 'full', say(said.noMajority, { left, count: all.length }));
-    }
-    if ((role === 'tidb' || role === 'tiproxy') && left < all.length) {
-      const args = { before: percent(1 / all.length, language), after: percent(1 / left, language) };
+    const counts = times.map(countAt);
+    const minority = counts.find(({ left, count }) => left <= count / 2);
+    if (role === 'pd' && minority !== undefined) return told(id, 'full', say(said.noMajority, minority));
+    const before = all.filter((each) => !joining.has(each.id)).length;
+    const fewest = Math.min(...counts.map(({ left }) => left));
+    if ((role === 'tidb' || role === 'tiproxy') && fewest < before) {
+      const args = { before: percent(1 / before, language), after: percent(1 / fewest, language) };
       return told(id, 'grows', say(said.connections, args));
     }
     return told(id, 'same', '');
@@ -146,7 +168,10 @@ function stateWithoutDisks({ before, after }: SimulatedStore): OutcomeState {
 
 function templateWithoutDisks({ before, after }: SimulatedStore, state: OutcomeState): Template {
   if (state === 'failed') return said.downAlone;
+  if (before.peers === 0) return said.same;
   if (state === 'grows') return said.moreData;
+  if (after.peers < before.peers * nearlyAll) return said.lessData;
+  if (after.leaders === 0 && before.leaders > 0) return said.noLeaders;
   return after.leaders > before.leaders * 1.05 ? said.moreLeaders : said.same;
 }
 
@@ -161,6 +186,8 @@ function templateOf(store: SimulatedStore, state: OutcomeState): Template {
     case 'grows':
       return leads ? said.growsAndLeads : said.grows;
     case 'same':
+      if (store.after.peers < store.before.peers * nearlyAll) return said.shrinks;
+      if (store.after.leaders === 0 && store.before.leaders > 0) return said.noLeaders;
       return leads ? said.leads : said.same;
   }
 }

@@ -3,22 +3,11 @@ import {
   type DomainsAnswer,
   domainsRequest,
   type FailureChoice,
-  type SimulateAnswer,
-  type SimulateParams,
-  simulateRequest,
+  type Run,
 } from '../../../server/src/protocol/requests';
-import type { PlayedFailure } from '../../webview/messages';
-import type { ReportPanels } from '../../webview/panel';
 import type { Session } from '../client';
 import { uriArgument } from '../documents';
-import type { Outcomes } from '../outcomes';
-
-/** What the command works with. */
-export interface SimulationDesk {
-  readonly session: Session;
-  readonly outcomes: Outcomes;
-  readonly reports: ReportPanels;
-}
+import { play, type SimulationDesk } from '../play';
 
 /** *Simulate failure…*: picks a failure domain, plays its loss, draws the outcome on the lines and opens the report. */
 export async function simulateFailure(
@@ -32,37 +21,17 @@ export async function simulateFailure(
     await window.showInformationMessage(l10n.t('Open a topology first, then simulate a failure of it.'));
     return;
   }
-  const document = await workspace.openTextDocument(uri);
+  await workspace.openTextDocument(uri);
   const failure = readGiven(given, cluster) ?? (await pickDomain(desk.session, uri));
-  if (failure === undefined) return;
-  const { version } = document;
-  const params: SimulateParams = { uri: uri.toString(), ...failure };
-  const title = l10n.t('Playing the failure of {0}', failure.fail);
-  const answer = await desk.session.requestWithProgress<SimulateAnswer | null>(
-    title,
-    simulateRequest,
-    params,
-  );
-  if (answer === null) return;
-  if (answer.problem !== undefined) {
-    await window.showErrorMessage(answer.problem);
-    return;
-  }
-  if (document.version === version) {
-    desk.outcomes.draw(uri, failure, answer.lines);
-    await desk.reports.open(uri, { failure, answer });
-  } else {
-    // The text was edited meanwhile: the report plays the failure again, with the text as it is now.
-    await desk.reports.open(uri, { failure });
-  }
+  if (failure !== undefined) await play(desk, uri, failure);
 }
 
-function readGiven(fail: unknown, cluster: unknown): PlayedFailure | undefined {
+function readGiven(fail: unknown, cluster: unknown): Run | undefined {
   if (typeof fail !== 'string') return undefined;
   return typeof cluster === 'string' ? { fail, cluster } : { fail };
 }
 
-async function pickDomain(session: Session, uri: Uri): Promise<PlayedFailure | undefined> {
+async function pickDomain(session: Session, uri: Uri): Promise<Run | undefined> {
   const { domains } = await session.request<DomainsAnswer>(domainsRequest, { uri: uri.toString() });
   if (domains.length === 0) {
     await window.showInformationMessage(l10n.t('No cluster was found in this file.'));

@@ -25,7 +25,7 @@ interface LensData {
 }
 
 /**
- * `textDocument/codeLens`: above the TiKV section of each cluster what it survives, without its text, *Simulate…*, and
+ * `textDocument/codeLens`: above the TiKV section of each cluster what it survives, without its text, *Simulate…*, *Scenarios…*, and
  * *Create plan…* where it has none; above every section what it holds and needs. While the grammar of the text is hurt, the lenses stay where they
  * were: a lens that comes and goes makes the text jump.
  */
@@ -34,8 +34,9 @@ export async function codeLenses(session: Session, { textDocument }: CodeLensPar
   if (document === undefined || !session.settings.of(textDocument.uri).codeLens.enabled) return [];
   const reading = await session.documents.settled(document);
   if (reading.kind === 'none' && invitesTopology(document.path, document.getText())) {
-    return [beginningLens(session, document)];
+    return [topLens(session, document, 'newTopology')];
   }
+  if (reading.kind === 'scenario') return [topLens(session, document, 'playScenario')];
   const good = document.lastGood;
   if (reading.broken && good !== undefined) return keptLenses(good);
   reading.lenses ??= await readingLenses(session, document, reading);
@@ -66,13 +67,13 @@ export function lensSection({ sections, fragment }: Cluster, path: string) {
   return sections.find(({ role, key }) => role === 'tikv' && isIn(key, path) && !fragment);
 }
 
-/** In a file that is to be a topology and holds nothing yet. */
-function beginningLens(session: Session, { uri }: OpenDocument): CodeLens {
+/** Above the first line: of a scenario, or of a file that is to be a topology and holds nothing yet. */
+function topLens(session: Session, { uri }: OpenDocument, name: 'newTopology' | 'playScenario'): CodeLens {
   const start = { line: 0, character: 0 };
-  const title = texts.newTopology[languageOf(session, uri)];
+  const title = texts[name][languageOf(session, uri)];
   return {
     range: { start, end: start },
-    command: { title, command: commands.newTopology, arguments: [uri] },
+    command: { title, command: commands[name], arguments: [uri] },
   };
 }
 
@@ -103,6 +104,7 @@ async function readingLenses(
       return [
         { range, data },
         command(texts.simulate[language], commands.simulateFailure),
+        command(texts.scenarios[language], commands.playScenario),
         ...sizings.map((sizing) => sizingLens(document, reading, sizing)),
         ...(lacksPlan ? [command(texts.createPlan[language], commands.createPlan)] : []),
       ];

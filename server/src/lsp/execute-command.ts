@@ -1,3 +1,4 @@
+import { playScenario } from './commands/play-scenario';
 import type { CancellationToken, ExecuteCommandParams } from 'vscode-languageserver';
 import { commands } from '../protocol/requests';
 import { createPlan } from './commands/create-plan';
@@ -12,6 +13,7 @@ type Run = (session: Session, args: readonly unknown[], token: CancellationToken
 const runs: Readonly<Record<(typeof commands)[keyof typeof commands], Run>> = {
   [commands.showReport]: showReport,
   [commands.simulateFailure]: simulateFailure,
+  [commands.playScenario]: playScenario,
   [commands.explainRule]: explainRule,
   [commands.createPlan]: createPlan,
   [commands.newTopology]: newTopology,

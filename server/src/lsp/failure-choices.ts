@@ -1,8 +1,9 @@
+import type { Cluster } from '#core/cluster/cluster';
 import { clusterId } from '#core/cluster/cluster-id';
 import { listDomains } from '#core/description/failure-domain';
 import { nodesOf } from '#core/description/nodes';
 import type { Role } from '#core/facts/roles';
-import type { DomainsAnswer, DomainsParams } from '../protocol/requests';
+import type { DomainsAnswer, DomainsParams, FailureChoice } from '../protocol/requests';
 import type { Session } from './session';
 
 /** Roles that a person wants to know of when they fall, in this order. */
@@ -18,7 +19,11 @@ const told: readonly (readonly [role: Role, name: string])[] = [
 export function failureChoices(session: Session, { uri }: DomainsParams): DomainsAnswer {
   const document = session.documents.get(uri);
   if (document === undefined) return { domains: [] };
-  const { clusters } = session.documents.read(document);
+  return { domains: domainsOf(session.documents.read(document).clusters) };
+}
+
+/** The failure domains of some clusters; with `roles`, only those in which one of these runs. */
+export function domainsOf(clusters: readonly Cluster[], roles?: readonly Role[]): FailureChoice[] {
   const domains = clusters.flatMap((cluster) =>
     listDomains({
       nodes: nodesOf(cluster),
@@ -26,11 +31,11 @@ export function failureChoices(session: Session, { uri }: DomainsParams): Domain
     }).map(({ path, level, nodes }) => {
       const parts = told.flatMap(([role, name]) => {
         const count = nodes.filter((node) => node.role === role).length;
-        return count === 0 ? [] : [`${count} ${name}`];
+        return count === 0 || roles?.includes(role) === false ? [] : [`${count} ${name}`];
       });
       const of = clusters.length > 1 ? { cluster: clusterId(cluster) } : {};
       return { path, level, detail: parts.join(' · '), ...of };
     }),
   );
-  return { domains: domains.filter(({ detail }) => detail !== '') };
+  return domains.filter(({ detail }) => detail !== '');
 }

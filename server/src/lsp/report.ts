@@ -4,7 +4,7 @@ import type { OpenDocument } from './document';
 import { type OnShare, withProgress } from './progress';
 import { languageOf, type Session } from './session';
 import { progressTexts } from './texts';
-import type { ReportMade } from './work/report';
+import type { ReportAsked, ReportMade } from './work/report';
 
 /** `regionwise/report`: the report of a document's clusters as one page; nothing where there is none. */
 export async function report(
@@ -18,7 +18,7 @@ export async function report(
   const made = await withProgress(session, { title, params, token }, (...waiting) =>
     makeReport(session, document, waiting),
   );
-  return made === undefined ? null : { title: made.title, html: made.html, files: filesOf(session) };
+  return made === undefined ? null : { title: made.title, html: made.html, files: filesOf(session, document) };
 }
 
 /** Who waits for it: to be told how far it is, and able to cancel. */
@@ -29,7 +29,7 @@ export async function makeReport(
   session: Session,
   document: OpenDocument,
   [token, onShare]: Waiting,
-  failure?: { readonly played: string; readonly cluster: string },
+  runs: Partial<Omit<ReportAsked, 'path' | 'links'>> = {},
 ): Promise<ReportMade | undefined> {
   if (session.documents.read(document).kind === 'none') return undefined;
   const { path, uri } = document;
@@ -37,14 +37,14 @@ export async function makeReport(
     path,
     language: languageOf(session, uri),
     // A page that the server shows itself is a file in the browser, and leads to the files by their addresses.
-    ...(session.client.runsCommands ? {} : { links: filesOf(session) }),
-    ...(failure === undefined ? {} : { played: failure.played, playedIn: failure.cluster }),
+    ...(session.client.runsCommands ? {} : { links: filesOf(session, document) }),
+    ...runs,
   };
   return session.longWork.do({ work: 'report', asked, document, token, onShare });
 }
 
 /** The URIs of the files that a page leads back to. */
-export function filesOf({ documents }: Session): Readonly<Record<string, string>> {
-  const all = [...documents.companions.all(), ...documents.all()];
+export function filesOf({ documents }: Session, own: OpenDocument): Readonly<Record<string, string>> {
+  const all = [...documents.companions.all(), ...documents.all(), own];
   return Object.fromEntries(all.map(({ path, uri }) => [path, uri]));
 }

@@ -1,3 +1,5 @@
+import { expectations } from './expectations';
+import { scenarioChoices } from './scenario-choices';
 import type {
   CancellationToken,
   Connection,
@@ -10,7 +12,7 @@ import type {
 } from 'vscode-languageserver';
 import {
   domainsRequest,
-  explainRequest,
+  explainRequest, expectationsRequest, scenariosRequest, type ScenariosAnswer, type ExpectationsAnswer,
   type NewTopologyAnswer,
   newPlanRequest,
   newTopologyRequest,
@@ -167,6 +169,8 @@ function answer(session: Session): void {
     domainsRequest,
     by(domainsRequest, () => ({ domains: [] }), failureChoices),
   );
+  connection.onRequest(scenariosRequest, by(scenariosRequest, (): ScenariosAnswer => ({ scenarios: [] }), scenarioChoices));
+  connection.onRequest(expectationsRequest, by(expectationsRequest, (): ExpectationsAnswer => ({ expectations: [] }), expectations));
   connection.onRequest(newPlanRequest, by(newPlanRequest, nothing, newPlan));
   connection.onRequest<SimulateAnswer | null, void>(
     simulateRequest,

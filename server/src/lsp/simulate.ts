@@ -1,11 +1,14 @@
+import type { SimulateResult } from '#core/report/results';
+import { runName } from '../protocol/run-name';
+import type { PlayedAnswer } from './work/failure';
 import type { CancellationToken } from 'vscode-languageserver';
-import { render } from '#core/messages/message';
-import type { OutcomeLine, SimulateAnswer, SimulateParams } from '../protocol/requests';
+import { message, render } from '#core/messages/message';
+import type { OutcomeLine, Run, SimulateAnswer, SimulateParams } from '../protocol/requests';
 import type { OpenDocument } from './document';
 import { withProgress } from './progress';
 import { filesOf, makeReport, type Waiting } from './report';
 import { languageOf, type Session } from './session';
-import { progressTexts } from './texts';
+import { progressTexts, texts } from './texts';
 import type { ReportMade } from './work/report';
 
 const nothing: SimulateAnswer = { sentence: '', ok: false, lines: [], html: '', title: '' };
@@ -13,52 +16,89 @@ const nothing: SimulateAnswer = { sentence: '', ok: false, lines: [], html: '', 
 /** How much of the time the play takes; the rest goes to the report. */
 const playShare = 0.8;
 
-/** `regionwise/simulate`: plays a failure of the document's cluster, and makes the report with it. */
+/** `regionwise/simulate`: plays a failure, an operation or a scenario, and makes the report with it. */
 export async function simulateFailure(
   session: Session,
   params: SimulateParams,
   token: CancellationToken,
 ): Promise<SimulateAnswer | null> {
-  const document = session.documents.get(params.uri);
-  if (document === undefined) return null;
-  const template = progressTexts.failure;
-  const title = render({ template, args: { fail: params.fail } }, languageOf(session, document.uri));
-  return withProgress(session, { title, params, token }, (...waiting) =>
-    play(session, document, params, waiting),
+  const { uri, fail, scenario } = params;
+  if (scenario === undefined && session.documents.get(uri) === undefined) return null;
+  // A file that is not open has a language too.
+  if (session.documents.get(uri) === undefined) await session.settings.learn(uri);
+  const said = fail === undefined ? message(progressTexts.run, { name: runName(params) }) : message(progressTexts.failure, { fail });
+  const title = render(said, languageOf(session, uri));
+  const answer = await withProgress(session, { title, params, token }, (...waiting) =>
+    onDocument(session, uri, params, (document) => playAndReport(session, document, params, waiting)),
   );
+  return answer === undefined ? notFound(session, uri, params) : answer;
 }
 
-async function play(
+function notFound(session: Session, uri: string, run: Run): SimulateAnswer {
+  return { ...nothing, problem: render(message(texts.notFound, { name: runName(run) }), languageOf(session, uri)) };
+}
+
+/** A scenario is read as a document of its own, since it says what belongs to it. */
+async function onDocument<T>(
+  { documents }: Session,
+  uri: string,
+  { scenario }: Run,
+  use: (document: OpenDocument) => Promise<T>,
+): Promise<T | undefined> {
+  const open = scenario === undefined ? documents.get(uri) : undefined;
+  return open === undefined ? documents.borrow(scenario ?? uri, use) : use(open);
+}
+
+async function playAndReport(
   session: Session,
   document: OpenDocument,
-  { fail, cluster, healsMs, seed = 1 }: SimulateParams,
+  { uri, withoutReport = false, workDoneToken: _, ...shown }: SimulateParams,
   [token, onShare]: Waiting,
 ): Promise<SimulateAnswer | null> {
-  session.documents.read(document);
-  const part = cluster === undefined ? {} : { cluster };
-  const request = { fail, seed, ...part, ...(healsMs === undefined ? {} : { healsMs }) };
-  const asked = { path: document.path, language: languageOf(session, document.uri), ...request };
-  const onPlayed = (share: number) => onShare(playShare * share);
-  const answer = await session.longWork.do({ work: 'failure', asked, document, token, onShare: onPlayed });
-  if (answer === undefined) return null;
+  const { compared, ...run } = shown;
+  const language = languageOf(session, uri);
+  const share = withoutReport ? 1 : playShare / (compared === undefined ? 1 : 2);
+  const play = async (on: OpenDocument, what: Run, from: number): Promise<PlayedAnswer | null> => {
+    session.documents.read(on);
+    const asked = { ...what, path: on.path, language };
+    const purpose = withoutReport ? 'verdict' : 'report';
+    const onPlayed = (done: number) => onShare(from + share * done);
+    if (token.isCancellationRequested) return null;
+    return (await session.longWork.do({ work: 'failure', asked, document: on, purpose, token, onShare: onPlayed })) ?? null;
+  };
+  const answer = await play(document, run, 0);
+  if (answer === null) return null;
   if ('problem' in answer) return { ...nothing, problem: answer.problem };
+  const verdict = run.scenario === undefined && !withoutReport ? {} : verdictOf(session, answer.played);
+  if (withoutReport) return { ...nothing, ...verdict };
+  const other = compared && (await onDocument(session, uri, compared, (on) => play(on, compared, share)));
+  if (other === null) return null;
+  if (other === undefined && compared !== undefined) return notFound(session, uri, compared);
+  if (other !== undefined && 'problem' in other) return { ...nothing, problem: other.problem };
+  const runs = { played: answer.played, playedIn: answer.cluster, shown, language, ...(other && { compared: other.played }) };
   const onMade = (share: number) => onShare(playShare + (1 - playShare) * share);
   let made: ReportMade | undefined;
   let revision: number;
   // The document may change meanwhile: what is told of lines is told of its lines now.
   do {
     revision = document.revision;
-    made = await makeReport(session, document, [token, onMade], answer);
+    made = await makeReport(session, document, [token, onMade], runs);
   } while (made !== undefined && document.revision !== revision);
   if (made === undefined) return null;
   const { title, html, failure } = made;
   if (failure === undefined) return nothing;
   const { sentence, ok, lines } = failure;
-  const files = filesOf(session);
+  const files = filesOf(session, document);
   const told = lines.flatMap(({ path, ...line }): OutcomeLine[] => {
     const elsewhere = files[path];
     if (path === document.path) return [line];
     return elsewhere === undefined ? [] : [{ ...line, uri: elsewhere }];
   });
-  return { title, html, files, sentence, ok, lines: told };
+  return { ...verdict, title, html, files, sentence, ok, lines: told };
+}
+
+function verdictOf({ documents }: Session, played: string): Partial<SimulateAnswer> {
+  const { verdict, expect, path }: SimulateResult = JSON.parse(played);
+  const topology = documents.uriAt(path);
+  return { sentence: verdict.sentence, ok: verdict.ok, expect, ...(topology === undefined ? {} : { topology }) };
 }

@@ -44,6 +44,11 @@ Until then, rules that need the whole cluster are skipped.',
   notFilledIn: { en: 'template: not filled in', 'zh-cn': '模板：尚未渲染' },
   createPlan: { en: 'Create plan…', 'zh-cn': '创建规划…' },
   simulate: { en: 'Simulate…', 'zh-cn': '模拟…' },
+  scenarios: { en: 'Scenarios…', 'zh-cn': '场景…' },
+  playScenario: { en: 'Play scenario', 'zh-cn': '模拟此场景' },
+  whichScenario: { en: 'Which scenario?', 'zh-cn': '模拟哪个场景？' },
+  notFound: { en: '{name} was not found.', 'zh-cn': '未找到 {name}。' },
+  unknownHow: { en: '“{how}” is no kind of failure. Use one of {known}.', 'zh-cn': '“{how}”不是有效的故障类型。可选值：{known}。' },
   newTopology: {
     en: 'New Topology… (a few questions, then a cluster that is ready to deploy)',
     'zh-cn': '新建拓扑…（回答几个问题，即可得到可部署的集群）',
@@ -78,6 +83,7 @@ Until then, rules that need the whole cluster are skipped.',
 /** What the user waits for. */
 export const progressTexts = {
   report: { en: 'Making the report', 'zh-cn': '正在生成报告' },
+  run: { en: 'Playing {name}', 'zh-cn': '正在模拟 {name}' },
   failure: { en: 'Playing the failure of {fail}', 'zh-cn': '正在模拟 {fail} 的故障' },
 } satisfies Readonly<Record<string, Template>>;
 

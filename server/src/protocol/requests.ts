@@ -1,6 +1,6 @@
 /**
- * The custom requests between the extension and the language server. Types and names alone: the extension
- * imports nothing else of ours. Method names and shapes are a contract with other clients too.
+ * The custom requests between the extension and the language server. The extension imports nothing
+ * of ours but this folder. Method names and shapes are a contract with other clients too.
  */
 
 /** A request that takes long may name a progress, as those of the protocol may: then it tells there how far it is. */
@@ -96,12 +96,61 @@ export interface NewPlanAnswer {
   readonly text?: string;
 }
 
-/** Plays a failure of a document's cluster. With a progress token, reports how far it is. */
+/** Asks what can be played on a document's cluster: the scenarios in its folder that name it, and the usual ones. */
+export const scenariosRequest = 'regionwise/scenarios';
+
+export interface ScenariosParams {
+  readonly uri: string;
+}
+
+export interface ScenariosAnswer {
+  readonly scenarios: readonly ScenarioChoice[];
+}
+
+export interface ScenarioChoice {
+  readonly label: string;
+  readonly detail: string;
+  /** Where there are several, the reader chooses again: which zone, which store. */
+  readonly runs: readonly { readonly label: string; readonly detail: string; readonly run: Run }[];
+}
+
+/** Asks what a scenario file expects, with `ScenariosParams`. The file need not be open. */
+export const expectationsRequest = 'regionwise/expectations';
+
+export interface ExpectationsAnswer {
+  readonly expectations: readonly ExpectationLine[];
+}
+
+export interface ExpectationLine {
+  readonly text: string;
+  /** From 0. */
+  readonly line: number;
+}
+
+/** Plays a failure, an operation or a scenario. With a progress token, reports how far it is. */
 export const simulateRequest = 'regionwise/simulate';
 
-export interface SimulateParams extends WorkDone {
+export interface SimulateParams extends WorkDone, Shown {
   readonly uri: string;
-  readonly fail: string;
+  /** Only the verdict and `expect` are wanted. */
+  readonly withoutReport?: boolean;
+}
+
+/** What a report shows: one run, or two side by side. */
+export interface Shown extends Run {
+  readonly compared?: Run;
+}
+
+/** What is played: it has one of `fail`, `operation` and `scenario`. */
+export interface Run {
+  /** As `--fail` and `--how` take them. */
+  readonly fail?: string;
+  readonly how?: string;
+  /** Of the store with the address in `store`; without one, of all TiKV. */
+  readonly operation?: 'restart' | 'scaleIn';
+  readonly store?: string;
+  /** The URI of a scenario file, which need not be open. It is played on the topology that it names. */
+  readonly scenario?: string;
   /** Which one, by its name or as `FailureChoice` has it, where the document has several clusters; without it, the first that has the domain. */
   readonly cluster?: string;
   /** How long it lasts, in ms; without it, for good. */
@@ -114,6 +163,9 @@ export interface SimulateAnswer {
   readonly problem?: string;
   readonly sentence: string;
   readonly ok: boolean;
+  /** Of a scenario: the URI of its topology, and what became of its expectations, in their order. */
+  readonly topology?: string;
+  readonly expect?: readonly (ExpectationLine & { readonly got: string; readonly ok: boolean })[];
   /** What to draw on the lines of the instances. */
   readonly lines: readonly OutcomeLine[];
   /** The whole report with the simulation in it, as in `ReportAnswer`. */
@@ -207,6 +259,8 @@ export const commands = {
   explainRule: 'regionwise.explainRule',
   /** `[uri: string, fail: string]`; without the second, the reader chooses what fails. */
   simulateFailure: 'regionwise.simulateFailure',
+  /** `[uri: string]` of a scenario, which is played; or of a topology, for which the reader chooses one. */
+  playScenario: 'regionwise.playScenario',
   /** `[uri: string]`; without it, the document of the active editor. */
   createPlan: 'regionwise.createPlan',
   /** `[uri: string]` of an empty document to be filled; without it, new files are made. */

@@ -1,3 +1,4 @@
+import { comparisonSection } from './comparison';
 import { type Language, message, render } from '#core/messages/message';
 import { levelSummary, type WorstFailure, worstSingle } from '#core/report/level-summary';
 import { percent } from '#core/report/percent';
@@ -13,7 +14,7 @@ import { findingList, type Links, placeLink } from './findings';
 import { type Box, layOut } from './layout';
 import { html, type Markup } from './markup';
 import { roleName } from './role-names';
-import { simulationSection } from './simulation';
+import { askButton, simulationSection } from './simulation';
 import { kindWords, stateSigns, stateWords, words } from './words';
 
 /** One cluster: verdict, drawing, matrices, findings, assumptions. `id` is unique in the page. */
@@ -27,14 +28,15 @@ export function clusterSection(cluster: ClusterReport, id: string, language: Lan
       ? html`<p class="note">${cluster.unfilled ?? words.notSurveyed[language]}</p>`
       : undefined;
   return html`<section class="cluster" id="${id}" aria-labelledby="${id}-title">
-<header><h2 id="${id}-title">${cluster.name}</h2>${chips(cluster, language, links)}</header>
-${cluster.simulations?.map((played, at) => simulationSection(played, cluster, `${id}-simulation-${at + 1}`, language))}
+<header><h2 id="${id}-title">${cluster.name}</h2>${chips(cluster, language, links)}${survive && askButton('scenarios', language)}</header>
+${comparisonSection(cluster, `${id}-comparison`, language)}
+${cluster.simulations?.map((played, at) => simulationSection(played, cluster, `${id}-simulation-${at + 1}`, language, links))}
 ${survive === undefined ? undefined : html`<p class="verdict ${worstSingle(survive)}">${survive.verdict}</p>${tiles(survive, language)}`}${note}
 <div class="split"><figure class="drawing" data-sentences="${JSON.stringify(choices.sentences)}">${drawing.svg}${choices.sentences.length === 0 ? undefined : livePanel(cluster.id, language)}<figcaption id="${id}-drawing">${words.drawing[language]}</figcaption>${roleLegend(drawing.boxes)}${topologyTable(drawing.boxes, language, links)}</figure>
 ${body}</div>
 ${cluster.size === undefined ? undefined : capacitySection(cluster.size, id, language)}
-<h3>${words.findings[language]}</h3>
-${findingList(cluster.file, language, links)}
+${cluster.file && html`<h3>${words.findings[language]}</h3>
+${findingList(cluster.file, language, links)}`}
 ${assumptions(survive, language)}
 </section>`;
 }

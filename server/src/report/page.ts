@@ -6,6 +6,7 @@ import { type Language, message, render } from '#core/messages/message';
 import { worstSingle } from '#core/report/level-summary';
 import type { ClusterReport, ReportData } from '#core/report/report';
 import type { CheckedFile } from '#core/report/results';
+import type { Shown } from '../protocol/requests';
 import { clusterSection } from './cluster';
 import { findingList, type Links } from './findings';
 import { html, type Markup, trusted } from './markup';
@@ -24,8 +25,8 @@ const policy = [
   "form-action 'none'",
 ].join('; ');
 
-/** The whole page, with `{{nonce}}` still to be filled in by `withNonce`. */
-export function reportPage(data: ReportData, links: Links = {}): string {
+/** The whole page, with `{{nonce}}` still to be filled in by `withNonce`. `shown`: what an editor asks for to get it again. */
+export function reportPage(data: ReportData, links: Links = {}, shown?: Shown): string {
   const { language, clusters } = data;
   const nonce = noncePlaceholder;
   const contents = clusters.length > 1 ? tableOfContents(clusters, language) : undefined;
@@ -40,7 +41,7 @@ export function reportPage(data: ReportData, links: Links = {}): string {
 <style nonce="${trusted(nonce)}">${trusted(pageStyle)}</style>
 </head>
 <body>
-<main>
+<main${shown && html` data-shown="${JSON.stringify(shown)}"`}>
 <header class="page"><h1>${data.title}</h1></header>
 ${contents}
 ${clusters.map((cluster, at) => clusterSection(cluster, `cluster-${at + 1}`, language, links))}

@@ -18,6 +18,7 @@ for (const section of document.querySelectorAll('section.simulation')) {
   const show = () => {
     const at = Number(slider.value);
     const moment = moments[at];
+    if (moment === undefined) return;
     time.textContent = moment.time;
     text.textContent = moment.text;
     figures.textContent = moment.figures;
@@ -26,7 +27,7 @@ for (const section of document.querySelectorAll('section.simulation')) {
       if (Number(event.dataset.moment) === at) event.setAttribute('aria-current', 'step');
       else event.removeAttribute('aria-current');
     }
-    for (const state of ['failed', 'filling', 'low']) {
+    for (const state of ['failed', 'impaired', 'outside', 'filling', 'low']) {
       for (const box of section.querySelectorAll('[data-box].' + state)) box.classList.remove(state);
       for (const id of moment[state]) boxes.get(id)?.classList.add(state);
     }

@@ -1,3 +1,6 @@
+import { playVerdict } from '#core/report/play-verdict';
+import type { Links } from './findings';
+import { expectationTable, lineLink, loadTable, operationTable } from './play-tables';
 import { type Language, message, render, type Template } from '#core/messages/message';
 import { printBytes, printDuration } from '#core/report/amounts';
 import { percent } from '#core/report/percent';
@@ -13,6 +16,12 @@ import { type Moment, momentsOf } from './moments';
 
 const words = {
   title: { en: 'Failure of {failure}', 'zh-cn': '{failure} 的故障' },
+  scenario: { en: 'Scenario {name}', 'zh-cn': '场景 {name}' },
+  errors: { en: 'Requests that fail', 'zh-cn': '失败的请求' },
+  requests: { en: 'share of requests', 'zh-cn': '请求占比' },
+  sinceFirst: { en: 'Time since the first event', 'zh-cn': '首个事件后的时间' },
+  scenarios: { en: 'Scenarios…', 'zh-cn': '场景…' },
+  compare: { en: 'Compare with…', 'zh-cn': '对比…' },
   service: { en: 'Regions without service after the failure', 'zh-cn': '故障后无法服务的 Region' },
   fill: { en: 'Fill of the stores', 'zh-cn': '各 store 的磁盘使用率' },
   fillOfSome: {
@@ -22,7 +31,7 @@ const words = {
   missing: { en: 'Regions with a copy missing', 'zh-cn': '缺少副本的 Region' },
   lowSpace: { en: 'low space', 'zh-cn': '空间不足' },
   events: { en: 'What happens when', 'zh-cn': '事件时间线' },
-  stores: { en: 'Stores before and after', 'zh-cn': '故障前后的 store' },
+  stores: { en: 'Stores before and after', 'zh-cn': '模拟前后的 store' },
   next: { en: 'What to do', 'zh-cn': '处理步骤' },
   time: { en: 'time', 'zh-cn': '时间' },
   store: { en: 'store', 'zh-cn': 'store' },
@@ -38,8 +47,8 @@ const words = {
   play: { en: 'Play', 'zh-cn': '播放' },
   pause: { en: 'Pause', 'zh-cn': '暂停' },
   drawing: {
-    en: 'The cluster at that time. Crossed out: failed. Yellow: disk nearly full. Red: low space.',
-    'zh-cn': '该时刻的集群。划去：已故障；黄色：磁盘即将写满；红色：空间不足。',
+    en: 'The cluster at that time. Crossed out: failed. Dotted: impaired or leaving. Hollow: not in the cluster. Yellow: disk nearly full. Red: low space.',
+    'zh-cn': '该时刻的集群。划去：已故障；点线：异常或下线中；空心：不在集群中；黄色：磁盘即将写满；红色：空间不足。',
   },
   asTable: { en: 'The curve as a table', 'zh-cn': '以表格显示曲线' },
   assumptions: { en: 'Assumptions', 'zh-cn': '前提假设' },
@@ -55,32 +64,54 @@ const linesMost = 24;
 /** Stores in the table; of more, those that changed most come first. */
 const storeRowsMost = 60;
 
-/** A played failure: the sentence, what to do, the drawing with a time slider, the curves each with a table, events and stores. */
+/** A played failure or scenario: the sentence, what to do, the drawing with a time slider, the curves each with a table, events and stores. */
 export function simulationSection(
   result: SimulateResult,
-  { id: clusterId, topology }: ClusterReport,
+  { id: clusterId, topology, scaledOut }: ClusterReport,
   id: string,
   language: Language,
+  links: Links,
 ): Markup {
   const say = (template: Template, args: Readonly<Record<string, string | number>> = {}) =>
     render(message(template, args), language);
-  const drawing = draw(layOut(topology), language, `${id}-drawing`);
+  const drawing = draw(layOut(scaledOut?.[result.scenario ?? ''] ?? topology), language, `${id}-drawing`);
   const moments = momentsOf(result, drawing, language);
   const last = moments.length - 1;
-  const { verdict } = result;
+  const { verdict, scenario, failure, events } = result;
+  const isFailure = scenario === undefined && failure !== '';
+  const name = scenario?.split('/').at(-1);
+  const title = name !== undefined ? say(words.scenario, { name }) : isFailure ? say(words.title, { failure }) : events[0]?.subject;
   return html`<section class="simulation" id="${id}" aria-labelledby="${id}-title" data-failure="${result.failure}" data-cluster="${clusterId}" data-moments="${JSON.stringify(moments)}">
-<header><h3 id="${id}-title">${say(words.title, { failure: result.failure })}</h3><button type="button" class="again" data-ask="another" hidden>${say(words.another)}</button><button type="button" class="again" data-ask="clear" hidden>${say(words.clear)}</button></header>
-<p class="verdict ${toneOf(result)}">${verdict.sentence}</p>
+<header><h3 id="${id}-title">${title}</h3>${askButton('another', language)}${askButton('compare', language)}${askButton('clear', language)}</header>
+<p class="verdict ${toneOf(result)}"><b>${playVerdict(result, language)}</b> ${verdict.sentence}</p>
+${result.warnings?.map((warning) => html`<p class="bad">${warning}</p>`)}${expectationTable(result, language, links)}
 <div class="split"><figure class="drawing">
-<div class="player"><button type="button" class="play" data-pause="${say(words.pause)}" hidden>${say(words.play)}</button><input type="range" min="0" max="${last}" value="${last}" step="1" aria-label="${say(words.slider)}"></div>
+<div class="player"><button type="button" class="play" data-pause="${say(words.pause)}" hidden>${say(words.play)}</button><input type="range" min="0" max="${last}" value="${last}" step="1" aria-label="${say(isFailure ? words.slider : words.sinceFirst)}">${marks(result, moments, language, links)}</div>
 <p class="moment"><b>${moments[last]?.time}</b> <span>${moments[last]?.text}</span><small>${moments[last]?.figures}</small></p>
 ${drawing.svg}
 <figcaption id="${id}-drawing">${say(words.drawing)}</figcaption></figure>
-<div>${eventList(result, moments, language)}${nextSteps(result, language)}</div></div>
-<div class="curves">${serviceChart(result, id, language)}${fillChart(result, id, language)}${missingChart(result, id, language)}</div>
+<div>${operationTable(result, language)}${eventList(result, moments, language, links)}${nextSteps(result, language)}${loadTable(result, language)}</div></div>
+<div class="curves">${shareChart(result.unavailable, 'service', id, language)}${shareChart(result.client.errors, 'errors', id, language)}${fillChart(result, id, language)}${missingChart(result, id, language)}</div>
 ${storeTable(result, language)}
 <details><summary>${say(words.assumptions)}</summary><ul class="assumptions">${result.assumptions.map((text) => html`<li>${text}</li>`)}<li>${say(words.seed, { seed: result.seed })}</li></ul></details>
 </section>`;
+}
+
+/** A button that an editor shows and answers. */
+export function askButton(ask: 'another' | 'scenarios' | 'compare' | 'clear', language: Language): Markup {
+  return html`<button type="button" class="again" data-ask="${ask}" hidden>${words[ask][language]}</button>`;
+}
+
+/** Below the slider, a cell for each of its steps; those at which an event of the file begins lead to its line. */
+function marks(result: SimulateResult, moments: readonly Moment[], language: Language, links: Links): Markup | undefined {
+  if (result.scenario === undefined) return undefined;
+  const lines = moments.map(({ event = -1 }) => result.events[event]?.line);
+  const cells = moments.map(({ time, text }, at) =>
+    lines[at] !== undefined && lines.indexOf(lines[at]) === at
+      ? html`<span title="${time} ${text}">${lineLink(result, lines[at], language, links)}</span>`
+      : at < moments.length - 1 ? html`<span></span>` : undefined,
+  );
+  return html`<div class="marks">${cells}</div>`;
 }
 
 /** Green is for what is as safe as before. */
@@ -90,10 +121,10 @@ function toneOf({ verdict, curve }: SimulateResult): FailureState {
 }
 
 /** The timeline; each event leads the slider to it. */
-function eventList({ events }: SimulateResult, moments: readonly Moment[], language: Language): Markup {
-  const items = events.map(({ tMs, what, subject }, index) => {
+function eventList(result: SimulateResult, moments: readonly Moment[], language: Language, links: Links): Markup {
+  const items = result.events.map(({ tMs, what, subject, line }, index) => {
     const moment = moments.findIndex(({ event }) => event === index);
-    return html`<li><button type="button" data-moment="${moment}"><span class="n">${printDuration(tMs, language)}</span> <span><b>${subject}</b> ${what}</span></button></li>`;
+    return html`<li><button type="button" data-moment="${moment}"><span class="n">${printDuration(tMs, language)}</span> <span><b>${subject}</b> ${what}</span></button>${lineLink(result, line, language, links)}</li>`;
   });
   return html`<h4>${words.events[language]}</h4><ol class="events">${items}</ol>`;
 }
@@ -107,23 +138,24 @@ function nextSteps({ verdict: { next } }: SimulateResult, language: Language): M
   return html`<h4>${words.next[language]}</h4><ol class="steps">${steps}</ol>`;
 }
 
-function serviceChart(result: SimulateResult, id: string, language: Language): Markup {
-  const points = result.unavailable.map(({ tMs, share }) => ({ x: tMs, y: share }));
+function shareChart(shares: SimulateResult['unavailable'], name: 'service' | 'errors', id: string, language: Language): Markup | undefined {
+  if (shares.every(({ share }) => share === 0)) return undefined;
+  const points = shares.map(({ tMs, share }) => ({ x: tMs, y: share }));
   const last = points.at(-1)?.x ?? 0;
   const chart = lineChart({
-    id: `${id}-service`,
-    caption: words.service[language],
-    series: [{ name: words.service[language], className: 'red', points, steps: true }],
+    id: `${id}-${name}`,
+    caption: words[name][language],
+    series: [{ name: words[name][language], className: 'red', points, steps: true }],
     xMax: Math.max(30_000, last * 1.1),
     yMax: Math.max(0.01, ...points.map(({ y }) => y)),
     xLabel: (x) => printDuration(x, language),
     yLabel: (y) => percent(y, language),
   });
-  const rows = thin(result.unavailable).map(({ tMs, share }) => [
+  const rows = thin(shares).map(({ tMs, share }) => [
     printDuration(tMs, language),
     percent(share, language),
   ]);
-  return html`<figure class="curve">${chart}${table([words.time[language], words.share[language]], rows, language)}</figure>`;
+  return html`<figure class="curve">${chart}${table([words.time[language], words[name === 'errors' ? 'requests' : 'share'][language]], rows, language)}</figure>`;
 }
 
 function fillChart(
@@ -135,7 +167,7 @@ function fillChart(
   const first = curve[0]?.tMs ?? 0;
   // How full disks are is assumed: a curve would pretend to know it.
   if (lowSpaceRatio === undefined) return undefined;
-  const grown = [...stores.keys()].filter((index) => stores[index]?.after.state === 'Up');
+  const grown = [...stores.keys()].filter((index) => ['Up', 'Offline', 'Tombstone'].includes(stores[index]?.after.state ?? ''));
   if (grown.every((index) => isFlat(curve.map(({ usedShare }) => usedShare[index] ?? 0)))) return undefined;
   const series = apart(grown, (index) => curve.at(-1)?.usedShare[index] ?? 0).map((index) => ({
     name: stores[index]?.address ?? '',

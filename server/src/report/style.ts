@@ -140,16 +140,29 @@ figcaption { margin-top: 8px; }
 
 .simulation { margin: 18px 0 32px; scroll-margin-top: 18px; }
 .simulation > header { display: flex; flex-wrap: wrap; gap: 8px 12px; align-items: baseline; }
-.simulation h3 { margin: 0; flex: 1; }
-.player { display: flex; gap: 12px; align-items: center; }
-.player input { flex: 1; accent-color: var(--link); }
+.simulation h3 { margin: 0; flex: 1 1 auto; }
+.simulation .verdict { font-size: 15px; font-weight: 400; }
+.simulation .verdict b { display: block; font-size: 18px; font-weight: 600; }
+.cluster > header .again { margin-left: auto; }
+.played { width: auto; margin: 12px 0 18px; }
+.played th, .played td { padding-right: 20px; }
+.played td:not(:last-child) { white-space: nowrap; }
+.comparison table { table-layout: fixed; max-width: 110ch; overflow-wrap: anywhere; }
+.differs td { font-weight: 700; }
+.marks { grid-column: 2; display: flex; flex-wrap: wrap; margin: 0 10px; }
+.marks span { flex: 1 1 0; white-space: nowrap; }
+.marks span > * { display: inline-block; padding: 0 4px; line-height: 24px; border-left: 2px solid var(--link); font-family: var(--sans); }
+.events li { display: flex; gap: 8px; align-items: baseline; }
+.events li > :nth-child(2) { white-space: nowrap; line-height: 24px; }
+.player { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 0 12px; align-items: center; }
+.player input { grid-column: 2; min-height: 24px; accent-color: var(--link); }
 .play { min-width: 5.5em; }
 .moment { min-height: 4.6em; margin: 8px 0; }
 .moment b { font-variant-numeric: tabular-nums; }
 .moment small { display: block; color: var(--faint); font-size: 12.5px; }
-.events button { all: unset; display: grid; grid-template-columns: 5em 1fr; gap: 12px; width: 100%; box-sizing: border-box; padding: 4px 8px; border-radius: 5px; cursor: pointer; }
-.events button:hover { background: var(--raised); }
-.events button:focus-visible { outline: 2px solid var(--focus); }
+.events [data-moment] { all: unset; display: grid; grid-template-columns: 5em 1fr; gap: 12px; width: 100%; box-sizing: border-box; padding: 4px 8px; border-radius: 5px; cursor: pointer; }
+.events [data-moment]:hover { background: var(--raised); }
+.events [data-moment]:focus-visible { outline: 2px solid var(--focus); }
 .events [aria-current] { background: color-mix(in srgb, var(--link) 13%, var(--bg)); }
 .events .n { color: var(--faint); }
 .events + h4 { margin-top: 20px; }
@@ -162,6 +175,9 @@ figcaption { margin-top: 8px; }
 .wide { overflow-x: auto; }
 .filling rect { fill: color-mix(in srgb, var(--yellow) 34%, var(--bg)); stroke: var(--yellow); }
 .low rect { fill: color-mix(in srgb, var(--red) 40%, var(--bg)); stroke: var(--red); }
+.chip.impaired rect { stroke: var(--orange); stroke-width: 2.5; stroke-dasharray: 2 2; }
+.chip.outside rect { fill: none; stroke: var(--line); }
+.chip.outside text { fill: var(--faint); font-style: italic; }
 .chart { display: block; max-width: 100%; height: auto; }
 .chart .grid { stroke: var(--line); }
 .chart .cursor { display: none; }

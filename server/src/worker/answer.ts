@@ -1,5 +1,5 @@
 import { check } from '#core/analysis/check';
-import { simulate } from '#core/analysis/simulate';
+import { simulate, simulateScenario } from '#core/analysis/simulate';
 import { survive } from '#core/analysis/survive';
 import { render } from '#core/messages/message';
 import { toJson } from '#core/report/json';
@@ -30,8 +30,8 @@ function run({ command, files, options }: WorkerRequest): Outcome {
       return answered.ok ? answered : { problem: render(answered.problem, language) };
     }
     case 'simulate': {
-      const { fail = '', seed = 1 } = options;
-      const answered = simulate(files, { ...options, fail, seed, language });
+      const { fail = '', seed = 1, scenario } = options;
+      const answered = scenario === undefined ? simulate(files, { ...options, fail, seed, language }) : simulateScenario(files, { ...options, scenario, language });
       return answered.ok ? answered : { problem: render(answered.problem, language) };
     }
   }

@@ -1,3 +1,4 @@
+import { failureWords } from '#core/script/failure';
 import type { InputFile } from '#core/analysis/files';
 import type { Language } from '#core/messages/message';
 
@@ -16,6 +17,9 @@ export interface WorkerOptions {
   readonly seed?: number;
   readonly healsMs?: number;
   readonly untilMs?: number;
+  /** `--how`, and `--scenario`: the path of one of the files. */
+  readonly how?: (typeof failureWords)[number];
+  readonly scenario?: string;
 }
 
 export const workerCommands = ['check', 'survive', 'simulate'] as const;
@@ -56,6 +60,8 @@ const optionTypes: readonly (readonly [keyof WorkerOptions, string, (value: unkn
   ['all', 'true or false', (value) => typeof value === 'boolean'],
   ['top', 'a whole number from 1', (value) => Number.isSafeInteger(value) && Number(value) >= 1],
   ['fail', 'a text', (value) => typeof value === 'string'],
+  ['how', `one of ${failureWords.join(', ')}`, (value) => failureWords.some((word) => word === value)],
+  ['scenario', 'a text', (value) => typeof value === 'string'],
   ['seed', 'a whole number from 1', (value) => Number.isSafeInteger(value) && Number(value) >= 1],
   ['healsMs', 'a number from 0', (value) => Number.isFinite(value) && Number(value) >= 0],
   ['untilMs', 'a number from 0', (value) => Number.isFinite(value) && Number(value) >= 0],
@@ -67,6 +73,8 @@ function readOptions(options: unknown): WorkerOptions | { readonly refused: stri
   const given = optionTypes.filter(([name]) => options[name] !== undefined);
   const wrong = given.find(([name, , accepts]) => !accepts(options[name]));
   if (wrong !== undefined) return { refused: `options.${wrong[0]}: ${wrong[1]} is expected` };
+  const odd = ['fail', 'how', 'healsMs'].find((name) => options[name] !== undefined);
+  if (options.scenario !== undefined && odd !== undefined) return { refused: `options.${odd}: not with a scenario` };
   return Object.fromEntries(given.map(([name]) => [name, options[name]]));
 }
 

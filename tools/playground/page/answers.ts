@@ -1,8 +1,7 @@
 import type { LSPClient } from '@codemirror/lsp-client';
-import type { PageMessage, PlayedFailure } from '../../../extension/webview/messages';
+import type { PageMessage } from '../../../extension/webview/messages';
 import {
-  type DomainsAnswer,
-  domainsRequest,
+  type ScenariosAnswer, scenariosRequest, type Shown,
   type ReportAnswer,
   reportRequest,
   type SimulateAnswer,
@@ -29,7 +28,7 @@ type Answer = (Partial<ReportAnswer> & { readonly problem?: string }) | null;
 export class Answers {
   private readonly frame: ReportFrame;
   private timer: number | undefined;
-  private played: PlayedFailure | undefined;
+  private played: Shown | undefined;
   private isStale = false;
   private files: Readonly<Record<string, string>> = {};
   /** The question under way; a newer one gives it up. */
@@ -52,7 +51,7 @@ export class Answers {
   }
 
   /** Shows the report with this failure, or without any. */
-  play(failure: PlayedFailure | undefined): void {
+  play(failure: Shown | undefined): void {
     this.played = failure;
     void this.refresh();
   }
@@ -83,13 +82,13 @@ export class Answers {
     if (!answer?.html) return;
     this.files = answer.files ?? {};
     this.frame.show(answer.html, asked.uri);
-    const choices = await client.request<object, DomainsAnswer | null>(domainsRequest, { uri: asked.uri });
-    if (this.asked === asked) this.menu.offer(choices?.domains ?? [], played);
+    const choices = await client.request<object, ScenariosAnswer | null>(scenariosRequest, { uri: asked.uri });
+    if (this.asked === asked) this.menu.offer(choices?.scenarios ?? [], played);
   }
 
-  private async ask(asked: { readonly uri: string; readonly fail?: string }): Promise<Answer> {
+  private async ask(asked: { readonly uri: string }): Promise<Answer> {
     const report = () => this.client.request<object, ReportAnswer | null>(reportRequest, asked);
-    if (asked.fail === undefined) return report();
+    if (this.played === undefined) return report();
     const answer = await this.client.request<object, SimulateAnswer | null>(simulateRequest, asked);
     // The domain may be gone from the text for now.
     return answer?.problem === undefined ? answer : { ...(await report()), problem: answer.problem };
@@ -102,9 +101,10 @@ export class Answers {
       const uri = path === undefined ? this.editors.mainUri : this.files[path];
       if (uri !== undefined) this.editors.reveal(uri, message);
     } else if (type === 'simulate') {
-      const { fail, cluster } = message;
-      this.play({ fail, ...(cluster && { cluster }) });
-    } else if (type === 'another') this.menu.focus();
+      const { type: _, ...run } = message;
+      this.play(run);
+    } else if (type === 'another' || type === 'scenarios') this.menu.focus();
+    else if (type === 'compare') this.menu.focus((compared) => this.play({ ...this.played, compared }));
     else this.play(undefined);
   }
 }

@@ -1,5 +1,5 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import type { FailureChoice } from '../../protocol/requests';
+import type { FailureChoice, Run } from '../../protocol/requests';
 import type { OpenDocument } from '../document';
 import { failureChoices } from '../failure-choices';
 import { languageOf, type Session } from '../session';
@@ -22,7 +22,12 @@ export async function simulateFailure(
   const document = await topologyOf(session, uri);
   const fail = document && (typeof given === 'string' ? given : await chooseFailure(session, document));
   if (document === undefined || fail === undefined) return;
-  const answer = await play(session, { uri: document.uri, fail }, token);
+  await playAndShow(session, document, { fail }, token);
+}
+
+/** Plays a run, tells its verdict and shows its report. */
+export async function playAndShow(session: Session, document: OpenDocument, run: Run, token: CancellationToken): Promise<void> {
+  const answer = await play(session, { uri: document.uri, ...run }, token);
   if (answer === null) return;
   if (answer.problem !== undefined) {
     tell(session, 'error', answer.problem);

@@ -1,39 +1,43 @@
+import { answerOn } from '#core/analysis/answer';
+import { playable } from '#core/analysis/scenarios';
+import type { Description } from '#core/description/describe';
+import { failureScript, failureWords, type Resolved } from '#core/script/failure';
+import { operationScript } from '#core/script/operation';
+import type { Script } from '#core/script/script';
+import type { Run } from '../../protocol/requests';
+import { texts } from '../texts';
 import type { Analysis } from '#core/analysis/analyse';
 import { withObjectives } from '#core/analysis/simulate';
 import { unfilled } from '#core/analysis/unfilled';
 import type { Cluster } from '#core/cluster/cluster';
 import { clusterId } from '#core/cluster/cluster-id';
 import { describeCluster } from '#core/description/describe';
-import { render } from '#core/messages/message';
+import { type Language, message, render } from '#core/messages/message';
 import { toJson } from '#core/report/json';
-import { simulating } from '#core/simulation/simulate';
+import { type Simulated, simulatingScript } from '#core/simulation/simulate';
 import type { Asked } from './asked';
 import { basisOf } from './basis';
 import { Lately } from './lately';
 import { subjectsOf } from './subjects';
 
-export interface FailureAsked extends Asked {
-  readonly fail: string;
-  /** Its id or its name, where the document has several clusters. */
-  readonly cluster?: string;
-  readonly seed: number;
-  readonly healsMs?: number;
-}
+/** With `scenario`, the document is that file. */
+export interface FailureAsked extends Asked, Run {}
 
 /** `played`: the text that `regionwise simulate --format json` prints. */
 export type FailureAnswer = { readonly played: string } | { readonly problem: string };
 
 /** With the id of the cluster in which it was played. */
-type PlayedAnswer = { readonly played: string; readonly cluster: string } | { readonly problem: string };
+export type PlayedAnswer = { readonly played: string; readonly cluster: string } | { readonly problem: string };
 
-const answers = new Lately<FailureAnswer>(2);
+const answers = new Lately<FailureAnswer>(4);
 
-/** Plays a failure of the first cluster that has the domain, or of the one that is named; nothing where the document is about none. */
+/** Plays a run on the first cluster that has its domain, or on the one that is named; nothing where the document is about none. */
 export function* failure(
   analysis: Analysis,
   { path, cluster: wanted, ...request }: FailureAsked,
 ): Generator<unknown, PlayedAnswer | undefined> {
   const { language } = request;
+  if (request.scenario !== undefined) return yield* scenario(analysis, path, language, request.seed);
   let refused: PlayedAnswer | undefined;
   for (const cluster of subjectsOf(analysis, path)) {
     if (cluster.fragment || !isWanted(cluster, wanted)) continue;
@@ -44,16 +48,37 @@ export function* failure(
     }
     const plan = analysis.plans.get(cluster);
     const answer = yield* answers.answer(basisOf(cluster, plan, request), function* () {
-      const steps = simulating(describeCluster(cluster, plan), withObjectives(request, plan));
-      const simulated = yield* steps;
-      return simulated.ok
-        ? { played: toJson(simulated.result) }
-        : { problem: render(simulated.problem, language) };
+      const script = scriptOf(describeCluster(cluster, plan), request);
+      return toAnswer(script.ok ? yield* simulatingScript(script.value, withObjectives(request, plan)) : script, language);
     });
     if ('played' in answer) return { ...answer, cluster: clusterId(cluster) };
     refused ??= answer;
   }
   return refused;
+}
+
+function* scenario(analysis: Analysis, path: string, language: Language, seed: number | undefined): Generator<unknown, PlayedAnswer> {
+  const found = playable(analysis, path);
+  if (!found.ok) return { problem: render(found.problem, language) };
+  const { script, cluster } = found.value;
+  const basis = JSON.stringify([path, language, seed, analysis.files.map((file) => [file.path, file.parsed.text])]);
+  const answer = yield* answers.answer(basis, function* () {
+    const request = withObjectives({ language }, analysis.plans.get(cluster));
+    const simulated = yield* simulatingScript({ ...script, seed: seed ?? script.seed }, request);
+    return toAnswer(answerOn(analysis, cluster, language, () => simulated), language);
+  });
+  return 'played' in answer ? { ...answer, cluster: clusterId(cluster) } : answer;
+}
+
+function scriptOf(cluster: Description, { operation, fail = '', how: word = 'crash', seed = 1, ...rest }: Run): Resolved<Script> {
+  if (operation === 'restart' || operation === 'scaleIn') return operationScript(cluster, { ...rest, operation, seed });
+  const how = failureWords.find((known) => known === word);
+  if (how === undefined) return { ok: false, problem: message(texts.unknownHow, { how: word, known: failureWords.join(', ') }) };
+  return failureScript(cluster, { ...rest, fail, how, seed });
+}
+
+function toAnswer(simulated: Simulated, language: Language): FailureAnswer {
+  return simulated.ok ? { played: toJson(simulated.result) } : { problem: render(simulated.problem, language) };
 }
 
 function isWanted(cluster: Cluster, wanted: string | undefined): boolean {

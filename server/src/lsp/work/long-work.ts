@@ -14,6 +14,8 @@ export interface Order<W extends Work> {
   readonly asked: AskedOf<W>;
   /** The work is done on its latest reading. */
   readonly document: OpenDocument;
+  /** A newer question ends an older one only where both have the same purpose. */
+  readonly purpose?: string;
   /** Without one, nobody gives it up. */
   readonly token?: CancellationToken;
   /** Told how much is done, from 0 to 1. */
@@ -166,9 +168,9 @@ export class LongWork {
 }
 
 /** Of two questions of one place the newer one makes the older one pointless. */
-function placeOf({ work, asked, document }: Order<Work>): string {
+function placeOf({ work, asked, document, purpose }: Order<Work>): string {
   const part = 'cluster' in asked ? asked.cluster : 'question' in asked ? asked.question : '';
-  return JSON.stringify([work, document.uri, part]);
+  return JSON.stringify([work, document.uri, part, purpose]);
 }
 
 function toError(fault: unknown): Error {

@@ -1,10 +1,13 @@
+import { withJoining } from '#core/analysis/joining';
+import { filesOf } from '#core/cluster/described-in';
+import type { Cluster } from '#core/cluster/cluster';
 import type { Analysis } from '#core/analysis/analyse';
 import { reporting } from '#core/analysis/report';
 import { clusterId } from '#core/cluster/cluster-id';
 import type { Language } from '#core/messages/message';
 import type { SimulateResult } from '#core/report/results';
 import { outcomeLines } from '#core/simulation/outcome-lines';
-import type { OutcomeLine } from '../../protocol/requests';
+import type { OutcomeLine, Shown } from '../../protocol/requests';
 import { reportPage } from '../../report/page';
 import { version } from '../../version';
 import { toRange } from '../convert';
@@ -16,6 +19,10 @@ export interface ReportAsked extends Asked {
   readonly played?: string;
   /** The id of the cluster in which it was played. */
   readonly playedIn?: string;
+  /** Another run to be shown beside it, in the same form. */
+  readonly compared?: string;
+  /** What was asked to be played. */
+  readonly shown?: Shown;
   /** Where the files are that it leads to, by path, for a page that stands by itself. */
   readonly links?: Readonly<Record<string, string>>;
 }
@@ -35,31 +42,36 @@ export interface ReportMade {
 /** The report of a document's clusters as one page. */
 export function* report(
   analysis: Analysis,
-  { path, language, played, playedIn, links }: ReportAsked,
+  { path, language, played, playedIn, compared, shown, links }: ReportAsked,
 ): Generator<unknown, ReportMade> {
   const title = `${texts.report[language]} · ${path.split('/').at(-1)}`;
   const data = yield* reporting({ ...analysis, language }, { title, madeBy: { version } });
   const options = links === undefined ? {} : { hrefOf: (file: string) => links[file] };
   if (played === undefined) return { title, html: reportPage(data, options) };
   const result: SimulateResult = JSON.parse(played);
+  const cluster = analysis.clusters.find((one) => clusterId(one) === playedIn && one.path === result.path);
+  if (cluster === undefined) return { title, html: reportPage(data, options) };
+  const other: SimulateResult | undefined = compared === undefined ? undefined : JSON.parse(compared);
   const clusters = data.clusters.map((one) =>
-    one.id === playedIn ? { ...one, simulations: [result] } : one,
+    one.id === playedIn && filesOf(cluster).includes(one.path) ? { ...one, simulations: [result], ...(other && { compared: other }) } : one,
   );
   const { sentence, ok } = result.verdict;
   return {
     title,
-    html: reportPage({ ...data, clusters }, options),
-    failure: { sentence, ok, lines: linesOf(analysis, playedIn, result, language) },
+    html: reportPage({ ...data, clusters }, options, shown),
+    failure: { sentence, ok, lines: linesOf(analysis, cluster, result, language) },
   };
 }
 
 function linesOf(
-  { clusters, lines }: Analysis,
-  playedIn: string | undefined,
+  analysis: Analysis,
+  cluster: Cluster,
   result: SimulateResult,
   language: Language,
 ): NonNullable<ReportMade['failure']>['lines'] {
-  const instances = clusters.find((cluster) => clusterId(cluster) === playedIn)?.instances ?? [];
+  const { files, lines } = analysis;
+  const scenario = files.find(({ path }) => path === result.scenario)?.read.scenario;
+  const { instances } = scenario === undefined ? cluster : withJoining(cluster, scenario, analysis);
   return outcomeLines(result, instances, language).flatMap(({ head, state, text, detail }) => {
     const { path } = head.block;
     const index = lines.get(path);

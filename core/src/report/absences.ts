@@ -1,0 +1,26 @@
+/** How the absences of a play are read, by the drawing and by the lines of a file alike. */
+import type { Absence } from './results';
+
+/** `failed`: it does not answer. `impaired`: it runs, but not as it should. `outside`: it is no member of the cluster. */
+export type Condition = 'failed' | 'impaired' | 'outside';
+
+export const conditions: Readonly<Record<Absence['why'], Condition>> = {
+  crash: 'failed',
+  power: 'failed',
+  hang: 'failed',
+  partition: 'failed',
+  restart: 'failed',
+  slowDisk: 'impaired',
+  fullDisk: 'impaired',
+  clock: 'impaired',
+  cut: 'impaired',
+  leaving: 'impaired',
+  notJoined: 'outside',
+  removed: 'outside',
+};
+
+/** The ids of the nodes that are in a condition at a time, in ms from the first event. */
+export function idsIn(absences: readonly Absence[], condition: Condition, tMs: number): Set<string> {
+  const now = absences.filter(({ why, fromMs, toMs }) => conditions[why] === condition && fromMs <= tMs && (toMs === null || tMs < toMs));
+  return new Set(now.map(({ id }) => id));
+}

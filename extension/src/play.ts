@@ -1,0 +1,35 @@
+import { l10n, Uri, window, workspace } from 'vscode';
+import { type Shown, type SimulateAnswer, type SimulateParams, simulateRequest } from '../../server/src/protocol/requests';
+import { runName } from '../../server/src/protocol/run-name';
+import type { ReportPanels } from '../webview/panel';
+import type { Session } from './client';
+import type { Outcomes } from './outcomes';
+
+/** What a play works with. */
+export interface SimulationDesk {
+  readonly session: Session;
+  readonly outcomes: Outcomes;
+  readonly reports: ReportPanels;
+}
+
+/** Plays a run with a notification of its progress, draws the outcome on the lines of its topology and opens the report. */
+export async function play(desk: SimulationDesk, uri: Uri, failure: Shown): Promise<void> {
+  const document = await workspace.openTextDocument(uri);
+  const { version } = document;
+  const params: SimulateParams = { uri: uri.toString(), ...failure };
+  const title = failure.fail === undefined ? l10n.t('Playing {0}', runName(failure)) : l10n.t('Playing the failure of {0}', failure.fail);
+  const answer = await desk.session.requestWithProgress<SimulateAnswer | null>(title, simulateRequest, params);
+  if (answer === null) return;
+  if (answer.problem !== undefined) {
+    await window.showErrorMessage(answer.problem);
+    return;
+  }
+  const topology = answer.topology === undefined ? uri : Uri.parse(answer.topology);
+  if (document.version === version) {
+    desk.outcomes.draw(topology, failure, answer.lines);
+    await desk.reports.open(topology, { failure, answer });
+  } else {
+    // The text was edited meanwhile: the report plays the run again, with the text as it is now.
+    await desk.reports.open(topology, { failure });
+  }
+}

@@ -1,0 +1,128 @@
+import { type CancellationToken, type Disposable, Location, l10n, Range, type TestItem, TestMessage, type TestRun, TestRunProfileKind, type TestRunRequest, type TextDocument, tests, type Uri, workspace } from 'vscode';
+import { type ExpectationLine, type ExpectationsAnswer, expectationsRequest, type SimulateAnswer, type SimulateParams, simulateRequest } from '../../server/src/protocol/requests';
+import type { Session } from './client';
+import { isOurs } from './documents';
+
+const scenarioFiles = '**/*.scenario.{yaml,yml}';
+const ending = /\.scenario\.ya?ml$/i;
+
+/** Scenario files in the Test Explorer, each with its expectations. The server starts only when one is opened, unfolded or run. */
+export class ScenarioTests implements Disposable {
+  private readonly controller = tests.createTestController('regionwise', 'Regionwise');
+  private readonly subscriptions: Disposable[];
+
+  constructor(private readonly session: Session) {
+    const { controller } = this;
+    controller.resolveHandler = (file) => (file === undefined ? this.findFiles() : this.read(file));
+    controller.refreshHandler = () => this.findFiles();
+    controller.createRunProfile(l10n.t('Play'), TestRunProfileKind.Run, (request, token) => this.run(request, token), true);
+    const follow = (document: TextDocument) => {
+      if (ending.test(document.uri.path) && isOurs(document)) void this.read(this.itemOf(document.uri));
+    };
+    const watcher = workspace.createFileSystemWatcher(scenarioFiles);
+    this.subscriptions = [
+      controller,
+      watcher,
+      watcher.onDidCreate((uri) => this.itemOf(uri)),
+      watcher.onDidChange((uri) => {
+        const file = this.itemOf(uri);
+        controller.invalidateTestResults(file);
+        if (file.children.size > 0) void this.read(file);
+      }),
+      watcher.onDidDelete((uri) => controller.items.delete(uri.toString())),
+      workspace.onDidOpenTextDocument(follow),
+      workspace.onDidChangeTextDocument(({ document }) => follow(document)),
+    ];
+    workspace.textDocuments.forEach(follow);
+  }
+
+  dispose(): void {
+    for (const subscription of this.subscriptions) subscription.dispose();
+  }
+
+  private async findFiles(): Promise<void> {
+    const saved = await workspace.findFiles(scenarioFiles, '**/node_modules/**');
+    const open = workspace.textDocuments.filter(isOurs).flatMap(({ uri }) => (ending.test(uri.path) ? [uri] : []));
+    this.controller.items.replace([...new Set([...saved, ...open].map((uri) => this.itemOf(uri)))]);
+  }
+
+  private itemOf(uri: Uri): TestItem {
+    const known = this.controller.items.get(uri.toString());
+    if (known !== undefined) return known;
+    const path = workspace.asRelativePath(uri);
+    const slash = path.lastIndexOf('/');
+    const file = this.controller.createTestItem(uri.toString(), path.slice(slash + 1).replace(ending, ''), uri);
+    file.description = path.slice(0, Math.max(0, slash));
+    file.sortText = path;
+    file.range = new Range(0, 0, 0, 0);
+    file.canResolveChildren = true;
+    this.controller.items.add(file);
+    return file;
+  }
+
+  private async read(file: TestItem): Promise<void> {
+    try {
+      const { expectations } = await this.session.request<ExpectationsAnswer>(expectationsRequest, { uri: file.id });
+      this.list(file, expectations);
+      file.error = undefined;
+    } catch (error) {
+      file.error = String(error);
+    }
+  }
+
+  /** Items are kept by their number, and so keep their results while the text is edited. */
+  private list(file: TestItem, expectations: readonly ExpectationLine[]): TestItem[] {
+    const items = expectations.map(({ text, line }, at) => {
+      const item = file.children.get(String(at)) ?? this.controller.createTestItem(String(at), text, file.uri);
+      item.label = text;
+      item.range = new Range(line, 0, line, 0);
+      return item;
+    });
+    file.children.replace(items);
+    return items;
+  }
+
+  /** One play answers all expectations of a file, whichever of them was asked for. */
+  private async run(request: TestRunRequest, token: CancellationToken): Promise<void> {
+    if (request.include === undefined) await this.findFiles();
+    const asked = request.include ?? [...this.controller.items].map(([, item]) => item);
+    const files = [...new Set(asked.map((item) => item.parent ?? item))].filter((file) => request.exclude?.includes(file) !== true);
+    const run = this.controller.createTestRun(request);
+    for (const file of files) run.enqueued(file);
+    for (const file of files) {
+      if (token.isCancellationRequested) break;
+      await this.play(run, file, token).catch((error: unknown) => {
+        if (!token.isCancellationRequested) run.errored(file, messageAt(file, String(error)));
+      });
+    }
+    run.end();
+  }
+
+  private async play(run: TestRun, file: TestItem, token: CancellationToken): Promise<void> {
+    run.started(file);
+    const fromMs = Date.now();
+    const params: SimulateParams = { uri: file.id, scenario: file.id, withoutReport: true };
+    const answer = await this.session.request<SimulateAnswer | null>(simulateRequest, params, token);
+    if (answer === null) return run.skipped(file);
+    if (answer.problem !== undefined) {
+      for (const [, item] of file.children) run.skipped(item);
+      return run.errored(file, messageAt(file, answer.problem));
+    }
+    const { expect = [], sentence, ok } = answer;
+    for (const [at, item] of this.list(file, expect).entries()) {
+      const got = expect[at]?.got ?? '';
+      if (expect[at]?.ok === true) run.passed(item);
+      else run.failed(item, messageAt(item, l10n.t('Got {0}, expected {1}', got, item.label)));
+    }
+    run.appendOutput(`${file.label}: ${sentence}\r\n`, undefined, file);
+    // As with the exit code, a scenario also fails where service does not return or an operation does not end.
+    if (ok) run.passed(file, Date.now() - fromMs);
+    else run.failed(file, expect.every((one) => one.ok) ? messageAt(file, sentence) : [], Date.now() - fromMs);
+  }
+}
+
+function messageAt({ uri, range }: TestItem, text: string): TestMessage {
+  const message = new TestMessage(text);
+  if (uri !== undefined && range !== undefined) message.location = new Location(uri, range);
+  return message;
+}
