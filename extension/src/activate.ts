@@ -1,6 +1,3 @@
-import { play } from './play';
-import { playScenario } from './commands/playScenario';
-import { ScenarioTests } from './scenario-tests';
 import { type ExtensionContext, commands as editorCommands } from 'vscode';
 import { commands } from '../../server/src/protocol/requests';
 import { ReportPanels } from '../webview/panel';
@@ -9,10 +6,13 @@ import { createPlan } from './commands/createPlan';
 import { explainRule, registerRulePages } from './commands/explainRule';
 import { newTopology } from './commands/newTopology';
 import { openSample } from './commands/openSample';
+import { playScenario } from './commands/playScenario';
 import { restartServer } from './commands/restartServer';
 import { showReport } from './commands/showReport';
 import { simulateFailure } from './commands/simulateFailure';
 import { Outcomes } from './outcomes';
+import { play } from './play';
+import { ScenarioTests } from './scenario-tests';
 import { showLogCommand, TopologyStatus } from './status';
 import { whenTopologyAppears } from './watch';
 
@@ -45,7 +45,9 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
       (uri: unknown, fail: unknown, cluster: unknown) =>
         simulateFailure(desk, status.atHand(uri), fail, cluster),
     ),
-    editorCommands.registerCommand(commands.playScenario, (uri: unknown, beside: unknown) => playScenario(desk, status.atHand(uri), beside)),
+    editorCommands.registerCommand(commands.playScenario, (uri: unknown, beside: unknown) =>
+      playScenario(desk, status.atHand(uri), beside),
+    ),
     editorCommands.registerCommand(commands.createPlan, (uri: unknown) =>
       createPlan(session, status.atHand(uri)),
     ),

@@ -116,7 +116,10 @@ export class Outcomes implements Disposable {
   private async tellOutdated({ uri, failure }: Drawn): Promise<void> {
     const again = l10n.t('Simulate Again');
     const name = runName(failure);
-    const sentence = failure.scenario === undefined ? l10n.t('The topology changed: the outcome of {0} is no longer shown.', name) : l10n.t('A file changed: the outcome of {0} is no longer shown.', name);
+    const sentence =
+      failure.scenario === undefined
+        ? l10n.t('The topology changed: the outcome of {0} is no longer shown.', name)
+        : l10n.t('A file changed: the outcome of {0} is no longer shown.', name);
     if ((await window.showInformationMessage(sentence, again)) === again) this.player.again(uri, failure);
   }
 

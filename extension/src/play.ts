@@ -1,5 +1,10 @@
 import { l10n, Uri, window, workspace } from 'vscode';
-import { type Shown, type SimulateAnswer, type SimulateParams, simulateRequest } from '../../server/src/protocol/requests';
+import {
+  type Shown,
+  type SimulateAnswer,
+  type SimulateParams,
+  simulateRequest,
+} from '../../server/src/protocol/requests';
 import { runName } from '../../server/src/protocol/run-name';
 import type { ReportPanels } from '../webview/panel';
 import type { Session } from './client';
@@ -17,8 +22,15 @@ export async function play(desk: SimulationDesk, uri: Uri, failure: Shown): Prom
   const document = await workspace.openTextDocument(uri);
   const { version } = document;
   const params: SimulateParams = { uri: uri.toString(), ...failure };
-  const title = failure.fail === undefined ? l10n.t('Playing {0}', runName(failure)) : l10n.t('Playing the failure of {0}', failure.fail);
-  const answer = await desk.session.requestWithProgress<SimulateAnswer | null>(title, simulateRequest, params);
+  const title =
+    failure.fail === undefined
+      ? l10n.t('Playing {0}', runName(failure))
+      : l10n.t('Playing the failure of {0}', failure.fail);
+  const answer = await desk.session.requestWithProgress<SimulateAnswer | null>(
+    title,
+    simulateRequest,
+    params,
+  );
   if (answer === null) return;
   if (answer.problem !== undefined) {
     await window.showErrorMessage(answer.problem);

@@ -1,5 +1,27 @@
-import { type CancellationToken, type Disposable, Location, l10n, Range, type TestItem, TestMessage, type TestRun, TestRunProfileKind, type TestRunRequest, type TextDocument, tests, type Uri, workspace } from 'vscode';
-import { type ExpectationLine, type ExpectationsAnswer, expectationsRequest, type SimulateAnswer, type SimulateParams, simulateRequest } from '../../server/src/protocol/requests';
+import {
+  type CancellationToken,
+  type Disposable,
+  Location,
+  l10n,
+  Range,
+  type TestItem,
+  TestMessage,
+  type TestRun,
+  TestRunProfileKind,
+  type TestRunRequest,
+  type TextDocument,
+  tests,
+  type Uri,
+  workspace,
+} from 'vscode';
+import {
+  type ExpectationLine,
+  type ExpectationsAnswer,
+  expectationsRequest,
+  type SimulateAnswer,
+  type SimulateParams,
+  simulateRequest,
+} from '../../server/src/protocol/requests';
 import type { Session } from './client';
 import { isOurs } from './documents';
 
@@ -15,7 +37,12 @@ export class ScenarioTests implements Disposable {
     const { controller } = this;
     controller.resolveHandler = (file) => (file === undefined ? this.findFiles() : this.read(file));
     controller.refreshHandler = () => this.findFiles();
-    controller.createRunProfile(l10n.t('Play'), TestRunProfileKind.Run, (request, token) => this.run(request, token), true);
+    controller.createRunProfile(
+      l10n.t('Play'),
+      TestRunProfileKind.Run,
+      (request, token) => this.run(request, token),
+      true,
+    );
     const follow = (document: TextDocument) => {
       if (ending.test(document.uri.path) && isOurs(document)) void this.read(this.itemOf(document.uri));
     };
@@ -42,7 +69,9 @@ export class ScenarioTests implements Disposable {
 
   private async findFiles(): Promise<void> {
     const saved = await workspace.findFiles(scenarioFiles, '**/node_modules/**');
-    const open = workspace.textDocuments.filter(isOurs).flatMap(({ uri }) => (ending.test(uri.path) ? [uri] : []));
+    const open = workspace.textDocuments
+      .filter(isOurs)
+      .flatMap(({ uri }) => (ending.test(uri.path) ? [uri] : []));
     this.controller.items.replace([...new Set([...saved, ...open].map((uri) => this.itemOf(uri)))]);
   }
 
@@ -51,7 +80,11 @@ export class ScenarioTests implements Disposable {
     if (known !== undefined) return known;
     const path = workspace.asRelativePath(uri);
     const slash = path.lastIndexOf('/');
-    const file = this.controller.createTestItem(uri.toString(), path.slice(slash + 1).replace(ending, ''), uri);
+    const file = this.controller.createTestItem(
+      uri.toString(),
+      path.slice(slash + 1).replace(ending, ''),
+      uri,
+    );
     file.description = path.slice(0, Math.max(0, slash));
     file.sortText = path;
     file.range = new Range(0, 0, 0, 0);
@@ -62,7 +95,9 @@ export class ScenarioTests implements Disposable {
 
   private async read(file: TestItem): Promise<void> {
     try {
-      const { expectations } = await this.session.request<ExpectationsAnswer>(expectationsRequest, { uri: file.id });
+      const { expectations } = await this.session.request<ExpectationsAnswer>(expectationsRequest, {
+        uri: file.id,
+      });
       this.list(file, expectations);
       file.error = undefined;
     } catch (error) {
@@ -73,7 +108,8 @@ export class ScenarioTests implements Disposable {
   /** Items are kept by their number, and so keep their results while the text is edited. */
   private list(file: TestItem, expectations: readonly ExpectationLine[]): TestItem[] {
     const items = expectations.map(({ text, line }, at) => {
-      const item = file.children.get(String(at)) ?? this.controller.createTestItem(String(at), text, file.uri);
+      const item =
+        file.children.get(String(at)) ?? this.controller.createTestItem(String(at), text, file.uri);
       item.label = text;
       item.range = new Range(line, 0, line, 0);
       return item;
@@ -86,7 +122,9 @@ export class ScenarioTests implements Disposable {
   private async run(request: TestRunRequest, token: CancellationToken): Promise<void> {
     if (request.include === undefined) await this.findFiles();
     const asked = request.include ?? [...this.controller.items].map(([, item]) => item);
-    const files = [...new Set(asked.map((item) => item.parent ?? item))].filter((file) => request.exclude?.includes(file) !== true);
+    const files = [...new Set(asked.map((item) => item.parent ?? item))].filter(
+      (file) => request.exclude?.includes(file) !== true,
+    );
     const run = this.controller.createTestRun(request);
     for (const file of files) run.enqueued(file);
     for (const file of files) {
@@ -117,7 +155,8 @@ export class ScenarioTests implements Disposable {
     run.appendOutput(`${file.label}: ${sentence}\r\n`, undefined, file);
     // As with the exit code, a scenario also fails where service does not return or an operation does not end.
     if (ok) run.passed(file, Date.now() - fromMs);
-    else run.failed(file, expect.every((one) => one.ok) ? messageAt(file, sentence) : [], Date.now() - fromMs);
+    else
+      run.failed(file, expect.every((one) => one.ok) ? messageAt(file, sentence) : [], Date.now() - fromMs);
   }
 }
 

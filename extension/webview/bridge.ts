@@ -2,7 +2,7 @@
  * Runs inside the page of the report. The page knows nothing of the editor; this makes its `data-line` elements
  * links into the source, lets its `data-simulate` and `data-ask` buttons play failures, and keeps what is needed to show the page again where it was.
  */
-import { type PageMessage, type PageState, readState, readShown, asks } from './messages';
+import { asks, type PageMessage, type PageState, readShown, readState } from './messages';
 
 interface EditorApi {
   postMessage(message: PageMessage): void;

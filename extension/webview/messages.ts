@@ -72,7 +72,9 @@ export function readShown(value: unknown): Shown | undefined {
 function readRun(value: unknown): Run | undefined {
   if (!isRecord(value)) return undefined;
   const { operation } = value;
-  const texts = ['fail', 'how', 'store', 'scenario', 'cluster'].filter((key) => typeof value[key] === 'string' && value[key] !== '');
+  const texts = ['fail', 'how', 'store', 'scenario', 'cluster'].filter(
+    (key) => typeof value[key] === 'string' && value[key] !== '',
+  );
   const run: Run = {
     ...Object.fromEntries(texts.map((key) => [key, value[key]])),
     ...(operation === 'restart' || operation === 'scaleIn' ? { operation } : {}),

@@ -153,8 +153,11 @@ class ReportPanel {
         if (panel.visible && this.stale) void this.refresh();
       }),
       workspace.onDidChangeTextDocument(({ document }) => {
-        const scenarios = [this.failure?.scenario, this.failure?.compared?.scenario].flatMap((one) => one ?? []);
-        if (![uri, ...scenarios.map((one) => Uri.parse(one))].some((one) => isBeside(document.uri, one))) return;
+        const scenarios = [this.failure?.scenario, this.failure?.compared?.scenario].flatMap(
+          (one) => one ?? [],
+        );
+        if (![uri, ...scenarios.map((one) => Uri.parse(one))].some((one) => isBeside(document.uri, one)))
+          return;
         // An answer that is under way would be of the text before.
         this.begin();
         this.refreshSoon();

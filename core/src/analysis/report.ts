@@ -1,5 +1,3 @@
-import { withJoining } from './joining';
-import { playable } from './scenarios';
 import { surviving } from '../availability/survive';
 import type { Cluster } from '../cluster/cluster';
 import { clusterId } from '../cluster/cluster-id';
@@ -12,6 +10,8 @@ import type { CheckedFile } from '../report/results';
 import { topologyOf } from '../report/topology';
 import type { Analysis } from './analyse';
 import { toCheckResult } from './check';
+import { withJoining } from './joining';
+import { playable } from './scenarios';
 import { sizeDescribed } from './size';
 import { unfilled } from './unfilled';
 
@@ -35,29 +35,33 @@ export function* reporting(analysis: Analysis, options: ReportOptions): Generato
   const byPath = new Map(files.map((file) => [file.path, file]));
   const clusters: ClusterReport[] = [];
   const scenarios = analysis.files.flatMap(({ companion, read }) => (companion ? [] : (read.scenario ?? [])));
-  const played = scenarios.flatMap(({ path }) => {
-    const found = playable(analysis, path);
-    return found.ok ? [found.value.cluster] : [];
-  });
   for (const cluster of analysis.clusters) {
-    const [file] = filesOf(cluster).flatMap((path) => byPath.get(path) ?? []);
+    const [own] = filesOf(cluster).flatMap((path) => byPath.get(path) ?? []);
+    const file = own ?? files.find(({ path }) => isPlayedOn(cluster, path, analysis));
     // Without one it was read only as the base of another file.
-    if (file === undefined && !played.includes(cluster)) continue;
+    if (file === undefined) continue;
     const grown = scenarios.flatMap((scenario) => {
       const whole = withJoining(cluster, scenario, analysis);
-      return whole.instances.length > cluster.instances.length ? [[scenario.path, topologyOf(whole, analysis.lines)] as const] : [];
+      return whole.instances.length > cluster.instances.length
+        ? [[scenario.path, topologyOf(whole, analysis.lines)] as const]
+        : [];
     });
     const made = yield* clusterReport(cluster, file, analysis);
     clusters.push(grown.length === 0 ? made : { ...made, scaledOut: Object.fromEntries(grown) });
   }
-  const told = new Set(clusters.map(({ path }) => path));
+  const told = new Set(clusters.map(({ file }) => file.path));
   const otherFiles = files.filter(({ path, findings }) => !told.has(path) && findings.length > 0);
   return { language, ...options, clusters, otherFiles };
 }
 
+function isPlayedOn(cluster: Cluster, scenario: string, analysis: Analysis): boolean {
+  const found = playable(analysis, scenario);
+  return found.ok && found.value.cluster === cluster;
+}
+
 function* clusterReport(
   cluster: Cluster,
-  file: CheckedFile | undefined,
+  file: CheckedFile,
   analysis: Analysis,
 ): Generator<unknown, ClusterReport> {
   const { language, lines, plans } = analysis;
@@ -67,7 +71,7 @@ function* clusterReport(
   return {
     id: clusterId(cluster),
     name: cluster.name,
-    path: file?.path ?? cluster.path,
+    path: filesOf(cluster).includes(file.path) ? file.path : cluster.path,
     kind: cluster.kind,
     version: cluster.version.value,
     topology: topologyOf(cluster, lines),

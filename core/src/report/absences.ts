@@ -21,6 +21,9 @@ export const conditions: Readonly<Record<Absence['why'], Condition>> = {
 
 /** The ids of the nodes that are in a condition at a time, in ms from the first event. */
 export function idsIn(absences: readonly Absence[], condition: Condition, tMs: number): Set<string> {
-  const now = absences.filter(({ why, fromMs, toMs }) => conditions[why] === condition && fromMs <= tMs && (toMs === null || tMs < toMs));
+  const now = absences.filter(
+    ({ why, fromMs, toMs }) =>
+      conditions[why] === condition && fromMs <= tMs && (toMs === null || tMs < toMs),
+  );
   return new Set(now.map(({ id }) => id));
 }

@@ -36,8 +36,8 @@ export interface ClusterReport {
   readonly survive: SurviveResult | undefined;
   /** What it holds and needs; absent for the same. */
   readonly size?: SizeResult;
-  /** Absent where the cluster was not checked, but only read for a scenario. */
-  readonly file: CheckedFile | undefined;
+  /** The file that was checked: its own, or the scenario for which it was read. */
+  readonly file: CheckedFile;
   /** The drawing with the nodes that a scenario adds, by the path of the scenario. */
   readonly scaledOut?: Readonly<Record<string, TopologyNode>>;
   /** Another run, which is shown side by side with the first of `simulations`. */

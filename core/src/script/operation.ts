@@ -12,10 +12,14 @@ export interface OneOperation {
 }
 
 /** The short form of a scenario with one `do` event. */
-export function operationScript(cluster: Description, { operation, store, seed }: OneOperation): Resolved<Script> {
+export function operationScript(
+  cluster: Description,
+  { operation, store, seed }: OneOperation,
+): Resolved<Script> {
   const found = store === undefined ? undefined : resolveFailure(cluster, `store=${store}`);
   if (found?.ok === false) return found;
-  const nodes = found === undefined ? cluster.nodes.filter(({ role }) => role === 'tikv') : nodesIn(found.domains);
+  const nodes =
+    found === undefined ? cluster.nodes.filter(({ role }) => role === 'tikv') : nodesIn(found.domains);
   const step: Operation = {
     kind: 'do',
     atMs: 0,
@@ -25,5 +29,8 @@ export function operationScript(cluster: Description, { operation, store, seed }
     leaves: operation === 'scaleIn' ? nodes : [],
     nodes: operation === 'restart' ? nodes : [],
   };
-  return { ok: true, value: { start: cluster, cluster, steps: [step], untilMs: undefined, expectations: [], seed } };
+  return {
+    ok: true,
+    value: { start: cluster, cluster, steps: [step], untilMs: undefined, expectations: [], seed },
+  };
 }

@@ -26,7 +26,8 @@ export function absenceOutcome(
   own: readonly Absence[],
   language: Language,
 ): { readonly state: 'failed' | 'filling' | 'same'; readonly text: string } | undefined {
-  const say = (template: Template, ms = 0, what = '') => render(message(template, { time: printDuration(ms, language), what }), language);
+  const say = (template: Template, ms = 0, what = '') =>
+    render(message(template, { time: printDuration(ms, language), what }), language);
   const lasting = own.filter(({ toMs }) => toMs === null);
   const removed = lasting.find(({ why }) => why === 'removed');
   if (removed !== undefined) return { state: 'failed', text: say(said.removed, removed.fromMs) };

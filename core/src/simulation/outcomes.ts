@@ -1,10 +1,10 @@
-import { idsIn } from '../report/absences';
-import { absenceOutcome } from './absence-outcome';
 import type { Instance } from '../cluster/cluster';
 import { type Language, message, render, type Template } from '../messages/message';
+import { idsIn } from '../report/absences';
 import { printBytes, printDuration } from '../report/amounts';
 import { percent } from '../report/percent';
 import type { SimulatedStore, SimulateResult } from '../report/results';
+import { absenceOutcome } from './absence-outcome';
 
 export type OutcomeState = 'failed' | 'filling' | 'full' | 'grows' | 'same';
 
@@ -96,8 +96,12 @@ export function outcomesOf(
   return instances.map((instance): Outcome => {
     const { id } = instance;
     const store = stores.get(id);
-    const past = absenceOutcome(result.absences.filter((absence) => absence.id === id), language);
-    if (store === undefined) return past === undefined ? serverOutcome(instance) : { id, ...past, detail: past.text };
+    const past = absenceOutcome(
+      result.absences.filter((absence) => absence.id === id),
+      language,
+    );
+    if (store === undefined)
+      return past === undefined ? serverOutcome(instance) : { id, ...past, detail: past.text };
     const isKnown = result.lowSpaceRatio !== undefined;
     const args = argumentsOf(store, language);
     const detail = isKnown ? say(said.store, args) : '';
@@ -125,7 +129,10 @@ function serverOutcomes(
     return { id, state, text, detail: text === '' ? say(said.serves) : text };
   };
   const perhaps = new Set(perhapsFailed);
-  const at = (tMs: number) => ({ failed: idsIn(absences, 'failed', tMs), outside: idsIn(absences, 'outside', tMs) });
+  const at = (tMs: number) => ({
+    failed: idsIn(absences, 'failed', tMs),
+    outside: idsIn(absences, 'outside', tMs),
+  });
   const joining = new Set(absences.flatMap(({ id, why }) => (why === 'notJoined' ? [id] : [])));
   const end = at(endMs);
   const times = [...new Set(absences.map(({ fromMs }) => fromMs))].map(at);
@@ -137,7 +144,11 @@ function serverOutcomes(
     };
     const name = roleNames[role];
     if (end.failed.has(id)) {
-      return told(id, 'failed', name === undefined ? say(said.gone) : say(said.goneOf, { ...countAt(end), role: name }));
+      return told(
+        id,
+        'failed',
+        name === undefined ? say(said.gone) : say(said.goneOf, { ...countAt(end), role: name }),
+      );
     }
     if (perhaps.has(id)) return told(id, 'filling', say(said.perhaps));
     const counts = times.map(countAt);

@@ -1,7 +1,8 @@
 import { strict as assert } from 'node:assert';
 import { analyse } from '#core/analysis/analyse';
-import { simulate } from '#core/analysis/simulate';
+import { simulate, simulateScenario } from '#core/analysis/simulate';
 import { outcomeLines } from '#core/simulation/outcome-lines';
+import { outcomesOf } from '#core/simulation/outcomes';
 import { absolute } from '#core/text/place';
 
 const store = (host: string, zone: string) => `
@@ -105,4 +106,41 @@ describe('the outcome of a failure on the lines of a file', () => {
       '11 - host: 10.0.0.2 | failed | ✗ gone for 10 min, then back',
     ]);
   });
+});
+
+describe('the outcome of a scenario', () => {
+  const [first, tidb] = ['10.0.0.1:20160', '10.0.0.1:4000'];
+  const partly = ['at: 1 min, fail: machine=10.0.0.1', `at: 6 min, heal: "tidb=${tidb}"`];
+  const slow = `at: 0 s, fail: "store=${first}", how: { slowDisk: { factor: 1000 } }`;
+  const inTurn = ['at: 0 s, fail: zone=z2', 'at: 1 min, heal: zone=z2', 'at: 9 min, fail: zone=z3'];
+  const cases: readonly (readonly [what: string, events: readonly string[], id: string, text: RegExp])[] = [
+    [
+      'a store is scaled in',
+      [`at: 0 s, do: scaleIn, store: "${first}"`],
+      first,
+      /^✗ scaled in after .+ · Tombstone$/,
+    ],
+    ['the part that heals', partly, tidb, /^✗ gone for 5 min, then back$/],
+    ['the part that does not', partly, first, /^✗ Down$/],
+    ['a slow disk', [slow], first, /^! slow disk · ▼ no leaders$/],
+    ['a disk that was slow', [slow, `at: 2 min, heal: "store=${first}"`], first, /^! slow disk for 2 min/],
+    ['a rolling restart', ['at: 0 s, do: restart'], first, /^↻ restarted after /],
+    ['PD keeps its majority where members fail in turn', inTurn, '10.0.0.1:2379', /^$/],
+  ];
+  for (const [what, events, id, text] of cases) {
+    it(what, () => {
+      const scenario = `topology: cluster.yaml\nevents: [${events.map((event) => `{ ${event} }`).join(', ')}]`;
+      const files = [
+        { path: 'cluster.yaml', text: topology },
+        { path: 'a.scenario.yaml', text: scenario },
+      ];
+      const [cluster] = analyse(files, { language: 'en' }).clusters;
+      const answer = simulateScenario(files, { scenario: 'a.scenario.yaml', language: 'en' });
+      assert.ok(answer.ok && cluster !== undefined);
+      assert.match(
+        outcomesOf(answer.result, cluster.instances, 'en').find((one) => one.id === id)?.text ?? '?',
+        text,
+      );
+    });
+  }
 });

@@ -5,6 +5,7 @@ import { Tally } from '../../../tools/ci/tally';
 import { startEditor } from './editor';
 import { journey } from './journey';
 import { outcomes } from './outcomes';
+import { scenarios } from './scenarios';
 import { Workbench } from './workbench';
 
 const screenshots = 'out/screenshots';
@@ -24,6 +25,7 @@ async function main(): Promise<void> {
     const tally = new Tally('e2e', (step) => workbench.screenshot(`failed-${step.replaceAll(/\W+/g, '-')}`));
     await journey(workbench, editor, tally);
     await outcomes(workbench, editor, tally);
+    await scenarios(workbench, editor, tally);
     tally.close();
   } finally {
     await browser.close();

@@ -83,7 +83,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
 }
 
 /** Waits until the first line in sight with a text carries an outcome with these words. */
-async function marked(workbench: Workbench, text: string, words: RegExp): Promise<void> {
+export async function marked(workbench: Workbench, text: string, words: RegExp): Promise<void> {
   let found = '';
   for (let attempt = 0; attempt < 60; attempt += 1) {
     found = await markOf(workbench, text);

@@ -40,8 +40,8 @@ export interface LastGood {
 
 /** What a reading depends on besides texts. */
 export interface Circumstances {
-  /** The settings over the document, nearest first. */
-  readonly governed: readonly Governed[];
+  /** The settings over the document and over the topologies that it names, by path, nearest first. */
+  readonly governed: ReadonlyMap<string, readonly Governed[]>;
   /** `2027-06-30`. */
   readonly today: string;
 }
@@ -147,12 +147,20 @@ export class OpenDocument {
     if (this.made?.revision === this.revision && this.made.key === key) return this.made.reading;
     // In the order of their paths, as the command line reads a folder: what is told must not depend on which is open.
     const files: InputFile[] = [
-      { path: this.path, text: this.getText(), governed },
+      { path: this.path, text: this.getText(), governed: governed.get(this.path) ?? [] },
       ...beside.flatMap((file) => {
         const text = file.getText();
         if (text === undefined) return [];
         const state = isDumpName(file.path) ? { state: true as const } : {};
-        return [{ path: file.path, text, companion: true as const, ...state }];
+        return [
+          {
+            path: file.path,
+            text,
+            companion: true as const,
+            governed: governed.get(file.path) ?? [],
+            ...state,
+          },
+        ];
       }),
     ].sort((one, other) => (one.path < other.path ? -1 : 1));
     const absent = new Set(beside.flatMap((file) => (file.getText() === undefined ? [file.path] : [])));

@@ -116,9 +116,19 @@ export class Documents {
   }
 
   private readBeside(document: OpenDocument): Reading {
-    const settings = this.settingsOf(document);
-    const governed = settings.map(({ over: { within }, file }) => ({ by: file.path, within }));
-    const beside = [...this.beside(document), ...settings.map(({ file }) => file)];
+    const settings = [document, ...this.topologies(document)].map(
+      (one) => [one.path, this.settingsOf(one)] as const,
+    );
+    const governed = new Map(
+      settings.map(([path, all]) => [
+        path,
+        all.map(({ over: { within }, file }) => ({ by: file.path, within })),
+      ]),
+    );
+    const beside = [
+      ...this.beside(document),
+      ...new Set(settings.flatMap(([, all]) => all.map(({ file }) => file))),
+    ];
     return document.reading(beside, { governed, today: this.today() });
   }
 
@@ -141,7 +151,7 @@ export class Documents {
       ...topologies.flatMap((one) =>
         neighboursOf(one.uri, one.path, this.analysed(one)?.parsed.directives ?? []),
       ),
-      ...settingsOver(uri, path, this.folders),
+      ...[document, ...topologies].flatMap((one) => settingsOver(one.uri, one.path, this.folders)),
       ...[document, ...topologies].flatMap((one) => this.inFolders.siblings(one.uri)),
     ];
     const first = new Map<string, Neighbour>();
@@ -214,7 +224,10 @@ export class Documents {
   }
 
   /** The settings over a document that are there, nearest first, one a folder. */
-  private settingsOf({ uri, path }: OpenDocument): { readonly over: SettingsOver; readonly file: Beside }[] {
+  private settingsOf({
+    uri,
+    path,
+  }: Pick<Neighbour, 'uri' | 'path'>): { readonly over: SettingsOver; readonly file: Beside }[] {
     const found = settingsOver(uri, path, this.folders).flatMap((over) => {
       const file = this.at(over.path) ?? this.companions.get(over.uri);
       return file?.getText() === undefined ? [] : [{ over, file }];

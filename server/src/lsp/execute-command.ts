@@ -1,9 +1,9 @@
-import { playScenario } from './commands/play-scenario';
 import type { CancellationToken, ExecuteCommandParams } from 'vscode-languageserver';
 import { commands } from '../protocol/requests';
 import { createPlan } from './commands/create-plan';
 import { explainRule } from './commands/explain-rule';
 import { newTopology } from './commands/new-topology';
+import { playScenario } from './commands/play-scenario';
 import { showReport } from './commands/show-report';
 import { simulateFailure } from './commands/simulate-failure';
 import type { Session } from './session';

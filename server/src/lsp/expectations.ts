@@ -5,7 +5,10 @@ import { toRange } from './convert';
 import type { Session } from './session';
 
 /** `regionwise/expectations`: what a scenario file expects, in its order. */
-export async function expectations({ documents }: Session, { uri }: ScenariosParams): Promise<ExpectationsAnswer> {
+export async function expectations(
+  { documents }: Session,
+  { uri }: ScenariosParams,
+): Promise<ExpectationsAnswer> {
   const whole = (await documents.textOf(uri)) ?? '';
   const lines = new LineIndex(whole);
   const found = analyseFile(documents.pathOf(uri), whole).read.scenario?.expectations ?? [];

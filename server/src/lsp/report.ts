@@ -18,7 +18,9 @@ export async function report(
   const made = await withProgress(session, { title, params, token }, (...waiting) =>
     makeReport(session, document, waiting),
   );
-  return made === undefined ? null : { title: made.title, html: made.html, files: filesOf(session, document) };
+  return made === undefined
+    ? null
+    : { title: made.title, html: made.html, files: filesOf(session, document) };
 }
 
 /** Who waits for it: to be told how far it is, and able to cancel. */

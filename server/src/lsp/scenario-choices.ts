@@ -1,4 +1,3 @@
-import { roleName } from '../report/role-names';
 import { isScenarioName, neighboursMost } from '#core/analysis/neighbours';
 import { resolvePath, sameFolder } from '#core/analysis/paths';
 import { scenarioIn } from '#core/analysis/scenarios';
@@ -9,6 +8,7 @@ import type { Language, Template } from '#core/messages/message';
 import { sanitizeLine } from '#core/messages/sanitize';
 import { failureWords } from '#core/script/failure';
 import type { Run, ScenarioChoice, ScenariosAnswer, ScenariosParams } from '../protocol/requests';
+import { roleName } from '../report/role-names';
 import type { OpenDocument } from './document';
 import { domainsOf } from './failure-choices';
 import { resolveUri } from './neighbours';
@@ -33,10 +33,16 @@ export async function scenarioChoices(session: Session, { uri }: ScenariosParams
   if (kind === 'scenario') return { scenarios: [fileChoice(uri, document.path, document.getText())] };
   const whole = clusters.filter(({ fragment }) => !fragment);
   if (whole.length === 0) return { scenarios: [] };
-  return { scenarios: [...(await filesBeside(session, document, whole)), ...usual(whole, languageOf(session, uri))] };
+  return {
+    scenarios: [...(await filesBeside(session, document, whole)), ...usual(whole, languageOf(session, uri))],
+  };
 }
 
-async function filesBeside({ documents, folders }: Session, own: OpenDocument, clusters: readonly Cluster[]): Promise<ScenarioChoice[]> {
+async function filesBeside(
+  { documents, folders }: Session,
+  own: OpenDocument,
+  clusters: readonly Cluster[],
+): Promise<ScenarioChoice[]> {
   const saved = (await folders.namesBeside(own.uri)).filter(isScenarioName).slice(0, neighboursMost);
   const open = documents.all().filter(({ path }) => isScenarioName(path) && sameFolder(path, own.path));
   const names = [...new Set([...saved, ...open.map(({ path }) => nameOf(path))])].sort();
@@ -45,7 +51,8 @@ async function filesBeside({ documents, folders }: Session, own: OpenDocument, c
     if (uri === undefined) return [];
     const text = (await documents.textOf(uri)) ?? '';
     const named = scenarioIn({ path, text })?.topology?.value;
-    const isOurs = named !== undefined && clusters.some((cluster) => isDescribedIn(cluster, resolvePath(path, named)));
+    const isOurs =
+      named !== undefined && clusters.some((cluster) => isDescribedIn(cluster, resolvePath(path, named)));
     return isOurs ? [fileChoice(uri, path, text)] : [];
   });
   return (await Promise.all(choices)).flat();
@@ -63,20 +70,35 @@ function nameOf(path: string): string {
 }
 
 function usual(clusters: readonly Cluster[], language: Language): ScenarioChoice[] {
-  const choice = (kind: keyof typeof labels, runs: ScenarioChoice['runs']) => ({ label: labels[kind][language], detail: '', runs });
+  const choice = (kind: keyof typeof labels, runs: ScenarioChoice['runs']) => ({
+    label: labels[kind][language],
+    detail: '',
+    runs,
+  });
   const offer = (label: string, detail: string, run: Run, cluster: string | undefined) =>
-    cluster === undefined ? { label, detail, run } : { label, detail: `${cluster} · ${detail}`, run: { ...run, cluster } };
+    cluster === undefined
+      ? { label, detail, run }
+      : { label, detail: `${cluster} · ${detail}`, run: { ...run, cluster } };
   const idOf = (cluster: Cluster) => (clusters.length > 1 ? clusterId(cluster) : undefined);
   const domains = domainsOf(clusters);
   const withDisks = domainsOf(clusters, ['tikv', 'tiflash']);
   const failures = failureWords.map((how) =>
-    choice(how, (how.endsWith('-disk') ? withDisks : domains).map(({ path, detail, cluster }) => offer(path, detail, { fail: path, how }, cluster))),
+    choice(
+      how,
+      (how.endsWith('-disk') ? withDisks : domains).map(({ path, detail, cluster }) =>
+        offer(path, detail, { fail: path, how }, cluster),
+      ),
+    ),
   );
-  const restarts = clusters.map((cluster) => offer(cluster.name, 'TiKV', { operation: 'restart' }, idOf(cluster)));
+  const restarts = clusters.map((cluster) =>
+    offer(cluster.name, 'TiKV', { operation: 'restart' }, idOf(cluster)),
+  );
   const stores = clusters.flatMap((cluster) =>
     cluster.instances
       .filter(({ role }) => role === 'tikv' || role === 'tiflash')
       .map(({ id, role }) => offer(id, roleName(role), { operation: 'scaleIn', store: id }, idOf(cluster))),
   );
-  return [...failures, choice('restart', restarts), choice('scaleIn', stores)].filter(({ runs }) => runs.length > 0);
+  return [...failures, choice('restart', restarts), choice('scaleIn', stores)].filter(
+    ({ runs }) => runs.length > 0,
+  );
 }

@@ -1,5 +1,3 @@
-import { expectations } from './expectations';
-import { scenarioChoices } from './scenario-choices';
 import type {
   CancellationToken,
   Connection,
@@ -12,12 +10,16 @@ import type {
 } from 'vscode-languageserver';
 import {
   domainsRequest,
-  explainRequest, expectationsRequest, scenariosRequest, type ScenariosAnswer, type ExpectationsAnswer,
+  type ExpectationsAnswer,
+  expectationsRequest,
+  explainRequest,
   type NewTopologyAnswer,
   newPlanRequest,
   newTopologyRequest,
   reportRequest,
+  type ScenariosAnswer,
   type SimulateAnswer,
+  scenariosRequest,
   simulateRequest,
 } from '../protocol/requests';
 import { version } from '../version';
@@ -34,6 +36,7 @@ import { documentLinks } from './document-link';
 import { documentSymbols } from './document-symbol';
 import { Documents } from './documents';
 import { executeCommand } from './execute-command';
+import { expectations } from './expectations';
 import { explain } from './explain';
 import { failureChoices } from './failure-choices';
 import { fileReader, folderLister } from './file-reader';
@@ -51,6 +54,7 @@ import { references } from './references';
 import { registerForNews } from './registrations';
 import { prepareRename, rename } from './rename';
 import { report } from './report';
+import { scenarioChoices } from './scenario-choices';
 import { selectionRanges } from './selection-range';
 import type { Session } from './session';
 import { SettingsCache } from './settings';
@@ -169,8 +173,14 @@ function answer(session: Session): void {
     domainsRequest,
     by(domainsRequest, () => ({ domains: [] }), failureChoices),
   );
-  connection.onRequest(scenariosRequest, by(scenariosRequest, (): ScenariosAnswer => ({ scenarios: [] }), scenarioChoices));
-  connection.onRequest(expectationsRequest, by(expectationsRequest, (): ExpectationsAnswer => ({ expectations: [] }), expectations));
+  connection.onRequest<ScenariosAnswer, void>(
+    scenariosRequest,
+    by(scenariosRequest, (): ScenariosAnswer => ({ scenarios: [] }), scenarioChoices),
+  );
+  connection.onRequest(
+    expectationsRequest,
+    by(expectationsRequest, (): ExpectationsAnswer => ({ expectations: [] }), expectations),
+  );
   connection.onRequest(newPlanRequest, by(newPlanRequest, nothing, newPlan));
   connection.onRequest<SimulateAnswer | null, void>(
     simulateRequest,

@@ -1,14 +1,14 @@
-import type { SimulateResult } from '#core/report/results';
-import { runName } from '../protocol/run-name';
-import type { PlayedAnswer } from './work/failure';
 import type { CancellationToken } from 'vscode-languageserver';
 import { message, render } from '#core/messages/message';
+import type { SimulateResult } from '#core/report/results';
 import type { OutcomeLine, Run, SimulateAnswer, SimulateParams } from '../protocol/requests';
+import { runName } from '../protocol/run-name';
 import type { OpenDocument } from './document';
 import { withProgress } from './progress';
 import { filesOf, makeReport, type Waiting } from './report';
 import { languageOf, type Session } from './session';
 import { progressTexts, texts } from './texts';
+import type { PlayedAnswer } from './work/failure';
 import type { ReportMade } from './work/report';
 
 const nothing: SimulateAnswer = { sentence: '', ok: false, lines: [], html: '', title: '' };
@@ -26,7 +26,10 @@ export async function simulateFailure(
   if (scenario === undefined && session.documents.get(uri) === undefined) return null;
   // A file that is not open has a language too.
   if (session.documents.get(uri) === undefined) await session.settings.learn(uri);
-  const said = fail === undefined ? message(progressTexts.run, { name: runName(params) }) : message(progressTexts.failure, { fail });
+  const said =
+    fail === undefined
+      ? message(progressTexts.run, { name: runName(params) })
+      : message(progressTexts.failure, { fail });
   const title = render(said, languageOf(session, uri));
   const answer = await withProgress(session, { title, params, token }, (...waiting) =>
     onDocument(session, uri, params, (document) => playAndReport(session, document, params, waiting)),
@@ -35,7 +38,10 @@ export async function simulateFailure(
 }
 
 function notFound(session: Session, uri: string, run: Run): SimulateAnswer {
-  return { ...nothing, problem: render(message(texts.notFound, { name: runName(run) }), languageOf(session, uri)) };
+  return {
+    ...nothing,
+    problem: render(message(texts.notFound, { name: runName(run) }), languageOf(session, uri)),
+  };
 }
 
 /** A scenario is read as a document of its own, since it says what belongs to it. */
@@ -64,7 +70,16 @@ async function playAndReport(
     const purpose = withoutReport ? 'verdict' : 'report';
     const onPlayed = (done: number) => onShare(from + share * done);
     if (token.isCancellationRequested) return null;
-    return (await session.longWork.do({ work: 'failure', asked, document: on, purpose, token, onShare: onPlayed })) ?? null;
+    return (
+      (await session.longWork.do({
+        work: 'failure',
+        asked,
+        document: on,
+        purpose,
+        token,
+        onShare: onPlayed,
+      })) ?? null
+    );
   };
   const answer = await play(document, run, 0);
   if (answer === null) return null;
@@ -75,7 +90,13 @@ async function playAndReport(
   if (other === null) return null;
   if (other === undefined && compared !== undefined) return notFound(session, uri, compared);
   if (other !== undefined && 'problem' in other) return { ...nothing, problem: other.problem };
-  const runs = { played: answer.played, playedIn: answer.cluster, shown, language, ...(other && { compared: other.played }) };
+  const runs = {
+    played: answer.played,
+    playedIn: answer.cluster,
+    shown,
+    language,
+    ...(other && { compared: other.played }),
+  };
   const onMade = (share: number) => onShare(playShare + (1 - playShare) * share);
   let made: ReportMade | undefined;
   let revision: number;
@@ -100,5 +121,10 @@ async function playAndReport(
 function verdictOf({ documents }: Session, played: string): Partial<SimulateAnswer> {
   const { verdict, expect, path }: SimulateResult = JSON.parse(played);
   const topology = documents.uriAt(path);
-  return { sentence: verdict.sentence, ok: verdict.ok, expect, ...(topology === undefined ? {} : { topology }) };
+  return {
+    sentence: verdict.sentence,
+    ok: verdict.ok,
+    expect,
+    ...(topology === undefined ? {} : { topology }),
+  };
 }

@@ -48,7 +48,10 @@ Until then, rules that need the whole cluster are skipped.',
   playScenario: { en: 'Play scenario', 'zh-cn': '模拟此场景' },
   whichScenario: { en: 'Which scenario?', 'zh-cn': '模拟哪个场景？' },
   notFound: { en: '{name} was not found.', 'zh-cn': '未找到 {name}。' },
-  unknownHow: { en: '“{how}” is no kind of failure. Use one of {known}.', 'zh-cn': '“{how}”不是有效的故障类型。可选值：{known}。' },
+  unknownHow: {
+    en: '“{how}” is no kind of failure. Use one of {known}.',
+    'zh-cn': '“{how}”不是有效的故障类型。可选值：{known}。',
+  },
   newTopology: {
     en: 'New Topology… (a few questions, then a cluster that is ready to deploy)',
     'zh-cn': '新建拓扑…（回答几个问题，即可得到可部署的集群）',

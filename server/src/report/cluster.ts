@@ -1,4 +1,3 @@
-import { comparisonSection } from './comparison';
 import { type Language, message, render } from '#core/messages/message';
 import { levelSummary, type WorstFailure, worstSingle } from '#core/report/level-summary';
 import { percent } from '#core/report/percent';
@@ -8,6 +7,7 @@ import { failureState, failureStates } from '#core/report/state';
 import type { TopologyInstance, TopologyNode } from '#core/report/topology';
 import { capacitySection } from './capacity';
 import { Choices } from './choice';
+import { comparisonSection } from './comparison';
 import { addressOf, boxTitle, type Drawing, draw } from './drawing';
 import { classesSection, cutsSection, levelSection, stateLegend } from './failures';
 import { findingList, type Links, placeLink } from './findings';
@@ -35,8 +35,8 @@ ${survive === undefined ? undefined : html`<p class="verdict ${worstSingle(survi
 <div class="split"><figure class="drawing" data-sentences="${JSON.stringify(choices.sentences)}">${drawing.svg}${choices.sentences.length === 0 ? undefined : livePanel(cluster.id, language)}<figcaption id="${id}-drawing">${words.drawing[language]}</figcaption>${roleLegend(drawing.boxes)}${topologyTable(drawing.boxes, language, links)}</figure>
 ${body}</div>
 ${cluster.size === undefined ? undefined : capacitySection(cluster.size, id, language)}
-${cluster.file && html`<h3>${words.findings[language]}</h3>
-${findingList(cluster.file, language, links)}`}
+<h3>${words.findings[language]}${cluster.file.path === cluster.path ? '' : ` · ${cluster.file.path}`}</h3>
+${findingList(cluster.file, language, links)}
 ${assumptions(survive, language)}
 </section>`;
 }

@@ -23,7 +23,11 @@ const words = {
 } satisfies Record<string, Template>;
 
 /** The figures of the cluster's first run beside those of the one that it is compared with; nothing without both. */
-export function comparisonSection({ simulations: [first] = [], compared }: ClusterReport, id: string, language: Language): Markup | undefined {
+export function comparisonSection(
+  { simulations: [first] = [], compared }: ClusterReport,
+  id: string,
+  language: Language,
+): Markup | undefined {
   if (first === undefined || compared === undefined) return undefined;
   const [left, right] = [figuresOf(first, language), figuresOf(compared, language)];
   const rows = [...new Set([...left.keys(), ...right.keys()])].map(
@@ -42,21 +46,30 @@ function nameOf({ scenario, failure, events: [first] }: SimulateResult): string 
 
 function figuresOf(result: SimulateResult, language: Language): Map<string, string> {
   const { client, unavailable, curve, repair, expect } = result;
-  const peak = (shares: readonly number[]) => percent(shares.reduce((most, share) => Math.max(most, share), 0), language);
+  const peak = (shares: readonly number[]) =>
+    percent(
+      shares.reduce((most, share) => Math.max(most, share), 0),
+      language,
+    );
   const figures = new Map<string, string>();
   const add = (word: keyof typeof words, value: string) => figures.set(words[word][language], value);
   add('verdict', playVerdict(result, language));
-  add('longest', client.longestMs === null ? words.forGood[language] : printDuration(client.longestMs, language));
+  add(
+    'longest',
+    client.longestMs === null ? words.forGood[language] : printDuration(client.longestMs, language),
+  );
   add('errors', peak(client.errors.map(({ share }) => share)));
   add('unavailable', peak(unavailable.map(({ share }) => share)));
   add('missing', percent(curve.at(-1)?.underReplicated ?? 0, language));
   // Where the amount of data is assumed, figures would pretend to know it.
   if (result.lowSpaceRatio !== undefined) {
     add('fullest', peak(curve.flatMap(({ usedShare }) => usedShare)));
-    if (repair !== null && repair.bytes > 0) add('repair', `${printBytes(repair.bytes)} · ${timeTaken(repair, language)}`);
+    if (repair !== null && repair.bytes > 0)
+      add('repair', `${printBytes(repair.bytes)} · ${timeTaken(repair, language)}`);
   }
   for (const one of result.operations) figures.set(`${one.what} ${one.subject}`, timeTaken(one, language));
-  for (const one of result.load) figures.set(loadName(one, language), `${percent(one.before, language)} → ${percent(one.peak, language)}`);
+  for (const one of result.load)
+    figures.set(loadName(one, language), `${percent(one.before, language)} → ${percent(one.peak, language)}`);
   if (expect.length > 0) add('expect', `${expect.filter(({ ok }) => ok).length} / ${expect.length}`);
   return figures;
 }

@@ -1,10 +1,10 @@
-import { type Condition, idsIn } from '#core/report/absences';
-import type { Box } from './layout';
 import { type Language, message, render, type Template } from '#core/messages/message';
+import { type Condition, idsIn } from '#core/report/absences';
 import { printDuration } from '#core/report/amounts';
 import { percent } from '#core/report/percent';
 import type { CurvePoint, RepairResult, SimulateResult } from '#core/report/results';
 import type { Drawing } from './drawing';
+import type { Box } from './layout';
 
 /** One step of the slider: an event, or a look at the disks while PD moves copies. */
 export interface Moment {
@@ -54,10 +54,14 @@ export function momentsOf(result: SimulateResult, drawing: Drawing, language: La
     const isFilling = (index: number) => !isLow(index) && (shares[index] ?? 0) > lowSpaceRatio - nearlyLow;
     const waiting = result.unavailable.findLast((each) => each.tMs <= tMs)?.share ?? 0;
     const errors = result.client.errors.findLast((each) => each.tMs <= tMs)?.share ?? 0;
-    const chipsIn = (condition: Condition) => [...idsIn(absences, condition, tMs)].flatMap(drawing.idsOfInstance);
+    const chipsIn = (condition: Condition) =>
+      [...idsIn(absences, condition, tMs)].flatMap(drawing.idsOfInstance);
     const [failed, outside] = [chipsIn('failed'), chipsIn('outside')];
     const [down, away] = [new Set(failed), new Set(outside)];
-    const whole = domains.filter(({ members }) => members.some((id) => down.has(id)) && members.every((id) => down.has(id) || away.has(id)));
+    const whole = domains.filter(
+      ({ members }) =>
+        members.some((id) => down.has(id)) && members.every((id) => down.has(id) || away.has(id)),
+    );
     return {
       tMs,
       time: printDuration(tMs, language),
@@ -78,7 +82,10 @@ export function momentsOf(result: SimulateResult, drawing: Drawing, language: La
   };
   const moments = events.map(({ tMs, subject, what }, index) => at(tMs, `${subject} ${what}`, index));
   const rebuilding = repair === null ? [] : looksDuring(result, [repair]);
-  const moving = looksDuring(result, operations.filter(({ bytes }) => bytes > 0)).filter((tMs) => !rebuilding.includes(tMs));
+  const moving = looksDuring(
+    result,
+    operations.filter(({ bytes }) => bytes > 0),
+  ).filter((tMs) => !rebuilding.includes(tMs));
   const restarts = absences.filter(({ why }) => why === 'restart');
   return [
     ...moments,
@@ -91,7 +98,9 @@ export function momentsOf(result: SimulateResult, drawing: Drawing, language: La
 /** The boxes of the domains that fail at some time. A domain may be named by the end of its path. */
 function namedBoxes({ failure }: SimulateResult, { boxes }: Drawing): Box[] {
   const names = failure.split(',').map((name) => `/${name.trim().toLowerCase()}`);
-  return boxes.filter(({ node }) => node.domains.some((domain) => names.some((name) => `/${domain.toLowerCase()}`.endsWith(name))));
+  return boxes.filter(({ node }) =>
+    node.domains.some((domain) => names.some((name) => `/${domain.toLowerCase()}`.endsWith(name))),
+  );
 }
 
 /** The ids of their chips. */
@@ -105,12 +114,21 @@ function pointAt(curve: readonly CurvePoint[], tMs: number): CurvePoint | undefi
 }
 
 /** Times at which copies are under way, spread evenly over the samples. */
-function looksDuring({ curve }: SimulateResult, spans: readonly Pick<RepairResult, 'startsMs' | 'endsMs'>[]): number[] {
+function looksDuring(
+  { curve }: SimulateResult,
+  spans: readonly Pick<RepairResult, 'startsMs' | 'endsMs'>[],
+): number[] {
   // Between two repairs, and where one is stuck, no disk changes.
-  const changes = curve.filter(({ usedShare }, at) => usedShare.some((share, store) => share > (curve[at - 1]?.usedShare[store] ?? share)));
+  const changes = curve.filter(({ usedShare }, at) =>
+    usedShare.some((share, store) => share > (curve[at - 1]?.usedShare[store] ?? share)),
+  );
   const during = changes
     .map(({ tMs }) => tMs)
-    .filter((tMs) => spans.some(({ startsMs, endsMs }) => startsMs !== null && tMs > startsMs && (endsMs === null || tMs < endsMs)));
+    .filter((tMs) =>
+      spans.some(
+        ({ startsMs, endsMs }) => startsMs !== null && tMs > startsMs && (endsMs === null || tMs < endsMs),
+      ),
+    );
   const step = Math.max(1, Math.ceil(during.length / looksMost));
   return during.filter((_, index) => index % step === step - 1);
 }

@@ -27,19 +27,37 @@ const words = {
 } satisfies Record<string, Template>;
 
 /** Leads to a line of the scenario file, from 0; nothing where no file was played. */
-export function lineLink({ scenario }: SimulateResult, line: number | undefined, language: Language, links: Links): Markup | undefined {
+export function lineLink(
+  { scenario }: SimulateResult,
+  line: number | undefined,
+  language: Language,
+  links: Links,
+): Markup | undefined {
   if (scenario === undefined || line === undefined) return undefined;
   const start = { line, character: 0 };
-  return placeLink(scenario, { start, end: start }, links, render(message(words.line, { line: line + 1 }), language));
+  return placeLink(
+    scenario,
+    { start, end: start },
+    links,
+    render(message(words.line, { line: line + 1 }), language),
+  );
 }
 
 /** What the scenario expects and the plan wants, each with what came of it. */
-export function expectationTable(result: SimulateResult, language: Language, links: Links): Markup | undefined {
+export function expectationTable(
+  result: SimulateResult,
+  language: Language,
+  links: Links,
+): Markup | undefined {
   const row = (text: string, got: string, ok: boolean, where: Markup | string | undefined) =>
     html`<tr><th scope="row"><span class="${ok ? 'good' : 'bad'}">${ok ? '✓' : '✕'}</span> <code>${text}</code></th><td class="${ok ? '' : 'bad'}">${got}</td><td>${where}</td></tr>`;
   const rows = [
-    ...result.expect.map(({ text, got, ok, line }) => row(text, got, ok, lineLink(result, line, language, links))),
-    ...result.verdict.objectives.map(({ name, wanted, got, ok }) => row(`objectives.${name}: ${wanted}`, got, ok, words.plan[language])),
+    ...result.expect.map(({ text, got, ok, line }) =>
+      row(text, got, ok, lineLink(result, line, language, links)),
+    ),
+    ...result.verdict.objectives.map(({ name, wanted, got, ok }) =>
+      row(`objectives.${name}: ${wanted}`, got, ok, words.plan[language]),
+    ),
   ];
   return table(['expectation', 'got', 'where'], rows, language);
 }
@@ -47,14 +65,22 @@ export function expectationTable(result: SimulateResult, language: Language, lin
 export function operationTable({ operations }: SimulateResult, language: Language): Markup | undefined {
   const rows = operations.map((operation) => {
     const { what, subject, bytes, leaders, endsMs, bottleneck, blockedBy } = operation;
-    const moved = bytes > 0 ? printBytes(bytes) : leaders > 0 ? render(message(words.leaders, { count: Math.round(leaders) }), language) : '';
+    const moved =
+      bytes > 0
+        ? printBytes(bytes)
+        : leaders > 0
+          ? render(message(words.leaders, { count: Math.round(leaders) }), language)
+          : '';
     return html`<tr><th scope="row"><code>${what} ${subject}</code></th><td class="${endsMs === null ? 'bad' : ''}">${timeTaken(operation, language)}</td><td>${moved}</td><td>${blockedBy ?? bottleneck ?? ''}</td></tr>`;
   });
   return table(['operation', 'takes', 'moves', 'limit'], rows, language);
 }
 
 /** How long an operation takes, or that it does not start or end. */
-export function timeTaken({ startsMs, endsMs }: Pick<OperationResult, 'startsMs' | 'endsMs'>, language: Language): string {
+export function timeTaken(
+  { startsMs, endsMs }: Pick<OperationResult, 'startsMs' | 'endsMs'>,
+  language: Language,
+): string {
   if (startsMs === null) return words.refused[language];
   return endsMs === null ? words.open[language] : printDuration(endsMs - startsMs, language);
 }
@@ -72,7 +98,11 @@ export function loadName({ scope, resource }: LoadResult, language: Language): s
   return `${scopeName(scope)} ${resourceNames[resource][language]}`;
 }
 
-function table(heads: readonly (keyof typeof words)[], rows: readonly Markup[], language: Language): Markup | undefined {
+function table(
+  heads: readonly (keyof typeof words)[],
+  rows: readonly Markup[],
+  language: Language,
+): Markup | undefined {
   if (rows.length === 0) return undefined;
   return html`<table class="played"><thead><tr>${heads.map((head) => html`<th scope="col">${words[head][language]}</th>`)}</tr></thead><tbody>${rows}</tbody></table>`;
 }

@@ -1,18 +1,18 @@
-import { playVerdict } from '#core/report/play-verdict';
-import type { Links } from './findings';
-import { expectationTable, lineLink, loadTable, operationTable } from './play-tables';
 import { type Language, message, render, type Template } from '#core/messages/message';
 import { printBytes, printDuration } from '#core/report/amounts';
 import { percent } from '#core/report/percent';
+import { playVerdict } from '#core/report/play-verdict';
 import type { ClusterReport } from '#core/report/report';
 import type { CurvePoint, SimulatedStore, SimulateResult } from '#core/report/results';
 import type { FailureState } from '#core/report/state';
 import { lineChart } from './chart';
 import { draw } from './drawing';
 import { moreRows } from './failures';
+import type { Links } from './findings';
 import { layOut } from './layout';
 import { html, type Markup } from './markup';
 import { type Moment, momentsOf } from './moments';
+import { expectationTable, lineLink, loadTable, operationTable } from './play-tables';
 
 const words = {
   title: { en: 'Failure of {failure}', 'zh-cn': '{failure} 的故障' },
@@ -48,7 +48,8 @@ const words = {
   pause: { en: 'Pause', 'zh-cn': '暂停' },
   drawing: {
     en: 'The cluster at that time. Crossed out: failed. Dotted: impaired or leaving. Hollow: not in the cluster. Yellow: disk nearly full. Red: low space.',
-    'zh-cn': '该时刻的集群。划去：已故障；点线：异常或下线中；空心：不在集群中；黄色：磁盘即将写满；红色：空间不足。',
+    'zh-cn':
+      '该时刻的集群。划去：已故障；点线：异常或下线中；空心：不在集群中；黄色：磁盘即将写满；红色：空间不足。',
   },
   asTable: { en: 'The curve as a table', 'zh-cn': '以表格显示曲线' },
   assumptions: { en: 'Assumptions', 'zh-cn': '前提假设' },
@@ -80,7 +81,12 @@ export function simulationSection(
   const { verdict, scenario, failure, events } = result;
   const isFailure = scenario === undefined && failure !== '';
   const name = scenario?.split('/').at(-1);
-  const title = name !== undefined ? say(words.scenario, { name }) : isFailure ? say(words.title, { failure }) : events[0]?.subject;
+  const title =
+    name !== undefined
+      ? say(words.scenario, { name })
+      : isFailure
+        ? say(words.title, { failure })
+        : events[0]?.subject;
   return html`<section class="simulation" id="${id}" aria-labelledby="${id}-title" data-failure="${result.failure}" data-cluster="${clusterId}" data-moments="${JSON.stringify(moments)}">
 <header><h3 id="${id}-title">${title}</h3>${askButton('another', language)}${askButton('compare', language)}${askButton('clear', language)}</header>
 <p class="verdict ${toneOf(result)}"><b>${playVerdict(result, language)}</b> ${verdict.sentence}</p>
@@ -103,13 +109,20 @@ export function askButton(ask: 'another' | 'scenarios' | 'compare' | 'clear', la
 }
 
 /** Below the slider, a cell for each of its steps; those at which an event of the file begins lead to its line. */
-function marks(result: SimulateResult, moments: readonly Moment[], language: Language, links: Links): Markup | undefined {
+function marks(
+  result: SimulateResult,
+  moments: readonly Moment[],
+  language: Language,
+  links: Links,
+): Markup | undefined {
   if (result.scenario === undefined) return undefined;
   const lines = moments.map(({ event = -1 }) => result.events[event]?.line);
   const cells = moments.map(({ time, text }, at) =>
     lines[at] !== undefined && lines.indexOf(lines[at]) === at
       ? html`<span title="${time} ${text}">${lineLink(result, lines[at], language, links)}</span>`
-      : at < moments.length - 1 ? html`<span></span>` : undefined,
+      : at < moments.length - 1
+        ? html`<span></span>`
+        : undefined,
   );
   return html`<div class="marks">${cells}</div>`;
 }
@@ -121,7 +134,12 @@ function toneOf({ verdict, curve }: SimulateResult): FailureState {
 }
 
 /** The timeline; each event leads the slider to it. */
-function eventList(result: SimulateResult, moments: readonly Moment[], language: Language, links: Links): Markup {
+function eventList(
+  result: SimulateResult,
+  moments: readonly Moment[],
+  language: Language,
+  links: Links,
+): Markup {
   const items = result.events.map(({ tMs, what, subject, line }, index) => {
     const moment = moments.findIndex(({ event }) => event === index);
     return html`<li><button type="button" data-moment="${moment}"><span class="n">${printDuration(tMs, language)}</span> <span><b>${subject}</b> ${what}</span></button>${lineLink(result, line, language, links)}</li>`;
@@ -138,7 +156,12 @@ function nextSteps({ verdict: { next } }: SimulateResult, language: Language): M
   return html`<h4>${words.next[language]}</h4><ol class="steps">${steps}</ol>`;
 }
 
-function shareChart(shares: SimulateResult['unavailable'], name: 'service' | 'errors', id: string, language: Language): Markup | undefined {
+function shareChart(
+  shares: SimulateResult['unavailable'],
+  name: 'service' | 'errors',
+  id: string,
+  language: Language,
+): Markup | undefined {
   if (shares.every(({ share }) => share === 0)) return undefined;
   const points = shares.map(({ tMs, share }) => ({ x: tMs, y: share }));
   const last = points.at(-1)?.x ?? 0;
@@ -151,10 +174,7 @@ function shareChart(shares: SimulateResult['unavailable'], name: 'service' | 'er
     xLabel: (x) => printDuration(x, language),
     yLabel: (y) => percent(y, language),
   });
-  const rows = thin(shares).map(({ tMs, share }) => [
-    printDuration(tMs, language),
-    percent(share, language),
-  ]);
+  const rows = thin(shares).map(({ tMs, share }) => [printDuration(tMs, language), percent(share, language)]);
   return html`<figure class="curve">${chart}${table([words.time[language], words[name === 'errors' ? 'requests' : 'share'][language]], rows, language)}</figure>`;
 }
 
@@ -167,7 +187,9 @@ function fillChart(
   const first = curve[0]?.tMs ?? 0;
   // How full disks are is assumed: a curve would pretend to know it.
   if (lowSpaceRatio === undefined) return undefined;
-  const grown = [...stores.keys()].filter((index) => ['Up', 'Offline', 'Tombstone'].includes(stores[index]?.after.state ?? ''));
+  const grown = [...stores.keys()].filter((index) =>
+    ['Up', 'Offline', 'Tombstone'].includes(stores[index]?.after.state ?? ''),
+  );
   if (grown.every((index) => isFlat(curve.map(({ usedShare }) => usedShare[index] ?? 0)))) return undefined;
   const series = apart(grown, (index) => curve.at(-1)?.usedShare[index] ?? 0).map((index) => ({
     name: stores[index]?.address ?? '',

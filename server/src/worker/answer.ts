@@ -31,7 +31,10 @@ function run({ command, files, options }: WorkerRequest): Outcome {
     }
     case 'simulate': {
       const { fail = '', seed = 1, scenario } = options;
-      const answered = scenario === undefined ? simulate(files, { ...options, fail, seed, language }) : simulateScenario(files, { ...options, scenario, language });
+      const answered =
+        scenario === undefined
+          ? simulate(files, { ...options, fail, seed, language })
+          : simulateScenario(files, { ...options, scenario, language });
       return answered.ok ? answered : { problem: render(answered.problem, language) };
     }
   }

@@ -1,6 +1,6 @@
-import { failureWords } from '#core/script/failure';
 import type { InputFile } from '#core/analysis/files';
 import type { Language } from '#core/messages/message';
+import { failureWords } from '#core/script/failure';
 
 /** What the commands can be told, beside the files; the same as the command line's flags. */
 export interface WorkerOptions {
@@ -74,7 +74,8 @@ function readOptions(options: unknown): WorkerOptions | { readonly refused: stri
   const wrong = given.find(([name, , accepts]) => !accepts(options[name]));
   if (wrong !== undefined) return { refused: `options.${wrong[0]}: ${wrong[1]} is expected` };
   const odd = ['fail', 'how', 'healsMs'].find((name) => options[name] !== undefined);
-  if (options.scenario !== undefined && odd !== undefined) return { refused: `options.${odd}: not with a scenario` };
+  if (options.scenario !== undefined && odd !== undefined)
+    return { refused: `options.${odd}: not with a scenario` };
   return Object.fromEntries(given.map(([name]) => [name, options[name]]));
 }
 

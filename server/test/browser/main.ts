@@ -6,6 +6,7 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
+import { isScenarioName } from '#core/analysis/neighbours';
 import type { Language } from '#core/messages/message';
 import { launchChromium } from '../../../tools/ci/chromium';
 import { Tally } from '../../../tools/ci/tally';
@@ -13,6 +14,7 @@ import { type WorkerAnswer, type WorkerRequest, workerCommands } from '../../src
 import { playground } from './playground';
 import { reports } from './reports';
 import { commandLine, failureOf, filesIn, samples, withoutTime } from './samples';
+import { scenarioReports } from './scenario-reports';
 import { serveBundles } from './site';
 
 /** Puts the questions to one worker and collects its answers in the order in which they came. */
@@ -126,6 +128,19 @@ async function main(): Promise<void> {
         );
       }
     }
+    await tally.step('scenarios: the bytes of the command line', async () => {
+      const files = filesIn('samples/scenarios');
+      const paths = files.map(({ path }) => path).filter(isScenarioName);
+      const answers = await ask(
+        page,
+        paths.map((scenario, id) => ({ id, command: 'simulate', files, options: { scenario } })),
+      );
+      assert.deepEqual(
+        answers,
+        paths.map((path, id) => ({ id, json: commandLine('simulate', path, 'en') })),
+      );
+    });
+    await scenarioReports(browser, tally);
     await tally.step('what is no question is refused, and the worker lives on', async () => {
       const [refused, answered] = await ask(page, [
         { id: 1, command: 'rm', files: [] },

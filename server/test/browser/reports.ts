@@ -62,7 +62,7 @@ function pageOf(
   const data = report(analyse(files, { language }), { title: 'Regionwise', madeBy: { version: '0.0.0' } });
   const answer = fail === undefined ? undefined : simulate(files, { fail, seed: 1, language });
   const clusters = data.clusters.map((cluster) =>
-    answer?.ok === true && cluster.name === answer.result.cluster
+    answer?.ok === true && cluster.name === answer.result.cluster && cluster.path === answer.result.path
       ? { ...cluster, simulations: [answer.result] }
       : cluster,
   );

@@ -15,6 +15,7 @@ const commands = [
   'regionwise.showReport',
   'regionwise.explainRule',
   'regionwise.simulateFailure',
+  'regionwise.playScenario',
   'regionwise.createPlan',
   'regionwise.newTopology',
 ];
@@ -94,6 +95,21 @@ describe('language server: its commands', () => {
     const page = readFileSync(fileURLToPath(shown[0]?.uri ?? ''), 'utf8');
     assert.ok(page.includes(`<a href="${uri}"`) && !page.includes('{{nonce}}'));
     assert.deepEqual(told, []);
+  });
+
+  it('play a scenario from its lens, and a usual one from that of the topology', async () => {
+    await start(true);
+    const topology = client.openAt('file:///c/topology.yaml', healthy);
+    const scenario = client.openAt(
+      'file:///c/a.scenario.yaml',
+      'topology: topology.yaml\nevents: [{ at: 0 s, fail: zone=z2 }]',
+    );
+    const [lens] = await client.ask<CodeLens[]>('textDocument/codeLens', scenario);
+    await client.request('workspace/executeCommand', { ...lens?.command });
+    answers = ['Rolling restart'];
+    await run('playScenario', topology);
+    assert.match(told.join('\n'), /zone=z2.*\nThe rolling restart/);
+    assert.equal(shown.length, 2);
   });
 
   it('say where a page is that the client cannot open', async () => {

@@ -33,6 +33,7 @@ describe('language server: sizing', () => {
     assert.deepEqual(await lenses(uri), [
       'tikv_servers: ?',
       'tikv_servers: Simulate…',
+      'tikv_servers: Scenarios…',
       'pd_servers: 1,863 Regions · 12,000 timestamps/s, 1.12 % of a leader',
       'tidb_servers: needs 3 TiDB',
       'tikv_servers: needs 3 TiKV · 694 GB usable',
@@ -57,6 +58,7 @@ describe('language server: sizing', () => {
     assert.deepEqual(await lenses(client.open(healthy)), [
       'tikv_servers: ?',
       'tikv_servers: Simulate…',
+      'tikv_servers: Scenarios…',
       'tikv_servers: Create plan…',
     ]);
   });

@@ -57,7 +57,7 @@ describe('language server: survival', () => {
     const all = await client.ask<CodeLens[]>('textDocument/codeLens', uri);
     assert.deepEqual(
       all.flatMap(({ command }) => command?.title ?? []),
-      ['Simulate…'],
+      ['Simulate…', 'Scenarios…'],
     );
     const position = client.position(uri, 'tikv_servers');
     const hover = await client.ask<Hover>('textDocument/hover', uri, { position });

@@ -1,10 +1,12 @@
 import type { LSPClient } from '@codemirror/lsp-client';
 import type { PageMessage } from '../../../extension/webview/messages';
 import {
-  type ScenariosAnswer, scenariosRequest, type Shown,
   type ReportAnswer,
   reportRequest,
+  type ScenariosAnswer,
+  type Shown,
   type SimulateAnswer,
+  scenariosRequest,
   simulateRequest,
 } from '../../../server/src/protocol/requests';
 import type { Editors } from './editors';
@@ -82,7 +84,9 @@ export class Answers {
     if (!answer?.html) return;
     this.files = answer.files ?? {};
     this.frame.show(answer.html, asked.uri);
-    const choices = await client.request<object, ScenariosAnswer | null>(scenariosRequest, { uri: asked.uri });
+    const choices = await client.request<object, ScenariosAnswer | null>(scenariosRequest, {
+      uri: asked.uri,
+    });
     if (this.asked === asked) this.menu.offer(choices?.scenarios ?? [], played);
   }
 

@@ -7,7 +7,11 @@ import { playAndShow } from './simulate-failure';
 import { topologyOf } from './topology';
 
 /** `regionwise.playScenario [uri]`: plays a scenario file, or one that the reader chooses for a topology. */
-export async function playScenario(session: Session, [uri]: readonly unknown[], token: CancellationToken): Promise<void> {
+export async function playScenario(
+  session: Session,
+  [uri]: readonly unknown[],
+  token: CancellationToken,
+): Promise<void> {
   const named = typeof uri === 'string' ? session.documents.get(uri) : undefined;
   const isScenario = named !== undefined && session.documents.read(named).kind === 'scenario';
   const document = isScenario ? named : await topologyOf(session, uri);
@@ -18,7 +22,11 @@ export async function playScenario(session: Session, [uri]: readonly unknown[], 
   if (picked !== undefined) await playAndShow(session, document, picked.run, token);
 }
 
-async function pick<T extends { readonly label: string; readonly detail: string }>(session: Session, question: string, choices: readonly T[]): Promise<T | undefined> {
+async function pick<T extends { readonly label: string; readonly detail: string }>(
+  session: Session,
+  question: string,
+  choices: readonly T[],
+): Promise<T | undefined> {
   const titles = choices.map(({ label, detail }) => (detail === '' ? label : `${label} · ${detail}`));
   const title = await choose(session, question, titles);
   return choices.find((_, at) => titles[at] === title);

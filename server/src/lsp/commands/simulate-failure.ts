@@ -26,7 +26,12 @@ export async function simulateFailure(
 }
 
 /** Plays a run, tells its verdict and shows its report. */
-export async function playAndShow(session: Session, document: OpenDocument, run: Run, token: CancellationToken): Promise<void> {
+export async function playAndShow(
+  session: Session,
+  document: OpenDocument,
+  run: Run,
+  token: CancellationToken,
+): Promise<void> {
   const answer = await play(session, { uri: document.uri, ...run }, token);
   if (answer === null) return;
   if (answer.problem !== undefined) {

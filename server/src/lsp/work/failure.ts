@@ -1,20 +1,20 @@
+import type { Analysis } from '#core/analysis/analyse';
 import { answerOn } from '#core/analysis/answer';
 import { playable } from '#core/analysis/scenarios';
-import type { Description } from '#core/description/describe';
-import { failureScript, failureWords, type Resolved } from '#core/script/failure';
-import { operationScript } from '#core/script/operation';
-import type { Script } from '#core/script/script';
-import type { Run } from '../../protocol/requests';
-import { texts } from '../texts';
-import type { Analysis } from '#core/analysis/analyse';
 import { withObjectives } from '#core/analysis/simulate';
 import { unfilled } from '#core/analysis/unfilled';
 import type { Cluster } from '#core/cluster/cluster';
 import { clusterId } from '#core/cluster/cluster-id';
+import type { Description } from '#core/description/describe';
 import { describeCluster } from '#core/description/describe';
 import { type Language, message, render } from '#core/messages/message';
 import { toJson } from '#core/report/json';
+import { failureScript, failureWords, type Resolved } from '#core/script/failure';
+import { operationScript } from '#core/script/operation';
+import type { Script } from '#core/script/script';
 import { type Simulated, simulatingScript } from '#core/simulation/simulate';
+import type { Run } from '../../protocol/requests';
+import { texts } from '../texts';
 import type { Asked } from './asked';
 import { basisOf } from './basis';
 import { Lately } from './lately';
@@ -27,7 +27,9 @@ export interface FailureAsked extends Asked, Run {}
 export type FailureAnswer = { readonly played: string } | { readonly problem: string };
 
 /** With the id of the cluster in which it was played. */
-export type PlayedAnswer = { readonly played: string; readonly cluster: string } | { readonly problem: string };
+export type PlayedAnswer =
+  | { readonly played: string; readonly cluster: string }
+  | { readonly problem: string };
 
 const answers = new Lately<FailureAnswer>(4);
 
@@ -49,7 +51,10 @@ export function* failure(
     const plan = analysis.plans.get(cluster);
     const answer = yield* answers.answer(basisOf(cluster, plan, request), function* () {
       const script = scriptOf(describeCluster(cluster, plan), request);
-      return toAnswer(script.ok ? yield* simulatingScript(script.value, withObjectives(request, plan)) : script, language);
+      return toAnswer(
+        script.ok ? yield* simulatingScript(script.value, withObjectives(request, plan)) : script,
+        language,
+      );
     });
     if ('played' in answer) return { ...answer, cluster: clusterId(cluster) };
     refused ??= answer;
@@ -57,28 +62,48 @@ export function* failure(
   return refused;
 }
 
-function* scenario(analysis: Analysis, path: string, language: Language, seed: number | undefined): Generator<unknown, PlayedAnswer> {
+function* scenario(
+  analysis: Analysis,
+  path: string,
+  language: Language,
+  seed: number | undefined,
+): Generator<unknown, PlayedAnswer> {
   const found = playable(analysis, path);
   if (!found.ok) return { problem: render(found.problem, language) };
   const { script, cluster } = found.value;
-  const basis = JSON.stringify([path, language, seed, analysis.files.map((file) => [file.path, file.parsed.text])]);
+  const basis = JSON.stringify([
+    path,
+    language,
+    seed,
+    analysis.files.map((file) => [file.path, file.parsed.text]),
+  ]);
   const answer = yield* answers.answer(basis, function* () {
     const request = withObjectives({ language }, analysis.plans.get(cluster));
     const simulated = yield* simulatingScript({ ...script, seed: seed ?? script.seed }, request);
-    return toAnswer(answerOn(analysis, cluster, language, () => simulated), language);
+    return toAnswer(
+      answerOn(analysis, cluster, language, () => simulated),
+      language,
+    );
   });
   return 'played' in answer ? { ...answer, cluster: clusterId(cluster) } : answer;
 }
 
-function scriptOf(cluster: Description, { operation, fail = '', how: word = 'crash', seed = 1, ...rest }: Run): Resolved<Script> {
-  if (operation === 'restart' || operation === 'scaleIn') return operationScript(cluster, { ...rest, operation, seed });
+function scriptOf(
+  cluster: Description,
+  { operation, fail = '', how: word = 'crash', seed = 1, ...rest }: Run,
+): Resolved<Script> {
+  if (operation === 'restart' || operation === 'scaleIn')
+    return operationScript(cluster, { ...rest, operation, seed });
   const how = failureWords.find((known) => known === word);
-  if (how === undefined) return { ok: false, problem: message(texts.unknownHow, { how: word, known: failureWords.join(', ') }) };
+  if (how === undefined)
+    return { ok: false, problem: message(texts.unknownHow, { how: word, known: failureWords.join(', ') }) };
   return failureScript(cluster, { ...rest, fail, how, seed });
 }
 
 function toAnswer(simulated: Simulated, language: Language): FailureAnswer {
-  return simulated.ok ? { played: toJson(simulated.result) } : { problem: render(simulated.problem, language) };
+  return simulated.ok
+    ? { played: toJson(simulated.result) }
+    : { problem: render(simulated.problem, language) };
 }
 
 function isWanted(cluster: Cluster, wanted: string | undefined): boolean {

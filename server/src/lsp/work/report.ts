@@ -1,9 +1,9 @@
-import { withJoining } from '#core/analysis/joining';
-import { filesOf } from '#core/cluster/described-in';
-import type { Cluster } from '#core/cluster/cluster';
 import type { Analysis } from '#core/analysis/analyse';
+import { withJoining } from '#core/analysis/joining';
 import { reporting } from '#core/analysis/report';
+import type { Cluster } from '#core/cluster/cluster';
 import { clusterId } from '#core/cluster/cluster-id';
+import { filesOf } from '#core/cluster/described-in';
 import type { Language } from '#core/messages/message';
 import type { SimulateResult } from '#core/report/results';
 import { outcomeLines } from '#core/simulation/outcome-lines';
@@ -53,7 +53,9 @@ export function* report(
   if (cluster === undefined) return { title, html: reportPage(data, options) };
   const other: SimulateResult | undefined = compared === undefined ? undefined : JSON.parse(compared);
   const clusters = data.clusters.map((one) =>
-    one.id === playedIn && filesOf(cluster).includes(one.path) ? { ...one, simulations: [result], ...(other && { compared: other }) } : one,
+    one.id === playedIn && filesOf(cluster).includes(one.path)
+      ? { ...one, simulations: [result], ...(other && { compared: other }) }
+      : one,
   );
   const { sentence, ok } = result.verdict;
   return {

@@ -1,0 +1,80 @@
+import { strict as assert } from 'node:assert';
+import { readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Tally } from '../../../tools/ci/tally';
+import type { Editor } from './editor';
+import { marked } from './outcomes';
+import type { Workbench } from './workbench';
+
+const unmet = `topology: scenarios/topology.yaml
+events:
+  - { at: 0 s, fail: host=h1 }
+expect:
+  - { lost: "= 0" }
+  - { rto: "< 1 s" }
+`;
+
+/** Scenarios from the lenses, the report and the Test Explorer. This comes last, since VS Code runs tests only in a trusted folder. */
+export async function scenarios(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+  const { page } = workbench;
+  const heading = (name: string) => workbench.webview().getByRole('heading', { name }).first().waitFor();
+  const row = (label: string) =>
+    page.locator(`.test-explorer .monaco-list-row[aria-label*="${label}"]`).first();
+
+  await tally.step('a topology offers its scenarios, and the report a second run', async () => {
+    await workbench.openFile('scenarios/topology.yaml');
+    await workbench.runCommand('Regionwise: Play Scenario…');
+    await workbench.pick('full-disk.scenario.yaml', () => workbench.screenshot('scenario-choice'));
+    await heading('Scenario full-disk');
+    await marked(workbench, '10.30.1.12', /full disk for 30 min/);
+    await workbench.webview().getByRole('button', { name: 'Compare with…' }).click();
+    await workbench.pick('Power cut…');
+    await workbench.pick('zone=z1');
+    await heading('Two runs side by side');
+    await workbench.screenshot('scenario-compared');
+  });
+
+  await tally.step('the lens of a scenario plays it, and a mark leads to its line', async () => {
+    await workbench.closeAll();
+    await workbench.openFile('scenarios/second-failure.scenario.yaml');
+    await page.locator('.codelens-decoration a', { hasText: 'Play scenario' }).click();
+    await heading('Scenario second-failure');
+    await workbench.webview().locator('.marks').getByRole('button', { name: 'line 5' }).click();
+    await workbench.cursorAt(5);
+  });
+
+  await tally.step('all sample scenarios are green in the Test Explorer', async () => {
+    await workbench.runCommand('Testing: Focus on Test Explorer View');
+    await row('zone-outage').waitFor();
+    await workbench.runCommand('Test: Run All Tests');
+    await page
+      .locator('.monaco-dialog-box')
+      .getByRole('button', { name: /^Trust/ })
+      .click();
+    const names = readdirSync(join(editor.workspace, 'scenarios')).flatMap(
+      (name) => /^(.+)\.scenario\.yaml$/.exec(name)?.[1] ?? [],
+    );
+    assert.ok(names.length >= 10);
+    for (const name of names) await row(`${name} (Passed)`).waitFor();
+    await row('second-failure').locator('.monaco-tl-twistie').click();
+    await row('lost').waitFor();
+    await page.mouse.move(720, 899);
+    await workbench.screenshot('scenarios');
+  });
+
+  await tally.step('an expectation that is not met is marked at its line', async () => {
+    await workbench.closeAll();
+    writeFileSync(join(editor.workspace, 'unmet.scenario.yaml'), unmet);
+    await workbench.openFile('unmet.scenario.yaml');
+    await row('unmet').waitFor();
+    await workbench.runCommand('Test: Run Tests in Current File');
+    await row('unmet (Failed)').waitFor();
+    await page
+      .locator('.editor-group-container')
+      .getByText(/^Got \d/)
+      .first()
+      .waitFor();
+    await workbench.screenshot('scenario-failed');
+    assert.doesNotMatch(editor.log(), /\[error\]/i);
+  });
+}

@@ -1,0 +1,115 @@
+import { strict as assert } from 'node:assert';
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { CancellationTokenSource } from 'vscode-jsonrpc/node';
+import type { ScenariosAnswer, SimulateAnswer, SimulateParams } from '#server/protocol/requests';
+import { LanguageClient } from './language-client';
+
+const scenarioOn = (topology: string, fail: string) => `topology: ${topology}
+events:
+  - { at: 0 s, fail: "${fail}" }
+expect:
+  - { rto: "< 1 s" }
+  - { repair.bytes: ">= 0" }
+`;
+
+describe('language server: scenarios', () => {
+  let client: LanguageClient;
+  let folder: string;
+  let topology: string;
+  const uriOf = (path: string) => pathToFileURL(join(folder, path)).href;
+  const play = (params: Partial<SimulateParams>) =>
+    client.request<SimulateAnswer>('regionwise/simulate', { uri: topology, ...params });
+
+  before(async () => {
+    folder = mkdtempSync(join(tmpdir(), 'regionwise-scenarios-'));
+    cpSync('samples', folder, { recursive: true });
+    client = await LanguageClient.ready();
+    topology = client.openAt(
+      uriOf('scenarios/topology.yaml'),
+      readFileSync('samples/scenarios/topology.yaml', 'utf8'),
+    );
+  });
+
+  after(async () => {
+    assert.deepEqual(client.logged, []);
+    assert.equal(await client.stop(), 0);
+    rmSync(folder, { recursive: true });
+  });
+
+  for (const [named, fail, found] of [
+    ['three-zones/topology.yaml', 'zone=z1', /^$/],
+    ['three-zones/topology.yaml', 'zone=z9', /z9/],
+    ['nowhere.yaml', 'zone=z1', /was not found/],
+  ] as const) {
+    it(`checks ${fail} against ${named}, which is not open`, async () => {
+      const uri = client.openAt(uriOf('open.scenario.yaml'), scenarioOn(named, fail));
+      await client.ask('textDocument/codeLens', uri);
+      assert.match((await client.pull(uri)).items.map(({ message }) => message).join(), found);
+      client.close(uri);
+    });
+  }
+
+  for (const [sample, what] of [
+    ['three-zones', 'a plan'],
+    ['policies', 'rules'],
+    ['full-disk', 'dumps'],
+  ]) {
+    it(`plays a file that is not open as the command line does, with ${what} in another folder`, async () => {
+      const path = join(folder, 'closed.scenario.yaml');
+      const [, host] =
+        /tikv_servers:.*?host: ([\w.-]+)/s.exec(readFileSync(`samples/${sample}/topology.yaml`, 'utf8')) ??
+        [];
+      writeFileSync(path, scenarioOn(`${sample}/topology.yaml`, `machine=${host}`));
+      const { sentence, expect } = await play({
+        scenario: uriOf('closed.scenario.yaml'),
+        withoutReport: true,
+      });
+      const printed = JSON.parse(
+        spawnSync('node', ['dist/cli.cjs', 'simulate', path, '--format', 'json'], { encoding: 'utf8' })
+          .stdout,
+      );
+      assert.deepEqual([sentence, expect], [printed.verdict.sentence, printed.expect]);
+    });
+  }
+
+  it('offers the files that name the topology, then the usual ones', async () => {
+    writeFileSync(join(folder, 'scenarios/a.scenario.yaml'), scenarioOn('other.yaml', 'zone=z1'));
+    const { scenarios } = await client.request<ScenariosAnswer>('regionwise/scenarios', { uri: topology });
+    assert.equal(scenarios[0]?.label, 'add-stores.scenario.yaml');
+    const { lines } = await play({ ...scenarios.at(-1)?.runs[0]?.run });
+    assert.match(lines[0]?.text ?? '', /^✗ scaled in after .+ · Tombstone$/);
+  });
+
+  it('draws the stores that join, and a second run beside the first', async () => {
+    const scenario = uriOf('scenarios/add-stores.scenario.yaml');
+    const answer = await play({ scenario, compared: { fail: 'host=h1', how: 'hang' } });
+    assert.equal(answer.problem ?? answer.topology, topology);
+    assert.equal(answer.lines.filter(({ uri }) => uri === uriOf('scenarios/scale-out.yaml')).length, 3);
+    for (const part of ['>host h12<', '>host=h1 hangs</th>', '>line 4<'])
+      assert.ok(answer.html.includes(part), part);
+  });
+
+  it('says why it plays nothing', async () => {
+    assert.match((await play({ scenario: uriOf('no.scenario.yaml') })).problem ?? '', /was not found/);
+    assert.match((await play({ fail: 'zone=z1', how: 'fire' })).problem ?? '', /no kind of failure/);
+    assert.match((await play({ operation: 'scaleIn', store: 'x:1' })).problem ?? '', /x:1/);
+  });
+
+  it('tells how far it is, and stops when it is cancelled', async () => {
+    const source = new CancellationTokenSource();
+    client.connection.onUnhandledProgress(({ value }) => {
+      if (value.percentage > 0) source.cancel();
+    });
+    const params = {
+      uri: topology,
+      scenario: uriOf('scenarios/second-failure.scenario.yaml'),
+      workDoneToken: 1,
+    };
+    const answer = await client.request('regionwise/simulate', params, source.token).catch(() => null);
+    assert.deepEqual([answer, source.token.isCancellationRequested], [null, true]);
+  });
+});
