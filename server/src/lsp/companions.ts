@@ -22,6 +22,8 @@ export interface Beside {
 export class Companions {
   private readonly known = new Map<string, Beside>();
   private readonly pending = new Map<string, Promise<void>>();
+  /** Files that a document names are kept, even where another document found them in its folder and had no use for them. */
+  private readonly named = new Set<string>();
   private reads = 0;
 
   constructor(
@@ -45,7 +47,12 @@ export class Companions {
 
   /** Reads a file that was not read before. */
   learn(neighbour: Neighbour): void {
-    if (!this.known.has(neighbour.uri) && !this.pending.has(neighbour.uri)) this.read(neighbour);
+    const { uri, named } = neighbour;
+    if (named && !this.named.has(uri)) {
+      this.named.add(uri);
+      if (this.known.get(uri)?.getText() === undefined) this.known.delete(uri);
+    }
+    if (!this.known.has(uri) && !this.pending.has(uri)) this.read(neighbour);
   }
 
   /** What a file says now, without keeping it. */
@@ -66,11 +73,11 @@ export class Companions {
         // Of two reads at once, the later one tells the truth.
         if (this.pending.get(uri) !== reading) return;
         this.pending.delete(uri);
-        const text = found !== undefined && keeps(found) ? found : undefined;
+        const text = found !== undefined && (this.named.has(uri) || keeps(found)) ? found : undefined;
         const before = this.known.get(uri);
         if (before !== undefined && before.getText() === text) return;
         this.known.set(uri, { uri, path, revision: `read ${number}`, getText: () => text });
-        const isNews = before !== undefined || text !== undefined || neighbour.named;
+        const isNews = before !== undefined || text !== undefined || this.named.has(uri);
         if (isNews) this.changed(neighbour);
       });
     this.pending.set(uri, reading);
@@ -78,7 +85,7 @@ export class Companions {
 
   /** Forgets what nobody needs any more. */
   keepOnly(uris: ReadonlySet<string>): void {
-    for (const held of [this.known, this.pending]) {
+    for (const held of [this.known, this.pending, this.named]) {
       for (const uri of held.keys()) if (!uris.has(uri)) held.delete(uri);
     }
   }
