@@ -78,15 +78,9 @@ export class ScenarioTests implements Disposable {
   private itemOf(uri: Uri): TestItem {
     const known = this.controller.items.get(uri.toString());
     if (known !== undefined) return known;
-    const path = workspace.asRelativePath(uri);
-    const slash = path.lastIndexOf('/');
-    const file = this.controller.createTestItem(
-      uri.toString(),
-      path.slice(slash + 1).replace(ending, ''),
-      uri,
-    );
-    file.description = path.slice(0, Math.max(0, slash));
-    file.sortText = path;
+    // The folder is part of the label: a screen reader would say a description instead of the name.
+    const label = workspace.asRelativePath(uri).replace(ending, '');
+    const file = this.controller.createTestItem(uri.toString(), label, uri);
     file.range = new Range(0, 0, 0, 0);
     file.canResolveChildren = true;
     this.controller.items.add(file);

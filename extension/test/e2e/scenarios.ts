@@ -66,6 +66,7 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.closeAll();
     writeFileSync(join(editor.workspace, 'unmet.scenario.yaml'), unmet);
     await workbench.openFile('unmet.scenario.yaml');
+    await workbench.lenses('Play scenario');
     await row('unmet').waitFor();
     await workbench.runCommand('Test: Run Tests in Current File');
     await row('unmet (Failed)').waitFor();

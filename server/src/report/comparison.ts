@@ -63,7 +63,8 @@ function figuresOf(result: SimulateResult, language: Language): Map<string, stri
   add('missing', percent(curve.at(-1)?.underReplicated ?? 0, language));
   // Where the amount of data is assumed, figures would pretend to know it.
   if (result.lowSpaceRatio !== undefined) {
-    add('fullest', peak(curve.flatMap(({ usedShare }) => usedShare)));
+    const isFull = result.absences.some(({ why }) => why === 'fullDisk');
+    add('fullest', peak(isFull ? [1] : curve.flatMap(({ usedShare }) => usedShare)));
     if (repair !== null && repair.bytes > 0)
       add('repair', `${printBytes(repair.bytes)} · ${timeTaken(repair, language)}`);
   }

@@ -48,8 +48,17 @@ export function momentsOf(result: SimulateResult, drawing: Drawing, language: La
   const chips = stores.map(({ address }) => drawing.idsOf(`store=${address}`));
   const domains = namedBoxes(result, drawing).map((box) => ({ id: box.id, members: instancesIn(box) }));
   const at = (tMs: number, text: string, event?: number): Moment => {
-    const point = pointAt(curve, tMs);
-    const shares = point?.usedShare ?? [];
+    // The sample before the end of a repair still lacks its last copies.
+    const point =
+      (tMs === repair?.endsMs ? curve.find((one) => one.tMs >= tMs) : undefined) ?? pointAt(curve, tMs);
+    const full = idsIn(
+      absences.filter(({ why }) => why === 'fullDisk'),
+      'impaired',
+      tMs,
+    );
+    const shares = stores.map(({ address }, index) =>
+      full.has(address) ? 1 : (point?.usedShare[index] ?? 0),
+    );
     const isLow = (index: number) => (shares[index] ?? 0) >= lowSpaceRatio;
     const isFilling = (index: number) => !isLow(index) && (shares[index] ?? 0) > lowSpaceRatio - nearlyLow;
     const waiting = result.unavailable.findLast((each) => each.tMs <= tMs)?.share ?? 0;

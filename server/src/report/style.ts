@@ -147,6 +147,7 @@ figcaption { margin-top: 8px; }
 .played { width: auto; margin: 12px 0 18px; }
 .played th, .played td { padding-right: 20px; }
 .played td:not(:last-child) { white-space: nowrap; }
+.comparison { scroll-margin-top: 18px; }
 .comparison table { table-layout: fixed; max-width: 110ch; overflow-wrap: anywhere; }
 .differs td { font-weight: 700; }
 .marks { grid-column: 2; display: flex; flex-wrap: wrap; margin: 0 10px; }

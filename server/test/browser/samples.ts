@@ -6,9 +6,9 @@ import { isDumpName, neighboursOf } from '#core/analysis/neighbours';
 import { resolvePath } from '#core/analysis/paths';
 import type { CheckResult, SurviveResult } from '#core/report/results';
 
-/** The samples: a folder is what the command line is given. */
+/** The samples: a folder is what the command line is given. Scenarios are given file by file. */
 export const samples = readdirSync('samples', { withFileTypes: true })
-  .filter((entry) => entry.isDirectory())
+  .filter((entry) => entry.isDirectory() && entry.name !== 'scenarios')
   .map(({ name }) => `samples/${name}`);
 
 /** What the command line prints; its exit code says only what it found. The time taken is no part of the answer. */
