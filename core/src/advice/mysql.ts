@@ -2,8 +2,21 @@ import { shellWord, wordOr } from './shell-word';
 
 /** A statement for TiDB's own port. Names to be filled in stand in `${…}`, which the shell replaces. */
 export function mysql(tidbAddress: string | undefined, statement: string): string {
-  const { host, port } = partsOf(tidbAddress ?? '');
-  return `mysql -h ${wordOr('TIDB', host)} -P ${shellWord(port === '' ? '4000' : port)} -u root -p -e "${statement}"`;
+  return `${client(tidbAddress)} -e "${statement}"`;
+}
+
+/** The same for a statement with names from files, of which the shell must change nothing. */
+export function mysqlAsWritten(
+  tidbAddress: string | undefined,
+  statement: string,
+  needsDatabase: boolean,
+): string {
+  return `${client(tidbAddress)}${needsDatabase ? ` -D \${DATABASE}` : ''} -e ${shellWord(statement)}`;
+}
+
+function client(tidbAddress = ''): string {
+  const { host, port } = partsOf(tidbAddress);
+  return `mysql -h ${wordOr('TIDB', host)} -P ${shellWord(port === '' ? '4000' : port)} -u root -p`;
 }
 
 /** `ADDR:PORT`; an address of IPv6 stands in brackets there, and without them here. */

@@ -2,6 +2,7 @@ import type { Description } from '../description/describe';
 import { type Language, message, render, type Template } from '../messages/message';
 import { toEnd } from '../placement/settle/sample';
 import type { DataClassResult, SurviveResult } from '../report/results';
+import type { Safety } from '../report/safety';
 import { judgingAlone } from './alone';
 import { assumptionsOf } from './assumptions';
 import { cutsOf } from './cuts';
@@ -100,6 +101,28 @@ export function* surviving(
     ...(others.length === 0 ? {} : { classes: others }),
     assumptions: assumptionsOf(models, language),
   };
+}
+
+/** The answer to one question of safety, without the failures of all levels. */
+export function* answeringSafety(
+  cluster: Description,
+  question: SafetyQuestion,
+  language: Language,
+): Generator<unknown, Safety> {
+  const classes = survivalClasses(cluster);
+  const beyond = beyondReach(classes, language);
+  if (beyond !== undefined) return unknownSafety(question, beyond, language);
+  const { main, others } = survivalModels(cluster, classes, question.down);
+  const refused = refusedPart(main);
+  if (refused !== undefined)
+    return unknownSafety(
+      question,
+      render(message(said.refused, { rule: ruleWords(refused.rule) }), language),
+      language,
+    );
+  const models = [main, ...others.filter((model) => refusedPart(model) === undefined)] as const;
+  for (const model of models) yield* model.settling();
+  return yield* judgingSafety(models, question, language);
 }
 
 /** How much of the time has passed when the Regions are laid out, and when every level is judged: measured on 1,000 stores. */

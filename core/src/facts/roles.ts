@@ -14,3 +14,12 @@ export type Role =
   | 'grafana'
   | 'alertmanager'
   | 'other';
+
+const names = new Map(
+  ['PD', 'TiDB', 'TiKV', 'TiFlash', 'TiProxy', 'TiCDC'].map((name) => [name.toLowerCase(), name]),
+);
+
+/** As people write it: `TiKV`. Any other word stays as it is. */
+export function roleName(role: string): string {
+  return names.get(role) ?? role;
+}

@@ -12,10 +12,10 @@ export class Agenda {
   private readonly waiting = new Map<Process, Wait>();
 
   /** Runs the process up to its first wait. */
-  start(process: Process): void {
-    const { done, value } = process.next();
-    if (done) this.waiting.delete(process);
-    else this.waiting.set(process, value);
+  start(task: Process): void {
+    const { done, value } = task.next();
+    if (done) this.waiting.delete(task);
+    else this.waiting.set(task, value);
   }
 
   /** The next moment that a process waits for; infinite where none does. */
@@ -27,9 +27,9 @@ export class Agenda {
 
   /** Resumes the first process whose wait is over, in the order in which they began. Whether there was one. */
   resumeOne(nowMs: number): boolean {
-    for (const [process, { atMs = Number.POSITIVE_INFINITY, until }] of this.waiting) {
+    for (const [task, { atMs = Number.POSITIVE_INFINITY, until }] of this.waiting) {
       if (atMs > nowMs && until?.() !== true) continue;
-      this.start(process);
+      this.start(task);
       return true;
     }
     return false;

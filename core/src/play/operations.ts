@@ -125,11 +125,13 @@ function* scaling(stage: Stage, progress: Progress): Process<number> {
   for (const node of leaves) stage.agenda.start(removing(stage, progress.operation, node, () => lastMs));
   const movesData = joining.length + leaving.length > 0 || progress.operation.settings !== undefined;
   if (movesData) pd.reconsider();
+  if (joining.length > 0) pd.hasNewStores = true;
   stage.update();
   yield { until: () => leaves.every((node) => !members.has(node)) };
   // A new store that nothing fills has not taken its share.
   const isFilled = () => pd.balancesRegions || joining.every((place) => world.peersOn(place) > 0);
-  if (what !== 'scaleIn' && movesData) yield { until: () => pd.isSettled && isFilled() };
+  if (what !== 'scaleIn' && movesData && progress.operation.endsAtOnce !== true)
+    yield { until: () => pd.isSettled && isFilled() };
   yield { atMs: lastMs };
   pd.listeners.delete(listener);
   progress.limit = pd.pace.limitOf(progress.moves);

@@ -26,6 +26,8 @@ export class Pd {
   hasMajority = true;
   /** PD does nothing before: it is starting, or still takes a dead store to be up. */
   resumesMs = 0;
+  /** Balancing then goes on beside the checkers. Else it has nothing to do before they are done, and is not asked. */
+  hasNewStores = false;
   private readonly choose: Choose;
   private areRegionsEven: boolean;
   /** From when on there was time to move leaders; undefined while they are even. */
@@ -109,7 +111,7 @@ export class Pd {
     this.enlisted = Math.max(this.enlisted, patrol.left);
     const isRepairing = yield* retelling(patrol.running(), (left) => 1 - left / this.enlisted);
     if (isRepairing) this.areRegionsEven = false;
-    const mayBalance = patrol.isIdle && !this.areRegionsEven && this.balancesRegions;
+    const mayBalance = (patrol.isIdle || this.hasNewStores) && !this.areRegionsEven && this.balancesRegions;
     const isBalancing =
       mayBalance &&
       balanceRegions(world, pace, this.choose, (region, done) => this.tell(region, done, false));
@@ -119,7 +121,7 @@ export class Pd {
     if (isRepairing || isBalancing || pace.isUsedUp) return world.hear(endMs);
     // No limit is in the way, and still nothing moves: more time changes nothing.
     patrol.giveUp();
-    if (mayBalance) this.areRegionsEven = true;
+    if (mayBalance) [this.areRegionsEven, this.hasNewStores] = [true, false];
   }
 
   /** Evens out as many leaders as there is time for until `toMs`. */

@@ -7,10 +7,12 @@ interface Step {
   readonly digits: number;
 }
 
+const minute = { en: 'min', 'zh-cn': '分钟' };
+
 const steps: readonly Step[] = [
   { below: 9_950, divisor: 1000, unit: { en: 's', 'zh-cn': '秒' }, digits: 1 },
   { below: 90_000, divisor: 1000, unit: { en: 's', 'zh-cn': '秒' }, digits: 0 },
-  { below: 120 * 60_000, divisor: 60_000, unit: { en: 'min', 'zh-cn': '分钟' }, digits: 0 },
+  { below: 120 * 60_000, divisor: 60_000, unit: minute, digits: 0 },
   { below: 72 * 3_600_000, divisor: 3_600_000, unit: { en: 'h', 'zh-cn': '小时' }, digits: 1 },
   { below: Number.POSITIVE_INFINITY, divisor: 86_400_000, unit: { en: 'days', 'zh-cn': '天' }, digits: 1 },
 ];
@@ -20,6 +22,11 @@ export function printDuration(ms: number, language: Language = 'en'): string {
   const step = steps.find(({ below }) => ms < below);
   if (step === undefined) return '∞';
   return `${(ms / step.divisor).toFixed(step.digits)} ${step.unit[language]}`;
+}
+
+/** The same for whole minutes: `1 min`, not `60 s`. */
+export function printMinutes(minutes: number, language: Language): string {
+  return minutes < 2 ? `${minutes} ${minute[language]}` : printDuration(minutes * 60_000, language);
 }
 
 /** Bytes in decimal units with three digits that count: `712 GB`, `1.07 TB`. */

@@ -57,6 +57,8 @@ export interface Operation extends Timed {
   readonly nodes: readonly Node[];
   /** PD's settings and rules, and the labels and disks of the stores, from now on. */
   readonly settings?: Description;
+  /** The next step does not wait until new stores are filled. */
+  readonly endsAtOnce?: boolean;
   /** `store limit all` also limits the stores that are leaving. */
   readonly limitsAll?: boolean;
 }

@@ -1,6 +1,7 @@
 /** What a play assumes beyond the description of its cluster. */
 
 import { surplusAssumption } from '../description/describe';
+import { loadAssumptions } from '../description/load';
 import { assumedFill } from '../facts/assumed-fill';
 import { type Message, message, render } from '../messages/message';
 import { healthyWriteMs } from '../play/hindrance';
@@ -80,6 +81,7 @@ export function assumptionsOf(ending: Ending): string[] {
     ...(healsMs !== undefined && cluster.regions === undefined ? surplusAssumption(version) : []),
     ...(stage.gaps.all.length > 0 ? [message(said.idle)] : []),
     ...ofSteps(ending),
+    ...loadAssumptions(cluster.load),
   ];
   return [...assumptions, ...more].map((each) => render(each, language));
 }

@@ -1,7 +1,9 @@
 /** What the nodes that are left have to carry, at the worst moment of a play. */
+
 import { carriedBy, fillOf } from '../description/carried';
 import type { Node } from '../description/nodes';
 import { type Language, type Message, message, type Template } from '../messages/message';
+import type { Scene } from '../play/stage';
 import { busyShare } from '../report/overload';
 import { percent } from '../report/percent';
 import { resourceNames } from '../report/resource';
@@ -21,16 +23,16 @@ const said = {
 } satisfies Record<string, Template>;
 
 /** One entry for each resource of a component whose load is known. */
-export function loadOf(ending: Ending): LoadResult[] {
-  return [...work(ending), ...diskSpace(ending)];
+export function loadOf(ending: Ending, scenes: readonly Scene[] = ending.stage.scenes): LoadResult[] {
+  return [...work(ending, scenes), ...diskSpace(ending)];
 }
 
-function work({ script: { start }, stage }: Ending): LoadResult[] {
+function work({ script: { start } }: Ending, scenes: readonly Scene[]): LoadResult[] {
   return start.load.flatMap((load) =>
     peakOf(
       load,
       carriedBy(load, start.nodes),
-      stage.scenes.map(({ tMs, serving }) => ({ tMs, share: carriedBy(load, serving) })),
+      scenes.map(({ tMs, serving }) => ({ tMs, share: carriedBy(load, serving) })),
     ),
   );
 }

@@ -174,7 +174,8 @@ export function operationMessages(ending: Ending): Message[] {
   });
 }
 
-function bottleneckOf(
+/** What decides how long an operation takes; nothing where it takes no time. */
+export function bottleneckOf(
   { stage, cluster }: Ending,
   { operation, moves, leaders, limit = stage.pd.pace.limitOf(moves) }: Progress,
 ): Message | undefined {

@@ -1,7 +1,8 @@
 /** What the formulas take from the topology and the plan. */
 
 import { isWithinZone } from '../cluster/level-names';
-import { advisedShapes, type SizedRole, shapeSource, sizedRoles } from '../facts/hardware';
+import { advisedShapes, shapeSource, sizedRoles } from '../facts/hardware';
+import { roleName } from '../facts/roles';
 import { newestLts, parseVersion } from '../facts/versions';
 import type { Profile } from '../formula/catalogue';
 import { printFigure } from '../formula/derivation';
@@ -95,7 +96,7 @@ function nodeInputs({ shapes }: Subject, profile: Profile): Inputs {
       ...(role === 'tikv' ? [] : add('diskBytes', 'disk', 'B')),
     ];
     if (guessed.length === 0 || stated.count === 0) continue;
-    assumptions.push(message(assumed.shape, { role: roleNames[role], machine: guessed.join(', ') }));
+    assumptions.push(message(assumed.shape, { role: roleName(role), machine: guessed.join(', ') }));
   }
   return { given, assumptions };
 }
@@ -103,13 +104,6 @@ function nodeInputs({ shapes }: Subject, profile: Profile): Inputs {
 export function statedBy({ planned }: StatedShape): Template {
   return planned ? sources.plan : sources.topology;
 }
-
-const roleNames: Readonly<Record<SizedRole, string>> = {
-  tidb: 'TiDB',
-  tikv: 'TiKV',
-  pd: 'PD',
-  tiflash: 'TiFlash',
-};
 
 /** How many failure domains there are, and whether a whole one may fail. */
 function survivalInputs({ plan, wanted }: Subject): Inputs {

@@ -1,4 +1,5 @@
 import type { Command } from './command';
+import { change } from './commands/change';
 import { check } from './commands/check';
 import { collect } from './commands/collect';
 import { demo } from './commands/demo';
@@ -18,6 +19,7 @@ export const commands: readonly Command[] = [
   survive,
   simulate,
   why,
+  change,
   collect,
   explain,
   lsp,

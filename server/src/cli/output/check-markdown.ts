@@ -1,3 +1,4 @@
+import { escapeMarkdown } from '#core/messages/markdown';
 import type { Language } from '#core/messages/message';
 import type { CheckResult } from '#core/report/results';
 import { severities } from '#core/report/severity';
@@ -15,23 +16,13 @@ export function checkMarkdown(result: CheckResult, language: Language): string {
   const lines = [`**Regionwise**: ${head} · ${countFiles(result.summary.files, language)}`];
   for (const { path, findings } of result.files) {
     if (findings.length === 0) continue;
-    lines.push('', `### ${cell(path)}`, '', '| | | |', '|---|---|---|');
+    lines.push('', `### ${escapeMarkdown(path)}`, '', '| | | |', '|---|---|---|');
     for (const { first, others } of alike(findings)) {
       const { severity, code, message, range } = first;
       const at = `${range.start.line + 1}:${range.start.character + 1}`;
-      const more = others.length === 0 ? '' : `<br>${cell(elsewhere(others, language))}`;
-      lines.push(`| ${at} | **${severity}** \`${code}\` | ${cell(message)}${more} |`);
+      const more = others.length === 0 ? '' : `<br>${escapeMarkdown(elsewhere(others, language))}`;
+      lines.push(`| ${at} | **${severity}** \`${code}\` | ${escapeMarkdown(message)}${more} |`);
     }
   }
   return `${lines.join('\n')}\n`;
-}
-
-/** Text that stays in its cell and is no markup: Markdown's and HTML's own characters are escaped. */
-function cell(text: string): string {
-  return text
-    .replace(/[\r\n]+/g, ' ')
-    .replace(/[\\`*_{}[\]()#+!|~]/g, '\\$&')
-    .replaceAll('&', '&amp;')
-    .replaceAll('<', '&lt;')
-    .replaceAll('>', '&gt;');
 }

@@ -106,16 +106,25 @@ function* changes(
   owner: string,
   at: (field: string) => Place,
 ): Iterable<Refusal> {
-  for (const { name, mutability } of fields) {
+  for (const field of fields) {
+    const { name } = field;
     const [before, after] = [old[name], now[name]];
     if (before === after || (before ?? false) === (after ?? false)) continue;
-    if (mutability === 'editable' || mutability === 'free') continue;
-    if (mutability === 'expandable' && grows(before, after)) continue;
+    if (isEditable(field, before, after)) continue;
     const shown = (value: Values[string] | undefined) =>
       value === undefined ? { template: said.nothing, args: {} } : String(value);
     const args = { field: name, owner, before: shown(before), after: shown(after) };
     yield { kind: 'immutable-field', at: at(name), template: said.changed, args };
   }
+}
+
+/** Whether `edit-config` lets a field go from one value to another. */
+export function isEditable(
+  { mutability }: Field,
+  before: Values[string] | undefined,
+  after: Values[string] | undefined,
+): boolean {
+  return mutability === 'expandable' ? grows(before, after) : mutability !== 'immutable';
 }
 
 /** The same first directory, and none of the others gone. */

@@ -1,0 +1,35 @@
+import { punctuation } from '#core/messages/punctuation';
+import { sanitizeLine } from '#core/messages/sanitize';
+import { changeWords, stepFacts } from '#core/report/change-document';
+import type { ChangeResult } from '#core/report/change-result';
+import type { Print } from './check-text';
+
+/** The summary, what is refused or risky, then the steps. Commands are not indented, so that they can be pasted. */
+export function changeText(result: ChangeResult, { style, language }: Print): string {
+  const { colon } = punctuation[language];
+  const word = (key: keyof typeof changeWords) => changeWords[key][language];
+  const labelled = (label: string, text: string) => `   ${style.faint(label + colon)}${sanitizeLine(text)}`;
+  const list = (title: string, items: readonly string[]) =>
+    items.length === 0 ? [] : ['', style.strong(title), ...items.map((item) => `  - ${sanitizeLine(item)}`)];
+  const lines = [
+    (result.ok ? style.strong : style.bad)(result.summary),
+    style.faint(sanitizeLine(`${result.from} → ${result.to}`)),
+    ...result.refused.flatMap(({ subject, reason, instead }) => [
+      '',
+      style.bad(word('refused') + colon + sanitizeLine(subject)),
+      `   ${reason}`,
+      labelled(word('instead'), instead),
+    ]),
+    ...list(word('risks'), result.risks),
+    ...result.steps.flatMap((step) => [
+      '',
+      style.strong(`${step.n}. ${step.title}`),
+      ...step.before.map((text) => labelled(word('before'), text)),
+      ...['', ...step.commands, ''],
+      labelled(word('waitFor'), step.waitFor),
+      ...stepFacts(step, language).map(([label, text]) => labelled(label, text)),
+    ]),
+    ...list(word('assumptions'), result.assumptions),
+  ];
+  return `${lines.join('\n')}\n`;
+}
