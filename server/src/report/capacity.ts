@@ -56,7 +56,7 @@ export function capacitySection(size: SizeResult, id: string, language: Language
 <div class="split">${growth}<div>${useTable(size, language)}${growth === undefined ? undefined : table}</div>${growth === undefined ? table : undefined}</div>${advice}`
     : html`<p class="note">${words.noLoad[language]}</p>`;
   const assumed = html`<details><summary>${words.assumptions[language]}</summary><ul class="assumptions">${size.assumptions.map((text) => html`<li>${text}</li>`)}</ul></details>`;
-  return html`<section class="capacity" aria-labelledby="${id}-capacity"><h3 id="${id}-capacity">${words.title[language]}</h3>
+  return html`<section class="capacity" aria-labelledby="${id}-title ${id}-capacity"><h3 id="${id}-capacity">${words.title[language]}</h3>
 ${body}${isPlanned ? assumed : undefined}</section>`;
 }
 

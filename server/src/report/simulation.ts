@@ -195,6 +195,8 @@ function fillChart(
     name: stores[index]?.address ?? '',
     className: stores[index]?.fullAtMs === null ? 'blue' : 'red',
     points: curve.map(({ tMs, usedShare }) => ({ x: tMs, y: usedShare[index] ?? 0 })),
+    // There is no sample while nothing changes: a slope between two would be untrue.
+    steps: true,
   }));
   const chart = lineChart({
     id: `${id}-fill`,
@@ -232,7 +234,7 @@ function missingChart({ curve }: SimulateResult, id: string, language: Language)
   const chart = lineChart({
     id: `${id}-missing`,
     caption: words.missing[language],
-    series: [{ name: words.missing[language], className: 'yellow', points }],
+    series: [{ name: words.missing[language], className: 'yellow', points, steps: true }],
     xMax: curve.at(-1)?.tMs ?? 0,
     yMax: Math.max(0.01, ...points.map(({ y }) => y)),
     xLabel: (x) => printDuration(x, language),

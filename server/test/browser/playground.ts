@@ -26,7 +26,10 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await page.goto(`${address}#sample=six-stores`);
     await verdict(page, /^6 stores · 3 machines · serves through any 1 store/);
     const offered = await page.locator('#samples option:not([hidden])').allTextContents();
-    assert.deepEqual(offered.map((name) => `samples/${name}`).sort(), [...samples].sort());
+    assert.deepEqual(
+      offered.map((name) => `samples/${name}`).sort(),
+      [...samples, 'samples/scenarios'].sort(),
+    );
   });
   await tally.step('a typed mistake is underlined, and its fix mends it', async () => {
     const editor = page.locator('.editor:visible');
@@ -94,6 +97,11 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await verdict(page, /^6 stores · 3 zones · serves through any 1 zone/);
     await page.goBack();
     await verdict(page, /^9 stores/);
+  });
+  await tally.step('a scenario of a sample is played from the menu', async () => {
+    await page.locator('#samples').selectOption('scenarios');
+    await page.locator('#failures').selectOption({ label: 'maintenance.scenario.yaml' });
+    await report(page).getByRole('heading', { name: 'Scenario maintenance' }).waitFor();
   });
   await tally.step('the playground keeps the rules of accessibility, and fits every width', async () => {
     assert.deepEqual(await audit(page, everyRule), []);

@@ -47,7 +47,7 @@ class Place {
 
   play(text: string, fail = 'zone=z1') {
     const document = new OpenDocument('file:///topology.yaml', 'topology.yaml', 'yaml', 1, text, 0);
-    document.reading([], { governed: [], today: '2027-06-30' });
+    document.reading([], { governed: new Map(), today: '2027-06-30' });
     const asked = { path: document.path, language: 'en', fail, seed: 1 } as const;
     return this.work.do({ work: 'failure', asked, document });
   }
