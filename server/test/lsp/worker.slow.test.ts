@@ -33,7 +33,7 @@ class Place {
 
   private start(...[hear, onEnd]: Parameters<NonNullable<Host['startThread']>>) {
     // Enough for a few stores, and not for thousands.
-    const resourceLimits = { maxOldGenerationSizeMb: 32 };
+    const resourceLimits = { maxOldGenerationSizeMb: 64 };
     const worker = new Worker(resolve(serverBundle), { argv: [workerName], resourceLimits });
     worker.on('message', hear);
     worker.on('error', ({ message }) => onEnd(message));
