@@ -3,12 +3,16 @@ import type { Plan } from '#core/formats/plan/plan';
 
 /** All that an answer on a cluster depends on, without places: an edit that only moves them costs nothing. */
 export function basisOf(cluster: Cluster, plan: Plan | undefined, request: object): string {
-  return JSON.stringify([request, cluster, plan], (_, value: unknown) =>
-    isPlace(value) ? undefined : value,
-  );
+  return JSON.stringify([request, cluster, plan], (_, value: unknown) => contentOf(value));
 }
 
-/** Nodes are places too. */
-function isPlace(value: unknown): boolean {
-  return typeof value === 'object' && value !== null && 'block' in value;
+/** Settings are kept as nodes, so a node counts with what it holds. */
+function contentOf(value: unknown): unknown {
+  if (value instanceof Map || value instanceof Set) return [...value];
+  if (typeof value !== 'object' || value === null || !('block' in value)) return value;
+  if ('text' in value) return value.text;
+  if ('pairs' in value) return value.pairs;
+  if ('key' in value && 'value' in value) return [value.key, value.value];
+  if ('items' in value) return value.items;
+  return 'target' in value ? contentOf(value.target) : undefined;
 }
