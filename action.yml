@@ -20,6 +20,9 @@ inputs:
   sarif:
     description: A file to write the findings to as well, for github/codeql-action/upload-sarif.
     default: ''
+  change-from:
+    description: A git revision. The plan of the change from it to each of the paths goes into the summary of the job.
+    default: ''
 runs:
   using: composite
   steps:
@@ -44,3 +47,21 @@ runs:
         if test -n "$BASELINE"; then flags+=(--baseline "$BASELINE"); fi
         if test -n "$SARIF"; then flags+=(--output "sarif=$SARIF"); fi
         node "$REGIONWISE" check "${paths[@]}" "${flags[@]}"
+    - name: Plan the change
+      if: ${{ !cancelled() && inputs.change-from != '' }}
+      shell: bash
+      env:
+        PATHS: ${{ inputs.paths }}
+        CHANGE_FROM: ${{ inputs.change-from }}
+        CLUSTER_VERSION: ${{ inputs.cluster-version }}
+        LINK_BASE: ${{ github.server_url }}/${{ github.repository }}/blob/${{ github.sha }}/
+        REGIONWISE: ${{ github.action_path }}/server/bin/regionwise.mjs
+      run: |
+        read -r -a paths <<<"$PATHS"
+        flags=(--format markdown --link-base "$LINK_BASE")
+        if test -n "$CLUSTER_VERSION"; then flags+=(--cluster-version "$CLUSTER_VERSION"); fi
+        code=0
+        for path in "${paths[@]}"; do
+          node "$REGIONWISE" change "$CHANGE_FROM:$path" "$path" "${flags[@]}" >>"$GITHUB_STEP_SUMMARY" || code=$?
+        done
+        exit "$code"

@@ -48,7 +48,7 @@ const said = {
   one: { en: '1 step, about {time}', 'zh-cn': '共 1 步，约 {time}' },
   several: { en: '{count} steps, about {time}', 'zh-cn': '共 {count} 步，约 {time}' },
   refused: { en: 'No safe way', 'zh-cn': '没有安全的执行方式' },
-  summary: { en: '{verdict}. The change {phrases}.', 'zh-cn': '{verdict}。此变更：{phrases}。' },
+  summary: { en: '{verdict}. The new file {phrases}.', 'zh-cn': '{verdict}。此变更：{phrases}。' },
   times: {
     en: 'Moves and restarts are played without load. The ranges, and the minutes for running commands, are estimates.',
     'zh-cn': '数据迁移与重启按无负载模拟。时间范围及执行命令所需的分钟数为估计值。',

@@ -10,7 +10,7 @@ export const changeWords = {
   title: { en: 'Change plan', 'zh-cn': '变更计划' },
   before: { en: 'Before', 'zh-cn': '前提' },
   run: { en: 'Run', 'zh-cn': '执行' },
-  waitFor: { en: 'Wait until', 'zh-cn': '等待' },
+  waitFor: { en: 'Done when', 'zh-cn': '完成条件' },
   time: { en: 'Time', 'zh-cn': '耗时' },
   limit: { en: ', limited by ', 'zh-cn': '，取决于 ' },
   meanwhile: { en: 'Meanwhile', 'zh-cn': '影响' },

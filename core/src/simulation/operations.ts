@@ -97,7 +97,7 @@ const limits: Readonly<Record<Limit['name'], Template>> = {
   'remove-peer': storeLimit,
   snapshots: {
     en: 'snap-io-max-bytes-per-sec ({stores} × {value}/s)',
-    'zh-cn': ' snap-io-max-bytes-per-sec（{stores} × {value}/s）',
+    'zh-cn': ' snap-io-max-bytes-per-sec（每秒 {stores} × {value}）',
   },
   'replica-schedule-limit': operators,
   'region-schedule-limit': operators,

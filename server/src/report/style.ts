@@ -80,7 +80,7 @@ a, .link { font-family: var(--mono); font-size: 12.5px; text-underline-offset: 2
 .serves { --tone: var(--green); }
 .thin { --tone: var(--blue); }
 .unknown { --tone: var(--yellow); }
-.partial { --tone: var(--orange); }
+.partial, .overload { --tone: var(--orange); }
 .outage, .loss { --tone: var(--red); }
 
 .tiles { display: grid; grid-template-columns: repeat(auto-fit, minmax(270px, 1fr)); gap: 12px; }

@@ -53,6 +53,31 @@ describe('what runs the command in pipelines', () => {
     });
   }
 
+  const changes = [
+    ['more stores', 'HEAD', topologyText(3, 4), 0, /- \[ \].*tiup cluster scale-out/s],
+    ['the same file', 'HEAD', topologyText(3, 3), 0, /Nothing to do/],
+    ['two stores for three replicas', 'HEAD', topologyText(2, 1), 1, /No safe way/],
+    ['a revision that git lacks', 'absent', topologyText(3, 4), 2, /^$/],
+  ] as const;
+  for (const [name, revision, wanted, code, summary] of changes) {
+    it(`the action plans the change for ${name}`, () => {
+      const checkout = new Desk().write({ 'a.yaml': topologyText(3, 3), 'wanted.txt': wanted });
+      const done = checkout.shell(
+        [
+          'git init -q && git add a.yaml && git -c user.name=test -c user.email= commit -qm today',
+          'mv wanted.txt a.yaml',
+          `PATHS=a.yaml CHANGE_FROM=${revision} LINK_BASE=blob/ GITHUB_STEP_SUMMARY=summary.md`,
+          'node() { shift; regionwise "$@"; }',
+          action.runs.steps.find((step) => step.name === 'Plan the change')?.run,
+        ].join('\n'),
+        { shell: 'bash' },
+      );
+      assert.equal(done.code, code, done.err);
+      assert.match(readFileSync(join(checkout.folder, 'summary.md'), 'utf8'), summary);
+      checkout.clear();
+    });
+  }
+
   it('pre-commit finds its entries in what npm packs', () => {
     const hooks: readonly { readonly entry: string }[] = parse(
       readFileSync('.pre-commit-hooks.yaml', 'utf8'),
