@@ -56,12 +56,13 @@ const unlabelled: readonly Role[] = ['pd', 'tidb', 'tiproxy'];
 export function planDraft(cluster: Cluster, language: Language): string {
   const say = (template: Template, args: Arguments = {}) => render(message(template, args), language);
   const topology = cluster.path.split('/').at(-1) ?? cluster.path;
+  const data = dataText(cluster, language);
   const sections = [
     [`# ${say(said.title, { topology })}`, `# ${say(said.assumed)}`],
     [
       'workload:',
-      `  ${dataText(cluster, language)} # ${say(said.data)}`,
-      `  growth: 20 %/year # ${say(said.growth)}`,
+      `  ${data} # ${say(said.data)}`,
+      `  ${data.startsWith('#') ? '# ' : ''}growth: 20 %/year # ${say(said.growth)}`,
       `  qps: 5000 # ${say(said.qps)}`,
     ],
     [
