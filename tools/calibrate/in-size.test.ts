@@ -16,8 +16,9 @@ function sized(plan: string) {
   ];
   const answer = size(files, { language: 'en' });
   assert.ok(answer.ok);
-  const { figures, assumptions } = answer.result;
+  const { figures, assumptions, latency } = answer.result;
   return {
+    latency: latency ?? '',
     said: assumptions.join('\n'),
     figure: (named: string) => figures.find(({ name }) => name === named)?.value ?? Number.NaN,
   };
@@ -71,7 +72,7 @@ describe('latency in size', () => {
   for (const [workload, network, p99, verdict] of rows) {
     it(`judges ${p99} with ${workload} and ${network}`, () => {
       assert.match(
-        sized(`workload: { ${workload} }\nnetwork: { ${network} }\nobjectives: { p99: ${p99} }`).said,
+        sized(`workload: { ${workload} }\nnetwork: { ${network} }\nobjectives: { p99: ${p99} }`).latency,
         verdict,
       );
     });

@@ -1,7 +1,9 @@
 import { strict as assert } from 'node:assert';
+import { analyse } from '#core/analysis/analyse';
 import type { Finding } from '#core/findings/finding';
 import { readerCodes } from '#core/formats/codes';
 import { readParsed } from '#core/formats/read';
+import { scriptCodes } from '#core/formats/scenario/codes';
 import { catalogue } from '#core/rules/catalogue';
 import { applyEdits } from '#core/text/edit';
 import { parseFile } from '#core/text/parse';
@@ -18,7 +20,22 @@ describe('what the readers report', () => {
     assert.deepEqual([...new Set(codes)], codes);
   });
 
-  for (const { code, severity, example } of readerCodes) {
+  const needTopology = readerCodes.filter(({ code }) =>
+    Object.values(scriptCodes).some((one) => one.code === code),
+  );
+  for (const { code, severity, example } of needTopology) {
+    it(`${code}: beside a topology the bad example has it, the good one nothing`, () => {
+      const path = 'a.scenario.yaml';
+      const beside = Object.entries(example.beside ?? {}).map(([name, text]) => ({ path: name, text }));
+      const found = (text: string) =>
+        analyse([...beside, { path, text }], { language: 'en' })
+          .byFile.get(path)
+          ?.map((one) => [one.code, one.severity]);
+      assert.deepEqual([found(example.bad), found(example.good)], [[[code, severity]], []]);
+    });
+  }
+
+  for (const { code, severity, example } of readerCodes.filter((one) => !needTopology.includes(one))) {
     it(`${code}: the bad example has it, the good one nothing, a fix removes it`, () => {
       const findings = (text: string) => findingsOf(text, example.path);
       const found = findings(example.bad);

@@ -36,11 +36,13 @@ spec: { version: ${quoted}, pd: { replicas: 1 }, tikv: { replicas: 3, ${quoted}:
 const further: Readonly<Record<string, readonly string[]>> = {
   simulate: ['--until', '1min', '--fail', 'machine=10.0.1.1'],
   explain: ['--'],
+  change: ['before'],
 };
 
 describe('what a file hides in its names', () => {
   const desk = new Desk().write({
     [`one/${name}.yaml`]: topology,
+    'before/topology.yaml': topologyText(3, 1),
     'many/topology.yaml': topology,
     'many/manifest.yaml': manifest,
     'many/policy.sql': `CREATE PLACEMENT POLICY \`${name}\` PRIMARY_REGION="${name}" REGIONS="${name}";\n`,
