@@ -15,6 +15,7 @@ import { limitMessage } from './operations';
 import { repairSoFar } from './repair-result';
 
 const said = {
+  later: { en: ' fails, and later ', 'zh-cn': ' 故障，之后 ' },
   nothing: {
     en: '{failure} fails: no store is lost with it.',
     'zh-cn': '{failure} 故障：没有 store 随之丢失。',
@@ -120,9 +121,18 @@ export function lossMessages(
   ];
 }
 
+/** `a + b` fail together. What a cluster survives one after the other, it may not survive at once. */
+function failuresInOrder({ failures, language }: Ending): string {
+  const silent = failures.filter(silences);
+  const moments = [...new Set(silent.map(({ atMs }) => atMs))].map((moment) =>
+    [...new Set(silent.filter(({ atMs }) => atMs === moment).map(({ subject }) => subject))].join(' + '),
+  );
+  return moments.join(said.later[language]);
+}
+
 function quorums(ending: Ending): Message[] {
   const { worst, language, stage } = ending;
-  const failure = [...new Set(ending.failures.filter(silences).map(({ subject }) => subject))].join(' + ');
+  const failure = failuresInOrder(ending);
   const noQuorum = stage.scenes.reduce((most, scene) => Math.max(most, scene.noQuorum), 0);
   const parts: Message[] = [];
   if (noQuorum > 0)

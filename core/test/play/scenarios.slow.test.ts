@@ -185,3 +185,15 @@ describe('a scenario that cannot be played', () => {
     });
   }
 });
+
+describe('the sentence about two failures', () => {
+  const rows = [
+    ['0 s', /host=z1h2 \+ host=z2h2 fails: .* no quorum/],
+    ['5 h', /host=z1h2 fails, and later host=z2h2 fails: every Region keeps/],
+  ] as const;
+  for (const [at, expected] of rows) {
+    it(`tells their order, with the second at ${at}`, () => {
+      assert.match(play(['0 s, fail: host=z1h2', `${at}, fail: host=z2h2`]).verdict.sentence, expected);
+    });
+  }
+});
