@@ -1,5 +1,5 @@
 // Builds every bundle of Regionwise into dist/. `--production` minifies, `--meta` writes sizes beside.
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { build } from 'esbuild';
 
@@ -11,7 +11,7 @@ const shared = {
   charset: 'utf8',
   legalComments: 'none',
   logLevel: 'warning',
-  metafile: true,
+  metafile: process.argv.includes('--meta'),
   minify: production,
   sourcemap: production ? false : 'linked',
   target: 'es2022',
@@ -30,19 +30,27 @@ const both = {
   alias: { yaml: './node_modules/yaml/browser/index.js' },
 };
 
+// The extension writes this script into the page of the report.
+const bridge = await build({
+  ...browser,
+  entryPoints: ['extension/webview/bridge.ts'],
+  format: 'iife',
+  sourcemap: false,
+  write: false,
+});
+const extension = {
+  ...both,
+  define: { ...both.define, REGIONWISE_BRIDGE: JSON.stringify(bridge.outputFiles[0].text) },
+};
+
 /** One row a bundle: where it starts, where it goes, for what it runs. */
 const bundles = [
-  { entry: 'extension/src/main.ts', out: 'dist/extension.js', options: both },
+  { entry: 'extension/src/main.ts', out: 'dist/extension.js', options: extension },
   { entry: 'server/src/lsp/main.ts', out: 'dist/server.js', options: both },
   { entry: 'server/src/cli/main.ts', out: 'dist/cli.cjs', options: node },
   {
     entry: 'server/src/worker/browser.ts',
     out: 'dist/web/worker.js',
-    options: { ...browser, format: 'iife' },
-  },
-  {
-    entry: 'extension/webview/bridge.ts',
-    out: 'dist/webview/bridge.js',
     options: { ...browser, format: 'iife' },
   },
   { entry: 'tools/conformance/main.ts', out: 'dist/conformance.cjs', options: node },
@@ -56,9 +64,7 @@ mkdirSync('dist', { recursive: true });
 // The extension's package goes there, and its maker makes no folder.
 if (production) mkdirSync('out', { recursive: true });
 const results = await Promise.all(
-  bundles
-    .filter(({ entry }) => existsSync(entry))
-    .map(({ entry, out, options }) => build({ ...options, entryPoints: [entry], outfile: out })),
+  bundles.map(({ entry, out, options }) => build({ ...options, entryPoints: [entry], outfile: out })),
 );
 // The bundles are CommonJS whatever the name of the file.
 writeFileSync('dist/package.json', '{ "type": "commonjs" }\n');

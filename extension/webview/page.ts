@@ -4,16 +4,16 @@ export interface PageSetting {
   readonly nonce: string;
   /** The source of the extension's own files, as the webview names it. */
   readonly cspSource: string;
-  /** The address of `bridge.js` in the webview. */
-  readonly bridgeUri: string;
+  /** The code of `bridge.ts`. It stands in the page: while a file loads, the page would show and lose clicks. */
+  readonly bridge: string;
   /** The document that the report is about. */
   readonly documentUri: string;
 }
 
 /** Fills in a page as `regionwise/report` hands it out. */
 export function webviewPage(html: string, setting: PageSetting): string {
-  const { nonce, bridgeUri, documentUri } = setting;
-  const bridge = `<script nonce="${nonce}" src="${escapeHtml(bridgeUri)}" data-uri="${escapeHtml(documentUri)}"></script>`;
+  const { nonce, documentUri } = setting;
+  const bridge = `<script nonce="${nonce}" data-uri="${escapeHtml(documentUri)}">${setting.bridge}</script>`;
   const filled = html.replaceAll('{{nonce}}', nonce);
   return insertBefore(insertAfter(filled, /<head[^>]*>/i, policy(setting)), /<\/body>/i, bridge);
 }

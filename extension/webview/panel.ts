@@ -30,6 +30,9 @@ import type { Outcomes } from '../src/outcomes';
 import { type PageMessage, type RevealMessage, readMessage, readState } from './messages';
 import { messagePage, webviewPage } from './page';
 
+/** Set by esbuild.mjs. */
+declare const REGIONWISE_BRIDGE: string;
+
 export const reportViewType = 'regionwise.report';
 
 /** A report is drawn anew when the typing pauses, not at every key. */
@@ -101,7 +104,7 @@ export class ReportPanels implements WebviewPanelSerializer {
   private async adopt(panel: WebviewPanel, uri: Uri, played?: Playing): Promise<void> {
     const key = uri.toString();
     panel.iconPath = Uri.joinPath(this.extensionUri, 'extension/icons/regionwise.png');
-    const report = new ReportPanel(panel, uri, this.extensionUri, this.session, this.outcomes);
+    const report = new ReportPanel(panel, uri, this.session, this.outcomes);
     this.panels.set(key, report);
     panel.onDidDispose(() => {
       report.release();
@@ -111,7 +114,7 @@ export class ReportPanels implements WebviewPanelSerializer {
   }
 
   private options() {
-    return { enableScripts: true, localResourceRoots: [Uri.joinPath(this.extensionUri, 'dist')] };
+    return { enableScripts: true, localResourceRoots: [] };
   }
 }
 
@@ -140,7 +143,6 @@ class ReportPanel {
   constructor(
     private readonly panel: WebviewPanel,
     private readonly uri: Uri,
-    private readonly extensionUri: Uri,
     private readonly session: Session,
     private readonly outcomes: Outcomes,
   ) {
@@ -248,7 +250,7 @@ class ReportPanel {
     webview.html = webviewPage(html, {
       nonce: globalThis.crypto.randomUUID(),
       cspSource: webview.cspSource,
-      bridgeUri: webview.asWebviewUri(Uri.joinPath(this.extensionUri, 'dist/webview/bridge.js')).toString(),
+      bridge: REGIONWISE_BRIDGE,
       documentUri: this.uri.toString(),
     });
   }

@@ -4,7 +4,7 @@ import { messagePage, webviewPage } from '../../webview/page';
 const setting = {
   nonce: 'N1',
   cspSource: 'https://webview.test',
-  bridgeUri: 'https://webview.test/bridge.js',
+  bridge: 'listen()',
   documentUri: 'file:///a "b".yaml',
 };
 
@@ -25,14 +25,17 @@ describe('the page of the report in a webview', () => {
     assert.ok(!page.includes('connect-src'));
   });
 
-  it('loads the bridge last and tells it the document, quoted', () => {
+  it('has the bridge in it, so that no click comes before it, and tells it the document, quoted', () => {
     const bridge =
-      '<script nonce="N1" src="https://webview.test/bridge.js" data-uri="file:///a &quot;b&quot;.yaml"></script></body></html>';
+      '<script nonce="N1" data-uri="file:///a &quot;b&quot;.yaml">listen()</script></body></html>';
     assert.ok(page.endsWith(bridge));
   });
 
   it('keeps its policy even around a page without head and body', () => {
-    assert.match(webviewPage('<p>x</p>', setting), /^<meta http-equiv.*<p>x<\/p><script [^>]*><\/script>$/);
+    assert.match(
+      webviewPage('<p>x</p>', setting),
+      /^<meta http-equiv.*<p>x<\/p><script [^>]*>listen\(\)<\/script>$/,
+    );
   });
 
   it('shows a message as text, never as markup', () => {
