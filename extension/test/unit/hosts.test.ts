@@ -45,3 +45,9 @@ describe('bundles of both hosts', () => {
     assert.deepEqual([id, result.serverInfo.name], [1, 'regionwise']);
   });
 });
+
+describe('the bundle of the server', () => {
+  it('leaves out the parts of mathjs that no formula uses, which would run at every start', () => {
+    assert.ok(!readFileSync('dist/server.js', 'utf8').includes('quantileSeq'));
+  });
+});

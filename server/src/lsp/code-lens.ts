@@ -39,7 +39,7 @@ export async function codeLenses(session: Session, { textDocument }: CodeLensPar
   if (reading.kind === 'scenario') return [topLens(session, document, 'playScenario')];
   const good = document.lastGood;
   if (reading.broken && good !== undefined) return keptLenses(good);
-  reading.lenses ??= await readingLenses(session, document, reading);
+  reading.lenses ??= readingLenses(session, document, reading);
   return [...reading.lenses];
 }
 
@@ -82,35 +82,28 @@ export function lensesNow(document: OpenDocument, reading: Reading): readonly Co
   return reading.lenses ?? (document.lastGood === undefined ? [] : keptLenses(document.lastGood));
 }
 
-async function readingLenses(
-  session: Session,
-  document: OpenDocument,
-  reading: Reading,
-): Promise<CodeLens[]> {
+function readingLenses(session: Session, document: OpenDocument, reading: Reading): CodeLens[] {
   if (reading.kind === 'plan') return planLenses(document, reading);
   const language = languageOf(session, document.uri);
-  const made = await Promise.all(
-    reading.clusters.map(async (cluster, index) => {
-      const sizings = await sizeSections(reading.analysis, cluster, document.path, language);
-      const section = lensSection(cluster, document.path);
-      if (section === undefined) return sizings.map((sizing) => sizingLens(document, reading, sizing));
-      const range = toRange(section.key, reading.lines);
-      const data: LensData = { uri: document.uri, cluster: index };
-      const command = (title: string, name: string): CodeLens => ({
-        range,
-        command: { title, command: name, arguments: [document.uri] },
-      });
-      const lacksPlan = withoutPlan(session, document, reading) === cluster;
-      return [
-        { range, data },
-        command(texts.simulate[language], commands.simulateFailure),
-        command(texts.scenarios[language], commands.playScenario),
-        ...sizings.map((sizing) => sizingLens(document, reading, sizing)),
-        ...(lacksPlan ? [command(texts.createPlan[language], commands.createPlan)] : []),
-      ];
-    }),
-  );
-  return made.flat();
+  return reading.clusters.flatMap((cluster, index) => {
+    const sizings = sizeSections(reading.analysis, cluster, document.path, language);
+    const section = lensSection(cluster, document.path);
+    if (section === undefined) return sizings.map((sizing) => sizingLens(document, reading, sizing));
+    const range = toRange(section.key, reading.lines);
+    const data: LensData = { uri: document.uri, cluster: index };
+    const command = (title: string, name: string): CodeLens => ({
+      range,
+      command: { title, command: name, arguments: [document.uri] },
+    });
+    const lacksPlan = withoutPlan(session, document, reading) === cluster;
+    return [
+      { range, data },
+      command(texts.simulate[language], commands.simulateFailure),
+      command(texts.scenarios[language], commands.playScenario),
+      ...sizings.map((sizing) => sizingLens(document, reading, sizing)),
+      ...(lacksPlan ? [command(texts.createPlan[language], commands.createPlan)] : []),
+    ];
+  });
 }
 
 function sizingLens(

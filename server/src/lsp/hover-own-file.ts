@@ -1,4 +1,6 @@
 import type { CancellationToken, Position } from 'vscode-languageserver';
+import { sizeDescribed } from '#core/analysis/size';
+import { planHere } from '#core/assist/plan-here';
 import { type JudgedObjective, judgedObjectives } from '#core/formats/plan/judged-objectives';
 import type { Hover } from '#core/formats/schema/hover';
 import { answerAtRest } from './answer-at-rest';
@@ -36,8 +38,6 @@ async function inCluster(
   if (of === undefined || cluster === undefined) return [];
   const objective = judgedObjectives.find((name) => of.key === `objectives.${name}`);
   const judged = objective === undefined ? [] : await judgedAs(session, document, objective, token);
-  const { sizeDescribed } = await import('#core/analysis/size');
-  const { planHere } = await import('#core/assist/plan-here');
   const language = languageOf(session, document.uri);
   const size = sizeDescribed(cluster, analysis.plans.get(cluster), language);
   return [...judged, ...planHere(of, cluster, size, language).map(escaped)];

@@ -3,16 +3,13 @@ import type { Instance } from '#core/cluster/cluster';
 import { isIn } from '#core/cluster/described-in';
 import type { Place } from '#core/text/node';
 import { absolute } from '#core/text/place';
+import { storeDoubts } from '#core/why/store-doubts';
 import type { OpenDocument } from './document';
 import { plain } from './markdown';
 import { languageOf, type Session } from './session';
 
 /** On the host or a label of a store: what keeps PD from placing copies there; silent where nothing does. */
-export async function placeHover(
-  session: Session,
-  document: OpenDocument,
-  position: Position,
-): Promise<string[]> {
+export function placeHover(session: Session, document: OpenDocument, position: Position): string[] {
   const { analysis, clusters } = session.documents.read(document);
   const offset = document.offsetAt(position);
   for (const cluster of clusters) {
@@ -22,7 +19,6 @@ export async function placeHover(
         namesOf(instance).some((place) => isIn(place, document.path) && holds(place, offset)),
     );
     if (store === undefined) continue;
-    const { storeDoubts } = await import('#core/why/store-doubts');
     const language = languageOf(session, document.uri);
     return storeDoubts(cluster, analysis.plans.get(cluster), store, language).map(plain);
   }

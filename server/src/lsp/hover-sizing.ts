@@ -4,6 +4,7 @@ import { sizedRoles } from '#core/facts/hardware';
 import { derivationLines } from '#core/formula/derivation';
 import type { Language } from '#core/messages/message';
 import type { Figure } from '#core/report/size-result';
+import { sectionFigures } from '#core/sizing/section-figures';
 import { toRange } from './convert';
 import type { OpenDocument } from './document';
 import { plain } from './markdown';
@@ -14,11 +15,7 @@ import { sizeSections } from './sizing';
 const depthMost = 3;
 
 /** On the line of a section: how the figures of its lens come about, as a tree. */
-export async function sizingHover(
-  session: Session,
-  document: OpenDocument,
-  { line }: Position,
-): Promise<string[]> {
+export function sizingHover(session: Session, document: OpenDocument, { line }: Position): string[] {
   const { analysis, clusters, lines } = session.documents.read(document);
   const language = languageOf(session, document.uri);
   for (const cluster of clusters) {
@@ -26,11 +23,10 @@ export async function sizingHover(
       ({ key }) => isIn(key, document.path) && toRange(key, lines).start.line === line,
     );
     if (!isHere) continue;
-    const sections = await sizeSections(analysis, cluster, document.path, language);
+    const sections = sizeSections(analysis, cluster, document.path, language);
     const here = sections.find(({ section }) => toRange(section.key, lines).start.line === line);
     const role = sizedRoles.find((sized) => sized === here?.section.role);
     if (here === undefined || role === undefined) continue;
-    const { sectionFigures } = await import('#core/sizing/section-figures');
     const figures = sectionFigures(cluster, analysis.plans.get(cluster), role, language);
     return [[`**${plain(here.sentence)}**`, ...figures.map((figure) => tree(figure, language))].join('\n\n')];
   }

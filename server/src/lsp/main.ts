@@ -1,6 +1,7 @@
 import { today } from '../today';
 import { serve } from './server';
 import { workerName } from './work/messages';
+import { WorkerProgram } from './work/program';
 
 /** Electron's processes are Node as well; a worker of a browser has no `process`. */
 const inNode = typeof process === 'object' && process.versions?.node !== undefined;
@@ -10,7 +11,8 @@ const isWorker = inNode ? process.argv.includes(workerName) : self.location.hash
 
 /** The language server and its worker: one file for both hosts, of which each loads only its own way to be reached. */
 if (isWorker) {
-  void (inNode ? import('./work/node') : import('./work/browser')).then(({ work }) => work());
+  // The program is passed in: the bundler keeps all the code that an `import()` reaches, used or not.
+  void (inNode ? import('./work/node') : import('./work/browser')).then(({ work }) => work(WorkerProgram));
 } else {
   void (inNode ? import('./node') : import('./browser')).then(({ open }) => {
     const { connection, host } = open();

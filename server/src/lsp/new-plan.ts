@@ -1,4 +1,5 @@
 import type { CodeAction, CodeActionParams } from 'vscode-languageserver';
+import { planDraft } from '#core/analysis/plan-draft';
 import { planPath } from '#core/analysis/plans';
 import { unfilled } from '#core/analysis/unfilled';
 import type { Cluster } from '#core/cluster/cluster';
@@ -20,7 +21,6 @@ export async function newPlan(session: Session, { uri }: NewPlanParams): Promise
   const target = planUri(document);
   if (cluster === undefined || target === undefined) return null;
   if (isThere(session, document)) return { uri: target };
-  const { planDraft } = await import('#core/analysis/plan-draft');
   return { uri: target, text: planDraft(cluster, languageOf(session, uri)) };
 }
 

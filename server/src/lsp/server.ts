@@ -102,11 +102,7 @@ function newSession(connection: Connection, host: Host, params: InitializeParams
       ? undefined
       : new Watchers(host, (uris) => wake(session, { kind: 'files-changed', uris })),
     settings: new SettingsCache(client.hasConfiguration ? connection.workspace : undefined),
-    longWork: new LongWork(
-      host,
-      (why, lost) => tellLoss(session, why, lost),
-      () => import('./work/program'),
-    ),
+    longWork: new LongWork(host, (why, lost) => tellLoss(session, why, lost)),
     clientPulls: false,
     pushed: new Set(),
     isWarm: false,

@@ -3,6 +3,7 @@ import { unfilled } from '#core/analysis/unfilled';
 import type { Cluster, Section } from '#core/cluster/cluster';
 import { isIn } from '#core/cluster/described-in';
 import type { Language } from '#core/messages/message';
+import { sizeLenses } from '#core/sizing/lens';
 
 /** The sizing of a section in one line. */
 export interface SectionSizing {
@@ -12,16 +13,15 @@ export interface SectionSizing {
 
 /**
  * What the sections of a cluster that stand in a file hold and need; nothing of a template. It takes some milliseconds for a thousand instances, so that
- * it can be made with the lenses; the engine is loaded with the first one.
+ * it can be made with the lenses.
  */
-export async function sizeSections(
+export function sizeSections(
   analysis: Analysis,
   cluster: Cluster,
   path: string,
   language: Language,
-): Promise<SectionSizing[]> {
+): SectionSizing[] {
   if (cluster.fragment || unfilled(cluster, analysis) !== undefined) return [];
-  const { sizeLenses } = await import('#core/sizing/lens');
   return sizeLenses(cluster, analysis.plans.get(cluster), language).filter(({ section }) =>
     isIn(section.key, path),
   );

@@ -5,7 +5,6 @@ import { OpenDocument } from '#server/lsp/document';
 import type { Host } from '#server/lsp/host';
 import { LongWork } from '#server/lsp/work/long-work';
 import { workerName } from '#server/lsp/work/messages';
-import * as program from '#server/lsp/work/program';
 import { topology } from '../../../tools/bench/topologies';
 import { serverBundle } from './language-client';
 import { healthy } from './topologies';
@@ -28,7 +27,7 @@ class Place {
     const onLoss = (why: string, orders: readonly { readonly work: string }[]) => {
       this.lost.push(`${orders.map(({ work }) => work).join(', ')}: ${why}`);
     };
-    this.work = new LongWork(host, onLoss, async () => program);
+    this.work = new LongWork(host, onLoss);
   }
 
   private start(...[hear, onEnd]: Parameters<NonNullable<Host['startThread']>>) {

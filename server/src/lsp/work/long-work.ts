@@ -2,7 +2,7 @@ import type { CancellationToken } from 'vscode-languageserver';
 import type { OpenDocument } from '../document';
 import type { Host, Thread } from '../host';
 import type { FromWorker, SentFile } from './messages';
-import type * as Program from './program';
+import { start } from './program';
 import { valueInSlices } from './slices';
 import type { AnswerOf, AskedOf, Work } from './works';
 
@@ -47,8 +47,6 @@ export class LongWork {
     private readonly host: Host,
     /** Told why a worker ended that had work, and what that was. */
     private readonly onLoss: (why: string, lost: readonly Order<Work>[]) => void,
-    /** The engines, for where there is no worker: they are loaded when they are needed. */
-    private readonly load: () => Promise<Pick<typeof Program, 'start'>>,
   ) {
     this.isPossible = host.startThread !== undefined;
   }
@@ -156,7 +154,6 @@ export class LongWork {
   private async doHere(id: number, { work, asked, document, onShare }: Order<Work>): Promise<void> {
     const { latest } = document;
     if (latest === undefined) return this.close(id)?.settle(undefined);
-    const { start } = await this.load();
     const answer = await valueInSlices(
       this.host,
       start(work, latest.analysis, asked),

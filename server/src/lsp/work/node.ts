@@ -1,12 +1,12 @@
 import { parentPort } from 'node:worker_threads';
 import { type ToWorker, workerName } from './messages';
-import { WorkerProgram } from './program';
+import type { WorkerProgram } from './program';
 
 /** The worker as a thread of Node's. */
-export function work(): void {
+export function work(Program: typeof WorkerProgram): void {
   const port = parentPort;
   if (port === null) throw new Error(`${workerName} is no process of its own`);
   const host = { defer: setImmediate, nowMs: () => performance.now() };
-  const program = new WorkerProgram(host, (message) => port.postMessage(message));
+  const program = new Program(host, (message) => port.postMessage(message));
   port.on('message', (message: ToWorker) => program.hear(message));
 }
