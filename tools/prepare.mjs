@@ -3,7 +3,7 @@
 // Where npm installs it from a repository, it first installs what the build needs. With `--global`, as pre-commit does it too,
 // npm passes that flag on: it then leaves out these packages, and links its temporary folder as the global package.
 import { execFileSync } from 'node:child_process';
-import { lstatSync, mkdirSync, unlinkSync } from 'node:fs';
+import { existsSync, lstatSync, mkdirSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
 
 const { env, execPath, platform } = process;
@@ -27,4 +27,6 @@ if (isPreparedByNpm && env.npm_config_global === 'true') {
   }
 }
 
-await import('../esbuild.mjs');
+// `npx regionwise` in the checkout comes here too. It must not take the bundles away from whoever is running them.
+const isBuilt = env.npm_command === 'exec' && existsSync('dist/package.json');
+if (!isBuilt) await import('../esbuild.mjs');
