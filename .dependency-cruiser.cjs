@@ -53,6 +53,7 @@ module.exports = {
     },
     onlyIn('yaml', 'yaml', 'core/src/text'),
     onlyIn('toml', 'toml-eslint-parser', 'core/src/text'),
+    onlyIn('quickselect', 'quickselect', 'core/src/formula'),
     onlyIn('mathjs', 'mathjs', 'core/src/formula'),
   ],
   options: {

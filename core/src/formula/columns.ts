@@ -22,6 +22,28 @@ function binary(apply: (a: number, b: number) => number): (a: Column, b: Column)
   };
 }
 
+type Sign = '+' | '-' | '*' | '/';
+
+function calculate(sign: Sign, a: number, b: number): number {
+  if (sign === '*') return a * b;
+  if (sign === '/') return b === 0 ? Number.NaN : a / b;
+  return sign === '+' ? a + b : a - b;
+}
+
+/** Not `binary`: a callback for each sample costs several times more than the arithmetic. */
+function arithmetic(sign: Sign): (a: Column, b: Column) => Column {
+  return (a, b) => {
+    const samples = typeof a === 'number' ? b : a;
+    if (typeof samples === 'number') return calculate(sign, sampleOf(a, 0), samples);
+    const result = samples.slice();
+    if (typeof a === 'number') result.fill(a);
+    if (typeof b === 'number')
+      for (let i = 0; i < result.length; i++) result[i] = calculate(sign, result[i] ?? 0, b);
+    else for (let i = 0; i < result.length; i++) result[i] = calculate(sign, result[i] ?? 0, b[i] ?? 0);
+    return result;
+  };
+}
+
 function comparison(holds: (a: number, b: number) => boolean): (a: Column, b: Column) => Column {
   return binary((a, b) => (Number.isNaN(a + b) ? Number.NaN : Number(holds(a, b))));
 }
@@ -49,10 +71,10 @@ export const functionNames: readonly string[] = Object.keys(functions);
 
 /** The operators, by their names in mathjs. `choose` is `test ? yes : no`, decided sample by sample. */
 export const operators = {
-  add: binary((a, b) => a + b),
-  subtract: binary((a, b) => a - b),
-  multiply: binary((a, b) => a * b),
-  divide: binary((a, b) => (b === 0 ? Number.NaN : a / b)),
+  add: arithmetic('+'),
+  subtract: arithmetic('-'),
+  multiply: arithmetic('*'),
+  divide: arithmetic('/'),
   pow: binary((a, b) => a ** b),
   unaryMinus: unary((value) => -value),
   unaryPlus: (a: Column) => a,

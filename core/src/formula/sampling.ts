@@ -1,4 +1,5 @@
 /** Ranges as seeded samples, and samples as ranges. A range is the 10th, 50th and 90th percentile. */
+import quickselect from 'quickselect';
 import { randomStream } from '../random/random';
 import { exactly, type Interval } from '../units/quantity';
 import { type Column, sampleOf } from './columns';
@@ -79,12 +80,17 @@ function kept(name: string, { samples, seed }: Sampling, make: () => Float64Arra
 /** The range that holds 80 % of the samples that have a value, and `mid`. */
 export function rangeOf(column: Column, mid: number): Interval {
   if (typeof column === 'number') return exactly(mid);
-  // Sorting puts NaN last.
-  const sorted = column.toSorted();
-  const last = sorted.findLastIndex(Number.isFinite);
+  const known: number[] = [];
+  for (let i = 0; i < column.length; i++) {
+    const value = column[i] ?? 0;
+    if (Number.isFinite(value)) known.push(value);
+  }
+  const last = known.length - 1;
   if (last < 0) return exactly(mid);
   const at = (share: number) => {
-    const value = sampleOf(sorted, Math.round(last * share));
+    const rank = Math.round(last * share);
+    quickselect(known, rank);
+    const value = known[rank] ?? mid;
     return Math.abs(value - mid) <= 1e-12 * Math.abs(mid) ? mid : Number(value.toPrecision(13));
   };
   return { low: Math.min(mid, at(tail)), mid, high: Math.max(mid, at(1 - tail)) };
