@@ -4,6 +4,8 @@ const { availableParallelism } = require('node:os');
 module.exports = {
   require: ['tsx/cjs', './tools/mocha/seed.ts'],
   timeout: 60_000,
+  // The engines make many short-lived objects.
+  'node-option': ['max-semi-space-size=64'],
   parallel: true,
   jobs: Math.max(2, availableParallelism()),
 };

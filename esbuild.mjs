@@ -14,6 +14,7 @@ const shared = {
   metafile: process.argv.includes('--meta'),
   minify: production,
   sourcemap: production ? false : 'linked',
+  sourcesContent: false,
   target: 'es2022',
   define: { REGIONWISE_VERSION: JSON.stringify(version) },
   tsconfig: 'tsconfig.base.json',

@@ -3,5 +3,5 @@ import { checkCommand } from '../commands';
 import { runFixtures } from '../fixtures';
 
 describe('a workspace', () => {
-  runFixtures(join(__dirname, 'testdata'), { check: checkCommand });
+  runFixtures(join(import.meta.dirname, 'testdata'), { check: checkCommand });
 });

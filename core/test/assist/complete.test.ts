@@ -41,5 +41,5 @@ const complete: FixtureCommand = ({ args, files }) => {
 };
 
 describe('completion in topologies', () => {
-  runFixtures(join(__dirname, 'testdata', 'complete'), { complete });
+  runFixtures(join(import.meta.dirname, 'testdata', 'complete'), { complete });
 });

@@ -24,5 +24,5 @@ const hover: FixtureCommand = ({ args, files }) => {
 };
 
 describe('hover in topologies', () => {
-  runFixtures(join(__dirname, 'testdata', 'hover'), { hover });
+  runFixtures(join(import.meta.dirname, 'testdata', 'hover'), { hover });
 });

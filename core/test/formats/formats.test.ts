@@ -4,5 +4,5 @@ import { runFixtures } from '../fixtures';
 import { readCommand } from './read-command';
 
 describe('formats', () => {
-  runFixtures(join(__dirname, 'testdata'), { read: readCommand, check: checkCommand });
+  runFixtures(join(import.meta.dirname, 'testdata'), { read: readCommand, check: checkCommand });
 });

@@ -36,8 +36,13 @@ describe('the catalogue of rules', () => {
 
   for (const rule of catalogue) {
     describe(rule.code, () => {
+      let found: readonly Finding[];
+      before(() => {
+        found = findings(rule.example, rule.example.bad);
+      });
+
       it('is told of the bad example, and nothing else is', () => {
-        assert.deepEqual(codes(rule.example, rule.example.bad), [rule.code]);
+        assert.deepEqual([...new Set(found.map(({ code }) => code))], [rule.code]);
       });
 
       it('is not told of the good example, nor is anything else', () => {
@@ -48,7 +53,7 @@ describe('the catalogue of rules', () => {
         for (const template of [rule.title, rule.why]) {
           for (const text of Object.values(template)) assert.notEqual(text.trim(), '');
         }
-        for (const { message, related, fixes } of findings(rule.example, rule.example.bad)) {
+        for (const { message, related, fixes } of found) {
           const said = [message, ...related.map((each) => each.message), ...fixes.map(({ title }) => title)];
           for (const each of said) {
             assert.doesNotMatch(render(each, 'en'), /\{\w+\}|undefined/);
@@ -59,7 +64,7 @@ describe('the catalogue of rules', () => {
       });
 
       it('underlines one short token', () => {
-        for (const { at } of findings(rule.example, rule.example.bad)) {
+        for (const { at } of found) {
           const { from, to } = absolute(at);
           const token = rule.example.bad.slice(from, to);
           assert.ok(token.length > 0 && !token.includes('\n'), JSON.stringify(token));
@@ -67,6 +72,7 @@ describe('the catalogue of rules', () => {
       });
 
       it('is gone after each of its fixes, which touch nothing else', () => {
+        if (found.every(({ fixes }) => fixes.length === 0)) return;
         const crlf = rule.example.bad.replaceAll('\n', '\r\n');
         // JSON has no comments.
         const withComments = examplePath(rule.example).endsWith('.json') ? [] : [commented(rule.example.bad)];

@@ -4,5 +4,9 @@ import { runFixtures } from '../fixtures';
 import { clusterCommand } from './cluster-command';
 
 describe('rules', () => {
-  runFixtures(join(__dirname, 'testdata'), { check: checkCommand, fix: fixCommand, cluster: clusterCommand });
+  runFixtures(join(import.meta.dirname, 'testdata'), {
+    check: checkCommand,
+    fix: fixCommand,
+    cluster: clusterCommand,
+  });
 });

@@ -11,12 +11,18 @@ export const samples = readdirSync('samples', { withFileTypes: true })
   .filter((entry) => entry.isDirectory() && entry.name !== 'scenarios')
   .map(({ name }) => `samples/${name}`);
 
+const printed = new Map<string, string>();
+
 /** What the command line prints; its exit code says only what it found. The time taken is no part of the answer. */
 export function commandLine(command: string, path: string, language: string, ...flags: string[]): string {
   const args = ['dist/cli.cjs', command, path, '--format', 'json', '--lang', language, ...flags];
+  const known = printed.get(args.join(' '));
+  if (known !== undefined) return known;
   const { stdout, stderr, status } = spawnSync('node', args, { encoding: 'utf8' });
   assert.ok(status === 0 || status === 1, stderr);
-  return withoutTime(stdout);
+  const answer = withoutTime(stdout);
+  printed.set(args.join(' '), answer);
+  return answer;
 }
 
 export function withoutTime(json: string): string {

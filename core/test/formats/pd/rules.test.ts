@@ -48,7 +48,7 @@ const bundle = fc.record({
 });
 
 describe('formats/pd/rules', () => {
-  runFixtures(join(__dirname, 'testdata'), { check: checkCommand });
+  runFixtures(join(import.meta.dirname, 'testdata'), { check: checkCommand });
 
   it('reads whatever stands in the fields, and what it reads PD could take', () => {
     fc.assert(

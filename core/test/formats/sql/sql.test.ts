@@ -75,7 +75,7 @@ const sql = fc.oneof(
 );
 
 describe('formats/sql', () => {
-  runFixtures(join(__dirname, 'testdata'), { check: checkCommand, rules: rulesCommand });
+  runFixtures(join(import.meta.dirname, 'testdata'), { check: checkCommand, rules: rulesCommand });
 
   it('reads any text, and every place lies in it', () => {
     fc.assert(
