@@ -32,6 +32,7 @@ export interface AnalysisOptions extends VersionOptions {
 /** All that is known of a set of files: results as values, still in blocks and templates. */
 export interface Analysis extends Workspace {
   readonly language: Language;
+  readonly today: string | undefined;
   /** By path, companions left out; in the order of their places, then of their codes. */
   readonly byFile: ReadonlyMap<string, readonly Finding[]>;
   /** How many findings comments and settings silence. */
@@ -60,7 +61,14 @@ export function analyse(files: readonly InputFile[], options: AnalysisOptions): 
   all.push(...crossClusterFindings(workspace.clusters));
   const lines = new Map(workspace.files.map((file) => [file.path, linesOf(file, options.previous)]));
   const sorted = sortOut(workspace, all, lines, options.today);
-  return { ...workspace, language: options.language, ...sorted, lines, ms: watch.spent };
+  return {
+    ...workspace,
+    language: options.language,
+    today: options.today,
+    ...sorted,
+    lines,
+    ms: watch.spent,
+  };
 }
 
 /** A scale-out file answers for itself alone: what is wrong with its base is told at the base. */

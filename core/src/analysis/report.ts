@@ -64,7 +64,7 @@ function* clusterReport(
   file: CheckedFile,
   analysis: Analysis,
 ): Generator<unknown, ClusterReport> {
-  const { language, lines, plans } = analysis;
+  const { language, lines, plans, today } = analysis;
   const asked = { language, allUpTo: matrixDomainsMax, alone: true };
   const template = unfilled(cluster, analysis);
   const isUnknown = cluster.fragment || template !== undefined;
@@ -76,7 +76,7 @@ function* clusterReport(
     version: cluster.version.value,
     topology: topologyOf(cluster, lines),
     ...(template === undefined ? {} : { unfilled: render(template, language) }),
-    ...(isUnknown ? {} : { size: sizeDescribed(cluster, plans.get(cluster), language) }),
+    ...(isUnknown ? {} : { size: sizeDescribed(cluster, plans.get(cluster), language, { today }) }),
     survive: isUnknown ? undefined : yield* surviving(describeCluster(cluster, plans.get(cluster)), asked),
     file,
   };

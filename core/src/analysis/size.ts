@@ -5,14 +5,13 @@ import { describeCluster } from '../description/describe';
 import type { Plan } from '../formats/plan/plan';
 import type { Language } from '../messages/message';
 import type { SizeResult } from '../report/size-result';
-import { sizeCluster } from '../sizing/size';
+import { type SizeOptions, sizeCluster } from '../sizing/size';
 import { type Answer, type AnswerOptions, answerFrom } from './answer';
 import type { InputFile } from './files';
 
-export interface SizeAsked extends AnswerOptions {
-  /** Months to look ahead; a year where nothing is said. */
-  readonly horizon?: number;
-}
+type Outlook = Pick<SizeOptions, 'horizon' | 'today'>;
+
+export interface SizeAsked extends AnswerOptions, Outlook {}
 
 /**
  * `size` of the command line and of the worker: what one cluster holds and needs, with the plan beside its topology
@@ -21,7 +20,7 @@ export interface SizeAsked extends AnswerOptions {
 export function size(files: readonly InputFile[], options: SizeAsked): Answer<SizeResult> {
   return answerFrom(files, options, (cluster, plan) => ({
     ok: true,
-    result: sizeDescribed(cluster, plan, options.language, options.horizon),
+    result: sizeDescribed(cluster, plan, options.language, options),
   }));
 }
 
@@ -30,13 +29,9 @@ export function sizeDescribed(
   cluster: Cluster,
   plan: Plan | undefined,
   language: Language,
-  horizon?: number,
+  outlook: Outlook = {},
 ): SizeResult {
   const { classes, nodes } = describeCluster(cluster, plan);
   const copies = copiesOf(classes, nodes.filter(({ role }) => role === 'tikv').length);
-  return sizeCluster(asRunning(cluster), plan, {
-    language,
-    copies,
-    ...(horizon === undefined ? {} : { horizon }),
-  });
+  return sizeCluster(asRunning(cluster), plan, { ...outlook, language, copies });
 }

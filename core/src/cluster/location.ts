@@ -1,4 +1,5 @@
 import type { Role } from '../facts/roles';
+import { remembered } from '../text/remembered';
 import type { Cluster, Instance } from './cluster';
 
 /**
@@ -43,17 +44,19 @@ export function standingOf(
 }
 
 /** Where every instance stands. */
-export function standings({ instances, replication }: Cluster): ReadonlyMap<Instance, Standing> {
-  const levels = replication.locationLabels.value;
-  const byHost = new Map<string, Instance[]>();
-  for (const instance of instances.filter(isStore)) {
-    if (instance.host === undefined) continue;
-    const list = byHost.get(instance.host.value);
-    if (list === undefined) byHost.set(instance.host.value, [instance]);
-    else list.push(instance);
-  }
-  return new Map(instances.map((instance) => [instance, standingOf(instance, levels, byHost)]));
-}
+export const standings = remembered(
+  ({ instances, replication }: Cluster): ReadonlyMap<Instance, Standing> => {
+    const levels = replication.locationLabels.value;
+    const byHost = new Map<string, Instance[]>();
+    for (const instance of instances.filter(isStore)) {
+      if (instance.host === undefined) continue;
+      const list = byHost.get(instance.host.value);
+      if (list === undefined) byHost.set(instance.host.value, [instance]);
+      else list.push(instance);
+    }
+    return new Map(instances.map((instance) => [instance, standingOf(instance, levels, byHost)]));
+  },
+);
 
 function isStore({ role }: Instance): boolean {
   return role === 'tikv' || role === 'tiflash';

@@ -79,6 +79,8 @@ export interface Addition {
   readonly component: Component;
   /** The first month in which those that are there are too few; 0 is now. */
   readonly month: number;
+  /** That month in the calendar, `2027-06`; null if it is not known. */
+  readonly date: string | null;
   readonly more: number;
   /** The total afterwards. */
   readonly count: number;
@@ -109,6 +111,8 @@ export interface Use {
 }
 
 export interface Bottleneck extends Use {
+  /** `month` in the calendar, `2027-06`; null if it is not known. */
+  readonly date: string | null;
   /** The figure that tells more of it: `tikv.diskUse`. */
   readonly figure: string;
   /** Of what may be used; above 1 it does not suffice. */
@@ -133,6 +137,8 @@ export interface GrowthLimit {
   readonly limit: 'lowSpace' | 'headroom' | 'regions';
   /** Whole months from now until it is reached; 0: it is reached already. */
   readonly month: number;
+  /** That month in the calendar, `2027-06`; null if it is not known. */
+  readonly date: string | null;
   readonly low: number;
   /** Null where the most favourable case never reaches it. */
   readonly high: number | null;

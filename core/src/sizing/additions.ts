@@ -1,7 +1,9 @@
 /** The machines to add, and by when. */
+
 import { type Language, message, render, type Template } from '../messages/message';
 import type { Addition, Need } from '../report/size-result';
 import { componentNames } from './components';
+import { dateAfter, dateRemark } from './dates';
 
 const said = {
   now: {
@@ -9,8 +11,8 @@ const said = {
     'zh-cn': '现在：增加 {more} 个 {component}，共 {count} 个',
   },
   later: {
-    en: 'Before month {month}: {more} {component}, {count} in all',
-    'zh-cn': '第 {month} 个月之前：增加 {more} 个 {component}，共 {count} 个',
+    en: 'Before month {month}{date}: {more} {component}, {count} in all',
+    'zh-cn': '第 {month} 个月{date}之前：增加 {more} 个 {component}，共 {count} 个',
   },
 } as const satisfies Readonly<Record<string, Template>>;
 
@@ -18,7 +20,7 @@ const said = {
 const monthsApart = 3;
 
 /** The earliest first. */
-export function additionsOf(needs: readonly Need[], language: Language): Addition[] {
+export function additionsOf(needs: readonly Need[], language: Language, today?: string): Addition[] {
   const additions: Addition[] = [];
   for (const { component, present, byMonth } of needs) {
     let has = present;
@@ -26,9 +28,16 @@ export function additionsOf(needs: readonly Need[], language: Language): Additio
       if (needed <= has) continue;
       const count = Math.max(...byMonth.slice(month, month + monthsApart).map((point) => point.count));
       const more = count - has;
-      const args = { month, more, count, component: componentNames[component] };
+      const date = dateAfter(today, month);
+      const args = {
+        month,
+        date: dateRemark(date, language),
+        more,
+        count,
+        component: componentNames[component],
+      };
       const sentence = render(message(month === 0 ? said.now : said.later, args), language);
-      additions.push({ component, month, more, count, sentence });
+      additions.push({ component, month, date, more, count, sentence });
       has = count;
     }
   }

@@ -1,9 +1,11 @@
 /** What reaches its limit first, in words. */
+
 import { type Language, message, render, type Template } from '../messages/message';
 import { type Resource, resourceNames } from '../report/resource';
 import type { Bottleneck, Use } from '../report/size-result';
 import { printShare } from '../units/print';
 import { scopeName } from './components';
+import { dateAfter, dateRemark } from './dates';
 
 const said = {
   never: {
@@ -11,12 +13,12 @@ const said = {
     'zh-cn': '最接近上限：{scope}，{resource}，已用 {use}',
   },
   later: {
-    en: 'Reached first: {resource} of {scope}, {use} used now and too little from month {month} on',
-    'zh-cn': '最先用尽：{scope}，{resource}，目前已用 {use}，第 {month} 个月起不足',
+    en: 'Reached first: {resource} of {scope}, {use} used now and at its limit in month {month}{date}',
+    'zh-cn': '最先用尽：{scope}，{resource}，目前已用 {use}，第 {month} 个月{date}达到上限',
   },
   now: {
-    en: 'Too little now: {resource} of {scope}, {use} used',
-    'zh-cn': '现已不足：{scope}，{resource}，已用 {use}',
+    en: 'Over its limit now: {resource} of {scope}, {use} used',
+    'zh-cn': '现已超限：{scope}，{resource}，已用 {use}',
   },
 } as const satisfies Readonly<Record<string, Template>>;
 
@@ -34,11 +36,13 @@ const figures: Readonly<Record<string, string>> = {
   'tiflash disk-space': 'tiflash.disk',
 };
 
-export function bottleneckOf([first]: readonly Use[], language: Language): Bottleneck | null {
+export function bottleneckOf([first]: readonly Use[], language: Language, today?: string): Bottleneck | null {
   if (first === undefined) return null;
   const { scope, resource, use, limit, month } = first;
   const template = month === null ? said.never : month === 0 ? said.now : said.later;
+  const date = dateAfter(today, month);
   const args = {
+    date: dateRemark(date, language),
     resource: message(resourceNames[resource]),
     scope: scopeName(scope),
     use: printShare(use),
@@ -46,6 +50,7 @@ export function bottleneckOf([first]: readonly Use[], language: Language): Bottl
   };
   return {
     ...first,
+    date,
     figure: figureOf(scope, resource),
     share: use / limit,
     sentence: render(message(template, args), language),

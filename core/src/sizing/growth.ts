@@ -1,9 +1,11 @@
 /** When the data outgrows the cluster. */
+
 import type { Sheet } from '../formula/sheet';
-import { type Message, message, type Template } from '../messages/message';
+import { type Language, type Message, message, render, type Template } from '../messages/message';
 import type { ForecastPoint, GrowthLimit } from '../report/size-result';
 import { printNumber, printShare } from '../units/print';
 import type { Interval } from '../units/quantity';
+import { dateAfter, dateRemark } from './dates';
 import { dataAfter, monthsUntil } from './months';
 import type { Subject } from './subject';
 import { type StoreDisks, usableBytes } from './usable';
@@ -11,10 +13,10 @@ import { type StoreDisks, usableBytes } from './usable';
 const said = {
   already: { en: '{limit}: reached already', 'zh-cn': '{limit}：已达到' },
   soon: { en: '{limit}: within a month', 'zh-cn': '{limit}：一个月内' },
-  month: { en: '{limit}: in {month} months', 'zh-cn': '{limit}：{month} 个月后' },
+  month: { en: '{limit}: in {month} months{date}', 'zh-cn': '{limit}：{month} 个月后{date}' },
   range: {
-    en: '{limit}: in {month} months, perhaps in {earliest}',
-    'zh-cn': '{limit}：{month} 个月后，最早 {earliest} 个月后',
+    en: '{limit}: in {month} months{date}, perhaps in {earliest}',
+    'zh-cn': '{limit}：{month} 个月后{date}，最早 {earliest} 个月后',
   },
   lowSpace: {
     en: 'Disks {share} full, where PD places nothing more',
@@ -24,7 +26,7 @@ const said = {
   regions: { en: '{count} peers on a store', 'zh-cn': '单节点 {count} 个 peer' },
 } as const satisfies Readonly<Record<string, Template>>;
 
-export interface GrowthRow extends Omit<GrowthLimit, 'sentence'> {
+export interface GrowthRow extends Omit<GrowthLimit, 'sentence' | 'date'> {
   readonly reached: boolean;
   readonly message: Message;
 }
@@ -58,11 +60,22 @@ export function growthOf(
           bytes: Math.round(at.mid),
           lowBytes: Math.round(at.low),
           highBytes: Math.round(at.high),
-          message: message(template, { limit: name, month, earliest }),
+          message: message(template, { limit: name, month, earliest, date: '' }),
         },
       ];
     })
     .sort((a, b) => a.month - b.month);
+}
+
+/** A row as the result has it, with its date if `today` is known. */
+export function toGrowthLimit(
+  { message: told, ...row }: GrowthRow,
+  language: Language,
+  today?: string,
+): GrowthLimit {
+  const date = dateAfter(today, row.month);
+  const args = { ...told.args, date: dateRemark(date, language) };
+  return { ...row, date, sentence: render(message(told.template, args), language) };
 }
 
 /** Months that a curve can show, so that its quarters are whole ones. */

@@ -21,8 +21,8 @@ const said = {
     'zh-cn': '{months} 个月内无需采购：{nodes} 已足够',
   },
   limited: {
-    en: 'No machines to order, but {resource} of {scope} is too little {when}: {use} used',
-    'zh-cn': '无需采购机器，但 {scope}（{resource}）{when}不足：已用 {use}',
+    en: 'No machines to order, but {resource} of {scope} is at its limit {when}: {use} used',
+    'zh-cn': '无需采购机器，但 {scope}（{resource}）{when}达到上限：已用 {use}',
   },
   unknown: {
     en: 'Fill in data and qps in the plan to see how many machines are needed',
@@ -40,10 +40,10 @@ const said = {
     en: 'Order larger machines for PD, with {cores} cores instead of {own}: one leader does all the work',
     'zh-cn': '需为 PD 更换更大的机器，{cores} 核而非 {own} 核：全部工作由单个 leader 承担',
   },
-  decides: { en: '{resource} decides, too little {when}', 'zh-cn': '瓶颈：{resource}，{when}不足' },
+  decides: { en: '{resource} decides, at its limit {when}', 'zh-cn': '瓶颈：{resource}，{when}达到上限' },
   faster: {
-    en: '{resource} decides, too little {when}, and faster disks do as well',
-    'zh-cn': '瓶颈：{resource}，{when}不足；也可更换更快的磁盘',
+    en: '{resource} decides, at its limit {when}, and faster disks would also help',
+    'zh-cn': '瓶颈：{resource}，{when}达到上限；也可更换更快的磁盘',
   },
   now: { en: 'now', 'zh-cn': '现已' },
   later: { en: 'from month {month} on', 'zh-cn': '第 {month} 个月起' },

@@ -16,7 +16,7 @@ import { countNodes, usualHorizon, withMachines } from './count-nodes';
 import { familiesOf } from './families';
 import type { FigureRow } from './figure-row';
 import { figureRows } from './figure-rows';
-import { forecastOf, growthOf } from './growth';
+import { forecastOf, growthOf, toGrowthLimit } from './growth';
 import { latencyVerdict } from './latency-verdict';
 import { measureNext } from './measure-next';
 import { orderSentence } from './order';
@@ -32,11 +32,13 @@ export interface SizeOptions {
   readonly copies?: number;
   /** Months to look ahead; a year where nothing is said. */
   readonly horizon?: number;
+  /** `2027-06-30`. Without it, the answer has no dates. */
+  readonly today?: string | undefined;
 }
 
 /** Sizes one cluster; without a plan it tells what the disks take, and the counts of the topology. */
 export function sizeCluster(cluster: Cluster, plan: Plan | undefined, options: SizeOptions): SizeResult {
-  const { language, copies, horizon = usualHorizon } = options;
+  const { language, copies, today, horizon = usualHorizon } = options;
   const subject = subjectOf(cluster, plan, copies);
   const profile = plan?.profile?.value ?? 'physical';
   const other = profiles.find((name) => name !== profile) ?? profile;
@@ -73,13 +75,13 @@ export function sizeCluster(cluster: Cluster, plan: Plan | undefined, options: S
     profile,
     answer: orderSentence(needs, uses, teller.families, language),
     needs,
-    additions: additionsOf(needs, language),
+    additions: additionsOf(needs, language, today),
     measureNext: measureNext(subject, main, { profile, horizon, language }),
-    bottleneck: bottleneckOf(uses, language),
+    bottleneck: bottleneckOf(uses, language, today),
     uses,
     latency: latency === undefined ? null : render(latency, language),
     figures,
-    growth: growth.map(({ message: said, ...row }) => ({ ...row, sentence: render(said, language) })),
+    growth: growth.map((row) => toGrowthLimit(row, language, today)),
     forecast: forecastOf(subject, sheet, growth),
     assumptions: [...new Set(assumptions.map((said) => render(said, language)))],
   };

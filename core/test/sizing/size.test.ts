@@ -304,7 +304,7 @@ describe('growth', () => {
     );
     assert.match(result.growth[0]?.sentence ?? '', /reached already/);
     assert.ok((result.bottleneck?.share ?? 0) > 1);
-    assert.match(result.bottleneck?.sentence ?? '', /^Too little/);
+    assert.match(result.bottleneck?.sentence ?? '', /^Over its limit/);
   });
 
   it('is silent where nothing grows', () => assert.deepEqual(at('0 %/year').growth, []));

@@ -39,7 +39,7 @@ async function inCluster(
   const objective = judgedObjectives.find((name) => of.key === `objectives.${name}`);
   const judged = objective === undefined ? [] : await judgedAs(session, document, objective, token);
   const language = languageOf(session, document.uri);
-  const size = sizeDescribed(cluster, analysis.plans.get(cluster), language);
+  const size = sizeDescribed(cluster, analysis.plans.get(cluster), language, { today: analysis.today });
   return [...judged, ...planHere(of, cluster, size, language).map(escaped)];
 }
 

@@ -21,7 +21,7 @@ const words = {
   },
   use: { en: '{scope}: {resource}', 'zh-cn': '{scope}：{resource}' },
   first: { en: 'full first', 'zh-cn': '最先用尽' },
-  lacking: { en: 'too little', 'zh-cn': '不足' },
+  lacking: { en: 'over the limit', 'zh-cn': '超限' },
   nodes: { en: 'What it needs and has', 'zh-cn': '需要与现有' },
   needs: { en: 'needs', 'zh-cn': '需要' },
   has: { en: 'has', 'zh-cn': '现有' },

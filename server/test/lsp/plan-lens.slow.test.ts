@@ -54,7 +54,7 @@ describe('language server: the lenses of a plan', () => {
     const plan =
       'workload: { data: 90 TB, qps: 900000 }\nobjectives: { survive: zone, headroom: 20 %, rpo: 0, p99: 5 ms }\nhardware: { default: { disk: 1 TB } }\n';
     assert.deepEqual(await lenses(open(plan, healthy)), [
-      'workload: ✕ Order 153 more TiKV, 159 in all (129 to 225), with 16 cores, 64 GB, 1 TB: disk space decides, too little now; Order 48 more TiDB, 50 in all (35 to 62), with 16 cores, 48 GB: CPU decides, too little now',
+      'workload: ✕ Order 153 more TiKV, 159 in all (129 to 225), with 16 cores, 64 GB, 1 TB: disk space decides, at its limit now; Order 48 more TiDB, 50 in all (35 to 62), with 16 cores, 48 GB: CPU decides, at its limit now',
       'objectives: ? whether a zone may fail is not known',
       'objectives: ✓ loses no writes',
       'objectives: ✕ no p99 of 5 ms: the nodes cannot carry the load',

@@ -42,7 +42,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (isRefusal(input)) return input;
   const { files } = input;
   const file = flags.text('html');
-  const analysis = analyse(files, { language });
+  const analysis = analyse(files, { language, today: call.terminal.today() });
   const command = commandLine(['demo', ...paths, ...(file === undefined ? [] : ['--html', file])]);
   const data = report(analysis, { title: reportTitle[language], madeBy: { version, command } });
   if (data.clusters.length === 0) return refuse(message(words.noCluster, { path: paths.join(', ') }));

@@ -88,6 +88,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const cluster = flags.text('cluster');
   const answer = sizeFiles(input.files, {
     language,
+    today: terminal.today(),
     ...versions,
     ...(horizon === undefined ? {} : { horizon }),
     ...(cluster === undefined ? {} : { cluster }),
