@@ -111,7 +111,7 @@ export function assumptionsOf(models: SurvivalModels, language: Language): strin
   sayPlaces(model, say, language);
   if (where.pd.length === 0) say(said.noPd);
   say(where.tidb.length === 0 ? said.noTidb : said.balancer);
-  for (const { template, args } of loadAssumptions(cluster.load)) say(template, args);
+  for (const { template, args } of loadAssumptions(cluster)) say(template, args);
   if (model.refill() === undefined) say(said.room);
   const roles = ['tso', 'scheduling'].filter((role) => cluster.nodes.some((node) => node.role === role));
   if (roles.length > 0) say(said.microservices, { roles: roles.join(', ') });

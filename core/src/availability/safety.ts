@@ -79,7 +79,7 @@ export function* judgingSafety(
   }
   const why = gapIn(main, question) ?? troubles[0]?.why;
   if (why !== undefined) return told('unknown', message(said.unknown, { level, why }));
-  return told('safe', message(said.safe, { level }), ...uncheckedLoad(main.cluster.load));
+  return told('safe', message(said.safe, { level }), ...uncheckedLoad(main.cluster));
 }
 
 /** For a cluster whose failures are not worked out. */

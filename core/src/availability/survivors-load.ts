@@ -1,23 +1,58 @@
 /** The load on the nodes that a failure leaves. */
+
 import { carriedBy, fillOf } from '../description/carried';
+import { isForTiflash } from '../description/classes';
+import type { Description } from '../description/describe';
+import type { Node } from '../description/nodes';
 import type { DescribedStore } from '../description/stores';
 import type { Healing, Overload } from '../report/results';
+import { sum } from '../sizing/intervals';
 import type { Members } from './levels';
 import type { SurvivalModel } from './model';
 
 /** Every resource with a known load, however little. */
 export function loadWithout({ cluster, where, down }: SurvivalModel, failed: readonly Members[]): Overload[] {
-  if (cluster.load.length === 0) return [];
+  const lost = new Set(failed.flatMap((domain) => domain.tiflash));
+  const tiflash = where.tiflash.filter((_, at) => !lost.has(at));
+  const columns = tiflashSpace(cluster, tiflash);
+  if (cluster.load.length === 0) return columns;
   const stores = new Set([...down, ...failed.flatMap((domain) => domain.stores)]);
   const tidb = new Set(failed.flatMap((domain) => domain.tidb));
   const serving = [
     ...where.stores.filter((_, at) => !stores.has(at)),
     ...where.tidb.filter((_, at) => !tidb.has(at)),
+    ...tiflash,
   ];
-  return cluster.load.flatMap((load) => {
+  const work = cluster.load.flatMap((load) => {
     const at = carriedBy(load, serving);
     return at === undefined ? [] : [{ scope: load.scope, resource: load.resource, at }];
   });
+  return [...work, ...columns];
+}
+
+/** TiFlash's disks once its copies are made again. No node holds two copies of a Region. */
+function tiflashSpace(cluster: Description, serving: readonly Node[]): Overload[] {
+  if (serving.length === 0 || cluster.data.isAssumed) return [];
+  const stores = cluster.stores.filter(({ node }) => node.role === 'tiflash');
+  const left = stores.filter(({ node }) => serving.includes(node));
+  const held = fillOf(left, ({ store }) => store.usedBytes);
+  if (held === undefined) return [];
+  const copiesOn = (nodes: number) =>
+    sum(
+      cluster.classes.flatMap(({ rules, share }) =>
+        rules.filter(isForTiflash).map(({ count }) => share * Math.min(count, nodes)),
+      ),
+    );
+  const bytes =
+    (sum(stores.map(({ store }) => store.usedBytes)) * copiesOn(left.length)) /
+    (copiesOn(stores.length) || 1);
+  return [filledTo(cluster, 'tiflash', held, fillOf(left, () => bytes / left.length) ?? held)];
+}
+
+/** Copies without room stay missing: a repair never fills a disk. */
+function filledTo({ view }: Description, scope: 'tikv' | 'tiflash', held: number, wanted: number): Overload {
+  const at = Math.max(held, Math.min(wanted, view.config.schedule.lowSpaceRatio));
+  return { scope, resource: 'disk-space', at: Math.min(1, at) };
 }
 
 const rebuilt: readonly Healing['outcome'][] = ['full', 'isolation-lowered', 'same-machine'];
@@ -39,9 +74,7 @@ export function diskSpaceWithout(
   const moved = rebuilt.includes(outcome)
     ? stores.filter(({ store }, at) => failed.has(at) && store.regionCount > 0)
     : [];
-  const more = moved.reduce((sum, one) => sum + own(one), 0) / left.length;
+  const more = sum(moved.map(own)) / left.length;
   const wanted = fillOf(left, (one) => own(one) + more) ?? held;
-  // Copies without room stay missing: a repair never fills a disk.
-  const at = Math.max(held, Math.min(wanted, cluster.view.config.schedule.lowSpaceRatio));
-  return [{ scope: 'tikv', resource: 'disk-space', at: Math.min(1, at) }];
+  return [filledTo(cluster, 'tikv', held, wanted)];
 }

@@ -6,7 +6,7 @@ import type { DescribedStore } from './stores';
 
 /** Above 1 they cannot carry it. Nothing where no node of the component serves: that is an outage. */
 export function carriedBy(load: SharedLoad, serving: readonly Node[]): number | undefined {
-  const nodes = serving.filter(({ role }) => role === load.scope);
+  const nodes = serving.filter(({ role, tiflashMode }) => role === load.scope && tiflashMode !== 'write');
   const capacity = nodes.reduce((sum, { id }) => sum + (load.capacities.get(id) ?? 1), 0);
   return shareOf(load.amount * workLeft(load, nodes.length, load.copies), capacity);
 }

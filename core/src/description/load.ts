@@ -1,4 +1,5 @@
 /** Today's load of a cluster, as the sizing works it out: middle values, as plain data. */
+
 import type { Cluster, Instance } from '../cluster/cluster';
 import type { Plan } from '../formats/plan/plan';
 import { usualSampling } from '../formula/sampling';
@@ -10,17 +11,19 @@ import { coreParts } from '../sizing/hardware';
 import { sum } from '../sizing/intervals';
 import { fillSheet } from '../sizing/sheet';
 import { type Subject, subjectOf } from '../sizing/subject';
+import { queryNodes, tiflashQueryWorks } from '../sizing/tiflash-queries';
 import type { Work } from '../sizing/work';
 import { tidbWorks, tikvWorks } from '../sizing/works';
+import type { Node } from './nodes';
 
 const scopes = ['tidb', 'tikv'] as const;
 
 /** What the nodes of a component share of one resource. The unit is what a usual node has of it. */
 export interface SharedLoad extends Pick<Work, 'resource' | 'copied'> {
-  readonly scope: (typeof scopes)[number];
+  readonly scope: (typeof scopes)[number] | 'tiflash';
   /** With all nodes up. */
   readonly amount: number;
-  /** Of each Region; 1 for TiDB. */
+  /** Of each Region; 1 for TiDB and TiFlash. */
   readonly copies: number;
   /** By the node's id. A node that joins later has 1. */
   readonly capacities: ReadonlyMap<string, number>;
@@ -50,25 +53,32 @@ export function sharedLoads(cluster: Cluster, plan: Plan | undefined, copies: nu
   if (plan === undefined) return [];
   const { workload, observed } = plan;
   const cpu = observed.tidbCpu ?? observed.tikvCpu;
-  if ((cpu ?? workload.qps ?? observed.qps ?? observed.ingest ?? workload.connections) === undefined)
+  const tiflash = tiflashQueryWorks(cluster, plan);
+  if (
+    (cpu ?? tiflash[0] ?? workload.qps ?? observed.qps ?? observed.ingest ?? workload.connections) ===
+    undefined
+  )
     return [];
   const subject = subjectOf(cluster, plan, copies);
   // The textbook profile takes no measurements.
   const profile = cpu === undefined ? (plan.profile?.value ?? 'physical') : 'physical';
   const { sheet } = fillSheet(subject, profile, [], fewSamples);
-  const works = { tidb: tidbWorks(sheet), tikv: tikvWorks(sheet, undefined) };
-  return scopes.flatMap((scope) => works[scope].flatMap((work) => sharedLoad(subject, scope, work) ?? []));
+  const works = { tidb: tidbWorks(sheet), tikv: tikvWorks(sheet, undefined), tiflash };
+  return [...scopes, 'tiflash' as const].flatMap((scope) =>
+    works[scope].flatMap((work) => sharedLoad(subject, scope, work) ?? []),
+  );
 }
 
 function sharedLoad(subject: Subject, scope: SharedLoad['scope'], work: Work): SharedLoad | undefined {
   const { resource, copied } = work;
   const { count, cpuCores } = subject.shapes[scope];
-  const isMeasured = resource === 'cpu' && subject.plan?.observed[`${scope}Cpu`] !== undefined;
+  const isMeasured =
+    scope === 'tiflash' || (resource === 'cpu' && subject.plan?.observed[`${scope}Cpu`] !== undefined);
   // An estimated load on a guessed machine is no ground for a verdict.
   if (count === 0 || (resource === 'cpu' && !isMeasured && cpuCores === undefined)) return undefined;
   const capacities = capacitiesOf(subject, scope, resource);
   // A measured share is of all cores, whereas the sizing takes every node for a usual one.
-  const scale = isMeasured ? sum([...capacities.values()]) / count : 1;
+  const scale = isMeasured ? sum([...capacities.values()]) / capacities.size : 1;
   const amount = work.nodes.mid * work.limit * scale;
   return {
     scope,
@@ -82,7 +92,8 @@ function sharedLoad(subject: Subject, scope: SharedLoad['scope'], work: Work): S
 }
 
 function capacitiesOf({ cluster, shapes }: Subject, scope: SharedLoad['scope'], resource: Resource) {
-  const nodes = cluster.instances.filter(({ role }) => role === scope);
+  const nodes =
+    scope === 'tiflash' ? queryNodes(cluster) : cluster.instances.filter(({ role }) => role === scope);
   const relative = (usual: number | undefined, own: (node: Instance) => number | undefined) =>
     new Map(nodes.map((node) => [node.id, usual ? (own(node) ?? usual) / usual : 1]));
   switch (resource) {
@@ -102,19 +113,25 @@ function capacitiesOf({ cluster, shapes }: Subject, scope: SharedLoad['scope'], 
   }
 }
 
-/** What an answer on overload takes for granted, and what it leaves out. */
-export function loadAssumptions(load: readonly SharedLoad[]): Message[] {
+interface Loaded {
+  readonly load: readonly SharedLoad[];
+  readonly nodes: readonly Node[];
+}
+
+/** What an answer on overload assumes, and what it leaves out. */
+export function loadAssumptions({ load, nodes }: Loaded): Message[] {
   const modelled = load.filter(({ resource, isMeasured }) => resource === 'cpu' && !isMeasured);
   return [
     ...(load.length === 0 ? [] : [message(said.shared)]),
     ...modelled.map(({ scope }) => message(said.modelled, { scope: scopeName(scope), key: scope })),
-    ...uncheckedLoad(load),
+    ...uncheckedLoad({ load, nodes }),
   ];
 }
 
 /** Names the components whose CPU use is not known. */
-export function uncheckedLoad(load: readonly SharedLoad[]): Message[] {
-  const open = scopes.filter((scope) => !load.some((one) => one.scope === scope && one.resource === 'cpu'));
+export function uncheckedLoad({ load, nodes }: Loaded): Message[] {
+  const present = nodes.some(({ role }) => role === 'tiflash') ? [...scopes, 'tiflash'] : scopes;
+  const open = present.filter((scope) => !load.some((one) => one.scope === scope && one.resource === 'cpu'));
   const keys = open.map((scope) => `observed.${scope}Cpu`).join(', ');
   return open.length === 0 ? [] : [message(said.unknown, { scopes: open.map(scopeName).join(', '), keys })];
 }

@@ -81,7 +81,7 @@ export function assumptionsOf(ending: Ending): string[] {
     ...(healsMs !== undefined && cluster.regions === undefined ? surplusAssumption(version) : []),
     ...(stage.gaps.all.length > 0 ? [message(said.idle)] : []),
     ...ofSteps(ending),
-    ...loadAssumptions(cluster.load),
+    ...loadAssumptions(cluster),
   ];
   return [...assumptions, ...more].map((each) => render(each, language));
 }

@@ -1,4 +1,5 @@
 /** How many nodes of each component its load asks for, resource by resource. */
+
 import type { Plan } from '../formats/plan/plan';
 import type { Resource } from '../report/resource';
 import type { Component } from '../report/size-result';
@@ -7,6 +8,7 @@ import { survivedBy } from './failure';
 import type { End } from './growing';
 import type { Load } from './load';
 import { hasTiFlashTables, type Subject } from './subject';
+import { queryNodes } from './tiflash-queries';
 import { busyNodes, nodesFor, type Work } from './work';
 
 /** Nodes for one resource after some months, with the failure that is to be survived. */
@@ -62,7 +64,7 @@ export function demandsOf(subject: Subject, load: Load): Demands[] {
   return [
     tikv,
     tidb,
-    ...tiflashDemands(cluster, plan, worksOf(load.works.tiflash, shapes.tiflash.count, copies), copies),
+    ...tiflashDemands(cluster, plan, worksOf(load.works.tiflash, queryNodes(cluster).length, copies), copies),
   ];
 }
 
@@ -87,12 +89,16 @@ function tiflashDemands(
     const scheduled = Math.max(0, ...(plan?.computeNodes ?? []).map(({ replicas }) => replicas));
     return [
       { ...write, least: Math.max(2, copies), known: [] },
-      { ...compute, least: scheduled, known: [] },
+      { ...compute, least: scheduled, known },
     ];
   }
   const hasTables = hasTiFlashTables(plan);
   if (coupled.present === 0 && !hasTables) return [];
-  return [{ ...coupled, least: hasTables ? Math.max(2, copies) : 0, known: hasTables ? known : [] }];
+  if (hasTables) return [{ ...coupled, least: Math.max(2, copies), known }];
+  // The data is not known, so no node can be called spare.
+  return [
+    { ...coupled, least: coupled.present, known: known.filter(({ resource }) => resource !== 'disk-space') },
+  ];
 }
 
 /** The total after some months, for all resources or for some. */

@@ -1,11 +1,13 @@
 /** All that the workload asks of one cluster: its disks, its memory, and the work of each component. */
+
 import type { SizedRole } from '../facts/hardware';
 import type { Sheet } from '../formula/sheet';
 import { type DiskSpace, diskSpaceOf } from './disk-space';
 import { type Growing, growingOf } from './growing';
 import { fullestMemory, type MemoryUse } from './memory';
 import { machineMemories } from './process-memory';
-import type { Subject } from './subject';
+import { isDisaggregated, type Subject } from './subject';
+import { tiflashQueryWorks } from './tiflash-queries';
 import { storeDisks } from './usable';
 import type { Work } from './work';
 import { pdWorks, tidbWorks, tiflashWorks, tikvWorks } from './works';
@@ -30,7 +32,11 @@ export function loadOf(subject: Subject, sheet: Sheet): Load {
       tidb: tidbWorks(sheet),
       tikv: tikvWorks(sheet, memory),
       pd: pdWorks(sheet),
-      tiflash: tiflashWorks(sheet),
+      // With S3, no disk has to hold the data.
+      tiflash: [
+        ...(isDisaggregated(subject.cluster) ? [] : tiflashWorks(sheet)),
+        ...tiflashQueryWorks(subject.cluster, subject.plan),
+      ],
     },
   };
 }

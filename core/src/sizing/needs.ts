@@ -29,7 +29,10 @@ export function countedInputs(demands: readonly Demands[], horizon: number): [st
       case 'tidb':
         return [given('tidb_for_load', ['tidb_servers_for_load'])];
       case 'tiflash':
-        return [given('tiflash_for_disk', ['tiflash_storage', 'tiflash_node_disk'])];
+        return [
+          given('tiflash_for_disk', ['tiflash_storage', 'tiflash_node_disk'], (one) => one === 'disk-space'),
+          given('tiflash_for_load', [], (one) => one !== 'disk-space'),
+        ];
       default:
         return [];
     }

@@ -1,9 +1,11 @@
 /** How much of each resource the workload uses with all nodes up, and when it passes its limit. */
+
 import type { Sheet } from '../formula/sheet';
 import type { Resource } from '../report/resource';
 import type { Use } from '../report/size-result';
 import type { Load } from './load';
-import { isDisaggregated, type Subject } from './subject';
+import type { Subject } from './subject';
+import { queryNodes } from './tiflash-queries';
 import { busyNodes, type Work } from './work';
 
 /** A use that changes with the months. */
@@ -69,7 +71,7 @@ function growingUses(subject: Subject, sheet: Sheet, load: Load): GrowingUse[] {
     ...(hot === undefined ? [] : [hot]),
     ...shared('tikv', shapes.tikv.count),
     ...shared('tidb', shapes.tidb.count),
-    ...(isDisaggregated(subject.cluster) ? [] : shared('tiflash', shapes.tiflash.count)),
+    ...shared('tiflash', queryNodes(subject.cluster).length),
     // One member leads. Its cores are a guess where no file gives them.
     ...shared('pd', Math.min(1, shapes.pd.count)).filter(
       ({ resource }) => resource !== 'cpu' || shapes.pd.cpuCores !== undefined,

@@ -73,3 +73,43 @@ hardware: { default: { cpu: 4, disks: [{ size: 2 TB, iops: 500, bandwidth: 10 MB
     assert.deepEqual([tidb?.count.mid, tidb?.because], [6, 'connections']);
   });
 });
+
+describe('the load on TiFlash without its first node', () => {
+  const [compute, write] = ['compute', 'write'].map((mode) => `flash.disaggregated_mode: tiflash_${mode}`);
+  const rows = [
+    ['tiflashCpu: 70 %', ['', '', ''], 'cpu', 1.05, 4],
+    ['tiflashNetwork: 45 %', ['', ''], 'network', 0.9, 3],
+    ['tiflashDiskBandwidth: 90 %', ['', ''], 'disk-bandwidth', 1.8, 4],
+    ['tiflashCpu: 60 %', [compute, compute, write, write], 'cpu', 1.2, 3],
+    ['tiflashCpu: 85 %', [write, write, compute, compute], 'cpu', 0.85, 4],
+  ] as const;
+  const fail = 'machine=10.0.9.0';
+  const filesOf = (plan: string, configs: readonly (string | undefined)[]) => {
+    const nodes = configs.map((config, at) => `{ host: 10.0.9.${at}, config: { ${config} } }`);
+    return threeZones(plan).map((file, at) =>
+      at === 0 ? { ...file, text: `${file.text}tiflash_servers: [${nodes}]\n` } : file,
+    );
+  };
+  const isTiflash = ({ scope }: { readonly scope: string }) => scope === 'tiflash';
+  for (const [observed, configs, resource, at, needed] of rows) {
+    it(`${observed} with ${configs.length} nodes becomes ${at} in all commands`, () => {
+      const files = filesOf(`observed: { regions: 100, ${observed} }`, configs);
+      const { overloaded, service } = failure(resultOf(survive(files, { language, all: true })), fail);
+      const { load, verdict } = resultOf(simulate(files, { language, fail, seed: 1 }));
+      const { needs } = resultOf(size(files, { language }));
+      assert.deepEqual(overloaded, [{ scope: 'tiflash', resource, at }]);
+      assert.deepEqual([load.find(isTiflash)?.peak, service.ok, verdict.ok], [at, at <= 1, at <= 1]);
+      assert.equal(needs.find(({ because }) => because === resource)?.count.mid, needed);
+    });
+  }
+
+  it('fills the disks that are left up to the low-space line', () => {
+    const files = filesOf(
+      'workload: { tables: [{ name: t, rows: 2e8, row: 1 kB, tiflash: 2 }] }\nhardware: { tikv: { disk: 1 TB }, tiflash: { disk: 100 GB } }',
+      ['', '', ''],
+    );
+    const { overloaded } = failure(resultOf(survive(files, { language, all: true })), fail);
+    const { load } = resultOf(simulate(files, { language, fail, seed: 1 }));
+    assert.deepEqual([overloaded.find(isTiflash)?.at, load.find(isTiflash)?.peak.toFixed(1)], [0.8, '0.8']);
+  });
+});

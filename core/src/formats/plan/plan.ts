@@ -72,6 +72,10 @@ export interface Observed {
   /** Of all cores of the TiDB servers. */
   readonly tidbCpu?: Planned<'share'>;
   readonly tikvCpu?: Planned<'share'>;
+  /** Of the TiFlash nodes that run queries. */
+  readonly tiflashCpu?: Planned<'share'>;
+  readonly tiflashDiskBandwidth?: Planned<'share'>;
+  readonly tiflashNetwork?: Planned<'share'>;
 }
 
 export interface Objectives {

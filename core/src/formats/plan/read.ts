@@ -198,6 +198,9 @@ function readObserved(at: Reader): Plan['observed'] {
     qps: at.quantity('qps', 'rate'),
     tidbCpu: at.quantity('tidbCpu', 'share'),
     tikvCpu: at.quantity('tikvCpu', 'share'),
+    tiflashCpu: at.quantity('tiflashCpu', 'share'),
+    tiflashDiskBandwidth: at.quantity('tiflashDiskBandwidth', 'share'),
+    tiflashNetwork: at.quantity('tiflashNetwork', 'share'),
   });
 }
 

@@ -115,6 +115,14 @@ const rows: readonly Input[] = [
       'zh-cn': '一次故障后仍能容纳全部副本的 TiFlash 节点数',
     },
   },
+  {
+    name: 'tiflash_for_load',
+    unit: 'count',
+    title: {
+      en: 'TiFlash nodes that carry the measured load with one failure',
+      'zh-cn': '一次故障后仍能承载实测负载的 TiFlash 节点数',
+    },
+  },
   { name: 'machine_cores', unit: 'cores', title: { en: 'Cores of the machines', 'zh-cn': '各机器的核数' } },
   { name: 'machine_memories', unit: 'B', title: { en: 'Memory of the machines', 'zh-cn': '各机器的内存' } },
   { name: 'machine_disks', unit: 'B', title: { en: 'Disks of the machines', 'zh-cn': '各机器的磁盘' } },

@@ -75,11 +75,11 @@ export const nodes: readonly Formula[] = [
   {
     name: 'tiflash_count',
     unit: 'count',
-    expression: 'tiflash_for_disk',
+    expression: 'max(tiflash_for_disk, tiflash_for_load)',
     title: { en: 'TiFlash nodes needed', 'zh-cn': '所需 TiFlash 节点数' },
     explanation: {
-      en: 'For the disk, with one node lost; at least two.',
-      'zh-cn': '按磁盘计算，容忍一个节点失效；至少两个。',
+      en: 'For the disk and the measured load, with one node lost; at least two.',
+      'zh-cn': '按磁盘与实测负载计算，容忍一个节点失效；至少两个。',
     },
     source: 'TiDB Cloud, size-your-cluster (which prints min where max is meant)',
   },

@@ -2,6 +2,7 @@ import type { Cluster } from '../../cluster/cluster';
 import { isMachineLevel } from '../../cluster/level-names';
 import type { Plan } from '../../formats/plan/plan';
 import type { Template } from '../../messages/message';
+import { tiflashMeasures } from '../../sizing/tiflash-queries';
 import type { MapNode, Pair, YamlNode } from '../../text/node';
 import { asMap, asScalar, asSequence, find } from '../../text/walk';
 import type { RuleContext } from '../context';
@@ -120,7 +121,14 @@ function idleKeys({ plan, has, hasS3, hasLevel }: Facts): IdleKey[] {
     add(level !== 'disk' && !hasLevel(level), 'failures', level, reasons.level);
   }
   for (const level of ['zone', 'region']) add(!hasLevel(level), 'network', level, reasons.level);
-  add(workload.qps === undefined && observed.qps === undefined, 'workload', 'qpsGrowth', reasons.noQps);
+  for (const [key] of tiflashMeasures) add(!has('tiflash'), 'observed', key, reasons.noTiflash);
+  const isMeasured = tiflashMeasures.some(([key]) => observed[key] !== undefined);
+  add(
+    !isMeasured && workload.qps === undefined && observed.qps === undefined,
+    'workload',
+    'qpsGrowth',
+    reasons.noQps,
+  );
   const hasCpu = observed.tidbCpu !== undefined || observed.tikvCpu !== undefined;
   add(!hasCpu && workload.qps !== undefined, 'observed', 'qps', reasons.noCpu);
   return idle;

@@ -29,6 +29,10 @@ export const reasons = {
     en: '{key} changes no answer: it is used only for TiKV.',
     'zh-cn': '{key} 不影响任何结果：该值仅用于 TiKV。',
   },
+  noTiflash: {
+    en: '{key} changes no answer: the cluster has no TiFlash.',
+    'zh-cn': '{key} 不影响任何结果：集群中没有 TiFlash。',
+  },
   noDisk: {
     en: '{key} changes no answer: TiDB servers keep no data.',
     'zh-cn': '{key} 不影响任何结果：TiDB 节点不存储数据。',

@@ -44,6 +44,33 @@ const measuredCpu: readonly KeySpec[] = [
     },
     example: '60 %',
   },
+  {
+    path: 'observed.tiflashCpu',
+    type: share,
+    description: {
+      en: 'CPU use of TiFlash: a share of all its cores. With S3, of the Compute Nodes.',
+      'zh-cn': 'TiFlash 的 CPU 使用率：占其全部核数的比例。存算分离时指 Compute Node。',
+    },
+    example: '55 %',
+  },
+  {
+    path: 'observed.tiflashDiskBandwidth',
+    type: share,
+    description: {
+      en: 'Use of TiFlash’s disk bandwidth, the mean over the nodes that run queries.',
+      'zh-cn': 'TiFlash 的磁盘带宽使用率：执行查询的节点的平均值。',
+    },
+    example: '30 %',
+  },
+  {
+    path: 'observed.tiflashNetwork',
+    type: share,
+    description: {
+      en: 'Use of TiFlash’s network bandwidth, the mean over the nodes that run queries.',
+      'zh-cn': 'TiFlash 的网络带宽使用率：执行查询的节点的平均值。',
+    },
+    example: '20 %',
+  },
 ];
 
 /** What was measured. */
