@@ -1,7 +1,7 @@
 /** The load on the nodes that a failure leaves. */
 
 import { carriedBy, fillOf } from '../description/carried';
-import { isForTiflash } from '../description/classes';
+import { copyBytesOn, tiflashCopiesOf } from '../description/data';
 import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
 import type { DescribedStore } from '../description/stores';
@@ -35,17 +35,13 @@ function tiflashSpace(cluster: Description, serving: readonly Node[]): Overload[
   if (serving.length === 0 || cluster.data.isAssumed) return [];
   const stores = cluster.stores.filter(({ node }) => node.role === 'tiflash');
   const left = stores.filter(({ node }) => serving.includes(node));
-  const held = fillOf(left, ({ store }) => store.usedBytes);
+  const { data, classes, dumps } = cluster;
+  const copies = tiflashCopiesOf(classes, stores.length);
+  const planned = (data.regions * copies * copyBytesOn(data, 'tiflash')) / stores.length;
+  const usedBytes = ({ store }: DescribedStore) => (dumps.includes('store') ? store.usedBytes : planned);
+  const held = fillOf(left, usedBytes);
   if (held === undefined) return [];
-  const copiesOn = (nodes: number) =>
-    sum(
-      cluster.classes.flatMap(({ rules, share }) =>
-        rules.filter(isForTiflash).map(({ count }) => share * Math.min(count, nodes)),
-      ),
-    );
-  const bytes =
-    (sum(stores.map(({ store }) => store.usedBytes)) * copiesOn(left.length)) /
-    (copiesOn(stores.length) || 1);
+  const bytes = (sum(stores.map(usedBytes)) * tiflashCopiesOf(classes, left.length)) / (copies || 1);
   return [filledTo(cluster, 'tiflash', held, fillOf(left, () => bytes / left.length) ?? held)];
 }
 

@@ -105,8 +105,8 @@ function effectOf(
   const scenes = during(ending?.stage.scenes);
   const curve = ending === undefined ? [] : unavailableOf(ending);
   const sum = (figure: (one: Progress) => number) => played.reduce((all, one) => all + figure(one), 0);
-  const { regions = [], copyBytes = 0 } = ending?.stage.world ?? {};
-  const bytesMoved = Math.round(sum(({ moves }) => moves.length) * copyBytes);
+  const { regions = [] } = ending?.stage.world ?? {};
+  const bytesMoved = sum(({ moves }) => ending?.stage.world.bytesOf(moves) ?? 0);
   const figures = {
     unavailable: Math.max(shareAt(curve, fromMs), ...during(curve).map(({ share }) => share)),
     degraded: Math.max(0, ...scenes.map(({ degraded }) => degraded)),

@@ -1,16 +1,18 @@
 /** How much the cluster holds: as sizing has it, from dumps or the plan; else an assumption. */
-import type { Cluster } from '../cluster/cluster';
+import type { Cluster, Role } from '../cluster/cluster';
 import { assumedFill } from '../facts/assumed-fill';
 import type { Plan } from '../formats/plan/plan';
 import { fillSheet } from '../sizing/sheet';
 import { subjectOf } from '../sizing/subject';
-import type { DataClass } from './classes';
+import { type DataClass, isForTiflash } from './classes';
 
 export interface Data {
   /** Regions of the cluster. */
   readonly regions: number;
   /** Room of one copy on disk, the mean. Bytes. */
   readonly copyBytes: number;
+  /** The same in TiFlash, where the plan gives the sizes of its tables. */
+  readonly tiflashCopyBytes?: number;
   /** Nothing tells the amount: the disks are taken to be as full as `assumedFill` says. */
   readonly isAssumed: boolean;
 }
@@ -36,7 +38,10 @@ export function dataOf(
       // What was measured is there whatever the rules say; a model reckons with max-replicas.
       const { peers, usedBytes } = subject.measured;
       const held = usedBytes === undefined ? Math.min(subject.replicas, stores.length) : copies;
+      const tiflashCopyBytes =
+        (sheet.value('tiflash_storage')?.mid ?? 0) / (count * tiflashCopiesOf(classes));
       return {
+        ...(tiflashCopyBytes > 0 && Number.isFinite(tiflashCopyBytes) ? { tiflashCopyBytes } : {}),
         regions: Math.max(1, Math.round(count)),
         copyBytes: (used * stores.length) / (peers ?? count * Math.max(1, held)),
         isAssumed: false,
@@ -73,4 +78,17 @@ export function copiesOf(classes: readonly DataClass[], stores: number): number 
       return isElsewhere ? sum : sum + count;
     }, 0);
   return classes.reduce((sum, { rules, share }) => sum + share * Math.min(onTikv(rules), stores), 0);
+}
+
+/** The same in TiFlash, on so many stores. */
+export function tiflashCopiesOf(classes: readonly DataClass[], stores = Number.POSITIVE_INFINITY): number {
+  return classes.reduce(
+    (sum, { rules, share }) => sum + share * Math.min(rules.find(isForTiflash)?.count ?? 0, stores),
+    0,
+  );
+}
+
+/** Room of one copy on a store of that role. Bytes. */
+export function copyBytesOn({ copyBytes, tiflashCopyBytes = copyBytes }: Data, role: Role): number {
+  return role === 'tiflash' ? tiflashCopyBytes : copyBytes;
 }

@@ -11,6 +11,8 @@ export interface Comeback {
   /** How many come back, one after another within one tick. */
   readonly returning: number;
   readonly settings: RaftstoreSettings;
+  /** The stores lose power, and what they have not synced. */
+  readonly isPowerCut?: boolean;
 }
 
 /**
@@ -27,7 +29,8 @@ export function playComeback(comeback: Comeback, random: RandomStream): Played {
   const first = random.below(voters);
   const ids = Array.from({ length: voters }, (_, at) => ((first + at) % voters) + 1);
   const lost = ids.slice(survivors);
-  for (const id of lost) group.stop(id);
+  if (comeback.isPowerCut === true) group.cutPower(lost);
+  else for (const id of lost) group.stop(id);
   for (const id of ids.slice(0, survivors)) for (const other of lost) group.noticeLoss(id, other, 1);
   group.write();
   // A leader without a quorum has stepped down by then, and the candidates keep no common time.

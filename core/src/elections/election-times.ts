@@ -9,11 +9,12 @@ export type { ElectionTimes };
 /**
  * How stores are lost:
  * - `crash`: the processes end and their connections break at once.
- * - `silence`: hosts lose power or the network: only unanswered pings tell.
+ * - `silence`: hosts lose the network: only unanswered pings tell.
+ * - `power`: the same, and the stores lose what they have not synced.
  * - `hang`: the connections stay open and answer pings, so nothing wakes a Region that sleeps.
  * - `deaf`: the stores still send and hear nothing: a leader keeps its followers quiet until it steps down.
  */
-export type Loss = 'crash' | 'silence' | 'hang' | 'deaf';
+export type Loss = 'crash' | 'silence' | 'power' | 'hang' | 'deaf';
 
 /** Regions lose the store of their leader. */
 export interface ElectionQuestion {
@@ -40,6 +41,8 @@ export interface ReturnQuestion {
   readonly survivors: number;
   /** How many come back together; 1 is assumed. */
   readonly returning?: number;
+  /** The stores lose power, and what they have not synced. */
+  readonly isPowerCut?: boolean;
   readonly seed: number;
 }
 
@@ -52,6 +55,7 @@ export interface ReturnQuestion {
 export const noticedMs: Readonly<Record<Loss, readonly [number, number]>> = {
   crash: [1, 500],
   silence: [3000, 13_000],
+  power: [3000, 13_000],
   deaf: [3000, 13_000],
   hang: [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY],
 };
@@ -70,6 +74,7 @@ export const electionTimes: (question: ElectionQuestion) => ElectionTimes = answ
       noticedMs: noticedMs[how],
       latencyMs,
       isDeaf: how === 'deaf',
+      isPowerCut: how === 'power',
     };
     return distributionOf(seed, [
       { share: 1 - quietShare, play: (random) => playFailover({ ...failover, written: true }, random) },
@@ -83,8 +88,11 @@ export const electionTimes: (question: ElectionQuestion) => ElectionTimes = answ
  * election timeout. 0 where there was a quorum all along, infinite where there is none yet.
  */
 export const servingAgain: (question: ReturnQuestion) => ElectionTimes = answered(
-  ({ settings, voters, survivors, returning = 1, seed }) =>
+  ({ settings, voters, survivors, returning = 1, isPowerCut = false, seed }) =>
     distributionOf(seed, [
-      { share: 1, play: (random) => playComeback({ settings, voters, survivors, returning }, random) },
+      {
+        share: 1,
+        play: (random) => playComeback({ settings, voters, survivors, returning, isPowerCut }, random),
+      },
     ]),
 );

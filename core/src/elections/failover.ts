@@ -18,6 +18,8 @@ export interface Failover {
   readonly noticedMs: readonly [number, number];
   /** The lost stores keep running and sending. */
   readonly isDeaf?: boolean;
+  /** The stores lose power, and what they have not synced. */
+  readonly isPowerCut?: boolean;
   /** One way between two stores. */
   readonly latencyMs?: number;
 }
@@ -38,15 +40,17 @@ export function playFailover(failover: Failover, random: RandomStream): Played {
 function loseStores(group: RegionGroup, failover: Failover, random: RandomStream): void {
   const { voters, survivors, settings, written, noticedMs } = failover;
   const { electionTicks, heartbeatTicks, baseTickMs, staleCheckMs, hibernateRegions } = settings;
+  const lost = Array.from({ length: voters - survivors }, (_, at) => at + 1);
   const lose = () => {
-    for (let id = 1; id <= voters - survivors; id++) {
+    for (const id of lost) {
       if (failover.isDeaf === true) group.deafen(id);
       else group.stop(id);
     }
   };
   if (written) {
     group.pass(random.below(baseTickMs));
-    lose();
+    if (failover.isPowerCut === true) group.cutPower(lost);
+    else lose();
   } else if (!hibernateRegions) {
     const heartbeatMs = heartbeatTicks * baseTickMs;
     group.pass(heartbeatMs + random.below(heartbeatMs));

@@ -44,6 +44,10 @@ export class RegionGroup {
   private readonly seats = new Map<number, Seat>();
   private readonly storages = new Map<number, MemoryStorage>();
   private readonly deaf = new Set<number>();
+  /** Stores whose power goes before their next sync. */
+  private readonly failing = new Set<number>();
+  /** The last entry that a leader has committed, and so may have confirmed. */
+  private confirmed = { index: 0, term: 0 };
   /** Who led in each term. */
   private readonly leaders = new Map<number, number>();
   private readonly core: Settings;
@@ -83,6 +87,25 @@ export class RegionGroup {
   /** The store is gone at once; what is under way to it is lost. */
   stop(id: number): void {
     this.seats.delete(id);
+  }
+
+  /**
+   * The stores lose power in the middle of a write, and with it what they have not synced. A leader sends entries before
+   * it syncs them, so its followers may have more than its own disk. Source: Ongaro's thesis, section 10.2.1.
+   */
+  cutPower(ids: readonly number[]): void {
+    this.write();
+    this.pass(this.random.below(3) * this.latencyMs);
+    for (const id of ids) this.failing.add(id);
+    this.write();
+    this.pass(this.latencyMs);
+    for (const id of ids) this.stop(id);
+    this.failing.clear();
+  }
+
+  /** The index of the last entry on a store's disk. */
+  syncedIndex(id: number): number {
+    return this.storages.get(id)?.lastIndex ?? 0;
   }
 
   /** From now on nothing reaches the store; what it sends still arrives. */
@@ -201,13 +224,14 @@ export class RegionGroup {
     task();
     const { peer, storage } = seat;
     const { node } = peer;
-    if (peer.isLeader) {
-      if ((this.leaders.get(node.term) ?? seat.id) !== seat.id)
-        throw new Error('a term of Raft has one leader');
-      this.leaders.set(node.term, seat.id);
-    }
+    if (peer.isLeader) this.checkLeader(seat);
     while (hasReady(node)) {
       const { hardState, entries, messages } = takeReady(node);
+      if (this.failing.has(seat.id)) {
+        for (const message of peer.isLeader ? messages : []) this.send(message);
+        this.stop(seat.id);
+        return;
+      }
       if (hardState !== null) storage.saveHardState(hardState);
       storage.append(entries);
       for (const message of messages) this.send(message);
@@ -219,6 +243,18 @@ export class RegionGroup {
       for (const extra of extras) this.sendExtra(extra);
     }
     if (peer.ticking) this.wind(seat, seat.tickMs);
+  }
+
+  /** Raft's safety, checked on every leader. */
+  private checkLeader({ id, peer }: Seat): void {
+    const { log, term } = peer.node;
+    const { confirmed } = this;
+    if ((this.leaders.get(term) ?? id) !== id) throw new Error('a term of Raft has one leader');
+    this.leaders.set(term, id);
+    if (term >= confirmed.term && log.termAt(confirmed.index) !== confirmed.term)
+      throw new Error('a leader of Raft has every confirmed write');
+    if (log.committed > confirmed.index)
+      this.confirmed = { index: log.committed, term: log.termAt(log.committed) };
   }
 
   private send(message: Message): void {

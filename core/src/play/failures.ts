@@ -1,4 +1,5 @@
 /** What follows a failure of each kind, until it is over. */
+
 import type { Node } from '../description/nodes';
 import { patienceMs } from '../description/patience';
 import type { Loss } from '../elections/election-times';
@@ -11,6 +12,7 @@ import { disconnectedAfterMs } from '../placement/store/state';
 import { reportDown } from '../repair/outage';
 import { type Failure, type Heal, silences } from '../script/script';
 import type { Process } from './agenda';
+import { wrongClock } from './clock';
 import { evicting } from './eviction';
 import type { Fault } from './faults';
 import { healthyWriteMs } from './hindrance';
@@ -33,6 +35,7 @@ export function fail(stage: Stage, failure: Failure): void {
     agenda.start(noticing(stage, fault, 'reported', pd.cluster.raftstore.maxPeerDownMs));
     agenda.start(givingUp(stage, fault.fromMs, () => fault.nodes.size === 0, failure));
   }
+  if (how.kind === 'clock') agenda.start(wrongClock(stage, fault, how.byMs));
   for (const { node, place } of stores) {
     if (how.kind === 'fullDisk') agenda.start(fullDisk(stage, fault, node, place));
     if (
@@ -53,7 +56,7 @@ export function heal(stage: Stage, { nodes }: Heal): void {
 }
 
 function lossOf({ how, isDeaf }: Failure): Loss {
-  if (how.kind === 'crash' || how.kind === 'hang') return how.kind;
+  if (how.kind === 'crash' || how.kind === 'hang' || how.kind === 'power') return how.kind;
   return isDeaf === true ? 'deaf' : 'silence';
 }
 
@@ -117,6 +120,7 @@ function* fullDisk(stage: Stage, fault: Fault, node: Node, place: number): Proce
   const { steps } = stage.script;
   const isOver = () => !fault.nodes.has(node);
   world.fillDisk(place, true);
+  stage.ledger.recount();
   world.keepLeadersOff(place, true);
   pd.reconsider();
   yield { ...stage.after(pd.cluster.raftstore.storeHeartbeatMs), until: isOver };
@@ -137,4 +141,5 @@ function* fullDisk(stage: Stage, fault: Fault, node: Node, place: number): Proce
   if (typeof atMs !== 'number') return;
   yield { atMs };
   world.fillDisk(place, false);
+  stage.ledger.recount();
 }

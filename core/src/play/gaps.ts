@@ -61,7 +61,13 @@ export class Gaps {
       const waited = Math.min(open?.up ?? 0, Math.floor(voters / 2));
       const times =
         before.leader === null || voters < 3
-          ? servingAgain({ ...asked, voters, survivors: waited, returning: up - waited })
+          ? servingAgain({
+              ...asked,
+              voters,
+              survivors: waited,
+              returning: up - waited,
+              isPowerCut: gap.loss === 'power',
+            })
           : electionTimes({
               ...asked,
               voters,

@@ -61,6 +61,7 @@ export class Ledger {
       this.made.push(done);
       this.startsMs = Math.min(this.startsMs ?? fromMs, fromMs);
       this.endsMs = Math.max(this.endsMs ?? toMs, toMs);
+      if (this.missing === 0) this.curve.pin({ tMs: this.endsMs, ...this.sample() });
     }
     if (target >= 0 && Number.isNaN(this.fullAtMs[target]) && world.isFull(target))
       this.fullAtMs[target] = toMs;
@@ -69,7 +70,7 @@ export class Ledger {
 
   outcome(): RepairOutcome {
     const { startsMs, endsMs, made, world } = this;
-    return { startsMs, endsMs, regions: made.length * world.weight, bytes: made.length * world.copyBytes };
+    return { startsMs, endsMs, regions: made.length * world.weight, bytes: world.bytesOf(made) };
   }
 
   /** Regions with a leader that have fewer copies than at the start. */
@@ -89,7 +90,7 @@ export class Ledger {
     const { world, missing } = this;
     return {
       underReplicated: missing * world.weight,
-      usedBytes: Array.from(world.alive, (_, place) => world.momentOf(place).usedBytes),
+      usedBytes: Array.from(world.alive, (_, place) => world.takenBytes(place)),
     };
   }
 }

@@ -41,6 +41,9 @@ export interface Happening {
     | 'fast'
     | 'handsOver'
     | 'hasSpace'
+    | 'timeJumps'
+    | 'timeStands'
+    | 'timeRuns'
     | 'timeout'
     | 'restarted'
     | 'tombstone';

@@ -1,5 +1,5 @@
 /** The cluster as PD sees it while a failure is played: its Regions, and what its stores hold. */
-import { assumedDiskBytes } from '../description/data';
+import { assumedDiskBytes, copyBytesOn } from '../description/data';
 import type { Description } from '../description/describe';
 import type { Layout } from '../layout/regions';
 import type { Choose } from '../placement/choice';
@@ -33,8 +33,6 @@ export class World {
   readonly regions: Region[];
   /** Regions of the cluster that each stands for. */
   readonly weight: number;
-  /** Of one played copy on disk. */
-  readonly copyBytes: number;
   /** 1 for each store that is up. */
   readonly alive: Uint8Array;
   private readonly sizeMib: number;
@@ -60,9 +58,8 @@ export class World {
     { regions, weight }: Layout,
     limits?: Pick<Timing, 'hasRoom' | 'canGive'>,
   ) {
-    const { stores, data } = cluster;
+    const { stores } = cluster;
     this.weight = weight;
-    this.copyBytes = data.copyBytes * weight;
     this.sizeMib = Math.max(2, regionMib(cluster) * weight);
     this.placeOf = new Map(stores.map(({ store }, place) => [store.id, place]));
     this.onDisk = stores.map(({ disk }) =>
@@ -178,9 +175,24 @@ export class World {
     return this.stores[place]?.capacityBytes || assumedDiskBytes;
   }
 
-  /** Share of the disk that the store's data takes. */
+  /** Bytes that these moves bring to their targets. */
+  bytesOf(moves: readonly { readonly target: number }[]): number {
+    return Math.round(moves.reduce((sum, { target }) => sum + this.copyBytesAt(target), 0));
+  }
+
+  /** Of a played copy. */
+  private copyBytesAt(place: number): number {
+    return copyBytesOn(this.cluster.data, this.cluster.stores[place]?.node.role ?? 'tikv') * this.weight;
+  }
+
+  /** Bytes of the store's data, and of whatever else has filled its disk. */
+  takenBytes(place: number): number {
+    return this.momentOf(place).usedBytes + (this.foreignBytes.get(place) ?? 0);
+  }
+
+  /** The same as a share of the disk. */
   usedShare(place: number): number {
-    return this.momentOf(place).usedBytes / this.capacityOf(place);
+    return this.takenBytes(place) / this.capacityOf(place);
   }
 
   /** Share of the disk that was free when PD last heard of it. */
@@ -217,7 +229,8 @@ export class World {
       return { leaders: 0, peers: 0, usedBytes: 0 };
     }
     const { store } = described;
-    const { weight, copyBytes } = this;
+    const { weight } = this;
+    const copyBytes = this.copyBytesAt(place);
     const isCounted = this.cluster.dumps.includes('store');
     const leaders = isCounted ? store.leaderCount : before.leaders * weight;
     const peers = isCounted ? store.regionCount : before.peers * weight;

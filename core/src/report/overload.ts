@@ -1,4 +1,5 @@
 /** When a resource counts as busy or overloaded, and how to say it. */
+import { roleName } from '../facts/roles';
 import { type Language, type Message, message, type Template } from '../messages/message';
 import { percent } from './percent';
 import { resourceNames } from './resource';
@@ -20,7 +21,7 @@ export function overloadOf({ overloaded }: Pick<FailureResult, 'overloaded'>): O
 /** `TiDB needs 112.5 % of its CPU`. */
 export function overloadMessage({ scope, resource, at }: Overload, language: Language): Message {
   return message(needs, {
-    scope: { tidb: 'TiDB', tikv: 'TiKV' }[scope],
+    scope: roleName(scope),
     resource: message(resourceNames[resource]),
     at: percent(at, language),
   });

@@ -115,7 +115,7 @@ export interface FailureResult {
 }
 
 export interface Overload {
-  readonly scope: 'tidb' | 'tikv';
+  readonly scope: 'tidb' | 'tikv' | 'tiflash';
   readonly resource: Resource;
   /** Share of what the nodes that are left have together. */
   readonly at: number;

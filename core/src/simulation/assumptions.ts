@@ -41,6 +41,10 @@ part. The plan can give the sizes of all tables.',
     'zh-cn':
       '断电只丢失未落盘的内容。TiKV 在应答前同步 Raft 日志，因此只要磁盘遵守 fsync，已确认的写入不会丢失。',
   },
+  clock: {
+    en: 'If a PD member has the wrong clock, it is assumed to lead.',
+    'zh-cn': '若时钟跳变涉及 PD 成员，假设它是 leader。',
+  },
   hang: {
     en: 'A hanging store is assumed to send no heartbeats. If it still does, PD never rebuilds its copies by itself.',
     'zh-cn': '假设卡住的 store 不再发送心跳。若它仍发送心跳，PD 不会自行补副本。',

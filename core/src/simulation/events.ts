@@ -26,6 +26,15 @@ const said = {
   fast: { en: 'may have leaders again', 'zh-cn': '可重新承载 leader' },
   handsOver: { en: 'hands its leaders over', 'zh-cn': '让出 leader' },
   hasSpace: { en: 'writes again, since PD has moved copies away', 'zh-cn': 'PD 已迁走部分副本，恢复写入' },
+  timeJumps: {
+    en: 'moves its timestamps ahead: locks and old versions expire early',
+    'zh-cn': '时间戳向前跳变：锁与旧版本提前过期',
+  },
+  timeStands: {
+    en: 'stops the time in its timestamps: locks and old versions do not expire',
+    'zh-cn': '时间戳的物理时间停滞：锁与旧版本不再过期',
+  },
+  timeRuns: { en: 'has timestamps that follow its clock again', 'zh-cn': '时间戳恢复随时钟前进' },
   timeout: { en: 'still has leaders at the transfer timeout', 'zh-cn': 'leader 迁移超时' },
   restarted: { en: 'is up again', 'zh-cn': '重启完成' },
   tombstone: { en: 'is empty and becomes Tombstone', 'zh-cn': '已清空，变为 Tombstone' },

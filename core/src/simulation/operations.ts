@@ -117,7 +117,7 @@ export function operationName({ operation: { what, subject } }: Progress): Messa
 }
 
 export function operationResults(ending: Ending): OperationResult[] {
-  const { weight, copyBytes } = ending.stage.world;
+  const { weight } = ending.stage.world;
   return ending.operations.map((progress) => {
     const { operation, startsMs, endsMs, moves, leaders } = progress;
     const bottleneck = bottleneckOf(ending, progress);
@@ -127,7 +127,7 @@ export function operationResults(ending: Ending): OperationResult[] {
       startsMs: startsMs ?? null,
       endsMs: endsMs === undefined ? null : Math.round(endsMs),
       regions: Math.round(moves.length * weight),
-      bytes: Math.round(moves.length * copyBytes),
+      bytes: ending.stage.world.bytesOf(moves),
       leaders: Math.round(leaders * weight),
       bottleneck: bottleneck === undefined ? null : render(bottleneck, ending.language).trim(),
       blockedBy: endsMs === undefined ? whyOpen(ending, progress) : null,
@@ -152,7 +152,7 @@ export function operationMessages(ending: Ending): Message[] {
     const args = {
       name,
       time: printDuration(endsMs - startsMs, language),
-      bytes: printBytes(moves.length * stage.world.copyBytes),
+      bytes: printBytes(stage.world.bytesOf(moves)),
     };
     const late =
       timedOut.length === 0

@@ -51,9 +51,9 @@ const said = {
     'zh-cn': '{subject} 的时钟跳变 {by}。leader 不变：Raft 及其租约使用单调时钟。',
   },
   ahead: {
-    en: 'If that PD leads, timestamps jump too and never go back: locks and old versions expire {by} early, which can abort open transactions.',
+    en: 'If that PD leads, timestamps jump too and never go back: locks and old versions expire {by} early, which can abort open transactions. Setting the clock back then stops their time for as long.',
     'zh-cn':
-      '若该 PD 是 leader，时间戳随之跳变且不会回退：锁与旧版本提前 {by}过期，可能导致未提交的事务失败。',
+      '若该 PD 是 leader，时间戳随之跳变且不会回退：锁与旧版本提前 {by}过期，可能导致未提交的事务失败。此后回拨时钟，物理时间会停滞同样长的时间。',
   },
   behind: {
     en: 'If that PD leads, timestamps keep rising by their counter, but their time stands still for {by}: locks and old versions expire late.',

@@ -111,5 +111,7 @@ describe('the load on TiFlash without its first node', () => {
     const { overloaded } = failure(resultOf(survive(files, { language, all: true })), fail);
     const { load } = resultOf(simulate(files, { language, fail, seed: 1 }));
     assert.deepEqual([overloaded.find(isTiflash)?.at, load.find(isTiflash)?.peak.toFixed(1)], [0.8, '0.8']);
+    const { uses } = resultOf(size(files, { language }));
+    assert.equal(load.find(isTiflash)?.before.toFixed(2), uses.find(isTiflash)?.use.toFixed(2));
   });
 });

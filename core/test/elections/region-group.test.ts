@@ -27,3 +27,34 @@ describe('a Region that is played', () => {
     }
   });
 });
+
+describe('a power cut', () => {
+  // The entries that stores 2 and 3 have on disk beyond those of the leader, at most.
+  for (const [lost, ahead] of [
+    [[1], [1, 1]],
+    [
+      [1, 2],
+      [0, 1],
+    ],
+    [
+      [2, 3],
+      [-1, -1],
+    ],
+    [
+      [1, 2, 3],
+      [0, 0],
+    ],
+  ] as const) {
+    it(`of stores ${lost} takes their unsynced tail, and the Region serves again`, () => {
+      const groups = evenStreams(1, 'power', 30).map((random) => new RegionGroup(3, settings, random));
+      for (const group of groups) group.cutPower(lost);
+      const most = (id: number) =>
+        Math.max(...groups.map((group) => group.syncedIndex(id) - group.syncedIndex(1)));
+      assert.deepEqual([most(2), most(3)], ahead);
+      for (const group of groups) {
+        for (const id of lost) group.restart(id);
+        assert.ok(group.untilServed() < 120_000);
+      }
+    });
+  }
+});

@@ -197,3 +197,39 @@ describe('the sentence about two failures', () => {
     });
   }
 });
+
+describe('the timestamps of a PD with a wrong clock', () => {
+  for (const [by, heal, course] of [
+    ['1 h', undefined, '0 moves'],
+    ['1 h', '10 min', '0 moves, 10 stops, 70 has'],
+    ['-1 h', undefined, '0 stops, 60 has'],
+    ['-1 h', '10 min', '0 stops, 10 moves'],
+  ] as const) {
+    it(`off by ${by}, set right after ${heal}: ${course}`, () => {
+      const { events } = play([
+        `0 s, fail: zone=z1, how: { clock: { by: ${by} } }`,
+        ...(heal === undefined ? [] : [`${heal}, heal: zone=z1`]),
+      ]);
+      const told = events.filter(({ what }) => what.includes('timestamps'));
+      assert.equal(told.map(({ tMs, what }) => `${tMs / minute} ${what.split(' ')[0]}`).join(', '), course);
+    });
+  }
+});
+
+describe('the curve', () => {
+  it('shows a full disk as full, until it is freed', () => {
+    const { curve } = play([
+      '0 s, fail: "store=10.0.1.3:20160", how: fullDisk',
+      '1 min, heal: "store=10.0.1.3:20160"',
+    ]);
+    assert.deepEqual(
+      [curve[0], curve.at(-1)].map((point) => point?.usedShare[2]?.toFixed(1)),
+      ['1.0', '0.3'],
+    );
+  });
+
+  it('has no copy missing from the end of the repair on', () => {
+    const { curve, repair } = play(['0 s, fail: "store=10.0.1.3:20160"']);
+    assert.equal(curve.find(({ tMs }) => tMs === repair?.endsMs)?.underReplicated, 0);
+  });
+});

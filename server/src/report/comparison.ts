@@ -1,10 +1,12 @@
 /** Two runs side by side. */
+
 import type { Language, Template } from '#core/messages/message';
 import { printBytes, printDuration } from '#core/report/amounts';
 import { percent } from '#core/report/percent';
 import { playVerdict } from '#core/report/play-verdict';
 import type { ClusterReport } from '#core/report/report';
 import type { SimulateResult } from '#core/report/results';
+import { lineChart, type Series } from './chart';
 import { html, type Markup } from './markup';
 import { loadName, timeTaken } from './play-tables';
 
@@ -19,6 +21,11 @@ const words = {
   missing: { en: 'Regions with a copy missing, at the end', 'zh-cn': '结束时缺少副本的 Region' },
   repair: { en: 'Copies rebuilt', 'zh-cn': '补副本' },
   fullest: { en: 'Fullest disk, at the peak', 'zh-cn': '单盘使用率峰值' },
+  errorCurves: { en: 'Requests that fail. Dashed: the second run', 'zh-cn': '失败的请求。虚线：第二次模拟' },
+  missingCurves: {
+    en: 'Regions with a copy missing. Dashed: the second run',
+    'zh-cn': '缺少副本的 Region。虚线：第二次模拟',
+  },
   expect: { en: 'Expectations met', 'zh-cn': '满足的期望' },
 } satisfies Record<string, Template>;
 
@@ -36,7 +43,50 @@ export function comparisonSection(
   );
   const heads = [words.figure[language], nameOf(first), nameOf(compared)];
   return html`<section class="comparison" aria-labelledby="${id}"><h3 id="${id}">${words.title[language]}</h3>
-<table><thead><tr>${heads.map((head) => html`<th scope="col">${head}</th>`)}</tr></thead><tbody>${rows}</tbody></table></section>`;
+<table><thead><tr>${heads.map((head) => html`<th scope="col">${head}</th>`)}</tr></thead><tbody>${rows}</tbody></table>
+<div class="curves">${curves.map((curve) => bothRuns(curve, [first, compared], `${id}-${curve.name}`, language))}</div></section>`;
+}
+
+interface Curve {
+  readonly name: keyof typeof words;
+  readonly pointsOf: (result: SimulateResult) => Series['points'];
+}
+
+const curves: readonly Curve[] = [
+  {
+    name: 'errorCurves',
+    pointsOf: ({ client }) => client.errors.map(({ tMs, share }) => ({ x: tMs, y: share })),
+  },
+  {
+    name: 'missingCurves',
+    pointsOf: ({ curve }) => curve.map(({ tMs, underReplicated }) => ({ x: tMs, y: underReplicated })),
+  },
+];
+
+function bothRuns(
+  { name, pointsOf }: Curve,
+  runs: readonly SimulateResult[],
+  id: string,
+  language: Language,
+): Markup | undefined {
+  const series = runs.map((run, at) => ({
+    name: nameOf(run) ?? '',
+    className: at === 0 ? 'blue' : 'red dashed',
+    points: pointsOf(run),
+    steps: true,
+  }));
+  const points = series.flatMap((one) => one.points);
+  if (points.every(({ y }) => y === 0)) return undefined;
+  const chart = lineChart({
+    id,
+    caption: words[name][language],
+    series,
+    xMax: Math.max(30_000, ...points.map(({ x }) => x * 1.1)),
+    yMax: Math.max(0.01, ...points.map(({ y }) => y)),
+    xLabel: (x) => printDuration(x, language),
+    yLabel: (y) => percent(y, language),
+  });
+  return html`<figure class="curve">${chart}</figure>`;
 }
 
 /** Without a file, its first event tells one run from another. */
@@ -63,8 +113,7 @@ function figuresOf(result: SimulateResult, language: Language): Map<string, stri
   add('missing', percent(curve.at(-1)?.underReplicated ?? 0, language));
   // Where the amount of data is assumed, figures would pretend to know it.
   if (result.lowSpaceRatio !== undefined) {
-    const isFull = result.absences.some(({ why }) => why === 'fullDisk');
-    add('fullest', peak(isFull ? [1] : curve.flatMap(({ usedShare }) => usedShare)));
+    add('fullest', peak(curve.flatMap(({ usedShare }) => usedShare)));
     if (repair !== null && repair.bytes > 0)
       add('repair', `${printBytes(repair.bytes)} · ${timeTaken(repair, language)}`);
   }

@@ -192,6 +192,7 @@ figcaption { margin-top: 8px; }
 .chart .mark-label.from-here { text-anchor: start; }
 .chart .series { fill: none; stroke-width: 1.6; }
 .chart .red { stroke: var(--red); }
+.chart .dashed { stroke-dasharray: 5 3; }
 .chart .band { fill: var(--blue); opacity: .14; }
 .chart .band.limit { fill: currentColor; opacity: .08; }
 .chart .blue { stroke: var(--blue); }

@@ -16,13 +16,15 @@ const invariants: Readonly<Record<string, Invariant>> = {
       sum(stores.map(({ after }) => after.leaders)) / sum(stores.map(({ before }) => before.leaders));
     return Math.abs(share + (unavailable.at(-1)?.share ?? 0) - 1) < 1e-6;
   },
-  'no store takes copies faster than its limit': ({ stores, curve }, { peers, peersPerMinute }) => {
+  'no store takes copies faster than its limit': ({ stores, curve, absences }, { peers, peersPerMinute }) => {
     const copyBytes = sum(stores.map(({ before }) => before.usedBytes)) / peers;
     // A point of the curve may show the copies of its whole slice of time.
     const slack = 12;
     return curve.every((from, at) =>
       curve.slice(at, at + 40).every((to) =>
-        stores.every(({ capacityBytes }, place) => {
+        stores.every(({ address, capacityBytes }, place) => {
+          // What fills a disk at once is no copy.
+          if (absences.some(({ id, why }) => id === address && why === 'fullDisk')) return true;
           const taken =
             (((to.usedShare[place] ?? 0) - (from.usedShare[place] ?? 0)) * capacityBytes) / copyBytes;
           return taken <= ((to.tMs - from.tMs) / 60_000) * peersPerMinute + slack;
