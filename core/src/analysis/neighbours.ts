@@ -149,3 +149,11 @@ function planOf({ parsed }: ReadFile): string {
 function directiveOf({ parsed }: ReadFile): Directive | undefined {
   return parsed.directives.find(({ name }) => name === 'base');
 }
+
+/** Of the files in the folder of `path`, those to read with it: in a large folder only itself and its plan. */
+export function toReadWith<F extends { readonly path: string }>(path: string, folder: readonly F[]): F[] {
+  const fitting = folder.filter((file) => file.path === path || mayBelong(file.path));
+  return fitting.filter(
+    (file) => fitting.length <= neighboursMost || [path, planPath(path)].includes(file.path),
+  );
+}

@@ -41,10 +41,16 @@ export function applyPlacement(clusters: readonly Cluster[], files: readonly Rea
       }
       continue;
     }
-    const { ruleFiles, policies, words } = found.get(cluster) ?? { ruleFiles: [], policies: [], words: [] };
+    const { ruleFiles, policies, attachments, words } = found.get(cluster) ?? {
+      ruleFiles: [],
+      policies: [],
+      attachments: [],
+      words: [],
+    };
     found.set(cluster, {
       ruleFiles: rules === undefined ? ruleFiles : [...ruleFiles, rules],
       policies: sql === undefined ? policies : [...policies, ...sql.policies],
+      attachments: [...attachments, ...(sql?.attachments ?? [])],
       words: rules?.isDump === true ? words : [...words, ...(rules?.words ?? []), ...(sql?.words ?? [])],
     });
   }

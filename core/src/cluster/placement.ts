@@ -77,10 +77,25 @@ export interface PlacementPolicy {
   readonly end: Place;
 }
 
+/** What a policy can be given to. `name` is as written, with or without its database. */
+export interface PolicyTarget {
+  readonly kind: 'TABLE' | 'DATABASE' | 'RANGE';
+  readonly name: string;
+  readonly partition?: string;
+}
+
+/** `PLACEMENT POLICY = p`; `policy` is undefined for `DEFAULT`. */
+export interface Attachment {
+  readonly policy: PlacedWord | undefined;
+  readonly target: PolicyTarget | undefined;
+}
+
 /** All that was found beside a cluster. */
 export interface Placement {
   readonly ruleFiles: readonly RuleFile[];
   readonly policies: readonly PlacementPolicy[];
+  /** In the order of the files. */
+  readonly attachments: readonly Attachment[];
   readonly words: readonly LabelWord[];
 }
 

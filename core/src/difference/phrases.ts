@@ -22,6 +22,8 @@ const said = {
 export interface Phrase {
   /** Undefined for what is about the whole cluster. */
   readonly role: Role | undefined;
+  /** It is about `server_configs`, and not about the section of its role. */
+  readonly isShared: boolean;
   readonly text: string;
 }
 
@@ -46,11 +48,22 @@ export function phrasesOf(difference: Difference, language: Language): Phrase[] 
   ];
   const roles = new Set([...after.instances, ...before.instances].map(({ role }) => role));
   return [
-    ...whole.map((told) => ({ role: undefined, text: render(told, language) })),
+    ...whole.map((told) => ({ role: undefined, isShared: false, text: render(told, language) })),
     ...[...roles].flatMap((role) =>
-      messagesOf(difference, role).map((told) => ({ role, text: render(told, language) })),
+      messagesOf(difference, role).map((told) => ({
+        role,
+        isShared: told.template === said.changes && areShared(difference, role),
+        text: render(told, language),
+      })),
     ),
   ];
+}
+
+function areShared({ settings, fields }: Difference, role: Role): boolean {
+  return (
+    settings.every((one) => one.role !== role || !one.isOwn) &&
+    fields.every(({ instance }) => instance?.role !== role)
+  );
 }
 
 function messagesOf(difference: Difference, role: Role): Message[] {

@@ -1,14 +1,22 @@
 /** Placement policies and rules that differ. */
+
 import type { Cluster } from '../cluster/cluster';
-import type { PlacementPolicy, RuleFile } from '../cluster/placement';
+import type { PlacementPolicy, PolicyTarget, RuleFile } from '../cluster/placement';
 import type { Rule } from '../placement/model/rule';
+import type { Place } from '../text/node';
+
+export interface Attached {
+  readonly target: PolicyTarget;
+  readonly policy: string | undefined;
+  readonly at: Place | undefined;
+}
 
 export interface PlacementChanges {
   /** New ones, and those with other options. */
   readonly policies: readonly { readonly policy: PlacementPolicy; readonly isNew: boolean }[];
   readonly droppedPolicies: readonly string[];
-  /** Tables that get another policy, or none. */
-  readonly tables: readonly { readonly table: string; readonly policy: string | undefined }[];
+  /** Tables, partitions, databases and ranges that get another policy, or none. */
+  readonly attached: readonly Attached[];
   /** Those with a rule or a group that is new or differs. */
   readonly ruleFiles: readonly RuleFile[];
   readonly droppedRules: readonly Rule[];
@@ -18,7 +26,10 @@ export function placementChanges(before: Cluster, after: Cluster): PlacementChan
   const [was, is] = [policiesOf(before), policiesOf(after)];
   const content = (policy: PlacementPolicy | undefined) =>
     JSON.stringify(policy?.rules.map(({ rule }) => rule));
-  const [hadPolicy, hasPolicy] = [attachments(before), attachments(after)];
+  const isQualified = [before, after]
+    .flatMap(({ placement }) => placement?.attachments ?? [])
+    .every(({ target }) => target?.kind !== 'TABLE' || target.name.includes('.'));
+  const [hadPolicy, hasPolicy] = [attachments(before, isQualified), attachments(after, isQualified)];
   const written = ({ placement }: Cluster) =>
     placement?.ruleFiles.filter(({ isDump }) => isDump !== true) ?? [];
   const dumped = before.placement?.ruleFiles.filter(({ isDump }) => isDump === true) ?? [];
@@ -30,9 +41,9 @@ export function placementChanges(before: Cluster, after: Cluster): PlacementChan
       .filter(([name, policy]) => content(policy) !== content(was.get(name)))
       .map(([name, policy]) => ({ policy, isNew: !was.has(name) })),
     droppedPolicies: [...was.keys()].filter((name) => !is.has(name)),
-    tables: [...new Set([...hadPolicy.keys(), ...hasPolicy.keys()])]
-      .filter((table) => hadPolicy.get(table) !== hasPolicy.get(table))
-      .map((table) => ({ table, policy: hasPolicy.get(table) })),
+    attached: [...new Map([...hadPolicy, ...hasPolicy])]
+      .filter(([key]) => hadPolicy.get(key)?.policy !== hasPolicy.get(key)?.policy)
+      .map(([key, { target }]) => hasPolicy.get(key) ?? { target, policy: undefined, at: undefined }),
     ruleFiles: written(after).filter((file) => itemsOf(file).some((item) => !inForce.has(item))),
     droppedRules: rulesIn(before).filter(
       ({ groupId, id }) => !rulesIn(after).some((rule) => rule.groupId === groupId && rule.id === id),
@@ -48,9 +59,15 @@ function policiesOf({ placement }: Cluster): Map<string, PlacementPolicy> {
   return new Map(placement?.policies.map((policy) => [policy.name.toLowerCase(), policy]));
 }
 
-function attachments(cluster: Cluster): Map<string, string> {
+/** The last one of each target counts. A table is told by its database only if both files always name that. */
+function attachments({ placement }: Cluster, isQualified: boolean): Map<string, Attached> {
   return new Map(
-    [...policiesOf(cluster)].flatMap(([name, { tables }]) => tables.map((table) => [table, name])),
+    placement?.attachments.flatMap(({ target, policy }): [string, Attached][] => {
+      if (target === undefined) return [];
+      const name = isQualified ? target.name : target.name.split('.').at(-1);
+      const key = JSON.stringify([target.kind, name, target.partition]).toLowerCase();
+      return [[key, { target, policy: policy?.text.toLowerCase(), at: policy?.at }]];
+    }),
   );
 }
 

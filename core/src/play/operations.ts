@@ -104,11 +104,12 @@ function* scaling(stage: Stage, progress: Progress): Process<number> {
   const joining = stage.storesOf(joins).map(({ place }) => place);
   const leaving = stage.storesOf(leaves).map(({ place }) => place);
   let [lastMs, transfersEndMs] = [stage.nowMs, stage.nowMs];
+  const removals: Done[] = [];
   const listener: Listener = (before, done, isRepair) => {
     const isLost = isRepair && world.alive[done.source] === 0;
     if (!joining.includes(done.target) && !leaving.includes(done.source) && (what !== 'apply' || isLost))
       return;
-    if (done.target >= 0) progress.moves.push(done);
+    (done.target >= 0 ? progress.moves : removals).push(done);
     if (before.leader?.storeId !== done.after.leader?.storeId) {
       progress.leaders++;
       if (done.target < 0 && Number.isFinite(pd.leaderMs)) transfersEndMs += pd.leaderMs;
@@ -134,7 +135,7 @@ function* scaling(stage: Stage, progress: Progress): Process<number> {
     yield { until: () => pd.isSettled && isFilled() };
   yield { atMs: lastMs };
   pd.listeners.delete(listener);
-  progress.limit = pd.pace.limitOf(progress.moves);
+  progress.limit = pd.pace.limitOf([...progress.moves, ...removals]);
   return lastMs;
 }
 

@@ -202,9 +202,11 @@ export class Pace implements Timing {
 
   /** The limit that these moves keep busy for the longest time. */
   limitOf(moves: readonly Move[]): Limit | undefined {
+    const copies = moves.filter(({ target }) => target >= 0);
     const byStore = (name: Limit['name'], end: 'target' | 'source' | 'sender') => {
       const counts = new Map<number, number>();
-      for (const { [end]: place } of moves) if (place >= 0) counts.set(place, (counts.get(place) ?? 0) + 1);
+      for (const { [end]: place } of name === 'remove-peer' ? moves : copies)
+        if (place >= 0) counts.set(place, (counts.get(place) ?? 0) + 1);
       const isRate = name === 'add-peer' || name === 'remove-peer';
       const most = Math.max(...counts.values());
       // Balancing touches other stores too, a little.
@@ -220,7 +222,7 @@ export class Pace implements Timing {
     };
     const ofPd = (['replica', 'region'] as const).map((kind) => ({
       limit: { name: `${kind}-schedule-limit` as const, value: this.operatorsOf(kind), stores: 0 },
-      busyMs: moves.filter((move) => move.kind === kind).length * this.runMs(kind),
+      busyMs: copies.filter((move) => move.kind === kind).length * this.runMs(kind),
     }));
     const all = [
       ...byStore('add-peer', 'target'),

@@ -38,7 +38,7 @@ export function stepFacts(step: ChangeStep, language: Language): (readonly [stri
 }
 
 /** More links than this say nothing more about a step. */
-const linksMost = 6;
+export const linksMost = 6;
 
 /** `addressOf`: what a link to a file points at. */
 export function changeDocument(

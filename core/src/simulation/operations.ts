@@ -35,6 +35,7 @@ const said = {
     en: 'leader-schedule-limit ({value} transfers at once)',
     'zh-cn': ' leader-schedule-limit（同时迁移 {value} 个）',
   },
+  inTurn: { en: 'one restart after another', 'zh-cn': '逐个重启' },
   restarts: {
     en: 'one restart after another, each after its leaders have left',
     'zh-cn': '逐个重启，且每次须先迁走 leader',
@@ -180,7 +181,7 @@ export function bottleneckOf(
   { operation, moves, leaders, limit = stage.pd.pace.limitOf(moves) }: Progress,
 ): Message | undefined {
   if (limit !== undefined) return limitMessage(limit);
-  if (operation.what === 'restart') return message(said.restarts);
+  if (operation.what === 'restart') return message(leaders === 0 ? said.inTurn : said.restarts);
   return leaders === 0
     ? undefined
     : message(said.leaders, { value: cluster.view.config.schedule.leaderScheduleLimit });

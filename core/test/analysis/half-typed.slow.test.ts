@@ -14,6 +14,7 @@ const planted = {
 const codes = ['tiup/unknown-field', 'operator/unknown-field', 'config/unknown-key'];
 
 const samples = readdirSync('samples', { recursive: true, encoding: 'utf8' })
+  .filter((path) => !path.startsWith('changes'))
   .filter((name) => name.endsWith('topology.yaml'))
   .map((name) => plant(readFileSync(join('samples', name), 'utf8')));
 

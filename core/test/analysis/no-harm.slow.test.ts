@@ -19,8 +19,12 @@ function sampleFiles(folder: string): readonly InputFile[] {
 }
 
 const samples = readdirSync('samples', { withFileTypes: true })
-  .filter((entry) => entry.isDirectory())
+  .filter((entry) => entry.isDirectory() && entry.name !== 'changes')
   .map(({ name }) => ({ name: `samples/${name}`, files: sampleFiles(join('samples', name)) }));
+
+/** Each is a version of the same cluster. */
+for (const file of sampleFiles('samples/changes').filter(({ path }) => /^[^.]+\.yaml$/.test(path)))
+  samples.push({ name: `samples/changes/${file.path}`, files: [file] });
 
 const examples = documented.map(({ code, example }) => ({
   name: `the example of ${code}`,

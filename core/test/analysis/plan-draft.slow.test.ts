@@ -79,7 +79,7 @@ describe('the draft of a plan', () => {
   }
 
   const samples = readdirSync('samples', { withFileTypes: true })
-    .filter((entry) => entry.isDirectory())
+    .filter((entry) => entry.isDirectory() && entry.name !== 'changes')
     .map(({ name }) => ({
       name,
       files: readdirSync(`samples/${name}`)

@@ -8,6 +8,7 @@ import { hoverSceneAt } from '#core/assist/hover-scene';
 import { sceneAt } from '#core/assist/scene-of';
 
 const samples = readdirSync('samples', { recursive: true, encoding: 'utf8' })
+  .filter((path) => !path.startsWith('changes'))
   .filter((path) => /\.yaml$/.test(path) && !/\.(?:plan|scenario)\.yaml$/.test(path))
   .map((path) => ({ path, text: readFileSync(join('samples', path), 'utf8') }));
 

@@ -6,9 +6,9 @@ import { isDumpName, neighboursOf } from '#core/analysis/neighbours';
 import { resolvePath } from '#core/analysis/paths';
 import type { CheckResult, SurviveResult } from '#core/report/results';
 
-/** The samples: a folder is what the command line is given. Scenarios are given file by file. */
+/** The samples: a folder is what the command line is given. Scenarios and changes are given file by file. */
 export const samples = readdirSync('samples', { withFileTypes: true })
-  .filter((entry) => entry.isDirectory() && entry.name !== 'scenarios')
+  .filter((entry) => entry.isDirectory() && !['scenarios', 'changes'].includes(entry.name))
   .map(({ name }) => `samples/${name}`);
 
 const printed = new Map<string, string>();

@@ -5,7 +5,7 @@
 import { withFigures } from '../../description/with-stores';
 import { countedNodes } from '../../difference/phrases';
 import { changesPlacement } from '../../difference/placement';
-import type { Template } from '../../messages/message';
+import { message, type Template } from '../../messages/message';
 import { allHealthy, type Draft, type Phase, type Runbook, type StepKind } from '../runbook';
 import { pdSetting, setInPd, valueInForce } from './pd-settings';
 import { ruleCommands } from './rule-commands';
@@ -54,6 +54,17 @@ const settled: Template = {
   en: 'PD has nothing left to move: pd-ctl operator show, region check miss-peer and region check extra-peer are empty.',
   'zh-cn': 'PD 已完成调度：pd-ctl operator show、region check miss-peer 与 region check extra-peer 均为空。',
 };
+
+const risks = {
+  database: {
+    en: 'The policy of the database {name} applies only to tables that are created later.',
+    'zh-cn': '数据库 {name} 的放置策略只对之后创建的表生效。',
+  },
+  unsized: {
+    en: 'It is not known how much of {name} moves with its policy. The time and the fill of the disks may be far off.',
+    'zh-cn': '无法得知 {name} 有多少数据随策略迁移，耗时与磁盘使用率可能有较大偏差。',
+  },
+} satisfies Record<string, Template>;
 
 /** Adds one step. `waits`: until PD has moved everything. */
 type Move = (waits: boolean) => void;
@@ -159,8 +170,16 @@ function setReplication(book: Runbook, name: string, text: string, old: string, 
 }
 
 function changeRules(book: Runbook, waits: boolean): void {
-  const { policies, ruleFiles } = book.difference.placement;
+  const { policies, ruleFiles, attached } = book.difference.placement;
+  for (const { kind, name, partition } of attached.map(({ target }) => target)) {
+    if (kind === 'DATABASE') book.risks.push(message(risks.database, { name }));
+    else if (kind === 'RANGE' || partition !== undefined) book.risks.push(message(risks.unsized, { name }));
+  }
   for (const part of book.parts) part.now = { ...part.now, rules: part.wanted.rules };
-  const at = [...policies.map(({ policy }) => policy.at), ...ruleFiles.map(({ rules }) => rules[0]?.at)];
+  const at = [
+    ...policies.map(({ policy }) => policy.at),
+    ...attached.map((one) => one.at),
+    ...ruleFiles.map(({ rules }) => rules[0]?.at),
+  ];
   add(book, { kind: ruling, args: {}, commands: ruleCommands(book), at }, waits);
 }

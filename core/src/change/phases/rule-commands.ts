@@ -1,13 +1,15 @@
 /** Changed policies as SQL, and changed rules as commands of pd-ctl. */
+
 import { shellWord } from '../../advice/shell-word';
 import type { PlacementPolicy, RuleFile } from '../../cluster/placement';
+import type { Attached } from '../../difference/placement';
 import type { Rule } from '../../placement/model/rule';
 import { withInput } from '../deployer';
 import { type Runbook, sqlName } from '../runbook';
 
 /** New ones first: a policy cannot be dropped while a table has it, and no key may be left without a rule. */
 export function ruleCommands(book: Runbook): string[] {
-  const { policies, tables, droppedPolicies, ruleFiles, droppedRules } = book.difference.placement;
+  const { policies, attached, droppedPolicies, ruleFiles, droppedRules } = book.difference.placement;
   const replacesAll = ruleFiles.some(({ shape }) => shape === 'bundles');
   const dropped = replacesAll ? [] : droppedRules.map((rule) => droppedJson(book, rule));
   return [
@@ -16,14 +18,21 @@ export function ruleCommands(book: Runbook): string[] {
     ...policies.map(({ policy, isNew }) =>
       book.sql(`${isNew ? 'CREATE' : 'ALTER'} PLACEMENT POLICY ${sqlName(policy.name)} ${optionsOf(policy)}`),
     ),
-    ...tables.map(({ table, policy }) =>
-      book.sql(
-        `ALTER TABLE ${sqlName(table)} PLACEMENT POLICY = ${policy === undefined ? 'DEFAULT' : sqlName(policy)}`,
-        table,
-      ),
-    ),
+    ...attached.map((one) => attachCommand(book, one)),
     ...droppedPolicies.map((name) => book.sql(`DROP PLACEMENT POLICY ${sqlName(name)}`)),
   ];
+}
+
+function attachCommand(book: Runbook, { target: { kind, name, partition }, policy }: Attached): string {
+  const target = [
+    kind,
+    sqlName(name),
+    ...(partition === undefined ? [] : ['PARTITION', sqlName(partition)]),
+  ].join(' ');
+  return book.sql(
+    `ALTER ${target} PLACEMENT POLICY = ${policy === undefined ? 'DEFAULT' : sqlName(policy)}`,
+    kind === 'TABLE' ? name : undefined,
+  );
 }
 
 /** As written, on one line and without comments. */

@@ -11,7 +11,7 @@ import { byRole, isStore, join } from './scale-out';
 const servers: StepKind = {
   title: { en: 'Remove {nodes}', 'zh-cn': '缩容 {nodes}' },
   before: [],
-  waitFor: { en: 'They are gone from the cluster: {names}.', 'zh-cn': '以下节点已从集群中消失：{names}。' },
+  waitFor: { en: 'The cluster no longer lists {names}.', 'zh-cn': '以下节点已从集群中消失：{names}。' },
   ifSkipped: {
     en: 'The nodes stay in the cluster. Switching them off would count as a failure.',
     'zh-cn': '节点仍留在集群中，直接关机会被视为故障。',
@@ -51,7 +51,7 @@ const stores: StepKind = {
   ...servers,
   before: [allHealthy, { en: 'No other store is Offline.', 'zh-cn': '没有其他处于 Offline 的 store。' }],
   waitFor: {
-    en: 'They are Tombstone: {names}. Keep them running until then.',
+    en: 'The state of {names} is Tombstone. Switch nothing off before that.',
     'zh-cn': '以下节点变为 Tombstone：{names}。在此之前不要关闭它们。',
   },
   undo: {
@@ -88,9 +88,14 @@ const cleaning: StepKind = {
   minutes: 2,
 };
 
+const waveTitle: Template = {
+  en: 'Remove {nodes} (wave {wave} of {waves})',
+  'zh-cn': '缩容 {nodes}（第 {wave} 批，共 {waves} 批）',
+};
+
 const inWaves: Template = {
-  en: 'This is wave {wave} of {waves}. Do not start two at once: a Region can have copies in both.',
-  'zh-cn': '这是第 {wave} 批，共 {waves} 批。不要同时执行两批：同一 Region 可能在两批中都有副本。',
+  en: 'No other wave is running: a Region can have copies in both.',
+  'zh-cn': '没有其他批次正在执行：同一 Region 可能在两批中都有副本。',
 };
 
 /** The steps that take instances of one role out of the cluster. */
@@ -99,6 +104,7 @@ export function leave(book: Runbook, instances: readonly Instance[]): void {
   if (first === undefined) return;
   const { deployer, difference, cluster } = book;
   const waves = wavesOf(book, instances);
+  const isWave = waves.length > 1 && isStore(first);
   const argsOf = (some: readonly Instance[]) => ({
     nodes: countedNodes(difference, some),
     names: book.names(some),
@@ -109,17 +115,14 @@ export function leave(book: Runbook, instances: readonly Instance[]): void {
     const turns = cluster.isKubernetes ? nodes.reverse().map((node) => [node]) : [nodes];
     const waits = book.isMoving && index === waves.length - 1 ? [book.configured('apply')] : [];
     book.add({
-      kind: kindOf(first, cluster.isKubernetes),
-      args: argsOf(wave),
+      kind: { ...kindOf(first, cluster.isKubernetes), ...(isWave ? { title: waveTitle } : {}) },
+      args: { ...argsOf(wave), wave: index + 1, waves: waves.length },
       commands: [
         ...(first.role === 'pd' && index === 0 ? leaderAway(book) : []),
         ...deployer.scaleIn(wave),
         deployer.show,
       ],
-      before:
-        waves.length > 1 && isStore(first)
-          ? [message(inWaves, { wave: index + 1, waves: waves.length })]
-          : [],
+      before: isWave ? [message(inWaves)] : [],
       operations: [...turns.map((leaves) => book.operation('scaleIn', { leaves })), ...waits],
       at,
     });

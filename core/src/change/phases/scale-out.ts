@@ -7,7 +7,7 @@ import type { Phase, Runbook, StepKind } from '../runbook';
 const servers: StepKind = {
   title: { en: 'Add {nodes}', 'zh-cn': '扩容 {nodes}' },
   before: [],
-  waitFor: { en: 'They are Up: {names}.', 'zh-cn': '以下节点变为 Up：{names}。' },
+  waitFor: { en: 'The state of {names} is Up.', 'zh-cn': '以下节点变为 Up：{names}。' },
   ifSkipped: {
     en: 'The cluster lacks these nodes, and nothing takes over from those that leave.',
     'zh-cn': '集群将缺少这些节点，被移除的节点也无人接替。',
@@ -19,7 +19,7 @@ const servers: StepKind = {
 const stores: StepKind = {
   ...servers,
   waitFor: {
-    en: 'They are Up, and their Region counts have stopped rising: {names}.',
+    en: 'The state of {names} is Up, and the number of Regions there has stopped rising.',
     'zh-cn': '以下节点变为 Up，且 Region 数不再上升：{names}。',
   },
   undo: {
@@ -31,7 +31,7 @@ const stores: StepKind = {
 const gateways: StepKind = {
   ...servers,
   waitFor: {
-    en: 'They are Up, and the load balancer sends connections to them: {names}.',
+    en: 'The state of {names} is Up, and the load balancer sends connections there.',
     'zh-cn': '以下节点变为 Up，且已加入负载均衡：{names}。',
   },
 };

@@ -2,7 +2,13 @@
  * Reads the statements on placement of a SQL file. What is wrong is a finding; what TiDB would take becomes policies
  * with the rules that TiDB makes of them. All other statements are none of ours.
  */
-import type { LabelWord, PlacedWord, PlacementPolicy, WrittenRule } from '../../cluster/placement';
+import type {
+  Attachment,
+  LabelWord,
+  PlacedWord,
+  PlacementPolicy,
+  WrittenRule,
+} from '../../cluster/placement';
 import type { Finding } from '../../findings/finding';
 import { surely } from '../../findings/nearest';
 import { message } from '../../messages/message';
@@ -16,12 +22,13 @@ import { asAscii, tellLookAlikes } from './look-alikes';
 import { type OptionName, optionNames } from './options';
 import { said, tellPolicy, writeFix } from './said';
 import { type PolicySettings, readSettings } from './settings';
-import { type Attachment, type PolicyStatement, placementStatements, type Word } from './statements';
+import { type PolicyStatement, placementStatements, type Word } from './statements';
 
 export interface SqlFile {
   readonly path: string;
   /** As they are at the end of the file. */
   readonly policies: readonly PlacementPolicy[];
+  readonly attachments: readonly Attachment[];
   readonly words: readonly LabelWord[];
 }
 
@@ -42,11 +49,11 @@ export function readSql(written: Block): ReadSql {
     kind === 'create' && name !== undefined ? [name.text] : [],
   );
   return {
-    file: { path: block.path, policies, words: labelWords(statements) },
+    file: { path: block.path, policies, attachments, words: labelWords(statements) },
     findings: [
       ...tellLookAlikes(written, block, replaced, statements),
       ...read.findings,
-      ...attachments.flatMap(({ policy }) => checkAttachment(policy, names)),
+      ...attachments.flatMap(({ policy }) => (policy === undefined ? [] : checkAttachment(policy, names))),
     ],
     isOurs: statements.length > 0 || attachments.length > 0,
   };
@@ -55,10 +62,14 @@ export function readSql(written: Block): ReadSql {
 /** The last policy that a table is given counts. */
 function tablesOf({ name }: PlacementPolicy, attachments: readonly Attachment[]): readonly string[] {
   const last = new Map(
-    attachments.flatMap(({ table, policy }) => (table === undefined ? [] : [[table, policy]])),
+    attachments.flatMap(({ target, policy }) =>
+      target?.kind === 'TABLE' && target.partition === undefined
+        ? [[target.name.replace(/.*\./, ''), policy]]
+        : [],
+    ),
   );
   return [...last].flatMap(([table, policy]) =>
-    policy.text.toLowerCase() === name.toLowerCase() ? [table] : [],
+    policy?.text.toLowerCase() === name.toLowerCase() ? [table] : [],
   );
 }
 

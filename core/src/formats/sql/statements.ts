@@ -1,4 +1,5 @@
 /** The statements on placement of a text: policies that are made, changed or dropped, and what is given one. */
+import type { Attachment, PolicyTarget } from '../../cluster/placement';
 import type { Block, Place } from '../../text/node';
 import { type Literal, readLiteral } from './literal';
 import { type Token, tokensOf } from './tokens';
@@ -29,13 +30,6 @@ export interface PolicyStatement {
   readonly strays: readonly Word[];
 }
 
-/** `PLACEMENT POLICY = p` of a table, a database, a partition or a range. */
-export interface Attachment {
-  readonly policy: Word;
-  /** The table that has it as a whole, without its database. */
-  readonly table?: string;
-}
-
 export interface PlacementStatements {
   readonly policies: readonly PolicyStatement[];
   readonly attachments: readonly Attachment[];
@@ -47,10 +41,12 @@ export function placementStatements(block: Block): PlacementStatements {
   return reader.read();
 }
 
+const targetKinds = ['TABLE', 'DATABASE', 'RANGE'] as const;
+
 class StatementReader {
   private at = 0;
-  /** The table that the statement at hand makes or changes, up to its first partition. */
-  private table: string | undefined;
+  /** What the statement at hand makes or changes. */
+  private target: PolicyTarget | undefined;
 
   constructor(
     private readonly block: Block,
@@ -73,7 +69,7 @@ class StatementReader {
       }
       const attachment = this.attachment();
       if (attachment !== undefined) attachments.push(attachment);
-      else this.followTable();
+      else this.followTarget();
     }
     // A statement that a program fills in is judged when it is filled in.
     return {
@@ -138,28 +134,33 @@ class StatementReader {
   private attachment(): Attachment | undefined {
     if (this.upper(0) !== 'PLACEMENT' || this.upper(1) !== 'POLICY') return undefined;
     this.at += this.symbol(2) === '=' ? 3 : 2;
-    const policy = this.identifier();
-    this.at--;
-    const isDefault = policy === undefined || ['DEFAULT', 'SET'].includes(policy.text.toUpperCase());
-    if (isDefault) return undefined;
-    return this.table === undefined ? { policy } : { policy, table: this.table };
+    const token = this.tokens[this.at];
+    const policy = token?.kind === 'string' ? this.word(token) : this.identifier();
+    if (token?.kind !== 'string') this.at--;
+    if (policy === undefined) return undefined;
+    const isDefault = ['DEFAULT', 'SET'].includes(policy.text.toUpperCase());
+    return { policy: isDefault ? undefined : policy, target: this.target };
   }
 
-  /** `CREATE TABLE IF NOT EXISTS db.orders`, `ALTER TABLE orders`. */
-  private followTable(): void {
+  /** `CREATE TABLE IF NOT EXISTS db.orders`, `ALTER DATABASE db`, `ALTER RANGE global`, `PARTITION p0`. */
+  private followTarget(): void {
     const word = this.upper(0);
-    if (word === 'PARTITION' || this.symbol(0) === ';') this.table = undefined;
-    if (word !== 'TABLE' || !['CREATE', 'ALTER', 'TEMPORARY'].includes(this.upper(-1))) return;
+    const next = this.tokens[this.at + 1];
+    if (this.symbol(0) === ';') this.target = undefined;
+    if (word === 'PARTITION' && next !== undefined)
+      this.target &&= { ...this.target, partition: this.word(next).text };
+    const kind = word === 'SCHEMA' ? 'DATABASE' : targetKinds.find((known) => known === word);
+    if (kind === undefined || !['CREATE', 'ALTER', 'TEMPORARY'].includes(this.upper(-1))) return;
     const start = this.at;
     this.at += 1;
     if (this.upper(0) === 'IF') this.at += this.upper(1) === 'NOT' ? 3 : 2;
-    let name = this.identifier();
+    const parts = [this.upper(1) === 'POLICY' ? undefined : this.identifier()?.text];
     while (this.symbol(0) === '.') {
       this.at++;
-      name = this.identifier();
+      parts.push(this.identifier()?.text);
     }
-    this.table = name?.text;
-    this.at = name === undefined ? start : this.at - 1;
+    this.target = parts.includes(undefined) ? undefined : { kind, name: parts.join('.') };
+    this.at = this.target === undefined ? start : this.at - 1;
   }
 
   private identifier(): Word | undefined {

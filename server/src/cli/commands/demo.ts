@@ -1,4 +1,4 @@
-import { resolve } from 'node:path';
+import { posix, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { analyse } from '#core/analysis/analyse';
 import { toCheckResult } from '#core/analysis/check';
@@ -28,7 +28,15 @@ export const demo: Command = {
     'zh-cn': '检查目录中的每个集群，说明其能承受的故障，并写出报告',
   },
   examples: [],
-  flags: [htmlFlag],
+  flags: [
+    htmlFlag,
+    {
+      name: 'without',
+      type: 'text',
+      placeholder: 'FOLDER',
+      about: { en: 'leave this folder out', 'zh-cn': '跳过该目录' },
+    },
+  ],
   exits: {
     clean: { en: 'worked out', 'zh-cn': '已得出结果' },
   },
@@ -40,10 +48,18 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (paths.length === 0) return refuse(message(words.noPaths, { command: 'demo' }));
   const input = await readForAnswer(call);
   if (isRefusal(input)) return input;
-  const { files } = input;
+  const without = flags.text('without');
+  const files = input.files.filter(
+    ({ path }) => without === undefined || !path.startsWith(posix.join(without, '/')),
+  );
   const file = flags.text('html');
   const analysis = analyse(files, { language, today: call.terminal.today() });
-  const command = commandLine(['demo', ...paths, ...(file === undefined ? [] : ['--html', file])]);
+  const command = commandLine([
+    'demo',
+    ...paths,
+    ...(without === undefined ? [] : ['--without', without]),
+    ...(file === undefined ? [] : ['--html', file]),
+  ]);
   const data = report(analysis, { title: reportTitle[language], madeBy: { version, command } });
   if (data.clusters.length === 0) return refuse(message(words.noCluster, { path: paths.join(', ') }));
   const texts = new Map(files.map(({ path, text }) => [path, text]));
