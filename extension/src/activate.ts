@@ -1,7 +1,9 @@
-import { type ExtensionContext, commands as editorCommands } from 'vscode';
+import { type ExtensionContext, commands as editorCommands, workspace } from 'vscode';
 import { commands } from '../../server/src/protocol/requests';
+import { ChangePanels } from '../webview/change-panels';
 import { ReportPanels } from '../webview/panel';
 import { type CreateClient, Session } from './client';
+import { compareDeployed } from './commands/compareDeployed';
 import { createPlan } from './commands/createPlan';
 import { explainRule, registerRulePages } from './commands/explainRule';
 import { newTopology } from './commands/newTopology';
@@ -28,6 +30,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     again: (uri, shown) => void play(desk, uri, shown),
   });
   const reports = new ReportPanels(context.extensionUri, session, outcomes);
+  const changes = new ChangePanels(context.workspaceState);
   const desk = { session, outcomes, reports };
 
   context.subscriptions.push(
@@ -48,6 +51,9 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     editorCommands.registerCommand(commands.playScenario, (uri: unknown, beside: unknown) =>
       playScenario(desk, status.atHand(uri), beside),
     ),
+    editorCommands.registerCommand(commands.compareDeployed, (uri: unknown, deployed: unknown) =>
+      compareDeployed(session, changes, status.atHand(uri), deployed),
+    ),
     editorCommands.registerCommand(commands.createPlan, (uri: unknown) =>
       createPlan(session, status.atHand(uri)),
     ),
@@ -57,6 +63,8 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     editorCommands.registerCommand(showLogCommand, () => session.output.show()),
     editorCommands.registerCommand('regionwise.restartServer', () => restartServer(session)),
     reports.register(),
+    changes.register(),
+    workspace.onDidGrantWorkspaceTrust(() => session.tellTrust()),
     // The session has logged why a start failed; the next command tries again.
     whenTopologyAppears(() => void session.start().catch(() => undefined)),
   );

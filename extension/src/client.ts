@@ -8,6 +8,7 @@ import {
   MarkdownString,
   ProgressLocation,
   window,
+  workspace,
 } from 'vscode';
 import type { BaseLanguageClient, LanguageClientOptions, ProgressType } from 'vscode-languageclient';
 import {
@@ -17,6 +18,7 @@ import {
   readFileRequest,
   type StatusParams,
   statusNotification,
+  trustNotification,
   type WorkDone,
 } from '../../server/src/protocol/requests';
 import { askForValues } from './ask-values';
@@ -95,6 +97,12 @@ export class Session implements Disposable {
     });
   }
 
+  /** From now on the server may run git. */
+  async tellTrust(): Promise<void> {
+    const client = await this.started?.catch(() => undefined);
+    await client?.sendNotification(trustNotification);
+  }
+
   async stop(): Promise<void> {
     const client = await this.started?.catch(() => undefined);
     this.started = undefined;
@@ -126,6 +134,7 @@ export class Session implements Disposable {
       readsFiles: true,
       listsFolders: true,
       runsCommands: true,
+      untrusted: !workspace.isTrusted,
     };
     return {
       documentSelector,

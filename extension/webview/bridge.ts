@@ -41,6 +41,12 @@ document.addEventListener('click', (event) => {
   api.postMessage(message);
 });
 
+const boxes = [...document.querySelectorAll<HTMLInputElement>('input[type=checkbox]')];
+for (const box of boxes)
+  box.addEventListener('change', () =>
+    api.postMessage({ type: 'ticks', ticks: boxes.map(({ checked }) => checked) }),
+  );
+
 function messageOf({ ask, simulate, cluster: name, ...place }: DOMStringMap): PageMessage | undefined {
   const type = asks.find((known) => known === ask);
   if (type !== undefined) return { type };

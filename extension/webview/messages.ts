@@ -16,14 +16,20 @@ export interface SimulateMessage extends Run {
   readonly type: 'simulate';
 }
 
-/** A click on a button beside a played failure: to choose another, a scenario or a second run, or to have it gone. */
+/** A click on a button beside a played failure: to choose another, a scenario or a second run, or to have it gone. In a change plan: for its Markdown. */
 export interface AskMessage {
   readonly type: (typeof asks)[number];
 }
 
-export const asks = ['another', 'scenarios', 'compare', 'clear'] as const;
+export const asks = ['another', 'scenarios', 'compare', 'clear', 'markdown'] as const;
 
-export type PageMessage = RevealMessage | SimulateMessage | AskMessage;
+/** The boxes of a change plan, after a click on one. */
+export interface TicksMessage {
+  readonly type: 'ticks';
+  readonly ticks: readonly boolean[];
+}
+
+export type PageMessage = TicksMessage | RevealMessage | SimulateMessage | AskMessage;
 
 /** What a page leaves behind, so that it can be shown again after a restart. */
 export interface PageState {
@@ -41,6 +47,8 @@ export function readMessage(value: unknown): PageMessage | undefined {
     const played = readRun(value);
     return played === undefined ? undefined : { type: 'simulate', ...played };
   }
+  if (value.type === 'ticks' && Array.isArray(value.ticks))
+    return { type: 'ticks', ticks: value.ticks.map((tick) => tick === true) };
   const ask = asks.find((type) => type === value.type);
   if (ask !== undefined) return { type: ask };
   if (value.type !== 'reveal') return undefined;

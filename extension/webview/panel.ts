@@ -3,10 +3,6 @@ import {
   type Disposable,
   commands as editorCommands,
   l10n,
-  Position,
-  Range,
-  Selection,
-  TextEditorRevealType,
   Uri,
   ViewColumn,
   type WebviewPanel,
@@ -27,11 +23,10 @@ import {
 } from '../../server/src/protocol/requests';
 import type { Session } from '../src/client';
 import type { Outcomes } from '../src/outcomes';
-import { type PageMessage, type RevealMessage, readMessage, readState } from './messages';
-import { messagePage, webviewPage } from './page';
-
-/** Set by esbuild.mjs. */
-declare const REGIONWISE_BRIDGE: string;
+import { type PageMessage, readMessage, readState } from './messages';
+import { messagePage } from './page';
+import { revealSource } from './reveal-source';
+import { showPage } from './show-page';
 
 export const reportViewType = 'regionwise.report';
 
@@ -194,7 +189,10 @@ class ReportPanel {
   private async hear(message: PageMessage): Promise<void> {
     switch (message.type) {
       case 'reveal':
-        return this.revealSource(message);
+        return revealSource(
+          message.path === undefined ? this.uri.toString() : this.files[message.path],
+          message,
+        );
       case 'simulate':
         return editorCommands.executeCommand(
           commands.simulateFailure,
@@ -247,12 +245,7 @@ class ReportPanel {
     if (html === this.shown) return;
     this.shown = html;
     this.panel.title = title;
-    webview.html = webviewPage(html, {
-      nonce: globalThis.crypto.randomUUID(),
-      cspSource: webview.cspSource,
-      bridge: REGIONWISE_BRIDGE,
-      documentUri: this.uri.toString(),
-    });
+    showPage(webview, html, this.uri.toString());
   }
 
   /** Draws the page anew when things have settled, or when it comes into sight. */
@@ -294,20 +287,6 @@ class ReportPanel {
   private sorry(reason: string): ReportAnswer {
     const sentence = l10n.t('There is no report of {0}: {1}', this.uri.path, reason);
     return { title: l10n.t('Report'), html: messagePage(sentence) };
-  }
-
-  private async revealSource({ path, line, character }: RevealMessage): Promise<void> {
-    const target = path === undefined ? this.uri.toString() : this.files[path];
-    if (target === undefined) return;
-    const document = await workspace.openTextDocument(Uri.parse(target));
-    const visible = window.visibleTextEditors.find((editor) => editor.document === document);
-    const editor = await window.showTextDocument(document, {
-      viewColumn: visible?.viewColumn ?? ViewColumn.One,
-    });
-    const position = document.validatePosition(new Position(line, character));
-    const word = document.getWordRangeAtPosition(position) ?? new Range(position, position);
-    editor.selection = new Selection(word.start, word.end);
-    editor.revealRange(word, TextEditorRevealType.InCenterIfOutsideViewport);
   }
 }
 

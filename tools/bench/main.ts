@@ -5,6 +5,7 @@
 
 import { measureAssist } from './assist';
 import { measureBusy } from './busy';
+import { measureChange } from './change';
 import { measureExactness } from './exactness';
 import { type Figure, print } from './figures';
 import { caseFiles, ownFiles } from './files';
@@ -39,6 +40,7 @@ async function main(words: readonly string[]): Promise<void> {
     { name: 'steady', run: async () => measureSteady() },
     { name: 'lenses', run: async () => measureLenses() },
     { name: 'placement', run: async () => measurePlacement() },
+    { name: 'change', run: async () => measureChange() },
     { name: 'simulation', run: async () => [...measureZoneFailure(), ...measureScenarios()] },
     { name: 'exactness', run: async () => measureExactness() },
     { name: 'inputs', run: async () => measureInputs() },

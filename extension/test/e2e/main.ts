@@ -2,6 +2,7 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { launchChromium } from '../../../tools/ci/chromium';
 import { Tally } from '../../../tools/ci/tally';
+import { changes } from './changes';
 import { startEditor } from './editor';
 import { journey } from './journey';
 import { outcomes } from './outcomes';
@@ -26,6 +27,7 @@ async function main(): Promise<void> {
     await journey(workbench, editor, tally);
     await outcomes(workbench, editor, tally);
     await scenarios(workbench, editor, tally);
+    await changes(workbench, editor, tally);
     tally.close();
   } finally {
     await browser.close();

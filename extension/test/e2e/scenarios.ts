@@ -14,7 +14,7 @@ expect:
   - { rto: "< 1 s" }
 `;
 
-/** Scenarios from the lenses, the report and the Test Explorer. This comes last, since VS Code runs tests only in a trusted folder. */
+/** Scenarios from the lenses, the report and the Test Explorer. It trusts the folder, since VS Code runs tests only then. */
 export async function scenarios(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
   const heading = (name: string) => workbench.webview().getByRole('heading', { name }).first().waitFor();
@@ -39,8 +39,10 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.openFile('scenarios/second-failure.scenario.yaml');
     await page.locator('.codelens-decoration a', { hasText: 'Play scenario' }).click();
     await heading('Scenario second-failure');
-    await workbench.webview().locator('.marks').getByRole('button', { name: 'line 5' }).click();
-    await workbench.cursorAt(5);
+    await workbench.followLink(
+      workbench.webview().locator('.marks').getByRole('button', { name: 'line 5' }),
+      5,
+    );
   });
 
   await tally.step('all sample scenarios are green in the Test Explorer', async () => {

@@ -115,6 +115,22 @@ export class Workbench {
     }
   }
 
+  /** A click is lost where a page or a lens is drawn anew at that moment: clicks again until `result` shows. */
+  async clickUntil(target: Locator, result: Locator): Promise<void> {
+    await this.untilDone(`a click on ${target} does not lead to ${result}`, async () => {
+      await target.click({ timeout: 5 * retryMs });
+      await result.waitFor({ timeout: 5 * retryMs });
+    });
+  }
+
+  /** Clicks a link in a page, and waits for the cursor on a line, from 1. */
+  async followLink(link: Locator, line: number): Promise<void> {
+    await this.clickUntil(
+      link,
+      this.page.locator('.statusbar-item', { hasText: `Ln ${line}, Col ` }).first(),
+    );
+  }
+
   /** Waits until the status bar says that the cursor is there. */
   async cursorAt(line: number, column?: number): Promise<void> {
     const where = column === undefined ? new RegExp(`Ln ${line}, Col `) : `Ln ${line}, Col ${column}`;

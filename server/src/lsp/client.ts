@@ -22,6 +22,8 @@ export interface Client {
   readonly listsFolders: boolean;
   /** Runs the commands of lenses and quick fixes itself. */
   readonly runsCommands: boolean;
+  /** The user did not trust the workspace at the start. */
+  readonly isUntrusted: boolean;
   /** Opens a file, in itself or in the browser, when the server asks for it. */
   readonly showsDocuments: boolean;
   readonly resolvesCodeActionEdits: boolean;
@@ -66,6 +68,7 @@ export function readClient(params: InitializeParams): Client {
     readsFiles: options.readsFiles === true,
     listsFolders: options.listsFolders === true,
     runsCommands: options.runsCommands === true,
+    isUntrusted: options.untrusted === true,
     showsDocuments: window?.showDocument?.support === true,
     resolvesCodeActionEdits: textDocument?.codeAction?.resolveSupport?.properties.includes('edit') === true,
     hasVersionedEdits: workspace?.workspaceEdit?.documentChanges === true,
@@ -110,6 +113,7 @@ function readOptions(given: unknown): InitializationOptions {
     readsFiles: Reflect.get(given, 'readsFiles') === true,
     listsFolders: Reflect.get(given, 'listsFolders') === true,
     runsCommands: Reflect.get(given, 'runsCommands') === true,
+    untrusted: Reflect.get(given, 'untrusted') === true,
     ...(language === undefined ? {} : { language }),
     ...(rulePages === undefined ? {} : { rulePages }),
   };

@@ -4,6 +4,7 @@ import type { Cluster } from '#core/cluster/cluster';
 import { isIn } from '#core/cluster/described-in';
 import { commands } from '../protocol/requests';
 import { carry } from './carry';
+import { changeLenses, compareSoon } from './change-lens';
 import { toRange } from './convert';
 import type { LastGood, OpenDocument, Reading } from './document';
 import { withoutPlan } from './new-plan';
@@ -39,7 +40,12 @@ export async function codeLenses(session: Session, { textDocument }: CodeLensPar
   if (reading.kind === 'scenario') return [topLens(session, document, 'playScenario')];
   const good = document.lastGood;
   if (reading.broken && good !== undefined) return keptLenses(good);
-  reading.lenses ??= readingLenses(session, document, reading);
+  const hasCluster = reading.clusters.length > 0;
+  if (hasCluster) compareSoon(session, document);
+  reading.lenses ??= [
+    ...(hasCluster ? changeLenses(session, document, reading) : []),
+    ...readingLenses(session, document, reading),
+  ];
   return [...reading.lenses];
 }
 

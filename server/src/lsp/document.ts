@@ -10,6 +10,7 @@ import { isDescribedIn } from '#core/cluster/described-in';
 import type { Edit, Finding } from '#core/findings/finding';
 import { mayBeOurs } from '#core/formats/sniff';
 import { LineIndex } from '#core/text/lines';
+import type { Deployed } from '../protocol/requests';
 import { baseNotOpen } from './base-not-open';
 import type { Beside } from './companions';
 
@@ -63,6 +64,8 @@ export class OpenDocument {
   /** What long work last came to, by question, whatever has changed since. */
   readonly lastAnswers = new Map<string, unknown>();
   lastGood: LastGood | undefined;
+  /** What its lenses compare it with. */
+  deployed: Deployed = { kind: 'revision', at: 'HEAD' };
   /** When the text last changed, on the host's clock; opening it is no change. */
   editedAtMs = Number.NEGATIVE_INFINITY;
   private text: TextDocument;

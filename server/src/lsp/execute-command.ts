@@ -1,5 +1,6 @@
 import type { CancellationToken, ExecuteCommandParams } from 'vscode-languageserver';
 import { commands } from '../protocol/requests';
+import { compareDeployed } from './commands/compare-deployed';
 import { createPlan } from './commands/create-plan';
 import { explainRule } from './commands/explain-rule';
 import { newTopology } from './commands/new-topology';
@@ -17,6 +18,7 @@ const runs: Readonly<Record<(typeof commands)[keyof typeof commands], Run>> = {
   [commands.explainRule]: explainRule,
   [commands.createPlan]: createPlan,
   [commands.newTopology]: newTopology,
+  [commands.compareDeployed]: compareDeployed,
 };
 
 /** `workspace/executeCommand`: the commands of lenses and quick fixes, for clients that do not run them themselves. */

@@ -1,4 +1,5 @@
 import type { Connection } from 'vscode-languageserver';
+import type { Git } from '../git';
 import type { FromWorker, ToWorker } from './work/messages';
 
 /** What the server needs of the place where it runs; Node and a web worker each bring their own. */
@@ -18,6 +19,8 @@ export interface Host {
   readonly watchFolder?: (uri: string, changed: (uri: string) => void) => (() => void) | undefined;
   /** Writes a page to a temporary file that only the user can read; absent where there is no file system. */
   readonly writePage?: (name: string, text: string) => Promise<WrittenPage>;
+  /** Git in the folder at a `file:` URI; absent where no program can be run. */
+  readonly gitIn?: (uri: string) => Git;
   /** Starts a worker. `onEnd` is told why it ended, or why it never ran; more than once where the reason has several signs. */
   readonly startThread?: (hear: (message: FromWorker) => void, onEnd: (why: string) => void) => Thread;
 }

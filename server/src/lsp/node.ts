@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { createConnection } from 'vscode-languageserver/node';
+import { Git } from '../git';
 import type { Door } from './host';
 import { lifeCycle } from './life-cycle';
 import { workerName } from './work/messages';
@@ -54,6 +55,7 @@ const host: Door['host'] = {
     await writeFile(path, text);
     return { uri: pathToFileURL(path).href, path };
   },
+  gitIn: (uri) => new Git(fileURLToPath(uri), true),
   startThread: (hear, onEnd) => {
     const worker = new Worker(__filename, { argv: [workerName] });
     worker.on('message', hear);

@@ -9,6 +9,10 @@ import type {
   WorkspaceEdit,
 } from 'vscode-languageserver';
 import {
+  type ChangeAnswer,
+  changeRequest,
+  type DeployedAnswer,
+  deployedRequest,
   domainsRequest,
   type ExpectationsAnswer,
   expectationsRequest,
@@ -21,9 +25,11 @@ import {
   type SimulateAnswer,
   scenariosRequest,
   simulateRequest,
+  trustNotification,
 } from '../protocol/requests';
 import { version } from '../version';
 import { capabilities } from './capabilities';
+import { changePlan } from './change-plan';
 import { readClient } from './client';
 import { codeActions, resolveCodeAction } from './code-action';
 import { codeLenses, resolveCodeLens } from './code-lens';
@@ -31,6 +37,7 @@ import { Companions } from './companions';
 import { completions } from './completion';
 import { resolveCompletion } from './completion-resolve';
 import { definition } from './definition';
+import { deployedChoices } from './deployed';
 import { documentHighlights } from './document-highlight';
 import { documentLinks } from './document-link';
 import { documentSymbols } from './document-symbol';
@@ -103,6 +110,7 @@ function newSession(connection: Connection, host: Host, params: InitializeParams
       : new Watchers(host, (uris) => wake(session, { kind: 'files-changed', uris })),
     settings: new SettingsCache(client.hasConfiguration ? connection.workspace : undefined),
     longWork: new LongWork(host, (why, lost) => tellLoss(session, why, lost)),
+    isTrusted: !client.isUntrusted,
     clientPulls: false,
     pushed: new Set(),
     isWarm: false,
@@ -121,6 +129,7 @@ function listenTo(session: Session): void {
   connection.onDidChangeWatchedFiles(({ changes }) =>
     on({ kind: 'files-changed', uris: changes.map(({ uri }) => uri) }),
   );
+  connection.onNotification(trustNotification, () => on({ kind: 'trusted' }));
   connection.onInitialized(() => {
     if (session.client.tellsFolders)
       connection.workspace.onDidChangeWorkspaceFolders((change) => on({ kind: 'folders-changed', change }));
@@ -177,6 +186,11 @@ function answer(session: Session): void {
     expectationsRequest,
     by(expectationsRequest, (): ExpectationsAnswer => ({ expectations: [] }), expectations),
   );
+  connection.onRequest(
+    deployedRequest,
+    by(deployedRequest, (): DeployedAnswer => ({ choices: [] }), deployedChoices),
+  );
+  connection.onRequest<ChangeAnswer | null, void>(changeRequest, by(changeRequest, nothing, changePlan));
   connection.onRequest(newPlanRequest, by(newPlanRequest, nothing, newPlan));
   connection.onRequest<SimulateAnswer | null, void>(
     simulateRequest,

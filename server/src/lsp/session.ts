@@ -23,6 +23,8 @@ export interface Session {
   readonly watchers: Watchers | undefined;
   readonly settings: SettingsCache;
   readonly longWork: LongWork;
+  /** Git may be run in the workspace. */
+  isTrusted: boolean;
   /** The client has asked for diagnostics at least once: from then on it is never sent any unasked. */
   clientPulls: boolean;
   /** Documents whose diagnostics stand in the client because we sent them. */

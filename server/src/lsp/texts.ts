@@ -86,17 +86,20 @@ Until then, rules that need the whole cluster are skipped.',
 /** What the user waits for. */
 export const progressTexts = {
   report: { en: 'Making the report', 'zh-cn': '正在生成报告' },
+  change: { en: 'Planning the change', 'zh-cn': '正在生成变更计划' },
   run: { en: 'Playing {name}', 'zh-cn': '正在模拟 {name}' },
   failure: { en: 'Playing the failure of {fail}', 'zh-cn': '正在模拟 {fail} 的故障' },
 } satisfies Readonly<Record<string, Template>>;
 
 /** What long work comes to, within a sentence. */
-export const workTexts: Readonly<Record<'survival' | 'failure' | 'report' | 'plan', Template>> = {
+export const workTexts = {
   survival: { en: 'what the cluster survives', 'zh-cn': '容灾分析' },
   failure: { en: 'the simulation', 'zh-cn': '故障模拟' },
   report: { en: 'the report', 'zh-cn': '报告' },
   plan: { en: 'the objectives of the plan', 'zh-cn': '规划目标的评估' },
-};
+  change: { en: 'the change plan', 'zh-cn': '变更计划' },
+  difference: { en: 'the comparison with the deployed version', 'zh-cn': '与已部署版本的比较' },
+} satisfies Readonly<Record<string, Template>>;
 
 /** Where a value in force comes from. */
 export const originTexts: Readonly<Record<Origin, Template>> = {

@@ -22,6 +22,7 @@ export type Wakeup =
   | { readonly kind: 'closed'; readonly params: DidCloseTextDocumentParams }
   /** The client says that settings changed, not which. */
   | { readonly kind: 'settings-changed' }
+  | { readonly kind: 'trusted' }
   /** A document's settings are others than those that its answers were made with. */
   | { readonly kind: 'settings-arrived'; readonly uri: string }
   | { readonly kind: 'folders-changed'; readonly change: WorkspaceFoldersChangeEvent }
@@ -55,6 +56,10 @@ function handle(session: Session, wakeup: Wakeup): void {
       break;
     case 'settings-changed':
       for (const { uri } of session.documents.all()) fetchSettings(session, uri);
+      break;
+    case 'trusted':
+      session.isTrusted = true;
+      showAnew(session);
       break;
     case 'settings-arrived':
       renew(session, wakeup.uri);

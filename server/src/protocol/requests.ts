@@ -186,6 +186,44 @@ export interface OutcomeLine {
   readonly state: 'failed' | 'filling' | 'full' | 'grows' | 'same';
 }
 
+/** Where the deployed version of a cluster is: in a revision of git, in the file at a URI, or in a folder of PD's dumps at a URI. */
+export interface Deployed {
+  readonly kind: 'revision' | 'file' | 'dumps';
+  readonly at: string;
+}
+
+/** Asks where the server has found a deployed version of a document, with `ChangeParams`. */
+export const deployedRequest = 'regionwise/deployed';
+
+export interface DeployedAnswer {
+  readonly choices: readonly {
+    readonly label: string;
+    readonly detail: string;
+    readonly deployed: Deployed;
+  }[];
+}
+
+/** Asks for the plan from the deployed version to a document's text. Its lenses compare with that version until it is closed. */
+export const changeRequest = 'regionwise/change';
+
+export interface ChangeParams extends WorkDone {
+  readonly uri: string;
+  /** Without it, the one that was given last, else git's `HEAD`. */
+  readonly deployed?: Deployed;
+}
+
+export type ChangeAnswer = { readonly problem: string } | ChangePlan;
+
+/** The page and the Markdown have the same boxes to tick, in the same order. */
+export interface ChangePlan extends ReportAnswer {
+  readonly ok: boolean;
+  readonly summary: string;
+  readonly markdown: string;
+}
+
+/** The client says that the user now trusts the workspace. */
+export const trustNotification = 'regionwise/trust';
+
 /**
  * Asks for the files of a new cluster. The server answers with a question as long as one is open; its answer goes into
  * `answers` under the question's `id`. To go back, leave the last answer out.
@@ -265,6 +303,8 @@ export const commands = {
   createPlan: 'regionwise.createPlan',
   /** `[uri: string]` of an empty document to be filled; without it, new files are made. */
   newTopology: 'regionwise.newTopology',
+  /** `[uri: string, deployed: Deployed]`; without the second, the reader chooses. */
+  compareDeployed: 'regionwise.compareDeployed',
 } as const;
 
 /** The section of the settings, asked for with `workspace/configuration` for each document. */
@@ -288,4 +328,6 @@ export interface InitializationOptions {
   readonly listsFolders?: boolean;
   /** The client runs the `commands` itself. VS Code refuses a server that offers what an extension has registered. */
   readonly runsCommands?: boolean;
+  /** The server does not run git until `regionwise/trust` comes. */
+  readonly untrusted?: boolean;
 }

@@ -30,6 +30,19 @@ export function reportPage(data: ReportData, links: Links = {}, shown?: Shown): 
   const { language, clusters } = data;
   const nonce = noncePlaceholder;
   const contents = clusters.length > 1 ? tableOfContents(clusters, language) : undefined;
+  const body = html`<main${shown && html` data-shown="${JSON.stringify(shown)}"`}>
+<header class="page"><h1>${data.title}</h1></header>
+${contents}
+${clusters.map((cluster, at) => clusterSection(cluster, `cluster-${at + 1}`, language, links))}
+${otherFiles(data, links)}
+<footer>${madeBy(data)}</footer>
+</main>
+<script nonce="${trusted(nonce)}">${trusted(pageScript)}</script>`;
+  return wholePage(data.title, language, pageStyle, body);
+}
+
+/** What stands around every page. */
+export function wholePage(title: string, language: Language, style: string, body: Markup): string {
   const page = html`<!doctype html>
 <html lang="${language === 'zh-cn' ? 'zh-Hans' : 'en'}">
 <head>
@@ -37,18 +50,11 @@ export function reportPage(data: ReportData, links: Links = {}, shown?: Shown): 
 <meta http-equiv="Content-Security-Policy" content="${trusted(policy)}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
-<title>${data.title}</title>
-<style nonce="${trusted(nonce)}">${trusted(pageStyle)}</style>
+<title>${title}</title>
+<style nonce="${trusted(noncePlaceholder)}">${trusted(style)}</style>
 </head>
 <body>
-<main${shown && html` data-shown="${JSON.stringify(shown)}"`}>
-<header class="page"><h1>${data.title}</h1></header>
-${contents}
-${clusters.map((cluster, at) => clusterSection(cluster, `cluster-${at + 1}`, language, links))}
-${otherFiles(data, links)}
-<footer>${madeBy(data)}</footer>
-</main>
-<script nonce="${trusted(nonce)}">${trusted(pageScript)}</script>
+${body}
 </body>
 </html>
 `;

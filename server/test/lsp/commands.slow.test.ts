@@ -18,6 +18,7 @@ const commands = [
   'regionwise.playScenario',
   'regionwise.createPlan',
   'regionwise.newTopology',
+  'regionwise.compareDeployed',
 ];
 
 describe('language server: its commands', () => {

@@ -25,3 +25,14 @@ export async function choose(
   }
   return undefined;
 }
+
+/** The same for choices with a label and a detail. */
+export async function pick<T extends { readonly label: string; readonly detail: string }>(
+  session: Session,
+  question: string,
+  choices: readonly T[],
+): Promise<T | undefined> {
+  const titles = choices.map(({ label, detail }) => (detail === '' ? label : `${label} · ${detail}`));
+  const title = await choose(session, question, titles);
+  return choices.find((_, at) => titles[at] === title);
+}

@@ -2,7 +2,7 @@ import type { CancellationToken } from 'vscode-languageserver';
 import { scenarioChoices } from '../scenario-choices';
 import { languageOf, type Session } from '../session';
 import { texts } from '../texts';
-import { choose } from './choose';
+import { pick } from './choose';
 import { playAndShow } from './simulate-failure';
 import { topologyOf } from './topology';
 
@@ -20,14 +20,4 @@ export async function playScenario(
   const scenario = await pick(session, texts.whichScenario[languageOf(session, document.uri)], scenarios);
   const picked = scenario && (await pick(session, scenario.label, scenario.runs));
   if (picked !== undefined) await playAndShow(session, document, picked.run, token);
-}
-
-async function pick<T extends { readonly label: string; readonly detail: string }>(
-  session: Session,
-  question: string,
-  choices: readonly T[],
-): Promise<T | undefined> {
-  const titles = choices.map(({ label, detail }) => (detail === '' ? label : `${label} · ${detail}`));
-  const title = await choose(session, question, titles);
-  return choices.find((_, at) => titles[at] === title);
 }

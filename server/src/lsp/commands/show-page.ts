@@ -38,3 +38,13 @@ export async function openFile(
     render({ template: texts.pageWritten, args: { path } }, languageOfAll(session)),
   );
 }
+
+/** The folder belongs to the name, since many a topology is called `topology.yaml`. */
+export function fileStem(path: string): string {
+  const name = path
+    .replace(/\.\w+$/, '')
+    .split('/')
+    .slice(-2)
+    .join('-');
+  return name.replaceAll(/[^\p{L}\p{N}_-]+/gu, '-').slice(-60);
+}

@@ -3,7 +3,7 @@ import { withNonce } from '../../report/page';
 import type { OpenDocument } from '../document';
 import { report } from '../report';
 import type { Session } from '../session';
-import { showPage } from './show-page';
+import { fileStem, showPage } from './show-page';
 import { topologyOf } from './topology';
 
 /** `regionwise.showReport [uri]`: the report of a cluster, in the browser. */
@@ -21,14 +21,4 @@ export async function showReport(
 export async function showReportPage(session: Session, { path }: OpenDocument, html: string): Promise<void> {
   const text = withNonce(html, crypto.randomUUID());
   await showPage(session, { name: `${fileStem(path)}.html`, text, external: true });
-}
-
-/** The folder belongs to the name, since many a topology is called `topology.yaml`. */
-function fileStem(path: string): string {
-  const name = path
-    .replace(/\.\w+$/, '')
-    .split('/')
-    .slice(-2)
-    .join('-');
-  return name.replaceAll(/[^\p{L}\p{N}_-]+/gu, '-').slice(-60);
 }

@@ -1,0 +1,68 @@
+import { l10n, Uri, window, workspace } from 'vscode';
+import { readDeployed } from '../../../server/src/protocol/read-deployed';
+import {
+  type ChangeAnswer,
+  type ChangeParams,
+  changeRequest,
+  type Deployed,
+  type DeployedAnswer,
+  deployedRequest,
+} from '../../../server/src/protocol/requests';
+import type { ChangePanels } from '../../webview/change-panels';
+import type { Session } from '../client';
+import { uriArgument } from '../documents';
+
+/** *Compare with the Deployed Version…*: opens the plan from that version to the text in the editor. */
+export async function compareDeployed(
+  session: Session,
+  panels: ChangePanels,
+  argument: unknown,
+  given: unknown,
+): Promise<void> {
+  const uri = uriArgument(argument) ?? window.activeTextEditor?.document.uri;
+  if (uri === undefined) return;
+  await workspace.openTextDocument(uri);
+  const deployed = readDeployed(given) ?? (await pickDeployed(session, uri));
+  if (deployed === undefined) return;
+  const params: ChangeParams = { uri: uri.toString(), deployed };
+  const answer = await session.requestWithProgress<ChangeAnswer | null>(
+    l10n.t('Planning the change'),
+    changeRequest,
+    params,
+  );
+  if (answer === null) return;
+  if ('problem' in answer) await window.showErrorMessage(answer.problem);
+  else await panels.open(answer);
+}
+
+async function pickDeployed(session: Session, uri: Uri): Promise<Deployed | undefined> {
+  const { choices } = await session.request<DeployedAnswer>(deployedRequest, { uri: uri.toString() });
+  const others = [
+    { label: l10n.t('A revision of git…'), source: 'revision' },
+    { label: l10n.t('A file…'), description: '~/.tiup/storage/cluster/clusters/…/meta.yaml', source: 'file' },
+    { label: l10n.t('A folder with dumps of PD…'), description: 'regionwise collect', source: 'dumps' },
+  ] as const;
+  const found = choices.map(({ label, detail, deployed }) => ({ label, description: detail, deployed }));
+  const picked = await window.showQuickPick([...found, ...others], {
+    placeHolder: l10n.t('Where is the deployed version?'),
+  });
+  if (picked === undefined || 'deployed' in picked) return picked?.deployed;
+  return readDeployed({ kind: picked.source, at: await askWhere(picked.source, uri) });
+}
+
+async function askWhere(kind: Deployed['kind'], uri: Uri): Promise<string | undefined> {
+  if (kind === 'revision')
+    return (
+      await window.showInputBox({
+        prompt: l10n.t('The branch, tag or commit that is deployed'),
+        placeHolder: 'origin/main',
+      })
+    )?.trim();
+  const picked = await window.showOpenDialog({
+    defaultUri: Uri.joinPath(uri, '..'),
+    canSelectFiles: kind === 'file',
+    canSelectFolders: kind === 'dumps',
+    ...(kind === 'file' ? { filters: { YAML: ['yaml', 'yml'] } } : {}),
+  });
+  return picked?.[0]?.toString();
+}

@@ -1,0 +1,67 @@
+import { strict as assert } from 'node:assert';
+import { execFileSync } from 'node:child_process';
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Tally } from '../../../tools/ci/tally';
+import type { Editor } from './editor';
+import type { Workbench } from './workbench';
+
+/** From an edit that is not committed to a runbook with ticks. The folder must be trusted by now. */
+export async function changes(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+  const { page } = workbench;
+  const cwd = join(editor.workspace, 'prod');
+  const copy = (from: string, to: string) => cpSync(`samples/changes/${from}`, join(cwd, to));
+  const git = (...args: string[]) =>
+    execFileSync(
+      'git',
+      ['-c', 'user.name=test', '-c', 'user.email=test@example.com', '-c', 'commit.gpgsign=false', ...args],
+      { cwd, stdio: 'pipe' },
+    );
+  const heading = (name: string) => workbench.webview().getByRole('heading', { name }).waitFor();
+
+  await tally.step('a changed section has a lens, which opens the change plan', async () => {
+    copy('today.yaml', 'shop.yaml');
+    copy('today.plan.yaml', 'shop.plan.yaml');
+    git('init');
+    git('add', '.');
+    git('commit', '-m', 'Deploy');
+    copy('replace-machine.yaml', 'shop.yaml');
+    await workbench.closeAll();
+    await workbench.runCommand('View: Toggle Primary Side Bar Visibility');
+    await workbench.openFile('prod/shop.yaml');
+    await workbench.clickUntil(
+      page.locator('.codelens-decoration a', { hasText: 'adds 1 TiKV in z1' }),
+      workbench.tab('Change plan'),
+    );
+    await heading('1. Add 1 TiKV in z1');
+  });
+
+  await tally.step('a step leads to its line, and its boxes can be ticked', async () => {
+    await workbench.followLink(workbench.webview().getByRole('button', { name: 'shop.yaml:24' }), 24);
+    await workbench.webview().getByRole('checkbox').first().check();
+    await workbench.screenshot('change');
+  });
+
+  await tally.step('the ticks outlast a reload, and go into the Markdown', async () => {
+    await workbench.runCommand('File: Focus on Files Explorer');
+    await workbench.reload();
+    await workbench.webview().getByRole('checkbox', { checked: true }).waitFor();
+    await workbench.clickUntil(
+      workbench.webview().getByRole('button', { name: 'Open as Markdown' }),
+      page.locator('.view-line', { hasText: '[x]' }).first(),
+    );
+    await workbench.screenshot('change-markdown');
+  });
+
+  await tally.step('the command offers the deployed versions, and shows a refusal', async () => {
+    copy('two-zones.yaml', 'shop.yaml');
+    await workbench.focusEditor();
+    await workbench.openFile('prod/shop.yaml');
+    await workbench.lenses('removes 3 TiKV in z3');
+    await workbench.runCommand('Regionwise: Compare with the Deployed Version…');
+    await workbench.pick('HEAD', () => workbench.screenshot('change-choice'));
+    await heading('Refused');
+    await workbench.screenshot('change-refused');
+    assert.doesNotMatch(editor.log(), /\[error\]/i);
+  });
+}

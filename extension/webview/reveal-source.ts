@@ -1,0 +1,19 @@
+import { Position, Range, Selection, TextEditorRevealType, Uri, ViewColumn, window, workspace } from 'vscode';
+import type { RevealMessage } from './messages';
+
+/** Follows a link of a page into the file at a URI. */
+export async function revealSource(
+  target: string | undefined,
+  { line, character }: RevealMessage,
+): Promise<void> {
+  if (target === undefined) return;
+  const document = await workspace.openTextDocument(Uri.parse(target));
+  const visible = window.visibleTextEditors.find((editor) => editor.document === document);
+  const editor = await window.showTextDocument(document, {
+    viewColumn: visible?.viewColumn ?? ViewColumn.One,
+  });
+  const position = document.validatePosition(new Position(line, character));
+  const word = document.getWordRangeAtPosition(position) ?? new Range(position, position);
+  editor.selection = new Selection(word.start, word.end);
+  editor.revealRange(word, TextEditorRevealType.InCenterIfOutsideViewport);
+}

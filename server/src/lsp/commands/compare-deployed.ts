@@ -1,0 +1,45 @@
+import type { CancellationToken } from 'vscode-languageserver';
+import type { Template } from '#core/messages/message';
+import { readDeployed } from '../../protocol/read-deployed';
+import type { Deployed } from '../../protocol/requests';
+import { changePlan } from '../change-plan';
+import { deployedChoices } from '../deployed';
+import { languageOf, type Session } from '../session';
+import { pick } from './choose';
+import { fileStem, showPage } from './show-page';
+import { tell } from './tell';
+import { topologyOf } from './topology';
+
+const said = {
+  which: { en: 'Where is the deployed version?', 'zh-cn': '已部署的版本在哪里？' },
+  none: {
+    en: 'No deployed version was found. Commit it to git, or put TiUP’s meta.yaml or a folder `state` with PD’s dumps beside this file.',
+    'zh-cn':
+      '未找到已部署的版本。请将其提交到 git，或把 TiUP 的 meta.yaml 或存放 PD 转储的 `state` 目录放在此文件旁。',
+  },
+} satisfies Record<string, Template>;
+
+/** `regionwise.compareDeployed [uri, deployed]`: opens the change plan as Markdown. */
+export async function compareDeployed(
+  session: Session,
+  [named, given]: readonly unknown[],
+  token: CancellationToken,
+): Promise<void> {
+  const document = await topologyOf(session, named);
+  if (document === undefined) return;
+  const { uri, path } = document;
+  const deployed = readDeployed(given) ?? (await chooseDeployed(session, uri));
+  const answer = deployed && (await changePlan(session, { uri, deployed }, token));
+  if (!answer) return;
+  if ('problem' in answer) return tell(session, 'error', answer.problem);
+  // A name of its own: an earlier plan may have ticks in it.
+  const name = `${fileStem(path)}-change-${crypto.randomUUID().slice(0, 8)}.md`;
+  await showPage(session, { name, text: answer.markdown, external: false });
+}
+
+async function chooseDeployed(session: Session, uri: string): Promise<Deployed | undefined> {
+  const language = languageOf(session, uri);
+  const { choices } = await deployedChoices(session, { uri });
+  if (choices.length === 0) tell(session, 'warning', said.none[language]);
+  return (await pick(session, said.which[language], choices))?.deployed;
+}

@@ -1,0 +1,41 @@
+import type { Analysis } from '#core/analysis/analyse';
+import { type ChangeFiles, changing, openBoth } from '#core/analysis/change';
+import type { InputFile } from '#core/analysis/files';
+import { withNeighbours } from '#core/analysis/with-neighbours';
+import { differenceOf } from '#core/difference/difference';
+import { type Phrase, phrasesOf } from '#core/difference/phrases';
+import { render } from '#core/messages/message';
+import type { ChangeResult } from '#core/report/change-result';
+import type { Asked } from './asked';
+
+/** The deployed files, or the document's folder as it was then. */
+export type Today = { readonly files: readonly InputFile[] } | { readonly folder: readonly InputFile[] };
+
+export interface ChangeAsked extends Asked {
+  readonly today: Today;
+  readonly wanted: readonly InputFile[];
+}
+
+/** What `regionwise change` answers. */
+export function* change(
+  _: Analysis,
+  asked: ChangeAsked,
+): Generator<unknown, ChangeResult | { readonly problem: string }> {
+  const { language } = asked;
+  const answer = yield* changing(sidesOf(asked), { language });
+  return answer.ok ? answer.result : { problem: render(answer.problem, language) };
+}
+
+/** The words of its summary, without a play. None where the two cannot be compared. */
+export function* difference(_: Analysis, asked: ChangeAsked): Generator<unknown, Phrase[]> {
+  const { language } = asked;
+  const both = openBoth(sidesOf(asked), { language });
+  if (!both.ok) return [];
+  yield;
+  const { today, wanted } = both.value.sides;
+  return phrasesOf(differenceOf(today.cluster, wanted.cluster), language);
+}
+
+function sidesOf({ path, today, wanted }: ChangeAsked): ChangeFiles {
+  return { today: 'files' in today ? today.files : withNeighbours(path, today.folder), wanted };
+}

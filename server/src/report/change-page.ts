@@ -1,0 +1,75 @@
+/** A change plan as a page for an editor, with boxes to tick. */
+import type { Language, Template } from '#core/messages/message';
+import { changeWords, linksMost, stepFacts } from '#core/report/change-document';
+import type { ChangedLine, ChangeResult, ChangeStep } from '#core/report/change-result';
+import { placeLink } from './findings';
+import { html, type Markup } from './markup';
+import { wholePage } from './page';
+import { pageStyle } from './style';
+
+const words = {
+  ...changeWords,
+  markdown: { en: 'Open as Markdown', 'zh-cn': '以 Markdown 打开' },
+  fixed: {
+    en: 'This plan does not follow later edits. Regionwise runs none of its commands.',
+    'zh-cn': '此计划不随之后的编辑更新。Regionwise 不会执行其中的命令。',
+  },
+} satisfies Record<string, Template>;
+
+const style = `
+main { max-width: 110ch; }
+header { display: flex; gap: 12px; justify-content: space-between; align-items: center; }
+section { margin-top: 18px; padding-top: 14px; border-top: 1px solid var(--line); }
+h2 { font-size: 16px; margin-bottom: 4px; }
+ul { padding-left: 20px; list-style: disc; }
+label { display: flex; gap: 8px; align-items: baseline; margin: 6px 0; cursor: pointer; }
+:checked + span { color: var(--faint); text-decoration: line-through; }
+.command { margin-left: 28px; white-space: pre-wrap; user-select: all; color: inherit; }
+dl { display: grid; grid-template-columns: auto 1fr; gap: 2px 14px; margin: 10px 0 0 28px; font-size: 13px; }
+dt { color: var(--faint); }
+dd { margin: 0; }
+details { margin-top: 18px; }
+`;
+
+/** The whole page, with `{{nonce}}` still to be filled in. */
+export function changePage(result: ChangeResult, language: Language): string {
+  const { ok, summary, refused, steps, assumptions } = result;
+  const title = `${words.title[language]} · ${result.from} → ${result.to}`;
+  const risks = [...(result.warnings ?? []), ...result.risks];
+  const refusals = refused.map(
+    ({ subject, reason, instead, lines }) =>
+      html`<section><h2>${words.refused[language]} · ${subject}</h2>${links(lines)}<p>${reason}</p><p><b>${words.instead[language]}</b> ${instead}</p></section>`,
+  );
+  const body = html`<main>
+<header><h1>${title}</h1><button type="button" class="again" data-ask="markdown" hidden>${words.markdown[language]}</button></header>
+<p class="verdict ${ok ? (risks.length > 0 ? 'thin' : 'serves') : 'outage'}">${ok ? '✓' : '✕'} ${summary}</p>
+<p class="note">${words.fixed[language]}</p>
+${refusals}
+${risks.length === 0 ? undefined : html`<section><h2>${words.risks[language]}</h2>${list(risks)}</section>`}
+${steps.map((step) => stepSection(step, language))}
+${assumptions.length === 0 ? undefined : html`<details><summary>${words.assumptions[language]}</summary>${list(assumptions)}</details>`}
+</main>`;
+  return wholePage(title, language, pageStyle + style, body);
+}
+
+function stepSection(step: ChangeStep, language: Language): Markup {
+  const box = (label: Template, text = '') =>
+    html`<label><input type="checkbox"><span><b>${label[language]}</b> ${text}</span></label>`;
+  return html`<section><h2>${step.n}. ${step.title}</h2>${links(step.lines)}
+${step.before.map((text) => box(words.before, text))}
+${box(words.run)}${step.commands.map((command) => html`<code class="command">${command}</code>`)}
+${box(words.waitFor, step.waitFor)}
+<dl>${stepFacts(step, language).map(([label, text]) => html`<dt>${label}</dt><dd>${text}</dd>`)}</dl></section>`;
+}
+
+function links(lines: readonly ChangedLine[]): Markup {
+  const link = ({ path, line }: ChangedLine) => {
+    const start = { line, character: 0 };
+    return html`${placeLink(path, { start, end: start }, {}, `${path.split('/').at(-1)}:${line + 1}`)} `;
+  };
+  return html`<p>${lines.slice(0, linksMost).map(link)}</p>`;
+}
+
+function list(items: readonly string[]): Markup {
+  return html`<ul>${items.map((item) => html`<li>${item}</li>`)}</ul>`;
+}
