@@ -5,7 +5,7 @@ import type { ClusterView } from '../placement/model/cluster-view';
 import type { Operator } from '../placement/model/operator';
 import type { Region } from '../placement/model/region';
 import { Influence } from '../placement/operator/influence';
-import { balanceLeader, balanceLeaderBatch } from '../placement/schedulers/balance-leader';
+import { balanceLeader } from '../placement/schedulers/balance-leader';
 import { balanceRegion } from '../placement/schedulers/balance-region';
 import { evictLeader } from '../placement/schedulers/evict-leader';
 import { allKeys, type Scheduling, searchSome } from '../placement/schedulers/scheduling';
@@ -26,13 +26,16 @@ export function balanceRegions(
 ): boolean {
   let moved = false;
   const influence = new Influence();
+  const fruitless = new Set<number>();
   const view = withPlayedTolerance(world);
   for (let quiet = 0; quiet < quietRounds && pace.canRun('region'); ) {
-    const [operator] = balanceRegion(roundOf(world, view, choose, influence));
+    const [operator] = balanceRegion({ ...roundOf(world, view, choose, influence), fruitless });
     const region = world.regions[(operator?.regionId ?? 0) - 1];
     const done = operator && region && run(world, pace, region, operator, 'region');
     if (operator === undefined || region === undefined || done === undefined) {
       quiet++;
+      // Before it counts as done, every store gets all its tries.
+      if (!moved) fruitless.clear();
       continue;
     }
     influence.add(operator, region);
@@ -71,7 +74,8 @@ export function* balancingLeaders(world: World, choose: Choose, most: number): G
     world.hear();
     const made: readonly Operator[] = balanceLeader(
       roundOf(world, { ...world.now, config }, choose, new Influence()),
-      balanceLeaderBatch,
+      // Fewer rounds are quicker to play, and the time is counted by leader.
+      Math.min(world.now.profile.balanceLeaderBatchMax, most - moved),
     );
     quiet = made.length === 0 ? quiet + 1 : 0;
     moved += transfer(world, made);
@@ -110,14 +114,8 @@ function transfer(world: World, operators: readonly Operator[]): number {
 
 /** Played leaders that stores have beyond the mean of those that are up. */
 function leadersTooMany(world: World): number {
-  const leaders = Array.from(world.alive, () => 0);
-  let all = 0;
-  for (const { leader } of world.regions) {
-    if (leader === null) continue;
-    const place = world.place(leader.storeId);
-    leaders[place] = (leaders[place] ?? 0) + 1;
-    all++;
-  }
+  const leaders = Array.from(world.alive, (_, place) => world.leadersOn(place));
+  const all = leaders.reduce((sum, count) => sum + count, 0);
   const mean = all / Math.max(1, leaders.filter((_, place) => world.alive[place] === 1).length);
   return leaders.reduce((sum, count) => sum + Math.max(0, count - mean), 0);
 }

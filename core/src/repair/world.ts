@@ -38,7 +38,8 @@ export class World {
   private readonly sizeMib: number;
   private readonly held: readonly Held[];
   private readonly atStart: readonly Held[];
-  private readonly placeOf: ReadonlyMap<number, number>;
+  /** By the id of a store. */
+  private readonly placeOf: number[] = [];
   /** The stores on the disk of each. */
   private readonly onDisk: readonly (readonly number[])[];
   private readonly silentSinceMs = new Map<number, number>();
@@ -61,7 +62,7 @@ export class World {
     const { stores } = cluster;
     this.weight = weight;
     this.sizeMib = Math.max(2, regionMib(cluster) * weight);
-    this.placeOf = new Map(stores.map(({ store }, place) => [store.id, place]));
+    for (const [place, { store }] of stores.entries()) this.placeOf[store.id] = place;
     this.onDisk = stores.map(({ disk }) =>
       [...stores.keys()].filter((place) => stores[place]?.disk === disk),
     );
@@ -111,7 +112,7 @@ export class World {
   }
 
   place(storeId: number): number {
-    return this.placeOf.get(storeId) ?? -1;
+    return this.placeOf[storeId] ?? -1;
   }
 
   isUp(storeId: number): boolean {
@@ -279,7 +280,7 @@ export class World {
     this.changed.clear();
     const { placeOf } = this;
     const stores = [...this.stores];
-    return { ...this.cluster.view, stores, store: (id) => stores[placeOf.get(id) ?? -1] };
+    return { ...this.cluster.view, stores, store: (id) => stores[placeOf[id] ?? -1] };
   }
 
   private figuresOf(place: number, { capacityBytes }: Store): Partial<Store> {

@@ -56,6 +56,8 @@ export async function changes(workbench: Workbench, editor: Editor, tally: Tally
   await tally.step('the command offers the deployed versions, and shows a refusal', async () => {
     copy('two-zones.yaml', 'shop.yaml');
     await workbench.focusEditor();
+    await workbench.runCommand('View: Revert and Close Editor');
+    await workbench.closeAll();
     await workbench.openFile('prod/shop.yaml');
     await workbench.lenses('removes 3 TiKV in z3');
     await workbench.runCommand('Regionwise: Compare with the Deployed Version…');

@@ -89,11 +89,7 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
     const report = workbench.webview();
     await report.locator('svg').first().waitFor();
     await workbench.screenshot('report');
-    await report
-      .locator(`[data-line="${line - 1}"]`)
-      .first()
-      .click();
-    await workbench.cursorAt(line);
+    await workbench.followLink(report.locator(`[data-line="${line - 1}"]`).first(), line);
   });
 
   await tally.step('a quick fix changes its own place and nothing else', async () => {

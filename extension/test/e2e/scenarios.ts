@@ -27,7 +27,10 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.pick('full-disk.scenario.yaml', () => workbench.screenshot('scenario-choice'));
     await heading('Scenario full-disk');
     await marked(workbench, '10.30.1.12', /full disk for 30 min/);
-    await workbench.webview().getByRole('button', { name: 'Compare with…' }).click();
+    await workbench.clickUntil(
+      workbench.webview().getByRole('button', { name: 'Compare with…' }),
+      page.locator('.quick-input-widget'),
+    );
     await workbench.pick('Power cut…');
     await workbench.pick('zone=z1');
     await heading('Two runs side by side');

@@ -1,5 +1,7 @@
 /** A change plan as a page for an editor, with boxes to tick. */
+
 import type { Language, Template } from '#core/messages/message';
+import { punctuation } from '#core/messages/punctuation';
 import { changeWords, linksMost, stepFacts } from '#core/report/change-document';
 import type { ChangedLine, ChangeResult, ChangeStep } from '#core/report/change-result';
 import { placeLink } from './findings';
@@ -38,7 +40,7 @@ export function changePage(result: ChangeResult, language: Language): string {
   const risks = [...(result.warnings ?? []), ...result.risks];
   const refusals = refused.map(
     ({ subject, reason, instead, lines }) =>
-      html`<section><h2>${words.refused[language]} · ${subject}</h2>${links(lines)}<p>${reason}</p><p><b>${words.instead[language]}</b> ${instead}</p></section>`,
+      html`<section><h2>${words.refused[language]} · ${subject}</h2>${links(lines)}<p>${reason}</p><p><b>${words.instead[language]}</b>${punctuation[language].colon}${instead}</p></section>`,
   );
   const body = html`<main>
 <header><h1>${title}</h1><button type="button" class="again" data-ask="markdown" hidden>${words.markdown[language]}</button></header>
@@ -54,7 +56,7 @@ ${assumptions.length === 0 ? undefined : html`<details><summary>${words.assumpti
 
 function stepSection(step: ChangeStep, language: Language): Markup {
   const box = (label: Template, text = '') =>
-    html`<label><input type="checkbox"><span><b>${label[language]}</b> ${text}</span></label>`;
+    html`<label><input type="checkbox"><span><b>${label[language]}</b>${text && punctuation[language].colon + text}</span></label>`;
   return html`<section><h2>${step.n}. ${step.title}</h2>${links(step.lines)}
 ${step.before.map((text) => box(words.before, text))}
 ${box(words.run)}${step.commands.map((command) => html`<code class="command">${command}</code>`)}

@@ -40,7 +40,7 @@ interface Round {
 
 /** One operator at the most. A store that may not be a source is no target either; the emptiest is no source. */
 export function balanceRegion(scheduling: Scheduling): readonly Operator[] {
-  const { view, choose } = scheduling;
+  const { view, choose, fruitless } = scheduling;
   const ends = selectEnds(view, storeFilters, name);
   const isTarget = (store: Store) => ends.targets.has(store);
   const worth = new Worth(scheduling, balance, ends);
@@ -55,8 +55,10 @@ export function balanceRegion(scheduling: Scheduling): readonly Operator[] {
     const source = choose(fullest);
     if (source === undefined) break;
     fullest.splice(fullest.indexOf(source), 1);
-    const operator = worth.ofGiving(source, emptiest) ? moveFrom(round, source) : undefined;
+    if (fruitless?.has(source.id) || !worth.ofGiving(source, emptiest)) continue;
+    const operator = moveFrom(round, source);
     if (operator !== undefined) return [operator];
+    fruitless?.add(source.id);
   }
   return [];
 }

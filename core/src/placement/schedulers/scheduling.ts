@@ -44,6 +44,8 @@ export interface Scheduling {
   readonly influence: Influence;
   readonly averageRegionSizeMib: number;
   readonly ranges: readonly KeyRange[];
+  /** Sources where balance-region found nothing. It adds to them and skips them, much as PD lowers their `retryQuota`. */
+  readonly fruitless?: Set<number>;
 }
 
 export const allKeys: readonly KeyRange[] = [{ startKey: '', endKey: '' }];
