@@ -107,7 +107,7 @@ export class Pd {
     const { world, pace, patrol } = this;
     const endMs = Math.min(toMs, world.nowMs + pace.sliceMs);
     pace.open(world.nowMs, endMs);
-    world.hear();
+    world.renewLimits();
     this.enlisted = Math.max(this.enlisted, patrol.left);
     const isRepairing = yield* retelling(patrol.running(), (left) => 1 - left / this.enlisted);
     if (isRepairing) this.areRegionsEven = false;

@@ -55,6 +55,7 @@ export function* playing(script: Script, layout: Layout, untilMs: number): Gener
   const isCutShort = world.nowMs >= untilMs;
   stage.update();
   pd.pace.lift();
+  world.renewLimits();
   const lastMs = stage.gaps.all.reduce(
     (last, { toMs }) => (Number.isFinite(toMs) ? Math.max(last, toMs) : last),
     world.nowMs,

@@ -99,7 +99,7 @@ export class Patrol {
   finish(): void {
     do {
       this.pace.open(this.world.nowMs);
-      this.world.hear();
+      this.world.renewLimits();
     } while (toEnd(this.running()));
     this.giveUp();
   }

@@ -111,6 +111,11 @@ export class World {
     if (this.changed.size > 0) this.view = this.viewNow();
   }
 
+  /** The store limits have changed. Checkers remember their targets for each view, so they need a new one. */
+  renewLimits(): void {
+    this.view = this.viewNow();
+  }
+
   place(storeId: number): number {
     return this.placeOf[storeId] ?? -1;
   }
