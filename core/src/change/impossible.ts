@@ -1,12 +1,9 @@
 /** What no order of steps can do, as far as the files and the dumps show it without a play. */
+
 import { placeOf } from '../description/nodes';
-import { counterpart, manifestsOf } from '../difference/manifests';
 import { roleName } from '../facts/roles';
 import { atLeast } from '../facts/versions';
-import { findPath } from '../formats/keys';
-import { textAt } from '../formats/operator/detect';
-import { judgeUpdate } from '../formats/operator/judge';
-import { asMap, asSequence } from '../text/walk';
+import { byOperator } from './by-operator';
 import type { Phase, RefusalKind } from './runbook';
 
 const newCluster = {
@@ -17,7 +14,6 @@ const newStores = {
   en: 'Keep it as it is. To change it, scale out new nodes with the new value, then scale in the old ones.',
   'zh-cn': '保持不变。如需修改，请用新值扩容新节点，再缩容旧节点。',
 };
-const byOperator = { en: '{problem}', 'zh-cn': '{problem}' };
 
 const refusals = {
   downgrade: {
@@ -93,14 +89,6 @@ const refusals = {
       'zh-cn': '在其他 {subject} 保留或新增 store，或改用更细的 isolation-level。',
     },
   },
-  volumes: {
-    reason: byOperator,
-    instead: {
-      en: 'Keep the volumes and their order; only grow them or append at the end. Smaller ones need a new group of Pods.',
-      'zh-cn': '保持现有卷及其顺序，只能扩容或在末尾追加。如需更小的卷，请新建一组 Pod。',
-    },
-  },
-  manifest: { reason: byOperator, instead: newStores },
   unhealthy: {
     reason: {
       en: '{subject} is down. A restart, a scale-in or fewer replicas could now cost Regions their quorum.',
@@ -121,16 +109,6 @@ const refusals = {
       'zh-cn': '请等它变为 Tombstone 后重新获取转储。',
     },
   },
-  resizing: {
-    reason: {
-      en: 'The volumes of {subject} are being resized, and a scale-in would stop that.',
-      'zh-cn': '{subject} 的存储卷正在扩容，缩容会使其中断。',
-    },
-    instead: {
-      en: 'Wait until all volume claims have their new size, then scale in.',
-      'zh-cn': '请等所有 PVC 扩容完成后再缩容。',
-    },
-  },
 } satisfies Record<string, RefusalKind>;
 
 /** Source: TiDB's and TiKV's configuration pages, and TiKV's check against `last_tikv.toml`. */
@@ -146,10 +124,6 @@ const fixedSettings: readonly (readonly [RegExp, RefusalKind])[] = [
   ],
 ];
 
-/** Findings of an update that the order of the steps takes care of. */
-const handled = /tiflash-|component-removed|claims-appended|config-not-loaded|resize-and-scale|region-size/;
-const harmless = /policy-moves-nothing|storage-class-changed|local-asks-more|webhook/;
-
 const fixedValues: Phase = (book) => {
   const { before, after, settings, inherited, fields } = book.difference;
   const [from, to] = [before.version.value, after.version.value];
@@ -163,35 +137,6 @@ const fixedValues: Phase = (book) => {
   }
   for (const { owner, name, instance, isEditable, at } of fields) {
     if (instance === undefined && !isEditable) book.refuse(refusals.immutable, `${owner}.${name}`, {}, at);
-  }
-};
-
-const manifests: Phase = (book) => {
-  const { before, after, removed } = book.difference;
-  const isDowngrade = !atLeast(after.version.value, before.version.value);
-  for (const manifest of manifestsOf(after)) {
-    const old = counterpart(manifest, manifestsOf(before));
-    for (const { code, message: problem, at } of old === undefined
-      ? []
-      : judgeUpdate(manifest.root, old.root)) {
-      if (handled.test(code) || (isDowngrade && code === 'k8s/downgrade')) continue;
-      if (harmless.test(code)) book.risks.push(problem);
-      else
-        book.refuse(
-          code.includes('storage') ? refusals.volumes : refusals.manifest,
-          `${manifest.kind} ${manifest.name}`,
-          { problem },
-          at,
-        );
-    }
-    for (const role of new Set(removed.map((one) => one.role))) {
-      const conditions =
-        asSequence(findPath(old?.root, `status.${role}.conditions`)?.value)?.items.map(asMap) ?? [];
-      const isResizing = conditions.some(
-        (one) => textAt(one, 'type') === 'ComponentVolumeResizing' && textAt(one, 'status') === 'True',
-      );
-      if (isResizing) book.refuse(refusals.resizing, roleName(role));
-    }
   }
 };
 
@@ -239,4 +184,4 @@ const health: Phase = (book) => {
 };
 
 /** After the steps are written. */
-export const impossible: readonly Phase[] = [fixedValues, manifests, counts, health];
+export const impossible: readonly Phase[] = [fixedValues, ...byOperator, counts, health];

@@ -25,6 +25,8 @@ export interface ManifestChange {
   readonly value: Json;
   /** `set`: a component or a group comes or goes. `pods`: something else that restarts them. `quiet`: nothing restarts. */
   readonly what: 'set' | 'replicas' | 'version' | 'volumes' | 'config' | 'pods' | 'quiet';
+  /** A volume in a list gets another StorageClass. */
+  readonly changesClass?: boolean;
   /** The Pods that it is about. */
   readonly sets: readonly PodSet[];
   readonly at: Place | undefined;
@@ -96,7 +98,22 @@ function changesOf(was: Manifest, manifest: Manifest): ManifestChange[] {
       (node, key) => find(asMap(node), key)?.value,
       specOf(manifest),
     );
-    return { manifest, path, value, what, sets: own.length > 0 ? own : manifest.sets, at };
+    const old = path.reduce((inner, key) => asObject(inner)?.[key], before);
+    const pairs =
+      Array.isArray(old) && Array.isArray(value)
+        ? value.map((item, index) => leaves(old[index] ?? null, item, []))
+        : [];
+    const isClass = pairs.flat().map(([[key]]) => key === 'storageClassName');
+    const changesClass = isClass.includes(true);
+    return {
+      manifest,
+      path,
+      value,
+      changesClass,
+      what: changesClass && !isClass.includes(false) ? 'quiet' : what,
+      sets: own.length > 0 ? own : manifest.sets,
+      at,
+    };
   });
 }
 

@@ -12,6 +12,7 @@ const said = {
   redeploys: { en: 'redeploys {nodes}', 'zh-cn': '重新部署 {nodes}' },
   relabels: { en: 'relabels {nodes}', 'zh-cn': '修改 {nodes} 的标签' },
   changes: { en: 'changes {keys} of {role}', 'zh-cn': '修改 {role} 的 {keys}' },
+  changesAll: { en: 'changes {keys}', 'zh-cn': '修改 {keys}' },
   several: { en: '{count} settings', 'zh-cn': '{count} 项配置' },
   version: { en: 'goes from {from} to {to}', 'zh-cn': '从 {from} 变更为 {to}' },
   placement: { en: 'changes placement rules or policies', 'zh-cn': '修改放置规则或策略' },
@@ -40,11 +41,18 @@ export function countedNodes({ after }: Difference, instances: readonly Instance
 }
 
 export function phrasesOf(difference: Difference, language: Language): Phrase[] {
-  const { before, after, placement } = difference;
+  const { before, after, placement, fields, manifests } = difference;
+  const keys = new Set([
+    ...fields.flatMap(({ instance, name }) => (instance === undefined ? [name] : [])),
+    ...manifests.flatMap(({ what, sets, path }) =>
+      what !== 'version' && sets.length !== 1 ? path.slice(0, 1) : [],
+    ),
+  ]);
   const [from, to] = [before.version.value, after.version.value];
   const whole = [
     ...(from === to ? [] : [message(said.version, { from, to })]),
     ...(changesPlacement(placement) ? [message(said.placement)] : []),
+    ...(keys.size === 0 ? [] : [message(said.changesAll, { keys: named(keys) })]),
   ];
   const roles = new Set([...after.instances, ...before.instances].map(({ role }) => role));
   return [
@@ -57,6 +65,10 @@ export function phrasesOf(difference: Difference, language: Language): Phrase[] 
       })),
     ),
   ];
+}
+
+function named(keys: ReadonlySet<string>): Message | string {
+  return keys.size > 2 ? message(said.several, { count: keys.size }) : [...keys].join(', ');
 }
 
 function areShared({ settings, fields }: Difference, role: Role): boolean {
@@ -76,12 +88,11 @@ function messagesOf(difference: Difference, role: Role): Message[] {
     ...settings.flatMap((one) => (one.role === role ? [one.key] : [])),
     ...fields.flatMap(({ instance, name }) => (instance?.role === role ? [name] : [])),
     ...manifests.flatMap(({ what, sets, path }) =>
-      ['volumes', 'pods', 'quiet'].includes(what) && sets.some((set) => set.role === role)
+      ['volumes', 'pods', 'quiet'].includes(what) && sets.length === 1 && sets[0]?.role === role
         ? path.slice(-1)
         : [],
     ),
   ]);
-  const changed = keys.size > 2 ? message(said.several, { count: keys.size }) : [...keys].join(', ');
   return [
     ...about(said.adds, added),
     ...about(said.removes, removed),
@@ -90,6 +101,6 @@ function messagesOf(difference: Difference, role: Role): Message[] {
       redeployed.map(([, now]) => now),
     ),
     ...about(said.relabels, relabelled),
-    ...(keys.size === 0 ? [] : [message(said.changes, { keys: changed, role: roleName(role) })]),
+    ...(keys.size === 0 ? [] : [message(said.changes, { keys: named(keys), role: roleName(role) })]),
   ];
 }

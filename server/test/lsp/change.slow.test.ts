@@ -121,7 +121,7 @@ describe('language server: the deployed version', () => {
       readFileSync('samples/operator-v2/stores.yaml', 'utf8').replace('replicas: 7', 'replicas: 9'),
       'operator-v2/stores.yaml',
     );
-    assert.match((await nextLenses()).join(), /^\S+ Δ HEAD: adds 2 TiKV[^,]*$/);
+    assert.match((await nextLenses()).join(), /^\S+ Δ HEAD: adds 2 TiKV in eu-central-1b\/eu-central-1c$/);
   });
 
   it('may be a meta.yaml, which the lenses then follow', async () => {

@@ -33,7 +33,7 @@ const gateways: StepKind = {
 
 const member: StepKind = {
   ...servers,
-  title: { en: 'Remove the PD member {names}', 'zh-cn': '缩容 PD 成员 {names}' },
+  title: { en: 'Remove {names} from PD', 'zh-cn': '缩容 PD 成员 {names}' },
   before: [
     { en: 'All other members are healthy (pd-ctl health).', 'zh-cn': '其余成员均健康（pd-ctl health）。' },
     {

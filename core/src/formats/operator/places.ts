@@ -19,10 +19,7 @@ export function withPlaces(cluster: Cluster): Cluster {
   for (const set of podSets) {
     const { zones } = set.scheduling;
     if (zones === undefined || !zones.even) continue;
-    const counts = podsByZone(set.instances.length, zones);
-    const places = zones.values.flatMap((zone, index) =>
-      Array.from({ length: counts[index] ?? 0 }, () => zone),
-    );
+    const places = zonesInTurn(set.instances.length, zones).map((index) => zones.values[index]);
     set.instances.forEach((id, index) => {
       const zone = places[index];
       if (zone === undefined) return;
@@ -48,11 +45,18 @@ function placeLabel(key: string, value: string, at: Label['valueAt'], { head }: 
   return { key, value, keyAt: head, valueAt: at, notString: false, where: 'scheduling' };
 }
 
+/** How many Pods each zone gets. */
+export function podsByZone(pods: number, zones: Zones): number[] {
+  const turns = zonesInTurn(pods, zones);
+  return zones.values.map((_, index) => turns.filter((turn) => turn === index).length);
+}
+
 /**
- * How many Pods each zone gets: one after the other to the zone that is furthest below its share, empty ones first
+ * The zone of each Pod: one after the other to the zone that is furthest below its share, empty ones first
  * (pkg/utils/topology/scheduler.go). With equal weights that is also what a strict spread allows.
  */
-export function podsByZone(pods: number, { values }: Zones): number[] {
+function zonesInTurn(pods: number, { values }: Zones): number[] {
+  const turns: number[] = [];
   const counts = values.map(() => 0);
   const sum = values.reduce((total, { weight }) => total + weight, 0);
   for (let total = 0; total < pods; total++) {
@@ -64,6 +68,7 @@ export function podsByZone(pods: number, { values }: Zones): number[] {
       if (score > bestScore) [best, bestScore] = [index, score];
     });
     counts[best] = (counts[best] ?? 0) + 1;
+    turns.push(best);
   }
-  return counts;
+  return turns;
 }

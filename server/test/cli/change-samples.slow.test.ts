@@ -1,0 +1,52 @@
+import { strict as assert } from 'node:assert';
+import { resolve } from 'node:path';
+import type { ChangeResult } from '#core/report/change-result';
+import { Desk } from './command';
+
+/** The first word of each step. */
+const rows = [
+  ['add-stores', 'Add Add'],
+  ['remove-stores', 'Remove Remove Remove Clean'],
+  ['replace-machine', 'Add Remove Clean'],
+  ['move-zone', 'Add Remove Clean'],
+  ['add-racks', 'Change Set Set Write'],
+  ['five-replicas', 'Set Write'],
+  ['new-disk', 'Remove Clean Add'],
+  ['move-pd', 'Add Remove'],
+  ['settings', 'Change Change Set Write'],
+  ['upgrade', 'Upgrade'],
+  ['tiflash-to-s3', 'Lower Remove Clean Add Give Change'],
+  ['remove-tiflash', 'Lower Remove Clean'],
+  ['leaders-in-z1', 'Change'],
+  ['two-zones', ''],
+] as const;
+
+describe('the samples of changes', () => {
+  const desk = new Desk();
+  after(() => desk.clear());
+
+  function plan(...names: string[]) {
+    const { code, out } = desk.run([
+      'change',
+      ...names.map((name) => resolve(`samples/changes/${name}.yaml`)),
+      '--format',
+      'json',
+    ]);
+    const { steps }: ChangeResult = JSON.parse(out);
+    return { code, steps };
+  }
+
+  for (const [name, words] of rows) {
+    it(`${name}: ${words || 'refused'}`, () => {
+      const { code, steps } = plan('today', name);
+      assert.deepEqual(
+        [code, steps.map(({ title }) => title.split(' ')[0]).join(' ')],
+        [words === '' ? 1 : 0, words],
+      );
+    });
+  }
+
+  it('fewer replicas wait for the limit on removals', () => {
+    assert.match(plan('five-replicas', 'today').steps[0]?.bottleneck ?? '', /remove-peer/);
+  });
+});
