@@ -55,7 +55,11 @@ const bundles = [
     options: { ...browser, format: 'iife' },
   },
   { entry: 'tools/conformance/main.ts', out: 'dist/conformance.cjs', options: node },
-  { entry: 'tools/bench/main.ts', out: 'dist/bench.cjs', options: node },
+  {
+    entry: 'tools/bench/main.ts',
+    out: 'dist/bench.cjs',
+    options: { ...node, external: ['playwright-core'] },
+  },
   { entry: 'tools/fuzz/main.ts', out: 'dist/fuzz.cjs', options: node },
   { entry: 'tools/swarm/main.ts', out: 'dist/swarm.cjs', options: { ...node, external: ['esbuild'] } },
 ];

@@ -9,6 +9,7 @@ import { measureChange } from './change';
 import { measureExactness } from './exactness';
 import { type Figure, print } from './figures';
 import { caseFiles, ownFiles } from './files';
+import { measureFirstFrame } from './first-frame';
 import { measureFolder } from './folder';
 import { measureInputs } from './inputs';
 import { measureAnswers, measureKeys, measureOpen, measureStart } from './language-server';
@@ -41,7 +42,10 @@ async function main(words: readonly string[]): Promise<void> {
     { name: 'lenses', run: async () => measureLenses() },
     { name: 'placement', run: async () => measurePlacement() },
     { name: 'change', run: async () => measureChange() },
-    { name: 'simulation', run: async () => [...measureZoneFailure(), ...measureScenarios()] },
+    {
+      name: 'simulation',
+      run: async () => [...measureZoneFailure(), ...measureScenarios(), ...(await measureFirstFrame())],
+    },
     { name: 'exactness', run: async () => measureExactness() },
     { name: 'inputs', run: async () => measureInputs() },
     { name: 'raft', run: async () => measureRaft() },

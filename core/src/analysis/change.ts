@@ -59,6 +59,9 @@ const invalid: RefusalKind = {
 /** Errors of these families are about what the cluster survives or holds, which the plan judges by itself. */
 const judgedByPlan = /^(?:labels|pd|replicas|resources|plan|k8s|state|tidb|tikv)\//;
 
+/** Warnings of these families say that a step may not do what is meant. */
+const aboutSettings = /^(?:config|tikv|policies|placement-rules)\//;
+
 /** Slips of typing after which all of the text is still read. */
 const respelled = ['yaml/tab', 'yaml/full-width'];
 
@@ -223,17 +226,19 @@ function newErrors(today: Opened, wanted: Opened, sides: Sides): Phase {
         .filter(({ path, read }) => filesOf(cluster).includes(path) || (read.sql ?? read.rules) !== undefined)
         .flatMap(({ read }) => read.findings),
       ...runRulesOn(cluster, { clusters: [cluster], plan: undefined }),
-    ].filter(({ severity }) => severity === 'error');
+    ].filter(
+      ({ severity, code }) => severity === 'error' || (severity === 'warning' && aboutSettings.test(code)),
+    );
   return (book) => {
     const unlisted = book.difference.removed.filter(({ node }) => node === undefined);
     if (unlisted.length > 0) book.risks.push(message(said.unlisted, { names: book.names(unlisted) }));
     const errors = book.refusals.length === 0 ? errorsOf(wanted, sides.wanted) : [];
     const known = errors.length === 0 ? [] : errorsOf(today, sides.today);
     const count = (all: typeof errors, code: string) => all.filter((one) => one.code === code).length;
-    for (const { code, message: problem, at } of errors.filter(
+    for (const { code, severity, message: problem, at } of errors.filter(
       (one) => count(errors, one.code) > count(known, one.code),
     )) {
-      if (judgedByPlan.test(code)) book.risks.push(problem);
+      if (severity === 'warning' || judgedByPlan.test(code)) book.risks.push(problem);
       else book.refuse(invalid, code, { problem }, at);
     }
   };

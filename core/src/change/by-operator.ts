@@ -6,7 +6,7 @@ import { roleName } from '../facts/roles';
 import { atLeast } from '../facts/versions';
 import { findPath } from '../formats/keys';
 import { textAt } from '../formats/operator/detect';
-import { effectiveJson } from '../formats/operator/json';
+import { asObject, effectiveJson } from '../formats/operator/json';
 import { judgeUpdate } from '../formats/operator/judge';
 import { message, type Template } from '../messages/message';
 import { asMap, asSequence } from '../text/walk';
@@ -25,8 +25,8 @@ const refusals = {
   manifest: {
     reason: itsReason,
     instead: {
-      en: 'Keep it as it is. To change it, scale out new Pods with the new value, then scale in the old ones.',
-      'zh-cn': '保持不变。如需修改，请用新值扩容新的 Pod，再缩容旧的。',
+      en: 'Keep it as it is. Only a new group of Pods or a new cluster can have the new value.',
+      'zh-cn': '保持不变。新值只能用于新的一组 Pod 或新集群。',
     },
   },
   resizing: {
@@ -47,6 +47,26 @@ const refusals = {
     instead: {
       en: 'Create a new cluster with it and bring the data over, or switch it by hand in a maintenance window.',
       'zh-cn': '请用新设置创建集群并迁移数据，或在维护窗口内手动切换。',
+    },
+  },
+  suspended: {
+    reason: {
+      en: 'suspendAction stops all Pods of a component at once.',
+      'zh-cn': 'suspendAction 会同时停止组件的全部 Pod。',
+    },
+    instead: {
+      en: 'Do it by hand in a maintenance window, as a change of its own.',
+      'zh-cn': '请在维护窗口内单独手动执行。',
+    },
+  },
+  slots: {
+    reason: {
+      en: 'Regionwise does not plan with delete-slots, so its steps would be about the wrong Pods.',
+      'zh-cn': 'Regionwise 不支持 delete-slots，生成的步骤会针对错误的 Pod。',
+    },
+    instead: {
+      en: 'Compare without the annotation to see whether the rest has room. Then change it and replicas in one patch.',
+      'zh-cn': '先去掉该注解进行比较，确认剩余节点容量足够；再在同一个 patch 中修改该注解与 replicas。',
     },
   },
   paused: {
@@ -113,6 +133,18 @@ function isOn(cluster: Cluster, key: string): boolean {
   );
 }
 
+/** The annotations that choose which Pods a scale-in removes. */
+function deleteSlots(cluster: Cluster): string {
+  return manifestsOf(cluster)
+    .flatMap(({ root }) =>
+      Object.entries(asObject(effectiveJson(findPath(root, 'metadata.annotations')?.value, undefined)) ?? {}),
+    )
+    .filter(([key]) => key.endsWith('/delete-slots'))
+    .sort()
+    .join()
+    .replaceAll(' ', '');
+}
+
 const switches: Phase = (book) => {
   const { before, after, manifests: changes } = book.difference;
   const placeOf = (key: string) => changes.find(({ path }) => path[0] === key)?.at;
@@ -121,6 +153,11 @@ const switches: Phase = (book) => {
     isOn(before, 'tlsCluster.enabled') !== isOn(after, 'tlsCluster.enabled')
   )
     book.refuse(refusals.tls, 'tlsCluster', {}, placeOf('tlsCluster'));
+  const suspends = changes.find(
+    ({ path, value }) => path.includes('suspendAction') && JSON.stringify(value).includes('true'),
+  );
+  if (suspends !== undefined) book.refuse(refusals.suspended, 'suspendAction', {}, suspends.at);
+  if (deleteSlots(before) !== deleteSlots(after)) book.refuse(refusals.slots, 'delete-slots');
   // Volumes grow before the step that ends a pause.
   const waits = changes.some(({ what }) =>
     isOn(after, 'paused') ? what !== 'quiet' : what === 'volumes' && isOn(before, 'paused'),

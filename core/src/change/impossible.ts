@@ -58,6 +58,16 @@ const refusals = {
         '保持不变。目录可在单个实例上修改（先缩容再扩容）；TLS 请用 tiup cluster tls，版本请用 tiup cluster upgrade。',
     },
   },
+  rulesOff: {
+    reason: {
+      en: 'PD does not switch placement rules off while TiFlash is in the cluster.',
+      'zh-cn': '集群中存在 TiFlash 时，PD 不允许关闭放置规则。',
+    },
+    instead: {
+      en: 'Keep them on, or remove TiFlash first, as a change of its own.',
+      'zh-cn': '保持开启，或先单独移除 TiFlash。',
+    },
+  },
   last: {
     reason: {
       en: 'No {subject} would be left at some point, so the cluster would stop.',
@@ -135,6 +145,9 @@ const fixedValues: Phase = (book) => {
     if (kind !== undefined && (kind !== refusals.onDisk || settings.includes(change)))
       book.refuse(kind, change.key, {}, change.at);
   }
+  const off = settings.find(({ key }) => key === 'replication.enable-placement-rules');
+  if (off?.after === 'false' && before.instances.some(({ role }) => role === 'tiflash'))
+    book.refuse(refusals.rulesOff, off.key, {}, off.at);
   for (const { owner, name, instance, isEditable, at } of fields) {
     if (instance === undefined && !isEditable) book.refuse(refusals.immutable, `${owner}.${name}`, {}, at);
   }

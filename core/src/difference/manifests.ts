@@ -25,7 +25,7 @@ export interface ManifestChange {
   readonly value: Json;
   /** `set`: a component or a group comes or goes. `pods`: something else that restarts them. `quiet`: nothing restarts. */
   readonly what: 'set' | 'replicas' | 'version' | 'volumes' | 'config' | 'pods' | 'quiet';
-  /** A volume in a list gets another StorageClass. */
+  /** A volume in a list gets another StorageClass, or one names its class for the first time. */
   readonly changesClass?: boolean;
   /** The Pods that it is about. */
   readonly sets: readonly PodSet[];
@@ -104,7 +104,7 @@ function changesOf(was: Manifest, manifest: Manifest): ManifestChange[] {
         ? value.map((item, index) => leaves(old[index] ?? null, item, []))
         : [];
     const isClass = pairs.flat().map(([[key]]) => key === 'storageClassName');
-    const changesClass = isClass.includes(true);
+    const changesClass = isClass.includes(true) || (path.at(-1) === 'storageClassName' && old === undefined);
     return {
       manifest,
       path,

@@ -73,6 +73,13 @@ describe('the plan of a change on Kubernetes', () => {
     [v1, 'fast-ssd', 'cheap', /^plan: (?!.*pvc).*not moved to other storage/],
     [v1, 'max-replicas = 3', 'max-replicas = 5', /^plan: .*config set max-replicas 5.*patch.*webhook/],
     [v1, 'timezone: UTC', 'tlsCluster: { enabled: true }', /^refused: .*TLS/],
+    [v1, 'timezone: UTC', 'suspendAction: { suspendStatefulSet: true }', /^refused: .*stops all Pods/],
+    [
+      v1,
+      'name: orders',
+      'name: orders\n  annotations: { tikv.tidb.pingcap.com/delete-slots: "[1]" }',
+      /^refused: .*delete-slots/,
+    ],
     [paused, 'replicas: 6', 'replicas: 9', /^refused: .*paused/],
     [paused, 'paused: true', 'paused: false', /^plan: .*"paused":false/],
     [v2, 'replicas: 7', 'replicas: 9', /^plan: .*tikvgroup kv .*"replicas":9/],
@@ -82,6 +89,21 @@ describe('the plan of a change on Kubernetes', () => {
   for (const [text, from, to, expected] of rows)
     it(`${from} → ${to}: ${expected}`, () =>
       assert.match(outcome(text, text.replaceAll(from, to)), expected));
+});
+
+describe('the plan of a change of settings', () => {
+  const text = sample('changes/today');
+  for (const [setting, expected] of [
+    ['tidb: { mem-quota-query: 1000000 }', /^plan: .*tidb_mem_quota_query/],
+    ['tikv: { raftstore.capacity: 10GB }', /^refused: A TiKV disk would be/],
+    ['tikv: { raftstore.capacity: 900GB }', /^plan: .*reload/],
+    ['tikv: { storage.engine: partitioned-raft-kv }', /^refused: .*how data is stored/],
+    ['  replication.enable-placement-rules: false', /^refused: .*TiFlash/],
+  ] as const) {
+    it(setting, () =>
+      assert.match(outcome(text, text.replace('pd_servers', `  ${setting}\npd_servers`)), expected),
+    );
+  }
 });
 
 describe('the plan of a change of policies', () => {

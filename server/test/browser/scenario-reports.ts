@@ -39,10 +39,6 @@ export async function scenarioReports(browser: Browser, tally: Tally): Promise<v
     mkdirSync('out', { recursive: true });
     writeFileSync('out/scenario.html', withNonce(reportPage({ ...data, clusters }), 'test'));
     await page.goto(pathToFileURL('out/scenario.html').href);
-    const paint = await page.waitForFunction(
-      () => performance.getEntriesByName('first-contentful-paint')[0]?.startTime,
-    );
-    console.log(`       first frame after ${Math.round(Number(await paint.jsonValue()))} ms`);
   };
   for (const [name, state, counts] of walks) {
     await tally.step(`${name}: the drawing follows the slider`, async () => {

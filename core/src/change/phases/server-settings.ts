@@ -1,6 +1,8 @@
 /** Settings and fields of running servers: online where the server allows it, else by a rolling restart of those concerned. */
+
 import type { Instance, Role } from '../../cluster/cluster';
 import { snapshotKeys } from '../../description/snapshots';
+import { withFigures } from '../../description/with-stores';
 import type { SettingChange } from '../../difference/settings';
 import { deployedAs } from '../../difference/tiup-fields';
 import { roleName } from '../../facts/roles';
@@ -167,11 +169,26 @@ function add(
       ...book.cluster,
       snapshotBytesPerSecond: book.sides.wanted.description.snapshotBytesPerSecond,
     };
+  const resizes = settings.some(({ key }) => key === 'raftstore.capacity');
+  if (resizes) takeWantedCapacities(book);
   book.add({
     kind,
     args: { keys: book.names([...keys].map((id) => ({ id }))), role: [...roles].join(', ') },
     commands: [...first, ...book.deployer.edit(edits, restarted)],
-    operations: [...book.restart(restarted), ...(snapshots ? [book.configured('set')] : [])],
+    operations: [...book.restart(restarted), ...(snapshots || resizes ? [book.configured('set')] : [])],
     at: [...settings, ...fields, ...manifests].map(({ at }) => at),
+  });
+}
+
+function takeWantedCapacities(book: Runbook): void {
+  const wanted = new Map(
+    book.sides.wanted.description.stores.map(({ node, store }) => [node.id, store.capacityBytes]),
+  );
+  book.cluster = withFigures(book.cluster, ({ node, store }) => {
+    const capacityBytes = wanted.get(node.id) || store.capacityBytes;
+    return {
+      capacityBytes,
+      availableBytes: Math.max(0, store.availableBytes + capacityBytes - store.capacityBytes),
+    };
   });
 }
