@@ -1,6 +1,8 @@
 /** How requests travel through the cluster: what decides whether applications notice a failure. */
+
 import type { Cluster } from '../cluster/cluster';
 import { componentMaps } from '../config/component-maps';
+import type { PdTimers } from '../elections/pd-leader';
 import { configKey } from '../facts/config/catalogue';
 import type { Plan } from '../formats/plan/plan';
 import { defaultDrAutoSync } from '../placement/dr-auto-sync/status';
@@ -17,6 +19,7 @@ export interface Requests {
   readonly isForwarded: boolean;
   /** TiKV's `raftstore.inspect-interval`: a write that takes longer counts as slow. */
   readonly inspectMs: number;
+  readonly pdTimers: PdTimers;
   /** With DR auto-sync a write needs both values of this label, until PD has waited so long for one. */
   readonly drAutoSync: { readonly label: string; readonly waitMs: number } | undefined;
 }
@@ -42,8 +45,23 @@ export function requestsOf(cluster: Cluster, plan: Plan | undefined): Requests {
     latencyMs: Math.max(2, ...trips) / 2,
     isForwarded: booleanOf(settingOf(componentMaps(cluster, 'tidb'), 'enable-forwarding')) === true,
     inspectMs: parseGoDuration(String(interval)) ?? 500,
+    pdTimers: pdTimersOf(cluster),
     drAutoSync: /^dr[-_]auto[-_]sync$/i.test(mode('replication-mode'))
       ? { label: mode('dr-auto-sync.label-key'), waitMs }
       : undefined,
+  };
+}
+
+/** PD takes its default for a time of 0. */
+function pdTimersOf(cluster: Cluster): PdTimers {
+  const msOf = (key: string, usualMs: number, unit = '') => {
+    const ms = parseGoDuration(`${pdSetting(cluster, key)}${unit}`) ?? 0;
+    return ms > 0 ? ms : usualMs;
+  };
+  const usualLease = Number(configKey('pd', 'lease')?.fallback(cluster.version.value) ?? 3);
+  return {
+    tickMs: msOf('tick-interval', 500),
+    electionMs: msOf('election-interval', 3000),
+    leaseMs: msOf('lease', usualLease * 1000, 's'),
   };
 }

@@ -1,5 +1,7 @@
 /** What an application sees of a play: leaders, PD's timestamps, TiDB servers, lines and disks together. */
+
 import type { Node } from '../description/nodes';
+import { pdLeaderless } from '../elections/pd-leader';
 import { randomStream } from '../random/random';
 import type { ClientResult, TimeRange } from '../report/results';
 import { stopsService } from '../report/state';
@@ -17,9 +19,6 @@ interface Disturbance {
 
 const second = 1000;
 const never = Number.POSITIVE_INFINITY;
-
-/** Source: tikv/pd#5122 (7 s) and tikv/tikv#12794 (4 s for timestamps, 8 s for requests): the lease, then an election. */
-const pdElection: TimeRange = { low: 3 * second, mid: 7 * second, high: 30 * second };
 
 /** Until the load balancer or the driver leaves a dead server out; its health checks decide, which no file tells. */
 const reconnect: TimeRange = { low: second, mid: 10 * second, high: 30 * second };
@@ -41,7 +40,7 @@ export function clientOf(stage: Stage): ClientResult {
   const causes = [
     withoutLeader(stage),
     lostServers(stage, 'tidb', tidbLost),
-    lostServers(stage, 'pd', pdLost),
+    lostServers(stage, 'pd', pdLost(stage)),
     whileLasting(scenes, ({ service }) => Number(stopsService(service)), restart),
     whileLasting(scenes, ({ cutOff }) => cutOff, retry, isForwarded ? reconnect.mid : never),
     whileLasting(scenes, ({ refused }) => refused, retry),
@@ -138,11 +137,16 @@ const tidbLost: Lost = (failed, perhaps) => [
 ];
 
 /** Which member leads is not in the file. Before a restart the leader resigns. */
-const pdLost: Lost = (chance, perhaps, isPlanned) => {
-  const lasts = {
-    low: chance > 0.9 ? pdElection.low : 0,
-    mid: chance > 0.5 ? pdElection.mid : 0,
-    high: chance > 0.1 || perhaps > 0 ? pdElection.high : 0,
+function pdLost({ script: { start, seed } }: Stage): Lost {
+  return (chance, perhaps, isPlanned) => {
+    if (isPlanned || (chance <= 0.1 && perhaps === 0)) return [];
+    const members = start.nodes.filter(({ role }) => role === 'pd').length;
+    const { low, mid, high } = pdLeaderless(start.requests.pdTimers, members, seed);
+    return [
+      {
+        share: 1,
+        lasts: { low: chance > 0.9 ? low : 0, mid: chance > 0.5 ? mid : 0, high: high + retry.high },
+      },
+    ];
   };
-  return isPlanned ? [] : [{ share: 1, lasts }];
-};
+}

@@ -233,3 +233,17 @@ describe('the curve', () => {
     assert.equal(curve.find(({ tMs }) => tMs === repair?.endsMs)?.underReplicated, 0);
   });
 });
+
+describe('the loss of a PD member that may lead', () => {
+  for (const [settings, from, to] of [
+    [{ lease: 3 }, 26, 30],
+    [{ lease: 60 }, 83, 87],
+    [{ lease: 3, 'election-interval': '30s' }, 60, 85],
+  ] as const) {
+    it(`with ${JSON.stringify(settings)} stops applications for at most ${from} to ${to} s`, () => {
+      const { client } = play(['0 s, fail: pd=pd-10.0.1.1-2379'], '', zoned(3, 3, settings));
+      const seconds = (client.recoveredMs?.high ?? 0) / 1000;
+      assert.ok(seconds >= from && seconds <= to, `${seconds} s`);
+    });
+  }
+});
