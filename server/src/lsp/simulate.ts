@@ -16,6 +16,9 @@ const nothing: SimulateAnswer = { sentence: '', ok: false, lines: [], html: '', 
 /** How much of the time the play takes; the rest goes to the report. */
 const playShare = 0.8;
 
+/** Someone who keeps typing still gets an answer after so many reports, without outcomes for the lines. */
+const reportTries = 3;
+
 /** `regionwise/simulate`: plays a failure, an operation or a scenario, and makes the report with it. */
 export async function simulateFailure(
   session: Session,
@@ -100,17 +103,18 @@ async function playAndReport(
   const onMade = (share: number) => onShare(playShare + (1 - playShare) * share);
   let made: ReportMade | undefined;
   let revision: number;
+  let tries = 0;
   // The document may change meanwhile: what is told of lines is told of its lines now.
   do {
     revision = document.revision;
     made = await makeReport(session, document, [token, onMade], runs);
-  } while (made !== undefined && document.revision !== revision);
+  } while (made !== undefined && document.revision !== revision && ++tries < reportTries);
   if (made === undefined) return null;
   const { title, html, failure } = made;
   if (failure === undefined) return nothing;
   const { sentence, ok, lines } = failure;
   const files = filesOf(session, document);
-  const told = lines.flatMap(({ path, ...line }): OutcomeLine[] => {
+  const told = (document.revision === revision ? lines : []).flatMap(({ path, ...line }): OutcomeLine[] => {
     const elsewhere = files[path];
     if (path === document.path) return [line];
     return elsewhere === undefined ? [] : [{ ...line, uri: elsewhere }];

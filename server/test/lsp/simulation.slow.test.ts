@@ -84,3 +84,20 @@ describe('language server: simulation', () => {
     assert.match((await simulate(uri, 'zone=z1'))?.sentence ?? '', /z1/);
   });
 });
+
+describe('language server: someone who never stops typing', () => {
+  for (const method of ['regionwise/simulate', 'regionwise/report']) {
+    it(`gets the answer to ${method}`, async () => {
+      const client = await LanguageClient.ready();
+      const uri = client.open(`#\n${healthy}`);
+      const typing = setInterval(() => client.edit(uri, '#', '#'), 2);
+      try {
+        const { html } = await client.request<{ html: string }>(method, { uri, fail: 'zone=z1' });
+        assert.match(html, /<svg/);
+      } finally {
+        clearInterval(typing);
+        await client.stop();
+      }
+    });
+  }
+});
