@@ -5,6 +5,10 @@ const onlyIn = (name, module, folder) => ({
   from: { pathNot: `^(${folder})`, path: '^(core|server|extension)/(src|webview)' },
   to: { path: `node_modules/${module}(/|$)` },
 });
+
+/** The folders of the core. Each imports only those before it. */
+const layers = ['base', 'engines', 'input', 'model', 'simulator', 'answers', 'rules', 'service'];
+
 module.exports = {
   forbidden: [
     { name: 'no-circular', severity: 'error', from: { path: '/src/' }, to: { circular: true } },
@@ -39,22 +43,34 @@ module.exports = {
       from: { path: '^extension/(src|webview)' },
       to: { path: '^(core|server)/', pathNot: '^server/src/protocol' },
     },
-    {
-      name: 'engines-are-strangers',
+    ...layers.map((layer, index) => ({
+      name: `${layer}-imports-earlier-folders-only`,
       severity: 'error',
-      from: { path: '^core/src/(raft|placement|storage)/' },
-      to: { path: '^core/src/(text|formats|rules|cluster|simulation|report|messages)/' },
+      from: { path: `^core/src/${layer}/` },
+      to: { path: '^core/src/', pathNot: `^core/src/(${layers.slice(0, index + 1).join('|')})/` },
+    })),
+    {
+      name: 'ports-know-no-text',
+      severity: 'error',
+      from: { path: '^core/src/engines/(raft|placement)/' },
+      to: { path: '^core/src/base/(text|messages|findings)/' },
     },
     {
-      name: 'engine-to-engine',
+      name: 'engines-stay-apart',
       severity: 'error',
-      from: { path: '^core/src/(raft|placement|storage)/' },
-      to: { path: '^core/src/(raft|placement|storage)/', pathNot: '^core/src/$1/' },
+      from: { path: '^core/src/engines/([^/]+)/', pathNot: '^core/src/engines/elections/' },
+      to: { path: '^core/src/engines/', pathNot: '^core/src/engines/$1/' },
     },
-    onlyIn('yaml', 'yaml', 'core/src/text'),
-    onlyIn('toml', 'toml-eslint-parser', 'core/src/text'),
-    onlyIn('quickselect', 'quickselect', 'core/src/formula'),
-    onlyIn('mathjs', 'mathjs', 'core/src/formula'),
+    {
+      name: 'elections-use-raft-only',
+      severity: 'error',
+      from: { path: '^core/src/engines/elections/' },
+      to: { path: '^core/src/engines/', pathNot: '^core/src/engines/(elections|raft)/' },
+    },
+    onlyIn('yaml', 'yaml', 'core/src/base/text'),
+    onlyIn('toml', 'toml-eslint-parser', 'core/src/base/text'),
+    onlyIn('quickselect', 'quickselect', 'core/src/engines/formula'),
+    onlyIn('mathjs', 'mathjs', 'core/src/engines/formula'),
   ],
   options: {
     doNotFollow: { path: 'node_modules' },

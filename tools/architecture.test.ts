@@ -3,8 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 const architecture = readFileSync('ARCHITECTURE.md', 'utf8');
-/** The first cell of each row of the table of folders. */
-const rows = [...architecture.matchAll(/^\| `([\w/-]+)` \|/gm)].map((row) => row[1] ?? '');
+const paths = [...architecture.matchAll(/`((?:core|server)\/[\w/.-]+)`/g)].map((match) => match[1] ?? '');
 
 const pages = ['ARCHITECTURE.md', 'CONTRIBUTING.md', 'docs/raft.md', 'docs/survival.md', 'samples/README.md'];
 
@@ -12,14 +11,14 @@ describe('the map of the code', () => {
   for (const layer of ['core/src', 'server/src']) {
     it(`names every folder of ${layer}`, () => {
       const folders = readdirSync(layer, { withFileTypes: true }).filter((entry) => entry.isDirectory());
-      const missing = folders.map(({ name }) => `${layer}/${name}`).filter((path) => !rows.includes(path));
+      const missing = folders.map(({ name }) => `${layer}/${name}`).filter((path) => !paths.includes(path));
       assert.deepEqual(missing, []);
     });
   }
 
   it('names no folder that is not there', () => {
     assert.deepEqual(
-      rows.filter((path) => !existsSync(path)),
+      paths.filter((path) => !existsSync(path)),
       [],
     );
   });

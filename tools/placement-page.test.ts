@@ -4,7 +4,7 @@ import {
   type KindLimit,
   type SchedulerRow,
   schedulerCatalogue,
-} from '../core/src/placement/schedulers/catalogue';
+} from '#core/engines/placement/schedulers/catalogue';
 
 /** docs/placement.md lists every scheduler as the catalogue has it. */
 const page = readFileSync('docs/placement.md', 'utf8');

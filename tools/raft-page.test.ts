@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
-import { etcdSettings, tikvSettings } from '../core/src/raft/settings';
-import { type RaftstoreSettings, raftstoreDefaults } from '../core/src/raft/tikv/settings';
+import { etcdSettings, tikvSettings } from '#core/engines/raft/settings';
+import { type RaftstoreSettings, raftstoreDefaults } from '#core/engines/raft/tikv/settings';
 
 /** docs/raft.md tells the settings as the code has them. */
 const page = readFileSync('docs/raft.md', 'utf8');

@@ -38,12 +38,12 @@ const bans: readonly Ban[] = [
   {
     what: 'boolean that is known by one of its spellings alone (`booleanOf` knows them all)',
     pattern: /\btext\b [!=]== '(?:true|false)'/,
-    where: /^core\/src\/(?!text\/)/,
+    where: /^core\/src\/(?!base\/text\/)/,
   },
   {
     what: 'a mathematical function that engines round differently',
     pattern: /Math\.(?:log|exp|pow|sin|cos|tan)\w*\(/,
-    where: /^core\/src\/simulation\//,
+    where: /^core\/src\/(?:simulator|engines\/(?:placement|elections))\//,
   },
 ];
 

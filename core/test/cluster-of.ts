@@ -1,7 +1,7 @@
-import type { Cluster } from '#core/cluster/cluster';
-import { type Description, describeCluster } from '#core/description/describe';
-import { readParsed } from '#core/formats/read';
-import { parseFile } from '#core/text/parse';
+import { parseFile } from '#core/base/text/parse';
+import type { Cluster } from '#core/input/cluster/cluster';
+import { readParsed } from '#core/input/formats/read';
+import { type Description, describeCluster } from '#core/model/description/describe';
 
 /** The one cluster of a topology text. */
 export function clusterOf(text: string): Cluster {

@@ -1,10 +1,11 @@
 /** Commands that fixtures of several folders share. */
-import { analyse } from '#core/analysis/analyse';
-import { check } from '#core/analysis/check';
-import { render } from '#core/messages/message';
-import type { FindingResult } from '#core/report/results';
-import { applyEdits } from '#core/text/edit';
-import type { Range } from '#core/text/lines';
+
+import { render } from '#core/base/messages/message';
+import { applyEdits } from '#core/base/text/edit';
+import type { Range } from '#core/base/text/lines';
+import type { FindingResult } from '#core/model/results/results';
+import { analyse } from '#core/service/analysis/analyse';
+import { check } from '#core/service/analysis/check';
 import { withDumps } from './dumps';
 import type { FixtureCommand } from './fixtures';
 

@@ -1,4 +1,4 @@
-import { change } from '#core/analysis/change';
+import { change } from '#core/service/analysis/change';
 import type { Figure } from './figures';
 import { clusterOf } from './simulation';
 

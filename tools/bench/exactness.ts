@@ -1,8 +1,9 @@
 /** How far a play in which each Region stands for several is from one that has them all. */
-import { analyse } from '#core/analysis/analyse';
-import { describeCluster } from '#core/description/describe';
-import type { SimulateResult } from '#core/report/results';
-import { simulateCluster } from '#core/simulation/simulate';
+
+import { simulateCluster } from '#core/answers/simulate/simulate';
+import { describeCluster } from '#core/model/description/describe';
+import type { SimulateResult } from '#core/model/results/results';
+import { analyse } from '#core/service/analysis/analyse';
 import type { Figure } from './figures';
 
 const regions = 60_000;

@@ -1,10 +1,10 @@
-import { analyse } from '#core/analysis/analyse';
-import { simulateScenario } from '#core/analysis/simulate';
-import { describeCluster } from '#core/description/describe';
-import { RegionGroup } from '#core/elections/region-group';
-import { raftstoreDefaults } from '#core/raft/tikv/settings';
-import { randomStream } from '#core/random/random';
-import { simulateCluster } from '#core/simulation/simulate';
+import { simulateCluster } from '#core/answers/simulate/simulate';
+import { randomStream } from '#core/base/random/random';
+import { RegionGroup } from '#core/engines/elections/region-group';
+import { raftstoreDefaults } from '#core/engines/raft/tikv/settings';
+import { describeCluster } from '#core/model/description/describe';
+import { analyse } from '#core/service/analysis/analyse';
+import { simulateScenario } from '#core/service/analysis/simulate';
 import type { Figure } from './figures';
 
 const runs = 3;

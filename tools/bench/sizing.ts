@@ -1,9 +1,9 @@
-import { analyse } from '#core/analysis/analyse';
-import { formulasOf } from '#core/formula/catalogue';
-import { type Sampling, usualSampling } from '#core/formula/sampling';
-import { sizeLenses } from '#core/sizing/lens';
-import { fillSheet } from '#core/sizing/sheet';
-import { subjectOf } from '#core/sizing/subject';
+import { formulasOf } from '#core/engines/formula/catalogue';
+import { type Sampling, usualSampling } from '#core/engines/formula/sampling';
+import { sizeLenses } from '#core/model/sizing/lens';
+import { fillSheet } from '#core/model/sizing/sheet';
+import { subjectOf } from '#core/model/sizing/subject';
+import { analyse } from '#core/service/analysis/analyse';
 import type { Figure } from './figures';
 import { topology } from './topologies';
 

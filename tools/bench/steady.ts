@@ -1,6 +1,6 @@
-import { analyse } from '#core/analysis/analyse';
-import { surviving } from '#core/availability/survive';
-import { type Description, describeCluster } from '#core/description/describe';
+import { surviving } from '#core/answers/survive/survive';
+import { type Description, describeCluster } from '#core/model/description/describe';
+import { analyse } from '#core/service/analysis/analyse';
 import type { Figure } from './figures';
 
 const runs = 3;

@@ -1,6 +1,6 @@
-import { analyse } from '#core/analysis/analyse';
-import { surviveCluster } from '#core/availability/survive';
-import { describeCluster } from '#core/description/describe';
+import { surviveCluster } from '#core/answers/survive/survive';
+import { describeCluster } from '#core/model/description/describe';
+import { analyse } from '#core/service/analysis/analyse';
 import type { Figure } from './figures';
 import { topology } from './topologies';
 

@@ -1,5 +1,5 @@
 /** Errors of predictions, summed up. */
-import type { Interval } from '#core/units/quantity';
+import type { Interval } from '#core/base/units/quantity';
 
 /** Interpolated; not a number where there are no values. */
 export function quantile(values: readonly number[], share: number): number {

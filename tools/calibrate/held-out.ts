@@ -1,5 +1,5 @@
 /** Each report predicted by a fit that has not seen it. */
-import type { Interval } from '#core/units/quantity';
+import type { Interval } from '#core/base/units/quantity';
 import { general, modelOf } from './model';
 import { nearestFigure } from './neighbours';
 import { type Measure, measures, type Run } from './points';

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
-import { size } from '#core/analysis/size';
-import { calibration } from '#core/facts/generated/calibration';
+import { calibration } from '#core/base/facts/generated/calibration';
+import { size } from '#core/service/analysis/size';
 import { general, modelOf } from './model';
 
 const topology = `server_configs: { pd: { replication.location-labels: [zone] } }

@@ -1,5 +1,5 @@
 /** Published runs that resemble a setup. */
-import { parseVersion } from '#core/facts/versions';
+import { parseVersion } from '#core/base/facts/versions';
 import type { Measure, Run, Setup } from './points';
 
 /** 0 for equal setups; about 1 for twice the threads or cores, or for the next major release. */

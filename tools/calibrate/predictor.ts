@@ -1,6 +1,7 @@
 /** Predictions with 80 % intervals, from some runs and nothing else. */
-import { cpuLimit } from '#core/formula/catalogue/compute';
-import type { Interval } from '#core/units/quantity';
+
+import type { Interval } from '#core/base/units/quantity';
+import { cpuLimit } from '#core/engines/formula/catalogue/compute';
 import { band, quantile } from './errors';
 import { type Fit, fitTo } from './fit';
 import { distance, releaseOf } from './neighbours';

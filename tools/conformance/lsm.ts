@@ -1,6 +1,6 @@
 /** The model of RocksDB against runs of db_bench, one run a line: a fill with random keys, then overwrites. */
-import { fillLsm } from '#core/sizing/lsm/filling';
-import type { LsmSettings } from '#core/sizing/lsm/levels';
+import { fillLsm } from '#core/model/sizing/lsm/filling';
+import type { LsmSettings } from '#core/model/sizing/lsm/levels';
 import type { Aim, Suite } from './suite';
 
 interface RunInputs extends LsmSettings {

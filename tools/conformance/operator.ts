@@ -1,15 +1,16 @@
 /** Cases of TiDB Operator: a manifest, or the update of one, and what the layers say to it. */
-import { analyse } from '../../core/src/analysis/analyse';
-import type { Json } from '../../core/src/facts/operator/schema';
-import type { Finding, Severity } from '../../core/src/findings/finding';
-import { admit } from '../../core/src/formats/operator/admit';
-import { effectiveConfig, effectiveValue } from '../../core/src/formats/operator/defaulting';
-import { sameJson } from '../../core/src/formats/operator/json';
-import { judgeUpdate } from '../../core/src/formats/operator/judge';
-import type { MapNode, Place, YamlNode } from '../../core/src/text/node';
-import { parseFile } from '../../core/src/text/parse';
-import { absolute } from '../../core/src/text/place';
-import { asMap, asSequence, find, resolve } from '../../core/src/text/walk';
+
+import type { Json } from '#core/base/facts/operator/schema';
+import type { Finding, Severity } from '#core/base/findings/finding';
+import type { MapNode, Place, YamlNode } from '#core/base/text/node';
+import { parseFile } from '#core/base/text/parse';
+import { absolute } from '#core/base/text/place';
+import { asMap, asSequence, find, resolve } from '#core/base/text/walk';
+import { admit } from '#core/input/formats/operator/admit';
+import { effectiveConfig, effectiveValue } from '#core/input/formats/operator/defaulting';
+import { sameJson } from '#core/input/formats/operator/json';
+import { judgeUpdate } from '#core/input/formats/operator/judge';
+import { analyse } from '#core/service/analysis/analyse';
 import type { CaseResult, Suite } from './suite';
 
 interface OperatorCase {

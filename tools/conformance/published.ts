@@ -1,5 +1,5 @@
 /** The model of CPU and latency against published measurements. Each report is judged by a fit to all others that are known. */
-import { cpuLimit } from '#core/formula/catalogue/compute';
+import { cpuLimit } from '#core/engines/formula/catalogue/compute';
 import { errorsOf } from '../calibrate/errors';
 import { fittedRuns } from '../calibrate/generated/runs';
 import { capacityRatio, type HeldOut, holdOut, kinds, ratioOf } from '../calibrate/held-out';

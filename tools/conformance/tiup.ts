@@ -1,21 +1,21 @@
 /** TiUP's verdicts: whole operations on topologies, and single functions. */
-import { checkOS } from '#core/facts/tiup/operating-systems';
-import { flattenKeys, foldKeys, mergeConfig } from '#core/formats/tiup/config-map';
-import { absDir, multiDirAbs } from '#core/formats/tiup/dirs';
-import { countDir } from '#core/formats/tiup/expand';
-import { loadTopology } from '#core/formats/tiup/load';
-import { type Answer, judge, type Operation, type Request } from '#core/formats/tiup/operations';
-import { retentionSize, retentionTime } from '#core/formats/tiup/retention';
-import { checkLabels } from '#core/formats/tiup/validate/labels';
-import { valuePaths } from '#core/formats/tiup/value-paths';
-import { type PlainMap, samePlain } from '#core/formats/tiup/values';
+import { checkOS } from '#core/base/facts/tiup/operating-systems';
+import { parseFile } from '#core/base/text/parse';
+import { flattenKeys, foldKeys, mergeConfig } from '#core/input/formats/tiup/config-map';
+import { absDir, multiDirAbs } from '#core/input/formats/tiup/dirs';
+import { countDir } from '#core/input/formats/tiup/expand';
+import { loadTopology } from '#core/input/formats/tiup/load';
+import { type Answer, judge, type Operation, type Request } from '#core/input/formats/tiup/operations';
+import { retentionSize, retentionTime } from '#core/input/formats/tiup/retention';
+import { checkLabels } from '#core/input/formats/tiup/validate/labels';
+import { valuePaths } from '#core/input/formats/tiup/value-paths';
+import { type PlainMap, samePlain } from '#core/input/formats/tiup/values';
 import {
   cdcTakesDataDir,
   supportsCdcConfig,
   tiflashNeedsAvx2,
   upgradeAllowed,
-} from '#core/formats/tiup/version-gates';
-import { parseFile } from '#core/text/parse';
+} from '#core/input/formats/tiup/version-gates';
 import type { CaseFile, CaseResult, Suite } from './suite';
 
 /** The version of cases that name none. */

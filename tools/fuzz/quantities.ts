@@ -7,9 +7,9 @@ import {
   parseKubernetesQuantity,
   parseReadableSize,
   parseSystemdSize,
-} from '#core/units/bytes';
-import { parseGoDuration } from '#core/units/duration';
-import { parseQuantity } from '#core/units/parse-quantity';
+} from '#core/base/units/bytes';
+import { parseGoDuration } from '#core/base/units/duration';
+import { parseQuantity } from '#core/base/units/parse-quantity';
 import { change } from './change';
 import { expand, type Grammar } from './grammar';
 import type { Reader } from './reader';

@@ -2,7 +2,7 @@
  * Our reader of placement policies. No library reads them, so the reference is the same text spelled in another way: with
  * other white space, other comments and keywords in the other case it must mean the same.
  */
-import { readSql } from '#core/formats/sql/read';
+import { readSql } from '#core/input/formats/sql/read';
 import { change, excerpt } from './change';
 import { expand, type Grammar } from './grammar';
 import { differs, type Reader } from './reader';

@@ -1,7 +1,7 @@
 /** Our reader of YAML (blocks, lean reader, recovery) against the package `yaml`, which reads the whole text at once. */
-import type { SyntaxProblem, YamlDocument, YamlNode } from '#core/text/node';
-import { parseFile } from '#core/text/parse';
-import { absolute } from '#core/text/place';
+import type { SyntaxProblem, YamlDocument, YamlNode } from '#core/base/text/node';
+import { parseFile } from '#core/base/text/parse';
+import { absolute } from '#core/base/text/place';
 import { change, excerpt } from './change';
 import { expand, type Grammar } from './grammar';
 import { differs, type Reader } from './reader';

@@ -1,6 +1,6 @@
 /** The reference of the plan's keys, from the rows that also check a plan. */
-import { planKeys, planTree } from '#core/formats/plan/keys';
-import type { KeyNode, KeySpec } from '#core/formats/schema/key-spec';
+import { planKeys, planTree } from '#core/input/formats/plan/keys';
+import type { KeyNode, KeySpec } from '#core/input/formats/schema/key-spec';
 
 export const planPage = 'docs/plan.md';
 

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { planKeys } from '#core/formats/plan/keys';
+import { planKeys } from '#core/input/formats/plan/keys';
 import { planPage, withKeys } from './plan-page';
 import { schemas } from './schemas';
 

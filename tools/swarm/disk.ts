@@ -1,7 +1,7 @@
-import type { Entry } from '#core/raft/entry';
-import { MemoryStorage } from '#core/raft/memory-storage';
-import type { Snapshot } from '#core/raft/snapshot';
-import type { HardState } from '#core/raft/storage';
+import type { Entry } from '#core/engines/raft/entry';
+import { MemoryStorage } from '#core/engines/raft/memory-storage';
+import type { Snapshot } from '#core/engines/raft/snapshot';
+import type { HardState } from '#core/engines/raft/storage';
 
 /** What is to be written together. */
 export interface Write {

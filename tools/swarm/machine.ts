@@ -1,6 +1,6 @@
 /** The application's state machine: a few registers, a chain of all that was applied, and the membership. */
-import type { ConfState } from '#core/raft/configuration';
-import type { Entry } from '#core/raft/entry';
+import type { ConfState } from '#core/engines/raft/configuration';
+import type { Entry } from '#core/engines/raft/entry';
 import type { Value } from './linearizable';
 
 export const registers = 2;

@@ -1,6 +1,6 @@
 /** Faults that somebody could make in the core, as changes of its text. Each must be found by the swarm. */
 export interface Patch {
-  /** Below `core/src/raft`. */
+  /** Below `core/src/engines/raft`. */
   readonly file: string;
   /** Stands there exactly once. */
   readonly from: string;

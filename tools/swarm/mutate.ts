@@ -9,7 +9,7 @@ export class PatchError extends Error {}
 /** The text with the patches of a mutant that are for this file. */
 export function patched(path: string, text: string, { name, patches }: Mutant): string {
   return patches
-    .filter(({ file }) => path === `core/src/raft/${file}`)
+    .filter(({ file }) => path === `core/src/engines/raft/${file}`)
     .reduce((source, { from, to }) => {
       const places = source.split(from).length - 1;
       if (places !== 1) throw new PatchError(`${name}: its text stands ${places} times in ${path}, not once`);
@@ -49,6 +49,7 @@ export async function buildMutant(mutant: Mutant, outfile: string): Promise<void
     plugins: [mutation(mutant, applied)],
   });
   for (const { file } of mutant.patches) {
-    if (!applied.has(`core/src/raft/${file}`)) throw new PatchError(`${mutant.name}: ${file} is not bundled`);
+    if (!applied.has(`core/src/engines/raft/${file}`))
+      throw new PatchError(`${mutant.name}: ${file} is not bundled`);
   }
 }

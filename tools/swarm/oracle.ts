@@ -1,10 +1,10 @@
-import type { ConfState } from '#core/raft/configuration';
-import { sameConfState } from '#core/raft/configuration';
-import { type Entry, EntryType } from '#core/raft/entry';
-import { type Message, MessageType, none } from '#core/raft/message';
-import type { RaftNode } from '#core/raft/node';
-import type { Ready } from '#core/raft/ready';
-import { Role } from '#core/raft/role';
+import type { ConfState } from '#core/engines/raft/configuration';
+import { sameConfState } from '#core/engines/raft/configuration';
+import { type Entry, EntryType } from '#core/engines/raft/entry';
+import { type Message, MessageType, none } from '#core/engines/raft/message';
+import type { RaftNode } from '#core/engines/raft/node';
+import type { Ready } from '#core/engines/raft/ready';
+import { Role } from '#core/engines/raft/role';
 import type { Disk } from './disk';
 import type { MachineState } from './machine';
 import { decides, writeMembership } from './membership';

@@ -1,15 +1,15 @@
+import { randomStream } from '#core/base/random/random';
 import {
   forgetLeader,
   proposeConfChange,
   reportUnreachable,
   requestSnapshot,
   transferLeader,
-} from '#core/raft/commands';
-import { ChangeType, type ConfChange, Transition } from '#core/raft/conf-change';
-import type { Configuration } from '#core/raft/configuration';
-import { MessageType } from '#core/raft/message';
-import { campaign } from '#core/raft/tick';
-import { randomStream } from '#core/random/random';
+} from '#core/engines/raft/commands';
+import { ChangeType, type ConfChange, Transition } from '#core/engines/raft/conf-change';
+import type { Configuration } from '#core/engines/raft/configuration';
+import { MessageType } from '#core/engines/raft/message';
+import { campaign } from '#core/engines/raft/tick';
 import { crash, write } from './deeds';
 import { drawWeather } from './draw';
 import { registers } from './machine';

@@ -1,5 +1,5 @@
 /** What is played: a group, its settings, a network, and everything that happens to it. All of it follows from a seed. */
-import type { Settings } from '#core/raft/settings';
+import type { Settings } from '#core/engines/raft/settings';
 
 /** What can happen; how each is read from its three numbers is in `perform.ts`. */
 export type ActionKind =

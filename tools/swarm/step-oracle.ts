@@ -1,7 +1,7 @@
-import { campaignTransfer, type Message, MessageType } from '#core/raft/message';
-import type { RaftNode } from '#core/raft/node';
-import type { StepResult } from '#core/raft/step-result';
-import { StepResult as Result } from '#core/raft/step-result';
+import { campaignTransfer, type Message, MessageType } from '#core/engines/raft/message';
+import type { RaftNode } from '#core/engines/raft/node';
+import type { StepResult } from '#core/engines/raft/step-result';
+import { StepResult as Result } from '#core/engines/raft/step-result';
 import { fail } from './oracle';
 
 /** What one message must not do to a node, whatever else it does. */

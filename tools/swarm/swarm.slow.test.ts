@@ -40,7 +40,7 @@ describe('mutants', () => {
   for (const mutant of mutants) {
     it(`finds the text of: ${mutant.name}`, () => {
       for (const { file } of mutant.patches) {
-        const path = `core/src/raft/${file}`;
+        const path = `core/src/engines/raft/${file}`;
         const text = readFileSync(path, 'utf8');
         assert.notEqual(patched(path, text, mutant), text);
       }
@@ -49,7 +49,7 @@ describe('mutants', () => {
 
   it('fails where a text is gone', () => {
     const stale: Mutant = { name: 'stale', patches: [{ file: 'quorum.ts', from: 'no such text', to: '' }] };
-    assert.throws(() => patched('core/src/raft/quorum.ts', 'other text', stale), PatchError);
+    assert.throws(() => patched('core/src/engines/raft/quorum.ts', 'other text', stale), PatchError);
   });
 
   const sure = [

@@ -1,10 +1,10 @@
-import { TimeQueue } from '#core/elections/time-queue';
-import { propose, reportSnapshot } from '#core/raft/commands';
-import { type Message, MessageType, newMessage } from '#core/raft/message';
-import type { RaftNode } from '#core/raft/node';
-import { etcdSettings, type Settings, tikvSettings } from '#core/raft/settings';
-import type { Extra } from '#core/raft/tikv/peer';
-import { randomStream } from '#core/random/random';
+import { randomStream } from '#core/base/random/random';
+import { TimeQueue } from '#core/engines/elections/time-queue';
+import { propose, reportSnapshot } from '#core/engines/raft/commands';
+import { type Message, MessageType, newMessage } from '#core/engines/raft/message';
+import type { RaftNode } from '#core/engines/raft/node';
+import { etcdSettings, type Settings, tikvSettings } from '#core/engines/raft/settings';
+import type { Extra } from '#core/engines/raft/tikv/peer';
 import { write } from './deeds';
 import { History } from './history';
 import { firstState } from './machine';

@@ -1,5 +1,5 @@
 /** Messages and schedules in words, for traces. */
-import { isLocalThread, type Message, MessageType } from '#core/raft/message';
+import { isLocalThread, type Message, MessageType } from '#core/engines/raft/message';
 import type { Action, Scenario } from './scenario';
 import { nodesOf, tickTime } from './scenario';
 

@@ -1,5 +1,5 @@
 /** What is told of files that stand together, and of none by itself, described for the pages. */
-import type { Described } from '../findings/described';
+import type { Described } from '../base/findings/described';
 import { pdAndTiDB } from './example';
 
 const stores = (last: string, port = 20160) => `${pdAndTiDB}tikv_servers:

@@ -1,8 +1,8 @@
-import type { Cluster, Instance } from '../cluster/cluster';
-import { type Standing, standingOf } from '../cluster/location';
-import type { Plan } from '../formats/plan/plan';
-import type { EffectiveTopology } from '../formats/tiup/effective';
-import { topologyOf } from '../formats/tiup/of-cluster';
+import type { Cluster, Instance } from '../input/cluster/cluster';
+import { type Standing, standingOf } from '../input/cluster/location';
+import type { Plan } from '../input/formats/plan/plan';
+import type { EffectiveTopology } from '../input/formats/tiup/effective';
+import { topologyOf } from '../input/formats/tiup/of-cluster';
 import { type Located, type Locations, locate, locationsOf } from './locations';
 import { type RuleStore, ruleStoresOf } from './placement-stores';
 

@@ -1,7 +1,7 @@
-import type { Described } from '../findings/described';
-import { syntaxCodes } from '../findings/syntax-codes';
-import { readerCodes } from '../formats/codes';
-import { dumpDescribed } from '../formats/pd/codes';
+import type { Described } from '../base/findings/described';
+import { syntaxCodes } from '../base/findings/syntax-codes';
+import { readerCodes } from '../input/formats/codes';
+import { dumpDescribed } from '../input/formats/pd/codes';
 import { acrossFiles } from './across-files';
 import { catalogue } from './catalogue';
 import { updateCodes } from './k8s/update-codes';

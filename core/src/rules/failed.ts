@@ -1,6 +1,6 @@
-import type { Finding } from '../findings/finding';
-import { message } from '../messages/message';
-import type { Place } from '../text/node';
+import type { Finding } from '../base/findings/finding';
+import { message } from '../base/messages/message';
+import type { Place } from '../base/text/node';
 
 export const failedRule = 'internal/rule-failed';
 

@@ -1,11 +1,12 @@
 /** Places and edits of labels and levels. */
-import type { Cluster, Instance, Label } from '../cluster/cluster';
-import { sharedConfig } from '../config/component-maps';
-import type { Edit } from '../findings/finding';
-import { insertItem, insertKey, setPath } from '../text/edit';
-import type { MapNode, Place } from '../text/node';
-import { stringText } from '../text/render';
-import { asMap, find, resolve } from '../text/walk';
+
+import type { Edit } from '../base/findings/finding';
+import { insertItem, insertKey, setPath } from '../base/text/edit';
+import type { MapNode, Place } from '../base/text/node';
+import { stringText } from '../base/text/render';
+import { asMap, find, resolve } from '../base/text/walk';
+import type { Cluster, Instance, Label } from '../input/cluster/cluster';
+import { sharedConfig } from '../input/config/component-maps';
 import { setShared } from './set-shared';
 
 /** The key itself: of `server.labels.zone: z1` the last part. */

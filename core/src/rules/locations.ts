@@ -3,9 +3,10 @@
  * follow. Label keys and values are compared without case, an empty value counts as none
  * (tikv/pd pkg/core/store.go, GetLabelValue and CompareLocation).
  */
-import type { Cluster, Instance, Label } from '../cluster/cluster';
-import type { Place } from '../text/node';
-import { remembered, rememberedEach } from '../text/remembered';
+
+import type { Place } from '../base/text/node';
+import { remembered, rememberedEach } from '../base/text/remembered';
+import type { Cluster, Instance, Label } from '../input/cluster/cluster';
 
 /** One location label. */
 export interface Level {

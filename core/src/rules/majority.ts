@@ -1,5 +1,5 @@
 /** Places whose loss takes PD's majority. */
-import type { Instance } from '../cluster/cluster';
+import type { Instance } from '../input/cluster/cluster';
 
 /** So many members are needed for PD to serve. */
 export function quorumOf(members: number): number {

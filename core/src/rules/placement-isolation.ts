@@ -3,9 +3,10 @@
  * its own. Source: tikv/pd pkg/schedule/placement/fit.go; pingcap/tidb pkg/ddl/placement/bundle.go,
  * newLocationLabelsFromSurvivalPreferences.
  */
-import type { Cluster } from '../cluster/cluster';
-import { labelValue } from '../cluster/location';
-import type { Rule } from '../placement/model/rule';
+
+import type { Rule } from '../engines/placement/model/rule';
+import type { Cluster } from '../input/cluster/cluster';
+import { labelValue } from '../input/cluster/location';
 import type { RuleContext } from './context';
 import { type RuleStore, storesFor } from './placement-stores';
 

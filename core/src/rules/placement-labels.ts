@@ -1,10 +1,11 @@
 /** Labels in constraints that no store has: the same for files of PD's rules and for policies. */
-import type { Cluster } from '../cluster/cluster';
-import type { ConstraintPlaces, WrittenRule } from '../cluster/placement';
-import { nearest } from '../findings/nearest';
-import type { Template } from '../messages/message';
-import type { LabelConstraint } from '../placement/model/rule';
-import type { Place } from '../text/node';
+
+import { nearest } from '../base/findings/nearest';
+import type { Template } from '../base/messages/message';
+import type { Place } from '../base/text/node';
+import type { LabelConstraint } from '../engines/placement/model/rule';
+import type { Cluster } from '../input/cluster/cluster';
+import type { ConstraintPlaces, WrittenRule } from '../input/cluster/placement';
 import type { RuleContext } from './context';
 import { ruleSets, type SetKind } from './placement-sets';
 import type { RuleStore } from './placement-stores';

@@ -1,5 +1,5 @@
 /** Rules and policies while PD has placement rules switched off: the same for both. */
-import type { Cluster } from '../cluster/cluster';
+import type { Cluster } from '../input/cluster/cluster';
 import { ruleSets, type SetKind } from './placement-sets';
 import type { Violation } from './rule';
 import { related } from './say';

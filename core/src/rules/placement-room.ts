@@ -1,6 +1,6 @@
 /** Peers that placement rules ask for and stores have no room for: the same for files and policies. */
-import type { Cluster } from '../cluster/cluster';
-import type { WrittenRule } from '../cluster/placement';
+import type { Cluster } from '../input/cluster/cluster';
+import type { WrittenRule } from '../input/cluster/placement';
 import type { RuleContext } from './context';
 import { hasUnknownLabel } from './placement-labels';
 import { type RuleSet, ruleSets, type SetKind } from './placement-sets';

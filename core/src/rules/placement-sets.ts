@@ -1,6 +1,6 @@
 /** What rules over placement look at: the rules of each file, and those of each policy. */
-import type { Cluster } from '../cluster/cluster';
-import type { PlacementPolicy, RuleFile, WrittenRule } from '../cluster/placement';
+import type { Cluster } from '../input/cluster/cluster';
+import type { PlacementPolicy, RuleFile, WrittenRule } from '../input/cluster/placement';
 
 /** Rules that stand together. */
 export interface RuleSet {

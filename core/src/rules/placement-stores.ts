@@ -1,11 +1,12 @@
 /** The stores of a cluster as PD's placement rules see them. */
-import { asRunning } from '../cluster/as-running';
-import type { Cluster, Instance } from '../cluster/cluster';
-import { holdsRegions, storeLabels } from '../description/stores';
-import { matchesConstraints } from '../placement/label-constraint';
-import { mismatchOf } from '../placement/label-mismatch';
-import type { Rule } from '../placement/model/rule';
-import { blankStore, type Store } from '../placement/model/store';
+
+import { matchesConstraints } from '../engines/placement/label-constraint';
+import { mismatchOf } from '../engines/placement/label-mismatch';
+import type { Rule } from '../engines/placement/model/rule';
+import { blankStore, type Store } from '../engines/placement/model/store';
+import { asRunning } from '../input/cluster/as-running';
+import type { Cluster, Instance } from '../input/cluster/cluster';
+import { holdsRegions, storeLabels } from '../model/description/stores';
 
 export interface RuleStore {
   readonly instance: Instance;

@@ -1,7 +1,7 @@
-import type { Cluster, Role } from '../cluster/cluster';
-import type { Edit, Finding, Fix, Related, Severity } from '../findings/finding';
-import type { Arguments, Message, Template } from '../messages/message';
-import type { Place } from '../text/node';
+import type { Edit, Finding, Fix, Related, Severity } from '../base/findings/finding';
+import type { Arguments, Message, Template } from '../base/messages/message';
+import type { Place } from '../base/text/node';
+import type { Cluster, Role } from '../input/cluster/cluster';
 import type { RuleContext } from './context';
 
 /** The families of rules: the part of a code before the slash, and the folder. */

@@ -1,7 +1,7 @@
-import type { Cluster } from '../cluster/cluster';
-import type { Finding } from '../findings/finding';
-import type { Plan } from '../formats/plan/plan';
-import { message } from '../messages/message';
+import type { Finding } from '../base/findings/finding';
+import { message } from '../base/messages/message';
+import type { Cluster } from '../input/cluster/cluster';
+import type { Plan } from '../input/formats/plan/plan';
 import { catalogue } from './catalogue';
 import { type RuleContext, ruleContext } from './context';
 import { ruleFailed } from './failed';

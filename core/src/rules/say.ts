@@ -1,10 +1,10 @@
 /** Short ways to build the parts of a violation. */
-import type { Edit, Fix, Related } from '../findings/finding';
-import { type Arguments, message, type Template } from '../messages/message';
-import { setPath } from '../text/edit';
-import type { MapNode, Place } from '../text/node';
-import { removeBranch } from '../text/remove-branch';
-import { find } from '../text/walk';
+import type { Edit, Fix, Related } from '../base/findings/finding';
+import { type Arguments, message, type Template } from '../base/messages/message';
+import { setPath } from '../base/text/edit';
+import type { MapNode, Place } from '../base/text/node';
+import { removeBranch } from '../base/text/remove-branch';
+import { find } from '../base/text/walk';
 
 export function related(at: Place, template: Template, args: Arguments = {}): Related {
   return { at, message: message(template, args) };

@@ -1,10 +1,10 @@
 /** Settings that a fix adds to `server_configs`. */
-import type { Edit } from '../findings/finding';
-import { lineBreakOf, localOffset, setPath } from '../text/edit';
-import { lineStart } from '../text/lexical';
-import type { MapNode, Pair } from '../text/node';
-import { type EditValue, pairLines } from '../text/render';
-import { find } from '../text/walk';
+import type { Edit } from '../base/findings/finding';
+import { lineBreakOf, localOffset, setPath } from '../base/text/edit';
+import { lineStart } from '../base/text/lexical';
+import type { MapNode, Pair } from '../base/text/node';
+import { type EditValue, pairLines } from '../base/text/render';
+import { find } from '../base/text/walk';
 
 const section = 'server_configs';
 

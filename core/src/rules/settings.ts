@@ -1,13 +1,13 @@
 /** Settings that stand for all instances of a component, for rules on keys that the model does not carry. */
 
-import type { Cluster, Role } from '../cluster/cluster';
-import { componentMaps } from '../config/component-maps';
-import { type ConfigEntry, configEntries } from '../config/walk';
-import type { Found } from '../formats/keys';
-import type { MapNode, Place } from '../text/node';
-import { remembered, rememberedEach } from '../text/remembered';
-import { booleanOf } from '../text/scalar';
-import { asMap, asScalar, find } from '../text/walk';
+import type { MapNode, Place } from '../base/text/node';
+import { remembered, rememberedEach } from '../base/text/remembered';
+import { booleanOf } from '../base/text/scalar';
+import { asMap, asScalar, find } from '../base/text/walk';
+import type { Cluster, Role } from '../input/cluster/cluster';
+import { componentMaps } from '../input/config/component-maps';
+import { type ConfigEntry, configEntries } from '../input/config/walk';
+import type { Found } from '../input/formats/keys';
 import type { RuleContext } from './context';
 
 /** The maps that configure a component, those of single instances first, each once. */

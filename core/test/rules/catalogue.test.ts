@@ -1,12 +1,12 @@
 import { strict as assert } from 'node:assert';
-import { analyse } from '#core/analysis/analyse';
-import { exampleFiles, examplePath } from '#core/analysis/example-files';
-import type { Edit, Finding } from '#core/findings/finding';
-import { render } from '#core/messages/message';
+import type { Edit, Finding } from '#core/base/findings/finding';
+import { render } from '#core/base/messages/message';
+import { applyEdits } from '#core/base/text/edit';
+import { absolute } from '#core/base/text/place';
 import { catalogue } from '#core/rules/catalogue';
 import type { RuleExample } from '#core/rules/rule';
-import { applyEdits } from '#core/text/edit';
-import { absolute } from '#core/text/place';
+import { analyse } from '#core/service/analysis/analyse';
+import { exampleFiles, examplePath } from '#core/service/analysis/example-files';
 
 function findings(example: RuleExample, text: string): readonly Finding[] {
   const { byFile } = analyse(exampleFiles(example, text), { language: 'en' });

@@ -4,11 +4,12 @@
  * instance or the setting that it stands at, and the titles of its fixes. Three PD and two TiDB on machines
  * of their own are added where no line names one.
  */
-import { readParsed } from '#core/formats/read';
-import { render } from '#core/messages/message';
+
+import { render } from '#core/base/messages/message';
+import { parseFile } from '#core/base/text/parse';
+import { absolute } from '#core/base/text/place';
+import { readParsed } from '#core/input/formats/read';
 import { runRules } from '#core/rules/run';
-import { parseFile } from '#core/text/parse';
-import { absolute } from '#core/text/place';
 import type { FixtureCommand } from '../fixtures';
 
 const mainPort: Readonly<Record<string, string>> = {

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { readParsed } from '#core/formats/read';
-import { render } from '#core/messages/message';
+import { render } from '#core/base/messages/message';
+import { parseFile } from '#core/base/text/parse';
+import { readParsed } from '#core/input/formats/read';
 import { runRules } from '#core/rules/run';
-import { parseFile } from '#core/text/parse';
 import { runs } from '../../../tools/mocha/runs';
 
 /** Ways in which people name zones and hosts: numbers, letters, words, addresses. */

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
-import { check } from '#core/analysis/check';
-import type { InputFile } from '#core/analysis/files';
-import { survive } from '#core/analysis/survive';
+import { check } from '#core/service/analysis/check';
+import type { InputFile } from '#core/service/analysis/files';
+import { survive } from '#core/service/analysis/survive';
 
 interface Row {
   readonly title: string;

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert';
-import { analyse } from '#core/analysis/analyse';
-import { exampleFiles, examplePath } from '#core/analysis/example-files';
+import { absolute } from '#core/base/text/place';
 import { describedBy } from '#core/rules/documented';
 import { updateCodes } from '#core/rules/k8s/update-codes';
-import { absolute } from '#core/text/place';
+import { analyse } from '#core/service/analysis/analyse';
+import { exampleFiles, examplePath } from '#core/service/analysis/example-files';
 
 describe('what is told of an update', () => {
   const updates = new Set(updateCodes.map(({ code }) => code));

@@ -1,5 +1,5 @@
-import { parseVersion } from '#core/facts/versions';
-import { message } from '#core/messages/message';
+import { parseVersion } from '#core/base/facts/versions';
+import { message } from '#core/base/messages/message';
 import { type FlagValues, type Refusal, refuse } from './command';
 import { words } from './words';
 

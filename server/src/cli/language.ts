@@ -1,4 +1,4 @@
-import type { Language } from '#core/messages/message';
+import type { Language } from '#core/base/messages/message';
 
 export const languages: readonly Language[] = ['en', 'zh-cn'];
 

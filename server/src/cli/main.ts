@@ -1,4 +1,4 @@
-import { type Message, message, render } from '#core/messages/message';
+import { type Message, message, render } from '#core/base/messages/message';
 import { exitCode } from './exit';
 import { reasonOf } from './files/reason';
 import { languageOf } from './language';

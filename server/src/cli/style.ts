@@ -1,4 +1,4 @@
-import type { Severity } from '#core/findings/finding';
+import type { Severity } from '#core/base/findings/finding';
 import type { Terminal } from './terminal';
 import { painter } from './text/colour';
 

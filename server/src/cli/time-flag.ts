@@ -1,5 +1,5 @@
-import { type Message, message, type Template } from '#core/messages/message';
-import { parseQuantity } from '#core/units/parse-quantity';
+import { type Message, message, type Template } from '#core/base/messages/message';
+import { parseQuantity } from '#core/base/units/parse-quantity';
 import { type Call, type Refusal, refuse } from './command';
 
 const said = {

@@ -1,4 +1,4 @@
-import type { Template } from '#core/messages/message';
+import type { Template } from '#core/base/messages/message';
 
 /** What the command line says about its own arguments and input. */
 export const words = {

@@ -1,9 +1,9 @@
-import type { Analysis } from '#core/analysis/analyse';
-import { isLocalYaml } from '#core/analysis/neighbours';
-import { resolvePath } from '#core/analysis/paths';
-import type { Finding } from '#core/findings/finding';
-import { scriptCodes } from '#core/formats/scenario/codes';
-import { message } from '#core/messages/message';
+import type { Finding } from '#core/base/findings/finding';
+import { message } from '#core/base/messages/message';
+import { scriptCodes } from '#core/input/formats/scenario/codes';
+import type { Analysis } from '#core/service/analysis/analyse';
+import { isLocalYaml } from '#core/service/analysis/neighbours';
+import { resolvePath } from '#core/service/analysis/paths';
 import { texts } from './texts';
 
 /**

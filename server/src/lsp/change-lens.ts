@@ -1,9 +1,9 @@
 /** Above each section that differs from the deployed version: how it differs. A click opens the change plan. */
 import type { CodeLens } from 'vscode-languageserver';
-import { isIn } from '#core/cluster/described-in';
-import type { Phrase } from '#core/difference/phrases';
-import { findPath } from '#core/formats/keys';
-import { asMap } from '#core/text/walk';
+import type { Phrase } from '#core/answers/change/difference/phrases';
+import { asMap } from '#core/base/text/walk';
+import { isIn } from '#core/input/cluster/described-in';
+import { findPath } from '#core/input/formats/keys';
 import { commands, type Deployed } from '../protocol/requests';
 import { toRange } from './convert';
 import { deployedName, readToday } from './deployed';

@@ -1,6 +1,6 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import { render } from '#core/messages/message';
-import { changeDocument, changeWords } from '#core/report/change-document';
+import { render } from '#core/base/messages/message';
+import { changeDocument, changeWords } from '#core/model/results/change-document';
 import { readDeployed } from '../protocol/read-deployed';
 import type { ChangeAnswer, ChangeParams } from '../protocol/requests';
 import { changePage } from '../report/change-page';

@@ -1,7 +1,7 @@
 import type { CodeAction, CodeActionParams, Diagnostic, Range } from 'vscode-languageserver';
-import type { Finding } from '#core/findings/finding';
-import { safeFixes } from '#core/findings/safe-fixes';
-import { render } from '#core/messages/message';
+import type { Finding } from '#core/base/findings/finding';
+import { safeFixes } from '#core/base/findings/safe-fixes';
+import { render } from '#core/base/messages/message';
 import { toRange, touches } from './convert';
 import type { OpenDocument } from './document';
 import { fixEdit } from './fixes';

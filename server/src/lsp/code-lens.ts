@@ -1,7 +1,7 @@
 import type { CancellationToken, CodeLens, CodeLensParams } from 'vscode-languageserver';
-import { invitesTopology } from '#core/assist/whole-topologies';
-import type { Cluster } from '#core/cluster/cluster';
-import { isIn } from '#core/cluster/described-in';
+import type { Cluster } from '#core/input/cluster/cluster';
+import { isIn } from '#core/input/cluster/described-in';
+import { invitesTopology } from '#core/service/assist/whole-topologies';
 import { commands } from '../protocol/requests';
 import { carry } from './carry';
 import { changeLenses, compareSoon } from './change-lens';

@@ -1,8 +1,8 @@
 import type { CompletionItem } from 'vscode-languageserver';
-import { withoutPlaces } from '#core/assist/offer';
-import type { Completion } from '#core/formats/schema/complete';
-import type { Language } from '#core/messages/message';
-import { sanitizeLine } from '#core/messages/sanitize';
+import type { Language } from '#core/base/messages/message';
+import { sanitizeLine } from '#core/base/messages/sanitize';
+import { withoutPlaces } from '#core/service/assist/offer';
+import type { Completion } from '#core/service/assist/schema-complete';
 import type { CompletionClient } from './client';
 import { type EditRange, rangeOf } from './completion-range';
 import { dataOf } from './completion-resolve';

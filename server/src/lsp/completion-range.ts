@@ -1,5 +1,5 @@
 import type { CompletionList, Range } from 'vscode-languageserver';
-import type { Completion } from '#core/formats/schema/complete';
+import type { Completion } from '#core/service/assist/schema-complete';
 import type { CompletionClient } from './client';
 import type { OpenDocument } from './document';
 

@@ -1,9 +1,9 @@
 import type { CompletionItem } from 'vscode-languageserver';
-import { configParagraphs } from '#core/assist/config-words';
-import { configHelp } from '#core/config/help';
-import type { ConfigComponent } from '#core/facts/config/catalogue';
-import type { Completion } from '#core/formats/schema/complete';
-import type { Language } from '#core/messages/message';
+import type { ConfigComponent } from '#core/base/facts/config/catalogue';
+import type { Language } from '#core/base/messages/message';
+import { configHelp } from '#core/input/config/help';
+import { configParagraphs } from '#core/service/assist/config-words';
+import type { Completion } from '#core/service/assist/schema-complete';
 import type { Session } from './session';
 
 /**

@@ -1,10 +1,10 @@
 import type { CompletionItem, CompletionList, CompletionParams } from 'vscode-languageserver';
-import { commentCompletions } from '#core/assist/comments';
-import { topologyCompletions } from '#core/assist/complete';
-import { isTopologyToBe, sceneAt } from '#core/assist/scene-of';
-import { wholeTopologies } from '#core/assist/whole-topologies';
-import type { Completion } from '#core/formats/schema/complete';
-import type { Language } from '#core/messages/message';
+import type { Language } from '#core/base/messages/message';
+import { commentCompletions } from '#core/service/assist/comments';
+import { topologyCompletions } from '#core/service/assist/complete';
+import { isTopologyToBe, sceneAt } from '#core/service/assist/scene-of';
+import type { Completion } from '#core/service/assist/schema-complete';
+import { wholeTopologies } from '#core/service/assist/whole-topologies';
 import { toCompletionItem } from './completion-item';
 import { completionRange } from './completion-range';
 import { type CompletionData, dataOf } from './completion-resolve';

@@ -1,9 +1,10 @@
 /** Finds and reads the deployed version of a document's cluster. */
-import type { InputFile } from '#core/analysis/files';
-import { toReadWith } from '#core/analysis/neighbours';
-import { resolvePath } from '#core/analysis/paths';
-import { message, type Template } from '#core/messages/message';
-import type { Resolved } from '#core/script/failure';
+
+import { message, type Template } from '#core/base/messages/message';
+import type { InputFile } from '#core/service/analysis/files';
+import { toReadWith } from '#core/service/analysis/neighbours';
+import { resolvePath } from '#core/service/analysis/paths';
+import type { Resolved } from '#core/simulator/play/script/failure';
 import { decodeText } from '../cli/files/decode';
 import type { ChangeParams, Deployed, DeployedAnswer } from '../protocol/requests';
 import type { OpenDocument } from './document';

@@ -1,7 +1,7 @@
 import type { DocumentLink, DocumentLinkParams } from 'vscode-languageserver';
-import { resolvePath } from '#core/analysis/paths';
-import type { Directive, Place } from '#core/text/node';
-import { asMap, asScalar, find } from '#core/text/walk';
+import type { Directive, Place } from '#core/base/text/node';
+import { asMap, asScalar, find } from '#core/base/text/walk';
+import { resolvePath } from '#core/service/analysis/paths';
 import { toRange } from './convert';
 import { resolveUri } from './neighbours';
 import type { Session } from './session';

@@ -1,10 +1,10 @@
 import type { DocumentSymbol, DocumentSymbolParams, SymbolInformation } from 'vscode-languageserver';
-import type { Cluster, Instance, Section } from '#core/cluster/cluster';
-import { isIn } from '#core/cluster/described-in';
-import { sanitizeLine } from '#core/messages/sanitize';
-import type { LineIndex } from '#core/text/lines';
-import type { Place } from '#core/text/node';
-import { absolute } from '#core/text/place';
+import { sanitizeLine } from '#core/base/messages/sanitize';
+import type { LineIndex } from '#core/base/text/lines';
+import type { Place } from '#core/base/text/node';
+import { absolute } from '#core/base/text/place';
+import type { Cluster, Instance, Section } from '#core/input/cluster/cluster';
+import { isIn } from '#core/input/cluster/described-in';
 import { hull, toRange } from './convert';
 import { SymbolKind } from './protocol-values';
 import type { Session } from './session';

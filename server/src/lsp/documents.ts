@@ -1,7 +1,7 @@
 import type { WorkspaceFoldersChangeEvent } from 'vscode-languageserver';
-import { sameFolder } from '#core/analysis/paths';
-import type { AnalysedFile } from '#core/analysis/workspace';
-import { isSettings } from '#core/formats/settings/read';
+import { isSettings } from '#core/input/formats/settings/read';
+import { sameFolder } from '#core/service/analysis/paths';
+import type { AnalysedFile } from '#core/service/analysis/workspace';
 import type { Beside, Companions } from './companions';
 import { toPath } from './convert';
 import { OpenDocument, type Reading } from './document';

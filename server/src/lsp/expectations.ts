@@ -1,5 +1,5 @@
-import { analyseFile } from '#core/analysis/workspace';
-import { LineIndex } from '#core/text/lines';
+import { LineIndex } from '#core/base/text/lines';
+import { analyseFile } from '#core/service/analysis/workspace';
 import type { ExpectationsAnswer, ScenariosParams } from '../protocol/requests';
 import { toRange } from './convert';
 import type { Session } from './session';

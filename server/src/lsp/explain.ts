@@ -1,4 +1,4 @@
-import { pageOf } from '#core/analysis/rule-page';
+import { pageOf } from '#core/service/analysis/rule-page';
 import type { ExplainAnswer, ExplainParams } from '../protocol/requests';
 import { languageOfAll, type Session } from './session';
 

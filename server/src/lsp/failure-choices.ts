@@ -1,8 +1,8 @@
-import type { Cluster } from '#core/cluster/cluster';
-import { clusterId } from '#core/cluster/cluster-id';
-import { listDomains } from '#core/description/failure-domain';
-import { nodesOf } from '#core/description/nodes';
-import type { Role } from '#core/facts/roles';
+import type { Role } from '#core/base/facts/roles';
+import type { Cluster } from '#core/input/cluster/cluster';
+import { clusterId } from '#core/input/cluster/cluster-id';
+import { listDomains } from '#core/model/description/failure-domain';
+import { nodesOf } from '#core/model/description/nodes';
 import type { DomainsAnswer, DomainsParams, FailureChoice } from '../protocol/requests';
 import type { Session } from './session';
 

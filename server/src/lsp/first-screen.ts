@@ -1,6 +1,6 @@
 import type { Diagnostic } from 'vscode-languageserver';
-import { analyse } from '#core/analysis/analyse';
 import { catalogue } from '#core/rules/catalogue';
+import { analyse } from '#core/service/analysis/analyse';
 import { type OpenDocument, toReading } from './document';
 import { toDiagnostics } from './document-diagnostics';
 import type { Session } from './session';

@@ -1,5 +1,5 @@
 import type { TextEdit, WorkspaceEdit } from 'vscode-languageserver';
-import type { Edit } from '#core/findings/finding';
+import type { Edit } from '#core/base/findings/finding';
 import { toTextEdit } from './convert';
 import type { Reading } from './document';
 import type { Session } from './session';

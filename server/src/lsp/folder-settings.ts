@@ -1,4 +1,4 @@
-import { resolvePath } from '#core/analysis/paths';
+import { resolvePath } from '#core/service/analysis/paths';
 import { type Neighbour, resolveUri } from './neighbours';
 
 /** A file of settings that may stand over a document, and the document as seen from its folder. */

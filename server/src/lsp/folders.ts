@@ -1,5 +1,5 @@
-import { isWorthReading, mayBelong, neighboursMost } from '#core/analysis/neighbours';
-import { resolvePath } from '#core/analysis/paths';
+import { isWorthReading, mayBelong, neighboursMost } from '#core/service/analysis/neighbours';
+import { resolvePath } from '#core/service/analysis/paths';
 import type { Host } from './host';
 import { type Neighbour, resolveUri } from './neighbours';
 import { patiently } from './patience';

@@ -1,6 +1,6 @@
 import type { Position } from 'vscode-languageserver';
-import type { Described } from '#core/findings/described';
-import type { Language } from '#core/messages/message';
+import type { Described } from '#core/base/findings/described';
+import type { Language } from '#core/base/messages/message';
 import { describedBy } from '#core/rules/documented';
 import type { Client } from './client';
 import { toRange, touches } from './convert';

@@ -1,8 +1,8 @@
 import type { CancellationToken, Position } from 'vscode-languageserver';
-import { sizeDescribed } from '#core/analysis/size';
-import { planHere } from '#core/assist/plan-here';
-import { type JudgedObjective, judgedObjectives } from '#core/formats/plan/judged-objectives';
-import type { Hover } from '#core/formats/schema/hover';
+import { type JudgedObjective, judgedObjectives } from '#core/input/formats/plan/judged-objectives';
+import { sizeDescribed } from '#core/service/analysis/size';
+import { planHere } from '#core/service/assist/plan-here';
+import type { Hover } from '#core/service/assist/schema-hover';
 import { answerAtRest } from './answer-at-rest';
 import type { OpenDocument } from './document';
 import { plain } from './markdown';

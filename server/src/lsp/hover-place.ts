@@ -1,9 +1,9 @@
 import type { Position } from 'vscode-languageserver';
-import type { Instance } from '#core/cluster/cluster';
-import { isIn } from '#core/cluster/described-in';
-import type { Place } from '#core/text/node';
-import { absolute } from '#core/text/place';
-import { storeDoubts } from '#core/why/store-doubts';
+import { storeDoubts } from '#core/answers/diagnosis/store-doubts';
+import type { Place } from '#core/base/text/node';
+import { absolute } from '#core/base/text/place';
+import type { Instance } from '#core/input/cluster/cluster';
+import { isIn } from '#core/input/cluster/described-in';
 import type { OpenDocument } from './document';
 import { plain } from './markdown';
 import { languageOf, type Session } from './session';

@@ -1,6 +1,6 @@
 import type { Position } from 'vscode-languageserver';
-import { policySummary } from '#core/analysis/policy-summary';
-import { absolute } from '#core/text/place';
+import { absolute } from '#core/base/text/place';
+import { policySummary } from '#core/service/analysis/policy-summary';
 import type { OpenDocument } from './document';
 import { languageOf, type Session } from './session';
 

@@ -1,10 +1,10 @@
 import type { Position } from 'vscode-languageserver';
-import type { Analysis } from '#core/analysis/analyse';
-import type { Cluster, Replication } from '#core/cluster/cluster';
-import { isIn } from '#core/cluster/described-in';
-import type { Sourced } from '#core/cluster/source';
-import { type Language, render, type Template } from '#core/messages/message';
-import type { LineIndex } from '#core/text/lines';
+import { type Language, render, type Template } from '#core/base/messages/message';
+import type { LineIndex } from '#core/base/text/lines';
+import type { Cluster, Replication } from '#core/input/cluster/cluster';
+import { isIn } from '#core/input/cluster/described-in';
+import type { Sourced } from '#core/input/cluster/source';
+import type { Analysis } from '#core/service/analysis/analyse';
 import { toRange } from './convert';
 import type { OpenDocument } from './document';
 import { languageOf, type Session } from './session';

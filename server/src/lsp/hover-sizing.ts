@@ -1,10 +1,10 @@
 import type { Position } from 'vscode-languageserver';
-import { isIn } from '#core/cluster/described-in';
-import { sizedRoles } from '#core/facts/hardware';
-import { derivationLines } from '#core/formula/derivation';
-import type { Language } from '#core/messages/message';
-import type { Figure } from '#core/report/size-result';
-import { sectionFigures } from '#core/sizing/section-figures';
+import { sizedRoles } from '#core/base/facts/hardware';
+import type { Language } from '#core/base/messages/message';
+import { derivationLines } from '#core/engines/formula/derivation';
+import { isIn } from '#core/input/cluster/described-in';
+import type { Figure } from '#core/model/results/size-result';
+import { sectionFigures } from '#core/model/sizing/section-figures';
 import { toRange } from './convert';
 import type { OpenDocument } from './document';
 import { plain } from './markdown';

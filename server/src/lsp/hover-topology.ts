@@ -1,6 +1,6 @@
 import type { Position } from 'vscode-languageserver';
-import { topologyHover } from '#core/assist/hover';
-import { hoverSceneAt } from '#core/assist/hover-scene';
+import { topologyHover } from '#core/service/assist/hover';
+import { hoverSceneAt } from '#core/service/assist/hover-scene';
 import type { OpenDocument } from './document';
 import { languageOf, type Session } from './session';
 

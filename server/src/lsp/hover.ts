@@ -1,5 +1,5 @@
 import type { CancellationToken, Hover, HoverParams, Position } from 'vscode-languageserver';
-import { sanitize } from '#core/messages/sanitize';
+import { sanitize } from '#core/base/messages/sanitize';
 import type { OpenDocument } from './document';
 import { findingHover } from './hover-finding';
 import { ownFileHover } from './hover-own-file';

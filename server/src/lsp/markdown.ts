@@ -1,4 +1,4 @@
-import { sanitizeLine } from '#core/messages/sanitize';
+import { sanitizeLine } from '#core/base/messages/sanitize';
 
 /** Names out of the file must not be taken for Markdown. */
 export function plain(text: string): string {

@@ -1,8 +1,8 @@
-import { type Analysis, analyse } from '#core/analysis/analyse';
-import type { InputFile } from '#core/analysis/files';
-import { resolvePath, sameFolder } from '#core/analysis/paths';
-import { isSettings } from '#core/formats/settings/read';
-import { mayBeOurs } from '#core/formats/sniff';
+import { isSettings } from '#core/input/formats/settings/read';
+import { mayBeOurs } from '#core/input/formats/sniff';
+import { type Analysis, analyse } from '#core/service/analysis/analyse';
+import type { InputFile } from '#core/service/analysis/files';
+import { resolvePath, sameFolder } from '#core/service/analysis/paths';
 import type { OpenDocument } from './document';
 import { resolveUri } from './neighbours';
 import type { Session } from './session';

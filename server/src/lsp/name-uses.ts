@@ -1,6 +1,6 @@
 import type { Location, Position } from 'vscode-languageserver';
-import { type NameUse, namesAround, nameWithin, sameName } from '#core/analysis/names';
-import type { Cluster } from '#core/cluster/cluster';
+import type { Cluster } from '#core/input/cluster/cluster';
+import { type NameUse, namesAround, nameWithin, sameName } from '#core/service/analysis/names';
 import { toRange, touches } from './convert';
 import type { OpenDocument } from './document';
 import type { NameScope } from './name-scope';

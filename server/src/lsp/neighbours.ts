@@ -1,7 +1,7 @@
-import { neighboursOf as byName, topologiesOf } from '#core/analysis/neighbours';
-import { resolvePath } from '#core/analysis/paths';
-import type { Scenario } from '#core/formats/scenario/scenario';
-import type { Directive } from '#core/text/node';
+import type { Directive } from '#core/base/text/node';
+import type { Scenario } from '#core/input/formats/scenario/scenario';
+import { neighboursOf as byName, topologiesOf } from '#core/service/analysis/neighbours';
+import { resolvePath } from '#core/service/analysis/paths';
 
 /** A file that belongs to a document, or may. */
 export interface Neighbour {

@@ -1,9 +1,9 @@
 import type { CodeAction, CodeActionParams } from 'vscode-languageserver';
-import { planDraft } from '#core/analysis/plan-draft';
-import { planPath } from '#core/analysis/plans';
-import { unfilled } from '#core/analysis/unfilled';
-import type { Cluster } from '#core/cluster/cluster';
-import { isIn } from '#core/cluster/described-in';
+import type { Cluster } from '#core/input/cluster/cluster';
+import { isIn } from '#core/input/cluster/described-in';
+import { planDraft } from '#core/service/analysis/plan-draft';
+import { planPath } from '#core/service/analysis/plans';
+import { unfilled } from '#core/service/analysis/unfilled';
 import { commands, type NewPlanAnswer, type NewPlanParams } from '../protocol/requests';
 import { toRange, touches } from './convert';
 import type { OpenDocument, Reading } from './document';

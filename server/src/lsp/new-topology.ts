@@ -1,4 +1,4 @@
-import { beginCluster } from '#core/starter/begin';
+import { beginCluster } from '#core/service/starter/begin';
 import type { NewTopologyAnswer, NewTopologyParams } from '../protocol/requests';
 import { languageOfAll, type Session } from './session';
 

@@ -1,11 +1,11 @@
-import { planOffers } from '#core/assist/plan-offers';
-import type { Cluster, DocumentKind } from '#core/cluster/cluster';
-import { planHover } from '#core/formats/plan/assist';
-import { scenarioTree } from '#core/formats/scenario/keys';
-import { type Completion, completionsAt } from '#core/formats/schema/complete';
-import { type Hover, hoverAt } from '#core/formats/schema/hover';
-import type { Language } from '#core/messages/message';
-import type { ParsedFile } from '#core/text/node';
+import type { Language } from '#core/base/messages/message';
+import type { ParsedFile } from '#core/base/text/node';
+import type { Cluster, DocumentKind } from '#core/input/cluster/cluster';
+import { scenarioTree } from '#core/input/formats/scenario/keys';
+import { planHover } from '#core/service/assist/plan-formulas';
+import { planOffers } from '#core/service/assist/plan-offers';
+import { type Completion, completionsAt } from '#core/service/assist/schema-complete';
+import { type Hover, hoverAt } from '#core/service/assist/schema-hover';
 
 /** What helps to write a file of our own kind. */
 export interface OwnFile {

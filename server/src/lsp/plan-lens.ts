@@ -1,7 +1,7 @@
 import type { CancellationToken, CodeLens } from 'vscode-languageserver';
-import { type JudgedObjective, judgedObjectives } from '#core/formats/plan/judged-objectives';
-import type { Plan } from '#core/formats/plan/plan';
-import { asMap, find } from '#core/text/walk';
+import { asMap, find } from '#core/base/text/walk';
+import { type JudgedObjective, judgedObjectives } from '#core/input/formats/plan/judged-objectives';
+import type { Plan } from '#core/input/formats/plan/plan';
 import { commands } from '../protocol/requests';
 import { answerAtRest } from './answer-at-rest';
 import { toRange } from './convert';

@@ -6,9 +6,9 @@ import type {
   TextEdit,
   WorkspaceEdit,
 } from 'vscode-languageserver';
-import { isNameFor, nameWithin, renamedText } from '#core/analysis/names';
-import { renameRefusal } from '#core/analysis/rename';
-import { type Message, message, render } from '#core/messages/message';
+import { type Message, message, render } from '#core/base/messages/message';
+import { isNameFor, nameWithin, renamedText } from '#core/service/analysis/names';
+import { renameRefusal } from '#core/service/analysis/rename';
 import { toRange } from './convert';
 import type { OpenDocument } from './document';
 import { toWorkspaceEdit } from './fixes';

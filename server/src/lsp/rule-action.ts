@@ -1,6 +1,6 @@
 import type { CodeAction, Diagnostic } from 'vscode-languageserver';
-import type { Finding } from '#core/findings/finding';
-import { render } from '#core/messages/message';
+import type { Finding } from '#core/base/findings/finding';
+import { render } from '#core/base/messages/message';
 import { describedBy } from '#core/rules/documented';
 import { commands } from '../protocol/requests';
 import type { OpenDocument } from './document';

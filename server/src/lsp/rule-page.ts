@@ -1,4 +1,4 @@
-import type { Language } from '#core/messages/message';
+import type { Language } from '#core/base/messages/message';
 import { documented } from '#core/rules/documented';
 import type { Client } from './client';
 

@@ -1,5 +1,5 @@
 import type { Range, SelectionRange, SelectionRangeParams } from 'vscode-languageserver';
-import { placesAround } from '#core/assist/selection';
+import { placesAround } from '#core/service/assist/selection';
 import { toRange } from './convert';
 import type { OpenDocument } from './document';
 import type { Session } from './session';

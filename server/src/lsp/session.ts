@@ -1,5 +1,5 @@
 import type { Connection } from 'vscode-languageserver';
-import type { Language } from '#core/messages/message';
+import type { Language } from '#core/base/messages/message';
 import type { Client } from './client';
 import type { Companions } from './companions';
 import type { Documents } from './documents';

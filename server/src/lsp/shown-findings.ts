@@ -1,6 +1,6 @@
 import type { Diagnostic, Range } from 'vscode-languageserver';
-import type { Finding } from '#core/findings/finding';
-import type { Language } from '#core/messages/message';
+import type { Finding } from '#core/base/findings/finding';
+import type { Language } from '#core/base/messages/message';
 import { toRange } from './convert';
 import { type DiagnosticContext, toDiagnostic } from './to-diagnostic';
 

@@ -1,5 +1,5 @@
-import { belonging } from '#core/analysis/neighbours';
-import { type AnalysedFile, analyseFile } from '#core/analysis/workspace';
+import { belonging } from '#core/service/analysis/neighbours';
+import { type AnalysedFile, analyseFile } from '#core/service/analysis/workspace';
 import type { Beside } from './companions';
 
 /** Tells which files of a folder belong to a document; each text is read for that once. */

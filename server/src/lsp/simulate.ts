@@ -1,6 +1,6 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import { message, render } from '#core/messages/message';
-import type { SimulateResult } from '#core/report/results';
+import { message, render } from '#core/base/messages/message';
+import type { SimulateResult } from '#core/model/results/results';
 import type { OutcomeLine, Run, SimulateAnswer, SimulateParams } from '../protocol/requests';
 import { runName } from '../protocol/run-name';
 import type { OpenDocument } from './document';

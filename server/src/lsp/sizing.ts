@@ -1,9 +1,9 @@
-import type { Analysis } from '#core/analysis/analyse';
-import { unfilled } from '#core/analysis/unfilled';
-import type { Cluster, Section } from '#core/cluster/cluster';
-import { isIn } from '#core/cluster/described-in';
-import type { Language } from '#core/messages/message';
-import { sizeLenses } from '#core/sizing/lens';
+import type { Language } from '#core/base/messages/message';
+import type { Cluster, Section } from '#core/input/cluster/cluster';
+import { isIn } from '#core/input/cluster/described-in';
+import { sizeLenses } from '#core/model/sizing/lens';
+import type { Analysis } from '#core/service/analysis/analyse';
+import { unfilled } from '#core/service/analysis/unfilled';
 
 /** The sizing of a section in one line. */
 export interface SectionSizing {

@@ -1,6 +1,6 @@
-import { whyNoTopology } from '#core/assist/look-alike';
-import type { Finding } from '#core/findings/finding';
-import { sanitizeLine } from '#core/messages/sanitize';
+import type { Finding } from '#core/base/findings/finding';
+import { sanitizeLine } from '#core/base/messages/sanitize';
+import { whyNoTopology } from '#core/service/assist/look-alike';
 import { type StatusParams, statusNotification } from '../protocol/requests';
 import { lastAnswer } from './answer-at-rest';
 import type { OpenDocument } from './document';

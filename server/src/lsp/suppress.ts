@@ -1,7 +1,7 @@
 import type { CodeAction, Diagnostic, Range } from 'vscode-languageserver';
-import type { Finding } from '#core/findings/finding';
-import { render, type Template } from '#core/messages/message';
-import { isSql } from '#core/text/directives';
+import type { Finding } from '#core/base/findings/finding';
+import { render, type Template } from '#core/base/messages/message';
+import { isSql } from '#core/base/text/directives';
 import type { OpenDocument } from './document';
 import { toWorkspaceEdit } from './fixes';
 import { CodeActionKind } from './protocol-values';

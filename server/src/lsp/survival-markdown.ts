@@ -1,6 +1,6 @@
-import type { Derivation, DerivationRow } from '#core/availability/derivation';
-import type { Language } from '#core/messages/message';
-import type { SurviveResult } from '#core/report/results';
+import type { Derivation, DerivationRow } from '#core/answers/survive/derivation';
+import type { Language } from '#core/base/messages/message';
+import type { SurviveResult } from '#core/model/results/results';
 import { plain } from './markdown';
 import { texts } from './texts';
 

@@ -1,5 +1,5 @@
-import type { Origin } from '#core/cluster/source';
-import type { Template } from '#core/messages/message';
+import type { Template } from '#core/base/messages/message';
+import type { Origin } from '#core/input/cluster/source';
 
 /** What the language server itself says; all else comes from the core. */
 export const texts = {

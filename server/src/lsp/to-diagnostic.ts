@@ -1,6 +1,6 @@
 import type { Diagnostic, DiagnosticRelatedInformation } from 'vscode-languageserver';
-import type { Finding, Fix, Severity } from '#core/findings/finding';
-import { type Language, render } from '#core/messages/message';
+import type { Finding, Fix, Severity } from '#core/base/findings/finding';
+import { type Language, render } from '#core/base/messages/message';
 import type { Client } from './client';
 import { toRange, toTextEdit } from './convert';
 import type { Reading } from './document';

@@ -1,5 +1,5 @@
-import { type Analysis, analyse } from '#core/analysis/analyse';
 import { valueSlip } from '#core/rules/labels/value-slip';
+import { type Analysis, analyse } from '#core/service/analysis/analyse';
 import type { OpenDocument } from './document';
 import { isLong } from './first-screen';
 import type { Session } from './session';

@@ -1,5 +1,5 @@
 import type { SymbolInformation, WorkspaceSymbolParams } from 'vscode-languageserver';
-import { sanitizeLine } from '#core/messages/sanitize';
+import { sanitizeLine } from '#core/base/messages/sanitize';
 import { toRange } from './convert';
 import { SymbolKind } from './protocol-values';
 import type { Session } from './session';

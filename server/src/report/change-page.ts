@@ -1,9 +1,9 @@
 /** A change plan as a page for an editor, with boxes to tick. */
 
-import type { Language, Template } from '#core/messages/message';
-import { punctuation } from '#core/messages/punctuation';
-import { changeWords, linksMost, stepFacts } from '#core/report/change-document';
-import type { ChangedLine, ChangeResult, ChangeStep } from '#core/report/change-result';
+import type { Language, Template } from '#core/base/messages/message';
+import { punctuation } from '#core/base/messages/punctuation';
+import { changeWords, linksMost, stepFacts } from '#core/model/results/change-document';
+import type { ChangedLine, ChangeResult, ChangeStep } from '#core/model/results/change-result';
 import { placeLink } from './findings';
 import { html, type Markup } from './markup';
 import { wholePage } from './page';

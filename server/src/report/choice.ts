@@ -1,8 +1,8 @@
-import type { Role } from '#core/facts/roles';
-import { type Language, message, render } from '#core/messages/message';
-import { punctuation } from '#core/messages/punctuation';
-import type { LoneResult } from '#core/report/results';
-import { failureState } from '#core/report/state';
+import type { Role } from '#core/base/facts/roles';
+import { type Language, message, render } from '#core/base/messages/message';
+import { punctuation } from '#core/base/messages/punctuation';
+import type { LoneResult } from '#core/model/results/results';
+import { failureState } from '#core/model/results/state';
 import { sentence } from './failures';
 import { html, type Markup } from './markup';
 import { roleName } from './role-names';

@@ -1,10 +1,10 @@
-import { type Language, message, render } from '#core/messages/message';
-import { levelSummary, type WorstFailure, worstSingle } from '#core/report/level-summary';
-import { percent } from '#core/report/percent';
-import type { ClusterReport } from '#core/report/report';
-import type { LevelResult, SurviveResult } from '#core/report/results';
-import { failureState, failureStates } from '#core/report/state';
-import type { TopologyInstance, TopologyNode } from '#core/report/topology';
+import { type Language, message, render } from '#core/base/messages/message';
+import { levelSummary, type WorstFailure, worstSingle } from '#core/model/results/level-summary';
+import { percent } from '#core/model/results/percent';
+import type { ClusterReport } from '#core/model/results/report';
+import type { LevelResult, SurviveResult } from '#core/model/results/results';
+import { failureState, failureStates } from '#core/model/results/state';
+import type { TopologyInstance, TopologyNode } from '#core/model/results/topology';
 import { capacitySection } from './capacity';
 import { Choices } from './choice';
 import { comparisonSection } from './comparison';

@@ -1,11 +1,11 @@
 /** Two runs side by side. */
 
-import type { Language, Template } from '#core/messages/message';
-import { printBytes, printDuration } from '#core/report/amounts';
-import { percent } from '#core/report/percent';
-import { playVerdict } from '#core/report/play-verdict';
-import type { ClusterReport } from '#core/report/report';
-import type { SimulateResult } from '#core/report/results';
+import type { Language, Template } from '#core/base/messages/message';
+import { printBytes, printDuration } from '#core/model/results/amounts';
+import { percent } from '#core/model/results/percent';
+import { playVerdict } from '#core/model/results/play-verdict';
+import type { ClusterReport } from '#core/model/results/report';
+import type { SimulateResult } from '#core/model/results/results';
 import { lineChart, type Series } from './chart';
 import { html, type Markup } from './markup';
 import { loadName, timeTaken } from './play-tables';

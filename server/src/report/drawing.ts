@@ -1,6 +1,6 @@
-import type { Language } from '#core/messages/message';
-import type { TopologyInstance } from '#core/report/topology';
-import { width as columnsOf } from '#core/report/width';
+import type { Language } from '#core/base/messages/message';
+import type { TopologyInstance } from '#core/model/results/topology';
+import { width as columnsOf } from '#core/model/results/width';
 import type { Choices } from './choice';
 import type { Box, Chip, Layout, Metrics } from './layout';
 import { html, type Markup } from './markup';

@@ -1,11 +1,17 @@
-import { matrixDomainsMax } from '#core/analysis/report';
-import { type Language, message, render } from '#core/messages/message';
-import { punctuation } from '#core/messages/punctuation';
-import { shortName } from '#core/report/names';
-import { overloadMessage } from '#core/report/overload';
-import { percent, percentRange } from '#core/report/percent';
-import type { CutResult, FailureResult, LevelResult, Service, SurviveResult } from '#core/report/results';
-import { type FailureState, failureState, recoveryOf } from '#core/report/state';
+import { type Language, message, render } from '#core/base/messages/message';
+import { punctuation } from '#core/base/messages/punctuation';
+import { shortName } from '#core/model/results/names';
+import { overloadMessage } from '#core/model/results/overload';
+import { percent, percentRange } from '#core/model/results/percent';
+import type {
+  CutResult,
+  FailureResult,
+  LevelResult,
+  Service,
+  SurviveResult,
+} from '#core/model/results/results';
+import { type FailureState, failureState, recoveryOf } from '#core/model/results/state';
+import { matrixDomainsMax } from '#core/service/analysis/report';
 import { html, type Markup } from './markup';
 import { stateSigns, stateWords, words } from './words';
 

@@ -1,8 +1,8 @@
-import { severityName } from '#core/analysis/rule-page';
-import type { Language } from '#core/messages/message';
-import { punctuation } from '#core/messages/punctuation';
-import type { CheckedFile, FindingResult } from '#core/report/results';
-import type { Range } from '#core/text/lines';
+import type { Language } from '#core/base/messages/message';
+import { punctuation } from '#core/base/messages/punctuation';
+import type { Range } from '#core/base/text/lines';
+import type { CheckedFile, FindingResult } from '#core/model/results/results';
+import { severityName } from '#core/service/analysis/rule-page';
 import { html, type Markup } from './markup';
 import { words } from './words';
 

@@ -1,5 +1,5 @@
-import type { TopologyInstance, TopologyNode } from '#core/report/topology';
-import { width as columnsOf } from '#core/report/width';
+import type { TopologyInstance, TopologyNode } from '#core/model/results/topology';
+import { width as columnsOf } from '#core/model/results/width';
 
 /** How much of each instance there is room for. */
 export type Density = 'full' | 'compact' | 'dots';

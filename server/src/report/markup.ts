@@ -1,4 +1,4 @@
-import { sanitize } from '#core/messages/sanitize';
+import { sanitize } from '#core/base/messages/sanitize';
 
 /** Text that is markup already. Only `html` and `trusted` make it, so that nothing else goes in unescaped. */
 export class Markup {

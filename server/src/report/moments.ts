@@ -1,8 +1,8 @@
-import { type Language, message, render, type Template } from '#core/messages/message';
-import { type Condition, idsIn } from '#core/report/absences';
-import { printDuration } from '#core/report/amounts';
-import { percent } from '#core/report/percent';
-import type { CurvePoint, RepairResult, SimulateResult } from '#core/report/results';
+import { type Language, message, render, type Template } from '#core/base/messages/message';
+import { type Condition, idsIn } from '#core/model/results/absences';
+import { printDuration } from '#core/model/results/amounts';
+import { percent } from '#core/model/results/percent';
+import type { CurvePoint, RepairResult, SimulateResult } from '#core/model/results/results';
 import type { Drawing } from './drawing';
 import type { Box } from './layout';
 

@@ -2,10 +2,10 @@
  * The report as one self-contained page: styles and script inline, nothing from the network. Pure text to
  * text: the command line writes it to a file, the language server hands it to the editor's webview.
  */
-import { type Language, message, render } from '#core/messages/message';
-import { worstSingle } from '#core/report/level-summary';
-import type { ClusterReport, ReportData } from '#core/report/report';
-import type { CheckedFile } from '#core/report/results';
+import { type Language, message, render } from '#core/base/messages/message';
+import { worstSingle } from '#core/model/results/level-summary';
+import type { ClusterReport, ReportData } from '#core/model/results/report';
+import type { CheckedFile } from '#core/model/results/results';
 import type { Shown } from '../protocol/requests';
 import { clusterSection } from './cluster';
 import { findingList, type Links } from './findings';

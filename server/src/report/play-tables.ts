@@ -1,10 +1,10 @@
 /** The tables of a play: expectations, operations and load. */
-import { type Language, message, render, type Template } from '#core/messages/message';
-import { printBytes, printDuration } from '#core/report/amounts';
-import { percent } from '#core/report/percent';
-import { resourceNames } from '#core/report/resource';
-import type { LoadResult, OperationResult, SimulateResult } from '#core/report/results';
-import { scopeName } from '#core/sizing/components';
+import { type Language, message, render, type Template } from '#core/base/messages/message';
+import { printBytes, printDuration } from '#core/model/results/amounts';
+import { percent } from '#core/model/results/percent';
+import { resourceNames } from '#core/model/results/resource';
+import type { LoadResult, OperationResult, SimulateResult } from '#core/model/results/results';
+import { scopeName } from '#core/model/sizing/components';
 import { type Links, placeLink } from './findings';
 import { html, type Markup } from './markup';
 

@@ -1,4 +1,4 @@
-import type { Role } from '#core/facts/roles';
+import type { Role } from '#core/base/facts/roles';
 
 /** How a role is written: in full on a chip with room, in a letter or two where there is little. */
 const names: Readonly<Partial<Record<Role, readonly [long: string, short: string]>>> = {

@@ -1,10 +1,10 @@
-import { type Language, message, render, type Template } from '#core/messages/message';
-import { printBytes, printDuration } from '#core/report/amounts';
-import { percent } from '#core/report/percent';
-import { playVerdict } from '#core/report/play-verdict';
-import type { ClusterReport } from '#core/report/report';
-import type { CurvePoint, SimulatedStore, SimulateResult } from '#core/report/results';
-import type { FailureState } from '#core/report/state';
+import { type Language, message, render, type Template } from '#core/base/messages/message';
+import { printBytes, printDuration } from '#core/model/results/amounts';
+import { percent } from '#core/model/results/percent';
+import { playVerdict } from '#core/model/results/play-verdict';
+import type { ClusterReport } from '#core/model/results/report';
+import type { CurvePoint, SimulatedStore, SimulateResult } from '#core/model/results/results';
+import type { FailureState } from '#core/model/results/state';
 import { lineChart } from './chart';
 import { draw } from './drawing';
 import { moreRows } from './failures';

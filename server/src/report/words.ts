@@ -1,5 +1,5 @@
-import type { Template } from '#core/messages/message';
-import type { FailureState } from '#core/report/state';
+import type { Template } from '#core/base/messages/message';
+import type { FailureState } from '#core/model/results/state';
 
 /** What the page says. */
 export const words = {

@@ -1,8 +1,8 @@
-import { check } from '#core/analysis/check';
-import { simulate, simulateScenario } from '#core/analysis/simulate';
-import { survive } from '#core/analysis/survive';
-import { render } from '#core/messages/message';
-import { toJson } from '#core/report/json';
+import { render } from '#core/base/messages/message';
+import { toJson } from '#core/model/results/json';
+import { check } from '#core/service/analysis/check';
+import { simulate, simulateScenario } from '#core/service/analysis/simulate';
+import { survive } from '#core/service/analysis/survive';
 import { readRequest, type WorkerAnswer, type WorkerRequest } from './messages';
 
 /** Answers a message to the worker; what is no question gets an answer too, with its `id` where it has one. */

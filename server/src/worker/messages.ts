@@ -1,6 +1,6 @@
-import type { InputFile } from '#core/analysis/files';
-import type { Language } from '#core/messages/message';
-import { failureWords } from '#core/script/failure';
+import type { Language } from '#core/base/messages/message';
+import type { InputFile } from '#core/service/analysis/files';
+import { failureWords } from '#core/simulator/play/script/failure';
 
 /** What the commands can be told, beside the files; the same as the command line's flags. */
 export interface WorkerOptions {

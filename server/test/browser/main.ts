@@ -6,8 +6,8 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
-import { isScenarioName } from '#core/analysis/neighbours';
-import type { Language } from '#core/messages/message';
+import type { Language } from '#core/base/messages/message';
+import { isScenarioName } from '#core/service/analysis/neighbours';
 import { launchChromium } from '../../../tools/ci/chromium';
 import { Tally } from '../../../tools/ci/tally';
 import { type WorkerAnswer, type WorkerRequest, workerCommands } from '../../src/worker/messages';

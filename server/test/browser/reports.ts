@@ -2,12 +2,12 @@
 import { strict as assert } from 'node:assert';
 import axe, { type RunOnly } from 'axe-core';
 import type { Browser, Page } from 'playwright-core';
-import { analyse } from '#core/analysis/analyse';
-import { report } from '#core/analysis/report';
-import { simulate } from '#core/analysis/simulate';
-import { resolveFailure } from '#core/description/failure-domain';
-import { nodesOf } from '#core/description/nodes';
-import type { Language } from '#core/messages/message';
+import type { Language } from '#core/base/messages/message';
+import { resolveFailure } from '#core/model/description/failure-domain';
+import { nodesOf } from '#core/model/description/nodes';
+import { analyse } from '#core/service/analysis/analyse';
+import { report } from '#core/service/analysis/report';
+import { simulate } from '#core/service/analysis/simulate';
 import type { Tally } from '../../../tools/ci/tally';
 import { reportPage, withNonce } from '../../src/report/page';
 import { failureOf, filesIn, samples } from './samples';

@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert';
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import type { InputFile } from '#core/analysis/files';
-import { isDumpName, neighboursOf } from '#core/analysis/neighbours';
-import { resolvePath } from '#core/analysis/paths';
-import type { CheckResult, SurviveResult } from '#core/report/results';
+import type { CheckResult, SurviveResult } from '#core/model/results/results';
+import type { InputFile } from '#core/service/analysis/files';
+import { isDumpName, neighboursOf } from '#core/service/analysis/neighbours';
+import { resolvePath } from '#core/service/analysis/paths';
 
 /** The samples: a folder is what the command line is given. Scenarios and changes are given file by file. */
 export const samples = readdirSync('samples', { withFileTypes: true })

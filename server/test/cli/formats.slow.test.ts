@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { CheckResult, SurviveResult } from '#core/report/results';
+import type { CheckResult, SurviveResult } from '#core/model/results/results';
 import { Desk, topologyText } from './command';
 
 /** The one warning of these tests: a zone that is a letter off. */

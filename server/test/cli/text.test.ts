@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { sanitize, sanitizeLine } from '#core/messages/sanitize';
+import { sanitize, sanitizeLine } from '#core/base/messages/sanitize';
 import { readArguments } from '#server/cli/arguments';
 import { isRefusal } from '#server/cli/command';
 import { commandLine } from '#server/cli/command-line';

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import type { WhyResult } from '#core/report/why-result';
+import type { WhyResult } from '#core/model/results/why-result';
 import { Desk, topologyText } from './command';
 
 /** Four stores of a dump, the fourth 85 % full, the third down; a Region that has lost its peer there. */

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
-import { chooseCluster } from '#core/analysis/choose-cluster';
-import { openWorkspace } from '#core/analysis/workspace';
+import { chooseCluster } from '#core/service/analysis/choose-cluster';
+import { openWorkspace } from '#core/service/analysis/workspace';
 import { basisOf } from '../../src/lsp/work/basis';
 
 const topology = `server_configs:

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
-import { size } from '#core/analysis/size';
-import type { Language } from '#core/messages/message';
+import type { Language } from '#core/base/messages/message';
+import { size } from '#core/service/analysis/size';
 import { capacitySection } from '#server/report/capacity';
 import { healthy } from '../lsp/topologies';
 

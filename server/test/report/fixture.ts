@@ -1,10 +1,10 @@
-import { analyse } from '#core/analysis/analyse';
-import { toCheckResult } from '#core/analysis/check';
-import type { Language } from '#core/messages/message';
-import type { ClusterReport, ReportData } from '#core/report/report';
-import type { FailureResult, LevelResult, SurviveResult } from '#core/report/results';
-import { topologyOf } from '#core/report/topology';
-import { LineIndex } from '#core/text/lines';
+import type { Language } from '#core/base/messages/message';
+import { LineIndex } from '#core/base/text/lines';
+import type { ClusterReport, ReportData } from '#core/model/results/report';
+import type { FailureResult, LevelResult, SurviveResult } from '#core/model/results/results';
+import { topologyOf } from '#core/model/results/topology';
+import { analyse } from '#core/service/analysis/analyse';
+import { toCheckResult } from '#core/service/analysis/check';
 
 /** A topology with `zones` × `hosts` stores, PD and TiDB on their machines. */
 export function topologyText(zones: number, hosts: number, zoneName = (zone: number) => `z${zone}`): string {

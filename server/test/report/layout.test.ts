@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import type { TopologyInstance, TopologyNode } from '#core/report/topology';
+import type { TopologyInstance, TopologyNode } from '#core/model/results/topology';
 import { type Box, layOut } from '#server/report/layout';
 import { runs } from '../../../tools/mocha/runs';
 

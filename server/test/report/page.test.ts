@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import type { ReportData } from '#core/report/report';
+import type { ReportData } from '#core/model/results/report';
 import { reportPage, withNonce } from '#server/report/page';
 import { reportData, topologyText } from './fixture';
 

@@ -1,17 +1,17 @@
 /** From a case as it is written to what the library takes. What a case leaves out is PD's default. */
-import { type RegionLabelRule, regionLabels } from '../../../core/src/placement/labeler/region-labels';
-import { type ClusterView, clusterView } from '../../../core/src/placement/model/cluster-view';
-import { type Config, defaultConfig } from '../../../core/src/placement/model/config';
-import type { Peer, Region } from '../../../core/src/placement/model/region';
+import { type RegionLabelRule, regionLabels } from '#core/engines/placement/labeler/region-labels';
+import { type ClusterView, clusterView } from '#core/engines/placement/model/cluster-view';
+import { type Config, defaultConfig } from '#core/engines/placement/model/config';
+import type { Peer, Region } from '#core/engines/placement/model/region';
 import {
   constraintOperators,
   type LabelConstraint,
   type Rule,
   ruleRoles,
-} from '../../../core/src/placement/model/rule';
-import { blankStore, type Store } from '../../../core/src/placement/model/store';
-import type { Groups } from '../../../core/src/placement/rules/order';
-import { ruleList, ruleView } from '../../../core/src/placement/rules/rule-list';
+} from '#core/engines/placement/model/rule';
+import { blankStore, type Store } from '#core/engines/placement/model/store';
+import type { Groups } from '#core/engines/placement/rules/order';
+import { ruleList, ruleView } from '#core/engines/placement/rules/rule-list';
 import type { ConstraintJson, GroupJson, PdCase, PeerJson, RegionJson, RuleJson, StoreJson } from './case';
 import { parseDuration } from './go-duration';
 

@@ -1,6 +1,6 @@
 /** Operators as the cases write them. */
-import type { Operator } from '../../../core/src/placement/model/operator';
-import type { Step } from '../../../core/src/placement/model/step';
+import type { Operator } from '#core/engines/placement/model/operator';
+import type { Step } from '#core/engines/placement/model/step';
 import type { JsonObject } from './case';
 
 export function operatorJson(operator: Operator): JsonObject {

@@ -1,7 +1,13 @@
 /** Changes of the membership, one after the other, from an empty group on. */
-import { type Changed, type ChangeRefusal, changedSimply, enteredJoint, leftJoint } from '#core/raft/changer';
-import { emptyConfiguration } from '#core/raft/configuration';
-import { Tracker } from '#core/raft/tracker';
+import {
+  type Changed,
+  type ChangeRefusal,
+  changedSimply,
+  enteredJoint,
+  leftJoint,
+} from '#core/engines/raft/changer';
+import { emptyConfiguration } from '#core/engines/raft/configuration';
+import { Tracker } from '#core/engines/raft/tracker';
 import { type Block, datadrivenSuite, parseBoolean, valuesOf } from './datadriven';
 import * as describe from './describe';
 

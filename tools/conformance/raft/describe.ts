@@ -1,12 +1,12 @@
 /** Raft's data as the reference prints it. */
-import { ChangeType, type ConfChange, Transition } from '#core/raft/conf-change';
-import type { Configuration, ConfState } from '#core/raft/configuration';
-import { type Entry, EntryType } from '#core/raft/entry';
-import { appendThread, applyThread, type Message, MessageType, none } from '#core/raft/message';
-import { type Progress, ProgressState, type WindowLimits } from '#core/raft/progress';
-import type { Ready } from '#core/raft/ready';
-import { Role } from '#core/raft/role';
-import type { Snapshot } from '#core/raft/snapshot';
+import { ChangeType, type ConfChange, Transition } from '#core/engines/raft/conf-change';
+import type { Configuration, ConfState } from '#core/engines/raft/configuration';
+import { type Entry, EntryType } from '#core/engines/raft/entry';
+import { appendThread, applyThread, type Message, MessageType, none } from '#core/engines/raft/message';
+import { type Progress, ProgressState, type WindowLimits } from '#core/engines/raft/progress';
+import type { Ready } from '#core/engines/raft/ready';
+import { Role } from '#core/engines/raft/role';
+import type { Snapshot } from '#core/engines/raft/snapshot';
 
 /** Ids are hexadecimal, except where a number stands for itself. */
 export function hex(id: number): string {

@@ -6,13 +6,13 @@ import {
   proposeConfChange,
   reportUnreachable,
   transferLeader,
-} from '#core/raft/commands';
-import { type ConfChange, Transition } from '#core/raft/conf-change';
-import { MessageType, newMessage } from '#core/raft/message';
-import { hasReady } from '#core/raft/ready';
-import { etcdSettings, type Settings } from '#core/raft/settings';
-import type { StepResult } from '#core/raft/step-result';
-import { campaign, tick } from '#core/raft/tick';
+} from '#core/engines/raft/commands';
+import { type ConfChange, Transition } from '#core/engines/raft/conf-change';
+import { MessageType, newMessage } from '#core/engines/raft/message';
+import { hasReady } from '#core/engines/raft/ready';
+import { etcdSettings, type Settings } from '#core/engines/raft/settings';
+import type { StepResult } from '#core/engines/raft/step-result';
+import { campaign, tick } from '#core/engines/raft/tick';
 import { type Block, datadrivenSuite, idsOf, parseBoolean, valuesOf, wholeNumber } from './datadriven';
 import * as describe from './describe';
 import { Environment, Refused, refusal } from './environment';

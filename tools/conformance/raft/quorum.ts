@@ -1,6 +1,6 @@
 /** Committed indexes and vote results of single and joint majorities; raft-rs adds groups. */
-import { groupJointIndex } from '#core/raft/group-commit';
-import { type Ack, jointIndex, jointVote } from '#core/raft/quorum';
+import { groupJointIndex } from '#core/engines/raft/group-commit';
+import { type Ack, jointIndex, jointVote } from '#core/engines/raft/quorum';
 import { type Block, datadrivenSuite, type Handler, valuesOf, wholeNumber } from './datadriven';
 import { hex } from './describe';
 

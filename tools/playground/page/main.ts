@@ -1,6 +1,6 @@
 import { hoverTooltips, LSPClient, renameKeymap, serverCompletion } from '@codemirror/lsp-client';
 import { keymap } from '@codemirror/view';
-import type { Language } from '#core/messages/message';
+import type { Language } from '#core/base/messages/message';
 import {
   type InitializationOptions,
   type NewPlanAnswer,

@@ -1,4 +1,4 @@
-import type { Language } from '#core/messages/message';
+import type { Language } from '#core/base/messages/message';
 
 /** A file in the editor. */
 export interface TextFile {

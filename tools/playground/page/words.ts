@@ -1,4 +1,4 @@
-import type { Language } from '#core/messages/message';
+import type { Language } from '#core/base/messages/message';
 
 /** What the page itself says. Elements of the document name theirs in `data-word`. */
 export const words = {

@@ -1,6 +1,7 @@
 /** A cluster and a scenario for it, drawn from a seed. */
-import type { InputFile } from '#core/analysis/files';
-import { type RandomStream, randomStream } from '#core/random/random';
+
+import { type RandomStream, randomStream } from '#core/base/random/random';
+import type { InputFile } from '#core/service/analysis/files';
 
 export interface Drawn {
   readonly files: readonly InputFile[];

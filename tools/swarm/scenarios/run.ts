@@ -1,6 +1,7 @@
 /** Drawn scenarios against what every result must keep, judged from the result alone. */
-import { simulateScenario } from '#core/analysis/simulate';
-import type { SimulateResult } from '#core/report/results';
+
+import type { SimulateResult } from '#core/model/results/results';
+import { simulateScenario } from '#core/service/analysis/simulate';
 import { type Drawn, drawScenario, scenarioPath } from './draw';
 
 type Invariant = (result: SimulateResult, drawn: Drawn) => boolean;

@@ -1,4 +1,4 @@
-import { faultOf, isRust } from '../../config/value';
+import { faultOf, isRust } from '../../input/config/value';
 import type { Rule } from '../rule';
 import { eachSetting, exampleWith, programName } from './judge';
 import { unitFixes } from './value-fixes';

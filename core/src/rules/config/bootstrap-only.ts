@@ -1,4 +1,4 @@
-import { allSettingsOf } from '../../config/setting';
+import { allSettingsOf } from '../../input/config/setting';
 import type { Rule } from '../rule';
 import { relatedAll } from '../say';
 import { eachMap, exampleWith } from './judge';

@@ -1,4 +1,4 @@
-import { type ConfigEntry, configEntries } from '../../config/walk';
+import { type ConfigEntry, configEntries } from '../../input/config/walk';
 import type { Rule } from '../rule';
 import { related } from '../say';
 import { eachMap, exampleWith } from './judge';

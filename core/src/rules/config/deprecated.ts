@@ -1,7 +1,7 @@
-import { hasRelease } from '../../config/setting';
-import { inBothLanguages } from '../../facts/config/chinese';
-import { tomlHostOf } from '../../formats/operator/config';
-import { message } from '../../messages/message';
+import { inBothLanguages } from '../../base/facts/config/chinese';
+import { message } from '../../base/messages/message';
+import { hasRelease } from '../../input/config/setting';
+import { tomlHostOf } from '../../input/formats/operator/config';
 import type { Rule } from '../rule';
 import { eachSetting, exampleWith } from './judge';
 import { renameFixes } from './renamed';

@@ -1,7 +1,7 @@
-import { isPlaceholder, isRust } from '../../config/value';
-import { allowedWords } from '../../facts/config/catalogue';
-import { nearest } from '../../findings/nearest';
-import { replaceScalar } from '../../text/edit';
+import { allowedWords } from '../../base/facts/config/catalogue';
+import { nearest } from '../../base/findings/nearest';
+import { replaceScalar } from '../../base/text/edit';
+import { isPlaceholder, isRust } from '../../input/config/value';
 import type { Rule } from '../rule';
 import { safeFix } from '../say';
 import { byVersion, eachSetting, exampleWith, programName } from './judge';

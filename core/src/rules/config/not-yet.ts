@@ -1,5 +1,5 @@
-import { hasRelease } from '../../config/setting';
-import { atLeast } from '../../facts/versions';
+import { atLeast } from '../../base/facts/versions';
+import { hasRelease } from '../../input/config/setting';
 import type { Rule } from '../rule';
 import { byVersion, eachSetting, exampleWith, programName, unknownSeverity } from './judge';
 import { removalFixes } from './value-fixes';

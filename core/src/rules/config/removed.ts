@@ -1,8 +1,8 @@
-import type { ConfigMap } from '../../config/maps';
-import { hasRelease, type Setting } from '../../config/setting';
-import { inBothLanguages } from '../../facts/config/chinese';
-import type { Severity } from '../../findings/finding';
-import { message } from '../../messages/message';
+import { inBothLanguages } from '../../base/facts/config/chinese';
+import type { Severity } from '../../base/findings/finding';
+import { message } from '../../base/messages/message';
+import type { ConfigMap } from '../../input/config/maps';
+import { hasRelease, type Setting } from '../../input/config/setting';
 import type { Rule } from '../rule';
 import { byVersion, eachSetting, exampleWith, programName, unknownSeverity } from './judge';
 import { renameFixes } from './renamed';

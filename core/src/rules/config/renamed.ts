@@ -1,11 +1,12 @@
 /** The fix that both deprecated and removed keys have: the new name of the same setting. */
-import type { ConfigMap } from '../../config/maps';
-import type { Setting } from '../../config/setting';
-import { type ConfigEntry, configEntries } from '../../config/walk';
-import { configKey } from '../../facts/config/catalogue';
-import type { Edit } from '../../findings/finding';
-import { tomlHostOf } from '../../formats/operator/config';
-import { renameTomlKey } from '../../text/toml-edit';
+
+import { configKey } from '../../base/facts/config/catalogue';
+import type { Edit } from '../../base/findings/finding';
+import { renameTomlKey } from '../../base/text/toml-edit';
+import type { ConfigMap } from '../../input/config/maps';
+import type { Setting } from '../../input/config/setting';
+import { type ConfigEntry, configEntries } from '../../input/config/walk';
+import { tomlHostOf } from '../../input/formats/operator/config';
 import type { Fix } from '../rule';
 import { safeFix } from '../say';
 

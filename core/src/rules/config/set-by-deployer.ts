@@ -1,6 +1,6 @@
-import { configEntries } from '../../config/walk';
-import { setByTiUP } from '../../facts/config/reactions';
-import { removeBranch } from '../../text/remove-branch';
+import { setByTiUP } from '../../base/facts/config/reactions';
+import { removeBranch } from '../../base/text/remove-branch';
+import { configEntries } from '../../input/config/walk';
 import type { Rule } from '../rule';
 import { choiceFix } from '../say';
 import { eachMap, exampleWith, programName } from './judge';

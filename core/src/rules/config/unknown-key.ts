@@ -1,9 +1,14 @@
-import type { ConfigMap } from '../../config/maps';
-import { isFree } from '../../config/setting';
-import { type ConfigEntry, configEntries } from '../../config/walk';
-import { type ConfigComponent, configComponents, configKey, configKeys } from '../../facts/config/catalogue';
-import { isComplete, refusesUnknown } from '../../facts/config/reactions';
-import { nearest, surely } from '../../findings/nearest';
+import {
+  type ConfigComponent,
+  configComponents,
+  configKey,
+  configKeys,
+} from '../../base/facts/config/catalogue';
+import { isComplete, refusesUnknown } from '../../base/facts/config/reactions';
+import { nearest, surely } from '../../base/findings/nearest';
+import type { ConfigMap } from '../../input/config/maps';
+import { isFree } from '../../input/config/setting';
+import { type ConfigEntry, configEntries } from '../../input/config/walk';
 import type { Rule, Violation } from '../rule';
 import { choiceFix, safeFix } from '../say';
 import { eachMap, exampleWith, programName, unknownSeverity } from './judge';

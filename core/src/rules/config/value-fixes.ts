@@ -1,15 +1,16 @@
 /** Fixes that change a setting's value, in YAML and in the TOML of a manifest. */
-import type { ConfigMap } from '../../config/maps';
-import type { Setting } from '../../config/setting';
-import { durationMs, isRust, sizeBytes } from '../../config/value';
-import type { ConfigEntry } from '../../config/walk';
-import type { ConfigType } from '../../facts/config/catalogue';
-import type { Edit } from '../../findings/finding';
-import { tomlHostOf } from '../../formats/operator/config';
-import { removePair, replaceScalar, setValue } from '../../text/edit';
-import type { ScalarNode } from '../../text/node';
-import { removeBranch } from '../../text/remove-branch';
-import { removeTomlKey, setTomlValue } from '../../text/toml-edit';
+
+import type { ConfigType } from '../../base/facts/config/catalogue';
+import type { Edit } from '../../base/findings/finding';
+import { removePair, replaceScalar, setValue } from '../../base/text/edit';
+import type { ScalarNode } from '../../base/text/node';
+import { removeBranch } from '../../base/text/remove-branch';
+import { removeTomlKey, setTomlValue } from '../../base/text/toml-edit';
+import type { ConfigMap } from '../../input/config/maps';
+import type { Setting } from '../../input/config/setting';
+import { durationMs, isRust, sizeBytes } from '../../input/config/value';
+import type { ConfigEntry } from '../../input/config/walk';
+import { tomlHostOf } from '../../input/formats/operator/config';
 import type { Fix } from '../rule';
 import { choiceFix, safeFix } from '../say';
 

@@ -1,6 +1,6 @@
-import { faultOf, isRust } from '../../config/value';
-import type { ConfigType } from '../../facts/config/catalogue';
-import type { Template } from '../../messages/message';
+import type { ConfigType } from '../../base/facts/config/catalogue';
+import type { Template } from '../../base/messages/message';
+import { faultOf, isRust } from '../../input/config/value';
 import type { Rule } from '../rule';
 import { eachSetting, exampleWith, programName } from './judge';
 import { typeFixes } from './value-fixes';

@@ -1,7 +1,8 @@
 /** What PD's configuration says of DR auto-sync, for the rules that hold it against the stores. */
-import type { Cluster, Instance } from '../../cluster/cluster';
-import type { ScalarNode } from '../../text/node';
-import { asScalar } from '../../text/walk';
+
+import type { ScalarNode } from '../../base/text/node';
+import { asScalar } from '../../base/text/walk';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
 import { labelOf } from '../locations';
 import { findSetting } from '../settings';

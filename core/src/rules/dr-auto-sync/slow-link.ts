@@ -1,7 +1,7 @@
-import type { Network } from '../../formats/plan/plan';
-import type { Template } from '../../messages/message';
-import type { Place } from '../../text/node';
-import { printQuantity } from '../../units/print';
+import type { Template } from '../../base/messages/message';
+import type { Place } from '../../base/text/node';
+import { printQuantity } from '../../base/units/print';
+import type { Network } from '../../input/formats/plan/plan';
 import type { Rule } from '../rule';
 import { related } from '../say';
 import { drExample } from './example';

@@ -1,4 +1,4 @@
-import type { Instance } from '../../cluster/cluster';
+import type { Instance } from '../../input/cluster/cluster';
 import { replaceWord } from '../label-edits';
 import { labelOf } from '../locations';
 import type { Rule, Violation } from '../rule';

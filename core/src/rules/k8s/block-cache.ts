@@ -1,9 +1,9 @@
-import type { PodSet } from '../../cluster/pod-set';
-import { findPath } from '../../formats/keys';
-import type { ScalarNode } from '../../text/node';
-import { asMap, asScalar, find } from '../../text/walk';
-import { parseKubernetesQuantity, parseReadableSize } from '../../units/bytes';
-import { printBytes } from '../../units/print';
+import type { ScalarNode } from '../../base/text/node';
+import { asMap, asScalar, find } from '../../base/text/walk';
+import { parseKubernetesQuantity, parseReadableSize } from '../../base/units/bytes';
+import { printBytes } from '../../base/units/print';
+import type { PodSet } from '../../input/cluster/pod-set';
+import { findPath } from '../../input/formats/keys';
 import type { Rule } from '../rule';
 import { related } from '../say';
 import { tidbCluster } from './example';

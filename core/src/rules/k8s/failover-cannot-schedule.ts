@@ -1,7 +1,7 @@
-import type { PodSet } from '../../cluster/pod-set';
-import { isZoneSpread } from '../../formats/operator/scheduling';
-import { readInteger } from '../../text/scalar';
-import { asScalar, find } from '../../text/walk';
+import { readInteger } from '../../base/text/scalar';
+import { asScalar, find } from '../../base/text/walk';
+import type { PodSet } from '../../input/cluster/pod-set';
+import { isZoneSpread } from '../../input/formats/operator/scheduling';
 import type { Rule } from '../rule';
 import { related, settingFix } from '../say';
 import { tidbCluster } from './example';

@@ -1,8 +1,8 @@
-import type { Cluster } from '../../cluster/cluster';
-import type { PodSet } from '../../cluster/pod-set';
-import type { ScalarNode } from '../../text/node';
-import { booleanOf } from '../../text/scalar';
-import { asScalar, find } from '../../text/walk';
+import type { ScalarNode } from '../../base/text/node';
+import { booleanOf } from '../../base/text/scalar';
+import { asScalar, find } from '../../base/text/walk';
+import type { Cluster } from '../../input/cluster/cluster';
+import type { PodSet } from '../../input/cluster/pod-set';
 import type { Rule } from '../rule';
 import { related } from '../say';
 import { tidbCluster } from './example';

@@ -1,8 +1,8 @@
-import type { PodSet } from '../../cluster/pod-set';
-import { isLocalClass } from '../../facts/operator/local-class';
-import { itemsOf } from '../../formats/operator/validate/component';
-import type { MapNode, ScalarNode } from '../../text/node';
-import { asScalar, find } from '../../text/walk';
+import { isLocalClass } from '../../base/facts/operator/local-class';
+import type { MapNode, ScalarNode } from '../../base/text/node';
+import { asScalar, find } from '../../base/text/walk';
+import type { PodSet } from '../../input/cluster/pod-set';
+import { itemsOf } from '../../input/formats/operator/validate/component';
 import type { Rule } from '../rule';
 import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';

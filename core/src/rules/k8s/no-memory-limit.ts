@@ -1,6 +1,6 @@
-import type { PodSet } from '../../cluster/pod-set';
-import { findPath } from '../../formats/keys';
-import { asMap, find } from '../../text/walk';
+import { asMap, find } from '../../base/text/walk';
+import type { PodSet } from '../../input/cluster/pod-set';
+import { findPath } from '../../input/formats/keys';
 import type { Rule } from '../rule';
 import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';

@@ -1,6 +1,6 @@
-import type { Cluster } from '../../cluster/cluster';
-import type { PodSet, Zones } from '../../cluster/pod-set';
-import type { Place } from '../../text/node';
+import type { Place } from '../../base/text/node';
+import type { Cluster } from '../../input/cluster/cluster';
+import type { PodSet, Zones } from '../../input/cluster/pod-set';
 import type { Rule, Violation } from '../rule';
 import { listed, related } from '../say';
 import { tidbCluster } from './example';

@@ -1,4 +1,4 @@
-import { replaceScalar } from '../../text/edit';
+import { replaceScalar } from '../../base/text/edit';
 import type { Rule } from '../rule';
 import { choiceFix } from '../say';
 import { tidbCluster } from './example';

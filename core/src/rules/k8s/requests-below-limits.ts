@@ -1,5 +1,5 @@
-import { asMap, asScalar, find } from '../../text/walk';
-import { parseKubernetesQuantity } from '../../units/bytes';
+import { asMap, asScalar, find } from '../../base/text/walk';
+import { parseKubernetesQuantity } from '../../base/units/bytes';
 import type { Rule } from '../rule';
 import { related, valueFix } from '../say';
 import { memoryLimit } from './block-cache';

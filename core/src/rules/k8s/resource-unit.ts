@@ -1,7 +1,7 @@
-import type { PodSet } from '../../cluster/pod-set';
-import type { ScalarNode } from '../../text/node';
-import { asMap, asScalar, find } from '../../text/walk';
-import { parseKubernetesQuantity } from '../../units/bytes';
+import type { ScalarNode } from '../../base/text/node';
+import { asMap, asScalar, find } from '../../base/text/walk';
+import { parseKubernetesQuantity } from '../../base/units/bytes';
+import type { PodSet } from '../../input/cluster/pod-set';
 import type { Rule, Violation } from '../rule';
 import { valueFix } from '../say';
 import { tidbCluster } from './example';

@@ -1,5 +1,5 @@
-import { asScalar, find } from '../../text/walk';
-import { parseGoDuration } from '../../units/duration';
+import { asScalar, find } from '../../base/text/walk';
+import { parseGoDuration } from '../../base/units/duration';
 import type { Rule } from '../rule';
 import { removalFix } from '../say';
 import { tidbCluster } from './example';

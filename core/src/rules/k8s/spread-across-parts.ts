@@ -1,5 +1,5 @@
-import type { Role } from '../../cluster/cluster';
-import type { PodSet } from '../../cluster/pod-set';
+import type { Role } from '../../input/cluster/cluster';
+import type { PodSet } from '../../input/cluster/pod-set';
 import type { Rule } from '../rule';
 import { relatedAll } from '../say';
 import { tidbCluster } from './example';

@@ -1,6 +1,6 @@
-import type { TopologyKey } from '../../cluster/pod-set';
-import { nearest } from '../../findings/nearest';
-import type { Template } from '../../messages/message';
+import { nearest } from '../../base/findings/nearest';
+import type { Template } from '../../base/messages/message';
+import type { TopologyKey } from '../../input/cluster/pod-set';
 import type { Rule, Violation } from '../rule';
 import { choiceFix, relatedAll } from '../say';
 import { tidbCluster } from './example';

@@ -1,4 +1,4 @@
-import { podsByZone } from '../../formats/operator/places';
+import { podsByZone } from '../../input/formats/operator/places';
 import type { Rule } from '../rule';
 import { listed } from '../say';
 import { groups } from './groups-example';

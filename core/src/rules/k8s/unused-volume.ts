@@ -1,6 +1,6 @@
-import { dataVolume } from '../../formats/operator/groups/pods';
-import { itemsOf, textOf } from '../../formats/operator/validate/component';
-import { find } from '../../text/walk';
+import { find } from '../../base/text/walk';
+import { dataVolume } from '../../input/formats/operator/groups/pods';
+import { itemsOf, textOf } from '../../input/formats/operator/validate/component';
 import type { Rule } from '../rule';
 import { related } from '../say';
 import { groups } from './groups-example';

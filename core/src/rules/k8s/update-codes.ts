@@ -1,5 +1,5 @@
 /** What is told of the step from one state of a manifest to the next, described for the pages. */
-import type { Described } from '../../findings/described';
+import type { Described } from '../../base/findings/described';
 import { tidbCluster } from './example';
 import type { UpdateRow } from './update-row';
 import { versionUpdates } from './update-version-codes';

@@ -1,4 +1,4 @@
-import type { Severity } from '../../findings/finding';
+import type { Severity } from '../../base/findings/finding';
 
 /** What is told of an update, in both languages, with the manifests before it and after. */
 export interface UpdateRow {

@@ -1,10 +1,10 @@
-import type { Instance } from '../../cluster/cluster';
-import type { PodSet } from '../../cluster/pod-set';
-import { configKey } from '../../facts/config/catalogue';
-import { isLocalClass } from '../../facts/operator/local-class';
-import { findPath } from '../../formats/keys';
-import { asMap, asScalar, find } from '../../text/walk';
-import { parseReadableSize } from '../../units/bytes';
+import { configKey } from '../../base/facts/config/catalogue';
+import { isLocalClass } from '../../base/facts/operator/local-class';
+import { asMap, asScalar, find } from '../../base/text/walk';
+import { parseReadableSize } from '../../base/units/bytes';
+import type { Instance } from '../../input/cluster/cluster';
+import type { PodSet } from '../../input/cluster/pod-set';
+import { findPath } from '../../input/formats/keys';
 import type { Rule } from '../rule';
 import { choiceFix } from '../say';
 import { tidbCluster } from './example';

@@ -1,4 +1,4 @@
-import { isZoneKey } from '../../formats/operator/scheduling';
+import { isZoneKey } from '../../input/formats/operator/scheduling';
 import type { Rule } from '../rule';
 import { related } from '../say';
 import { tidbCluster } from './example';

@@ -1,6 +1,6 @@
-import type { Fix } from '../../findings/finding';
-import type { YamlNode } from '../../text/node';
-import { asSequence } from '../../text/walk';
+import type { Fix } from '../../base/findings/finding';
+import type { YamlNode } from '../../base/text/node';
+import { asSequence } from '../../base/text/walk';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 import { related, safeFix } from '../say';

@@ -1,5 +1,5 @@
-import type { Instance, Label } from '../../cluster/cluster';
-import { isMachineLevel } from '../../cluster/level-names';
+import type { Instance, Label } from '../../input/cluster/cluster';
+import { isMachineLevel } from '../../input/cluster/level-names';
 import { pdAndTiDB } from '../example';
 import { byMachine, domainsOf, type Level, type Located } from '../locations';
 import type { Rule, Violation } from '../rule';

@@ -1,6 +1,6 @@
-import type { SequenceNode } from '../../text/node';
-import { stringText } from '../../text/render';
-import { asScalar, resolve } from '../../text/walk';
+import type { SequenceNode } from '../../base/text/node';
+import { stringText } from '../../base/text/render';
+import { asScalar, resolve } from '../../base/text/walk';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 import { safeFix } from '../say';

@@ -1,6 +1,6 @@
-import { nearest } from '../../findings/nearest';
-import type { Place } from '../../text/node';
-import { asScalar } from '../../text/walk';
+import { nearest } from '../../base/findings/nearest';
+import type { Place } from '../../base/text/node';
+import { asScalar } from '../../base/text/walk';
 import { pdAndTiDB } from '../example';
 import { replaceWord } from '../label-edits';
 import type { Rule } from '../rule';

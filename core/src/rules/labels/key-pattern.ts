@@ -1,6 +1,6 @@
-import type { Cluster } from '../../cluster/cluster';
-import type { Place } from '../../text/node';
-import { isTemplate } from '../../text/templates';
+import type { Place } from '../../base/text/node';
+import { isTemplate } from '../../base/text/templates';
+import type { Cluster } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import { keyPlace, replaceWord } from '../label-edits';
 import type { Rule } from '../rule';

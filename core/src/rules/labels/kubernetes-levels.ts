@@ -1,5 +1,5 @@
 /** Location labels of a TidbCluster, whose stores get their labels from the Nodes. */
-import type { Cluster } from '../../cluster/cluster';
+import type { Cluster } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
 import { configPlace, podSetsOf } from '../k8s/pod-sets';
 import type { Violation } from '../rule';

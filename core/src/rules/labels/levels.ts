@@ -1,5 +1,5 @@
 /** Questions on the levels that several rules ask. */
-import type { Cluster } from '../../cluster/cluster';
+import type { Cluster } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
 import { findSetting, isTiUP } from '../settings';
 

@@ -1,9 +1,9 @@
-import type { Cluster, Instance } from '../../cluster/cluster';
-import type { Fix } from '../../findings/finding';
-import { findAll } from '../../formats/keys';
-import type { Pair } from '../../text/node';
-import { removeBranch } from '../../text/remove-branch';
-import { asMap } from '../../text/walk';
+import type { Fix } from '../../base/findings/finding';
+import type { Pair } from '../../base/text/node';
+import { removeBranch } from '../../base/text/remove-branch';
+import { asMap } from '../../base/text/walk';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
+import { findAll } from '../../input/formats/keys';
 import type { RuleContext } from '../context';
 import { pdAndTiDB } from '../example';
 import { setLocationLabels } from '../label-edits';

@@ -1,9 +1,9 @@
-import type { Cluster, Instance } from '../../cluster/cluster';
-import { nearest } from '../../findings/nearest';
-import { isString } from '../../formats/tiup/decode';
-import type { ScalarNode, YamlNode } from '../../text/node';
-import { stringText } from '../../text/render';
-import { asScalar, resolve } from '../../text/walk';
+import { nearest } from '../../base/findings/nearest';
+import type { ScalarNode, YamlNode } from '../../base/text/node';
+import { stringText } from '../../base/text/render';
+import { asScalar, resolve } from '../../base/text/walk';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
+import { isString } from '../../input/formats/tiup/decode';
 import { pdAndTiDB } from '../example';
 import type { Rule, Violation } from '../rule';
 import { safeFix } from '../say';

@@ -1,5 +1,5 @@
-import type { Instance, Label } from '../../cluster/cluster';
-import { rankOf } from '../../cluster/level-names';
+import type { Instance, Label } from '../../input/cluster/cluster';
+import { rankOf } from '../../input/cluster/level-names';
 import { pdAndTiDB } from '../example';
 import { setValue } from '../label-edits';
 import { byMachine, type Level, labelOf } from '../locations';

@@ -1,8 +1,8 @@
-import type { Instance, Label } from '../../cluster/cluster';
-import type { Fix } from '../../findings/finding';
-import { findPath } from '../../formats/keys';
-import { isTemplate } from '../../text/templates';
-import { asMap, resolve } from '../../text/walk';
+import type { Fix } from '../../base/findings/finding';
+import { isTemplate } from '../../base/text/templates';
+import { asMap, resolve } from '../../base/text/walk';
+import type { Instance, Label } from '../../input/cluster/cluster';
+import { findPath } from '../../input/formats/keys';
 import { pdAndTiDB } from '../example';
 import { addLabels } from '../label-edits';
 import { type Level, type Located, labelOf } from '../locations';

@@ -1,5 +1,5 @@
-import type { Cluster, Instance, Label } from '../../cluster/cluster';
-import { rankOf } from '../../cluster/level-names';
+import type { Cluster, Instance, Label } from '../../input/cluster/cluster';
+import { rankOf } from '../../input/cluster/level-names';
 import type { RuleContext } from '../context';
 import { pdAndTiDB } from '../example';
 import { keyPlace, setLocationLabels } from '../label-edits';

@@ -1,4 +1,4 @@
-import type { Instance, Label } from '../../cluster/cluster';
+import type { Instance, Label } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import { keyPlace, renameKey } from '../label-edits';
 import type { Level } from '../locations';

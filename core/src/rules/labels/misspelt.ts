@@ -1,8 +1,9 @@
 /** Label keys that were meant for a location label of another spelling. */
-import type { Instance, Label } from '../../cluster/cluster';
-import { rankOf } from '../../cluster/level-names';
-import { nearest } from '../../findings/nearest';
-import { isTemplate } from '../../text/templates';
+
+import { nearest } from '../../base/findings/nearest';
+import { isTemplate } from '../../base/text/templates';
+import type { Instance, Label } from '../../input/cluster/cluster';
+import { rankOf } from '../../input/cluster/level-names';
 import { type Level, type Locations, labelOf } from '../locations';
 import { isLabelKey } from './key-pattern';
 

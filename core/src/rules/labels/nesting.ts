@@ -1,6 +1,6 @@
 /** Which of two labels is the coarser one, by their names or by the stores that carry them. */
-import type { Instance } from '../../cluster/cluster';
-import { rankOf } from '../../cluster/level-names';
+import type { Instance } from '../../input/cluster/cluster';
+import { rankOf } from '../../input/cluster/level-names';
 import { byMachine, labelOf } from '../locations';
 
 /** `host` stands inside `zone`: names that every reader ranks the same way. */

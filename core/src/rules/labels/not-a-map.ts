@@ -1,9 +1,9 @@
-import type { Role } from '../../cluster/cluster';
-import { textLabels } from '../../formats/tiup/text-labels';
-import { message } from '../../messages/message';
-import type { YamlNode } from '../../text/node';
-import { flowText } from '../../text/render';
-import { resolve } from '../../text/walk';
+import { message } from '../../base/messages/message';
+import type { YamlNode } from '../../base/text/node';
+import { flowText } from '../../base/text/render';
+import { resolve } from '../../base/text/walk';
+import type { Role } from '../../input/cluster/cluster';
+import { textLabels } from '../../input/formats/tiup/text-labels';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 import { relatedAll, safeFix } from '../say';

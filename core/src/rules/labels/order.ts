@@ -1,4 +1,4 @@
-import type { Cluster, Instance } from '../../cluster/cluster';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import type { Level } from '../locations';
 import type { Rule, Violation } from '../rule';

@@ -1,4 +1,4 @@
-import { isMachineLevel } from '../../cluster/level-names';
+import { isMachineLevel } from '../../input/cluster/level-names';
 import { pdAndTiDB } from '../example';
 import { keyPlace } from '../label-edits';
 import type { Located } from '../locations';

@@ -1,6 +1,6 @@
-import type { Cluster, Instance } from '../../cluster/cluster';
-import { isMachineLevel } from '../../cluster/level-names';
-import type { Edit } from '../../findings/finding';
+import type { Edit } from '../../base/findings/finding';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
+import { isMachineLevel } from '../../input/cluster/level-names';
 import type { RuleContext } from '../context';
 import { pdAndTiDB } from '../example';
 import { addLabels, appendLevel, setLocationLabels } from '../label-edits';

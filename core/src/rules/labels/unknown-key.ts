@@ -1,5 +1,5 @@
-import type { Instance, Label } from '../../cluster/cluster';
-import type { Fix } from '../../findings/finding';
+import type { Fix } from '../../base/findings/finding';
+import type { Instance, Label } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import { keyPlace, renameKey } from '../label-edits';
 import type { Level, Locations } from '../locations';

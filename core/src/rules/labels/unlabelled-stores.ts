@@ -1,6 +1,6 @@
-import type { Cluster } from '../../cluster/cluster';
-import type { YamlNode } from '../../text/node';
-import { asScalar } from '../../text/walk';
+import type { YamlNode } from '../../base/text/node';
+import { asScalar } from '../../base/text/walk';
+import type { Cluster } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 import { related } from '../say';

@@ -1,4 +1,4 @@
-import type { Instance } from '../../cluster/cluster';
+import type { Instance } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import { replaceWord } from '../label-edits';
 import type { Level, Locations } from '../locations';

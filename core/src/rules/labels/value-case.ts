@@ -1,5 +1,5 @@
-import type { Instance, Label } from '../../cluster/cluster';
-import { rememberedEach } from '../../text/remembered';
+import { rememberedEach } from '../../base/text/remembered';
+import type { Instance, Label } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
 import { pdAndTiDB } from '../example';
 import { setValue } from '../label-edits';

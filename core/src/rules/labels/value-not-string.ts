@@ -1,5 +1,5 @@
-import type { Label } from '../../cluster/cluster';
-import type { Edit } from '../../findings/finding';
+import type { Edit } from '../../base/findings/finding';
+import type { Label } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 import { relatedAll, safeFix } from '../say';

@@ -1,4 +1,4 @@
-import { isTemplate } from '../../text/templates';
+import { isTemplate } from '../../base/text/templates';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 

@@ -1,4 +1,4 @@
-import type { Instance, Label } from '../../cluster/cluster';
+import type { Instance, Label } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import { setValue } from '../label-edits';
 import { type Domain, domainsOf, type Located } from '../locations';

@@ -1,5 +1,5 @@
-import type { Instance } from '../../cluster/cluster';
-import { isMachineLevel } from '../../cluster/level-names';
+import type { Instance } from '../../input/cluster/cluster';
+import { isMachineLevel } from '../../input/cluster/level-names';
 import { survivesOne, topLevel } from '../locations';
 import { quorumOf } from '../majority';
 import type { Rule } from '../rule';

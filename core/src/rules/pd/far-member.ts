@@ -1,7 +1,7 @@
-import type { Instance } from '../../cluster/cluster';
-import { findPath } from '../../formats/keys';
-import type { Place } from '../../text/node';
-import { asMap, asScalar } from '../../text/walk';
+import type { Place } from '../../base/text/node';
+import { asMap, asScalar } from '../../base/text/walk';
+import type { Instance } from '../../input/cluster/cluster';
+import { findPath } from '../../input/formats/keys';
 import type { RuleContext } from '../context';
 import { placedByLabels } from '../labels/levels';
 import { type Domain, domainName, topLevel } from '../locations';

@@ -1,9 +1,10 @@
 /** The placement rules that do what `reject-leader` does, as `pd-ctl` takes them, in comments of the file. */
-import type { Cluster } from '../../cluster/cluster';
-import type { Fix } from '../../findings/finding';
-import { lineEnd, lineStart } from '../../text/lexical';
-import type { MapNode, Pair } from '../../text/node';
-import { asMap, asScalar, asSequence } from '../../text/walk';
+
+import type { Fix } from '../../base/findings/finding';
+import { lineEnd, lineStart } from '../../base/text/lexical';
+import type { MapNode, Pair } from '../../base/text/node';
+import { asMap, asScalar, asSequence } from '../../base/text/walk';
+import type { Cluster } from '../../input/cluster/cluster';
 import { labelOf } from '../locations';
 import { choiceFix } from '../say';
 

@@ -1,5 +1,5 @@
 /** The zones that a manifest lets PD run in. */
-import type { Cluster } from '../../cluster/cluster';
+import type { Cluster } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
 import type { Violation } from '../rule';
 import { listed } from '../say';

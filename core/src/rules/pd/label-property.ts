@@ -1,8 +1,8 @@
-import type { Cluster, Instance } from '../../cluster/cluster';
-import { atLeast } from '../../facts/versions';
-import { findBelow } from '../../formats/keys';
-import type { YamlNode } from '../../text/node';
-import { asMap, asScalar, asSequence, find } from '../../text/walk';
+import { atLeast } from '../../base/facts/versions';
+import type { YamlNode } from '../../base/text/node';
+import { asMap, asScalar, asSequence, find } from '../../base/text/walk';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
+import { findBelow } from '../../input/formats/keys';
 import { pdAndTiDB } from '../example';
 import { labelOf } from '../locations';
 import type { Rule } from '../rule';

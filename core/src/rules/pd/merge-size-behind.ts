@@ -1,9 +1,9 @@
-import { regionSplitBytes } from '../../config/region-size';
-import { defaultRegionBytes } from '../../facts/region-size';
-import { atLeast } from '../../facts/versions';
-import { findPath } from '../../formats/keys';
-import type { ScalarNode } from '../../text/node';
-import { asScalar } from '../../text/walk';
+import { defaultRegionBytes } from '../../base/facts/region-size';
+import { atLeast } from '../../base/facts/versions';
+import type { ScalarNode } from '../../base/text/node';
+import { asScalar } from '../../base/text/walk';
+import { regionSplitBytes } from '../../input/config/region-size';
+import { findPath } from '../../input/formats/keys';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 import { related } from '../say';

@@ -1,4 +1,4 @@
-import { printBytes } from '../../units/print';
+import { printBytes } from '../../base/units/print';
 import { planned, storesIn } from '../resources/example';
 import { dataRelated, sizedOf } from '../resources/sized';
 import type { Rule } from '../rule';

@@ -1,4 +1,4 @@
-import { idOf, placeOf, textOf } from '../../formats/tiup/effective';
+import { idOf, placeOf, textOf } from '../../input/formats/tiup/effective';
 import type { Rule, Violation } from '../rule';
 import { related } from '../say';
 import { dataByMachine, diskOf, type UsedDir } from '../tiup/disks';

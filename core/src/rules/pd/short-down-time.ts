@@ -1,4 +1,4 @@
-import { printDuration } from '../../units/print';
+import { printDuration } from '../../base/units/print';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 

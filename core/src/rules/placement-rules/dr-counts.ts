@@ -1,4 +1,4 @@
-import type { WrittenRule } from '../../cluster/placement';
+import type { WrittenRule } from '../../input/cluster/placement';
 import { drExample } from '../dr-auto-sync/example';
 import { drAutoSyncOf } from '../dr-auto-sync/mode';
 import { ruleFile, rulePath } from '../placement-example';

@@ -1,4 +1,4 @@
-import type { Rule as PdRule } from '../../placement/model/rule';
+import type { Rule as PdRule } from '../../engines/placement/model/rule';
 import { pdAndTiDB } from '../example';
 import { domainName, topLevel } from '../locations';
 import { ruleFile, rulePath } from '../placement-example';

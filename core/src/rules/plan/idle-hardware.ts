@@ -1,8 +1,9 @@
 /** What a plan says of machines, and no answer reads. */
-import type { Cluster, Instance } from '../../cluster/cluster';
-import { sizedRoles } from '../../facts/hardware';
-import type { Hardware, Plan } from '../../formats/plan/plan';
-import type { Template } from '../../messages/message';
+
+import { sizedRoles } from '../../base/facts/hardware';
+import type { Template } from '../../base/messages/message';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
+import type { Hardware, Plan } from '../../input/formats/plan/plan';
 import { type IdleKey, reasons } from './idle-reasons';
 
 /** Of components that the topology has. A host is described as it is, so only its incomplete disks are told. */

@@ -1,10 +1,10 @@
-import type { Cluster } from '../../cluster/cluster';
-import { isMachineLevel } from '../../cluster/level-names';
-import type { Plan } from '../../formats/plan/plan';
-import type { Template } from '../../messages/message';
-import { tiflashMeasures } from '../../sizing/tiflash-queries';
-import type { MapNode, Pair, YamlNode } from '../../text/node';
-import { asMap, asScalar, asSequence, find } from '../../text/walk';
+import type { Template } from '../../base/messages/message';
+import type { MapNode, Pair, YamlNode } from '../../base/text/node';
+import { asMap, asScalar, asSequence, find } from '../../base/text/walk';
+import type { Cluster } from '../../input/cluster/cluster';
+import { isMachineLevel } from '../../input/cluster/level-names';
+import type { Plan } from '../../input/formats/plan/plan';
+import { tiflashMeasures } from '../../model/sizing/tiflash-queries';
 import type { RuleContext } from '../context';
 import type { Rule } from '../rule';
 import { removalFix } from '../say';

@@ -1,10 +1,10 @@
 /** Keys of a plan that need another key, or give way to one. */
 
-import type { Cluster } from '../../cluster/cluster';
-import { sizedRoles } from '../../facts/hardware';
-import type { Plan, Table } from '../../formats/plan/plan';
-import { meanConnectionLimit } from '../../sizing/connections';
-import { isClustered } from '../../sizing/table-bytes';
+import { sizedRoles } from '../../base/facts/hardware';
+import type { Cluster } from '../../input/cluster/cluster';
+import type { Plan, Table } from '../../input/formats/plan/plan';
+import { meanConnectionLimit } from '../../model/sizing/connections';
+import { isClustered } from '../../model/sizing/table-bytes';
 import { type IdleKey, reasons } from './idle-reasons';
 
 type Row = readonly [isIdle: boolean, keys: readonly string[], other: string];

@@ -1,5 +1,5 @@
 /** Why a key of a plan changes no answer. */
-import type { Template } from '../../messages/message';
+import type { Template } from '../../base/messages/message';
 
 /** It is told only where the plan has the key. */
 export interface IdleKey {

@@ -1,7 +1,7 @@
-import type { Description } from '../../description/describe';
-import { describeCluster } from '../../description/describe';
-import type { Network, Plan, Planned, Workload } from '../../formats/plan/plan';
-import { printQuantity } from '../../units/print';
+import { printQuantity } from '../../base/units/print';
+import type { Network, Plan, Planned, Workload } from '../../input/formats/plan/plan';
+import type { Description } from '../../model/description/describe';
+import { describeCluster } from '../../model/description/describe';
 import { quorumOf } from '../majority';
 import type { Rule } from '../rule';
 import { related } from '../say';

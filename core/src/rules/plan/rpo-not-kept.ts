@@ -1,5 +1,5 @@
-import { isMachineLevel } from '../../cluster/level-names';
-import { describeCluster } from '../../description/describe';
+import { isMachineLevel } from '../../input/cluster/level-names';
+import { describeCluster } from '../../model/description/describe';
 import { drAutoSyncOf } from '../dr-auto-sync/mode';
 import { quorumOf } from '../majority';
 import type { Rule } from '../rule';

@@ -1,9 +1,10 @@
 /** How a level's domains share the voters of a Region. */
-import { rankOf } from '../../cluster/level-names';
-import type { Description } from '../../description/describe';
-import { matchesConstraints } from '../../placement/label-constraint';
-import { peerRoleOf } from '../../placement/model/rule';
-import { labelValue } from '../../placement/store/label';
+
+import { matchesConstraints } from '../../engines/placement/label-constraint';
+import { peerRoleOf } from '../../engines/placement/model/rule';
+import { labelValue } from '../../engines/placement/store/label';
+import { rankOf } from '../../input/cluster/level-names';
+import type { Description } from '../../model/description/describe';
 
 export interface Voters {
   readonly all: number;

@@ -1,5 +1,5 @@
-import type { PlacementPolicy } from '../../cluster/placement';
-import { atLeast, survivalPreferencesSince } from '../../facts/versions';
+import { atLeast, survivalPreferencesSince } from '../../base/facts/versions';
+import type { PlacementPolicy } from '../../input/cluster/placement';
 import { placementCluster, policyPath } from '../placement-example';
 import { lostLevel } from '../placement-isolation';
 import type { Rule } from '../rule';

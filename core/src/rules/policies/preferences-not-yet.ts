@@ -1,4 +1,4 @@
-import { atLeast, survivalPreferencesSince } from '../../facts/versions';
+import { atLeast, survivalPreferencesSince } from '../../base/facts/versions';
 import { placementCluster, policyPath } from '../placement-example';
 import type { Rule } from '../rule';
 import { relatedAll } from '../say';

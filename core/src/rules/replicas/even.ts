@@ -1,4 +1,4 @@
-import type { Place } from '../../text/node';
+import type { Place } from '../../base/text/node';
 import { pdAndTiDB } from '../example';
 import { hasReplicationMode } from '../labels/levels';
 import type { Rule, Violation } from '../rule';

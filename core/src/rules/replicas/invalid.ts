@@ -1,6 +1,6 @@
-import { decodeInt, isNull } from '../../formats/tiup/decode';
-import type { ScalarNode } from '../../text/node';
-import { resolve } from '../../text/walk';
+import type { ScalarNode } from '../../base/text/node';
+import { resolve } from '../../base/text/walk';
+import { decodeInt, isNull } from '../../input/formats/tiup/decode';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 import { safeFix } from '../say';

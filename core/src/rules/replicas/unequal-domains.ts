@@ -1,4 +1,4 @@
-import { printBytes } from '../../units/print';
+import { printBytes } from '../../base/units/print';
 import { pdAndTiDB } from '../example';
 import { placedByLabels } from '../labels/levels';
 import { type Domain, domainName, topLevel } from '../locations';

@@ -1,10 +1,10 @@
-import type { Cluster, Instance } from '../../cluster/cluster';
-import { sharedConfig } from '../../config/component-maps';
-import { findPath } from '../../formats/keys';
-import type { ScalarNode } from '../../text/node';
-import { asMap, asScalar } from '../../text/walk';
-import { parseReadableSize } from '../../units/bytes';
-import { printBytes } from '../../units/print';
+import type { ScalarNode } from '../../base/text/node';
+import { asMap, asScalar } from '../../base/text/walk';
+import { parseReadableSize } from '../../base/units/bytes';
+import { printBytes } from '../../base/units/print';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
+import { sharedConfig } from '../../input/config/component-maps';
+import { findPath } from '../../input/formats/keys';
 import type { Rule } from '../rule';
 import { related } from '../say';
 import { isTiUP } from '../settings';

@@ -1,7 +1,7 @@
-import type { Instance } from '../../cluster/cluster';
-import { sharedConfig } from '../../config/component-maps';
-import { findPath } from '../../formats/keys';
-import { asMap, asScalar, find } from '../../text/walk';
+import { asMap, asScalar, find } from '../../base/text/walk';
+import type { Instance } from '../../input/cluster/cluster';
+import { sharedConfig } from '../../input/config/component-maps';
+import { findPath } from '../../input/formats/keys';
 import { pdAndTiDB } from '../example';
 import { byMachine } from '../locations';
 import type { Rule } from '../rule';

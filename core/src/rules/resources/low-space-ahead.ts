@@ -1,5 +1,5 @@
-import { growthOf } from '../../sizing/growth';
-import { printShare } from '../../units/print';
+import { printShare } from '../../base/units/print';
+import { growthOf } from '../../model/sizing/growth';
 import type { Rule } from '../rule';
 import { related } from '../say';
 import { sectionKey } from '../settings';

@@ -1,5 +1,5 @@
-import { usableBytes } from '../../sizing/usable';
-import { printShare } from '../../units/print';
+import { printShare } from '../../base/units/print';
+import { usableBytes } from '../../model/sizing/usable';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
 import { planned, storageSources, storesIn } from './example';

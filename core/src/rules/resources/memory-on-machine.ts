@@ -1,5 +1,5 @@
-import { machineMemories } from '../../sizing/process-memory';
-import { printBytes } from '../../units/print';
+import { printBytes } from '../../base/units/print';
+import { machineMemories } from '../../model/sizing/process-memory';
 import type { Rule } from '../rule';
 import { relatedAll } from '../say';
 import { cachesWithin } from './example';

@@ -1,6 +1,6 @@
-import { describeCluster } from '../../description/describe';
-import { SureRoom } from '../../repair/sure-room';
-import { printNumber, printShare } from '../../units/print';
+import { printNumber, printShare } from '../../base/units/print';
+import { describeCluster } from '../../model/description/describe';
+import { SureRoom } from '../../simulator/pd/sure-room';
 import type { Rule } from '../rule';
 import { planned, storageSources, storesIn } from './example';
 import { shortageOf } from './shortage';

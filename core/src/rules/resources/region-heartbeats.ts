@@ -1,4 +1,4 @@
-import { printNumber } from '../../units/print';
+import { printNumber } from '../../base/units/print';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
 import { planned, storesIn } from './example';

@@ -1,7 +1,7 @@
-import type { Severity } from '../../findings/finding';
-import type { Template } from '../../messages/message';
-import type { Place } from '../../text/node';
-import { printNumber } from '../../units/print';
+import type { Severity } from '../../base/findings/finding';
+import type { Template } from '../../base/messages/message';
+import type { Place } from '../../base/text/node';
+import { printNumber } from '../../base/units/print';
 import type { Rule, Violation } from '../rule';
 import { sectionKey } from '../settings';
 import { planned, storesIn } from './example';

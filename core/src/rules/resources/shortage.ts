@@ -2,15 +2,16 @@
  * The machine after whose loss most Regions stay one copy short for lack of room: PD's checkers tell, played over a
  * sample. That takes a tenth of a second, so that answers are kept by all that they depend on.
  */
-import type { Description } from '../../description/describe';
-import type { RegionSource } from '../../description/regions';
-import type { DescribedStore } from '../../description/stores';
-import { layingOut } from '../../layout/regions';
-import { toEnd } from '../../placement/settle/sample';
-import { labelValue } from '../../placement/store/label';
-import { obstaclesOf } from '../../repair/obstacles';
-import { Refill } from '../../repair/refill';
-import { SureRoom } from '../../repair/sure-room';
+
+import { obstaclesOf } from '../../answers/diagnosis/repair-obstacles';
+import { toEnd } from '../../base/steps/steps';
+import { labelValue } from '../../engines/placement/store/label';
+import type { Description } from '../../model/description/describe';
+import type { RegionSource } from '../../model/description/regions';
+import type { DescribedStore } from '../../model/description/stores';
+import { layingOut } from '../../simulator/pd/layout/regions';
+import { Refill } from '../../simulator/pd/refill';
+import { SureRoom } from '../../simulator/pd/sure-room';
 
 /** TiKV and TiFlash stores that fail together, by their places in the description. */
 interface Machine {

@@ -1,14 +1,15 @@
 /** A cluster and its plan as sizing sees them, worked out once for all rules. */
-import { asRunning } from '../../cluster/as-running';
-import type { Cluster } from '../../cluster/cluster';
-import type { Related } from '../../findings/finding';
-import type { Plan } from '../../formats/plan/plan';
-import type { Sheet } from '../../formula/sheet';
-import { familiesOf } from '../../sizing/families';
-import { fillSheet } from '../../sizing/sheet';
-import { type Subject, subjectOf } from '../../sizing/subject';
-import { type StoreDisks, storeDisks, usableBytes } from '../../sizing/usable';
-import { printBytes } from '../../units/print';
+
+import type { Related } from '../../base/findings/finding';
+import { printBytes } from '../../base/units/print';
+import type { Sheet } from '../../engines/formula/sheet';
+import { asRunning } from '../../input/cluster/as-running';
+import type { Cluster } from '../../input/cluster/cluster';
+import type { Plan } from '../../input/formats/plan/plan';
+import { familiesOf } from '../../model/sizing/families';
+import { fillSheet } from '../../model/sizing/sheet';
+import { type Subject, subjectOf } from '../../model/sizing/subject';
+import { type StoreDisks, storeDisks, usableBytes } from '../../model/sizing/usable';
 import type { RuleContext } from '../context';
 import { related } from '../say';
 

@@ -1,5 +1,5 @@
-import { regionSplitBytes } from '../../config/region-size';
-import { printBytes } from '../../units/print';
+import { printBytes } from '../../base/units/print';
+import { regionSplitBytes } from '../../input/config/region-size';
 import type { Rule } from '../rule';
 import { storesIn } from './example';
 

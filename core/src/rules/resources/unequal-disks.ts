@@ -1,5 +1,5 @@
-import type { Instance } from '../../cluster/cluster';
-import { printBytes } from '../../units/print';
+import { printBytes } from '../../base/units/print';
+import type { Instance } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 import { related } from '../say';

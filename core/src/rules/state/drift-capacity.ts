@@ -1,4 +1,4 @@
-import { printBytes } from '../../report/amounts';
+import { printBytes } from '../../model/results/amounts';
 import type { Rule } from '../rule';
 import { related } from '../say';
 import { stateSources, storeDump, threeStores, topologyOf } from './example';

@@ -1,5 +1,5 @@
-import type { Label } from '../../cluster/label';
-import { placeLabels, sameLabels } from '../../formats/pd/apply';
+import type { Label } from '../../input/cluster/label';
+import { placeLabels, sameLabels } from '../../input/formats/pd/apply';
 import type { Rule } from '../rule';
 import { related } from '../say';
 import { stateSources, storeDump, threeStores, topologyOf } from './example';

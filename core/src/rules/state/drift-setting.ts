@@ -1,10 +1,10 @@
-import type { Cluster, Replication } from '../../cluster/cluster';
-import { type ConfigMap, configMapsOf } from '../../config/maps';
-import { sameValue, valueText } from '../../config/same';
-import { allSettingsOf, type Setting } from '../../config/setting';
-import { findPath } from '../../formats/keys';
-import type { MapNode, YamlNode } from '../../text/node';
-import { resolve } from '../../text/walk';
+import type { MapNode, YamlNode } from '../../base/text/node';
+import { resolve } from '../../base/text/walk';
+import type { Cluster, Replication } from '../../input/cluster/cluster';
+import { type ConfigMap, configMapsOf } from '../../input/config/maps';
+import { sameValue, valueText } from '../../input/config/same';
+import { allSettingsOf, type Setting } from '../../input/config/setting';
+import { findPath } from '../../input/formats/keys';
 import type { Rule, Violation } from '../rule';
 import { choiceFix, related } from '../say';
 import { sectionKey } from '../settings';

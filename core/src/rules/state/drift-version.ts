@@ -1,6 +1,6 @@
-import type { RunningStore } from '../../cluster/running';
-import { atLeast, parseVersion } from '../../facts/versions';
-import type { Place } from '../../text/node';
+import { atLeast, parseVersion } from '../../base/facts/versions';
+import type { Place } from '../../base/text/node';
+import type { RunningStore } from '../../input/cluster/running';
 import { replaceWord } from '../label-edits';
 import type { Fix, Rule } from '../rule';
 import { choiceFix, related } from '../say';

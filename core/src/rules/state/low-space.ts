@@ -1,6 +1,6 @@
-import { diskReserveOf } from '../../description/disk-reserve';
-import type { Template } from '../../messages/message';
-import { printShare } from '../../units/print';
+import type { Template } from '../../base/messages/message';
+import { printShare } from '../../base/units/print';
+import { diskReserveOf } from '../../model/description/disk-reserve';
 import type { Rule } from '../rule';
 import { related } from '../say';
 import { stateSources, storeDump, threeStores, topologyOf } from './example';

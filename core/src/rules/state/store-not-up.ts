@@ -1,6 +1,6 @@
-import type { RunningStoreState } from '../../cluster/running';
-import type { Severity } from '../../findings/finding';
-import type { Template } from '../../messages/message';
+import type { Severity } from '../../base/findings/finding';
+import type { Template } from '../../base/messages/message';
+import type { RunningStoreState } from '../../input/cluster/running';
 import type { Rule } from '../rule';
 import { related } from '../say';
 import { stateSources, storeDump, threeStores, topologyOf } from './example';

@@ -1,4 +1,4 @@
-import type { Cluster, Instance } from '../../cluster/cluster';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
 import { placedByLabels } from '../labels/levels';
 import { survivesOne, topLevel } from '../locations';

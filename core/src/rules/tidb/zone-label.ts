@@ -1,4 +1,4 @@
-import type { Cluster, Instance, Label } from '../../cluster/cluster';
+import type { Cluster, Instance, Label } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
 import { labelOf } from '../locations';
 import type { Rule, Violation } from '../rule';

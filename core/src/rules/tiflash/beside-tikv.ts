@@ -1,5 +1,5 @@
-import type { Instance } from '../../cluster/cluster';
-import { asMap, asScalar, find } from '../../text/walk';
+import { asMap, asScalar, find } from '../../base/text/walk';
+import type { Instance } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 import { related } from '../say';

@@ -1,5 +1,5 @@
-import { asScalar } from '../../text/walk';
-import { printBytes } from '../../units/print';
+import { asScalar } from '../../base/text/walk';
+import { printBytes } from '../../base/units/print';
 import type { Rule } from '../rule';
 import { related, valueFix } from '../say';
 import { disaggregatedNodes, settingOf } from './disaggregation';

@@ -1,8 +1,8 @@
-import { findPath } from '../../formats/keys';
-import { configValues } from '../../formats/operator/config-values';
-import { type Item, itemsOf } from '../../formats/operator/validate/component';
-import type { MapNode, ScalarNode } from '../../text/node';
-import { asMap, asScalar, asSequence, find } from '../../text/walk';
+import type { MapNode, ScalarNode } from '../../base/text/node';
+import { asMap, asScalar, asSequence, find } from '../../base/text/walk';
+import { findPath } from '../../input/formats/keys';
+import { configValues } from '../../input/formats/operator/config-values';
+import { type Item, itemsOf } from '../../input/formats/operator/validate/component';
 import type { Rule, Violation } from '../rule';
 import { related } from '../say';
 import { withTiFlash } from './kubernetes-example';

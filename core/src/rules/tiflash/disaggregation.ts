@@ -1,10 +1,11 @@
 /** TiFlash nodes by their part in the disaggregated architecture, and what they take from S3. */
-import type { Cluster, Instance, TiFlashMode } from '../../cluster/cluster';
-import { sharedConfig } from '../../config/component-maps';
-import { nearest } from '../../findings/nearest';
-import { type Found, findPath } from '../../formats/keys';
-import type { ScalarNode } from '../../text/node';
-import { asMap, asScalar } from '../../text/walk';
+
+import { nearest } from '../../base/findings/nearest';
+import type { ScalarNode } from '../../base/text/node';
+import { asMap, asScalar } from '../../base/text/walk';
+import type { Cluster, Instance, TiFlashMode } from '../../input/cluster/cluster';
+import { sharedConfig } from '../../input/config/component-maps';
+import { type Found, findPath } from '../../input/formats/keys';
 import type { RuleContext } from '../context';
 
 /** Words of `flash.disaggregated_mode`; `tiflash_storage` is an older name of the Write Node. */

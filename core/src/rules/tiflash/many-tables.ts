@@ -1,4 +1,4 @@
-import type { Table } from '../../formats/plan/plan';
+import type { Table } from '../../input/formats/plan/plan';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 

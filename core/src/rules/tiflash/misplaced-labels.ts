@@ -1,6 +1,6 @@
-import type { Instance, Label } from '../../cluster/cluster';
-import type { Fix } from '../../findings/finding';
-import { removeBranch } from '../../text/remove-branch';
+import type { Fix } from '../../base/findings/finding';
+import { removeBranch } from '../../base/text/remove-branch';
+import type { Instance, Label } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import { addLabels, keyPlace } from '../label-edits';
 import type { Rule } from '../rule';

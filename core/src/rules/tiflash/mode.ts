@@ -1,5 +1,5 @@
-import { nearest } from '../../findings/nearest';
-import { asScalar } from '../../text/walk';
+import { nearest } from '../../base/findings/nearest';
+import { asScalar } from '../../base/text/walk';
 import { replaceWord } from '../label-edits';
 import type { Rule } from '../rule';
 import { safeFix } from '../say';

@@ -1,4 +1,4 @@
-import { asScalar, asSequence } from '../../text/walk';
+import { asScalar, asSequence } from '../../base/text/walk';
 import type { Rule } from '../rule';
 import { related } from '../say';
 import { findSetting } from '../settings';

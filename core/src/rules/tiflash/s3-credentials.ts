@@ -1,7 +1,7 @@
-import type { Cluster } from '../../cluster/cluster';
-import { removePair } from '../../text/edit';
-import type { MapNode, Pair } from '../../text/node';
-import { asScalar } from '../../text/walk';
+import { removePair } from '../../base/text/edit';
+import type { MapNode, Pair } from '../../base/text/node';
+import { asScalar } from '../../base/text/walk';
+import type { Cluster } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
 import type { Edit, Rule } from '../rule';
 import { choiceFix, relatedAll } from '../say';

@@ -1,7 +1,7 @@
-import type { Cluster } from '../../cluster/cluster';
-import { replaceScalar } from '../../text/edit';
-import type { ScalarNode } from '../../text/node';
-import { asScalar } from '../../text/walk';
+import { replaceScalar } from '../../base/text/edit';
+import type { ScalarNode } from '../../base/text/node';
+import { asScalar } from '../../base/text/walk';
+import type { Cluster } from '../../input/cluster/cluster';
 import type { Rule } from '../rule';
 import { choiceFix, related } from '../say';
 import { onKubernetes } from '../settings';

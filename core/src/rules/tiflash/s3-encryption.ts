@@ -1,6 +1,6 @@
-import { sharedConfig } from '../../config/component-maps';
-import { type Found, findPath } from '../../formats/keys';
-import { asMap, asScalar } from '../../text/walk';
+import { asMap, asScalar } from '../../base/text/walk';
+import { sharedConfig } from '../../input/config/component-maps';
+import { type Found, findPath } from '../../input/formats/keys';
 import type { Rule } from '../rule';
 import { related } from '../say';
 import { disaggregatedNodes } from './disaggregation';

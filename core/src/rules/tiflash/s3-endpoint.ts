@@ -1,6 +1,6 @@
-import { withoutSecrets } from '../../report/secrets';
-import type { ScalarNode } from '../../text/node';
-import { asScalar } from '../../text/walk';
+import type { ScalarNode } from '../../base/text/node';
+import { asScalar } from '../../base/text/walk';
+import { withoutSecrets } from '../../model/results/secrets';
 import type { Fix, Rule } from '../rule';
 import { choiceFix } from '../say';
 import { disaggregatedNodes, placesOf } from './disaggregation';

@@ -1,4 +1,4 @@
-import type { Cluster } from '../../cluster/cluster';
+import type { Cluster } from '../../input/cluster/cluster';
 import type { Rule } from '../rule';
 import { listed, relatedAll } from '../say';
 import { onKubernetes } from '../settings';

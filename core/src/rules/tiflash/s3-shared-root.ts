@@ -1,6 +1,6 @@
-import type { Cluster } from '../../cluster/cluster';
-import type { ScalarNode } from '../../text/node';
-import { asScalar } from '../../text/walk';
+import type { ScalarNode } from '../../base/text/node';
+import { asScalar } from '../../base/text/walk';
+import type { Cluster } from '../../input/cluster/cluster';
 import { type RuleContext, ruleContext } from '../context';
 import type { Rule } from '../rule';
 import { related } from '../say';

@@ -1,4 +1,4 @@
-import { atLeast } from '../../facts/versions';
+import { atLeast } from '../../base/facts/versions';
 import type { Rule } from '../rule';
 import { related } from '../say';
 import { disaggregatedNodes } from './disaggregation';

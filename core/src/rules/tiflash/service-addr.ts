@@ -1,7 +1,7 @@
-import { atLeast } from '../../facts/versions';
-import { findAll } from '../../formats/keys';
-import type { Pair } from '../../text/node';
-import { asMap } from '../../text/walk';
+import { atLeast } from '../../base/facts/versions';
+import type { Pair } from '../../base/text/node';
+import { asMap } from '../../base/text/walk';
+import { findAll } from '../../input/formats/keys';
 import { configPlace, podSetsOf } from '../k8s/pod-sets';
 import type { Fix, Rule } from '../rule';
 import { related, safeFix } from '../say';

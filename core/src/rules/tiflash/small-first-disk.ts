@@ -1,9 +1,9 @@
-import { isUnder } from '../../cluster/apply-plan';
-import { findPath } from '../../formats/keys';
-import type { Disk, Plan } from '../../formats/plan/plan';
-import { type EffectiveInstance, hostOf, idOf, placeOf, textOf } from '../../formats/tiup/effective';
-import type { Place } from '../../text/node';
-import { asMap, find } from '../../text/walk';
+import type { Place } from '../../base/text/node';
+import { asMap, find } from '../../base/text/walk';
+import { isUnder } from '../../input/cluster/apply-plan';
+import { findPath } from '../../input/formats/keys';
+import type { Disk, Plan } from '../../input/formats/plan/plan';
+import { type EffectiveInstance, hostOf, idOf, placeOf, textOf } from '../../input/formats/tiup/effective';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 import { related } from '../say';

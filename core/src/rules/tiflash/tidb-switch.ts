@@ -1,8 +1,8 @@
-import type { Cluster } from '../../cluster/cluster';
-import { findPath } from '../../formats/keys';
-import { replaceScalar } from '../../text/edit';
-import { booleanOf } from '../../text/scalar';
-import { asMap, asScalar, find } from '../../text/walk';
+import { replaceScalar } from '../../base/text/edit';
+import { booleanOf } from '../../base/text/scalar';
+import { asMap, asScalar, find } from '../../base/text/walk';
+import type { Cluster } from '../../input/cluster/cluster';
+import { findPath } from '../../input/formats/keys';
 import type { RuleContext } from '../context';
 import type { Fix, Rule, Violation } from '../rule';
 import { choiceFix, related, safeFix } from '../say';

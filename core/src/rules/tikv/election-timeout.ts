@@ -1,9 +1,9 @@
-import type { Instance } from '../../cluster/cluster';
-import { sharedConfig } from '../../config/component-maps';
-import { type Found, findPath } from '../../formats/keys';
-import type { MapNode } from '../../text/node';
-import { asMap, asScalar } from '../../text/walk';
-import { parseGoDuration } from '../../units/duration';
+import type { MapNode } from '../../base/text/node';
+import { asMap, asScalar } from '../../base/text/walk';
+import { parseGoDuration } from '../../base/units/duration';
+import type { Instance } from '../../input/cluster/cluster';
+import { sharedConfig } from '../../input/config/component-maps';
+import { type Found, findPath } from '../../input/formats/keys';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 import { related } from '../say';

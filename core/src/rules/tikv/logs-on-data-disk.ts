@@ -1,6 +1,6 @@
-import { cleanDir } from '../../formats/tiup/dirs';
-import { idOf } from '../../formats/tiup/effective';
-import { asScalar } from '../../text/walk';
+import { asScalar } from '../../base/text/walk';
+import { cleanDir } from '../../input/formats/tiup/dirs';
+import { idOf } from '../../input/formats/tiup/effective';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 import { related } from '../say';

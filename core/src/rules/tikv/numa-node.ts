@@ -1,7 +1,7 @@
-import type { Instance } from '../../cluster/cluster';
-import type { ScalarNode } from '../../text/node';
-import { rememberedEach, rememberedOver } from '../../text/remembered';
-import { asMap } from '../../text/walk';
+import type { ScalarNode } from '../../base/text/node';
+import { rememberedEach, rememberedOver } from '../../base/text/remembered';
+import { asMap } from '../../base/text/walk';
+import type { Instance } from '../../input/cluster/cluster';
 import type { Rule, Violation } from '../rule';
 import { related, relatedAll } from '../say';
 import { isTiUP } from '../settings';

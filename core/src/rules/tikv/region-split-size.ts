@@ -1,7 +1,7 @@
-import type { Severity } from '../../findings/finding';
-import type { Template } from '../../messages/message';
-import { asScalar } from '../../text/walk';
-import { parseReadableSize } from '../../units/bytes';
+import type { Severity } from '../../base/findings/finding';
+import type { Template } from '../../base/messages/message';
+import { asScalar } from '../../base/text/walk';
+import { parseReadableSize } from '../../base/units/bytes';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 import { findSetting } from '../settings';

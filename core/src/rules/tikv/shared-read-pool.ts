@@ -1,8 +1,8 @@
-import type { Cluster, Instance } from '../../cluster/cluster';
-import { sharedConfig } from '../../config/component-maps';
-import { findPath } from '../../formats/keys';
-import type { ScalarNode } from '../../text/node';
-import { asMap, asScalar, find } from '../../text/walk';
+import type { ScalarNode } from '../../base/text/node';
+import { asMap, asScalar, find } from '../../base/text/walk';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
+import { sharedConfig } from '../../input/config/component-maps';
+import { findPath } from '../../input/formats/keys';
 import { byMachine } from '../locations';
 import type { Rule, Violation } from '../rule';
 import { related, relatedAll } from '../say';

@@ -1,5 +1,5 @@
-import { booleanOf } from '../../text/scalar';
-import { asScalar } from '../../text/walk';
+import { booleanOf } from '../../base/text/scalar';
+import { asScalar } from '../../base/text/walk';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 import { related, valueFix } from '../say';

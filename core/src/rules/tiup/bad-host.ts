@@ -1,4 +1,4 @@
-import type { ScalarNode } from '../../text/node';
+import type { ScalarNode } from '../../base/text/node';
 import type { Fix, Rule, Violation } from '../rule';
 import { choiceFix, safeFix } from '../say';
 import { eachInstance, instancesOf, writtenIn } from './instances';

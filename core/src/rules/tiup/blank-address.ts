@@ -1,4 +1,4 @@
-import { isBlank } from '../../text/blanks';
+import { isBlank } from '../../base/text/blanks';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 import { relatedAll } from '../say';

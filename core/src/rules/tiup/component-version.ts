@@ -1,6 +1,6 @@
-import type { Cluster } from '../../cluster/cluster';
-import { parseVersion, type Version } from '../../facts/versions';
-import type { ScalarNode } from '../../text/node';
+import { parseVersion, type Version } from '../../base/facts/versions';
+import type { ScalarNode } from '../../base/text/node';
+import type { Cluster } from '../../input/cluster/cluster';
 import type { Rule, Violation } from '../rule';
 import { related, removalFix } from '../say';
 import { mapOf, writtenIn } from './instances';

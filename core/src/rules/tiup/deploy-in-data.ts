@@ -1,6 +1,6 @@
-import { absDir, below } from '../../formats/tiup/dirs';
-import { type EffectiveInstance, idOf, machineOf, placeOf, textOf } from '../../formats/tiup/effective';
-import { shareDir } from '../../formats/tiup/validate/dir-conflict';
+import { absDir, below } from '../../input/formats/tiup/dirs';
+import { type EffectiveInstance, idOf, machineOf, placeOf, textOf } from '../../input/formats/tiup/effective';
+import { shareDir } from '../../input/formats/tiup/validate/dir-conflict';
 import type { Rule } from '../rule';
 import { related } from '../say';
 import { dataByMachine, type UsedDir } from './disks';

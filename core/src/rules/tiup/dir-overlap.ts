@@ -1,4 +1,4 @@
-import { dirOverlap as overlaps } from '../../formats/tiup/validate/dir-overlap';
+import { dirOverlap as overlaps } from '../../input/formats/tiup/validate/dir-overlap';
 import type { Rule } from '../rule';
 import { members } from './members';
 import { refusalsOf } from './refusals';

@@ -1,4 +1,4 @@
-import { dirConflict, storageTwice } from '../../formats/tiup/validate/dir-conflict';
+import { dirConflict, storageTwice } from '../../input/formats/tiup/validate/dir-conflict';
 import type { Rule } from '../rule';
 import { members } from './members';
 import { refusalsOf } from './refusals';

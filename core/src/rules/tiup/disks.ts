@@ -1,7 +1,8 @@
 /** Directories by their first step: `/data1`. Who uses several on a machine has several disks, mostly. */
-import { absDir, below } from '../../formats/tiup/dirs';
-import { type EffectiveInstance, machinesOf, textOf } from '../../formats/tiup/effective';
-import { remembered } from '../../text/remembered';
+
+import { remembered } from '../../base/text/remembered';
+import { absDir, below } from '../../input/formats/tiup/dirs';
+import { type EffectiveInstance, machinesOf, textOf } from '../../input/formats/tiup/effective';
 
 export interface UsedDir {
   readonly instance: EffectiveInstance;

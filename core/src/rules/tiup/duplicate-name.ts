@@ -1,4 +1,4 @@
-import { memberNames } from '../../formats/tiup/validate/member-names';
+import { memberNames } from '../../input/formats/tiup/validate/member-names';
 import type { Rule } from '../rule';
 import { refusalsOf } from './refusals';
 

@@ -1,5 +1,5 @@
-import { readInteger } from '../../text/scalar';
-import { asMap, asScalar, asSequence, find } from '../../text/walk';
+import { readInteger } from '../../base/text/scalar';
+import { asMap, asScalar, asSequence, find } from '../../base/text/walk';
 import type { Rule } from '../rule';
 import { valueFix } from '../say';
 import { eachInstance, instancesOf } from './instances';

@@ -1,4 +1,4 @@
-import { grafanaHasPrometheus } from '../../formats/tiup/validate/deployable';
+import { grafanaHasPrometheus } from '../../input/formats/tiup/validate/deployable';
 import type { Rule } from '../rule';
 import { members } from './members';
 import { refusalsOf } from './refusals';

@@ -1,5 +1,5 @@
-import type { Cluster } from '../../cluster/cluster';
-import { atLeast } from '../../facts/versions';
+import { atLeast } from '../../base/facts/versions';
+import type { Cluster } from '../../input/cluster/cluster';
 import {
   type EffectiveInstance,
   hostOf,
@@ -7,7 +7,7 @@ import {
   numberOf,
   placeOf,
   textOf,
-} from '../../formats/tiup/effective';
+} from '../../input/formats/tiup/effective';
 import type { Rule, Violation } from '../rule';
 import { related } from '../say';
 import { instancesOf } from './instances';

@@ -1,4 +1,4 @@
-import { monitorAgent } from '../../formats/tiup/validate/monitor-agent';
+import { monitorAgent } from '../../input/formats/tiup/validate/monitor-agent';
 import type { Rule } from '../rule';
 import { members } from './members';
 import { refusalsOf } from './refusals';

@@ -1,8 +1,9 @@
 /** Instances with TiUP's defaults, and what the file itself says of a field, for rules on fields. */
-import type { Cluster } from '../../cluster/cluster';
-import type { EffectiveInstance } from '../../formats/tiup/effective';
-import type { MapNode, ScalarNode } from '../../text/node';
-import { asMap, asScalar, find } from '../../text/walk';
+
+import type { MapNode, ScalarNode } from '../../base/text/node';
+import { asMap, asScalar, find } from '../../base/text/walk';
+import type { Cluster } from '../../input/cluster/cluster';
+import type { EffectiveInstance } from '../../input/formats/tiup/effective';
 import type { RuleContext } from '../context';
 import { isTiUP } from '../settings';
 import { sweeper } from '../sweep';

@@ -1,5 +1,5 @@
-import type { Role } from '../../cluster/cluster';
-import { hostOf, idOf } from '../../formats/tiup/effective';
+import type { Role } from '../../input/cluster/cluster';
+import { hostOf, idOf } from '../../input/formats/tiup/effective';
 import type { Rule } from '../rule';
 import { related } from '../say';
 import { instancesOf, writtenIn } from './instances';

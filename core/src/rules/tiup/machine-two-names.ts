@@ -1,4 +1,4 @@
-import { type EffectiveInstance, hostOf, numberOf, textOf } from '../../formats/tiup/effective';
+import { type EffectiveInstance, hostOf, numberOf, textOf } from '../../input/formats/tiup/effective';
 import type { Rule, Violation } from '../rule';
 import { related } from '../say';
 import { instancesOf, writtenIn } from './instances';

@@ -1,5 +1,5 @@
-import { textOf } from '../../formats/tiup/effective';
-import { expandRelativeDirs } from '../../formats/tiup/expand';
+import { textOf } from '../../input/formats/tiup/effective';
+import { expandRelativeDirs } from '../../input/formats/tiup/expand';
 import type { Rule } from '../rule';
 import { settingFix } from '../say';
 import { mapOf, writtenIn } from './instances';

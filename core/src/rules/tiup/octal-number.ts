@@ -1,4 +1,4 @@
-import { decodeInt } from '../../formats/tiup/decode';
+import { decodeInt } from '../../input/formats/tiup/decode';
 import type { Rule } from '../rule';
 import { choiceFix } from '../say';
 import { eachInstance, instancesOf, writtenIn } from './instances';

@@ -1,5 +1,5 @@
-import type { Cluster } from '../../cluster/cluster';
-import { atLeast } from '../../facts/versions';
+import { atLeast } from '../../base/facts/versions';
+import type { Cluster } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
 import type { Rule, Violation } from '../rule';
 import { related, safeFix } from '../say';

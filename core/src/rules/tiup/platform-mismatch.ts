@@ -1,4 +1,4 @@
-import { platforms } from '../../formats/tiup/validate/platform';
+import { platforms } from '../../input/formats/tiup/validate/platform';
 import type { Rule } from '../rule';
 import { members } from './members';
 import { refusalsOf } from './refusals';

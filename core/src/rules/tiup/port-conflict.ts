@@ -1,4 +1,4 @@
-import { portConflict as conflicts } from '../../formats/tiup/validate/port-conflict';
+import { portConflict as conflicts } from '../../input/formats/tiup/validate/port-conflict';
 import type { Rule } from '../rule';
 import { refusalsOf } from './refusals';
 

@@ -1,4 +1,4 @@
-import { relativePaths } from '../../formats/tiup/validate/relative-path';
+import { relativePaths } from '../../input/formats/tiup/validate/relative-path';
 import type { Rule } from '../rule';
 import { members } from './members';
 import { refusalsOf } from './refusals';

@@ -1,6 +1,6 @@
-import type { MapNode } from '../../text/node';
-import { asMap, find } from '../../text/walk';
-import { parseCpuQuota, parseSystemdSize } from '../../units/bytes';
+import type { MapNode } from '../../base/text/node';
+import { asMap, find } from '../../base/text/walk';
+import { parseCpuQuota, parseSystemdSize } from '../../base/units/bytes';
 import type { Rule, Violation } from '../rule';
 import { valueFix } from '../say';
 import { eachInstance, instancesOf, mapOf, writtenIn } from './instances';

@@ -1,4 +1,4 @@
-import { retentionSize, retentionTime } from '../../formats/tiup/retention';
+import { retentionSize, retentionTime } from '../../input/formats/tiup/retention';
 import type { Rule } from '../rule';
 import { related, removalFix } from '../say';
 import { instancesOf, writtenIn } from './instances';

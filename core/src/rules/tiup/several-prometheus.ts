@@ -1,4 +1,4 @@
-import { idOf, placeOf } from '../../formats/tiup/effective';
+import { idOf, placeOf } from '../../input/formats/tiup/effective';
 import type { Rule } from '../rule';
 import { related } from '../say';
 import { instancesOf } from './instances';

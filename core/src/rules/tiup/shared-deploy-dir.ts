@@ -1,4 +1,4 @@
-import { absDir } from '../../formats/tiup/dirs';
+import { absDir } from '../../input/formats/tiup/dirs';
 import {
   type EffectiveInstance,
   idOf,
@@ -6,8 +6,8 @@ import {
   machinesOf,
   placeOf,
   textOf,
-} from '../../formats/tiup/effective';
-import { areTwins } from '../../formats/tiup/validate/dir-conflict';
+} from '../../input/formats/tiup/effective';
+import { areTwins } from '../../input/formats/tiup/validate/dir-conflict';
 import type { Rule } from '../rule';
 import { related } from '../say';
 import { instancesOf } from './instances';

@@ -1,4 +1,4 @@
-import { tiflashConfig as misplaced } from '../../formats/tiup/validate/tiflash-config';
+import { tiflashConfig as misplaced } from '../../input/formats/tiup/validate/tiflash-config';
 import type { Rule } from '../rule';
 import { members } from './members';
 import { refusalsOf } from './refusals';

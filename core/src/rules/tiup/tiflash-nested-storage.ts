@@ -1,7 +1,7 @@
-import { sharedConfig } from '../../config/component-maps';
-import { findAll } from '../../formats/keys';
-import type { MapNode } from '../../text/node';
-import { asMap } from '../../text/walk';
+import type { MapNode } from '../../base/text/node';
+import { asMap } from '../../base/text/walk';
+import { sharedConfig } from '../../input/config/component-maps';
+import { findAll } from '../../input/formats/keys';
 import type { Rule, Violation } from '../rule';
 import { instancesOf } from './instances';
 import { members } from './members';

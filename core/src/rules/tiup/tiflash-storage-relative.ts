@@ -1,4 +1,4 @@
-import { storageRelative } from '../../formats/tiup/validate/storage-relative';
+import { storageRelative } from '../../input/formats/tiup/validate/storage-relative';
 import type { Rule } from '../rule';
 import { members } from './members';
 import { refusalsOf } from './refusals';

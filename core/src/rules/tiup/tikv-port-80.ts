@@ -1,4 +1,4 @@
-import { numberOf, placeOf } from '../../formats/tiup/effective';
+import { numberOf, placeOf } from '../../input/formats/tiup/effective';
 import type { Rule } from '../rule';
 import { eachInstance, instancesOf, writtenIn } from './instances';
 import { members } from './members';

@@ -1,5 +1,5 @@
-import { replaceScalar } from '../../text/edit';
-import type { MapNode, ScalarNode } from '../../text/node';
+import { replaceScalar } from '../../base/text/edit';
+import type { MapNode, ScalarNode } from '../../base/text/node';
 import type { Fix, Rule, Violation } from '../rule';
 import { choiceFix } from '../say';
 import { eachInstance, instancesOf, mapOf, writtenIn } from './instances';

@@ -1,4 +1,4 @@
-import { tispark as spark } from '../../formats/tiup/validate/tispark';
+import { tispark as spark } from '../../input/formats/tiup/validate/tispark';
 import type { Rule } from '../rule';
 import { members } from './members';
 import { refusalsOf } from './refusals';

@@ -1,5 +1,5 @@
-import { tiflashWithTls } from '../../formats/tiup/validate/deployable';
-import { tlsComponents } from '../../formats/tiup/validate/tls-components';
+import { tiflashWithTls } from '../../input/formats/tiup/validate/deployable';
+import { tlsComponents } from '../../input/formats/tiup/validate/tls-components';
 import type { Rule } from '../rule';
 import { members } from './members';
 import { refusalsOf } from './refusals';

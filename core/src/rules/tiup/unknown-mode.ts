@@ -1,4 +1,4 @@
-import { nearest } from '../../findings/nearest';
+import { nearest } from '../../base/findings/nearest';
 import type { Rule } from '../rule';
 import { safeFix } from '../say';
 import { mapOf, writtenIn } from './instances';

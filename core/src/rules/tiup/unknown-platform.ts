@@ -1,5 +1,5 @@
-import { nearest } from '../../findings/nearest';
-import type { MapNode, ScalarNode } from '../../text/node';
+import { nearest } from '../../base/findings/nearest';
+import type { MapNode, ScalarNode } from '../../base/text/node';
 import type { Fix, Rule, Violation } from '../rule';
 import { choiceFix } from '../say';
 import { eachInstance, instancesOf, mapOf, writtenIn } from './instances';

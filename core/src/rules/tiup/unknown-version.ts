@@ -1,5 +1,5 @@
-import { parseVersion } from '../../facts/versions';
-import { entries } from '../../text/walk';
+import { parseVersion } from '../../base/facts/versions';
+import { entries } from '../../base/text/walk';
 import type { Rule } from '../rule';
 import { mapOf, writtenIn } from './instances';
 import { members } from './members';

@@ -1,4 +1,4 @@
-import { userAndGroup } from '../../formats/tiup/validate/user-group';
+import { userAndGroup } from '../../input/formats/tiup/validate/user-group';
 import type { Rule } from '../rule';
 import { members } from './members';
 import { refusalsOf } from './refusals';

@@ -1,4 +1,4 @@
-import { versionGates } from '../../formats/tiup/validate/deployable';
+import { versionGates } from '../../input/formats/tiup/validate/deployable';
 import type { Rule } from '../rule';
 import { members } from './members';
 import { refusalsOf } from './refusals';

@@ -1,8 +1,8 @@
-import type { Role } from '../../cluster/cluster';
-import type { PodSet } from '../../cluster/pod-set';
-import { parseVersion } from '../../facts/versions';
-import type { ScalarNode } from '../../text/node';
-import { asScalar, find } from '../../text/walk';
+import { parseVersion } from '../../base/facts/versions';
+import type { ScalarNode } from '../../base/text/node';
+import { asScalar, find } from '../../base/text/walk';
+import type { Role } from '../../input/cluster/cluster';
+import type { PodSet } from '../../input/cluster/pod-set';
 import { tidbCluster } from '../k8s/example';
 import { podSetsOf } from '../k8s/pod-sets';
 import type { Rule } from '../rule';

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { change as planChange } from '#core/analysis/change';
-import type { InputFile } from '#core/analysis/files';
-import { message, type Template } from '#core/messages/message';
-import { changeDocument } from '#core/report/change-document';
-import { toJson } from '#core/report/json';
+import { message, type Template } from '#core/base/messages/message';
+import { changeDocument } from '#core/model/results/change-document';
+import { toJson } from '#core/model/results/json';
+import { change as planChange } from '#core/service/analysis/change';
+import type { InputFile } from '#core/service/analysis/files';
 import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';

@@ -2,10 +2,10 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, relative, resolve } from 'node:path';
-import { type Message, message } from '#core/messages/message';
-import { type Baseline, baselineOf, readBaseline, withoutKnown } from '#core/report/baseline';
-import { toJson } from '#core/report/json';
-import type { CheckResult } from '#core/report/results';
+import { type Message, message } from '#core/base/messages/message';
+import { type Baseline, baselineOf, readBaseline, withoutKnown } from '#core/model/results/baseline';
+import { toJson } from '#core/model/results/json';
+import type { CheckResult } from '#core/model/results/results';
 import { type Call, type Refusal, refuse } from '../command';
 import type { InputSet } from '../files/read';
 import { reasonOf } from '../files/reason';

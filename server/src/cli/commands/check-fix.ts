@@ -1,8 +1,9 @@
 /** `check --fix`: the safe fixes, made in the files, shown as a diff, or printed. */
-import type { AnalysisOptions } from '#core/analysis/analyse';
-import { type FixedFiles, fixAll } from '#core/analysis/fix';
-import { type Message, message } from '#core/messages/message';
-import type { FixedResult } from '#core/report/results';
+
+import { type Message, message } from '#core/base/messages/message';
+import type { FixedResult } from '#core/model/results/results';
+import type { AnalysisOptions } from '#core/service/analysis/analyse';
+import { type FixedFiles, fixAll } from '#core/service/analysis/fix';
 import { type Call, type Refusal, refuse } from '../command';
 import type { InputSet } from '../files/read';
 import { replaceFile } from '../files/replace';

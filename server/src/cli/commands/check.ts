@@ -1,10 +1,10 @@
-import { check as checkFiles } from '#core/analysis/check';
-import type { InputFile } from '#core/analysis/files';
-import { type SettingsByPath, settingsAmong, settled } from '#core/analysis/settings';
-import type { Severity } from '#core/findings/finding';
-import { type Language, type Message, message, render } from '#core/messages/message';
-import type { CheckResult, FindingResult } from '#core/report/results';
-import { atLeast } from '#core/report/severity';
+import type { Severity } from '#core/base/findings/finding';
+import { type Language, type Message, message, render } from '#core/base/messages/message';
+import type { CheckResult, FindingResult } from '#core/model/results/results';
+import { atLeast } from '#core/model/results/severity';
+import { check as checkFiles } from '#core/service/analysis/check';
+import type { InputFile } from '#core/service/analysis/files';
+import { type SettingsByPath, settingsAmong, settled } from '#core/service/analysis/settings';
 import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';

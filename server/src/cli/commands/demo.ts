@@ -1,9 +1,9 @@
 import { posix, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { analyse } from '#core/analysis/analyse';
-import { toCheckResult } from '#core/analysis/check';
-import { report } from '#core/analysis/report';
-import { message, render } from '#core/messages/message';
+import { message, render } from '#core/base/messages/message';
+import { analyse } from '#core/service/analysis/analyse';
+import { toCheckResult } from '#core/service/analysis/check';
+import { report } from '#core/service/analysis/report';
 import { version } from '../../version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { commandLine } from '../command-line';

@@ -1,9 +1,9 @@
-import { pageOf, severityName } from '#core/analysis/rule-page';
-import type { Described } from '#core/findings/described';
-import { nearest } from '#core/findings/nearest';
-import { message } from '#core/messages/message';
-import { toJson } from '#core/report/json';
+import type { Described } from '#core/base/findings/described';
+import { nearest } from '#core/base/findings/nearest';
+import { message } from '#core/base/messages/message';
+import { toJson } from '#core/model/results/json';
 import { describedBy, documented } from '#core/rules/documented';
+import { pageOf, severityName } from '#core/service/analysis/rule-page';
 import { type Call, type Command, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { formatFlag } from '../flags';

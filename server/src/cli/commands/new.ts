@@ -1,8 +1,8 @@
 import { basename, dirname, join } from 'node:path';
-import { message, render } from '#core/messages/message';
-import { toJson } from '#core/report/json';
-import { beginCluster, type NewFiles, type StarterOptions } from '#core/starter/begin';
-import { platforms, survivals } from '#core/starter/wishes';
+import { message, render } from '#core/base/messages/message';
+import { toJson } from '#core/model/results/json';
+import { beginCluster, type NewFiles, type StarterOptions } from '#core/service/starter/begin';
+import { platforms, survivals } from '#core/service/starter/wishes';
 import {
   type Call,
   type Command,

@@ -1,7 +1,7 @@
-import { size as sizeFiles } from '#core/analysis/size';
-import { nearest } from '#core/findings/nearest';
-import { message } from '#core/messages/message';
-import { toJson } from '#core/report/json';
+import { nearest } from '#core/base/findings/nearest';
+import { message } from '#core/base/messages/message';
+import { toJson } from '#core/model/results/json';
+import { size as sizeFiles } from '#core/service/analysis/size';
 import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';

@@ -1,6 +1,6 @@
-import { survive as surviveFiles } from '#core/analysis/survive';
-import { message } from '#core/messages/message';
-import { toJson } from '#core/report/json';
+import { message } from '#core/base/messages/message';
+import { toJson } from '#core/model/results/json';
+import { survive as surviveFiles } from '#core/service/analysis/survive';
 import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';

@@ -1,6 +1,6 @@
-import { why as answerWhy } from '#core/analysis/why';
-import { message } from '#core/messages/message';
-import { toJson } from '#core/report/json';
+import { message } from '#core/base/messages/message';
+import { toJson } from '#core/model/results/json';
+import { why as answerWhy } from '#core/service/analysis/why';
 import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';

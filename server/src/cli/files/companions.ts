@@ -2,7 +2,9 @@
 
 import { readdir } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import type { InputFile } from '#core/analysis/files';
+import { findDirectives } from '#core/base/text/directives';
+import { mayBeOurs } from '#core/input/formats/sniff';
+import type { InputFile } from '#core/service/analysis/files';
 import {
   belonging,
   isDumpName,
@@ -12,12 +14,10 @@ import {
   neighboursMost,
   neighboursOf,
   topologiesOf,
-} from '#core/analysis/neighbours';
-import { resolvePath } from '#core/analysis/paths';
-import { scenarioIn } from '#core/analysis/scenarios';
-import { analyseFile } from '#core/analysis/workspace';
-import { mayBeOurs } from '#core/formats/sniff';
-import { findDirectives } from '#core/text/directives';
+} from '#core/service/analysis/neighbours';
+import { resolvePath } from '#core/service/analysis/paths';
+import { scenarioIn } from '#core/service/analysis/scenarios';
+import { analyseFile } from '#core/service/analysis/workspace';
 
 /** A file with its absolute path. */
 export interface LocatedFile {

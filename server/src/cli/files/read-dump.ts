@@ -1,7 +1,7 @@
 import { readFile, stat } from 'node:fs/promises';
-import type { InputFile } from '#core/analysis/files';
-import { contentOf, jsonStart } from '#core/formats/pd/kind';
-import { type Message, message } from '#core/messages/message';
+import { type Message, message } from '#core/base/messages/message';
+import { contentOf, jsonStart } from '#core/input/formats/pd/kind';
+import type { InputFile } from '#core/service/analysis/files';
 import { Progress } from '../progress';
 import type { Terminal } from '../terminal';
 import { words } from '../words';

@@ -1,5 +1,5 @@
 import { readFile, stat } from 'node:fs/promises';
-import { type Message, message } from '#core/messages/message';
+import { type Message, message } from '#core/base/messages/message';
 import { words } from '../words';
 import { decode } from './decode';
 import { encodeLike } from './encode';

@@ -1,6 +1,6 @@
 import { isAbsolute, join, resolve } from 'node:path';
-import type { InputFile } from '#core/analysis/files';
-import { type Message, message } from '#core/messages/message';
+import { type Message, message } from '#core/base/messages/message';
+import type { InputFile } from '#core/service/analysis/files';
 import type { Terminal } from '../terminal';
 import { words } from '../words';
 import { entriesOf } from './entries';

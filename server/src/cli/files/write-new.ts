@@ -1,6 +1,6 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
-import { type Message, message } from '#core/messages/message';
+import { type Message, message } from '#core/base/messages/message';
 import { words } from '../words';
 import { reasonOf } from './reason';
 

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
-import { type Message, message } from '#core/messages/message';
-import { sanitize } from '#core/messages/sanitize';
+import { type Message, message } from '#core/base/messages/message';
+import { sanitize } from '#core/base/messages/sanitize';
 import { words } from '../words';
 import { putFile } from './put';
 import { reasonOf } from './reason';

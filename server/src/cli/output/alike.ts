@@ -1,5 +1,5 @@
-import { type Language, message, render } from '#core/messages/message';
-import type { FindingResult } from '#core/report/results';
+import { type Language, message, render } from '#core/base/messages/message';
+import type { FindingResult } from '#core/model/results/results';
 import { words } from './words';
 
 /** A finding with the others that say the same of other places. */

@@ -1,7 +1,7 @@
-import { punctuation } from '#core/messages/punctuation';
-import { sanitizeLine } from '#core/messages/sanitize';
-import { changeWords, stepFacts } from '#core/report/change-document';
-import type { ChangeResult } from '#core/report/change-result';
+import { punctuation } from '#core/base/messages/punctuation';
+import { sanitizeLine } from '#core/base/messages/sanitize';
+import { changeWords, stepFacts } from '#core/model/results/change-document';
+import type { ChangeResult } from '#core/model/results/change-result';
 import type { Print } from './check-text';
 
 /** The summary, what is refused or risky, then the steps. Commands are not indented, so that they can be pasted. */

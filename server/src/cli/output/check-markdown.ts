@@ -1,7 +1,7 @@
-import { escapeMarkdown } from '#core/messages/markdown';
-import type { Language } from '#core/messages/message';
-import type { CheckResult } from '#core/report/results';
-import { severities } from '#core/report/severity';
+import { escapeMarkdown } from '#core/base/messages/markdown';
+import type { Language } from '#core/base/messages/message';
+import type { CheckResult } from '#core/model/results/results';
+import { severities } from '#core/model/results/severity';
 import { alike, elsewhere } from './alike';
 import { countOf } from './check-text';
 import { countFiles, countSeverity, words } from './words';

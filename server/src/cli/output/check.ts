@@ -1,7 +1,7 @@
-import type { Language } from '#core/messages/message';
-import { toJson } from '#core/report/json';
-import type { CheckResult } from '#core/report/results';
-import { sarif } from '#core/report/sarif';
+import type { Language } from '#core/base/messages/message';
+import { toJson } from '#core/model/results/json';
+import type { CheckResult } from '#core/model/results/results';
+import { sarif } from '#core/model/results/sarif';
 import { documented } from '#core/rules/documented';
 import { version } from '../../version';
 import { checkGithub } from './check-github';

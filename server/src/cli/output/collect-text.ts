@@ -1,7 +1,7 @@
-import { shellWord } from '#core/advice/shell-word';
-import { type Language, message, render } from '#core/messages/message';
-import { sanitizeLine } from '#core/messages/sanitize';
-import type { CollectResult } from '#core/report/collect-result';
+import { shellWord } from '#core/answers/diagnosis/advice/shell-word';
+import { type Language, message, render } from '#core/base/messages/message';
+import { sanitizeLine } from '#core/base/messages/sanitize';
+import type { CollectResult } from '#core/model/results/collect-result';
 
 const said = {
   head: {

@@ -1,5 +1,5 @@
-import { type Message, message } from '#core/messages/message';
-import type { CheckResult } from '#core/report/results';
+import { type Message, message } from '#core/base/messages/message';
+import type { CheckResult } from '#core/model/results/results';
 import { type FlagValues, type Refusal, refuse } from '../command';
 import { writeText } from '../files/write-text';
 import { style } from '../style';

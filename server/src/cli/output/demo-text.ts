@@ -1,9 +1,9 @@
-import { type Language, message, render } from '#core/messages/message';
-import { sanitizeLine } from '#core/messages/sanitize';
-import { worstSingle } from '#core/report/level-summary';
-import type { ClusterReport, ReportData } from '#core/report/report';
-import type { CheckResult, FindingResult } from '#core/report/results';
-import { atLeast } from '#core/report/severity';
+import { type Language, message, render } from '#core/base/messages/message';
+import { sanitizeLine } from '#core/base/messages/sanitize';
+import { worstSingle } from '#core/model/results/level-summary';
+import type { ClusterReport, ReportData } from '#core/model/results/report';
+import type { CheckResult, FindingResult } from '#core/model/results/results';
+import { atLeast } from '#core/model/results/severity';
 import type { Style } from '../style';
 import { findingLines, findingTitle, type Print, summaryLines } from './check-text';
 import { words } from './words';

@@ -1,7 +1,7 @@
-import type { Edit } from '#core/findings/finding';
-import { sanitizeLine } from '#core/messages/sanitize';
-import { applyEdits } from '#core/text/edit';
-import { absolute } from '#core/text/place';
+import type { Edit } from '#core/base/findings/finding';
+import { sanitizeLine } from '#core/base/messages/sanitize';
+import { applyEdits } from '#core/base/text/edit';
+import { absolute } from '#core/base/text/place';
 
 /** Unchanged lines around a change, as `diff -u` and git have them. */
 const contextLines = 3;

@@ -1,11 +1,11 @@
-import { derivationLines } from '#core/formula/derivation';
-import type { Language, Template } from '#core/messages/message';
-import { punctuation } from '#core/messages/punctuation';
-import { sanitizeLine } from '#core/messages/sanitize';
-import { resourceNames } from '#core/report/resource';
-import type { Figure, SizeResult } from '#core/report/size-result';
-import { componentNames } from '#core/sizing/components';
-import { printNumber } from '#core/units/print';
+import type { Language, Template } from '#core/base/messages/message';
+import { punctuation } from '#core/base/messages/punctuation';
+import { sanitizeLine } from '#core/base/messages/sanitize';
+import { printNumber } from '#core/base/units/print';
+import { derivationLines } from '#core/engines/formula/derivation';
+import { resourceNames } from '#core/model/results/resource';
+import type { Figure, SizeResult } from '#core/model/results/size-result';
+import { componentNames } from '#core/model/sizing/components';
 import { type Column, table } from '../text/table';
 import type { Print } from './check-text';
 

@@ -1,8 +1,8 @@
-import { type Language, message, render } from '#core/messages/message';
-import { punctuation } from '#core/messages/punctuation';
-import { sanitizeLine } from '#core/messages/sanitize';
-import { overloadMessage } from '#core/report/overload';
-import { percent, percentRange } from '#core/report/percent';
+import { type Language, message, render } from '#core/base/messages/message';
+import { punctuation } from '#core/base/messages/punctuation';
+import { sanitizeLine } from '#core/base/messages/sanitize';
+import { overloadMessage } from '#core/model/results/overload';
+import { percent, percentRange } from '#core/model/results/percent';
 import type {
   CutResult,
   DataClassResult,
@@ -10,8 +10,8 @@ import type {
   LevelResult,
   Service,
   SurviveResult,
-} from '#core/report/results';
-import { failureState, recoveryOf, stopsService } from '#core/report/state';
+} from '#core/model/results/results';
+import { failureState, recoveryOf, stopsService } from '#core/model/results/state';
 import { type Column, table } from '../text/table';
 import type { Print } from './check-text';
 import { words } from './words';

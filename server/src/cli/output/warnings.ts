@@ -1,5 +1,5 @@
-import { sanitizeLine } from '#core/messages/sanitize';
-import type { Warned } from '#core/report/results';
+import { sanitizeLine } from '#core/base/messages/sanitize';
+import type { Warned } from '#core/model/results/results';
 import type { Call } from '../command';
 import { words } from './words';
 

@@ -1,8 +1,9 @@
-import type { Template } from '#core/messages/message';
-import { punctuation } from '#core/messages/punctuation';
-import { sanitizeLine } from '#core/messages/sanitize';
-import { printBytes } from '#core/report/amounts';
-import { percent } from '#core/report/percent';
+import type { Template } from '#core/base/messages/message';
+import { punctuation } from '#core/base/messages/punctuation';
+import { sanitizeLine } from '#core/base/messages/sanitize';
+import { printNumber } from '#core/base/units/print';
+import { printBytes } from '#core/model/results/amounts';
+import { percent } from '#core/model/results/percent';
 import type {
   OverallWhy,
   RefusalResult,
@@ -12,8 +13,7 @@ import type {
   StoreWhy,
   TriedStep,
   WhyResult,
-} from '#core/report/why-result';
-import { printNumber } from '#core/units/print';
+} from '#core/model/results/why-result';
 import { nextStepLines } from '../text/next-steps';
 import { type Column, table } from '../text/table';
 import type { Print } from './check-text';

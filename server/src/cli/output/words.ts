@@ -1,5 +1,5 @@
-import type { Severity } from '#core/findings/finding';
-import type { Language, Template } from '#core/messages/message';
+import type { Severity } from '#core/base/findings/finding';
+import type { Language, Template } from '#core/base/messages/message';
 
 export const reportTitle: Template = { en: 'Regionwise report', 'zh-cn': 'Regionwise 报告' };
 

@@ -1,8 +1,8 @@
-import { sanitizeLine } from '#core/messages/sanitize';
-import { withoutSecrets } from '#core/report/secrets';
-import { padStart, width } from '#core/report/width';
-import type { Range } from '#core/text/lines';
-import { remembered } from '#core/text/remembered';
+import { sanitizeLine } from '#core/base/messages/sanitize';
+import type { Range } from '#core/base/text/lines';
+import { remembered } from '#core/base/text/remembered';
+import { withoutSecrets } from '#core/model/results/secrets';
+import { padStart, width } from '#core/model/results/width';
 
 export interface Excerpt {
   /** `  39 | ` and the line. */

@@ -1,7 +1,7 @@
-import type { Language, Template } from '#core/messages/message';
-import { punctuation } from '#core/messages/punctuation';
-import { sanitizeLine } from '#core/messages/sanitize';
-import type { NextStep } from '#core/report/next-step';
+import type { Language, Template } from '#core/base/messages/message';
+import { punctuation } from '#core/base/messages/punctuation';
+import { sanitizeLine } from '#core/base/messages/sanitize';
+import type { NextStep } from '#core/model/results/next-step';
 import type { Style } from '../style';
 
 const next: Template = { en: 'Next', 'zh-cn': '下一步' };

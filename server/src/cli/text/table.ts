@@ -1,4 +1,4 @@
-import { padEnd, padStart, width } from '#core/report/width';
+import { padEnd, padStart, width } from '#core/model/results/width';
 
 export interface Column {
   readonly head: string;

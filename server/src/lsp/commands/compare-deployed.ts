@@ -1,5 +1,5 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import type { Template } from '#core/messages/message';
+import type { Template } from '#core/base/messages/message';
 import { readDeployed } from '../../protocol/read-deployed';
 import type { Deployed } from '../../protocol/requests';
 import { changePlan } from '../change-plan';

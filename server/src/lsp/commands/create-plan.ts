@@ -1,5 +1,5 @@
-import { planPath } from '#core/analysis/plans';
-import { render } from '#core/messages/message';
+import { render } from '#core/base/messages/message';
+import { planPath } from '#core/service/analysis/plans';
 import { createFile, newPlan } from '../new-plan';
 import { languageOf, type Session } from '../session';
 import { texts } from '../texts';

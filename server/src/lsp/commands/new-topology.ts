@@ -1,4 +1,4 @@
-import { invitesTopology } from '#core/assist/whole-topologies';
+import { invitesTopology } from '#core/service/assist/whole-topologies';
 import type { TopologyQuestion } from '../../protocol/requests';
 import type { OpenDocument } from '../document';
 import { toWorkspaceEdit } from '../fixes';

@@ -1,4 +1,4 @@
-import { render } from '#core/messages/message';
+import { render } from '#core/base/messages/message';
 import type { WrittenPage } from '../host';
 import { languageOfAll, type Session } from '../session';
 import { texts } from '../texts';

@@ -1,5 +1,5 @@
-import type { Cluster } from '#core/cluster/cluster';
-import type { Plan } from '#core/formats/plan/plan';
+import type { Cluster } from '#core/input/cluster/cluster';
+import type { Plan } from '#core/input/formats/plan/plan';
 
 /** All that an answer on a cluster depends on, without places: an edit that only moves them costs nothing. */
 export function basisOf(cluster: Cluster, plan: Plan | undefined, request: object): string {

@@ -1,11 +1,11 @@
-import type { Analysis } from '#core/analysis/analyse';
-import { type ChangeFiles, changing, openBoth } from '#core/analysis/change';
-import type { InputFile } from '#core/analysis/files';
-import { withNeighbours } from '#core/analysis/with-neighbours';
-import { differenceOf } from '#core/difference/difference';
-import { type Phrase, phrasesOf } from '#core/difference/phrases';
-import { render } from '#core/messages/message';
-import type { ChangeResult } from '#core/report/change-result';
+import { differenceOf } from '#core/answers/change/difference/difference';
+import { type Phrase, phrasesOf } from '#core/answers/change/difference/phrases';
+import { render } from '#core/base/messages/message';
+import type { ChangeResult } from '#core/model/results/change-result';
+import type { Analysis } from '#core/service/analysis/analyse';
+import { type ChangeFiles, changing, openBoth } from '#core/service/analysis/change';
+import type { InputFile } from '#core/service/analysis/files';
+import { withNeighbours } from '#core/service/analysis/with-neighbours';
 import type { Asked } from './asked';
 
 /** The deployed files, or the document's folder as it was then. */

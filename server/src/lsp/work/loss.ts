@@ -1,4 +1,4 @@
-import { message, render } from '#core/messages/message';
+import { message, render } from '#core/base/messages/message';
 import { tell } from '../commands/tell';
 import { languageOf, type Session } from '../session';
 import { texts, workTexts } from '../texts';

@@ -1,4 +1,7 @@
-import type { Analysis } from '#core/analysis/analyse';
+import type { JudgedObjective } from '#core/input/formats/plan/judged-objectives';
+import { describeCluster } from '#core/model/description/describe';
+import { isEnough } from '#core/model/sizing/order';
+import type { Analysis } from '#core/service/analysis/analyse';
 import {
   judgeHeadroom,
   judgeP99,
@@ -6,11 +9,8 @@ import {
   judgeSurvive,
   judgingRto,
   type ObjectiveAnswer,
-} from '#core/analysis/objectives';
-import { sizeDescribed } from '#core/analysis/size';
-import { describeCluster } from '#core/description/describe';
-import type { JudgedObjective } from '#core/formats/plan/judged-objectives';
-import { isEnough } from '#core/sizing/order';
+} from '#core/service/analysis/objectives';
+import { sizeDescribed } from '#core/service/analysis/size';
 import type { Asked } from './asked';
 import { basisOf } from './basis';
 import { Lately } from './lately';

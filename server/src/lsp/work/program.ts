@@ -1,5 +1,5 @@
-import { type Analysis, analyse } from '#core/analysis/analyse';
-import type { InputFile } from '#core/analysis/files';
+import { type Analysis, analyse } from '#core/service/analysis/analyse';
+import type { InputFile } from '#core/service/analysis/files';
 import type { Host } from '../host';
 import type { FromWorker, Question, ToWorker } from './messages';
 import { valueInSlices } from './slices';

@@ -1,15 +1,15 @@
 /** The checkers of one Region: every outcome that PD could come to, and the fit that it started from. */
-import type { CheckResult } from '../../../../core/src/placement/checker/check-result';
-import { checkJointState } from '../../../../core/src/placement/checker/joint-state-checker';
-import { checkLearners } from '../../../../core/src/placement/checker/learner-checker';
-import { checkMerge } from '../../../../core/src/placement/checker/merge-checker';
-import { checkReplicas } from '../../../../core/src/placement/checker/replica-checker';
-import { checkRules } from '../../../../core/src/placement/checker/rule-checker';
-import { checkSplit } from '../../../../core/src/placement/checker/split-checker';
-import { type Choose, everyOutcome } from '../../../../core/src/placement/choice';
-import type { ClusterView } from '../../../../core/src/placement/model/cluster-view';
-import type { Operator } from '../../../../core/src/placement/model/operator';
-import type { Region } from '../../../../core/src/placement/model/region';
+import type { CheckResult } from '#core/engines/placement/checker/check-result';
+import { checkJointState } from '#core/engines/placement/checker/joint-state-checker';
+import { checkLearners } from '#core/engines/placement/checker/learner-checker';
+import { checkMerge } from '#core/engines/placement/checker/merge-checker';
+import { checkReplicas } from '#core/engines/placement/checker/replica-checker';
+import { checkRules } from '#core/engines/placement/checker/rule-checker';
+import { checkSplit } from '#core/engines/placement/checker/split-checker';
+import { type Choose, everyOutcome } from '#core/engines/placement/choice';
+import type { ClusterView } from '#core/engines/placement/model/cluster-view';
+import type { Operator } from '#core/engines/placement/model/operator';
+import type { Region } from '#core/engines/placement/model/region';
 import type { Json, JsonObject, PdCase, RegionJson } from '../case';
 import { compareOutcomes, different, type Judge, type Verdict } from '../judge';
 import { loadRegion, loadView } from '../load';

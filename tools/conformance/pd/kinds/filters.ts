@@ -1,8 +1,8 @@
 /** Filters of stores and of Regions: whether they let one pass. */
-import { isolationTupleFilter } from '../../../../core/src/placement/filter/isolation';
-import { type LocationPolicy, locationFloorFilter } from '../../../../core/src/placement/filter/location';
-import * as regions from '../../../../core/src/placement/filter/region-filter';
-import { ruleFitFilter, ruleLeaderFitFilter } from '../../../../core/src/placement/filter/rule-fit';
+import { isolationTupleFilter } from '#core/engines/placement/filter/isolation';
+import { type LocationPolicy, locationFloorFilter } from '#core/engines/placement/filter/location';
+import * as regions from '#core/engines/placement/filter/region-filter';
+import { ruleFitFilter, ruleLeaderFitFilter } from '#core/engines/placement/filter/rule-fit';
 import {
   constraintRefusingFilter,
   engineFilter,
@@ -10,12 +10,12 @@ import {
   hotTargetFilter,
   labelConstraintFilter,
   storageThresholdFilter,
-} from '../../../../core/src/placement/filter/simple';
-import type { StoreFilter } from '../../../../core/src/placement/filter/store-filter';
-import { type StateUse, storeStateFilter } from '../../../../core/src/placement/filter/store-state';
-import { fitRegion } from '../../../../core/src/placement/fit/fit-region';
-import type { ClusterView } from '../../../../core/src/placement/model/cluster-view';
-import type { Region } from '../../../../core/src/placement/model/region';
+} from '#core/engines/placement/filter/simple';
+import type { StoreFilter } from '#core/engines/placement/filter/store-filter';
+import { type StateUse, storeStateFilter } from '#core/engines/placement/filter/store-state';
+import { fitRegion } from '#core/engines/placement/fit/fit-region';
+import type { ClusterView } from '#core/engines/placement/model/cluster-view';
+import type { Region } from '#core/engines/placement/model/region';
 import type { ConstraintJson, PdCase } from '../case';
 import { compare, type Judge } from '../judge';
 import { loadConstraints, loadRegion, loadView } from '../load';

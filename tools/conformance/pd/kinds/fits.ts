@@ -1,11 +1,11 @@
 /** How the peers of a Region fill its rules, and whether one of them could be on another store. */
-import { fitPeers, fitRegion } from '../../../../core/src/placement/fit/fit-region';
+import { fitPeers, fitRegion } from '#core/engines/placement/fit/fit-region';
 import {
   canReplace,
   isRegionSatisfied,
   isRuleSatisfied,
   type RegionFit,
-} from '../../../../core/src/placement/fit/region-fit';
+} from '#core/engines/placement/fit/region-fit';
 import type { Json, PdCase, PeerJson } from '../case';
 import { compare, different, type Judge, type Verdict } from '../judge';
 import { loadPeer, loadRegion, loadRule, loadView } from '../load';

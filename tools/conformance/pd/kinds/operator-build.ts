@@ -1,9 +1,9 @@
 /** Calls of PD's builder and of the functions that use it. */
 
-import { type OperatorKind, operatorKinds } from '../../../../core/src/placement/model/operator';
-import type { Region } from '../../../../core/src/placement/model/region';
-import type { RuleRole } from '../../../../core/src/placement/model/rule';
-import type { SplitPolicy } from '../../../../core/src/placement/model/step';
+import { type OperatorKind, operatorKinds } from '#core/engines/placement/model/operator';
+import type { Region } from '#core/engines/placement/model/region';
+import type { RuleRole } from '#core/engines/placement/model/rule';
+import type { SplitPolicy } from '#core/engines/placement/model/step';
 import {
   createAddPeer,
   createDemoteLearnerAndRemovePeer,
@@ -23,11 +23,11 @@ import {
   createTransferWitness,
   createWitnessPeer,
   type Order,
-} from '../../../../core/src/placement/operator/build';
-import type { BuildResult } from '../../../../core/src/placement/operator/build-result';
-import { buildOperator } from '../../../../core/src/placement/operator/builder';
-import { createMergeRegion } from '../../../../core/src/placement/operator/merge-region';
-import { createSplitRegion } from '../../../../core/src/placement/operator/split-region';
+} from '#core/engines/placement/operator/build';
+import type { BuildResult } from '#core/engines/placement/operator/build-result';
+import { buildOperator } from '#core/engines/placement/operator/builder';
+import { createMergeRegion } from '#core/engines/placement/operator/merge-region';
+import { createSplitRegion } from '#core/engines/placement/operator/split-region';
 import type { JsonObject, PdCase, PeerJson } from '../case';
 import { different, type Judge, same, type Verdict } from '../judge';
 import { loadPeer, loadRegion, loadView } from '../load';

@@ -1,6 +1,6 @@
-import type { Rule } from '../../../../core/src/placement/model/rule';
-import { rulesThatApply } from '../../../../core/src/placement/rules/order';
-import { type RuleList, ruleList } from '../../../../core/src/placement/rules/rule-list';
+import type { Rule } from '#core/engines/placement/model/rule';
+import { rulesThatApply } from '#core/engines/placement/rules/order';
+import { type RuleList, ruleList } from '#core/engines/placement/rules/rule-list';
 import type { Json, JsonObject, PdCase } from '../case';
 import { compare, different, type Verdict } from '../judge';
 import { loadGroups, loadRule } from '../load';

@@ -1,21 +1,17 @@
 /** Rules as PD takes or refuses them: one alone, or a change of the whole set. */
 
-import type { Rule } from '../../../../core/src/placement/model/rule';
-import { blankStore } from '../../../../core/src/placement/model/store';
+import type { Rule } from '#core/engines/placement/model/rule';
+import { blankStore } from '#core/engines/placement/model/store';
 import {
   type BatchStep,
   changeRules,
   type RuleBundle,
   type RuleChange,
-} from '../../../../core/src/placement/rules/change';
-import { compareRules } from '../../../../core/src/placement/rules/order';
-import type { RuleResult } from '../../../../core/src/placement/rules/rule-error';
-import { type RuleSet, ruleSet } from '../../../../core/src/placement/rules/rule-set';
-import {
-  type RuleContext,
-  type RuleDraft,
-  validateRule,
-} from '../../../../core/src/placement/rules/validate';
+} from '#core/engines/placement/rules/change';
+import { compareRules } from '#core/engines/placement/rules/order';
+import type { RuleResult } from '#core/engines/placement/rules/rule-error';
+import { type RuleSet, ruleSet } from '#core/engines/placement/rules/rule-set';
+import { type RuleContext, type RuleDraft, validateRule } from '#core/engines/placement/rules/validate';
 import type { GroupJson, Json, JsonObject, PdCase, RuleJson } from '../case';
 import { compare, type Judge, type Verdict } from '../judge';
 import { loadGroups, loadRule, storesOf } from '../load';

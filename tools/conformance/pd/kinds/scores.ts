@@ -1,15 +1,15 @@
 /** The kinds that ask for one figure, or one property, of a store. */
 
-import { matchesConstraint, matchesConstraints } from '../../../../core/src/placement/label-constraint';
-import type { Config, RegionScoreVersion } from '../../../../core/src/placement/model/config';
-import { newestProfile } from '../../../../core/src/placement/profile';
-import { distinctScore, isolationScore } from '../../../../core/src/placement/score/distinct';
-import { leaderScore } from '../../../../core/src/placement/score/leader';
-import { regionScore } from '../../../../core/src/placement/score/region';
-import type { Balance } from '../../../../core/src/placement/score/tolerance';
-import { shouldBalance, tolerantRatio } from '../../../../core/src/placement/score/tolerance';
-import { engineOf } from '../../../../core/src/placement/store/label';
-import { isLowSpace } from '../../../../core/src/placement/store/state';
+import { matchesConstraint, matchesConstraints } from '#core/engines/placement/label-constraint';
+import type { Config, RegionScoreVersion } from '#core/engines/placement/model/config';
+import { newestProfile } from '#core/engines/placement/profile';
+import { distinctScore, isolationScore } from '#core/engines/placement/score/distinct';
+import { leaderScore } from '#core/engines/placement/score/leader';
+import { regionScore } from '#core/engines/placement/score/region';
+import type { Balance } from '#core/engines/placement/score/tolerance';
+import { shouldBalance, tolerantRatio } from '#core/engines/placement/score/tolerance';
+import { engineOf } from '#core/engines/placement/store/label';
+import { isLowSpace } from '#core/engines/placement/store/state';
 import type { ConstraintJson, PdCase } from '../case';
 import { compare, type Judge } from '../judge';
 import { loadConstraints, loadView, storesOf } from '../load';

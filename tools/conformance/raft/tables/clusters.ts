@@ -1,7 +1,7 @@
 /** Tables about elections in small clusters. */
-import { propose } from '#core/raft/commands';
-import { Role } from '#core/raft/role';
-import { campaign } from '#core/raft/tick';
+import { propose } from '#core/engines/raft/commands';
+import { Role } from '#core/engines/raft/role';
+import { campaign } from '#core/engines/raft/tick';
 import { Cluster, newNode } from './cluster';
 import { logOfTerms, outcome, range, type Tables } from './table';
 

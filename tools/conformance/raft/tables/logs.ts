@@ -1,8 +1,8 @@
 /** Tables about the log and its storage. */
-import { noMatch, overCommitted, RaftLog } from '#core/raft/log';
-import { MemoryStorage } from '#core/raft/memory-storage';
-import { etcdSettings } from '#core/raft/settings';
-import { compacted, unavailable } from '#core/raft/storage';
+import { noMatch, overCommitted, RaftLog } from '#core/engines/raft/log';
+import { MemoryStorage } from '#core/engines/raft/memory-storage';
+import { etcdSettings } from '#core/engines/raft/settings';
+import { compacted, unavailable } from '#core/engines/raft/storage';
 import {
   entriesOf,
   entryOf,

@@ -1,12 +1,12 @@
 /** Tables that follow the Raft paper, section by section. */
-import { becomeCandidate, becomeFollower, becomeLeader } from '#core/raft/become';
-import { propose } from '#core/raft/commands';
-import type { Entry } from '#core/raft/entry';
-import { type Message, MessageType, newMessage, none } from '#core/raft/message';
-import type { RaftNode } from '#core/raft/node';
-import { Role } from '#core/raft/role';
-import { step } from '#core/raft/step';
-import { campaign, tick } from '#core/raft/tick';
+import { becomeCandidate, becomeFollower, becomeLeader } from '#core/engines/raft/become';
+import { propose } from '#core/engines/raft/commands';
+import type { Entry } from '#core/engines/raft/entry';
+import { type Message, MessageType, newMessage, none } from '#core/engines/raft/message';
+import type { RaftNode } from '#core/engines/raft/node';
+import { Role } from '#core/engines/raft/role';
+import { step } from '#core/engines/raft/step';
+import { campaign, tick } from '#core/engines/raft/tick';
 import { Cluster, drain, messageWith, newNode } from './cluster';
 import {
   entriesOf,

@@ -1,9 +1,9 @@
 /** Tables about quorums, and about group commit. */
-import { isGroupCommitConsistent, setGroupCommit } from '#core/raft/commands';
-import { groupJointIndex } from '#core/raft/group-commit';
-import { Leadership } from '#core/raft/node';
-import { type Ack, jointIndex, jointVote } from '#core/raft/quorum';
-import { Role } from '#core/raft/role';
+import { isGroupCommitConsistent, setGroupCommit } from '#core/engines/raft/commands';
+import { groupJointIndex } from '#core/engines/raft/group-commit';
+import { Leadership } from '#core/engines/raft/node';
+import { type Ack, jointIndex, jointVote } from '#core/engines/raft/quorum';
+import { Role } from '#core/engines/raft/role';
 import { newNode } from './cluster';
 import { logOfTerms, outcome, type Tables } from './table';
 

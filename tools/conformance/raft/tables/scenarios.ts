@@ -1,16 +1,22 @@
 /** Scripts of several steps on a small cluster. */
-import { beat, forgetLeader, proposeConfChange, proposeEntries, transferLeader } from '#core/raft/commands';
-import { Transition } from '#core/raft/conf-change';
-import { applied } from '#core/raft/durable';
-import { normalEntry, payloadBytesOf } from '#core/raft/entry';
-import { type Message, MessageType } from '#core/raft/message';
-import type { RaftNode } from '#core/raft/node';
-import { applyConfChange } from '#core/raft/reconfigure';
-import { Role } from '#core/raft/role';
-import type { Settings } from '#core/raft/settings';
-import { step } from '#core/raft/step';
-import { StepResult } from '#core/raft/step-result';
-import { campaign, tick } from '#core/raft/tick';
+import {
+  beat,
+  forgetLeader,
+  proposeConfChange,
+  proposeEntries,
+  transferLeader,
+} from '#core/engines/raft/commands';
+import { Transition } from '#core/engines/raft/conf-change';
+import { applied } from '#core/engines/raft/durable';
+import { normalEntry, payloadBytesOf } from '#core/engines/raft/entry';
+import { type Message, MessageType } from '#core/engines/raft/message';
+import type { RaftNode } from '#core/engines/raft/node';
+import { applyConfChange } from '#core/engines/raft/reconfigure';
+import { Role } from '#core/engines/raft/role';
+import type { Settings } from '#core/engines/raft/settings';
+import { step } from '#core/engines/raft/step';
+import { StepResult } from '#core/engines/raft/step-result';
+import { campaign, tick } from '#core/engines/raft/tick';
 import { messageTypeName, parseChanges } from '../describe';
 import { Cluster, drain, messageWith, newNode } from './cluster';
 import { entriesOf, type Outcome, outcome, type Pair } from './table';

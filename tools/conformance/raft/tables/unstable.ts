@@ -1,7 +1,7 @@
 /** Tables about the unstable end of the log. */
-import type { Entry } from '#core/raft/entry';
-import { etcdSettings } from '#core/raft/settings';
-import { Unstable } from '#core/raft/unstable';
+import type { Entry } from '#core/engines/raft/entry';
+import { etcdSettings } from '#core/engines/raft/settings';
+import { Unstable } from '#core/engines/raft/unstable';
 import { entriesOf, outcome, type Pair, pairsOf, type SnapshotPair, type Tables } from './table';
 
 interface Parts {

@@ -1,0 +1,111 @@
+/** What differs between today's cluster and the wanted one. It plays nothing, so that a lens can ask for it. */
+import { asRunning } from '../../../input/cluster/as-running';
+import type { Cluster, Instance } from '../../../input/cluster/cluster';
+import { sameLabels } from '../../../input/formats/pd/apply';
+import { type ManifestChange, manifestChanges } from './manifests';
+import { type PlacementChanges, placementChanges } from './placement';
+import { type Kept, type SettingChange, settingChanges } from './settings';
+import { clashes, deployedAs, type FieldChange, fieldChanges } from './tiup-fields';
+
+export interface Difference {
+  readonly before: Cluster;
+  readonly after: Cluster;
+  readonly added: readonly Instance[];
+  readonly removed: readonly Instance[];
+  /** The old one must be gone before the new one can start: it has the same address, port or directory. */
+  readonly redeployed: readonly Kept[];
+  /** Those that stay, as they are wanted. */
+  readonly kept: readonly Instance[];
+  readonly relabelled: readonly Instance[];
+  /** TiFlash goes from coupled to disaggregated or back: all its old nodes are removed, and all new ones added. */
+  readonly switchesTiflash: boolean;
+  readonly settings: readonly SettingChange[];
+  /** Shared settings of components of which no instance stays: the new instances start with them. */
+  readonly inherited: readonly SettingChange[];
+  readonly fields: readonly FieldChange[];
+  readonly manifests: readonly ManifestChange[];
+  readonly placement: PlacementChanges;
+}
+
+/** Instances are the same if their role and address are. What dumps say of `today` outranks its file. */
+export function differenceOf(today: Cluster, after: Cluster): Difference {
+  const before = asRunning(today);
+  const kinds = [before, after]
+    .map(({ instances }) => instances.find(({ role }) => role === 'tiflash'))
+    .map((one) => one && isInS3(one));
+  const switchesTiflash = kinds.includes(true) && kinds.includes(false);
+  const staying = before.instances.filter(({ role }) => role !== 'tiflash' || !switchesTiflash);
+  const old = new Map(staying.map((instance) => [identityOf(instance), instance]));
+  const pairs = after.instances.flatMap((now): Kept[] => {
+    const was = old.get(identityOf(now));
+    return was === undefined ? [] : [[was, now]];
+  });
+  const fields = fieldChanges(before, after, pairs);
+  const fixed = new Set(fields.flatMap(({ isEditable, instance }) => (isEditable ? [] : [instance])));
+  // Of a store that only a dump has, no settings are known.
+  const kept = pairs.filter(
+    ([was, now]) => !fixed.has(now) && (was.node === undefined || was.tiflashMode === now.tiflashMode),
+  );
+  const redeployed = [
+    ...pairs.filter((pair) => !kept.includes(pair)),
+    ...clashing(before, after, staying, new Set(pairs.flat())),
+  ];
+  const paired = new Set([...kept, ...redeployed].flat());
+  const compared = kept.filter(([was]) => was.node !== undefined);
+  const fresh = after.instances.filter(({ role }) => !compared.some(([was]) => was.role === role));
+  const shared = settingChanges(
+    before,
+    after,
+    fresh.map((one) => [one, one]),
+  );
+  return {
+    before,
+    after,
+    added: after.instances.filter((one) => !paired.has(one)),
+    removed: before.instances.filter((one) => !paired.has(one)),
+    redeployed,
+    kept: kept.map(([, now]) => now),
+    relabelled: kept.flatMap(([was, now]) => (isRelabelled(was, now) ? [now] : [])),
+    switchesTiflash,
+    settings: [
+      ...settingChanges(before, after, compared),
+      ...shared.filter(({ known }) => known?.persisted === true),
+    ],
+    inherited: shared.filter(({ known }) => known?.persisted !== true),
+    fields,
+    manifests: manifestChanges(before, after),
+    placement: placementChanges(before, after),
+  };
+}
+
+function identityOf({ role, id }: Instance): string {
+  return `${role} ${id.toLowerCase()}`;
+}
+
+function isInS3({ tiflashMode }: Instance): boolean {
+  return tiflashMode === 'write' || tiflashMode === 'compute';
+}
+
+/** A Pod gets its labels from its Node, not from the manifest. */
+function isRelabelled(was: Instance, now: Instance): boolean {
+  return (
+    now.host !== undefined &&
+    (now.role === 'tikv' || now.role === 'tiflash') &&
+    !sameLabels(was.labels, now.labels)
+  );
+}
+
+function clashing(
+  before: Cluster,
+  after: Cluster,
+  old: readonly Instance[],
+  paired: ReadonlySet<Instance>,
+): Kept[] {
+  const free = new Set(old.filter((one) => !paired.has(one)));
+  return after.instances.flatMap((now): Kept[] => {
+    const was = paired.has(now)
+      ? undefined
+      : [...free].find((one) => clashes(deployedAs(before, one), deployedAs(after, now)));
+    return was !== undefined && free.delete(was) ? [[was, now]] : [];
+  });
+}

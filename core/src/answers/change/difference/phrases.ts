@@ -1,0 +1,106 @@
+/** A difference in a few words: "adds 2 TiKV in z2". For the summary of a plan, and for the lenses of changed sections. */
+
+import { roleName } from '../../../base/facts/roles';
+import { type Language, type Message, message, render, type Template } from '../../../base/messages/message';
+import type { Instance, Role } from '../../../input/cluster/cluster';
+import type { Difference } from './difference';
+import { changesPlacement } from './placement';
+
+const said = {
+  adds: { en: 'adds {nodes}', 'zh-cn': '新增 {nodes}' },
+  removes: { en: 'removes {nodes}', 'zh-cn': '移除 {nodes}' },
+  redeploys: { en: 'redeploys {nodes}', 'zh-cn': '重新部署 {nodes}' },
+  relabels: { en: 'relabels {nodes}', 'zh-cn': '修改 {nodes} 的标签' },
+  changes: { en: 'changes {keys} of {role}', 'zh-cn': '修改 {role} 的 {keys}' },
+  changesAll: { en: 'changes {keys}', 'zh-cn': '修改 {keys}' },
+  several: { en: '{count} settings', 'zh-cn': '{count} 项配置' },
+  version: { en: 'goes from {from} to {to}', 'zh-cn': '从 {from} 变更为 {to}' },
+  placement: { en: 'changes placement rules or policies', 'zh-cn': '修改放置规则或策略' },
+  counted: { en: '{count} {role}', 'zh-cn': '{count} 个 {role}' },
+  placed: { en: '{count} {role} in {places}', 'zh-cn': '{places} 的 {count} 个 {role}' },
+} satisfies Record<string, Template>;
+
+export interface Phrase {
+  /** Undefined for what is about the whole cluster. */
+  readonly role: Role | undefined;
+  /** It is about `server_configs`, and not about the section of its role. */
+  readonly isShared: boolean;
+  readonly text: string;
+}
+
+/** `2 TiKV in z2`; the instances have one role. */
+export function countedNodes({ after }: Difference, instances: readonly Instance[]): Message {
+  const [top, finer] = after.replication.locationLabels.value;
+  const places = [...new Set(instances.map(({ labels }) => labels.find(({ key }) => key === top)?.value))];
+  const isPlaced = finer !== undefined && places.length <= 3 && !places.includes(undefined);
+  return message(isPlaced ? said.placed : said.counted, {
+    count: instances.length,
+    role: roleName(instances[0]?.role ?? 'other'),
+    places: places.join('/'),
+  });
+}
+
+export function phrasesOf(difference: Difference, language: Language): Phrase[] {
+  const { before, after, placement, fields, manifests } = difference;
+  const keys = new Set([
+    ...fields.flatMap(({ instance, name }) => (instance === undefined ? [name] : [])),
+    ...manifests.flatMap(({ what, sets, path }) =>
+      what !== 'version' && sets.length !== 1 ? path.slice(0, 1) : [],
+    ),
+  ]);
+  const [from, to] = [before.version.value, after.version.value];
+  const whole = [
+    ...(from === to ? [] : [message(said.version, { from, to })]),
+    ...(changesPlacement(placement) ? [message(said.placement)] : []),
+    ...(keys.size === 0 ? [] : [message(said.changesAll, { keys: named(keys) })]),
+  ];
+  const roles = new Set([...after.instances, ...before.instances].map(({ role }) => role));
+  return [
+    ...whole.map((told) => ({ role: undefined, isShared: false, text: render(told, language) })),
+    ...[...roles].flatMap((role) =>
+      messagesOf(difference, role).map((told) => ({
+        role,
+        isShared: told.template === said.changes && areShared(difference, role),
+        text: render(told, language),
+      })),
+    ),
+  ];
+}
+
+function named(keys: ReadonlySet<string>): Message | string {
+  return keys.size > 2 ? message(said.several, { count: keys.size }) : [...keys].join(', ');
+}
+
+function areShared({ settings, fields }: Difference, role: Role): boolean {
+  return (
+    settings.every((one) => one.role !== role || !one.isOwn) &&
+    fields.every(({ instance }) => instance?.role !== role)
+  );
+}
+
+function messagesOf(difference: Difference, role: Role): Message[] {
+  const { added, removed, redeployed, relabelled, settings, fields, manifests } = difference;
+  const about = (template: Template, instances: readonly Instance[]) => {
+    const own = instances.filter((instance) => instance.role === role);
+    return own.length === 0 ? [] : [message(template, { nodes: countedNodes(difference, own) })];
+  };
+  const keys = new Set([
+    ...settings.flatMap((one) => (one.role === role ? [one.key] : [])),
+    ...fields.flatMap(({ instance, name }) => (instance?.role === role ? [name] : [])),
+    ...manifests.flatMap(({ what, sets, path }) =>
+      ['volumes', 'pods', 'quiet'].includes(what) && sets.length === 1 && sets[0]?.role === role
+        ? path.slice(-1)
+        : [],
+    ),
+  ]);
+  return [
+    ...about(said.adds, added),
+    ...about(said.removes, removed),
+    ...about(
+      said.redeploys,
+      redeployed.map(([, now]) => now),
+    ),
+    ...about(said.relabels, relabelled),
+    ...(keys.size === 0 ? [] : [message(said.changes, { keys: named(keys), role: roleName(role) })]),
+  ];
+}

@@ -1,0 +1,104 @@
+/** Fields of a TiUP topology that differ, with TiUP's defaults filled in: directories, ports, limits. */
+
+import type { Field } from '../../../base/facts/tiup/field';
+import { componentVersions, global, monitored } from '../../../base/facts/tiup/map-sections';
+import { flowText } from '../../../base/text/flow';
+import type { MapNode, Place } from '../../../base/text/node';
+import { remembered } from '../../../base/text/remembered';
+import { asMap, find } from '../../../base/text/walk';
+import type { Cluster, Instance } from '../../../input/cluster/cluster';
+import type { EffectiveInstance, Values } from '../../../input/formats/tiup/effective';
+import { expandRelativeDirs } from '../../../input/formats/tiup/expand';
+import { topologyOf } from '../../../input/formats/tiup/of-cluster';
+import { isEditable } from '../../../input/formats/tiup/validate/immutable-fields';
+import { plain, samePlain } from '../../../input/formats/tiup/values';
+import type { Kept } from './settings';
+
+export interface FieldChange {
+  /** `global`, or the id of an instance. */
+  readonly owner: string;
+  readonly instance: Instance | undefined;
+  readonly name: string;
+  /** The new value as YAML; undefined where it is taken out. */
+  readonly written: string | undefined;
+  /** `tiup cluster edit-config` accepts the change. */
+  readonly isEditable: boolean;
+  readonly at: Place | undefined;
+}
+
+interface Level {
+  readonly values: Values;
+  readonly node: MapNode | undefined;
+}
+
+const deployed = remembered((cluster: Cluster) => {
+  const topology = expandRelativeDirs(topologyOf(cluster));
+  return { ...topology, byNode: new Map(topology.instances.map((instance) => [instance.node, instance])) };
+});
+
+/** An instance as TiUP deploys it; undefined on Kubernetes, and for a store that only a dump has. */
+export function deployedAs(cluster: Cluster, { node }: Instance): EffectiveInstance | undefined {
+  const map = asMap(node);
+  return map === undefined || cluster.kubernetes !== undefined
+    ? undefined
+    : deployed(cluster).byNode.get(map);
+}
+
+export function fieldChanges(before: Cluster, after: Cluster, kept: readonly Kept[]): FieldChange[] {
+  if (after.kubernetes !== undefined) return [];
+  const isMeta = before.kind === 'tiup-meta' && after.kind !== 'tiup-meta';
+  const levels = [
+    [global, 'global'],
+    [monitored, 'monitored'],
+    [componentVersions, 'componentVersions'],
+  ] as const;
+  const shared = levels.flatMap(([{ name, fields }, key]) => {
+    const levelOf = (cluster: Cluster) => ({
+      values: deployed(cluster)[key],
+      node: asMap(find(asMap(cluster.root), name)?.value),
+    });
+    return changesOf(fields, levelOf(before), levelOf(after), isMeta).map((change) => ({
+      ...change,
+      owner: name,
+      instance: undefined,
+    }));
+  });
+  const own = kept.flatMap(([old, instance]) => {
+    const [was, is] = [deployedAs(before, old), deployedAs(after, instance)];
+    const changes =
+      was === undefined || is === undefined ? [] : changesOf(is.section.fields, was, is, isMeta);
+    return changes.map((change) => ({ ...change, owner: instance.id, instance }));
+  });
+  return [...shared, ...own];
+}
+
+/** `isMeta`: the old file is TiUP's own, which also has what TiUP found out or derived. Only what the new file writes counts then. */
+function changesOf(
+  fields: readonly Field[],
+  was: Level,
+  is: Level,
+  isMeta: boolean,
+): Omit<FieldChange, 'owner' | 'instance'>[] {
+  return fields.flatMap((field) => {
+    const { name } = field;
+    const [old, now] = [find(was.node, name), find(is.node, name)];
+    const [before, after] = [was.values[name], is.values[name]];
+    const isScalar = (before ?? after) !== undefined || (old ?? now)?.value?.kind === 'scalar';
+    const isSame = isScalar
+      ? (before || '') === (after || '')
+      : samePlain(plain(old?.value), plain(now?.value));
+    const isLeftOut = now === undefined && (isMeta || (old === undefined && name !== 'data_dir'));
+    if (isSame || isLeftOut || name === 'config' || name === 'learner_config') return [];
+    return [
+      { name, written: now && flowText(now.value), isEditable: isEditable(field, before, after), at: now },
+    ];
+  });
+}
+
+/** Whether a new instance needs a port or a directory that an old one on its machine still has. */
+export function clashes(old: EffectiveInstance | undefined, now: EffectiveInstance | undefined): boolean {
+  if (old === undefined || now === undefined || old.host !== now.host) return false;
+  const taken = ({ section, values }: EffectiveInstance) =>
+    [...section.ports, 'data_dir', 'deploy_dir'].flatMap((name) => values[name] || []);
+  return taken(old).some((value) => taken(now).includes(value));
+}

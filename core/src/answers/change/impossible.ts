@@ -1,0 +1,200 @@
+/** What no order of steps can do, as far as the files and the dumps show it without a play. */
+
+import { roleName } from '../../base/facts/roles';
+import { atLeast } from '../../base/facts/versions';
+import { placeOf } from '../../model/description/nodes';
+import { byOperator } from './by-operator';
+import type { Phase, RefusalKind } from './runbook';
+
+const newCluster = {
+  en: 'Keep it as it is, or create a new cluster with it and bring the data over by export and import (Dumpling, TiDB Lightning).',
+  'zh-cn': '保持不变；或用新值创建新集群，再通过导出导入（Dumpling、TiDB Lightning）迁移数据。',
+};
+const newStores = {
+  en: 'Keep it as it is. To change it, scale out new nodes with the new value, then scale in the old ones.',
+  'zh-cn': '保持不变。如需修改，请用新值扩容新节点，再缩容旧节点。',
+};
+
+const refusals = {
+  downgrade: {
+    reason: {
+      en: '{to} is older than {from}, and TiDB supports no downgrade.',
+      'zh-cn': '{to} 低于 {from}，而 TiDB 不支持降级。',
+    },
+    instead: {
+      en: 'Stay at {from}, or create a new cluster of {to} and fill it from an export, or from a backup of that version.',
+      'zh-cn': '保持 {from}；或新建 {to} 集群，通过导出的数据或该版本的备份恢复。',
+    },
+  },
+  bootstrap: {
+    reason: {
+      en: '{subject} is read only when a cluster is created. A restart would change nothing.',
+      'zh-cn': '{subject} 只在集群创建时读取，重启也不会生效。',
+    },
+    instead: newCluster,
+  },
+  format: {
+    reason: {
+      en: '{subject} decides how data is stored, and cannot change for data that exists.',
+      'zh-cn': '{subject} 决定数据的存储格式，已有数据时不能修改。',
+    },
+    instead: newCluster,
+  },
+  onDisk: {
+    reason: {
+      en: 'TiKV does not start if {subject} differs from what its data was written with.',
+      'zh-cn': '{subject} 与写入数据时的值不同，TiKV 将无法启动。',
+    },
+    instead: newStores,
+  },
+  immutable: {
+    reason: {
+      en: 'TiUP refuses to change {subject} of a deployed cluster.',
+      'zh-cn': 'TiUP 不允许修改已部署集群的 {subject}。',
+    },
+    instead: {
+      en: 'Keep it. Set directories on single instances, which are then scaled in and out. TLS has tiup cluster tls, versions have tiup cluster upgrade.',
+      'zh-cn':
+        '保持不变。目录可在单个实例上修改（先缩容再扩容）；TLS 请用 tiup cluster tls，版本请用 tiup cluster upgrade。',
+    },
+  },
+  rulesOff: {
+    reason: {
+      en: 'PD does not switch placement rules off while TiFlash is in the cluster.',
+      'zh-cn': '集群中存在 TiFlash 时，PD 不允许关闭放置规则。',
+    },
+    instead: {
+      en: 'Keep them on, or remove TiFlash first, as a change of its own.',
+      'zh-cn': '保持开启，或先单独移除 TiFlash。',
+    },
+  },
+  last: {
+    reason: {
+      en: 'No {subject} would be left at some point, so the cluster would stop.',
+      'zh-cn': '过程中将没有任何 {subject}，集群会停止服务。',
+    },
+    instead: {
+      en: 'Keep one, or add new ones at other addresses. They join first, and the old ones then leave one by one.',
+      'zh-cn': '至少保留一个，或在其他地址新增节点：新节点先加入，旧节点再逐个移除。',
+    },
+  },
+  stores: {
+    reason: {
+      en: '{count} TiKV cannot hold {replicas} replicas. PD refuses the scale-in, or the copies stay missing.',
+      'zh-cn': '{count} 个 TiKV 无法容纳 {replicas} 个副本：PD 会拒绝缩容，或副本始终不足。',
+    },
+    instead: {
+      en: 'Keep or add stores until there are {replicas}, or lower max-replicas.',
+      'zh-cn': '保留或扩容到至少 {replicas} 个 store，或调低 max-replicas。',
+    },
+  },
+  domains: {
+    reason: {
+      en: 'isolation-level {subject} allows one copy in each {subject}, and there would be {count} for {replicas} replicas.',
+      'zh-cn':
+        'isolation-level 为 {subject}，每个 {subject} 只能放一个副本，而 {replicas} 个副本只有 {count} 个 {subject} 可用。',
+    },
+    instead: {
+      en: 'Keep or add stores in another {subject}, or choose a finer isolation-level.',
+      'zh-cn': '在其他 {subject} 保留或新增 store，或改用更细的 isolation-level。',
+    },
+  },
+  unhealthy: {
+    reason: {
+      en: '{subject} is down. A restart, a scale-in or fewer replicas could now cost Regions their quorum.',
+      'zh-cn': '{subject} 已宕机。此时重启、缩容或减少副本都可能使 Region 失去多数派。',
+    },
+    instead: {
+      en: 'Bring it back first, or scale it in as a change of its own. Then take new dumps.',
+      'zh-cn': '请先恢复它，或单独将其缩容，然后重新获取转储。',
+    },
+  },
+  leaving: {
+    reason: {
+      en: '{subject} is still Offline. Two stores of one Region would leave together, and volumes do not grow meanwhile.',
+      'zh-cn': '{subject} 仍处于 Offline：同一 Region 的两个 store 将同时下线，且其间存储卷无法扩容。',
+    },
+    instead: {
+      en: 'Wait until it is Tombstone, then take new dumps.',
+      'zh-cn': '请等它变为 Tombstone 后重新获取转储。',
+    },
+  },
+} satisfies Record<string, RefusalKind>;
+
+/** Source: TiDB's and TiKV's configuration pages, and TiKV's check against `last_tikv.toml`. */
+const fixedSettings: readonly (readonly [RegExp, RefusalKind])[] = [
+  [
+    /^tidb (?:new_collations_enabled_on_first_bootstrap|initialize-sql-file|security\.secure-bootstrap)=|^pd initial-cluster/,
+    refusals.bootstrap,
+  ],
+  [/^tikv storage\.(?:engine|enable-ttl|api-version)=/, refusals.format],
+  [
+    /^tikv (?:storage\.data-dir|raftstore\.raftdb-path|(?:rocksdb|raftdb)\.wal-dir|raft-engine\.dir)=|^tikv rocksdb\.titan\.enabled=true/,
+    refusals.onDisk,
+  ],
+];
+
+const fixedValues: Phase = (book) => {
+  const { before, after, settings, inherited, fields } = book.difference;
+  const [from, to] = [before.version.value, after.version.value];
+  if (!atLeast(to, from)) book.refuse(refusals.downgrade, to, { from, to }, after.version.at);
+  for (const change of [...settings, ...inherited]) {
+    const kind = fixedSettings.find(([pattern]) =>
+      pattern.test(`${change.section} ${change.key}=${change.before}`),
+    )?.[1];
+    if (kind !== undefined && (kind !== refusals.onDisk || settings.includes(change)))
+      book.refuse(kind, change.key, {}, change.at);
+  }
+  const off = settings.find(({ key }) => key === 'replication.enable-placement-rules');
+  if (off?.after === 'false' && before.instances.some(({ role }) => role === 'tiflash'))
+    book.refuse(refusals.rulesOff, off.key, {}, off.at);
+  for (const { owner, name, instance, isEditable, at } of fields) {
+    if (instance === undefined && !isEditable) book.refuse(refusals.immutable, `${owner}.${name}`, {}, at);
+  }
+};
+
+const counts: Phase = (book) => {
+  const { before, after, redeployed, removed, relabelled, settings } = book.difference;
+  const sectionOf = (role: string) => after.sections.find((section) => section.role === role)?.key;
+  for (const role of ['pd', 'tidb', 'tikv'] as const) {
+    const left =
+      after.instances.filter((one) => one.role === role).length -
+      Number(redeployed.some(([old]) => old.role === role));
+    if (left === 0 && before.instances.some((one) => one.role === role))
+      book.refuse(refusals.last, roleName(role), {}, sectionOf(role));
+  }
+  const touches =
+    [...removed, ...relabelled].some(({ role }) => role === 'tikv') ||
+    settings.some(({ key }) => key.startsWith('replication.'));
+  const { maxReplicas: replicas, locationLabels, isolationLevel } = book.cluster.view.config.replication;
+  const stores = book.sides.wanted.description.nodes.filter(({ role }) => role === 'tikv');
+  if (!touches || stores.length === 0) return;
+  const levels = locationLabels.slice(0, locationLabels.indexOf(isolationLevel) + 1);
+  const count = new Set(stores.map((node) => levels.map((level) => placeOf(node, level)).join('/'))).size;
+  if (stores.length < replicas)
+    book.refuse(refusals.stores, 'TiKV', { count: stores.length, replicas }, sectionOf('tikv'));
+  else if (levels.length > 0 && count < replicas && book.sides.wanted.description.untoldLabels.length === 0) {
+    book.refuse(refusals.domains, isolationLevel, { count, replicas }, sectionOf('tikv'));
+  }
+};
+
+/** What the dumps show now. */
+const health: Phase = (book) => {
+  const { stores, view } = book.sides.today.description;
+  const operations = book.steps.flatMap((step) => step.operations ?? []);
+  const leaves = operations.flatMap((one) => one.leaves).filter(({ role }) => role === 'tikv');
+  const inState = (...states: string[]) =>
+    stores.flatMap(({ node, state }) => (node.role === 'tikv' && states.includes(state) ? [node] : []));
+  const [down, offline] = [inState('Down', 'Disconnected'), inState('Offline')];
+  const stays = (node: (typeof leaves)[number]) => !leaves.includes(node);
+  const restarts = operations.some(({ nodes }) => nodes.some(({ role }) => role === 'tikv'));
+  const lowers = book.cluster.view.config.replication.maxReplicas < view.config.replication.maxReplicas;
+  if (down.length > 0 && (restarts || lowers || (leaves.length > 0 && down.some(stays))))
+    book.refuse(refusals.unhealthy, book.names(down));
+  const resizes = book.difference.manifests.some(({ what }) => what === 'volumes');
+  if (offline.length > 0 && (resizes || (leaves.length > 0 && offline.some(stays))))
+    book.refuse(refusals.leaving, book.names(offline));
+};
+
+/** After the steps are written. */
+export const impossible: readonly Phase[] = [fixedValues, ...byOperator, counts, health];

@@ -1,0 +1,106 @@
+/**
+ * The data in parts that are each under one list of rules today, and under one in the wanted cluster. A played Region
+ * belongs to one part, so that no step has to split it.
+ */
+
+import type { RuleView } from '../../engines/placement/model/cluster-view';
+import type { Rule } from '../../engines/placement/model/rule';
+import { tiflashRule } from '../../engines/placement/rules/default-rules';
+import { type DataClass, isForTiflash } from '../../model/description/classes';
+import type { Description } from '../../model/description/describe';
+import { holdsRegions } from '../../model/description/stores';
+import { tableRange } from '../../model/description/table-range';
+import { tablesOf } from '../../model/description/tables';
+import { tableBytes } from '../../model/sizing/table-bytes';
+import type { Side, Sides } from './sides';
+
+export interface Placed {
+  /** On TiKV. */
+  readonly rules: readonly Rule[];
+  /** Replicas in TiFlash. */
+  readonly tiflash: number;
+}
+
+export interface Part {
+  /** None for data that no file names a table for. */
+  readonly tables: string[];
+  /** Of all data, 0..1. */
+  share: number;
+  /** After the steps so far. */
+  now: Placed;
+  readonly wanted: Placed;
+}
+
+/** TiFlash nodes that hold replicas. */
+export function tiflashNodes({ description }: Side): number {
+  return description.nodes.filter((node) => node.role === 'tiflash' && holdsRegions(node)).length;
+}
+
+/** Shares go by the sizes of the plan's tables; where one is not known, all parts are equal. */
+export function partsOf({ today, wanted }: Sides): Part[] {
+  const [was, is] = [tablesIn(today), tablesIn(wanted)];
+  const ofTables = [...new Map([...was, ...is])].map(([key, { name, bytes }]) => {
+    const now = placedAt(today.description, was.get(key)?.startKey);
+    const tiflash = Math.min(was.get(key)?.tiflash ?? 0, tiflashNodes(today));
+    const then = {
+      ...placedAt(wanted.description, is.get(key)?.startKey),
+      tiflash: is.get(key)?.tiflash ?? tiflash,
+    };
+    return { tables: [name], bytes, now: { ...now, tiflash }, wanted: then };
+  });
+  const tableKeys = new Set([...was.values(), ...is.values()].map(({ startKey }) => startKey));
+  const keys = new Set(
+    [today, wanted].flatMap(({ description }) => description.classes.map(({ range }) => range.startKey)),
+  );
+  const ofRanges = [...keys]
+    .filter((key) => !tableKeys.has(key))
+    .map((key) => {
+      const now = placedAt(today.description, key);
+      const bytes = key === '' && ofTables.length > 0 ? 0 : undefined;
+      return {
+        tables: [],
+        bytes,
+        now,
+        wanted: { ...placedAt(wanted.description, key), tiflash: now.tiflash },
+      };
+    });
+  const all = [...ofRanges, ...ofTables];
+  const bytes = all.reduce((sum, part) => sum + (part.bytes ?? Number.NaN), 0);
+  const parts = new Map<string, Part>();
+  for (const one of all) {
+    const identity = JSON.stringify([one.now, one.wanted], (key, value) =>
+      ['id', 'startKey', 'endKey'].includes(key) ? undefined : value,
+    );
+    const part = parts.get(identity) ?? { tables: [], share: 0, now: one.now, wanted: one.wanted };
+    part.tables.push(...one.tables);
+    part.share += (one.bytes ?? 0) / bytes;
+    parts.set(identity, part);
+  }
+  return [...parts.values()].map((part) => (bytes > 0 ? part : { ...part, share: 1 / parts.size }));
+}
+
+function tablesIn({ cluster, plan }: Side) {
+  const tables = tablesOf(cluster, plan, (table) => tableBytes(table)?.mid);
+  return new Map(tables.map((table) => [table.name.toLowerCase(), { ...table, ...tableRange(table.id) }]));
+}
+
+function placedAt({ rules, classes }: Description, key = ''): Placed {
+  const applied = rules?.list.findLast(({ startKey }) => startKey <= key)?.applied ?? classes[0]?.rules ?? [];
+  return {
+    rules: applied.filter((rule) => !isForTiflash(rule)),
+    tiflash: applied.find(isForTiflash)?.count ?? 0,
+  };
+}
+
+/** The cluster with the parts as its classes of data, each under its rules of the moment. */
+export function withParts(cluster: Description, parts: readonly Part[]): Description {
+  const classes = parts.map(({ tables, share, now }, at): DataClass => {
+    const range = tableRange(at + 1);
+    const learners =
+      now.tiflash === 0 ? [] : [tiflashRule(tables[0] ?? 'tables', range, now.tiflash, cluster.levels)];
+    return { names: tables, share, range, rules: [...now.rules, ...learners] };
+  });
+  const byKey = new Map(classes.map(({ range, rules }) => [range.startKey, rules]));
+  const rules: RuleView = { rulesFor: (startKey) => byKey.get(startKey) ?? [], splitKeys: () => [] };
+  return { ...cluster, classes, regions: undefined, view: { ...cluster.view, rules } };
+}

@@ -1,0 +1,186 @@
+/**
+ * All that moves TiKV's copies, in the order that PD accepts: labels, new stores, stricter rules, then the old stores.
+ * Only the last of these steps waits for the data, so that no copy is moved twice.
+ */
+
+import { message, type Template } from '../../../base/messages/message';
+import { withFigures } from '../../../model/description/with-stores';
+import { countedNodes } from '../difference/phrases';
+import { changesPlacement } from '../difference/placement';
+import { allHealthy, type Draft, type Phase, type Runbook, type StepKind } from '../runbook';
+import { pdSetting, setInPd, valueInForce } from './pd-settings';
+import { ruleCommands } from './rule-commands';
+import { leave, redeploy } from './scale-in';
+import { join } from './scale-out';
+import { restarting } from './server-settings';
+
+const relabelling: StepKind = {
+  ...restarting,
+  title: { en: 'Change the labels of {nodes}', 'zh-cn': '修改 {nodes} 的标签' },
+  waitFor: {
+    en: 'pd-ctl store shows the new labels. PD keeps a label that was only taken out of the file.',
+    'zh-cn': 'pd-ctl store 显示新标签。仅从文件中删除的标签仍会保留在 PD 中。',
+  },
+  ifSkipped: {
+    en: 'PD takes stores without a label to be in one place, and cannot keep copies apart by it.',
+    'zh-cn': 'PD 会把缺少标签的 store 视为同一位置，无法据此隔离副本。',
+  },
+};
+
+const ruling: StepKind = {
+  title: { en: 'Change the placement rules and policies', 'zh-cn': '修改放置规则与策略' },
+  before: [
+    allHealthy,
+    {
+      en: 'You have saved today’s rules (pd-ctl config placement-rules rule-bundle load).',
+      'zh-cn': '已备份现有规则（pd-ctl config placement-rules rule-bundle load）。',
+    },
+  ],
+  waitFor: {
+    en: 'pd-ctl config placement-rules show has the new rules.',
+    'zh-cn': 'pd-ctl config placement-rules show 显示新规则。',
+  },
+  ifSkipped: {
+    en: 'Copies and leaders stay where the old rules put them.',
+    'zh-cn': '副本与 leader 仍按旧规则放置。',
+  },
+  undo: {
+    en: 'Apply the old rules and policies. PD then moves the data back.',
+    'zh-cn': '重新应用旧的规则与策略，PD 会迁回数据。',
+  },
+  minutes: 2,
+};
+
+const settled: Template = {
+  en: 'PD has nothing left to move: pd-ctl operator show, region check miss-peer and region check extra-peer are empty.',
+  'zh-cn': 'PD 已完成调度：pd-ctl operator show、region check miss-peer 与 region check extra-peer 均为空。',
+};
+
+const risks = {
+  database: {
+    en: 'The policy of the database {name} applies only to tables that are created later.',
+    'zh-cn': '数据库 {name} 的放置策略只对之后创建的表生效。',
+  },
+  unsized: {
+    en: 'It is not known how much of {name} moves with its policy. The time and the fill of the disks may be far off.',
+    'zh-cn': '无法得知 {name} 有多少数据随策略迁移，耗时与磁盘使用率可能有较大偏差。',
+  },
+} satisfies Record<string, Template>;
+
+/** Adds one step. `waits`: until PD has moved everything. */
+type Move = (waits: boolean) => void;
+
+export const placement: Phase = (book) => {
+  const { added, removed, relabelled, settings } = book.difference;
+  const [joining = [], leaving = []] = [added, removed].map((all) =>
+    all.filter(({ role }) => role === 'tikv'),
+  );
+  const now = book.cluster.view.config.replication;
+  const wanted = (name: string) => {
+    const change = settings.find(({ role, key }) => role === 'pd' && key === `replication.${name}`);
+    return change && (valueInForce(book, change, 'after') ?? '');
+  };
+  const set = (name: string, text: string | undefined, old: unknown): Move[] =>
+    text === undefined || text === String(old)
+      ? []
+      : [(waits) => setReplication(book, name, text, String(old), waits)];
+  const [levels, isolation] = [wanted('location-labels'), wanted('isolation-level')];
+  // The old level may be no label any more, or forbid the places that the copies are to go to.
+  const lifts =
+    isolation === '' ||
+    (isolation !== undefined && levels?.split(',').includes(now.isolationLevel) === false);
+  // With strictly-match-label a store does not start while its labels and PD's differ.
+  const loosens =
+    now.strictlyMatchLabel && (levels !== undefined || wanted('strictly-match-label') === 'false');
+  const moves: Move[] = [
+    ...(loosens ? set('strictly-match-label', 'false', true) : []),
+    ...(lifts ? set('isolation-level', '', now.isolationLevel) : []),
+    ...(relabelled.length === 0 ? [] : [(waits: boolean) => relabel(book, waits)]),
+    ...set('location-labels', levels, now.locationLabels),
+    ...(joining.length === 0 ? [] : [(waits: boolean) => join(book, joining, waits)]),
+    ...set('isolation-level', isolation, lifts ? '' : now.isolationLevel),
+    ...set('max-replicas', wanted('max-replicas'), now.maxReplicas),
+    ...(changesPlacement(book.difference.placement) ? [(waits: boolean) => changeRules(book, waits)] : []),
+  ];
+  for (const move of moves) move(move === moves.at(-1) && leaving.length === 0);
+  book.isMoving = moves.length > 0 && leaving.length > 0;
+  // Old stores still give room while others are redeployed.
+  redeploy(book);
+  leave(book, leaving);
+  for (const move of set(
+    'strictly-match-label',
+    wanted('strictly-match-label') ?? `${now.strictlyMatchLabel}`,
+    now.strictlyMatchLabel && !loosens,
+  ))
+    move(false);
+};
+
+function add(book: Runbook, draft: Draft, waits: boolean): void {
+  const operations = [...(draft.operations ?? []), book.configured(waits ? 'apply' : 'set')];
+  book.add({ ...draft, operations, kind: waits ? { ...draft.kind, waitFor: settled } : draft.kind });
+}
+
+function takeWantedLabels(book: Runbook): void {
+  const wanted = new Map(
+    book.sides.wanted.description.stores.map(({ node, store }) => [node.id, store.labels]),
+  );
+  book.cluster = withFigures(book.cluster, ({ node, store }) => ({
+    labels: wanted.get(node.id) ?? store.labels,
+  }));
+}
+
+/** A store tells PD its labels when it starts, so the file must have them in any case. */
+function relabel(book: Runbook, waits: boolean): void {
+  const { relabelled } = book.difference;
+  takeWantedLabels(book);
+  const isMixed = new Set(relabelled.map(({ role }) => role)).size > 1;
+  const args = { nodes: isMixed ? 'TiKV, TiFlash' : countedNodes(book.difference, relabelled) };
+  const commands = [...book.deployer.edit({ relabelled }, relabelled), book.pdCtl('store')];
+  add(
+    book,
+    {
+      kind: relabelling,
+      args,
+      commands,
+      operations: book.restart(relabelled),
+      at: relabelled.map(({ head }) => head),
+    },
+    waits,
+  );
+}
+
+/** PD writes these settings into its own rule; rules of policies stay as they are. */
+function setReplication(book: Runbook, name: string, text: string, old: string, waits: boolean): void {
+  const key = `replication.${name}`;
+  const isOpen = name === 'isolation-level' && book.sides.wanted.description.openIsolation.length > 0;
+  const commands = [setInPd(book, key, text)];
+  // TiDB Operator copies the labels that PD asks for from the Nodes.
+  if (name === 'location-labels' && book.cluster.isKubernetes) takeWantedLabels(book);
+  const { maxReplicas: count, locationLabels, isolationLevel } = book.cluster.view.config.replication;
+  for (const part of isOpen ? [] : book.parts) {
+    const rules = part.now.rules.map((rule) =>
+      rule.groupId === 'pd' && rule.id === 'default'
+        ? { ...rule, count, locationLabels, isolationLevel }
+        : rule,
+    );
+    part.now = { ...part.now, rules };
+  }
+  const args = { keys: `${name} = ${text || "''"}`, old: `${name} = ${old || "''"}` };
+  const at = book.difference.settings.filter((one) => one.key === key).map((one) => one.at);
+  add(book, { kind: { ...pdSetting, before: [allHealthy] }, args, commands, at }, waits);
+}
+
+function changeRules(book: Runbook, waits: boolean): void {
+  const { policies, ruleFiles, attached } = book.difference.placement;
+  for (const { kind, name, partition } of attached.map(({ target }) => target)) {
+    if (kind === 'DATABASE') book.risks.push(message(risks.database, { name }));
+    else if (kind === 'RANGE' || partition !== undefined) book.risks.push(message(risks.unsized, { name }));
+  }
+  for (const part of book.parts) part.now = { ...part.now, rules: part.wanted.rules };
+  const at = [
+    ...policies.map(({ policy }) => policy.at),
+    ...attached.map((one) => one.at),
+    ...ruleFiles.map(({ rules }) => rules[0]?.at),
+  ];
+  add(book, { kind: ruling, args: {}, commands: ruleCommands(book), at }, waits);
+}

@@ -1,0 +1,111 @@
+/** A new version, with the defaults that change. Source: docs.pingcap.com, upgrade-tidb-using-tiup and upgrade-a-tidb-cluster. */
+
+import { configKeys } from '../../../base/facts/config/catalogue';
+import { roleName } from '../../../base/facts/roles';
+import { atLeast } from '../../../base/facts/versions';
+import { type Message, message, type Template } from '../../../base/messages/message';
+import { componentMaps } from '../../../input/config/component-maps';
+import { findPath } from '../../../input/formats/keys';
+import type { Difference } from '../difference/difference';
+import { allHealthy, type Phase, type StepKind } from '../runbook';
+
+const upgrading: StepKind = {
+  title: { en: 'Upgrade from {from} to {to}', 'zh-cn': '从 {from} 升级到 {to}' },
+  before: [
+    {
+      en: 'You have a full backup (br backup full), and have tried to restore it.',
+      'zh-cn': '已完成全量备份（br backup full），并验证过可以恢复。',
+    },
+    {
+      en: 'No DDL, backup, restore or import is running (ADMIN SHOW DDL).',
+      'zh-cn': '没有正在执行的 DDL、备份、恢复或导入任务（ADMIN SHOW DDL）。',
+    },
+    {
+      en: 'The release notes allow this step for your operating system and SQL.',
+      'zh-cn': '已根据 Release Notes 确认操作系统与 SQL 的兼容性。',
+    },
+    allHealthy,
+  ],
+  waitFor: {
+    en: 'All nodes are Up, and information_schema.cluster_info shows the new version.',
+    'zh-cn': '所有节点均为 Up，且 information_schema.cluster_info 显示新版本。',
+  },
+  ifSkipped: {
+    en: 'The cluster stays at {from}, and settings that only {to} knows are refused.',
+    'zh-cn': '集群保持 {from}，仅 {to} 支持的配置会被拒绝。',
+  },
+  undo: {
+    en: 'There is no downgrade. Restore the backup into a new cluster of {from}.',
+    'zh-cn': '不支持降级。只能将备份恢复到新的 {from} 集群。',
+  },
+  minutes: 10,
+};
+
+const images: StepKind = {
+  ...upgrading,
+  title: { en: 'Change the images of {roles}', 'zh-cn': '更换 {roles} 的镜像' },
+};
+
+const said = {
+  defaults: {
+    en: 'These defaults of {role} change with the upgrade. Set them before it to keep them: {list}.',
+    'zh-cn': '{role} 的以下默认值随升级改变，如需保持请在升级前显式设置：{list}。',
+  },
+  kept: {
+    en: '{role} keeps its old values, although new clusters have other defaults: {list}.',
+    'zh-cn': '新集群的默认值已改变，但 {role} 升级后仍保持原值：{list}。',
+  },
+} satisfies Record<string, Template>;
+
+/** From this release on TiKV keeps the Region size that it last ran with. Source: tikv/tikv#18503. */
+const keepsRegionSizeSince = 'v8.5.3';
+
+export const upgrade: Phase = (book) => {
+  const { before, after, manifests } = book.difference;
+  const [from, to] = [before.version.value, after.version.value];
+  const changes = manifests.filter(({ what }) => what === 'version');
+  if (book.cluster.isKubernetes ? changes.length === 0 : from === to) return;
+  const roles = new Set(changes.flatMap(({ sets }) => sets.map(({ role }) => role)));
+  book.risks.push(...changedDefaults(book.difference));
+  book.add({
+    kind: from === to ? images : upgrading,
+    args: { from, to, roles: [...roles].map(roleName).join(', ') },
+    commands: [...book.deployer.upgrade(), book.deployer.show],
+    operations: book.restart(before.instances.filter(({ role }) => roles.size === 0 || roles.has(role))),
+    at: [after.version.at, ...changes.map(({ at }) => at)],
+  });
+  book.cluster = { ...book.cluster, version: to };
+};
+
+/** Of the documented keys that the wanted files leave unset. */
+function changedDefaults({ before, after }: Difference): Message[] {
+  const [from, to] = [before.version.value, after.version.value];
+  return (['tikv', 'pd', 'tidb', 'tiflash'] as const).flatMap((role) => {
+    if (!after.instances.some((one) => one.role === role)) return [];
+    const maps = componentMaps(after, role);
+    const isSet = (key: string) => maps.some((map) => findPath(map, key) !== undefined);
+    const changed = [...new Set(configKeys(role).values())].flatMap(
+      ({ key, hidden, persisted, presence, fallback }) => {
+        const [was, is] = [from, to].map((version) =>
+          presence(version) === 'present' ? fallback(version)?.toString() : undefined,
+        );
+        const isRegionSize = key.startsWith('coprocessor.region-');
+        const isIdle =
+          hidden ||
+          (key.includes('.titan.') && !isSet('rocksdb.titan.enabled')) ||
+          (isRegionSize && isSet('coprocessor.region-split-size'));
+        if (was === undefined || is === undefined || was === is || isIdle || isSet(key)) return [];
+        return [
+          {
+            text: `${key} ${was} → ${is}`,
+            stays: persisted || (isRegionSize && atLeast(to, keepsRegionSizeSince)),
+          },
+        ];
+      },
+    );
+    return [false, true].flatMap((stays) => {
+      const list = changed.flatMap((one) => (one.stays === stays ? [one.text] : [])).join(', ');
+      return list === '' ? [] : [message(stays ? said.kept : said.defaults, { role: roleName(role), list })];
+    });
+  });
+}

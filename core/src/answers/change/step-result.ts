@@ -1,0 +1,138 @@
+/** A step with what the simulator made of it. */
+import { assumedFill } from '../../base/facts/assumed-fill';
+import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
+import { sanitizeLine } from '../../base/messages/sanitize';
+import type { Interval } from '../../base/units/quantity';
+import { printBytes } from '../../model/results/amounts';
+import type { ChangeStep, StepEffect } from '../../model/results/change-result';
+import { percent } from '../../model/results/percent';
+import { stopsService } from '../../model/results/state';
+import type { Progress } from '../../simulator/play/operations';
+import { shareAt } from '../../simulator/play/shares';
+import type { Ending } from '../simulate/ending';
+import { unavailableOf } from '../simulate/leaderless';
+import { bottleneckOf } from '../simulate/operations';
+import type { Draft } from './runbook';
+import { knowsFill } from './unsafe';
+
+const said = {
+  commands: { en: 'the commands themselves', 'zh-cn': '命令本身的执行时间' },
+  secrets: {
+    en: 'You have replaced the dots (•) in the commands with the secrets from your file.',
+    'zh-cn': '已将命令中的圆点（•）替换为文件中的密钥。',
+  },
+  serves: { en: 'All Regions keep serving.', 'zh-cn': '所有 Region 持续可用。' },
+  unavailable: {
+    en: 'Up to {share} of the Regions are unavailable.',
+    'zh-cn': '最多 {share} 的 Region 不可用。',
+  },
+  stops: {
+    en: 'The cluster stops while PD or TiDB restarts: there are too few to spare one.',
+    'zh-cn': 'PD 或 TiDB 重启期间集群停止服务：其数量不足以容忍一个离线。',
+  },
+  connections: {
+    en: 'Connections to each TiDB server break once.',
+    'zh-cn': '每个 TiDB server 上的连接会断开一次。',
+  },
+  degraded: {
+    en: 'Up to {share} of the Regions are one copy short.',
+    'zh-cn': '最多 {share} 的 Region 少一个副本。',
+  },
+  leaders: { en: '{share} of the leaders move.', 'zh-cn': '迁移 {share} 的 leader。' },
+  bytes: { en: '{bytes} are copied.', 'zh-cn': '复制 {bytes} 数据。' },
+  fill: { en: 'The fullest TiKV disk ends at {share}.', 'zh-cn': '结束时 TiKV 磁盘使用率最高为 {share}。' },
+} satisfies Record<string, Template>;
+
+/** A real cluster against the play, and real hands against `StepKind.minutes`. Our assumptions: limits cap the speed, and load lowers it. */
+const spread = { played: { low: 0.9, mid: 1, high: 1.5 }, commands: { low: 0.5, mid: 1, high: 3 } } as const;
+
+/** `ending` is undefined where no step has anything to play. */
+export function stepResult(
+  draft: Draft,
+  ending: Ending | undefined,
+  language: Language,
+): Omit<ChangeStep, 'n' | 'lines'> {
+  const { kind, args, commands, before = [] } = draft;
+  const say = (template: Template) => render(message(template, args), language);
+  const played = ending?.operations.filter(({ operation }) => draft.operations?.includes(operation)) ?? [];
+  const [longest] = played.toSorted((a, b) => durationMs(b) - durationMs(a));
+  const limit = ending && longest && bottleneckOf(ending, longest);
+  const hasSecrets = commands.some((command) => command.includes('•'));
+  return {
+    title: say(kind.title),
+    commands: commands.map((command) => command.split('\n').map(sanitizeLine).join('\n')),
+    before: [
+      ...kind.before.map(say),
+      ...before.map((one) => render(one, language)),
+      ...(hasSecrets ? [say(said.secrets)] : []),
+    ],
+    waitFor: say(kind.waitFor),
+    minutes: minutesOf(kind.minutes, played, ending?.cluster.data.isAssumed === true),
+    bottleneck:
+      limit === undefined || kind.bottleneck !== undefined
+        ? say(kind.bottleneck ?? said.commands)
+        : render(limit, language).trim(),
+    effect: effectOf(draft, played, ending, language),
+    ifSkipped: say(kind.ifSkipped),
+    undo: say(kind.undo),
+  };
+}
+
+function durationMs({ startsMs = 0, endsMs = startsMs }: Progress): number {
+  return endsMs - startsMs;
+}
+
+function minutesOf(forCommands: number, played: readonly Progress[], isDataAssumed: boolean): Interval {
+  const minutes = played.reduce((sum, one) => sum + durationMs(one), 0) / 60_000;
+  const at = (end: keyof Interval) =>
+    Math.ceil(
+      forCommands * spread.commands[end] +
+        minutes * spread.played[end] * (isDataAssumed ? assumedFill[end] / assumedFill.mid : 1),
+    );
+  return { low: at('low'), mid: at('mid'), high: at('high') };
+}
+
+function effectOf(
+  { kind }: Draft,
+  played: readonly Progress[],
+  ending: Ending | undefined,
+  language: Language,
+): StepEffect {
+  const [fromMs = 0, toMs = 0] = [played[0]?.startsMs, played.at(-1)?.endsMs];
+  const during = <T extends { readonly tMs: number }>(points: readonly T[] = []) =>
+    points.filter(({ tMs }) => tMs >= fromMs && tMs < toMs);
+  const scenes = during(ending?.stage.scenes);
+  const curve = ending === undefined ? [] : unavailableOf(ending);
+  const sum = (figure: (one: Progress) => number) => played.reduce((all, one) => all + figure(one), 0);
+  const { regions = [] } = ending?.stage.world ?? {};
+  const bytesMoved = sum(({ moves }) => ending?.stage.world.bytesOf(moves) ?? 0);
+  const figures = {
+    unavailable: Math.max(shareAt(curve, fromMs), ...during(curve).map(({ share }) => share)),
+    degraded: Math.max(0, ...scenes.map(({ degraded }) => degraded)),
+    leadersMoved: Math.min(1, sum(({ leaders }) => leaders) / Math.max(1, regions.length)),
+    bytesMoved,
+    fill: bytesMoved > 0 && ending !== undefined && knowsFill(ending) ? (played.at(-1)?.fill ?? null) : null,
+  };
+  const stops = scenes.some(({ service }) => stopsService(service));
+  const told: readonly (readonly [Template | undefined, number | boolean | null])[] = [
+    [said.stops, stops],
+    [said.serves, !stops && figures.unavailable === 0],
+    [said.unavailable, figures.unavailable],
+    [kind.effect, true],
+    [said.connections, played.some(({ operation }) => operation.nodes.some(({ role }) => role === 'tidb'))],
+    [said.degraded, figures.degraded],
+    [said.leaders, figures.leadersMoved],
+    [said.bytes, bytesMoved > 0],
+    [said.fill, figures.fill],
+  ];
+  const messages = told.flatMap(([template, value]): Message[] =>
+    template === undefined || !value
+      ? []
+      : [message(template, { share: percent(Number(value), language), bytes: printBytes(bytesMoved) })],
+  );
+  return {
+    ...figures,
+    sentence: messages.map((one) => render(one, language)).join(punctuation[language].sentence),
+  };
+}

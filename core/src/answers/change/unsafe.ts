@@ -1,0 +1,157 @@
+/** What the play of a plan, and the cluster that it leaves, show to be unsafe. */
+import { type Message, message, render, type Template } from '../../base/messages/message';
+import { percent } from '../../model/results/percent';
+import { roomUpTo } from '../../simulator/pd/any-room';
+import { type Obstacle, obstaclesOf } from '../diagnosis/repair-obstacles';
+import { repairWords } from '../diagnosis/words/repair';
+import type { Ending } from '../simulate/ending';
+import { loadMessages, loadOf } from '../simulate/load';
+import { operationResults } from '../simulate/operations';
+import type { RefusalKind, Runbook } from './runbook';
+
+const stuck: Template = { en: 'PD cannot finish this. {why}', 'zh-cn': 'PD 无法完成此步骤。{why}' };
+const moreSpace: Template = {
+  en: 'Keep more stores, add some, or grow the disks first. The data needs at least {stores} TiKV of this size, evenly over the zones.',
+  'zh-cn':
+    '请保留或新增更多 store，或先扩容磁盘。这些数据至少需要 {stores} 个同规格的 TiKV，且各可用区数量均衡。',
+};
+
+const refusals = {
+  space: { reason: stuck, instead: moreSpace },
+  stuck: {
+    reason: stuck,
+    instead: {
+      en: 'Keep these nodes, or first add stores where the copies may go, or change the rule or setting that is in the way.',
+      'zh-cn': '保留这些节点；或先在副本允许的位置扩容；或修改造成阻碍的规则、配置。',
+    },
+  },
+  outage: {
+    reason: {
+      en: '{share} of the Regions would be unavailable while a store restarts: they have too few copies to spare one.',
+      'zh-cn': 'store 重启期间将有 {share} 的 Region 不可用：其副本数不足以容忍一个离线。',
+    },
+    instead: {
+      en: 'Go to three replicas on three stores first, or do it by hand in a maintenance window.',
+      'zh-cn': '先扩展到三个 store、三副本；或在维护窗口内手动执行。',
+    },
+  },
+  headroom: {
+    reason: {
+      en: 'A TiKV disk would be {fill} full, and at most {limit} is allowed.',
+      'zh-cn': 'TiKV 磁盘使用率将达到 {fill}，而上限为 {limit}。',
+    },
+    instead: moreSpace,
+  },
+  load: {
+    reason: { en: '{why}', 'zh-cn': '{why}' },
+    instead: {
+      en: 'Keep more nodes, or add larger ones first.',
+      'zh-cn': '保留更多节点，或先扩容更高规格的节点。',
+    },
+  },
+} satisfies Record<string, RefusalKind>;
+
+/** Regions that are asked whether their rules can be met. */
+const askedMost = 200;
+
+/** Refuses the first step that does not end or that costs Regions their quorum; then judges the disks and the load. */
+export function judgePlay(book: Runbook, ending: Ending): void {
+  const { stage, operations, language } = ending;
+  const stepOf = (at: number) =>
+    book.steps.find((step) => step.operations?.some((one) => one === operations[at]?.operation));
+  const refuse = (kind: RefusalKind, at: number, args: Message['args']) => {
+    const step = stepOf(at);
+    book.refuse(
+      kind,
+      step === undefined ? 'TiKV' : render(message(step.kind.title, step.args), language),
+      args,
+      step?.at?.[0],
+    );
+  };
+  const blocked = (at: number, obstacle: Obstacle | undefined, why = obstacle?.sentence ?? '') =>
+    refuse(obstacle?.reason === 'low-space' ? refusals.space : refusals.stuck, at, {
+      why,
+      stores: storesNeeded(book, ending),
+    });
+  const open = operations.findIndex(({ endsMs }) => endsMs === undefined);
+  const outage = stage.scenes.find(({ noQuorum }) => noQuorum > (stage.scenes[0]?.noQuorum ?? 0));
+  const lastRules = operations.findLastIndex(({ operation }) => operation.what === 'apply');
+  const [unmet] =
+    lastRules < 0 ? [] : obstaclesOf(ending.cluster, stage.world, stage.world.regions, language, askedMost);
+  if (open >= 0)
+    blocked(open, [...ending.stuck.values()][0]?.[0], operationResults(ending)[open]?.blockedBy ?? '');
+  else if (unmet !== undefined) blocked(lastRules, unmet);
+  else if (outage === undefined) judgeRoom(book, ending);
+  else
+    refuse(
+      refusals.outage,
+      operations.findLastIndex(({ startsMs = 0 }) => startsMs <= outage.tMs),
+      { share: percent(outage.noQuorum, language) },
+    );
+}
+
+function fillLimit({ sides }: Runbook, { cluster }: Ending): number {
+  return Math.min(
+    cluster.view.config.schedule.lowSpaceRatio,
+    1 - (sides.wanted.plan?.objectives.headroom?.value.mid ?? 0),
+  );
+}
+
+function storesNeeded(book: Runbook, ending: Ending): number {
+  const { regions, copyBytes } = ending.cluster.data;
+  const copies = book.parts.reduce(
+    (sum, { share, now }) => sum + share * now.rules.reduce((all, { count }) => all + count, 0),
+    0,
+  );
+  const stores = ending.stage.storesOf(
+    book.nodesOf(book.difference.after.instances.filter(({ role }) => role === 'tikv')),
+  );
+  const diskBytes = stores.reduce(
+    (sum, { place }) => sum + ending.stage.world.capacityOf(place) / stores.length,
+    0,
+  );
+  return Math.max(
+    stores.length + 1,
+    Math.ceil((regions * copies * copyBytes) / (diskBytes * fillLimit(book, ending))),
+  );
+}
+
+/** Only what the change makes worse is held against it. */
+function judgeRoom(book: Runbook, ending: Ending): void {
+  const { stage, cluster, language, last } = ending;
+  const { world, before } = stage;
+  const upTo = roomUpTo(
+    cluster,
+    before,
+    before.map((_, place) => world.momentOf(place)),
+  );
+  if (upTo !== undefined) book.risks.push(message(repairWords.room, { fill: percent(upTo, language) }));
+  const sized = ending.script.start.stores.map(
+    ({ store }, place) => (before[place]?.usedBytes ?? 0) / (store.capacityBytes || Number.POSITIVE_INFINITY),
+  );
+  const fill = ending.operations.at(-1)?.fill ?? 0;
+  const limit = fillLimit(book, ending);
+  if (knowsFill(ending) && fill > limit && fill > Math.max(...sized) + 0.01) {
+    book.refuse(refusals.headroom, 'TiKV', {
+      fill: percent(fill, language),
+      limit: percent(limit, language),
+      stores: storesNeeded(book, ending),
+    });
+  }
+  const rising = (scenes: typeof stage.scenes) =>
+    loadOf(ending, scenes).filter((one) => one.resource !== 'disk-space' && one.peak > one.before + 0.001);
+  for (const why of loadMessages(
+    rising([last]).filter(({ peak }) => peak > 1),
+    language,
+  ))
+    book.refuse(refusals.load, String(why.args.scope), { why });
+  book.risks.push(...loadMessages(rising(stage.scenes), language));
+}
+
+/** Whether the files say how much data there is, and how large the disks are. */
+export function knowsFill({ cluster }: Ending): boolean {
+  return (
+    !cluster.data.isAssumed &&
+    cluster.stores.every(({ node, store }) => node.role !== 'tikv' || store.capacityBytes > 0)
+  );
+}

@@ -1,0 +1,42 @@
+import { type Language, type Message, message, type Template } from '../../../base/messages/message';
+import { punctuation } from '../../../base/messages/punctuation';
+import { kubectl } from './kubectl';
+import { tiup } from './tiup';
+import type { Tools } from './tools';
+import type { Trouble } from './trouble';
+
+/** A step before it is put into the reader's language. */
+export interface Advice {
+  readonly title: Message;
+  readonly commands: readonly string[];
+  readonly unless?: Message;
+}
+
+/** What every case looks at. */
+export interface Scene {
+  readonly trouble: Trouble;
+  readonly tools: Tools;
+  readonly language: Language;
+  /** Names for a sentence: the first few, and how many more. */
+  readonly names: (addresses: readonly string[]) => Message | string;
+}
+
+/** One kind of trouble, and what helps; nothing where it is not there. */
+export type Case = (scene: Scene) => readonly Advice[];
+
+const andMore = { en: '{names} and {count} more', 'zh-cn': '{names} 等共 {all} 个' } satisfies Template;
+
+const namedMost = 3;
+
+export function sceneOf(trouble: Trouble, language: Language): Scene {
+  return {
+    trouble,
+    language,
+    tools: trouble.platform === 'tiup' ? tiup(trouble) : kubectl(trouble),
+    names: (addresses) => {
+      const names = addresses.slice(0, namedMost).join(punctuation[language].comma);
+      const count = addresses.length - namedMost;
+      return count > 0 ? message(andMore, { names, count, all: addresses.length }) : names;
+    },
+  };
+}

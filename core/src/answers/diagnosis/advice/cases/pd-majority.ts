@@ -1,0 +1,28 @@
+import { message, type Template } from '../../../../base/messages/message';
+import type { Case } from '../advice';
+
+const said = {
+  start: {
+    en: 'Bring back PD on {members}. Without a majority of its members nothing else works.',
+    'zh-cn': '恢复 {members} 上的 PD：PD 失去多数派时，其他操作都无法进行。',
+  },
+  refused: {
+    en: 'Do not add, remove or move stores or members before that: PD refuses it.',
+    'zh-cn': '在此之前不要扩缩容，也不要调整 store 或 PD 成员：PD 会全部拒绝。',
+  },
+  look: {
+    en: 'See which members of PD are up. No file says whether PD still has its majority.',
+    'zh-cn': '查看哪些 PD 成员仍在运行：现有文件无法确定 PD 是否仍有多数派。',
+  },
+} satisfies Record<string, Template>;
+
+/** Without a majority PD has no leader: no timestamps, no operators, no changes. */
+export const pdMajority: Case = ({ trouble, tools, names }) => {
+  const { pd, pdFailed } = trouble;
+  if (pd === 'quorum') return [];
+  if (pd === 'lost' && pdFailed.length > 0) {
+    const title = message(said.start, { members: names(pdFailed) });
+    return [{ title, commands: tools.start(pdFailed), unless: message(said.refused) }];
+  }
+  return [{ title: message(said.look), commands: tools.showPd() }];
+};

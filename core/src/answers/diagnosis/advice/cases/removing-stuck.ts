@@ -1,0 +1,72 @@
+import { atLeast } from '../../../../base/facts/versions';
+import { message, type Template } from '../../../../base/messages/message';
+import type { Advice, Case, Scene } from '../advice';
+import { wordOr } from '../shell-word';
+import { leavingStores } from '../silent-stores';
+import type { TroubledStore } from '../trouble';
+
+const said = {
+  add: {
+    en: 'Add a store. {stores} cannot be emptied, because no other store may take the copies that are left \
+there.',
+    'zh-cn': '增加 store：{stores} 无法清空，因为没有其他 store 可以接收剩余副本。',
+  },
+  addTiflash: {
+    en: 'Or add a TiFlash node, which takes the copies that are left on {stores}.',
+    'zh-cn': '或者增加 TiFlash 节点，以接收 {stores} 上的剩余副本。',
+  },
+  force: {
+    en: 'Do not stop it or scale it in with --force: it still has copies that are needed.',
+    'zh-cn': '不要停止它，也不要用 --force 缩容：其上仍有有效副本。',
+  },
+  forceInVain: {
+    en: 'Do not scale it in with --force: PD would still wait for it.',
+    'zh-cn': '不要用 --force 缩容：PD 仍会一直等待它清空。',
+  },
+  cancel: {
+    en: 'Or keep {stores}, and cancel its removal.',
+    'zh-cn': '或者保留 {stores}，取消下线。',
+  },
+  tooLate: {
+    en: 'Not for a store that is Tombstone: PD never lets it in again.',
+    'zh-cn': '不适用于已处于 Tombstone 状态的 store：PD 不会再接纳它。',
+  },
+} satisfies Record<string, Template>;
+
+/** `store cancel-delete` of pd-ctl (`store_command.go` of tikv/pd); PD's API has had the state before. */
+const cancelSince = 'v6.1.0';
+
+/** A store that leaves stays `Offline` until its last Region has moved. */
+export const removingStuck: Case = (scene) => {
+  const { trouble, tools, names } = scene;
+  const { pd, noQuorum, missing, obstacles } = trouble;
+  if (pd === 'lost') return [];
+  const leaving = leavingStores(trouble);
+  const answers = (address: string) => leaving.some((store) => store.address === address);
+  const stuck = obstacles.filter(({ reason }) => reason === 'removing-stuck');
+  return [
+    ...stuck.map(({ stores, tiflash }) => ({
+      title: message(tiflash === undefined ? said.add : said.addTiflash, { stores: names(stores) }),
+      commands: tools.addStore(tiflash === undefined ? 'tikv' : 'tiflash'),
+      unless: message(stores.some(answers) ? said.force : said.forceInVain),
+    })),
+    // Whatever keeps it from being emptied: without the removal nothing has to move.
+    ...(noQuorum === 0 && (missing > 0 || stuck.length > 0) ? cancelled(scene, leaving) : []),
+  ];
+};
+
+/** On Kubernetes the operator would remove it again. */
+function cancelled({ trouble, tools, names }: Scene, stores: readonly TroubledStore[]): readonly Advice[] {
+  if (trouble.platform === 'kubernetes' || stores.length === 0) return [];
+  const command = (id: string) =>
+    atLeast(trouble.version, cancelSince)
+      ? tools.pdCtl(`store cancel-delete ${id}`)
+      : `curl -X POST http://${wordOr('PD', trouble.pdAddress)}/pd/api/v1/store/${id}/state?state=Up`;
+  return [
+    {
+      title: message(said.cancel, { stores: names(stores.map(({ address }) => address)) }),
+      commands: stores.map(({ id }) => command(String(id ?? wordOr('STORE_ID', undefined)))),
+      unless: message(said.tooLate),
+    },
+  ];
+}

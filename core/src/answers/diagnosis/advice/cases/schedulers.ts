@@ -1,0 +1,48 @@
+import { message, type Template } from '../../../../base/messages/message';
+import type { Case } from '../advice';
+
+const said = {
+  add: {
+    en: 'Start {name} again. It is one of PD’s default schedulers, and nothing else does its work.',
+    'zh-cn': '重新启用 {name}：它是 PD 的默认调度器，其工作没有其他调度器代替。',
+  },
+  onPurpose: {
+    en: 'Not while a backup, a restore or maintenance needs it off.',
+    'zh-cn': '若备份、恢复或维护操作正需要停用它，请勿启用。',
+  },
+  weigh: {
+    en: 'Give {stores} a weight above 0 again. At 0 PD balances nothing to it.',
+    'zh-cn': '恢复 {stores} 的权重：为 0 时 PD 不会向其均衡。',
+  },
+  emptied: {
+    en: 'Not if it is kept empty on purpose.',
+    'zh-cn': '若是有意使其保持为空，请勿更改。',
+  },
+  remove: {
+    en: 'Remove {stores} from {name}. A restart or maintenance has left it there.',
+    'zh-cn': '将 {stores} 从 {name} 中移除：它是重启或维护操作遗留的。',
+  },
+  underWay: {
+    en: 'Not while that store is being restarted, upgraded or emptied: the tool that does it removes the \
+scheduler afterwards.',
+    'zh-cn': '若该 store 正在重启、升级或腾空，请勿执行：操作完成后会自行移除该调度器。',
+  },
+} satisfies Record<string, Template>;
+
+/** Removing `evict-leader-scheduler-4` takes store 4 out and leaves the others (`scheduler.go` of pd-ctl, since v4.0). */
+export const schedulers: Case = ({ trouble, tools, names }) => {
+  if (trouble.pd === 'lost') return [];
+  return trouble.obstacles.flatMap(({ reason, stores, setting: name = '' }) => {
+    if (reason === 'scheduler-off') {
+      const commands = [tools.pdCtl(`scheduler add ${name}`)];
+      return [{ title: message(said.add, { name }), commands, unless: message(said.onPurpose) }];
+    }
+    if (reason === 'weight-zero') {
+      const title = message(said.weigh, { stores: names(stores) });
+      return [{ title, commands: [tools.pdCtl(`store weight ${name}`)], unless: message(said.emptied) }];
+    }
+    if (reason !== 'leaders-held') return [];
+    const title = message(said.remove, { stores: names(stores), name });
+    return [{ title, commands: [tools.pdCtl(`scheduler remove ${name}`)], unless: message(said.underWay) }];
+  });
+};

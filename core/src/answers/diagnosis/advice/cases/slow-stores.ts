@@ -1,0 +1,25 @@
+import { message, type Template } from '../../../../base/messages/message';
+import type { Case } from '../advice';
+
+const said = {
+  look: {
+    en: 'Check the disk of {stores}: it has been slow. PD moves leaders back by itself once slow_score has \
+been 1 for a while.',
+    'zh-cn':
+      '检查 {stores} 的磁盘：该盘曾响应缓慢。slow_score 恢复为 1 并保持一段时间后，PD 会自动重新向其调度 leader。',
+  },
+  force: {
+    en: 'Do not remove evict-slow-store-scheduler instead: queries would wait for the slow disk.',
+    'zh-cn': '不要以移除 evict-slow-store-scheduler 代替：否则查询会受慢盘拖累。',
+  },
+} satisfies Record<string, Template>;
+
+/** PD's evict-slow-store takes the leaders off one such store (`evict_slow_store.go` of tikv/pd). */
+export const slowStores: Case = ({ trouble, tools, names }) =>
+  trouble.obstacles
+    .filter(({ reason }) => reason === 'slow-store')
+    .map(({ stores }) => ({
+      title: message(said.look, { stores: names(stores) }),
+      commands: [tools.pdCtl('store')],
+      unless: message(said.force),
+    }));

@@ -1,0 +1,47 @@
+import { message, type Template } from '../../../../base/messages/message';
+import type { Case } from '../advice';
+
+const said = {
+  fewer: {
+    en: 'Reduce the TiFlash replicas of tables to {nodes}, the number of TiFlash nodes that are up and \
+stay. There is no place for more.',
+    'zh-cn': '将表的 TiFlash 副本数降至不超过 {nodes}（正常且不下线的 TiFlash 节点数）：多出的副本无处放置。',
+  },
+  none: {
+    en: 'Remove the TiFlash replicas of the tables: no TiFlash node is up and stays.',
+    'zh-cn': '取消表的 TiFlash 副本：没有正常且不下线的 TiFlash 节点。',
+  },
+  queries: {
+    en: 'Not where queries need these replicas: add a TiFlash node instead.',
+    'zh-cn': '若查询依赖这些副本，请改为增加 TiFlash 节点。',
+  },
+  add: {
+    en: 'Or add a TiFlash node: there are fewer nodes than replicas.',
+    'zh-cn': '或者增加 TiFlash 节点：现有数量少于所需副本数。',
+  },
+} satisfies Record<string, Template>;
+
+/** A table's replicas on TiFlash are one setting, which TiDB turns into PD's rule (docs: troubleshoot-tiflash). */
+export const tiflashReplicas: Case = ({ trouble, tools }) => {
+  const short = trouble.obstacles.find(
+    ({ reason, tiflash }) =>
+      tiflash !== undefined && (reason === 'too-few-stores' || reason === 'removing-stuck'),
+  );
+  const nodes = short?.tiflash?.nodes;
+  if (nodes === undefined || trouble.pd === 'lost') return [];
+  return [
+    {
+      title: message(nodes === 0 ? said.none : said.fewer, { nodes }),
+      commands: [
+        tools.sql(
+          `SELECT table_schema, table_name FROM information_schema.tiflash_replica WHERE replica_count > ${nodes}`,
+        ),
+        tools.sql(`ALTER TABLE \${DATABASE}.\${TABLE} SET TIFLASH REPLICA ${nodes}`),
+      ],
+      unless: message(said.queries),
+    },
+    ...(short?.reason === 'too-few-stores'
+      ? [{ title: message(said.add), commands: tools.addStore('tiflash') }]
+      : []),
+  ];
+};

@@ -1,0 +1,84 @@
+/** What keeps PD from giving Regions what they want, as something that can be done about it. */
+
+import { defaultConfig } from '../../../engines/placement/model/config';
+import type { Rule } from '../../../engines/placement/model/rule';
+import { isLowSpace } from '../../../engines/placement/store/state';
+import type { Description } from '../../../model/description/describe';
+import type { Blocked } from '../want';
+import { ruleName } from '../words/constraints';
+import type { TroubleObstacle } from './trouble';
+
+/** Nothing where it passes by itself, or where a quorum is what is missing. */
+export function obstacleOf(cluster: Description, want: Blocked): readonly TroubleObstacle[] {
+  const { reason, rule, stores } = want;
+  switch (reason) {
+    case 'halted':
+      return [{ reason, stores: [] }];
+    case 'replica-limit-zero':
+      return [{ reason: 'limit-zero', stores: [], setting: 'replica-schedule-limit' }];
+    case 'low-space':
+      return lowSpace(
+        cluster,
+        stores.flatMap(({ storeId }) => cluster.storeById.get(storeId)?.node.id ?? []),
+      );
+    case 'isolation':
+      return [isolationObstacle(cluster, rule)];
+    case 'label-constraint':
+    case 'fitting-have-one':
+    // Every other store has a peer already, or is gone.
+    case 'every-store-has-one':
+    case 'down':
+    case 'disconnected':
+    case 'removing':
+      return [fewStores(cluster, rule)];
+    default:
+      return [];
+  }
+}
+
+export function isolationObstacle({ view }: Description, rule: Rule | undefined): TroubleObstacle {
+  const level = rule?.isolationLevel ?? view.config.replication.isolationLevel;
+  return { reason: 'isolation-level', stores: [], level };
+}
+
+/** PD's own rule takes any store of TiKV, and that of a table any of TiFlash; others ask for labels. */
+export function fewStores(cluster: Description, rule: Rule | undefined): TroubleObstacle {
+  const constraints = rule?.labelConstraints ?? [];
+  const isOfTiflash = constraints.some(({ key, op, values }) => {
+    return key === 'engine' && op === 'in' && values.includes('tiflash');
+  });
+  const tiflash = isOfTiflash ? { tiflash: { nodes: tiflashNodes(cluster) } } : {};
+  const asks = constraints.some(({ key }) => key !== 'engine');
+  return rule !== undefined && asks
+    ? { reason: 'label-constraint', stores: [], rule: ruleName(rule), ...tiflash }
+    : { reason: 'too-few-stores', stores: [], ...tiflash };
+}
+
+/** TiKV and TiFlash are told apart: another kind of node makes room for each. */
+export function lowSpace(cluster: Description, stores: readonly string[]): readonly TroubleObstacle[] {
+  const ofTiflash = new Set(cluster.stores.flatMap(({ node }) => (node.role === 'tiflash' ? [node.id] : [])));
+  const roomy = new Set(stores.filter((store) => hasUsualRoom(cluster, store)));
+  const full = stores.filter((store) => !roomy.has(store));
+  const kinds = [
+    { reason: 'low-space-ratio', stores: [...roomy] } as const,
+    { reason: 'low-space', stores: full.filter((store) => !ofTiflash.has(store)) } as const,
+    {
+      reason: 'low-space',
+      stores: full.filter((store) => ofTiflash.has(store)),
+      tiflash: { nodes: tiflashNodes(cluster) },
+    } as const,
+  ];
+  return kinds.filter((kind) => kind.stores.length > 0);
+}
+
+/** Only a ratio below PD's default makes such a disk count as full. */
+function hasUsualRoom({ stores, view }: Description, address: string): boolean {
+  const usual = defaultConfig.schedule.lowSpaceRatio;
+  const store = stores.find(({ node }) => node.id === address)?.store;
+  return store !== undefined && view.config.schedule.lowSpaceRatio < usual && !isLowSpace(store, usual);
+}
+
+/** Those that are up, and that nobody removes. */
+function tiflashNodes({ stores }: Description): number {
+  return stores.filter(({ node, state }) => node.role === 'tiflash' && state === 'Up').length;
+}

@@ -1,0 +1,92 @@
+/** The one way from a state of a cluster to the advice: what is supposed, played or dumped ends here. */
+
+import type { Language } from '../../../base/messages/message';
+import { isDisconnected } from '../../../engines/placement/store/state';
+import type { Description } from '../../../model/description/describe';
+import type { FailedDomain } from '../../../model/description/failure-domain';
+import type { NextStep } from '../../../model/results/next-step';
+import type { Service } from '../../../model/results/results';
+import { nextSteps } from './next-steps';
+import { failedStores } from './silent-stores';
+import { subjectOf } from './subject';
+import type { Trouble, TroubledStore, TroubleObstacle } from './trouble';
+
+/** Shares are 0..1, as in `Trouble`. */
+export interface Reached extends Pick<Trouble, 'noQuorum' | 'lost' | 'missing' | 'obstacles'> {
+  readonly cluster: Description;
+  /** What failed. */
+  readonly domains: readonly FailedDomain[];
+  readonly service: Pick<Service, 'pd' | 'tidb' | 'tidbUnknown'>;
+  /** What could have been spared, where all that failed is back. */
+  readonly hindsight?: Pick<Trouble, 'away' | 'together'>;
+  /** PD's ids of the stores that matter; all where it is absent. */
+  readonly about?: ReadonlySet<number>;
+}
+
+export function stepsFrom(reached: Reached, language: Language): readonly NextStep[] {
+  const { cluster, domains, service, noQuorum, lost, missing, obstacles } = reached;
+  const stores = unwell(reached);
+  return nextSteps(
+    {
+      ...subjectOf(cluster, domains),
+      ...reached.hindsight,
+      pd: service.pd,
+      tidbLost: service.tidb === 0 && service.tidbUnknown === undefined,
+      stores,
+      upStores: servingTikv(reached),
+      noQuorum,
+      lost,
+      missing,
+      obstacles: obstacles.map((obstacle) => furtherStore(cluster, stores, obstacle)),
+    },
+    language,
+  );
+}
+
+function servingTikv({ cluster, domains }: Reached): readonly string[] {
+  const gone = new Set(domains.flatMap(({ nodes }) => nodes));
+  return cluster.stores.flatMap(({ node, state }) =>
+    node.role === 'tikv' && state === 'Up' && !gone.has(node) ? [node.id] : [],
+  );
+}
+
+/** Those that failed, and those that a dump shows to be gone or to leave. */
+function unwell({ cluster, domains, about }: Reached): readonly TroubledStore[] {
+  const gone = new Set(domains.flatMap(({ nodes }) => nodes));
+  const { nowMs } = cluster.view;
+  return cluster.stores.flatMap(({ node, store, state, hasPdId, isListed }): TroubledStore[] => {
+    const now = gone.has(node) ? 'Down' : state;
+    if (now === 'Up' || now === 'Tombstone' || about?.has(store.id) === false) return [];
+    return [
+      {
+        address: node.id,
+        state: now,
+        // An id that PD did not give would name another store.
+        ...(hasPdId ? { id: store.id } : {}),
+        ...(now === 'Offline' && isDisconnected(store, nowMs) ? { isSilent: true } : {}),
+        ...(isListed ? {} : { isForgotten: true }),
+        ...(state === 'Down' && hasPdId && store.regionCount === 0 ? { isEmptied: true } : {}),
+      },
+    ];
+  });
+}
+
+/** Why a further store is missing: one leaves, or TiDB Operator has no Node for the Pod that it adds. */
+function furtherStore(
+  { failoverPods, stores: all }: Description,
+  unwellStores: readonly TroubledStore[],
+  obstacle: TroubleObstacle,
+): TroubleObstacle {
+  if (obstacle.reason !== 'too-few-stores') return obstacle;
+  const { tiflash } = obstacle;
+  const role = tiflash === undefined ? 'tikv' : 'tiflash';
+  const alike = new Set(all.flatMap(({ node }) => (node.role === role ? [node.id] : [])));
+  const stores = unwellStores.filter(({ address }) => alike.has(address));
+  const failed = failedStores({ stores }).map(({ address }) => address);
+  if (failed.length > 0) {
+    const isReplaced = tiflash === undefined && failed.length <= failoverPods;
+    return isReplaced ? { reason: 'failover-room', stores: failed } : obstacle;
+  }
+  const leaving = stores.map(({ address }) => address);
+  return leaving.length === 0 ? obstacle : { ...obstacle, reason: 'removing-stuck', stores: leaving };
+}

@@ -1,0 +1,44 @@
+/** What commands need to know of a cluster: its names, and who of PD can be asked. */
+import type { Description } from '../../../model/description/describe';
+import type { FailedDomain } from '../../../model/description/failure-domain';
+import type { Trouble } from './trouble';
+
+export type Subject = Pick<
+  Trouble,
+  | 'platform'
+  | 'operator'
+  | 'cluster'
+  | 'namespace'
+  | 'version'
+  | 'pdAddress'
+  | 'tidbAddress'
+  | 'pdFailed'
+  | 'pdUnknown'
+>;
+
+/** TiUP keeps the name outside the topology: a folder of its own storage is called by it. */
+const tiupName = /(?:^|\/)clusters\/([^/]+)\/meta\.yaml$/;
+
+export function subjectOf(cluster: Description, domains: readonly FailedDomain[]): Subject {
+  const { nodes, kind, path, namespace, deployedAs } = cluster;
+  const gone = new Set(domains.flatMap((domain) => domain.nodes));
+  const perhaps = new Set(domains.flatMap((domain) => domain.perhaps));
+  const members = nodes.filter(({ role }) => role === 'pd');
+  const unknown = members.filter((member) => perhaps.has(member) && !gone.has(member));
+  const up = members.find((member) => !gone.has(member) && !perhaps.has(member));
+  const tidb = nodes.find((node) => node.role === 'tidb' && !gone.has(node) && !perhaps.has(node));
+  const isSecond = kind === 'operator-v2';
+  return {
+    platform: cluster.isKubernetes ? 'kubernetes' : 'tiup',
+    ...(isSecond ? { operator: 'v2' } : {}),
+    cluster: cluster.isKubernetes ? deployedAs : (tiupName.exec(path)?.[1] ?? deployedAs),
+    ...(namespace === undefined ? {} : { namespace }),
+    version: cluster.isVersionAssumed ? '' : cluster.version,
+    // The second operator ends the names of Pods as it likes: no file has them.
+    ...(up === undefined || isSecond ? {} : { pdAddress: up.id }),
+    // Behind a Service a Pod's name is no address for a client.
+    ...(tidb === undefined || cluster.isKubernetes ? {} : { tidbAddress: tidb.id }),
+    pdFailed: members.filter((member) => gone.has(member)).map(({ id }) => id),
+    pdUnknown: unknown.map(({ id }) => id),
+  };
+}

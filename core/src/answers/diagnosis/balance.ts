@@ -1,0 +1,184 @@
+/** Why a scheduler that evens out has nothing to do, by the figures that it looks at. */
+import { type Message, message, type Template } from '../../base/messages/message';
+import { printNumber } from '../../base/units/print';
+import type { RegionFilter } from '../../engines/placement/filter/region-filter';
+import { regionRefusal } from '../../engines/placement/filter/region-filter';
+import { specialUseFilter } from '../../engines/placement/filter/simple';
+import { selectStores } from '../../engines/placement/filter/store-filter';
+import { storeStateFilter } from '../../engines/placement/filter/store-state';
+import type { Store } from '../../engines/placement/model/store';
+import type { RegionIndex } from '../../engines/placement/schedulers/region-index';
+import { allKeys } from '../../engines/placement/schedulers/scheduling';
+import { type Balance, resourceScore, shouldBalance } from '../../engines/placement/score/tolerance';
+import type { RefusalCode } from '../../engines/placement/trace';
+import { mayLead } from './leading-rules';
+import type { Teller } from './teller';
+import { refusalMessage } from './words/refusals';
+
+const said = {
+  noPair: {
+    en: 'fewer than two stores may give and take: nothing to even out',
+    'zh-cn': '可调出与调入的 store 不足两个：无法均衡',
+  },
+  tolerated: {
+    en: '{source} scores highest ({sourceScore}), {target} lowest ({targetScore}): with the tolerance of {tolerance} {unit} on both sides moving one would not pay',
+    'zh-cn':
+      '{source} 得分最高（{sourceScore}），{target} 得分最低（{targetScore}）：两侧各计入 {tolerance} {unit} 的容忍度后，无需移动',
+  },
+  noSizes: {
+    en: 'what the stores hold is not known: nothing to compare',
+    'zh-cn': '各 store 的数据量未知：无从比较',
+  },
+  settled: {
+    en: 'no dump of stores was given: the Regions are assumed to be where the dump of Regions has them',
+    'zh-cn': '未提供 store 转储：假设 Region 已均衡',
+  },
+  alike: {
+    en: 'all stores that give and take score alike ({sourceScore})',
+    'zh-cn': '可调出与调入的 store 得分相同（{sourceScore}）',
+  },
+  bySize: {
+    en: '{said}. The counts differ ({least} to {most} Regions), but PD balances by size',
+    'zh-cn': '{said}。Region 数量有差异（{least} 至 {most}），但 PD 按大小均衡',
+  },
+  stuck: {
+    en: '{source} scores higher ({sourceScore}) than {target} ({targetScore}), but none of its {what} ({count}) may be moved: {why}',
+    'zh-cn':
+      '{source} 的得分（{sourceScore}）高于 {target}（{targetScore}），但其 {count} 个 {what} 均不可移动：{why}',
+  },
+  apart: {
+    en: '{source} scores higher ({sourceScore}) than {target} ({targetScore}), but its Regions have to \
+stay: elsewhere their copies would be closer together by the location labels ({labels})',
+    'zh-cn':
+      '{source} 的得分（{sourceScore}）高于 {target}（{targetScore}），但其 Region 只能留在原处：移到别处会使副本按 location-labels（{labels}）的隔离变差',
+  },
+  noPlaceApart: {
+    en: 'elsewhere their copies would be closer together by the location labels ({labels}), or it would \
+not pay',
+    'zh-cn': '移到别处会使副本按 location-labels（{labels}）的隔离变差，或不值得移动',
+  },
+  noPlace: {
+    en: 'no other place keeps their rules fulfilled and is worth it',
+    'zh-cn': '没有既满足其规则又值得移动的位置',
+  },
+  uneven: {
+    en: '{source} scores higher ({sourceScore}) than {target} ({targetScore}), beyond the tolerance: PD \
+balances them',
+    'zh-cn': '{source} 的得分（{sourceScore}）高于 {target}（{targetScore}），超出容忍度：应进行均衡',
+  },
+  regionsOf: { en: 'Regions', 'zh-cn': 'Region' },
+  leadersOf: { en: 'leaders', 'zh-cn': 'leader' },
+  leaders: { en: 'leaders', 'zh-cn': '个 leader' },
+} satisfies Record<string, Template>;
+
+export interface Evening {
+  readonly balance: Balance;
+  /** What keeps a Region from being moved, in PD's order. */
+  readonly regionFilters: readonly RegionFilter[];
+}
+
+export interface Evened {
+  readonly isIdle: boolean;
+  readonly sentence: Message;
+}
+
+/** Counts that differ by so much are asked about. */
+const notableSkew = 0.2;
+
+/**
+ * From the stores' scores, and where the Regions are known from what holds those of the fullest store. Else `regions`
+ * tells whether any could be moved where PD's rules have placed them.
+ */
+export function evened(
+  teller: Teller,
+  { balance, regionFilters }: Evening,
+  regions: RegionIndex | (() => boolean),
+): Evened {
+  const { view, storeById } = teller.cluster;
+  const use = balance.resource === 'leader' ? { transferLeader: true } : { moveRegion: true };
+  const filters = [storeStateFilter(use), specialUseFilter()];
+  // No copy goes from TiKV to TiFlash or back: their scores are not to be compared.
+  const holding = view.stores.filter(
+    ({ id, nodeState }) => nodeState !== 'Removed' && storeById.get(id)?.node.role !== 'tiflash',
+  );
+  if (holding.length > 1 && holding.every(({ regionCount }) => regionCount === 0))
+    return { isIdle: true, sentence: message(said.noSizes) };
+  if (holding.length > 1 && !teller.cluster.dumps.includes('store'))
+    return { isIdle: true, sentence: message(said.settled) };
+  const score = (store: Store) => resourceScore(view.config, balance, store, 0);
+  const sources = [...selectStores(view, holding, filters, 'source', 'why')].sort(
+    (a, b) => score(b) - score(a),
+  );
+  const source = sources[0];
+  const mayTake = balance.resource === 'leader' ? canLeadMore(teller) : () => true;
+  const targets = selectStores(view, holding, filters, 'target', 'why').filter(
+    (store) => store !== source && mayTake(store),
+  );
+  const target = [...targets].sort((a, b) => score(a) - score(b))[0];
+  if (source === undefined || target === undefined) return { isIdle: true, sentence: message(said.noPair) };
+  const regionCount = holding.reduce((sum, { regionCount }) => sum + regionCount, 0);
+  const sizeMib = holding.reduce((sum, { regionSizeMib }) => sum + regionSizeMib, 0);
+  const answer = shouldBalance(view.config, {
+    ...balance,
+    source,
+    target,
+    sourceInfluence: 0,
+    targetInfluence: 0,
+    averageRegionSizeMib: regionCount === 0 ? 0 : Math.trunc(sizeMib / regionCount),
+    maxRegionCount: Math.max(0, ...holding.map(({ regionCount }) => regionCount)),
+  });
+  const args = {
+    source: teller.nameOf(source.id),
+    target: teller.nameOf(target.id),
+    sourceScore: printNumber(score(source)),
+    targetScore: printNumber(score(target)),
+    tolerance: printNumber(answer.tolerance),
+    unit: balance.resource === 'leader' && balance.policy === 'count' ? message(said.leaders) : 'MiB',
+  };
+  const isEqual = score(source) === score(target);
+  if (isEqual || !answer.shouldBalance) {
+    const sentence = message(isEqual ? said.alike : said.tolerated, args);
+    return { isIdle: true, sentence: withCounts(sentence, holding, balance) };
+  }
+  const { levels } = teller.cluster;
+  if (typeof regions === 'function') {
+    const isHeld = balance.resource === 'region' && levels.length > 0 && !regions();
+    const sentence = message(isHeld ? said.apart : said.uneven, { ...args, labels: teller.list(levels) });
+    return { isIdle: isHeld, sentence };
+  }
+  const held = holdUp(teller, regions, source, { balance, regionFilters });
+  return { isIdle: true, sentence: message(said.stuck, { ...args, ...held }) };
+}
+
+/** A leader goes where the Region has a follower already, and where a rule lets one lead. */
+function canLeadMore({ cluster: { rules } }: Teller): (store: Store) => boolean {
+  return (store) => store.regionCount > store.leaderCount && mayLead(rules, store);
+}
+
+function withCounts(sentence: Message, stores: readonly Store[], { resource }: Balance): Message {
+  const counts = stores.map(({ regionCount }) => regionCount);
+  const [least, most] = [Math.min(...counts), Math.max(...counts)];
+  const isNotable = resource === 'region' && most > 0 && (most - least) / most > notableSkew;
+  return isNotable ? message(said.bySize, { said: sentence, least, most }) : sentence;
+}
+
+/** What most of a store's Regions, or of its leaders, are refused for. */
+function holdUp(teller: Teller, index: RegionIndex, { id }: Store, { balance, regionFilters }: Evening) {
+  const { view, levels } = teller.cluster;
+  const leads = balance.resource === 'leader';
+  const kinds = leads ? (['leader'] as const) : (['leader', 'follower', 'learner'] as const);
+  const regions = kinds.flatMap((kind) => index.on(id, kind, allKeys));
+  const counts = new Map<RefusalCode, number>();
+  for (const region of regions) {
+    const code = regionRefusal(view, region, regionFilters);
+    if (code !== undefined) counts.set(code, (counts.get(code) ?? 0) + 1);
+  }
+  const isApart = !leads && levels.length > 0;
+  const noPlace = message(isApart ? said.noPlaceApart : said.noPlace, { labels: teller.list(levels) });
+  const [most] = [...counts].sort(([, a], [, b]) => b - a);
+  return {
+    count: regions.length,
+    what: message(leads ? said.leadersOf : said.regionsOf),
+    why: most === undefined ? noPlace : refusalMessage(most[0], {}, teller.language),
+  };
+}

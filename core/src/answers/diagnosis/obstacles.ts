@@ -1,0 +1,214 @@
+/** What stands in PD's way by settings, rules and stores, whether a Region feels it yet or not. */
+import { type Arguments, message, type Template } from '../../base/messages/message';
+import { storageThresholdFilter } from '../../engines/placement/filter/simple';
+import { refusals } from '../../engines/placement/filter/store-filter';
+import { matchesConstraints } from '../../engines/placement/label-constraint';
+import { mismatchOf } from '../../engines/placement/label-mismatch';
+import type { ScheduleConfig } from '../../engines/placement/model/config';
+import type { Rule } from '../../engines/placement/model/rule';
+import type { Store } from '../../engines/placement/model/store';
+import { locationOf } from '../../engines/placement/store/label';
+import { isSlow } from '../../engines/placement/store/state';
+import { printBytes } from '../../model/results/amounts';
+import type { Obstacle } from '../../model/results/why-result';
+import { mergeObstacles } from './merge-obstacles';
+import { schedulerObstacles } from './scheduler-obstacles';
+import { stateOf } from './store-state';
+import type { Teller } from './teller';
+import type { Circumstances } from './want';
+import { constraintsText, ruleName } from './words/constraints';
+
+const said = {
+  halted: {
+    en: 'Scheduling is halted (schedule.halt-scheduling): PD makes no operator at all.',
+    'zh-cn': '调度已暂停（schedule.halt-scheduling）：PD 不会产生任何 operator。',
+  },
+  rulesOff: {
+    en: 'Placement rules are switched off (replication.enable-placement-rules): TiFlash gets no copy.',
+    'zh-cn': 'Placement Rules 已关闭（replication.enable-placement-rules）：TiFlash 得不到任何副本。',
+  },
+  limitZero: { en: '{key} is 0: {what}.', 'zh-cn': '{key} 为 0：{what}。' },
+  leaders: { en: 'no scheduler moves a leader', 'zh-cn': '没有调度器会转移 leader' },
+  regions: { en: 'no scheduler moves a peer', 'zh-cn': '没有调度器会移动副本' },
+  replicas: { en: 'the checkers repair nothing', 'zh-cn': 'checker 不做任何修复' },
+  down: {
+    en: '{store} is down: its peers are replaced where there is room.',
+    'zh-cn': '{store} 宕机：有空间时其副本会被替换。',
+  },
+  disconnected: {
+    en: '{store} is disconnected: nothing is placed there, and nothing replaced before max-store-down-time.',
+    'zh-cn': '{store} 失联：不会向其放置副本，且在 max-store-down-time 之前不会替换其副本。',
+  },
+  lowSpace: { en: '{store}: {why}.', 'zh-cn': '{store}：{why}。' },
+  full: {
+    en: '{store} refuses writes: {available} of the disk is free, and TiKV keeps {reserve} in reserve (storage.reserve-space). DROP, TRUNCATE and DELETE still go through.',
+    'zh-cn':
+      '{store} 拒绝写入：磁盘剩余 {available}，而 TiKV 预留 {reserve}（storage.reserve-space）。DROP、TRUNCATE 和 DELETE 仍可执行。',
+  },
+  fullForAll: {
+    en: '{store} refuses all writes, DROP included: {available} of the disk is free, less than half of the reserve of {reserve} (storage.reserve-space).',
+    'zh-cn':
+      '{store} 拒绝所有写入（包括 DROP）：磁盘剩余 {available}，不足预留空间 {reserve}（storage.reserve-space）的一半。',
+  },
+  noLeaderWeight: {
+    en: '{store} has a leader weight of 0: PD moves its leaders away, and sends none.',
+    'zh-cn': '{store} 的 leader 权重为 0：PD 会调走其 leader，且不再向其调度。',
+  },
+  noRegionWeight: {
+    en: '{store} has a Region weight of 0: PD moves its Regions away, and balances none to it.',
+    'zh-cn': '{store} 的 Region 权重为 0：PD 会调走其 Region，且不再向其均衡。',
+  },
+  slow: {
+    en: '{store} is slow (score {score}): its leaders may be taken away.',
+    'zh-cn': '{store} 响应缓慢（得分 {score}）：其 leader 可能被驱逐。',
+  },
+  slowEvicted: {
+    en: '{store} is slow (score {score}): evict-slow-store takes its leaders away.',
+    'zh-cn': '{store} 响应缓慢（得分 {score}）：evict-slow-store 正在驱逐其 leader。',
+  },
+  noStore: {
+    en: 'No store fits {rule} ({constraints}): what it asks for is never placed.',
+    'zh-cn': '没有 store 符合 {rule}（{constraints}）：其副本永远无法放置。',
+  },
+  tooFew: {
+    en: '{rule} needs {count} stores ({constraints}); {found} of {all} fit.',
+    'zh-cn': '{rule} 需要 {count} 个 store（{constraints}），{all} 个中有 {found} 个符合。',
+  },
+  fewStores: {
+    en: '{rule} needs {count} stores; the cluster has {all}.',
+    'zh-cn': '{rule} 需要 {count} 个 store，而集群只有 {all} 个。',
+  },
+  exclusive: {
+    en: '{said} {stores} would, but for the exclusive label {label} that the rule does not name.',
+    'zh-cn': '{said}{stores} 本可符合，但带有规则未指定的专属标签 {label}。',
+  },
+  isolation: {
+    en: '{rule} needs {count} copies apart by {level}, and the stores that match are in {found}: \
+isolation-level forbids the rest.',
+    'zh-cn':
+      '{rule} 需要 {count} 个副本按 {level} 隔离，而符合条件的 store 只分布在 {found} 个中：isolation-level 不允许放置其余副本。',
+  },
+  anyStore: { en: 'any without an exclusive label', 'zh-cn': '任意无专属标签的 store' },
+} satisfies Record<string, Template>;
+
+export function obstacles(teller: Teller, { isHalted, supposed }: Circumstances): readonly Obstacle[] {
+  const { view, rules } = teller.cluster;
+  const applied = new Map(
+    (rules?.list ?? []).flatMap((range) => range.applied.map((rule) => [ruleName(rule), rule] as const)),
+  );
+  return [
+    ...(isHalted ? [told(teller, 'halted', said.halted)] : []),
+    ...(rules === undefined && hasTiflash(teller) ? [told(teller, 'rules-off', said.rulesOff)] : []),
+    ...limitObstacles(teller, view.config.schedule),
+    ...mergeObstacles(teller),
+    ...schedulerObstacles(teller),
+    ...[...applied.values()].flatMap((rule) => ruleObstacles(teller, rule)),
+    ...view.stores.filter(({ id }) => !supposed.has(id)).flatMap((store) => storeObstacles(teller, store)),
+  ];
+}
+
+function hasTiflash({ cluster }: Teller): boolean {
+  return cluster.stores.some(({ node }) => node.role === 'tiflash');
+}
+
+function told(teller: Teller, code: string, template: Template, args: Arguments = {}): Obstacle {
+  return { code, sentence: teller.say(template, args) };
+}
+
+const limits: readonly (readonly [keyof ScheduleConfig, string, Template])[] = [
+  ['replicaScheduleLimit', 'replica-schedule-limit', said.replicas],
+  ['regionScheduleLimit', 'region-schedule-limit', said.regions],
+  ['leaderScheduleLimit', 'leader-schedule-limit', said.leaders],
+];
+
+function limitObstacles(teller: Teller, schedule: ScheduleConfig): readonly Obstacle[] {
+  return limits
+    .filter(([field]) => schedule[field] === 0)
+    .map(([, key, what]) => told(teller, `${key}-zero`, said.limitZero, { key, what: message(what) }));
+}
+
+function ruleObstacles(teller: Teller, rule: Rule): readonly Obstacle[] {
+  const { stores } = teller.cluster.view;
+  const { count, isolationLevel, locationLabels, labelConstraints } = rule;
+  const fitting = stores.filter((store) => matchesConstraints(store, labelConstraints));
+  const text = constraintsText(rule);
+  const constraints = text === '' ? message(said.anyStore) : text;
+  const args = { rule: ruleName(rule), count, constraints, found: fitting.length, all: stores.length };
+  if (fitting.length < count) {
+    const code = fitting.length === 0 ? 'rule-no-store' : 'rule-too-few-stores';
+    const few = message(fewOf(fitting.length, stores.length), args);
+    return [{ code, rule: args.rule, sentence: withExclusive(teller, rule, teller.tell(few)) }];
+  }
+  if (isolationLevel === '' || locationLabels.length === 0) return [];
+  const depth = Math.max(0, locationLabels.indexOf(isolationLevel)) + 1;
+  const places = new Set(
+    fitting.map((store) => JSON.stringify(locationOf(store, locationLabels).slice(0, depth))),
+  );
+  if (places.size >= count) return [];
+  const sentence = teller.say(said.isolation, { ...args, level: isolationLevel, found: places.size });
+  return [{ code: 'isolation-too-few', rule: args.rule, sentence }];
+}
+
+function fewOf(found: number, all: number): Template {
+  if (found === 0 && all > 0) return said.noStore;
+  return found === all ? said.fewStores : said.tooFew;
+}
+
+/** Stores that an exclusive label alone keeps out. */
+function withExclusive(teller: Teller, rule: Rule, sentence: string): string {
+  const kept = teller.cluster.view.stores.flatMap((store) => {
+    const mismatch = mismatchOf(store, rule.labelConstraints);
+    // TiFlash is kept out of rules for TiKV on purpose.
+    return mismatch?.kind === 'exclusive' && mismatch.key !== 'engine' ? [{ store, mismatch }] : [];
+  });
+  const [first] = kept;
+  if (first === undefined) return sentence;
+  const stores = teller.list(kept.map(({ store }) => teller.nameOf(store.id)));
+  const label = `${first.mismatch.key}=${first.mismatch.value}`;
+  return teller.say(said.exclusive, { said: sentence, stores, label });
+}
+
+function storeObstacles(teller: Teller, store: Store): readonly Obstacle[] {
+  const { view } = teller.cluster;
+  const name = teller.store(store.id);
+  const found = (code: string, template: Template, args: Arguments = {}): Obstacle => ({
+    ...told(teller, code, template, { store: name.address, ...args }),
+    store: name,
+  });
+  switch (stateOf(view, store)) {
+    case 'Down':
+      return [found('store-down', said.down)];
+    case 'Disconnected':
+      return [found('store-disconnected', said.disconnected)];
+    case 'Offline':
+    case 'Tombstone':
+      return [];
+    case 'Up': {
+      const own = [
+        ...(store.leaderWeight === 0 ? [found('leader-weight-zero', said.noLeaderWeight)] : []),
+        ...(store.regionWeight === 0 ? [found('region-weight-zero', said.noRegionWeight)] : []),
+        ...fullObstacle(teller, store),
+      ];
+      const [low] = refusals(view, [storageThresholdFilter], 'target', store);
+      const isEvicted = store.evictedAsSlow;
+      const told = isEvicted ? said.slowEvicted : said.slow;
+      const slow = isEvicted || isSlow(store) ? [found('store-slow', told, { score: store.slowScore })] : [];
+      if (low === undefined) return [...own, ...slow];
+      return [...own, found('low-space', said.lowSpace, { why: teller.refusal(low).sentence }), ...slow];
+    }
+  }
+}
+
+/** Below the reserve TiKV refuses what applications write; PD has placed nothing there for long. */
+function fullObstacle(teller: Teller, store: Store): readonly Obstacle[] {
+  const { diskReserve, storeById } = teller.cluster;
+  const full = storeById.get(store.id)?.node.role === 'tikv' ? diskReserve(store) : undefined;
+  if (full === undefined) return [];
+  const name = teller.store(store.id);
+  const sentence = teller.say(full.isForAll ? said.fullForAll : said.full, {
+    store: name.address,
+    available: printBytes(store.availableBytes),
+    reserve: printBytes(full.reserveBytes),
+  });
+  return [{ code: full.isForAll ? 'disk-full-for-all' : 'disk-full', store: name, sentence }];
+}

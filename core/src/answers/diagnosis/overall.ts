@@ -1,0 +1,148 @@
+/** Why PD makes operators for a cluster, or none: its Regions by what they want, and what stands in the way. */
+import { type Message, message, type Template } from '../../base/messages/message';
+import type { RegionIndex } from '../../engines/placement/schedulers/region-index';
+import { percent } from '../../model/results/percent';
+import type { BlockedBy, Obstacle, OverallWhy, RegionCounts } from '../../model/results/why-result';
+import type { Census, Stuck } from './census';
+import { obstacles } from './obstacles';
+import { schedulersWhy } from './schedulers';
+import type { Teller } from './teller';
+import type { Circumstances } from './want';
+import { ruleName } from './words/constraints';
+import { reasonMessage } from './words/reasons';
+
+const said = {
+  nothing: {
+    en: 'PD makes no operator because nothing is missing: all {count} Regions fulfil their rules.',
+    'zh-cn': 'PD 不产生 operator，因为没有需要修复的：全部 {count} 个 Region 均满足其规则。',
+  },
+  nothingListed: {
+    en: 'PD makes no operator for the Regions in the dump: all {count} fulfil their rules.',
+    'zh-cn': 'PD 不会为转储中的 Region 产生 operator：全部 {count} 个均满足其规则。',
+  },
+  nothingMade: {
+    en: 'Nothing is in PD’s way: every copy that the rules ask for has a place.',
+    'zh-cn': 'PD 没有阻碍：规则要求的每个副本都有位置可放。',
+  },
+  balancing: {
+    en: 'All {count} Regions fulfil their rules. PD balances: {names}.',
+    'zh-cn': '全部 {count} 个 Region 均满足其规则；PD 正在均衡：{names}。',
+  },
+  balancingListed: {
+    en: 'All {count} Regions in the dump fulfil their rules. PD balances: {names}.',
+    'zh-cn': '转储中的全部 {count} 个 Region 均满足其规则；PD 正在均衡：{names}。',
+  },
+  helped: {
+    en: 'PD makes operators for {helped} of {count} Regions. None is stuck.',
+    'zh-cn': 'PD 会为 {count} 个 Region 中的 {helped} 个生成 operator；没有 Region 的需求得不到满足。',
+  },
+  helpedMade: {
+    en: 'PD makes operators for {share} of the Regions. None is stuck.',
+    'zh-cn': 'PD 会为 {share} 的 Region 生成 operator；没有 Region 的需求得不到满足。',
+  },
+  stuck: {
+    en: 'PD cannot do what {stuck} of {count} Regions need. {reason}',
+    'zh-cn': '{count} 个 Region 中有 {stuck} 个的需求 PD 无法满足。{reason}',
+  },
+  stuckListed: {
+    en: 'PD cannot do what {stuck} of the {count} Regions in the dump need. {reason}',
+    'zh-cn': '转储的 {count} 个 Region 中有 {stuck} 个的需求 PD 无法满足。{reason}',
+  },
+  stuckMade: {
+    en: 'PD cannot do what {share} of the Regions need. {reason}',
+    'zh-cn': '{share} 的 Region 的需求 PD 无法满足。{reason}',
+  },
+  leftAlone: {
+    en: '{why} Until then balance-region moves none of them.',
+    'zh-cn': '{why}在此之前，balance-region 不会移动这些 Region。',
+  },
+  though: { en: '{said} But: {obstacle}', 'zh-cn': '{said}但是：{obstacle}' },
+} satisfies Record<string, Template>;
+
+/** Where the Regions are from: all of a dump, the few that one lists, or none. */
+export type Origin = 'whole' | 'listed' | 'made';
+
+export interface OverallAnswer {
+  readonly why: OverallWhy;
+  readonly ok: boolean;
+  readonly sentence: string;
+}
+
+export interface OverallQuestion {
+  readonly teller: Teller;
+  /** Of the moment at which the Regions were looked at. */
+  readonly later: Teller;
+  readonly census: Census;
+  readonly origin: Origin;
+  readonly circumstances: Circumstances;
+  readonly index: RegionIndex | undefined;
+}
+
+export function whyOverall(question: OverallQuestion): OverallAnswer {
+  const { teller, later, census, origin, circumstances, index } = question;
+  const { counts, stuck } = census;
+  const blockedBy = stuck.map((group) => blockedOf(later, group));
+  const found = obstacles(teller, circumstances);
+  const { supposed } = circumstances;
+  // What schedulers make of a failure depends on what was moved meanwhile.
+  const schedulers = supposed.size > 0 ? [] : schedulersWhy(teller, circumstances, index);
+  const busy = schedulers.filter(({ isIdle }) => !isIdle).map(({ name }) => name);
+  const regions = { source: origin === 'made' ? ('made' as const) : ('dump' as const), ...counts };
+  return {
+    why: { regions, blockedBy, obstacles: found, schedulers },
+    ok: counts.stuck === 0 && found.length === 0,
+    sentence: teller.tell(verdictOf(teller, origin, counts, blockedBy, found, busy)),
+  };
+}
+
+function blockedOf(teller: Teller, { want, example, regions }: Stuck): BlockedBy {
+  const [place] = want.stores;
+  const isPlace = place !== undefined && want.reason !== 'label-constraint';
+  return {
+    reason: want.reason,
+    regions,
+    isTemporary: want.isTemporary,
+    ...(want.rule === undefined ? {} : { rule: ruleName(want.rule) }),
+    ...(isPlace ? { store: teller.store(place.storeId) } : {}),
+    sentence: teller.tell(reasonMessage(want, teller)),
+    example: teller.region(example),
+  };
+}
+
+type Counts = Omit<RegionCounts, 'source'>;
+
+function verdictOf(
+  { language }: Teller,
+  origin: Origin,
+  counts: Counts,
+  blockedBy: readonly BlockedBy[],
+  found: readonly Obstacle[],
+  busy: readonly string[],
+): Message {
+  const { count, stuck } = counts;
+  if (stuck > 0) {
+    const why = blockedBy[0]?.sentence ?? '';
+    if (origin === 'made') {
+      return message(said.stuckMade, { share: percent(stuck / count, language), reason: why });
+    }
+    const template = origin === 'listed' ? said.stuckListed : said.stuck;
+    return message(template, { stuck, count, reason: message(said.leftAlone, { why }) });
+  }
+  const told = unhindered(origin, counts, busy, percent(counts.helped / Math.max(1, count), language));
+  const [obstacle] = found;
+  return obstacle === undefined ? told : message(said.though, { said: told, obstacle: obstacle.sentence });
+}
+
+function unhindered(
+  origin: Origin,
+  { count, helped }: Counts,
+  busy: readonly string[],
+  share: string,
+): Message {
+  const isMade = origin === 'made';
+  if (helped > 0) return message(isMade ? said.helpedMade : said.helped, { helped, count, share });
+  if (isMade) return message(said.nothingMade);
+  const [nothing, balancing] =
+    origin === 'listed' ? [said.nothingListed, said.balancingListed] : [said.nothing, said.balancing];
+  return message(busy.length === 0 ? nothing : balancing, { count, names: busy.join(', ') });
+}

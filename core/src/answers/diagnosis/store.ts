@@ -1,0 +1,231 @@
+/** One store: what PD would have it do, and what keeps it from the rest. */
+
+import { message, type Template } from '../../base/messages/message';
+import {
+  defaultPeersPerMinute,
+  unlimitedPeersPerMinute,
+} from '../../engines/placement/controller/store-limit';
+import { explainStore } from '../../engines/placement/explain/explain-store';
+import { mismatchOf } from '../../engines/placement/label-mismatch';
+import type { Rule } from '../../engines/placement/model/rule';
+import type { Store } from '../../engines/placement/model/store';
+import type { RegionIndex } from '../../engines/placement/schedulers/region-index';
+import type { DescribedStore } from '../../model/description/stores';
+import type {
+  Obstacle,
+  RefusalResult,
+  RuleOfStore,
+  StoreScores,
+  StoreWhy,
+} from '../../model/results/why-result';
+import { mayLead } from './leading-rules';
+import { obstacles } from './obstacles';
+import { schedulersWhy } from './schedulers';
+import { stateOf, usedShare } from './store-state';
+import type { Teller } from './teller';
+import type { Circumstances } from './want';
+import { constraintText, ruleName } from './words/constraints';
+
+const said = {
+  matches: { en: 'may hold its peers', 'zh-cn': '可存放其副本' },
+  constraint: {
+    en: 'may not: {constraint} does not hold for {labels}',
+    'zh-cn': '不可：{labels} 不满足 {constraint}',
+  },
+  exclusive: {
+    en: 'may not: the label {label} is exclusive, and the rule does not name it',
+    'zh-cn': '不可：标签 {label} 为专属标签，而规则未指定该标签',
+  },
+  noLabels: { en: 'no labels', 'zh-cn': '无标签' },
+  takes: { en: '{store} can take peers', 'zh-cn': '{store} 可接收副本' },
+  refuses: { en: '{store} takes no peer: {why}', 'zh-cn': '{store} 不接收副本：{why}' },
+  noRule: { en: 'no rule may use it', 'zh-cn': '没有规则可以使用它' },
+  noVoterRule: { en: 'no rule for voters may use it', 'zh-cn': '没有 voter 规则可以使用它' },
+  noLeaderRule: { en: '{rule} has the leaders elsewhere', 'zh-cn': '{rule} 要求 leader 位于别处' },
+  andLeaders: { en: '{said} and leaders.', 'zh-cn': '{said}和 leader。' },
+  butNoLeader: { en: '{said}, but no leader: {why}.', 'zh-cn': '{said}，但不接收 leader：{why}。' },
+  gathers: {
+    en: '{said}. It keeps all its leaders: grant-leader-scheduler gathers them there, and no other scheduler takes them away.',
+    'zh-cn':
+      '{said}。其 leader 不会减少：grant-leader-scheduler 将 leader 集中到该 store，其他调度器不会调走。',
+  },
+  leadersToo: { en: '{said}. It takes leaders.', 'zh-cn': '{said}。可接收 leader。' },
+  noLeadersToo: {
+    en: '{said}. It takes no leader either: {why}.',
+    'zh-cn': '{said}。也不接收 leader：{why}。',
+  },
+  plain: { en: '{said}.', 'zh-cn': '{said}。' },
+  though: { en: '{said} But: {obstacle}', 'zh-cn': '{said}但是：{obstacle}' },
+} satisfies Record<string, Template>;
+
+export interface StoreAnswer {
+  readonly why: StoreWhy;
+  /** Of the store itself, and those that keep PD from moving anything there. */
+  readonly obstacles: readonly Obstacle[];
+  readonly ok: boolean;
+  readonly sentence: string;
+}
+
+export function whyStore(
+  teller: Teller,
+  { node, store }: DescribedStore,
+  circumstances: Circumstances,
+  index: RegionIndex | undefined,
+): StoreAnswer {
+  const { view, rules } = teller.cluster;
+  const explained = explainStore(view, store);
+  const told = (list: (typeof explained)['takesRegions']) => list.map((refusal) => teller.refusal(refusal));
+  const ofRules = (rules?.rules ?? []).map((rule) => ruleOf(teller, rule, store));
+  const missing = rules === undefined ? [] : missingRules(teller, ofRules, mayLead(rules, store));
+  const takesPeers = [...missing.filter(({ code }) => code === 'no-rule'), ...told(explained.takesRegions)];
+  const takesLeaders = [...missing, ...told(explained.takesLeaders)];
+  const why: StoreWhy = {
+    ...teller.store(store.id),
+    role: node.role,
+    state: stateOf(view, store),
+    labels: store.labels.map(({ key, value }) => `${key}=${value}`),
+    capacityBytes: store.capacityBytes,
+    availableBytes: store.availableBytes,
+    leaders: store.leaderCount,
+    peers: store.regionCount,
+    takesPeers,
+    takesLeaders,
+    givesPeers: told(explained.givesRegions),
+    givesLeaders: told(explained.givesLeaders),
+    rules: ofRules,
+    limits: limitsOf(teller, store, node.role === 'tiflash'),
+    schedulers: schedulersWhy(teller, circumstances, index, store.id),
+    scores: scoresOf(teller),
+  };
+  const leads = node.role === 'tikv';
+  const found = obstacles(teller, circumstances);
+  const general = found.filter(
+    (one) =>
+      one.rule === undefined &&
+      isFelt(one, leads) &&
+      (one.store === undefined || isWeight(one, store) || gathersElsewhere(one, store)),
+  );
+  const [first] = general;
+  const takesAll = takesPeers.length === 0 && (!leads || takesLeaders.length === 0);
+  const sentence = verdictOf(teller, why, leads);
+  const isThough = takesAll && first !== undefined;
+  return {
+    why,
+    obstacles: [...new Set([...found.filter((one) => one.store?.id === store.id), ...general])],
+    ok: takesAll && first === undefined,
+    sentence: isThough ? teller.say(said.though, { said: sentence, obstacle: first.sentence }) : sentence,
+  };
+}
+
+/** No filter of PD refuses such a store: its score alone keeps everything away. */
+function isWeight({ code, store }: Obstacle, { id }: Store): boolean {
+  return store?.id === id && code.endsWith('-weight-zero');
+}
+
+/** No filter refuses a store for it either: grant-leader moves all leaders to another. */
+function gathersElsewhere({ scheduler, store }: Obstacle, { id }: Store): boolean {
+  return store?.id !== id && scheduler?.startsWith('grant-leader-') === true;
+}
+
+/** Merges move nothing to a store, leaders are none of TiFlash's business, and TiKV does without rules. */
+function isFelt({ code, scheduler = '' }: Obstacle, leads: boolean): boolean {
+  if (code.includes('merge-')) return false;
+  if (code === 'rules-off') return !leads;
+  return leads || !(code.startsWith('leader-') || scheduler.includes('leader'));
+}
+
+/** Without a rule that may use the store none of the filters matters. */
+function missingRules(
+  teller: Teller,
+  rules: readonly RuleOfStore[],
+  leads: boolean,
+): readonly RefusalResult[] {
+  const usable = rules.filter(({ matches }) => matches);
+  const refusal = (code: string, template: Template, args = {}): RefusalResult => {
+    return { code, filter: 'rules', sentence: teller.say(template, args), figures: {} };
+  };
+  if (usable.length === 0) return [refusal('no-rule', said.noRule)];
+  if (leads) return [];
+  const leading = rules.find(({ role, matches }) => role === 'leader' && !matches)?.rule;
+  return leading === undefined || !usable.some(({ role }) => role === 'voter')
+    ? [refusal('no-voter-rule', said.noVoterRule)]
+    : [refusal('no-leader-rule', said.noLeaderRule, { rule: leading })];
+}
+
+function verdictOf(teller: Teller, why: StoreWhy, leads: boolean): string {
+  const { address: store, takesPeers, takesLeaders } = why;
+  const list = (refusals: readonly RefusalResult[]) =>
+    teller.sentences(refusals.map(({ sentence }) => sentence));
+  const takes = takesPeers.length === 0;
+  const peers = takes
+    ? message(said.takes, { store })
+    : message(said.refuses, { store, why: list(takesPeers) });
+  // TiFlash is not expected to lead, and where no rule may use the store all is said.
+  if (!leads || takesPeers.some(({ code }) => code === 'no-rule'))
+    return teller.say(said.plain, { said: peers });
+  if (takesLeaders.length === 0)
+    return teller.say(takes ? said.andLeaders : said.leadersToo, { said: peers });
+  if (takes && takesLeaders.every(isGathering)) return teller.say(said.gathers, { said: peers });
+  const args = { said: peers, why: list(takesLeaders) };
+  return teller.say(takes ? said.butNoLeader : said.noLeadersToo, args);
+}
+
+/** Before v9.0 PD pauses both ways for it, though the scheduler itself sends leaders there. */
+function isGathering({ code, figures }: RefusalResult): boolean {
+  return code === 'leader-in-paused' && figures.pausedBy === 'grant-leader-scheduler';
+}
+
+function ruleOf(teller: Teller, rule: Rule, store: Store): RuleOfStore {
+  const mismatch = mismatchOf(store, rule.labelConstraints);
+  const { role, count } = rule;
+  return {
+    rule: ruleName(rule),
+    role,
+    count,
+    matches: mismatch === undefined,
+    sentence: mismatchSentence(teller, mismatch, store),
+  };
+}
+
+function mismatchSentence(
+  teller: Teller,
+  mismatch: ReturnType<typeof mismatchOf>,
+  { labels }: Store,
+): string {
+  if (mismatch === undefined) return teller.say(said.matches);
+  if (mismatch.kind === 'exclusive') {
+    return teller.say(said.exclusive, { label: `${mismatch.key}=${mismatch.value}` });
+  }
+  const list = labels.map(({ key, value }) => `${key}=${value}`);
+  return teller.say(said.constraint, {
+    constraint: constraintText(mismatch.constraint),
+    labels: list.length === 0 ? message(said.noLabels) : teller.list(list),
+  });
+}
+
+/** Set for each store in `schedule.store-limit`; a store that is drained gives without limit. */
+function limitsOf({ cluster }: Teller, { id, nodeState }: Store, isTiFlash: boolean): StoreWhy['limits'] {
+  const limit = (kind: 'add-peer' | 'remove-peer') => {
+    const rate = cluster.storeLimits(id, kind) ?? defaultPeersPerMinute[isTiFlash ? 'tiflash' : 'tikv'];
+    return rate > 0 && rate < unlimitedPeersPerMinute ? rate : null;
+  };
+  return { addPeer: limit('add-peer'), removePeer: nodeState === 'Removing' ? null : limit('remove-peer') };
+}
+
+function scoresOf(teller: Teller): readonly StoreScores[] {
+  const { view, stores } = teller.cluster;
+  return stores
+    .map(({ store }): StoreScores => {
+      const { leaderScore, regionScore, takesRegions } = explainStore(view, store);
+      return {
+        ...teller.store(store.id),
+        leaderScore,
+        regionScore,
+        leaders: store.leaderCount,
+        peers: store.regionCount,
+        usedShare: usedShare(store),
+        refusedBy: takesRegions.map(({ code }) => code),
+      };
+    })
+    .sort((a, b) => a.regionScore - b.regionScore || a.id - b.id);
+}

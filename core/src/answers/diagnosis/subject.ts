@@ -1,0 +1,150 @@
+/** Which store or Region is asked about, as the user names it. */
+
+import { nearest } from '../../base/findings/nearest';
+import { type Arguments, type Message, message, type Template } from '../../base/messages/message';
+import type { Peer, PeerRole, Region } from '../../engines/placement/model/region';
+import type { KeyRange } from '../../engines/placement/ranges';
+import type { Description } from '../../model/description/describe';
+import type { DescribedStore } from '../../model/description/stores';
+import { ruleRanges } from './rule-ranges';
+
+const said = {
+  noStore: {
+    en: 'No store “{name}”{near}. There is: {known}.',
+    'zh-cn': '没有 store “{name}”{near}。现有：{known}。',
+  },
+  near: { en: ' (did you mean {near}?)', 'zh-cn': '（您是指 {near} 吗？）' },
+  noRegions: {
+    en: 'Region {id} is in none of the dumps. Give --state DIR with the output of `pd-ctl region` and \
+`pd-ctl store`, or describe it by its stores: --region "{example}".',
+    'zh-cn':
+      '已有转储中没有 Region {id}。请用 --state DIR 提供 `pd-ctl region` 与 `pd-ctl store` 的输出，或用 store 描述它：--region "{example}"。',
+  },
+  notARegion: {
+    en: '“{text}” is not a Region: give its ID, or its stores with a star after the leader’s, such as \
+"{example}".',
+    'zh-cn': '“{text}” 不是 Region：请给出其 id，或列出其 store 并在 leader 后加星号，例如 "{example}"。',
+  },
+  twice: {
+    en: 'A Region has one peer on a store at the most: {store} is named twice.',
+    'zh-cn': '一个 Region 在一个 store 上最多一个副本：{store} 出现了两次。',
+  },
+  noRange: {
+    en: 'No range has rules of the group “{group}”. There is: {known}.',
+    'zh-cn': '没有范围使用规则组 “{group}”。现有：{known}。',
+  },
+} satisfies Record<string, Template>;
+
+export type Found<T> =
+  | { readonly ok: true; readonly value: T }
+  | { readonly ok: false; readonly problem: Message };
+
+/** Names that are listed; more are no help. */
+const listedMost = 12;
+
+/** `10.0.1.1:20160`, or PD's id. */
+export function findStore({ stores }: Description, name: string): Found<DescribedStore> {
+  const value = stores.find(({ node, store }) => node.id === name || String(store.id) === name);
+  if (value !== undefined) return { ok: true, value };
+  const names = stores.map(({ node }) => node.id);
+  const near = nearest(name, names);
+  const hint = near === undefined ? '' : message(said.near, { near });
+  const listed = stores.slice(0, listedMost).map(({ node, store }) => `${node.id} (${store.id})`);
+  const known = listed.join(', ') + (names.length > listedMost ? ', …' : '');
+  return { ok: false, problem: message(said.noStore, { name, near: hint, known }) };
+}
+
+/** A Region of the dump by its id, or described: `1*,2,3`, `peers 10.0.1.1:20160*,2+down,3+learner`, `1*,2@pd`. */
+export function findRegion(cluster: Description, text: string): Found<Region> {
+  const trimmed = text.trim();
+  if (!/^\d+$/.test(trimmed)) return describedRegion(cluster, trimmed);
+  const value = cluster.regions?.find(Number(trimmed));
+  if (value !== undefined) return { ok: true, value };
+  return refuse(said.noRegions, { id: trimmed, example: exampleOf(cluster) });
+}
+
+function describedRegion(cluster: Description, text: string): Found<Region> {
+  const [, list = '', group] = /^(?:peers\s+)?(.*?)(?:@([^@]+))?$/.exec(text) ?? [];
+  const range = rangeOf(cluster, group);
+  if (!range.ok) return range;
+  const described: DescribedPeer[] = [];
+  for (const item of list.split(',')) {
+    const found = describedPeer(cluster, item.trim(), described.length + 1);
+    if (found === undefined) return refuse(said.notARegion, { text, example: exampleOf(cluster) });
+    if (!found.ok) return found;
+    const { storeId } = found.value.peer;
+    if (described.some(({ peer }) => peer.storeId === storeId))
+      return refuse(said.twice, { store: item.trim() });
+    described.push(found.value);
+  }
+  const marked = (mark: string) =>
+    described.filter(({ marks }) => marks.includes(mark)).map(({ peer }) => peer);
+  return {
+    ok: true,
+    value: {
+      id: 0,
+      ...range.value,
+      peers: described.map(({ peer }) => peer),
+      leader: marked('*')[0] ?? likelyLeader(described),
+      pendingPeers: marked('pending').map(({ id }) => id),
+      downPeers: marked('down').map(({ id }) => ({ peerId: id, downSeconds: downSecondsOf(cluster) })),
+      approximateSizeMib: cluster.view.config.regionLimits.splitSizeMib,
+      approximateKeys: cluster.view.config.regionLimits.splitKeys,
+    },
+  };
+}
+
+interface DescribedPeer {
+  readonly peer: Peer;
+  /** `*` for the leader, and what stands behind a plus. */
+  readonly marks: readonly string[];
+}
+
+/** `ADDR:PORT`, an id, each perhaps with `store=` before, a star and words behind. */
+function describedPeer(cluster: Description, item: string, id: number): Found<DescribedPeer> | undefined {
+  const [, name, star = '', words = ''] =
+    /^(?:store=)?([^\s*+]+)(\*?)((?:\+(?:down|pending|learner|witness))*)$/.exec(item) ?? [];
+  if (name === undefined) return undefined;
+  const store = findStore(cluster, name);
+  if (!store.ok) return store;
+  const marks = [star, ...words.split('+')].filter((mark) => mark !== '');
+  const role: PeerRole = marks.includes('learner') ? 'learner' : 'voter';
+  const peer = { id, storeId: store.value.store.id, role, isWitness: marks.includes('witness') };
+  return { ok: true, value: { peer, marks } };
+}
+
+/** Where no star says who leads, the first voter that is up, with a majority of such; without one nobody leads. */
+function likelyLeader(described: readonly DescribedPeer[]): Peer | null {
+  const voters = described.filter(({ peer }) => peer.role === 'voter');
+  const up = voters.filter(({ marks }) => !marks.includes('down'));
+  return up.length * 2 > voters.length ? (up[0]?.peer ?? null) : null;
+}
+
+/** A peer that is said to be down has been so for as long as PD waits. */
+function downSecondsOf({ view }: Description): number {
+  return view.config.schedule.maxStoreDownMs / 1000;
+}
+
+/** Without a group the first range: that of the rules which most Regions have. */
+function rangeOf({ rules }: Description, group: string | undefined): Found<KeyRange> {
+  const ranges = ruleRanges(rules);
+  const groupsOf = ({ startKey }: KeyRange) =>
+    (rules?.list.find((range) => range.startKey === startKey)?.applied ?? []).map(({ groupId }) => groupId);
+  const found = group === undefined ? ranges[0] : ranges.find((range) => groupsOf(range).includes(group));
+  if (found !== undefined) return { ok: true, value: found };
+  const known = [...new Set(ranges.flatMap(groupsOf))].join(', ');
+  return refuse(said.noRange, { group: group ?? '', known });
+}
+
+/** The first stores of TiKV, as many as copies are wanted. */
+function exampleOf({ stores, view }: Description): string {
+  const tikv = stores.filter(({ node }) => node.role === 'tikv');
+  return tikv
+    .slice(0, view.config.replication.maxReplicas)
+    .map(({ node }, at) => `${node.id}${at === 0 ? '*' : ''}`)
+    .join(',');
+}
+
+function refuse<T>(template: Template, args: Arguments): Found<T> {
+  return { ok: false, problem: message(template, args) };
+}

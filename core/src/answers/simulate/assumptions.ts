@@ -1,0 +1,110 @@
+/** What a play assumes beyond the description of its cluster. */
+
+import { assumedFill } from '../../base/facts/assumed-fill';
+import { type Message, message, render } from '../../base/messages/message';
+import { printShare } from '../../base/units/print';
+import { surplusAssumption } from '../../model/description/describe';
+import { loadAssumptions } from '../../model/description/load';
+import { printDuration } from '../../model/results/amounts';
+import { healthyWriteMs } from '../../simulator/play/hindrance';
+import { restartMs } from '../../simulator/play/operations';
+import type { Ending } from './ending';
+
+const said = {
+  fill: {
+    en: 'Disks are assumed to be {fill} full.',
+    'zh-cn': '假设磁盘使用率为 {fill}。',
+  },
+  expected: {
+    en: 'No dump of Regions was given: they are assumed to be where PD’s rules and balancing put them.',
+    'zh-cn': '未提供 Region 转储：假设 Region 的分布为 PD 按规则放置并均衡后的结果。',
+  },
+  equalShares: {
+    en: 'It is not known how much data is under each policy or rule: each is assumed to have an equal \
+part. The plan can give the sizes of all tables.',
+    'zh-cn': '各策略或规则下的数据量未知：假设各占相同比例。在规划文件中给出所有表的大小即可得知。',
+  },
+  weight: {
+    en: 'Of {all} Regions {played} are played, each for all that are like it.',
+    'zh-cn': '共 {all} 个 Region，模拟其中 {played} 个，每个代表与其相同的若干个。',
+  },
+  idle: {
+    en: 'Half of the Regions are assumed to be idle at that moment: they elect sooner.',
+    'zh-cn': '假设故障时半数 Region 处于空闲状态：它们选举更快。',
+  },
+  shifted: {
+    en: 'Times count from the first event, which the scenario has at {time}.',
+    'zh-cn': '时间均从第一个事件（场景中的 {time}）算起。',
+  },
+  power: {
+    en: 'A power cut loses only what was not synced. TiKV syncs its Raft log before it answers, so no confirmed write is lost if the disks honour fsync.',
+    'zh-cn':
+      '断电只丢失未落盘的内容。TiKV 在应答前同步 Raft 日志，因此只要磁盘遵守 fsync，已确认的写入不会丢失。',
+  },
+  clock: {
+    en: 'If a PD member has the wrong clock, it is assumed to lead.',
+    'zh-cn': '若时钟跳变涉及 PD 成员，假设它是 leader。',
+  },
+  hang: {
+    en: 'A hanging store is assumed to send no heartbeats. If it still does, PD never rebuilds its copies by itself.',
+    'zh-cn': '假设卡住的 store 不再发送心跳。若它仍发送心跳，PD 不会自行补副本。',
+  },
+  cut: {
+    en: 'PD’s leader is assumed to reach both sides of the cut. If it does not, more requests fail.',
+    'zh-cn': '假设 PD leader 能访问中断的两侧。否则会有更多请求失败。',
+  },
+  slowDisk: {
+    en: 'A write to a healthy disk is assumed to take up to {write} ms.',
+    'zh-cn': '假设正常磁盘的一次写入不超过 {write} 毫秒。',
+  },
+  fullDisk: {
+    en: 'Whatever filled the disk is assumed to stop growing.',
+    'zh-cn': '假设占满磁盘的内容不再增长。',
+  },
+  restart: {
+    en: 'A process is assumed to take {restart} s to restart, and a store a second more for each 1,000 peers.',
+    'zh-cn': '假设进程重启需要 {restart} 秒，store 每 1,000 个 peer 另加 1 秒。',
+  },
+  applied: {
+    en: '`apply` adds and removes nodes. Other differences of the file are not played.',
+    'zh-cn': '`apply` 只增删节点，不模拟该文件的其他差异。',
+  },
+} as const;
+
+export function assumptionsOf(ending: Ending): string[] {
+  const { script, layout, language, healsMs, stage } = ending;
+  const { cluster } = script;
+  const { assumptions, dumps, areSharesAssumed, classes, data, version } = cluster;
+  const { regions, weight, isDumped } = layout;
+  const fill = printShare(assumedFill.mid);
+  const more = [
+    ...(data.isAssumed ? [message(said.fill, { fill })] : []),
+    ...(dumps.length > 0 && !isDumped ? [message(said.expected)] : []),
+    ...(areSharesAssumed && classes.length > 1 && !isDumped ? [message(said.equalShares)] : []),
+    ...(weight > 1 ? [message(said.weight, { all: data.regions, played: regions.length })] : []),
+    ...(healsMs !== undefined && cluster.regions === undefined ? surplusAssumption(version) : []),
+    ...(stage.gaps.all.length > 0 ? [message(said.idle)] : []),
+    ...ofSteps(ending),
+    ...loadAssumptions(cluster),
+  ];
+  return [...assumptions, ...more].map((each) => render(each, language));
+}
+
+function ofSteps({ script, failures, operations, language }: Ending): Message[] {
+  const firstMs = script.file?.firstMs ?? 0;
+  const kinds = new Set<string>([
+    ...failures.map(({ how, cut }) => (cut === undefined ? how.kind : 'cut')),
+    ...operations.map(({ operation: { what } }) =>
+      what === 'apply' && script.file !== undefined ? 'applied' : what,
+    ),
+    ...(firstMs > 0 ? ['shifted'] : []),
+  ]);
+  const args = {
+    time: printDuration(firstMs, language),
+    write: healthyWriteMs,
+    restart: restartMs.process / 1000,
+  };
+  return Object.entries(said).flatMap(([kind, template]) =>
+    kinds.has(kind) ? [message(template, args)] : [],
+  );
+}

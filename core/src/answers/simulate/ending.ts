@@ -1,0 +1,93 @@
+/** What was played, and the state that it ended in: all that an answer is made of. */
+
+import type { Language } from '../../base/messages/message';
+import { disconnectedAfterMs } from '../../engines/placement/store/state';
+import type { Description } from '../../model/description/describe';
+import type { DescribedStore } from '../../model/description/stores';
+import { withStores } from '../../model/description/with-stores';
+import type { StoreState } from '../../model/results/results';
+import { stopsService } from '../../model/results/state';
+import type { Layout } from '../../simulator/pd/layout/regions';
+import type { Progress } from '../../simulator/play/operations';
+import type { Played } from '../../simulator/play/play';
+import type { Failure, Script } from '../../simulator/play/script/script';
+import type { Scene } from '../../simulator/play/stage';
+import { type Obstacle, obstaclesOf } from '../diagnosis/repair-obstacles';
+
+export interface Ending extends Played {
+  readonly script: Script;
+  readonly layout: Layout;
+  readonly language: Language;
+  /** With the settings and the states of the stores at the end. */
+  readonly cluster: Description;
+  readonly failures: readonly Failure[];
+  /** The scene in which least was served, and the last one. */
+  readonly worst: Scene;
+  readonly last: Scene;
+  /** When the last failure was over; undefined where one lasts, or there was none. */
+  readonly healsMs: number | undefined;
+  /** What keeps PD from making the missing copies. */
+  readonly obstacles: readonly Obstacle[];
+  /** What keeps PD from emptying the stores that an operation scales in. */
+  readonly stuck: ReadonlyMap<Progress, readonly Obstacle[]>;
+}
+
+/** Regions that are asked what they lack. */
+const askedMost = 60;
+
+export function endingOf(played: Played, layout: Layout, language: Language): Ending {
+  const { stage, operations } = played;
+  const { script, scenes, faults, world, ledger, pd } = stage;
+  const last = scenes.at(-1);
+  if (last === undefined) throw new Error('every play ends with a scene');
+  const stores = pd.cluster.stores.map((one, place) => ({ ...one, state: stateOf(played, one, place) }));
+  const cluster = withStores({ ...pd.cluster, nodes: last.members }, stores);
+  const failed = faults.all.filter(({ isPlanned }) => !isPlanned);
+  const isOver = failed.length > 0 && failed.every(({ nodes }) => nodes.size === 0);
+  const obstaclesFor = (regions: Layout['regions']) =>
+    pd.hasMajority ? obstaclesOf(cluster, world, regions, language, askedMost) : [];
+  const leftOn = ({ operation, startsMs }: Progress) => {
+    const places = startsMs === undefined ? [] : stage.storesOf(operation.leaves).map(({ place }) => place);
+    return world.regions.filter(({ peers }) =>
+      peers.some(({ storeId }) => places.includes(world.place(storeId))),
+    );
+  };
+  return {
+    ...played,
+    script,
+    layout,
+    language,
+    cluster,
+    failures: failed.map(({ failure }) => failure),
+    worst: scenes.toSorted(worstFirst)[0] ?? last,
+    last,
+    healsMs: isOver ? Math.max(...failed.flatMap(({ endedMs }) => [...endedMs.values()])) : undefined,
+    obstacles: obstaclesFor(ledger.lacking()),
+    stuck: new Map(
+      operations.filter(({ endsMs }) => endsMs === undefined).map((one) => [one, obstaclesFor(leftOn(one))]),
+    ),
+  };
+}
+
+function worstFirst(a: Scene, b: Scene): number {
+  const stops = ({ service }: Scene) => Number(stopsService(service));
+  return (
+    b.lost - a.lost ||
+    stops(b) - stops(a) ||
+    b.noQuorum - a.noQuorum ||
+    b.domains.length - a.domains.length ||
+    b.degraded - a.degraded
+  );
+}
+
+function stateOf({ stage, horizonMs }: Played, { store }: DescribedStore, place: number): StoreState {
+  const { world } = stage;
+  const nodeState = world.now.stores[place]?.nodeState;
+  if (nodeState === 'Removed') return 'Tombstone';
+  if (nodeState === 'Removing')
+    return world.peersOn(place) === 0 && stage.pd.hasMajority ? 'Tombstone' : 'Offline';
+  if (world.isUp(store.id)) return 'Up';
+  const silentMs = world.silentMs(store.id) + horizonMs - world.nowMs;
+  if (silentMs >= world.now.config.schedule.maxStoreDownMs) return 'Down';
+  return silentMs > disconnectedAfterMs ? 'Disconnected' : 'Up';
+}

@@ -1,0 +1,140 @@
+/** What happens when, in the order of time. */
+
+import { type Message, message, render, type Template } from '../../base/messages/message';
+import type { FailureMode } from '../../input/formats/scenario/scenario';
+import { printDuration } from '../../model/results/amounts';
+import type { SimulatedEvent, SimulatedStore, TimeRange } from '../../model/results/results';
+import { nodesIn, type Step, silences } from '../../simulator/play/script/script';
+import type { Ending } from './ending';
+import { electionsOf, gapMs } from './leaderless';
+import { operationName } from './operations';
+import { repairSoFar } from './repair-result';
+
+type Add = (tMs: number, what: Template | Message, subject: string, step?: Step) => void;
+
+const fails: Readonly<Record<FailureMode['kind'], Template>> = {
+  crash: { en: 'fails', 'zh-cn': '发生故障' },
+  power: { en: 'loses power', 'zh-cn': '断电' },
+  hang: { en: 'hangs', 'zh-cn': '卡住' },
+  partition: { en: 'is cut off', 'zh-cn': '网络中断' },
+  slowDisk: { en: 'has a slow disk', 'zh-cn': '磁盘变慢' },
+  fullDisk: { en: 'has a full disk', 'zh-cn': '磁盘写满' },
+  clock: { en: 'has a wrong clock', 'zh-cn': '时钟跳变' },
+};
+
+const said = {
+  slow: { en: 'is slow for PD, which evicts its leaders', 'zh-cn': '被 PD 判定为慢节点，开始驱逐 leader' },
+  fast: { en: 'may have leaders again', 'zh-cn': '可重新承载 leader' },
+  handsOver: { en: 'hands its leaders over', 'zh-cn': '让出 leader' },
+  hasSpace: { en: 'writes again, since PD has moved copies away', 'zh-cn': 'PD 已迁走部分副本，恢复写入' },
+  timeJumps: {
+    en: 'moves its timestamps ahead: locks and old versions expire early',
+    'zh-cn': '时间戳向前跳变：锁与旧版本提前过期',
+  },
+  timeStands: {
+    en: 'stops the time in its timestamps: locks and old versions do not expire',
+    'zh-cn': '时间戳的物理时间停滞：锁与旧版本不再过期',
+  },
+  timeRuns: { en: 'has timestamps that follow its clock again', 'zh-cn': '时间戳恢复随时钟前进' },
+  timeout: { en: 'still has leaders at the transfer timeout', 'zh-cn': 'leader 迁移超时' },
+  restarted: { en: 'is up again', 'zh-cn': '重启完成' },
+  tombstone: { en: 'is empty and becomes Tombstone', 'zh-cn': '已清空，变为 Tombstone' },
+  begins: { en: 'begins', 'zh-cn': '开始' },
+  ends: { en: 'is done', 'zh-cn': '完成' },
+  refused: { en: 'is refused', 'zh-cn': '被拒绝' },
+  half: {
+    en: 'half of those without a leader have a new one',
+    'zh-cn': '中失去 leader 的已有半数选出新 leader',
+  },
+  all: { en: 'all that can elect a leader have one', 'zh-cn': '中可恢复的均已选出新 leader' },
+  pd: { en: 'has no majority any more', 'zh-cn': '失去多数派' },
+  pdMember: { en: 'is gone; PD continues with its other members', 'zh-cn': '丢失；PD 由其余成员继续服务' },
+  disconnected: { en: 'is Disconnected for PD', 'zh-cn': '被 PD 视为 Disconnected' },
+  reported: {
+    en: 'has its peers reported as down by their leaders',
+    'zh-cn': '的 peer 被其 leader 上报为 down',
+  },
+  down: { en: 'is Down for PD', 'zh-cn': '被 PD 视为 Down' },
+  repair: { en: 'begins to rebuild the missing copies', 'zh-cn': '开始重建缺失的副本' },
+  full: {
+    en: 'crosses the low-space line: PD puts nothing more there',
+    'zh-cn': '超过 low-space 阈值：PD 不再向其放置副本',
+  },
+  repaired: { en: 'have every copy again', 'zh-cn': '的所有副本均已恢复' },
+  repairedRest: {
+    en: 'have every copy again, except those without a quorum',
+    'zh-cn': '的所有副本均已恢复，失去多数派的 Region 除外',
+  },
+  stopped: { en: 'can rebuild no more', 'zh-cn': '无法继续重建' },
+  heals: { en: 'is back', 'zh-cn': '恢复' },
+  served: { en: 'work as before, after {high} at the latest', 'zh-cn': '恢复如常，最迟 {high}' },
+  applications: { en: 'Applications', 'zh-cn': '应用' },
+} satisfies Record<string, Template>;
+
+/** Of many Regions; Chinese has no plural. */
+const regionsName: Template = { en: 'Regions', 'zh-cn': 'Region' };
+
+/** `served`: when applications notice nothing any more, if they do. */
+export function timeline(
+  ending: Ending,
+  stores: readonly SimulatedStore[],
+  served: TimeRange | null,
+): SimulatedEvent[] {
+  const { stage, script, language, horizonMs } = ending;
+  const events: SimulatedEvent[] = [];
+  const add: Add = (tMs, told, subject, step) => {
+    const what = render('template' in told ? told : message(told), language);
+    if (tMs <= horizonMs)
+      events.push({ tMs, what, subject, ...(step?.line === undefined ? {} : { line: step.line }) });
+  };
+  for (const step of script.steps) if (step.atMs !== 'next') stepEvents(ending, step, step.atMs, add);
+  const elections = electionsOf(ending);
+  for (const fromMs of new Set(elections.map((gap) => gap.fromMs))) {
+    const together = elections.filter((gap) => gap.fromMs === fromMs);
+    add(fromMs + gapMs(together, 0.5), said.half, regionsName[language]);
+    add(fromMs + gapMs(together, 1), said.all, regionsName[language]);
+  }
+  for (const { tMs, what, subject, step } of stage.happenings) add(tMs, said[what], subject, step);
+  for (const progress of ending.operations) {
+    const { startsMs, endsMs, operation } = progress;
+    if (endsMs !== undefined && endsMs !== startsMs)
+      add(endsMs, said.ends, render(operationName(progress), language), operation);
+  }
+  if (served !== null && served.mid > 0) {
+    add(
+      served.mid,
+      message(said.served, { high: printDuration(served.high, language) }),
+      said.applications[language],
+    );
+  }
+  // Where labels that nobody knows decide, no event is promised.
+  if (ending.cluster.openIsolation.length === 0) repairEvents(ending, stores, add);
+  return events.sort((a, b) => a.tMs - b.tMs);
+}
+
+function stepEvents({ operations, stage, language }: Ending, step: Step, tMs: number, add: Add): void {
+  if (step.kind === 'heal') add(tMs, said.heals, step.subject, step);
+  const progress = operations.find(({ operation }) => operation === step);
+  if (progress !== undefined) {
+    const what =
+      progress.startsMs === undefined ? said.refused : progress.endsMs === tMs ? said.ends : said.begins;
+    add(tMs, what, render(operationName(progress), language), step);
+  }
+  if (step.kind !== 'fail') return;
+  add(tMs, fails[step.how.kind], step.subject, step);
+  const members = nodesIn(step.domains).flatMap(({ role, name }) => (role === 'pd' ? [name] : []));
+  if (!silences(step) || members.length === 0) return;
+  if (stage.scenes.some((scene) => scene.tMs === tMs && scene.service.pd === 'lost'))
+    add(tMs, said.pd, 'PD', step);
+  else add(tMs, said.pdMember, members.join(', '), step);
+}
+
+function repairEvents(ending: Ending, stores: readonly SimulatedStore[], add: Add): void {
+  const { startsMs, endsMs } = repairSoFar(ending);
+  if (startsMs !== undefined) add(startsMs, said.repair, 'PD');
+  for (const { address, fullAtMs } of stores) if (fullAtMs !== null) add(fullAtMs, said.full, address);
+  if (endsMs === undefined) return;
+  if (ending.stage.ledger.lacking().length > 0) add(endsMs, said.stopped, 'PD');
+  else
+    add(endsMs, ending.last.noQuorum === 0 ? said.repaired : said.repairedRest, regionsName[ending.language]);
+}

@@ -1,0 +1,87 @@
+/** The `expect` of a scenario against what was played. */
+
+import { type Message, message, type Template } from '../../base/messages/message';
+import type { Comparison } from '../../input/formats/scenario/scenario';
+import { printBytes, printDuration } from '../../model/results/amounts';
+import { percent } from '../../model/results/percent';
+import type { ExpectationResult } from '../../model/results/results';
+import type { ScriptExpectation } from '../../simulator/play/script/script';
+import { type SharePoint, shareAt } from '../../simulator/play/shares';
+import type { Ending } from './ending';
+import { gapMs } from './leaderless';
+
+const said = {
+  never: { en: 'never', 'zh-cn': '不会发生' },
+  notPlayed: { en: 'not played', 'zh-cn': '未模拟' },
+  unmet: { en: 'Expected {text}, and got {got}.', 'zh-cn': '期望 {text}，实际为 {got}。' },
+} satisfies Record<string, Template>;
+
+/** By the sign of `got - wanted`. */
+const holdsFor: Readonly<Record<Comparison, readonly number[]>> = {
+  '<': [-1],
+  '<=': [-1, 0],
+  '>': [1],
+  '>=': [0, 1],
+  '=': [0],
+  '!=': [-1, 1],
+};
+
+const never = Number.POSITIVE_INFINITY;
+
+export function expectationResults(ending: Ending, unavailable: readonly SharePoint[]): ExpectationResult[] {
+  const { script, language } = ending;
+  return script.expectations.map((expectation) => {
+    const { text, line, metric, comparison, value, at, fromMs = 0 } = expectation;
+    if ((typeof at === 'number' ? at : fromMs) > (script.untilMs ?? never))
+      return { text, got: said.notPlayed[language], ok: false, line };
+    const holds = (got: number) =>
+      holdsFor[comparison].includes(Math.abs(got - value) < 1e-9 ? 0 : Math.sign(got - value));
+    const values = valuesOf(ending, expectation, unavailable).sort((a, b) =>
+      comparison.startsWith('>') ? a - b : b - a,
+    );
+    const worst = values.find((got) => !holds(got)) ?? values[0] ?? 0;
+    const print =
+      metric === 'repair.bytes'
+        ? printBytes
+        : metric === 'rto' || metric.endsWith('Ms')
+          ? printDuration
+          : percent;
+    return {
+      text,
+      got: worst === never ? said.never[language] : print(worst, language),
+      ok: holds(worst),
+      line,
+    };
+  });
+}
+
+export function unmetMessages(results: readonly ExpectationResult[]): Message[] {
+  return results.flatMap(({ text, got, ok }) => (ok ? [] : [message(said.unmet, { text, got })]));
+}
+
+/** All values that the expectation must hold for. A share without a time is judged at its peak. */
+function valuesOf(
+  { stage, probes, horizonMs }: Ending,
+  expectation: ScriptExpectation,
+  unavailable: readonly SharePoint[],
+): number[] {
+  const { metric, percentile = 100, at, fromMs } = expectation;
+  const repair = stage.ledger.outcome();
+  if (metric === 'rto')
+    return [
+      gapMs(
+        stage.gaps.all.filter((gap) => gap.fromMs >= (fromMs ?? 0)),
+        percentile / 100,
+      ),
+    ];
+  if (metric === 'repair.bytes') return [repair.bytes];
+  if (metric === 'repair.startsMs') return [repair.startsMs ?? never];
+  if (metric === 'repair.endsMs') return [stage.ledger.missingShare > 0 ? never : (repair.endsMs ?? 0)];
+  const points = metric === 'unavailable' ? unavailable : probes.of(expectation);
+  if (at !== undefined) return [shareAt(points, at === 'end' ? horizonMs : at)];
+  if (fromMs === undefined) return [points.reduce((peak, { share }) => Math.max(peak, share), 0)];
+  return [
+    shareAt(points, fromMs),
+    ...points.filter(({ tMs }) => tMs > fromMs && tMs <= horizonMs).map(({ share }) => share),
+  ];
+}

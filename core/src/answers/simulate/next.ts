@@ -1,0 +1,59 @@
+/** What to do in the state that a play ends in. */
+
+import { patienceMs } from '../../model/description/patience';
+import type { NextStep } from '../../model/results/next-step';
+import { nodesIn } from '../../simulator/play/script/script';
+import { lowSpace, obstacleOf } from '../diagnosis/advice/obstacle';
+import { stepsFrom } from '../diagnosis/advice/reached';
+import type { Trouble, TroubleObstacle } from '../diagnosis/advice/trouble';
+import type { Ending } from './ending';
+
+export function nextStepsOf(ending: Ending): readonly NextStep[] {
+  const { cluster, script, last, obstacles, stuck, language } = ending;
+  const blocked = [...obstacles, ...[...stuck.values()].flat()];
+  // The advice tells stores that fail in the play from those that a dump shows down.
+  const stores = cluster.stores.map((one, place) =>
+    one.state === 'Down' || one.state === 'Disconnected' ? (script.cluster.stores[place] ?? one) : one,
+  );
+  return stepsFrom(
+    {
+      cluster: { ...cluster, stores },
+      domains: last.domains.map((domain) => ({
+        ...domain,
+        nodes: domain.nodes.filter((node) => last.members.includes(node)),
+      })),
+      service: last.service,
+      noQuorum: last.noQuorum,
+      lost: last.lost,
+      missing: obstacles.reduce((sum, { regions }) => sum + regions, 0) / cluster.data.regions,
+      obstacles: [...blocked.flatMap(({ want }) => obstacleOf(cluster, want)), ...lastingFaults(ending)],
+      hindsight: hindsightOf(ending),
+    },
+    language,
+  );
+}
+
+function lastingFaults({ stage, cluster }: Ending): TroubleObstacle[] {
+  return stage.faults.lasting.flatMap(({ failure: { how, cut }, nodes }): TroubleObstacle[] => {
+    const placed = stage.storesOf(nodes);
+    const stores = placed.map(({ node }) => node.id);
+    if (how.kind === 'fullDisk') return [{ reason: 'disk-full', stores }, ...lowSpace(cluster, stores)];
+    if (cut !== undefined) return [{ reason: 'line-cut', stores }];
+    if (how.kind === 'hang' && stores.length > 0) return [{ reason: 'hanging', stores }];
+    if (how.kind !== 'slowDisk') return [];
+    return [
+      {
+        reason: placed.some(({ place }) => stage.world.leadersOn(place) > 0) ? 'slow-leaders' : 'slow-store',
+        stores,
+      },
+    ];
+  });
+}
+
+/** Where all is back by itself, only the time without a quorum and the copies that PD made could have been spared. */
+function hindsightOf({ cluster, stage, worst, healsMs }: Ending): Pick<Trouble, 'away' | 'together'> {
+  if (healsMs === undefined) return {};
+  const stores = nodesIn(worst.domains).flatMap(({ id, role }) => (role === 'tikv' ? [id] : []));
+  const away = { forMs: stage.faults.longestMs, downMs: patienceMs(cluster) };
+  return { together: worst.noQuorum > 0 ? stores : [], ...(stage.ledger.made.length > 0 ? { away } : {}) };
+}

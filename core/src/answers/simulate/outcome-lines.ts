@@ -1,0 +1,72 @@
+import { type Language, message, render, type Template } from '../../base/messages/message';
+import type { Place } from '../../base/text/node';
+import type { Instance } from '../../input/cluster/cluster';
+import type { SimulateResult } from '../../model/results/results';
+import { type Outcome, type OutcomeState, outcomesOf } from './outcomes';
+
+/** What became of the instances that a line of a file describes: of one, or of all Pods of a component. */
+export interface LineOutcome {
+  readonly head: Place;
+  readonly state: OutcomeState;
+  readonly text: string;
+  readonly detail: string;
+}
+
+const said = {
+  all: { en: '✗ all {count} Pods gone', 'zh-cn': '✗ {count} 个 Pod 全部丢失' },
+  some: { en: '✗ {gone} of {count} Pods gone', 'zh-cn': '✗ {count} 个 Pod 中丢失 {gone} 个' },
+  others: { en: '{gone} · the others {text}', 'zh-cn': '{gone} · 其余每个 {text}' },
+  each: { en: 'each of {count} Pods {text}', 'zh-cn': '{count} 个 Pod 每个 {text}' },
+} satisfies Record<string, Template>;
+
+/** Pods that a hover lists by name. */
+const listedMost = 12;
+
+/** One outcome a line, in the order of the cluster; nothing for lines of which there is nothing to say. */
+export function outcomeLines(
+  result: SimulateResult,
+  instances: readonly Instance[],
+  language: Language,
+): LineOutcome[] {
+  const found = outcomesOf(result, instances, language);
+  const byHead = new Map<Place, Outcome[]>();
+  instances.forEach(({ head }, index) => {
+    const outcome = found[index];
+    if (outcome !== undefined) byHead.set(head, [...(byHead.get(head) ?? []), outcome]);
+  });
+  return [...byHead]
+    .map(([head, outcomes]) => ({ head, ...together(outcomes, language) }))
+    .filter(({ text }) => text !== '');
+}
+
+function together(outcomes: readonly Outcome[], language: Language): Omit<LineOutcome, 'head'> {
+  const [only, second] = outcomes;
+  if (only !== undefined && second === undefined) return only;
+  const say = (template: Template, args: Readonly<Record<string, string | number>>) =>
+    render(message(template, args), language);
+  const count = outcomes.length;
+  const gone = outcomes.filter(({ state }) => state === 'failed');
+  const other = outcomes.find(({ state, text }) => state !== 'failed' && text !== '');
+  const detail = outcomes
+    .slice(0, listedMost)
+    .map((each) => `${each.id}: ${each.text === '' ? each.detail : each.text}`)
+    .concat(count > listedMost ? ['…'] : [])
+    .join('  \n');
+  if (gone.length === count) return { state: 'failed', text: say(said.all, { count }), detail };
+  const text = other?.text ?? '';
+  if (gone.length === 0) {
+    // What only some Pods go through, such as a slow disk, is not said of each.
+    const troubled = outcomes.find(({ state }) => state === 'filling' || state === 'full') ?? other;
+    if (troubled !== undefined && outcomes.some((each) => each.text[0] !== troubled.text[0])) {
+      return { state: troubled.state, text: `${troubled.id} ${troubled.text}`, detail };
+    }
+    return {
+      state: other?.state ?? 'same',
+      text: text === '' ? '' : say(said.each, { count, text }),
+      detail,
+    };
+  }
+  const some = say(said.some, { gone: gone.length, count });
+  const state = other?.state === 'full' ? 'full' : 'filling';
+  return { state, text: text === '' ? some : say(said.others, { gone: some, text }), detail };
+}

@@ -1,0 +1,230 @@
+import { type Language, message, render, type Template } from '../../base/messages/message';
+import type { Instance } from '../../input/cluster/cluster';
+import { idsIn } from '../../model/results/absences';
+import { printBytes, printDuration } from '../../model/results/amounts';
+import { percent } from '../../model/results/percent';
+import type { SimulatedStore, SimulateResult } from '../../model/results/results';
+import { absenceOutcome } from './absence-outcome';
+
+export type OutcomeState = 'failed' | 'filling' | 'full' | 'grows' | 'same';
+
+/** What became of a process, in a few words for its line of the file. */
+export interface Outcome {
+  readonly id: string;
+  readonly state: OutcomeState;
+  /** Empty where there is nothing to say. */
+  readonly text: string;
+  readonly detail: string;
+}
+
+const said = {
+  down: {
+    en: '✗ {state} · {leaders} leaders and {peers} peers gone',
+    'zh-cn': '✗ {state} · 失去 {leaders} 个 leader、{peers} 个 peer',
+  },
+  full: {
+    en: '▲ {before} → {after} · low space after {time}',
+    'zh-cn': '▲ {before} → {after} · {time}后空间不足',
+  },
+  grows: {
+    en: '▲ {before} → {after} · +{peers} peers',
+    'zh-cn': '▲ {before} → {after} · +{peers} 个 peer',
+  },
+  growsAndLeads: {
+    en: '▲ {before} → {after} · +{peers} peers · +{leaders} leaders',
+    'zh-cn': '▲ {before} → {after} · +{peers} 个 peer · +{leaders} 个 leader',
+  },
+  leads: { en: '▲ +{leaders} leaders', 'zh-cn': '▲ +{leaders} 个 leader' },
+  same: { en: '', 'zh-cn': '' },
+  downAlone: { en: '✗ {state}', 'zh-cn': '✗ {state}' },
+  moreData: { en: '▲ {data} times the data', 'zh-cn': '▲ 数据量为原来的 {data} 倍' },
+  moreLeaders: { en: '▲ {leads} times the leaders', 'zh-cn': '▲ leader 数为原来的 {leads} 倍' },
+  store: {
+    en: 'leaders {leadersBefore} → {leadersAfter}, peers {peersBefore} → {peersAfter}, {usedBefore} → {usedAfter} of {capacity}',
+    'zh-cn':
+      'leader {leadersBefore} → {leadersAfter}，peer {peersBefore} → {peersAfter}，{usedBefore} → {usedAfter}，共 {capacity}',
+  },
+  shrinks: { en: '▼ {before} → {after}', 'zh-cn': '▼ {before} → {after}' },
+  lessData: { en: '▼ {data} times the data', 'zh-cn': '▼ 数据量为原来的 {data} 倍' },
+  noLeaders: { en: '▼ no leaders', 'zh-cn': '▼ 不再承载 leader' },
+  gone: { en: '✗ gone', 'zh-cn': '✗ 丢失' },
+  goneOf: {
+    en: '✗ gone · {left} of {count} {role} left',
+    'zh-cn': '✗ 丢失 · {count} 个 {role} 剩 {left} 个',
+  },
+  perhaps: {
+    en: '? may be gone too: no file says where it is',
+    'zh-cn': '? 可能一并丢失：文件未说明其位置',
+  },
+  noMajority: {
+    en: '▲ up, but PD has no majority: {left} of {count} members left',
+    'zh-cn': '▲ 仍在运行，但 PD 失去多数派：{count} 个成员剩 {left} 个',
+  },
+  connections: {
+    en: '▲ {before} → {after} of the connections',
+    'zh-cn': '▲ 承担的连接：{before} → {after}',
+  },
+  serves: { en: 'keeps serving', 'zh-cn': '继续服务' },
+} satisfies Record<string, Template>;
+
+/** A store that ends within this of the low-space line is drawn as filling. */
+const nearlyFull = 0.75;
+
+/** A store that keeps more of its peers than this is as it was. */
+const nearlyAll = 0.95;
+
+const endMs = Number.POSITIVE_INFINITY;
+
+/** How the roles without data are called. */
+const roleNames: Readonly<Partial<Record<Instance['role'], string>>> = {
+  pd: 'PD',
+  tidb: 'TiDB',
+  tiproxy: 'TiProxy',
+};
+
+/** One outcome an instance, in their order. */
+export function outcomesOf(
+  result: SimulateResult,
+  instances: readonly Instance[],
+  language: Language,
+): Outcome[] {
+  const stores = new Map(result.stores.map((store) => [store.address, store]));
+  const failed = idsIn(result.absences, 'failed', endMs);
+  const say = (template: Template, args: Readonly<Record<string, string | number>> = {}) =>
+    render(message(template, args), language);
+  const serverOutcome = serverOutcomes(instances, result, say, language);
+  return instances.map((instance): Outcome => {
+    const { id } = instance;
+    const store = stores.get(id);
+    const past = absenceOutcome(
+      result.absences.filter((absence) => absence.id === id),
+      language,
+    );
+    if (store === undefined)
+      return past === undefined ? serverOutcome(instance) : { id, ...past, detail: past.text };
+    const isKnown = result.lowSpaceRatio !== undefined;
+    const args = argumentsOf(store, language);
+    const detail = isKnown ? say(said.store, args) : '';
+    const state = isKnown ? stateOf(store) : stateWithoutDisks(store);
+    if (past !== undefined && (past.state === 'failed' || state === 'failed')) {
+      const text = state === 'failed' ? `${past.text} · ${store.after.state}` : past.text;
+      return { id, state: past.state, text, detail };
+    }
+    // The play ended before PD missed it.
+    if (failed.has(id) && state !== 'failed') return { id, state: 'failed', text: say(said.gone), detail };
+    const change = say(isKnown ? templateOf(store, state) : templateWithoutDisks(store, state), args);
+    const text = [past?.text ?? '', change].filter((part) => part !== '').join(' · ');
+    return { id, state: past?.state === 'filling' && state !== 'full' ? 'filling' : state, text, detail };
+  });
+}
+
+/** PD members count, and TiDB and TiProxy share the connections of those that fail. One that stays up tells its worst time. */
+function serverOutcomes(
+  instances: readonly Instance[],
+  { absences, perhapsFailed }: SimulateResult,
+  say: (template: Template, args?: Readonly<Record<string, string | number>>) => string,
+  language: Language,
+): (instance: Instance) => Outcome {
+  const told = (id: string, state: OutcomeState, text: string): Outcome => {
+    return { id, state, text, detail: text === '' ? say(said.serves) : text };
+  };
+  const perhaps = new Set(perhapsFailed);
+  const at = (tMs: number) => ({
+    failed: idsIn(absences, 'failed', tMs),
+    outside: idsIn(absences, 'outside', tMs),
+  });
+  const joining = new Set(absences.flatMap(({ id, why }) => (why === 'notJoined' ? [id] : [])));
+  const end = at(endMs);
+  const times = [...new Set(absences.map(({ fromMs }) => fromMs))].map(at);
+  return ({ id, role }) => {
+    const all = instances.filter((each) => each.role === role);
+    const countAt = ({ failed, outside }: typeof end) => {
+      const members = all.filter((each) => !outside.has(each.id));
+      return { count: members.length, left: members.filter((each) => !failed.has(each.id)).length };
+    };
+    const name = roleNames[role];
+    if (end.failed.has(id)) {
+      return told(
+        id,
+        'failed',
+        name === undefined ? say(said.gone) : say(said.goneOf, { ...countAt(end), role: name }),
+      );
+    }
+    if (perhaps.has(id)) return told(id, 'filling', say(said.perhaps));
+    const counts = times.map(countAt);
+    const minority = counts.find(({ left, count }) => left <= count / 2);
+    if (role === 'pd' && minority !== undefined) return told(id, 'full', say(said.noMajority, minority));
+    const before = all.filter((each) => !joining.has(each.id)).length;
+    const fewest = Math.min(...counts.map(({ left }) => left));
+    if ((role === 'tidb' || role === 'tiproxy') && fewest < before) {
+      const args = { before: percent(1 / before, language), after: percent(1 / fewest, language) };
+      return told(id, 'grows', say(said.connections, args));
+    }
+    return told(id, 'same', '');
+  };
+}
+
+function stateOf({ before, after, fullAtMs, capacityBytes }: SimulatedStore): OutcomeState {
+  if (after.state !== 'Up') return 'failed';
+  if (fullAtMs !== null) return 'full';
+  if (after.peers <= before.peers) return 'same';
+  return after.usedBytes / capacityBytes > nearlyFull ? 'filling' : 'grows';
+}
+
+/** Where the amount of data is assumed, figures would pretend to know it: only what grows how much is told. */
+function stateWithoutDisks({ before, after }: SimulatedStore): OutcomeState {
+  if (after.state !== 'Up') return 'failed';
+  return after.peers > before.peers ? 'grows' : 'same';
+}
+
+function templateWithoutDisks({ before, after }: SimulatedStore, state: OutcomeState): Template {
+  if (state === 'failed') return said.downAlone;
+  if (before.peers === 0) return said.same;
+  if (state === 'grows') return said.moreData;
+  if (after.peers < before.peers * nearlyAll) return said.lessData;
+  if (after.leaders === 0 && before.leaders > 0) return said.noLeaders;
+  return after.leaders > before.leaders * 1.05 ? said.moreLeaders : said.same;
+}
+
+function templateOf(store: SimulatedStore, state: OutcomeState): Template {
+  const leads = store.after.leaders > store.before.leaders;
+  switch (state) {
+    case 'failed':
+      return said.down;
+    case 'full':
+      return said.full;
+    case 'filling':
+    case 'grows':
+      return leads ? said.growsAndLeads : said.grows;
+    case 'same':
+      if (store.after.peers < store.before.peers * nearlyAll) return said.shrinks;
+      if (store.after.leaders === 0 && store.before.leaders > 0) return said.noLeaders;
+      return leads ? said.leads : said.same;
+  }
+}
+
+function argumentsOf({ before, after, capacityBytes, fullAtMs }: SimulatedStore, language: Language) {
+  const count = (value: number) => String(Math.round(value));
+  const failed = after.state !== 'Up';
+  return {
+    state: after.state,
+    before: percent(before.usedBytes / capacityBytes, language),
+    after: percent(after.usedBytes / capacityBytes, language),
+    time: fullAtMs === null ? '' : printDuration(fullAtMs, language),
+    leaders: count(failed ? before.leaders : after.leaders - before.leaders),
+    peers: count(failed ? before.peers : after.peers - before.peers),
+    data: times(before.usedBytes, after.usedBytes),
+    leads: times(before.leaders, after.leaders),
+    leadersBefore: count(before.leaders),
+    leadersAfter: count(after.leaders),
+    peersBefore: count(before.peers),
+    peersAfter: count(after.peers),
+    usedBefore: printBytes(before.usedBytes),
+    usedAfter: printBytes(after.usedBytes),
+    capacity: printBytes(capacityBytes),
+  };
+}
+
+function times(before: number, after: number): string {
+  return before === 0 ? '∞' : String(Math.round((after / before) * 10) / 10);
+}

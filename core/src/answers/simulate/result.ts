@@ -1,0 +1,175 @@
+/** The end of a play as the JSON of `simulate`. */
+
+import { render } from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
+import { assumedDiskBytes } from '../../model/description/data';
+import type { Node } from '../../model/description/nodes';
+import { printDuration } from '../../model/results/amounts';
+import type { Absence, SimulatedStore, SimulateResult } from '../../model/results/results';
+import { roomUpTo } from '../../simulator/pd/any-room';
+import { clientOf } from '../../simulator/play/client';
+import { nodesIn, silences } from '../../simulator/play/script/script';
+import { thinned } from '../../simulator/play/shares';
+import { assumptionsOf } from './assumptions';
+import type { Ending } from './ending';
+import { timeline } from './events';
+import { expectationResults, unmetMessages } from './expectations';
+import { rtoOf, unavailableOf } from './leaderless';
+import { loadMessages, loadOf } from './load';
+import { nextStepsOf } from './next';
+import { operationMessages, operationResults } from './operations';
+import { partialFailureMessages } from './partial-failures';
+import { repairOf } from './repair-result';
+import { lossMessages } from './sentence';
+
+/** `rtoMs`: the plan's objective. */
+export function resultOf(ending: Ending, rtoMs: number | undefined): SimulateResult {
+  const { script, cluster, stage, failures, healsMs, language, last } = ending;
+  const { world } = stage;
+  const stores = storesOf(ending);
+  const client = clientOf(stage);
+  const unavailable = unavailableOf(ending);
+  const fill =
+    healsMs === undefined
+      ? roomUpTo(
+          cluster,
+          stage.before,
+          stores.map(({ after }) => after),
+        )
+      : undefined;
+  const objectives = objectivesOf(ending, rtoMs, client.longestMs ?? Number.POSITIVE_INFINITY);
+  const operations = operationResults(ending);
+  const expect = expectationResults(ending, unavailable);
+  const load = loadOf(ending);
+  // What is not known is no outage: the sentence names it.
+  const isServed = client.recoveredMs !== null && last.noQuorum === 0 && load.every(({ peak }) => peak <= 1);
+  const ok =
+    isServed &&
+    [...objectives, ...expect].every((one) => one.ok) &&
+    operations.every(({ endsMs }) => endsMs !== null);
+  const sentences = [
+    ...operationMessages(ending),
+    ...partialFailureMessages(ending),
+    ...lossMessages(ending, stores, fill),
+    ...loadMessages(load, language),
+    ...unmetMessages(expect),
+  ];
+  const lost = failures.filter(silences).flatMap(({ domains }) => domains);
+  return {
+    schema: 'regionwise/simulate/1',
+    cluster: cluster.name,
+    path: cluster.path,
+    ...(script.file === undefined ? {} : { scenario: script.file.path }),
+    seed: script.seed,
+    failure: [...new Set(failures.map(({ subject }) => subject))].join(','),
+    ...(healsMs === undefined ? {} : { healsMs }),
+    horizonMs: ending.horizonMs,
+    failed: idsOf(nodesIn(lost)),
+    perhapsFailed: idsOf(lost.flatMap(({ perhaps }) => perhaps)),
+    verdict: {
+      ok,
+      sentence: sentences.map((part) => render(part, language)).join(punctuation[language].sentence),
+      objectives,
+      next: nextStepsOf(ending),
+    },
+    expect,
+    operations,
+    rtoMs: rtoOf(ending),
+    unavailable: thinned(unavailable),
+    client,
+    load,
+    repair: repairOf(ending, fill),
+    stores,
+    absences: absencesOf(ending),
+    events: timeline(ending, stores, client.recoveredMs),
+    curve: ending.curve.map(({ tMs, underReplicated, usedBytes }) => ({
+      tMs,
+      underReplicated: underReplicated / (world.regions.length * world.weight),
+      usedShare: stores.map(({ capacityBytes }, place) => (usedBytes[place] ?? 0) / capacityBytes),
+    })),
+    ...(cluster.data.isAssumed ? {} : { lowSpaceRatio: cluster.view.config.schedule.lowSpaceRatio }),
+    assumptions: assumptionsOf(ending),
+  };
+}
+
+function idsOf(nodes: readonly Node[]): string[] {
+  return [...new Set(nodes.map(({ id }) => id))];
+}
+
+const empty = { leaders: 0, peers: 0, usedBytes: 0 };
+
+/** In the order of their places; Compute Nodes, which hold no Regions, come last. */
+function storesOf({ script, cluster, stage, last }: Ending): SimulatedStore[] {
+  const { world, ledger } = stage;
+  const holding = cluster.stores.map(({ node, state }, place): SimulatedStore => {
+    const fullAtMs = ledger.fullAtMs[place] ?? Number.NaN;
+    return {
+      address: node.id,
+      role: node.role === 'tikv' ? 'tikv' : node.tiflashMode === 'write' ? 'tiflash-write' : 'tiflash',
+      capacityBytes: world.capacityOf(place),
+      before: { state: script.cluster.stores[place]?.state ?? 'Up', ...(stage.before[place] ?? empty) },
+      after: { state, ...world.momentOf(place), ...(state === 'Tombstone' ? empty : {}) },
+      fullAtMs: Number.isFinite(fullAtMs) ? fullAtMs : null,
+    };
+  });
+  const computing = script.cluster.nodes
+    .filter(({ tiflashMode }) => tiflashMode === 'compute')
+    .map(
+      (node): SimulatedStore => ({
+        address: node.id,
+        role: 'tiflash-compute',
+        capacityBytes: assumedDiskBytes,
+        before: { state: 'Up', ...empty },
+        after: {
+          state: last.serving.includes(node) ? 'Up' : last.members.includes(node) ? 'Down' : 'Tombstone',
+          ...empty,
+        },
+        fullAtMs: null,
+      }),
+    );
+  return [...holding, ...computing];
+}
+
+function absencesOf({ stage, operations }: Ending): Absence[] {
+  const ofFaults = stage.faults.all.flatMap(({ failure, fromMs, endedMs, isPlanned }) => {
+    const why = isPlanned ? 'restart' : failure.cut === undefined ? failure.how.kind : 'cut';
+    return nodesIn(failure.domains).map(
+      (node): Absence => ({ id: node.id, why, fromMs, toMs: endedMs.get(node) ?? null }),
+    );
+  });
+  const ofOperations = operations.flatMap(({ operation, startsMs, endsMs }): Absence[] => {
+    const isNew = (node: Node) => !stage.script.start.nodes.includes(node);
+    const backMs = (node: Node) =>
+      operations.find(
+        (other) => other.operation.joins.includes(node) && (other.startsMs ?? -1) >= (endsMs ?? 0),
+      )?.startsMs ?? null;
+    const of = (
+      nodes: readonly Node[],
+      why: Absence['why'],
+      fromMs: number | undefined,
+      toMs: (node: Node) => number | null,
+    ) => (fromMs === undefined ? [] : nodes.map((node) => ({ id: node.id, why, fromMs, toMs: toMs(node) })));
+    return [
+      ...of(operation.joins.filter(isNew), 'notJoined', 0, () => startsMs ?? null),
+      ...of(operation.leaves, 'leaving', startsMs, () => endsMs ?? null),
+      ...of(operation.leaves, 'removed', endsMs, backMs),
+    ];
+  });
+  return [...ofFaults, ...ofOperations];
+}
+
+function objectivesOf(
+  { language }: Ending,
+  wanted: number | undefined,
+  recoveredMs: number,
+): SimulateResult['verdict']['objectives'] {
+  if (wanted === undefined) return [];
+  return [
+    {
+      name: 'rto',
+      wanted: printDuration(wanted, language),
+      got: printDuration(recoveredMs, language),
+      ok: recoveredMs <= wanted,
+    },
+  ];
+}

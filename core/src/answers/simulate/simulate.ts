@@ -1,0 +1,105 @@
+/** A failure or a scenario, played from beginning to end. */
+
+import { type Language, type Message, message } from '../../base/messages/message';
+import { retelling, toEnd } from '../../base/steps/steps';
+import type { Description } from '../../model/description/describe';
+import { printDuration } from '../../model/results/amounts';
+import type { SimulateResult } from '../../model/results/results';
+import { layingOut } from '../../simulator/pd/layout/regions';
+import { brokenInvariants } from '../../simulator/play/invariants';
+import { playedMost, playing } from '../../simulator/play/play';
+import { failureScript, type OneFailure, type Resolved } from '../../simulator/play/script/failure';
+import type { Script } from '../../simulator/play/script/script';
+import { type Ending, endingOf } from './ending';
+import { resultOf } from './result';
+
+export interface PlayRequest {
+  readonly language: Language;
+  /** What the plan wants: longest time until applications are served again, in ms. */
+  readonly objectives?: { readonly rtoMs?: number };
+}
+
+export interface FailureRequest extends PlayRequest, OneFailure {}
+
+export type Simulated =
+  | { readonly ok: true; readonly result: SimulateResult }
+  | { readonly ok: false; readonly problem: Message };
+
+const horizonMaxDays = 30;
+const horizonMaxMs = horizonMaxDays * 86_400_000;
+
+const said = {
+  noStores: {
+    en: 'This cluster has no TiKV: there is nothing to simulate.',
+    'zh-cn': '此集群没有 TiKV，无可模拟内容。',
+  },
+  tooFar: {
+    en: 'Until {until} after the failure is too far: {max} days are played at the most.',
+    'zh-cn': '故障后 {until} 过长：最多模拟 {max} 天。',
+  },
+  broken: {
+    en: 'The simulation failed its own checks ({names}), so it gives no answer. Please report this with your files.',
+    'zh-cn': '模拟未通过自检（{names}），因此不给出结果。请附上所用文件反馈此问题。',
+  },
+} as const;
+
+/** The shares of the time that pass until the Regions are laid out, and until the play is over: measured on 1,000 stores. */
+const doneAfter = { layout: 0.2, play: 0.85 };
+
+/** Plays a failure from beginning to end. `most`: Regions that are played one by one. */
+export function simulateCluster(cluster: Description, request: FailureRequest, most = playedMost): Simulated {
+  return toEnd(simulating(cluster, request, most));
+}
+
+/**
+ * The same in steps of some milliseconds, most of which tell the share that is done. A domain that is unknown is an answer,
+ * not an exception.
+ */
+export function* simulating(
+  cluster: Description,
+  request: FailureRequest,
+  most = playedMost,
+): Generator<unknown, Simulated> {
+  const script = failureScript(cluster, request);
+  return script.ok ? yield* simulatingScript(script.value, request, most) : script;
+}
+
+/** The same for any script, such as that of a scenario. */
+export function* simulatingScript(
+  script: Script,
+  request: PlayRequest,
+  most = playedMost,
+): Generator<unknown, Simulated> {
+  const { language, objectives } = request;
+  const { untilMs = horizonMaxMs } = script;
+  if (untilMs > horizonMaxMs) {
+    return {
+      ok: false,
+      problem: message(said.tooFar, { until: printDuration(untilMs, language), max: horizonMaxDays }),
+    };
+  }
+  const ending = yield* playingOut(script, untilMs, language, most);
+  return ending.ok ? { ok: true, result: resultOf(ending.value, objectives?.rtoMs) } : ending;
+}
+
+/** Lays the Regions out and plays the script up to `untilMs` at most. */
+export function* playingOut(
+  script: Script,
+  untilMs: number,
+  language: Language,
+  most = playedMost,
+): Generator<unknown, Resolved<Ending>> {
+  if (!script.start.nodes.some(({ role }) => role === 'tikv'))
+    return { ok: false, problem: message(said.noStores) };
+  const layout = yield* layingOut(script.start, most);
+  yield doneAfter.layout;
+  const played = yield* retelling(
+    playing(script, layout, untilMs),
+    (share) => doneAfter.layout + (doneAfter.play - doneAfter.layout) * share,
+  );
+  const broken = brokenInvariants(played);
+  if (broken.length > 0) return { ok: false, problem: message(said.broken, { names: broken.join(', ') }) };
+  const ending = endingOf(played, layout, language);
+  yield doneAfter.play;
+  return { ok: true, value: ending };
+}

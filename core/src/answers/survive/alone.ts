@@ -1,0 +1,35 @@
+import { kinds, loneDomains } from '../../model/description/levels';
+import type { LoneResult } from '../../model/results/results';
+import { Classes } from './classes';
+import { countedMax, type Judge } from './matrix';
+import type { SurvivalModel } from './model';
+
+/**
+ * Every domain, machine and process by itself, for a drawing in which each can be chosen. Equivalent ones are judged once; in steps of
+ * some milliseconds.
+ */
+export function* judgingAlone(
+  { levels, where, equivalence }: SurvivalModel,
+  judge: Judge,
+  count?: (failed: Parameters<Judge>[0]) => string,
+): Generator<void, LoneResult[]> {
+  const domains = loneDomains(levels, where);
+  const classes = new Classes(true);
+  for (const domain of domains) {
+    const footing = equivalence.footing(domain);
+    const counted = count === undefined || domains.length > countedMax ? '' : count([domain]);
+    classes.put(`${footing.key} ${counted}`, footing, undefined, 1);
+    yield;
+  }
+  const found: LoneResult[] = [];
+  for (const { example, alike, members } of classes.all()) {
+    const judgement = judge(example, alike);
+    for (const [domain] of members) {
+      if (domain === undefined) continue;
+      const ids = kinds.flatMap((kind) => domain[kind].map((index) => where[kind][index]?.id ?? ''));
+      found.push({ domains: [domain.path], count: 1, ...judgement, members: ids });
+    }
+    yield;
+  }
+  return found;
+}

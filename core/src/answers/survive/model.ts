@@ -1,0 +1,270 @@
+import { matchesConstraints } from '../../engines/placement/label-constraint';
+import type { Rule } from '../../engines/placement/model/rule';
+import type { Store } from '../../engines/placement/model/store';
+import { kindOf } from '../../engines/placement/settle/load';
+import { labelValue } from '../../engines/placement/store/label';
+import type { Description } from '../../model/description/describe';
+import type { FailedDomain } from '../../model/description/failure-domain';
+import {
+  type FailureDomain,
+  type FailureLevel,
+  failureLevels,
+  membersAmong,
+} from '../../model/description/levels';
+import type { DescribedStore } from '../../model/description/stores';
+import { type Whereabouts, whereabouts } from '../../model/description/whereabouts';
+import { type EmptyStores, emptyStores } from '../../simulator/pd/layout/sampled';
+import { type Refill, refilling } from '../../simulator/pd/refill';
+import { Copysets } from './copysets';
+import { type SurvivalClass, survivalClasses } from './data-classes';
+import { Equivalence } from './equivalence';
+import { copysetsOf } from './gathered';
+import {
+  marksOf,
+  memberSigns,
+  refined,
+  type StoresByState,
+  signsOf,
+  tellsApart,
+  tornMachines,
+} from './marks';
+import { type PlacementTree, placementTree, type StoreLocations } from './placement-tree';
+import { isExact, isolationIndexOf, type RulePart, rulePart } from './rule-parts';
+import { type Steady, sampledStoresMax, settling, steadyOf } from './steady';
+
+/** A cluster made ready for questions on what the data of one class survives. */
+export interface SurvivalModel extends StoresByState {
+  readonly cluster: Description;
+  readonly data: SurvivalClass;
+  /** What has failed already, beside the TiKV stores in `down`. */
+  readonly gone: FailureDomain;
+  readonly where: Whereabouts;
+  readonly levels: readonly FailureLevel[];
+  /** All stores by the location labels that tell them apart, to find failures that are alike. */
+  readonly tree: PlacementTree;
+  readonly equivalence: Equivalence;
+  /** Labels nest, and nothing else sets stores of one machine apart: failures that are alike by place are alike. */
+  readonly isSymmetric: boolean;
+  /** What the rules ask for: one part in most clusters, voters before learners. */
+  readonly parts: readonly RulePart[];
+  /** Left out, since no store is there for them; where nothing else has voters they are among the parts. */
+  readonly nowhere: readonly Rule[];
+  /** Voters that are wanted, and that PD places: fewer where stores or the isolation level allow no more. */
+  readonly replicas: number;
+  readonly placed: number;
+  /** The stores' labels come from Kubernetes' nodes and are not known yet: PD may place as it likes. */
+  readonly labelsUnknown: boolean;
+  /** The Regions of a dump, to be counted instead of expected. */
+  readonly copysets: Copysets | undefined;
+  /** A sample of Regions, where no formula is exact; made when it is asked for. */
+  readonly steady: () => Steady | undefined;
+  /** Makes the sample in steps of some milliseconds, so that it is there when it is asked for. */
+  readonly settling: () => Generator<void>;
+  /** Whether missing copies find room; nothing where it is not known how much there is. */
+  readonly refill: () => Refill | undefined;
+  /** What of the disks the sample is made with. */
+  readonly disks: EmptyStores['disks'];
+  /** Machines whose stores have different labels: PD takes them for several places. */
+  readonly tornMachines: readonly (readonly number[])[];
+}
+
+/** The models of a cluster: of its own data, and of each kind that policies or rules set apart. */
+export interface SurvivalModels {
+  readonly main: SurvivalModel;
+  readonly others: readonly SurvivalModel[];
+}
+
+/**
+ * What lies beyond is not worked out: nobody keeps so many copies, and PD's score loses its meaning before.
+ */
+export const replicasMax = 31;
+export const levelsMax = 16;
+
+export function survivalModel(cluster: Description): SurvivalModel {
+  return survivalModels(cluster).main;
+}
+
+export function survivalModels(
+  cluster: Description,
+  classes: readonly SurvivalClass[] = survivalClasses(cluster),
+  down: readonly FailedDomain[] = [],
+): SurvivalModels {
+  const ground = groundOf(cluster, down);
+  const [main = { names: [], rules: [], parts: new Set<number>() }, ...others] = classes;
+  return {
+    main: modelOf(ground, main),
+    // Where the Regions are counted a dump has those of all classes in one.
+    others: ground.copysets === undefined ? others.map((data) => modelOf(ground, data)) : [],
+  };
+}
+
+/** What all classes of data have in common. */
+interface Ground extends StoresByState {
+  readonly gone: FailureDomain;
+  readonly cluster: Description;
+  readonly where: Whereabouts;
+  readonly levels: readonly FailureLevel[];
+  readonly labelsUnknown: boolean;
+  readonly copysets: Copysets | undefined;
+  readonly engine: EmptyStores;
+  readonly refill: () => Refill | undefined;
+  readonly refilling: () => Generator<void>;
+}
+
+function groundOf(cluster: Description, failed: readonly FailedDomain[]): Ground {
+  let refill: Refill | undefined;
+  const where = whereabouts(cluster.nodes);
+  const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
+  const isDown = ({ state }: DescribedStore) => state === 'Down' || state === 'Disconnected';
+  const dumped = cluster.stores.filter(isDown).map(({ node }) => node);
+  const members = membersAmong(where, [...dumped, ...failed.flatMap(({ nodes }) => nodes)]);
+  const perhaps = membersAmong(
+    where,
+    failed.flatMap((domain) => domain.perhaps),
+  );
+  const down = new Set(members.stores);
+  return {
+    gone: { path: '', ...members, stores: [], perhaps },
+    cluster,
+    where,
+    levels: failureLevels(cluster.levels, where),
+    labelsUnknown: cluster.untoldLabels.length > 0,
+    down,
+    leaving: new Set(tikv.flatMap(({ state }, index) => (state === 'Offline' ? [index] : []))),
+    copysets: dumpedCopysets(cluster, tikv, down),
+    engine: emptyStores(cluster, tikv),
+    refill: () => refill,
+    *refilling() {
+      if (refill === undefined && canRefill(cluster)) refill = yield* refilling(cluster);
+    },
+  };
+}
+
+function modelOf(ground: Ground, data: SurvivalClass): SurvivalModel {
+  const { cluster, where, levels, labelsUnknown, down, copysets, engine } = ground;
+  const { config } = cluster.view;
+  const machines = where.stores.map(({ machine }) => machine);
+  const placesFor = (labels: readonly string[], isolationIndex: number) => ({
+    levels: labels,
+    values: engine.stores.map((store) => labels.map((label) => labelValue(store, label))),
+    machines,
+    isolationIndex,
+  });
+  const { rules, nowhere } = withStores(data.rules, engine.stores);
+  const labelLists = new Set(rules.map(({ locationLabels }) => JSON.stringify(locationLabels)));
+  const [first] = rules;
+  const places = placesFor(first?.locationLabels ?? [], first === undefined ? -1 : isolationIndexOf(first));
+  const torn = tornMachines(places);
+  const signs = signsOf(engine.stores, rules);
+  const isNested =
+    labelsUnknown ||
+    where.stores.length > sampledStoresMax ||
+    placementTree({ ...places, marks: signs }).exact;
+  const colours = isNested ? signs : refined(signs, places.values);
+  const marks = marksOf(where, levels, torn, ground, colours);
+  const locationsFor = (labels: readonly string[], isolationIndex: number): StoreLocations => {
+    return { ...placesFor(labels, isolationIndex), marks };
+  };
+  const tree = placementTree({ ...places, marks });
+  const parts = rules
+    .map((rule) => rulePart(rule, engine.stores, locationsFor, config.schedule.enableWitness))
+    .sort((a, b) => Number(b.votes) - Number(a.votes));
+  const voting = parts.filter(({ votes }) => votes);
+  const isSampled = copysets === undefined && !labelsUnknown && !isClosed(parts, engine.stores);
+  const { stores, dataBytes, peers } = engine;
+  const canSample = isSampled && stores.length > 0 && stores.length <= sampledStoresMax;
+  const sample = { config, stores, rules, dataBytes, peers, down };
+  return {
+    cluster,
+    data,
+    where,
+    levels,
+    tree,
+    gone: ground.gone,
+    equivalence: new Equivalence(
+      tree,
+      memberSigns(where, cluster.load, { ...ground.gone, stores: [...down] }),
+    ),
+    isSymmetric: isNested && labelLists.size <= 1 && tellsApart(tree),
+    parts,
+    nowhere,
+    replicas: voting.reduce((sum, { copies }) => sum + copies, 0),
+    placed: voting.reduce((sum, { placed }) => sum + placed, 0),
+    labelsUnknown,
+    down,
+    leaving: ground.leaving,
+    copysets,
+    steady: once(() => (canSample ? steadyOf(sample) : undefined)),
+    *settling() {
+      if (canSample) yield* settling(sample);
+      yield* ground.refilling();
+    },
+    refill: ground.refill,
+    disks: engine.disks,
+    tornMachines: torn,
+  };
+}
+
+/** PD refuses a rule that no store matches, and does nothing for one that has lost its last: the others hold. */
+function withStores(
+  all: readonly Rule[],
+  stores: readonly Store[],
+): { readonly rules: readonly Rule[]; readonly nowhere: readonly Rule[] } {
+  const hasStore = (rule: Rule) => stores.some((store) => matchesConstraints(store, rule.labelConstraints));
+  const rules = all.filter(hasStore);
+  if (!rules.some(({ role }) => role !== 'learner')) return { rules: all, nowhere: [] };
+  return { rules, nowhere: all.filter((rule) => !hasStore(rule)) };
+}
+
+function once<T>(make: () => T): () => T {
+  let made: { readonly value: T } | undefined;
+  return () => {
+    made ??= { value: make() };
+    return made.value;
+  };
+}
+
+/**
+ * The formulas hold: each rule spreads its copies over equal domains of equal stores, and no rule takes a store that
+ * another might.
+ */
+function isClosed(parts: readonly RulePart[], stores: readonly Store[]): boolean {
+  const used = new Set<number>();
+  for (const part of parts) {
+    const kinds = new Set([...part.members].map((at) => kindAt(stores, at)));
+    if (kinds.size > 1 || !isExact(part)) return false;
+    for (const at of part.members) {
+      if (used.has(at)) return false;
+      used.add(at);
+    }
+  }
+  return true;
+}
+
+function kindAt(stores: readonly Store[], at: number): string {
+  const store = stores[at];
+  return store === undefined ? '' : kindOf(store);
+}
+
+/** Without disks and data nobody knows what fits; beyond so many stores each has too few Regions to say it. */
+function canRefill({ data, stores }: Description): boolean {
+  const tikv = stores.filter(({ node }) => node.role === 'tikv');
+  return (
+    !data.isAssumed &&
+    tikv.length > 0 &&
+    tikv.length <= sampledStoresMax &&
+    tikv.every(({ store }) => store.capacityBytes > 0)
+  );
+}
+
+function dumpedCopysets(
+  { regions, stores, view }: Description,
+  tikv: readonly DescribedStore[],
+  down: ReadonlySet<number>,
+): Copysets | undefined {
+  if (regions === undefined || !regions.isWhole) return undefined;
+  const indexOf = new Map(tikv.map(({ store }, index) => [store.id, index]));
+  const elsewhere = new Set(stores.flatMap(({ node, store }) => (node.role === 'tikv' ? [] : [store.id])));
+  const { maxReplicas } = view.config.replication;
+  return new Copysets(copysetsOf(regions.columns, indexOf, elsewhere, maxReplicas), tikv.length, down);
+}

@@ -1,0 +1,73 @@
+/** "Is it safe now?": what is gone already and what else may fail, read against a cluster. */
+
+import { type Message, message, type Template } from '../../base/messages/message';
+import { isMachineLevel } from '../../input/cluster/level-names';
+import type { Description } from '../../model/description/describe';
+import { type FailedDomain, resolveFailure } from '../../model/description/failure-domain';
+import { type FailureDomain, failureLevels, storeDomains } from '../../model/description/levels';
+import { whereabouts } from '../../model/description/whereabouts';
+import { levelWord } from '../../model/results/names';
+
+export interface SafetyRequest {
+  /** Failure domains that are gone, just now: none of their copies has been rebuilt. */
+  readonly down?: readonly string[];
+  /** The level of which any one domain must be able to fail; single machines by default. */
+  readonly require?: string;
+}
+
+export interface SafetyQuestion {
+  readonly down: readonly FailedDomain[];
+  readonly level: string;
+  readonly domains: readonly FailureDomain[];
+  /** The files do not say what fails together on this level: `domains` are Pods, or none. */
+  readonly isUntold: boolean;
+}
+
+const noLevel: Template = {
+  en: 'This cluster has no level “{level}”. Available: {known}.',
+  'zh-cn': '此集群没有“{level}”这一级。可用：{known}。',
+};
+
+/** Refuses a domain or a level that the cluster does not have, and names those that it has. */
+export function safetyQuestion(
+  cluster: Description,
+  { down = [], require: wanted = 'machine' }: SafetyRequest,
+):
+  | { readonly ok: true; readonly question: SafetyQuestion }
+  | { readonly ok: false; readonly problem: Message } {
+  const gone: FailedDomain[] = [];
+  for (const expression of down) {
+    const found = resolveFailure(cluster, expression);
+    if (!found.ok) return found;
+    gone.push(...found.domains);
+  }
+  const choices = levelChoices(cluster);
+  const chosen = choices.find(({ level }) =>
+    [level, levelWord(level)].some((name) => name.toLowerCase() === wanted.toLowerCase()),
+  );
+  if (chosen !== undefined) return { ok: true, question: { ...chosen, down: gone } };
+  const known = [...new Set(choices.map(({ level }) => level))].join(', ');
+  return { ok: false, problem: message(noLevel, { level: wanted, known }) };
+}
+
+/** The first of a name counts. */
+function levelChoices(cluster: Description): Omit<SafetyQuestion, 'down'>[] {
+  const where = whereabouts(cluster.nodes);
+  const levels = failureLevels(cluster.levels, where);
+  const { domains: machines = [], ofPods = false } = levels.find(({ isMachine }) => isMachine) ?? {};
+  return [
+    ...levels.map(({ level, domains, isMachine }) => ({
+      level,
+      // A host label does not name the machines without a store, and may split one machine in two.
+      domains: isMachineLevel(level) && !isMachine ? [...domains, ...machines] : domains,
+      isUntold: isMachine && ofPods,
+    })),
+    ...[...cluster.levels, 'host', 'machine'].map((level) =>
+      isMachineLevel(level)
+        ? { level, domains: machines, isUntold: ofPods }
+        : { level, domains: [], isUntold: true },
+    ),
+    ...(ofPods ? [{ level: 'Pod', domains: machines, isUntold: false }] : []),
+    { level: 'store', domains: storeDomains(where), isUntold: false },
+  ];
+}

@@ -1,0 +1,21 @@
+/** Names and sentences of the assumptions of an answer. */
+
+import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
+import type { Node } from '../../model/description/nodes';
+
+export type Say = (template: Template, args?: Message['args']) => unknown;
+
+/** Names that a sentence lists before it counts the rest. */
+const namesMax = 5;
+const andMore: Template = { en: '{names} and {count} more', 'zh-cn': '{names} 等共 {all} 个' };
+
+export function nameOf(node: Node | undefined): string[] {
+  return node === undefined ? [] : [node.name];
+}
+
+export function listed(names: readonly string[], language: Language): string {
+  const shown = names.slice(0, namesMax).join(', ');
+  if (names.length <= namesMax) return shown;
+  const args = { names: shown, count: names.length - namesMax, all: names.length };
+  return render(message(andMore, args), language);
+}

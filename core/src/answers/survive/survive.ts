@@ -1,0 +1,200 @@
+import { type Language, message, render, type Template } from '../../base/messages/message';
+import { toEnd } from '../../base/steps/steps';
+import type { Description } from '../../model/description/describe';
+import type { FailureLevel } from '../../model/description/levels';
+import type { DataClassResult, SurviveResult } from '../../model/results/results';
+import type { Safety } from '../../model/results/safety';
+import { judgingAlone } from './alone';
+import { assumptionsOf } from './assumptions';
+import { cutsOf } from './cuts';
+import { type SurvivalClass, survivalClasses } from './data-classes';
+import { judge, toldApart } from './judge';
+import { type Judge, type JudgedClass, judgingLevel, levelResult, type MatrixOptions } from './matrix';
+import { levelsMax, replicasMax, type SurvivalModel, survivalModels } from './model';
+import { placementAssumptions } from './placement-assumptions';
+import type { SafetyQuestion } from './question';
+import type { RulePart } from './rule-parts';
+import { ruleWords } from './rule-words';
+import { judgingSafety, unknownSafety } from './safety';
+import { type VerdictPart, verdictLine, verdictParts } from './verdict';
+
+export interface SurviveOptions extends MatrixOptions {
+  readonly language: Language;
+  /** Answers for every place and process by itself, too. */
+  readonly alone?: boolean;
+}
+
+const said = {
+  replicas: {
+    en: 'a Region has {count} copies: survival can be worked out only for 1 to {max}',
+    'zh-cn': '每个 Region 有 {count} 个副本：仅支持对 1 至 {max} 个副本进行推算',
+  },
+  levels: {
+    en: 'there are {count} location-labels: survival can be worked out only for up to {max}',
+    'zh-cn': 'location-labels 有 {count} 个：仅支持对至多 {max} 个进行推算',
+  },
+  nowhere: { en: 'no store matches {rule}', 'zh-cn': '没有 store 满足“{rule}”' },
+  refused: {
+    en: 'no store matches {rule}: PD refuses such a rule, and the data stays where other rules put it',
+    'zh-cn': '没有 store 满足“{rule}”：PD 会拒绝该规则，数据仍按其他规则放置',
+  },
+} satisfies Record<string, Template>;
+
+/** Cuts that are told where no other number is asked for: the worst of each kind come first. */
+const cutsMax = 20;
+
+/**
+ * What each failure domain of each level, each pair of them, and the smallest cuts take along; what still
+ * serves, and what heals. Shares are expectations over the placements that PD settles to. Data that policies or
+ * placement rules set apart has answers of its own.
+ */
+export function surviveCluster(cluster: Description, options: SurviveOptions): SurviveResult {
+  return toEnd(surviving(cluster, options));
+}
+
+/** The same in steps of some milliseconds, some of which tell the share that is done. */
+export function* surviving(
+  cluster: Description,
+  options: SurviveOptions,
+  question?: SafetyQuestion,
+): Generator<unknown, SurviveResult> {
+  const { language } = options;
+  const schema = 'regionwise/survive/1';
+  const result = {
+    cluster: cluster.name,
+    path: cluster.path,
+    stores: cluster.nodes.filter(({ role }) => role === 'tikv').length,
+  };
+  const classes = survivalClasses(cluster);
+  const beyond = beyondReach(classes, language);
+  if (beyond !== undefined) {
+    const replicas = votersOf(classes[0]);
+    const safety = question && unknownSafety(question, beyond, language);
+    return {
+      schema,
+      ...(safety && { safety }),
+      ...result,
+      replicas,
+      verdict: beyond,
+      levels: [],
+      cuts: [],
+      assumptions: [],
+    };
+  }
+  const models = survivalModels(cluster, classes, question?.down);
+  const main = yield* answering(models.main, options);
+  const others: DataClassResult[] = [];
+  for (const model of models.others) others.push(yield* classResult(model, options));
+  // Data under a rule that PD refuses stays under the others.
+  const placed = models.others.filter((model) => refusedPart(model) === undefined);
+  const safety =
+    question &&
+    (refusedPart(models.main) === undefined
+      ? yield* judgingSafety([models.main, ...placed], question, language)
+      : unknownSafety(question, main.verdict, language));
+  return {
+    schema,
+    ...(safety && { safety }),
+    ...result,
+    replicas: models.main.replicas,
+    ...main,
+    ...(others.length === 0 ? {} : { classes: others }),
+    assumptions: assumptionsOf(models, language),
+  };
+}
+
+/** The answer to one question of safety, without the failures of all levels. */
+export function* answeringSafety(
+  cluster: Description,
+  question: SafetyQuestion,
+  language: Language,
+): Generator<unknown, Safety> {
+  const classes = survivalClasses(cluster);
+  const beyond = beyondReach(classes, language);
+  if (beyond !== undefined) return unknownSafety(question, beyond, language);
+  const { main, others } = survivalModels(cluster, classes, question.down);
+  const refused = refusedPart(main);
+  if (refused !== undefined)
+    return unknownSafety(
+      question,
+      render(message(said.refused, { rule: ruleWords(refused.rule) }), language),
+      language,
+    );
+  const models = [main, ...others.filter((model) => refusedPart(model) === undefined)] as const;
+  for (const model of models) yield* model.settling();
+  return yield* judgingSafety(models, question, language);
+}
+
+/** How much of the time has passed when the Regions are laid out, and when every level is judged: measured on 1,000 stores. */
+const [settledShare, judgedShare] = [0.4, 0.9];
+
+type Answer = Pick<SurviveResult, 'verdict' | 'levels' | 'cuts' | 'alone'>;
+
+/** A rule without any store that it may use. */
+function refusedPart({ where, parts }: SurvivalModel): RulePart | undefined {
+  return where.stores.length === 0 ? undefined : parts.find(({ members }) => members.size === 0);
+}
+
+function* answering(model: SurvivalModel, options: SurviveOptions): Generator<unknown, Answer> {
+  const { language, all, top } = options;
+  const refused = refusedPart(model);
+  if (refused !== undefined) {
+    const verdict = render(message(said.refused, { rule: ruleWords(refused.rule) }), language);
+    return { verdict, levels: [], cuts: [] };
+  }
+  yield* model.settling();
+  yield settledShare;
+  const tell = toldApart(model);
+  const answer: Judge = (failed, alike) => judge(model, failed, language, alike);
+  const judged: { readonly level: FailureLevel; readonly classes: readonly JudgedClass[] }[] = [];
+  for (const level of model.levels) {
+    judged.push({ level, classes: yield* judgingLevel(level, model.equivalence, answer, options, tell) });
+    yield settledShare + ((judgedShare - settledShare) * judged.length) / model.levels.length;
+  }
+  const alone = options.alone === true ? yield* judgingAlone(model, answer, tell) : undefined;
+  const cuts = yield* cutsOf(model, new Map(judged.map(({ level, classes }) => [level, classes])));
+  return {
+    verdict: verdictLine([...verdictParts(model, judged, language), ...nowhereParts(model, language)]),
+    levels: judged.map(({ level, classes }) => levelResult(level, classes, options)),
+    cuts: all === true ? cuts : cuts.slice(0, top ?? cutsMax),
+    ...(alone === undefined ? {} : { alone }),
+  };
+}
+
+/** A rule that does nothing belongs to the first that is said. */
+function nowhereParts({ nowhere }: SurvivalModel, language: Language): readonly VerdictPart[] {
+  return nowhere.map((rule) => ({
+    kind: 'unknown',
+    text: render(message(said.nowhere, { rule: ruleWords(rule) }), language),
+  }));
+}
+
+function* classResult(model: SurvivalModel, options: SurviveOptions): Generator<unknown, DataClassResult> {
+  const { names, rules } = model.data;
+  return {
+    names,
+    rules: rules.map((rule) => render(ruleWords(rule), options.language)),
+    replicas: model.replicas,
+    ...(yield* answering(model, { ...options, alone: false })),
+    assumptions: refusedPart(model) === undefined ? placementAssumptions(model, options.language) : [],
+  };
+}
+
+function votersOf(data: SurvivalClass | undefined): number {
+  return (data?.rules ?? []).reduce((sum, { role, count }) => (role === 'learner' ? sum : sum + count), 0);
+}
+
+/** Why an answer is not worked out. */
+function beyondReach(classes: readonly SurvivalClass[], language: Language): string | undefined {
+  const copies = Math.max(...classes.map(({ rules }) => rules.reduce((sum, { count }) => sum + count, 0)));
+  const levels = Math.max(
+    ...classes.flatMap(({ rules }) => rules.map(({ locationLabels }) => locationLabels.length)),
+  );
+  return (
+    tooMany(said.replicas, copies, replicasMax, language) ?? tooMany(said.levels, levels, levelsMax, language)
+  );
+}
+
+function tooMany(template: Template, count: number, max: number, language: Language): string | undefined {
+  return count <= max ? undefined : render(message(template, { count, max }), language);
+}

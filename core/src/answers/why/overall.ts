@@ -1,0 +1,74 @@
+/** The Regions of the whole cluster: what PD does for them now, or has done long after a failure. */
+import type { Region } from '../../engines/placement/model/region';
+import type { RegionIndex } from '../../engines/placement/schedulers/region-index';
+import { downTimeMs } from '../../engines/placement/store/state';
+import type { OverallWhy } from '../../model/results/why-result';
+import { type Census, censusOf, judged } from '../diagnosis/census';
+import { type Origin, whyOverall } from '../diagnosis/overall';
+import { Teller } from '../diagnosis/teller';
+import { type Aftermath, aftermathOf } from './aftermath';
+import { withExamples } from './examples';
+import type { Supposed } from './supposed';
+import { verdictAfter } from './verdict';
+
+export interface OverallAnswer {
+  readonly why: OverallWhy;
+  readonly ok: boolean;
+  readonly sentence: string;
+  readonly census: Census;
+}
+
+export function answerOverall(
+  supposed: Supposed,
+  teller: Teller,
+  index: RegionIndex | undefined,
+): OverallAnswer {
+  const { domains, circumstances } = supposed;
+  const origin = originOf(supposed);
+  const after = aftermath(supposed);
+  const found = after?.census ?? censusNow(supposed, origin);
+  // All Regions of a dump are looked at under their own ids.
+  const isNumbered = after !== undefined || origin === 'made';
+  const census = isNumbered ? withExamples(supposed, found) : found;
+  const later = after === undefined ? teller : new Teller(after.cluster, teller.language);
+  const { why, ...verdict } = whyOverall({ teller, later, census, origin, circumstances, index });
+  if (domains.length === 0) return { why, ...verdict, census };
+  const { together = 0, roomUpTo } = after ?? {};
+  const outcome = { counts: census.counts, blockedBy: why.blockedBy, together, roomUpTo };
+  return { why, ...verdictAfter(supposed, outcome, teller.language), census };
+}
+
+/** Where a failure is asked about, the few Regions that a dump lists tell nothing of the cluster. */
+function originOf({ whole: { regions }, domains }: Supposed): Origin {
+  if (regions?.isWhole === true) return 'whole';
+  return regions === undefined || domains.length > 0 ? 'made' : 'listed';
+}
+
+/** Nothing where no store fails, or where PD stands still: then the Regions stay as they are. */
+function aftermath(supposed: Supposed): Aftermath | undefined {
+  const { isHalted, isPdLost } = supposed.circumstances;
+  if (supposed.failed.size === 0 || isHalted || isPdLost === true) return undefined;
+  return aftermathOf(supposed.whole, supposed.layout, supposed.failed, supposed.circumstances);
+}
+
+function censusNow(supposed: Supposed, origin: Origin): Census {
+  const { cluster, circumstances } = supposed;
+  const weight = origin === 'made' ? supposed.layout.weight : 1;
+  return censusOf(judged(cluster.view, regionsNow(supposed, origin), circumstances), weight);
+}
+
+function* regionsNow(supposed: Supposed, origin: Origin): Generator<Region, void, undefined> {
+  const { whole, failed } = supposed;
+  if (origin !== 'made') {
+    for (const region of whole.regions?.all() ?? []) yield supposed.after(region);
+    return;
+  }
+  // What was placed is told of the stores that a dump shows to be down; one that is removed may be so as well.
+  const { nowMs, config } = whole.view;
+  const down = whole.stores.flatMap(({ state, store }) => {
+    const isLost = state === 'Offline' && downTimeMs(store, nowMs) > config.schedule.maxStoreDownMs;
+    return state === 'Down' || isLost ? [store.id] : [];
+  });
+  const silent = new Set([...failed, ...down]);
+  for (const region of supposed.layout.regions) yield supposed.after(region, silent);
+}

@@ -1,0 +1,111 @@
+/** The answer in a few sentences where something is supposed to fail. */
+
+import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
+import { ifIsolationAllows } from '../../model/description/untold-labels';
+import { percent } from '../../model/results/percent';
+import type { BlockedBy, RegionCounts, WhyResult } from '../../model/results/why-result';
+import { togetherMessage } from '../../simulator/pd/together';
+import { repairWords } from '../diagnosis/words/repair';
+import { perhapsFailed, untoldPlace } from '../survive/untold-place';
+import type { Supposed } from './supposed';
+
+const said = {
+  noPd: {
+    en: 'Without {members}, PD has no majority: it gives out no timestamps and makes no operators, however \
+much room there is.',
+    'zh-cn': '失去 {members} 后，PD 没有多数派：无法分配时间戳；无论空间是否充足，都不会产生 operator。',
+  },
+  perhapsPd: {
+    en: 'All of this takes PD, and whether it keeps its majority is not known: {why}.',
+    'zh-cn': '以上以 PD 仍有多数派为前提，而这一点未知：{why}。',
+  },
+  noQuorum: {
+    en: '{share} of the Regions have no quorum. {why}',
+    'zh-cn': '{share} 的 Region 失去多数派。{why}',
+  },
+  stays: {
+    en: '{share} of the Regions keep fewer copies than they need. {why}',
+    'zh-cn': '{share} 的 Region 仍缺少所需的副本。{why}',
+  },
+  helped: {
+    en: 'PD rebuilds all copies that are lost with {failed}: {share} of the Regions get one.',
+    'zh-cn': 'PD 会补齐随 {failed} 丢失的全部副本，涉及 {share} 的 Region。',
+  },
+  nothing: {
+    en: 'No Region loses a copy with {failed}: PD has nothing to repair.',
+    'zh-cn': '失去 {failed} 不会使任何 Region 缺少副本：PD 无需修复。',
+  },
+} satisfies Record<string, Template>;
+
+/** What came of a failure. */
+export interface Outcome {
+  readonly counts: Omit<RegionCounts, 'source'>;
+  readonly blockedBy: readonly BlockedBy[];
+  readonly together: number;
+  readonly roomUpTo: number | undefined;
+}
+
+type Verdict = WhyResult['verdict'];
+
+/** Quorums first, then what is repaired. */
+export function verdictAfter(supposed: Supposed, outcome: Outcome, language: Language): Verdict {
+  const { counts, blockedBy } = outcome;
+  const share = (regions: number) => percent(regions / Math.max(1, counts.count), language);
+  const withReason = (template: Template, isMeant: (reason: string) => boolean): Message[] =>
+    blockedBy
+      .filter(({ reason }) => isMeant(reason))
+      .map(({ regions, sentence }) => message(template, { share: share(regions), why: sentence }));
+  const quorums = withReason(said.noQuorum, (reason) => reason === 'no-leader');
+  const stays = withReason(said.stays, (reason) => reason !== 'no-leader');
+  const parts = [...quorums, ...stays, ...repaired(supposed, outcome, stays.length > 0, language)];
+  const verdict = withPd(supposed, { ok: counts.stuck === 0, sentence: joined(parts, language) }, language);
+  if (supposed.service.pd !== 'lost') return verdict;
+  return { ok: false, sentence: inRow([verdict.sentence, joined(quorums, language)], language) };
+}
+
+/** Without a majority of PD nothing else counts; where that is not known, the answer says how to tell it. */
+export function withPd({ service, domains, whole }: Supposed, verdict: Verdict, language: Language): Verdict {
+  if (service.pd === 'quorum') return verdict;
+  if (service.pd === 'lost') {
+    const lost = domains.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'pd'));
+    const members = [...new Set(lost.map(({ name }) => name))].join(punctuation[language].comma);
+    return { ok: false, sentence: render(message(said.noPd, { members }), language) };
+  }
+  const why = untoldPlace(whole, perhapsFailed(domains, 'pd'), language);
+  const doubt = message(said.perhapsPd, { why });
+  return { ...verdict, sentence: inRow([verdict.sentence, render(doubt, language)], language) };
+}
+
+function repaired(
+  { whole, domains, failed: lost }: Supposed,
+  { counts, together, roomUpTo }: Outcome,
+  isShort: boolean,
+  language: Language,
+): readonly Message[] {
+  const stores = new Set(domains.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'tikv')));
+  const isReplaced = isShort && stores.size > 0 && stores.size <= whole.failoverPods;
+  const failed = domains.map(({ path }) => path).join(punctuation[language].comma);
+  const share = percent(counts.helped / Math.max(1, counts.count), language);
+  // Without a store that fails PD may still have other work.
+  const isHelped = lost.size > 0 && counts.helped > 0;
+  const done = isHelped ? said.helped : said.nothing;
+  const open = isHelped ? whole.openIsolation[0] : undefined;
+  return [
+    ...(counts.stuck > 0 ? [] : ifIsolationAllows(open, message(done, { failed, share }))),
+    ...(isReplaced ? [message(repairWords.failover)] : []),
+    ...togetherMessage(together, language),
+    ...(roomUpTo === undefined ? [] : [message(repairWords.room, { fill: percent(roomUpTo, language) })]),
+  ];
+}
+
+function joined(parts: readonly Message[], language: Language): string {
+  return inRow(
+    parts.map((part) => render(part, language)),
+    language,
+  );
+}
+
+function inRow(sentences: readonly string[], language: Language): string {
+  return sentences.filter((sentence) => sentence !== '').join(punctuation[language].sentence);
+}

@@ -1,0 +1,204 @@
+/** `why`: a question about PD's decisions on one cluster, answered with the engine. */
+
+import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
+import { RegionIndex } from '../../engines/placement/schedulers/region-index';
+import type { Cluster } from '../../input/cluster/cluster';
+import type { Plan } from '../../input/formats/plan/plan';
+import { type Description, describeCluster } from '../../model/description/describe';
+import { type FailedDomain, resolveFailure } from '../../model/description/failure-domain';
+import type { WhyResult } from '../../model/results/why-result';
+import { namedObstacle } from '../diagnosis/advice/named-obstacle';
+import { obstacleOf } from '../diagnosis/advice/obstacle';
+import { type Reached, stepsFrom } from '../diagnosis/advice/reached';
+import { type Census, censusOf } from '../diagnosis/census';
+import { whyRegion } from '../diagnosis/region';
+import { whyStore } from '../diagnosis/store';
+import { findRegion, findStore } from '../diagnosis/subject';
+import { Teller } from '../diagnosis/teller';
+import { answerOverall } from './overall';
+import { Supposed } from './supposed';
+import { withPd } from './verdict';
+
+export interface WhyRequest {
+  readonly language: Language;
+  /** `ADDR:PORT` or PD's id. */
+  readonly store?: string;
+  /** An id of the dump, or a description by stores. */
+  readonly region?: string;
+  /** Failure domains that have been gone for longer than `max-store-down-time`. */
+  readonly fail?: string;
+}
+
+export type WhyAnswer =
+  | { readonly ok: true; readonly result: WhyResult }
+  | { readonly ok: false; readonly problem: Message };
+
+const said = {
+  store: { en: 'Why does PD use store {store} as it does?', 'zh-cn': 'PD 为何这样使用 store {store}？' },
+  region: {
+    en: 'What does PD do with Region {region}, and why?',
+    'zh-cn': 'PD 对 Region {region} 做什么，为什么？',
+  },
+  choice: {
+    en: 'Does PD choose store {store} for Region {region}, and why?',
+    'zh-cn': 'PD 会为 Region {region} 选择 store {store} 吗，为什么？',
+  },
+  overall: { en: 'Why does PD make operators, or none?', 'zh-cn': 'PD 为何产生或不产生 operator？' },
+  made: {
+    en: 'No dump lists all Regions: they are assumed to be where PD’s rules and balancing put them.',
+    'zh-cn': '没有列出全部 Region 的转储：假设其分布与 PD 按规则均衡后的结果一致。',
+  },
+  manyRegions: {
+    en: 'Schedulers are explained by the stores’ scores: the dump has too many Regions ({count}) to look \
+at each.',
+    'zh-cn': '调度器仅按 store 得分判断：转储中的 Region（{count} 个）过多，未逐一考察。',
+  },
+  noStores: {
+    en: 'The cluster has no store that holds Regions.',
+    'zh-cn': '此集群没有存放 Region 的 store。',
+  },
+} satisfies Record<string, Template>;
+
+/** Beyond it the schedulers' search through Regions would take minutes. */
+const indexedMost = 100_000;
+
+export function whyCluster(cluster: Cluster, plan: Plan | undefined, request: WhyRequest): WhyAnswer {
+  const whole = describeCluster(cluster, plan);
+  if (whole.stores.length === 0) return { ok: false, problem: message(said.noStores) };
+  const failure = request.fail === undefined ? undefined : resolveFailure(whole, request.fail);
+  if (failure !== undefined && !failure.ok) return failure;
+  return new Question(whole, failure?.domains ?? [], request).answer();
+}
+
+/** What an answer found, as the next steps need it. */
+type Findings = Pick<Reached, 'noQuorum' | 'lost' | 'missing' | 'obstacles' | 'about'>;
+
+class Question {
+  private readonly supposed: Supposed;
+  private readonly teller: Teller;
+  private readonly assumptions: Message[];
+
+  constructor(
+    private readonly whole: Description,
+    domains: readonly FailedDomain[],
+    private readonly request: WhyRequest,
+  ) {
+    this.supposed = new Supposed(whole, domains);
+    this.teller = new Teller(this.supposed.cluster, request.language);
+    this.assumptions = [...whole.assumptions];
+  }
+
+  answer(): WhyAnswer {
+    const { store, region } = this.request;
+    if (region !== undefined) return this.ofRegion(region, store);
+    return store === undefined ? this.overall() : this.ofStore(store);
+  }
+
+  private ofStore(name: string): WhyAnswer {
+    const { cluster, circumstances } = this.supposed;
+    const found = findStore(cluster, name);
+    if (!found.ok) return found;
+    const { why, obstacles, ...verdict } = whyStore(this.teller, found.value, circumstances, this.index());
+    const question = message(said.store, { store: why.address });
+    return this.result(
+      question,
+      this.withPd(verdict),
+      { store: why },
+      {
+        noQuorum: 0,
+        lost: 0,
+        missing: 0,
+        obstacles: obstacles.flatMap((one) => namedObstacle(cluster, one)),
+        about: new Set([why.id]),
+      },
+    );
+  }
+
+  private ofRegion(text: string, storeName: string | undefined): WhyAnswer {
+    const { cluster, circumstances } = this.supposed;
+    const found = findRegion(cluster, text);
+    if (!found.ok) return found;
+    const store = storeName === undefined ? undefined : findStore(cluster, storeName);
+    if (store !== undefined && !store.ok) return store;
+    const region = this.supposed.after(found.value);
+    const storeId = store?.value.store.id;
+    const { why, want, ...verdict } = whyRegion(this.teller, region, circumstances, storeId);
+    const args = { region: this.teller.region(region), store: store?.value.node.id ?? '' };
+    const question = message(store === undefined ? said.region : said.choice, args);
+    const about = new Set(region.peers.map((peer) => peer.storeId));
+    const findings = { ...this.findings(censusOf([{ region, want }])), about };
+    return this.result(question, this.withPd(verdict), { region: why }, findings);
+  }
+
+  private overall(): WhyAnswer {
+    const { why, census, ...verdict } = answerOverall(this.supposed, this.teller, this.index());
+    const findings = this.findings(census);
+    const { domains, cluster } = this.supposed;
+    // After a failure only what holds copies up matters.
+    const others = domains.length > 0 ? [] : why.obstacles.flatMap((one) => namedObstacle(cluster, one));
+    return this.result(
+      message(said.overall),
+      verdict,
+      { overall: why },
+      {
+        ...findings,
+        obstacles: [...findings.obstacles, ...others],
+      },
+    );
+  }
+
+  private withPd(verdict: WhyResult['verdict']): WhyResult['verdict'] {
+    return withPd(this.supposed, verdict, this.request.language);
+  }
+
+  private findings({ counts, stuck, lost }: Census): Findings {
+    const count = Math.max(1, counts.count);
+    const leaderless = stuck.reduce(
+      (sum, { want, regions }) => sum + (want.reason === 'no-leader' ? regions : 0),
+      0,
+    );
+    return {
+      noQuorum: leaderless / count,
+      lost: lost / count,
+      missing: (counts.stuck - leaderless) / count,
+      obstacles: stuck.flatMap(({ want }) => obstacleOf(this.whole, want)),
+    };
+  }
+
+  /** The Regions of the dump by store, where they are not too many. */
+  private index(): RegionIndex | undefined {
+    const { regions } = this.whole;
+    if (regions === undefined) return undefined;
+    if (regions.count > indexedMost) {
+      this.assumptions.push(message(said.manyRegions, { count: regions.count }));
+      return undefined;
+    }
+    return new RegionIndex([...regions.all()].map((region) => this.supposed.after(region)));
+  }
+
+  private result(
+    question: Message,
+    verdict: WhyResult['verdict'],
+    part: Pick<WhyResult, 'overall' | 'store' | 'region'>,
+    findings: Findings,
+  ): WhyAnswer {
+    const { language } = this.request;
+    const { domains, service, hasMade } = this.supposed;
+    const reached = { cluster: this.whole, domains, service, ...findings };
+    const assumptions = [...this.assumptions, ...(hasMade ? [message(said.made)] : [])];
+    return {
+      ok: true,
+      result: {
+        schema: 'regionwise/why/1',
+        cluster: this.whole.name,
+        path: this.whole.path,
+        question: render(question, language),
+        failed: domains.map(({ path }) => path),
+        verdict,
+        next: verdict.ok ? [] : stepsFrom(reached, language),
+        ...part,
+        assumptions: assumptions.map((assumption) => render(assumption, language)),
+      },
+    };
+  }
+}

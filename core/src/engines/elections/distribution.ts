@@ -1,0 +1,47 @@
+import { type RandomStream, randomStream } from '../../base/random/random';
+import { evenStreams } from './even-streams';
+
+/** What one play gave. */
+export interface Played {
+  /** Infinite where the Region never serves again. */
+  readonly ms: number;
+  /** What it took: clocks that ticked, messages that arrived. */
+  readonly events: number;
+}
+
+/** Times in milliseconds, of which each is as likely. */
+export interface ElectionTimes {
+  /** From the shortest to the longest. */
+  readonly samples: readonly number[];
+  /** The time that this share of all, in `[0, 1)`, is below; an even random number draws one. */
+  at(unit: number): number;
+}
+
+/** A kind of Region: its share of all, from 0 to 1, and how one is played. */
+export interface Kind {
+  readonly share: number;
+  readonly play: (random: RandomStream) => Played;
+}
+
+const mostPlays = 200;
+const leastPlays = 8;
+/** Of a kind, so that long timeouts, which are many ticks, do not cost more than short ones. */
+const mostEvents = 30_000;
+
+/** Plays Regions of each kind; fewer where one takes many events. */
+export function distributionOf(seed: number, kinds: readonly Kind[]): ElectionTimes {
+  const samples = kinds.flatMap(({ share, play }, at) => {
+    const { ms, events } = play(randomStream(seed, `kind ${at}, first`));
+    const affordable = Math.max(leastPlays, Math.min(mostPlays, mostEvents / Math.max(events, 1)));
+    const plays = Math.ceil(affordable * share);
+    // What keeps one from ever serving again, no quorum or no clock, keeps all.
+    if (ms === Number.POSITIVE_INFINITY) return Array.from({ length: plays }, () => ms);
+    return evenStreams(seed, `kind ${at}`, plays).map((random) => play(random).ms);
+  });
+  samples.sort((one, other) => one - other);
+  const last = samples.length - 1;
+  return {
+    samples,
+    at: (unit) => samples[Math.min(last, Math.max(0, Math.floor(unit * samples.length)))] ?? Number.NaN,
+  };
+}

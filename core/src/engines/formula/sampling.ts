@@ -1,0 +1,97 @@
+/** Ranges as seeded samples, and samples as ranges. A range is the 10th, 50th and 90th percentile. */
+import quickselect from 'quickselect';
+import { randomStream } from '../../base/random/random';
+import { exactly, type Interval } from '../../base/units/quantity';
+import { type Column, sampleOf } from './columns';
+
+export interface Sampling {
+  /** A multiple of ten, so that the percentiles fall on samples. */
+  readonly samples: number;
+  readonly seed: number;
+  /** Names that keep their middle value, as if they had been measured. */
+  readonly pinned: ReadonlySet<string>;
+}
+
+/** Enough samples that another seed moves the ends of a range by less than 2 %. */
+export const usualSampling: Sampling = { samples: 4000, seed: 1, pinned: new Set() };
+
+interface Uncertain extends Readonly<Record<keyof Interval, Column>> {
+  readonly name: string;
+  readonly unit: string | undefined;
+}
+
+const tail = 0.1;
+
+/**
+ * Samples of an uncertain value, independent of those of other names. Positive values spread by factors, as the errors
+ * of a sizing do. Shares stay within 0..1, and whole counts stay whole.
+ */
+export function drawn({ name, unit, low, mid, high }: Uncertain, sampling: Sampling): Float64Array {
+  const ends = [low, mid, high];
+  const isWhole = unit === 'count' && ends.every(Number.isInteger);
+  const draw = () =>
+    deviationsOf(name, sampling).map((deviation, i) => {
+      const middle = sampleOf(mid, i);
+      const end = sampleOf(deviation < 0 ? low : high, i);
+      const far = Math.abs(deviation);
+      const spread =
+        middle > 0 && end > 0
+          ? middle * Math.exp(far * Math.log(end / middle))
+          : middle + (end - middle) * far;
+      const value = end >= 0 && middle >= 0 ? Math.max(0, spread) : spread;
+      if (unit === 'share' && end <= 1 && middle <= 1) return Math.min(1, value);
+      return isWhole ? Math.round(value) : value;
+    });
+  const isConstant = ends.every((end) => typeof end === 'number');
+  return isConstant ? kept(`${name} ${unit} ${ends.join()}`, sampling, draw) : draw();
+}
+
+/**
+ * A Latin hypercube: evenly spaced percentiles of a triangular distribution, shuffled for each name. −1 is the 10th
+ * percentile and 1 the 90th.
+ */
+function deviationsOf(name: string, sampling: Sampling): Float64Array {
+  return kept(name, sampling, () => {
+    const { samples, seed } = sampling;
+    const random = randomStream(seed, name);
+    const deviations = new Float64Array(samples + 1);
+    for (let i = 0; i <= samples; i++) {
+      const far = (1 - Math.sqrt((2 * Math.min(i, samples - i)) / samples)) / (1 - Math.sqrt(2 * tail));
+      const other = random.below(i + 1);
+      deviations[i] = sampleOf(deviations, other);
+      deviations[other] = 2 * i < samples ? -far : far;
+    }
+    return deviations;
+  });
+}
+
+/** The same constants are asked for after every keystroke. */
+const columns = new Map<string, Float64Array>();
+const columnsMax = 300;
+
+function kept(name: string, { samples, seed }: Sampling, make: () => Float64Array): Float64Array {
+  if (columns.size > columnsMax) columns.clear();
+  const key = `${samples} ${seed} ${name}`;
+  const column = columns.get(key) ?? make();
+  columns.set(key, column);
+  return column;
+}
+
+/** The range that holds 80 % of the samples that have a value, and `mid`. */
+export function rangeOf(column: Column, mid: number): Interval {
+  if (typeof column === 'number') return exactly(mid);
+  const known: number[] = [];
+  for (let i = 0; i < column.length; i++) {
+    const value = column[i] ?? 0;
+    if (Number.isFinite(value)) known.push(value);
+  }
+  const last = known.length - 1;
+  if (last < 0) return exactly(mid);
+  const at = (share: number) => {
+    const rank = Math.round(last * share);
+    quickselect(known, rank);
+    const value = known[rank] ?? mid;
+    return Math.abs(value - mid) <= 1e-12 * Math.abs(mid) ? mid : Number(value.toPrecision(13));
+  };
+  return { low: Math.min(mid, at(tail)), mid, high: Math.max(mid, at(1 - tail)) };
+}

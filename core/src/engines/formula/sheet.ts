@@ -1,0 +1,202 @@
+/** Formulas and inputs put together: what a name stands for, evaluated once, and how it came about. */
+import { type Language, render, type Template } from '../../base/messages/message';
+import { exactly, type Interval } from '../../base/units/quantity';
+import { type Column, operators } from './columns';
+import type { Derivation } from './derivation';
+import { namesIn, readExpression } from './expression';
+import { type Formula, type Input, type UncertainConstant, unitOf } from './formula';
+import { drawn, rangeOf, type Sampling, usualSampling } from './sampling';
+
+/** A value from outside, in the unit of its `Input`. */
+export interface GivenValue {
+  readonly value: Interval;
+  /** Where it was said: the plan, the topology, an assumption. */
+  readonly source: string | Template;
+  /** Names of what it was worked out from, where no expression can say how. */
+  readonly from?: readonly string[];
+  /** The share with which it adds up to 1 in every sample. */
+  readonly restOf?: string;
+}
+
+/** What a user writes over a formula: an expression or a constant with bounds. */
+export interface Override {
+  readonly name: string;
+  readonly expression: string | UncertainConstant;
+  readonly source: string | Template;
+}
+
+interface Entry {
+  readonly name: string;
+  readonly unit: string;
+  readonly title: Template;
+  readonly explanation: Template;
+  readonly source: string | Template;
+  readonly text: string;
+  /** One expression, or three for low, mid and high. */
+  readonly parts: readonly string[];
+}
+
+/** A value in the unit of its formula. */
+export interface Value extends Interval {
+  readonly unit: string;
+}
+
+/** Ours have at most a few dozen. */
+const derivationMax = 300;
+
+const silent: Template = { en: '', 'zh-cn': '' };
+
+/**
+ * Evaluates formulas on demand. `mid` comes from the middle value of every input. `low` and `high` hold 80 % of the
+ * samples, and are worked out only when they are read. A name whose inputs are not known has no value, and a division
+ * by zero likewise: a figure that cannot be told is left out, never guessed.
+ */
+export class Sheet {
+  private readonly entries = new Map<string, Entry>();
+  private readonly values = new Map<string, Value | undefined>();
+  private readonly columns = { middle: new Map<string, Column>(), samples: new Map<string, Column>() };
+
+  constructor(
+    formulas: readonly Formula[],
+    private readonly inputs: ReadonlyMap<string, Input>,
+    private readonly given: ReadonlyMap<string, GivenValue>,
+    overrides: readonly Override[] = [],
+    private readonly sampling: Sampling = usualSampling,
+  ) {
+    const own = new Map(overrides.map((override) => [override.name, override]));
+    for (const formula of formulas) this.entries.set(formula.name, entryOf(formula, own.get(formula.name)));
+  }
+
+  /** The value of a formula or an input, in its own unit. */
+  value(name: string): Value | undefined {
+    if (!this.values.has(name)) this.values.set(name, this.workOut(name));
+    return this.values.get(name);
+  }
+
+  /** The inputs and constants that are given as ranges and that `name` depends on. */
+  uncertaintiesOf(name: string): string[] {
+    const reached = new Set([name]);
+    for (const at of reached)
+      for (const used of this.entries.get(at)?.parts.flatMap(namesIn) ?? []) reached.add(used);
+    return [...reached].filter((at) => {
+      const given = this.given.get(at)?.value;
+      return new Set(this.entries.get(at)?.parts).size > 1 || given?.low !== given?.high;
+    });
+  }
+
+  /**
+   * How `name` came about; nothing where it has no value. A tree of more than `derivationMax` nodes, as overrides
+   * that name one another again and again can make, is cut.
+   */
+  derivation(name: string, language: Language): Derivation | undefined {
+    return this.derive(name, language, { nodes: derivationMax });
+  }
+
+  private derive(name: string, language: Language, left: { nodes: number }): Derivation | undefined {
+    const value = this.value(name);
+    if (value === undefined || left.nodes === 0) return undefined;
+    left.nodes--;
+    const say = (said: Template | string) =>
+      typeof said === 'string' ? said : render({ template: said, args: {} }, language);
+    const entry = this.entries.get(name);
+    if (entry === undefined) {
+      const title = this.inputs.get(name)?.title ?? { en: name, 'zh-cn': name };
+      const { source = '', from = [] } = this.given.get(name) ?? {};
+      const children = this.deriveAll(from, language, left);
+      const expression = children.length === 0 ? '' : say(source);
+      return {
+        name,
+        ...value,
+        title: say(title),
+        expression,
+        source: say(source),
+        explanation: '',
+        children,
+      };
+    }
+    return {
+      name,
+      ...value,
+      title: say(entry.title),
+      expression: entry.text,
+      source: say(entry.source),
+      explanation: say(entry.explanation),
+      children: this.deriveAll([...new Set(entry.parts.flatMap(namesIn))], language, left),
+    };
+  }
+
+  private deriveAll(names: readonly string[], language: Language, left: { nodes: number }): Derivation[] {
+    return names
+      .map((name) => this.derive(name, language, left))
+      .filter((derivation) => derivation !== undefined);
+  }
+
+  private workOut(name: string): Value | undefined {
+    const unit = this.entries.get(name)?.unit ?? this.inputs.get(name)?.unit;
+    if (unit === undefined) return undefined;
+    if (!this.entries.has(name)) {
+      const given = this.given.get(name)?.value;
+      return given && { ...(this.sampling.pinned.has(name) ? exactly(given.mid) : given), unit };
+    }
+    const { factor } = unitOf(unit);
+    const mid = Number(this.column(name, 'middle'));
+    if (!Number.isFinite(mid)) return undefined;
+    let range: Interval | undefined;
+    const end = (which: keyof Interval) => {
+      range ??= rangeOf(this.column(name, 'samples'), mid);
+      return range[which] / factor;
+    };
+    return {
+      get low() {
+        return end('low');
+      },
+      mid: mid / factor,
+      get high() {
+        return end('high');
+      },
+      unit,
+    };
+  }
+
+  /** In bytes, seconds, cores, dollars. */
+  private column(name: string, of: 'middle' | 'samples'): Column {
+    const known = this.columns[of].get(name);
+    if (known !== undefined) return known;
+    // A name that needs itself finds no value here, and so has none.
+    this.columns[of].set(name, Number.NaN);
+    const unit = this.entries.get(name)?.unit ?? this.inputs.get(name)?.unit;
+    const [low = Number.NaN, mid = low, high = low] = unit === undefined ? [] : this.ends(name, unit, of);
+    const isCertain = of === 'middle' || Object.is(low, high) || this.sampling.pinned.has(name);
+    const column = isCertain ? mid : drawn({ name, unit, low, mid, high }, this.sampling);
+    this.columns[of].set(name, column);
+    return column;
+  }
+
+  private ends(name: string, unit: string, of: 'middle' | 'samples'): Column[] {
+    const entry = this.entries.get(name);
+    if (entry !== undefined) {
+      return entry.parts
+        .map(readExpression)
+        .map((read) => (read.ok ? read.expression.evaluate((used) => this.column(used, of)) : Number.NaN));
+    }
+    const { value: given, restOf } = this.given.get(name) ?? {};
+    if (restOf !== undefined) return [operators.subtract(1, this.column(restOf, of))];
+    const { factor } = unitOf(unit);
+    return given === undefined ? [] : [given.low * factor, given.mid * factor, given.high * factor];
+  }
+}
+
+function entryOf(formula: Formula, override: Override | undefined): Entry {
+  const { name, unit, title } = formula;
+  const expression = override?.expression ?? formula.expression;
+  const parts =
+    typeof expression === 'string' ? [expression] : [expression.low, expression.mid, expression.high];
+  // `check` marks what cannot be read in the plan; here it counts as left out.
+  if (override !== undefined && !parts.every((part) => readExpression(part).ok))
+    return entryOf(formula, undefined);
+  const text =
+    typeof expression === 'string' ? expression : `${expression.mid} (${expression.low}–${expression.high})`;
+  const explanation = override === undefined ? formula.explanation : silent;
+  const source = override === undefined ? formula.source : override.source;
+  return { name, unit, title, explanation, source, text, parts };
+}

@@ -1,0 +1,23 @@
+import { defaultMergeBytes } from '../../base/facts/region-size';
+import { booleanOf } from '../../base/text/scalar';
+import { asScalar } from '../../base/text/walk';
+import type { Cluster } from '../cluster/cluster';
+import { findPath } from '../formats/keys';
+import { componentMaps } from './component-maps';
+
+const mib = 1024 ** 2;
+
+/** Up to which size PD merges a Region with a neighbour of another table; nothing where it does not. Bytes. */
+export function mergeBytes(cluster: Cluster): number | undefined {
+  const running = cluster.running?.state.config;
+  const maps = [...(running === undefined ? [] : [running]), ...componentMaps(cluster, 'pd')];
+  const text = (key: string) =>
+    maps
+      .map((map) => asScalar(findPath(map, `schedule.${key}`)?.value)?.text)
+      .find((said) => said !== undefined);
+  if (booleanOf(text('enable-cross-table-merge') ?? 'true') === false) return undefined;
+  const stated = text('max-merge-region-size');
+  const bytes = stated === undefined ? Number.NaN : Number(stated) * mib;
+  const inForce = Number.isFinite(bytes) ? bytes : defaultMergeBytes(cluster.version.value);
+  return inForce > 0 ? inForce : undefined;
+}

@@ -1,0 +1,74 @@
+/** Kinds, and fields of a group or instance, that older releases of TiDB Operator v2 do not have. */
+import { fieldSince } from '../../../base/facts/operator/field-releases';
+import type { Finding } from '../../../base/findings/finding';
+import { message, type Template } from '../../../base/messages/message';
+import type { MapNode, Pair } from '../../../base/text/node';
+import { asMap, entries, find } from '../../../base/text/walk';
+
+const said: Record<'kind' | 'needs' | 'more', Template> = {
+  kind: {
+    en: '{key} needs TiDB Operator {since}: older releases do not have this kind.',
+    'zh-cn': '{key} 需要 TiDB Operator {since}：更早的版本没有此类资源。',
+  },
+  needs: {
+    en: '{key} needs TiDB Operator {since}: older releases refuse it as an unknown field.',
+    'zh-cn': '{key} 需要 TiDB Operator {since}：更早的版本会将其视为未知字段而拒绝。',
+  },
+  more: { en: '{key} needs {since} too.', 'zh-cn': '{key} 同样需要 {since}。' },
+};
+
+interface Young {
+  readonly key: string;
+  readonly pair: Pair;
+  readonly since: string;
+}
+
+/** One finding for an object and a release, at the first such field. Which release runs is not in the file. */
+export function checkReleases(kind: string, root: MapNode): readonly Finding[] {
+  const since = fieldSince(kind, '');
+  const named = find(root, 'kind');
+  if (since !== undefined && named !== undefined) {
+    const args = { key: kind, since };
+    return [
+      {
+        code: 'operator/needs-release',
+        severity: 'information',
+        message: message(said.kind, args),
+        at: named.value ?? named.key,
+        related: [],
+        fixes: [],
+      },
+    ];
+  }
+  const spec = asMap(find(root, 'spec')?.value);
+  if (spec === undefined) return [];
+  const young = youngIn(kind, spec, '');
+  return [...new Set(young.map(({ since }) => since))].flatMap((since): Finding[] => {
+    const [first, ...others] = young.filter((field) => field.since === since);
+    if (first === undefined) return [];
+    return [
+      {
+        code: 'operator/needs-release',
+        severity: 'information',
+        message: message(said.needs, { key: first.key, since }),
+        at: first.pair.key,
+        related: others.map(({ key, pair }) => ({
+          at: pair.key,
+          message: message(said.more, { key, since }),
+        })),
+        fixes: [],
+      },
+    ];
+  });
+}
+
+function youngIn(kind: string, map: MapNode, above: string): Young[] {
+  return entries(map).flatMap((pair): Young[] => {
+    const path = above + pair.key.text;
+    const key = path.replace(/^template\.spec\./, '');
+    const since = fieldSince(kind, key);
+    if (since !== undefined) return [{ key, pair, since }];
+    const below = asMap(pair.value);
+    return below === undefined ? [] : youngIn(kind, below, `${path}.`);
+  });
+}

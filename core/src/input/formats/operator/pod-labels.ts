@@ -1,0 +1,67 @@
+/** The labels of a TidbCluster's Pods, and selectors that are meant for them. */
+import type { MapNode } from '../../../base/text/node';
+import { asMap, asScalar, asSequence, entries, find } from '../../../base/text/walk';
+import { textAt } from './detect';
+import { itemsOf } from './validate/component';
+
+export type PodLabels = ReadonlyMap<string, string>;
+
+/** TiDB Operator's own labels over those of the cluster and the component (pkg/apis/label/label.go; component_spec.go, Labels). */
+export function podLabels(cluster: string, key: string, component: MapNode, spec: MapNode): PodLabels {
+  const own = [spec, component].flatMap((map) => {
+    const labels = asMap(find(map, 'labels')?.value);
+    return labels === undefined ? [] : entries(labels);
+  });
+  return new Map([
+    ...own.map((pair): [string, string] => [pair.key.text, asScalar(pair.value)?.text ?? '']),
+    ['app.kubernetes.io/name', 'tidb-cluster'],
+    ['app.kubernetes.io/managed-by', 'tidb-operator'],
+    ['app.kubernetes.io/instance', cluster],
+    ['app.kubernetes.io/component', key],
+  ]);
+}
+
+/** Labels that Pods get one by one, with values of their own. */
+const ofSinglePods =
+  /^(?:tidb\.pingcap\.com|apps\.kubernetes\.io|statefulset\.kubernetes\.io)\/|^controller-revision-hash$/;
+
+/** Whether a `labelSelector` picks Pods with these labels. None picks no Pod, an empty one all; a template may pick any. */
+export function selects(selector: MapNode | undefined, labels: PodLabels): boolean {
+  if (selector === undefined) return false;
+  const wanted = asMap(find(selector, 'matchLabels')?.value);
+  const equal = (wanted === undefined ? [] : entries(wanted)).every(({ key, value }) => {
+    const scalar = asScalar(value);
+    return isOpen(key.text, scalar?.template) || labels.get(key.text) === scalar?.text;
+  });
+  return equal && itemsOf(selector, 'matchExpressions').every(({ map }) => holds(map, labels));
+}
+
+function holds(expression: MapNode, labels: PodLabels): boolean {
+  const key = textAt(expression, 'key') ?? '';
+  const values = asSequence(find(expression, 'values')?.value)?.items.map(asScalar) ?? [];
+  if (
+    isOpen(
+      key,
+      values.some((value) => value?.template),
+    )
+  )
+    return true;
+  const value = labels.get(key);
+  const isListed = value !== undefined && values.some((each) => each?.text === value);
+  switch (textAt(expression, 'operator')) {
+    case 'In':
+      return isListed;
+    case 'NotIn':
+      return !isListed;
+    case 'Exists':
+      return value !== undefined;
+    case 'DoesNotExist':
+      return value === undefined;
+    default:
+      return true;
+  }
+}
+
+function isOpen(key: string, template: boolean | undefined): boolean {
+  return template === true || ofSinglePods.test(key);
+}

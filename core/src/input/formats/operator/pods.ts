@@ -1,0 +1,87 @@
+/** The Pods of a component as instances of the model. */
+
+import { configComponents } from '../../../base/facts/config/catalogue';
+import type { MapNode, Pair, Place, ScalarNode } from '../../../base/text/node';
+import { asMap, asScalar, find } from '../../../base/text/walk';
+import type { Instance, Role, TiFlashMode } from '../../cluster/cluster';
+import { byDefault } from '../../cluster/source';
+import { findPath } from '../keys';
+import { readLabels } from '../tiup/labels';
+import { configTree } from './config';
+import { keptConfig } from './config-dropped';
+import { decodeReplicas } from './decode';
+import { readPodResources } from './resources';
+
+/** No cluster has more Pods of a kind; a slip of the keyboard must not fill the memory. */
+const podsMax = 10_000;
+
+export interface PodSource {
+  readonly cluster: string;
+  readonly suffix: string;
+  readonly role: Role;
+  readonly port: number;
+  readonly component: MapNode | undefined;
+  /** What holds where the component says nothing. */
+  readonly spec?: MapNode;
+  readonly pair: Pair;
+}
+
+/** One instance a replica, without a host: Kubernetes decides on the node later. */
+export function readPods(source: PodSource): Instance[] {
+  const { component, role } = source;
+  const replicas = asScalar(find(component, 'replicas')?.value);
+  const { config, learnerConfig } = configsOf(component, role);
+  const labels =
+    role === 'tiflash'
+      ? readLabels(learnerConfig, 'server.labels', 'learner-config')
+      : readLabels(config, role === 'tikv' ? 'server.labels' : 'labels', 'config');
+  const head: Place = replicas ?? source.pair.key;
+  const resources = readPodResources(component, role, source.spec);
+  const mode = role === 'tiflash' ? modeOf(config) : undefined;
+  return Array.from({ length: podCount(replicas) }, (_, ordinal) => {
+    const id = `${source.cluster}-${source.suffix}-${ordinal}`;
+    return {
+      role,
+      section: `spec.${source.pair.key.text}`,
+      id,
+      host: undefined,
+      port: byDefault(source.port),
+      ...(role === 'pd' ? { name: { value: id, origin: 'derived' } as const } : {}),
+      labels,
+      misplacedLabels: [],
+      ...(mode === undefined ? {} : { tiflashMode: mode }),
+      resources,
+      place: source.pair,
+      head,
+      node: component,
+      config,
+      ...(learnerConfig === undefined ? {} : { learnerConfig }),
+    };
+  });
+}
+
+/** How many Pods `replicas` asks for; none where it cannot be read. A number in quotes is refused, but what it means is plain. */
+export function podCount(replicas: ScalarNode | undefined): number {
+  return Math.min(decodeReplicas(replicas && { ...replicas, style: 'plain' }) ?? 0, podsMax);
+}
+
+/** TiFlash has two: its own under `config.config`, its learner's under `config.proxy`. */
+export function configsOf(component: MapNode | undefined, role: Role) {
+  const config = find(component, 'config')?.value;
+  if (role !== 'tiflash') {
+    const program = configComponents.find((each) => each === role);
+    const own = program === undefined ? configTree(config) : keptConfig(config, program);
+    return { config: own, learnerConfig: undefined };
+  }
+  const both = asMap(config);
+  return {
+    config: keptConfig(find(both, 'config')?.value, 'tiflash'),
+    learnerConfig: keptConfig(find(both, 'proxy')?.value, 'tiflash-learner'),
+  };
+}
+
+export function modeOf(config: MapNode | undefined): TiFlashMode {
+  const mode = asScalar(findPath(config, 'flash.disaggregated_mode')?.value)?.text;
+  if (mode === 'tiflash_write') return 'write';
+  return mode === 'tiflash_compute' ? 'compute' : 'coupled';
+}

@@ -1,0 +1,119 @@
+/** Where a manifest lets its Pods run: spread constraints, affinity, selectors. */
+
+import type { MapNode, Pair } from '../../../base/text/node';
+import { readInteger } from '../../../base/text/scalar';
+import { asMap, asScalar, asSequence, entries, find } from '../../../base/text/walk';
+import type { Scheduling, Spread, TopologyKey, Zone, Zones } from '../../cluster/pod-set';
+import { textAt } from './detect';
+import { type PodLabels, selects } from './pod-labels';
+import { itemsOf } from './validate/component';
+
+const required = 'requiredDuringSchedulingIgnoredDuringExecution';
+const preferred = 'preferredDuringSchedulingIgnoredDuringExecution';
+
+/**
+ * Of a component of a TidbCluster: its own list of constraints replaces the cluster's, and so does its affinity; of two
+ * selectors both hold (pkg/apis/pingcap/v1alpha1/component_spec.go).
+ */
+export function readScheduling(component: MapNode, spec: MapNode, labels: PodLabels): Scheduling {
+  const hasSpread = itemsOf(component, 'topologySpreadConstraints').length > 0;
+  const spread = spreadOf(hasSpread ? component : spec);
+  const affinity = asMap((find(component, 'affinity') ?? find(spec, 'affinity'))?.value);
+  const scheduler = textAt(component, 'schedulerName') ?? textAt(spec, 'schedulerName');
+  const zones =
+    selectedZone(component) ?? selectedZone(spec) ?? requiredZones(affinity, spread.some(isZoneSpread));
+  const terms = antiAffinityTerms(affinity);
+  const own = terms.filter(({ map }) => selects(asMap(find(map, 'labelSelector')?.value), labels));
+  const apart = own.length > 0 || scheduler === 'tidb-scheduler';
+  const stray = apart ? undefined : terms[0]?.map;
+  const isWish = scheduler !== 'tidb-scheduler' && own.every(({ isRequired }) => !isRequired);
+  const wish = isWish ? own[0]?.map : undefined;
+  return {
+    spread,
+    apart,
+    avoided: own.flatMap(({ map }) => topologyKeyOf(map) ?? []),
+    ...(wish === undefined ? {} : { wish: topologyKeyOf(wish)?.at ?? wish }),
+    ...(stray === undefined ? {} : { stray: find(stray, 'labelSelector')?.key ?? stray }),
+    ...(zones === undefined ? {} : { zones }),
+  };
+}
+
+/** The constraints of a list, which TiDB Operator v1 always makes strict. */
+export function spreadOf(map: MapNode | undefined): Spread[] {
+  return itemsOf(map, 'topologySpreadConstraints').flatMap((item): Spread[] => {
+    const key = topologyKeyOf(item.map);
+    const skew = asScalar(find(item.map, 'maxSkew')?.value);
+    const read = skew === undefined ? undefined : readInteger(skew, 'kubernetes');
+    if (key === undefined) return [];
+    return [{ ...key, maxSkew: read?.ok ? read.value : 1 }];
+  });
+}
+
+function topologyKeyOf(map: MapNode): TopologyKey | undefined {
+  const key = asScalar(find(map, 'topologyKey')?.value);
+  return key === undefined ? undefined : { topologyKey: key.text, at: key };
+}
+
+export function hasAntiAffinity(affinity: MapNode | undefined): boolean {
+  const against = asMap(find(affinity, 'podAntiAffinity')?.value);
+  return [required, preferred].some((key) => itemsOf(against, key).length > 0);
+}
+
+/** What says which Pods to avoid; a wish has it one level deeper. */
+function antiAffinityTerms(
+  affinity: MapNode | undefined,
+): readonly { readonly map: MapNode; readonly isRequired: boolean }[] {
+  const against = asMap(find(affinity, 'podAntiAffinity')?.value);
+  const wished = itemsOf(against, preferred).flatMap(
+    ({ map }) => asMap(find(map, 'podAffinityTerm')?.value) ?? [],
+  );
+  return [
+    ...itemsOf(against, required).map(({ map }) => ({ map, isRequired: true })),
+    ...wished.map((map) => ({ map, isRequired: false })),
+  ];
+}
+
+/** `topology.kubernetes.io/zone`, its older spelling, or a label of that name. */
+export function isZoneKey(key: string): boolean {
+  return /(?:^|\/)zone$/.test(key);
+}
+
+export function isZoneSpread({ topologyKey }: Spread): boolean {
+  return isZoneKey(topologyKey);
+}
+
+/** `nodeSelector` with a zone: that one. */
+export function selectedZone(map: MapNode | undefined): Zones | undefined {
+  const selector = asMap(find(map, 'nodeSelector')?.value);
+  const pair = selector === undefined ? undefined : entries(selector).find(({ key }) => isZoneKey(key.text));
+  return pair === undefined ? undefined : oneZone(pair);
+}
+
+/** A single zone under its Node label. */
+export function oneZone({ key, value }: Pair): Zones | undefined {
+  const scalar = asScalar(value);
+  if (scalar === undefined || scalar.template) return undefined;
+  const values = [{ name: scalar.text, at: scalar, weight: 1 }];
+  return { key: key.text, at: scalar, values, even: true };
+}
+
+/** Required node affinity: the terms are alternatives, so that only a single term narrows the zones for certain. */
+export function requiredZones(affinity: MapNode | undefined, isSpread: boolean): Zones | undefined {
+  const wanted = asMap(find(asMap(find(affinity, 'nodeAffinity')?.value), required)?.value);
+  const terms = itemsOf(wanted, 'nodeSelectorTerms');
+  if (terms.length !== 1) return undefined;
+  for (const { map } of itemsOf(terms[0]?.map, 'matchExpressions')) {
+    const key = textAt(map, 'key') ?? '';
+    const list = asSequence(find(map, 'values')?.value);
+    if (!isZoneKey(key) || textAt(map, 'operator') !== 'In' || list === undefined) continue;
+    const values = list.items.flatMap((item): Zone[] => {
+      const scalar = asScalar(item);
+      return scalar === undefined ? [] : [{ name: scalar.text, at: scalar, weight: 1 }];
+    });
+    const distinct = values.filter(
+      (zone, index) => values.findIndex(({ name }) => name === zone.name) === index,
+    );
+    return { key, at: list, values: distinct, even: isSpread || distinct.length === 1 };
+  }
+  return undefined;
+}

@@ -1,0 +1,144 @@
+/** `pd-ctl region`: every Region with its peers. Read in one pass, into columns. */
+
+import type { Finding } from '../../../base/findings/finding';
+import { JsonCursor, type JsonFault } from '../../../base/text/json-cursor';
+import type { LongText } from '../../../base/text/long-text';
+import type { Block, Place } from '../../../base/text/node';
+import { Column } from '../../cluster/column';
+import { type PeerRole, peerRoles, type RunningRegions } from '../../cluster/running';
+import { IdSet } from './id-set';
+import { dumpCommands } from './kind';
+import { type DumpedPeer, numberAt, readPeer } from './peer';
+import { dumpCode, said, tellDump } from './said';
+
+export interface ReadRegions {
+  readonly regions: RunningRegions | undefined;
+  readonly fault: JsonFault | undefined;
+  readonly findings: readonly Finding[];
+}
+
+/** `text` is read to its end, from where its JSON begins; `block` has its head. */
+export function readRegions(block: Block, from: number, text: LongText): ReadRegions {
+  const cursor = new JsonCursor('', 0, text.from(from), from);
+  const table = new Table();
+  let count: { readonly value: number; readonly at: Place } | undefined;
+  let place: Place = { block, from, to: from + 1 };
+  cursor.kind();
+  cursor.enter();
+  for (let key = cursor.key(); key !== undefined; key = cursor.key()) {
+    const at: Place = { block, from: cursor.from, to: cursor.to };
+    if (key === 'regions' && cursor.kind() === 'array') {
+      place = at;
+      cursor.enter();
+      while (cursor.item()) readRegion(cursor, table);
+    } else if (key === 'count' && cursor.kind() === 'number') {
+      count = { value: cursor.number(), at: { block, from: cursor.from, to: cursor.to } };
+    } else cursor.skip();
+  }
+  if (!cursor.atEnd()) cursor.refuse();
+  if (cursor.fault !== undefined) return { regions: undefined, fault: cursor.fault, findings: [] };
+  const command = dumpCommands.regions;
+  const findings: Finding[] = [];
+  const { listed, twice } = table;
+  if (listed === 0) findings.push(tellDump([dumpCode.empty, 'warning'], place, said.emptyList));
+  else if (count !== undefined && count.value !== listed) {
+    const args = { count: count.value, found: listed, command };
+    findings.push(tellDump([dumpCode.count, 'warning'], count.at, said.count, args));
+  }
+  if (twice !== undefined) {
+    const args = { count: table.repeats, id: twice, command };
+    findings.push(tellDump([dumpCode.duplicate, 'warning'], place, said.sameRegion, args));
+  }
+  return { regions: listed === 0 ? undefined : table.columns(place, text), fault: undefined, findings };
+}
+
+/** The Regions read so far; of those listed twice, the first counts. */
+class Table {
+  listed = 0;
+  repeats = 0;
+  /** The first Region that was listed again. */
+  twice: number | undefined;
+  private readonly seen = new IdSet();
+  private readonly ids = new Column(Float64Array);
+  private readonly offsets = new Column(Float64Array);
+  private readonly starts = new Column(Uint32Array);
+  private readonly stores = new Column(Float64Array);
+  private readonly roles = new Column(Uint8Array);
+
+  /** A peer of the Region that is added next. */
+  addPeer(peer: DumpedPeer): void {
+    this.stores.push(peer.storeId);
+    this.roles.push(roleIndex(peer));
+  }
+
+  /** `offset`: where its object begins. */
+  add(id: number, offset: number): void {
+    const start = this.peersBefore;
+    this.listed++;
+    if (!Number.isNaN(id) && !this.seen.add(id)) {
+      this.repeats++;
+      this.twice ??= id;
+      this.stores.length = start;
+      this.roles.length = start;
+      return;
+    }
+    this.ids.push(id);
+    this.offsets.push(offset);
+    this.starts.push(start);
+    this.peersBefore = this.stores.length;
+  }
+
+  /** Peers of the Regions that were added. */
+  private peersBefore = 0;
+
+  columns(place: Place, text: LongText): RunningRegions {
+    this.starts.push(this.stores.length);
+    return {
+      count: this.ids.length,
+      ids: this.ids.array(),
+      offsets: this.offsets.array(),
+      starts: this.starts.array(),
+      stores: this.stores.array(),
+      roles: this.roles.array(),
+      place,
+      text,
+    };
+  }
+}
+
+function readRegion(cursor: JsonCursor, table: Table): void {
+  if (cursor.kind() !== 'object') {
+    cursor.skip();
+    return;
+  }
+  const { offset } = cursor;
+  let id = Number.NaN;
+  cursor.enter();
+  for (let key = cursor.key(); key !== undefined; key = cursor.key()) {
+    if (key === 'id') id = numberAt(cursor);
+    else if (key === 'peers' && cursor.kind() === 'array') {
+      cursor.enter();
+      while (cursor.item()) table.addPeer(readPeer(cursor));
+    } else cursor.skip();
+  }
+  if (cursor.fault === undefined) table.add(id, offset);
+}
+
+/** A witness that votes is told from the voters that hold data. */
+function roleIndex({ role, isWitness }: DumpedPeer): number {
+  return isWitness && role === 'voter' ? witness : indexOfRole[role];
+}
+
+const witness = peerRoles.indexOf('witness');
+const shortRoles: Readonly<Record<DumpedPeer['role'], PeerRole>> = {
+  voter: 'voter',
+  learner: 'learner',
+  incomingVoter: 'incoming',
+  demotingVoter: 'demoting',
+};
+const indexOfRole = {
+  voter: peerRoles.indexOf(shortRoles.voter),
+  learner: peerRoles.indexOf(shortRoles.learner),
+  incomingVoter: peerRoles.indexOf(shortRoles.incomingVoter),
+  demotingVoter: peerRoles.indexOf(shortRoles.demotingVoter),
+};

@@ -1,0 +1,150 @@
+/** What the reader of scenarios reports, described for the pages. */
+
+import type { Described } from '../../../base/findings/described';
+import type { Template } from '../../../base/messages/message';
+
+const scenario = (event: string, rest = '') => `topology: topology.yaml
+events:
+  - { at: 0 s, fail: zone=z3 }
+${event}${rest}`;
+
+const sources = ['Regionwise: schemas/scenario.schema.json'];
+
+const leftOut = {
+  en: 'Regionwise ignores what it cannot read, so it would play another scenario than the one you meant.',
+  'zh-cn': 'Regionwise 会忽略无法读取的内容，所模拟的就不是本来的场景。',
+} as const;
+
+/** What only the topology shows. */
+export const scriptCodes = {
+  noFile: { code: 'scenario/no-topology', severity: 'warning' },
+  unknownName: { code: 'scenario/unknown-name', severity: 'error' },
+  notDown: { code: 'scenario/heal-without-failure', severity: 'error' },
+  overlap: { code: 'scenario/bad-time', severity: 'warning' },
+  badSetting: { code: 'scenario/bad-setting', severity: 'error' },
+  incomplete: { code: 'scenario/incomplete-operation', severity: 'error' },
+} as const;
+
+const cannotPlay = {
+  en: 'The event cannot be played as it is written, so the result would not answer your question.',
+  'zh-cn': '该事件无法按所写内容模拟，结果也就回答不了你的问题。',
+} as const;
+
+/** `bad` and `good`: an event an hour after the failure. */
+function unplayable(kind: keyof typeof scriptCodes, title: Template, bad: string, good: string): Described {
+  const later = (event: string) => scenario(`  - { at: 1 h, ${event} }\n`);
+  return {
+    ...scriptCodes[kind],
+    title,
+    why: cannotPlay,
+    sources,
+    example: { bad: later(bad), good: later(good) },
+  };
+}
+
+const zones = [1, 2, 3];
+const topology = `server_configs:
+  pd: { replication.location-labels: [zone, host] }
+pd_servers:
+${zones.map((zone) => `  - host: 10.0.${zone}.1`).join('\n')}
+tidb_servers:
+${zones.map((zone) => `  - host: 10.0.${zone}.2`).join('\n')}
+tikv_servers:
+${zones.map((zone) => `  - { host: 10.0.${zone}.3, config: { server.labels: { zone: z${zone}, host: h${zone} } } }`).join('\n')}
+`;
+
+const described: readonly Described[] = [
+  unplayable(
+    'noFile',
+    { en: 'A scenario names a topology that is not there', 'zh-cn': '场景所指的拓扑文件不存在' },
+    'do: apply, topology: topolgy.yaml',
+    'do: apply, topology: topology.yaml',
+  ),
+  unplayable(
+    'unknownName',
+    { en: 'A store or a domain that the cluster does not have', 'zh-cn': '集群中没有的 store 或故障域' },
+    'fail: zone=z4',
+    'fail: zone=z2',
+  ),
+  unplayable(
+    'notDown',
+    { en: 'Something heals that has not failed', 'zh-cn': '恢复了并未故障的对象' },
+    'heal: zone=z2',
+    'heal: zone=z3',
+  ),
+  unplayable(
+    'overlap',
+    {
+      en: 'An event overlaps another, or comes after the end',
+      'zh-cn': '事件与其他事件重叠，或晚于结束时间',
+    },
+    'fail: host=h3',
+    'fail: host=h2',
+  ),
+  unplayable(
+    'badSetting',
+    { en: 'A setting that PD refuses', 'zh-cn': 'PD 会拒绝的配置' },
+    'do: set, config: { store-limt: 30 }',
+    'do: set, config: { store-limit: 30 }',
+  ),
+  unplayable(
+    'incomplete',
+    { en: 'An operation without anything to work on', 'zh-cn': '操作缺少对象' },
+    'do: evictLeader',
+    'do: evictLeader, store: 10.0.1.3:20160',
+  ),
+  {
+    code: 'scenario/unknown-key',
+    severity: 'error',
+    title: { en: 'A key that scenarios do not have', 'zh-cn': '场景文件没有的键' },
+    why: leftOut,
+    sources,
+    example: { bad: scenario('', 'untill: 6 h\n'), good: scenario('', 'until: 6 h\n') },
+  },
+  {
+    code: 'scenario/wrong-type',
+    severity: 'error',
+    title: {
+      en: 'A list, a map or a value where another kind is expected',
+      'zh-cn': '列表、映射与单个值用错',
+    },
+    why: leftOut,
+    sources,
+    example: { bad: scenario('', 'state: 60 %\n'), good: scenario('', 'state: { fill: 60 % }\n') },
+  },
+  {
+    code: 'scenario/bad-quantity',
+    severity: 'error',
+    title: { en: 'A quantity that is not valid or not possible', 'zh-cn': '不是数量，或不合情理的数量' },
+    why: leftOut,
+    sources,
+    example: {
+      bad: scenario('  - { at: 45, heal: zone=z3 }\n'),
+      good: scenario('  - { at: 45 min, heal: zone=z3 }\n'),
+    },
+  },
+  {
+    code: 'scenario/wrong-dimension',
+    severity: 'error',
+    title: { en: 'A quantity of another kind', 'zh-cn': '量纲不符的数量' },
+    why: leftOut,
+    sources,
+    example: { bad: scenario('', 'until: 6 GB\n'), good: scenario('', 'until: 6 h\n') },
+  },
+  {
+    code: 'scenario/bad-value',
+    severity: 'error',
+    title: { en: 'A value that is not allowed here', 'zh-cn': '不能用在此处的值' },
+    why: leftOut,
+    sources,
+    example: {
+      bad: scenario('  - { at: 1 h, fail: zone=z2, how: crsh }\n'),
+      good: scenario('  - { at: 1 h, fail: zone=z2, how: crash }\n'),
+    },
+  },
+];
+
+export const scenarioDescribed: readonly Described[] = described.map((one) => ({
+  ...one,
+  example: { ...one.example, path: 'zone.scenario.yaml', beside: { 'topology.yaml': topology } },
+}));

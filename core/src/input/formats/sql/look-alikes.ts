@@ -1,0 +1,137 @@
+/**
+ * Signs that a Chinese input method or a web page puts where SQL needs one of ASCII. To TiDB they are letters of a name,
+ * so `FOLLOWERS＝2` is one word; here they are read as what was meant, each for one, so that all places stay.
+ */
+import type { Finding } from '../../../base/findings/finding';
+import { message } from '../../../base/messages/message';
+import type { Block } from '../../../base/text/node';
+import { visible } from '../../../base/text/visible';
+import { said, tellPolicy } from './said';
+import type { PolicyStatement } from './statements';
+import { tokensOf } from './tokens';
+
+const anywhere = {
+  '＝': '=',
+  '，': ',',
+  '、': ',',
+  '\u0085': ' ',
+  '\u00a0': ' ',
+  '\u2009': ' ',
+  '\u2028': ' ',
+  '\u202f': ' ',
+  '\u3000': ' ',
+  '\u200b': ' ',
+  '\ufeff': ' ',
+} as const;
+
+const outsideOfStrings: Readonly<Record<string, string>> = {
+  ...anywhere,
+  '；': ';',
+  '＂': '"',
+  '“': '"',
+  '”': '"',
+  '＇': "'",
+  '‘': "'",
+  '’': "'",
+};
+
+const inConstraints: Readonly<Record<string, string>> = {
+  ...anywhere,
+  '：': ':',
+  '［': '[',
+  '］': ']',
+  '【': '[',
+  '】': ']',
+  '｛': '{',
+  '｝': '}',
+  '＋': '+',
+  '－': '-',
+};
+
+const any = new RegExp(`[${Object.keys({ ...outsideOfStrings, ...inConstraints }).join('')}]`);
+const quotes = /["']/;
+
+export interface AsciiSql {
+  readonly block: Block;
+  /** Where signs were replaced, in order. */
+  readonly replaced: readonly number[];
+}
+
+/** The text with its look-alikes replaced outside of comments and strings, and within those that hold constraints. */
+export function asAscii(block: Block): AsciiSql {
+  const { text } = block;
+  if (!any.test(text)) return { block, replaced: [] };
+  const letters = text.split('');
+  const replaced: number[] = [];
+  const replace = (at: number, meant: string | undefined) => {
+    if (meant === undefined) return;
+    letters[at] = meant;
+    replaced.push(at);
+  };
+  const replaceAll = (from: number, to: number, signs: Readonly<Record<string, string>>) => {
+    for (let at = from; at < to; at++) replace(at, signs[text[at] ?? '']);
+  };
+  /** The end of a string in quotes that only look like some. */
+  let behind = 0;
+  for (const { kind, from, to } of tokensOf(text)) {
+    if (kind === 'string' && from >= behind && holdsConstraints(text, from))
+      replaceAll(from, to, inConstraints);
+    if (kind === 'string' || kind === 'name') continue;
+    for (let at = Math.max(from, behind); at < to; at++) {
+      const meant = outsideOfStrings[text[at] ?? ''];
+      if (meant === undefined || !quotes.test(meant)) {
+        replace(at, meant);
+        continue;
+      }
+      const close = closingQuote(text, at + 1, meant);
+      if (close === undefined) continue;
+      replace(at, meant);
+      if (holdsConstraints(text, at)) replaceAll(at + 1, close, inConstraints);
+      replace(close, outsideOfStrings[text[close] ?? '']);
+      behind = close + 1;
+      at = close;
+    }
+  }
+  return { block: { ...block, text: letters.join('') }, replaced };
+}
+
+/** Whether a list or a dictionary begins behind the quote. */
+function holdsConstraints(text: string, quote: number): boolean {
+  return /^\s*[[{［【｛]/.test(text.slice(quote + 1, quote + 9));
+}
+
+/** The next quote of that kind on the same line, however it is written. */
+function closingQuote(text: string, from: number, quote: string): number | undefined {
+  for (let at = from; at < text.length && text[at] !== '\n'; at++) {
+    if ((outsideOfStrings[text[at] ?? ''] ?? text[at]) === quote) return at;
+  }
+  return undefined;
+}
+
+/** What is told of them: those of statements on policies alone. A wide space behind another sign is one to TiDB, too. */
+export function tellLookAlikes(
+  written: Block,
+  read: Block,
+  replaced: readonly number[],
+  statements: readonly PolicyStatement[],
+): readonly Finding[] {
+  const { text } = written;
+  const spans = statements.map(({ head, name, options, strays }) => ({
+    from: head.from,
+    to: Math.max(
+      head.to,
+      ...[name, ...strays].map((word) => word?.at.to ?? 0),
+      options.at(-1)?.whole.to ?? 0,
+    ),
+  }));
+  return replaced.flatMap((from) => {
+    if (!spans.some((span) => span.from <= from && from <= span.to)) return [];
+    const found = text[from] ?? '';
+    if (/[^\S\ufeff]/.test(found) && !/[\w$\u0080-\uffff]/.test(text[from - 1] ?? ' ')) return [];
+    const wanted = read.text[from] ?? '';
+    const at = { block: written, from, to: from + 1 };
+    const args = { found: visible(found), wanted: visible(wanted) };
+    const fixes = [{ title: message(said.writeSign, args), safe: true, edits: [{ at, newText: wanted }] }];
+    return [tellPolicy(['full-width', 'error'], at, said.fullWidth, { args, fixes })];
+  });
+}

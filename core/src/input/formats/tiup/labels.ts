@@ -1,0 +1,39 @@
+/** Labels of an instance, in every spelling that TiUP passes on. */
+
+import type { MapNode } from '../../../base/text/node';
+import { asScalar } from '../../../base/text/walk';
+import type { Label } from '../../cluster/cluster';
+import type { LabelHome } from '../../cluster/label';
+import { findBelow, findPath } from '../keys';
+import { isString } from './decode';
+import { textLabels } from './text-labels';
+
+/** The labels below `path` (`server.labels`), or in a text there; entries that hold no scalar are no labels and left out. */
+export function readLabels(map: MapNode | undefined, path: string, where: LabelHome): Label[] {
+  const labels: Label[] = [];
+  const found = findBelow(map, path);
+  if (found.length === 0) {
+    const texts = textLabels(findPath(map, path)?.value) ?? [];
+    return texts.map((label) => ({ ...label, notString: false, where }));
+  }
+  for (const { pair, value, rest } of found) {
+    const scalar = asScalar(value);
+    if (scalar === undefined) continue;
+    labels.push({
+      key: rest,
+      value: scalar.text,
+      keyAt: pair.key,
+      valueAt: scalar,
+      notString: !isString(scalar),
+      where,
+    });
+  }
+  return labels;
+}
+
+/** `own` with those of `inherited` whose key it does not set, as TiUP merges `server_configs` below `config`. */
+export function mergeLabels(own: readonly Label[], inherited: readonly Label[]): readonly Label[] {
+  if (inherited.length === 0) return own;
+  const keys = new Set(own.map((label) => label.key));
+  return [...own, ...inherited.filter((label) => !keys.has(label.key))];
+}

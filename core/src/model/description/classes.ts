@@ -1,0 +1,106 @@
+/** Data that one list of placement rules governs: the cluster's own, and that of each policy or range beside it. */
+
+import type { Config } from '../../engines/placement/model/config';
+import type { Rule } from '../../engines/placement/model/rule';
+import type { KeyRange } from '../../engines/placement/ranges';
+import { defaultRules } from '../../engines/placement/rules/default-rules';
+import type { RuleSet } from '../../engines/placement/rules/rule-set';
+import type { Placement } from '../../input/cluster/placement';
+import { policyPrefix } from './rules';
+import { tableRange } from './table-range';
+import type { TableAtHand } from './tables';
+
+export interface DataClass {
+  /** Policies, or groups of rules, that set it apart; none for the data that has none. */
+  readonly names: readonly string[];
+  readonly rules: readonly Rule[];
+  /** Keys under these rules; there may be more. */
+  readonly range: KeyRange;
+  /** Of all data, 0..1. */
+  readonly share: number;
+}
+
+export interface ClassesAt {
+  /** The main one first: that of the range in which the key space begins. */
+  readonly classes: readonly DataClass[];
+  /** Nothing tells how much data each has: they are taken to have equal parts. */
+  readonly areSharesAssumed: boolean;
+}
+
+interface Building {
+  readonly names: Set<string>;
+  readonly rules: readonly Rule[];
+  readonly range: KeyRange;
+  readonly startKeys: string[];
+}
+
+/** Ranges under equal rules are one class. */
+export function classesOf(
+  set: RuleSet | undefined,
+  config: Config,
+  tables: readonly TableAtHand[],
+  placement: Placement | undefined,
+): ClassesAt {
+  const usual = defaultRules(config.replication, config.schedule.enableWitness);
+  const found = new Map<string, Building>();
+  const list = set?.list ?? [{ startKey: '', applied: usual }];
+  list.forEach(({ startKey, applied }, at) => {
+    const key = JSON.stringify(applied.map(contentOf));
+    const range = { startKey, endKey: list[at + 1]?.startKey ?? '' };
+    const known = found.get(key) ?? { names: new Set<string>(), rules: applied, range, startKeys: [] };
+    for (const name of namesOf(applied, placement)) known.names.add(name);
+    known.startKeys.push(startKey);
+    found.set(key, known);
+  });
+  const classes = [...found.values()];
+  const shares = sharesOf(classes, tables);
+  const usualNames = classes[0]?.names ?? new Set();
+  return {
+    classes: classes.map(({ names, rules, range }, at) => ({
+      names: at === 0 ? [] : [...names].filter((name) => !usualNames.has(name)),
+      rules,
+      range,
+      share: shares?.[at] ?? 1 / classes.length,
+    })),
+    areSharesAssumed: shares === undefined,
+  };
+}
+
+/** By the tables of the plan; undefined where one of a class has no size. */
+function sharesOf(
+  classes: readonly Building[],
+  tables: readonly TableAtHand[],
+): readonly number[] | undefined {
+  if (classes.length === 1) return [1];
+  const classOf = new Map(classes.flatMap(({ startKeys }, at) => startKeys.map((key) => [key, at])));
+  const bytes = classes.map(() => 0);
+  for (const table of tables) {
+    if (table.bytes === undefined) return undefined;
+    // A table without rules of its own lies in the main class.
+    const at = classOf.get(tableRange(table.id).startKey) ?? 0;
+    bytes[at] = (bytes[at] ?? 0) + table.bytes;
+  }
+  const all = bytes.reduce((sum, part) => sum + part, 0);
+  return all === 0 ? undefined : bytes.map((part) => part / all);
+}
+
+/** What of a rule decides where copies go. */
+function contentOf({ role, isWitness, count, labelConstraints, locationLabels, isolationLevel }: Rule) {
+  return [role, isWitness, count, labelConstraints, locationLabels, isolationLevel];
+}
+
+function namesOf(rules: readonly Rule[], placement: Placement | undefined): readonly string[] {
+  const policies = new Set(placement?.policies.map(({ name }) => name));
+  return rules.flatMap(({ groupId, id }) => {
+    if (groupId === 'pd') return id === 'default' || id === 'witness' ? [] : [`pd/${id}`];
+    const policy = groupId.startsWith(policyPrefix) ? groupId.slice(policyPrefix.length) : '';
+    return [policies.has(policy) ? policy : groupId];
+  });
+}
+
+/** TiFlash's learners neither vote nor bring anything back. */
+export function isForTiflash({ labelConstraints }: Rule): boolean {
+  return labelConstraints.some(
+    ({ key, op, values }) => key === 'engine' && op === 'in' && !values.includes('tikv'),
+  );
+}

@@ -1,0 +1,95 @@
+/** How much the cluster holds: as sizing has it, from dumps or the plan; else an assumption. */
+
+import { assumedFill } from '../../base/facts/assumed-fill';
+import type { Cluster, Role } from '../../input/cluster/cluster';
+import type { Plan } from '../../input/formats/plan/plan';
+import { fillSheet } from '../sizing/sheet';
+import { subjectOf } from '../sizing/subject';
+import { type DataClass, isForTiflash } from './classes';
+
+export interface Data {
+  /** Regions of the cluster. */
+  readonly regions: number;
+  /** Room of one copy on disk, the mean. Bytes. */
+  readonly copyBytes: number;
+  /** The same in TiFlash, where the plan gives the sizes of its tables. */
+  readonly tiflashCopyBytes?: number;
+  /** Nothing tells the amount: the disks are taken to be as full as `assumedFill` says. */
+  readonly isAssumed: boolean;
+}
+
+/** Where no disk is known either. */
+export const assumedDiskBytes = 1.5e12;
+
+/** `splitBytes`: the size at which TiKV splits a Region. */
+export function dataOf(
+  cluster: Cluster,
+  plan: Plan | undefined,
+  classes: readonly DataClass[],
+  splitBytes: number,
+): Data {
+  const stores = cluster.instances.filter(({ role }) => role === 'tikv');
+  const copies = copiesOf(classes, stores.length);
+  const subject = subjectOf(cluster, plan, copies);
+  if (subject.workload.knowsData) {
+    const { sheet } = fillSheet(subject, 'physical');
+    const count = sheet.value('regions_count')?.mid;
+    const used = sheet.value('storage_per_store')?.mid;
+    if (count !== undefined && used !== undefined && count > 0) {
+      // What was measured is there whatever the rules say; a model reckons with max-replicas.
+      const { peers, usedBytes } = subject.measured;
+      const held = usedBytes === undefined ? Math.min(subject.replicas, stores.length) : copies;
+      const tiflashCopyBytes =
+        (sheet.value('tiflash_storage')?.mid ?? 0) / (count * tiflashCopiesOf(classes));
+      return {
+        ...(tiflashCopyBytes > 0 && Number.isFinite(tiflashCopyBytes) ? { tiflashCopyBytes } : {}),
+        regions: Math.max(1, Math.round(count)),
+        copyBytes: (used * stores.length) / (peers ?? count * Math.max(1, held)),
+        isAssumed: false,
+      };
+    }
+  }
+  return assumedData(
+    stores.map(({ resources }) => resources.diskBytes?.value ?? assumedDiskBytes),
+    copies,
+    splitBytes,
+    assumedFill.mid,
+  );
+}
+
+/** Disks that are full to a share. */
+export function assumedData(
+  diskBytes: readonly number[],
+  copies: number,
+  splitBytes: number,
+  fill: number,
+): Data {
+  const bytes = diskBytes.reduce((sum, disk) => sum + disk, 0) * fill;
+  const regions = Math.max(1, Math.round(bytes / Math.max(1, copies) / splitBytes));
+  return { regions, copyBytes: splitBytes, isAssumed: true };
+}
+
+/** Copies of a Region on TiKV, the mean over all data. */
+export function copiesOf(classes: readonly DataClass[], stores: number): number {
+  const onTikv = (rules: DataClass['rules']) =>
+    rules.reduce((sum, { count, labelConstraints }) => {
+      const isElsewhere = labelConstraints.some(
+        ({ key, values }) => key === 'engine' && !values.includes('tikv'),
+      );
+      return isElsewhere ? sum : sum + count;
+    }, 0);
+  return classes.reduce((sum, { rules, share }) => sum + share * Math.min(onTikv(rules), stores), 0);
+}
+
+/** The same in TiFlash, on so many stores. */
+export function tiflashCopiesOf(classes: readonly DataClass[], stores = Number.POSITIVE_INFINITY): number {
+  return classes.reduce(
+    (sum, { rules, share }) => sum + share * Math.min(rules.find(isForTiflash)?.count ?? 0, stores),
+    0,
+  );
+}
+
+/** Room of one copy on a store of that role. Bytes. */
+export function copyBytesOn({ copyBytes, tiflashCopyBytes = copyBytes }: Data, role: Role): number {
+  return role === 'tiflash' ? tiflashCopyBytes : copyBytes;
+}

@@ -1,0 +1,203 @@
+/**
+ * One cluster as it runs, as plain data, made once from files, plan and dumps: what every command, lens and report
+ * answers from. Where nothing is known an assumption is made, and said.
+ */
+
+import { repairsSurplusAsNow } from '../../base/facts/pd-versions';
+import { type Message, message } from '../../base/messages/message';
+import { type ClusterView, clusterView, noRules } from '../../engines/placement/model/cluster-view';
+import type { Rule } from '../../engines/placement/model/rule';
+import { profileOf } from '../../engines/placement/profile';
+import { ruleView } from '../../engines/placement/rules/rule-list';
+import type { RuleSet } from '../../engines/placement/rules/rule-set';
+import type { RaftstoreSettings } from '../../engines/raft/tikv/settings';
+import { asRunning, partsOf } from '../../input/cluster/as-running';
+import type { Cluster } from '../../input/cluster/cluster';
+import type { RunningRegions } from '../../input/cluster/running';
+import type { Plan } from '../../input/formats/plan/plan';
+import { isWholeDump } from '../sizing/measured';
+import { tableBytes } from '../sizing/table-bytes';
+import { classesOf, type DataClass } from './classes';
+import { copiesOf, type Data, dataOf } from './data';
+import { type DiskReserve, diskReserveOf } from './disk-reserve';
+import { failoverPodsOf } from './failover';
+import { type SharedLoad, sharedLoads } from './load';
+import { type Node, nodesOf } from './nodes';
+import { pdConfigOf } from './pd-config';
+import { raftstoreOf } from './raftstore-settings';
+import { type RegionSource, regionSource } from './regions';
+import { type Requests, requestsOf } from './requests';
+import { rulesOf } from './rules';
+import { said } from './said';
+import { type Schedulers, schedulersOf } from './schedulers';
+import { snapshotBytesPerSecond } from './snapshots';
+import { type StoreLimits, storeLimitsOf } from './store-limits';
+import { type DescribedStore, storesOf } from './stores';
+import { tablesOf } from './tables';
+import { toldIsolation, untoldLabels, untoldLabelsMessage } from './untold-labels';
+
+export interface Description {
+  readonly name: string;
+  readonly path: string;
+  readonly version: string;
+  /** No file gives the version: the newest LTS is taken. */
+  readonly isVersionAssumed: boolean;
+  readonly isKubernetes: boolean;
+  readonly kind: Cluster['kind'];
+  readonly namespace?: string;
+  /** As TiUP or Kubernetes knows it; empty where no file tells. */
+  readonly deployedAs: string;
+  /** Pods that TiDB Operator adds for TiKV stores that stay away. */
+  readonly failoverPods: number;
+  /** What the files leave out of the cluster. */
+  readonly missing: readonly string[];
+  readonly nodes: readonly Node[];
+  /** The location labels in force, coarse to fine. */
+  readonly levels: readonly string[];
+  /** Those of them that Kubernetes' Nodes have, and no file. */
+  readonly untoldLabels: readonly string[];
+  /** Rules whose isolation level depends on them: PD's decisions are worked out without it. */
+  readonly openIsolation: readonly Rule[];
+  /** PD's settings, stores and rules, as its decisions see them. */
+  readonly view: ClusterView;
+  /** In the order of the files; the view has them by id. */
+  readonly stores: readonly DescribedStore[];
+  readonly storeById: ReadonlyMap<number, DescribedStore>;
+  readonly schedulers: Schedulers;
+  readonly storeLimits: StoreLimits;
+  /** Of TiKV. */
+  readonly diskReserve: DiskReserve;
+  /** Nothing where placement rules are off. */
+  readonly rules: RuleSet | undefined;
+  /** The data by the rules that govern it, the main class first. */
+  readonly classes: readonly DataClass[];
+  /** Nothing tells how much data each class has: they are taken to have equal parts. */
+  readonly areSharesAssumed: boolean;
+  readonly data: Data;
+  /** Empty where no plan gives it. */
+  readonly load: readonly SharedLoad[];
+  /** Of a dump. */
+  readonly regions: RegionSource | undefined;
+  readonly raftstore: RaftstoreSettings;
+  readonly requests: Requests;
+  readonly snapshotBytesPerSecond: number;
+  /** Which dumps were given, by the commands of pd-ctl. */
+  readonly dumps: readonly string[];
+  /** An isolation level that is none of the location labels: PD refuses it. */
+  readonly refusedIsolation?: string;
+  readonly assumptions: readonly Message[];
+  /** Those of them that are about placement rules; none where neither files nor dumps have some. */
+  readonly ruleAssumptions: readonly Message[];
+}
+
+/** Descriptions by cluster and plan: lens, hover and report ask about the same one. */
+const made = new WeakMap<Cluster, { readonly plan: Plan | undefined; readonly description: Description }>();
+
+/** Nothing is refused: what is not known is assumed, and said. */
+export function describeCluster(cluster: Cluster, plan?: Plan): Description {
+  const known = made.get(cluster);
+  if (known !== undefined && known.plan === plan) return known.description;
+  const description = make(asRunning(cluster), plan);
+  made.set(cluster, { plan, description });
+  return description;
+}
+
+function make(cluster: Cluster, plan: Plan | undefined): Description {
+  const asked = pdConfigOf(cluster);
+  const version = cluster.version.value;
+  const schedulers = schedulersOf(cluster);
+  const nodes = nodesOf(cluster);
+  const untold = untoldLabels(cluster, nodes);
+  const tables = tablesOf(cluster, plan, (table) => tableBytes(table)?.mid);
+  const ruled = rulesOf(cluster, tables, asked);
+  const { config, rules, open } = toldIsolation(asked, ruled.set, untold);
+  const { classes, areSharesAssumed } = classesOf(rules, config, tables, cluster.placement);
+  const dump = cluster.running?.state.regions;
+  const isWhole = dump !== undefined && isWholeDump(dump, cluster.running?.state.stores ?? []);
+  const splitBytes = config.regionLimits.splitSizeMib * 1024 ** 2;
+  const data = dataOf(cluster, plan, classes, splitBytes);
+  const copies = copiesOf(classes, nodes.filter(({ role }) => role === 'tikv').length);
+  const at = storesOf(cluster, {
+    nodes,
+    data,
+    copies,
+    maxStoreDownMs: config.schedule.maxStoreDownMs,
+    splitBytes,
+    schedulers: schedulers.running,
+  });
+  const view = clusterView({
+    stores: at.stores.map(({ store }) => store),
+    nowMs: at.nowMs,
+    config,
+    profile: profileOf(version),
+    rules: rules === undefined ? noRules : ruleView(rules.list),
+  });
+  const isolation = cluster.replication.isolationLevel.value;
+  return {
+    name: cluster.name,
+    path: cluster.path,
+    version,
+    isVersionAssumed: cluster.version.origin === 'default',
+    kind: cluster.kind,
+    isKubernetes: cluster.kubernetes !== undefined,
+    ...(cluster.kubernetes === undefined ? {} : { namespace: cluster.kubernetes.namespace }),
+    deployedAs: cluster.kubernetes === undefined ? '' : cluster.name,
+    failoverPods: failoverPodsOf(cluster),
+    missing: cluster.missing,
+    nodes,
+    levels: config.replication.locationLabels,
+    untoldLabels: untold,
+    openIsolation: open,
+    view,
+    stores: at.stores,
+    storeById: new Map(at.stores.map((described) => [described.store.id, described])),
+    schedulers,
+    storeLimits: storeLimitsOf(cluster),
+    diskReserve: diskReserveOf(cluster),
+    rules,
+    classes,
+    areSharesAssumed,
+    data,
+    load: sharedLoads(cluster, plan, copies),
+    regions: dump === undefined ? undefined : regionSource(dump, isWhole),
+    raftstore: raftstoreOf(cluster),
+    requests: requestsOf(cluster, plan),
+    snapshotBytesPerSecond: snapshotBytesPerSecond(cluster),
+    dumps: dumpsOf(cluster),
+    ...(isolation === asked.replication.isolationLevel ? {} : { refusedIsolation: isolation }),
+    ruleAssumptions: cluster.placement === undefined ? [] : ruled.assumptions,
+    assumptions: [
+      ...stateAssumptions(cluster, schedulers),
+      ...(dump === undefined || isWhole ? [] : [partOfRegions(dump)]),
+      ...(dump === undefined ? [] : surplusAssumption(version)),
+      ...at.assumptions,
+      ...ruled.assumptions,
+      ...untoldLabelsMessage(untold),
+    ],
+  };
+}
+
+/** Matters where Regions have more peers than rules ask for: in dumps, and when stores return. */
+export function surplusAssumption(version: string): readonly Message[] {
+  return repairsSurplusAsNow(version) ? [] : [message(said.surplus, { version })];
+}
+
+function partOfRegions({ count }: RunningRegions): Message {
+  return message(said.partOfRegions, { count });
+}
+
+function dumpsOf({ running, placement }: Cluster): readonly string[] {
+  if (running === undefined) return [];
+  const hasRules = placement?.ruleFiles.some(({ isDump }) => isDump === true) ?? false;
+  return [...partsOf(running.state), ...(hasRules ? ['placement-rules'] : [])];
+}
+
+function stateAssumptions(cluster: Cluster, schedulers: Schedulers): readonly Message[] {
+  const { running } = cluster;
+  const names = schedulers.running.map(({ type }) => type).join(', ');
+  return [
+    ...(running === undefined ? [] : [message(said.running, { what: dumpsOf(cluster).join(', ') })]),
+    ...(running?.state.config === undefined ? [message(said.settings)] : []),
+    ...(schedulers.isAssumed ? [message(said.schedulersDefault, { names })] : []),
+  ];
+}

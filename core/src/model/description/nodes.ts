@@ -1,0 +1,94 @@
+/** The processes of a cluster and where they stand, as plain data: by their labels, else by their neighbours' on one machine. */
+
+import type { Role } from '../../base/facts/roles';
+import type { StoreLabel } from '../../engines/placement/model/store';
+import type { Cluster, Instance, TiFlashMode } from '../../input/cluster/cluster';
+
+export interface Node {
+  /** `ADDR:PORT`; on Kubernetes the Pod's name. Unique in the cluster. */
+  readonly id: string;
+  readonly role: Role;
+  readonly tiflashMode?: TiFlashMode;
+  /** PD's member name, else the id. */
+  readonly name: string;
+  /** Nodes with one machine fail together. */
+  readonly machine: string;
+  /** The machine's address as written; the Pod's name on Kubernetes, where no machine is known yet. */
+  readonly machineName: string;
+  /** Absent for Pods: Kubernetes chooses their machines later. */
+  readonly address?: string;
+  readonly labels: readonly StoreLabel[];
+  /** What is known of its places by the label's key in lower case. */
+  readonly places: ReadonlyMap<string, string>;
+}
+
+/** Finest labels that name a machine. */
+export const hostKeys = /^(?:host|hostname|machine|kubernetes\.io\/hostname)$/i;
+
+export function nodesOf(cluster: Cluster): readonly Node[] {
+  const machines = new Map(cluster.instances.map((instance) => [instance, machineOf(instance, cluster)]));
+  const neighbours = new Map<string, Instance[]>();
+  for (const instance of cluster.instances) {
+    if (instance.role !== 'tikv' && instance.role !== 'tiflash') continue;
+    const machine = machines.get(instance) ?? '';
+    neighbours.set(machine, [...(neighbours.get(machine) ?? []), instance]);
+  }
+  const shared = new Map([...neighbours].map(([machine, stores]) => [machine, sharedPlaces(stores)]));
+  return cluster.instances.map((instance): Node => {
+    const { id, role, tiflashMode, name, host, labels } = instance;
+    const machine = machines.get(instance) ?? '';
+    return {
+      id,
+      role,
+      ...(tiflashMode === undefined ? {} : { tiflashMode }),
+      name: name?.value ?? id,
+      machine,
+      machineName: host?.value ?? id,
+      ...(host === undefined ? {} : { address: host.value }),
+      labels: labels.map(({ key, value }) => ({ key, value })),
+      places: new Map([...(shared.get(machine) ?? []), ...ownPlaces(instance)]),
+    };
+  });
+}
+
+/** The value of a label: its own, else that of the stores on the same machine; undefined where nothing says it. */
+export function placeOf({ places }: Node, key: string): string | undefined {
+  return places.get(key.toLowerCase());
+}
+
+/** As PD reads labels: without case, and the first of two counts. */
+function ownPlaces({ labels }: Instance): ReadonlyMap<string, string> {
+  return new Map(
+    [...labels]
+      .reverse()
+      .filter(({ value }) => value !== '')
+      .map(({ key, value }) => [key.toLowerCase(), value]),
+  );
+}
+
+/** The one value that the stores of a machine have; nothing where they contradict one another. */
+function sharedPlaces(stores: readonly Instance[]): ReadonlyMap<string, string> {
+  const places = stores.map(ownPlaces);
+  const keys = new Set(places.flatMap((own) => [...own.keys()]));
+  return new Map(
+    [...keys].flatMap((key) => {
+      const values = places.flatMap((own) => own.get(key) ?? []);
+      const [first = ''] = values;
+      const agree = values.every((value) => value.toLowerCase() === first.toLowerCase());
+      return agree ? [[key, first] as const] : [];
+    }),
+  );
+}
+
+/** One address is one machine. A Pod has none yet: its host label stands for it, else it is taken to have its own. */
+function machineOf(instance: Instance, { replication }: Cluster): string {
+  if (instance.host !== undefined) return `address ${instance.host.value.toLowerCase()}`;
+  const levels = replication.locationLabels.value;
+  const places = ownPlaces(instance);
+  const finest = levels.at(-1);
+  if (finest !== undefined && hostKeys.test(finest) && places.has(finest.toLowerCase())) {
+    const values = levels.map((level) => places.get(level.toLowerCase())?.toLowerCase() ?? '');
+    return `labels ${JSON.stringify(values)}`;
+  }
+  return `pod ${instance.id}`;
+}

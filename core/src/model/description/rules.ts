@@ -1,0 +1,166 @@
+/** The placement rules that PD holds: its own, those of files or of a dump, those of policies and of TiFlash's replicas. */
+
+import { type Arguments, type Message, message, type Template } from '../../base/messages/message';
+import type { Config } from '../../engines/placement/model/config';
+import type { Rule, RuleGroup } from '../../engines/placement/model/rule';
+import {
+  type BatchStep,
+  changeRules,
+  type RuleBundle,
+  type RuleChange,
+} from '../../engines/placement/rules/change';
+import { defaultRules, tiflashGroup, tiflashRule } from '../../engines/placement/rules/default-rules';
+import { type RuleSet, ruleSet } from '../../engines/placement/rules/rule-set';
+import type { RuleContext } from '../../engines/placement/rules/validate';
+import type { Cluster } from '../../input/cluster/cluster';
+import type { PlacementPolicy, RuleFile } from '../../input/cluster/placement';
+import { ruleErrors } from './rule-errors';
+import { said } from './said';
+import { tableRange } from './table-range';
+import type { TableAtHand } from './tables';
+
+export interface RulesAt {
+  /** Nothing where placement rules are off. */
+  readonly set: RuleSet | undefined;
+  readonly assumptions: readonly Message[];
+}
+
+/** TiDB's group for a table with a policy. Source: pingcap/tidb pkg/ddl/placement/bundle.go. */
+export const policyPrefix = 'TiDB_DDL_';
+const policyIndex = 40;
+
+export function rulesOf(cluster: Cluster, tables: readonly TableAtHand[], config: Config): RulesAt {
+  const { ruleFiles = [], policies = [] } = cluster.placement ?? {};
+  if (!config.replication.enablePlacementRules) {
+    const isOff =
+      ruleFiles.length + policies.length > 0 || cluster.replication.enablePlacementRules.origin !== 'default';
+    return { set: undefined, assumptions: isOff ? [message(said.rulesOff)] : [] };
+  }
+  const dumped = ruleFiles.filter(({ isDump }) => isDump === true);
+  const builder = new Builder(config);
+  // A dump has all that PD holds, policies and TiFlash's rules with it.
+  if (dumped.length > 0) {
+    builder.load(dumped.flatMap(changesOf), dumped[0]?.path ?? '');
+    return builder.answer([]);
+  }
+  for (const file of ruleFiles) {
+    if (builder.load(changesOf(file), file.path)) builder.assume(said.rulesFile, { path: file.path });
+  }
+  builder.loadTiflash(tables.filter(({ tiflash }) => tiflash > 0));
+  const policed = new Map<PlacementPolicy, TableAtHand[]>();
+  for (const table of tables) {
+    if (table.policy === undefined) continue;
+    policed.set(table.policy, [...(policed.get(table.policy) ?? []), table]);
+  }
+  const assumed = [...policed].filter(([policy, own]) => {
+    const bundle = policyBundle(policy, own);
+    const isTaken = builder.load([{ do: 'setBundles', bundles: [bundle], override: false }], bundle.id);
+    return isTaken && own.some(({ isAssumed }) => isAssumed);
+  });
+  if (assumed.length > 0) {
+    builder.assume(said.policies, { names: assumed.map(([{ name }]) => name).join(', ') });
+  }
+  return builder.answer([message(said.rulesDefault)]);
+}
+
+/** TiDB's rules for the tables of a policy: they override what stands before them. */
+function policyBundle({ name, rules }: PlacementPolicy, tables: readonly TableAtHand[]): RuleBundle {
+  const id = `${policyPrefix}${name}`;
+  return {
+    id,
+    index: policyIndex,
+    override: true,
+    rules: tables.flatMap((table, at) =>
+      rules.map(({ rule }) => {
+        // A group has each id once.
+        const own = at === 0 ? rule.id : `${rule.id}/${table.name}`;
+        return { ...rule, ...tableRange(table.id), id: own, groupId: id };
+      }),
+    ),
+  };
+}
+
+/** A dump, and a list of bundles, is all there is; a list of rules and one bundle stand beside what is there. */
+function changesOf(file: RuleFile): readonly RuleChange[] {
+  const rules = file.rules.map(({ rule }) => rule);
+  const groups = file.groups.map(({ group }) => group);
+  switch (file.shape) {
+    case 'rules':
+      return file.isDump === true
+        ? [{ do: 'setBundles', bundles: bundlesOf(rules, groups), override: true }]
+        : [{ do: 'setRules', rules }];
+    case 'bundle':
+      return [{ do: 'setBundles', bundles: bundlesOf(rules, groups), override: false }];
+    case 'bundles':
+      return [{ do: 'setBundles', bundles: bundlesOf(rules, groups), override: true }];
+    case 'groups':
+      return groups.map((group) => ({ do: 'setGroup', group }));
+  }
+}
+
+function bundlesOf(rules: readonly Rule[], groups: readonly RuleGroup[]): readonly RuleBundle[] {
+  const ids = new Set([...groups.map(({ id }) => id), ...rules.map(({ groupId }) => groupId)]);
+  return [...ids].map((id) => ({
+    ...(groups.find((group) => group.id === id) ?? usualGroup(id)),
+    rules: rules.filter(({ groupId }) => groupId === id),
+  }));
+}
+
+/** What TiDB makes of its groups, where a list of rules does not say it. */
+function usualGroup(id: string): RuleGroup {
+  if (id === tiflashGroup.id) return tiflashGroup;
+  const isPolicy = id.startsWith(policyPrefix);
+  return { id, index: isPolicy ? policyIndex : 0, override: isPolicy };
+}
+
+/** Takes changes one after the other; what PD would refuse is left out, and said. */
+class Builder {
+  private set: RuleSet | undefined;
+  private readonly assumptions: Message[] = [];
+  private readonly context: RuleContext;
+
+  constructor(private readonly config: Config) {
+    const first = ruleSet(defaultRules(config.replication, config.schedule.enableWitness), []);
+    this.set = first.ok ? first.value : undefined;
+    // With no store to compare with a rule need not match any: it may have matched one that is gone.
+    const { maxReplicas } = config.replication;
+    this.context = { keyType: config.keyType, maxReplicas, stores: [] };
+  }
+
+  load(changes: readonly RuleChange[], path: string): boolean {
+    let set = this.set;
+    for (const change of changes) {
+      if (set === undefined) return false;
+      const changed = changeRules(set, change, this.context);
+      if (!changed.ok) {
+        this.assume(said.rulesRefused, { path, reason: message(ruleErrors[changed.error.code]) });
+        return false;
+      }
+      set = changed.value;
+    }
+    this.set = set;
+    return true;
+  }
+
+  loadTiflash(tables: readonly TableAtHand[]): void {
+    if (tables.length === 0) return;
+    const labels = this.config.replication.locationLabels;
+    const steps = tables.map(({ id, tiflash }): BatchStep => {
+      return { action: 'add', rule: tiflashRule(`table-${id}-r`, tableRange(id), tiflash, labels) };
+    });
+    const changes: readonly RuleChange[] = [
+      { do: 'setGroup', group: tiflashGroup },
+      { do: 'batch', steps },
+    ];
+    this.load(changes, 'TiFlash');
+    this.assume(said.tiflash, { names: tables.map(({ name }) => name).join(', ') });
+  }
+
+  assume(template: Template, args: Arguments): void {
+    this.assumptions.push(message(template, args));
+  }
+
+  answer(more: readonly Message[]): RulesAt {
+    return { set: this.set, assumptions: [...more, ...this.assumptions] };
+  }
+}

@@ -1,0 +1,254 @@
+/** The stores of a cluster as PD's decisions see them. */
+
+import { type Message, message } from '../../base/messages/message';
+import { printBytes } from '../../base/units/print';
+import { blankStore, type NodeState, type Store, type StoreLabel } from '../../engines/placement/model/store';
+import { disconnectedAfterMs } from '../../engines/placement/store/state';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
+import type { RunningStore, RunningStoreState } from '../../input/cluster/running';
+import { disksOf } from '../../input/cluster/shared-disks';
+import type { Data } from './data';
+import { hostKeys, type Node } from './nodes';
+import { said } from './said';
+import type { RunningScheduler } from './schedulers';
+import { evictedAsSlow } from './slow-stores';
+
+export interface DescribedStore {
+  readonly node: Node;
+  readonly store: Store;
+  /** Stores with one number share a disk. */
+  readonly disk: number;
+  /** As PD named it when the dump was made. */
+  readonly state: RunningStoreState;
+  /** The id is PD's; without a dump that has the store it is made up. */
+  readonly hasPdId: boolean;
+  /** The files have it; another is known to PD alone. */
+  readonly isListed: boolean;
+}
+
+export interface StoresAt {
+  readonly stores: readonly DescribedStore[];
+  readonly nowMs: number;
+  readonly assumptions: readonly Message[];
+}
+
+/** What stores are described by, besides the cluster as it runs. */
+export interface StoresFrom {
+  readonly nodes: readonly Node[];
+  readonly data: Data;
+  /** Copies of a Region on TiKV. */
+  readonly copies: number;
+  readonly maxStoreDownMs: number;
+  readonly splitBytes: number;
+  readonly schedulers: readonly RunningScheduler[];
+}
+
+/** The moment of a cluster without heartbeats: late enough for any store to have been silent for days. */
+const someMomentMs = 1_000_000_000;
+const mib = 1024 ** 2;
+
+/** Compute Nodes hold no Regions, and PD knows none. */
+export function holdsRegions({ role, tiflashMode }: Pick<Instance, 'role' | 'tiflashMode'>): boolean {
+  return role === 'tikv' || (role === 'tiflash' && tiflashMode !== 'compute');
+}
+
+/** As PD holds them: TiFlash adds the one by which it is told from TiKV. */
+export function storeLabels(instance: Instance, running?: RunningStore): readonly StoreLabel[] {
+  const labels = running?.labels ?? instance.labels;
+  const plain = labels.map(({ key, value }) => ({ key, value }));
+  const isMarked = plain.some(({ key }) => key === 'engine');
+  return instance.role === 'tiflash' && !isMarked ? [{ key: 'engine', value: 'tiflash' }, ...plain] : plain;
+}
+
+export function storesOf(cluster: Cluster, from: StoresFrom): StoresAt {
+  const { nodes, schedulers } = from;
+  const instances = cluster.instances.filter(holdsRegions);
+  const runningOf = (instance: Instance) => cluster.running?.storeOf.get(instance);
+  const dumped = instances.flatMap((instance) => runningOf(instance) ?? []);
+  const heartbeats = dumped.flatMap(({ status }) => status.heartbeatMs ?? []);
+  const nowMs = heartbeats.reduce((latest, moment) => Math.max(latest, moment), 0) || someMomentMs;
+  const ids = idsOf(instances, runningOf);
+  const disks = disksOf(instances, runningOf);
+  const nodeOf = new Map(nodes.map((node) => [node.id, node]));
+  const paused = (type: string, id: number) =>
+    schedulers.some((scheduler) => scheduler.type === type && scheduler.storeIds.includes(id));
+  const onDisk = (disk: number) => disks.filter((other) => other === disk).length;
+  const fill = plannedFill(from, instances.filter(({ role }) => role === 'tikv').length);
+  const stores = instances.flatMap((instance, index): DescribedStore[] => {
+    const running = runningOf(instance);
+    const id = ids[index] ?? 0;
+    const disk = disks[index] ?? index;
+    const node = nodeOf.get(instance.id);
+    if (node === undefined) return [];
+    const part = instance.resources.diskBytes?.value ?? 0;
+    const held = instance.role === 'tikv' ? fill : undefined;
+    const sharing = instance.resources.sharedDisk === undefined ? 1 : onDisk(disk);
+    const store: Store = {
+      ...blankStore,
+      id,
+      labels: withHost(storeLabels(instance, running), node, cluster),
+      lastHeartbeatMs: nowMs,
+      pauseLeaderIn: paused('evict-leader', id),
+      pauseLeaderOut: paused('grant-leader', id),
+      ...(running === undefined
+        ? filled(part * sharing, held, sharing)
+        : runningFill(running, part, nowMs, from)),
+    };
+    return [
+      {
+        node,
+        store,
+        disk,
+        state: running?.state ?? 'Up',
+        hasPdId: running !== undefined,
+        isListed: cluster.running?.unlisted.has(instance) !== true,
+      },
+    ];
+  });
+  const slow = evictedAsSlow(
+    stores.map(({ store }) => store),
+    nowMs,
+    schedulers,
+  );
+  const described = stores.map((one) =>
+    slow.has(one.store.id) ? { ...one, store: { ...one.store, evictedAsSlow: true } } : one,
+  );
+  return {
+    stores: described,
+    nowMs,
+    assumptions: assumptionsOf(stores, dumped.length, heartbeats.length, from.data),
+  };
+}
+
+/** TiDB Operator copies the labels of its Kubernetes Node to a store, so that a Pod's host is one of its own. */
+function withHost(
+  labels: readonly StoreLabel[],
+  node: Node,
+  { replication }: Cluster,
+): readonly StoreLabel[] {
+  const finest = replication.locationLabels.value.at(-1);
+  const isTold = labels.some(({ key }) => key.toLowerCase() === finest?.toLowerCase());
+  if (node.address !== undefined || finest === undefined || isTold || !hostKeys.test(finest)) return labels;
+  return [...labels, { key: finest, value: node.machine }];
+}
+
+/** PD's ids; what it does not know yet gets the next ones. */
+function idsOf(
+  instances: readonly Instance[],
+  runningOf: (instance: Instance) => RunningStore | undefined,
+): readonly number[] {
+  const known = instances.map((instance) => runningOf(instance)?.id);
+  let next = known.reduce<number>((most, id) => Math.max(most, id ?? 0), 0);
+  return known.map((id) => id ?? ++next);
+}
+
+/** What each TiKV store holds where all hold the same. */
+interface Fill {
+  readonly usedBytes: number;
+  readonly regions: number;
+  readonly leaders: number;
+}
+
+export function plannedFill(
+  { data, copies }: Pick<StoresFrom, 'data' | 'copies'>,
+  stores: number,
+): Fill | undefined {
+  if (data.isAssumed || stores === 0) return undefined;
+  const regions = (data.regions * copies) / stores;
+  return {
+    usedBytes: regions * data.copyBytes,
+    regions: Math.ceil(regions),
+    leaders: Math.ceil(data.regions / stores),
+  };
+}
+
+/** The figures of a store that holds `fill`, on a disk that `sharing` stores share. */
+export function filled(capacityBytes: number, fill: Fill | undefined, sharing: number): Partial<Store> {
+  const { usedBytes = 0, regions = 0, leaders = 0 } = fill ?? {};
+  const used = capacityBytes === 0 ? usedBytes : Math.min(usedBytes, capacityBytes / sharing);
+  const available = Math.max(0, capacityBytes - used * sharing);
+  return {
+    capacityBytes,
+    availableBytes: available,
+    averageAvailableBytes: available,
+    usedBytes: used,
+    regionCount: regions,
+    regionSizeMib: Math.round(usedBytes / mib),
+    leaderCount: leaders,
+    leaderSizeMib: Math.round((usedBytes / mib) * (leaders / Math.max(1, regions))),
+  };
+}
+
+function runningFill(
+  running: RunningStore,
+  diskBytes: number,
+  nowMs: number,
+  { splitBytes, maxStoreDownMs }: StoresFrom,
+): Partial<Store> {
+  const { status, regions = 0, leaders = 0 } = running;
+  const regionMib = splitBytes / mib;
+  const capacity = running.capacityBytes?.value ?? diskBytes;
+  const available = running.availableBytes?.value ?? capacity;
+  return {
+    nodeState: status.nodeState ?? nodeStates[running.state],
+    lastHeartbeatMs: nowMs - silentMs(running, nowMs, maxStoreDownMs),
+    leaderCount: leaders,
+    regionCount: regions,
+    learnerCount: status.learners ?? 0,
+    witnessCount: status.witnesses ?? 0,
+    pendingPeerCount: status.pendingPeers ?? 0,
+    leaderSizeMib: status.leaderSizeMib ?? leaders * regionMib,
+    regionSizeMib: status.regionSizeMib ?? regions * regionMib,
+    leaderWeight: status.leaderWeight ?? 1,
+    regionWeight: status.regionWeight ?? 1,
+    capacityBytes: capacity,
+    availableBytes: available,
+    averageAvailableBytes: available,
+    usedBytes: running.usedBytes?.value ?? Math.max(0, capacity - available),
+    isBusy: status.isBusy ?? false,
+    sendingSnapshots: status.sendingSnapshots ?? 0,
+    receivingSnapshots: status.receivingSnapshots ?? 0,
+    slowScore: status.slowScore ?? 0,
+  };
+}
+
+const nodeStates: Readonly<Record<RunningStore['state'], NodeState>> = {
+  Up: 'Serving',
+  Disconnected: 'Serving',
+  Down: 'Serving',
+  Offline: 'Removing',
+  Tombstone: 'Removed',
+};
+
+/** What PD said of the store when the dump was made outranks what the heartbeats of others make of its own. */
+function silentMs({ state, status }: RunningStore, nowMs: number, maxStoreDownMs: number): number {
+  const told = status.heartbeatMs === undefined ? undefined : nowMs - status.heartbeatMs;
+  switch (state) {
+    case 'Up':
+      return Math.min(told ?? 0, disconnectedAfterMs);
+    case 'Disconnected':
+      return Math.min(Math.max(told ?? 0, disconnectedAfterMs + 1), maxStoreDownMs);
+    case 'Down':
+      return Math.max(told ?? 0, maxStoreDownMs + 1);
+    case 'Offline':
+    case 'Tombstone':
+      return told ?? 0;
+  }
+}
+
+function assumptionsOf(
+  stores: readonly DescribedStore[],
+  dumped: number,
+  heartbeats: number,
+  data: Data,
+): readonly Message[] {
+  const unknown = stores.filter(({ store }) => store.capacityBytes === 0).length;
+  const disk = unknown === 0 ? [] : [message(said.diskUnknown, { count: unknown, all: stores.length })];
+  if (dumped > 0) {
+    return [...(heartbeats === 0 ? [message(said.noHeartbeat)] : []), ...disk, message(said.limitsOpen)];
+  }
+  if (data.isAssumed) return [message(said.allUp), message(said.fillUnknown)];
+  const tikv = stores.find(({ node }) => node.role === 'tikv');
+  const used = printBytes(tikv?.store.usedBytes ?? 0);
+  return [message(said.allUp), ...disk, message(said.evenFill, { used })];
+}

@@ -1,0 +1,50 @@
+/** Tables of which something is known that decides where their copies go: a policy in SQL, TiFlash replicas in the plan. */
+import type { Cluster } from '../../input/cluster/cluster';
+import type { PlacementPolicy } from '../../input/cluster/placement';
+import type { Plan, Table } from '../../input/formats/plan/plan';
+
+export interface TableAtHand {
+  /** Made up: only the name is known. */
+  readonly id: number;
+  readonly name: string;
+  readonly policy?: PlacementPolicy;
+  /** Replicas in TiFlash. */
+  readonly tiflash: number;
+  /** Rows and indexes, one copy before compression; undefined where the plan does not tell. */
+  readonly bytes?: number;
+  /** No file attaches the policy to a table: it is taken to have one. */
+  readonly isAssumed: boolean;
+}
+
+const firstTableId = 1_000_000;
+
+/** All tables of the plan, and those that policies name besides. `bytesOf` tells what a table of the plan holds. */
+export function tablesOf(
+  cluster: Cluster,
+  plan: Plan | undefined,
+  bytesOf: (table: Table) => number | undefined,
+): readonly TableAtHand[] {
+  const policies = cluster.placement?.policies.filter(({ rules }) => rules.length > 0) ?? [];
+  const policyOf = new Map(policies.flatMap((policy) => policy.tables.map((name) => [keyOf(name), policy])));
+  const planned = (plan?.workload.tables ?? []).map((table, at) => {
+    const name = table.name?.value ?? `#${at + 1}`;
+    const bytes = bytesOf(table);
+    const tiflash = table.tiflash?.value ?? 0;
+    return { name, tiflash, ...(bytes === undefined ? {} : { bytes }), isAssumed: false };
+  });
+  const known = new Set(planned.map(({ name }) => keyOf(name)));
+  const named = policies.flatMap(({ tables }) => tables.filter((name) => !known.has(keyOf(name))));
+  const unattached = policies.filter(({ tables }) => tables.length === 0);
+  return [
+    ...planned.map((table) => ({ ...table, policy: policyOf.get(keyOf(table.name)) })),
+    ...named.map((name) => ({ name, tiflash: 0, isAssumed: false, policy: policyOf.get(keyOf(name)) })),
+    ...unattached.map((policy) => ({ name: policy.name, tiflash: 0, isAssumed: true, policy })),
+  ].map(({ policy, ...table }, at) => {
+    return { id: firstTableId + at, ...table, ...(policy === undefined ? {} : { policy }) };
+  });
+}
+
+/** Names may have their database in front. */
+function keyOf(name: string): string {
+  return name.toLowerCase().split('.').at(-1) ?? '';
+}

@@ -1,0 +1,91 @@
+/**
+ * Location labels that TiDB Operator copies from the Kubernetes Nodes to the stores: a manifest does not have them. What
+ * depends on them is not known, and PD's decisions are worked out without it.
+ */
+
+import { type Message, message, type Template } from '../../base/messages/message';
+import type { Config } from '../../engines/placement/model/config';
+import type { Rule } from '../../engines/placement/model/rule';
+import { defaultRules } from '../../engines/placement/rules/default-rules';
+import { type RuleSet, ruleSet } from '../../engines/placement/rules/rule-set';
+import type { Cluster } from '../../input/cluster/cluster';
+import { hostKeys, type Node, placeOf } from './nodes';
+
+/** What an isolation level asks for, and by which labels. */
+type Isolation = Pick<Rule, 'isolationLevel' | 'locationLabels'>;
+
+const said = {
+  labels: {
+    en: 'The labels {labels} come from the Kubernetes Nodes, and no file has them: copies are assumed to \
+be placed without them. `kubectl get nodes --show-labels` shows them.',
+    'zh-cn':
+      '标签 {labels} 来自 Kubernetes Node，文件中没有：假设副本按没有这些标签放置。可用 `kubectl get nodes --show-labels` 查看。',
+  },
+  isolation: {
+    en: 'Whether isolation-level {level} leaves places for the missing copies is not known: that depends on the labels of the Kubernetes Nodes, which `kubectl get nodes --show-labels` shows.',
+    'zh-cn':
+      'isolation-level 为 {level} 时是否有位置补齐副本未知：取决于 Kubernetes Node 的标签，可用 `kubectl get nodes --show-labels` 查看。',
+  },
+  allowed: { en: 'If it does, {rebuilt}', 'zh-cn': '若有位置，{rebuilt}' },
+} satisfies Record<string, Template>;
+
+/** Those that some TiKV Pod lacks, coarse to fine; none where a dump has the stores. */
+export function untoldLabels(cluster: Cluster, nodes: readonly Node[]): readonly string[] {
+  const known = new Set([...(cluster.running?.storeOf.keys() ?? [])].map(({ id }) => id));
+  const pods = nodes.filter(
+    ({ id, role, address }) => role === 'tikv' && address === undefined && !known.has(id),
+  );
+  const levels = cluster.replication.locationLabels.value;
+  return levels.filter(
+    (level) => !isOwnHost(level, levels) && pods.some((pod) => placeOf(pod, level) === undefined),
+  );
+}
+
+/** A Pod is taken to have a Node of its own, so that the finest label tells it from all others. */
+function isOwnHost(level: string, levels: readonly string[]): boolean {
+  return level === levels.at(-1) && hostKeys.test(level);
+}
+
+export function untoldLabelsMessage(labels: readonly string[]): readonly Message[] {
+  return labels.length === 0 ? [] : [message(said.labels, { labels: labels.join(', ') })];
+}
+
+/** Nothing where no isolation level depends on such labels. */
+export function openIsolationMessage(rule: Isolation | undefined): readonly Message[] {
+  return rule === undefined ? [] : [message(said.isolation, { level: rule.isolationLevel })];
+}
+
+/** What PD rebuilds where such an isolation level leaves places, after the doubt whether it does. */
+export function ifIsolationAllows(rule: Isolation | undefined, rebuilt: Message): readonly Message[] {
+  return rule === undefined ? [rebuilt] : [...openIsolationMessage(rule), message(said.allowed, { rebuilt })];
+}
+
+/** PD's settings and rules as far as they are known. */
+export interface ToldIsolation {
+  readonly config: Config;
+  readonly rules: RuleSet | undefined;
+  /** The rules whose isolation level was left out, as they were. */
+  readonly open: readonly Rule[];
+}
+
+export function toldIsolation(
+  config: Config,
+  rules: RuleSet | undefined,
+  untold: readonly string[],
+): ToldIsolation {
+  const isOpen = ({ isolationLevel, locationLabels }: Isolation) => {
+    if (isolationLevel === '' || isOwnHost(isolationLevel, locationLabels)) return false;
+    const upTo = locationLabels.slice(0, Math.max(0, locationLabels.indexOf(isolationLevel)) + 1);
+    return upTo.some((label) => untold.includes(label));
+  };
+  const told = <T extends Isolation>(one: T): T => (isOpen(one) ? { ...one, isolationLevel: '' } : one);
+  const { replication, schedule } = config;
+  const open = (rules?.rules ?? defaultRules(replication, schedule.enableWitness)).filter(isOpen);
+  if (open.length === 0) return { config, rules, open };
+  const known = rules === undefined ? undefined : ruleSet(rules.rules.map(told), rules.groups);
+  return {
+    config: { ...config, replication: told(replication) },
+    rules: known?.ok === true ? known.value : rules,
+    open,
+  };
+}

@@ -1,0 +1,115 @@
+/** A cluster after `pd-ctl config set` or `pd-ctl store limit all`. */
+import { configKey, configKeys } from '../../base/facts/config/catalogue';
+import { knowsHaltScheduling } from '../../base/facts/pd-versions';
+import { type Message, message, type Template } from '../../base/messages/message';
+import { nearestWords } from '../../base/messages/nearest';
+import { parseReadableSize } from '../../base/units/bytes';
+import type { ReplicationConfig } from '../../engines/placement/model/config';
+import { changeReplication } from '../../engines/placement/rules/replication-change';
+import { ruleView } from '../../engines/placement/rules/rule-list';
+import { ruleSet } from '../../engines/placement/rules/rule-set';
+import type { Description } from './describe';
+import { scheduleRows } from './pd-config';
+import { snapshotKeys } from './snapshots';
+
+const said = {
+  unknown: { en: 'PD {version} has no setting {key}.', 'zh-cn': 'PD {version} 没有配置项 {key}。' },
+  near: {
+    en: 'PD {version} has no setting {key}. Did you mean {near}?',
+    'zh-cn': 'PD {version} 没有配置项 {key}。是否应为 {near}？',
+  },
+  value: {
+    en: '“{text}” is not a value of {key}. Write it as pd-ctl takes it.',
+    'zh-cn': '“{text}”不是 {key} 的有效值。请按 pd-ctl 的写法填写。',
+  },
+  level: {
+    en: 'PD refuses an isolation-level that is not one of the location-labels. Set location-labels first.',
+    'zh-cn': 'isolation-level 必须是 location-labels 之一，否则 PD 会拒绝。请先设置 location-labels。',
+  },
+  rule: {
+    en: 'PD refuses to change {key}, because the rule pd/default was edited. Change that rule instead.',
+    'zh-cn': '规则 pd/default 已被修改，PD 会拒绝更改 {key}。请直接修改该规则。',
+  },
+  idle: {
+    en: 'The setting {key} is not modelled: it changes nothing here.',
+    'zh-cn': '未对配置项 {key} 建模：它不影响本次模拟。',
+  },
+} satisfies Record<string, Template>;
+
+type Changed =
+  | { readonly ok: true; readonly cluster: Description }
+  | { readonly ok: false; readonly problem: Message };
+
+/** Not a path of PD's configuration: it stands for `pd-ctl store limit all N`. */
+export const storeLimitKey = /^(?:schedule\.)?store-limit$/;
+
+const replicationRows = new Map<string, (text: string) => Partial<ReplicationConfig> | undefined>([
+  ['replication.max-replicas', (text) => (/^[1-9]$/.test(text) ? { maxReplicas: Number(text) } : undefined)],
+  [
+    'replication.location-labels',
+    (text) => ({ locationLabels: text.split(/[\s,]+/).filter((label) => label !== '') }),
+  ],
+  ['replication.isolation-level', (text) => ({ isolationLevel: text })],
+]);
+
+/** `key` is a path, or its last part as pd-ctl takes it. Refuses what the cluster's PD refuses. */
+export function withSetting(cluster: Description, key: string, text: string): Changed {
+  const { view, version } = cluster;
+  const badValue: Changed = { ok: false, problem: message(said.value, { key, text }) };
+  const changed = (part: Partial<Description>): Changed => ({ ok: true, cluster: { ...cluster, ...part } });
+  if (storeLimitKey.test(key))
+    return Number(text) > 0 ? changed({ storeLimits: () => Number(text) }) : badValue;
+  if (snapshotKeys.includes(key)) {
+    const bytes = parseReadableSize(text);
+    return bytes === undefined
+      ? badValue
+      : changed({ snapshotBytesPerSecond: bytes || Number.POSITIVE_INFINITY });
+  }
+  const path = [key, `schedule.${key}`, `replication.${key}`].find((each) => isKnown(each, version));
+  if (path === undefined) return { ok: false, problem: unknownSetting(key, version) };
+  const replication = replicationRows.get(path);
+  if (replication !== undefined) {
+    const part = replication(text);
+    return part === undefined ? badValue : withReplication(cluster, part, key);
+  }
+  const row = Object.entries(scheduleRows).find(([, [name]]) => path === `schedule.${name}`);
+  if (row === undefined)
+    return changed({ assumptions: [...cluster.assumptions, message(said.idle, { key })] });
+  const [field, [, parse]] = row;
+  const value = parse(text);
+  const schedule = { ...view.config.schedule, [field]: value };
+  return value === undefined
+    ? badValue
+    : changed({ view: { ...view, config: { ...view.config, schedule } } });
+}
+
+function isKnown(path: string, version: string): boolean {
+  return path === 'schedule.halt-scheduling'
+    ? knowsHaltScheduling(version)
+    : configKey('pd', path)?.presence(version) === 'present';
+}
+
+function unknownSetting(key: string, version: string): Message {
+  const known = [...configKeys('pd').keys(), 'store-limit'].filter((other) => other !== key);
+  const [near] = nearestWords(key, known);
+  return near === undefined
+    ? message(said.unknown, { key, version })
+    : message(said.near, { key, version, near });
+}
+
+function withReplication(cluster: Description, part: Partial<ReplicationConfig>, key: string): Changed {
+  const { view, rules } = cluster;
+  const replication = { ...view.config.replication, ...part };
+  const change = changeReplication(rules?.rules ?? [], view.config.replication, replication);
+  if (!change.ok) {
+    return {
+      ok: false,
+      problem: message(change.refusal === 'isolation-level-unknown' ? said.level : said.rule, { key }),
+    };
+  }
+  const set = rules && ruleSet(change.rules, rules.groups);
+  const after = set?.ok ? set.value : rules;
+  const config = { ...view.config, replication };
+  const seen = { ...view, config, rules: after === undefined ? view.rules : ruleView(after.list) };
+  return { ok: true, cluster: { ...cluster, view: seen, rules: after, levels: replication.locationLabels } };
+}

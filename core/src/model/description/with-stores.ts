@@ -1,0 +1,87 @@
+/** Descriptions of a cluster that no file has: with more nodes, or with another amount of data. */
+import { clusterView } from '../../engines/placement/model/cluster-view';
+import { blankStore, type Store } from '../../engines/placement/model/store';
+import { assumedDiskBytes, copiesOf, type Data } from './data';
+import type { Description } from './describe';
+import { said } from './said';
+import { type DescribedStore, filled, plannedFill } from './stores';
+
+/** The same cluster with these stores. */
+export function withStores(cluster: Description, stores: readonly DescribedStore[]): Description {
+  const view = clusterView({ ...cluster.view, stores: stores.map(({ store }) => store) });
+  return { ...cluster, stores, view, storeById: new Map(stores.map((one) => [one.store.id, one])) };
+}
+
+/** The same cluster with other figures of its stores. */
+export function withFigures(
+  cluster: Description,
+  figures: (described: DescribedStore, place: number) => Partial<Store>,
+): Description {
+  return withStores(
+    cluster,
+    cluster.stores.map((one, place) => ({ ...one, store: { ...one.store, ...figures(one, place) } })),
+  );
+}
+
+/** With the nodes that only `other` has, after its own. New stores are empty; an unknown disk is like that of the others. */
+export function withNodesOf(cluster: Description, other: Description): Description {
+  const known = new Set(cluster.nodes.map(({ id }) => id));
+  const lastId = Math.max(0, ...cluster.stores.map(({ store }) => store.id));
+  const lastDisk = Math.max(0, ...cluster.stores.map(({ disk }) => disk));
+  const added = other.stores
+    .filter(({ node }) => !known.has(node.id))
+    .map(({ node, store, disk }, at): DescribedStore => {
+      const usual = cluster.stores.find((one) => one.node.role === node.role)?.store.capacityBytes;
+      // PD's scores of a known and an unknown disk do not compare.
+      const capacity = usual === 0 ? 0 : store.capacityBytes || (usual ?? 0);
+      const empty = { ...blankStore, ...filled(capacity, undefined, 1), lastHeartbeatMs: cluster.view.nowMs };
+      return {
+        node,
+        store: { ...empty, id: lastId + at + 1, labels: store.labels },
+        disk: lastDisk + 1 + disk,
+        state: 'Up',
+        hasPdId: false,
+        isListed: true,
+      };
+    });
+  const nodes = [...cluster.nodes, ...other.nodes.filter(({ id }) => !known.has(id))];
+  return withStores({ ...cluster, nodes }, [...cluster.stores, ...added]);
+}
+
+/** With TiKV's disks full to the share `fill`, or with so many Regions. Both outrank the plan and the dumps. */
+export function withAmount(
+  cluster: Description,
+  fill: number | undefined,
+  regions: number | undefined,
+): Description {
+  const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
+  if ((fill ?? regions) === undefined || tikv.length === 0) return cluster;
+  const capacityOf = ({ store }: DescribedStore) =>
+    store.capacityBytes || (fill === undefined ? 0 : assumedDiskBytes);
+  const sharing = ({ disk }: DescribedStore) => tikv.filter((other) => other.disk === disk).length;
+  const copies = copiesOf(cluster.classes, tikv.length);
+  const disks = tikv.reduce((sum, one) => sum + capacityOf(one) / sharing(one), 0);
+  const bytes = fill === undefined ? cluster.data.regions * cluster.data.copyBytes : (disks * fill) / copies;
+  const count = Math.max(1, Math.round(regions ?? regionsFor(cluster, bytes)));
+  const data: Data = {
+    regions: count,
+    copyBytes: bytes / count,
+    isAssumed: fill === undefined && cluster.data.isAssumed,
+  };
+  const held = plannedFill({ data, copies }, tikv.length);
+  const stores = cluster.stores.map((one) =>
+    tikv.includes(one)
+      ? { ...one, store: { ...one.store, ...filled(capacityOf(one), held, sharing(one)) } }
+      : one,
+  );
+  const outdated: readonly unknown[] = fill === undefined ? [] : [said.fillUnknown, said.evenFill];
+  const assumptions = cluster.assumptions.filter(({ template }) => !outdated.includes(template));
+  const dumps = cluster.dumps.filter((dump) => dump !== 'store' && dump !== 'region');
+  return withStores({ ...cluster, data, dumps, assumptions, regions: undefined }, stores);
+}
+
+/** As many as there are, unless TiKV would have split them. */
+function regionsFor({ data, view }: Description, bytes: number): number {
+  const fits = bytes / data.regions <= view.config.regionLimits.maxSizeMib * 1024 ** 2;
+  return fits && !data.isAssumed ? data.regions : bytes / Math.max(1, data.copyBytes);
+}

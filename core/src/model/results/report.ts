@@ -1,0 +1,48 @@
+/** All that a report says, as plain data: whoever shows it needs no engine. */
+
+import type { Language } from '../../base/messages/message';
+import type { DocumentKind } from '../../input/cluster/cluster';
+import type { CheckedFile, SimulateResult, SurviveResult } from './results';
+import type { SizeResult } from './size-result';
+import type { TopologyNode } from './topology';
+
+export interface ReportData {
+  readonly language: Language;
+  readonly title: string;
+  readonly madeBy: MadeBy;
+  readonly clusters: readonly ClusterReport[];
+  /** Files with findings that belong to no cluster above. */
+  readonly otherFiles: readonly CheckedFile[];
+}
+
+/** How to get the same report again. */
+export interface MadeBy {
+  readonly version: string;
+  /** The command line that writes this report; absent in an editor. */
+  readonly command?: string;
+}
+
+export interface ClusterReport {
+  /** Unique among the clusters of a file. */
+  readonly id: string;
+  readonly name: string;
+  readonly path: string;
+  readonly kind: DocumentKind;
+  /** As written, `v8.5.0`. */
+  readonly version: string;
+  readonly topology: TopologyNode;
+  /** Why nobody can say what it survives, where it is a template that is not filled in. */
+  readonly unfilled?: string;
+  /** Absent for a template and for a fragment, of which nobody can say what it survives. */
+  readonly survive: SurviveResult | undefined;
+  /** What it holds and needs; absent for the same. */
+  readonly size?: SizeResult;
+  /** The file that was checked: its own, or the scenario for which it was read. */
+  readonly file: CheckedFile;
+  /** The drawing with the nodes that a scenario adds, by the path of the scenario. */
+  readonly scaledOut?: Readonly<Record<string, TopologyNode>>;
+  /** Another run, which is shown side by side with the first of `simulations`. */
+  readonly compared?: SimulateResult;
+  /** Failures and scenarios that were played for this report. */
+  readonly simulations?: readonly SimulateResult[];
+}

@@ -1,0 +1,374 @@
+/** The JSON that the commands print: plain data, keys may be added and never renamed within a version. */
+
+import type { Severity } from '../../base/findings/finding';
+import type { Range } from '../../base/text/lines';
+import type { DocumentKind } from '../../input/cluster/cluster';
+import type { NextStep } from './next-step';
+import type { Resource } from './resource';
+import type { Safety } from './safety';
+
+export interface CheckResult {
+  readonly schema: 'regionwise/check/1';
+  readonly files: readonly CheckedFile[];
+  readonly summary: CheckSummary;
+  /** Of `check --fix`: what was fixed; `files` has what is left. */
+  readonly fixed?: readonly FixedResult[];
+  /** Of `check --baseline`: how many findings it knew, and its entries that are no longer met. */
+  readonly baseline?: { readonly known: number; readonly stale: readonly BaselineEntry[] };
+}
+
+/** Findings that a project knows of, in `report/baseline.ts`. */
+export interface BaselineEntry {
+  /** Relative to the folder of the baseline, with `/`. */
+  readonly path: string;
+  readonly code: string;
+  readonly fingerprint: string;
+  /** How many of them the file has, from 1. */
+  readonly count: number;
+}
+
+export interface FixedResult {
+  readonly path: string;
+  readonly code: string;
+  readonly title: string;
+  /** Where the finding stood before. */
+  readonly range: Range;
+}
+
+export interface CheckSummary {
+  readonly files: number;
+  readonly errors: number;
+  readonly warnings: number;
+  readonly information: number;
+  readonly hints: number;
+  /** Known findings that are not told: comments, settings and the baseline silence them. */
+  readonly silenced: number;
+  /** Filled in by the caller that has a clock. */
+  readonly ms: number;
+}
+
+export interface CheckedFile {
+  readonly path: string;
+  readonly kind: DocumentKind;
+  readonly findings: readonly FindingResult[];
+  /** Milliseconds for this file: reading it, and the rules over its clusters; 0 where nobody has a clock. */
+  readonly ms: number;
+}
+
+export interface FindingResult {
+  readonly code: string;
+  readonly severity: Severity;
+  readonly message: string;
+  readonly range: Range;
+  readonly related: readonly { readonly path: string; readonly range: Range; readonly message: string }[];
+  readonly fixes: readonly FixResult[];
+  /** The same for the same fault, on whatever line it stands: `findings/fingerprint.ts`. */
+  readonly fingerprint: string;
+  readonly upstreamPath?: string;
+  readonly topic?: string;
+  readonly tags?: readonly ('deprecated' | 'unnecessary')[];
+}
+
+export interface FixResult {
+  readonly title: string;
+  readonly safe: boolean;
+  readonly edits: readonly { readonly path: string; readonly range: Range; readonly newText: string }[];
+}
+
+export interface Service {
+  readonly pd: 'quorum' | 'lost' | 'unknown';
+  /** Share of TiDB servers left for certain; 1 where the cluster lists none (then `assumptions` says so). */
+  readonly tidb: number;
+  /** Share of TiDB servers of which nothing says whether they stand in a failed domain; absent where there is none. */
+  readonly tidbUnknown?: number;
+  /** Share of TiFlash nodes left; absent without TiFlash. */
+  readonly tiflash?: number;
+  /** For certain: PD and TiDB still serve, no Region is without a quorum, and nothing is overloaded. */
+  readonly ok: boolean;
+}
+
+export interface ShareRange {
+  readonly low: number;
+  readonly high: number;
+}
+
+export interface FailureResult {
+  /** An example: one domain, or two; paths coarse to fine, `zone=z1/rack=r1`, `machine=10.0.0.1`. */
+  readonly domains: readonly string[];
+  /** How many failures are equivalent to this one, itself included. */
+  readonly count: number;
+  /** Expected shares of Regions, 0..1. Lost is part of unavailable. */
+  readonly unavailable: number;
+  readonly lost: number;
+  readonly degraded: number;
+  /** Attainable shares of unavailable Regions. */
+  readonly range: ShareRange;
+  /** Give or take, of an unavailable share that comes of a sample of Regions; absent where it is exact. */
+  readonly spread?: number;
+  readonly service: Service;
+  /** For certain: PD is there and finds room to restore every copy, no two of them on one machine. */
+  readonly heals: boolean;
+  /** What PD does with the missing copies, and why not where it does not. */
+  readonly healing: Healing;
+  /** Resources at 80 % or more, the busiest first. */
+  readonly overloaded: readonly Overload[];
+}
+
+export interface Overload {
+  readonly scope: 'tidb' | 'tikv' | 'tiflash';
+  readonly resource: Resource;
+  /** Share of what the nodes that are left have together. */
+  readonly at: number;
+}
+
+export interface Healing {
+  readonly outcome:
+    | 'not-needed'
+    | 'full'
+    | 'same-machine'
+    | 'isolation-lowered'
+    | 'blocked'
+    | 'no-quorum'
+    | 'unknown';
+  /** Copies of a degraded Region once PD is done, of `replicas`. */
+  readonly copies: number;
+  readonly reason: string;
+}
+
+export interface LevelResult {
+  readonly level: string;
+  readonly count: number;
+  /** Its domains are Pods, of which nobody knows whether two share a Node. */
+  readonly ofPods?: true;
+  readonly failures: readonly FailureResult[];
+}
+
+/** What one place or one process takes along when it fails alone. */
+export interface LoneResult extends FailureResult {
+  /** The ids of the stores, PD members and TiDB servers that fall. */
+  readonly members: readonly string[];
+}
+
+export interface CutResult {
+  /** An example: one domain, or two, perhaps of different levels. */
+  readonly domains: readonly string[];
+  /** How many cuts are equivalent to this one, itself included. */
+  readonly count: number;
+  readonly unavailable: number;
+  readonly lost: number;
+  readonly service: Service;
+}
+
+/** An answer on one cluster. */
+export interface Warned {
+  /** What it leaves out, since the cluster's files have errors; absent where all could be read. */
+  readonly warnings?: readonly string[];
+}
+
+export interface SurviveResult extends Warned {
+  readonly schema: 'regionwise/survive/1';
+  /** With `--down` or `--require`. */
+  readonly safety?: Safety;
+  readonly cluster: string;
+  readonly path: string;
+  readonly replicas: number;
+  readonly stores: number;
+  /** One sentence: what the cluster serves through and what heals. */
+  readonly verdict: string;
+  readonly levels: readonly LevelResult[];
+  readonly cuts: readonly CutResult[];
+  /** Every place and process by itself, for a drawing; only where it is asked for. */
+  readonly alone?: readonly LoneResult[];
+  /** The same for data that policies or ranges of placement rules set apart; absent where there is none. */
+  readonly classes?: readonly DataClassResult[];
+  readonly assumptions: readonly string[];
+}
+
+/** What data under placement rules of its own survives, as if all data were under them. */
+export interface DataClassResult {
+  /** Policies, or groups of rules. */
+  readonly names: readonly string[];
+  /** The rules in words: `2 voters with zone=z1`. */
+  readonly rules: readonly string[];
+  readonly replicas: number;
+  readonly verdict: string;
+  readonly levels: readonly LevelResult[];
+  readonly cuts: readonly CutResult[];
+  /** What is assumed of where these copies are. */
+  readonly assumptions: readonly string[];
+}
+
+export interface SimulateResult extends Warned {
+  readonly schema: 'regionwise/simulate/1';
+  readonly cluster: string;
+  readonly path: string;
+  /** The path of the scenario file, where one was played. All times count from its first event. */
+  readonly scenario?: string;
+  readonly seed: number;
+  /** What failed, as given; empty where nothing did. */
+  readonly failure: string;
+  /** When the last failure is over; absent where one is for good. */
+  readonly healsMs?: number;
+  readonly horizonMs: number;
+  /** The ids of all processes that fail, and of those that may, since nothing says where they stand. */
+  readonly failed: readonly string[];
+  readonly perhapsFailed: readonly string[];
+  readonly verdict: SimulateVerdict;
+  /** One for each expectation of the scenario, and for each of its `do` events. */
+  readonly expect: readonly ExpectationResult[];
+  readonly operations: readonly OperationResult[];
+  /** Over the Regions that lost their leader and keep a quorum; null where none did. For each from its loss. */
+  readonly rtoMs: { readonly p50: number; readonly p99: number; readonly max: number } | null;
+  /** Share of Regions without a quorum or a leader. Whether applications are served is in `client`. */
+  readonly unavailable: readonly { readonly tMs: number; readonly share: number }[];
+  readonly client: ClientResult;
+  readonly load: readonly LoadResult[];
+  /** Null where PD was not there to repair anything. */
+  readonly repair: RepairResult | null;
+  readonly stores: readonly SimulatedStore[];
+  readonly absences: readonly Absence[];
+  readonly events: readonly SimulatedEvent[];
+  /** Fill and missing copies over time, for the curves of the report. */
+  readonly curve: readonly CurvePoint[];
+  /** The share of a disk from which on PD puts nothing more there; absent where the amount of data is assumed, and so its fill. */
+  readonly lowSpaceRatio?: number;
+  readonly assumptions: readonly string[];
+}
+
+export interface SimulatedEvent {
+  readonly tMs: number;
+  readonly what: string;
+  readonly subject: string;
+  /** Of the event in the scenario file that led to it, from 0. */
+  readonly line?: number;
+}
+
+export interface ExpectationResult {
+  readonly text: string;
+  /** The worst value, for people. */
+  readonly got: string;
+  readonly ok: boolean;
+  /** In the scenario file, from 0. */
+  readonly line: number;
+}
+
+export interface OperationResult {
+  readonly what: 'set' | 'scaleIn' | 'scaleOut' | 'evictLeader' | 'restart' | 'apply';
+  readonly subject: string;
+  /** Null where it is refused, and where it does not end within the horizon. */
+  readonly startsMs: number | null;
+  readonly endsMs: number | null;
+  /** Copies that were moved for it, their size, and leaders that were. */
+  readonly regions: number;
+  readonly bytes: number;
+  readonly leaders: number;
+  /** What decides how long it takes, and why it does not start or end. */
+  readonly bottleneck: string | null;
+  readonly blockedBy: string | null;
+}
+
+/** Shares of what the nodes of a component that serve have together. */
+export interface LoadResult {
+  readonly scope: string;
+  readonly resource: Resource;
+  readonly before: number;
+  readonly peak: number;
+  readonly atMs: number;
+}
+
+/** A time in which a node is not a healthy member. With `slowDisk`, `fullDisk`, `clock`, `cut` and `leaving` it still runs. */
+export interface Absence {
+  readonly id: string;
+  readonly why:
+    | 'crash'
+    | 'power'
+    | 'hang'
+    | 'partition'
+    | 'restart'
+    | 'notJoined'
+    | 'removed'
+    | 'slowDisk'
+    | 'fullDisk'
+    | 'clock'
+    | 'cut'
+    | 'leaving';
+  readonly fromMs: number;
+  readonly toMs: number | null;
+}
+
+/** What an application sees. */
+export interface ClientResult {
+  /** When requests succeed again as before; null where they do not. */
+  readonly recoveredMs: TimeRange | null;
+  /** The longest single interruption at the high end, which `objectives.rto` limits. After one failure it is `recoveredMs.high`. */
+  readonly longestMs: number | null;
+  /** The share of requests that fail: at the failure, and from each change on. */
+  readonly errors: readonly { readonly tMs: number; readonly share: number }[];
+}
+
+/** Milliseconds from the failure; 80 % of comparable clusters lie between `low` and `high`. */
+export interface TimeRange {
+  readonly low: number;
+  readonly mid: number;
+  readonly high: number;
+}
+
+export interface SimulateVerdict {
+  /** Service returns and carries the load, every operation ends, and all objectives and expectations are met. */
+  readonly ok: boolean;
+  readonly sentence: string;
+  readonly objectives: readonly {
+    readonly name: string;
+    readonly wanted: string;
+    readonly got: string;
+    readonly ok: boolean;
+  }[];
+  /** What to do now, in order. */
+  readonly next: readonly NextStep[];
+}
+
+export interface RepairResult {
+  /** Null where PD never starts. */
+  readonly startsMs: number | null;
+  /** Null where it does not end within the horizon, or never. */
+  readonly endsMs: number | null;
+  readonly bytes: number;
+  readonly regions: number;
+  readonly blockedBy: readonly {
+    readonly reason: string;
+    readonly store?: string;
+    readonly regions: number;
+  }[];
+  /** Where the amount of data is assumed, or labels that decide are not known: what else can be. */
+  readonly range?: {
+    readonly endsMs: { readonly low: number | null; readonly high: number | null };
+    readonly bytes: { readonly low: number; readonly high: number };
+  };
+}
+
+export type StoreState = 'Up' | 'Disconnected' | 'Down' | 'Offline' | 'Tombstone';
+
+export interface StoreMoment {
+  readonly state: StoreState;
+  readonly leaders: number;
+  readonly peers: number;
+  readonly usedBytes: number;
+}
+
+export interface SimulatedStore {
+  readonly address: string;
+  readonly role: 'tikv' | 'tiflash' | 'tiflash-write' | 'tiflash-compute';
+  readonly capacityBytes: number;
+  readonly before: StoreMoment;
+  readonly after: StoreMoment;
+  /** When it crossed PD's low-space line, by default 80 %; null where it did not. */
+  readonly fullAtMs: number | null;
+}
+
+export interface CurvePoint {
+  readonly tMs: number;
+  /** Share of Regions with fewer copies than before. */
+  readonly underReplicated: number;
+  /** Share of each store's disk in use, in the order of `stores`. */
+  readonly usedShare: readonly number[];
+}

@@ -1,0 +1,150 @@
+/** The JSON of `size`: plain data, keys may be added and never renamed within a version. */
+
+import type { Interval } from '../../base/units/quantity';
+import type { Profile } from '../../engines/formula/catalogue';
+import type { Derivation } from '../../engines/formula/derivation';
+import type { Resource } from './resource';
+import type { Warned } from './results';
+
+export interface SizeResult extends Warned {
+  readonly schema: 'regionwise/size/1';
+  readonly cluster: string;
+  readonly path: string;
+  readonly profile: Profile;
+  /** What to order, in a sentence. */
+  readonly answer: string;
+  /** The machines to have, by component. */
+  readonly needs: readonly Need[];
+  /** The machines to add, the earliest first. */
+  readonly additions: readonly Addition[];
+  /** What would narrow the ranges of the counts, the best first. */
+  readonly measureNext: readonly Measurement[];
+  /** What reaches its limit first; null where nothing is known of any. */
+  readonly bottleneck: Bottleneck | null;
+  /** All that was looked at for it, the first to reach its limit first. */
+  readonly uses: readonly Use[];
+  /** Whether `objectives.p99` is met on the nodes that are there, in a sentence; null without that objective. */
+  readonly latency: string | null;
+  readonly figures: readonly Figure[];
+  readonly growth: readonly GrowthLimit[];
+  /** The data of the coming months, for a curve; empty where the plan gives no growth. */
+  readonly forecast: readonly ForecastPoint[];
+  readonly assumptions: readonly string[];
+}
+
+export interface Figure {
+  /** `storage.perStore`; figures of the other profile end in `@textbook` or `@physical`. */
+  readonly name: string;
+  /** `cluster`, a component, `zone=z1`, `machine=10.0.1.5`, `10.0.1.5:20160`. */
+  readonly scope: string;
+  readonly title: string;
+  /** In `unit`: `B`, `count`, `cores`, `share` (0..1), `/s`, `USD/month`. */
+  readonly value: number;
+  readonly unit: string;
+  readonly low: number;
+  readonly high: number;
+  /** For people: `2.7 TB`, `11,940 (11,000–13,000)`. */
+  readonly text: string;
+  readonly derivation: Derivation;
+}
+
+export type Component = 'tidb' | 'tikv' | 'pd' | 'tiflash' | 'tiflash-write' | 'tiflash-compute';
+
+/** What one of them has. */
+export interface NodeMachine {
+  readonly cores: number;
+  readonly memoryBytes: number;
+  readonly diskBytes: number;
+}
+
+export interface Need {
+  readonly component: Component;
+  readonly present: number;
+  /** The total at the horizon, those that are there among them. */
+  readonly count: Interval;
+  readonly each: NodeMachine;
+  /** `failures`: fewer would not survive one; null: the load is not known, and those that are there are counted. */
+  readonly because: Resource | 'failures' | null;
+  /** Since when those that are there are too few, and whether even with all of them up; null where they are enough. */
+  readonly short: { readonly month: number; readonly allUp: boolean } | null;
+  /** What each must have where more of them are no help: one PD leads. Null where it has it. */
+  readonly larger: { readonly cores: number } | null;
+  /** `count.mid` as the load grows, from now on. */
+  readonly byMonth: readonly { readonly month: number; readonly count: number }[];
+  /** `9 TiKV (has 6): disk space decides, from month 11 on`. */
+  readonly sentence: string;
+}
+
+export interface Addition {
+  readonly component: Component;
+  /** The first month in which those that are there are too few; 0 is now. */
+  readonly month: number;
+  /** That month in the calendar, `2027-06`; null if it is not known. */
+  readonly date: string | null;
+  readonly more: number;
+  /** The total afterwards. */
+  readonly count: number;
+  readonly sentence: string;
+}
+
+export interface Measurement {
+  /** Of the plan: `observed.tikvCpu`. */
+  readonly key: string;
+  readonly component: Component;
+  /** Its count now, and if the measurement confirmed the middle value. */
+  readonly before: Interval;
+  readonly after: Interval;
+  readonly sentence: string;
+}
+
+/** How much of a resource is used, all nodes up. */
+export interface Use {
+  /** A component, or the one node or domain that is used most. */
+  readonly scope: string;
+  readonly resource: Resource;
+  /** Share today. */
+  readonly use: number;
+  /** Share that may be used. */
+  readonly limit: number;
+  /** When it passes its limit: 0 today, null not within the horizon. */
+  readonly month: number | null;
+}
+
+export interface Bottleneck extends Use {
+  /** `month` in the calendar, `2027-06`; null if it is not known. */
+  readonly date: string | null;
+  /** The figure that tells more of it: `tikv.diskUse`. */
+  readonly figure: string;
+  /** Of what may be used; above 1 it does not suffice. */
+  readonly share: number;
+  readonly sentence: string;
+}
+
+/** Data in bytes: one copy, before compression. */
+export interface ForecastPoint {
+  /** From now. */
+  readonly month: number;
+  readonly bytes: number;
+  readonly low: number;
+  readonly high: number;
+}
+
+export interface GrowthLimit {
+  /**
+   * `lowSpace`: PD places nothing more; `headroom`: the plan's headroom is used up; `regions`: Regions a
+   * store.
+   */
+  readonly limit: 'lowSpace' | 'headroom' | 'regions';
+  /** Whole months from now until it is reached; 0: it is reached already. */
+  readonly month: number;
+  /** That month in the calendar, `2027-06`; null if it is not known. */
+  readonly date: string | null;
+  readonly low: number;
+  /** Null where the most favourable case never reaches it. */
+  readonly high: number | null;
+  /** The data with which it is reached. */
+  readonly bytes: number;
+  readonly lowBytes: number;
+  readonly highBytes: number;
+  readonly sentence: string;
+}

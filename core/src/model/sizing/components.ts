@@ -1,0 +1,35 @@
+/** The components whose machines are counted, and those that the topology has of each. */
+
+import type { SizedRole } from '../../base/facts/hardware';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
+import type { Component } from '../results/size-result';
+
+export const componentNames: Readonly<Record<Component, string>> = {
+  tidb: 'TiDB',
+  tikv: 'TiKV',
+  pd: 'PD',
+  tiflash: 'TiFlash',
+  'tiflash-write': 'TiFlash Write Node',
+  'tiflash-compute': 'TiFlash Compute Node',
+};
+
+/** A scope of a figure: components by their names, the others as they are. */
+export function scopeName(scope: string): string {
+  const names: Readonly<Record<string, string>> = componentNames;
+  return names[scope] ?? scope;
+}
+
+export function componentOf({ role, tiflashMode }: Instance): Component | undefined {
+  if (role === 'tiflash') {
+    return tiflashMode === 'write' || tiflashMode === 'compute' ? `tiflash-${tiflashMode}` : 'tiflash';
+  }
+  return role === 'tidb' || role === 'tikv' || role === 'pd' ? role : undefined;
+}
+
+export function roleOf(component: Component): SizedRole {
+  return component === 'tiflash-write' || component === 'tiflash-compute' ? 'tiflash' : component;
+}
+
+export function instancesOf({ instances }: Cluster, component: Component): Instance[] {
+  return instances.filter((instance) => componentOf(instance) === component);
+}

@@ -1,0 +1,22 @@
+/** How many connections of clients the TiDB servers accept. */
+import type { Cluster, Instance } from '../../input/cluster/cluster';
+import { instanceSettings } from '../../input/config/instance-settings';
+
+/**
+ * The limit of each TiDB server; nothing where it has none, which is the default.
+ * Source: TiDB documentation, tidb-configuration-file: `max-server-connections`, since v6.2.0 `instance.max_connections`.
+ */
+export function connectionLimits(cluster: Cluster): (server: Instance) => number | undefined {
+  const settingsOf = instanceSettings(cluster, 'tidb');
+  return (server) => {
+    const { amount } = settingsOf(server);
+    return amount('max-server-connections') || amount('instance.max_connections') || undefined;
+  };
+}
+
+/** The mean over the servers; nothing unless each has a limit. */
+export function meanConnectionLimit(cluster: Cluster): number | undefined {
+  const limits = cluster.instances.filter(({ role }) => role === 'tidb').map(connectionLimits(cluster));
+  if (limits.length === 0 || !limits.every((limit) => limit !== undefined)) return undefined;
+  return limits.reduce((sum, limit) => sum + limit, 0) / limits.length;
+}

@@ -1,0 +1,63 @@
+/** The failure domains that TiKV's copies are spread over. */
+import type { Cluster, Instance } from '../../input/cluster/cluster';
+import { isMachineLevel } from '../../input/cluster/level-names';
+import { standings } from '../../input/cluster/location';
+import type { Plan } from '../../input/formats/plan/plan';
+
+export interface Domain {
+  /** `zone=z1`; `machine=10.0.1.5` where no level is wider than the machine. */
+  readonly path: string;
+  /** The stores by machine. */
+  readonly machines: readonly (readonly Instance[])[];
+}
+
+export interface Domains {
+  /** The level that they are of; undefined for machines. */
+  readonly level: string | undefined;
+  readonly domains: readonly Domain[];
+}
+
+/**
+ * The stores by `level`, or by the widest location label above the machine. Where a store has no value for
+ * it, PD keeps nothing apart by it that could be counted on: then by machine.
+ */
+export function domainsOf(cluster: Cluster, level?: string): Domains {
+  const levels = cluster.replication.locationLabels.value;
+  const wanted = level ?? levels.find((name) => !isMachineLevel(name));
+  const index = levels.findIndex((name) => name.toLowerCase() === wanted?.toLowerCase());
+  const where = standings(cluster);
+  const byDomain = new Map<string, Map<string, Instance[]>>();
+  const stores = cluster.instances.filter(({ role }) => role === 'tikv');
+  const domainValue = (store: Instance) => where.get(store)?.location[index];
+  const labelled = index >= 0 && stores.every((store) => domainValue(store) !== undefined);
+  for (const store of stores) {
+    const machine = where.get(store)?.machine ?? store.id;
+    const path = labelled ? `${levels[index]}=${domainValue(store)}` : `machine=${machine}`;
+    const machines = byDomain.get(path) ?? new Map<string, Instance[]>();
+    machines.set(machine, [...(machines.get(machine) ?? []), store]);
+    byDomain.set(path, machines);
+  }
+  return {
+    level: labelled ? levels[index] : undefined,
+    domains: [...byDomain].map(([path, machines]) => ({ path, machines: [...machines.values()] })),
+  };
+}
+
+/** The domains that count for failures, and whether a whole one of them may fail. */
+export interface WantedDomains {
+  readonly domains: Domains;
+  readonly survives: boolean;
+  /** The level that the plan wants to survive, where the topology does not have it. */
+  readonly missing?: string;
+}
+
+/** By `objectives.survive`, where it names a level above the machine with at least two domains; else the widest level. */
+export function wantedDomains(cluster: Cluster, plan: Plan | undefined, widest: Domains): WantedDomains {
+  const level = plan?.objectives.survive?.value;
+  if (level === undefined || level === 'none' || level === 'store' || isMachineLevel(level)) {
+    return { domains: widest, survives: false };
+  }
+  const domains = domainsOf(cluster, level);
+  const isLevel = domains.level?.toLowerCase() === level.toLowerCase() && domains.domains.length >= 2;
+  return isLevel ? { domains, survives: true } : { domains: widest, survives: false, missing: level };
+}

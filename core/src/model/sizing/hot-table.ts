@@ -1,0 +1,30 @@
+import type { Table } from '../../input/formats/plan/plan';
+import { sum } from './intervals';
+import { isClustered } from './table-bytes';
+import type { SizedTable } from './table-regions';
+
+export interface HotTable extends SizedTable {
+  /** Of all writes: as much as the table has of the tables' data, all of them taken to be inserts. */
+  readonly share: number;
+}
+
+/** The tables whose inserts all go to their last Region, the largest first. */
+export function hotTables(tables: readonly SizedTable[]): HotTable[] {
+  const bytesOf = ({ rows, indexes }: SizedTable) => rows.bytes + indexes.bytes;
+  const all = sum(tables.map(bytesOf));
+  // Each partition has a last Region of its own.
+  const shareOf = (one: SizedTable) =>
+    (all > 0 ? bytesOf(one) / all : 1 / tables.length) / (one.table.partitions?.value ?? 1);
+  return tables
+    .filter(({ table }) => hasRisingKeys(table))
+    .map((one) => ({ ...one, share: shareOf(one) }))
+    .sort((a, b) => b.share - a.share);
+}
+
+/** Without a clustered primary key, rows are stored by _tidb_rowid, which rises whatever the primary key is. */
+function hasRisingKeys(table: Table): boolean {
+  const primary = table.primary?.value;
+  return isClustered(table)
+    ? primary === 'auto_increment' || primary === 'sequential'
+    : primary !== 'shard_row_id';
+}

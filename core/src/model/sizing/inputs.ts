@@ -1,0 +1,143 @@
+/** What the formulas take from the topology and the plan. */
+
+import { advisedShapes, shapeSource, sizedRoles } from '../../base/facts/hardware';
+import { roleName } from '../../base/facts/roles';
+import { newestLts, parseVersion } from '../../base/facts/versions';
+import { type Message, message, type Template } from '../../base/messages/message';
+import type { Interval } from '../../base/units/quantity';
+import type { Profile } from '../../engines/formula/catalogue';
+import { printFigure } from '../../engines/formula/derivation';
+import type { GivenValue } from '../../engines/formula/sheet';
+import { isWithinZone } from '../../input/cluster/level-names';
+import { assumed, sources } from './assumptions';
+import { meanConnectionLimit } from './connections';
+import { failureInputs } from './failure-rate';
+import { type Inputs, value } from './given';
+import type { StatedShape } from './hardware';
+import { roundTripInputs } from './round-trips';
+import { storageInputs } from './storage-inputs';
+import type { Subject } from './subject';
+
+export function inputsOf(subject: Subject, profile: Profile): Inputs {
+  const nodes = nodeInputs(subject, profile);
+  const storage = storageInputs(subject);
+  const line = subject.plan?.network.bandwidth?.value;
+  const survival = survivalInputs(subject);
+  return {
+    given: [
+      ...subject.workload.given,
+      ...clusterInputs(subject),
+      ...nodes.given,
+      ...survival.given,
+      ...storage.given,
+      ...(line === undefined ? [] : [['machine_bandwidth', value(line, sources.plan)] as const]),
+      ...connectionInputs(subject),
+      ...roundTripInputs(subject),
+      ...priceInputs(subject),
+      ...failureInputs(subject),
+    ],
+    assumptions: [...survival.assumptions, ...nodes.assumptions, ...storage.assumptions],
+  };
+}
+
+function clusterInputs({
+  cluster,
+  plan,
+  stores,
+  replicas,
+  regionBytes,
+  shapes,
+}: Subject): [string, GivenValue][] {
+  const { replication } = cluster;
+  const headroom = plan?.objectives.headroom?.value;
+  const written = replication.maxReplicas.origin === 'default' ? sources.pd : sources.topology;
+  const { major = 0 } = parseVersion(cluster.version.value) ?? parseVersion(newestLts) ?? {};
+  return [
+    ['major_version', value(major, sources.topology)],
+    ['replicas', value(replicas, written)],
+    ['stores', value(stores, shapes.tikv.count > 0 ? sources.topology : sources.assumption)],
+    ['tidb_servers', value(Math.max(1, shapes.tidb.count), sources.topology)],
+    [
+      'region_size',
+      value(regionBytes, { en: `TiKV, ${cluster.version.value}`, 'zh-cn': `TiKV，${cluster.version.value}` }),
+    ],
+    ['low_space_ratio', value(replication.lowSpaceRatio.value, sources.pd)],
+    ['headroom', value(headroom?.mid ?? 0.2, headroom === undefined ? sources.assumption : sources.plan)],
+  ];
+}
+
+function connectionInputs({ cluster, plan }: Subject): [string, GivenValue][] {
+  const open = plan?.workload.connections?.value;
+  const limit = open && meanConnectionLimit(cluster);
+  if (open === undefined || limit === undefined) return [];
+  return [
+    ['connections', value(open, sources.plan)],
+    ['tidb_connection_limit', value(limit, sources.topology)],
+  ];
+}
+
+/** Machines as stated, else as the profile's text advises them. */
+function nodeInputs({ shapes }: Subject, profile: Profile): Inputs {
+  const given: [string, GivenValue][] = [];
+  const assumptions: Message[] = [];
+  for (const role of sizedRoles) {
+    const stated = shapes[role];
+    const advised = advisedShapes[profile][role];
+    const add = (what: 'cpuCores' | 'memoryBytes' | 'diskBytes', name: string, unit: string): string[] => {
+      const known = stated[what];
+      const source = known === undefined ? shapeSource[profile] : statedBy(stated);
+      given.push([`${role}_node_${name}`, value(known ?? advised[what], source)]);
+      return known === undefined && advised[what] > 0 ? [printFigure(advised[what], unit)] : [];
+    };
+    const guessed = [
+      ...add('cpuCores', 'cores', 'cores'),
+      ...add('memoryBytes', 'memory', 'B'),
+      // TiKV's disk is a formula, to be overridden where it is stated.
+      ...(role === 'tikv' ? [] : add('diskBytes', 'disk', 'B')),
+    ];
+    if (guessed.length === 0 || stated.count === 0) continue;
+    assumptions.push(message(assumed.shape, { role: roleName(role), machine: guessed.join(', ') }));
+  }
+  return { given, assumptions };
+}
+
+export function statedBy({ planned }: StatedShape): Template {
+  return planned ? sources.plan : sources.topology;
+}
+
+/** How many failure domains there are, and whether a whole one may fail. */
+function survivalInputs({ plan, wanted }: Subject): Inputs {
+  const { domains, survives, missing } = wanted;
+  const count = domains.level === undefined ? 1 : domains.domains.length;
+  return {
+    given: [
+      ['zones', value(Math.max(1, count), sources.topology)],
+      [
+        'survive_zone',
+        value(survives ? 1 : 0, plan?.objectives.survive === undefined ? sources.assumption : sources.plan),
+      ],
+    ],
+    assumptions: missing === undefined ? [] : [message(assumed.survive, { level: missing })],
+  };
+}
+
+/** What the plan has no price for costs nothing; without the price of a node there is no total. */
+function priceInputs({ plan, wanted }: Subject): [string, GivenValue][] {
+  const { prices, workload } = plan ?? {};
+  const { level, domains } = wanted.domains;
+  // Clouds charge for what leaves a zone, not for what leaves a rack.
+  const zones = level !== undefined && !isWithinZone(level) ? domains.length : 1;
+  const isLocal = workload?.replicaRead?.value.startsWith('closest') === true;
+  const priced = (price: Interval | undefined) =>
+    value(price ?? 0, price === undefined ? sources.assumption : sources.plan);
+  return [
+    ...sizedRoles.flatMap((role): [string, GivenValue][] => {
+      const price = prices?.nodes.get(role) ?? prices?.nodes.get('node');
+      return price === undefined ? [] : [[`${role}_price`, value(price.value, sources.plan)]];
+    }),
+    ['s3_price', priced(prices?.s3?.value)],
+    ['traffic_price', priced(prices?.traffic?.value)],
+    ['crossing_share', value((zones - 1) / Math.max(1, zones), sources.topology)],
+    ['crossing_reads', value(isLocal ? 0 : 1, isLocal ? sources.plan : sources.assumption)],
+  ];
+}

@@ -1,0 +1,18 @@
+/** Sums and products of intervals, end by end. */
+import type { Interval } from '../../base/units/quantity';
+
+export function times(a: Interval, b: Interval): Interval {
+  return { low: a.low * b.low, mid: a.mid * b.mid, high: a.high * b.high };
+}
+
+export function add(all: readonly Interval[]): Interval {
+  return {
+    low: sum(all.map(({ low }) => low)),
+    mid: sum(all.map(({ mid }) => mid)),
+    high: sum(all.map(({ high }) => high)),
+  };
+}
+
+export function sum(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0);
+}

@@ -1,0 +1,69 @@
+/** What was measured written over what the formulas model. */
+
+import type { Interval } from '../../base/units/quantity';
+import type { Profile } from '../../engines/formula/catalogue';
+import type { Override } from '../../engines/formula/sheet';
+import type { Plan } from '../../input/formats/plan/plan';
+import { sources } from './assumptions';
+import type { Measured } from './measured';
+import { sourceOf } from './workload';
+
+/** Cores that the queries take, by the use of the CPUs under a load that was measured with it. */
+export function measuredCores(plan: Plan | undefined): Override[] {
+  const { qps, tidbCpu, tikvCpu } = plan?.observed ?? {};
+  const wanted = plan?.workload.qps;
+  // Both loads are known, or the use is that of the planned load.
+  const isScaled =
+    wanted !== undefined &&
+    qps !== undefined &&
+    qps.value.mid > 0 &&
+    (wanted.value.low !== qps.value.low || wanted.value.high !== qps.value.high);
+  const scale = (role: string) => (isScaled ? ` * qps * 1 s / ${qps.value.mid} * ${role}_load_error` : '');
+  const cores = (role: 'tidb' | 'tikv', use: typeof tidbCpu, nodes: string): Override[] => {
+    if (use === undefined) return [];
+    const at = (end: keyof Interval) =>
+      `${use.value[end]} * ${nodes} * ${role}_node_cores / cpu_limit${scale(role)}`;
+    return [
+      {
+        name: `${role}_cores_needed`,
+        expression:
+          use.value.low === use.value.high ? at('mid') : { low: at('low'), mid: at('mid'), high: at('high') },
+        source: sources.measured,
+      },
+    ];
+  };
+  return [...cores('tidb', tidbCpu, 'tidb_servers'), ...cores('tikv', tikvCpu, 'stores')];
+}
+
+export interface MeasuredOn {
+  readonly measured: Measured;
+  /** TiKV stores, which share what they hold. */
+  readonly stores: number;
+  /** Bytes a second, as the plan observed it. */
+  readonly ingest: Interval | undefined;
+}
+
+/** The textbook profile models use its own way: it takes only what PD itself counts. */
+export function measuredFormulas({ measured, stores, ingest }: MeasuredOn, profile: Profile): Override[] {
+  const { regions, peers, usedBytes } = measured;
+  const overrides: Override[] = [];
+  const add = (name: string, expression: Override['expression'], source: Override['source']) =>
+    overrides.push({ name, expression, source });
+  if (regions !== undefined) add('regions_count', constant(regions.value, ''), sourceOf(regions));
+  if (peers !== undefined) add('peers_per_store', `${peers / stores}`, sources.counted);
+  if (profile === 'physical' && ingest !== undefined) {
+    add('write_rate', constant(ingest, 'B/s'), sources.measured);
+  }
+  if (usedBytes === undefined || (profile === 'textbook' && !usedBytes.isCounted)) return overrides;
+  const source = sourceOf(usedBytes);
+  add('storage_provisioned', constant(usedBytes.value, 'B'), source);
+  add('disk_per_byte', 'storage_provisioned / (data * replicas)', source);
+  // Raft's log and old versions are among the bytes that were measured.
+  for (const part of ['raft_log', 'mvcc_garbage']) add(part, '0 B', source);
+  return overrides;
+}
+
+function constant({ low, mid, high }: Interval, unit: string): Override['expression'] {
+  const text = (number: number) => `${number} ${unit}`.trim();
+  return low === high ? text(mid) : { low: text(low), mid: text(mid), high: text(high) };
+}

@@ -1,0 +1,38 @@
+/** The round trips of a query, with leaders and copies spread evenly over the stores' places. */
+
+import { usualRoundTripMs } from '../../base/facts/round-trips';
+import type { GivenValue } from '../../engines/formula/sheet';
+import { rankOf } from '../../input/cluster/level-names';
+import { standings } from '../../input/cluster/location';
+import { sources } from './assumptions';
+import { value } from './given';
+import type { Subject } from './subject';
+
+type Level = keyof typeof usualRoundTripMs;
+
+/** In ms, from the plan's `network`, else as is usual. */
+export function roundTripInputs(subject: Subject): [string, GivenValue][] {
+  const { plan } = subject;
+  const trip = (level: Level = 'host') => {
+    const stated = plan?.network[level]?.value;
+    const { low, mid, high } = stated ?? usualRoundTripMs[level];
+    return value({ low, mid, high }, stated === undefined ? sources.assumption : sources.plan);
+  };
+  return [
+    ['host_trip', trip()],
+    ['widest_trip', trip(widestLevel(subject))],
+  ];
+}
+
+/** The widest level of which the stores are in more than one place. */
+function widestLevel({ cluster }: Subject): Level | undefined {
+  const where = standings(cluster);
+  const stores = cluster.instances.filter(({ role }) => role === 'tikv');
+  const isSpread = (index: number) =>
+    new Set(stores.flatMap((store) => where.get(store)?.location[index] ?? [])).size > 1;
+  return (['region', 'zone'] as const).find((level) =>
+    cluster.replication.locationLabels.value.some(
+      (label, index) => rankOf(label) === rankOf(level) && isSpread(index),
+    ),
+  );
+}

@@ -1,0 +1,82 @@
+/** The formulas of a profile over one cluster and its plan. */
+
+import type { Message } from '../../base/messages/message';
+import { allInputs, formulasOf, type Profile } from '../../engines/formula/catalogue';
+import { type Sampling, usualSampling } from '../../engines/formula/sampling';
+import { type GivenValue, type Override, Sheet } from '../../engines/formula/sheet';
+import { sources } from './assumptions';
+import { inputsOf, statedBy } from './inputs';
+import { measuredCores, measuredFormulas } from './measured-formulas';
+import type { Subject } from './subject';
+
+export interface FilledSheet {
+  readonly sheet: Sheet;
+  readonly assumptions: readonly Message[];
+}
+
+/** The sheet of one profile, with its assumptions. `counted`: the nodes that are needed, once they are known. */
+export function fillSheet(
+  subject: Subject,
+  profile: Profile,
+  counted: readonly (readonly [string, GivenValue])[] = [],
+  sampling: Sampling = usualSampling,
+): FilledSheet {
+  const { given, assumptions } = inputsOf(subject, profile);
+  const values = new Map([...given, ...counted]);
+  return {
+    sheet: new Sheet(formulasOf[profile], allInputs, values, overridesOf(subject, profile), sampling),
+    assumptions,
+  };
+}
+
+/**
+ * The user's word first, then what was measured, then what the topology says where the workload is not known.
+ */
+function overridesOf(subject: Subject, profile: Profile): Override[] {
+  const { plan, shapes } = subject;
+  const own = (plan?.formulas ?? []).map(({ name, expression }) => ({
+    name,
+    expression,
+    source: sources.formulas,
+  }));
+  const disk = shapes.tikv.diskBytes;
+  const stated =
+    disk === undefined
+      ? []
+      : [{ name: 'store_disk', expression: `${disk} B`, source: statedBy(shapes.tikv) }];
+  const all = [
+    ...own,
+    ...measuredFormulas(
+      {
+        measured: subject.measured,
+        stores: subject.stores,
+        ingest: plan?.observed.ingest?.value,
+      },
+      profile,
+    ),
+    ...(profile === 'physical' ? measuredCores(plan) : []),
+    ...stated,
+    ...unknown(subject),
+  ];
+  const first = new Map<string, Override>();
+  for (const override of all) if (!first.has(override.name)) first.set(override.name, override);
+  return [...first.values()];
+}
+
+/** What takes no cores and writes nothing, as far as anybody knows; and PD as it is where there is no plan. */
+function unknown({ plan, shapes, workload }: Subject): Override[] {
+  const overrides: Override[] = [];
+  if (!workload.knowsQueries) {
+    const none = { tikv_cores_needed: '0 cores', tidb_traffic: '0 B/s', disk_reads: '0 / 1 s' };
+    for (const [name, expression] of Object.entries(none)) {
+      overrides.push({ name, expression, source: sources.assumption });
+    }
+    if (plan?.observed.ingest === undefined) {
+      overrides.push({ name: 'write_rate', expression: '0 B/s', source: sources.assumption });
+    }
+  }
+  if (plan === undefined && shapes.pd.count > 0) {
+    overrides.push({ name: 'pd_count', expression: `${shapes.pd.count}`, source: sources.topology });
+  }
+  return overrides;
+}

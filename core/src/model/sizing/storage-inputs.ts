@@ -1,0 +1,63 @@
+/** What the formulas of storage take from the topology and the plan. */
+
+import { message, type Template } from '../../base/messages/message';
+import { printShare } from '../../base/units/print';
+import { instanceSettings } from '../../input/config/instance-settings';
+import { sources } from './assumptions';
+import { instancesOf } from './components';
+import { engineOf } from './engine';
+import { type Inputs, value } from './given';
+import { sum } from './intervals';
+import type { Subject } from './subject';
+
+const said = {
+  settings: { en: 'TiKV’s settings', 'zh-cn': 'TiKV 配置' },
+  model: { en: 'model of RocksDB with TiKV’s settings', 'zh-cn': '按 TiKV 配置计算的 RocksDB 模型' },
+  titan: {
+    en: 'Titan holds {share} of the data. A cluster that was created before v7.6.0 uses Titan only if rocksdb.titan.enabled is set.',
+    'zh-cn':
+      '{share} 的数据存放在 Titan 中。v7.6.0 之前创建的集群仅在设置 rocksdb.titan.enabled 后才使用 Titan。',
+  },
+} as const satisfies Readonly<Record<string, Template>>;
+
+export function storageInputs(subject: Subject): Inputs {
+  const { diskIops, diskBytesPerSecond } = subject.shapes.tikv;
+  const engine = engineOf(subject);
+  const rows: readonly (readonly [string, number | undefined, Template])[] = [
+    ['block_caches', subject.blockCacheBytes, sources.topology],
+    ['tikv_disk_iops', diskIops, sources.plan],
+    ['tikv_disk_bandwidth', diskBytesPerSecond, sources.plan],
+    ['log_work', engine.logBytes, said.settings],
+    ['flush_work', engine.flushBytes, said.model],
+    ['random_compaction_work', engine.compactionBytes, said.model],
+    ['steady_space', engine.space, said.model],
+    ['codec_loss', engine.codecLoss, said.settings],
+    ['purge_setting', engine.purgeBytes, said.settings],
+    ['compute_caches', computeCaches(subject), sources.topology],
+    ['disk_write_speed', writeSpeed(diskBytesPerSecond, diskIops), sources.plan],
+  ];
+  return {
+    given: rows.flatMap(([name, known, source]) =>
+      known === undefined ? [] : [[name, value(known, source)] as const],
+    ),
+    assumptions: engine.titanShare > 0 ? [message(said.titan, { share: printShare(engine.titanShare) })] : [],
+  };
+}
+
+/** Clouds count 256 KiB of a long write as one operation. IOPS alone would promise more than any disk transfers. */
+function writeSpeed(bytesPerSecond: number | undefined, iops = Number.POSITIVE_INFINITY): number | undefined {
+  return bytesPerSecond === undefined ? undefined : Math.min(bytesPerSecond, iops * 256 * 1024);
+}
+
+/** Of all Compute Nodes in the busiest hour, bytes. No cache is larger than its disk. */
+function computeCaches({ cluster, plan }: Subject): number | undefined {
+  const nodes = instancesOf(cluster, 'tiflash-compute');
+  if (nodes.length === 0) return undefined;
+  const settingsOf = instanceSettings(cluster, 'tiflash');
+  const caches = nodes.map((node) => {
+    const capacity = settingsOf(node).amount('storage.remote.cache.capacity') ?? 0;
+    return Math.min(capacity, node.resources.diskBytes?.value ?? capacity);
+  });
+  const scheduled = plan?.computeNodes.map(({ replicas }) => replicas) ?? [];
+  return sum(caches) * (scheduled.length === 0 ? 1 : Math.max(...scheduled) / nodes.length);
+}

@@ -1,0 +1,84 @@
+/** What sizing reads out of a cluster and its plan, the same for both profiles. */
+
+import type { SizedRole } from '../../base/facts/hardware';
+import type { Cluster } from '../../input/cluster/cluster';
+import { instanceSettings } from '../../input/config/instance-settings';
+import { mergeBytes } from '../../input/config/merge-size';
+import { regionSplitBytes, statedSplitBytes } from '../../input/config/region-size';
+import type { Plan } from '../../input/formats/plan/plan';
+import { machineCaches } from './block-cache';
+import { cacheBytes } from './cache-bytes';
+import { type Domains, domainsOf, type WantedDomains, wantedDomains } from './domains';
+import { type StatedShape, statedShapes } from './hardware';
+import { sum } from './intervals';
+import { type Measured, measuredOf } from './measured';
+import { type WorkloadInputs, workloadInputs } from './workload';
+
+export interface Subject {
+  readonly cluster: Cluster;
+  readonly plan: Plan | undefined;
+  readonly shapes: Readonly<Record<SizedRole, StatedShape>>;
+  /** By the widest level above the machine. */
+  readonly domains: Domains;
+  /** By the level that is to be survived. */
+  readonly wanted: WantedDomains;
+  readonly stores: number;
+  readonly replicas: number;
+  /** Copies of a Region that are there, the mean: fewer than replicas where there are too few stores. */
+  readonly copies: number;
+  readonly measured: Measured;
+  readonly regionBytes: number;
+  /** Of all TiKV together. */
+  readonly blockCacheBytes: number;
+  /** The topology sets the Region size, and does not leave it to the version. */
+  readonly statesRegionSize: boolean;
+  readonly workload: WorkloadInputs;
+}
+
+/** `copies` of a Region on TiKV, the mean, where placement rules ask for others than `max-replicas`. */
+export function subjectOf(cluster: Cluster, plan: Plan | undefined, copies?: number): Subject {
+  const shapes = statedShapes(cluster);
+  const replicas = Math.max(1, cluster.replication.maxReplicas.value);
+  const stores = shapes.tikv.count > 0 ? shapes.tikv.count : replicas;
+  const regionBytes = regionSplitBytes(cluster);
+  const held = Math.max(1, copies ?? Math.min(replicas, stores));
+  const measured = measuredOf(cluster, plan, stores, held);
+  const domains = domainsOf(cluster);
+  return {
+    cluster,
+    plan,
+    shapes,
+    domains,
+    wanted: wantedDomains(cluster, plan, domains),
+    stores,
+    replicas,
+    copies: held,
+    measured,
+    regionBytes,
+    blockCacheBytes: sum(
+      machineCaches(cluster).flatMap(({ caches }) => caches.map((cache) => cacheBytes(cache) ?? 0)),
+    ),
+    statesRegionSize: statedSplitBytes(cluster) !== undefined,
+    workload: workloadInputs(plan, measured, {
+      regionBytes,
+      regionKeys: regionKeys(cluster, regionBytes),
+      mergeBytes: mergeBytes(cluster),
+      copies: held,
+    }),
+  };
+}
+
+/** TiKV's default is 10,000 keys for each MiB of the Region size. */
+function regionKeys(cluster: Cluster, regionBytes: number): number {
+  const { stated } = instanceSettings(cluster, 'tikv')(cluster.instances.find(({ role }) => role === 'tikv'));
+  const keys = Number(stated('coprocessor.region-split-keys'));
+  return keys >= 1 ? keys : (regionBytes / 2 ** 20) * 10_000;
+}
+
+export function isDisaggregated(cluster: Cluster): boolean {
+  return cluster.instances.some(({ tiflashMode }) => tiflashMode === 'write' || tiflashMode === 'compute');
+}
+
+export function hasTiFlashTables(plan: Plan | undefined): boolean {
+  return (plan?.workload.tables ?? []).some(({ tiflash }) => (tiflash?.value ?? 0) > 0);
+}

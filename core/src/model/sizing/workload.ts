@@ -1,0 +1,130 @@
+/** What the plan says of data and queries, as inputs of the formulas. */
+
+import { type Message, message, type Template } from '../../base/messages/message';
+import { exactly, type Interval } from '../../base/units/quantity';
+import type { GivenValue } from '../../engines/formula/sheet';
+import type { Plan, Planned } from '../../input/formats/plan/plan';
+import { assumed, sources } from './assumptions';
+import { add, times } from './intervals';
+import type { Measured, Measurement } from './measured';
+import { tableBytes } from './table-bytes';
+import { tableInputs } from './table-inputs';
+import { type RegionLimits, type SizedTable, sizedTables } from './table-regions';
+
+export interface WorkloadInputs {
+  readonly given: ReadonlyMap<string, GivenValue>;
+  readonly assumptions: readonly Message[];
+  readonly tables: readonly SizedTable[];
+  readonly knowsData: boolean;
+  readonly knowsQueries: boolean;
+}
+
+export interface RegionSizes extends RegionLimits {
+  /** Of a Region, the mean. */
+  readonly copies: number;
+}
+
+/** Sizes and copies of Regions are needed where the data is known only by what was measured. */
+export function workloadInputs(
+  plan: Plan | undefined,
+  measured: Measured,
+  sizes: RegionSizes,
+): WorkloadInputs {
+  const { regionBytes, copies } = sizes;
+  const given = new Map<string, GivenValue>();
+  const assumptions: Message[] = [];
+  const give = (name: string, value: Interval, source: Template) =>
+    given.set(name, { value: plain(value), source });
+  const data = dataOf(plan, measured, regionBytes, copies);
+  if (data !== undefined) {
+    give('data', data.value, data.source);
+    assumptions.push(message(data.said));
+  }
+  const tables = sizedTables(plan?.workload.tables ?? [], data?.value.mid, sizes);
+  const qps = plan?.workload.qps ?? plan?.observed.qps;
+  const ofTables = tableInputs(tables, regionBytes);
+  for (const [name, one] of ofTables.given) given.set(name, one);
+  assumptions.push(...ofTables.assumptions);
+  if (qps !== undefined) give('qps', qps.value, sources.plan);
+  assumptions.push(...giveMix(plan, give, qps !== undefined));
+  const reads = given.get('read_share');
+  if (reads !== undefined && reads.value.high > 0)
+    given.set('read_share', { ...reads, restOf: 'write_share' });
+  const writes = (qps?.value.mid ?? 0) * (given.get('write_share')?.value.mid ?? 0);
+  const ingest = plan?.observed.ingest?.value;
+  if (ingest !== undefined && writes > 0)
+    give('indexed_row_bytes', times(ingest, exactly(1 / writes)), sources.measured);
+  return {
+    tables,
+    given,
+    assumptions,
+    knowsData: data !== undefined,
+    knowsQueries: qps !== undefined,
+  };
+}
+
+interface Data {
+  readonly value: Interval;
+  readonly source: Template;
+  readonly said: Template;
+}
+
+/** As PD counts it, else as given; else from the tables, else from what was measured. */
+function dataOf(
+  plan: Plan | undefined,
+  { dataBytes, regions, usedBytes }: Measured,
+  regionBytes: number,
+  copies: number,
+): Data | undefined {
+  if (dataBytes !== undefined) {
+    return { value: exactly(dataBytes), source: sources.counted, said: assumed.dataCounted };
+  }
+  if (plan?.workload.data !== undefined) {
+    return { value: plan.workload.data.value, source: sources.plan, said: assumed.indexesIncluded };
+  }
+  const sizes = plan?.workload.tables.map(tableBytes) ?? [];
+  if (sizes.length > 0 && sizes.every((size) => size !== undefined)) {
+    return { value: add(sizes), source: sources.plan, said: assumed.dataFromTables };
+  }
+  if (regions !== undefined) {
+    const value = times(regions.value, exactly(regionBytes));
+    return { value, source: sourceOf(regions), said: assumed.dataFromRegions };
+  }
+  if (usedBytes === undefined) return undefined;
+  // Compression and amplification of the physical profile; only the wide bounds are honest here.
+  const perByte = { low: 1 / (0.52 * 1.4), mid: 1 / (0.4 * 1.11), high: 1 / 0.33 };
+  const value = times(times(usedBytes.value, exactly(1 / copies)), perByte);
+  return { value, source: sourceOf(usedBytes), said: assumed.dataFromUse };
+}
+
+export function sourceOf({ isCounted }: Measurement): Template {
+  return isCounted ? sources.counted : sources.measured;
+}
+
+function giveMix(
+  plan: Plan | undefined,
+  give: (name: string, value: Interval, source: Template) => void,
+  matters: boolean,
+): Message[] {
+  const { statements, reads } = plan?.workload ?? {};
+  const share = (planned: Planned<'share'> | undefined) => planned?.value ?? exactly(0);
+  if (statements !== undefined) {
+    give('point_share', share(statements.pointGet), sources.plan);
+    give('range_share', share(statements.rangeScan), sources.plan);
+    give('read_share', exactly(0), sources.plan);
+    give('write_share', share(statements.write), sources.plan);
+    return [];
+  }
+  const known = reads?.value ?? { low: 0.5, mid: 0.8, high: 0.95 };
+  const source = reads === undefined ? sources.assumption : sources.plan;
+  give('point_share', exactly(0), source);
+  give('range_share', exactly(0), source);
+  give('read_share', known, source);
+  give('write_share', { low: 1 - known.high, mid: 1 - known.mid, high: 1 - known.low }, source);
+  return reads === undefined && matters ? [message(assumed.mix)] : [];
+}
+
+/** A quantity without its tags. */
+function plain({ low, mid, high }: Interval): Interval {
+  return { low, mid, high };
+}

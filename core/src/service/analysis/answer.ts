@@ -1,0 +1,54 @@
+/** The way from files to what a command says of one cluster. */
+
+import { type Language, type Message, render } from '../../base/messages/message';
+import type { Cluster } from '../../input/cluster/cluster';
+import type { Plan } from '../../input/formats/plan/plan';
+import { chooseCluster } from './choose-cluster';
+import type { InputFile } from './files';
+import { brokenDump, unreadParts } from './unread';
+import { openWorkspace, type VersionOptions, type Workspace } from './workspace';
+
+export interface AnswerOptions extends VersionOptions {
+  readonly language: Language;
+  /** Which cluster, by name or path, where the files hold several. */
+  readonly cluster?: string;
+  /**
+   * Called every some milliseconds while `survive` and `simulate` work: what takes long can say so. Gets the share that is done,
+   * from 0 to 1, where that is known.
+   */
+  readonly onStep?: (share?: number) => void;
+}
+
+export type Answer<Result> =
+  | { readonly ok: true; readonly result: Result }
+  | { readonly ok: false; readonly problem: Message };
+
+/**
+ * Asks about the one cluster of the files. What the answer had to leave out of them stands in its `warnings`; a
+ * dump that cannot be read refuses it, since the rest may tell the opposite.
+ */
+export function answerFrom<Result extends object>(
+  files: readonly InputFile[],
+  options: AnswerOptions,
+  ask: (cluster: Cluster, plan: Plan | undefined) => Answer<Result>,
+): Answer<Result & { readonly warnings?: readonly string[] }> {
+  const workspace = openWorkspace(files, options);
+  const chosen = chooseCluster(workspace, options.cluster);
+  return chosen.ok ? answerOn(workspace, chosen.cluster, options.language, ask) : chosen;
+}
+
+/** The same for a cluster that is chosen already. */
+export function answerOn<Result extends object>(
+  workspace: Workspace,
+  cluster: Cluster,
+  language: Language,
+  ask: (cluster: Cluster, plan: Plan | undefined) => Answer<Result>,
+): Answer<Result & { readonly warnings?: readonly string[] }> {
+  const problem = brokenDump(workspace);
+  if (problem !== undefined) return { ok: false, problem };
+  const answer = ask(cluster, workspace.plans.get(cluster));
+  const parts = unreadParts(cluster, workspace);
+  if (!answer.ok || parts.length === 0) return answer;
+  const warnings = parts.map((part) => render(part, language));
+  return { ok: true, result: { ...answer.result, warnings } };
+}

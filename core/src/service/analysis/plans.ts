@@ -1,0 +1,149 @@
+/** Plans and the clusters that they are for. */
+
+import type { Finding } from '../../base/findings/finding';
+import { nearest } from '../../base/findings/nearest';
+import { message, type Template } from '../../base/messages/message';
+import type { DimensionName } from '../../base/units/dimension';
+import {
+  type PlannedDisk,
+  type PlannedHardware,
+  type PlannedHost,
+  withPlan,
+} from '../../input/cluster/apply-plan';
+import type { Cluster } from '../../input/cluster/cluster';
+import { filesOf } from '../../input/cluster/described-in';
+import type { Sourced } from '../../input/cluster/source';
+import type { Disk, Hardware, HostPlan, Plan, Planned } from '../../input/formats/plan/plan';
+
+/** A plan with the file that it was read from. */
+export interface PlanAtHand {
+  readonly path: string;
+  readonly plan: Plan;
+}
+
+export interface PlannedClusters {
+  readonly clusters: readonly Cluster[];
+  /** The plan of each cluster that has one. */
+  readonly plans: ReadonlyMap<Cluster, Plan>;
+  readonly findings: readonly Finding[];
+}
+
+const said = {
+  unknownHost: {
+    en: '{topology} has no instance on {host}{near}.',
+    'zh-cn': '{topology} 中没有实例位于 {host}{near}。',
+  },
+  near: { en: '; did you mean {near}?', 'zh-cn': '；您是指 {near} 吗？' },
+  rename: { en: 'Change {host} to {near}', 'zh-cn': '将 {host} 改为 {near}' },
+} satisfies Record<string, Template>;
+
+/** The path of the plan that belongs to a topology: `topology.yaml` has `topology.plan.yaml` beside it. */
+export function planPath(topologyPath: string): string {
+  return topologyPath.replace(/(?:\.ya?ml)?$/i, '.plan.yaml');
+}
+
+/** Gives every cluster what its plan says, and finds the hosts that a plan names in vain. */
+export function applyPlans(clusters: readonly Cluster[], plans: readonly PlanAtHand[]): PlannedClusters {
+  const found = new Map<Cluster, Plan>();
+  const byPath = new Map(plans.map(({ path, plan }) => [path.toLowerCase(), plan]));
+  const planned = clusters.map((cluster) => {
+    const [plan] = filesOf(cluster).flatMap((path) => byPath.get(planPath(path).toLowerCase()) ?? []);
+    if (plan === undefined) {
+      // A scale-out file has the machines of its base's plan. What that plan observed is of fewer stores.
+      const ofBase =
+        cluster.kind === 'tiup-scale-out'
+          ? byPath.get(planPath(cluster.root?.block.path ?? '').toLowerCase())
+          : undefined;
+      return ofBase === undefined ? cluster : plannedBy(cluster, ofBase);
+    }
+    const made = plannedBy(cluster, plan);
+    found.set(made, plan);
+    return made;
+  });
+  const findings = plans.flatMap(({ plan }) => {
+    const users = planned.filter((cluster) => found.get(cluster) === plan);
+    return users.length === 0 ? [] : unknownHosts(plan, users);
+  });
+  return { clusters: planned, plans: found, findings };
+}
+
+/** The cluster with the version, the hardware and the places of a plan. */
+export function plannedBy(cluster: Cluster, plan: Plan): Cluster {
+  return withPlan(cluster, hardwareOf(plan));
+}
+
+function unknownHosts(plan: Plan, users: readonly Cluster[]): Finding[] {
+  const hosts = new Set(users.flatMap(({ instances }) => instances.flatMap(({ host }) => host?.value ?? [])));
+  const topology = users[0]?.path.split('/').at(-1) ?? '';
+  return [...plan.hosts].flatMap(([host, { key }]): Finding[] => {
+    if (hosts.has(host) || hosts.size === 0) return [];
+    const near = nearest(host, [...hosts]);
+    const hint = near === undefined ? { en: '', 'zh-cn': '' } : said.near;
+    const template = {
+      en: said.unknownHost.en.replace('{near}', hint.en),
+      'zh-cn': said.unknownHost['zh-cn'].replace('{near}', hint['zh-cn']),
+    };
+    const fix = {
+      title: message(said.rename, { host, near: near ?? '' }),
+      safe: false,
+      edits: [{ at: key, newText: near ?? '' }],
+    };
+    return [
+      {
+        code: 'plan/unknown-host',
+        severity: 'error',
+        message: message(template, { topology, host, near: near ?? '' }),
+        at: key,
+        related: [],
+        fixes: near === undefined ? [] : [fix],
+      },
+    ];
+  });
+}
+
+/** The plan's hardware in the model's words. */
+function hardwareOf(plan: Plan): PlannedHardware {
+  const { version, workload, objectives } = plan;
+  const other = plan.hardware.get('default');
+  const roles = [...plan.hardware].filter(([role]) => role !== 'default');
+  return {
+    ...(version === undefined ? {} : { version }),
+    ...(objectives.survive === undefined ? {} : { survive: objectives.survive }),
+    ...(workload.replicaRead === undefined ? {} : { replicaRead: workload.replicaRead }),
+    hosts: new Map([...plan.hosts].map(([address, host]) => [address, plannedHost(host, labelsOf(host))])),
+    byRole: new Map(roles.map(([role, hardware]) => [role, plannedHost(hardware, [])])),
+    ...(other === undefined ? {} : { otherHosts: plannedHost(other, []) }),
+  };
+}
+
+function labelsOf({ labels }: HostPlan): PlannedHost['labels'] {
+  return labels.map((label) => ({ ...label, notString: false, where: 'plan' }));
+}
+
+function plannedHost(hardware: Hardware, labels: PlannedHost['labels']): PlannedHost {
+  const { cpu, memory, disks, numa } = hardware;
+  return {
+    labels,
+    ...(cpu === undefined ? {} : { cpuCores: middle(cpu) }),
+    ...(memory === undefined ? {} : { memoryBytes: middle(memory) }),
+    ...(numa === undefined ? {} : { numaNodes: numa }),
+    disks: disks.flatMap(plannedDisk),
+  };
+}
+
+function plannedDisk({ path, size, iops, bandwidth }: Disk): PlannedDisk[] {
+  if (size === undefined) return [];
+  return [
+    {
+      ...(path === undefined ? {} : { path: path.value }),
+      sizeBytes: middle(size),
+      ...(iops === undefined ? {} : { iops: middle(iops) }),
+      ...(bandwidth === undefined ? {} : { bytesPerSecond: middle(bandwidth) }),
+    },
+  ];
+}
+
+/** Where the plan gives an interval, the model takes its middle; sizing takes the whole. */
+function middle<D extends DimensionName>(planned: Planned<D>): Sourced<number> {
+  return { ...planned, value: planned.value.mid };
+}

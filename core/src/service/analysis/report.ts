@@ -1,0 +1,83 @@
+import { surviving } from '../../answers/survive/survive';
+import { render } from '../../base/messages/message';
+import { toEnd } from '../../base/steps/steps';
+import type { Cluster } from '../../input/cluster/cluster';
+import { clusterId } from '../../input/cluster/cluster-id';
+import { filesOf } from '../../input/cluster/described-in';
+import { describeCluster } from '../../model/description/describe';
+import type { ClusterReport, MadeBy, ReportData } from '../../model/results/report';
+import type { CheckedFile } from '../../model/results/results';
+import { topologyOf } from '../../model/results/topology';
+import type { Analysis } from './analyse';
+import { toCheckResult } from './check';
+import { withJoining } from './joining';
+import { playable } from './scenarios';
+import { sizeDescribed } from './size';
+import { unfilled } from './unfilled';
+
+export interface ReportOptions {
+  readonly title: string;
+  readonly madeBy: MadeBy;
+}
+
+/** Levels of at most so many domains are listed failure by failure, to be drawn as a matrix. */
+export const matrixDomainsMax = 14;
+
+/** All that a report says of the files of an analysis: their findings, their clusters and what those survive. */
+export function report(analysis: Analysis, options: ReportOptions): ReportData {
+  return toEnd(reporting(analysis, options));
+}
+
+/** The same in steps of some milliseconds. */
+export function* reporting(analysis: Analysis, options: ReportOptions): Generator<unknown, ReportData> {
+  const { language } = analysis;
+  const files = toCheckResult(analysis).files;
+  const byPath = new Map(files.map((file) => [file.path, file]));
+  const clusters: ClusterReport[] = [];
+  const scenarios = analysis.files.flatMap(({ companion, read }) => (companion ? [] : (read.scenario ?? [])));
+  for (const cluster of analysis.clusters) {
+    const [own] = filesOf(cluster).flatMap((path) => byPath.get(path) ?? []);
+    const file = own ?? files.find(({ path }) => isPlayedOn(cluster, path, analysis));
+    // Without one it was read only as the base of another file.
+    if (file === undefined) continue;
+    const grown = scenarios.flatMap((scenario) => {
+      const whole = withJoining(cluster, scenario, analysis);
+      return whole.instances.length > cluster.instances.length
+        ? [[scenario.path, topologyOf(whole, analysis.lines)] as const]
+        : [];
+    });
+    const made = yield* clusterReport(cluster, file, analysis);
+    clusters.push(grown.length === 0 ? made : { ...made, scaledOut: Object.fromEntries(grown) });
+  }
+  const told = new Set(clusters.map(({ file }) => file.path));
+  const otherFiles = files.filter(({ path, findings }) => !told.has(path) && findings.length > 0);
+  return { language, ...options, clusters, otherFiles };
+}
+
+function isPlayedOn(cluster: Cluster, scenario: string, analysis: Analysis): boolean {
+  const found = playable(analysis, scenario);
+  return found.ok && found.value.cluster === cluster;
+}
+
+function* clusterReport(
+  cluster: Cluster,
+  file: CheckedFile,
+  analysis: Analysis,
+): Generator<unknown, ClusterReport> {
+  const { language, lines, plans, today } = analysis;
+  const asked = { language, allUpTo: matrixDomainsMax, alone: true };
+  const template = unfilled(cluster, analysis);
+  const isUnknown = cluster.fragment || template !== undefined;
+  return {
+    id: clusterId(cluster),
+    name: cluster.name,
+    path: filesOf(cluster).includes(file.path) ? file.path : cluster.path,
+    kind: cluster.kind,
+    version: cluster.version.value,
+    topology: topologyOf(cluster, lines),
+    ...(template === undefined ? {} : { unfilled: render(template, language) }),
+    ...(isUnknown ? {} : { size: sizeDescribed(cluster, plans.get(cluster), language, { today }) }),
+    survive: isUnknown ? undefined : yield* surviving(describeCluster(cluster, plans.get(cluster)), asked),
+    file,
+  };
+}

@@ -1,0 +1,21 @@
+import { type SafetyRequest, safetyQuestion } from '../../answers/survive/question';
+import { type SurviveOptions, surviving } from '../../answers/survive/survive';
+import { toEnd } from '../../base/steps/steps';
+import { describeCluster } from '../../model/description/describe';
+import type { SurviveResult } from '../../model/results/results';
+import { type Answer, type AnswerOptions, answerFrom } from './answer';
+import type { InputFile } from './files';
+
+/** `survive` of the command line and of the worker: what one cluster survives, or why nobody can say. */
+export function survive(
+  files: readonly InputFile[],
+  options: SurviveOptions & SafetyRequest & AnswerOptions,
+): Answer<SurviveResult> {
+  return answerFrom(files, options, (cluster, plan) => {
+    const described = describeCluster(cluster, plan);
+    const isAsked = options.require !== undefined || (options.down ?? []).length > 0;
+    const asked = isAsked ? safetyQuestion(described, options) : undefined;
+    if (asked?.ok === false) return asked;
+    return { ok: true, result: toEnd(surviving(described, options, asked?.question), options.onStep) };
+  });
+}

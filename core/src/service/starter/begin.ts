@@ -1,0 +1,118 @@
+/** A new cluster from answers: the next question, or the files once all are answered. */
+import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
+import {
+  type Answers,
+  type Read,
+  readData,
+  readMachines,
+  readPlatform,
+  readSurvival,
+  readZones,
+} from './answers';
+import { type StarterFile, starterFiles } from './files';
+import { freeName } from './free-name';
+import { type QuestionRow, questions } from './questions';
+import type { Wishes } from './wishes';
+
+export interface StarterOptions {
+  readonly language: Language;
+  /** Of the topology; without it, a usual one that is free. */
+  readonly name?: string;
+  /** Files that are there already. */
+  readonly taken?: readonly string[];
+}
+
+export interface Question {
+  readonly id: keyof Wishes;
+  readonly title: string;
+  readonly choices: readonly Choice[];
+  /** Of the choices, what is taken where nobody says otherwise. */
+  readonly suggested: string;
+  /** What else may be typed; absent where only the choices count. */
+  readonly hint?: string;
+  /** Why the answer that was given is none. */
+  readonly problem?: string;
+  /** From 1. */
+  readonly step: number;
+  readonly steps: number;
+}
+
+export interface Choice {
+  readonly value: string;
+  readonly label: string;
+  readonly detail: string;
+}
+
+/** The topology, then its plan. */
+export type NewFiles = readonly [StarterFile, StarterFile];
+
+export type Beginning = { readonly question: Question } | { readonly files: NewFiles };
+
+const said = {
+  tooMuch: {
+    en: '{data} need larger disks than TiKV should have (4 TB). {machines} machines are enough.',
+    'zh-cn': '{data} 数据所需的磁盘超过 TiKV 的建议上限（4 TB）。{machines} 台机器即可满足。',
+  },
+} satisfies Readonly<Record<string, Template>>;
+
+/** Reads the answers in the order of the questions, and asks where the first is missing or cannot be. */
+export function beginCluster(answers: Answers, options: StarterOptions): Beginning {
+  const { language } = options;
+  const ask = (id: keyof Wishes, { problem }: Unread, known: Partial<Wishes> = {}) => ({
+    question: toQuestion(id, known, problem, language),
+  });
+  const platform = read(answers.platform, readPlatform);
+  if (!platform.ok) return ask('platform', platform);
+  const machines = read(answers.machines, (text) => readMachines(text, platform.value));
+  if (!machines.ok) return ask('machines', machines, { platform: platform.value });
+  const zones = read(answers.zones, (text) => readZones(text, machines.value));
+  if (!zones.ok) return ask('zones', zones, { machines: machines.value });
+  const places = { machines: machines.value, zones: zones.value };
+  const survive = read(answers.survive, (text) => readSurvival(text, places.machines, places.zones));
+  if (!survive.ok) return ask('survive', survive, places);
+  const data = read(answers.data, readData);
+  if (!data.ok) return ask('data', data);
+
+  const usual = platform.value === 'tiup' ? 'topology.yaml' : 'tidb-cluster.yaml';
+  const name = options.name ?? freeName(usual, options.taken ?? []);
+  const wishes = { platform: platform.value, ...places, survive: survive.value, data: data.value };
+  const made = starterFiles(wishes, name, language);
+  if (made.ok) return { files: [made.topology, made.plan] };
+  return ask('data', { problem: message(said.tooMuch, { data: data.value, machines: made.machines }) });
+}
+
+/** An answer that is missing has no problem. */
+interface Unread {
+  readonly problem?: Message;
+}
+
+function read<T>(
+  text: string | undefined,
+  reader: (text: string) => Read<T>,
+): Read<T> | ({ ok: false } & Unread) {
+  return text === undefined ? { ok: false } : reader(text);
+}
+
+function toQuestion(
+  id: keyof Wishes,
+  known: Partial<Wishes>,
+  problem: Message | undefined,
+  language: Language,
+): Question {
+  const row: QuestionRow = questions[id];
+  const choices = row.choices(known);
+  return {
+    id,
+    title: row.title[language],
+    choices: choices.map(({ value, label, detail }) => ({
+      value,
+      label: label[language],
+      detail: detail[language],
+    })),
+    suggested: row.suggested(known),
+    ...(row.hint === undefined ? {} : { hint: row.hint(known)[language] }),
+    ...(problem === undefined ? {} : { problem: render(problem, language) }),
+    step: Object.keys(questions).indexOf(id) + 1,
+    steps: Object.keys(questions).length,
+  };
+}

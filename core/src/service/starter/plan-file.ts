@@ -1,0 +1,47 @@
+/** The plan beside a new topology: what the cluster has to hold and to bear, and on which machines. */
+import type { Language } from '../../base/messages/message';
+import { stringText } from '../../base/text/render';
+import { printBytes } from '../../base/units/print';
+import type { Layout } from './layout';
+import { comment } from './said';
+import type { Wishes } from './wishes';
+
+/** `diskBytes` is left out where it is still to be found. */
+export function planFile(
+  { machines, hasZones, isShared }: Layout,
+  { platform, survive, data }: Wishes,
+  diskBytes: number | undefined,
+  language: Language,
+): string {
+  const isTiUP = platform === 'tiup';
+  const levels = { zone: isTiUP ? 'zone' : 'topology.kubernetes.io/zone', machine: 'host' } as const;
+  const disk = diskBytes === undefined ? '' : `, disk: ${printBytes(diskBytes)}`;
+  // The place of a store is in its labels; of a machine without one only the plan can tell.
+  const placed = isTiUP && hasZones ? machines.filter(({ tikv }) => !tikv) : [];
+  return [
+    ...comment('plan', language, 0),
+    'workload:',
+    ...comment('data', language, 2),
+    `  data: ${data}`,
+    ...(survive === 'nothing'
+      ? []
+      : ['objectives:', ...comment('objective', language, 2), `  survive: ${levels[survive]}`]),
+    ...(isTiUP
+      ? [
+          ...comment('hardware', language, 0),
+          'hardware:',
+          ...(isShared
+            ? [`  default: { cpu: 16, memory: 64 GB${disk} }`]
+            : [
+                '  default: { cpu: 16, memory: 64 GB, disk: 500 GB }',
+                `  tikv: { cpu: 16, memory: 64 GB${disk} }`,
+              ]),
+        ]
+      : []),
+    ...(placed.length === 0 ? [] : [...comment('places', language, 0), 'hosts:']),
+    ...placed.map(
+      ({ address, zone }) => `  ${stringText(address)}: { labels: { zone: ${stringText(zone)} } }`,
+    ),
+    '',
+  ].join('\n');
+}

@@ -1,0 +1,124 @@
+/** The comments in the files of a new cluster. */
+import { type Arguments, type Language, message, render, type Template } from '../../base/messages/message';
+import { wrapped } from '../../model/results/width';
+
+const words = {
+  survivesZone: {
+    en: 'TiDB on {machines} machines in {zones} zones. It keeps serving when any one zone fails.',
+    'zh-cn': '{machines} 台机器、{zones} 个可用区的 TiDB 集群。任意 1 个可用区故障时仍可提供服务。',
+  },
+  survivesMachine: {
+    en: 'TiDB on {machines} machines. It keeps serving when any one machine fails.',
+    'zh-cn': '{machines} 台机器的 TiDB 集群。任意 1 台机器故障时仍可提供服务。',
+  },
+  survivesNothing: {
+    en: 'TiDB to try out. With fewer than three machines the loss of one stops it, and may lose data.',
+    'zh-cn': '用于试用的 TiDB。机器少于三台时，任意 1 台故障都会中断服务，并可能丢失数据。',
+  },
+  exampleAddresses: {
+    en: 'The addresses are examples. Rename Symbol (F2) on one changes it here and in the plan.',
+    'zh-cn': '地址均为示例。在某个地址上使用“重命名符号”（F2），会同时修改本文件和规划文件。',
+  },
+  deploy: { en: 'To deploy it:', 'zh-cn': '部署命令：' },
+  oneCopy: {
+    en: 'One copy of the data: there is no other machine for a second.',
+    'zh-cn': '数据只有一个副本：没有其他机器可放第二个。',
+  },
+  copies: {
+    en: 'Three copies of all data. When one is lost, two are still a majority.',
+    'zh-cn': '全部数据保存三个副本。失去一个后，剩余两个仍为多数派。',
+  },
+  zoneLevels: {
+    en: 'PD puts the copies in different zones, and within a zone on different machines.',
+    'zh-cn': 'PD 将副本放在不同的可用区；同一可用区内放在不同的机器上。',
+  },
+  hostLevel: {
+    en: 'PD puts the copies on different machines.',
+    'zh-cn': 'PD 将副本放在不同的机器上。',
+  },
+  twoZones: {
+    en: 'PD puts the copies on different machines. Zones are left out: one of two always holds two of three copies.',
+    'zh-cn': 'PD 将副本放在不同的机器上。未使用可用区标签：两个可用区中必有一个持有三个副本中的两个。',
+  },
+  isolation: {
+    en: 'Never two copies on one machine, even while others are down.',
+    'zh-cn': '即使其他机器故障，也不会在同一台机器上放置两个副本。',
+  },
+  sharedMemory: {
+    en: 'TiKV takes 45 % of the memory by default. Here it shares the machine with TiDB and PD.',
+    'zh-cn': 'TiKV 默认占用 45% 的内存。此处它与 TiDB、PD 共用机器。',
+  },
+  members: {
+    en: 'Two of three PD are a majority, so one may fail.',
+    'zh-cn': '三个 PD 中的两个即为多数派，失去一个没有影响。',
+  },
+  tidb: {
+    en: 'SQL. Put a load balancer in front of them.',
+    'zh-cn': 'SQL 服务。请在前面部署负载均衡。',
+  },
+  oneTidb: { en: 'SQL.', 'zh-cn': 'SQL 服务。' },
+  oneStore: { en: 'The data.', 'zh-cn': '数据节点。' },
+  stores: {
+    en: 'The data. Give each machine a host label of its own.',
+    'zh-cn': '数据节点。每台机器使用各自的 host 标签。',
+  },
+  storesInZones: {
+    en: 'The data. All zones have the same number of stores, since each holds a copy of everything.',
+    'zh-cn': '数据节点。每个可用区的 store 数量相同，因为每个可用区都保存一份完整数据。',
+  },
+  plan: {
+    en: 'What the cluster has to hold and to survive. Regionwise reads it together with the topology.',
+    'zh-cn': '集群需要存储的数据和需要承受的故障。Regionwise 会与拓扑文件一起读取。',
+  },
+  data: {
+    en: 'One copy with its indexes, before compression.',
+    'zh-cn': '单副本，含索引，压缩前。',
+  },
+  objective: {
+    en: 'Any one of these may fail. Regionwise reports what prevents it.',
+    'zh-cn': '任意一个故障时仍须提供服务。Regionwise 会报告与此不符之处。',
+  },
+  hardware: {
+    en: 'The machines. Replace these figures with yours: sizes are checked against them.',
+    'zh-cn': '机器规格。请改为实际配置：容量与内存据此检查。',
+  },
+  places: {
+    en: 'Where the machines without data are. The others have labels in the topology.',
+    'zh-cn': '不含数据的机器所在的可用区。其余机器的位置见拓扑文件中的标签。',
+  },
+  zoneNames: {
+    en: 'Example names. `kubectl get nodes -L topology.kubernetes.io/zone` prints yours.',
+    'zh-cn': '示例名称。`kubectl get nodes -L topology.kubernetes.io/zone` 可列出实际名称。',
+  },
+  spread: {
+    en: 'Pods of one kind run apart: PD can keep copies apart only where the stores are.',
+    'zh-cn': '同类 Pod 分开运行：只有 TiKV 分开，PD 才能将副本分开。',
+  },
+  retain: {
+    en: 'Volumes outlive the cluster that used them.',
+    'zh-cn': '删除集群后仍保留数据卷。',
+  },
+  memoryLimit: {
+    en: 'TiKV takes 45 % of its limit as block cache. With requests as large, the Node cannot run short of memory.',
+    'zh-cn': 'TiKV 将 limit 的 45% 用作 block cache。requests 与 limits 相同，可避免 Node 内存不足。',
+  },
+  failover: {
+    en: 'No Pods in place of failed ones: the spread would leave them Pending.',
+    'zh-cn': '故障时不新增 Pod：按上述分布约束，它们会一直处于 Pending。',
+  },
+} as const satisfies Readonly<Record<string, Template>>;
+
+/** Columns of a line of comment at most. */
+const columnsMost = 100;
+
+/** A comment at a column, in lines. */
+export function comment(
+  word: keyof typeof words,
+  language: Language,
+  column: number,
+  args: Arguments = {},
+): readonly string[] {
+  const text = render(message(words[word], args), language);
+  const start = `${' '.repeat(column)}# `;
+  return wrapped(text, columnsMost - start.length).map((line) => start + line);
+}

@@ -1,0 +1,133 @@
+/** PD's balance-region and balance-leader, while there is something to even out. */
+
+import type { Choose } from '../../engines/placement/choice';
+import type { ClusterView } from '../../engines/placement/model/cluster-view';
+import type { Operator } from '../../engines/placement/model/operator';
+import type { Region } from '../../engines/placement/model/region';
+import { Influence } from '../../engines/placement/operator/influence';
+import { balanceLeader } from '../../engines/placement/schedulers/balance-leader';
+import { balanceRegion } from '../../engines/placement/schedulers/balance-region';
+import { evictLeader } from '../../engines/placement/schedulers/evict-leader';
+import { allKeys, type Scheduling, searchSome } from '../../engines/placement/schedulers/scheduling';
+import { tolerantRatio } from '../../engines/placement/score/tolerance';
+import type { Timing } from './pace';
+import { type Done, run } from './patrol';
+import type { World } from './world';
+
+/** Rounds without an operator after which a scheduler is done: it draws Regions, and may miss the one that would do. */
+const quietRounds = 3;
+
+/** Moves copies until the slice of time is used up, and tells `note` of each. Whether one was moved. */
+export function balanceRegions(
+  world: World,
+  pace: Timing,
+  choose: Choose,
+  note: (before: Region, done: Done) => void = () => {},
+): boolean {
+  let moved = false;
+  const influence = new Influence();
+  const fruitless = new Set<number>();
+  const view = withPlayedTolerance(world);
+  for (let quiet = 0; quiet < quietRounds && pace.canRun('region'); ) {
+    const [operator] = balanceRegion({ ...roundOf(world, view, choose, influence), fruitless });
+    const region = world.regions[(operator?.regionId ?? 0) - 1];
+    const done = operator && region && run(world, pace, region, operator, 'region');
+    if (operator === undefined || region === undefined || done === undefined) {
+      quiet++;
+      // Before it counts as done, every store gets all its tries.
+      if (!moved) fruitless.clear();
+      continue;
+    }
+    influence.add(operator, region);
+    note(region, done);
+    moved = true;
+    quiet = 0;
+  }
+  return moved;
+}
+
+/** PD tolerates a difference of so many Regions; a played Region stands for several of them. */
+function withPlayedTolerance({ now, weight }: World): ClusterView {
+  const most = now.stores.reduce((count, { regionCount }) => Math.max(count, regionCount), 0);
+  const tolerantSizeRatio = Math.max(
+    1,
+    tolerantRatio(now.config, { resource: 'region', policy: 'size' }, most) / weight,
+  );
+  return { ...now, config: { ...now.config, schedule: { ...now.config.schedule, tolerantSizeRatio } } };
+}
+
+/**
+ * Transfers played leaders until they are even or `most` have moved, and returns how many did. In steps of some
+ * milliseconds, each of which tells the share that is done.
+ */
+export function* balancingLeaders(world: World, choose: Choose, most: number): Generator<number, number> {
+  const { regions } = world;
+  const { schedule } = world.now.config;
+  // Where a played leader stands for several, five of them are too many to tolerate.
+  const tolerantSizeRatio =
+    schedule.tolerantSizeRatio === 0 && world.weight > 1 ? 1 : schedule.tolerantSizeRatio;
+  const config = { ...world.now.config, schedule: { ...schedule, tolerantSizeRatio } };
+  const tooMany = leadersTooMany(world);
+  let moved = 0;
+  for (let rounds = regions.length, quiet = 0; rounds > 0 && moved < most && quiet < quietRounds; rounds--) {
+    yield Math.min(1, moved / Math.max(1, tooMany));
+    world.hear();
+    const made: readonly Operator[] = balanceLeader(
+      roundOf(world, { ...world.now, config }, choose, new Influence()),
+      // Fewer rounds are quicker to play, and the time is counted by leader.
+      Math.min(world.now.profile.balanceLeaderBatchMax, most - moved),
+    );
+    quiet = made.length === 0 ? quiet + 1 : 0;
+    moved += transfer(world, made);
+  }
+  return moved;
+}
+
+/** PD's evict-leader moves up to `most` played leaders off a store; returns how many could go. */
+export function evictLeaders(world: World, choose: Choose, place: number, most: number): number {
+  const stores = new Map([[world.now.stores[place]?.id ?? 0, allKeys]]);
+  const round = roundOf(world, world.now, choose, new Influence());
+  let moved = 0;
+  // It draws one Region at a time, and many may have no follower that can lead.
+  for (let misses = 0; moved < most && misses < 3 * world.leadersOn(place); ) {
+    const more = transfer(world, evictLeader(round, stores, 1));
+    moved += more;
+    misses = more === 0 ? misses + 1 : 0;
+  }
+  return moved;
+}
+
+function transfer(world: World, operators: readonly Operator[]): number {
+  let moved = 0;
+  for (const { regionId, steps } of operators) {
+    const region = world.regions[regionId - 1];
+    const [step] = steps;
+    if (region === undefined || step?.type !== 'TransferLeader' || !world.isUp(step.toStore)) continue;
+    world.put({
+      ...region,
+      leader: region.peers.find(({ storeId }) => storeId === step.toStore) ?? region.leader,
+    });
+    moved++;
+  }
+  return moved;
+}
+
+/** Played leaders that stores have beyond the mean of those that are up. */
+function leadersTooMany(world: World): number {
+  const leaders = Array.from(world.alive, (_, place) => world.leadersOn(place));
+  const all = leaders.reduce((sum, count) => sum + count, 0);
+  const mean = all / Math.max(1, leaders.filter((_, place) => world.alive[place] === 1).length);
+  return leaders.reduce((sum, count) => sum + Math.max(0, count - mean), 0);
+}
+
+function roundOf(world: World, view: ClusterView, choose: Choose, influence: Influence): Scheduling {
+  return {
+    view,
+    regions: world.drawn(choose),
+    choose,
+    search: searchSome,
+    influence,
+    averageRegionSizeMib: world.regions[0]?.approximateSizeMib ?? 1,
+    ranges: allKeys,
+  };
+}

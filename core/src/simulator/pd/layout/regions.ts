@@ -1,0 +1,88 @@
+/** The Regions of a cluster one by one, as PD's engine takes them: those of a dump, else a sample of each class of data. */
+
+import type { Peer, Region } from '../../../engines/placement/model/region';
+import { noPlace } from '../../../engines/placement/settle/rows';
+import type { Sample } from '../../../engines/placement/settle/sample';
+import type { DataClass } from '../../../model/description/classes';
+import type { Description } from '../../../model/description/describe';
+import { emptyStores, samplingOf } from './sampled';
+
+export interface Layout {
+  readonly regions: readonly Region[];
+  /** Regions of the cluster that each stands for, 1 where all are there. */
+  readonly weight: number;
+  /** The class of data of each, as an index into those of the description; 0 where a dump does not tell them apart. */
+  readonly classes: Uint8Array;
+  /** PD's books have them; they are no sample. */
+  readonly isDumped: boolean;
+}
+
+/** At most `most` Regions, numbered from 1; `sizeMib` is theirs to PD. In steps of some milliseconds. */
+export function* layingOut(cluster: Description, most: number): Generator<void, Layout> {
+  const { regions, data } = cluster;
+  const count = Math.min(most, data.regions);
+  const weight = data.regions / count;
+  if (regions?.isWhole === true) {
+    const picked: Region[] = [];
+    for (let at = 0; at < count; at++) {
+      const region = regions.at(Math.floor(((at + 0.5) * regions.count) / count));
+      if (region !== undefined) picked.push({ ...region, id: at + 1 });
+    }
+    return { regions: picked, weight, classes: new Uint8Array(picked.length), isDumped: true };
+  }
+  const stores = emptyStores(cluster, cluster.stores);
+  const made: Region[] = [];
+  const classes: number[] = [];
+  let peerId = 0;
+  let share = 0;
+  for (const [index, own] of cluster.classes.entries()) {
+    // Rounded along the way, so that the parts add up.
+    const before = Math.round(share * count);
+    share += own.share;
+    const part = Math.round(share * count) - before;
+    if (part === 0) continue;
+    const sample = yield* samplingOf(cluster, stores, own.rules, part);
+    for (let row = 0; row < part; row++) {
+      classes.push(index);
+      made.push(regionOf(cluster, own, sample, row, made.length + 1, () => ++peerId));
+    }
+  }
+  return { regions: made, weight, classes: Uint8Array.from(classes), isDumped: false };
+}
+
+function regionOf(
+  { stores, view }: Description,
+  { range }: DataClass,
+  { rows, leaders }: Sample,
+  row: number,
+  id: number,
+  newId: () => number,
+): Region {
+  let leader: Peer | null = null;
+  const peers: Peer[] = [];
+  for (let slot = 0; slot < rows.width; slot++) {
+    const place = rows.at(row, slot);
+    const rule = rows.ruleOf[slot]?.rule;
+    if (place === noPlace || rule === undefined) continue;
+    const peer: Peer = {
+      id: newId(),
+      storeId: stores[place]?.store.id ?? 0,
+      role: rule.role === 'learner' ? 'learner' : 'voter',
+      isWitness: rule.isWitness && view.config.schedule.enableWitness,
+    };
+    peers.push(peer);
+    if (slot === leaders[row]) leader = peer;
+  }
+  // Nobody may lead by rule: Raft elects a voter all the same.
+  leader ??= peers.find(({ role, isWitness }) => role === 'voter' && !isWitness) ?? null;
+  return {
+    id,
+    ...range,
+    peers,
+    leader,
+    pendingPeers: [],
+    downPeers: [],
+    approximateSizeMib: 0,
+    approximateKeys: 0,
+  };
+}

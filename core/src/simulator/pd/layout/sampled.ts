@@ -1,0 +1,83 @@
+/**
+ * Where the copies are that no dump lists: a sample of Regions for each class of data, placed and balanced by PD's rules.
+ * `survive` counts it, `simulate` plays it.
+ */
+
+import { assumedFill } from '../../../base/facts/assumed-fill';
+import { randomStream } from '../../../base/random/random';
+import { clusterView } from '../../../engines/placement/model/cluster-view';
+import type { Rule } from '../../../engines/placement/model/rule';
+import { blankStore, type Store } from '../../../engines/placement/model/store';
+import { type Sample, sampling } from '../../../engines/placement/settle/sample';
+import type { Description } from '../../../model/description/describe';
+import type { DescribedStore } from '../../../model/description/stores';
+
+/** Where no disk is known any amount of data does: PD then counts Regions alone. */
+const anyDiskBytes = 1e12;
+
+/** What samples are made with. */
+export interface EmptyStores {
+  /** Up and without the data that is placed; their ids are their places, from 1 on. */
+  readonly stores: readonly Store[];
+  /** Of all copies. */
+  readonly dataBytes: number;
+  /** `equal`: not all disks are known, and all count as equal; `assumed`: they are, but not how full they are. */
+  readonly disks: 'known' | 'equal' | 'assumed';
+  /** Copies that PD has counted on each, where dumps tell. */
+  readonly peers: readonly number[] | undefined;
+}
+
+/** `described`: the stores that the data may be on. */
+export function emptyStores({ data, dumps }: Description, described: readonly DescribedStore[]): EmptyStores {
+  const known = described.map(({ store }) => store);
+  // Disks of which only some are known compare with nothing: then all count as equal.
+  const knowsDisks = known.every(({ capacityBytes }) => capacityBytes > 0);
+  const usedBytes = knowsDisks && !data.isAssumed ? sum(known, (store) => store.usedBytes) : 0;
+  const capacityBytes = sum(known, (store) => (knowsDisks ? store.capacityBytes : anyDiskBytes));
+  const isCounted = dumps.includes('store') && known.some(({ regionCount }) => regionCount > 0);
+  return {
+    stores: known.map((store, at) => emptied(store, at + 1, knowsDisks)),
+    dataBytes: usedBytes > 0 ? usedBytes : capacityBytes * assumedFill.mid,
+    disks: !knowsDisks ? 'equal' : usedBytes > 0 ? 'known' : 'assumed',
+    peers: isCounted ? known.map(({ regionCount }) => regionCount) : undefined,
+  };
+}
+
+function sum(stores: readonly Store[], figure: (store: Store) => number): number {
+  return stores.reduce((total, store) => total + figure(store), 0);
+}
+
+/**
+ * Up and without data; what else is on the disk stays there. Disks that differ by a hundredth, or hold a little of
+ * something else, count as alike: else no two stores of a dump were.
+ */
+function emptied(store: Store, id: number, knowsDisks: boolean): Store {
+  const { labels, capacityBytes, availableBytes, usedBytes, regionWeight, leaderWeight } = store;
+  const capacity = knowsDisks ? Number(capacityBytes.toPrecision(2)) : 0;
+  const otherShare = capacityBytes === 0 ? 0 : 1 - Math.min(1, (availableBytes + usedBytes) / capacityBytes);
+  const free = capacity * (1 - Math.round(otherShare * 20) / 20);
+  return {
+    ...blankStore,
+    id,
+    labels,
+    regionWeight,
+    leaderWeight,
+    capacityBytes: capacity,
+    availableBytes: free,
+    averageAvailableBytes: free,
+  };
+}
+
+const seed = 1;
+
+/** `count` Regions under these rules, in steps of some milliseconds. */
+export function samplingOf(
+  { view }: Description,
+  { stores, dataBytes, peers }: EmptyStores,
+  rules: readonly Rule[],
+  count: number,
+): Generator<void, Sample> {
+  const dice = randomStream(seed, 'steady');
+  const { config } = view;
+  return sampling({ view: clusterView({ stores, config }), rules, dataBytes, count, dice, peers });
+}

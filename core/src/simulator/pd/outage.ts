@@ -1,0 +1,75 @@
+/** What failures do to the Regions at once: which elect another leader, and which cannot. */
+
+import type { RandomStream } from '../../base/random/random';
+import { isLearner, type Peer, type Region } from '../../engines/placement/model/region';
+import type { World } from './world';
+
+/** A Region whose leader has changed, or is missing. */
+export interface Election {
+  readonly before: Region;
+  readonly hasQuorum: boolean;
+  readonly voters: number;
+  /** Voters that are up. */
+  readonly up: number;
+}
+
+/** Whether two stores, by their ids, can talk to each other. */
+export type Reaches = (one: number, other: number) => boolean;
+
+/**
+ * Gives every Region a leader that a majority of its voters can hear, or none. Learners have no vote, and a witness
+ * never leads for long. Without `reaches` no line is cut.
+ */
+export function elect(world: World, random: RandomStream, reaches?: Reaches): Election[] {
+  const elections: Election[] = [];
+  for (const before of world.regions) {
+    const { leader, peers } = before;
+    if (reaches === undefined && leader !== null && world.copiesOf(before) === peers.length) continue;
+    const voters = peers.filter((peer) => !isLearner(peer));
+    const up = voters.filter(({ storeId }) => world.isUp(storeId));
+    const heardBy = ({ storeId }: Peer) =>
+      reaches === undefined ? up : up.filter((other) => reaches(storeId, other.storeId));
+    const candidates = up.filter((peer) => !peer.isWitness && heardBy(peer).length * 2 > voters.length);
+    if (candidates.some(({ storeId }) => storeId === leader?.storeId)) continue;
+    const next = candidates[random.below(Math.max(1, candidates.length))] ?? null;
+    if (next !== leader) world.put({ ...before, leader: next });
+    elections.push({ before, hasQuorum: next !== null, voters: voters.length, up: up.length });
+  }
+  return elections;
+}
+
+/** Shares of the Regions, 0..1. */
+export interface Outage {
+  readonly noQuorum: number;
+  /** No voter's disk is left. */
+  readonly lost: number;
+  /** With a quorum, and with a copy on a store that is down. */
+  readonly degraded: number;
+}
+
+/** After the elections. `isGone`: whether the disk of a store, by its id, is gone for good. */
+export function outageOf(world: World, isGone: (storeId: number) => boolean): Outage {
+  let [noQuorum, lost, degraded] = [0, 0, 0];
+  for (const region of world.regions) {
+    if (region.leader === null) {
+      noQuorum++;
+      if (region.peers.every((peer) => isLearner(peer) || peer.isWitness || isGone(peer.storeId))) lost++;
+    } else if (world.copiesOf(region) < region.peers.length) degraded++;
+  }
+  const all = Math.max(1, world.regions.length);
+  return { noQuorum: noQuorum / all, lost: lost / all, degraded: degraded / all };
+}
+
+/** Leaders tell PD of the peers that have been silent for `afterMs`, and of no others. Returns the Regions concerned. */
+export function reportDown(world: World, afterMs: number): readonly number[] {
+  const ids: number[] = [];
+  for (const region of world.regions) {
+    if (region.downPeers.length === 0 && world.copiesOf(region) === region.peers.length) continue;
+    const downPeers = region.peers
+      .filter(({ storeId }) => !world.isUp(storeId) && world.silentMs(storeId) >= afterMs)
+      .map(({ id, storeId }) => ({ peerId: id, downSeconds: Math.round(world.silentMs(storeId) / 1000) }));
+    ids.push(region.id);
+    world.put({ ...region, downPeers });
+  }
+  return ids;
+}

@@ -1,0 +1,91 @@
+/** Whether the copies that a failure takes find room elsewhere: PD's checkers place them one by one, however long it takes. */
+
+import { randomStream } from '../../base/random/random';
+import type { Choose } from '../../engines/placement/choice';
+import type { Region } from '../../engines/placement/model/region';
+import type { Description } from '../../model/description/describe';
+import { balanceRegions } from './balance';
+import { type Layout, layingOut } from './layout/regions';
+import { elect, reportDown } from './outage';
+import { InTurns } from './pace';
+import { Patrol } from './patrol';
+import { SureRoom } from './sure-room';
+import { World } from './world';
+
+/** What is left to be wished for once PD is done. */
+export interface Shortfall {
+  readonly world: World;
+  /** Regions that keep their quorum and have fewer copies than before. */
+  readonly lacking: readonly Region[];
+  readonly regions: number;
+}
+
+/** So many copies a store tell how full it gets to a few hundredths. */
+const regionsPerStore = 16;
+const regionsLeast = 512;
+const regionsMost = 8192;
+
+/** Turns of balancing: after these disks are as even as they get. */
+const balancingMost = 40;
+
+export class Refill {
+  private readonly room: SureRoom;
+
+  constructor(
+    private readonly cluster: Description,
+    readonly layout: Layout,
+  ) {
+    this.room = new SureRoom(cluster);
+  }
+
+  /** Whether no disk gets full for certain: sums tell, without a play. */
+  isRoomSure(failed: readonly number[]): boolean {
+    return this.room.isLeftBy(failed);
+  }
+
+  /** `failed`: places of the stores; `classes`: those of the data that are asked about, as indexes. */
+  after(failed: readonly number[], classes: ReadonlySet<number>): Shortfall {
+    const { cluster, layout } = this;
+    const turns = new InTurns(cluster, layout.regions.length * 3);
+    const world = new World(cluster, layout, turns);
+    const dice = randomStream(1, 'refill');
+    const choose: Choose = (equals) => equals[equals.length <= 1 ? 0 : dice.below(equals.length)];
+    const wanted = world.regions.map((region) => world.copiesOf(region));
+    for (const place of failed) world.switch(place, false);
+    elect(world, dice);
+    const downMs = cluster.view.config.schedule.maxStoreDownMs + 1;
+    world.hear(downMs);
+    const patrol = new Patrol(world, turns, choose);
+    patrol.enlist(reportDown(world, downMs));
+    // A store that is taken out gives its copies away meanwhile.
+    if (cluster.stores.some(({ state }) => state === 'Offline'))
+      patrol.enlist(world.regions.map(({ id }) => id));
+    patrol.finish();
+    const isShort = (region: Region) =>
+      region.leader !== null && world.copiesOf(region) < (wanted[region.id - 1] ?? 0);
+    const balances = cluster.schedulers.running.some(({ type }) => type === 'balance-region');
+    // Some copies may be on few stores only: what balancing takes off these makes room for them.
+    for (let turn = 0; balances && turn < balancingMost && hasFullDisk(world); turn++) {
+      if (!world.regions.some(isShort)) break;
+      turns.open();
+      world.hear();
+      if (!balanceRegions(world, turns, choose)) break;
+      patrol.retry();
+      patrol.finish();
+    }
+    const isAsked = ({ id }: Region) => classes.has(layout.classes[id - 1] ?? 0);
+    const asked = world.regions.filter(isAsked);
+    const lacking = asked.filter(isShort);
+    world.hear();
+    return { world, lacking, regions: asked.length };
+  }
+}
+
+function hasFullDisk(world: World): boolean {
+  return world.alive.some((isUp, place) => isUp === 1 && world.isFull(place));
+}
+
+export function* refilling(cluster: Description): Generator<void, Refill> {
+  const most = Math.min(regionsMost, Math.max(regionsLeast, cluster.stores.length * regionsPerStore));
+  return new Refill(cluster, yield* layingOut(cluster, most));
+}

@@ -1,0 +1,343 @@
+/** The cluster as PD sees it while a failure is played: its Regions, and what its stores hold. */
+
+import type { Choose } from '../../engines/placement/choice';
+import type { ClusterView } from '../../engines/placement/model/cluster-view';
+import { isLearner, type Region } from '../../engines/placement/model/region';
+import type { Store } from '../../engines/placement/model/store';
+import { DrawnRegions } from '../../engines/placement/settle/drawn-regions';
+import { isLowSpace, isUp } from '../../engines/placement/store/state';
+import { assumedDiskBytes, copyBytesOn } from '../../model/description/data';
+import type { Description } from '../../model/description/describe';
+import type { Layout } from './layout/regions';
+import type { Timing } from './pace';
+
+/** A store at one moment, in figures of the whole cluster. */
+export interface Moment {
+  readonly leaders: number;
+  readonly peers: number;
+  readonly usedBytes: number;
+}
+
+/** Played copies on a store, by what PD counts them as. */
+interface Held {
+  peers: number;
+  leaders: number;
+  learners: number;
+  witnesses: number;
+}
+
+const mib = 1024 ** 2;
+
+/** Stores go by their places in the description. A played Region stands for several: it is as large as all of them. */
+export class World {
+  /** By id, from 1 on. */
+  readonly regions: Region[];
+  /** Regions of the cluster that each stands for. */
+  readonly weight: number;
+  /** 1 for each store that is up. */
+  readonly alive: Uint8Array;
+  private readonly sizeMib: number;
+  private readonly held: readonly Held[];
+  private readonly atStart: readonly Held[];
+  /** By the id of a store. */
+  private readonly placeOf: number[] = [];
+  /** The stores on the disk of each. */
+  private readonly onDisk: readonly (readonly number[])[];
+  private readonly silentSinceMs = new Map<number, number>();
+  private readonly stores: Store[];
+  private readonly changed = new Set<number>();
+  /** Bytes that something else than the store has put on its disk. */
+  private readonly foreignBytes = new Map<number, number>();
+  /** How many reasons there are to keep leaders off a store. */
+  private readonly pauses = new Map<number, number>();
+  private view: ClusterView;
+  private timeMs = 0;
+  private index: DrawnRegions | undefined;
+
+  /** Without `limits` every store takes and gives any number of copies. */
+  constructor(
+    private cluster: Description,
+    { regions, weight }: Layout,
+    limits?: Pick<Timing, 'hasRoom' | 'canGive'>,
+  ) {
+    const { stores } = cluster;
+    this.weight = weight;
+    this.sizeMib = Math.max(2, regionMib(cluster) * weight);
+    for (const [place, { store }] of stores.entries()) this.placeOf[store.id] = place;
+    this.onDisk = stores.map(({ disk }) =>
+      [...stores.keys()].filter((place) => stores[place]?.disk === disk),
+    );
+    this.alive = Uint8Array.from(stores, ({ state }) =>
+      state === 'Down' || state === 'Disconnected' ? 0 : 1,
+    );
+    this.held = stores.map(() => ({ peers: 0, leaders: 0, learners: 0, witnesses: 0 }));
+    const size = { approximateSizeMib: this.sizeMib, approximateKeys: this.sizeMib * 10_000 };
+    this.regions = regions.map((region) => ({ ...region, ...size }));
+    for (const region of this.regions) this.count(region, 1);
+    this.atStart = this.held.map((held) => ({ ...held }));
+    this.stores = stores.map(({ store }, place) => ({
+      ...store,
+      limit: {
+        get addPeer() {
+          return limits?.hasRoom(place) ?? true;
+        },
+        get removePeer() {
+          return limits?.canGive(place) ?? true;
+        },
+        sendSnapshot: true,
+      },
+    }));
+    for (const [place, { store }] of stores.entries()) {
+      this.changed.add(place);
+      if (this.alive[place] === 0)
+        this.silentSinceMs.set(place, (store.lastHeartbeatMs ?? 0) - cluster.view.nowMs);
+    }
+    this.view = this.viewNow();
+  }
+
+  /** What PD knows since stores last told it: it hears of them every ten seconds. */
+  get now(): ClusterView {
+    return this.view;
+  }
+
+  /** Milliseconds from the start of the play. */
+  get nowMs(): number {
+    return this.timeMs;
+  }
+
+  /** PD hears of all stores that are up. Its clock stands still: what grows is how long the others have been silent. */
+  hear(timeMs: number = this.timeMs): void {
+    this.timeMs = timeMs;
+    for (const place of this.silentSinceMs.keys()) this.changed.add(place);
+    if (this.changed.size > 0) this.view = this.viewNow();
+  }
+
+  /** The store limits have changed. Checkers remember their targets for each view, so they need a new one. */
+  renewLimits(): void {
+    this.view = this.viewNow();
+  }
+
+  place(storeId: number): number {
+    return this.placeOf[storeId] ?? -1;
+  }
+
+  isUp(storeId: number): boolean {
+    return this.alive[this.place(storeId)] === 1;
+  }
+
+  /** The store goes silent, or is heard of again. */
+  switch(place: number, isUp: boolean): void {
+    this.alive[place] = isUp ? 1 : 0;
+    if (isUp) this.silentSinceMs.delete(place);
+    else this.silentSinceMs.set(place, this.timeMs);
+    this.changed.add(place);
+  }
+
+  /** For how long a store, by its id, has been silent. */
+  silentMs(storeId: number): number {
+    return this.timeMs - (this.silentSinceMs.get(this.place(storeId)) ?? this.timeMs);
+  }
+
+  /** What an operator or a scheduler changes of a store in PD. */
+  change(place: number, part: Partial<Store>): void {
+    const store = this.stores[place];
+    if (store !== undefined) this.stores[place] = { ...store, ...part };
+    this.changed.add(place);
+    this.hear();
+  }
+
+  /** PD counts who pauses the transfer of leaders to a store, and resumes when all have let go. */
+  keepLeadersOff(place: number, isPaused: boolean): void {
+    const before = this.pauses.get(place) ?? Number(this.stores[place]?.pauseLeaderIn);
+    this.pauses.set(place, before + (isPaused ? 1 : -1));
+    this.change(place, { pauseLeaderIn: isPaused || before > 1 });
+  }
+
+  /** Something else takes all free space of the store's disk, or gives it back. */
+  fillDisk(place: number, isFull: boolean): void {
+    const taken = (this.foreignBytes.get(place) ?? 0) + (this.stores[place]?.availableBytes ?? 0);
+    this.foreignBytes.set(place, isFull ? taken : 0);
+    this.change(place, {});
+  }
+
+  /** Other settings, rules, labels and disks for the same stores. */
+  configure(cluster: Description): void {
+    this.cluster = cluster;
+    for (const [place, { store }] of cluster.stores.entries()) {
+      this.change(place, { labels: store.labels, capacityBytes: store.capacityBytes });
+    }
+  }
+
+  /** Played copies on a store. */
+  peersOn(place: number): number {
+    return this.held[place]?.peers ?? 0;
+  }
+
+  leadersOn(place: number): number {
+    return this.held[place]?.leaders ?? 0;
+  }
+
+  /** Where no disk is known, one is assumed for the figures. */
+  capacityOf(place: number): number {
+    return this.stores[place]?.capacityBytes || assumedDiskBytes;
+  }
+
+  /** Bytes that these moves bring to their targets. */
+  bytesOf(moves: readonly { readonly target: number }[]): number {
+    return Math.round(moves.reduce((sum, { target }) => sum + this.copyBytesAt(target), 0));
+  }
+
+  /** Of a played copy. */
+  private copyBytesAt(place: number): number {
+    return copyBytesOn(this.cluster.data, this.cluster.stores[place]?.node.role ?? 'tikv') * this.weight;
+  }
+
+  /** Bytes of the store's data, and of whatever else has filled its disk. */
+  takenBytes(place: number): number {
+    return this.momentOf(place).usedBytes + (this.foreignBytes.get(place) ?? 0);
+  }
+
+  /** The same as a share of the disk. */
+  usedShare(place: number): number {
+    return this.takenBytes(place) / this.capacityOf(place);
+  }
+
+  /** Share of the disk that was free when PD last heard of it. */
+  freeShare(place: number): number {
+    return (this.stores[place]?.availableBytes ?? 0) / this.capacityOf(place);
+  }
+
+  /** The Regions by store, as PD's schedulers draw them. */
+  drawn(choose: Choose): DrawnRegions {
+    // The index keeps its list: one that changes under it would hide what a Region was before.
+    this.index ??= new DrawnRegions([...this.regions], choose);
+    return this.index;
+  }
+
+  /** Puts what became of a Region in its place. */
+  put(region: Region): void {
+    const before = this.regions[region.id - 1];
+    if (before === undefined) return;
+    this.count(before, -1);
+    this.count(region, 1);
+    this.regions[region.id - 1] = region;
+    this.index?.replace(before, region);
+  }
+
+  /** Copies on stores that are up. */
+  copiesOf({ peers }: Region): number {
+    return peers.reduce((copies, { storeId }) => copies + (this.isUp(storeId) ? 1 : 0), 0);
+  }
+
+  /** What PD counted in a dump, else what was placed, and what has changed since. */
+  momentOf(place: number): Moment {
+    const [held, before, described] = [this.held[place], this.atStart[place], this.cluster.stores[place]];
+    if (held === undefined || before === undefined || described === undefined) {
+      return { leaders: 0, peers: 0, usedBytes: 0 };
+    }
+    const { store } = described;
+    const { weight } = this;
+    const copyBytes = this.copyBytesAt(place);
+    const isCounted = this.cluster.dumps.includes('store');
+    const leaders = isCounted ? store.leaderCount : before.leaders * weight;
+    const peers = isCounted ? store.regionCount : before.peers * weight;
+    const usedBytes = isCounted ? store.usedBytes : copiesIn(before) * copyBytes;
+    return {
+      leaders: Math.max(0, Math.round(leaders + (held.leaders - before.leaders) * weight)),
+      peers: Math.max(0, Math.round(peers + (held.peers - before.peers) * weight)),
+      usedBytes: Math.max(0, usedBytes + (copiesIn(held) - copiesIn(before)) * copyBytes),
+    };
+  }
+
+  /** Whether some store could take a copy now. */
+  get hasTaker(): boolean {
+    const { lowSpaceRatio } = this.view.config.schedule;
+    return this.view.stores.some(
+      (store, place) =>
+        this.alive[place] === 1 && isUp(store) && store.limit.addPeer && !isLowSpace(store, lowSpaceRatio),
+    );
+  }
+
+  /** Beyond the line from which on PD puts nothing more there. */
+  isFull(place: number): boolean {
+    const store = this.stores[place];
+    if (store === undefined) return false;
+    return isLowSpace({ ...store, ...this.figuresOf(place, store) }, this.view.config.schedule.lowSpaceRatio);
+  }
+
+  private count({ peers, leader }: Region, by: 1 | -1): void {
+    for (const peer of peers) {
+      const place = this.place(peer.storeId);
+      const held = this.held[place];
+      if (held === undefined) continue;
+      held.peers += by;
+      if (leader?.id === peer.id) held.leaders += by;
+      if (isLearner(peer)) held.learners += by;
+      if (peer.isWitness) held.witnesses += by;
+      for (const neighbour of this.onDisk[place] ?? []) this.changed.add(neighbour);
+    }
+  }
+
+  private viewNow(): ClusterView {
+    for (const place of this.changed) {
+      const store = this.stores[place];
+      if (store !== undefined) this.stores[place] = { ...store, ...this.figuresOf(place, store) };
+    }
+    this.changed.clear();
+    const { placeOf } = this;
+    const stores = [...this.stores];
+    return { ...this.cluster.view, stores, store: (id) => stores[placeOf[id] ?? -1] };
+  }
+
+  private figuresOf(place: number, { capacityBytes }: Store): Partial<Store> {
+    const held = this.held[place];
+    const described = this.cluster.stores[place];
+    if (held === undefined || described === undefined) return {};
+    const { nowMs } = this.cluster.view;
+    const silentSinceMs = this.silentSinceMs.get(place);
+    const { peers, usedBytes } = this.momentOf(place);
+    const availableBytes = capacityBytes === 0 ? 0 : this.availableBytes(place, described.store);
+    return {
+      lastHeartbeatMs: nowMs - (this.timeMs - (silentSinceMs ?? this.timeMs)),
+      // Leaders are balanced by number: a played one counts as one.
+      leaderCount: held.leaders,
+      leaderSizeMib: held.leaders * this.sizeMib,
+      regionCount: peers,
+      learnerCount: held.learners,
+      witnessCount: held.witnesses,
+      regionSizeMib: copiesIn(held) * this.sizeMib,
+      usedBytes,
+      availableBytes,
+      averageAvailableBytes: availableBytes,
+      // What held the store up when the dump was made has passed.
+      isBusy: false,
+      pendingPeerCount: 0,
+      sendingSnapshots: 0,
+      receivingSnapshots: 0,
+    };
+  }
+
+  /** What is free on the disk, which other stores may share. */
+  private availableBytes(place: number, store: Store): number {
+    const isCounted = this.cluster.dumps.includes('store');
+    let free = isCounted ? store.availableBytes : store.capacityBytes;
+    for (const neighbour of this.onDisk[place] ?? []) {
+      const usedBefore = isCounted ? (this.cluster.stores[neighbour]?.store.usedBytes ?? 0) : 0;
+      free -= this.momentOf(neighbour).usedBytes - usedBefore;
+    }
+    return Math.max(0, free - (this.foreignBytes.get(place) ?? 0));
+  }
+}
+
+/** A witness holds no data. */
+function copiesIn({ peers, witnesses }: Held): number {
+  return peers - witnesses;
+}
+
+/** The size of a Region to PD: before compression, the mean. */
+function regionMib({ stores, data, dumps }: Description): number {
+  const sum = (figure: (store: Store) => number) =>
+    stores.reduce((total, { store }) => total + figure(store), 0);
+  const counted = dumps.includes('store') ? sum(({ regionSizeMib }) => regionSizeMib) : 0;
+  return counted > 0 ? counted / sum(({ regionCount }) => regionCount) : data.copyBytes / mib;
+}

@@ -1,0 +1,145 @@
+/** What follows a failure of each kind, until it is over. */
+
+import type { Loss } from '../../engines/elections/election-times';
+import {
+  captureSlowStore,
+  defaultEvictSlowStore,
+  firstEvictSlowStore,
+} from '../../engines/placement/schedulers/evict-slow-store';
+import { disconnectedAfterMs } from '../../engines/placement/store/state';
+import type { Node } from '../../model/description/nodes';
+import { patienceMs } from '../../model/description/patience';
+import { reportDown } from '../pd/outage';
+import type { Process } from './agenda';
+import { wrongClock } from './clock';
+import { evicting } from './eviction';
+import type { Fault } from './faults';
+import { healthyWriteMs } from './hindrance';
+import { type Failure, type Heal, silences } from './script/script';
+import type { Happening, Stage } from './stage';
+
+/** A slow score doubles at most once in 30 inspections, from 1 to 100, and falls back within 5 min. Source: tikv/tikv slow_score.rs. */
+const slowScore = { inspections: 7 * 30, fallMs: 300_000 };
+
+/** TiKV refuses writes while less than this share of its disk is free. Source: `storage.reserve-space`. */
+const reserveShare = 0.05;
+
+export function fail(stage: Stage, failure: Failure): void {
+  const { agenda, faults, pd } = stage;
+  const { how } = failure;
+  const fault = faults.begin(failure, stage.nowMs);
+  stage.update(lossOf(failure));
+  const stores = stage.storesOf(fault.nodes);
+  if (silences(failure) && stores.length > 0) {
+    agenda.start(noticing(stage, fault, 'disconnected', disconnectedAfterMs));
+    agenda.start(noticing(stage, fault, 'reported', pd.cluster.raftstore.maxPeerDownMs));
+    agenda.start(givingUp(stage, fault.fromMs, () => fault.nodes.size === 0, failure));
+  }
+  if (how.kind === 'clock') agenda.start(wrongClock(stage, fault, how.byMs));
+  for (const { node, place } of stores) {
+    if (how.kind === 'fullDisk') agenda.start(fullDisk(stage, fault, node, place));
+    if (
+      how.kind === 'slowDisk' &&
+      node.role === 'tikv' &&
+      how.factor * healthyWriteMs >= pd.cluster.requests.inspectMs
+    ) {
+      agenda.start(slowDisk(stage, fault, node, place));
+    }
+  }
+}
+
+export function heal(stage: Stage, { nodes }: Heal): void {
+  stage.faults.heal(nodes, stage.nowMs);
+  stage.update();
+  reportDown(stage.world, stage.pd.cluster.raftstore.maxPeerDownMs);
+  stage.pd.reconsider();
+}
+
+function lossOf({ how, isDeaf }: Failure): Loss {
+  if (how.kind === 'crash' || how.kind === 'hang' || how.kind === 'power') return how.kind;
+  return isDeaf === true ? 'deaf' : 'silence';
+}
+
+function* noticing(stage: Stage, fault: Fault, what: Happening['what'], afterMs: number): Process {
+  yield { atMs: fault.fromMs + afterMs, until: () => fault.nodes.size === 0 };
+  if (fault.nodes.size > 0 && (what === 'reported' || stage.pd.hasMajority)) stage.note(what, fault.failure);
+}
+
+/** PD waits for stores that have been silent since `fromMs`, by the setting in force at each moment, then replaces their copies. */
+export function* givingUp(stage: Stage, fromMs: number, isBack: () => boolean, failure?: Failure): Process {
+  const { pd, world } = stage;
+  while (!isBack()) {
+    const waitsMs = patienceMs(pd.cluster);
+    const changedMs = stage.nowMs;
+    const until = () => isBack() || patienceMs(pd.cluster) !== waitsMs;
+    // The time must be passed, not just reached.
+    yield { atMs: fromMs + waitsMs + 1, until };
+    if (until()) continue;
+    const downMs = Math.max(changedMs, fromMs + pd.cluster.view.config.schedule.maxStoreDownMs);
+    if (failure !== undefined && pd.hasMajority) stage.note('down', failure, failure.subject, downMs);
+    pd.patrol.enlist(reportDown(world, pd.cluster.raftstore.maxPeerDownMs));
+    pd.patrol.retry();
+    yield { until };
+  }
+}
+
+/** PD's evict-slow-store takes the leaders off one slow store, and off none where there are more. */
+function* slowDisk(stage: Stage, fault: Fault, node: Node, place: number): Process {
+  const { pd, world } = stage;
+  const { requests, raftstore } = pd.cluster;
+  const isOver = () => !fault.nodes.has(node);
+  yield { ...stage.after(slowScore.inspections * requests.inspectMs), until: isOver };
+  if (isOver()) return;
+  world.change(place, { slowScore: 100 });
+  yield stage.after(raftstore.storeHeartbeatMs);
+  const isCaptured = () =>
+    pd.isWorking &&
+    pd.runs('evict-slow-store') &&
+    !world.now.stores.some(({ evictedAsSlow }) => evictedAsSlow) &&
+    world.place(captureSlowStore(firstEvictSlowStore, world.now).state.evicted ?? 0) === place;
+  yield { until: () => isOver() || isCaptured() };
+  if (isOver()) return world.change(place, { slowScore: 1 });
+  world.change(place, { evictedAsSlow: true });
+  stage.note('slow', fault.failure, node.id);
+  while (!isOver()) {
+    yield* evicting(stage, place, { until: isOver });
+    yield { until: () => isOver() || world.leadersOn(place) > 0 };
+  }
+  yield stage.after(slowScore.fallMs + defaultEvictSlowStore.recoveryMs);
+  world.change(place, { slowScore: 1, evictedAsSlow: false });
+  stage.note('fast', fault.failure, node.id);
+  pd.reconsiderLeaders();
+}
+
+/**
+ * Something else takes all free space. TiKV hands its leaders to stores that can write, without PD; the store writes
+ * again once PD has moved enough copies away.
+ */
+function* fullDisk(stage: Stage, fault: Fault, node: Node, place: number): Process {
+  const { pd, world, faults } = stage;
+  const { steps } = stage.script;
+  const isOver = () => !fault.nodes.has(node);
+  world.fillDisk(place, true);
+  stage.ledger.recount();
+  world.keepLeadersOff(place, true);
+  pd.reconsider();
+  yield { ...stage.after(pd.cluster.raftstore.storeHeartbeatMs), until: isOver };
+  if (!isOver() && pd.evict(place, world.leadersOn(place)) > 0)
+    stage.note('handsOver', fault.failure, node.id);
+  stage.update();
+  yield { until: () => isOver() || world.freeShare(place) > reserveShare };
+  world.keepLeadersOff(place, false);
+  pd.reconsiderLeaders();
+  if (!isOver()) {
+    faults.end(fault, [node], stage.nowMs);
+    stage.note('hasSpace', fault.failure, node.id);
+    stage.update();
+  }
+  const atMs = steps
+    .slice(steps.indexOf(fault.failure))
+    .find((step) => step.kind === 'heal' && step.nodes.includes(node))?.atMs;
+  if (typeof atMs !== 'number') return;
+  yield { atMs };
+  world.fillDisk(place, false);
+  stage.ledger.recount();
+}

@@ -1,0 +1,85 @@
+/** Requests that fail although their Region has a leader: behind a cut line, on bad disks, or for a lost site. */
+
+import { isLearner } from '../../engines/placement/model/region';
+import { type Node, placeOf } from '../../model/description/nodes';
+import type { Faults } from './faults';
+import type { Pd } from './pd';
+import type { Failure } from './script/script';
+
+/** Shares of all requests, 0..1. */
+export interface Hindrance {
+  /** Their TiDB server cannot reach the leader, or PD. */
+  readonly cutOff: number;
+  /** Writes whose leader, or whose majority, has a full or very slow disk. */
+  readonly refused: number;
+  /** Writes that wait for the other site of DR auto-sync. */
+  readonly unsynced: number;
+}
+
+/** Nine of ten synced writes of a healthy, busy disk take less. Our assumption. */
+export const healthyWriteMs = 5;
+
+/** A request without an answer for so long counts as failed. */
+const patienceMs = 1000;
+
+function spoilsWrites({ how }: Failure): boolean {
+  return how.kind === 'fullDisk' || (how.kind === 'slowDisk' && how.factor * healthyWriteMs >= patienceMs);
+}
+
+/** Requests are spread evenly over the Regions and over the TiDB servers among `serving`. */
+export function hindranceOf({ world, cluster }: Pd, faults: Faults, serving: readonly Node[]): Hindrance {
+  const { writeShare, drAutoSync } = cluster.requests;
+  const bad = faults.nodesWith(spoilsWrites);
+  const sitesOf = (nodes: readonly Node[]) =>
+    new Set(nodes.map((node) => placeOf(node, drAutoSync?.label ?? ''))).size;
+  const isUp = new Set(serving);
+  let [refused, unsynced] = [0, 0];
+  for (const { leader, peers } of bad.size > 0 || drAutoSync !== undefined ? world.regions : []) {
+    const leads = cluster.storeById.get(leader?.storeId ?? 0)?.node;
+    if (leads === undefined) continue;
+    const voters = peers.flatMap((peer) =>
+      isLearner(peer) ? [] : (cluster.storeById.get(peer.storeId)?.node ?? []),
+    );
+    const writing = voters.filter((node) => isUp.has(node) && !bad.has(node));
+    if (bad.has(leads) || writing.length * 2 <= voters.length) refused++;
+    else if (sitesOf(writing) < Math.min(2, sitesOf(voters))) unsynced++;
+  }
+  const all = Math.max(1, world.regions.length);
+  const leaders = cluster.stores.map(({ node }, place) => ({ node, share: world.leadersOn(place) / all }));
+  return {
+    cutOff: cutOffShare(faults, serving, leaders),
+    refused: (writeShare * refused) / all,
+    unsynced: (writeShare * unsynced) / all,
+  };
+}
+
+/** Of the Regions with copies in TiFlash, the share that has none of them on a node that is up. */
+export function noColumnsShare({ world, cluster }: Pd): number {
+  const tiflash = new Set(
+    cluster.stores.flatMap(({ node, store }) => (node.role === 'tiflash' ? [store.id] : [])),
+  );
+  if ([...tiflash].every((id) => world.isUp(id))) return 0;
+  const copies = world.regions
+    .map(({ peers }) => peers.filter(({ storeId }) => tiflash.has(storeId)))
+    .filter((peers) => peers.length > 0);
+  return (
+    copies.filter((peers) => peers.every(({ storeId }) => !world.isUp(storeId))).length /
+    Math.max(1, copies.length)
+  );
+}
+
+function cutOffShare(
+  { reaches }: Faults,
+  serving: readonly Node[],
+  leaders: readonly { readonly node: Node; readonly share: number }[],
+): number {
+  if (reaches === undefined) return 0;
+  const members = serving.filter(({ role }) => role === 'pd');
+  const shares = serving
+    .filter(({ role }) => role === 'tidb')
+    .map((server) => {
+      if (members.length > 0 && !members.some((member) => reaches(server, member))) return 1;
+      return leaders.reduce((sum, { node, share }) => (reaches(server, node) ? sum : sum + share), 0);
+    });
+  return shares.reduce((sum, share) => sum + share / shares.length, 0);
+}

@@ -1,0 +1,103 @@
+/** What comes of the repair: copies that were made anew, stores that filled up, and the way there as a curve. */
+import type { ClusterView } from '../../engines/placement/model/cluster-view';
+import type { Region } from '../../engines/placement/model/region';
+import type { Done } from '../pd/patrol';
+import type { World } from '../pd/world';
+import { Curve, type Sample } from './curve';
+
+/** Times in ms from the failure, Regions of the cluster. */
+export interface RepairOutcome {
+  readonly startsMs: number | undefined;
+  readonly endsMs: number | undefined;
+  readonly regions: number;
+  readonly bytes: number;
+}
+
+export class Ledger {
+  /** By place: when the store crossed the low-space line, NaN where it did not. */
+  readonly fullAtMs: Float64Array;
+  /** The copies that replaced missing ones. */
+  readonly made: Done[] = [];
+  private readonly curve = new Curve();
+  private readonly wanted: Uint8Array;
+  private startsMs: number | undefined;
+  private endsMs: number | undefined;
+  private missing = 0;
+
+  constructor(private readonly world: World) {
+    this.fullAtMs = new Float64Array(world.alive.length).fill(Number.NaN);
+    for (const place of world.alive.keys()) {
+      // What was full before did not fill up.
+      if (world.isFull(place)) this.fullAtMs[place] = Number.POSITIVE_INFINITY;
+    }
+    this.wanted = Uint8Array.from(world.regions, (region) => world.copiesOf(region));
+  }
+
+  /** Stores failed or came back: missing copies are counted anew. */
+  recount(): void {
+    this.missing = this.world.regions.reduce((sum, region) => sum + this.lacks(region), 0);
+    this.curve.pin({ tMs: this.world.nowMs, ...this.sample() });
+  }
+
+  /** Rules have changed since `before`: a Region wants as many copies as they ask for now. */
+  followRules(before: ClusterView): void {
+    for (const region of this.world.regions) {
+      const copies = copiesBy(this.world.now, region);
+      if (copies !== copiesBy(before, region)) this.wanted[region.id - 1] = copies;
+    }
+  }
+
+  /** Share of the Regions that have fewer copies than they want. */
+  get missingShare(): number {
+    return this.missing / Math.max(1, this.wanted.length);
+  }
+
+  /** An operator is done. What schedulers move is no repair, though it may bring a copy back. */
+  note(before: Region, done: Done, isRepair: boolean): void {
+    const { after, target, fromMs, toMs } = done;
+    const { world } = this;
+    this.missing += this.lacks(after) - this.lacks(before);
+    if (isRepair && target >= 0 && world.copiesOf(after) > world.copiesOf(before)) {
+      this.made.push(done);
+      this.startsMs = Math.min(this.startsMs ?? fromMs, fromMs);
+      this.endsMs = Math.max(this.endsMs ?? toMs, toMs);
+      if (this.missing === 0) this.curve.pin({ tMs: this.endsMs, ...this.sample() });
+    }
+    if (target >= 0 && Number.isNaN(this.fullAtMs[target]) && world.isFull(target))
+      this.fullAtMs[target] = toMs;
+    this.curve.offer(toMs, () => this.sample());
+  }
+
+  outcome(): RepairOutcome {
+    const { startsMs, endsMs, made, world } = this;
+    return { startsMs, endsMs, regions: made.length * world.weight, bytes: world.bytesOf(made) };
+  }
+
+  /** Regions with a leader that have fewer copies than at the start. */
+  lacking(): readonly Region[] {
+    return this.world.regions.filter((region) => region.leader !== null && this.lacks(region) === 1);
+  }
+
+  finish(): readonly Sample[] {
+    return this.curve.finish(this.world.nowMs, () => this.sample());
+  }
+
+  private lacks(region: Region): 0 | 1 {
+    return this.world.copiesOf(region) < (this.wanted[region.id - 1] ?? 0) ? 1 : 0;
+  }
+
+  private sample(): Omit<Sample, 'tMs'> {
+    const { world, missing } = this;
+    return {
+      underReplicated: missing * world.weight,
+      usedBytes: Array.from(world.alive, (_, place) => world.takenBytes(place)),
+    };
+  }
+}
+
+function copiesBy({ config, rules }: ClusterView, region: Region): number {
+  const { enablePlacementRules, maxReplicas } = config.replication;
+  return enablePlacementRules
+    ? rules.rulesFor(region.startKey, region.endKey).reduce((sum, { count }) => sum + count, 0)
+    : maxReplicas;
+}

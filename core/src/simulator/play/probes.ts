@@ -1,0 +1,43 @@
+/** Reads what expectations ask about while a play runs: the curve of a result has too few points to judge by. */
+import type { ScriptExpectation } from './script/script';
+import type { SharePoint } from './shares';
+import type { Stage } from './stage';
+
+export class Probes {
+  private readonly readings = new Map<ScriptExpectation, SharePoint[]>();
+
+  constructor(private readonly stage: Stage) {
+    for (const expectation of stage.script.expectations) {
+      const share = this.measure(expectation);
+      if (share !== undefined) this.readings.set(expectation, [{ tMs: Number.NEGATIVE_INFINITY, share }]);
+    }
+  }
+
+  /** The next moment that an expectation names. */
+  get nextMs(): number {
+    const times = [...this.readings.keys()]
+      .flatMap(({ at, fromMs }) => [at, fromMs])
+      .filter((ms) => typeof ms === 'number');
+    return Math.min(...times.filter((ms) => ms > this.stage.nowMs));
+  }
+
+  read(): void {
+    for (const [expectation, points] of this.readings) {
+      const share = this.measure(expectation) ?? 0;
+      if (points.at(-1)?.share !== share) points.push({ tMs: this.stage.nowMs, share });
+    }
+  }
+
+  /** The course of `lost`, `degraded` or `usedShare`. */
+  of(expectation: ScriptExpectation): readonly SharePoint[] {
+    return this.readings.get(expectation) ?? [];
+  }
+
+  private measure({ metric, stores }: ScriptExpectation): number | undefined {
+    const { stage } = this;
+    if (metric === 'lost') return stage.scenes.at(-1)?.lost ?? 0;
+    if (metric === 'degraded') return stage.ledger.missingShare;
+    if (metric !== 'usedShare') return undefined;
+    return Math.max(0, ...stage.storesOf(stores).map(({ place }) => stage.world.usedShare(place)));
+  }
+}

@@ -1,0 +1,224 @@
+/** A scenario read against its cluster: the script, and what cannot be played. `check` and `simulate` both come here. */
+
+import type { Finding } from '../../../base/findings/finding';
+import { type Message, message, type Template } from '../../../base/messages/message';
+import type { Place } from '../../../base/text/node';
+import type { Sourced } from '../../../input/cluster/source';
+import { scriptCodes } from '../../../input/formats/scenario/codes';
+import type { Expectation, Scenario, ScenarioEvent } from '../../../input/formats/scenario/scenario';
+import type { Description } from '../../../model/description/describe';
+import { type Places, resolveFailure } from '../../../model/description/failure-domain';
+import type { Node } from '../../../model/description/nodes';
+import { storeLimitKey, withSetting } from '../../../model/description/with-setting';
+import { withAmount, withNodesOf } from '../../../model/description/with-stores';
+import { failureStep } from './failure';
+import { nodesIn, type Operation, type Script, type ScriptExpectation, type Step, silences } from './script';
+
+const said = {
+  notDown: {
+    en: '{subject} has not failed at this time, so it cannot heal. Check the name and the time.',
+    'zh-cn': '{subject} 此时并未故障，无法恢复。请检查名称与时间。',
+  },
+  down: {
+    en: '{subject} is still down at this time. Heal it first.',
+    'zh-cn': '{subject} 此时仍处于故障中。请先将其恢复。',
+  },
+  late: {
+    en: 'This comes after `until`, so it is not played. Raise `until`.',
+    'zh-cn': '该时间晚于 `until`，不会被模拟。请调大 `until`。',
+  },
+  needs: { en: '`do: {action}` needs `{key}`.', 'zh-cn': '`do: {action}` 需要 `{key}`。' },
+  nothingNew: { en: '{file} has no node that the cluster lacks.', 'zh-cn': '{file} 中没有可新增的节点。' },
+} satisfies Record<string, Template>;
+
+/** A file that a scenario scales out by or applies. */
+export interface Target {
+  /** The whole cluster as the file would leave it. */
+  readonly cluster: Description;
+  /** The ids of the nodes that the file itself lists. */
+  readonly listed: ReadonlySet<string>;
+}
+
+export interface Surroundings {
+  /** By the name that the scenario gives. */
+  readonly targets: ReadonlyMap<string, Target>;
+  /** From 0. */
+  readonly lineOf: (place: Place) => number;
+}
+
+/** The script is not to be played where a finding is an error. */
+export function scenarioScript(
+  scenario: Scenario,
+  described: Description,
+  { targets, lineOf }: Surroundings,
+): { readonly script: Script; readonly findings: readonly Finding[] } {
+  const start = withAmount(described, scenario.fill?.value, scenario.regions?.value);
+  const cluster = [...targets.values()].reduce((all, target) => withNodesOf(all, target.cluster), start);
+  const walk = new Walk(start, cluster, targets);
+  const firstMs = scenario.events[0]?.atMs ?? 0;
+  const untilMs = scenario.untilMs?.value;
+  const shifted = (ms: number, place: Place) => {
+    if (untilMs !== undefined && ms > untilMs) walk.tell('overlap', place, message(said.late));
+    return ms - firstMs;
+  };
+  const steps = scenario.events.flatMap((event): Step[] => {
+    const step = walk.stepOf(event);
+    return step === undefined
+      ? []
+      : [{ ...step, atMs: shifted(event.atMs, event.place), line: lineOf(event.place) }];
+  });
+  const expected = ({ place, store, ...rest }: Expectation): ScriptExpectation => ({
+    ...rest,
+    ...(typeof rest.at === 'number' ? { at: shifted(rest.at, place) } : {}),
+    ...(rest.fromMs === undefined ? {} : { fromMs: shifted(rest.fromMs, place) }),
+    line: lineOf(place),
+    stores:
+      store === undefined ? cluster.nodes.filter(({ role }) => role === 'tikv') : walk.nodesOf(store, place),
+  });
+  const script: Script = {
+    start,
+    cluster: { ...cluster, assumptions: walk.settings.assumptions },
+    steps,
+    untilMs: untilMs === undefined ? undefined : Math.max(0, untilMs - firstMs),
+    expectations: scenario.expectations.map(expected),
+    seed: scenario.seed,
+    file: { path: scenario.path, firstMs },
+  };
+  return { script, findings: walk.findings };
+}
+
+type DoEvent = Extract<ScenarioEvent, { kind: 'do' }>;
+
+/** Goes through the events in order, and keeps track of which nodes are there and which have failed. */
+class Walk {
+  readonly findings: Finding[] = [];
+  /** All that have joined so far; one that was scaled in may still be leaving. */
+  private readonly joined: Set<Node>;
+  private readonly scaledIn = new Set<Node>();
+  private readonly failed = new Set<Node>();
+  private readonly down = new Set<Node>();
+
+  constructor(
+    start: Description,
+    public settings: Description,
+    private readonly targets: Surroundings['targets'],
+  ) {
+    this.joined = new Set(start.nodes);
+  }
+
+  stepOf(event: ScenarioEvent): Step | undefined {
+    if (event.kind === 'do') return this.operation(event);
+    const { value: subject, at = event.place } = event.domains;
+    if (event.kind === 'heal') {
+      const nodes = this.nodesOf(subject, at);
+      if (nodes.length > 0) for (const part of subject.split(',')) this.checkFailed(part.trim(), at);
+      for (const set of [this.failed, this.down]) for (const node of nodes) set.delete(node);
+      return { kind: 'heal', atMs: 0, subject, nodes };
+    }
+    const failure = failureStep(this.places, subject, event.how);
+    if (!failure.ok) return this.tell('unknownName', at, failure.problem);
+    const { named } = failure.value;
+    this.checkUp(named, subject, at);
+    for (const node of named) this.failed.add(node);
+    if (silences(failure.value) && event.how.kind !== 'partition')
+      for (const node of named) this.down.add(node);
+    return failure.value;
+  }
+
+  /** Ids of nodes or failure domains, with commas between. None, and a finding, where one is unknown. */
+  nodesOf(text: string, at: Place): Node[] {
+    const { places } = this;
+    const nodes: Node[] = [];
+    for (const part of text.split(',').map((each) => each.trim())) {
+      const node = places.nodes.find(({ id, name }) => part === id || part === name);
+      const found = resolveFailure(places, part.includes('=') ? part : `store=${part}`);
+      if (node !== undefined) nodes.push(node);
+      else if (found.ok) nodes.push(...nodesIn(found.domains));
+      else return this.tell('unknownName', at, found.problem) ?? [];
+    }
+    return [...new Set(nodes)];
+  }
+
+  tell(kind: keyof typeof scriptCodes, at: Place, told: Message): undefined {
+    this.findings.push({ ...scriptCodes[kind], message: told, at, related: [], fixes: [] });
+  }
+
+  private get places(): Places {
+    return { levels: this.settings.levels, nodes: [...this.joined] };
+  }
+
+  private get members(): Node[] {
+    return [...this.joined].filter((node) => !this.scaledIn.has(node));
+  }
+
+  private checkFailed(subject: string, at: Place): void {
+    if (this.nodesOf(subject, at).some((node) => this.failed.has(node))) return;
+    this.tell('notDown', at, message(said.notDown, { subject }));
+  }
+
+  private checkUp(nodes: readonly Node[], subject: string, at: Place): void {
+    if (nodes.length > 0 && nodes.every((node) => this.down.has(node)))
+      this.tell('overlap', at, message(said.down, { subject }));
+  }
+
+  private operation(event: DoEvent): Operation | undefined {
+    const { action, store, topology, place } = event;
+    const plain: Operation = {
+      kind: 'do',
+      atMs: 0,
+      what: action,
+      subject: store?.value ?? 'tikv',
+      joins: [],
+      leaves: [],
+      nodes: [],
+    };
+    const lacks = (key: string) => this.tell('incomplete', place, message(said.needs, { action, key }));
+    if (action === 'set') return event.config.length === 0 ? lacks('config') : this.set(plain, event);
+    if (action === 'scaleOut' || action === 'apply') {
+      return topology === undefined ? lacks('topology') : this.scale(plain, topology, place);
+    }
+    if (store === undefined) {
+      return action === 'restart'
+        ? { ...plain, nodes: this.members.filter(({ role }) => role === 'tikv') }
+        : lacks('store');
+    }
+    const nodes = this.nodesOf(store.value, store.at ?? place);
+    if (action === 'restart') this.checkUp(nodes, store.value, store.at ?? place);
+    if (action !== 'scaleIn') return { ...plain, nodes };
+    for (const node of nodes) this.scaledIn.add(node);
+    return { ...plain, leaves: nodes };
+  }
+
+  private set(plain: Operation, { config }: DoEvent): Operation {
+    for (const { key, value, at } of config) {
+      const changed = withSetting(this.settings, key, value);
+      if (changed.ok) this.settings = changed.cluster;
+      else this.tell('badSetting', at, changed.problem);
+    }
+    const subject = config.map(({ key, value }) => `${key}: ${value}`).join(', ');
+    return {
+      ...plain,
+      subject,
+      settings: this.settings,
+      limitsAll: config.some(({ key }) => storeLimitKey.test(key)),
+    };
+  }
+
+  private scale(plain: Operation, { value: file, at }: Sourced<string>, place: Place): Operation | undefined {
+    const target = this.targets.get(file);
+    if (target === undefined) return undefined;
+    const members = new Set(this.members);
+    const wanted = new Set(target.cluster.nodes.map(({ id }) => id));
+    const joins = this.settings.nodes.filter((node) => target.listed.has(node.id) && !members.has(node));
+    const leaves = plain.what === 'apply' ? [...members].filter(({ id }) => !wanted.has(id)) : [];
+    if (plain.what === 'scaleOut' && joins.length === 0)
+      return this.tell('incomplete', at ?? place, message(said.nothingNew, { file }));
+    for (const node of joins) {
+      this.joined.add(node);
+      this.scaledIn.delete(node);
+      this.down.delete(node);
+    }
+    for (const node of leaves) this.scaledIn.add(node);
+    return { ...plain, subject: file, joins, leaves };
+  }
+}

@@ -1,0 +1,194 @@
+/** The state of a play: the cluster, PD, what has failed, and the record of what happened. */
+
+import { type RandomStream, randomStream } from '../../base/random/random';
+import type { Loss } from '../../engines/elections/election-times';
+import { prepareTimeoutMs } from '../../engines/placement/patrol/prepared';
+import { disconnectedAfterMs } from '../../engines/placement/store/state';
+import type { FailedDomain } from '../../model/description/failure-domain';
+import type { Node } from '../../model/description/nodes';
+import { serviceWithout } from '../../model/description/service-without';
+import type { Service } from '../../model/results/results';
+import type { Layout } from '../pd/layout/regions';
+import { elect, type Outage, outageOf } from '../pd/outage';
+import type { Moment, World } from '../pd/world';
+import { Agenda, type Wait } from './agenda';
+import { Faults } from './faults';
+import { Gaps } from './gaps';
+import { type Hindrance, hindranceOf, noColumnsShare } from './hindrance';
+import { Ledger } from './ledger';
+import { Pd } from './pd';
+import { nodesIn, type Script, type Step, silences } from './script/script';
+
+/** The cluster from one change to the next. */
+export interface Scene extends Outage, Hindrance {
+  readonly tMs: number;
+  /** The nodes of the cluster, and those of them that answer. */
+  readonly members: readonly Node[];
+  readonly serving: readonly Node[];
+  readonly domains: readonly FailedDomain[];
+  readonly service: Service;
+  /** Share of TiFlash's Regions that it cannot read. */
+  readonly noColumns: number;
+}
+
+/** Something that the cluster does by itself, for the timeline. */
+export interface Happening {
+  readonly tMs: number;
+  readonly what:
+    | 'disconnected'
+    | 'reported'
+    | 'down'
+    | 'slow'
+    | 'fast'
+    | 'handsOver'
+    | 'hasSpace'
+    | 'timeJumps'
+    | 'timeStands'
+    | 'timeRuns'
+    | 'timeout'
+    | 'restarted'
+    | 'tombstone';
+  readonly subject: string;
+  /** The step that led to it. */
+  readonly step: Step;
+}
+
+export class Stage {
+  readonly pd: Pd;
+  readonly world: World;
+  readonly ledger: Ledger;
+  readonly gaps: Gaps;
+  readonly agenda = new Agenda();
+  readonly faults = new Faults();
+  readonly scenes: Scene[] = [];
+  readonly happenings: Happening[] = [];
+  /** Nodes that have joined and not left. */
+  readonly members: Set<Node>;
+  /** By place. */
+  readonly before: readonly Moment[];
+  /** Stores that a dump shows down, and that the script does not fail itself. */
+  private readonly downBefore: ReadonlySet<Node>;
+  private readonly places: ReadonlyMap<Node, number>;
+  private readonly random: RandomStream;
+
+  constructor(
+    readonly script: Script,
+    layout: Layout,
+  ) {
+    const { start, cluster, steps, seed } = script;
+    this.pd = new Pd(cluster, layout, seed);
+    this.world = this.pd.world;
+    this.members = new Set(start.nodes);
+    this.places = new Map(cluster.stores.map(({ node }, place) => [node, place]));
+    this.before = cluster.stores.map((_, place) => this.world.momentOf(place));
+    const failing = new Set(
+      steps.flatMap((step) => (step.kind === 'fail' && silences(step) ? nodesIn(step.domains) : [])),
+    );
+    for (const [node, place] of this.places) {
+      if (!this.members.has(node)) this.world.change(place, { nodeState: 'Removed' });
+      // A dump from after the failure shows the store down already: the play begins before it.
+      if (failing.has(node)) this.world.switch(place, true);
+    }
+    this.downBefore = new Set(
+      [...this.places].flatMap(([node, place]) => (this.world.alive[place] === 1 ? [] : [node])),
+    );
+    this.ledger = new Ledger(this.world);
+    this.pd.listeners.add((region, done, isRepair) => this.ledger.note(region, done, isRepair));
+    this.gaps = new Gaps(cluster, seed);
+    this.random = randomStream(seed, 'election');
+  }
+
+  get nowMs(): number {
+    return this.world.nowMs;
+  }
+
+  after(ms: number): Wait {
+    return { atMs: this.nowMs + ms };
+  }
+
+  /** Of a store in the description; undefined for nodes that hold no Regions. */
+  placeOf(node: Node): number | undefined {
+    return this.places.get(node);
+  }
+
+  /** The stores among some nodes. */
+  storesOf(nodes: Iterable<Node>): { readonly node: Node; readonly place: number }[] {
+    return [...nodes].flatMap((node) => {
+      const place = this.places.get(node);
+      return place === undefined ? [] : [{ node, place }];
+    });
+  }
+
+  isSilent(node: Node): boolean {
+    return this.downBefore.has(node) || this.faults.nodesWith(silences).has(node);
+  }
+
+  note(what: Happening['what'], step: Step, subject = step.subject, tMs = this.nowMs): void {
+    this.happenings.push({ tMs, what, subject, step });
+  }
+
+  /** Faults, members or leaders have changed: Regions elect, and a new scene begins. `loss`: how leaders were lost. */
+  update(loss: Loss = 'silence'): void {
+    const { world, pd, faults, nowMs } = this;
+    const domains = faults.silentDomains;
+    const silent = new Set([...this.downBefore, ...nodesIn(domains)]);
+    const members = [...this.members];
+    const service = serviceWithout({ ...pd.cluster, nodes: members }, domains);
+    if (!pd.hasMajority && service.pd !== 'lost') pd.resumesMs = nowMs + prepareTimeoutMs;
+    pd.hasMajority = service.pd !== 'lost';
+    this.switchStores(silent);
+    const { reaches } = faults;
+    const between =
+      reaches &&
+      ((one: number, other: number) => this.has(one, (a) => this.has(other, (b) => reaches(a, b))));
+    this.gaps.resume((id) => world.isUp(id), nowMs);
+    this.gaps.note(elect(world, this.random, between), loss, nowMs);
+    this.ledger.recount();
+    const gone = this.goneForGood();
+    const serving = members.filter((node) => !silent.has(node));
+    const outage = outageOf(world, (id) => this.has(id, (node) => gone.has(node)));
+    this.scenes.push({
+      tMs: nowMs,
+      members,
+      serving,
+      domains,
+      service,
+      noColumns: noColumnsShare(pd),
+      ...outage,
+      ...hindranceOf(pd, faults, serving),
+    });
+  }
+
+  private has(storeId: number, holds: (node: Node) => boolean): boolean {
+    const node = this.script.cluster.storeById.get(storeId)?.node;
+    return node !== undefined && holds(node);
+  }
+
+  private switchStores(silent: ReadonlySet<Node>): void {
+    const { world, pd } = this;
+    for (const [node, place] of this.places) {
+      const isUp = !silent.has(node);
+      if (isUp === (world.alive[place] === 1)) continue;
+      world.switch(place, isUp);
+      pd.pace.setDown(place, !isUp);
+      pd.reconsiderLeaders();
+      if (isUp) pd.patrol.retry();
+      // Until then PD takes the store to be up, and what it sends there fails.
+      else pd.resumesMs = Math.max(pd.resumesMs, this.nowMs + disconnectedAfterMs + 1);
+    }
+    world.hear();
+  }
+
+  /** A crash takes the disk along, unless the script brings the node back. */
+  private goneForGood(): ReadonlySet<Node> {
+    const { steps } = this.script;
+    const crashed = this.faults.lasting.flatMap(({ failure, nodes, isPlanned }) => {
+      if (isPlanned || failure.how.kind !== 'crash') return [];
+      const back = new Set(
+        steps.slice(steps.indexOf(failure)).flatMap((step) => (step.kind === 'heal' ? step.nodes : [])),
+      );
+      return [...nodes].filter((node) => !back.has(node));
+    });
+    return new Set([...this.downBefore, ...crashed]);
+  }
+}

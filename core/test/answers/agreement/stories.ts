@@ -1,0 +1,84 @@
+/** The same failure asked of three commands, and where they contradict one another. */
+
+import type { FailureResult, LevelResult, SurviveResult } from '#core/model/results/results';
+import { simulate } from '#core/service/analysis/simulate';
+import { survive } from '#core/service/analysis/survive';
+import { why } from '#core/service/analysis/why';
+import type { Question } from './drawn';
+
+/** Samples differ by chance; a disk takes one Region more or less. */
+const tolerance = 0.06;
+
+const language = 'en';
+
+/** Of the table that the policies of `drawn.ts` are about. */
+const archiveShare = 0.25;
+
+/** What one command says of a failure. */
+interface Answer {
+  readonly unavailable: number;
+  /** Copies stay missing. */
+  readonly isBlocked: boolean;
+  /** Where disks only just fill up a few Regions lack one in one sample, and none in another. */
+  readonly isHardlyBlocked: boolean;
+  /** All copies come back, no two of a Region on one machine. */
+  readonly heals: boolean;
+  /** What is not known of the missing copies. */
+  readonly doubt: string | undefined;
+}
+
+function entryOf(levels: readonly LevelResult[], fail: string): FailureResult | undefined {
+  return levels.flatMap(({ failures }) => failures).find(({ domains }) => domains.join() === fail);
+}
+
+function survives({ files, fail }: Question): Answer | undefined {
+  // One that stands for others is not asked about again, but where dumps set stores apart.
+  const answer = survive(files, { language, all: files.some(({ state }) => state === true) });
+  if (!answer.ok) throw new Error('survive has no answer');
+  const { levels, classes = [] }: SurviveResult = answer.result;
+  const [main, other] = [entryOf(levels, fail), entryOf(classes[0]?.levels ?? [], fail)];
+  if (main === undefined) return undefined;
+  const share = classes.length === 0 ? 0 : archiveShare;
+  const isBlocked = (entry: FailureResult | undefined) =>
+    entry?.healing.outcome === 'blocked' || (entry?.healing.outcome === 'no-quorum' && entry.degraded > 0);
+  const staysOf = (entry: FailureResult | undefined) => (isBlocked(entry) ? staysIn(entry) : 0);
+  return {
+    unavailable: main.unavailable * (1 - share) + (other?.unavailable ?? 0) * share,
+    isBlocked: isBlocked(main) || isBlocked(other),
+    isHardlyBlocked: staysOf(main) * (1 - share) + staysOf(other) * share <= tolerance,
+    heals: main.heals && other?.heals !== false,
+    doubt: main.healing.outcome === 'unknown' ? main.healing.reason : undefined,
+  };
+}
+
+/** Share of the Regions that stay one copy short, as the reason has it; 1 where it has none. */
+function staysIn(entry: FailureResult | undefined): number {
+  const [, percent] = /([\d.]+) % of the Regions stay/.exec(entry?.healing.reason ?? '') ?? [];
+  return percent === undefined ? 1 : Number(percent) / 100;
+}
+
+/** Share of the Regions that end with two copies on one machine, as a sentence has it. */
+function togetherIn(sentence: string): number {
+  return Number(/on one machine, for ([\d.]+) %/.exec(sentence)?.[1] ?? 0) / 100;
+}
+
+/** Nothing where they tell one story. */
+export function contradiction(question: Question): string | undefined {
+  const { files, fail } = question;
+  const played = simulate(files, { fail, seed: 1, language });
+  const told = survives(question);
+  const reason = why(files, { fail, language });
+  if (!played.ok || !reason.ok) return `${fail} has no answer`;
+  if (told === undefined) return undefined;
+  const { unavailable, curve, repair } = played.result;
+  const gone = unavailable.at(-1)?.share ?? 0;
+  const missing = (curve.at(-1)?.underReplicated ?? 0) - gone;
+  const said = `${fail}: simulate ${gone} unavailable, ${missing} missing, ${JSON.stringify(repair?.blockedBy)}; survive ${JSON.stringify(told)}; why ${reason.result.verdict.ok}`;
+  const agree =
+    Math.abs(gone - told.unavailable) < tolerance &&
+    (missing <= tolerance || (told.isBlocked && !reason.result.verdict.ok)) &&
+    (missing > 0 || told.unavailable > 0 || told.isHardlyBlocked) &&
+    !(told.heals && togetherIn(played.result.verdict.sentence) > tolerance) &&
+    [played, reason].every(({ result }) => result.verdict.sentence.includes(told.doubt ?? ''));
+  return agree ? undefined : said;
+}

@@ -1,0 +1,57 @@
+import { strict as assert } from 'node:assert';
+import type { Finding } from '#core/base/findings/finding';
+import { applyEdits } from '#core/base/text/edit';
+import { parseFile } from '#core/base/text/parse';
+import { readerCodes } from '#core/input/formats/codes';
+import { readParsed } from '#core/input/formats/read';
+import { scriptCodes } from '#core/input/formats/scenario/codes';
+import { catalogue } from '#core/rules/catalogue';
+import { analyse } from '#core/service/analysis/analyse';
+
+function findingsOf(text: string, path = 'a.yaml'): readonly Finding[] {
+  const parsed = parseFile(path, text);
+  assert.deepEqual(parsed.problems, []);
+  return readParsed(parsed).findings;
+}
+
+describe('what the readers report', () => {
+  it('has one description each, and none is a rule’s', () => {
+    const codes = [...readerCodes, ...catalogue].map(({ code }) => code);
+    assert.deepEqual([...new Set(codes)], codes);
+  });
+
+  const needTopology = readerCodes.filter(({ code }) =>
+    Object.values(scriptCodes).some((one) => one.code === code),
+  );
+  for (const { code, severity, example } of needTopology) {
+    it(`${code}: beside a topology the bad example has it, the good one nothing`, () => {
+      const path = 'a.scenario.yaml';
+      const beside = Object.entries(example.beside ?? {}).map(([name, text]) => ({ path: name, text }));
+      const found = (text: string) =>
+        analyse([...beside, { path, text }], { language: 'en' })
+          .byFile.get(path)
+          ?.map((one) => [one.code, one.severity]);
+      assert.deepEqual([found(example.bad), found(example.good)], [[[code, severity]], []]);
+    });
+  }
+
+  for (const { code, severity, example } of readerCodes.filter((one) => !needTopology.includes(one))) {
+    it(`${code}: the bad example has it, the good one nothing, a fix removes it`, () => {
+      const findings = (text: string) => findingsOf(text, example.path);
+      const found = findings(example.bad);
+      assert.deepEqual(
+        found.map((finding) => [finding.code, finding.severity]),
+        [[code, severity]],
+      );
+      assert.deepEqual(findings(example.good), []);
+      for (const text of [example.bad, example.bad.replaceAll('\n', '\r\n')]) {
+        for (const { edits } of findings(text).flatMap(({ fixes }) => fixes)) {
+          const fixed = applyEdits(text, edits);
+          assert.deepEqual(findings(fixed), [], fixed);
+          const breaks = fixed.split('\n').length;
+          assert.equal(fixed.split('\r\n').length, text === example.bad ? 1 : breaks, fixed);
+        }
+      }
+    });
+  }
+});

@@ -1,0 +1,140 @@
+import { strict as assert } from 'node:assert';
+import { planKeys } from '#core/input/formats/plan/keys';
+import { stepsOf } from '#core/input/formats/schema/key-spec';
+import { check } from '#core/service/analysis/check';
+import { simulate } from '#core/service/analysis/simulate';
+import { size } from '#core/service/analysis/size';
+import { survive } from '#core/service/analysis/survive';
+
+const store = (at: number) =>
+  `  - { host: 10.0.1.${at}, data_dir: /data1/tikv, numa_node: '3', config: { server.labels: { zone: z${at % 2}, host: h${at} } } }`;
+
+const topology = `server_configs: { pd: { replication.location-labels: [zone, host] } }
+pd_servers: [{ host: 10.0.1.1, data_dir: /data1/pd }, { host: 10.0.2.2, data_dir: /data1/pd }, { host: 10.0.2.3, data_dir: /data1/pd }]
+tidb_servers: [{ host: 10.0.3.1 }, { host: 10.0.3.2 }]
+tiflash_servers: [{ host: 10.0.4.1, data_dir: /data1/tiflash }]
+tiproxy_servers: [{ host: 10.0.5.1 }]
+tikv_servers:
+${[1, 2, 3].map(store).join('\n')}
+`;
+
+/** Where the example is the default, or is met by this cluster. */
+const values: Readonly<Record<string, string>> = {
+  version: 'v7.5.0',
+  profile: 'textbook',
+  'objectives.headroom': '40 %',
+  'objectives.p99': '0.1 ms',
+  'objectives.rto': '1 s',
+  'hardware.tidb.cpu': '4',
+  'hardware.tikv.cpu': '4',
+  'network.host': '3 ms',
+  'network.zone': '9 ms',
+  'workload.tables[].primary': 'auto_increment',
+  'workload.tables[].partitions': '8000',
+};
+
+const names: Readonly<Record<string, string>> = {
+  hosts: '10.0.1.1',
+  labels: 'zone',
+  formulas: 'space_amplification',
+};
+
+type Tree = { [key: string]: Tree | string };
+
+function planWith(keys: Readonly<Record<string, string>>): string {
+  const root: Tree = {};
+  for (const [path, value] of Object.entries(keys)) {
+    const steps = stepsOf(path).map((step, at, all) =>
+      step === '*' ? (names[all[at - 1] ?? ''] ?? '') : step,
+    );
+    // A store places its own machine.
+    if (steps.includes('labels')) steps[1] = '10.0.2.2';
+    let node = root;
+    for (const step of steps.slice(0, -1)) {
+      node[step] ??= {};
+      node = node[step] as Tree;
+    }
+    node[steps.at(-1) ?? ''] = value;
+  }
+  return printed(root, '');
+}
+
+function printed(tree: Tree | string, indent: string): string {
+  if (typeof tree === 'string') return ` ${tree}`;
+  return Object.entries(tree)
+    .map(([key, value]) => `\n${indent}${key === '[]' ? '-' : `${key}:`}${printed(value, `${indent}  `)}`)
+    .join('');
+}
+
+/** The numbers and the findings. An assumption that repeats the key is no effect. */
+function answers(keys: Readonly<Record<string, string>>, isPlayed: boolean) {
+  const files = [
+    { path: 'a.yaml', text: topology },
+    { path: 'a.plan.yaml', text: planWith(keys) },
+  ];
+  const options = { language: 'en' } as const;
+  const sized = size(files, options);
+  assert.ok(sized.ok);
+  const { figures, needs, uses, growth } = sized.result;
+  const findings = check(files, options).files.flatMap((file) => file.findings);
+  const others = findings.filter(({ code }) => code !== 'plan/idle-key').map(({ message }) => message);
+  const numbers = figures.map(({ name, scope, value }) => [name, scope, value]);
+  const played = isPlayed ? simulate(files, { ...options, fail: 'zone=z0', seed: 1 }) : undefined;
+  const survived = survive(files, options);
+  return {
+    told: JSON.stringify([
+      numbers,
+      needs,
+      uses,
+      growth,
+      others,
+      survived.ok && survived.result,
+      played?.ok && played.result,
+    ]),
+    idle: findings.length - others.length,
+  };
+}
+
+const usual = {
+  'workload.data': '2 TB',
+  'workload.qps': '30000',
+  'prices.node': '1 USD/h',
+  'prices.traffic': '0.01 USD/GB',
+};
+
+/** The keys without which one of this kind cannot be judged. */
+function besides(path: string): Record<string, string> {
+  if (/p99|rpo/.test(path)) return { 'network.host': '1 ms', 'objectives.survive': 'zone' };
+  if (path.startsWith('workload.tables'))
+    return {
+      'workload.tables[].rows': '1e9',
+      'workload.tables[].indexes': '1',
+      'workload.tables[].row': '1 kB',
+    };
+  return /\.(iops|bandwidth)$/.test(path) && path.includes('disks')
+    ? { [path.replace(/\w+$/, 'size')]: '2 TB' }
+    : {};
+}
+
+const known = new Map<string, ReturnType<typeof answers>>();
+
+describe('every key of a plan either changes an answer or is told to change none', () => {
+  for (const { path, example } of planKeys) {
+    if (example === undefined) continue;
+    it(path, () => {
+      const others = { ...usual, ...besides(path) };
+      const value = path.startsWith('workload.statements') ? '100 %' : (values[path] ?? example);
+      const isPlayed = path === 'objectives.rto';
+      const id = `${isPlayed}${planWith(others)}`;
+      const before = known.get(id) ?? answers(others, isPlayed);
+      known.set(id, before);
+      const after = answers({ ...others, [path]: value }, isPlayed);
+      const isTold = after.idle > 0;
+      assert.equal(
+        after.told === before.told,
+        isTold,
+        isTold ? 'told, and has an effect' : 'no effect, and not told',
+      );
+    });
+  }
+});

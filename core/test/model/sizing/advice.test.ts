@@ -1,0 +1,45 @@
+import { strict as assert } from 'node:assert';
+import { size } from '#core/service/analysis/size';
+import { zoned } from '../../cluster-of';
+
+function sized(plan: string) {
+  const files = [
+    { path: 'topology.yaml', text: zoned(3, 2) },
+    {
+      path: 'topology.plan.yaml',
+      text: `hardware: { default: { cpu: 16, memory: 64 GiB, disk: 2 TB } }\n${plan}\n`,
+    },
+  ];
+  const answer = size(files, { language: 'en' });
+  assert.ok(answer.ok);
+  return answer.result;
+}
+
+describe('what to measure next', () => {
+  const rows: readonly (readonly [string, string | undefined])[] = [
+    ['workload: { data: 100 GB }', undefined],
+    ['workload: { data: 40 TB }', 'observed.storeUsed'],
+    ['workload: { data: 100 GB, qps: 900000, statements: { pointGet: 100 % } }', 'observed.tidbCpu'],
+    ['workload: { data: 100 GB, qps: { low: 1e5, mid: 5e5, high: 25e5 } }', 'workload.qps'],
+    [
+      'workload: { growth: { low: 10 %/year, mid: 100 %/year, high: 300 %/year } }\nobserved: { storeUsed: 1 TB, regions: 20000 }',
+      'workload.growth',
+    ],
+  ];
+  for (const [plan, key] of rows)
+    it(`${key ?? 'nothing'} for ${plan}`, () => assert.equal(sized(plan).measureNext[0]?.key, key));
+});
+
+describe('what to add, and when', () => {
+  it('keeps up with the need of every month, by orders that are at least three months apart', () => {
+    const { additions, needs } = sized('workload: { data: 20 TB, growth: 200 %/year }');
+    const orders = additions.filter(({ component }) => component === 'tikv');
+    assert.deepEqual(
+      orders.map(({ month }) => month),
+      [0, 4, 7, 10],
+    );
+    for (const { month, count } of needs[0]?.byMonth ?? []) {
+      assert.ok(orders.reduce((sum, order) => (order.month <= month ? sum + order.more : sum), 6) >= count);
+    }
+  });
+});
