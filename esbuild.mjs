@@ -2,6 +2,7 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { build } from 'esbuild';
+import { buildReportScript } from './tools/build/report-script.mjs';
 
 const production = process.argv.includes('--production');
 const { version } = JSON.parse(readFileSync(new URL('package.json', import.meta.url), 'utf8'));
@@ -16,7 +17,12 @@ const shared = {
   sourcemap: production ? false : 'linked',
   sourcesContent: false,
   target: 'es2022',
-  define: { REGIONWISE_VERSION: JSON.stringify(version) },
+  define: {
+    REGIONWISE_VERSION: JSON.stringify(version),
+    REGIONWISE_REPORT_SCRIPT: JSON.stringify(await buildReportScript()),
+  },
+  // V8 checks a regex literal when it loads the file, even if it never runs. The emoji set of `string-width` is slow to check.
+  supported: { 'regexp-set-notation': false },
   tsconfig: 'tsconfig.base.json',
   mainFields: ['module', 'main'],
 };
@@ -49,11 +55,8 @@ const bundles = [
   { entry: 'extension/src/main.ts', out: 'dist/extension.js', options: extension },
   { entry: 'server/src/lsp/main.ts', out: 'dist/server.js', options: both },
   { entry: 'server/src/cli/main.ts', out: 'dist/cli.cjs', options: node },
-  {
-    entry: 'server/src/worker/browser.ts',
-    out: 'dist/web/worker.js',
-    options: { ...browser, format: 'iife' },
-  },
+  // The library. With this build of `yaml` it needs no module of Node.
+  { entry: 'core/src/index.ts', out: 'dist/index.js', options: { ...node, alias: both.alias } },
   { entry: 'tools/conformance/main.ts', out: 'dist/conformance.cjs', options: node },
   {
     entry: 'tools/bench/main.ts',

@@ -6,8 +6,8 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, transform } from 'esbuild';
-import { pageScript } from '../../server/src/report/script';
 import { palette } from '../../server/src/report/style';
+import { buildReportScript } from '../build/report-script.mjs';
 import { pack } from './page/packed-text';
 import { readSamples } from './samples';
 
@@ -24,7 +24,7 @@ export async function buildPlayground(): Promise<string> {
   ]);
   const icon = Buffer.from(read('extension/icons/regionwise.svg')).toString('base64');
   const parts: Readonly<Record<string, string>> = {
-    policy: policy([script, frame, pageScript]),
+    policy: policy([script, frame, await buildReportScript()]),
     icon: `data:image/svg+xml;base64,${icon}`,
     style: style.code,
     server: await pack(server.code),

@@ -24,7 +24,7 @@ describe('no network', () => {
     assert.deepEqual(found, []);
   });
 
-  for (const bundle of ['dist/extension.js', 'dist/server.js', 'dist/web/worker.js']) {
+  for (const bundle of ['dist/extension.js', 'dist/server.js', 'dist/index.js']) {
     it(`has no request in ${bundle}, its libraries included`, () => {
       assert.ok(existsSync(bundle), `${bundle} is missing: run \`npm run build\``);
       assert.equal(ways.exec(readFileSync(bundle, 'utf8'))?.[0], undefined);

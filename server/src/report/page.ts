@@ -37,7 +37,7 @@ ${clusters.map((cluster, at) => clusterSection(cluster, `cluster-${at + 1}`, lan
 ${otherFiles(data, links)}
 <footer>${madeBy(data)}</footer>
 </main>
-<script nonce="${trusted(nonce)}">${trusted(pageScript)}</script>`;
+<script nonce="${trusted(nonce)}">${trusted(pageScript())}</script>`;
   return wholePage(data.title, language, pageStyle, body);
 }
 

@@ -8,14 +8,15 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import type { Language } from '#core/base/messages/message';
 import { isScenarioName } from '#core/service/analysis/neighbours';
+import { buildReportScript } from '../../../tools/build/report-script.mjs';
 import { launchChromium } from '../../../tools/ci/chromium';
 import { Tally } from '../../../tools/ci/tally';
-import { type WorkerAnswer, type WorkerRequest, workerCommands } from '../../src/worker/messages';
 import { playground } from './playground';
 import { reports } from './reports';
 import { commandLine, failureOf, filesIn, samples, withoutTime } from './samples';
 import { scenarioReports } from './scenario-reports';
 import { serveBundles } from './site';
+import type { WorkerAnswer, WorkerRequest } from './worker';
 
 /** Puts the questions to one worker and collects its answers in the order in which they came. */
 function ask(page: Page, requests: readonly unknown[]): Promise<WorkerAnswer[]> {
@@ -39,7 +40,7 @@ function ask(page: Page, requests: readonly unknown[]): Promise<WorkerAnswer[]> 
 
 async function sameAnswers(page: Page, command: WorkerRequest['command'], language: Language): Promise<void> {
   const fails = samples.map((folder) => (command === 'simulate' ? failureOf(folder) : undefined));
-  const requests: WorkerRequest[] = samples.map((folder, id) => {
+  const requests = samples.map((folder, id) => {
     const fail = fails[id];
     const options = fail === undefined ? { language } : { language, fail };
     return { id, command, files: filesIn(folder), options };
@@ -115,13 +116,15 @@ function playedInBrowser(page: Page, text: string, fail: string): Promise<{ sent
 }
 
 async function main(): Promise<void> {
+  // Reports are rendered from source here, where no bundler defines their script.
+  Object.assign(globalThis, { REGIONWISE_REPORT_SCRIPT: await buildReportScript() });
   const site = await serveBundles();
   const browser = await launchChromium();
   try {
     const page = await browser.newPage();
     await page.goto(site.url);
     const tally = new Tally('browser');
-    for (const command of workerCommands) {
+    for (const command of ['check', 'survive', 'simulate'] as const) {
       for (const language of ['en', 'zh-cn'] as const) {
         await tally.step(`${command}, ${language}: the bytes of the command line`, () =>
           sameAnswers(page, command, language),
@@ -143,7 +146,7 @@ async function main(): Promise<void> {
     await scenarioReports(browser, tally);
     await tally.step('what is no question is refused, and the worker lives on', async () => {
       const [refused, answered] = await ask(page, [
-        { id: 1, command: 'rm', files: [] },
+        { id: 1, command: 'check', files: 'a.yaml' },
         { id: 2, command: 'check', files: [{ path: 'a.yaml', text: '\u0000: [' }], options: {} },
       ]);
       assert.ok(refused !== undefined && 'error' in refused);

@@ -1,10 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
-
-const bundles = new Map([
-  ['/worker.js', 'dist/web/worker.js'],
-  ['/server.js', 'dist/server.js'],
-]);
+import { build } from 'esbuild';
 
 export interface Site {
   readonly url: string;
@@ -15,6 +11,11 @@ export interface Site {
 
 /** The bundles for a browser on an address of this machine alone, with an empty page to load them from. */
 export async function serveBundles(): Promise<Site> {
+  const worker = await build({ entryPoints: ['server/test/browser/worker.ts'], bundle: true, write: false });
+  const bundles = new Map([
+    ['/worker.js', worker.outputFiles[0]?.text],
+    ['/server.js', readFileSync('dist/server.js', 'utf8')],
+  ]);
   const asked: string[] = [];
   const server: Server = createServer((request, response) => {
     asked.push(request.url ?? '');
@@ -22,7 +23,7 @@ export async function serveBundles(): Promise<Site> {
     if (bundle !== undefined) {
       response.setHeader('content-type', 'text/javascript');
       response.setHeader('cache-control', 'no-store');
-      response.end(readFileSync(bundle));
+      response.end(bundle);
     } else {
       response.setHeader('content-type', 'text/html');
       response.end('<!DOCTYPE html><title>Regionwise</title>');

@@ -9,7 +9,7 @@ import { countBySeverity } from '../../model/results/severity';
 import { type Analysis, type AnalysisOptions, analyse } from './analyse';
 import type { InputFile } from './files';
 
-/** `check` of the command line and of the worker: findings as plain data. `ms` is the caller's to fill in. */
+/** `check` of the library: findings as plain data. `ms` is the caller's to fill in. */
 export function check(files: readonly InputFile[], options: AnalysisOptions): CheckResult {
   return toCheckResult(analyse(files, options));
 }

@@ -14,7 +14,7 @@ import type { InputFile } from './files';
 import { playable } from './scenarios';
 import { openWorkspace } from './workspace';
 
-/** `simulate` of the command line and of the worker: one failure of one cluster, played to its end. */
+/** `simulate` of the library: one failure of one cluster, played to its end. */
 export function simulate(
   files: readonly InputFile[],
   options: FailureRequest & AnswerOptions,

@@ -14,7 +14,7 @@ type Outlook = Pick<SizeOptions, 'horizon' | 'today'>;
 export interface SizeAsked extends AnswerOptions, Outlook {}
 
 /**
- * `size` of the command line and of the worker: what one cluster holds and needs, with the plan beside its topology
+ * `size` of the library: what one cluster holds and needs, with the plan beside its topology
  * (`topology.plan.yaml` for `topology.yaml`) where the files hold one.
  */
 export function size(files: readonly InputFile[], options: SizeAsked): Answer<SizeResult> {

@@ -6,7 +6,7 @@ import type { SurviveResult } from '../../model/results/results';
 import { type Answer, type AnswerOptions, answerFrom } from './answer';
 import type { InputFile } from './files';
 
-/** `survive` of the command line and of the worker: what one cluster survives, or why nobody can say. */
+/** `survive` of the library: what one cluster survives, or why nobody can say. */
 export function survive(
   files: readonly InputFile[],
   options: SurviveOptions & SafetyRequest & AnswerOptions,

@@ -1,0 +1,72 @@
+/**
+ * The library: files in, the results of `--format json` out. Every function is synchronous and reads nothing but its
+ * arguments. Input that cannot be used gives `{ ok: false, problem }`. See docs/library.md.
+ */
+import type { ChangeResult } from './model/results/change-result';
+import type { CheckResult, SimulateResult, SurviveResult } from './model/results/results';
+import type { SizeResult } from './model/results/size-result';
+import type { WhyResult } from './model/results/why-result';
+import { change as planChange } from './service/analysis/change';
+import { check as checkFiles } from './service/analysis/check';
+import type { InputFile } from './service/analysis/files';
+import { simulate as simulateFailure, simulateScenario } from './service/analysis/simulate';
+import { size as sizeFiles } from './service/analysis/size';
+import { survive as surviveFiles } from './service/analysis/survive';
+import { why as explain } from './service/analysis/why';
+import { call } from './service/library/call';
+import { linkFiles } from './service/library/link-files';
+import type {
+  ChangeOptions,
+  CheckOptions,
+  Outcome,
+  SimulateOptions,
+  SizeOptions,
+  SurviveOptions,
+  WhyOptions,
+} from './service/library/types';
+
+export type * from './service/library/types';
+export type { ChangeResult, CheckResult, InputFile, SimulateResult, SizeResult, SurviveResult, WhyResult };
+
+/** Finds mistakes in the files. A broken file is a finding, not a problem. */
+export function check(files: readonly InputFile[], options: CheckOptions = {}): Outcome<CheckResult> {
+  return call('check', [files], options, (given) => ({
+    ok: true,
+    result: checkFiles(linkFiles(files), given),
+  }));
+}
+
+/** Says which failures a cluster serves through, and what the others cost. */
+export function survive(files: readonly InputFile[], options: SurviveOptions = {}): Outcome<SurviveResult> {
+  return call('survive', [files], options, (given) => surviveFiles(linkFiles(files), given));
+}
+
+/** Plays one failure or a scenario file on virtual time. The same seed gives the same result. */
+export function simulate(files: readonly InputFile[], options: SimulateOptions): Outcome<SimulateResult> {
+  return options?.scenario === undefined
+    ? call('failure', [files], options, (given) =>
+        simulateFailure(linkFiles(files), { seed: 1, how: 'crash', ...given }),
+      )
+    : call('scenario', [files], options, (given) => simulateScenario(linkFiles(files), given));
+}
+
+/** Says how many machines the workload in the cluster's plan needs. */
+export function size(files: readonly InputFile[], options: SizeOptions = {}): Outcome<SizeResult> {
+  return call('size', [files], options, (given) => sizeFiles(linkFiles(files), given));
+}
+
+/** Explains what PD does with a cluster, a store or a Region. */
+export function why(files: readonly InputFile[], options: WhyOptions = {}): Outcome<WhyResult> {
+  return call('why', [files], options, (given) => explain(linkFiles(files), given));
+}
+
+/** Plans the steps from today's cluster to the wanted one. A refused change is a result, not a problem. */
+export function change(
+  today: readonly InputFile[],
+  wanted: readonly InputFile[],
+  options: ChangeOptions = {},
+): Outcome<ChangeResult> {
+  return call('change', [today, wanted], options, (given) =>
+    planChange({ today: linkFiles(today), wanted: linkFiles(wanted) }, given),
+  );
+}

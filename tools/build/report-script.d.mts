@@ -1,0 +1,1 @@
+export function buildReportScript(): Promise<string>;

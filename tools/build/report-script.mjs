@@ -1,0 +1,15 @@
+import { build } from 'esbuild';
+
+/** Bundles the script of the report page. Every build gets the same bytes, because the playground allows it by its hash. */
+export async function buildReportScript() {
+  const { outputFiles } = await build({
+    entryPoints: ['server/src/report/browser/main.ts'],
+    bundle: true,
+    write: false,
+    minify: true,
+    format: 'iife',
+    target: 'es2022',
+    tsconfig: 'tsconfig.base.json',
+  });
+  return outputFiles[0].text;
+}
