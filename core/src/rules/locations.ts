@@ -24,7 +24,7 @@ export interface Located {
 
 /** The stores of one failure domain, which is a path: `zone=z1/rack=r1`. */
 export interface Domain {
-  readonly path: readonly string[];
+  readonly level: number;
   readonly stores: readonly [Located, ...Located[]];
 }
 
@@ -42,7 +42,7 @@ export function locationsOf(cluster: Cluster, stores: readonly Instance[]): Loca
   const levels = levelsOf(cluster);
   const names = levels.map(({ name }) => name).join('\n');
   const all = eachLocated(stores, names, (instance) => located(instance, names));
-  const complete = all.every(({ labels }) => labels.every((label) => label !== undefined));
+  const complete = all.every(({ labels }) => !labels.includes(undefined));
   return { levels, stores: all, complete, domains: (level) => domainsOf(all, level) };
 }
 
@@ -89,7 +89,10 @@ export function survivesOne(domains: number, replicas: number): boolean {
 
 /** `zone=z1/rack=r1`, as commands and results write a domain. */
 export function domainName(locations: Locations, domain: Domain): string {
-  return domain.path.map((value, level) => `${locations.levels[level]?.name ?? ''}=${value}`).join('/');
+  return domain.stores[0].labels
+    .slice(0, domain.level + 1)
+    .map((label, level) => `${locations.levels[level]?.name ?? ''}=${label?.value ?? ''}`)
+    .join('/');
 }
 
 type OnMachine = readonly [Instance, ...Instance[]];
@@ -131,16 +134,13 @@ export function domainsOf(stores: readonly Located[], level: number): readonly D
 const madeOf = remembered((_: readonly Located[]) => new Map<number, readonly Domain[]>());
 
 function grouped(stores: readonly Located[], level: number): readonly Domain[] {
-  const groups = new Map<string, { path: string[]; stores: [Located, ...Located[]] }>();
+  const groups = new Map<string, { level: number; stores: [Located, ...Located[]] }>();
   for (const store of stores) {
     const key = store.domainKeys[level];
     if (key === undefined) continue;
     const known = groups.get(key);
     if (known !== undefined) known.stores.push(store);
-    else {
-      const path = store.labels.slice(0, level + 1).map((label) => label?.value ?? '');
-      groups.set(key, { path, stores: [store] });
-    }
+    else groups.set(key, { level, stores: [store] });
   }
   return [...groups.values()];
 }

@@ -32,13 +32,17 @@ export function findSetting(
   const all = byRole.get(role) ?? settingsIn(configMaps(cluster, context, role));
   byRole.set(role, all);
   if (!all.keys.has(path)) return [];
-  const known = all.found.get(path) ?? all.maps.flatMap(({ entries }) => withKey(entries, path));
+  const known = all.found.get(path) ?? withKey(all.maps, path);
   all.found.set(path, known);
   return known;
 }
 
-function withKey(entries: readonly ConfigEntry[], path: string): Found[] {
-  return entries.filter(({ key }) => key === path).map(({ pair }) => ({ pair, value: pair.value }));
+function withKey(maps: readonly Keyed[], path: string): Found[] {
+  const found: Found[] = [];
+  for (const { entries } of maps) {
+    for (const { key, pair } of entries) if (key === path) found.push({ pair, value: pair.value });
+  }
+  return found;
 }
 
 const settingsByRole = remembered((_: RuleContext) => new Map<Role, Settings>());
@@ -64,7 +68,8 @@ function settingsIn(maps: readonly MapNode[]): Settings {
     const entries = configEntries(map);
     return { entries, shape: entries.map(({ key }) => key).join('\n') };
   });
-  const shapes = new Map(keyed.map((one) => [one.shape, one]));
+  const shapes = new Map<string, Keyed>();
+  for (const one of keyed) shapes.set(one.shape, one);
   const keys = new Set([...shapes.values()].flatMap(({ entries }) => entries.map(({ key }) => key)));
   return { maps: keyed, keys, found: new Map() };
 }

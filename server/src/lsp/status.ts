@@ -21,7 +21,10 @@ export function tellStatus(session: Session, document: OpenDocument): void {
     warnings: count(findings, 'warning'),
     sentence: lastAnswer(document, 'survival', { cluster: 0 })?.sentence ?? '',
     clusters: clusters.length,
-    stores: clusters.flatMap(({ instances }) => instances.filter(({ role }) => role === 'tikv')).length,
+    stores: clusters.reduce(
+      (sum, { instances }) => sum + instances.filter(({ role }) => role === 'tikv').length,
+      0,
+    ),
     ...(plan === undefined ? {} : { plan: sanitizeLine(plan.split('/').at(-1) ?? plan) }),
     ...(unread === undefined ? {} : { unread: unread[languageOf(session, uri)] }),
   };

@@ -1,3 +1,4 @@
+import { concat } from './concat';
 import { type Cut, cutDocument } from './cut';
 import { readLean } from './lean';
 import { limits } from './limits';
@@ -74,7 +75,7 @@ export function readDocument(
     sections.push(parts.every(fitsItsPlace) ? parts : [read('section', start, end)]);
     index = next;
   }
-  const blocks = sections.flat();
+  const blocks = concat(sections);
   const apart = blocks.every((part) => fitsItsPlace(part) && !part.content.linked);
   return apart ? blocks : [read('document', from, to)];
 }

@@ -1,4 +1,5 @@
 import type { ReadBlock } from './blocks';
+import { concat } from './concat';
 import type { Block, MapNode, Pair, Place, ScalarNode, SequenceNode, SyntaxProblem, YamlNode } from './node';
 import { absolute } from './place';
 import { mergesOf } from './walk';
@@ -47,7 +48,7 @@ function sectionPairs(whole: Block, head: ReadBlock, parts: readonly ReadBlock[]
   const [first] = lists;
   const last = lists.at(-1);
   if (pair === undefined || first === undefined || last === undefined) return root.pairs;
-  const items = lists.flatMap((list) => list.items);
+  const items = concat(lists.map((list) => list.items));
   const value: SequenceNode = { ...stretch(whole, first, last), kind: 'sequence', flow: false, items };
   return [{ ...stretch(whole, pair, last), key: pair.key, value }];
 }

@@ -11,6 +11,9 @@ export interface Cut {
 /** The first line of a top-level section: a plain key at the left edge. */
 const head = /[A-Za-z_][\w./-]*:(?=[ \r\n]|$)/y;
 
+/** A line break that a head may follow. One search is faster than a test of every line. */
+const beforeWord = /\n[A-Za-z_]/g;
+
 /** A head with nothing but a comment behind it. */
 const bareHead = /[A-Za-z_][\w./-]*: *(?:#[^\n]*)?(?:\r?\n|$)/y;
 
@@ -20,12 +23,13 @@ const bareHead = /[A-Za-z_][\w./-]*: *(?:#[^\n]*)?(?:\r?\n|$)/y;
  * ends, well or badly, with the line before. Gives nothing where the document does not begin with a section.
  */
 export function cutDocument(text: string, from: number, to: number): readonly Cut[] | undefined {
-  const heads: number[] = [];
-  for (let at = from; at < to; at = lineEnd(text, at) + 1) {
-    if (matches(head, text, at)) heads.push(at);
-    else if (heads.length === 0 && !isEmptyLine(text, at)) return undefined;
+  let first = from;
+  while (first < to && isEmptyLine(text, first)) first = lineEnd(text, first) + 1;
+  if (first >= to || !matches(head, text, first)) return undefined;
+  const heads = [first];
+  for (const { index } of text.slice(first, to).matchAll(beforeWord)) {
+    if (matches(head, text, first + index + 1)) heads.push(first + index + 1);
   }
-  if (heads.length === 0) return undefined;
   const cuts: Cut[] = [];
   for (const [index, start] of heads.entries()) cutSection(text, start, heads[index + 1] ?? to, cuts);
   return cuts;

@@ -1,5 +1,6 @@
 import { BlockCache, type ReadBlock, readDocument } from './blocks';
 import { composeDocument } from './compose';
+import { concat } from './concat';
 import { controlCharacters } from './control-characters';
 import { findDirectives, isSql } from './directives';
 import { splitDocuments } from './documents';
@@ -47,19 +48,17 @@ export function parseFile(path: string, text: string, previous?: ParsedFile): Pa
     const composed = composeDocument(whole, parts);
     blocks.push(parts);
     documents.push({ root: composed.root, place: { block: whole, from, to } });
-    problems.push(
-      parts.flatMap(({ content }) => content.problems),
-      composed.problems,
-    );
+    problems.push(concat(parts.map(({ content }) => content.problems)), composed.problems);
   }
-  problems.push(betweenBlocks(whole, blocks.flat()));
+  const allBlocks = concat(blocks);
+  problems.push(betweenBlocks(whole, allBlocks));
   const file: FileInBlocks = {
     path,
     text,
     documents,
     problems: inOrder(problems.flat()),
     directives: findDirectives(whole, documents),
-    blocks: blocks.flat(),
+    blocks: allBlocks,
     mended,
   };
   return file;

@@ -73,12 +73,22 @@ function carriedOver<Item, Value>(
   make: (item: Item) => Value,
 ): readonly Value[] {
   const shift = items.length - before.items.length;
-  const values = items.map((item, at) => {
-    if (item === before.items[at]) return before.values[at] as Value;
-    return item === before.items[at - shift] ? (before.values[at - shift] as Value) : make(item);
-  });
-  const isSame = shift === 0 && values.every((value, at) => value === before.values[at]);
-  return isSame ? before.values : values;
+  if (shift !== 0) {
+    return items.map((item, at) => {
+      if (item === before.items[at]) return before.values[at] as Value;
+      return item === before.items[at - shift] ? (before.values[at - shift] as Value) : make(item);
+    });
+  }
+  // Most keystrokes change no value, so the list is copied only when one does.
+  let values: Value[] | undefined;
+  for (let at = 0; at < items.length; at++) {
+    if (items[at] === before.items[at]) continue;
+    const value = make(items[at] as Item);
+    if (value === before.values[at]) continue;
+    values ??= before.values.slice();
+    values[at] = value;
+  }
+  return values ?? before.values;
 }
 
 function isSame(one: readonly object[], other: readonly object[]): boolean {

@@ -10,9 +10,8 @@ export function componentMaps(
   role: Role,
   instances: readonly Instance[] = cluster.instances.filter((instance) => instance.role === role),
 ): readonly MapNode[] {
-  const own = instances.flatMap(({ config }) => asMap(config) ?? []);
-  const shared = sharedConfig(cluster, role);
-  return [...new Set([...own, ...(shared === undefined ? [] : [shared])])];
+  const maps = [...instances.map(({ config }) => asMap(config)), sharedConfig(cluster, role)];
+  return [...new Set(maps)].filter((map) => map !== undefined);
 }
 
 /** `server_configs.<component>` of TiUP. */

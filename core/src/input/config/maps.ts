@@ -31,7 +31,7 @@ export function configMapsOf(cluster: Cluster): readonly ConfigMap[] {
     if (component === undefined || map === undefined || found.has(map)) return;
     const judge = judges.get(component) ?? judgedBy(cluster, component);
     judges.set(component, judge);
-    found.set(map, kept({ component, map, ...judge }));
+    found.set(map, kept(component, map, judge));
   };
   for (const { key, value } of asMap(sharedOf(cluster))?.pairs ?? [])
     add(componentOfSection(key.text), value);
@@ -67,16 +67,16 @@ export function componentOfRole(role: Role): ConfigComponent | undefined {
 const byMap = new WeakMap<MapNode, ConfigMap>();
 
 /** The one of before where nothing about it changed, so that what is made of it can be kept, too. */
-function kept(config: ConfigMap): ConfigMap {
-  const before = byMap.get(config.map);
-  if (before !== undefined && isSame(before, config)) return before;
-  byMap.set(config.map, config);
+function kept(component: ConfigComponent, map: MapNode, judge: Judge): ConfigMap {
+  const before = byMap.get(map);
+  if (before?.component === component && isSame(before, judge)) return before;
+  const config = { component, map, ...judge };
+  byMap.set(map, config);
   return config;
 }
 
-function isSame(a: ConfigMap, b: ConfigMap): boolean {
+function isSame(a: Judge, b: Judge): boolean {
   return (
-    a.component === b.component &&
     a.version === b.version &&
     a.guessed === b.guessed &&
     a.deployer === b.deployer &&

@@ -18,10 +18,13 @@ export function findAll(map: MapNode | undefined, path: string): Found[] {
   for (const pair of entries(map)) {
     const key = pair.key.text;
     if (key === path) found.push({ pair, value: pair.value });
-    else if (path.startsWith(`${key}.`))
-      found.push(...findAll(asMap(pair.value), path.slice(key.length + 1)));
+    else if (isBelow(path, key)) found.push(...findAll(asMap(pair.value), path.slice(key.length + 1)));
   }
   return found;
+}
+
+function isBelow(path: string, parent: string): boolean {
+  return path.length > parent.length && path[parent.length] === '.' && path.startsWith(parent);
 }
 
 /** The last pair with that path, as a later spelling overrides an earlier one in most decoders. */
@@ -46,9 +49,9 @@ export function findBelow(map: MapNode | undefined, path: string): FoundBelow[] 
         for (const child of entries(inner))
           found.push({ pair: child, value: child.value, rest: child.key.text });
       }
-    } else if (key.startsWith(`${path}.`)) {
+    } else if (isBelow(key, path)) {
       found.push({ pair, value: pair.value, rest: key.slice(path.length + 1) });
-    } else if (path.startsWith(`${key}.`)) {
+    } else if (isBelow(path, key)) {
       found.push(...findBelow(asMap(pair.value), path.slice(key.length + 1)));
     }
   }

@@ -1,6 +1,7 @@
 import type { Place } from '../../base/text/node';
+import { rememberedEach } from '../../base/text/remembered';
 import { isTemplate } from '../../base/text/templates';
-import type { Cluster } from '../../input/cluster/cluster';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import { keyPlace, replaceWord } from '../label-edits';
 import type { Rule } from '../rule';
@@ -73,6 +74,7 @@ letters, digits, and inside also `-`, `_`, `.` and `/`.',
         if (at !== undefined) add(level, at);
       });
     const stores = [...context.tikv, ...context.ofRole('tiflash')];
+    if (refused.size === 0 && !eachStore(stores, '', hasInvalidKey).includes(true)) return;
     for (const { labels } of stores) {
       for (const label of labels) if (!fine.has(label.key)) add(label.key, keyPlace(label));
     }
@@ -91,6 +93,12 @@ letters, digits, and inside also `-`, `_`, `.` and `/`.',
     }
   },
 };
+
+const eachStore = rememberedEach<Instance, boolean>();
+
+function hasInvalidKey({ labels }: Instance): boolean {
+  return labels.some(({ key }) => !isLabelKey(key));
+}
 
 /** A key in use that has the same letters and digits, else the key without the space around it. */
 function meantBy(key: string, used: ReadonlySet<string>): string | undefined {

@@ -79,7 +79,7 @@ function* checkStores(located: readonly Located[], levels: readonly Level[]): Ge
   const stores = located.map(({ instance }) => instance);
   const isUsed = levels.map((_, index) => located.some(({ labels }) => labels[index] !== undefined));
   for (const { instance, labels } of located) {
-    if (hasNoMap(instance)) continue;
+    if (!labels.includes(undefined) || hasNoMap(instance)) continue;
     const missing = levels.filter(
       ({ name }, index) =>
         labels[index] === undefined &&

@@ -1,13 +1,16 @@
 import { message } from '../../base/messages/message';
-import type { YamlNode } from '../../base/text/node';
+import { concat } from '../../base/text/concat';
+import type { MapNode, YamlNode } from '../../base/text/node';
+import { rememberedEach } from '../../base/text/remembered';
 import { flowText } from '../../base/text/render';
 import { resolve } from '../../base/text/walk';
 import type { Role } from '../../input/cluster/cluster';
+import { configEntries } from '../../input/config/walk';
 import { textLabels } from '../../input/formats/tiup/text-labels';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 import { relatedAll, safeFix } from '../say';
-import { findSetting, isTiUP } from '../settings';
+import { configMaps, isTiUP } from '../settings';
 
 const topology = (labels: (zone: string) => string) => `server_configs:
   pd:
@@ -36,11 +39,7 @@ does not start with it.',
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
     for (const [role, key] of settings) {
-      const texts = findSetting(cluster, context, role, key).flatMap(({ value }): YamlNode[] => {
-        const found = resolve(value);
-        if (found?.kind === 'sequence') return [found];
-        return found?.kind !== 'scalar' || found.text === '' || found.template ? [] : [found];
-      });
+      const texts = concat(eachMap(configMaps(cluster, context, role), key, (map) => textsIn(map, key)));
       const [first, ...others] = texts;
       if (first === undefined) continue;
       const maps = texts.map((text) => ({ text, map: mapOf(text) }));
@@ -69,6 +68,17 @@ does not start with it.',
     }
   },
 };
+
+const eachMap = rememberedEach<MapNode, readonly YamlNode[]>();
+
+/** The values of a key that are a text or a list. */
+function textsIn(map: MapNode, path: string): YamlNode[] {
+  return configEntries(map).flatMap(({ key, pair }): YamlNode[] => {
+    const found = key === path ? resolve(pair.value) : undefined;
+    if (found?.kind === 'sequence') return [found];
+    return found?.kind !== 'scalar' || found.text === '' || found.template ? [] : [found];
+  });
+}
 
 /** `{ zone: z1, host: h1 }` of `zone=z1,host=h1`; nothing where it is another text. */
 function mapOf(text: YamlNode): string | undefined {

@@ -62,7 +62,7 @@ interface Owned {
 
 /** Labels of one key, one parent and one value if case is left out of account. */
 function sameButForCase(context: RuleContext): readonly (readonly Owned[])[] {
-  const owners = (['tikv', 'tiflash', 'tidb'] as const).flatMap((role) => context.ofRole(role));
+  const owners = [...context.tikv, ...context.ofRole('tiflash'), ...context.ofRole('tidb')];
   // Two spellings need a capital in one of them: most clusters have none, and are done here.
   const mixed = new Set<string>();
   for (const values of capitals(owners, '', withCapitals)) for (const value of values) mixed.add(value);

@@ -1,4 +1,7 @@
+import { concat } from '../../base/text/concat';
+import { rememberedEach } from '../../base/text/remembered';
 import { isTemplate } from '../../base/text/templates';
+import type { Instance, Label } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 
@@ -22,6 +25,12 @@ function isLabelValue(value: string): boolean {
   return /^[-A-Za-z0-9_./]*$/.test(value);
 }
 
+function invalidLabels({ labels }: Instance): readonly Label[] {
+  return labels.filter(({ value }) => !isLabelValue(value) && !isTemplate(value));
+}
+
+const eachStore = rememberedEach<Instance, readonly Label[]>();
+
 export const valuePattern: Rule = {
   code: 'labels/value-pattern',
   severity: 'error',
@@ -37,19 +46,17 @@ export const valuePattern: Rule = {
   sources: ['tikv/tikv: src/server/config.rs, validate_label_value'],
   example: { bad: topology('"far east"'), good: topology('far-east') },
   check: function* (_, context) {
-    for (const store of [...context.tikv, ...context.ofRole('tiflash')]) {
-      for (const label of store.labels) {
-        if (isLabelValue(label.value) || isTemplate(label.value)) continue;
-        yield {
-          at: label.valueAt,
-          template: {
-            en: '“{value}” cannot be the value of label {key}: TiKV does not start with it. Use letters, \
+    const stores = [...context.tikv, ...context.ofRole('tiflash')];
+    for (const label of concat(eachStore(stores, '', invalidLabels))) {
+      yield {
+        at: label.valueAt,
+        template: {
+          en: '“{value}” cannot be the value of label {key}: TiKV does not start with it. Use letters, \
 digits and - _ . /',
-            'zh-cn': '“{value}”不能用作标签 {key} 的值，TiKV 会拒绝启动。请使用字母、数字和 - _ . /。',
-          },
-          args: { value: label.value, key: label.key },
-        };
-      }
+          'zh-cn': '“{value}”不能用作标签 {key} 的值，TiKV 会拒绝启动。请使用字母、数字和 - _ . /。',
+        },
+        args: { value: label.value, key: label.key },
+      };
     }
   },
 };

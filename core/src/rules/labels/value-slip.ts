@@ -113,8 +113,10 @@ function fromNeighbours(value: Value, here: readonly Value[]): Value | undefined
   return meant.length === 1 ? meant[0] : undefined;
 }
 
-function isOnSeveral({ stores: [first, ...others] }: Value): boolean {
-  return others.some(({ instance }) => machineOf(instance) !== machineOf(first.instance));
+function isOnSeveral({ stores }: Value): boolean {
+  return (
+    stores.length > 1 && stores.some(({ instance }) => machineOf(instance) !== machineOf(stores[0].instance))
+  );
 }
 
 function machineOf({ host, id }: Instance): string {

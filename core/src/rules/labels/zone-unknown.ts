@@ -99,11 +99,12 @@ function undecided(
   placeOf: (instance: Instance) => string | undefined,
   tooFew: (instances: number) => number,
 ): readonly Instance[] {
-  const unknown = instances.filter((instance) => placeOf(instance) === undefined);
+  const unknown: Instance[] = [];
   const counts = new Map<string, number>();
   for (const instance of instances) {
     const place = placeOf(instance);
-    if (place !== undefined) counts.set(place, (counts.get(place) ?? 0) + 1);
+    if (place === undefined) unknown.push(instance);
+    else counts.set(place, (counts.get(place) ?? 0) + 1);
   }
   const most = Math.max(0, ...counts.values());
   const left = instances.length - most;

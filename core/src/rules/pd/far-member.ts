@@ -96,8 +96,8 @@ function ticksOf({ config }: Instance): Place | undefined {
   return ticks !== undefined && Number(ticks.text) > 10 ? ticks : undefined;
 }
 
-function memberIn(context: RuleContext, { path }: Domain, level: number): Instance | undefined {
-  const wanted = path.join('\n').toLowerCase();
+function memberIn(context: RuleContext, { stores }: Domain, level: number): Instance | undefined {
+  const wanted = stores[0].domainKeys[level];
   return context.ofRole('pd').find((member) => {
     const location = context.standing(member).location.slice(0, level + 1);
     return location.join('\n').toLowerCase() === wanted;

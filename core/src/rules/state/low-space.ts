@@ -45,9 +45,10 @@ stores of a place, Regions that lose a copy there stay with one less; TiKV refus
   },
   check: function* (cluster) {
     const { instances, running, replication } = cluster;
+    if (running === undefined) return;
     const diskReserve = diskReserveOf(cluster);
     for (const instance of instances) {
-      const store = running?.storeOf.get(instance);
+      const store = running.storeOf.get(instance);
       const [capacity, available] = [store?.capacityBytes?.value, store?.availableBytes];
       if (store === undefined || capacity === undefined || available?.at === undefined) continue;
       const used = 1 - available.value / capacity;

@@ -85,10 +85,10 @@ function inOneZone(cluster: Cluster, context: RuleContext): Violation | undefine
   if (top === undefined || !placedByLabels(cluster, context)) return undefined;
   if (!survivesOne(locations.domains(top).length, cluster.replication.maxReplicas.value)) return undefined;
   const servers = context.ofRole('tidb');
-  const zones = servers.map((server) => context.standing(server).location[top]);
-  const [value] = zones;
+  const zoneOf = (server: Instance) => context.standing(server).location[top];
+  const value = servers[0] && zoneOf(servers[0]);
   if (value === undefined) return undefined;
-  if (zones.some((zone) => zone?.toLowerCase() !== value.toLowerCase())) return undefined;
+  if (servers.some((server) => zoneOf(server)?.toLowerCase() !== value.toLowerCase())) return undefined;
   return violation(servers, told.zone, { level: locations.levels[top]?.name ?? '', value });
 }
 

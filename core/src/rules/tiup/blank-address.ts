@@ -1,4 +1,6 @@
 import { isBlank } from '../../base/text/blanks';
+import { rememberedEach } from '../../base/text/remembered';
+import type { Instance } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 import { relatedAll } from '../say';
@@ -9,6 +11,12 @@ const topology = (host: string) => `${pdAndTiDB}tikv_servers:
   - host: 10.0.2.1
   - host: 10.0.3.1
 `;
+
+function blankOf({ host }: Instance) {
+  return host?.at !== undefined && isBlank(host.value) ? { value: host.value, at: host.at } : undefined;
+}
+
+const eachBlank = rememberedEach<Instance, ReturnType<typeof blankOf>>();
 
 export const blankAddress: Rule = {
   code: 'tiup/blank-address',
@@ -26,9 +34,7 @@ reported about what they would share.',
   example: { bad: topology('<ip>'), good: topology('10.0.1.1') },
   check: function* (cluster) {
     if (!isTiUP(cluster)) return;
-    const blank = cluster.instances.flatMap(({ host }) =>
-      host?.at !== undefined && isBlank(host.value) ? [{ value: host.value, at: host.at }] : [],
-    );
+    const blank = eachBlank(cluster.instances, '', blankOf).filter((host) => host !== undefined);
     const [first, ...others] = blank;
     if (first === undefined) return;
     yield {

@@ -1,4 +1,5 @@
 import { atLeast } from '../../base/facts/versions';
+import { rememberedEach } from '../../base/text/remembered';
 import type { Cluster } from '../../input/cluster/cluster';
 import {
   type EffectiveInstance,
@@ -53,10 +54,10 @@ grafana_servers:
   check: function* (cluster, context) {
     const instances = instancesOf(cluster, context);
     const ng = ngOf(cluster, instances);
-    for (const instance of instances) {
-      for (const field of instance.section.ports) {
+    const fields = eachInstance(instances, '', suspectFields);
+    for (const [index, instance] of instances.entries()) {
+      for (const field of fields[index] ?? []) {
         const port = numberOf(instance.values, field);
-        if (port === 0) continue;
         const prometheus = port === ngPort && field !== 'ng_port' ? ng.get(hostOf(instance)) : undefined;
         if (!isSsh(instance, port) && prometheus === undefined) continue;
         const at = placeOf(instance, field);
@@ -67,6 +68,16 @@ grafana_servers:
     }
   },
 };
+
+const eachInstance = rememberedEach<EffectiveInstance, readonly string[]>();
+
+/** The fields that hold the port of SSH or of ng-monitoring. */
+function suspectFields(instance: EffectiveInstance): readonly string[] {
+  return instance.section.ports.filter((field) => {
+    const port = numberOf(instance.values, field);
+    return port === ngPort || (port !== 0 && isSsh(instance, port));
+  });
+}
 
 /** The SSH port of an address that a jump host or a forwarding stands for is none of the machine's own. */
 function isSsh({ values }: EffectiveInstance, port: number): boolean {

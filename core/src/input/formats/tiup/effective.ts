@@ -245,7 +245,9 @@ export function placeOf({ node }: EffectiveInstance, field: string): Place {
 
 /** The instances of each machine, and of each address, in the file's order. */
 export const machinesOf = remembered((instances: readonly EffectiveInstance[]) =>
-  grouped(instances, machineOf),
+  instances.every(({ host, machine }) => host === machine)
+    ? hostsOf(instances)
+    : grouped(instances, machineOf),
 );
 export const hostsOf = remembered((instances: readonly EffectiveInstance[]) => grouped(instances, hostOf));
 
@@ -254,6 +256,12 @@ const areAlone = remembered((instances: readonly EffectiveInstance[]): readonly 
   const hosts = hostsOf(instances);
   return instances.map((instance) => hosts.get(hostOf(instance))?.length === 1);
 });
+
+/** The instances that share their host with another, in the file's order. */
+export function sharingHosts(instances: readonly EffectiveInstance[]): readonly EffectiveInstance[] {
+  const alone = areAlone(instances);
+  return instances.filter((_, at) => !alone[at]);
+}
 
 /**
  * Those that can clash on their host: with another, or with themselves. `tidy` says of each that the latter does not

@@ -1,6 +1,7 @@
 /** A TiUP topology as a cluster of the model. */
 
 import type { ServerSection } from '../../../base/facts/tiup/field';
+import { concat } from '../../../base/text/concat';
 import type { MapNode, ParsedFile, Place } from '../../../base/text/node';
 import { remembered, rememberedEach } from '../../../base/text/remembered';
 import { asMap, asScalar, find } from '../../../base/text/walk';
@@ -18,8 +19,10 @@ export function readTopology(parsed: ParsedFile, detected: Detected, place: Plac
   const { topology, kind, meta, fragment } = detected;
   const shared = readShared(topology);
   const items = serverItems(topology);
-  const instances = items.flatMap(({ section, items: all }) =>
-    eachOf(section)(all, shared, (item) => readInstance(item, section, shared)),
+  const instances = concat(
+    items.map(({ section, items: all }) =>
+      eachOf(section)(all, shared, (item) => readInstance(item, section, shared)),
+    ),
   );
   const sections = items.map(toSection);
   return {

@@ -1,7 +1,9 @@
 /** A server section: a list of maps, each with a host. */
+
 import type { ServerSection } from '../../../../base/facts/tiup/field';
 import type { Finding, Fix } from '../../../../base/findings/finding';
 import { message } from '../../../../base/messages/message';
+import { concat } from '../../../../base/text/concat';
 import type { MapNode, Pair, ScalarNode } from '../../../../base/text/node';
 import { asScalar, find, resolve } from '../../../../base/text/walk';
 import { isNull } from '../decode';
@@ -26,7 +28,7 @@ export function checkInstances(pair: Pair, section: ServerSection, strict: boole
     const at = value.kind === 'scalar' ? value : pair.key;
     return [problem('tiup/wrong-type', at, wrongType.section, { key: section.name, found: describe(value) })];
   }
-  return value.items.flatMap((item) => {
+  const findings = value.items.map((item) => {
     const node = resolve(item);
     if (node?.kind === 'map') return checkItem(node, section, strict);
     if (node === undefined || (node.kind === 'scalar' && isNull(node))) {
@@ -37,6 +39,7 @@ export function checkInstances(pair: Pair, section: ServerSection, strict: boole
       problem('tiup/wrong-type', item, wrongType.item, args, node.kind === 'scalar' ? asHost(node) : []),
     ];
   });
+  return concat(findings);
 }
 
 function checkItem(item: MapNode, section: ServerSection, strict: boolean): readonly Finding[] {

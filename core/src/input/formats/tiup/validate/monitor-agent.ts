@@ -1,5 +1,5 @@
 /** The exporters run on a host for all its instances, or for none. */
-import { type EffectiveInstance, hostOf, placeOf } from '../effective';
+import { type EffectiveInstance, hostOf, placeOf, sharingHosts } from '../effective';
 import type { Validator } from './refusal';
 import { related } from './related';
 
@@ -21,7 +21,7 @@ refuses the file. Remove it there.',
 
 export const monitorAgent: Validator = function* ({ instances }) {
   const first = new Map<string, EffectiveInstance>();
-  for (const instance of instances) {
+  for (const instance of sharingHosts(instances)) {
     const host = hostOf(instance);
     const other = first.get(host);
     if (other === undefined) {
