@@ -1,16 +1,17 @@
-/** East Asian wide and full-width characters, and emoji: two columns of a terminal each. */
-const wide =
-  /[\u1100-\u115f\u2e80-\u303e\u3041-\u33ff\u3400-\u4dbf\u4e00-\u9fff\ua000-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe4f\uff00-\uff60\uffe0-\uffe6\u{1f300}-\u{1faff}\u{20000}-\u{3fffd}]/u;
-const combining = /\p{Mn}|\p{Me}|[\u200b-\u200f]/u;
+import type stringWidth from 'string-width';
+
+/** The bundler resolves this. Unlike an import, it runs the module only at the first call. */
+declare const require: (name: 'string-width') => { readonly default: typeof stringWidth };
+
+// `string-width` takes tens of milliseconds to set up its segmenter and emoji tables. The characters of our own
+// messages do not need them.
+const chinese = /[、-】一-鿿！-～]/g;
+const narrow = /^[ -~\u00a0-¬®-ÿ‐-‧←-⋿─-◯✓✕✖✗Δμ]*$/;
 
 /** Columns that a text takes in a terminal. Colour codes take none. */
 export function width(text: string): number {
-  let columns = 0;
-  for (const character of plain(text)) {
-    if (combining.test(character)) continue;
-    columns += wide.test(character) ? 2 : 1;
-  }
-  return columns;
+  const simple = plain(text).replace(chinese, '  ');
+  return narrow.test(simple) ? simple.length : require('string-width').default(text);
 }
 
 /** A text without its colour codes. */

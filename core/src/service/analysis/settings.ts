@@ -8,6 +8,7 @@ import { isSettings, readSettings, settingsCodes } from '../../input/formats/set
 import type { Ignore, Settings } from '../../input/formats/settings/settings';
 import { documented } from '../../rules/documented';
 import type { Governed, InputFile } from './files';
+import { matchesPath } from './path-pattern';
 import type { Silenced } from './suppress';
 
 /** A file of settings as it was read, by its path. */
@@ -89,52 +90,4 @@ function hasEnded({ until }: Ignore, today: string | undefined): boolean {
 
 function matchesCode(pattern: string, code: string): boolean {
   return pattern.endsWith('/*') ? code.startsWith(pattern.slice(0, -1)) : code === pattern;
-}
-
-/**
- * As `.gitignore` reads a pattern: `*` and `?` stay within a name, `**` does not; a pattern without a slash
- * inside holds at any depth; a folder holds for all below it.
- */
-export function matchesPath(pattern: string, path: string): boolean {
-  const bare = pattern.replace(/^\.\//, '').replace(/\/+$/, '');
-  const names = (bare.includes('/') ? bare : `**/${bare}`).split('/');
-  return matchNames(names, path.split('/'));
-}
-
-/** Linear in patterns times names: the matches of each pattern up to each name, row by row. */
-function matchNames(pattern: readonly string[], names: readonly string[]): boolean {
-  let reached = names.map(() => false);
-  let start = true;
-  for (const part of pattern) {
-    const before = [start, ...reached];
-    if (part === '**') {
-      let any = start;
-      reached = names.map((_, at) => {
-        any ||= before[at + 1] === true;
-        return any;
-      });
-      continue;
-    }
-    reached = names.map((name, at) => before[at] === true && matchName(part, name));
-    start = false;
-  }
-  // A match that ends before the last name is a folder above the file.
-  return start || reached.includes(true);
-}
-
-function matchName(pattern: string, name: string): boolean {
-  let reached: boolean[] = [true, ...[...name].map(() => false)];
-  for (const letter of pattern) {
-    if (letter === '*') {
-      const first = reached.indexOf(true);
-      reached = reached.map((_, at) => first >= 0 && at >= first);
-      continue;
-    }
-    const before = reached;
-    reached = [
-      false,
-      ...[...name].map((own, at) => before[at] === true && (letter === '?' || own === letter)),
-    ];
-  }
-  return reached.at(-1) === true;
 }

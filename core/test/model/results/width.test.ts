@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import stringWidth from 'string-width';
 import { padEnd, padStart, width, wrapped } from '#core/model/results/width';
 
 describe('the width of a text in a terminal', () => {
@@ -11,11 +12,22 @@ describe('the width of a text in a terminal', () => {
     ['한국', 4],
     ['e\u0301', 1],
     ['🚀', 2],
+    ['✅', 2],
+    ['👩‍💻', 2],
+    ['▶\ufe0f', 2],
     ['\u001b[31mred\u001b[39m', 3],
   ];
   for (const [text, columns] of cases) {
     it(`${JSON.stringify(text)}: ${columns}`, () => assert.equal(width(text), columns));
   }
+
+  it('agrees with string-width where it takes the short cut', () => {
+    const texts = Array.from({ length: 0x10000 }, (_, code) => String.fromCharCode(code));
+    assert.deepEqual(
+      texts.filter((text) => width(text) !== stringWidth(text)),
+      [],
+    );
+  });
 
   const lines: readonly (readonly [text: string, columns: number, lines: readonly string[]])[] = [
     ['', 10, ['']],

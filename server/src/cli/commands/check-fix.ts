@@ -30,8 +30,8 @@ export async function fix(input: InputSet, options: AnalysisOptions, call: Call)
   const made = fixAll(input.files, options);
   const files = { ...input, files: made.files };
   if (call.flags.has('dry-run')) {
-    for (const file of input.files) {
-      call.terminal.copy(unifiedDiff(file.path, file.text, made.edits.get(file.path) ?? []));
+    for (const [at, file] of input.files.entries()) {
+      call.terminal.copy(unifiedDiff(file.path, file.text, (made.files[at] ?? file).text));
     }
     return { input: files, fixed: made.fixed, printed: true };
   }

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { matchesPath } from '#core/service/analysis/settings';
+import { matchesPath } from '#core/service/analysis/path-pattern';
 
 const rows: readonly (readonly [pattern: string, path: string, holds: boolean])[] = [
   ['topology.yaml', 'topology.yaml', true],
@@ -22,6 +22,24 @@ const rows: readonly (readonly [pattern: string, path: string, holds: boolean])[
   ['prod-?.yaml', 'prod-12.yaml', false],
   ['*a*b*', 'xaxbx', true],
   ['*a*b*', 'xbxax', false],
+  ['/staging/', 'staging/y.yaml', true],
+  ['/staging/', 'eu/staging/y.yaml', false],
+  ['env[12]/', 'env2/y.yaml', true],
+  ['env[12]/', 'env3/y.yaml', false],
+  ['Staging', 'staging/y.yaml', false],
+  ['!a.yaml', 'b.yaml', false],
+  ['[z-a', 'a', false],
+  ['', 'a.yaml', false],
+  ['/', 'a.yaml', false],
+  // Git would not match these, but stored settings rely on them.
+  ['env[12]/', 'env[12]/y.yaml', true],
+  ['./a.yaml', 'b/a.yaml', true],
+  ['a.yaml/', 'a.yaml', true],
+  ['a/*/**', 'a/b.yaml', true],
+  ['!old/', '!old/a.yaml', true],
+  ['#1/', '#1/a.yaml', true],
+  ['old ', 'old /a.yaml', true],
+  ['??.yaml', '𠮷林.yaml', true],
 ];
 
 describe('the paths of settings', () => {
