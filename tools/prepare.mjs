@@ -5,6 +5,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, lstatSync, mkdirSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
+import { buildLibraryTypes } from './build/library-types.mjs';
 
 const { env, execPath, platform } = process;
 
@@ -29,4 +30,8 @@ if (isPreparedByNpm && env.npm_config_global === 'true') {
 
 // `npx regionwise` in the checkout comes here too. It must not take the bundles away from whoever is running them.
 const isBuilt = env.npm_command === 'exec' && existsSync('dist/package.json');
-if (!isBuilt) await import('../esbuild.mjs');
+if (!isBuilt) {
+  await import('../esbuild.mjs');
+  // Only the package needs them, so the ordinary build does not wait for them.
+  buildLibraryTypes();
+}

@@ -57,10 +57,11 @@ export interface Command {
 
 /** Why arguments or input cannot be used, and the way out. A value, never thrown. */
 export interface Refusal {
-  readonly refused: Message;
+  /** A string is in the reader's language already. */
+  readonly refused: Message | string;
 }
 
-export function refuse(refused: Message): Refusal {
+export function refuse(refused: Message | string): Refusal {
   return { refused };
 }
 

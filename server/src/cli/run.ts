@@ -17,7 +17,8 @@ export async function run(argv: readonly string[], terminal: Terminal): Promise<
   const language = languageOf(argv, terminal.env);
   const result = await dispatch(argv, terminal);
   if (!isRefusal(result)) return result;
-  terminal.err(`regionwise: ${render(result.refused, language)}\n`);
+  const { refused } = result;
+  terminal.err(`regionwise: ${typeof refused === 'string' ? refused : render(refused, language)}\n`);
   return exitCode.unusable;
 }
 

@@ -20,6 +20,8 @@ export function linkFiles(files: readonly InputFile[]): readonly InputFile[] {
       .map(({ by, prefix }) => ({ by, within: path.slice(prefix.length) }))
       .filter(({ within }) => !/^(?:\.\.)?\//.test(within));
     const isDump = file.state === undefined && isDumpName(path);
-    return { ...file, governed, ...(isDump ? ({ state: true, companion: true } as const) : {}) };
+    // Node keeps a byte order mark when it reads a file as text.
+    const text = file.text.replace(/^\ufeff/, '');
+    return { ...file, text, governed, ...(isDump ? ({ state: true, companion: true } as const) : {}) };
   });
 }

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { message, type Template } from '#core/base/messages/message';
+import { change as planChange } from '#core/index';
 import { changeDocument } from '#core/model/results/change-document';
 import { toJson } from '#core/model/results/json';
-import { change as planChange } from '#core/service/analysis/change';
 import type { InputFile } from '#core/service/analysis/files';
 import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
@@ -80,16 +80,9 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const isOther = ({ path }: InputFile) => dumps.files.every(({ file }) => file.path !== path);
   const progress = new Progress('change', terminal);
   const answer = planChange(
-    {
-      today: [...today.filter(isOther), ...dumps.files.map(({ file }) => file)],
-      wanted: wanted.filter(isOther),
-    },
-    {
-      language,
-      onStep: (share) => progress.reached(share),
-      ...versions,
-      ...(cluster === undefined ? {} : { cluster }),
-    },
+    [...today.filter(isOther), ...dumps.files.map(({ file }) => file)],
+    wanted.filter(isOther),
+    { language, cluster, onStep: (share) => progress.reached(share), ...versions },
   );
   if (!answer.ok) return refuse(answer.problem);
   const result = { ...answer.result, from, to };

@@ -1,8 +1,8 @@
 import type { Severity } from '#core/base/findings/finding';
 import { type Language, type Message, message, render } from '#core/base/messages/message';
+import { check as checkFiles } from '#core/index';
 import type { CheckResult, FindingResult } from '#core/model/results/results';
 import { atLeast } from '#core/model/results/severity';
-import { check as checkFiles } from '#core/service/analysis/check';
 import type { InputFile } from '#core/service/analysis/files';
 import { type SettingsByPath, settingsAmong, settled } from '#core/service/analysis/settings';
 import { clusterVersion } from '../cluster-version';
@@ -108,7 +108,9 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const fixing = flags.has('fix') ? await fix(read, options, call) : undefined;
   const input = fixing?.input ?? read;
   const before = terminal.nowMs();
-  const found = checkFiles(input.files, options);
+  const answer = checkFiles(input.files, options);
+  if (!answer.ok) return refuse(answer.problem);
+  const found = answer.result;
   const ms = Math.round(terminal.nowMs() - before);
   const whole = withFixed({ ...found, summary: { ...found.summary, ms } }, fixing);
   const complain = (said: Message) => terminal.err(`regionwise: ${render(said, language)}\n`);

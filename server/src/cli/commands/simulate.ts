@@ -1,16 +1,16 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { message, render } from '#core/base/messages/message';
+import { type Outcome, simulate as play } from '#core/index';
 import { toJson } from '#core/model/results/json';
 import type { SimulateResult } from '#core/model/results/results';
 import { analyse } from '#core/service/analysis/analyse';
-import type { Answer } from '#core/service/analysis/answer';
 import type { InputFile } from '#core/service/analysis/files';
 import { report } from '#core/service/analysis/report';
 import { scenarioIn } from '#core/service/analysis/scenarios';
-import { simulate as play, simulateScenario } from '#core/service/analysis/simulate';
 import { failureWords } from '#core/simulator/play/script/failure';
 import { version } from '../../version';
+import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { commandLine } from '../command-line';
 import { type ExitCode, exitCode } from '../exit';
@@ -142,6 +142,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const input = await readForAnswer({ ...call, paths });
   if (isRefusal(input)) return input;
   const answer = answerOf(call, input, times);
+  if (isRefusal(answer)) return answer;
   if (!answer.ok) return refuse(answer.problem);
   tellWarnings(answer.result, call);
   const { result } = answer;
@@ -152,38 +153,30 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   return refused ?? (result.verdict.ok ? exitCode.clean : exitCode.findings);
 }
 
-function answerOf(call: Call, input: InputSet, times: Times): Answer<SimulateResult> {
+function answerOf(call: Call, input: InputSet, times: Times): Outcome<SimulateResult> | Refusal {
   const { flags, language, terminal } = call;
   const progress = new Progress('simulate', terminal);
-  const [fail, cluster, clusterVersion] = ['fail', 'cluster', 'cluster-version'].map((flag) =>
-    flags.text(flag),
-  );
-  const seed = flags.number('seed');
+  const versions = clusterVersion(flags);
+  if (isRefusal(versions)) return versions;
+  const fail = flags.text('fail');
   const options = {
     onStep: (share?: number) => progress.reached(share),
     language,
-    ...(seed === undefined ? {} : { seed }),
-    ...(times.until === undefined ? {} : { untilMs: Math.max(0, times.until - (times.at ?? 0)) }),
-    ...(cluster === undefined ? {} : { cluster }),
-    ...(clusterVersion === undefined ? {} : { clusterVersion }),
+    seed: flags.number('seed'),
+    untilMs: times.until === undefined ? undefined : Math.max(0, times.until - (times.at ?? 0)),
+    cluster: flags.text('cluster'),
+    ...versions,
   };
   if (fail !== undefined && flags.text('scenario') === undefined) {
-    const how = failureWords.find((word) => word === flags.text('how')) ?? 'crash';
-    return play(input.files, {
-      seed: 1,
-      ...options,
-      fail,
-      how,
-      ...(times.for === undefined ? {} : { healsMs: times.for }),
-    });
+    const how = failureWords.find((word) => word === flags.text('how'));
+    return play(input.files, { ...options, fail, how, healsMs: times.for });
   }
   const [scenario, ...more] = scenariosOf(call, input);
   const flag = ['fail', 'how', 'for', 'at'].find((name) => flags.text(name) !== undefined);
-  if (scenario === undefined) return { ok: false, problem: message(said.noFailure) };
-  if (more.length > 0)
-    return { ok: false, problem: message(said.several, { names: [scenario, ...more].join(', ') }) };
-  if (flag !== undefined) return { ok: false, problem: message(said.notWithScenario, { flag }) };
-  return simulateScenario(input.files, { ...options, scenario });
+  if (scenario === undefined) return refuse(message(said.noFailure));
+  if (more.length > 0) return refuse(message(said.several, { names: [scenario, ...more].join(', ') }));
+  if (flag !== undefined) return refuse(message(said.notWithScenario, { flag }));
+  return play(input.files, { ...options, scenario });
 }
 
 /** The file of `--scenario`, else the scenarios among the operands; not those that only stand beside a topology. */

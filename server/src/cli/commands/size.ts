@@ -1,7 +1,8 @@
 import { nearest } from '#core/base/findings/nearest';
 import { message } from '#core/base/messages/message';
+import { size as sizeFiles } from '#core/index';
 import { toJson } from '#core/model/results/json';
-import { size as sizeFiles } from '#core/service/analysis/size';
+import { maxHorizonMonths } from '#core/service/library/validate';
 import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
@@ -20,7 +21,6 @@ const said = {
 } as const;
 
 const monthMs = (365 * 86_400_000) / 12;
-const monthsMost = 240;
 
 /** `regionwise size`: what a workload needs of a cluster, and what the cluster has. */
 export const size: Command = {
@@ -85,13 +85,12 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (isRefusal(horizon)) return horizon;
   const input = await readForAnswer(call);
   if (isRefusal(input)) return input;
-  const cluster = flags.text('cluster');
   const answer = sizeFiles(input.files, {
     language,
     today: terminal.today(),
     ...versions,
-    ...(horizon === undefined ? {} : { horizon }),
-    ...(cluster === undefined ? {} : { cluster }),
+    horizon,
+    cluster: flags.text('cluster'),
   });
   if (!answer.ok) return refuse(answer.problem);
   tellWarnings(answer.result, call);
@@ -119,7 +118,7 @@ function horizonOf(call: Call): number | Refusal | undefined {
   const time = timeOf(call, 'horizon', said.horizon);
   if (time === undefined || isRefusal(time)) return time;
   const months = Math.ceil(time / monthMs - 1e-9);
-  return months > monthsMost ? refuse(message(said.tooFar)) : months;
+  return months > maxHorizonMonths ? refuse(message(said.tooFar)) : months;
 }
 
 function noFigure(name: string, names: readonly string[], { language }: Call): Refusal {

@@ -1,6 +1,6 @@
 import { message } from '#core/base/messages/message';
+import { survive as surviveFiles } from '#core/index';
 import { toJson } from '#core/model/results/json';
-import { survive as surviveFiles } from '#core/service/analysis/survive';
 import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
@@ -95,17 +95,16 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const progress = new Progress('survive', terminal);
   const all = flags.has('all');
   const top = flags.number('top');
-  const cluster = flags.text('cluster');
   const level = flags.text('require');
   const answer = surviveFiles(input.files, {
     onStep: (share) => progress.reached(share),
     language,
     all,
     down: flags.all('down'),
-    ...(level === undefined ? {} : { require: level }),
+    require: level,
+    top,
+    cluster: flags.text('cluster'),
     ...versions,
-    ...(top === undefined ? {} : { top }),
-    ...(cluster === undefined ? {} : { cluster }),
   });
   if (!answer.ok) return refuse(answer.problem);
   tellWarnings(answer.result, call);

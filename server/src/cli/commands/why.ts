@@ -1,6 +1,6 @@
 import { message } from '#core/base/messages/message';
+import { why as answerWhy } from '#core/index';
 import { toJson } from '#core/model/results/json';
-import { why as answerWhy } from '#core/service/analysis/why';
 import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
@@ -94,19 +94,18 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (call.paths.length === 0) return refuse(message(words.noPaths, { command: 'why' }));
   const input = await readForAnswer(call);
   if (isRefusal(input)) return input;
-  const answer = answerWhy(input.files, { language, ...versions, ...asked(call) });
+  const answer = answerWhy(input.files, {
+    language,
+    ...versions,
+    store: flags.text('store'),
+    region: flags.text('region'),
+    fail: flags.text('fail'),
+    cluster: flags.text('cluster'),
+  });
   if (!answer.ok) return refuse(answer.problem);
   tellWarnings(answer.result, call);
   const asJson = flags.text('format') === 'json';
   const { result } = answer;
   terminal.out(asJson ? toJson(result) : whyText(result, { style, language }));
   return result.verdict.ok ? exitCode.clean : exitCode.findings;
-}
-
-function asked({ flags }: Call) {
-  const given = (['store', 'region', 'fail', 'cluster'] as const).flatMap((name) => {
-    const value = flags.text(name);
-    return value === undefined ? [] : [[name, value] as const];
-  });
-  return Object.fromEntries(given);
 }

@@ -117,7 +117,7 @@ async function underSettings(
       locations.set(path, absolute);
       governed.push({ by: path, within });
     }
-    out.push(governed.length === 0 ? file : { ...file, governed });
+    out.push({ ...file, governed });
   }
   return { files: [...out, ...added], locations };
 }
