@@ -1,4 +1,4 @@
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -119,6 +119,16 @@ export class Desk {
       timeout: patienceMs,
     });
     return { code: done.status, out: done.stdout.toString('utf8'), err: done.stderr.toString('utf8') };
+  }
+
+  /** Runs git in the folder, whatever the user's identity is. Throws if it fails. */
+  git(...args: string[]): this {
+    const settings = ['user.name=test', 'user.email=test@example.com', 'commit.gpgsign=false'];
+    execFileSync('git', [...settings.flatMap((one) => ['-c', one]), ...args], {
+      cwd: this.folder,
+      stdio: 'pipe',
+    });
+    return this;
   }
 
   clear(): void {

@@ -1,5 +1,4 @@
 import { strict as assert } from 'node:assert';
-import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -16,12 +15,6 @@ const meta = `user: tidb\ntidb_version: v7.5.6\ntopology:\n${sample('remove-stor
 describe('language server: the deployed version', () => {
   const desk = new Desk();
   const uriOf = (path: string) => pathToFileURL(join(desk.folder, path)).href;
-  const git = (...args: string[]) =>
-    execFileSync(
-      'git',
-      ['-c', 'user.name=test', '-c', 'user.email=test@example.com', '-c', 'commit.gpgsign=false', ...args],
-      { cwd: desk.folder, stdio: 'pipe' },
-    );
   const topology = 'my shop/topology.yaml';
   let client: LanguageClient;
   let uri: string;
@@ -62,9 +55,9 @@ describe('language server: the deployed version', () => {
     });
     for (const name of ['operator-v2', 'full-disk'])
       cpSync(`samples/${name}`, join(desk.folder, name), { recursive: true });
-    git('init');
-    git('add', '.');
-    git('commit', '-m', 'Deploy');
+    desk.git('init');
+    desk.git('add', '.');
+    desk.git('commit', '-m', 'Deploy');
     client = await LanguageClient.ready({
       root: uriOf(''),
       capabilities: { workspace: { codeLens: { refreshSupport: true } } },
@@ -157,7 +150,7 @@ describe('language server: the deployed version', () => {
     open(sample('move-pd'));
     await nextLenses();
     desk.write({ [topology]: sample('move-pd') });
-    git('commit', '-am', 'Move PD');
+    desk.git('commit', '-am', 'Move PD');
     assert.deepEqual(await nextLenses(), []);
   });
 });

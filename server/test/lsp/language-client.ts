@@ -25,6 +25,8 @@ export const serverBundle = process.env.REGIONWISE_SERVER ?? 'dist/server.js';
 export interface ClientOptions {
   /** The script of another server, to be measured beside ours. */
   readonly script?: string;
+  /** What stands between the script and `--stdio`. */
+  readonly args?: readonly string[];
   /** Announces that it pulls diagnostics, and again when it is told to. */
   readonly pull?: boolean;
   readonly capabilities?: ClientCapabilities;
@@ -108,9 +110,11 @@ export class LanguageClient {
 
   /** Starts a server; `initialize` is left to the caller where `ready` is. */
   static spawn(options: ClientOptions = {}): LanguageClient {
-    const { script = serverBundle } = options;
+    const { script = serverBundle, args = [] } = options;
     if (!existsSync(script)) throw new Error(`${script} is missing: run \`npm run build\``);
-    const child = spawn(process.execPath, [script, '--stdio'], { stdio: ['pipe', 'pipe', 'inherit'] });
+    const child = spawn(process.execPath, [script, ...args, '--stdio'], {
+      stdio: ['pipe', 'pipe', 'inherit'],
+    });
     const reader = new StreamMessageReader(child.stdout);
     const writer = new StreamMessageWriter(child.stdin);
     return new LanguageClient(child, createMessageConnection(reader, writer), options);

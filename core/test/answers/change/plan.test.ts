@@ -1,0 +1,38 @@
+import { strict as assert } from 'node:assert';
+import { zoned } from '../../cluster-of';
+import { outcome } from './outcome';
+
+const today = zoned(3, 2);
+const at = (version: string) => `# regionwise: version=${version}\n${today}`;
+
+describe('the plan of a change', () => {
+  const rows = [
+    ['a comment', today, `# new\n${today}`, /^plan: $/],
+    ['more stores', today, zoned(3, 3), /^plan: .*10\.0\.3\.3.*tiup cluster scale-out/],
+    [
+      'a store less in each zone, one zone at a time',
+      zoned(3, 3),
+      today,
+      /^plan: (.*tiup cluster scale-in){3}.*prune/,
+    ],
+    [
+      'a machine replaced',
+      today,
+      today.replace('10.0.1.2', '10.0.1.9'),
+      /^plan: .*scale-out.*scale-in.*10\.0\.1\.2:20160/,
+    ],
+    [
+      'five replicas',
+      today,
+      zoned(3, 2, { 'replication.max-replicas': 5 }),
+      /^plan: .*config set max-replicas 5/,
+    ],
+    ['an upgrade', at('v7.5.0'), at('v8.5.0'), /^plan: .*tiup cluster upgrade \S+ v8\.5\.0/],
+    ['a downgrade', at('v8.5.0'), at('v7.5.0'), /^refused: .*v7\.5\.0/],
+    ['two stores for three replicas', today, zoned(2, 1), /^refused: .*(replicas|copies)/],
+    ['an unknown version', at('v8.5.0'), at('v99.1.0'), /^unusable: .*v99\.1\.0 is not known/],
+    ['another cluster', today, today.replaceAll('10.0.', '10.9.'), /^unusable: .*different clusters/],
+    ['a broken old file', `${today}  - { host: [\n`, today, /^unusable: .*line \d+/],
+  ] as const;
+  for (const [name, from, to, expected] of rows) it(name, () => assert.match(outcome(from, to), expected));
+});

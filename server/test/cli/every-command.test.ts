@@ -1,0 +1,98 @@
+import { strict as assert } from 'node:assert';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { commands } from '#server/cli/commands';
+import { LanguageClient, mistakes } from '../lsp/language-client';
+import { healthy, misspelt } from '../lsp/topologies';
+import { Desk } from './command';
+
+const plan =
+  'workload: { data: 10 GB, qps: 1000 }\nhardware: { default: { cpu: 16, memory: 64 GiB, disk: 1 TB } }\n';
+
+describe('every command', () => {
+  let desk: Desk;
+
+  beforeEach(() => {
+    desk = new Desk().write({ 'shop/topology.yaml': healthy, 'shop/topology.plan.yaml': plan });
+  });
+  afterEach(() => desk.clear());
+
+  const read = (path: string) => readFileSync(join(desk.folder, path), 'utf8');
+
+  /** Checks the exit code, and returns the output without its line breaks. */
+  function output(line: string, expectedCode = 0): string {
+    const { code, out, err } = desk.run(line.split(' '));
+    assert.equal(code, expectedCode, out + err);
+    return out.replace(/\s+/g, ' ');
+  }
+
+  const tests: Record<string, () => void | Promise<void>> = {
+    new() {
+      output('new --machines 9 --zones 3 --output topology.yaml');
+      assert.match(read('topology.yaml'), /^# TiDB on 9 machines in 3 zones/);
+      output('check topology.yaml --fail-on warning');
+    },
+    check() {
+      desk.write({ 'typo.yaml': misspelt });
+      assert.match(output('check typo.yaml', 1), /typo\.yaml:12:5 error tiup\/unknown-field/);
+      output('check typo.yaml --fix');
+      assert.equal(read('typo.yaml'), misspelt.replace('prot', 'port'));
+    },
+    size() {
+      assert.match(output('size shop'), /Nothing to order.* 3 of 6 TiKV and 2 TiDB are enough/);
+    },
+    survive() {
+      desk.write({ 'six.yaml': readFileSync('samples/six-stores/topology.yaml') });
+      assert.match(output('survive six.yaml'), /20 % of Regions unavailable if any of 3 machines fails/);
+    },
+    simulate() {
+      assert.match(
+        output('simulate shop --fail host=h1 --html report.html'),
+        /host=h1 fails: every Region keeps a quorum/,
+      );
+      assert.match(read('report.html'), /Failure of \S*host=h1/);
+    },
+    why() {
+      assert.match(output('why shop --fail zone=z3', 1), /isolation-level zone forbids a second/);
+    },
+    change() {
+      desk.write({ 'wanted.yaml': healthy.replace('10.1.1.12', '10.1.1.13') });
+      assert.match(
+        output('change shop/topology.yaml wanted.yaml'),
+        /tiup cluster scale-out.*tiup cluster scale-in.*10\.1\.1\.12:20160/,
+      );
+    },
+    collect() {
+      assert.match(output('collect shop'), /10\.1\.1\.1:2379.*store\.json/);
+    },
+    explain() {
+      assert.match(output('explain labels/value-slip'), /regionwise-disable-next-line labels\/value-slip/);
+    },
+    async lsp() {
+      const client = await LanguageClient.ready({ script: 'server/bin/regionwise.mjs', args: ['lsp'] });
+      const found = await client.diagnostics(client.open(misspelt));
+      assert.equal(await client.stop(), 0);
+      assert.deepEqual(mistakes(found), ['11:4-8 error tiup/unknown-field']);
+    },
+    demo() {
+      assert.match(output('demo shop --html report.html'), /6 stores/);
+      assert.match(read('report.html'), /<svg.*10\.1\.3\.12/s);
+    },
+  };
+
+  it('has a test here', () => {
+    assert.deepEqual(Object.keys(tests).sort(), commands.map(({ name }) => name).sort());
+  });
+
+  it('has help that names its flags', () => {
+    for (const { name, flags } of commands) {
+      const help = output(`help ${name}`);
+      assert.deepEqual(
+        flags.filter((flag) => !flag.hidden && !help.includes(`--${flag.name}`)),
+        [],
+      );
+    }
+  });
+
+  for (const [name, test] of Object.entries(tests)) it(name, test);
+});
