@@ -1,29 +1,32 @@
 import { strict as assert } from 'node:assert';
-import { dirname, join } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { documented } from '#core/rules/documented';
+import { rulePage } from '#server/lsp/rule-page';
 import { rulePages } from './pages';
 
-describe('the pages of the rules', () => {
-  const pages = rulePages();
+describe('the rule reference', () => {
+  const pages = [...rulePages()];
 
-  it('link to pages that exist', () => {
-    const links = [...pages].flatMap(([path, text]) =>
-      [...text.matchAll(/\]\(([^):]+\.md)\)/g)].map(([, target]) => ({
-        path,
-        to: join(dirname(path), String(target)),
-      })),
-    );
-    assert.ok(links.length >= pages.size - 2, 'each rule is in an index');
-    assert.deepEqual(
-      links.filter(({ to }) => !pages.has(to)),
-      [],
-    );
-  });
+  for (const [path, text] of pages) {
+    it(`is up to date in ${path}`, () => {
+      assert.ok(readFileSync(path, 'utf8') === text, 'run `npm run docs:rules`');
+    });
+  }
 
-  it('exist in both languages', () => {
-    const english = [...pages.keys()].filter((path) => !path.startsWith('zh-cn/'));
-    assert.deepEqual(
-      [...pages.keys()].filter((path) => path.startsWith('zh-cn/')),
-      english.map((path) => `zh-cn/${path}`),
+  it('has the heading that each finding links to', () => {
+    const headings = new Map<string | undefined, string>(
+      pages.flatMap(([path, text]) =>
+        [...text.matchAll(/^## (.+)$/gm)].map(([, heading = '']) => [
+          `${path}#${heading.toLowerCase().replace(/[/.]/g, '')}`,
+          heading,
+        ]),
+      ),
     );
+    for (const language of ['en', 'zh-cn'] as const) {
+      for (const { code } of documented) {
+        const link = rulePage(code, { rulePages: undefined }, language);
+        assert.equal(headings.get(link?.split('/blob/main/')[1]), code);
+      }
+    }
   });
 });

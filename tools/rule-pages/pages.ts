@@ -1,33 +1,27 @@
-/** All pages below `docs/rules`, made from the rules. */
-
+/** The rule reference in `docs/rules`. Findings link to it in editors that cannot show a rule's page themselves. */
 import type { Language } from '#core/base/messages/message';
 import { documented } from '#core/rules/documented';
-import { rulePage, severityName } from '#core/service/analysis/rule-page';
+import { severityName } from '#core/service/analysis/rule-page';
 
-/** Path below `docs/rules` to text. English stands at the top, Chinese in a folder of its own. */
-export function rulePages(): ReadonlyMap<string, string> {
-  const pages = new Map<string, string>();
-  for (const language of ['en', 'zh-cn'] as const) {
-    const folder = language === 'en' ? '' : `${language}/`;
-    pages.set(`${folder}README.md`, index(language));
-    for (const rule of documented) {
-      pages.set(`${folder}${rule.code}.md`, rulePage(rule, language));
-    }
-  }
-  return pages;
-}
-
-const texts = {
-  title: { en: 'The rules', 'zh-cn': '规则' },
-  head: { en: '| code | severity | what |', 'zh-cn': '| 规则 | 级别 | 说明 |' },
+const introduction = {
+  en: '# Rules\n\n`regionwise explain CODE` prints the whole page of a rule, with examples, fixes and sources.',
+  'zh-cn':
+    '# 规则\n\n运行 `regionwise explain CODE --lang zh-cn` 可查看规则的完整说明，包括示例、修复方法和来源。',
 } as const;
 
-function index(language: Language): string {
-  const rows = [...documented]
+/** The text of each page, by its path in the repository. */
+export function rulePages(): ReadonlyMap<string, string> {
+  return new Map((['en', 'zh-cn'] as const).map((language) => [`docs/rules/${language}.md`, page(language)]));
+}
+
+function page(language: Language): string {
+  const sections = [...documented]
     .sort((a, b) => (a.code < b.code ? -1 : 1))
-    .map(
-      ({ code, severity, title }) =>
-        `| [${code}](${code}.md) | ${severityName(severity, language)} | ${title[language]} |`,
-    );
-  return [`# ${texts.title[language]}\n`, texts.head[language], '|---|---|---|', ...rows, ''].join('\n');
+    .flatMap(({ code, severity, title, why }) => [
+      `## ${code}`,
+      `**${title[language]}** · ${severityName(severity, language)}`,
+      ...why[language].split('\n\n', 1),
+    ]);
+  const notice = '<!-- Written by `npm run docs:rules`. Edit the rule, not this page. -->';
+  return `${[notice, introduction[language], ...sections].join('\n\n')}\n`;
 }

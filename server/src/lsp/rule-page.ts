@@ -2,14 +2,19 @@ import type { Language } from '#core/base/messages/message';
 import { documented } from '#core/rules/documented';
 import type { Client } from './client';
 
-/** The branch of the latest release; only there do the pages exist as files (docs/release.md). */
-const published = 'https://github.com/regionwise/regionwise/blob/release/docs/rules/';
+/** The rule reference: one page for each language, written by `npm run docs:rules`. */
+const published = 'https://github.com/regionwise/regionwise/blob/main/docs/rules/';
 
 const codes = new Set(documented.map(({ code }) => code));
 
 /** Where a code is explained: in the client where it has a place for that, else where the pages are published. */
-export function rulePage(code: string, { rulePages }: Client, language: Language): string | undefined {
+export function rulePage(
+  code: string,
+  { rulePages }: Pick<Client, 'rulePages'>,
+  language: Language,
+): string | undefined {
   if (!codes.has(code)) return undefined;
   if (rulePages !== undefined) return `${rulePages}${code}.md`;
-  return `${published}${language === 'en' ? '' : `${language}/`}${code}.md`;
+  // GitHub makes the anchor of a heading by dropping its punctuation.
+  return `${published}${language}.md#${code.replace(/[^\w-]/g, '')}`;
 }

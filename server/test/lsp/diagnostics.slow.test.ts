@@ -30,7 +30,7 @@ describe('language server: diagnostics', () => {
     const found = (await client.diagnostics(uri, 1)).find(({ code }) => code === 'labels/value-slip');
     assert.ok(found !== undefined);
     assert.equal(line(found), '30:39-42 warning labels/value-slip');
-    assert.match(found.codeDescription?.href ?? '', /^https:.*docs\/rules\/labels\/value-slip\.md$/);
+    assert.match(found.codeDescription?.href ?? '', /^https:.*docs\/rules\/en\.md#labelsvalue-slip$/);
     assert.ok((found.relatedInformation ?? []).every(({ location }) => location.uri === uri));
     assert.notEqual(found.relatedInformation?.length ?? 0, 0);
   });

@@ -1,4 +1,4 @@
-/** The documentation page of a rule, from the rule itself: for `explain`, the editor and `docs/rules`. */
+/** The documentation page of a rule, from the rule itself: for `explain` and the editor. */
 import type { Described } from '../../base/findings/described';
 import { type Language, message, render, type Template } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
