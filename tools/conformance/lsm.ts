@@ -1,6 +1,7 @@
 /** The model of RocksDB against runs of db_bench, one run a line: a fill with random keys, then overwrites. */
 import { fillLsm } from '#core/model/sizing/lsm/filling';
 import type { LsmSettings } from '#core/model/sizing/lsm/levels';
+import { steadyLsm } from '#core/model/sizing/lsm/steady';
 import type { Aim, Suite } from './suite';
 
 interface RunInputs extends LsmSettings {
@@ -30,6 +31,8 @@ const judged = [
   { key: 'fill', name: 'W_c of the fill', median: 0.1, p90: 0.2 },
   { key: 'over', name: 'W_c of the overwrites', median: 0.1, p90: 0.2 },
   { key: 'space', name: 'S', median: 0.05, p90: 0.1 },
+  { key: 'steadyWrite', name: 'W_c of the overwrites, by the formula of size', median: 0.1, p90: 0.2 },
+  { key: 'steadySpace', name: 'S, by the formula of size', median: 0.05, p90: 0.1 },
 ] as const;
 
 type Figures = Readonly<Record<(typeof judged)[number]['key'], number>>;
@@ -71,10 +74,14 @@ function aimsOf(runs: readonly Run[]): Aim[] {
 }
 
 function measured({ fill, over, sstBytesAfterOverwrite, sstBytesAfterFullCompaction }: Run): Figures {
+  const write = over.compactionWriteBytes / over.flushBytes;
+  const space = sstBytesAfterOverwrite / sstBytesAfterFullCompaction;
   return {
     fill: fill.compactionWriteBytes / fill.flushBytes,
-    over: over.compactionWriteBytes / over.flushBytes,
-    space: sstBytesAfterOverwrite / sstBytesAfterFullCompaction,
+    over: write,
+    space,
+    steadyWrite: write,
+    steadySpace: space,
   };
 }
 
@@ -82,7 +89,19 @@ function predicted(inputs: RunInputs): Figures {
   const { entries, keyBytes, valueBytes, overwriteFactor } = inputs;
   const shape = { keys: entries, bytes: keyBytes + valueBytes, storedBytes: storedBytes(inputs) };
   const [fill, over] = fillLsm(inputs, shape, [entries, entries * overwriteFactor]);
-  return { fill: fill?.write ?? 0, over: over?.write ?? 0, space: over?.space ?? 0 };
+  // Keys are drawn with replacement, so some are never written.
+  const liveBytes = entries * (1 - Math.exp(-1 - overwriteFactor)) * shape.bytes;
+  const steady = steadyLsm(inputs, liveBytes, {
+    byLevel: [shape.storedBytes / shape.bytes],
+    bottommost: undefined,
+  });
+  return {
+    fill: fill?.write ?? 0,
+    over: over?.write ?? 0,
+    space: over?.space ?? 0,
+    steadyWrite: steady.compaction / steady.flush,
+    steadySpace: steady.space,
+  };
 }
 
 /** An entry of db_bench in a file, with its part of the index. Its keys are mostly padding, which compresses away. */

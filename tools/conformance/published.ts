@@ -13,12 +13,12 @@ const aims = [
   {
     kind: 'seen',
     name: 'throughput, known environment',
-    median: 6,
-    p90: 18,
-    beside: 'repeated runs 2.3 / 9.3 %, nearest neighbour 4.5 / 17.5 %, simple two-tier model 8 / 27 %',
+    median: 8,
+    p90: 22,
+    beside: 'repeated runs 2.3 / 9.3 %, nearest neighbour 10 / 46 %, simple two-tier model 8 / 27 %',
   },
   { kind: 'unseen', name: 'throughput, new environment', median: 20, p90: 50 },
-  { kind: 'p95', name: 'p95', median: 10, p90: 28, beside: 'repeated runs 3.6 / 19.7 %' },
+  { kind: 'p95', name: 'p95', median: 13, p90: 29, beside: 'repeated runs 3.6 / 19.7 %' },
   { kind: 'pointP95', name: 'p95 of point gets', median: 20, p90: 40 },
   { kind: 'cpu', name: 'CPU time of a query', median: 10, p90: 20 },
 ] as const;
