@@ -17,9 +17,7 @@ export async function firstHour(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.openFile('tidb-topology.yaml');
     await workbench.lenses('New Topology…');
     await workbench.screenshot('begin-lens');
-    await workbench.focusEditor();
-    await workbench.page.keyboard.press('Control+Space');
-    await workbench.suggested('topology: three zones, three machines');
+    await workbench.suggest('topology: three zones, three machines');
     await workbench.screenshot('begin-completion');
     await workbench.accept('topology: three zones, three machines');
     await workbench.leaveSnippet();
@@ -48,8 +46,10 @@ export async function firstHour(workbench: Workbench, editor: Editor, tally: Tal
     assert.match(status, /TiUP topology · v8\.5\.\d+/);
     assert.match(status, /6 TiKV · with topology\.plan\.yaml/);
     await workbench.screenshot('begin-status');
-    await workbench.page.locator('.hover-language-status a', { hasText: 'Show Log' }).click();
-    await workbench.page.locator('.part.panel .view-lines').first().waitFor();
+    await workbench.clickUntil(
+      workbench.page.locator('.hover-language-status a', { hasText: 'Show Log' }),
+      workbench.page.locator('.part.panel .view-lines').first(),
+    );
     await workbench.closePanel();
   });
 
@@ -74,18 +74,21 @@ export async function firstHour(workbench: Workbench, editor: Editor, tally: Tal
       ['Size it', 'Open the Plan'],
     ] as const;
     for (const [title, button] of steps) {
-      await step(title).click();
-      await step(title).locator('.monaco-button', { hasText: button }).waitFor();
+      await workbench.clickUntil(step(title), step(title).locator('.monaco-button', { hasText: button }));
       await workbench.screenshot(`walkthrough-${title.split(' ')[0]?.toLowerCase()}`);
     }
     await step('See what it survives').click();
-    await step('See what it survives').locator('.monaco-button').click();
-    await workbench.webview().locator('svg').first().waitFor();
+    await workbench.clickUntil(
+      step('See what it survives').locator('.monaco-button'),
+      workbench.webview().locator('svg').first(),
+    );
     await workbench.screenshot('walkthrough-report');
     await step('See what it survives').locator('.codicon-getting-started-step-checked').waitFor();
     await step('Find a mistake').click();
-    await step('Find a mistake').locator('.monaco-button').click();
-    await workbench.page.locator('.view-lines', { hasText: 'h2s' }).first().waitFor();
+    await workbench.clickUntil(
+      step('Find a mistake').locator('.monaco-button'),
+      workbench.page.locator('.view-lines', { hasText: 'h2s' }).first(),
+    );
     await workbench.screenshot('walkthrough-sample');
     await workbench.runCommand('View: Revert and Close Editor');
     await workbench.closeAll();

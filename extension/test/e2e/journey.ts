@@ -40,8 +40,10 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
   });
 
   await tally.step('the code of a problem links to the page of its rule', async () => {
-    await workbench.page.locator('.markers-panel a', { hasText: 'labels/value-slip' }).first().click();
-    await workbench.tab(/value-slip\.md/).waitFor();
+    await workbench.clickUntil(
+      workbench.page.locator('.markers-panel a', { hasText: 'labels/value-slip' }).first(),
+      workbench.tab(/value-slip\.md/),
+    );
     await workbench.webview().getByText('h2').first().waitFor();
     await workbench.screenshot('rule-from-problem');
     await workbench.closePanel();
@@ -136,11 +138,14 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.lenses('any one store');
     const machine = { name: /^Fail 10\.2\.0\.1: / };
     // Beside its stores, which fail alone.
-    await workbench
-      .webview()
-      .getByRole('button', machine)
-      .click({ position: { x: 12, y: 6 } });
-    await workbench.webview().locator('[aria-live]', { hasText: '20 %' }).first().waitFor();
+    await workbench.repeatUntil(
+      () =>
+        workbench
+          .webview()
+          .getByRole('button', machine)
+          .click({ position: { x: 12, y: 6 } }),
+      workbench.webview().locator('[aria-live]', { hasText: '20 %' }).first(),
+    );
     await workbench.screenshot('side-by-side');
   });
 

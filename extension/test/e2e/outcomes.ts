@@ -63,8 +63,9 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
   await tally.step('what is clicked in the report can be played from there', async () => {
     await workbench.runCommand('Regionwise: Show Report');
     const report = workbench.webview();
-    await report.getByRole('button', { name: /^Fail PD 10\.1\.1\.1:2379/ }).click();
-    await report.getByRole('button', { name: 'Simulate this failure' }).click();
+    const simulate = report.getByRole('button', { name: 'Simulate this failure' });
+    await workbench.clickUntil(report.getByRole('button', { name: /^Fail PD 10\.1\.1\.1:2379/ }), simulate);
+    await simulate.click();
     await marked(workbench, '10.1.1.1', /✗ gone · 2 of 3 PD left/);
     await marked(workbench, '10.1.3.1', /^$/);
     await workbench.screenshot('outcomes-clicked');

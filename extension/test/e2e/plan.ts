@@ -17,8 +17,10 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.openFile(topology);
     await workbench.lenses('any one');
     await workbench.screenshot('plan-missing');
-    await workbench.page.locator('.codelens-decoration a', { hasText: 'Create plan…' }).click();
-    await workbench.tab('topology.plan.yaml').waitFor();
+    await workbench.clickUntil(
+      workbench.page.locator('.codelens-decoration a', { hasText: 'Create plan…' }),
+      workbench.tab('topology.plan.yaml'),
+    );
     assert.match(readFileSync(path, 'utf8'), /^workload:\n {2}data: 500 GB #/m);
   });
 

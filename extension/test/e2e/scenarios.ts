@@ -40,8 +40,10 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
   await tally.step('the lens of a scenario plays it, and a mark leads to its line', async () => {
     await workbench.closeAll();
     await workbench.openFile('scenarios/second-failure.scenario.yaml');
-    await page.locator('.codelens-decoration a', { hasText: 'Play scenario' }).click();
-    await heading('Scenario second-failure');
+    await workbench.clickUntil(
+      page.locator('.codelens-decoration a', { hasText: 'Play scenario' }),
+      workbench.webview().getByRole('heading', { name: 'Scenario second-failure' }).first(),
+    );
     await workbench.followLink(
       workbench.webview().locator('.marks').getByRole('button', { name: 'line 5' }),
       5,
@@ -61,8 +63,7 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
     );
     assert.ok(names.length >= 10);
     for (const name of names) await row(`${name} (Passed)`).waitFor();
-    await row('second-failure').locator('.monaco-tl-twistie').click();
-    await row('lost').waitFor();
+    await workbench.clickUntil(row('second-failure').locator('.monaco-tl-twistie'), row('lost'));
     await page.mouse.move(720, 899);
     await workbench.screenshot('scenarios');
   });

@@ -7,6 +7,9 @@ const patienceMs = 45_000;
 /** How long to wait before the same thing is tried again. */
 const retryMs = 2000;
 
+/** The same for a gesture that the extension or the server has to answer. */
+const answerMs = 10_000;
+
 /** The hands of a person at VS Code: keys, clicks and what can be read on the screen. */
 export class Workbench {
   /** What the browser refused to a page because of its security policy. */
@@ -47,9 +50,12 @@ export class Workbench {
     await this.untilDone(`quick open does not find ${path}`, async () => {
       await this.typeInto('Control+P', path);
       await row.waitFor({ timeout: retryMs });
+      await this.page.keyboard.press('Enter');
+      await this.page
+        .locator(`.tab.active[data-resource-name="${name}"]`)
+        .first()
+        .waitFor({ timeout: answerMs });
     });
-    await this.page.keyboard.press('Enter');
-    await this.page.locator(`.tab.active[data-resource-name="${name}"]`).first().waitFor();
     await this.page.locator('.editor-group-container.active .view-lines').first().waitFor();
   }
 
@@ -83,10 +89,13 @@ export class Workbench {
 
   /** Puts the cursor on a line and column, both from 1. */
   async goTo(line: number, column: number): Promise<void> {
-    await this.focusEditor();
-    await this.typeInto('Control+G', `:${line}:${column}`);
-    await this.page.keyboard.press('Enter');
-    await this.cursorAt(line, column);
+    await this.untilDone(`the cursor does not go to ${line}:${column}`, async () => {
+      await this.focusEditor();
+      await this.typeInto('Control+G', `:${line}:${column}`);
+      await this.page.keyboard.press('Enter');
+      const status = this.page.locator('.statusbar-item', { hasText: `Ln ${line}, Col ${column}` });
+      await status.first().waitFor({ timeout: answerMs });
+    });
   }
 
   /**
@@ -117,10 +126,28 @@ export class Workbench {
 
   /** A click is lost where a page or a lens is drawn anew at that moment: clicks again until `result` shows. */
   async clickUntil(target: Locator, result: Locator): Promise<void> {
-    await this.untilDone(`a click on ${target} does not lead to ${result}`, async () => {
-      await target.click({ timeout: 5 * retryMs });
-      await result.waitFor({ timeout: 5 * retryMs });
+    await this.repeatUntil(() => target.click({ timeout: answerMs }), result);
+  }
+
+  /** Keys are lost when a webview takes the focus: presses them in the editor again until `result` shows. */
+  private async pressUntil(keys: readonly string[], result: Locator): Promise<void> {
+    await this.repeatUntil(async () => {
+      await this.focusEditor();
+      for (const key of keys) await this.page.keyboard.press(key);
+    }, result);
+  }
+
+  /** Makes a gesture until `result` shows. The log says when that took more than one attempt. */
+  async repeatUntil(gesture: () => Promise<void>, result: Locator): Promise<void> {
+    let attempts = 0;
+    await this.untilDone(`${result} does not show`, async () => {
+      attempts += 1;
+      // A late result may have replaced what the gesture aims at.
+      if (attempts > 1 && (await result.isVisible())) return;
+      await gesture();
+      await result.waitFor({ timeout: answerMs });
     });
+    if (attempts > 1) console.log(`       ${attempts} attempts for ${result}`);
   }
 
   /** Clicks a link in a page, and waits for the cursor on a line, from 1. */
@@ -129,12 +156,6 @@ export class Workbench {
       link,
       this.page.locator('.statusbar-item', { hasText: `Ln ${line}, Col ` }).first(),
     );
-  }
-
-  /** Waits until the status bar says that the cursor is there. */
-  async cursorAt(line: number, column?: number): Promise<void> {
-    const where = column === undefined ? new RegExp(`Ln ${line}, Col `) : `Ln ${line}, Col ${column}`;
-    await this.page.locator('.statusbar-item', { hasText: where }).first().waitFor();
   }
 
   /** The lines of the problems view, once one of them has the words. */
@@ -167,20 +188,15 @@ export class Workbench {
   }
 
   private async openHover(words: string | RegExp): Promise<Locator> {
-    await this.focusEditor();
-    await this.page.keyboard.press('Control+K');
-    await this.page.keyboard.press('Control+I');
     const hover = this.page.locator('.monaco-hover:not(.hidden)').filter({ hasText: words }).first();
-    await hover.waitFor();
+    await this.pressUntil(['Control+K', 'Control+I'], hover);
     return hover;
   }
 
   /** Applies the quick fix at the cursor whose title has the words. */
   async quickFix(words: string | RegExp): Promise<void> {
-    await this.focusEditor();
-    await this.page.keyboard.press('Control+.');
     const action = this.page.locator('.action-widget .monaco-list-row').filter({ hasText: words }).first();
-    await action.waitFor();
+    await this.pressUntil(['Control+.'], action);
     await action.click();
     await action.waitFor({ state: 'hidden' });
   }
@@ -194,6 +210,11 @@ export class Workbench {
   /** Waits for a suggestion with the label. */
   async suggested(label: string): Promise<void> {
     await this.suggestion(label).waitFor();
+  }
+
+  /** Asks for suggestions until one has the label. */
+  async suggest(label: string): Promise<void> {
+    await this.pressUntil(['Escape', 'Control+Space'], this.suggestion(label));
   }
 
   /** Takes a suggestion. */
@@ -217,9 +238,11 @@ export class Workbench {
 
   /** What the language status says of the active editor. */
   async languageStatus(): Promise<string> {
-    await this.page.locator('[id="status.languageStatus"]').hover();
     const entries = this.page.locator('.hover-language-status');
-    await entries.first().waitFor();
+    await this.repeatUntil(async () => {
+      await this.page.mouse.move(720, 899);
+      await this.page.locator('[id="status.languageStatus"]').hover();
+    }, entries.first());
     return (await entries.allInnerTexts()).join('\n');
   }
 
@@ -229,14 +252,20 @@ export class Workbench {
   }
 
   async save(): Promise<void> {
-    await this.focusEditor();
-    await this.page.keyboard.press('Control+S');
-    await this.page.locator('.editor-group-container.active .tab.active.dirty').waitFor({ state: 'hidden' });
+    const dirty = this.page.locator('.editor-group-container.active .tab.active.dirty');
+    await this.untilDone('the file is not saved', async () => {
+      await this.focusEditor();
+      await this.page.keyboard.press('Control+S');
+      await dirty.waitFor({ state: 'hidden', timeout: answerMs });
+    });
   }
 
   async focusEditor(): Promise<void> {
-    await this.page.keyboard.press('Control+1');
-    await this.page.locator('.editor-group-container.active .monaco-editor.focused').first().waitFor();
+    const focused = this.page.locator('.editor-group-container.active .monaco-editor.focused').first();
+    await this.untilDone('the editor does not get the focus', async () => {
+      await this.page.keyboard.press('Control+1');
+      await focused.waitFor({ timeout: retryMs });
+    });
   }
 
   /** The page inside the webview that is in sight: two frames deep. */
