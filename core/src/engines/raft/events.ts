@@ -1,3 +1,7 @@
+/**
+ * What a node tells its observer. Without an observer no event is made. Events are data, not log lines:
+ * `tools/conformance/raft` words them as the reference does.
+ */
 import type { ConfChange } from './conf-change';
 import type { Configuration } from './configuration';
 import type { EntryType } from './entry';

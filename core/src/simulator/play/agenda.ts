@@ -1,4 +1,7 @@
-/** Things that take time, written as generators that yield what they wait for. */
+/**
+ * Things that take time, written as generators that yield what they wait for. That way a rolling restart or a slow disk
+ * reads from top to bottom.
+ */
 
 /** Whichever comes first. */
 export interface Wait {

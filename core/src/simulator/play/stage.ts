@@ -19,7 +19,7 @@ import { Ledger } from './ledger';
 import { Pd } from './pd';
 import { nodesIn, type Script, type Step, silences } from './script/script';
 
-/** The cluster from one change to the next. */
+/** The cluster from one change to the next. Answers are made from these records, after the play. */
 export interface Scene extends Outage, Hindrance {
   readonly tMs: number;
   /** The nodes of the cluster, and those of them that answer. */
