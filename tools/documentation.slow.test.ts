@@ -53,7 +53,7 @@ describe('the documentation', () => {
   it('leads to files and headings that exist', () => {
     const texts = new Map(pages.map(({ path, text }) => [path, text]));
     const dead = pages.flatMap(({ path, text }) =>
-      [...text.matchAll(/\]\(([^)\s]+)\)/g)]
+      [...text.replace(/`[^`\n]+`/g, '').matchAll(/\]\(([^)\s]+)\)/g)]
         .map(([, link = '']) => link)
         .filter((link) => !/^[a-z]+:/.test(link))
         .filter((link) => {

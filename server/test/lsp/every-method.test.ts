@@ -279,7 +279,7 @@ describe('language server: every method', () => {
     const { connection } = client;
     connection.onRequest(
       'window/showMessageRequest',
-      ({ actions }: lsp.ShowMessageRequestParams) => actions?.[0],
+      ({ actions }: lsp.ShowMessageRequestParams) => actions?.[0] ?? null,
     );
     connection.onRequest('workspace/applyEdit', (params: object) => {
       effects.push(JSON.stringify(params));
