@@ -202,9 +202,9 @@ export class World {
     return this.takenBytes(place) / this.capacityOf(place);
   }
 
-  /** Share of the disk that was free when PD last heard of it. */
-  freeShare(place: number): number {
-    return (this.stores[place]?.availableBytes ?? 0) / this.capacityOf(place);
+  /** The disk as PD last heard of it. */
+  diskOf(place: number): Pick<Store, 'capacityBytes' | 'availableBytes'> {
+    return { capacityBytes: this.capacityOf(place), availableBytes: this.stores[place]?.availableBytes ?? 0 };
   }
 
   /** The Regions by store, as PD's schedulers draw them. */

@@ -1,28 +1,16 @@
 /** What follows a failure of each kind, until it is over. */
 
 import type { Loss } from '../../engines/elections/election-times';
-import {
-  captureSlowStore,
-  defaultEvictSlowStore,
-  firstEvictSlowStore,
-} from '../../engines/placement/schedulers/evict-slow-store';
 import { disconnectedAfterMs } from '../../engines/placement/store/state';
 import type { Node } from '../../model/description/nodes';
 import { patienceMs } from '../../model/description/patience';
 import { reportDown } from '../pd/outage';
 import type { Process } from './agenda';
 import { wrongClock } from './clock';
-import { evicting } from './eviction';
 import type { Fault } from './faults';
-import { healthyWriteMs } from './hindrance';
 import { type Failure, type Heal, silences } from './script/script';
+import { raisesSlowScore, slowDisk } from './slow-disk';
 import type { Happening, Stage } from './stage';
-
-/** A slow score doubles at most once in 30 inspections, from 1 to 100, and falls back within 5 min. Source: tikv/tikv slow_score.rs. */
-const slowScore = { inspections: 7 * 30, fallMs: 300_000 };
-
-/** TiKV refuses writes while less than this share of its disk is free. Source: `storage.reserve-space`. */
-const reserveShare = 0.05;
 
 export function fail(stage: Stage, failure: Failure): void {
   const { agenda, faults, pd } = stage;
@@ -38,13 +26,8 @@ export function fail(stage: Stage, failure: Failure): void {
   if (how.kind === 'clock') agenda.start(wrongClock(stage, fault, how.byMs));
   for (const { node, place } of stores) {
     if (how.kind === 'fullDisk') agenda.start(fullDisk(stage, fault, node, place));
-    if (
-      how.kind === 'slowDisk' &&
-      node.role === 'tikv' &&
-      how.factor * healthyWriteMs >= pd.cluster.requests.inspectMs
-    ) {
+    if (node.role === 'tikv' && raisesSlowScore(stage, failure))
       agenda.start(slowDisk(stage, fault, node, place));
-    }
   }
 }
 
@@ -83,37 +66,9 @@ export function* givingUp(stage: Stage, fromMs: number, isBack: () => boolean, f
   }
 }
 
-/** PD's evict-slow-store takes the leaders off one slow store, and off none where there are more. */
-function* slowDisk(stage: Stage, fault: Fault, node: Node, place: number): Process {
-  const { pd, world } = stage;
-  const { requests, raftstore } = pd.cluster;
-  const isOver = () => !fault.nodes.has(node);
-  yield { ...stage.after(slowScore.inspections * requests.inspectMs), until: isOver };
-  if (isOver()) return;
-  world.change(place, { slowScore: 100 });
-  yield stage.after(raftstore.storeHeartbeatMs);
-  const isCaptured = () =>
-    pd.isWorking &&
-    pd.runs('evict-slow-store') &&
-    !world.now.stores.some(({ evictedAsSlow }) => evictedAsSlow) &&
-    world.place(captureSlowStore(firstEvictSlowStore, world.now).state.evicted ?? 0) === place;
-  yield { until: () => isOver() || isCaptured() };
-  if (isOver()) return world.change(place, { slowScore: 1 });
-  world.change(place, { evictedAsSlow: true });
-  stage.note('slow', fault.failure, node.id);
-  while (!isOver()) {
-    yield* evicting(stage, place, { until: isOver });
-    yield { until: () => isOver() || world.leadersOn(place) > 0 };
-  }
-  yield stage.after(slowScore.fallMs + defaultEvictSlowStore.recoveryMs);
-  world.change(place, { slowScore: 1, evictedAsSlow: false });
-  stage.note('fast', fault.failure, node.id);
-  pd.reconsiderLeaders();
-}
-
 /**
  * Something else takes all free space. TiKV hands its leaders to stores that can write, without PD; the store writes
- * again once PD has moved enough copies away.
+ * again once PD has moved enough copies away to free the disk's reserve.
  */
 function* fullDisk(stage: Stage, fault: Fault, node: Node, place: number): Process {
   const { pd, world, faults } = stage;
@@ -127,7 +82,11 @@ function* fullDisk(stage: Stage, fault: Fault, node: Node, place: number): Proce
   if (!isOver() && pd.evict(place, world.leadersOn(place)) > 0)
     stage.note('handsOver', fault.failure, node.id);
   stage.update();
-  yield { until: () => isOver() || world.freeShare(place) > reserveShare };
+  const hasSpace = () => {
+    const disk = world.diskOf(place);
+    return disk.availableBytes > 0 && pd.cluster.diskReserve(disk) === undefined;
+  };
+  yield { until: () => isOver() || hasSpace() };
   world.keepLeadersOff(place, false);
   pd.reconsiderLeaders();
   if (!isOver()) {

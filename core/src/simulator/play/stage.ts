@@ -2,7 +2,7 @@
 
 import { type RandomStream, randomStream } from '../../base/random/random';
 import type { Loss } from '../../engines/elections/election-times';
-import { prepareTimeoutMs } from '../../engines/placement/patrol/prepared';
+import { prepareTimeoutMs } from '../../engines/placement/member/prepared';
 import { disconnectedAfterMs } from '../../engines/placement/store/state';
 import type { FailedDomain } from '../../model/description/failure-domain';
 import type { Node } from '../../model/description/nodes';

@@ -216,6 +216,38 @@ describe('the timestamps of a PD with a wrong clock', () => {
   }
 });
 
+describe('a disk', () => {
+  const store = '"store=10.0.1.3:20160"';
+  const minutesOf = ({ events }: SimulateResult, text: string) =>
+    events.filter(({ what }) => what.includes(text)).map(({ tMs }) => tMs / minute);
+
+  it('that is full takes writes again once storage.reserve-space is free', () => {
+    const [none = 0, usual = 0, large = 0] = ['0MB', '5GB', '15GB'].flatMap((size) => {
+      const topology = zoned(3, 3).replace('  pd:', `  tikv: { storage.reserve-space: ${size} }\n  pd:`);
+      return minutesOf(play([`0 s, fail: ${store}, how: fullDisk`], '', topology), 'writes again');
+    });
+    assert.ok(none < usual && usual < large, `${none}, ${usual}, ${large} min`);
+  });
+
+  for (const [starts, back] of [
+    [[0], [45]],
+    [[0, 12], [57]],
+    [[0, 40], [85]],
+    [
+      [0, 60],
+      [45, 105],
+    ],
+  ] as const) {
+    it(`that is slow for 10 min from minute ${starts.join(' and ')} may lead again at ${back.join(' and ')}`, () => {
+      const events = starts.flatMap((at) => [
+        `${at} min, fail: ${store}, how: slowDisk`,
+        `${at + 10} min, heal: ${store}`,
+      ]);
+      assert.deepEqual(minutesOf(play(events), 'may have leaders again'), back);
+    });
+  }
+});
+
 describe('the curve', () => {
   it('shows a full disk as full, until it is freed', () => {
     const { curve } = play([

@@ -1,0 +1,70 @@
+/** A slow disk: TiKV's slow score rises and falls, and PD's evict-slow-store answers. */
+import {
+  defaultEvictSlowStore,
+  firstEvictSlowStore,
+  stepEvictSlowStore,
+} from '../../engines/placement/schedulers/evict-slow-store';
+import type { Node } from '../../model/description/nodes';
+import type { Process } from './agenda';
+import { evicting } from './eviction';
+import type { Fault } from './faults';
+import { healthyWriteMs } from './hindrance';
+import type { Failure } from './script/script';
+import type { Stage } from './stage';
+
+/** A slow score doubles at most once in 30 inspections, from 1 to 100, and falls back within 5 min. Source: tikv/tikv slow_score.rs. */
+const slowScore = { inspections: 7 * 30, fallMs: 300_000 };
+
+/** Whether a write takes longer than TiKV's `inspect-interval`. */
+export function raisesSlowScore({ pd }: Stage, { how }: Failure): boolean {
+  return how.kind === 'slowDisk' && how.factor * healthyWriteMs >= pd.cluster.requests.inspectMs;
+}
+
+/** PD takes the leaders off one slow store, and off none where there are more. */
+export function* slowDisk(stage: Stage, fault: Fault, node: Node, place: number): Process {
+  const { pd, world, faults } = stage;
+  const { requests, raftstore } = pd.cluster;
+  const isSlow = () => faults.nodesWith((failure) => raisesSlowScore(stage, failure)).has(node);
+  const isFast = () => !isSlow();
+  const evicted = () => world.now.stores.find(({ evictedAsSlow }) => evictedAsSlow);
+  // The process of an earlier failure has evicted this store, and sees it through.
+  const isTaken = () => world.place(evicted()?.id ?? 0) === place;
+  let state = firstEvictSlowStore;
+  // The view's own clock stands still.
+  const step = () => stepEvictSlowStore(state, { ...world.now, nowMs: Math.round(stage.nowMs) }).state;
+  const isCaptured = () =>
+    pd.isWorking &&
+    pd.runs('evict-slow-store') &&
+    evicted() === undefined &&
+    world.place(step().evicted ?? 0) === place;
+  const report = (score: number) => {
+    world.change(place, { slowScore: score });
+    if (state.evicted !== null) state = step();
+  };
+
+  yield { ...stage.after(slowScore.inspections * requests.inspectMs), until: isFast };
+  if (isFast() || isTaken()) return;
+  world.change(place, { slowScore: 100 });
+  yield stage.after(raftstore.storeHeartbeatMs);
+  yield { until: () => isFast() || isTaken() || isCaptured() };
+  if (isTaken()) return;
+  if (isFast()) return world.change(place, { slowScore: 1 });
+  state = step();
+  world.change(place, { evictedAsSlow: true });
+  stage.note('slow', fault.failure, node.id);
+  while (state.evicted !== null) {
+    report(100);
+    while (isSlow()) {
+      yield* evicting(stage, place, { until: isFast });
+      yield { until: () => isFast() || world.leadersOn(place) > 0 };
+    }
+    yield { ...stage.after(slowScore.fallMs), until: isSlow };
+    if (isSlow()) continue;
+    report(1);
+    yield { ...stage.after(defaultEvictSlowStore.recoveryMs), until: isSlow };
+    if (isFast()) report(1);
+  }
+  world.change(place, { evictedAsSlow: false });
+  stage.note('fast', fault.failure, node.id);
+  pd.reconsiderLeaders();
+}
