@@ -67,9 +67,29 @@ export function fieldChanges(before: Cluster, after: Cluster, kept: readonly Kep
     const [was, is] = [deployedAs(before, old), deployedAs(after, instance)];
     const changes =
       was === undefined || is === undefined ? [] : changesOf(is.section.fields, was, is, isMeta);
-    return changes.map((change) => ({ ...change, owner: instance.id, instance }));
+    return changes.map((change) => ({
+      ...change,
+      isEditable:
+        change.isEditable || keepsDirectories(change.name, asWritten(before, was), asWritten(after, is)),
+      owner: instance.id,
+      instance,
+    }));
   });
   return [...shared, ...own];
+}
+
+function asWritten(cluster: Cluster, instance: EffectiveInstance | undefined): EffectiveInstance | undefined {
+  return topologyOf(cluster).instances.find(({ node }) => node === instance?.node);
+}
+
+/** `edit-config` compares TiFlash's directories before they are made absolute, so a space after a comma is no change. */
+function keepsDirectories(
+  name: string,
+  was: EffectiveInstance | undefined,
+  is: EffectiveInstance | undefined,
+): boolean {
+  const field = is?.section.fields.find((one) => one.name === name);
+  return field?.mutability === 'expandable' && isEditable(field, was?.values[name], is?.values[name]);
 }
 
 /** `isMeta`: the old file is TiUP's own, which also has what TiUP found out or derived. Only what the new file writes counts then. */
