@@ -8,11 +8,6 @@ import type { Operator } from '#core/engines/placement/model/operator';
 import type { Peer, Region } from '#core/engines/placement/model/region';
 import { blankStore, type Store } from '#core/engines/placement/model/store';
 import { Influence } from '#core/engines/placement/operator/influence';
-import { PackedFitter } from '#core/engines/placement/packed/packed-fit';
-import { Patrol } from '#core/engines/placement/packed/patrol';
-import { RegionTable } from '#core/engines/placement/packed/region-table';
-import { ruleTable } from '#core/engines/placement/packed/rule-table';
-import { StoreTable } from '#core/engines/placement/packed/store-table';
 import { defaultRules } from '#core/engines/placement/rules/default-rules';
 import { ruleList, ruleView } from '#core/engines/placement/rules/rule-list';
 import { balanceLeader, balanceLeaderBatch } from '#core/engines/placement/schedulers/balance-leader';
@@ -23,8 +18,6 @@ import type { Figure } from './figures';
 
 const runs = 9;
 const usualStores = 100;
-const patrolled = 1_000_000;
-const fitted = 200_000;
 const locationLabels = ['region', 'zone', 'rack', 'host'];
 const gib = 1024 ** 3;
 const balanceCalls = 50;
@@ -90,34 +83,11 @@ function region(id: number, peers: number, step: number, learner = false, storeC
   };
 }
 
-function tableOf(of: ClusterView, count: number, peers: number, step: number, learner: boolean): RegionTable {
-  const table = new RegionTable(count, new StoreTable(of.stores));
-  for (let row = 0; row < count; row++) table.set(row, region(row + 1, peers, step, learner), 0);
-  return table;
-}
-
 interface Fitted {
   readonly replicas: number;
   readonly peers: number;
   /** The last peer is a learner, where voters are wanted. */
   readonly learner?: boolean;
-  readonly aim?: number;
-}
-
-function fits(name: string, { replicas, peers, learner = false, aim }: Fitted): Figure {
-  const of = view(replicas);
-  const table = tableOf(of, fitted, peers, 20, learner);
-  const rules = ruleTable(of.rules.rulesFor('', ''), table.stores);
-  const fitter = new PackedFitter(table, false);
-  const values = Array.from({ length: runs }, () => {
-    const from = performance.now();
-    let satisfied = 0;
-    for (let row = 0; row < fitted; row++) if (fitter.fit(row, rules)) satisfied++;
-    const perSecond = fitted / ((performance.now() - from) / 1000);
-    if (satisfied !== (learner ? 0 : fitted)) throw new Error(`${satisfied} of ${fitted} fit`);
-    return perSecond;
-  });
-  return { name, unit: 'fits/s', values, ...(aim === undefined ? {} : { aim }) };
 }
 
 /** The fit as checkers and schedulers ask for it: with its peers and stores as objects. */
@@ -133,25 +103,9 @@ function wholeFits(name: string, { replicas, peers, learner = false }: Fitted): 
   return { name: `whole fit: ${name}`, unit: 'fits/s', values };
 }
 
-/** Every Region once: those that may need something get the whole checker. One in `badEvery` has a copy in a bad place. */
-function patrol(name: string, badEvery: number, regionHosts: number): Figure {
-  const of = view(3, regionHosts);
-  const table = tableOf(of, patrolled, 3, 25, false);
-  for (let row = 0; row < patrolled; row += badEvery) table.set(row, region(row + 1, 3, 1), 0);
-  const patroller = new Patrol(of, table, [ruleTable(of.rules.rulesFor('', ''), table.stores)]);
-  const values = Array.from({ length: 3 }, () => {
-    const from = performance.now();
-    for (let row = 0; row < patrolled; row++) {
-      if (patroller.needsCheck(row)) checkRules({ view: of, region: table.get(row), choose: takeFirst });
-    }
-    return patrolled / ((performance.now() - from) / 1000);
-  });
-  return { name, unit: 'checks/s', values };
-}
-
 type State = 'healthy' | 'lacking a copy' | 'with a copy on a store that is down';
 
-/** Regions as the whole rule checker sees them one after the other, without the quick look; each run has a new view. */
+/** Regions as the whole rule checker sees them one after the other; each run has a new view. */
 function check(state: State, storeCount: number, aim?: number): Figure {
   const before = view(3, storeCount / 5, storeCount);
   const gone = 5;
@@ -237,15 +191,8 @@ function measureReplace(regions: readonly Region[]): Figure {
 }
 
 export function measurePlacement(): Figure[] {
-  const table = new RegionTable(1000, new StoreTable(stores()));
   const many = Array.from({ length: 10_000 }, (_, id) => region(id + 1, 3, 250, false, 1000));
   return [
-    fits('3 peers where they belong, 4 labels', { replicas: 3, peers: 3, aim: 50e6 }),
-    fits('5 peers where they belong, 4 labels', { replicas: 5, peers: 5 }),
-    fits('3 peers, one in another role, 4 labels', { replicas: 3, peers: 3, learner: true, aim: 8e6 }),
-    fits('5 peers, one in another role, 4 labels', { replicas: 5, peers: 5, learner: true, aim: 5e6 }),
-    fits('4 peers for 3, 4 labels', { replicas: 3, peers: 4, learner: true }),
-    fits('6 peers for 5, 4 labels', { replicas: 5, peers: 6, learner: true }),
     wholeFits('3 peers, 4 labels', { replicas: 3, peers: 3 }),
     wholeFits('5 peers, 4 labels', { replicas: 5, peers: 5 }),
     wholeFits('4 peers for 3, 4 labels', { replicas: 3, peers: 4, learner: true }),
@@ -260,9 +207,5 @@ export function measurePlacement(): Figure[] {
     }),
     ...measureBalance(view(3, 200, 1000), many),
     measureReplace(many),
-    patrol('1,000,000 Regions, 100 stores, 1 in 1,000 misplaced', 1000, 20),
-    patrol('1,000,000 Regions, 100 stores, 1 in 100 misplaced', 100, 20),
-    patrol('1,000,000 Regions, 100 stores, 2 regions for 3 copies', patrolled, 50),
-    { name: 'memory a Region', unit: 'bytes', aim: 64, values: [table.bytesPerRegion] },
   ];
 }

@@ -6,11 +6,9 @@ import type { MapNode, Place, YamlNode } from '#core/base/text/node';
 import { parseFile } from '#core/base/text/parse';
 import { absolute } from '#core/base/text/place';
 import { asMap, asSequence, find, resolve } from '#core/base/text/walk';
-import { admit } from '#core/input/formats/operator/admit';
-import { effectiveConfig, effectiveValue } from '#core/input/formats/operator/defaulting';
 import { sameJson } from '#core/input/formats/operator/json';
-import { judgeUpdate } from '#core/input/formats/operator/judge';
 import { analyse } from '#core/service/analysis/analyse';
+import { effectiveConfig, effectiveValue } from './operator/defaulting';
 import type { CaseResult, Suite } from './suite';
 
 interface OperatorCase {
@@ -35,7 +33,10 @@ export const operator: Suite = {
   endings: ['.json'],
   *run({ text }): Iterable<CaseResult> {
     const { cases }: { readonly cases: readonly OperatorCase[] } = JSON.parse(text);
-    for (const found of cases) yield runCase(found);
+    for (const found of cases) {
+      yield runCase(found);
+      if (found.expect.defaults !== undefined) yield { ...runDefaults(found), unshipped: 'defaults' };
+    }
   },
 };
 
@@ -46,7 +47,8 @@ function runCase({ id, op, manifest, old_manifest, expect }: OperatorCase): Case
   const root = rootOf('new.yaml', manifest);
   const old = old_manifest === undefined ? undefined : rootOf('old.yaml', old_manifest);
   if (root === undefined) return failed('a manifest', 'none');
-  const refusals = admit(root, old).filter(({ severity }) => severity === 'error');
+  const findings = findingsOf('new.yaml', manifest, old_manifest);
+  const refusals = findings.filter(isRefusal);
   const got = refusals.map(({ upstreamPath }) => upstreamPath ?? '').join(', ');
   if ((refusals.length === 0) !== expect.ok) {
     return failed(expect.ok ? 'accepted' : `refused at ${expect.errorPath}`, got === '' ? 'accepted' : got);
@@ -54,18 +56,30 @@ function runCase({ id, op, manifest, old_manifest, expect }: OperatorCase): Case
   for (const path of paths(expect.errorPath)) {
     if (!refusals.some(({ upstreamPath }) => upstreamPath?.startsWith(path))) return failed(path, got);
   }
-  for (const [path, wanted] of Object.entries(expect.defaults ?? {})) {
-    const value = effectiveAt(root, path) ?? null;
-    if (!sameJson(value, wanted)) {
-      return failed(`${path} = ${JSON.stringify(wanted)}`, JSON.stringify(value));
-    }
-  }
   return judgeTopic(id, expect, {
     root,
     old,
-    manifest,
+    findings,
     ...(old_manifest === undefined ? {} : { old_manifest }),
   });
+}
+
+/** The cases have the webhook on. It is off by default, so `check` only warns of what it refuses. */
+function isRefusal({ code, severity, upstreamPath }: Finding): boolean {
+  return (
+    upstreamPath !== undefined &&
+    (severity === 'error' || code === 'operator/webhook' || code === 'operator/update')
+  );
+}
+
+function runDefaults({ id, manifest, expect }: OperatorCase): CaseResult {
+  const root = rootOf('new.yaml', manifest);
+  for (const [path, wanted] of Object.entries(expect.defaults ?? {})) {
+    const value = (root && effectiveAt(root, path)) ?? null;
+    if (!sameJson(value, wanted))
+      return { id, ok: false, expected: `${path} = ${JSON.stringify(wanted)}`, got: JSON.stringify(value) };
+  }
+  return { id, ok: true };
 }
 
 function paths(expected: string | readonly string[] | null | undefined): readonly string[] {
@@ -82,7 +96,7 @@ function effectiveAt(root: MapNode, path: string): Json | undefined {
 interface Update {
   readonly root: MapNode;
   readonly old: MapNode | undefined;
-  readonly manifest: string;
+  readonly findings: readonly Finding[];
   readonly old_manifest?: string;
 }
 
@@ -92,13 +106,16 @@ function judgeTopic(id: string, expect: Expectation, update: Update): CaseResult
   const { topic, at, minSeverity = 'hint' } = expect;
   if (topic === undefined) return { id, ok: true };
   const { root, old } = update;
-  const told = [
-    ...findingsOf('new.yaml', update.manifest),
-    ...(old === undefined ? [] : judgeUpdate(root, old)),
-  ].filter((finding) => finding.topic === topic);
+  const told = update.findings.filter((finding) => finding.topic === topic);
   const where = [valueAt(root, at ?? ''), valueAt(old, at ?? '')].filter((node) => node !== undefined);
   const severe = ({ severity }: Finding) => severities.indexOf(severity) >= severities.indexOf(minSeverity);
-  if (!told.some((finding) => severe(finding) && where.some((node) => inside(finding.at, node)))) {
+  // What an update removes has its place in the old file, as a related place.
+  const placesOf = (finding: Finding) => [
+    finding.at,
+    ...finding.related.map((one) => one.at).filter(({ block }) => block.path === 'old.yaml'),
+  ];
+  const isThere = (place: Place) => where.some((node) => inside(place, node));
+  if (!told.some((finding) => severe(finding) && placesOf(finding).some(isThere))) {
     const got = told.map((finding) => `${finding.severity} at ${absolute(finding.at).from}`).join(', ');
     return { id, ok: false, expected: `${topic} in ${at}`, got: got === '' ? 'nothing' : got };
   }
@@ -109,8 +126,16 @@ function judgeTopic(id: string, expect: Expectation, update: Update): CaseResult
     : { id, ok: true };
 }
 
-function findingsOf(path: string, text: string): readonly Finding[] {
-  return analyse([{ path, text }], { language: 'en' }).byFile.get(path) ?? [];
+/** What `check` reports; for an update, with the old manifest as its base. */
+function findingsOf(path: string, text: string, old?: string): readonly Finding[] {
+  const files =
+    old === undefined
+      ? [{ path, text }]
+      : [
+          { path, text: `${text}\n# regionwise: base=old.yaml\n` },
+          { path: 'old.yaml', text: old },
+        ];
+  return analyse(files, { language: 'en' }).byFile.get(path) ?? [];
 }
 
 function rootOf(path: string, text: string): MapNode | undefined {

@@ -3,6 +3,27 @@ import type { PdCase } from './pd/case';
 import { judges } from './pd/judges';
 import type { CaseResult, Suite } from './suite';
 
+/** Checkers, schedulers, filters and builders that no command runs, by their names in the cases. */
+const unshipped = [
+  'merge-checker',
+  'balanceWitnessScheduler',
+  'grantLeaderScheduler',
+  'labelScheduler',
+  'shuffleLeaderScheduler',
+  'shuffleRegionScheduler',
+  'transferWitnessLeaderScheduler',
+  'engine',
+  'hot-region-evicted-target',
+  'CreateForceTransferLeaderOperator',
+  'CreateMergeRegionOperator',
+  'CreateMoveLeaderOperator',
+  'CreateMoveRegionOperator',
+  'CreateMoveWitnessOperator',
+  'CreateNonAdminScatterRegionOperator',
+  'CreateScatterRegionOperator',
+  'CreateTransferWitnessOperator',
+];
+
 export const pd: Suite = {
   kind: 'cases',
   endings: ['.json'],
@@ -10,7 +31,11 @@ export const pd: Suite = {
     const { cases }: { readonly cases?: readonly PdCase[] } = JSON.parse(text);
     const contradicted = contradictions(cases ?? []);
     for (const found of cases ?? []) {
-      yield runCase(contradicted.has(found) ? { ...found, isContradicted: true } : found);
+      const names = [found.kind, found.scheduler, found.filter, found.fn];
+      yield {
+        ...runCase(contradicted.has(found) ? { ...found, isContradicted: true } : found),
+        unshipped: unshipped.find((name) => names.includes(name)),
+      };
     }
   },
 };

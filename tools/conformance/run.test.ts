@@ -48,6 +48,16 @@ const suites = new Map<string, Suite>([
   ['coverage', coverage],
   ['listing', listing],
 ]);
+const partlyShipped: Suite = {
+  kind: 'cases',
+  endings: ['.json'],
+  run: () => [
+    { id: '1', ok: true },
+    { id: '2', skipped: 'roots' },
+    { id: '3', ok: true, unshipped: 'powers' },
+    { id: '4', ok: false, unshipped: 'powers', expected: '8', got: '9' },
+  ],
+};
 
 describe('the conformance runner', () => {
   let folder = '';
@@ -134,5 +144,20 @@ describe('the conformance runner', () => {
       lines: ['conformance: no suite "multiplication"; suites: addition, coverage, listing'],
     });
     assert.equal(run().code, 1);
+  });
+
+  it('counts as passed only what a command runs, and hides no failure', () => {
+    write('a.json', '[]');
+    const lines: string[] = [];
+    assert.equal(
+      runConformance(new Map([['s', partlyShipped]]), ['s', folder], (line) => lines.push(line)),
+      1,
+    );
+    assert.deepEqual(lines, [
+      'FAIL 4: expected 8, got 9',
+      's: 1 skipped: roots',
+      's: 1 counted apart, run by no command: powers',
+      's: 1 passed, 1 failed',
+    ]);
   });
 });

@@ -1,10 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Aim, CaseFile, CaseResult, Suite } from './suite';
+import type { Aim, CaseFile, CaseResult, Skipped, Suite } from './suite';
 
 /**
  * Runs a suite over a folder of cases: a line for each that fails, and the closing count. Gives the exit code: 0
- * where every case passed and there was at least one, else 1. A case that throws has failed; none is skipped.
+ * where every case passed and there was at least one, else 1. A case that throws has failed. Cases that are
+ * skipped, or test code that no command runs, are listed by name and do not count as passed.
  * `--list` prints the names of the suites instead.
  */
 export function runConformance(
@@ -66,12 +67,14 @@ function runCases<Source>(
   name: string,
   sources: readonly Source[],
   nameOf: (source: Source) => string,
-  run: (source: Source) => Iterable<CaseResult>,
+  run: (source: Source) => Iterable<CaseResult | Skipped>,
   print: (line: string) => void,
 ): 0 | 1 {
   let passed = 0;
   let failed = 0;
   const parts = new Map<string, { passed: number; failed: number }>();
+  const apart = new Map<string, number>();
+  const countApart = (label: string) => apart.set(label, (apart.get(label) ?? 0) + 1);
   const fail = (id: string, expected: string, got: string) => {
     failed++;
     print(`FAIL ${oneLine(id)}: expected ${oneLine(expected)}, got ${oneLine(got)}`);
@@ -79,6 +82,14 @@ function runCases<Source>(
   for (const source of sources) {
     try {
       for (const result of run(source)) {
+        if ('skipped' in result) {
+          countApart(`skipped: ${result.skipped}`);
+          continue;
+        }
+        if (result.ok && result.unshipped !== undefined) {
+          countApart(`counted apart, run by no command: ${result.unshipped}`);
+          continue;
+        }
         if (result.part !== undefined) countPart(parts, result.part, result.ok);
         if (result.ok) passed++;
         else fail(result.id, result.expected, result.got);
@@ -90,6 +101,7 @@ function runCases<Source>(
   for (const [part, count] of parts) {
     print(`${name}/${part}: ${count.passed} passed, ${count.failed} failed`);
   }
+  for (const [label, count] of apart) print(`${name}: ${count} ${label}`);
   print(`${name}: ${passed} passed, ${failed} failed`);
   return failed === 0 && passed > 0 ? 0 : 1;
 }

@@ -7,10 +7,18 @@ export interface CaseFile {
 }
 
 /** A case that went as it should, or what was expected of it and what came. A suite may be counted in parts. */
-export type CaseResult = { readonly id: string; readonly part?: string } & (
-  | { readonly ok: true }
-  | { readonly ok: false; readonly expected: string; readonly got: string }
-);
+export type CaseResult = {
+  readonly id: string;
+  readonly part?: string;
+  /** Names the code under test if no command runs it. The case must pass, but is counted apart. */
+  readonly unshipped?: string | undefined;
+} & ({ readonly ok: true } | { readonly ok: false; readonly expected: string; readonly got: string });
+
+/** A case that does not count. `skipped` names what Regionwise does not have, or does differently. */
+export interface Skipped {
+  readonly id: string;
+  readonly skipped: string;
+}
 
 /** An aim over all cases (a median, a coverage), for suites that judge figures and not single cases. */
 export interface Aim {
@@ -27,7 +35,7 @@ interface Files {
 
 export type Suite = Files &
   (
-    | { readonly kind: 'cases'; readonly run: (file: CaseFile) => Iterable<CaseResult> }
+    | { readonly kind: 'cases'; readonly run: (file: CaseFile) => Iterable<CaseResult | Skipped> }
     /** Cases of which no single file tells all: an index beside what it lists. */
     | { readonly kind: 'folder'; readonly run: (files: readonly CaseFile[]) => Iterable<CaseResult> }
     | { readonly kind: 'aims'; readonly run: (files: readonly CaseFile[]) => readonly Aim[] }

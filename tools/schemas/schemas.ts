@@ -1,8 +1,8 @@
 /** The JSON Schemas of our own files, by file name, for editors and tools that do not run Regionwise. */
 import { planTree } from '#core/input/formats/plan/keys';
 import { scenarioTree } from '#core/input/formats/scenario/keys';
-import { jsonSchema } from '#core/input/formats/schema/json-schema';
 import { settingsTree } from '#core/input/formats/settings/keys';
+import { jsonSchema } from './json-schema';
 
 const home = 'https://raw.githubusercontent.com/regionwise/regionwise/main/schemas';
 

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import type { Choose } from '#core/engines/placement/choice';
-import { OperatorController } from '#core/engines/placement/controller/operator-controller';
+import { checkRegion } from '#core/engines/placement/controller/check-region';
 import type { ClusterView } from '#core/engines/placement/model/cluster-view';
 import type { Operator } from '#core/engines/placement/model/operator';
 import type { Region } from '#core/engines/placement/model/region';
@@ -9,16 +9,15 @@ import type { Rule } from '#core/engines/placement/model/rule';
 import type { Store } from '#core/engines/placement/model/store';
 import { applyOperator } from '#core/engines/placement/operator/apply';
 import { Influence } from '#core/engines/placement/operator/influence';
-import { type PatrolState, patrolStep, startPatrol } from '#core/engines/placement/patrol/patrol';
 import { balanceLeader } from '#core/engines/placement/schedulers/balance-leader';
 import { balanceRegion } from '#core/engines/placement/schedulers/balance-region';
 import { RegionIndex } from '#core/engines/placement/schedulers/region-index';
 import { scatterRegion } from '#core/engines/placement/schedulers/scatter';
 import { noCounts } from '#core/engines/placement/schedulers/scatter-counts';
 import { allKeys, type Scheduling, searchAll } from '#core/engines/placement/schedulers/scheduling';
-import { Tally } from '#core/engines/placement/settle/tally';
 import { runs } from '../../../../tools/mocha/runs';
 import { seeded } from './settle/played';
+import { Tally } from './settle/tally';
 import { config, region, store, view, voterRule } from './sketch';
 
 const anyLabels = fc.constantFrom(
@@ -116,7 +115,6 @@ class Game {
   private readonly parts: Parameters<typeof view>[1];
   private readonly choose: Choose;
   private nextPeerId = 10_000;
-  private patrol: PatrolState;
 
   constructor(drawn: Drawn) {
     this.choose = seeded(drawn.seed);
@@ -141,7 +139,6 @@ class Game {
     });
     for (const one of this.regions) this.tally.add(one);
     this.made = this.regions.map(() => []);
-    this.patrol = startPatrol(this.regions.length);
   }
 
   get view(): ClusterView {
@@ -156,17 +153,17 @@ class Game {
   }
 
   private patrolled(): number {
-    const controller = new OperatorController();
-    const step = patrolStep(this.patrol, {
-      view: this.view,
-      choose: this.choose,
-      memory: { merge: { recentlySplit: new Set(), runningMs: 0 } },
-      regions: this.regions,
-      controller,
-    });
-    this.patrol = step.state;
-    while (controller.promote(this.view, (id) => this.regions[id - 1], 0.5));
-    const running = this.regions.flatMap(({ id }) => controller.runningOn(id)?.operator ?? []);
+    const running = this.regions.flatMap(
+      (region) =>
+        checkRegion({
+          view: this.view,
+          region,
+          neighbours: { previous: undefined, next: undefined },
+          choose: this.choose,
+          running: () => 0,
+          memory: { merge: { recentlySplit: new Set(), runningMs: 0 } },
+        }).operators,
+    );
     for (const operator of running) this.apply(operator);
     return running.length;
   }

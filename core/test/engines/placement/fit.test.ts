@@ -1,21 +1,14 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { checkRules } from '#core/engines/placement/checker/rule-checker';
-import { everyOutcome } from '#core/engines/placement/choice';
 import { fitPeers } from '#core/engines/placement/fit/fit-region';
-import { canReplace, isRegionSatisfied, type RegionFit } from '#core/engines/placement/fit/region-fit';
+import { canReplace, type RegionFit } from '#core/engines/placement/fit/region-fit';
 import type { Region } from '#core/engines/placement/model/region';
 import type { Rule } from '#core/engines/placement/model/rule';
 import type { Store } from '#core/engines/placement/model/store';
-import { PackedFitter } from '#core/engines/placement/packed/packed-fit';
-import { Patrol } from '#core/engines/placement/packed/patrol';
-import { RegionTable } from '#core/engines/placement/packed/region-table';
-import { ruleTable } from '#core/engines/placement/packed/rule-table';
-import { StoreTable } from '#core/engines/placement/packed/store-table';
 import { isolationScore } from '#core/engines/placement/score/distinct';
 import { runs } from '../../../../tools/mocha/runs';
 import * as drawn from './arbitrary';
-import { config, region, rule, store, view } from './builders';
+import { region, rule, store } from './builders';
 import { naiveFit, naiveIsolation } from './naive-fit';
 
 const zones = ['zone', 'host'];
@@ -136,90 +129,4 @@ describe('a peer on another store', () => {
       );
     });
   }
-});
-
-describe('packed Regions', () => {
-  it('fit as the others do, and come back as they went in', () => {
-    fc.assert(
-      fc.property(drawn.stores, drawn.rules, drawn.regions, fc.boolean(), (stores, rules, of, witness) => {
-        const table = new RegionTable(2, new StoreTable(stores));
-        assert.ok(table.set(1, of, 0));
-        const fitter = new PackedFitter(table, witness);
-        const isSatisfied = fitter.fit(1, ruleTable(rules, table.stores));
-        const found = fitOf(of, rules, stores, witness);
-        const bits = (peers: readonly { readonly id: number }[]) =>
-          peers.reduce((sum, { id }) => sum | (1 << of.peers.findIndex((peer) => peer.id === id)), 0);
-        assert.equal(isSatisfied, isRegionSatisfied(found));
-        assert.equal(fitter.orphans, bits(found.orphanPeers));
-        for (const [at, one] of found.ruleFits.entries()) {
-          const packed = [
-            fitter.chosen[at],
-            fitter.different[at],
-            fitter.scores[at],
-            fitter.witnessScores[at],
-          ];
-          const wanted = [
-            bits(one.peers),
-            bits(one.peersWithDifferentRole),
-            one.isolationScore,
-            one.witnessScore,
-          ];
-          assert.deepEqual(packed, wanted);
-        }
-        const known = of.peers.every(({ storeId }) => stores.some(({ id }) => id === storeId));
-        const back = { ...table.get(1), approximateKeys: of.approximateKeys };
-        const downPeers = of.downPeers.map(({ peerId }) => ({ peerId, downSeconds: 0 }));
-        if (known) assert.deepEqual(back, { ...of, downPeers });
-      }),
-      runs(500),
-    );
-  });
-
-  it('take 64 bytes each', () => {
-    assert.equal(new RegionTable(10, new StoreTable(six)).bytesPerRegion, 64);
-  });
-
-  it('refuse what has no room in a row', () => {
-    const table = new RegionTable(1, new StoreTable(six));
-    assert.equal(table.set(0, region('1 2 3 4 5 6 7 8'), 0), false);
-    assert.equal(
-      table.set(0, region('', { peers: [{ id: 2 ** 32, storeId: 1, role: 'voter', isWitness: false }] }), 0),
-      false,
-    );
-  });
-
-  it('are passed over only where the rule checker does nothing', () => {
-    fc.assert(
-      fc.property(
-        drawn.stores,
-        drawn.rules,
-        drawn.regions,
-        fc.boolean(),
-        (stores, rules, of, enableWitness) => {
-          const cluster = view(stores, rules, config({ enableWitness }));
-          const applied = cluster.rules.rulesFor('', '');
-          const table = new RegionTable(1, new StoreTable(cluster.stores));
-          table.set(0, of, 0);
-          const patrol = new Patrol(cluster, table, [ruleTable(applied, table.stores)]);
-          if (patrol.needsCheck(0)) return;
-          for (const result of everyOutcome((choose) => checkRules({ view: cluster, region: of, choose }))) {
-            assert.deepEqual(result, {});
-          }
-        },
-      ),
-      runs(1000),
-    );
-  });
-
-  it('of a healthy cluster are passed over', () => {
-    const cluster = view(six, [rule('default', { locationLabels: zones })]);
-    const table = new RegionTable(3, new StoreTable(six));
-    const rules = [ruleTable(cluster.rules.rulesFor('', ''), table.stores)];
-    for (const [row, peers] of ['1* 3 5', '1* 2 3', '1* 4'].entries()) table.set(row, region(peers), 0);
-    const patrol = new Patrol(cluster, table, rules);
-    assert.deepEqual(
-      [0, 1, 2].map((row) => patrol.needsCheck(row)),
-      [false, true, true],
-    );
-  });
 });

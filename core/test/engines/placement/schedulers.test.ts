@@ -4,17 +4,12 @@ import { everyOutcome, takeFirst } from '#core/engines/placement/choice';
 import type { ClusterView } from '#core/engines/placement/model/cluster-view';
 import type { Operator } from '#core/engines/placement/model/operator';
 import type { Region } from '#core/engines/placement/model/region';
-import { createMovePeer, createTransferLeader } from '#core/engines/placement/operator/build';
+import { createMovePeer } from '#core/engines/placement/operator/build';
 import { Influence } from '#core/engines/placement/operator/influence';
-import { operatorTimeoutMs } from '#core/engines/placement/operator/timeout';
 import { balanceLeader } from '#core/engines/placement/schedulers/balance-leader';
 import { balanceRegion } from '#core/engines/placement/schedulers/balance-region';
 import { evictLeader } from '#core/engines/placement/schedulers/evict-leader';
-import { grantLeader } from '#core/engines/placement/schedulers/grant-leader';
-import { rejectLeader } from '#core/engines/placement/schedulers/label';
 import { allKeys, type Scheduling, searchSome } from '#core/engines/placement/schedulers/scheduling';
-import { shuffleLeader } from '#core/engines/placement/schedulers/shuffle-leader';
-import { shuffleRegion } from '#core/engines/placement/schedulers/shuffle-region';
 import { scheduling } from './scheduling';
 import { config, region, steps, store, view } from './sketch';
 
@@ -141,30 +136,6 @@ describe('the schedulers that users add', () => {
       rounds(view(stores), [region('1* 2? 3')], (s) => evictLeader(s, whole, 3)),
       ['1: 1→3'],
     ));
-  it('grant leaders whatever the filters say', () =>
-    assert.deepEqual(
-      rounds(view(stores), [region('2* 1 3')], (s) => grantLeader(s, whole)),
-      ['1: 2→1'],
-    ));
-  it('obey reject-leader', () => {
-    const labelled = [store('1 noleader=true'), ...stores.slice(1)];
-    const property = {
-      ...config({}),
-      labelProperty: { 'reject-leader': [{ key: 'noleader', value: 'true' }] },
-    };
-    assert.deepEqual(rounds(view(labelled, { config: property }), [region('1* 2 3')], rejectLeader), [
-      '1: 1→2',
-      '1: 1→3',
-    ]);
-    assert.deepEqual(rounds(view(labelled), [region('1* 2 3')], rejectLeader), ['']);
-  });
-  it('shuffle leaders', () =>
-    assert.deepEqual(rounds(view(stores), [region('1* 2 3')], shuffleLeader), ['', '1: 1→2', '1: 1→3']));
-  it('shuffle peers of a role', () =>
-    assert.deepEqual(
-      rounds(view(stores), [region('1* 2 3')], (s) => shuffleRegion(s, new Set(['leader']))),
-      ['1: AddLearner 4, 1→2, Enter +4 -1, Leave +4 -1, RemovePeer 1'],
-    ));
 });
 
 describe('schedulers on anything', () => {
@@ -220,13 +191,5 @@ describe('the influence of an operator', () => {
         [0, 0, 0],
       ],
     );
-  });
-  it('goes with a time to wait', () => {
-    const transfer = createTransferLeader(order, 2);
-    const moved = createMovePeer(order, 3, { id: 0, storeId: 4, role: 'voter', isWitness: false });
-    assert.ok(transfer.ok && moved.ok);
-    assert.equal(operatorTimeoutMs(transfer.operator.steps, 96), 60_000);
-    // A learner in 600 s, both role changes in three times 60 s, a removal in 60 s.
-    assert.equal(operatorTimeoutMs(moved.operator.steps, 96), (600 + 180 + 180 + 60) * 1000);
   });
 });

@@ -5,19 +5,19 @@ import { Influence, noInfluence } from '#core/engines/placement/operator/influen
 import { type KeyRange, withoutRanges } from '#core/engines/placement/ranges';
 import { balanceLeader } from '#core/engines/placement/schedulers/balance-leader';
 import { balanceRegion } from '#core/engines/placement/schedulers/balance-region';
-import { balanceWitness } from '#core/engines/placement/schedulers/balance-witness';
 import { evictLeader } from '#core/engines/placement/schedulers/evict-leader';
-import { grantLeader } from '#core/engines/placement/schedulers/grant-leader';
-import { rejectLeader } from '#core/engines/placement/schedulers/label';
 import { RegionIndex } from '#core/engines/placement/schedulers/region-index';
 import { allKeys, type Scheduling, searchAll } from '#core/engines/placement/schedulers/scheduling';
-import { shuffleLeader } from '#core/engines/placement/schedulers/shuffle-leader';
-import { type ShuffledRole, shuffleRegion } from '#core/engines/placement/schedulers/shuffle-region';
-import { transferWitnessLeader } from '#core/engines/placement/schedulers/transfer-witness-leader';
 import type { Json, JsonObject, PdCase, RegionJson } from '../case';
 import { different, type Judge, mayRepeatFirst, same, type Verdict } from '../judge';
 import { loadRegion, loadView } from '../load';
 import { operatorJson } from '../operator-json';
+import { balanceWitness } from '../unshipped/balance-witness';
+import { grantLeader } from '../unshipped/grant-leader';
+import { rejectLeader } from '../unshipped/label';
+import { shuffleLeader } from '../unshipped/shuffle-leader';
+import { type ShuffledRole, shuffleRegion } from '../unshipped/shuffle-region';
+import { transferWitnessLeader } from '../unshipped/transfer-witness-leader';
 
 interface RangeJson {
   readonly 'start-key': string;

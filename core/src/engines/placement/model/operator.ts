@@ -19,8 +19,7 @@ export const operatorKinds = [
 export type OperatorKind = (typeof operatorKinds)[number];
 
 /** Low to urgent; one of a higher level takes the place of one that runs on the same Region. */
-export const priorityLevels = ['low', 'medium', 'high', 'urgent'] as const;
-export type PriorityLevel = (typeof priorityLevels)[number];
+export type PriorityLevel = 'low' | 'medium' | 'high' | 'urgent';
 
 export interface Operator {
   readonly description: string;

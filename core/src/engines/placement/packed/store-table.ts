@@ -3,10 +3,7 @@ import { matchesConstraints } from '../label-constraint';
 import { type Location, pairScore } from '../location';
 import type { Rule } from '../model/rule';
 import type { Store } from '../model/store';
-import { engineKey, labelValue, locationOf } from '../store/label';
-
-/** The place of a store that PD does not know. */
-export const unknownStore = 0xffff;
+import { locationOf } from '../store/label';
 
 /** The scores of all pairs, row by row; doubles where a score may not fit 31 bits. */
 export type PairMatrix = Int32Array | Float64Array;
@@ -15,26 +12,10 @@ const int32Labels = 5;
 
 export class StoreTable {
   readonly count: number;
-  /** Stores that run the same are of one class. */
-  readonly engineClass: Uint16Array;
-  private readonly places: ReadonlyMap<number, number>;
   private readonly matrices = new Map<string, PairMatrix>();
 
   constructor(readonly stores: readonly Store[]) {
-    if (stores.length >= unknownStore) throw new RangeError(`a table holds ${unknownStore - 1} stores`);
     this.count = stores.length;
-    this.places = new Map(stores.map(({ id }, place) => [id, place]));
-    const classes = new Map<string, number>();
-    this.engineClass = Uint16Array.from(stores, (store) => {
-      const engine = labelValue(store, engineKey);
-      const known = classes.get(engine) ?? classes.size;
-      classes.set(engine, known);
-      return known;
-    });
-  }
-
-  placeOf(storeId: number): number {
-    return this.places.get(storeId) ?? unknownStore;
   }
 
   /** 1 for each store that the rule may use. */

@@ -5,8 +5,7 @@
  */
 import type { ClusterView } from '../model/cluster-view';
 import { isSlow, isUp } from '../store/state';
-import { type EvictedStores, evictLeaderBatch } from './evict-leader';
-import { allKeys } from './scheduling';
+import { evictLeaderBatch } from './evict-leader';
 
 const evictScore = 100;
 const recoverScore = 1;
@@ -80,9 +79,4 @@ function watch(
   if (!isRecovered) return { state: next, reason: 'slow' };
   if (view.nowMs - next.sinceMs < recoveryMs) return { state: next, reason: 'recovering' };
   return { state: { ...released, isRecovered }, reason: 'recovered' };
-}
-
-/** What `evictLeader` is to empty. */
-export function evictedBy({ evicted }: { readonly evicted: number | null }): EvictedStores {
-  return new Map(evicted === null ? [] : [[evicted, allKeys]]);
 }

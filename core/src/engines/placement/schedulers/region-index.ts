@@ -124,11 +124,6 @@ export class RegionIndex {
   }
 }
 
-/** Whether any key of the Region lies in the range. */
-export function isTouching({ startKey, endKey }: Region, range: KeyRange): boolean {
-  return beforeEnd(startKey, range.endKey) && beforeEnd(range.startKey, endKey);
-}
-
 /** Whether the whole Region lies in the range. */
 export function isWithin({ startKey, endKey }: Region, range: KeyRange): boolean {
   return startKey >= range.startKey && beforeEnd(startKey, range.endKey) && endsWithin(endKey, range.endKey);

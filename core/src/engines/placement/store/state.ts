@@ -4,7 +4,6 @@ import type { NodeState, Store } from '../model/store';
 /** PD takes no decision on a store that it has not heard of for longer. */
 export const disconnectedAfterMs = 20_000;
 
-const unhealthyAfterMs = 10 * 60_000;
 const gib = 1024 ** 3;
 
 /** Below so many Regions a store, or a cluster, counts as new. */
@@ -20,11 +19,6 @@ export function downTimeMs(store: Store, nowMs: number): number {
 
 export function isDisconnected(store: Store, nowMs: number): boolean {
   return downTimeMs(store, nowMs) > disconnectedAfterMs;
-}
-
-/** Ten minutes without a heartbeat; statistics look at it, placement does not. */
-export function isUnhealthy(store: Store, nowMs: number): boolean {
-  return downTimeMs(store, nowMs) > unhealthyAfterMs;
 }
 
 /** In service: PD treats a store that prepares as one that serves. */

@@ -1,4 +1,4 @@
-/** A TidbCluster as `check` tells of it: `admit` without what its reader may not have meant to write. */
+/** A TidbCluster as `check` tells of it: what is refused, but for what an excerpt leaves out. */
 import type { Finding } from '../../../base/findings/finding';
 import type { MapNode } from '../../../base/text/node';
 import { asMap, find } from '../../../base/text/walk';

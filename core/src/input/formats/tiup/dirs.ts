@@ -29,15 +29,6 @@ export function absDir(user: string, dir: string): string {
   return path.startsWith('/') ? cleanDir(path) : joinDirs('/home', user.trim(), path);
 }
 
-/** The directories of a comma list, each absolute; empty parts are left out. */
-export function multiDirAbs(user: string, dirs: string): string[] {
-  return dirs
-    .split(',')
-    .map((dir) => dir.trim())
-    .filter((dir) => dir !== '')
-    .map((dir) => absDir(user, dir));
-}
-
 /** A relative directory below `parent`; an absolute one as it is. */
 export function below(parent: string, dir: string): string {
   return dir.startsWith('/') ? dir : joinDirs(parent, dir);

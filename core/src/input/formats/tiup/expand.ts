@@ -1,7 +1,6 @@
 /** What TiUP does to the values in force after it has validated them, before it touches a machine. */
-import { absDir, below, joinDirs } from './dirs';
-import { type EffectiveInstance, type EffectiveTopology, numberOf, textOf, type Values } from './effective';
-import { deploysNgMonitoring, supportsCdcConfig } from './version-gates';
+import { absDir, below } from './dirs';
+import { type EffectiveInstance, type EffectiveTopology, textOf, type Values } from './effective';
 
 /** Makes every directory absolute: deploy directories below the user's home, the others below those. */
 export function expandRelativeDirs(topology: EffectiveTopology): EffectiveTopology {
@@ -31,24 +30,6 @@ function expand(values: Values, user: string): Values {
   };
 }
 
-/** Takes a version's ways into account: ng-monitoring's port from v5.4.0, TiCDC without a data directory. */
-export function adjustByVersion(topology: EffectiveTopology, version: string): EffectiveTopology {
-  return {
-    ...topology,
-    instances: topology.instances.map((instance) => ({ ...instance, values: adjusted(instance, version) })),
-  };
-}
-
-function adjusted({ section, values }: EffectiveInstance, version: string): Values {
-  if (section.component === 'cdc' && !supportsCdcConfig(version)) {
-    const { data_dir: _dropped, ...rest } = values;
-    return rest;
-  }
-  const derivesNgPort = section.fields.some(({ derived }) => derived === 'ng-port');
-  if (!derivesNgPort || numberOf(values, 'ng_port') !== 0 || !deploysNgMonitoring(version)) return values;
-  return { ...values, ng_port: 12020 };
-}
-
 /** The data directories of an instance, absolute. */
 export function dataDirs({ values }: EffectiveInstance): string[] {
   const dirs = textOf(values, 'data_dir');
@@ -58,19 +39,4 @@ export function dataDirs({ values }: EffectiveInstance): string[] {
 /** Where an instance writes its logs; one whose section has no such field writes below its deploy directory. */
 export function logDir({ values }: EffectiveInstance): string {
   return below(textOf(values, 'deploy_dir'), textOf(values, 'log_dir') || 'log');
-}
-
-/** How many deploy, data and log directories of a host are the given one or lie in it. */
-export function countDir(topology: EffectiveTopology, host: string, prefix: string): number {
-  const user = textOf(topology.global, 'user');
-  const wanted = absDir(user, prefix);
-  const dirs = topology.instances
-    .filter(({ values }) => values.host === host)
-    .flatMap((instance) => {
-      const { values } = instance;
-      const own = [textOf(values, 'deploy_dir'), ...dataDirs(instance)];
-      if (Object.hasOwn(values, 'log_dir')) own.push(joinDirs(logDir(instance)));
-      return own.map((dir) => absDir(user, dir));
-    });
-  return dirs.filter((dir) => dir === wanted || dir.startsWith(`${wanted}/`)).length;
 }

@@ -38,16 +38,6 @@ function from(version: string, wanted: string): boolean {
   return isNightly(version) || compareVersions(version, wanted) >= 0;
 }
 
-/** An upgrade goes forward or stays; anything may become a nightly. */
-export function upgradeAllowed(current: string, target: string): boolean {
-  return isNightly(target) || compareVersions(current, target) <= 0;
-}
-
-/** From v6.3.0 on TiFlash's start script asks an x86 processor for AVX2. */
-export function tiflashNeedsAvx2(version: string, arch: string): boolean {
-  return from(version, 'v6.3.0') && ['amd64', 'x86_64'].includes(arch.toLowerCase());
-}
-
 export function tiflashSupportsTls(version: string): boolean {
   return from(version, 'v4.0.5');
 }
@@ -57,21 +47,10 @@ export function supportsCdcConfig(version: string): boolean {
   return from(version, 'v4.0.13') && version !== 'v5.0.0-rc';
 }
 
-/** `--data-dir`; before it `--sort-dir`. */
-export function cdcTakesDataDir(version: string): boolean {
-  const found = parseVersion(version);
-  return from(version, found?.major === 4 ? 'v4.0.14' : 'v5.0.3');
-}
-
 export function supportsCdcClusterId(version: string): boolean {
   return from(version, 'v6.2.0');
 }
 
 export function supportsTiKVCdc(version: string): boolean {
   return from(version, 'v6.2.0');
-}
-
-/** From v5.4.0 Prometheus’ machine runs ng-monitoring too. */
-export function deploysNgMonitoring(version: string): boolean {
-  return from(version, 'v5.4.0');
 }

@@ -3,8 +3,8 @@
 import { randomStream } from '#core/base/random/random';
 import type { Choose } from '#core/engines/placement/choice';
 import { allKeys } from '#core/engines/placement/schedulers/scheduling';
-import { SettlePlay } from '#core/engines/placement/settle/play';
 import { type Playable, regionMibOf } from './clusters';
+import { SettlePlay } from './play';
 
 export function seeded(seed: number): Choose {
   const random = randomStream(seed, 'choices');

@@ -4,12 +4,12 @@ import { randomStream } from '#core/base/random/random';
 import { matchesConstraints } from '#core/engines/placement/label-constraint';
 import type { Rule } from '#core/engines/placement/model/rule';
 import { blankStore, type Store } from '#core/engines/placement/model/store';
-import type { SettlePlay } from '#core/engines/placement/settle/play';
 import { noPlace } from '#core/engines/placement/settle/rows';
 import { type Sample, type SampleSpec, sampleOf } from '#core/engines/placement/settle/sample';
 import { runs } from '../../../../../tools/mocha/runs';
 import { store, view, voterRule } from '../sketch';
 import { type Playable, smallClusters } from './clusters';
+import type { SettlePlay } from './play';
 import { played } from './played';
 import { variedClusters } from './varied';
 

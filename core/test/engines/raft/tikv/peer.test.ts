@@ -1,6 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { proposeConfChange, readIndex, transferLeader } from '#core/engines/raft/commands';
-import { ChangeType, Transition } from '#core/engines/raft/conf-change';
+import { readIndex, transferLeader } from '#core/engines/raft/commands';
 import { configurationOf } from '#core/engines/raft/configuration';
 import { MessageType, newMessage } from '#core/engines/raft/message';
 import { hasReady, takeReady } from '#core/engines/raft/ready';
@@ -14,7 +13,6 @@ import {
 } from '#core/engines/raft/tikv/hibernation';
 import { TikvPeer } from '#core/engines/raft/tikv/peer';
 import { raftstoreDefaults } from '#core/engines/raft/tikv/settings';
-import { refusesTransfer } from '#core/engines/raft/tikv/transfer-conditions';
 import { TestGroup } from '../group';
 
 const settings = raftstoreDefaults('v8.5.0');
@@ -202,34 +200,5 @@ describe('a peer', () => {
     for (let count = 0; count < 100; count++) group.propose(1, 'x');
     assert.deepEqual(peers[0]?.logGcTick(1, 0), { kind: 'compact', index: 100 });
     assert.deepEqual(peers[1]?.logGcTick(1, 0), { kind: 'nothing' });
-  });
-});
-
-describe('a transfer of leadership', () => {
-  it('is refused to who could not lead soon', () => {
-    const { group } = led();
-    const leader = group.node(1);
-    assert.equal(refusesTransfer(group.node(2), 3, 0, 128), 'not the leader');
-    assert.equal(refusesTransfer(leader, 4, 0, 128), 'no voter');
-    assert.equal(refusesTransfer(leader, 3, 0, 128), undefined);
-    group.isolated.add(3);
-    for (let count = 0; count < 127; count++) group.propose(1, 'x');
-    assert.equal(refusesTransfer(leader, 3, 0, 128), undefined);
-    assert.equal(refusesTransfer(leader, 3, 1, 128), undefined);
-    group.propose(1, 'x');
-    assert.equal(refusesTransfer(leader, 3, 0, 128), 'lags');
-    assert.equal(refusesTransfer(leader, 2, 0, 128), undefined);
-  });
-
-  it('is refused to who has not applied the last change of the membership', () => {
-    const { group } = led();
-    const leader = group.node(1);
-    const changes = [{ type: ChangeType.AddLearner, id: 4 }];
-    proposeConfChange(leader, { transition: Transition.Auto, changes });
-    group.settle();
-    const { pendingConfIndex } = leader.leadership ?? {};
-    assert.ok(pendingConfIndex);
-    assert.equal(refusesTransfer(leader, 2, pendingConfIndex - 1, 128), 'membership change');
-    assert.equal(refusesTransfer(leader, 2, pendingConfIndex, 128), undefined);
   });
 });

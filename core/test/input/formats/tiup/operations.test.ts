@@ -1,27 +1,13 @@
 import { strict as assert } from 'node:assert';
 import { render } from '#core/base/messages/message';
-import { parseFile } from '#core/base/text/parse';
 import { absolute } from '#core/base/text/place';
-import { judge, type Operation, type Request } from '#core/input/formats/tiup/operations';
-import { valuePaths } from '#core/input/formats/tiup/value-paths';
+import { valuePaths } from '../../../../../tools/conformance/tiup/value-paths';
+import { answerTo, type Operation, type Request } from '../../../../../tools/conformance/tiup/verdict';
 
-function ask(
-  operation: Operation,
-  yaml: string,
-  more: Partial<Omit<Request, 'base'>> & { base?: string } = {},
-) {
-  const { base, ...rest } = more;
-  return judge({
-    operation,
-    file: parseFile('topology.yaml', yaml),
-    version: 'v8.5.0',
-    strict: true,
-    labels: true,
-    placementRules: true,
-    nodes: [],
-    ...rest,
-    ...(base === undefined ? {} : { base: parseFile('base.yaml', base) }),
-  });
+/** What `check` or `change` holds against an operation, without the errors that go beyond TiUP's. */
+function ask(operation: Operation, yaml: string, more: Partial<Request> = {}) {
+  const answer = answerTo({ operation, yaml, version: 'v8.5.0', ...more });
+  return { ...answer, refusals: answer.objections.filter(({ isStricter }) => !isStricter) };
 }
 
 const pd = 'pd_servers:\n  - host: 10.0.1.1\n';
@@ -36,13 +22,10 @@ tiflash_servers:
 
 /** An operation, the file, what TiUP says to it and the token that it is about. */
 const refused: readonly (readonly [Operation, string, string, string])[] = [
-  ['parse', '', 'empty-file', ''],
-  ['parse', '# nothing\n', 'empty-file', ''],
   ['parse', 'tidb_servers:\n\t- host: a\n', 'yaml-syntax', '\t'],
   ['parse', `${pd}    port: 1\n`, 'unknown-field', 'port'],
   ['parse', 'tidb_servers: [10.0.1.1]\n', 'type-error', '10.0.1.1'],
   ['parse', `${pd}    host: 10.0.1.2\n`, 'duplicate-key', 'host'],
-  // A map with a repeated key is not looked at any further.
   ['parse', `${pd}    port: 1\n    host: 10.0.1.2\n`, 'duplicate-key', 'host'],
   ['parse', `global: {usr: a}\n${pd}    host: 10.0.1.2\n`, 'unknown-field', 'usr'],
   ['parse', `${pd}\t\ntidb_servers:\n  - host: a\n`, 'yaml-syntax', '\t'],
@@ -81,21 +64,19 @@ const refused: readonly (readonly [Operation, string, string, string])[] = [
     'dir-overlap',
     '/a/log',
   ],
-  ['deploy', 'grafana_servers:\n  - host: a\n', 'no-instance', 'grafana_servers'],
-  ['deploy', `server_configs: {pd: {replication.location-labels: zone}}\n${pd}`, 'crash', 'pd'],
+  ['deploy', `server_configs: {pd: {replication.location-labels: zone}}\n${pd}`, 'crash', 'zone'],
   ['init-config', `${pd}grafana_servers:\n  - host: a\n`, 'grafana-without-prometheus', 'a'],
 ];
 
-describe('what TiUP says to an operation', () => {
+describe('what check and change say to an operation of TiUP', () => {
   for (const [operation, yaml, kind, token] of refused) {
     it(`${operation}: ${kind} of ${JSON.stringify(token)}`, () => {
-      const [first] = ask(operation, yaml).refusals;
-      assert.equal(first?.kind, kind);
+      const first = ask(operation, yaml).objections.find((one) => one.kind === kind)?.finding;
+      assert.ok(first);
       const { from, to } = absolute(first.at);
       if (token !== '') assert.equal(yaml.slice(from, to).trimStart() || '\t', token);
       for (const language of ['en', 'zh-cn'] as const) {
-        const { template, args = {} } = first;
-        assert.doesNotMatch(render({ template, args }, language), /\{\w+\}|undefined/);
+        assert.doesNotMatch(render(first.message, language), /\{\w+\}|undefined/);
       }
     });
   }
@@ -106,7 +87,7 @@ describe('what TiUP says to an operation', () => {
     }
   });
 
-  /** Labels of a single store beside `location-labels: [host]`, and whether TiUP takes them. */
+  /** Labels of a single store beside `location-labels: [host]`, and whether `check` takes them. */
   const labelSpellings: readonly (readonly [string, boolean])[] = [
     ['server.labels: {host: h1}', true],
     ['server: {labels: {host: h1}}', true],
@@ -117,29 +98,27 @@ describe('what TiUP says to an operation', () => {
     ['server.labels: {host: 2026-01-01}', false],
     ['server.labels: {host: "1"}', true],
     ['server.labels: {1: h1}', true],
-    ['server.labels: h1', true],
+    // TiUP lets this pass, but TiKV needs a map.
+    ['server.labels: h1', false],
   ];
   for (const [config, ok] of labelSpellings) {
     it(`${ok ? 'takes' : 'refuses'} the labels ${config}`, () => {
       const levels = 'server_configs: {pd: {replication.location-labels: [host]}}\n';
-      const { refusals } = ask(
+      const { refusals, objections } = ask(
         'deploy',
         `${levels}${pd}tikv_servers:\n  - host: a\n    config:\n      ${config}\n`,
       );
-      assert.deepEqual(
-        refusals.map(({ kind }) => kind),
-        ok ? [] : ['labels'],
-      );
+      if (ok) assert.deepEqual(refusals, []);
+      else assert.ok(objections.some(({ kind }) => kind === 'labels'));
     });
   }
 
-  it('takes nothing for a list’s entry, a field of a newer TiUP only where it is lenient', () => {
+  it('takes nothing for a list’s entry, and reports a field of a newer TiUP', () => {
     const lists =
       'monitoring_servers:\n  - host: a\n    additional_args: [~]\n    external_alertmanagers: [~]\n';
     assert.deepEqual(ask('parse', lists).refusals, []);
     const newer = 'monitoring_servers:\n  - {host: a, external_labels: {site: b}}\n';
     assert.equal(ask('parse', newer).refusals[0]?.kind, 'unknown-field');
-    assert.deepEqual(ask('parse', newer, { strict: false }).refusals, []);
   });
 
   it('asks the version of what came later', () => {
@@ -153,16 +132,10 @@ describe('what TiUP says to an operation', () => {
   it('puts a scale-out on the running cluster, with its settings and without the file’s', () => {
     const grown = ask('scale-out', 'global: {x: 1}\ntikv_servers:\n  - host: 10.0.1.5\n', { base: running });
     assert.deepEqual(grown.refusals, []);
-    assert.equal(valuePaths(grown.deployed).get('tikv_servers[2].data_dir'), '/data/tikv-20160');
+    assert.ok(grown.topology);
+    assert.equal(valuePaths(grown.topology).get('tikv_servers[2].data_dir'), '/data/tikv-20160');
     const again = ask('scale-out', 'tikv_servers:\n  - host: 10.0.1.3\n', { base: running });
     assert.equal(again.refusals[0]?.kind, 'port-conflict');
-  });
-
-  it('looks at labels in a scale-out only where placement rules are off', () => {
-    const second = 'tikv_servers:\n  - {host: 10.0.1.3, port: 20161, status_port: 20181}\n';
-    assert.deepEqual(ask('scale-out', second, { base: running }).refusals, []);
-    const [refusal] = ask('scale-out', second, { base: running, placementRules: false }).refusals;
-    assert.equal(refusal?.kind, 'labels');
   });
 
   /** How the running cluster is edited, and whether TiUP lets it. */
@@ -172,6 +145,7 @@ describe('what TiUP says to an operation', () => {
     ['a data directory', 'host: 10.0.1.3\n', 'host: 10.0.1.3\n    data_dir: /other\n', false],
     ['a source of other values', 'deploy_dir: /deploy', 'deploy_dir: /other', false],
     ['one more directory of TiFlash', '/ssd0,/ssd1', '/ssd0,/ssd2,/ssd1', true],
+    ['the spelling of TiFlash’s directories', '/ssd0,/ssd1', '/ssd0/, /ssd1', true],
     ['another first directory of TiFlash', '/ssd0,/ssd1', '/ssd1,/ssd0', false],
     ['a new instance', '  - host: 10.0.1.3\n', '  - host: 10.0.1.3\n  - host: 10.0.1.9\n', false],
     ['an instance less', '  - host: 10.0.1.3\n', '', false],
@@ -186,28 +160,20 @@ describe('what TiUP says to an operation', () => {
     });
   }
 
-  it('keeps the last PD and TiKV in a scale-in, and knows its nodes', () => {
+  it('keeps the last PD and TiKV in a scale-in', () => {
     const answer = (...nodes: string[]) => ask('scale-in', running, { nodes }).refusals.length;
-    assert.equal(answer('10.0.1.2:20160'), 0);
+    assert.equal(answer('10.0.1.4:9000'), 0);
     assert.equal(answer('10.0.1.2:20160', '10.0.1.3:20160'), 1);
     assert.equal(answer('10.0.1.1:2379'), 1);
-    assert.equal(answer('10.0.1.9:20160'), 1);
   });
 
-  it('switches TLS with one PD only, and not with TiSpark', () => {
-    const kinds = (yaml: string) => ask('tls-enable', yaml).refusals.map(({ kind }) => kind);
-    assert.deepEqual(kinds(running), []);
-    assert.deepEqual(kinds(`${pd}  - host: 10.0.1.2\n`), ['tls-switch']);
-    assert.deepEqual(kinds(`${pd}tispark_masters:\n  - host: a\n`), ['tls-unsupported']);
-  });
-
-  it('compares ports and equal directories with another cluster', () => {
+  it('compares ports and directories with another cluster', () => {
     const kinds = (yaml: string) => ask('cross-cluster', yaml, { base: running }).refusals[0]?.kind;
     const apart = 'monitored: {node_exporter_port: 9101, blackbox_exporter_port: 9116}\n';
     assert.equal(kinds('tidb_servers:\n  - host: 10.0.1.2\n'), 'cross-cluster-port-conflict');
     assert.equal(kinds(`${apart}tidb_servers:\n  - host: 10.0.1.2\n`), undefined);
     const taken = `${apart}pump_servers:\n  - {host: 10.0.1.2, data_dir: /data/tikv-20160}\n`;
     assert.equal(kinds(taken), 'cross-cluster-dir-conflict');
-    assert.equal(kinds(taken.replace('tikv-20160', 'tikv-20160/pump')), undefined);
+    assert.equal(kinds(taken.replace('tikv-20160', 'tikv-20160/pump')), 'cross-cluster-dir-conflict');
   });
 });

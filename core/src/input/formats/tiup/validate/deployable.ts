@@ -1,4 +1,4 @@
-/** What `deploy` asks beyond a valid file: something to deploy, and components that can do what they are told. */
+/** What `deploy` asks beyond a valid file: components that can do what they are told. */
 import { asMap, find } from '../../../../base/text/walk';
 import { type EffectiveTopology, placeOf } from '../effective';
 import { plainMap } from '../values';
@@ -11,12 +11,6 @@ import {
 import type { Refusal, Validator } from './refusal';
 
 const said = {
-  nothing: {
-    en: 'There is nothing to deploy: TiUP needs at least one instance besides monitoring. Add \
-“pd_servers”, “tikv_servers” and “tidb_servers”.',
-    'zh-cn':
-      '没有可部署的实例：除监控外，TiUP 要求至少有一个实例。请添加“pd_servers”、“tikv_servers”和“tidb_servers”。',
-  },
   tls: {
     en: 'TiFlash {version} cannot run with “enable_tls”, and TiUP refuses to deploy. It needs v4.0.5 or newer.',
     'zh-cn': 'TiFlash {version} 不能与“enable_tls”同时使用，TiUP 会拒绝部署。需要 v4.0.5 及以上版本。',
@@ -42,14 +36,6 @@ halfway. Remove “kvcdc_servers”.',
     'zh-cn': 'Grafana 没有可用的 Prometheus，部署会中途失败。请添加“monitoring_servers”。',
   },
 } as const;
-
-/** Monitoring without a cluster is nothing that TiUP deploys. */
-const monitoring = new Set(['prometheus', 'grafana', 'alertmanager']);
-
-export const anyInstance: Validator = function* ({ instances, place }) {
-  if (instances.some(({ section }) => !monitoring.has(section.component))) return;
-  yield { kind: 'no-instance', at: place, template: said.nothing };
-};
 
 /** The version of the cluster decides, not the component's own. */
 export function* tiflashWithTls(topology: EffectiveTopology, version: string): Iterable<Refusal> {

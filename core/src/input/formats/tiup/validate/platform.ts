@@ -1,13 +1,9 @@
-/** Every instance has a host, and those of one host the same operating system and processor. */
+/** The instances of one host have the same operating system and processor. */
 import { type EffectiveInstance, hostOf, placeOf, textOf } from '../effective';
 import type { Refusal, Validator } from './refusal';
 import { related } from './related';
 
 const said = {
-  empty: {
-    en: 'This instance of “{section}” has no host, so TiUP refuses the file. Add “host:” with its machine’s address.',
-    'zh-cn': '“{section}”的此实例没有 host，TiUP 会拒绝此文件。请添加“host:”并填写机器地址。',
-  },
   mismatch: {
     en: '{host} is {found} here and {other} at the “{section}” entry before: one machine has one platform, and TiUP \
 refuses the file. Set “os” and “arch” alike for all its instances, or leave them out: TiUP asks the machine.',
@@ -17,10 +13,6 @@ refuses the file. Set “os” and “arch” alike for all its instances, or le
   unset: { en: 'no platform', 'zh-cn': '未设置平台' },
   first: { en: 'The other entry is here', 'zh-cn': '前一条目在此处' },
 } as const;
-
-export const emptyHosts: Validator = function* ({ instances }) {
-  for (const instance of instances) if (hostOf(instance) === '') yield withoutHost(instance);
-};
 
 export const platforms: Validator = function* ({ instances }) {
   const before = new Map<string, EffectiveInstance>();
@@ -32,11 +24,6 @@ export const platforms: Validator = function* ({ instances }) {
     if (other !== undefined && platformOf(other) !== platformOf(instance)) yield mismatch(instance, other);
   }
 };
-
-function withoutHost(instance: EffectiveInstance): Refusal {
-  const args = { section: instance.section.name };
-  return { kind: 'empty-host', at: placeOf(instance, 'host'), template: said.empty, args };
-}
 
 function mismatch(instance: EffectiveInstance, other: EffectiveInstance): Refusal {
   return {

@@ -11,30 +11,18 @@ export type RefusalKind =
   | 'cross-cluster-port-conflict'
   | 'dir-overlap'
   | 'directory-conflict'
-  | 'duplicate-key'
-  | 'empty-file'
-  | 'empty-host'
   | 'grafana-without-prometheus'
   | 'ignore_exporter-mismatch'
-  | 'immutable-field'
-  | 'labels'
   | 'name-duplicate'
-  | 'no-instance'
   | 'platform-mismatch'
   | 'port-conflict'
-  | 'port-range'
   | 'relative-path'
-  | 'scale-in'
   | 'tiflash-config'
   | 'tiflash-storage-relative'
   | 'tispark'
-  | 'tls-switch'
   | 'tls-unsupported'
-  | 'type-error'
-  | 'unknown-field'
   | 'user-group-invalid'
-  | 'version-gate'
-  | 'yaml-syntax';
+  | 'version-gate';
 
 export interface Refusal {
   readonly kind: RefusalKind;

@@ -1,14 +1,18 @@
 /** Moves peers at random, for tests of a cluster. Source: tikv/pd pkg/schedule/schedulers/shuffle_region.go. */
-import { regionDownFilter, regionPendingFilter, regionReplicatedFilter } from '../filter/region-filter';
-import { placementSafeguard } from '../filter/rule-fit';
-import { excludedFilter, specialUseFilter } from '../filter/simple';
-import { selectStores } from '../filter/store-filter';
-import { storeStateFilter } from '../filter/store-state';
-import type { Operator } from '../model/operator';
-import { peerOnStore, type Region } from '../model/region';
-import type { Store } from '../model/store';
-import { createMovePeer } from '../operator/build';
-import { regionsOn, type Scheduling } from './scheduling';
+import {
+  regionDownFilter,
+  regionPendingFilter,
+  regionReplicatedFilter,
+} from '#core/engines/placement/filter/region-filter';
+import { placementSafeguard } from '#core/engines/placement/filter/rule-fit';
+import { excludedFilter, specialUseFilter } from '#core/engines/placement/filter/simple';
+import { selectStores } from '#core/engines/placement/filter/store-filter';
+import { storeStateFilter } from '#core/engines/placement/filter/store-state';
+import type { Operator } from '#core/engines/placement/model/operator';
+import { peerOnStore, type Region } from '#core/engines/placement/model/region';
+import type { Store } from '#core/engines/placement/model/store';
+import { createMovePeer } from '#core/engines/placement/operator/build';
+import { regionsOn, type Scheduling } from '#core/engines/placement/schedulers/scheduling';
 
 const name = 'shuffle-region-scheduler';
 const storeFilters = [storeStateFilter({ moveRegion: true }), specialUseFilter()];

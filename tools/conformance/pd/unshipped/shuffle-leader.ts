@@ -1,11 +1,11 @@
 /** Moves leaders at random, for tests of a cluster. Source: tikv/pd pkg/schedule/schedulers/shuffle_leader.go. */
-import { regionDownFilter, regionPendingFilter } from '../filter/region-filter';
-import { specialUseFilter } from '../filter/simple';
-import { selectStores } from '../filter/store-filter';
-import { storeStateFilter } from '../filter/store-state';
-import type { Operator } from '../model/operator';
-import { createTransferLeader } from '../operator/build';
-import { regionsOn, type Scheduling } from './scheduling';
+import { regionDownFilter, regionPendingFilter } from '#core/engines/placement/filter/region-filter';
+import { specialUseFilter } from '#core/engines/placement/filter/simple';
+import { selectStores } from '#core/engines/placement/filter/store-filter';
+import { storeStateFilter } from '#core/engines/placement/filter/store-state';
+import type { Operator } from '#core/engines/placement/model/operator';
+import { createTransferLeader } from '#core/engines/placement/operator/build';
+import { regionsOn, type Scheduling } from '#core/engines/placement/schedulers/scheduling';
 
 const name = 'shuffle-leader-scheduler';
 const filters = [storeStateFilter({ transferLeader: true }), specialUseFilter()];

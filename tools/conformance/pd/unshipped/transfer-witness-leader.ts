@@ -1,10 +1,10 @@
 /** Takes the leadership off a witness. Source: tikv/pd pkg/schedule/schedulers/transfer_witness_leader.go. */
-import { excludedFilter } from '../filter/simple';
-import { storeStateFilter } from '../filter/store-state';
-import type { Operator } from '../model/operator';
-import type { Region } from '../model/region';
-import { transferToAny } from './evict-leader';
-import { type Scheduling, unhealthyStores } from './scheduling';
+import { excludedFilter } from '#core/engines/placement/filter/simple';
+import { storeStateFilter } from '#core/engines/placement/filter/store-state';
+import type { Operator } from '#core/engines/placement/model/operator';
+import type { Region } from '#core/engines/placement/model/region';
+import { transferToAny } from '#core/engines/placement/schedulers/evict-leader';
+import { type Scheduling, unhealthyStores } from '#core/engines/placement/schedulers/scheduling';
 
 const name = 'transfer-witness-leader-scheduler';
 const batch = 3;

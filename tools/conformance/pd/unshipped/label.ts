@@ -1,11 +1,16 @@
 /** Obeys the label property `reject-leader`. Source: tikv/pd pkg/schedule/schedulers/label.go. */
-import { excludedFilter } from '../filter/simple';
-import { selectStores } from '../filter/store-filter';
-import { rejectsLeader, storeStateFilter } from '../filter/store-state';
-import type { Operator } from '../model/operator';
-import type { Store } from '../model/store';
-import { createTransferLeader } from '../operator/build';
-import { followerStores, regionsOn, type Scheduling, unhealthyStores } from './scheduling';
+import { excludedFilter } from '#core/engines/placement/filter/simple';
+import { selectStores } from '#core/engines/placement/filter/store-filter';
+import { rejectsLeader, storeStateFilter } from '#core/engines/placement/filter/store-state';
+import type { Operator } from '#core/engines/placement/model/operator';
+import type { Store } from '#core/engines/placement/model/store';
+import { createTransferLeader } from '#core/engines/placement/operator/build';
+import {
+  followerStores,
+  regionsOn,
+  type Scheduling,
+  unhealthyStores,
+} from '#core/engines/placement/schedulers/scheduling';
 
 const name = 'label-reject-leader';
 const state = storeStateFilter({ transferLeader: true });

@@ -1,8 +1,8 @@
 /** The rows as a JSON Schema (draft-07), for editors and tools that do not run Regionwise. */
-import { type DimensionName, dimensionless, dimensions, sameExponents } from '../../../base/units/dimension';
-import { numberPattern } from '../../../base/units/exact';
-import { units } from '../../../base/units/unit';
-import type { KeyNode, QuantityType, ValueType } from './key-spec';
+import { type DimensionName, dimensionless, dimensions, sameExponents } from '#core/base/units/dimension';
+import { numberPattern } from '#core/base/units/exact';
+import { units } from '#core/base/units/unit';
+import type { KeyNode, QuantityType, ValueType } from '#core/input/formats/schema/key-spec';
 
 export type Json = string | number | boolean | readonly Json[] | { readonly [key: string]: Json };
 

@@ -1,7 +1,7 @@
 /** The values in force by their paths: `tikv_servers[0].data_dir`, `global.custom.name`. */
-import { asMap, find } from '../../../base/text/walk';
-import type { EffectiveTopology, Value, Values } from './effective';
-import { type Plain, plainMap } from './values';
+import { asMap, find } from '#core/base/text/walk';
+import type { EffectiveTopology, Value, Values } from '#core/input/formats/tiup/effective';
+import { type Plain, plainMap } from '#core/input/formats/tiup/values';
 
 export function valuePaths(topology: EffectiveTopology): ReadonlyMap<string, Plain> {
   const paths = new Map<string, Plain>();

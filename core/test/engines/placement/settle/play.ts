@@ -3,22 +3,27 @@
  * peer by chance, the patrol completes it, balance-region and balance-leader even out the stores, and operators are done
  * at once. Slow and faithful: what computes the same quickly is held against it.
  */
-import type { Choose } from '../choice';
-import { checkRegion } from '../controller/check-region';
-import { matchesConstraints } from '../label-constraint';
-import { type ClusterView, clusterView } from '../model/cluster-view';
-import type { Operator } from '../model/operator';
-import type { Region } from '../model/region';
-import type { Store } from '../model/store';
-import { applyOperator } from '../operator/apply';
-import { Influence } from '../operator/influence';
-import type { KeyRange } from '../ranges';
-import { balanceLeader, balanceLeaderBatch } from '../schedulers/balance-leader';
-import { balanceRegion } from '../schedulers/balance-region';
-import { RegionIndex } from '../schedulers/region-index';
-import { allKeys, type Scheduling, searchAll, searchSome } from '../schedulers/scheduling';
-import { DrawnRegions } from './drawn-regions';
-import { takesCopies } from './takes-copies';
+import type { Choose } from '#core/engines/placement/choice';
+import { checkRegion } from '#core/engines/placement/controller/check-region';
+import { matchesConstraints } from '#core/engines/placement/label-constraint';
+import { type ClusterView, clusterView } from '#core/engines/placement/model/cluster-view';
+import type { Operator } from '#core/engines/placement/model/operator';
+import type { Region } from '#core/engines/placement/model/region';
+import type { Store } from '#core/engines/placement/model/store';
+import { applyOperator } from '#core/engines/placement/operator/apply';
+import { Influence } from '#core/engines/placement/operator/influence';
+import type { KeyRange } from '#core/engines/placement/ranges';
+import { balanceLeader, balanceLeaderBatch } from '#core/engines/placement/schedulers/balance-leader';
+import { balanceRegion } from '#core/engines/placement/schedulers/balance-region';
+import { RegionIndex } from '#core/engines/placement/schedulers/region-index';
+import {
+  allKeys,
+  type Scheduling,
+  searchAll,
+  searchSome,
+} from '#core/engines/placement/schedulers/scheduling';
+import { DrawnRegions } from '#core/engines/placement/settle/drawn-regions';
+import { takesCopies } from '#core/engines/placement/settle/takes-copies';
 import { Tally } from './tally';
 
 /** Regions that lie in one range, and so under the same rules. */

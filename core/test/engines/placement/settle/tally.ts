@@ -1,6 +1,6 @@
 /** What the stores hold, kept as operators move it, in the figures that PD scores. */
-import { isLearner, type Region } from '../model/region';
-import type { Store } from '../model/store';
+import { isLearner, type Region } from '#core/engines/placement/model/region';
+import type { Store } from '#core/engines/placement/model/store';
 
 const mib = 1024 ** 2;
 

@@ -1,18 +1,18 @@
 /** Evens out witnesses among stores. Source: tikv/pd pkg/schedule/schedulers/balance_witness.go. */
-import { regionDownFilter, regionPendingFilter } from '../filter/region-filter';
-import { ruleWitnessFitFilter } from '../filter/rule-fit';
-import { specialUseFilter } from '../filter/simple';
-import { selectStores } from '../filter/store-filter';
-import { storeStateFilter } from '../filter/store-state';
-import { fitRegion } from '../fit/fit-region';
-import type { Operator } from '../model/operator';
-import { isLearner, type Region } from '../model/region';
-import type { Store } from '../model/store';
-import { createTransferWitness } from '../operator/build';
-import type { Balance } from '../score/tolerance';
-import { orderScore, Worth } from './balance';
-import { CandidateStores } from './candidate-stores';
-import { regionsOn, type Scheduling, tiers } from './scheduling';
+import { regionDownFilter, regionPendingFilter } from '#core/engines/placement/filter/region-filter';
+import { ruleWitnessFitFilter } from '#core/engines/placement/filter/rule-fit';
+import { specialUseFilter } from '#core/engines/placement/filter/simple';
+import { selectStores } from '#core/engines/placement/filter/store-filter';
+import { storeStateFilter } from '#core/engines/placement/filter/store-state';
+import { fitRegion } from '#core/engines/placement/fit/fit-region';
+import type { Operator } from '#core/engines/placement/model/operator';
+import { isLearner, type Region } from '#core/engines/placement/model/region';
+import type { Store } from '#core/engines/placement/model/store';
+import { createTransferWitness } from '#core/engines/placement/operator/build';
+import { orderScore, Worth } from '#core/engines/placement/schedulers/balance';
+import { CandidateStores } from '#core/engines/placement/schedulers/candidate-stores';
+import { regionsOn, type Scheduling, tiers } from '#core/engines/placement/schedulers/scheduling';
+import type { Balance } from '#core/engines/placement/score/tolerance';
 
 const name = 'balance-witness-scheduler';
 const balance: Balance = { resource: 'witness', policy: 'count' };

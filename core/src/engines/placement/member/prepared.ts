@@ -1,0 +1,1 @@
+export const prepareTimeoutMs = 5 * 60_000;

@@ -1,0 +1,70 @@
+import { strict as assert } from 'node:assert';
+import { readdirSync, readFileSync } from 'node:fs';
+import { build, transform } from 'esbuild';
+
+/** Files and folders of `core/src` that are tested, but that no command runs yet. Remove a line when you connect it. */
+const notConnected = [
+  'engines/placement/dr-auto-sync/recovery.ts',
+  'engines/placement/dr-auto-sync/sites.ts',
+  'engines/placement/dr-auto-sync/step.ts',
+  'engines/placement/schedulers/hot-region/',
+  'engines/placement/schedulers/scatter-counts.ts',
+  'engines/placement/schedulers/scatter.ts',
+  'engines/raft/tikv/force-leader.ts',
+  'engines/raft/tikv/replication-mode.ts',
+  'engines/raft/tikv/snapshot-limits.ts',
+  'engines/raft/tikv/unsafe-recovery.ts',
+  'model/sizing/lsm/filling.ts',
+];
+
+const root = 'core/src/';
+
+/** The files that leave at least one byte in the library, the command line or the language server. */
+async function shippedFiles(): Promise<ReadonlySet<string>> {
+  const { metafile } = await build({
+    entryPoints: ['core/src/index.ts', 'server/src/cli/main.ts', 'server/src/lsp/main.ts'],
+    bundle: true,
+    platform: 'node',
+    packages: 'external',
+    tsconfig: 'tsconfig.base.json',
+    outdir: 'dist',
+    write: false,
+    metafile: true,
+  });
+  const inputs = Object.values(metafile.outputs).flatMap((output) => Object.entries(output.inputs));
+  return new Set(inputs.filter(([, { bytesInOutput }]) => bytesInOutput > 0).map(([path]) => path));
+}
+
+/** Types and re-exports leave nothing in a bundle, and enums are inlined. */
+async function hasRuntimeCode(path: string): Promise<boolean> {
+  const source = readFileSync(path, 'utf8').replaceAll('export enum', 'declare enum');
+  const { code } = await transform(source, { loader: 'ts' });
+  return code.replace(/^(?:import|export) [{*][^;]*;/gm, '').trim() !== '';
+}
+
+describe('the core', () => {
+  const files = readdirSync(root, { recursive: true, encoding: 'utf8' })
+    .map((path) => path.replaceAll('\\', '/'))
+    .filter((path) => path.endsWith('.ts'));
+  let shipped: ReadonlySet<string>;
+  before(async () => {
+    shipped = await shippedFiles();
+  });
+
+  it('ships every file that has runtime code', async () => {
+    const unreachable: string[] = [];
+    for (const file of files) {
+      if (shipped.has(root + file) || notConnected.some((listed) => file.startsWith(listed))) continue;
+      if (await hasRuntimeCode(root + file)) unreachable.push(file);
+    }
+    assert.deepEqual(unreachable, [], 'Use these files, move them to the tests, or delete them.');
+  });
+
+  it('lists as not connected only what exists and does not ship', () => {
+    const outdated = notConnected.filter((listed) => {
+      const matches = files.filter((file) => file.startsWith(listed));
+      return matches.length === 0 || matches.some((file) => shipped.has(root + file));
+    });
+    assert.deepEqual(outdated, []);
+  });
+});
