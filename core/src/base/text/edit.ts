@@ -4,17 +4,7 @@
  */
 import { keyAbove } from './key-above';
 import { indentOf, lineEnd, lineStart } from './lexical';
-import type {
-  Block,
-  Edit,
-  MapNode,
-  Pair,
-  ParsedFile,
-  Place,
-  ScalarNode,
-  SequenceNode,
-  YamlNode,
-} from './node';
+import type { Block, Edit, MapNode, Pair, Place, ScalarNode, SequenceNode, YamlNode } from './node';
 import { absolute } from './place';
 import {
   doubleQuoted,
@@ -167,19 +157,6 @@ export function setPath(map: MapNode, path: readonly string[], value: EditValue)
   if (rest.length === 0 || pair.value === undefined) return setValue(map, pair, nested);
   const below = asMap(pair.value);
   return below === undefined ? [] : setPath(below, rest, value);
-}
-
-/** Adds a section at the end of a file's first document, also of an empty one. */
-export function appendSection(file: ParsedFile, key: string, value: EditValue): readonly Edit[] {
-  const root = file.documents[0]?.root;
-  if (root?.kind === 'map' && !root.flow) return insertKey(root, key, value);
-  if (root !== undefined) return [];
-  const block = file.documents[0]?.place.block ?? { path: file.path, text: file.text, start: 0 };
-  const { text } = block;
-  const lineBreak = lineBreakOf(text);
-  const lead = text === '' || text.endsWith('\n') ? '' : lineBreak;
-  const at = { block, from: text.length, to: text.length };
-  return [{ at, newText: lead + pairLines(key, value, 0, lineBreak) + lineBreak }];
 }
 
 /**

@@ -71,15 +71,6 @@ export function readInteger(node: ScalarNode, profile: ScalarProfile): Reading<n
   }
 }
 
-/** A field for a number with a fraction. */
-export function readNumber(node: ScalarNode, profile: ScalarProfile): Reading<number> {
-  if (node.template) return { ok: false, problem: 'template' };
-  const found = resolveScalar(node, profile);
-  if (found.type === 'integer' || found.type === 'float') return { ok: true, value: found.value };
-  if (found.type === 'null') return { ok: false, problem: 'null' };
-  return { ok: false, problem: unquotedIs(node, profile, ['integer', 'float']) ? 'quoted' : 'type' };
-}
-
 export function readBoolean(node: ScalarNode, profile: ScalarProfile): Reading<boolean> {
   if (node.template) return { ok: false, problem: 'template' };
   const found = resolveScalar(node, profile);

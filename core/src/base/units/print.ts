@@ -1,7 +1,7 @@
 /** Quantities for people: sensible units, three digits, and a size in the family that it was written in. */
 import { type DimensionName, dimensions } from './dimension';
 import { type Interval, isExact, type Quantity } from './quantity';
-import { type ByteFamily, parseUnit } from './unit';
+import type { ByteFamily } from './unit';
 
 type Step = readonly [symbol: string, size: number];
 
@@ -117,24 +117,4 @@ export function printInterval(interval: Interval, dimension: DimensionName, fami
 
 export function printQuantity(quantity: Quantity): string {
   return printInterval(quantity, quantity.dimension, quantity.family);
-}
-
-/**
- * A size that parses to the same number of bytes again: the largest unit of the family in which it has at
- * most three decimals, else bytes. `bytes` is a whole number below 2^53.
- */
-export function printExactBytes(bytes: number, family: ByteFamily = 'decimal'): string {
-  for (const [symbol] of byteSteps[family]) {
-    const parsed = parseUnit(symbol);
-    if ('unknown' in parsed) continue;
-    const thousandths = BigInt(bytes) * 1000n;
-    const size = parsed.unit.numerator;
-    if (thousandths % size !== 0n || BigInt(bytes) < size) continue;
-    const digits = thousandths / size;
-    const fraction = String(digits % 1000n)
-      .padStart(3, '0')
-      .replace(/0+$/, '');
-    return `${digits / 1000n}${fraction === '' ? '' : `.${fraction}`} ${symbol}`;
-  }
-  return `${bytes} B`;
 }

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { Edit } from '#core/base/findings/finding';
 import {
-  appendSection,
   applyEdits,
   editsOverlap,
   insertItem,
@@ -171,13 +170,6 @@ const cases: readonly (readonly [string, string, (file: ParsedFile) => readonly 
     (file) => insertKey(mapAt(file, 'a'), 'd', 3, find(mapAt(file, 'a'), 'b')),
     'a:\n  b: 1 # x\n  d: 3\n  c: 2\n',
   ],
-  [
-    'appends a section',
-    'a: 1\n# end\n',
-    (file) => appendSection(file, 'pd_servers', [{ host: 'x' }]),
-    'a: 1\npd_servers:\n  - host: x\n# end\n',
-  ],
-  ['appends to an empty file', '# x', (file) => appendSection(file, 'a', 1), '# x\na: 1\n'],
 ];
 
 function scalar(file: ParsedFile, path: string, value: string | number): readonly Edit[] {

@@ -6,7 +6,6 @@ import {
   type Reading,
   readBoolean,
   readInteger,
-  readNumber,
   readString,
   type ScalarProfile,
 } from '#core/base/text/scalar';
@@ -128,10 +127,4 @@ describe('text/scalar', () => {
   check('tiup', tiup);
   check('kubernetes', kubernetes);
   check('yaml12', yaml12);
-
-  it('reads fractions', () => {
-    assert.equal(shown(readNumber(scalarOf('0.75'), 'tiup')), '0.75');
-    assert.equal(shown(readNumber(scalarOf('1'), 'yaml12')), '1');
-    assert.equal(shown(readNumber(scalarOf('"0.75"'), 'kubernetes')), '[quoted]');
-  });
 });

@@ -1,14 +1,6 @@
 import { strict as assert } from 'node:assert';
-import fc from 'fast-check';
 import { parseQuantity } from '#core/base/units/parse-quantity';
-import {
-  printBytes,
-  printDuration,
-  printExactBytes,
-  printInterval,
-  printNumber,
-} from '#core/base/units/print';
-import { runs } from '../../../../tools/mocha/runs';
+import { printBytes, printDuration, printInterval, printNumber } from '#core/base/units/print';
 
 describe('printed quantities', () => {
   const sizes: readonly (readonly [number, 'decimal' | 'binary', string])[] = [
@@ -36,27 +28,6 @@ describe('printed quantities', () => {
     assert.equal(printNumber(0.0231), '0.0231');
     assert.equal(printInterval({ low: 0.6, mid: 0.7, high: 0.8 }, 'share'), '70 % (60 %–80 %)');
     assert.equal(printInterval({ low: 1e9, mid: 1e9, high: 1e9 }, 'bytes'), '1 GB');
-  });
-
-  it('gives back every whole number of bytes, in either family', () => {
-    fc.assert(
-      fc.property(
-        fc.oneof(
-          fc.maxSafeNat(),
-          fc.nat({ max: 8_000_000 }).map((steps) => steps * 1024 ** 2),
-        ),
-        fc.constantFrom('decimal' as const, 'binary' as const),
-        (bytes, family) => {
-          const printed = printExactBytes(bytes, family);
-          const parsed = parseQuantity(printed, 'bytes');
-          assert.ok(parsed.ok, printed);
-          assert.equal(parsed.value.mid, bytes, printed);
-          const unit = printed.split(' ')[1] ?? '';
-          if (unit !== 'B') assert.equal(unit.includes('i'), family === 'binary', printed);
-        },
-      ),
-      runs(300),
-    );
   });
 
   it('never changes the family of what a user wrote', () => {

@@ -7,22 +7,24 @@ import {
   createAddPeer,
   createDemoteLearnerAndRemovePeer,
   createDemoteVoter,
-  createForceTransferLeader,
   createLeaveJointState,
   createMoveLeader,
   createMovePeer,
-  createMoveRegion,
   createNonWitnessPeer,
   createPromoteLearner,
   createRemovePeer,
   createScatterRegion,
   createTransferLeader,
-  createTransferWitness,
   type Order,
 } from '#core/engines/placement/operator/build';
 import type { BuildResult } from '#core/engines/placement/operator/build-result';
 import { buildOperator } from '#core/engines/placement/operator/builder';
 import { profileOf } from '#core/engines/placement/profile';
+import {
+  createForceTransferLeader,
+  createMoveRegion,
+  createTransferWitness,
+} from '../../../../tools/conformance/pd/unshipped/builders';
 import { config, region, store, told, view } from './sketch';
 
 const stores = [1, 2, 3, 4, 5].map((id) => store(`${id} zone=z${id}`));

@@ -8,11 +8,9 @@ import {
   createAddPeer,
   createDemoteLearnerAndRemovePeer,
   createDemoteVoter,
-  createForceTransferLeader,
   createLeaveJointState,
   createMoveLeader,
   createMovePeer,
-  createMoveRegion,
   createNonWitnessPeer,
   createPromoteLearner,
   createPromoteLearnerAndRemovePeer,
@@ -20,7 +18,6 @@ import {
   createReplaceLeaderPeer,
   createScatterRegion,
   createTransferLeader,
-  createTransferWitness,
   createWitnessPeer,
   type Order,
 } from '#core/engines/placement/operator/build';
@@ -32,6 +29,7 @@ import type { JsonObject, PdCase, PeerJson } from '../case';
 import { different, type Judge, same, type Verdict } from '../judge';
 import { loadPeer, loadRegion, loadView } from '../load';
 import { operatorJson } from '../operator-json';
+import { createForceTransferLeader, createMoveRegion, createTransferWitness } from '../unshipped/builders';
 
 interface BuildCase extends PdCase {
   readonly fn: string;

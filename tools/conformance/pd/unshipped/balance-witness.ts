@@ -1,18 +1,19 @@
 /** Evens out witnesses among stores. Source: tikv/pd pkg/schedule/schedulers/balance_witness.go. */
 import { regionDownFilter, regionPendingFilter } from '#core/engines/placement/filter/region-filter';
-import { ruleWitnessFitFilter } from '#core/engines/placement/filter/rule-fit';
+import { replacementFigures } from '#core/engines/placement/filter/rule-fit';
 import { specialUseFilter } from '#core/engines/placement/filter/simple';
-import { selectStores } from '#core/engines/placement/filter/store-filter';
+import { anySource, type StoreFilter, selectStores } from '#core/engines/placement/filter/store-filter';
 import { storeStateFilter } from '#core/engines/placement/filter/store-state';
 import { fitRegion } from '#core/engines/placement/fit/fit-region';
+import { canReplace, type RegionFit } from '#core/engines/placement/fit/region-fit';
 import type { Operator } from '#core/engines/placement/model/operator';
-import { isLearner, type Region } from '#core/engines/placement/model/region';
+import { isLeader, isLearner, peerOnStore, type Region } from '#core/engines/placement/model/region';
 import type { Store } from '#core/engines/placement/model/store';
-import { createTransferWitness } from '#core/engines/placement/operator/build';
 import { orderScore, Worth } from '#core/engines/placement/schedulers/balance';
 import { CandidateStores } from '#core/engines/placement/schedulers/candidate-stores';
 import { regionsOn, type Scheduling, tiers } from '#core/engines/placement/schedulers/scheduling';
 import type { Balance } from '#core/engines/placement/score/tolerance';
+import { createTransferWitness } from './builders';
 
 const name = 'balance-witness-scheduler';
 const balance: Balance = { resource: 'witness', policy: 'count' };
@@ -65,4 +66,18 @@ function exchange(scheduling: Scheduling, region: Region, source: Store, target:
   const order = { view: scheduling.view, region, description: name, kinds: ['witness'] } as const;
   const result = createTransferWitness(order, source.id, target.id);
   return result.ok ? [result.operator] : [];
+}
+
+/** For switching a witness: to a peer that is there and does not lead. */
+function ruleWitnessFitFilter(region: Region, fit: RegionFit, source: number): StoreFilter {
+  return {
+    name: 'rule-witness-fit',
+    source: anySource,
+    target: (_, store) => {
+      const peer = peerOnStore(region, store.id);
+      if (peer === undefined || isLeader(region, peer)) return 'rule-fit';
+      return canReplace(fit, source, store) ? undefined : 'rule-fit';
+    },
+    figures: (_, store) => replacementFigures(fit, source, store),
+  };
 }

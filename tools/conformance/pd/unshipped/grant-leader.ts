@@ -1,9 +1,9 @@
 /** Brings leaders to a store and keeps them there. Source: tikv/pd pkg/schedule/schedulers/grant_leader.go. */
 import { regionDownFilter, regionPendingFilter } from '#core/engines/placement/filter/region-filter';
 import type { Operator } from '#core/engines/placement/model/operator';
-import { createForceTransferLeader } from '#core/engines/placement/operator/build';
 import type { KeyRange } from '#core/engines/placement/ranges';
 import { regionsOn, type Scheduling } from '#core/engines/placement/schedulers/scheduling';
+import { createForceTransferLeader } from './builders';
 
 const name = 'grant-leader-scheduler';
 

@@ -2,7 +2,7 @@
 import { fitRegion } from '../fit/fit-region';
 import { canReplace, type RegionFit, replacedScore, ruleFitOfStore } from '../fit/region-fit';
 import { type ClusterView, regionStores } from '../model/cluster-view';
-import { isLeader, peerOnStore, type Region } from '../model/region';
+import { peerOnStore, type Region } from '../model/region';
 import type { Store } from '../model/store';
 import type { Figures } from '../trace';
 import { locationFilter } from './location';
@@ -37,20 +37,6 @@ export function ruleLeaderFitFilter(
   };
 }
 
-/** For switching a witness: to a peer that is there and does not lead. */
-export function ruleWitnessFitFilter(region: Region, fit: RegionFit, source: number): StoreFilter {
-  return {
-    name: 'rule-witness-fit',
-    source: anySource,
-    target: (_, store) => {
-      const peer = peerOnStore(region, store.id);
-      if (peer === undefined || isLeader(region, peer)) return 'rule-fit';
-      return canReplace(fit, source, store) ? undefined : 'rule-fit';
-    },
-    figures: (_, store) => replacementFigures(fit, source, store),
-  };
-}
-
 /** Rules where they are on, else the location labels of the configuration. */
 export function placementSafeguard(
   view: ClusterView,
@@ -75,7 +61,7 @@ export function leaderSafeguard(
   return [ruleLeaderFitFilter(region, fitRegion(view, region), source.id, allowMoveLeader)];
 }
 
-function replacementFigures(fit: RegionFit, source: number, store: Store): Figures {
+export function replacementFigures(fit: RegionFit, source: number, store: Store): Figures {
   const own = ruleFitOfStore(fit, source);
   if (own === undefined) return { rule: null };
   return {

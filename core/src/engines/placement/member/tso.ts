@@ -49,32 +49,3 @@ function nextPhysical({ physicalMs, logical }: TsoState, nowMs: number): number 
   if (nowMs - physicalMs > guardMs) return nowMs;
   return logical > logicalHalf ? physicalMs + 1 : physicalMs;
 }
-
-export type TsoGrant =
-  | { readonly ok: true; readonly state: TsoState; readonly lastMs: number; readonly lastLogical: number }
-  /** Try again: the physical part has moved on, or waits for the periodic update where the bound is near. */
-  | {
-      readonly ok: false;
-      readonly state: TsoState;
-      readonly code: 'logical-overflow' | 'bound-reached' | 'bad-count';
-    };
-
-/** `count` timestamps, the last of which is told: those from `lastLogical - count + 1` on are the client's. */
-export function grantTso(state: TsoState, count: number, nowMs: number): TsoGrant {
-  if (!Number.isInteger(count) || count <= 0 || count >= logicalLimit) {
-    return { ok: false, state, code: 'bad-count' };
-  }
-  const full = { ...state, logical: state.logical + count };
-  if (full.logical < logicalLimit) {
-    return { ok: true, state: full, lastMs: full.physicalMs, lastLogical: full.logical };
-  }
-  // Only the periodic update may move the bound. Until then the counter stays full.
-  const physicalMs = nextPhysical(full, nowMs);
-  if (state.savedMs - physicalMs <= guardMs) return { ok: false, state: full, code: 'bound-reached' };
-  return { ok: false, state: { ...state, physicalMs, logical: 0 }, code: 'logical-overflow' };
-}
-
-/** One number, as clients compare it. */
-export function timestamp(physicalMs: number, logical: number): bigint {
-  return (BigInt(physicalMs) << 18n) | BigInt(logical);
-}

@@ -5,10 +5,9 @@
 import type { ClusterView } from '../model/cluster-view';
 import type { OperatorKind } from '../model/operator';
 import type { Peer, Region } from '../model/region';
-import type { RuleRole } from '../model/rule';
 import type { BuildResult } from './build-result';
 import { buildLeaveJointState, buildOperator } from './builder';
-import { peersOfRoles, refused } from './draft';
+import { refused } from './draft';
 
 /** What every operator is asked for with. */
 export interface Order {
@@ -19,7 +18,10 @@ export interface Order {
   readonly kinds?: readonly OperatorKind[];
 }
 
-function build(order: Order, intent: Omit<Parameters<typeof buildOperator>[2], 'description' | 'kinds'>) {
+export function build(
+  order: Order,
+  intent: Omit<Parameters<typeof buildOperator>[2], 'description' | 'kinds'>,
+) {
   const { view, region, description, kinds = [] } = order;
   return buildOperator(view, region, { description, kinds, ...intent });
 }
@@ -110,16 +112,6 @@ export function createDemoteLearnerAndRemovePeer(
   });
 }
 
-/** The leader moves whatever the rules and the state of the target say. */
-export function createForceTransferLeader(order: Order, toStore: number): BuildResult {
-  return build(order, {
-    changes: [{ do: 'setLeader', storeId: toStore }],
-    allowsJointState: true,
-    ignoresRules: true,
-    forcesLeader: true,
-  });
-}
-
 /** Replaces the peer on a store by a new one that leads. */
 export function createMoveLeader(order: Order, oldStore: number, peer: Peer): BuildResult {
   return build(order, {
@@ -129,13 +121,6 @@ export function createMoveLeader(order: Order, oldStore: number, peer: Peer): Bu
       { do: 'setLeader', storeId: peer.storeId },
     ],
   });
-}
-
-/** Moves a whole Region: what stands on each store in the end, by role. */
-export function createMoveRegion(order: Order, roles: ReadonlyMap<number, RuleRole>): BuildResult {
-  const { peers } = order.region;
-  const wanted = peersOfRoles(roles, (at) => peers[at]?.isWitness === true);
-  return build(order, { changes: [{ do: 'setPeers', peers: wanted }], expectedRoles: roles });
 }
 
 /**
@@ -156,16 +141,6 @@ export function createScatterRegion(
     addsLight: true,
     removesLight,
     forcesLeader: order.kinds?.includes('admin') === true,
-  });
-}
-
-/** Two peers exchange which of them is the witness. */
-export function createTransferWitness(order: Order, source: number, target: number): BuildResult {
-  return build(order, {
-    changes: [
-      { do: 'becomeNonWitness', storeId: source },
-      { do: 'becomeWitness', storeId: target },
-    ],
   });
 }
 

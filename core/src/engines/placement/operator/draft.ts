@@ -4,7 +4,7 @@
  */
 import type { ClusterView } from '../model/cluster-view';
 import { isInJointState, isLearner, type Peer, type Region } from '../model/region';
-import { peerRoleOf, type Rule, type RuleRole } from '../model/rule';
+import type { Rule, RuleRole } from '../model/rule';
 import type { BuildErrorCode } from '../trace';
 import type { BuildError } from './build-result';
 import type { Change, Intent } from './intent';
@@ -201,17 +201,4 @@ class Edit {
 
 function isTransitional({ role }: Peer): boolean {
   return role === 'incomingVoter' || role === 'demotingVoter';
-}
-
-/** The peers that roles ask for, as an operator moves a whole Region to them. */
-export function peersOfRoles(
-  roles: ReadonlyMap<number, RuleRole>,
-  isWitness: (at: number) => boolean,
-): readonly Peer[] {
-  return [...roles].map(([storeId, role], at) => ({
-    id: 0,
-    storeId,
-    role: peerRoleOf(role),
-    isWitness: isWitness(at),
-  }));
 }

@@ -154,12 +154,6 @@ export function peerDownMs({ hibernateRegions, maxPeerDownMs, staleCheckMs }: Ra
   return hibernateRegions ? Math.max(maxPeerDownMs, 2 * staleCheckMs) : maxPeerDownMs;
 }
 
-/** How long before its end a lease is renewed; 0 = not in advance. */
-export function renewAdvanceMs(settings: RaftstoreSettings): number {
-  if (settings.renewLeaseAdvanceMs > 0) return settings.renewLeaseAdvanceMs;
-  return settings.hibernateRegions ? settings.maxLeaderLeaseMs / 4 : 0;
-}
-
 /**
  * The settings of the Raft core below. `random` draws a whole number below its bound. Not modelled: TiKV lets a leader
  * apply ahead of its disk only from when it has applied what its log held as its term began, and broadcasts commits

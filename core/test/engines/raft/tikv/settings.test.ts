@@ -8,7 +8,6 @@ import {
   type RaftstoreSettings,
   raftstoreDefaults,
   raftstoreProblems,
-  renewAdvanceMs,
 } from '#core/engines/raft/tikv/settings';
 
 const mib = 1024 ** 2;
@@ -63,11 +62,5 @@ describe('how TiKV drives Raft', () => {
     assert.equal(peerDownMs(newest), 600_000);
     assert.equal(peerDownMs(hasty), 600_000);
     assert.equal(peerDownMs({ ...hasty, hibernateRegions: false }), 60_000);
-  });
-
-  it('renews the lease a quarter before its end where Regions hibernate', () => {
-    assert.equal(renewAdvanceMs(newest), 2250);
-    assert.equal(renewAdvanceMs({ ...newest, hibernateRegions: false }), 0);
-    assert.equal(renewAdvanceMs({ ...newest, renewLeaseAdvanceMs: 1000 }), 1000);
   });
 });
