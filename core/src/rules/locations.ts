@@ -6,6 +6,7 @@
 
 import type { Place } from '../base/text/node';
 import { remembered, rememberedEach } from '../base/text/remembered';
+import { rememberedGroups } from '../base/text/remembered-groups';
 import type { Cluster, Instance, Label } from '../input/cluster/cluster';
 
 /** One location label. */
@@ -42,7 +43,7 @@ export function locationsOf(cluster: Cluster, stores: readonly Instance[]): Loca
   const levels = levelsOf(cluster);
   const names = levels.map(({ name }) => name).join('\n');
   const all = eachLocated(stores, names, (instance) => located(instance, names));
-  const complete = all.every(({ labels }) => !labels.includes(undefined));
+  const complete = !eachComplete(all, '', ({ labels }) => !labels.includes(undefined)).includes(false);
   return { levels, stores: all, complete, domains: (level) => domainsOf(all, level) };
 }
 
@@ -56,6 +57,7 @@ export function labelOf(instance: Instance, key: string): Label | undefined {
   return found === undefined || found.value === '' ? undefined : found;
 }
 
+const eachComplete = rememberedEach<Located, boolean>();
 const eachLocated = rememberedEach<Instance, Located>();
 
 const located = remembered((instance: Instance, levels): Located => {
@@ -95,19 +97,8 @@ export function domainName(locations: Locations, domain: Domain): string {
     .join('/');
 }
 
-type OnMachine = readonly [Instance, ...Instance[]];
-
 /** The stores of each machine, by address; those without one (Pods) are left out. */
-export const byMachine = remembered((stores: readonly Instance[]): readonly OnMachine[] => {
-  const machines = new Map<string, [Instance, ...Instance[]]>();
-  for (const store of stores) {
-    if (store.host === undefined) continue;
-    const known = machines.get(store.host.value);
-    if (known === undefined) machines.set(store.host.value, [store]);
-    else known.push(store);
-  }
-  return [...machines.values()];
-});
+export const byMachine = rememberedGroups(({ host }: Instance) => host?.value);
 
 /** A repeated level changes nothing for PD: the first one decides. */
 function levelsOf(cluster: Cluster): Level[] {
@@ -133,14 +124,9 @@ export function domainsOf(stores: readonly Located[], level: number): readonly D
 
 const madeOf = remembered((_: readonly Located[]) => new Map<number, readonly Domain[]>());
 
-function grouped(stores: readonly Located[], level: number): readonly Domain[] {
-  const groups = new Map<string, { level: number; stores: [Located, ...Located[]] }>();
-  for (const store of stores) {
-    const key = store.domainKeys[level];
-    if (key === undefined) continue;
-    const known = groups.get(key);
-    if (known !== undefined) known.stores.push(store);
-    else groups.set(key, { level, stores: [store] });
-  }
-  return [...groups.values()];
+const groupsByLevel: Record<number, (stores: readonly Located[]) => readonly Domain['stores'][]> = {};
+
+function grouped(all: readonly Located[], level: number): readonly Domain[] {
+  groupsByLevel[level] ??= rememberedGroups(({ domainKeys }) => domainKeys[level]);
+  return groupsByLevel[level](all).map((stores) => ({ level, stores }));
 }

@@ -67,8 +67,8 @@ LABELS`.',
   check: function* (cluster, context) {
     // Pods get their labels from their Nodes.
     if (onKubernetes(cluster)) return;
-    const { levels } = context.locations;
-    yield* checkStores(context.located('tikv'), levels);
+    const { levels, complete } = context.locations;
+    if (!complete) yield* checkStores(context.located('tikv'), levels);
     for (const found of checkStores(context.located('tiflash'), levels)) {
       yield { ...found, severity: 'warning' };
     }

@@ -1,4 +1,5 @@
 import type { Fix } from '../../base/findings/finding';
+import { rememberedEach } from '../../base/text/remembered';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import { keyPlace, renameKey } from '../label-edits';
@@ -70,6 +71,8 @@ interface Owned {
 function unknownByKey(stores: readonly Instance[], locations: Locations): readonly Owned[][] {
   const names = new Set(locations.levels.map((level) => level.name));
   const byKey = new Map<string, Owned[]>();
+  const hasOther = ({ labels }: Instance) => labels.some(({ key }) => !names.has(key));
+  if (!eachStore(stores, JSON.stringify([...names]), hasOther).includes(true)) return [];
   for (const store of stores) {
     for (const label of store.labels) {
       if (names.has(label.key) || label.where !== 'config' || !isLabelKey(label.key)) continue;
@@ -81,6 +84,8 @@ function unknownByKey(stores: readonly Instance[], locations: Locations): readon
   }
   return [...byKey.values()];
 }
+
+const eachStore = rememberedEach<Instance, boolean>();
 
 const told = {
   unknown: {

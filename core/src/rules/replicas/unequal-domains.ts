@@ -45,13 +45,14 @@ stores.',
     if (top === undefined) return;
     const domains = locations.domains(top);
     const replicas = cluster.replication.maxReplicas.value;
+    if (domains.length !== replicas) return;
     const bytes = domains.map(({ stores }) =>
       sum(stores.map(({ instance }) => instance.resources.diskBytes?.value)),
     );
     const known = bytes.every((size) => size !== undefined);
     const sizeOf = (domain: Domain) => (known ? (bytes[domains.indexOf(domain)] ?? 0) : domain.stores.length);
     const [small, large] = extremes(domains, sizeOf);
-    if (domains.length !== replicas || small === undefined || large === undefined) return;
+    if (small === undefined || large === undefined) return;
     if (sizeOf(large) / sizeOf(small) <= ratioWorthTelling) return;
     const first = ({ stores: [store] }: Domain) => store.labels[top]?.valueAt ?? store.instance.head;
     const args = {

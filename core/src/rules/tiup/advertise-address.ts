@@ -1,3 +1,5 @@
+import { rememberedEach } from '../../base/text/remembered';
+import type { EffectiveInstance } from '../../input/formats/tiup/effective';
 import type { Fix, Rule, Violation } from '../rule';
 import { choiceFix, related } from '../say';
 import { instancesOf, mapOf, writtenIn } from './instances';
@@ -41,7 +43,9 @@ anything else.',
   check: function* (cluster, context) {
     const tls = writtenIn(mapOf(cluster, context, 'global'), 'enable_tls');
     const scheme = context.topology().global.enable_tls === true ? 'https' : 'http';
-    for (const { node, section, values } of instancesOf(cluster, context)) {
+    const instances = instancesOf(cluster, context);
+    const advertising = eachInstance(instances, '', advertises);
+    for (const { node, section, values } of instances.filter((_, at) => advertising[at])) {
       for (const field of section.component === 'pd' ? urls : []) {
         const at = Object.hasOwn(values, field) ? writtenIn(node, field) : undefined;
         if (at === undefined) continue;
@@ -66,6 +70,12 @@ anything else.',
     }
   },
 };
+
+const eachInstance = rememberedEach<EffectiveInstance, boolean>();
+
+function advertises({ values }: EffectiveInstance): boolean {
+  return [...urls, ...addresses].some((field) => Object.hasOwn(values, field));
+}
 
 function withScheme(at: Violation['at'], text: string, scheme: string): readonly Fix[] {
   const title = { en: 'Put {scheme}:// before it', 'zh-cn': '在前面加上 {scheme}://' };

@@ -252,9 +252,16 @@ export const machinesOf = remembered((instances: readonly EffectiveInstance[]) =
 export const hostsOf = remembered((instances: readonly EffectiveInstance[]) => grouped(instances, hostOf));
 
 /** For each whether no other is on its host. */
-const areAlone = remembered((instances: readonly EffectiveInstance[]): readonly boolean[] => {
-  const hosts = hostsOf(instances);
-  return instances.map((instance) => hosts.get(hostOf(instance))?.length === 1);
+function areAlone(instances: readonly EffectiveInstance[]): readonly boolean[] {
+  return areUnique(eachHost(instances, '', hostOf));
+}
+
+const eachHost = rememberedEach<EffectiveInstance, string>();
+
+const areUnique = remembered((hosts: readonly string[]) => {
+  const isUnique = new Map<string, boolean>();
+  for (const host of hosts) isUnique.set(host, !isUnique.has(host));
+  return hosts.map((host) => isUnique.get(host) === true);
 });
 
 /** The instances that share their host with another, in the file's order. */

@@ -1,0 +1,60 @@
+import { rememberedEach } from './remembered';
+
+export type Group<Item> = readonly [Item, ...Item[]];
+
+/**
+ * Groups a list by a key, in the list's order; an item without a key is left out. Most keystrokes change no key,
+ * so the positions of each group are kept, and so is a group whose items stay. `keyOf` may depend on its item only.
+ */
+export function rememberedGroups<Item extends object>(
+  keyOf: (item: Item) => string | undefined,
+): (items: readonly Item[]) => readonly Group<Item>[] {
+  const keysOf = rememberedEach<Item, string | undefined>();
+  const known = new WeakMap<object, Grouping<Item>>();
+  return (items) => {
+    const keys = keysOf(items, '', keyOf);
+    const before = known.get(keys);
+    if (before?.items === items) return before.groups;
+    const after = before === undefined ? group(items, keys) : replaceItems(before, items);
+    known.set(keys, after);
+    return after.groups;
+  };
+}
+
+interface Grouping<Item> {
+  readonly items: readonly Item[];
+  readonly groups: readonly Group<Item>[];
+  /** Where each item is in `groups`. */
+  readonly slots: readonly ({ readonly group: number; readonly index: number } | undefined)[];
+}
+
+function group<Item>(items: readonly Item[], keys: readonly (string | undefined)[]): Grouping<Item> {
+  const groups: [Item, ...Item[]][] = [];
+  const byKey = new Map<string, number>();
+  const slots = items.map((item, at) => {
+    const key = keys[at];
+    if (key === undefined) return undefined;
+    const group = byKey.get(key) ?? groups.length;
+    const members = groups[group];
+    if (members !== undefined) return { group, index: members.push(item) - 1 };
+    byKey.set(key, group);
+    groups.push([item]);
+    return { group, index: 0 };
+  });
+  return { items, groups, slots };
+}
+
+function replaceItems<Item>(before: Grouping<Item>, items: readonly Item[]): Grouping<Item> {
+  const groups = before.groups.slice();
+  const copies = new Map<number, [Item, ...Item[]]>();
+  items.forEach((item, at) => {
+    const slot = item === before.items[at] ? undefined : before.slots[at];
+    const members = slot && groups[slot.group];
+    if (slot === undefined || members === undefined) return;
+    const copy = copies.get(slot.group) ?? [...members];
+    copy[slot.index] = item;
+    copies.set(slot.group, copy);
+    groups[slot.group] = copy;
+  });
+  return { items, groups, slots: before.slots };
+}
