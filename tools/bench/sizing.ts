@@ -1,8 +1,7 @@
+import { sizeLenses } from '#core/answers/size/lens';
 import { formulasOf } from '#core/engines/formula/catalogue';
 import { type Sampling, usualSampling } from '#core/engines/formula/sampling';
-import { sizeLenses } from '#core/model/sizing/lens';
 import { fillSheet } from '#core/model/sizing/sheet';
-import { subjectOf } from '#core/model/sizing/subject';
 import { analyse } from '#core/service/analysis/analyse';
 import type { Figure } from './figures';
 import { topology } from './topologies';
@@ -25,9 +24,9 @@ export function measureLenses(): Figure[] {
   const { clusters, plans } = analyse(files, { language: 'en' });
   const [cluster] = clusters;
   if (cluster === undefined) throw new Error('the topology holds one cluster');
-  const subject = subjectOf(cluster, plans.get(cluster));
+  const { subject } = describeCluster(cluster, plans.get(cluster)).demand;
   const sheetBy = (sampling: Partial<Sampling>) =>
-    fillSheet(subject, 'physical', [], { ...usualSampling, ...sampling }).sheet;
+    fillSheet(subject, 'physical', { ...usualSampling, ...sampling }).sheet;
   const start = performance.now();
   const sheet = sheetBy({ samples: 10_000 });
   const ends = formulasOf.physical.flatMap(({ name }) => sheet.value(name)?.high ?? []);

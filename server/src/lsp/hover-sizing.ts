@@ -1,10 +1,10 @@
 import type { Position } from 'vscode-languageserver';
+import { sectionFigures } from '#core/answers/size/section-figures';
 import { sizedRoles } from '#core/base/facts/hardware';
 import type { Language } from '#core/base/messages/message';
 import { derivationLines } from '#core/engines/formula/derivation';
 import { isIn } from '#core/input/cluster/described-in';
 import type { Figure } from '#core/model/results/size-result';
-import { sectionFigures } from '#core/model/sizing/section-figures';
 import { toRange } from './convert';
 import type { OpenDocument } from './document';
 import { plain } from './markdown';

@@ -1,7 +1,7 @@
+import { sizeLenses } from '#core/answers/size/lens';
 import type { Language } from '#core/base/messages/message';
 import type { Cluster, Section } from '#core/input/cluster/cluster';
 import { isIn } from '#core/input/cluster/described-in';
-import { sizeLenses } from '#core/model/sizing/lens';
 import type { Analysis } from '#core/service/analysis/analyse';
 import { unfilled } from '#core/service/analysis/unfilled';
 

@@ -1,10 +1,10 @@
+import { isEnough } from '#core/answers/size/order';
 import { type Arguments, type Language, message, render, type Template } from '#core/base/messages/message';
 import { printBytes, printNumber } from '#core/base/units/print';
 import { percent } from '#core/model/results/percent';
 import { resourceNames } from '#core/model/results/resource';
 import type { ForecastPoint, GrowthLimit, SizeResult } from '#core/model/results/size-result';
 import { componentNames, scopeName } from '#core/model/sizing/components';
-import { isEnough } from '#core/model/sizing/order';
 import { type Band, lineChart } from './chart';
 import { html, type Markup } from './markup';
 

@@ -38,7 +38,11 @@ export function* judgingSurvival(book: Runbook): Generator<unknown, void> {
     return;
   const objective = wanted.plan?.objectives.survive;
   // What the plan observed was measured on today's nodes.
-  const afterChange = { ...wanted.description, load: today.description.load, data: today.description.data };
+  const afterChange = {
+    ...wanted.description,
+    demand: today.description.demand,
+    data: today.description.data,
+  };
   const levels = new Set(
     [objective?.value, wanted.description.levels[0], 'host'].filter((level) => level !== undefined),
   );

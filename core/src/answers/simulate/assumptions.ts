@@ -3,8 +3,8 @@
 import { assumedFill } from '../../base/facts/assumed-fill';
 import { type Message, message, render } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
+import { loadAssumptions } from '../../model/capacity/load-assumptions';
 import { surplusAssumption } from '../../model/description/describe';
-import { loadAssumptions } from '../../model/description/load';
 import { printDuration } from '../../model/results/amounts';
 import { healthyWriteMs } from '../../simulator/play/hindrance';
 import { restartMs } from '../../simulator/play/operations';

@@ -1,13 +1,21 @@
 /** What the nodes that are left have to carry, at the worst moment of a play. */
 
+import { cached, groupBy } from '../../base/collections/maps';
 import { type Language, type Message, message, type Template } from '../../base/messages/message';
-import { carriedBy, fillOf } from '../../model/description/carried';
+import {
+  byScope,
+  isHardLimit,
+  overfullDisks,
+  servingLoad,
+  usualLoad,
+} from '../../model/capacity/serving-load';
+import { fillOf } from '../../model/description/fill';
 import type { Node } from '../../model/description/nodes';
 import { busyShare } from '../../model/results/overload';
 import { percent } from '../../model/results/percent';
 import { resourceNames } from '../../model/results/resource';
 import type { LoadResult } from '../../model/results/results';
-import { scopeName } from '../../model/sizing/components';
+import { roleOf, scopeName } from '../../model/sizing/components';
 import type { Scene } from '../../simulator/play/stage';
 import type { Ending } from './ending';
 
@@ -24,17 +32,58 @@ const said = {
 
 /** One entry for each resource of a component whose load is known. */
 export function loadOf(ending: Ending, scenes: readonly Scene[] = ending.stage.scenes): LoadResult[] {
-  return [...work(ending, scenes), ...diskSpace(ending)];
+  const overfull = overfullDisks(ending.script.start).map(({ scope, resource, use }) => ({
+    scope,
+    resource,
+    before: use,
+    peak: use,
+    atMs: 0,
+  }));
+  const all = [...work(ending, scenes), ...overfull, ...diskSpace(ending)];
+  // The components on one machine name it alike.
+  return [...groupBy(all, ({ scope, resource }) => `${scope} ${resource}`).values()].map(([first]) => first);
 }
 
-function work({ script: { start } }: Ending, scenes: readonly Scene[]): LoadResult[] {
-  return start.load.flatMap((load) =>
-    peakOf(
-      load,
-      carriedBy(load, start.nodes),
-      scenes.map(({ tMs, serving }) => ({ tMs, share: carriedBy(load, serving) })),
-    ),
-  );
+/** One entry for each component, and one for its busiest part where that gets busy before the rest. */
+function work({ script: { start, cluster }, last }: Ending, scenes: readonly Scene[]): LoadResult[] {
+  const usual = usualLoad(start).filter(isHardLimit);
+  if (usual.length === 0) return [];
+  const returning = new Set(last.serving);
+  const awaySince = new Map<Node, number>();
+  const points = scenes.map(({ tMs, members, serving }, at) => {
+    const up = new Set(serving);
+    for (const node of serving) awaySince.delete(node);
+    // PD rebuilds nothing of a store that is back before it is marked Down.
+    const untilMs = scenes[at + 1]?.tMs ?? tMs;
+    const away = members.filter(
+      (node) =>
+        !up.has(node) &&
+        returning.has(node) &&
+        untilMs - cached(awaySince, node, () => tMs) < start.view.config.schedule.maxStoreDownMs,
+    );
+    return { tMs, usages: servingLoad(cluster, serving, away) };
+  });
+  return usual.flatMap((before) => {
+    const { component, resource } = before;
+    const own = points.flatMap(({ tMs, usages }) =>
+      usages
+        .filter((one) => one.component === component && one.resource === resource)
+        .map((usage) => ({ tMs, usage })),
+    );
+    const whole = peakOf(
+      { scope: roleOf(component), resource },
+      byScope(before)[0]?.at,
+      own.map(({ tMs, usage }) => ({ tMs, share: byScope(usage)[0]?.at })),
+    );
+    const { tMs, usage } = own.reduce((a, b) => (b.usage.use > a.usage.use ? b : a), {
+      tMs: 0,
+      usage: before,
+    });
+    const isApart = usage.use > Math.max(busyShare, whole[0]?.peak ?? 0) + 1e-9;
+    return isApart
+      ? [...whole, { scope: usage.scope, resource, before: before.use, peak: usage.use, atMs: tMs }]
+      : whole;
+  });
 }
 
 /** Of the stores that serve at each moment, together. */

@@ -1,6 +1,6 @@
 import { type Language, message, render, type Template } from '../../base/messages/message';
+import { loadAssumptions } from '../../model/capacity/load-assumptions';
 import { untoldLabels } from '../../model/description/levels';
-import { loadAssumptions } from '../../model/description/load';
 import { type Node, placeOf } from '../../model/description/nodes';
 import type { SurvivalModel, SurvivalModels } from './model';
 import { sayClasses, sayPlacement } from './placement-assumptions';

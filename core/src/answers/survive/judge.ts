@@ -1,5 +1,6 @@
 import type { Language } from '../../base/messages/message';
 import type { FailureDomain } from '../../model/description/levels';
+import { kinds } from '../../model/description/levels';
 import { serviceAfter } from '../../model/description/service';
 import { busyShare } from '../../model/results/overload';
 import type { FailureResult, Overload, Service, ShareRange } from '../../model/results/results';
@@ -41,12 +42,16 @@ type Failed = readonly FailureDomain[];
 export function damageOf(model: SurvivalModel, failed: Failed, alike: readonly Failed[] = [failed]): Damage {
   const all = [...failed, model.gone];
   const loss = lossOf(model, all, alike);
-  const atWorst = loadWithout(
-    model,
-    all.flatMap((domain) => [domain, domain.perhaps]),
-  );
+  const load = loadWithout(model, all);
+  const isUnsure = all.some(({ perhaps }) => kinds.some((kind) => perhaps[kind].length > 0));
+  const atWorst = isUnsure
+    ? loadWithout(
+        model,
+        all.flatMap((domain) => [domain, domain.perhaps]),
+      )
+    : load;
   const ok = loss.service.ok && atWorst.every(({ at }) => at <= 1);
-  return { ...loss, service: { ...loss.service, ok }, overloaded: busiestOf(loadWithout(model, all)) };
+  return { ...loss, service: { ...loss.service, ok }, overloaded: busiestOf(load) };
 }
 
 function busiestOf(load: readonly Overload[]): Overload[] {

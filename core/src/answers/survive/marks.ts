@@ -5,8 +5,10 @@ import { pairScore } from '../../engines/placement/location';
 import type { Rule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
 import { kindOf } from '../../engines/placement/settle/load';
+import { fleetOf } from '../../model/capacity/fleet';
+import { isHardLimit, usualLoad } from '../../model/capacity/serving-load';
+import type { Description } from '../../model/description/describe';
 import type { FailureDomain, FailureLevel, Members } from '../../model/description/levels';
-import type { SharedLoad } from '../../model/description/load';
 import type { Whereabouts } from '../../model/description/whereabouts';
 import type { PlacementNode, PlacementTree, StoreLocations } from './placement-tree';
 
@@ -116,17 +118,15 @@ export function marksOf(
 export type MemberSigns = { readonly [Kind in keyof Members]: readonly string[] };
 
 /** The loss of a large node is not that of a small one, and one that is gone already cannot fail again. */
-export function memberSigns(
-  where: Whereabouts,
-  load: readonly SharedLoad[],
-  gone: FailureDomain,
-): MemberSigns {
+export function memberSigns(where: Whereabouts, cluster: Description, gone: FailureDomain): MemberSigns {
+  const groups = usualLoad(cluster).some(isHardLimit) ? fleetOf(cluster).groups : [];
+  const hardware = new Map(
+    groups.flatMap(({ machines, kind }) => machines.flat().map(({ id }) => [id, kind])),
+  );
   const of = (kind: keyof Members) => {
     const [certain, perhaps] = [new Set(gone[kind]), new Set(gone.perhaps[kind])];
     return numbered(
-      where[kind].map(({ id }, at) =>
-        [certain.has(at), perhaps.has(at), ...load.map(({ capacities }) => capacities.get(id))].join(),
-      ),
+      where[kind].map(({ id }, at) => [certain.has(at), perhaps.has(at), hardware.get(id)].join()),
     );
   };
   return { stores: of('stores'), tiflash: of('tiflash'), pd: of('pd'), tidb: of('tidb') };

@@ -181,10 +181,7 @@ function modelOf(ground: Ground, data: SurvivalClass): SurvivalModel {
     levels,
     tree,
     gone: ground.gone,
-    equivalence: new Equivalence(
-      tree,
-      memberSigns(where, cluster.load, { ...ground.gone, stores: [...down] }),
-    ),
+    equivalence: new Equivalence(tree, memberSigns(where, cluster, { ...ground.gone, stores: [...down] })),
     isSymmetric: isNested && labelLists.size <= 1 && tellsApart(tree),
     parts,
     nowhere,

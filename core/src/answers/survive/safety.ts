@@ -2,8 +2,8 @@
 
 import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
+import { uncheckedLoad } from '../../model/capacity/load-assumptions';
 import type { FailureDomain } from '../../model/description/levels';
-import { uncheckedLoad } from '../../model/description/load';
 import { levelWord } from '../../model/results/names';
 import { overloadMessage, overloadOf } from '../../model/results/overload';
 import { percent } from '../../model/results/percent';

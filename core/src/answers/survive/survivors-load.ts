@@ -1,48 +1,40 @@
 /** The load on the nodes that a failure leaves. */
 
-import { carriedBy, fillOf } from '../../model/description/carried';
-import { copyBytesOn, tiflashCopiesOf } from '../../model/description/data';
+import {
+  byScope,
+  isHardLimit,
+  overfullDisks,
+  servingLoad,
+  usualLoad,
+} from '../../model/capacity/serving-load';
+import type { Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
+import { fillOf } from '../../model/description/fill';
 import type { Members } from '../../model/description/levels';
-import type { Node } from '../../model/description/nodes';
+import { kinds } from '../../model/description/levels';
 import type { DescribedStore } from '../../model/description/stores';
 import type { Healing, Overload } from '../../model/results/results';
 import { sum } from '../../model/sizing/intervals';
 import type { SurvivalModel } from './model';
 
-/** Every resource with a known load, however little. */
+/** Every resource with a known load, however little. TiKV's disks are left to `diskSpaceWithout`, unless they are too small anyway. */
 export function loadWithout({ cluster, where, down }: SurvivalModel, failed: readonly Members[]): Overload[] {
-  const lost = new Set(failed.flatMap((domain) => domain.tiflash));
-  const tiflash = where.tiflash.filter((_, at) => !lost.has(at));
-  const columns = tiflashSpace(cluster, tiflash);
-  if (cluster.load.length === 0) return columns;
-  const stores = new Set([...down, ...failed.flatMap((domain) => domain.stores)]);
-  const tidb = new Set(failed.flatMap((domain) => domain.tidb));
-  const serving = [
-    ...where.stores.filter((_, at) => !stores.has(at)),
-    ...where.tidb.filter((_, at) => !tidb.has(at)),
-    ...tiflash,
-  ];
-  const work = cluster.load.flatMap((load) => {
-    const at = carriedBy(load, serving);
-    return at === undefined ? [] : [{ scope: load.scope, resource: load.resource, at }];
-  });
-  return [...work, ...columns];
-}
-
-/** TiFlash's disks once its copies are made again. No node holds two copies of a Region. */
-function tiflashSpace(cluster: Description, serving: readonly Node[]): Overload[] {
-  if (serving.length === 0 || cluster.data.isAssumed) return [];
-  const stores = cluster.stores.filter(({ node }) => node.role === 'tiflash');
-  const left = stores.filter(({ node }) => serving.includes(node));
-  const { data, classes, dumps } = cluster;
-  const copies = tiflashCopiesOf(classes, stores.length);
-  const planned = (data.regions * copies * copyBytesOn(data, 'tiflash')) / stores.length;
-  const usedBytes = ({ store }: DescribedStore) => (dumps.includes('store') ? store.usedBytes : planned);
-  const held = fillOf(left, usedBytes);
-  if (held === undefined) return [];
-  const bytes = (sum(stores.map(usedBytes)) * tiflashCopiesOf(classes, left.length)) / (copies || 1);
-  return [filledTo(cluster, 'tiflash', held, fillOf(left, () => bytes / left.length) ?? held)];
+  const isJudged = (usage: Usage) => isHardLimit(usage) || usage.component === 'tiflash';
+  const overfull = overfullDisks(cluster).flatMap(byScope);
+  if (!usualLoad(cluster).some(isJudged)) return overfull;
+  const lost = new Set([
+    ...[...down].map((at) => where.stores[at]),
+    ...kinds.flatMap((kind) => failed.flatMap((domain) => domain[kind].map((at) => where[kind][at]))),
+  ]);
+  const after = servingLoad(
+    cluster,
+    cluster.nodes.filter((node) => !lost.has(node)),
+  );
+  const isColumns = (usage: Usage) => isJudged(usage) && !isHardLimit(usage);
+  const [held, wanted] = [usualLoad(cluster).find(isColumns), after.find(isColumns)];
+  const columns =
+    held && wanted && held.use <= 1 ? [filledTo(cluster, 'tiflash', held.mean, wanted.mean)] : [];
+  return [...overfull, ...after.filter(isHardLimit).flatMap(byScope), ...columns];
 }
 
 /** Copies without room stay missing: a repair never fills a disk. */
@@ -60,7 +52,8 @@ export function diskSpaceWithout(
   { outcome }: Healing,
   played: ReadonlyMap<number, number> | undefined,
 ): Overload[] {
-  if (cluster.data.isAssumed) return [];
+  if (cluster.data.isAssumed || overfullDisks(cluster).some(({ component }) => component === 'tikv'))
+    return [];
   const stores = cluster.stores.filter(({ node }) => node.role === 'tikv');
   const left = stores.filter((_, at) => !failed.has(at));
   const own = ({ store }: DescribedStore) => played?.get(store.id) ?? store.usedBytes;

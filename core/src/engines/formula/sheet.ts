@@ -57,14 +57,25 @@ export class Sheet {
   private readonly columns = { middle: new Map<string, Column>(), samples: new Map<string, Column>() };
 
   constructor(
-    formulas: readonly Formula[],
+    private readonly formulas: readonly Formula[],
     private readonly inputs: ReadonlyMap<string, Input>,
     private readonly given: ReadonlyMap<string, GivenValue>,
-    overrides: readonly Override[] = [],
+    private readonly overrides: readonly Override[] = [],
     private readonly sampling: Sampling = usualSampling,
   ) {
     const own = new Map(overrides.map((override) => [override.name, override]));
     for (const formula of formulas) this.entries.set(formula.name, entryOf(formula, own.get(formula.name)));
+  }
+
+  /** The same formulas with more inputs, or other values for some. */
+  with(given: Iterable<readonly [string, GivenValue]>): Sheet {
+    return new Sheet(
+      this.formulas,
+      this.inputs,
+      new Map([...this.given, ...given]),
+      this.overrides,
+      this.sampling,
+    );
   }
 
   /** The value of a formula or an input, in its own unit. */

@@ -103,6 +103,8 @@ function resourcesOf(instance: Instance, host: PlannedHost, stores: readonly Ins
   return {
     ...(cores === undefined ? {} : { cpuCores: cores }),
     ...(memory === undefined ? {} : { memoryBytes: memory }),
+    ...(cpuCores === undefined ? {} : { machineCores: cpuCores }),
+    ...(memoryBytes === undefined ? {} : { machineMemoryBytes: memoryBytes }),
     ...(room === undefined ? {} : { diskBytes: room }),
     ...(disk?.iops === undefined ? {} : { diskIops: disk.iops }),
     ...(disk?.bytesPerSecond === undefined ? {} : { diskBytesPerSecond: disk.bytesPerSecond }),

@@ -35,6 +35,16 @@ export interface Resources {
   readonly sharedDisk?: string;
   /** Of the machine; only a plan tells. */
   readonly numaNodes?: Sourced<number>;
+  readonly machineCores?: Sourced<number>;
+  readonly machineMemoryBytes?: Sourced<number>;
+}
+
+/** What the processes of other clusters take of a machine. */
+export interface Tenants {
+  /** Under the load of their plans. */
+  readonly busyCores: number;
+  /** That their caches and limits may take. */
+  readonly memoryBytes: number;
 }
 
 export type TiFlashMode = 'coupled' | 'write' | 'compute';
@@ -137,6 +147,8 @@ export interface Cluster {
   /** Only on Kubernetes. */
   readonly kubernetes?: KubernetesIdentity;
   readonly parts?: readonly ClusterPart[];
+  /** By the address of each machine that other clusters run on too. */
+  readonly tenants?: ReadonlyMap<string, Tenants>;
   /** Placement rules and policies that were found beside it. */
   readonly placement?: Placement;
   /** What dumps say of it while it runs. */

@@ -40,6 +40,7 @@ export function classesOf(
   config: Config,
   tables: readonly TableAtHand[],
   placement: Placement | undefined,
+  dataBytes = 0,
 ): ClassesAt {
   const usual = defaultRules(config.replication, config.schedule.enableWitness);
   const found = new Map<string, Building>();
@@ -53,7 +54,7 @@ export function classesOf(
     found.set(key, known);
   });
   const classes = [...found.values()];
-  const shares = sharesOf(classes, tables);
+  const shares = sharesOf(classes, tables, dataBytes);
   const usualNames = classes[0]?.names ?? new Set();
   return {
     classes: classes.map(({ names, rules, range }, at) => ({
@@ -70,6 +71,7 @@ export function classesOf(
 function sharesOf(
   classes: readonly Building[],
   tables: readonly TableAtHand[],
+  dataBytes: number,
 ): readonly number[] | undefined {
   if (classes.length === 1) return [1];
   const classOf = new Map(classes.flatMap(({ startKeys }, at) => startKeys.map((key) => [key, at])));
@@ -80,8 +82,10 @@ function sharesOf(
     const at = classOf.get(tableRange(table.id).startKey) ?? 0;
     bytes[at] = (bytes[at] ?? 0) + table.bytes;
   }
-  const all = bytes.reduce((sum, part) => sum + part, 0);
-  return all === 0 ? undefined : bytes.map((part) => part / all);
+  const listed = bytes.reduce((sum, part) => sum + part, 0);
+  // The data that the tables leave over is in the main class.
+  const rest = Math.max(0, dataBytes - listed);
+  return listed === 0 ? undefined : bytes.map((part, at) => (part + (at === 0 ? rest : 0)) / (listed + rest));
 }
 
 /** What of a rule decides where copies go. */

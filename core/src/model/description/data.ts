@@ -1,10 +1,9 @@
 /** How much the cluster holds: as sizing has it, from dumps or the plan; else an assumption. */
 
 import { assumedFill } from '../../base/facts/assumed-fill';
-import type { Cluster, Role } from '../../input/cluster/cluster';
-import type { Plan } from '../../input/formats/plan/plan';
+import type { Role } from '../../input/cluster/cluster';
+import type { Demand } from '../sizing/demand';
 import { fillSheet } from '../sizing/sheet';
-import { subjectOf } from '../sizing/subject';
 import { type DataClass, isForTiflash } from './classes';
 
 export interface Data {
@@ -23,22 +22,21 @@ export const assumedDiskBytes = 1.5e12;
 
 /** `splitBytes`: the size at which TiKV splits a Region. */
 export function dataOf(
-  cluster: Cluster,
-  plan: Plan | undefined,
+  { subject, sheet: planned }: Demand,
   classes: readonly DataClass[],
   splitBytes: number,
 ): Data {
+  const { cluster, plan, copies } = subject;
   const stores = cluster.instances.filter(({ role }) => role === 'tikv');
-  const copies = copiesOf(classes, stores.length);
-  const subject = subjectOf(cluster, plan, copies);
+
   if (subject.workload.knowsData) {
-    const { sheet } = fillSheet(subject, 'physical');
+    const sheet = plan?.profile?.value === 'textbook' ? fillSheet(subject, 'physical').sheet : planned;
     const count = sheet.value('regions_count')?.mid;
     const used = sheet.value('storage_per_store')?.mid;
     if (count !== undefined && used !== undefined && count > 0) {
-      // What was measured is there whatever the rules say; a model reckons with max-replicas.
+      // What was measured is there whatever the rules say; the formulas count all that they ask for.
       const { peers, usedBytes } = subject.measured;
-      const held = usedBytes === undefined ? Math.min(subject.replicas, stores.length) : copies;
+      const held = usedBytes === undefined ? subject.replicas : copies;
       const tiflashCopyBytes =
         (sheet.value('tiflash_storage')?.mid ?? 0) / (count * tiflashCopiesOf(classes));
       return {
@@ -70,15 +68,12 @@ export function assumedData(
 }
 
 /** Copies of a Region on TiKV, the mean over all data. */
-export function copiesOf(classes: readonly DataClass[], stores: number): number {
+export function copiesOf(classes: readonly DataClass[], stores = Number.POSITIVE_INFINITY): number {
   const onTikv = (rules: DataClass['rules']) =>
-    rules.reduce((sum, { count, labelConstraints }) => {
-      const isElsewhere = labelConstraints.some(
-        ({ key, values }) => key === 'engine' && !values.includes('tikv'),
-      );
-      return isElsewhere ? sum : sum + count;
-    }, 0);
-  return classes.reduce((sum, { rules, share }) => sum + share * Math.min(onTikv(rules), stores), 0);
+    rules.reduce((sum, rule) => (isForTiflash(rule) ? sum : sum + rule.count), 0);
+  const mean = classes.reduce((sum, { rules, share }) => sum + share * Math.min(onTikv(rules), stores), 0);
+  // Shares add up to 1 only nearly.
+  return Number(mean.toPrecision(12));
 }
 
 /** The same in TiFlash, on so many stores. */

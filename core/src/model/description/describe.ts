@@ -15,13 +15,15 @@ import { asRunning, partsOf } from '../../input/cluster/as-running';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { RunningRegions } from '../../input/cluster/running';
 import type { Plan } from '../../input/formats/plan/plan';
+import { type Demand, demandOf } from '../sizing/demand';
 import { isWholeDump } from '../sizing/measured';
+import { subjectOf } from '../sizing/subject';
 import { tableBytes } from '../sizing/table-bytes';
 import { classesOf, type DataClass } from './classes';
-import { copiesOf, type Data, dataOf } from './data';
+import { copiesOf, type Data, dataOf, tiflashCopiesOf } from './data';
 import { type DiskReserve, diskReserveOf } from './disk-reserve';
 import { failoverPodsOf } from './failover';
-import { type SharedLoad, sharedLoads } from './load';
+import { hardwareOf, type NodeHardware } from './hardware';
 import { type Node, nodesOf } from './nodes';
 import { pdConfigOf } from './pd-config';
 import { raftstoreOf } from './raftstore-settings';
@@ -74,8 +76,10 @@ export interface Description {
   /** Nothing tells how much data each class has: they are taken to have equal parts. */
   readonly areSharesAssumed: boolean;
   readonly data: Data;
-  /** Empty where no plan gives it. */
-  readonly load: readonly SharedLoad[];
+  /** What the plan's workload asks of each component. */
+  readonly demand: Demand;
+  /** By the node's id. */
+  readonly hardware: ReadonlyMap<string, NodeHardware>;
   /** Of a dump. */
   readonly regions: RegionSource | undefined;
   readonly raftstore: RaftstoreSettings;
@@ -111,12 +115,25 @@ function make(cluster: Cluster, plan: Plan | undefined): Description {
   const tables = tablesOf(cluster, plan, (table) => tableBytes(table)?.mid);
   const ruled = rulesOf(cluster, tables, asked);
   const { config, rules, open } = toldIsolation(asked, ruled.set, untold);
-  const { classes, areSharesAssumed } = classesOf(rules, config, tables, cluster.placement);
+  const { classes, areSharesAssumed } = classesOf(
+    rules,
+    config,
+    tables,
+    cluster.placement,
+    plan?.workload.data?.value.mid,
+  );
   const dump = cluster.running?.state.regions;
   const isWhole = dump !== undefined && isWholeDump(dump, cluster.running?.state.stores ?? []);
   const splitBytes = config.regionLimits.splitSizeMib * 1024 ** 2;
-  const data = dataOf(cluster, plan, classes, splitBytes);
+
   const copies = copiesOf(classes, nodes.filter(({ role }) => role === 'tikv').length);
+  const subject = subjectOf(cluster, plan, {
+    wanted: copiesOf(classes),
+    held: copies,
+    tiflash: tiflashCopiesOf(classes),
+  });
+  const demand = demandOf(subject, plan?.profile?.value ?? 'physical');
+  const data = dataOf(demand, classes, splitBytes);
   const at = storesOf(cluster, {
     nodes,
     data,
@@ -158,7 +175,8 @@ function make(cluster: Cluster, plan: Plan | undefined): Description {
     classes,
     areSharesAssumed,
     data,
-    load: sharedLoads(cluster, plan, copies),
+    demand,
+    hardware: hardwareOf(cluster),
     regions: dump === undefined ? undefined : regionSource(dump, isWhole),
     raftstore: raftstoreOf(cluster),
     requests: requestsOf(cluster, plan),

@@ -1,3 +1,4 @@
+import { rankOf as rankByName } from '../../input/cluster/level-names';
 import { processDomain } from '../../input/cluster/location';
 import { hostKeys, type Node, placeOf } from './nodes';
 import type { Whereabouts } from './whereabouts';
@@ -60,18 +61,32 @@ export function failureLevels(told: readonly string[], where: Whereabouts): Fail
 }
 
 function labelLevels(told: readonly string[], where: Whereabouts): FailureLevel[] {
-  const levels = told.flatMap((level, index) => {
-    // Labels in the wrong order: a room is lost with all of its racks, whatever PD was told.
-    const outer = told.slice(0, index).filter((key) => !standsIn(key, level, where));
-    return labelLevel(level, [...outer, level], where);
-  });
+  return levelKeys(told, where).flatMap((keys) => labelLevel(keys.at(-1) ?? '', keys, where));
+}
+
+/** For each level of labels, coarse to fine, the keys that name one of its domains. Its own is the last. */
+export function levelKeys(told: readonly string[], where: Whereabouts): string[][] {
+  const isCoarser = (key: string, level: string) => rankOf(key) >= 0 && rankOf(key) < rankOf(level);
+  // Labels in the wrong order: a room is lost with all of its racks, whatever PD was told.
+  const levels = told.map((level, index) => [
+    ...told
+      .slice(0, index)
+      .filter(
+        (key) =>
+          (rankByName(key) ?? Number.POSITIVE_INFINITY) < (rankByName(level) ?? Number.POSITIVE_INFINITY) ||
+          !standsIn(key, level, where),
+      ),
+    level,
+  ]);
   const untold = untoldLabels(told, where);
   for (const level of untold) {
     // Values may repeat, as rack names do: they are told apart by all coarser labels.
-    const coarser = [...told, ...untold].filter((key) => rankOf(key) >= 0 && rankOf(key) < rankOf(level));
-    const keys = [...coarser.sort((a, b) => rankOf(a) - rankOf(b)), level];
-    const finer = levels.findIndex((known) => rankOf(known.level) > rankOf(level));
-    levels.splice(finer < 0 ? levels.length : finer, 0, ...labelLevel(level, keys, where));
+    const coarser = [...told, ...untold].filter((key) => isCoarser(key, level));
+    const finer = levels.findIndex((known) => rankOf(known.at(-1) ?? '') > rankOf(level));
+    levels.splice(finer < 0 ? levels.length : finer, 0, [
+      ...coarser.sort((a, b) => rankOf(a) - rankOf(b)),
+      level,
+    ]);
   }
   return levels;
 }

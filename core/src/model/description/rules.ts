@@ -18,6 +18,7 @@ import { ruleErrors } from './rule-errors';
 import { said } from './said';
 import { tableRange } from './table-range';
 import type { TableAtHand } from './tables';
+import { globalPolicy } from './tables';
 
 export interface RulesAt {
   /** Nothing where placement rules are off. */
@@ -46,6 +47,9 @@ export function rulesOf(cluster: Cluster, tables: readonly TableAtHand[], config
   for (const file of ruleFiles) {
     if (builder.load(changesOf(file), file.path)) builder.assume(said.rulesFile, { path: file.path });
   }
+  const global = globalPolicy(cluster);
+  if (global !== undefined)
+    builder.load([{ do: 'setBundles', bundles: [globalBundle(global)], override: false }], global.name);
   builder.loadTiflash(tables.filter(({ tiflash }) => tiflash > 0));
   const policed = new Map<PlacementPolicy, TableAtHand[]>();
   for (const table of tables) {
@@ -77,6 +81,17 @@ function policyBundle({ name, rules }: PlacementPolicy, tables: readonly TableAt
         return { ...rule, ...tableRange(table.id), id: own, groupId: id };
       }),
     ),
+  };
+}
+
+/** It overrides PD's own rules, and gives way to those of tables. Source: pingcap/tidb pkg/ddl/placement/bundle.go, RebuildForRange. */
+function globalBundle({ rules }: PlacementPolicy): RuleBundle {
+  const id = 'TiDB_GLOBAL';
+  return {
+    id,
+    index: 20,
+    override: true,
+    rules: rules.map(({ rule }) => ({ ...rule, groupId: id, startKey: '', endKey: '' })),
   };
 }
 

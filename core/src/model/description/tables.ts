@@ -34,7 +34,9 @@ export function tablesOf(
   });
   const known = new Set(planned.map(({ name }) => keyOf(name)));
   const named = policies.flatMap(({ tables }) => tables.filter((name) => !known.has(keyOf(name))));
-  const unattached = policies.filter(({ tables }) => tables.length === 0);
+  const unattached = policies.filter(
+    (policy) => policy.tables.length === 0 && policy !== globalPolicy(cluster),
+  );
   return [
     ...planned.map((table) => ({ ...table, policy: policyOf.get(keyOf(table.name)) })),
     ...named.map((name) => ({ name, tiflash: 0, isAssumed: false, policy: policyOf.get(keyOf(name)) })),
@@ -47,4 +49,14 @@ export function tablesOf(
 /** Names may have their database in front. */
 function keyOf(name: string): string {
   return name.toLowerCase().split('.').at(-1) ?? '';
+}
+
+/** The policy that the last `ALTER RANGE global` gives to all data without one of its own. */
+export function globalPolicy({ placement }: Cluster): PlacementPolicy | undefined {
+  const last = placement?.attachments.findLast(
+    ({ target }) => target?.kind === 'RANGE' && target.name.toLowerCase() === 'global',
+  );
+  return placement?.policies.findLast(
+    ({ name, rules }) => rules.length > 0 && name.toLowerCase() === last?.policy?.text.toLowerCase(),
+  );
 }

@@ -45,7 +45,8 @@ export function withNodesOf(cluster: Description, other: Description): Descripti
       };
     });
   const nodes = [...cluster.nodes, ...other.nodes.filter(({ id }) => !known.has(id))];
-  return withStores({ ...cluster, nodes }, [...cluster.stores, ...added]);
+  const hardware = new Map([...other.hardware, ...cluster.hardware]);
+  return withStores({ ...cluster, nodes, hardware }, [...cluster.stores, ...added]);
 }
 
 /** With TiKV's disks full to the share `fill`, or with so many Regions. Both outrank the plan and the dumps. */

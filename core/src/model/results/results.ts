@@ -115,7 +115,8 @@ export interface FailureResult {
 }
 
 export interface Overload {
-  readonly scope: 'tidb' | 'tikv' | 'tiflash';
+  /** A component, or the node, machine or domain that is busier than the rest of it. */
+  readonly scope: string;
   readonly resource: Resource;
   /** Share of what the nodes that are left have together. */
   readonly at: number;

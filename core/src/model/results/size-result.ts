@@ -57,12 +57,25 @@ export interface NodeMachine {
   readonly diskBytes: number;
 }
 
+/** Nodes to add in one place. */
+export interface NewNodes {
+  /** Of the place and the tier. Each new machine needs a host label of its own besides. */
+  readonly labels: Readonly<Record<string, string>>;
+  readonly count: number;
+  /** Fewer than `count` where a machine runs several nodes. */
+  readonly machines: number;
+  /** The node whose hardware and settings they have; null for the first of a component. */
+  readonly like: string | null;
+}
+
 export interface Need {
   readonly component: Component;
   readonly present: number;
   /** The total at the horizon, those that are there among them. */
   readonly count: Interval;
   readonly each: NodeMachine;
+  /** Where the missing nodes go. */
+  readonly add: readonly NewNodes[];
   /** `failures`: fewer would not survive one; null: the load is not known, and those that are there are counted. */
   readonly because: Resource | 'failures' | null;
   /** Since when those that are there are too few, and whether even with all of them up; null where they are enough. */
@@ -101,6 +114,7 @@ export interface Measurement {
 export interface Use {
   /** A component, or the one node or domain that is used most. */
   readonly scope: string;
+  readonly component: Component;
   readonly resource: Resource;
   /** Share today. */
   readonly use: number;

@@ -133,9 +133,24 @@ experience. Larger Regions, fewer small tables, or several clusters.',
       '{count} 个 Region 超出所有公开集群的规模：结果仅为推算，没有经验依据。请考虑增大 Region、减少小表或拆分集群。',
   },
   tooFewMachines: {
-    en: 'There are fewer machines with TiKV ({machines}) than replicas ({replicas}): what fits is counted \
-for {machines} copies.',
-    'zh-cn': 'TiKV 所在机器（{machines}）少于副本数（{replicas}）：可容纳的数据按 {machines} 份副本计算。',
+    en: 'There are fewer machines with TiKV ({machines}) than replicas ({replicas}).',
+    'zh-cn': '运行 TiKV 的机器数（{machines}）少于副本数（{replicas}）。',
+  },
+  unplaced: {
+    en: 'The {level} of {count} nodes is unknown. They are assumed to be spread evenly over {domains} of them.',
+    'zh-cn': '{count} 个节点所在的 {level} 未知，假定它们均匀分布在 {domains} 个 {level} 中。',
+  },
+  sharedCores: {
+    en: 'Components on one machine share its cores, unless they are pinned. New nodes get machines of their own.',
+    'zh-cn': '同一台机器上的组件共用其 CPU（已绑核的除外）。新增节点按独占机器计算。',
+  },
+  equalClasses: {
+    en: 'The amount of data under each policy or rule is unknown, and assumed to be equal. Add rows and row to the plan’s tables.',
+    'zh-cn': '各放置策略或规则下的数据量未知，假定彼此相等。请在规划文件的 tables 中填写 rows 和 row。',
+  },
+  unpriced: {
+    en: 'The cost leaves out {count} machines that run only other components, such as TiCDC or monitoring. Set prices.node.',
+    'zh-cn': '费用未包含 {count} 台仅运行其他组件（如 TiCDC、监控）的机器。请设置 prices.node。',
   },
 } as const satisfies Readonly<Record<string, Template>>;
 
@@ -153,5 +168,6 @@ export const sources = {
   },
   grown: { en: 'at the horizon', 'zh-cn': '预测期末' },
   machines: { en: 'machines that are needed, shared ones once', 'zh-cn': '所需的机器，共用的只计一次' },
+  rules: { en: 'placement rules and policies', 'zh-cn': '放置规则与放置策略' },
   pd: { en: 'PD: replication settings', 'zh-cn': 'PD：副本配置' },
 } as const satisfies Readonly<Record<string, Template>>;

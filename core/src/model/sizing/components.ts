@@ -19,7 +19,10 @@ export function scopeName(scope: string): string {
   return names[scope] ?? scope;
 }
 
-export function componentOf({ role, tiflashMode }: Instance): Component | undefined {
+export function componentOf({
+  role,
+  tiflashMode,
+}: Pick<Instance, 'role' | 'tiflashMode'>): Component | undefined {
   if (role === 'tiflash') {
     return tiflashMode === 'write' || tiflashMode === 'compute' ? `tiflash-${tiflashMode}` : 'tiflash';
   }

@@ -47,8 +47,6 @@ export function domainsOf(cluster: Cluster, level?: string): Domains {
 export interface WantedDomains {
   readonly domains: Domains;
   readonly survives: boolean;
-  /** The level that the plan wants to survive, where the topology does not have it. */
-  readonly missing?: string;
 }
 
 /** By `objectives.survive`, where it names a level above the machine with at least two domains; else the widest level. */
@@ -59,5 +57,5 @@ export function wantedDomains(cluster: Cluster, plan: Plan | undefined, widest: 
   }
   const domains = domainsOf(cluster, level);
   const isLevel = domains.level?.toLowerCase() === level.toLowerCase() && domains.domains.length >= 2;
-  return isLevel ? { domains, survives: true } : { domains: widest, survives: false, missing: level };
+  return isLevel ? { domains, survives: true } : { domains: widest, survives: false };
 }

@@ -3,11 +3,12 @@
 import { atLeast } from '../../base/facts/versions';
 import { remembered } from '../../base/text/remembered';
 import { booleanOf } from '../../base/text/scalar';
-import { type InstanceSettings, instanceSettings } from '../../input/config/instance-settings';
+import type { InstanceSettings } from '../../input/config/instance-settings';
 import { sum } from './intervals';
 import type { LsmSettings } from './lsm/levels';
 import { steadyLsm } from './lsm/steady';
 import type { Subject } from './subject';
+import { usualStoreSettings } from './usual-settings';
 
 /** For each byte of one copy before compression. */
 interface Amplified {
@@ -32,10 +33,10 @@ const shortValueBytes = 255;
 /** Of a store whose data is not known, before compression. */
 const usualStoreBytes = 1e12;
 
-/** All stores should have the same settings, so the first speaks for them. */
+/** By the settings that most stores have. */
 export const engineOf = remembered((subject: Subject): Engine => {
   const { cluster, workload, copies, stores } = subject;
-  const settings = instanceSettings(cluster, 'tikv')(cluster.instances.find(({ role }) => role === 'tikv'));
+  const settings = usualStoreSettings(cluster);
   const data = workload.given.get('data')?.value.mid;
   const storeBytes = data === undefined ? usualStoreBytes : (data * copies) / stores;
   const { short, long, blobs } = sharesOf(subject, smallestBlob(settings));

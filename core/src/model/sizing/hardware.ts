@@ -1,12 +1,18 @@
 /** What machines the topology has, as far as plan and topology say it. */
 
-import { type SizedRole, sizedRoles } from '../../base/facts/hardware';
+import { groupBy } from '../../base/collections/maps';
+import type { SizedRole } from '../../base/facts/hardware';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
+import type { Plan } from '../../input/formats/plan/plan';
+import { coresOf } from './core-pools';
 import { diskParts } from './disk-parts';
+import { sum } from './intervals';
 
 /** What one node of a role has; absent where nothing says it. Bytes and cores. */
 export interface StatedShape {
   readonly count: number;
+  /** The cores of all of them, in nodes of `cpuCores`. */
+  readonly usualNodes: number;
   readonly cpuCores?: number;
   readonly memoryBytes?: number;
   readonly diskBytes?: number;
@@ -17,21 +23,29 @@ export interface StatedShape {
 }
 
 /** A role's nodes: how many, and the middle one of what is said of them. */
-export function statedShapes(cluster: Cluster): Readonly<Record<SizedRole, StatedShape>> {
-  const shared = sharers(cluster);
+export function statedShapes(
+  cluster: Cluster,
+  plan: Plan | undefined,
+): Readonly<Record<SizedRole, StatedShape>> {
   const diskOf = diskParts(cluster);
   const shapeOf = (role: SizedRole): StatedShape => {
     const nodes = cluster.instances.filter((instance) => instance.role === role);
-    const cpuCores = median(nodes.map((node) => shareOf(node, 'cpuCores', shared)));
-    const memoryBytes = median(nodes.map((node) => shareOf(node, 'memoryBytes', shared)));
-    const diskBytes = median(nodes.map(diskOf));
+    const planned =
+      nodes.length > 0 ? undefined : (plan?.hardware.get(role) ?? plan?.hardware.get('default'));
+    const cores = coresOf(nodes);
+    const cpuCores = median(cores) ?? planned?.cpu?.value.mid;
+    const memoryBytes = median(memoryOf(nodes)) ?? planned?.memory?.value.mid;
+    const diskBytes = median(nodes.map(diskOf)) ?? planned?.disks[0]?.size?.value.mid;
     const diskIops = median(nodes.map(({ resources }) => resources.diskIops?.value));
     const diskBytesPerSecond = median(nodes.map(({ resources }) => resources.diskBytesPerSecond?.value));
     return {
       count: nodes.length,
-      planned: nodes.some(({ resources }) =>
-        Object.values(resources).some((stated) => stated?.origin === 'plan'),
-      ),
+      usualNodes: cpuCores ? sum(cores.map((own = cpuCores) => own / cpuCores)) : nodes.length,
+      planned:
+        planned !== undefined ||
+        nodes.some(({ resources: { cpuCores, memoryBytes, diskBytes } }) =>
+          [cpuCores, memoryBytes, diskBytes].some((stated) => stated?.origin === 'plan'),
+        ),
       ...(cpuCores === undefined ? {} : { cpuCores }),
       ...(memoryBytes === undefined ? {} : { memoryBytes }),
       ...(diskBytes === undefined ? {} : { diskBytes }),
@@ -42,38 +56,18 @@ export function statedShapes(cluster: Cluster): Readonly<Record<SizedRole, State
   return { tidb: shapeOf('tidb'), tikv: shapeOf('tikv'), pd: shapeOf('pd'), tiflash: shapeOf('tiflash') };
 }
 
-/** The cores of an instance: its part of the machine's, where several share one. */
-export function coreParts(cluster: Cluster): (instance: Instance) => number | undefined {
-  const shared = sharers(cluster);
-  return (instance) => shareOf(instance, 'cpuCores', shared);
+/** Bytes for each of these nodes. A machine's memory is divided among those on it; a limit is the node's own. */
+export function memoryOf(nodes: readonly Instance[]): (number | undefined)[] {
+  const onHost = groupBy(nodes, ({ host, id }) => host?.value ?? id);
+  return nodes.map(({ host, id, resources: { memoryBytes } }) =>
+    memoryBytes?.origin === 'plan'
+      ? memoryBytes.value / (onHost.get(host?.value ?? id)?.length ?? 1)
+      : memoryBytes?.value,
+  );
 }
 
-/** Instances on each machine that take cores and memory to be reckoned with. */
-function sharers(cluster: Cluster): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>();
-  for (const { role, host } of cluster.instances) {
-    if (host === undefined || !sizedRoles.some((sized) => sized === role)) continue;
-    counts.set(host.value, (counts.get(host.value) ?? 0) + 1);
-  }
-  return counts;
-}
-
-/**
- * What the plan says of a machine is divided among its instances; what the file says of an instance is its
- * own.
- */
-function shareOf(
-  instance: Instance,
-  what: 'cpuCores' | 'memoryBytes',
-  counts: ReadonlyMap<string, number>,
-): number | undefined {
-  const stated = instance.resources[what];
-  if (stated === undefined) return undefined;
-  const parts = stated.origin === 'plan' ? (counts.get(instance.host?.value ?? '') ?? 1) : 1;
-  return stated.value / parts;
-}
-
-function median(values: readonly (number | undefined)[]): number | undefined {
+/** The lower median of the values that are known. */
+export function median(values: readonly (number | undefined)[]): number | undefined {
   const known = values.filter((value) => value !== undefined).sort((a, b) => a - b);
   return known[(known.length - 1) >> 1];
 }

@@ -54,7 +54,8 @@ function clusterInputs({
   const { major = 0 } = parseVersion(cluster.version.value) ?? parseVersion(newestLts) ?? {};
   return [
     ['major_version', value(major, sources.topology)],
-    ['replicas', value(replicas, written)],
+    ['replicas', value(replicas, replicas === replication.maxReplicas.value ? written : sources.rules)],
+    ['cpu_skew', value(1, sources.assumption)],
     ['stores', value(stores, shapes.tikv.count > 0 ? sources.topology : sources.assumption)],
     ['tidb_servers', value(Math.max(1, shapes.tidb.count), sources.topology)],
     [
@@ -107,7 +108,7 @@ export function statedBy({ planned }: StatedShape): Template {
 
 /** How many failure domains there are, and whether a whole one may fail. */
 function survivalInputs({ plan, wanted }: Subject): Inputs {
-  const { domains, survives, missing } = wanted;
+  const { domains, survives } = wanted;
   const count = domains.level === undefined ? 1 : domains.domains.length;
   return {
     given: [
@@ -117,7 +118,7 @@ function survivalInputs({ plan, wanted }: Subject): Inputs {
         value(survives ? 1 : 0, plan?.objectives.survive === undefined ? sources.assumption : sources.plan),
       ],
     ],
-    assumptions: missing === undefined ? [] : [message(assumed.survive, { level: missing })],
+    assumptions: [],
   };
 }
 

@@ -3,13 +3,13 @@
 import type { Interval } from '../../base/units/quantity';
 import type { Profile } from '../../engines/formula/catalogue';
 import type { Override } from '../../engines/formula/sheet';
-import type { Plan } from '../../input/formats/plan/plan';
 import { sources } from './assumptions';
 import type { Measured } from './measured';
+import type { Subject } from './subject';
 import { sourceOf } from './workload';
 
 /** Cores that the queries take, by the use of the CPUs under a load that was measured with it. */
-export function measuredCores(plan: Plan | undefined): Override[] {
+export function measuredCores({ plan, shapes }: Subject): Override[] {
   const { qps, tidbCpu, tikvCpu } = plan?.observed ?? {};
   const wanted = plan?.workload.qps;
   // Both loads are known, or the use is that of the planned load.
@@ -19,8 +19,10 @@ export function measuredCores(plan: Plan | undefined): Override[] {
     qps.value.mid > 0 &&
     (wanted.value.low !== qps.value.low || wanted.value.high !== qps.value.high);
   const scale = (role: string) => (isScaled ? ` * qps * 1 s / ${qps.value.mid} * ${role}_load_error` : '');
-  const cores = (role: 'tidb' | 'tikv', use: typeof tidbCpu, nodes: string): Override[] => {
+  const cores = (role: 'tidb' | 'tikv', use: typeof tidbCpu, counted: string): Override[] => {
     if (use === undefined) return [];
+    const { count, usualNodes } = shapes[role];
+    const nodes = count === usualNodes ? counted : usualNodes;
     const at = (end: keyof Interval) =>
       `${use.value[end]} * ${nodes} * ${role}_node_cores / cpu_limit${scale(role)}`;
     return [

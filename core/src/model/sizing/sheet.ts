@@ -3,7 +3,7 @@
 import type { Message } from '../../base/messages/message';
 import { allInputs, formulasOf, type Profile } from '../../engines/formula/catalogue';
 import { type Sampling, usualSampling } from '../../engines/formula/sampling';
-import { type GivenValue, type Override, Sheet } from '../../engines/formula/sheet';
+import { type Override, Sheet } from '../../engines/formula/sheet';
 import { sources } from './assumptions';
 import { inputsOf, statedBy } from './inputs';
 import { measuredCores, measuredFormulas } from './measured-formulas';
@@ -14,15 +14,15 @@ export interface FilledSheet {
   readonly assumptions: readonly Message[];
 }
 
-/** The sheet of one profile, with its assumptions. `counted`: the nodes that are needed, once they are known. */
+/** The sheet of one profile, with its assumptions.  */
 export function fillSheet(
   subject: Subject,
   profile: Profile,
-  counted: readonly (readonly [string, GivenValue])[] = [],
+
   sampling: Sampling = usualSampling,
 ): FilledSheet {
   const { given, assumptions } = inputsOf(subject, profile);
-  const values = new Map([...given, ...counted]);
+  const values = new Map(given);
   return {
     sheet: new Sheet(formulasOf[profile], allInputs, values, overridesOf(subject, profile), sampling),
     assumptions,
@@ -42,7 +42,7 @@ function overridesOf(subject: Subject, profile: Profile): Override[] {
   const disk = shapes.tikv.diskBytes;
   const stated =
     disk === undefined
-      ? []
+      ? measuredDisk(subject)
       : [{ name: 'store_disk', expression: `${disk} B`, source: statedBy(shapes.tikv) }];
   const all = [
     ...own,
@@ -54,7 +54,7 @@ function overridesOf(subject: Subject, profile: Profile): Override[] {
       },
       profile,
     ),
-    ...(profile === 'physical' ? measuredCores(plan) : []),
+    ...(profile === 'physical' ? measuredCores(subject) : []),
     ...stated,
     ...unknown(subject),
   ];
@@ -79,4 +79,12 @@ function unknown({ plan, shapes, workload }: Subject): Override[] {
     overrides.push({ name: 'pd_count', expression: `${shapes.pd.count}`, source: sources.topology });
   }
   return overrides;
+}
+
+/** A disk of unknown size is at least as large as what was measured on it. */
+function measuredDisk({ measured }: Subject): Override[] {
+  const expression = 'storage_per_store > disk_class ? storage_per_store_with_headroom : disk_class';
+  return measured.usedBytes === undefined
+    ? []
+    : [{ name: 'store_disk', expression, source: sources.assumption }];
 }

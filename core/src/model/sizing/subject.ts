@@ -2,7 +2,6 @@
 
 import type { SizedRole } from '../../base/facts/hardware';
 import type { Cluster } from '../../input/cluster/cluster';
-import { instanceSettings } from '../../input/config/instance-settings';
 import { mergeBytes } from '../../input/config/merge-size';
 import { regionSplitBytes, statedSplitBytes } from '../../input/config/region-size';
 import type { Plan } from '../../input/formats/plan/plan';
@@ -12,6 +11,7 @@ import { type Domains, domainsOf, type WantedDomains, wantedDomains } from './do
 import { type StatedShape, statedShapes } from './hardware';
 import { sum } from './intervals';
 import { type Measured, measuredOf } from './measured';
+import { usualStoreSettings } from './usual-settings';
 import { type WorkloadInputs, workloadInputs } from './workload';
 
 export interface Subject {
@@ -23,9 +23,11 @@ export interface Subject {
   /** By the level that is to be survived. */
   readonly wanted: WantedDomains;
   readonly stores: number;
+  /** Copies of a Region that the rules ask for, the mean. */
   readonly replicas: number;
   /** Copies of a Region that are there, the mean: fewer than replicas where there are too few stores. */
   readonly copies: number;
+  readonly tiflashCopies: number;
   readonly measured: Measured;
   readonly regionBytes: number;
   /** Of all TiKV together. */
@@ -35,13 +37,20 @@ export interface Subject {
   readonly workload: WorkloadInputs;
 }
 
-/** `copies` of a Region on TiKV, the mean, where placement rules ask for others than `max-replicas`. */
-export function subjectOf(cluster: Cluster, plan: Plan | undefined, copies?: number): Subject {
-  const shapes = statedShapes(cluster);
-  const replicas = Math.max(1, cluster.replication.maxReplicas.value);
-  const stores = shapes.tikv.count > 0 ? shapes.tikv.count : replicas;
+/** Copies of a Region by the placement rules, the mean over all data. */
+export interface Copies {
+  /** On TiKV: those that the rules ask for, and those that the stores can hold. */
+  readonly wanted: number;
+  readonly held: number;
+  readonly tiflash: number;
+}
+
+export function subjectOf(cluster: Cluster, plan: Plan | undefined, copies: Copies): Subject {
+  const shapes = statedShapes(cluster, plan);
+  const replicas = Math.max(1, copies.wanted);
+  const stores = shapes.tikv.count || Math.ceil(replicas);
   const regionBytes = regionSplitBytes(cluster);
-  const held = Math.max(1, copies ?? Math.min(replicas, stores));
+  const held = copies.held || replicas;
   const measured = measuredOf(cluster, plan, stores, held);
   const domains = domainsOf(cluster);
   return {
@@ -53,6 +62,7 @@ export function subjectOf(cluster: Cluster, plan: Plan | undefined, copies?: num
     stores,
     replicas,
     copies: held,
+    tiflashCopies: copies.tiflash,
     measured,
     regionBytes,
     blockCacheBytes: sum(
@@ -70,7 +80,7 @@ export function subjectOf(cluster: Cluster, plan: Plan | undefined, copies?: num
 
 /** TiKV's default is 10,000 keys for each MiB of the Region size. */
 function regionKeys(cluster: Cluster, regionBytes: number): number {
-  const { stated } = instanceSettings(cluster, 'tikv')(cluster.instances.find(({ role }) => role === 'tikv'));
+  const { stated } = usualStoreSettings(cluster);
   const keys = Number(stated('coprocessor.region-split-keys'));
   return keys >= 1 ? keys : (regionBytes / 2 ** 20) * 10_000;
 }

@@ -1,7 +1,7 @@
+import { cacheShareMax } from '../../answers/size/cache-figures';
 import { printBytes } from '../../base/units/print';
 import { type MachineCaches, machineCaches } from '../../model/sizing/block-cache';
 import { cacheBytes } from '../../model/sizing/cache-bytes';
-import { cacheShareMax } from '../../model/sizing/cache-figures';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 import { relatedAll } from '../say';

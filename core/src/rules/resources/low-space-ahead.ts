@@ -1,5 +1,5 @@
+import { growthOf } from '../../answers/size/growth';
 import { printShare } from '../../base/units/print';
-import { growthOf } from '../../model/sizing/growth';
 import type { Rule } from '../rule';
 import { related } from '../say';
 import { sectionKey } from '../settings';
@@ -30,8 +30,8 @@ data for hours or days.',
   check: function* (cluster, context) {
     const sized = sizedOf(cluster, context);
     if (sized === undefined) return;
-    const { plan, sheet } = sized;
-    const row = growthOf(sized, sheet).find(({ limit }) => limit === 'lowSpace');
+    const { plan, described } = sized;
+    const row = growthOf(described).find(({ limit }) => limit === 'lowSpace');
     const growth = plan?.workload.growth?.at;
     if (row === undefined || row.reached || row.month > monthsAhead || growth === undefined) return;
     yield {

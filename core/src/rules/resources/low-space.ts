@@ -1,5 +1,5 @@
+import { usableBytes } from '../../answers/size/usable';
 import { printShare } from '../../base/units/print';
-import { usableBytes } from '../../model/sizing/usable';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
 import { planned, storageSources, storesIn } from './example';
@@ -23,10 +23,10 @@ writes. The space that data takes on disk is worked out as in `regionwise size`,
   check: function* (cluster, context) {
     const sized = sizedOf(cluster, context);
     // Of a cluster that runs PD tells how full each store is.
-    if (sized?.disks === undefined || sized.subject.measured.usedBytes?.isCounted === true) return;
-    const { subject, sheet, disks, print, fillMax } = sized;
+    if (sized === undefined || sized.subject.measured.usedBytes?.isCounted === true) return;
+    const { described, sheet, print, fillMax } = sized;
     const data = sheet.value('data');
-    const fits = usableBytes(subject, disks, sheet, fillMax);
+    const fits = usableBytes(described, sheet, fillMax);
     if (data === undefined || fits === undefined || data.mid <= fits.mid) return;
     yield {
       at: sectionKey(cluster, 'tikv'),

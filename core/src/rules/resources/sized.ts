@@ -1,15 +1,14 @@
 /** A cluster and its plan as sizing sees them, worked out once for all rules. */
 
+import { usableBytes } from '../../answers/size/usable';
 import type { Related } from '../../base/findings/finding';
 import { printBytes } from '../../base/units/print';
 import type { Sheet } from '../../engines/formula/sheet';
-import { asRunning } from '../../input/cluster/as-running';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
+import { type Description, describeCluster } from '../../model/description/describe';
 import { familiesOf } from '../../model/sizing/families';
-import { fillSheet } from '../../model/sizing/sheet';
-import { type Subject, subjectOf } from '../../model/sizing/subject';
-import { type StoreDisks, storeDisks, usableBytes } from '../../model/sizing/usable';
+import type { Subject } from '../../model/sizing/subject';
 import type { RuleContext } from '../context';
 import { related } from '../say';
 
@@ -17,8 +16,7 @@ export interface Sized {
   readonly plan: Plan | undefined;
   readonly subject: Subject;
   readonly sheet: Sheet;
-  /** Absent where no disk is stated. */
-  readonly disks: StoreDisks | undefined;
+  readonly described: Description;
   /** Share of a disk that PD fills, less what TiKV keeps for itself. */
   readonly fillMax: number;
   /** Sizes as the plan writes them. */
@@ -32,15 +30,16 @@ export function sizedOf(cluster: Cluster, { plan }: RuleContext): Sized | undefi
   const cached = known.get(cluster);
   if (cached !== undefined && cached.plan === plan) return cached;
   if (plan === undefined && cluster.running === undefined) return undefined;
-  const subject = subjectOf(asRunning(cluster), plan);
+  const described = describeCluster(cluster, plan);
+  const { subject, sheet } = described.demand;
   if (!subject.workload.knowsData) return undefined;
-  const { sheet } = fillSheet(subject, plan?.profile?.value ?? 'physical');
+
   const family = familiesOf(cluster, plan).data;
   const made: Sized = {
     plan,
     subject,
     sheet,
-    disks: storeDisks(subject),
+    described,
     fillMax: cluster.replication.lowSpaceRatio.value - (sheet.value('placeholder_share')?.mid ?? 0),
     print: (bytes) => printBytes(bytes, family),
   };
@@ -49,9 +48,9 @@ export function sizedOf(cluster: Cluster, { plan }: RuleContext): Sized | undefi
 }
 
 /** Whether all data find room as it is. True where no disk is known. */
-export function fits({ subject, sheet, disks, fillMax }: Sized): boolean {
+export function fits({ described, sheet, fillMax }: Sized): boolean {
   const data = sheet.value('data');
-  const most = disks === undefined ? undefined : usableBytes(subject, disks, sheet, fillMax);
+  const most = usableBytes(described, sheet, fillMax);
   return data === undefined || most === undefined || data.mid <= most.mid;
 }
 

@@ -1,5 +1,6 @@
 /** A first plan for a cluster that has none, made from the cluster itself. */
 
+import { usableBytes } from '../../answers/size/usable';
 import { sizedRoles } from '../../base/facts/hardware';
 import type { Role } from '../../base/facts/roles';
 import { type Arguments, type Language, message, render, type Template } from '../../base/messages/message';
@@ -10,8 +11,8 @@ import { isMachineLevel } from '../../input/cluster/level-names';
 import { standings } from '../../input/cluster/location';
 import { advisedMachine } from '../../input/formats/plan/advised-machine';
 import { levelPattern } from '../../input/formats/plan/keys/goals';
+import { describeCluster } from '../../model/description/describe';
 import { domainsOf } from '../../model/sizing/domains';
-import { sizeCluster } from '../../model/sizing/size';
 
 const said = {
   title: {
@@ -57,7 +58,7 @@ const unlabelled: readonly Role[] = ['pd', 'tidb', 'tiproxy'];
 export function planDraft(cluster: Cluster, language: Language): string {
   const say = (template: Template, args: Arguments = {}) => render(message(template, args), language);
   const topology = cluster.path.split('/').at(-1) ?? cluster.path;
-  const data = dataText(cluster, language);
+  const data = dataText(cluster);
   const sections = [
     [`# ${say(said.title, { topology })}`, `# ${say(said.assumed)}`],
     [
@@ -85,9 +86,11 @@ function titled(title: string, lines: readonly string[]): readonly string[] {
 }
 
 /** What nobody knows yet: half of what fits on the disks, where the topology tells their size, and no large amount. */
-function dataText(cluster: Cluster, language: Language): string {
-  const { figures } = sizeCluster(cluster, undefined, { language });
-  const fits = figures.find(({ name }) => name === 'storage.usable')?.value ?? Number.POSITIVE_INFINITY;
+function dataText(cluster: Cluster): string {
+  const described = describeCluster(cluster);
+  const { sheet } = described.demand;
+  const fits =
+    usableBytes(described, sheet, sheet.value('usable_share')?.mid ?? 0)?.mid ?? Number.POSITIVE_INFINITY;
   const bytes = Math.min(assumedDataBytes, Number((fits / 2).toPrecision(1)));
   return bytes < 1e9 ? `# data: ${printBytes(assumedDataBytes)}` : `data: ${printBytes(bytes)}`;
 }

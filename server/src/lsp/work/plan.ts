@@ -1,6 +1,6 @@
+import { isEnough } from '#core/answers/size/order';
 import type { JudgedObjective } from '#core/input/formats/plan/judged-objectives';
 import { describeCluster } from '#core/model/description/describe';
-import { isEnough } from '#core/model/sizing/order';
 import type { Analysis } from '#core/service/analysis/analyse';
 import {
   judgeHeadroom,

@@ -11,6 +11,11 @@ const rows: readonly Input[] = [
   { name: 'stores', unit: 'count', title: { en: 'TiKV stores', 'zh-cn': 'TiKV 节点数' } },
   { name: 'tidb_servers', unit: 'count', title: { en: 'TiDB servers present', 'zh-cn': '现有 TiDB 节点数' } },
   {
+    name: 'cpu_skew',
+    unit: 'factor',
+    title: { en: 'The busiest CPU against the mean', 'zh-cn': '最繁忙的 CPU 与平均值之比' },
+  },
+  {
     name: 'zones',
     unit: 'count',
     title: { en: 'Failure domains of the widest level', 'zh-cn': '最高级别故障域的个数' },

@@ -35,7 +35,7 @@ export const latency: readonly Formula[] = [
   {
     name: 'busiest_cpu_use',
     unit: 'share',
-    expression: 'max(tidb_use, tikv_cpu_use) * cpu_limit',
+    expression: 'max(tidb_use, tikv_cpu_use) * cpu_limit * cpu_skew',
     title: { en: 'CPU use of the busier of TiDB and TiKV', 'zh-cn': 'TiDB 与 TiKV 中较高的 CPU 使用率' },
     explanation: { en: 'Of all cores, with all nodes up.', 'zh-cn': '相对全部核数，所有节点可用时。' },
     source: derived,

@@ -1,0 +1,82 @@
+/** What was assumed for one cluster. */
+
+import { type Message, message, type Template } from '../../base/messages/message';
+import { printBytes, printNumber } from '../../base/units/print';
+import type { Profile } from '../../engines/formula/catalogue';
+import type { Sheet } from '../../engines/formula/sheet';
+import { placedFleetOf } from '../../model/capacity/assumed-places';
+import { domainOf } from '../../model/capacity/tolerance';
+import type { Description } from '../../model/description/describe';
+import { levelWord } from '../../model/results/names';
+import { assumed } from '../../model/sizing/assumptions';
+import { instancesOf } from '../../model/sizing/components';
+import { hasTiFlashTables, isDisaggregated } from '../../model/sizing/subject';
+import { computeNotes } from './compute-notes';
+import { otherMachines } from './machines';
+
+/** TiDB's documentation speaks of tens of millions of Regions, and of none beyond. */
+const regionsPublished = 5e7;
+
+export function assumptionsOf(described: Description, profile: Profile, sheet: Sheet): Message[] {
+  const { subject } = described.demand;
+  const { plan, workload, cluster, stores, replicas, measured, domains, shapes, regionBytes } = subject;
+  const said: Message[] = [...workload.assumptions];
+  const add = (condition: boolean, template: Template, args: Message['args'] = {}) => {
+    if (condition) said.push(message(template, args));
+  };
+  add(plan === undefined, assumed.noPlan);
+  add(plan !== undefined && !workload.knowsData, assumed.noData);
+  add(plan !== undefined && !workload.knowsQueries, assumed.noQps);
+  add(shapes.tikv.count === 0, assumed.noStores, { count: stores });
+  add(workload.knowsData && !subject.statesRegionSize, assumed.regionSize, {
+    size: printBytes(regionBytes, 'binary'),
+    version: cluster.version.value,
+  });
+  add(plan?.objectives.headroom === undefined, assumed.headroom);
+  add(shapes.tikv.count > 0 && shapes.tikv.diskBytes === undefined && workload.knowsData, assumed.diskClass);
+  const unknown = instancesOf(cluster, 'tikv').filter(
+    ({ resources }) => resources.diskBytes === undefined,
+  ).length;
+  add(unknown > 0 && unknown < shapes.tikv.count, assumed.someDisks, { unknown, all: shapes.tikv.count });
+  const { groups, tolerance, unplaced, rules } = placedFleetOf(described);
+  add(tolerance.missingLevel !== undefined, assumed.survive, { level: tolerance.missingLevel ?? '' });
+  add(unplaced.length > 0, assumed.unplaced, {
+    count: unplaced.length,
+    level: levelWord(tolerance.keys.at(-1) ?? ''),
+    domains: new Set(groups.map(({ place }) => domainOf(place, tolerance.keys))).size,
+  });
+  const isShared = groups.some(
+    ({ processes }) => new Set(processes.map(({ component }) => component)).size > 1,
+  );
+  add(isShared && workload.knowsQueries, assumed.sharedCores);
+  add(
+    described.areSharesAssumed &&
+      workload.knowsData &&
+      cluster.placement !== undefined &&
+      rules.some(({ dataClass }) => dataClass > 0),
+    assumed.equalClasses,
+  );
+  const others = otherMachines(cluster.instances).length;
+  add(
+    others > 0 && sheet.value('total_cost') !== undefined && plan?.prices.nodes.has('node') !== true,
+    assumed.unpriced,
+    { count: others },
+  );
+  const regions = sheet.value('regions_count')?.mid ?? 0;
+  add(regions > regionsPublished, assumed.beyond, { count: printNumber(regions) });
+  const machines = domains.domains.reduce((sum, domain) => sum + domain.machines.length, 0);
+  add(machines > 0 && machines < replicas, assumed.tooFewMachines, { machines, replicas });
+  const physical = profile === 'physical';
+  add(physical && measured.usedBytes?.isCounted === false, assumed.measuredUse);
+  add(
+    physical && workload.knowsData && !workload.knowsQueries && plan?.observed.ingest === undefined,
+    assumed.noWrites,
+  );
+  add(isDisaggregated(cluster), assumed.disaggregated);
+  const counted = shapes.tiflash.count > 0 && !isDisaggregated(cluster) && !hasTiFlashTables(plan);
+  add(counted, assumed.tiflashTables);
+  if (physical) said.push(...computeNotes(subject, sheet));
+  add(!physical && plan?.objectives.p99 !== undefined, assumed.noLatency);
+  add(profile === 'textbook', assumed.slip);
+  return said;
+}

@@ -1,0 +1,64 @@
+/** What reaches its limit first, in words. */
+
+import { type Language, message, render, type Template } from '../../base/messages/message';
+import { printShare } from '../../base/units/print';
+import { resourceNames } from '../../model/results/resource';
+import type { Bottleneck, Use } from '../../model/results/size-result';
+import { roleOf, scopeName } from '../../model/sizing/components';
+import { dateAfter, dateRemark } from './dates';
+
+const said = {
+  never: {
+    en: 'Nearest to its limit: {resource} of {scope}, {use} used',
+    'zh-cn': '最接近上限：{scope}，{resource}，已用 {use}',
+  },
+  later: {
+    en: 'Reached first: {resource} of {scope}, {use} used now and at its limit in month {month}{date}',
+    'zh-cn': '最先用尽：{scope}，{resource}，目前已用 {use}，第 {month} 个月{date}达到上限',
+  },
+  now: {
+    en: 'Over its limit now: {resource} of {scope}, {use} used',
+    'zh-cn': '现已超限：{scope}，{resource}，已用 {use}',
+  },
+} as const satisfies Readonly<Record<string, Template>>;
+
+/** The figure that `--explain` derives. */
+const figures: Readonly<Record<string, string>> = {
+  'tikv disk-space': 'tikv.diskUse',
+  'tikv cpu': 'tikv.cpuUse',
+  'tikv regions': 'tikv.regionUse',
+  'tikv memory': 'memory.peers',
+  'tikv iops': 'tikv.diskOperations',
+  'tikv disk-bandwidth': 'tikv.diskTraffic',
+  'tidb network': 'tidb.traffic',
+  'tidb cpu': 'tidb.use',
+  'pd timestamps': 'pd.timestampUse',
+  'tiflash disk-space': 'tiflash.disk',
+};
+
+export function bottleneckOf([first]: readonly Use[], language: Language, today?: string): Bottleneck | null {
+  if (first === undefined) return null;
+  const { scope, resource, use, limit, month } = first;
+  const template = month === null ? said.never : month === 0 ? said.now : said.later;
+  const date = dateAfter(today, month);
+  const args = {
+    date: dateRemark(date, language),
+    resource: message(resourceNames[resource]),
+    scope: scopeName(scope),
+    use: printShare(use),
+    month: month ?? 0,
+  };
+  return {
+    ...first,
+    date,
+    figure: figureOf(first),
+    share: use / limit,
+    sentence: render(message(template, args), language),
+  };
+}
+
+function figureOf({ scope, component: kind, resource }: Use): string {
+  if (resource === 'memory' && scope.startsWith('machine=')) return 'memory.machineUse';
+  const component = roleOf(kind);
+  return figures[`${component} ${resource}`] ?? `${component}.count`;
+}

@@ -1,0 +1,99 @@
+/** How many nodes of each component a demand needs, by month and end of the ranges. */
+
+import { cached } from '../../base/collections/maps';
+import { remembered } from '../../base/text/remembered';
+import { exactly, type Interval } from '../../base/units/quantity';
+import type { GivenValue } from '../../engines/formula/sheet';
+import { placedFleetOf } from '../../model/capacity/assumed-places';
+import { nodeCount } from '../../model/capacity/fleet';
+import { leastNodes } from '../../model/capacity/least-nodes';
+import type { Description } from '../../model/description/describe';
+import type { Component } from '../../model/results/size-result';
+import { sources } from '../../model/sizing/assumptions';
+import type { Demand, Outlook } from '../../model/sizing/demand';
+import { type Search, type Smallest, searchesOf } from './search';
+
+/** Months. */
+export const usualHorizon = 12;
+
+const searchesFor = remembered((cluster: Description) =>
+  searchesOf(placedFleetOf(cluster), [...leastNodes(cluster.demand.subject).keys()]),
+);
+
+/** The counts of one component. Each is searched for when it is first asked for. */
+export interface Counter {
+  readonly component: Component;
+  readonly search: Search;
+  readonly smallest: (outlook: Outlook) => Smallest;
+  readonly count: (outlook: Outlook) => number;
+  readonly range: (month: number) => Interval;
+}
+
+/** A counter for each component but PD. */
+export function countersOf(cluster: Description, demand: Demand): Counter[] {
+  const { growth, qpsGrowth } = demand.subject.plan?.workload ?? {};
+  const order = [...leastNodes(cluster.demand.subject).keys()];
+  return searchesFor(cluster)
+    .flatMap((search) => {
+      const found = new Map<string, Smallest>();
+      const smallest = (outlook: Outlook) =>
+        cached(found, `${(growth ?? qpsGrowth) && outlook.month} ${outlook.end}`, () =>
+          search.smallest(demand, outlook),
+        );
+      return search.components.map((component): Counter => {
+        const count = (outlook: Outlook) => nodeCount(smallest(outlook).fleet.groups, component);
+        const range = (month: number) => {
+          const mid = count({ month, end: 'mid' });
+          return {
+            low: Math.min(mid, count({ month, end: 'low' })),
+            mid,
+            high: Math.max(mid, count({ month, end: 'high' })),
+          };
+        };
+        return { component, search, smallest, count, range };
+      });
+    })
+    .sort((a, b) => order.indexOf(a.component) - order.indexOf(b.component));
+}
+
+/** The counts at the horizon, as inputs of the formulas. Those for disk space alone and for the rest explain the total. */
+export function countedInputs(
+  cluster: Description,
+  demand: Demand,
+  counters: readonly Counter[],
+  horizon: number,
+): [string, GivenValue][] {
+  const only = (isDisk: boolean) =>
+    countersOf(cluster, {
+      ...demand,
+      works: demand.works.map((work) =>
+        (work.resource === 'disk-space') === isDisk ? work : { ...work, limit: Number.POSITIVE_INFINITY },
+      ),
+    });
+  const [forDisk, forLoad] = [only(true), only(false)];
+  return counters.flatMap(({ component, range }, at) => {
+    const total = range(horizon);
+    const given = (name: string, value: Interval, ...from: string[]): [string, GivenValue] => [
+      name,
+      { value, source: sources.fewest, from },
+    ];
+    if (component === 'tidb') return [given('tidb_for_load', total, 'tidb_servers_for_load')];
+    if (component !== 'tikv' && component !== 'tiflash') return [];
+    const [disk = 0, load = 0] = [forDisk, forLoad].map((some) =>
+      some[at]?.count({ month: horizon, end: 'mid' }),
+    );
+    // Disks may lack in one tier and cores in another. The larger count then stands for both.
+    const smaller = Math.min(disk, load, total.mid);
+    const other = { ...exactly(smaller), low: Math.min(smaller, total.low) };
+    const [ofDisk, ofLoad] = disk >= load ? [total, other] : [other, total];
+    return component === 'tikv'
+      ? [
+          given('tikv_for_disk', ofDisk, 'storage_per_store', 'store_disk'),
+          given('tikv_for_load', ofLoad, 'tikv_cores_needed', 'tikv_node_cores'),
+        ]
+      : [
+          given('tiflash_for_disk', ofDisk, 'tiflash_storage', 'tiflash_node_disk'),
+          given('tiflash_for_load', ofLoad),
+        ];
+  });
+}

@@ -1,0 +1,20 @@
+/**
+ * The smallest number from 0 to `most` that is enough, where more is never worse. The search starts at `guess`.
+ * Undefined where even `most` is not enough.
+ */
+export function fewest(
+  isEnough: (count: number) => boolean,
+  guess: number,
+  most: number,
+): number | undefined {
+  let low = -1;
+  let high = most + 1;
+  let next = Math.max(0, Math.min(most, guess));
+  for (let stride = 1; high - low > 1; stride *= 2) {
+    if (isEnough(next)) high = next;
+    else low = next;
+    if (high > most) next = Math.min(most, low + stride);
+    else next = low < 0 ? Math.max(0, high - stride) : (low + high) >> 1;
+  }
+  return high > most ? undefined : high;
+}

@@ -1,0 +1,139 @@
+/** When the data outgrows the cluster. */
+
+import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
+import { printNumber, printShare } from '../../base/units/print';
+import type { Interval } from '../../base/units/quantity';
+import type { Sheet } from '../../engines/formula/sheet';
+import type { Description } from '../../model/description/describe';
+import type { ForecastPoint, GrowthLimit } from '../../model/results/size-result';
+import { dataAfter, monthsUntil } from '../../model/sizing/months';
+import type { Subject } from '../../model/sizing/subject';
+import { dateAfter, dateRemark } from './dates';
+import { usableBytes } from './usable';
+
+const said = {
+  already: { en: '{limit}: reached already', 'zh-cn': '{limit}：已达到' },
+  soon: { en: '{limit}: within a month', 'zh-cn': '{limit}：一个月内' },
+  month: { en: '{limit}: in {month} months{date}', 'zh-cn': '{limit}：{month} 个月后{date}' },
+  range: {
+    en: '{limit}: in {month} months{date}, perhaps in {earliest}',
+    'zh-cn': '{limit}：{month} 个月后{date}，最早 {earliest} 个月后',
+  },
+  lowSpace: {
+    en: 'Disks {share} full, where PD places nothing more',
+    'zh-cn': '磁盘使用率 {share}（PD 停止放置副本）',
+  },
+  headroom: { en: 'Headroom of {share} used up', 'zh-cn': '用尽 {share} 的预留空间' },
+  regions: { en: '{count} peers on a store', 'zh-cn': '单节点 {count} 个 peer' },
+} as const satisfies Readonly<Record<string, Template>>;
+
+export interface GrowthRow extends Omit<GrowthLimit, 'sentence' | 'date'> {
+  readonly reached: boolean;
+  readonly message: Message;
+}
+
+/** One row for each limit that the plan's growth reaches, the nearest first. */
+export function growthOf(cluster: Description): GrowthRow[] {
+  const { subject, sheet } = cluster.demand;
+  const growth = subject.plan?.workload.growth;
+  const data = sheet.value('data');
+  if (growth === undefined || data === undefined) return [];
+  return limitsOf(cluster)
+    .flatMap(({ limit, at, name }): GrowthRow[] => {
+      const mid = monthsUntil(data.mid, at.mid, growth, 'mid');
+      if (!Number.isFinite(mid)) return [];
+      // The least room and the fastest growth come first.
+      const low = monthsUntil(data.high, at.low, growth, 'high');
+      const high = monthsUntil(data.low, at.high, growth, 'low');
+      const month = Math.floor(mid);
+      const earliest = Math.floor(low);
+      const later = earliest < month ? said.range : said.month;
+      const template = mid === 0 ? said.already : month === 0 ? said.soon : later;
+      return [
+        {
+          limit,
+          month,
+          reached: mid === 0,
+          low: earliest,
+          high: Number.isFinite(high) ? Math.floor(high) : null,
+          bytes: Math.round(at.mid),
+          lowBytes: Math.round(at.low),
+          highBytes: Math.round(at.high),
+          message: message(template, { limit: name, month, earliest, date: '' }),
+        },
+      ];
+    })
+    .sort((a, b) => a.month - b.month);
+}
+
+/** A row as the result has it, with its date if `today` is known. */
+export function toGrowthLimit(
+  { message: told, ...row }: GrowthRow,
+  language: Language,
+  today?: string,
+): GrowthLimit {
+  const date = dateAfter(today, row.month);
+  const args = { ...told.args, date: dateRemark(date, language) };
+  return { ...row, date, sentence: render(message(told.template, args), language) };
+}
+
+/** Months that a curve can show, so that its quarters are whole ones. */
+const horizons = [12, 24, 48, 96];
+
+/** Past the nearest limit, where that is near enough. */
+function horizonOf([nearest]: readonly GrowthRow[]): number {
+  const wanted = nearest === undefined ? 48 : nearest.month * 1.2;
+  return horizons.find((months) => months >= wanted) ?? 96;
+}
+
+/** The data of the coming months; nothing where the plan does not say how it grows. */
+export function forecastOf({ plan }: Subject, sheet: Sheet, limits: readonly GrowthRow[]): ForecastPoint[] {
+  const growth = plan?.workload.growth;
+  const data = sheet.value('data');
+  if (growth === undefined || data === undefined || data.mid <= 0) return [];
+  const after = (month: number, end: keyof Interval) => Math.round(dataAfter(data[end], month, growth, end));
+  return Array.from({ length: horizonOf(limits) + 1 }, (_, month) => ({
+    month,
+    bytes: after(month, 'mid'),
+    low: after(month, 'low'),
+    high: after(month, 'high'),
+  }));
+}
+
+interface Limit {
+  readonly limit: GrowthLimit['limit'];
+  /** Data with which it is reached. */
+  readonly at: Interval;
+  readonly name: Message;
+}
+
+function limitsOf(cluster: Description): Limit[] {
+  const { subject, sheet } = cluster.demand;
+  const ratio = subject.cluster.replication.lowSpaceRatio.value;
+  const lowSpace = ratio - (sheet.value('placeholder_share')?.mid ?? 0);
+  const usable = sheet.value('usable_share')?.mid ?? lowSpace;
+  const headroom = sheet.value('headroom')?.mid ?? 0;
+  const limits: Limit[] = [];
+  const add = (limit: Limit['limit'], at: Interval | undefined, name: Message) => {
+    if (at !== undefined) limits.push({ limit, at, name });
+  };
+  if (subject.shapes.tikv.diskBytes !== undefined) {
+    const atFill = (share: number) => usableBytes(cluster, sheet, share);
+    add('lowSpace', atFill(lowSpace), message(said.lowSpace, { share: printShare(ratio) }));
+    // Where the headroom is PD's own line, one row says it.
+    if (Math.abs(usable - lowSpace) > 1e-9) {
+      add('headroom', atFill(usable), message(said.headroom, { share: printShare(headroom) }));
+    }
+  }
+  const peers = sheet.value('peers_comfortable')?.mid;
+  if (peers !== undefined) {
+    const bytes = (peers * subject.stores * subject.regionBytes) / subject.replicas;
+    // Half-full Regions are twice as many.
+    add(
+      'regions',
+      { low: bytes / 2, mid: bytes, high: bytes },
+      message(said.regions, { count: printNumber(peers) }),
+    );
+  }
+  return limits;
+}

@@ -1,0 +1,94 @@
+/** Which measurement narrows the counts most: each is tried by holding what it would settle at its middle value. */
+
+import { type Language, message, render, type Template } from '../../base/messages/message';
+import { printNumber } from '../../base/units/print';
+import { exactly, type Interval } from '../../base/units/quantity';
+import type { Profile } from '../../engines/formula/catalogue';
+import { usualSampling } from '../../engines/formula/sampling';
+import type { Description } from '../../model/description/describe';
+import type { Measurement, Need } from '../../model/results/size-result';
+import { componentNames } from '../../model/sizing/components';
+import { demandOf } from '../../model/sizing/demand';
+import type { Subject } from '../../model/sizing/subject';
+import { countersOf } from './count-nodes';
+
+/** Keys of the plan, each with the formula or input that it settles. Of two that help alike, the earlier is easier to get. */
+const settledBy: Readonly<Record<string, string>> = {
+  'workload.data': 'data',
+  'workload.qps': 'qps',
+  'workload.reads': 'write_share',
+  'observed.ingest': 'write_rate',
+  'observed.storeUsed': 'storage_provisioned',
+  'observed.tikvCpu': 'tikv_cores_needed',
+  'observed.tidbCpu': 'tidb_cores_needed',
+  'workload.tables[].row': 'row_bytes',
+  'workload.statements': 'rows_read',
+  'formulas.cold_share': 'cold_share',
+};
+
+const said: Template = {
+  en: 'Measure {key} and put it in the plan: the range of {component} would narrow from {before} to about {after}',
+  'zh-cn': '实测 {key} 并写入规划文件：{component} 的范围可由 {before} 缩小到约 {after}',
+};
+
+interface Asked {
+  readonly profile: Profile;
+  readonly horizon: number;
+  readonly language: Language;
+}
+
+/** The measurements that narrow a count, the one that settles most machines first. */
+export function measureNext(cluster: Description, needs: readonly Need[], asked: Asked): Measurement[] {
+  const { subject, sheet } = cluster.demand;
+  if (needs.every(({ count }) => widthOf(count) === 0)) return [];
+  const { profile, horizon, language } = asked;
+  const tried = (key: string, of: Subject, pinned: readonly string[]) => {
+    const sampling = { ...usualSampling, pinned: new Set(pinned) };
+    const counts = countersOf(cluster, demandOf(of, profile, sampling)).map(({ range }) => range(horizon));
+    return narrowed(key, needs, counts, language);
+  };
+  const measured = new Set(Object.keys(subject.plan?.observed ?? {}).map((key) => `observed.${key}`));
+  const ofFormulas = Object.entries(settledBy).flatMap(([key, name]) => {
+    if (measured.has(key)) return [];
+    // A measurement of today does not say how many queries there will be.
+    const pinned = sheet.uncertaintiesOf(name).filter((other) => other !== 'qps' || name === 'qps');
+    return pinned.length === 0 ? [] : tried(key, subject, pinned);
+  });
+  const ofGrowth = (['growth', 'qpsGrowth'] as const).flatMap((key) => {
+    const { plan } = subject;
+    const rate = plan?.workload[key];
+    if (plan === undefined || rate === undefined || widthOf(rate.value) === 0) return [];
+    const workload = {
+      ...plan.workload,
+      [key]: { ...rate, value: { ...rate.value, ...exactly(rate.value.mid) } },
+    };
+    return tried(`workload.${key}`, { ...subject, plan: { ...plan, workload } }, []);
+  });
+  return [...ofFormulas, ...ofGrowth].sort((a, b) => gainOf(b) - gainOf(a));
+}
+
+function narrowed(
+  key: string,
+  needs: readonly Need[],
+  measured: readonly Interval[],
+  language: Language,
+): Measurement[] {
+  return needs.flatMap(({ component, count: before }, at) => {
+    const after = measured[at] ?? before;
+    const args = { key, component: componentNames[component], before: textOf(before), after: textOf(after) };
+    const sentence = render(message(said, args), language);
+    return widthOf(after) < widthOf(before) ? [{ key, component, before, after, sentence }] : [];
+  });
+}
+
+function gainOf({ before, after }: Measurement): number {
+  return widthOf(before) - widthOf(after);
+}
+
+function widthOf({ low, high }: Interval): number {
+  return high - low;
+}
+
+function textOf({ low, high }: Interval): string {
+  return low === high ? printNumber(low) : `${printNumber(low)}–${printNumber(high)}`;
+}

@@ -1,0 +1,155 @@
+/** The machines to have: how many of each component, what each is, where they go, and which resource decides. */
+
+import type { Language } from '../../base/messages/message';
+import type { Interval } from '../../base/units/quantity';
+import { placedFleetOf } from '../../model/capacity/assumed-places';
+import type { Description } from '../../model/description/describe';
+import type { Resource } from '../../model/results/resource';
+import type { Component, Need } from '../../model/results/size-result';
+import { instancesOf } from '../../model/sizing/components';
+import { type Demand, knowsLoad } from '../../model/sizing/demand';
+import { type Counter, countedInputs, countersOf, usualHorizon } from './count-nodes';
+import { eachOf } from './each';
+import { fewest } from './fewest';
+import { newNodesOf, withMore } from './new-nodes';
+import { needSentence, type Order } from './order';
+import { type Counts, sitesOf } from './sites';
+
+/** Formulas by which a plan sets a count itself. */
+const countFormula = /^(?:tidb|tikv|tiflash)_count$|^tikv_stores_for_/;
+
+/** What the cluster needs within `horizon` months. The judge has accepted every count that the plan does not set itself. */
+export function ordersOf(
+  cluster: Description,
+  horizon = usualHorizon,
+  demand = cluster.demand,
+  counters = countersOf(cluster, demand),
+): Order[] {
+  const setsCounts = demand.subject.plan?.formulas.some(({ name }) => countFormula.test(name));
+  const sheet = setsCounts ? demand.sheet.with(countedInputs(cluster, demand, counters, horizon)) : undefined;
+  const orders = counters.map((counter) => {
+    const order = orderOf(cluster, demand, counter, horizon);
+    const own = sheet?.value(`${counter.component}_count`);
+    return own === undefined || Math.round(own.mid) === order.count.mid
+      ? order
+      : fixedOrder(cluster, demand, counter.component, own);
+  });
+  return [...orders, ...pdOrder(cluster, demand, horizon)];
+}
+
+function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon: number): Order {
+  const { component, search } = counter;
+  const present = instancesOf(demand.subject.cluster, component).length;
+  const count = counter.range(horizon);
+  const { counts } = counter.smallest({ month: horizon, end: 'mid' });
+  const lacks = (tried: Counts, month: number) =>
+    search.lacks(tried, demand, { month, end: 'mid' }).filter((lack) => lack.component === component);
+  const isShort = count.mid > present;
+  const because = isShort || knowsLoad(demand, component) ? reasonFor(counter, demand, horizon) : null;
+  const month = isShort
+    ? (fewest((tried) => lacks(search.today, tried).length > 0, 0, horizon) ?? horizon)
+    : undefined;
+  const add = newNodesOf(cluster, counts, component);
+  return {
+    component,
+    present,
+    count,
+    add,
+    each: eachOf(demand, component, add[0]?.like),
+    because,
+    short:
+      month === undefined
+        ? null
+        : {
+            month,
+            allUp: lacks(search.today, month).some(
+              (lack) => 'resource' in lack && lack.resource === because && lack.failure === undefined,
+            ),
+          },
+    larger: null,
+  };
+}
+
+/** What the judge finds lacking with one machine fewer. */
+function reasonFor(
+  { component, search, smallest }: Counter,
+  demand: Demand,
+  month: number,
+): Resource | 'failures' {
+  const outlook = { month, end: 'mid' } as const;
+  const { counts } = smallest(outlook);
+  const own = [...counts].filter(([site]) => site.component === component).sort((a, b) => b[1] - a[1]);
+  const grown = own.filter(([site, machines]) => machines > site.present);
+  const fewer = new Map(counts);
+  // Zones that are kept equal may have a machine or two to spare.
+  for (const [site, machines] of grown.length > 0 ? grown : own) {
+    fewer.set(site, Math.max(0, machines - 1));
+    const lacks = search.lacks(fewer, demand, outlook).filter((lack) => lack.component === component);
+    const reason = lacks.find((lack) => !('resource' in lack)) ?? lacks[0];
+    if (reason !== undefined) return 'resource' in reason ? reason.resource : 'failures';
+  }
+  return 'failures';
+}
+
+/** For a count that a formula sets. */
+function fixedOrder(
+  cluster: Description,
+  demand: Demand,
+  component: Component,
+  { low, mid, high }: Interval,
+): Order {
+  const present = instancesOf(demand.subject.cluster, component).length;
+  const count = { low: Math.round(low), mid: Math.round(mid), high: Math.round(high) };
+  const more = count.mid - present;
+  return {
+    component,
+    present,
+    count,
+    add:
+      more > 0
+        ? newNodesOf(cluster, withMore(sitesOf(placedFleetOf(cluster), component), more), component)
+        : [],
+    each: eachOf(demand, component),
+    because: null,
+    short: more > 0 ? { month: 0, allUp: false } : null,
+    larger: null,
+  };
+}
+
+/** As many members as the failures ask for. One leads, so that a larger load needs larger machines and not more. */
+function pdOrder(cluster: Description, demand: Demand, horizon: number): Order[] {
+  const { sheet, subject, works } = demand;
+  const count = sheet.value('pd_count');
+  if (count === undefined) return [];
+  const order: Order = { ...fixedOrder(cluster, demand, 'pd', count), because: 'failures' };
+  const cpu = works.find(({ component, resource }) => component === 'pd' && resource === 'cpu');
+  const cores =
+    cpu === undefined ? 0 : Math.ceil(cpu.amount({ month: horizon, end: 'mid' }, subject.stores) / cpu.limit);
+  if (cores <= order.each.cores) return [order];
+  return [
+    subject.shapes.pd.cpuCores === undefined
+      ? { ...order, each: { ...order.each, cores } }
+      : { ...order, larger: { cores } },
+  ];
+}
+
+/** An order with its count for each month up to the horizon, and its sentence. */
+export function needOf(
+  order: Order,
+  counters: readonly Counter[],
+  horizon: number,
+  language: Language,
+): Need {
+  const counter =
+    order.because === null ? undefined : counters.find(({ component }) => component === order.component);
+  const countIn = (month: number) => counter?.count({ month, end: 'mid' }) ?? order.count.mid;
+  // The load only grows, so the months between two with equal counts have that count too.
+  const between = (from: number, to: number): number[] => {
+    if (to - from <= 1 || countIn(from) === countIn(to))
+      return Array.from({ length: to - from }, () => countIn(from));
+    const middle = (from + to) >> 1;
+    return [...between(from, middle), ...between(middle, to)];
+  };
+  const byMonth = [...between(0, horizon), countIn(horizon)].map((count, month) => ({ month, count }));
+  return { ...order, byMonth, sentence: needSentence(order, language) };
+}

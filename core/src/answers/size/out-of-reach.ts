@@ -1,0 +1,44 @@
+/** Plans that no number of machines can meet. */
+
+import { type Message, message, type Template } from '../../base/messages/message';
+import { printNumber, printShare } from '../../base/units/print';
+import { resourceNames } from '../../model/results/resource';
+import { componentNames } from '../../model/sizing/components';
+import type { Demand, Outlook } from '../../model/sizing/demand';
+import type { Counter } from './count-nodes';
+import { machinesMost } from './search';
+
+const messages = {
+  resource: {
+    en: 'No number of such {component} nodes is enough: with {most} machines, the limit of Regionwise, {resource} is still {use} used. Check the hardware and the workload in the plan.',
+    'zh-cn':
+      '此规格的 {component} 节点再多也不够：即使达到 Regionwise 的上限 {most} 台机器，{resource}的使用率仍为 {use}。请检查规划文件中的硬件和负载。',
+  },
+  replicas: {
+    en: 'The replicas need more than {most} machines with {component}, the limit of Regionwise. Check their number.',
+    'zh-cn': '副本数要求超过 {most} 台 {component} 机器，已超出 Regionwise 的上限。请检查副本数。',
+  },
+  high: {
+    en: 'The range of {component} ends at {most} machines, the limit of Regionwise. More may be needed.',
+    'zh-cn': '{component} 的范围上限取 {most} 台机器（Regionwise 的上限），实际可能需要更多。',
+  },
+} satisfies Record<string, Template>;
+
+/** Why the counts of this outlook are not enough. Undefined where they are. */
+export function outOfReach(
+  counters: readonly Counter[],
+  demand: Demand,
+  outlook: Outlook,
+): Message | undefined {
+  const failed = counters.find(({ smallest }) => !smallest(outlook).isAccepted);
+  const [lack] = failed?.search.lacks(failed.smallest(outlook).counts, demand, outlook) ?? [];
+  if (lack === undefined) return undefined;
+  const args = { component: componentNames[lack.component], most: printNumber(machinesMost) };
+  if (outlook.end === 'high') return message(messages.high, args);
+  if (!('resource' in lack)) return message(messages.replicas, args);
+  return message(messages.resource, {
+    ...args,
+    resource: message(resourceNames[lack.resource]),
+    use: printShare(lack.use),
+  });
+}

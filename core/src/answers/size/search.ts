@@ -1,0 +1,144 @@
+/** The smallest fleet that the judge accepts. */
+
+import { cached, groupBy } from '../../base/collections/maps';
+import { type Fleet, processesOf } from '../../model/capacity/fleet';
+import { judgeCapacity, needsNodes, type Shortfall, type TooFew } from '../../model/capacity/judge';
+import type { Component } from '../../model/results/size-result';
+import { type Demand, knowsLoad, type Outlook } from '../../model/sizing/demand';
+import { sum } from '../../model/sizing/intervals';
+import { fewest } from './fewest';
+import { type Counts, resized, type Site, sitesOf } from './sites';
+
+/** Machines of one component. No published cluster comes near it. */
+export const machinesMost = 10_000;
+
+export interface Smallest {
+  readonly counts: Counts;
+  readonly fleet: Fleet;
+  /** False where even `machinesMost` are not enough. `fleet` then has that many. */
+  readonly isAccepted: boolean;
+}
+
+/** One search for each set of components that share machines, and so each other's cores. */
+export function searchesOf(fleet: Fleet, components: readonly Component[]): Search[] {
+  let sets = components.map((component) => [component]);
+  for (const { processes } of fleet.groups) {
+    const met = sets.filter((set) => processes.some(({ component }) => set.includes(component)));
+    if (met.length > 1) sets = [met.flat(), ...sets.filter((set) => !met.includes(set))];
+  }
+  return sets.map((set) => new Search(fleet, set));
+}
+
+/** Keeps the fleets that it has tried: other months and other ends of the ranges try the same ones. */
+export class Search {
+  readonly sites: readonly Site[];
+  readonly today: Counts;
+  private readonly base: Fleet;
+  private readonly tried = new Map<string, Fleet>();
+
+  constructor(
+    fleet: Fleet,
+    readonly components: readonly Component[],
+  ) {
+    this.sites = components.flatMap((component) => sitesOf(fleet, component));
+    this.today = new Map(this.sites.map((site) => [site, site.present]));
+    this.base = {
+      ...fleet,
+      groups: fleet.groups.filter(({ processes }) =>
+        processes.some(({ component }) => components.includes(component)),
+      ),
+    };
+  }
+
+  /** What more nodes of these components would mend in a fleet with these counts. The worst comes first. */
+  lacks(counts: Counts, demand: Demand, outlook: Outlook): (Shortfall | TooFew)[] {
+    const isOurs = ({ component }: { readonly component: Component }) => this.components.includes(component);
+    const works = demand.works.filter((work) => isOurs(work) || work.component === 'pd');
+    const { shortfalls, tooFew } = judgeCapacity(this.fleetWith(counts), { ...demand, works }, outlook);
+    return [...shortfalls.filter(needsNodes), ...tooFew].filter(isOurs);
+  }
+
+  /**
+   * Adds machines to the sites that have the fewest until the judge accepts, then takes back all that it can. A component
+   * that gets none gives up its spare ones. Machines are never moved.
+   */
+  smallest(demand: Demand, outlook: Outlook): Smallest {
+    const accepts = (counts: Counts) => this.lacks(counts, demand, outlook).length === 0;
+    const guess = (sites: readonly Site[]) => firstGuess(sites, demand, outlook);
+    let counts = this.today;
+    if (!accepts(counts)) {
+      const at = (level: number): Counts =>
+        new Map(this.sites.map((site) => [site, Math.max(site.present, level)]));
+      const most = Math.floor((machinesMost * this.components.length) / this.sites.length);
+      const level = fewest((tried) => accepts(at(tried)), guess(this.sites), most);
+      counts = at(level ?? most);
+      if (level === undefined) return { counts, fleet: this.fleetWith(counts), isAccepted: false };
+      for (const sites of groupBy(this.sites, hardwareKey).values())
+        counts = this.trimmed(counts, sites, ({ present }) => present, accepts, level);
+    }
+    for (const [component, own] of groupBy(this.sites, (site) => site.component)) {
+      if (!knowsLoad(demand, component) || own.some((site) => counts.get(site) !== site.present)) continue;
+      const tiers = groupBy(own, ({ tier }) => tier);
+      // A rule that spans several tiers keeps its copies apart only if every site stays.
+      const least = tiers.size > 1 ? 1 : 0;
+      for (const sites of tiers.values())
+        counts = this.trimmed(counts, sites, () => least, accepts, guess(sites));
+    }
+    return { counts, fleet: this.fleetWith(counts), isAccepted: true };
+  }
+
+  /** Takes machines from the largest of these sites for as long as the judge accepts. `guess` is a count for one site. */
+  private trimmed(
+    counts: Counts,
+    sites: readonly [Site, ...Site[]],
+    least: (site: Site) => number,
+    accepts: (counts: Counts) => boolean,
+    guess: number,
+  ): Counts {
+    const steps = this.keepsZonesEqual(sites[0]) ? 1 : sites.length;
+    const at = (step: number): Counts =>
+      new Map([
+        ...counts,
+        ...sites.map((site, index): [Site, number] => {
+          const level = Math.ceil((step - (index % steps)) / steps);
+          return [site, Math.min(counts.get(site) ?? 0, Math.max(least(site), level))];
+        }),
+      ]);
+    const most = steps * Math.max(...sites.map((site) => counts.get(site) ?? 0));
+    return at(fewest((step) => accepts(at(step)), steps * guess, most) ?? most);
+  }
+
+  /** Where each zone has a copy of everything, a smaller zone would fill up first. */
+  private keepsZonesEqual({ component, tier, model }: Site): boolean {
+    const zones = this.sites.filter((site) => site.component === component && site.tier === tier).length;
+    return (
+      component === 'tikv' &&
+      processesOf(model, component).some(({ rules }) =>
+        rules.some((index) => zones <= (this.base.rules[index]?.count ?? 0)),
+      )
+    );
+  }
+
+  private fleetWith(counts: Counts): Fleet {
+    return cached(this.tried, [...counts.values()].join(), () => resized(this.base, counts));
+  }
+}
+
+/** Sites with equal disks grow alike. */
+function hardwareKey({ component, tier, groups }: Site): string {
+  const disks = groups.map((group) =>
+    sum(processesOf(group, 'tikv').map(({ diskWeight }) => diskWeight)).toPrecision(2),
+  );
+  return `${component} ${tier} ${component === 'tikv' ? [...new Set(disks)].sort() : ''}`;
+}
+
+/** Machines for each site, if the totals were spread evenly and nothing failed. */
+function firstGuess(sites: readonly Site[], { works, subject }: Demand, outlook: Outlook): number {
+  const guesses = works.map(({ component, amount, usual, limit }) => {
+    const nodes = sum(
+      sites.map((site) => (site.component === component ? processesOf(site.model, component).length : 0)),
+    );
+    return Math.ceil(amount(outlook, subject.replicas) / ((usual ?? 0) * limit * nodes));
+  });
+  return Math.max(1, ...guesses.filter(Number.isFinite));
+}

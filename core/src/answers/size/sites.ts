@@ -1,0 +1,206 @@
+/** Where the machines of a component can be added or taken away: a site is one tier in one zone. */
+
+import { cached, groupBy } from '../../base/collections/maps';
+import { isMachineLevel } from '../../input/cluster/level-names';
+import { rulesFor } from '../../model/capacity/copy-rules';
+import {
+  type Fleet,
+  type Group,
+  type Labels,
+  ownValue,
+  partOf,
+  pathOf,
+  processesOf,
+} from '../../model/capacity/fleet';
+import { poolsOf } from '../../model/capacity/pools';
+import type { Component } from '../../model/results/size-result';
+import { roleOf } from '../../model/sizing/components';
+import { sum } from '../../model/sizing/intervals';
+
+export interface Site {
+  readonly component: Component;
+  /** Stores that the same rules may use are one tier. */
+  readonly tier: string;
+  /** The machines that run the component here today. */
+  readonly groups: readonly Group[];
+  readonly present: number;
+  /** The usual machine of the tier. New ones are like it, and run only this component. */
+  readonly model: Group;
+  /** So many new machines, in the racks that have the fewest. */
+  readonly added: (count: number) => Group[];
+  /** The groups that give up so many machines, from the racks that have the most. */
+  readonly removed: (count: number) => ReadonlyMap<Group, number>;
+}
+
+/** TiKV grows where its tier is today. The other components may also go to any domain of TiKV that can fail. */
+export function sitesOf(fleet: Fleet, component: Component): Site[] {
+  const running = (wanted: Component) =>
+    fleet.groups.filter((group) => processesOf(group, wanted).length > 0);
+  const own = running(component);
+  const stores = running('tikv');
+  const zoneOf = zoneReader(stores);
+  const keys = fleet.tolerance.keys.filter((key) => !isMachineLevel(key));
+  const tiers = groupBy(own.length > 0 ? own : [firstMachine(fleet, component)], (group) =>
+    [...new Set(processesOf(group, component).map(({ rules }) => rules.join()))].sort().join(' '),
+  );
+  return [...tiers].flatMap(([tier, members]) => {
+    const model = usualMachine(members, component);
+    const spreads = component !== 'tikv' && tiers.size === 1 && keys.length > 0 && stores.length > 0;
+    const slotOf = ({ place }: Group): Labels =>
+      new Map([...place].filter(([key]) => (spreads ? keys.includes(key) : !isMachineLevel(key))));
+    const slots = [
+      ...groupBy(
+        [...(own.length > 0 || !spreads ? members : []), ...(spreads ? stores : [])].map(slotOf),
+        pathOf,
+      ),
+    ]
+      .sort(([a], [b]) => (a < b ? -1 : 1))
+      .map(([, [slot]]) => slot);
+    return [...groupBy(slots, zoneOf)].map(([zone, places]): Site => {
+      const groups = members.filter((group) => group.count > 0 && zoneOf(slotOf(group)) === zone);
+      const additions = evenOrder(
+        places.map((place) => newMachine(model, component, place)),
+        groups,
+        1,
+      );
+      // Shared machines stay longest: they are paid for anyway.
+      const rank = (group: Group) => group.processes.length * 2 + Number(group.kind === model.kind);
+      return {
+        component,
+        tier,
+        groups,
+        model,
+        present: sum(groups.map(({ count }) => count)),
+        added: (count) => [...additions(count)].map(([group, machines]) => ({ ...group, count: machines })),
+        removed: evenOrder(
+          groups.toSorted((a, b) => rank(a) - rank(b)),
+          groups,
+          -1,
+        ),
+      };
+    });
+  });
+}
+
+/** Zones are the domains of the widest level that has several. */
+function zoneReader(stores: readonly Group[]): (place: Labels) => string {
+  const key = [...(stores[0]?.place.keys() ?? [])].find(
+    (level) => new Set(stores.map(({ place }) => place.get(level))).size > 1,
+  );
+  return (place) => place.get(key ?? '')?.toLowerCase() ?? '';
+}
+
+/** The median by disks, then by cores. */
+function usualMachine(groups: readonly [Group, ...Group[]], component: Component): Group {
+  const disks = (group: Group) => sum(processesOf(group, component).map(({ diskWeight }) => diskWeight));
+  const cores = ({ pools }: Group) => pools.find(({ resource }) => resource === 'cpu')?.capacity ?? 0;
+  const sorted = groups.toSorted((a, b) => disks(a) - disks(b) || cores(a) - cores(b));
+  let left = sum(sorted.map(({ count }) => count)) / 2;
+  for (const group of sorted) {
+    left -= group.count;
+    if (left <= 0) return group;
+  }
+  return groups[0];
+}
+
+function newMachine(model: Group, component: Component, place: Labels): Group {
+  const processes = processesOf(model, component).map((one) => ({
+    ...one,
+    labels: new Map(
+      [...one.labels].map(([key, value]) => [
+        key,
+        isMachineLevel(key) ? ownValue : (place.get(key) ?? value),
+      ]),
+    ),
+  }));
+  const isSame =
+    processes.length === model.processes.length && model.pools.every(({ foreign }) => foreign === 0);
+  const pools = model.pools.map((pool) => ({ ...pool, foreign: 0 }));
+  return {
+    count: 1,
+    kind: isSame ? model.kind : `${model.kind} ${component}`,
+    processes,
+    pools,
+    place,
+    machines: [],
+  };
+}
+
+/** The model for a component that the cluster does not have yet. */
+function firstMachine({ rules }: Fleet, component: Component): Group {
+  const labels = component === 'tiflash' ? [{ key: 'engine', value: 'tiflash' }] : [];
+  const processes = [
+    { index: 0, component, labels: new Map(), rules: rulesFor(rules, component, labels), diskWeight: 1 },
+  ];
+  const pools = poolsOf(
+    [{ node: { role: roleOf(component) }, hardware: undefined, diskBytes: undefined }],
+    {},
+  );
+  return { count: 0, kind: component, processes, pools, place: new Map(), machines: [] };
+}
+
+/** How often each choice is taken in the first so many steps, where each step keeps the places as even as it can. */
+function evenOrder(
+  choices: readonly Group[],
+  present: readonly Group[],
+  step: 1 | -1,
+): (count: number) => Map<Group, number> {
+  const places = new Map<string, { machines: number }>();
+  const around = ({ place }: Group) =>
+    [...place].map((_, depth, all) =>
+      cached(places, pathOf(all.slice(0, depth + 1)), () => ({ machines: 0 })),
+    );
+  for (const group of present) for (const place of around(group)) place.machines += group.count;
+  let open = choices.map((group) => ({
+    group,
+    path: around(group),
+    left: step > 0 ? Number.POSITIVE_INFINITY : group.count,
+  }));
+  const order: Group[] = [];
+  return (count) => {
+    while (order.length < count && open.length > 0) {
+      const next = open.reduce((best, other) => {
+        const depth = best.path.findIndex(({ machines }, at) => machines !== other.path[at]?.machines);
+        return depth >= 0 &&
+          step * ((other.path[depth]?.machines ?? 0) - (best.path[depth]?.machines ?? 0)) < 0
+          ? other
+          : best;
+      });
+      for (const place of next.path) place.machines += step;
+      if (--next.left === 0) open = open.filter((one) => one !== next);
+      order.push(next.group);
+    }
+    return new Map(
+      [...groupBy(order.slice(0, count), (group) => group)].map(([group, steps]) => [group, steps.length]),
+    );
+  };
+}
+
+/** The machines that each site has. */
+export type Counts = ReadonlyMap<Site, number>;
+
+/** The fleet with these counts. */
+export function resized(fleet: Fleet, counts: Counts): Fleet {
+  const cuts = [...counts].flatMap(([site, count]) =>
+    [...site.removed(Math.max(0, site.present - count))].map(([group, machines]) => ({
+      group,
+      machines,
+      component: site.component,
+    })),
+  );
+  const byGroup = groupBy(cuts, ({ group }) => group);
+  const kept = fleet.groups.flatMap((group) => {
+    const own = byGroup.get(group);
+    if (own === undefined) return group;
+    // All components leave the first machines of the group, so that whole machines become free.
+    const starts = [...new Set([0, ...own.map(({ machines }) => machines)])].sort((a, b) => a - b);
+    return starts.flatMap((start, at) => {
+      const processes = group.processes.filter(
+        ({ component }) => !own.some((cut) => cut.component === component && cut.machines > start),
+      );
+      return partOf(group, start, (starts[at + 1] ?? group.count) - start, processes);
+    });
+  });
+  const added = [...counts].flatMap(([site, count]) => site.added(Math.max(0, count - site.present)));
+  return { rules: fleet.rules, tolerance: fleet.tolerance, groups: [...kept, ...added] };
+}

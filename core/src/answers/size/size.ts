@@ -1,0 +1,121 @@
+/** What a workload needs of a cluster, and what the cluster has: the figures of `size`. */
+
+import { type Language, type Message, render } from '../../base/messages/message';
+import { profiles } from '../../engines/formula/catalogue';
+import type { Sheet } from '../../engines/formula/sheet';
+import type { Description } from '../../model/description/describe';
+import type { Figure, SizeResult } from '../../model/results/size-result';
+import { machineCaches } from '../../model/sizing/block-cache';
+import { demandOf } from '../../model/sizing/demand';
+import { additionsOf } from './additions';
+import { assumptionsOf } from './assumption-list';
+import { bottleneckOf } from './bottleneck';
+import { cacheFigures, overcommits } from './cache-figures';
+import { capacityFigures, presentFigures, usableFigure } from './capacity';
+import { usualHorizon } from './count-nodes';
+import { countedSheet } from './counted-sheet';
+import type { FigureRow } from './figure-row';
+import { figureRows } from './figure-rows';
+import { forecastOf, growthOf, toGrowthLimit } from './growth';
+import { latencyVerdict } from './latency-verdict';
+import { measureNext } from './measure-next';
+import { needOf } from './needs';
+import { orderSentence } from './order';
+import { outOfReach } from './out-of-reach';
+import { tableFigures } from './table-figures';
+import { figure, type Teller, tellerOf } from './teller';
+import { usesOf } from './uses';
+
+export interface SizeOptions {
+  readonly language: Language;
+
+  /** Months to look ahead; a year where nothing is said. */
+  readonly horizon?: number;
+  /** `2027-06-30`. Without it, the answer has no dates. */
+  readonly today?: string | undefined;
+}
+
+/** Sizes one cluster; without a plan it tells what the disks take, and the counts of the topology. Refuses where no count is enough. */
+export function sizeCluster(
+  described: Description,
+  options: SizeOptions,
+): { readonly ok: true; readonly result: SizeResult } | { readonly ok: false; readonly problem: Message } {
+  const { language, today, horizon = usualHorizon } = options;
+  const { demand } = described;
+  const { subject } = demand;
+  const { cluster, plan } = subject;
+  const profile = plan?.profile?.value ?? 'physical';
+  const other = profiles.find((name) => name !== profile) ?? profile;
+  const { counters, orders, sheet } = countedSheet(described, demand, horizon);
+  const problem = outOfReach(counters, demand, { month: horizon, end: 'mid' });
+  if (problem !== undefined) return { ok: false, problem };
+  const capped = outOfReach(counters, demand, { month: horizon, end: 'high' });
+  const second = countedSheet(described, demandOf(subject, other), horizon);
+  const needs = orders.map((order) => needOf(order, counters, horizon, language));
+  const teller = tellerOf(described, language);
+  const caches = machineCaches(cluster);
+  const own = [
+    ...figuresOf(teller, sheet, ''),
+    ...presentFigures(teller),
+    ...capacityFigures(teller),
+    ...cacheFigures(teller, caches),
+    ...tableFigures(teller),
+  ];
+  const figures = [...own, ...figuresOf(teller, second.sheet, `@${other}`)];
+  const assumptions = [
+    ...assumptionsOf(described, profile, sheet),
+    ...demand.assumptions,
+    ...(capped === undefined ? [] : [capped]),
+    ...overcommits(teller, caches),
+  ];
+  const growth = growthOf(described);
+  const uses = usesOf(described, horizon);
+  const physical = profile === 'physical' ? sheet : second.sheet;
+  const cpuUse = subject.workload.knowsQueries ? physical.value('busiest_cpu_use') : undefined;
+  const p99 = plan?.objectives.p99?.value;
+  const latency = p99 && latencyVerdict(p99, physical.value('query_latency'), cpuUse, uses);
+  const result: SizeResult = {
+    schema: 'regionwise/size/1',
+    cluster: cluster.name,
+    path: cluster.path,
+    profile,
+    answer: orderSentence(needs, uses, teller.families, language),
+    needs,
+    additions: additionsOf(needs, language, today),
+    measureNext: measureNext(described, needs, { profile, horizon, language }),
+    bottleneck: bottleneckOf(uses, language, today),
+    uses,
+    latency: latency === undefined ? null : render(latency, language),
+    figures,
+    growth: growth.map((row) => toGrowthLimit(row, language, today)),
+    forecast: forecastOf(subject, sheet, growth),
+    assumptions: [...new Set(assumptions.map((said) => render(said, language)))],
+  };
+  return { ok: true, result };
+}
+
+/** The figures of one profile; `suffix` is put behind their names. */
+export function figuresOf(teller: Teller, sheet: Sheet, suffix: string): Figure[] {
+  const rows = figureRows.flatMap((row) => figureOf(teller, sheet, row, suffix));
+  const usable = usableFigure(teller, sheet, suffix);
+  const at = rows.findIndex(({ name }) => name.startsWith('regions.'));
+  return usable === undefined ? rows : [...rows.slice(0, at), usable, ...rows.slice(at)];
+}
+
+function figureOf(teller: Teller, sheet: Sheet, row: FigureRow, suffix: string): Figure[] {
+  if (!isKnown(row, teller, sheet)) return [];
+  const derivation = sheet.derivation(row.formula, teller.language);
+  return derivation === undefined ? [] : [figure(teller, `${row.name}${suffix}`, row.scope, derivation)];
+}
+
+function isKnown({ needs }: FigureRow, { subject }: Teller, sheet: Sheet): boolean {
+  if (needs === undefined) return true;
+  switch (needs) {
+    case 'data':
+      return subject.workload.knowsData;
+    case 'queries':
+      return subject.workload.knowsQueries;
+    case 'tiflash':
+      return (sheet.value('tiflash_count')?.mid ?? 0) > 0 || subject.shapes.tiflash.count > 0;
+  }
+}

@@ -1,0 +1,32 @@
+/** How much data the disks at hand take: unequal disks, failure domains, rules and tiers counted. */
+
+import type { Interval } from '../../base/units/quantity';
+import type { Sheet } from '../../engines/formula/sheet';
+import { placedFleetOf } from '../../model/capacity/assumed-places';
+import { allUp } from '../../model/capacity/judge';
+import type { Description } from '../../model/description/describe';
+import type { End } from '../../model/sizing/growing';
+
+/**
+ * Logical data (one copy, before compression) with which no store is filled beyond `share` of its disk.
+ * Nothing where the disks or the profile's factors are not known.
+ */
+export function usableBytes(cluster: Description, sheet: Sheet, share: number): Interval | undefined {
+  const perByte = sheet.value('disk_per_byte');
+  // Data that takes no room fits without end: an override or a measurement that cannot be.
+  if (perByte === undefined || perByte.low <= 0 || cluster.demand.subject.shapes.tikv.diskBytes === undefined)
+    return undefined;
+  const stores = allUp(placedFleetOf(cluster)).flatMap(({ group, shares }) =>
+    shares.flatMap(({ component, room }, at) =>
+      component === 'tikv' && room > 0 ? [{ room, disk: group.processes[at]?.diskWeight ?? 0 }] : [],
+    ),
+  );
+  if (stores.length === 0) return undefined;
+  const at = (end: End): number => {
+    const log = sheet.value('raft_log')?.[end] ?? 0;
+    const onDisk = Math.min(...stores.map(({ disk, room }) => (disk * share - log) / room));
+    return Math.max(0, onDisk / perByte[end] - (sheet.value('mvcc_garbage')?.[end] ?? 0));
+  };
+  // The more a byte takes on disk, the fewer fit.
+  return { low: at('high'), mid: at('mid'), high: at('low') };
+}

@@ -1,0 +1,90 @@
+/** The placement rules of a cluster, reduced to what decides how much each store holds and leads. */
+
+import { groupBy } from '../../base/collections/maps';
+import { matchesConstraints } from '../../engines/placement/label-constraint';
+import type { Rule, RuleRole } from '../../engines/placement/model/rule';
+import { blankStore, type StoreLabel } from '../../engines/placement/model/store';
+import { defaultRules } from '../../engines/placement/rules/default-rules';
+import { isForTiflash } from '../description/classes';
+import type { Description } from '../description/describe';
+import type { Component } from '../results/size-result';
+import { sum } from '../sizing/intervals';
+
+/** Some copies of one class of data. */
+export interface CopyRule
+  extends Pick<Rule, 'count' | 'labelConstraints' | 'locationLabels' | 'isolationLevel'> {
+  readonly component: 'tikv' | 'tiflash';
+  /** Rules with the same number place the same data. */
+  readonly dataClass: number;
+  /** Of all data, 0..1. */
+  readonly share: number;
+  /** The stores with the lowest number that are up lead the data. Infinite for learners. */
+  readonly leads: number;
+}
+
+const leadOrder: Readonly<Record<RuleRole, number>> = {
+  leader: 0,
+  voter: 1,
+  follower: 2,
+  learner: Number.POSITIVE_INFINITY,
+};
+
+/** Rules that choose among the same stores become one, since a store takes only one copy of a Region. */
+export function copyRulesOf({ classes, stores, view, openIsolation, untoldLabels }: Description): CopyRule[] {
+  const tikv = stores.filter(({ node }) => node.role === 'tikv');
+  // Labels that only Kubernetes knows cannot choose among the stores of a manifest.
+  const known = (rule: Rule): Rule => ({
+    ...rule,
+    labelConstraints: rule.labelConstraints.filter(({ key }) => !untoldLabels.includes(key)),
+    isolationLevel: (
+      openIsolation.find(({ groupId, id }) => groupId === rule.groupId && id === rule.id) ?? rule
+    ).isolationLevel,
+  });
+  const onTikv = (rules: readonly Rule[] = []) => rules.filter((rule) => !isForTiflash(rule)).map(known);
+  const hasStore = ({ labelConstraints }: Rule) =>
+    tikv.some(({ store }) => matchesConstraints(store, labelConstraints));
+  const usual = defaultRules(view.config.replication, false);
+  const result = classes
+    .flatMap(({ rules, share }, dataClass): CopyRule[] => {
+      // PD refuses a rule that matches no store, and the data stays under the others.
+      const accepted =
+        [onTikv(rules), onTikv(classes[0]?.rules)].find((list) => list.every(hasStore)) ?? usual;
+      const alike = groupBy([...accepted, ...rules.filter(isForTiflash)], ({ labelConstraints }) =>
+        JSON.stringify(labelConstraints),
+      );
+      return [...alike.values()].map((merged) => ({
+        ...merged[0],
+        component: isForTiflash(merged[0]) ? 'tiflash' : 'tikv',
+        count: sum(merged.map(({ count }) => count)),
+        leads: Math.min(...merged.map(({ role }) => leadOrder[role])),
+        dataClass,
+        share,
+      }));
+    })
+    .filter(({ share }) => share > 0);
+  return result.some(({ component }) => component === 'tiflash') ? result : [...result, anyTiflash];
+}
+
+/** For replicas that the plan has and PD's rules do not have yet. */
+const anyTiflash: CopyRule = {
+  component: 'tiflash',
+  count: 1,
+  labelConstraints: [{ key: 'engine', op: 'in', values: ['tiflash'] }],
+  locationLabels: [],
+  isolationLevel: '',
+  dataClass: 0,
+  share: 1,
+  leads: leadOrder.learner,
+};
+
+/** The rules that may put copies on a store with these labels, by index. */
+export function rulesFor(
+  rules: readonly CopyRule[],
+  component: Component,
+  labels: readonly StoreLabel[],
+): number[] {
+  const store = { ...blankStore, labels };
+  return rules.flatMap((rule, index) =>
+    rule.component === component && matchesConstraints(store, rule.labelConstraints) ? [index] : [],
+  );
+}

@@ -1,0 +1,77 @@
+/** The single failures that a fleet must survive, one of each kind. */
+
+import { cached, groupBy } from '../../base/collections/maps';
+import { processDomain } from '../../input/cluster/location';
+import { isAssumedValue } from './assumed-places';
+import { type Fleet, type Group, partOf, pathOf } from './fleet';
+import { domainOf } from './tolerance';
+
+export interface SingleFailure {
+  /** As `--fail` takes it. Empty for a machine that is still to be bought, or a domain without a name. */
+  readonly domain: string;
+  readonly survivors: readonly Group[];
+}
+
+/** Two failures are of one kind if they take alike machines out of alike places. The widest come first. */
+export function singleFailures({ groups, tolerance: { unit, keys } }: Fleet): SingleFailure[] {
+  if (unit === 'nothing') return [];
+  const kindOf = kindsInPlace(groups);
+  const domains = [...groupBy(groups, ({ place }) => domainOf(place, keys))].flatMap(([domain, lost]) =>
+    domain === undefined ? [] : [lost],
+  );
+  const wide = oneOfEach(domains, (lost) =>
+    lost
+      .map((group) => `${group.count} ${kindOf(group)}`)
+      .sort()
+      .join(),
+  ).map((lost) => {
+    const place = [...lost[0].place].filter(([key, value]) => keys.includes(key) && !isAssumedValue(value));
+    return { domain: pathOf(place), survivors: groups.filter((group) => !lost.includes(group)) };
+  });
+  const narrow = oneOfEach(groups, kindOf).flatMap((group): SingleFailure[] => {
+    const others = [...groups.filter((other) => other !== group), ...partOf(group, 1, group.count - 1)];
+    const nodes = group.machines[0] ?? [];
+    if (unit === 'machine')
+      return [{ domain: nodes[0] ? `machine=${nodes[0].machineName}` : '', survivors: others }];
+    return group.processes.map((lost) => {
+      const node = nodes[lost.index];
+      return {
+        domain: node ? processDomain(node.role, node.id, node.name) : '',
+        survivors: [
+          ...others,
+          ...partOf(
+            group,
+            0,
+            1,
+            group.processes.filter((one) => one !== lost),
+          ),
+        ],
+      };
+    });
+  });
+  return [...wide, ...narrow];
+}
+
+function oneOfEach<Item>(items: readonly Item[], kindOf: (item: Item) => string): Item[] {
+  return [...groupBy(items, kindOf).values()].map(([first]) => first);
+}
+
+/** The kind of a machine together with the contents of each place around it. */
+function kindsInPlace(groups: readonly Group[]): (group: Group) => string {
+  const kinds = new Map(groups.map((group) => [group, group.kind]));
+  const numbers = new Map<string, number>();
+  const visit = (inside: readonly Group[], depth: number) => {
+    for (const [value, own] of groupBy(inside, ({ place }) => [...place.values()][depth])) {
+      if (value === undefined) continue;
+      const contents = own
+        .map(({ count, kind }) => `${count} ${kind}`)
+        .sort()
+        .join();
+      const number = cached(numbers, contents, () => numbers.size);
+      for (const group of own) kinds.set(group, `${kinds.get(group)}/${number}`);
+      visit(own, depth + 1);
+    }
+  };
+  visit(groups, 0);
+  return (group) => kinds.get(group) ?? '';
+}

@@ -1,0 +1,192 @@
+/**
+ * The machines of a cluster as the judge sees them. Machines that are alike and stand in the same place are one group,
+ * so that a thousand stores cost little more than ten.
+ */
+
+import { cached, groupBy } from '../../base/collections/maps';
+import { remembered } from '../../base/text/remembered';
+import { isExclusiveLabel } from '../../engines/placement/label-constraint';
+import type { StoreLabel } from '../../engines/placement/model/store';
+import { labelValueIn } from '../../engines/placement/store/label';
+import { isMachineLevel, rankOf } from '../../input/cluster/level-names';
+import type { Description } from '../description/describe';
+import type { Node } from '../description/nodes';
+import type { Component } from '../results/size-result';
+import { componentOf, roleOf } from '../sizing/components';
+import { sum } from '../sizing/intervals';
+import { type CopyRule, copyRulesOf, rulesFor } from './copy-rules';
+import { type Equipped, type Pool, poolsOf } from './pools';
+import { type Tolerance, toleranceOf } from './tolerance';
+
+/** Label values by key, coarse to fine. Keys are in lower case. */
+export type Labels = ReadonlyMap<string, string>;
+
+/** Stands for a label value that no other machine has, such as its host name. */
+export const ownValue = '*';
+
+export interface Process {
+  /** On its machine. */
+  readonly index: number;
+  readonly component: Component;
+  /** Those of a store that the rules look at. */
+  readonly labels: Labels;
+  /** The rules that may put copies on it, by index. */
+  readonly rules: readonly number[];
+  /** Its disk, or the usual one where that is not known. Only the ratios between stores count. */
+  readonly diskWeight: number;
+}
+
+export interface Group {
+  /** Of machines. */
+  readonly count: number;
+  /** Equal for machines with the same processes, hardware and rules, wherever they stand. */
+  readonly kind: string;
+  readonly processes: readonly Process[];
+  readonly pools: readonly Pool[];
+  /** Where the machines stand, as far as it is known. */
+  readonly place: Labels;
+  /** The nodes of each machine by the index of their process. Empty for machines that are still to be bought. */
+  readonly machines: readonly (readonly Node[])[];
+}
+
+export interface Fleet {
+  readonly groups: readonly Group[];
+  readonly rules: readonly CopyRule[];
+  /** The failure that the plan wants to survive. */
+  readonly tolerance: Tolerance;
+}
+
+/** The fleet of a described cluster. The order of the groups does not depend on that of the file. */
+export const fleetOf = remembered((cluster: Description): Fleet => {
+  const rules = copyRulesOf(cluster);
+  const tolerance = toleranceOf(cluster);
+  const lower = (keys: readonly string[]) => [...new Set(keys.map((key) => key.toLowerCase()))];
+  const constrained = lower(rules.flatMap(({ labelConstraints }) => labelConstraints.map(({ key }) => key)));
+  const levels = lower([...cluster.levels, ...rules.flatMap(({ locationLabels }) => locationLabels)]);
+  const placeKeys = lower([...tolerance.keys, ...levels]);
+  const labelKeys = lower([...levels, ...constrained]);
+  const members = membersOf(cluster);
+  const valueOn = labelReader(members, levels, constrained);
+  const labelsOf = (keys: readonly string[], member: Member, isPlace: boolean) => {
+    const labels = new Map<string, string>();
+    for (const key of keys) {
+      const value = valueOn(member, key, isPlace);
+      if (value === ownValue && isPlace) break;
+      if (value !== '') labels.set(key, value);
+    }
+    return labels;
+  };
+  const machines = [...groupBy(members, ({ node }) => node.machine).values()];
+  const alike = groupBy(machines, (own) =>
+    own
+      .map(
+        (member) =>
+          `${member.signature} ${placeKeys.map((key) => valueOn(member, key, true))} ${labelKeys.map((key) => valueOn(member, key, false))}`,
+      )
+      .join(),
+  );
+  const kinds = new Map<string, string>();
+  const { shapes, plan } = cluster.demand.subject;
+  const groups = [...alike]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([, same]): Group => {
+      const [first] = same;
+      const processes = first.map(
+        (member, index): Process => ({
+          index,
+          component: member.component,
+          labels: labelsOf(labelKeys, member, false),
+          rules: rulesFor(rules, member.component, member.labels),
+          diskWeight: member.diskBytes ?? (shapes[roleOf(member.component)].diskBytes || 1),
+        }),
+      );
+      const pools = poolsOf(first, plan?.observed ?? {});
+      return {
+        count: same.length,
+        kind: cached(
+          kinds,
+          JSON.stringify([pools, processes.map((one) => [one.component, one.rules])]),
+          () => `${kinds.size}`,
+        ),
+        processes,
+        pools,
+        place: labelsOf(placeKeys, first[0], true),
+        machines: same.map((own) => own.map(({ node }) => node)),
+      };
+    });
+  return { groups, rules, tolerance };
+});
+
+interface Member extends Equipped {
+  readonly node: Node;
+  readonly component: Component;
+  /** As PD holds them. Only stores have some. */
+  readonly labels: readonly StoreLabel[];
+  /** Equal for equal hardware. */
+  readonly signature: string;
+}
+
+/** TiKV first: its labels say best where a machine stands. */
+function membersOf({ nodes, stores, hardware: hardwareById }: Description): Member[] {
+  const storeOf = new Map(stores.map((one) => [one.node.id, one]));
+  const onDisk = groupBy(stores, ({ disk }) => disk);
+  const members: Member[] = [];
+  for (const node of nodes) {
+    const component = componentOf(node);
+    if (component === undefined) continue;
+    const described = storeOf.get(node.id);
+    const diskBytes =
+      (described && described.store.capacityBytes / (onDisk.get(described.disk)?.length ?? 1)) || undefined;
+    const hardware = hardwareById.get(node.id);
+    const labels = described?.store.labels ?? [];
+    const exclusive = labels.filter(({ key }) => isExclusiveLabel(key));
+    // Disks of one model report sizes that differ a little.
+    const signature = `${component} ${diskBytes?.toPrecision(4)} ${exclusive.length} ${JSON.stringify(hardware)}`;
+    members.push({ node, component, hardware, diskBytes, labels, signature });
+  }
+  return members.sort((a, b) => Number(a.signature < b.signature) - Number(a.signature > b.signature));
+}
+
+/** Reads labels, with `ownValue` for a host label that names one machine and that no rule asks for. */
+function labelReader(members: readonly Member[], levels: readonly string[], constrained: readonly string[]) {
+  const unnamed = levels.length > 1 && rankOf(levels.at(-1) ?? '') === undefined ? levels.at(-1) : undefined;
+  const hostKey = levels.find(isMachineLevel) ?? unnamed ?? '';
+  const path = levels.slice(0, levels.indexOf(hostKey) + 1);
+  const named = members.filter(({ node }) => node.places.has(hostKey));
+  const hosts = groupBy(named, ({ node }) => path.map((key) => node.places.get(key)).join());
+  const shared = new Set(
+    [...hosts.values()]
+      .filter(
+        (own) =>
+          constrained.includes(hostKey) || own.some(({ node }) => node.machine !== own[0].node.machine),
+      )
+      .flat(),
+  );
+  return (member: Member, key: string, isPlace: boolean): string => {
+    const value = isPlace ? (member.node.places.get(key) ?? '') : labelValueIn(member.labels, key);
+    return key === hostKey && value !== '' && !shared.has(member) ? ownValue : value;
+  };
+}
+
+/** `count` of the machines of a group, from the one at `start` on, with only some of their processes. */
+export function partOf(group: Group, start: number, count: number, processes = group.processes): Group[] {
+  if (count <= 0 || processes.length === 0) return [];
+  const kind =
+    processes.length === group.processes.length
+      ? group.kind
+      : `${group.kind}:${processes.map(({ index }) => index)}`;
+  return [{ ...group, count, kind, processes, machines: group.machines.slice(start, start + count) }];
+}
+
+export function processesOf({ processes }: Group, component: Component): Process[] {
+  return processes.filter((one) => one.component === component);
+}
+
+export function nodeCount(groups: readonly Group[], component: Component): number {
+  return sum(groups.map((group) => group.count * processesOf(group, component).length));
+}
+
+/** `zone=z1/rack=r2`. */
+export function pathOf(labels: Iterable<readonly [string, string]>): string {
+  return [...labels].map(([key, value]) => `${key}=${value}`).join('/');
+}

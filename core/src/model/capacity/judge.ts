@@ -1,0 +1,94 @@
+/** Whether a fleet has enough of everything for a demand: with all nodes up, and after each failure of the plan. */
+
+import { groupBy } from '../../base/collections/maps';
+import { remembered } from '../../base/text/remembered';
+import type { Component } from '../results/size-result';
+import type { Demand, Outlook } from '../sizing/demand';
+import { sum } from '../sizing/intervals';
+import type { CopyRule } from './copy-rules';
+import { type SingleFailure, singleFailures } from './failures';
+import { type Fleet, nodeCount } from './fleet';
+import { leastNodes } from './least-nodes';
+import { situationOf } from './shares';
+import { loadsOf, type Usage, usagesOf } from './usage';
+
+/** A resource beyond its limit. */
+export interface Shortfall extends Usage {
+  /** The failure that causes it, as in `SingleFailure`. Undefined where it is there with all nodes up. */
+  readonly failure: string | undefined;
+}
+
+/** Too few nodes to survive a failure, whatever the load is. */
+export interface TooFew {
+  readonly component: Component;
+  /** The failure that takes all of them, where that is the reason. */
+  readonly failure?: string;
+}
+
+export interface Capacity {
+  /** With all nodes up. */
+  readonly usages: readonly Usage[];
+  /** The furthest beyond its limit first. */
+  readonly shortfalls: readonly Shortfall[];
+  readonly tooFew: readonly TooFew[];
+}
+
+/** Where the data is with all nodes up. */
+export const allUp = remembered(({ rules, groups }: Fleet) => situationOf(rules, groups, false));
+
+const afterFailures = remembered((fleet: Fleet) =>
+  singleFailures(fleet).map((failure) => ({
+    ...failure,
+    situation: situationOf(fleet.rules, failure.survivors, true),
+  })),
+);
+
+/** The use of each resource with all nodes up. */
+export function usagesAllUp(fleet: Fleet, { works }: Demand, outlook: Outlook): Usage[] {
+  return usagesOf(allUp(fleet), loadsOf(works, fleet.groups, outlook));
+}
+
+/** Judges a fleet in some month. The placement is kept with the fleet, so that other months cost little. */
+export function judgeCapacity(fleet: Fleet, demand: Demand, outlook: Outlook): Capacity {
+  const loads = loadsOf(demand.works, fleet.groups, outlook);
+  const usages = usagesOf(allUp(fleet), loads);
+  const beyond = (found: readonly Usage[], failure?: string) =>
+    found.filter(({ use, limit }) => use > limit + 1e-9).map((usage) => ({ ...usage, failure }));
+  const failures = demand.subject.plan === undefined ? [] : afterFailures(fleet);
+  const shortfalls = [
+    ...beyond(usages),
+    ...failures.flatMap(({ domain, situation }) => beyond(usagesOf(situation, loads), domain)),
+  ];
+  return {
+    usages,
+    shortfalls: shortfalls.sort((a, b) => b.use / b.limit - a.use / a.limit),
+    tooFew: tooFewOf(fleet, demand, failures),
+  };
+}
+
+/** Whether more nodes of the component would remove the shortfall. */
+export function needsNodes({ scalable, limit }: Usage): boolean {
+  return scalable > limit + 1e-9;
+}
+
+function tooFewOf(fleet: Fleet, { subject }: Demand, failures: readonly SingleFailure[]): TooFew[] {
+  const { groups, rules, tolerance } = fleet;
+  const result: TooFew[] = [...leastNodes(subject)].flatMap(([component, least]) =>
+    nodeCount(groups, component) < least ? [{ component }] : [],
+  );
+  const placesFor = (own: readonly CopyRule[]) =>
+    sum(
+      groups.map(({ count, processes }) => {
+        const stores = processes.filter((store) =>
+          own.some((rule) => store.rules.includes(rules.indexOf(rule))),
+        ).length;
+        return count * (tolerance.unit === 'nothing' ? stores : Math.min(1, stores));
+      }),
+    );
+  const onTikv = subject.workload.knowsData ? rules.filter(({ component }) => component === 'tikv') : [];
+  const sets = [...onTikv.map((rule) => [rule]), ...groupBy(onTikv, ({ dataClass }) => dataClass).values()];
+  if (sets.some((own) => placesFor(own) < sum(own.map(({ count }) => count))))
+    result.push({ component: 'tikv' });
+  const fatal = failures.find(({ survivors }) => nodeCount(survivors, 'tidb') === 0);
+  return fatal === undefined ? result : [{ component: 'tidb', failure: fatal.domain }, ...result];
+}

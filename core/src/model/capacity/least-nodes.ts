@@ -1,0 +1,29 @@
+/** The fewest nodes that make a cluster. */
+
+import { remembered } from '../../base/text/remembered';
+import type { Component } from '../results/size-result';
+import { hasTiFlashTables, isDisaggregated, type Subject } from '../sizing/subject';
+
+/**
+ * The components whose nodes are counted, each with the number that it needs whatever the load is. Where the data is
+ * not known, no store can be called spare. PD is not among them: its count follows from the replicas.
+ */
+export const leastNodes = remembered(
+  ({ cluster, plan, shapes, workload, replicas }: Subject): ReadonlyMap<Component, number> => {
+    const spare = plan?.objectives.survive?.value.toLowerCase() === 'none' ? 0 : 1;
+    const least = new Map<Component, number>([
+      ['tikv', workload.knowsData ? 1 : shapes.tikv.count || Math.ceil(replicas)],
+      ['tidb', 1 + spare],
+    ]);
+    const tiflash = Math.max(
+      1 + spare,
+      ...(plan?.workload.tables ?? []).map((table) => table.tiflash?.value ?? 0),
+    );
+    if (isDisaggregated(cluster)) {
+      least.set('tiflash-write', tiflash);
+      least.set('tiflash-compute', Math.max(0, ...(plan?.computeNodes ?? []).map((hours) => hours.replicas)));
+    } else if (hasTiFlashTables(plan)) least.set('tiflash', tiflash);
+    else if (shapes.tiflash.count > 0) least.set('tiflash', shapes.tiflash.count);
+    return least;
+  },
+);

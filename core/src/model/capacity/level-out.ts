@@ -1,0 +1,43 @@
+/** Dividing an amount so that the fullest taker is as empty as it can be. */
+
+/** `count` takers that are alike. The other fields are of one of them. */
+export interface Taker {
+  readonly count: number;
+  readonly weight: number;
+  /** What it holds already. */
+  readonly held: number;
+  readonly least: number;
+  readonly most: number;
+}
+
+/**
+ * What one of each kind gets, so that `(held + its part) / weight` is equal for all that are not at a bound.
+ * Source: the variable-fixing method of Bitran and Hax, 1981.
+ */
+export function levelOut(takers: readonly Taker[], amount: number): number[] {
+  const parts = takers.map((taker) => ({ taker, wanted: 0, given: 0 }));
+  let free = parts;
+  let left = amount;
+  while (free.length > 0) {
+    let total = left;
+    let weight = 0;
+    for (const { taker } of free) {
+      total += taker.count * taker.held;
+      weight += taker.count * taker.weight;
+    }
+    let excess = 0;
+    for (const part of free) {
+      const { taker } = part;
+      part.wanted = (total / weight) * taker.weight - taker.held;
+      part.given = Math.max(taker.least, Math.min(taker.most, part.wanted));
+      excess += taker.count * (part.wanted - part.given);
+    }
+    if (!(Math.abs(excess) > 1e-14)) break;
+    // The level now moves in one direction, so those at the bound on that side stay there.
+    const isFixed = ({ wanted, given }: (typeof parts)[number]) =>
+      excess > 0 ? wanted > given : wanted < given;
+    for (const part of free) if (isFixed(part)) left -= part.taker.count * part.given;
+    free = free.filter((part) => !isFixed(part));
+  }
+  return parts.map(({ given }) => given);
+}

@@ -1,0 +1,105 @@
+/** Today's load on the nodes that a given failure or operation leaves. */
+
+import { groupBy } from '../../base/collections/maps';
+import { remembered } from '../../base/text/remembered';
+import { copyBytesOn, tiflashCopiesOf } from '../description/data';
+import type { Description } from '../description/describe';
+import type { Node } from '../description/nodes';
+import type { Resource } from '../results/resource';
+import type { Overload } from '../results/results';
+import { roleOf } from '../sizing/components';
+import type { Outlook, Work } from '../sizing/demand';
+import { fleetOf, type Group, nodeCount, partOf } from './fleet';
+import { situationOf } from './shares';
+import { type Load, loadsOf, type Usage, usagesOf } from './usage';
+
+/** Requests wait or fail when one of these is used up. The other limits are advice. */
+const hardLimits: readonly Resource[] = ['cpu', 'iops', 'disk-bandwidth', 'network', 'connections'];
+
+export function isHardLimit({ component, resource }: Pick<Work, 'component' | 'resource'>): boolean {
+  return component !== 'pd' && hardLimits.includes(resource);
+}
+
+const now: Outlook = { month: 0, end: 'mid' };
+
+/** The bytes are those of the description, which a scenario may have changed. */
+const loadsToday = remembered((cluster: Description): Load[] => {
+  const { demand, data, classes, view } = cluster;
+  const disks = (['tikv', 'tiflash'] as const)
+    .filter(
+      (component) =>
+        !data.isAssumed &&
+        (component === 'tikv' || (data.tiflashCopyBytes !== undefined && tiflashCopiesOf(classes) > 0)),
+    )
+    .map(
+      (component): Work => ({
+        component,
+        resource: 'disk-space',
+        amount: () => data.regions * copyBytesOn(data, component),
+        copied: 1,
+        copies: 1,
+        limit: view.config.schedule.lowSpaceRatio,
+        usual: undefined,
+      }),
+    );
+  return loadsOf(
+    [...disks, ...demand.works.filter(({ resource }) => hardLimits.includes(resource))],
+    fleetOf(cluster).groups,
+    now,
+  );
+});
+
+/**
+ * The use of disks and hard limits on the `serving` nodes. Nodes that are `away` keep their copies; those of all others
+ * are rebuilt. An estimated load on guessed hardware is left out: it is no ground for a verdict.
+ */
+export function servingLoad(
+  cluster: Description,
+  serving: readonly Node[],
+  away: readonly Node[] = [],
+): Usage[] {
+  const loads = loadsToday(cluster);
+  if (loads.length === 0) return [];
+  const { groups, rules } = fleetOf(cluster);
+  const [up, waiting] = [groupsWith(groups, serving), groupsWith(groups, away)];
+  const isRepair = nodeCount([...up, ...waiting], 'tikv') < nodeCount(groups, 'tikv');
+  return usagesOf(situationOf(rules, up, isRepair, waiting), loads).filter(
+    ({ component, isAssumed }) =>
+      component !== 'pd' &&
+      (!isAssumed || cluster.demand.subject.shapes[roleOf(component)].cpuCores !== undefined),
+  );
+}
+
+/** The same with all nodes up. */
+export const usualLoad = remembered((cluster: Description) => servingLoad(cluster, cluster.nodes));
+
+/** Disks that cannot hold the planned data even with all nodes up. What PD has counted is on the disks, so it fits. */
+export function overfullDisks(cluster: Description): Usage[] {
+  return cluster.dumps.includes('store')
+    ? []
+    : usualLoad(cluster).filter(({ resource, use }) => resource === 'disk-space' && use > 1);
+}
+
+/** The use of the whole component, and that of its busiest part if that is higher. */
+export function byScope({ component, resource, scope, use, mean }: Usage): Overload[] {
+  const role = roleOf(component);
+  const busiest = { scope, resource, at: use };
+  return scope === role ? [busiest] : [{ scope: role, resource, at: mean }, busiest];
+}
+
+function groupsWith(groups: readonly Group[], nodes: readonly Node[]): Group[] {
+  if (nodes.length === 0) return [];
+  const ids = new Set(nodes.map(({ id }) => id));
+  return groups.flatMap((group) => {
+    if (group.machines.every((own) => own.every(({ id }) => ids.has(id)))) return group;
+    const alike = groupBy(group.machines, (own) => own.map(({ id }) => ids.has(id)).join());
+    return [...alike.values()].flatMap((machines) =>
+      partOf(
+        { ...group, machines },
+        0,
+        machines.length,
+        group.processes.filter(({ index }) => ids.has(machines[0][index]?.id ?? '')),
+      ),
+    );
+  });
+}

@@ -1,0 +1,188 @@
+/** How much of the data each store holds and leads once PD has balanced. Amounts are in copies of all data. */
+
+import { groupBy } from '../../base/collections/maps';
+import { sum } from '../sizing/intervals';
+import type { CopyRule } from './copy-rules';
+import { type Group, ownValue, type Process } from './fleet';
+import { levelOut } from './level-out';
+
+/** The same store on each machine of a group. */
+export interface Stores {
+  readonly group: Group;
+  readonly process: Process;
+}
+
+/** What one store holds, by rule. */
+export type Holding = Map<CopyRule, number>;
+
+export interface SpreadOptions {
+  /** PD gives empty stores equal amounts, and full ones amounts in proportion to their disks. */
+  readonly byDisk: boolean;
+  /** After a failure, no copy counts that shares a machine with another one. */
+  readonly isRepair: boolean;
+  /** Short of room, PD gives up all isolation but that of `isolation-level`. */
+  readonly isCrowded: boolean;
+}
+
+interface Leaf extends Stores {
+  readonly weight: number;
+  readonly holding: Holding;
+  held: number;
+}
+
+/** `count` places that are alike, or stores. The other fields are of one of them. */
+interface Branch {
+  readonly count: number;
+  /** The copies of one Region that it can take. */
+  readonly slots: number;
+  readonly weight: number;
+  readonly held: number;
+  readonly children: readonly Branch[];
+  readonly leaf?: Leaf;
+}
+
+/** Rules that share stores are placed again, each on top of all others. */
+const sweeps = 3;
+
+/** The copies on each of these stores. Copies for which a rule has no place are left out. */
+export function spreadCopies(
+  stores: readonly Stores[],
+  rules: readonly CopyRule[],
+  options: SpreadOptions,
+): Holding[] {
+  const leaves = stores.map(
+    ({ group, process: store }): Leaf => ({
+      group,
+      process: store,
+      weight: options.byDisk ? store.diskWeight : 1,
+      holding: new Map(),
+      held: 0,
+    }),
+  );
+  const choices = rules
+    .map((rule, index) => ({ rule, own: leaves.filter(({ process: store }) => store.rules.includes(index)) }))
+    .filter(({ own }) => own.length > 0)
+    .sort((a, b) => a.own.length - b.own.length);
+  const overlap = leaves.some(({ process: store }) => store.rules.length > 1);
+  for (let sweep = 0; sweep < (overlap ? sweeps : 1); sweep++) {
+    for (const { rule, own } of choices) {
+      for (const leaf of own) leaf.held -= leaf.holding.get(rule) ?? 0;
+      const root = branch(1, branchesOf(own, rule, 0, options), false);
+      pour(root, Math.min(rule.count, root.slots), rule, options.isCrowded);
+    }
+  }
+  return leaves.map(({ holding }) => holding);
+}
+
+function branch(count: number, children: readonly Branch[], takesOne: boolean): Branch {
+  let [slots, weight, held] = [0, 0, 0];
+  for (const child of children) {
+    slots += child.count * child.slots;
+    weight += child.count * child.weight;
+    held += child.count * child.held;
+  }
+  return { count, children, slots: takesOne ? 1 : slots, weight, held };
+}
+
+/** The tree of the rule's location labels from `depth` down. */
+function branchesOf(
+  leaves: readonly Leaf[],
+  rule: CopyRule,
+  depth: number,
+  options: SpreadOptions,
+): Branch[] {
+  const isolation = rule.locationLabels.indexOf(rule.isolationLevel);
+  const store = (leaf: Leaf, count = 1): Branch => ({
+    count,
+    slots: 1,
+    weight: leaf.weight,
+    held: leaf.held,
+    children: [],
+    leaf,
+  });
+  const machines = (own: readonly Leaf[], takesOne: boolean) =>
+    [...groupBy(own, ({ group }) => group)].map(([{ count }, same]) =>
+      branch(
+        count,
+        same.map((leaf) => store(leaf)),
+        takesOne,
+      ),
+    );
+  const key = rule.locationLabels[depth]?.toLowerCase();
+  if (key === undefined)
+    return options.isRepair ? machines(leaves, true) : leaves.map((leaf) => store(leaf, leaf.group.count));
+  return [...groupBy(leaves, ({ process: { labels } }) => labels.get(key)?.toLowerCase())].flatMap(
+    ([value, own]) => {
+      if (value === ownValue) return machines(own, options.isRepair || depth === isolation);
+      const children = branchesOf(own, rule, depth + 1, options);
+      if (value === undefined || (options.isCrowded && depth !== isolation)) return children;
+      return branch(1, children, depth === isolation);
+    },
+  );
+}
+
+/** Divides the `copies` that a Region has in a place, on average, among its children. */
+function pour({ children, leaf }: Branch, copies: number, rule: CopyRule, isCrowded: boolean): void {
+  if (leaf !== undefined) {
+    leaf.holding.set(rule, copies * rule.share);
+    leaf.held += copies * rule.share;
+    return;
+  }
+  // With 1.25 copies, a quarter of the Regions have two here.
+  const whole = Math.floor(copies);
+  const [fewer, more] = [deepest(children, whole), deepest(children, whole + 1)];
+  const bound = (slots: number, less: number) =>
+    (1 + whole - copies) * Math.min(slots, Math.max(0, fewer - less)) +
+    (copies - whole) * Math.min(slots, Math.max(0, more - less));
+  const takers = children.map(({ count, weight, held, slots }) => ({
+    count,
+    weight,
+    held: held / rule.share,
+    least: isCrowded ? 0 : bound(slots, 1),
+    most: isCrowded ? slots : bound(slots, 0),
+  }));
+  const parts = levelOut(takers, copies);
+  for (const [at, child] of children.entries()) pour(child, parts[at] ?? 0, rule, isCrowded);
+}
+
+/**
+ * The most copies of a Region in one child. PD's isolation score is highest when they differ by at most one.
+ * Source: tikv/pd pkg/schedule/placement/fit.go, isolationScore.
+ */
+function deepest(children: readonly Branch[], copies: number): number {
+  let depth = 0;
+  for (let placed = 0; placed < copies; depth++) {
+    const before = placed;
+    for (const { count, slots } of children) if (slots > depth) placed += count;
+    if (placed === before) break;
+  }
+  return depth;
+}
+
+/** The share of all leaders on each store. PD balances them by count, among the copies that may lead. */
+export function spreadLeaders(
+  stores: readonly Stores[],
+  holdings: readonly Holding[],
+  rules: readonly CopyRule[],
+): number[] {
+  const usable = rules.filter(
+    (rule) => Number.isFinite(rule.leads) && holdings.some((holding) => holding.get(rule)),
+  );
+  const choices = [...groupBy(usable, ({ dataClass }) => dataClass).values()].map((own) => {
+    const leading = own.filter(({ leads }) => own.every((other) => leads <= other.leads));
+    const most = stores.map((_, at) => sum(leading.map((rule) => holdings[at]?.get(rule) ?? 0)));
+    return { share: own[0].share, most, width: most.filter((amount) => amount > 0).length };
+  });
+  let leaders = stores.map(() => 0);
+  for (const { share, most } of choices.sort((a, b) => a.width - b.width)) {
+    const takers = stores.map(({ group }, at) => ({
+      count: group.count,
+      weight: 1,
+      held: leaders[at] ?? 0,
+      least: 0,
+      most: most[at] ?? 0,
+    }));
+    leaders = levelOut(takers, share).map((part, at) => part + (takers[at]?.held ?? 0));
+  }
+  return leaders;
+}

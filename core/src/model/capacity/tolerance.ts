@@ -1,0 +1,40 @@
+/** The failures that a cluster must have room for. */
+
+import { isMachineLevel } from '../../input/cluster/level-names';
+import type { Description } from '../description/describe';
+import { levelKeys } from '../description/levels';
+import { whereabouts } from '../description/whereabouts';
+import { levelWord } from '../results/names';
+
+export interface Tolerance {
+  /** The smallest thing that may fail. Who survives a zone also survives a machine in it. */
+  readonly unit: 'nothing' | 'process' | 'machine';
+  /** The labels that name a domain which may fail as a whole, coarse to fine, in lower case. Empty where none may. */
+  readonly keys: readonly string[];
+  /** The level of `objectives.survive`, if the cluster does not have two such domains. */
+  readonly missingLevel?: string;
+}
+
+/** By `objectives.survive`. Without it, one process may fail. */
+export function toleranceOf({ demand, nodes, levels, untoldLabels }: Description): Tolerance {
+  const wanted = demand.subject.plan?.objectives.survive?.value.toLowerCase() ?? 'store';
+  if (wanted === 'none') return { unit: 'nothing', keys: [] };
+  if (wanted === 'store') return { unit: 'process', keys: [] };
+  const isWanted = (key = '') => [key, levelWord(key)].some((name) => name.toLowerCase() === wanted);
+  const untold = untoldLabels.find((key) => isWanted(key) && !isMachineLevel(key));
+  if (untold !== undefined) return { unit: 'machine', keys: [untold.toLowerCase()] };
+  const where = whereabouts(nodes);
+  const keys = (levelKeys(levels, where).find((path) => isWanted(path.at(-1))) ?? []).map((key) =>
+    key.toLowerCase(),
+  );
+  const domains = new Set(where.stores.flatMap(({ places }) => domainOf(places, keys) ?? []));
+  return domains.size >= 2 || isMachineLevel(wanted)
+    ? { unit: 'machine', keys }
+    : { unit: 'machine', keys: [], missingLevel: wanted };
+}
+
+/** `zone=z1`, in lower case as PD compares it. Undefined where one of the labels is not known. */
+export function domainOf(place: ReadonlyMap<string, string>, keys: readonly string[]): string | undefined {
+  if (keys.length === 0 || !keys.every((key) => place.has(key))) return undefined;
+  return keys.map((key) => `${key}=${place.get(key)?.toLowerCase()}`).join('/');
+}

@@ -1,0 +1,20 @@
+import type { DescribedStore } from './stores';
+
+/** The share of their disks that these stores fill; nothing where no disk is known. */
+export function fillOf(
+  stores: readonly DescribedStore[],
+  usedBytes: (store: DescribedStore) => number,
+): number | undefined {
+  // Write Nodes keep their data in S3.
+  const known = stores.filter(({ node, store }) => node.tiflashMode !== 'write' && store.capacityBytes > 0);
+  const disks = new Map(known.map(({ disk, store }) => [disk, store.capacityBytes]));
+  return shareOf(
+    known.reduce((sum, store) => sum + usedBytes(store), 0),
+    [...disks.values()].reduce((sum, bytes) => sum + bytes, 0),
+  );
+}
+
+/** Rounded, so that twice 50 % is not more than all. */
+function shareOf(amount: number, capacity: number): number | undefined {
+  return capacity > 0 ? Number((amount / capacity).toPrecision(12)) : undefined;
+}

@@ -1,0 +1,65 @@
+/** The cores that a process may run on. */
+
+import { asMap, asScalar, find } from '../../base/text/walk';
+import type { Instance } from '../../input/cluster/cluster';
+import { sum } from './intervals';
+
+/** Cores that all processes of a machine with the same key share. */
+export interface CorePool {
+  /** Undefined for a quota, which is the process’s own. */
+  readonly key: string | undefined;
+  readonly cores: number;
+}
+
+/**
+ * The machine's cores, those that `numa_node` or `numa_cores` pin the process to, and its own quota. All of them limit it.
+ * Empty where no file gives any.
+ */
+export function corePools(instance: Instance): CorePool[] {
+  const { cpuCores, machineCores } = instance.resources;
+  const pinned = pinnedCores(instance);
+  const pools: CorePool[] = pinned === undefined ? [] : [pinned];
+  if (machineCores !== undefined) pools.push({ key: 'machine', cores: machineCores.value });
+  if (cpuCores !== undefined && cpuCores.origin !== 'plan')
+    pools.push({ key: undefined, cores: cpuCores.value });
+  return pools.filter(({ cores }) => cores > 0);
+}
+
+/** Servers with NUMA mostly have two sockets. */
+const usualNumaNodes = 2;
+
+function pinnedCores({ node, resources: { machineCores, numaNodes } }: Instance): CorePool | undefined {
+  if (machineCores === undefined) return undefined;
+  const field = (key: string) => asScalar(find(asMap(node), key)?.value)?.text.replaceAll(' ', '') ?? '';
+  const nodes = field('numa_node');
+  if (nodes === '') return undefined;
+  const cores = field('numa_cores');
+  if (cores !== '') return { key: `cores ${cores}`, cores: listLength(cores) };
+  const share = Math.min(1, listLength(nodes) / (numaNodes?.value ?? usualNumaNodes));
+  return { key: `numa ${nodes}`, cores: machineCores.value * share };
+}
+
+/** Entries of a list of numactl, such as `0-3,8`. NaN for other text. */
+function listLength(list: string): number {
+  return sum(
+    list.split(',').map((part) => {
+      const [first = Number.NaN, last = first] = part.split('-').map(Number);
+      return last - first + 1;
+    }),
+  );
+}
+
+/** The cores of each of these nodes. Cores that several of them share are divided among them. */
+export function coresOf(nodes: readonly Instance[]): (number | undefined)[] {
+  const users = new Map<string, number>();
+  const pools = nodes.map((node) =>
+    corePools(node).map(({ key, cores }) => ({
+      key: `${node.host?.value ?? node.id} ${key ?? node.id}`,
+      cores,
+    })),
+  );
+  for (const own of pools) for (const { key } of own) users.set(key, (users.get(key) ?? 0) + 1);
+  return pools.map((own) =>
+    own.length === 0 ? undefined : Math.min(...own.map(({ key, cores }) => cores / (users.get(key) ?? 1))),
+  );
+}

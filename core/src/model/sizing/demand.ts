@@ -1,0 +1,262 @@
+/** What a workload asks of each component in total, by the formulas of a profile. `model/capacity` puts it on nodes. */
+
+import { cached } from '../../base/collections/maps';
+import type { SizedRole } from '../../base/facts/hardware';
+import { exactly, type Interval } from '../../base/units/quantity';
+import type { Profile } from '../../engines/formula/catalogue';
+import { type Sampling, usualSampling } from '../../engines/formula/sampling';
+import type { Sheet } from '../../engines/formula/sheet';
+import type { Planned } from '../../input/formats/plan/plan';
+import { busyShare } from '../results/overload';
+import type { Resource } from '../results/resource';
+import type { Component } from '../results/size-result';
+import { instancesOf } from './components';
+import { coresOf } from './core-pools';
+import { type End, type Grower, type Growing, growingOf, grown } from './growing';
+import { sum } from './intervals';
+import { type FilledSheet, fillSheet } from './sheet';
+import { storageInputs } from './storage-inputs';
+import { isDisaggregated, type Subject } from './subject';
+import { tiflashMeasures } from './tiflash-queries';
+
+/** A month from now, and which end of the ranges to take. */
+export interface Outlook {
+  readonly month: number;
+  readonly end: End;
+}
+
+/** The demand of one component for one resource. Units: cores, bytes, bytes or operations a second, or a count. */
+export interface Work {
+  readonly component: Component;
+  readonly resource: Resource;
+  /** Of all nodes together, in a cluster with so many TiKV stores. */
+  readonly amount: (outlook: Outlook, stores: number) => number;
+  /** What each node needs besides, such as its Raft log. */
+  readonly perNode?: Interval;
+  /** The part of the amount that goes where the copies are. The rest goes where the queries go. */
+  readonly copied: number;
+  /** The copies of a Region that the amount covers. */
+  readonly copies: number;
+  /** The share of a node's capacity that may be used. */
+  readonly limit: number;
+  /** The capacity of a node whose own is not given. Without it, such a node has no limit. */
+  readonly usual: number | undefined;
+  /** `usual` is a guess about hardware, and the use depends on it. */
+  readonly isUsualAssumed?: boolean;
+}
+
+export interface Demand extends FilledSheet {
+  readonly subject: Subject;
+  readonly growing: Growing;
+  /** Only what is known. */
+  readonly works: readonly Work[];
+}
+
+type Source = Omit<Demand, 'works'>;
+
+/** The demand by the formulas of `profile`. Ranges are sampled only when they are read. */
+export function demandOf(subject: Subject, profile: Profile, sampling: Sampling = usualSampling): Demand {
+  const { plan } = subject;
+  const { sheet, assumptions } = fillSheet(subject, profile, sampling);
+  const source = { subject, sheet, assumptions, growing: growingOf(subject, sheet) };
+  // The textbook has no formulas for measurements, and they count more than the plan's profile.
+  const isMeasured = (plan?.observed.tidbCpu ?? plan?.observed.tikvCpu) !== undefined;
+  const cpuSheet =
+    isMeasured && profile === 'textbook' && plan?.profile?.value === profile
+      ? fillSheet(subject, 'physical', sampling).sheet
+      : sheet;
+  return {
+    ...source,
+    works: [
+      ...(subject.workload.knowsData ? dataWorks(source) : []),
+      ...reservedMemory(subject),
+      ...(plan === undefined
+        ? []
+        : [...cpuWorks({ ...source, sheet: cpuSheet }), ...trafficWorks(source), ...tiflashWorks(source)]),
+    ],
+  };
+}
+
+/** By default a work follows the queries, and may take 80 %. Nothing where there is none or it is not known. */
+function work(
+  { growing }: Source,
+  component: Component,
+  resource: Resource,
+  today: Interval | undefined,
+  {
+    grows = 'queries',
+    factor = 1,
+    ...rest
+  }: Partial<Work> & { readonly grows?: Grower; readonly factor?: number },
+): Work[] {
+  if (today === undefined || !(today.mid * factor > 0)) return [];
+  const amount = ({ month, end }: Outlook) => factor * grown(today, growing[grows], month, end);
+  return [{ component, resource, amount, copied: 0, copies: 1, limit: busyShare, usual: undefined, ...rest }];
+}
+
+function dataWorks(source: Source): Work[] {
+  const {
+    sheet,
+    subject: { stores, replicas, copies, measured },
+  } = source;
+  const all = sheet.value('storage_provisioned');
+  const log = sheet.value('raft_log') ?? exactly(0);
+  const data = (end: End) => Math.max(0, (all?.[end] ?? 0) - log[end] * stores);
+  // Measurements are of the copies that exist. The formulas count all that the rules ask for.
+  const peers = {
+    grows: 'data',
+    copied: 1,
+    limit: 1,
+    factor: stores,
+    copies: measured.peers === undefined ? replicas : copies,
+  } as const;
+  return [
+    ...work(
+      source,
+      'tikv',
+      'disk-space',
+      {
+        get low() {
+          return data('low');
+        },
+        mid: data('mid'),
+        get high() {
+          return data('high');
+        },
+      },
+      {
+        ...diskSpace(sheet, 'store_disk'),
+        perNode: log,
+        copies: measured.usedBytes === undefined ? replicas : copies,
+      },
+    ),
+    ...work(source, 'tikv', 'regions', sheet.value('peers_per_store'), {
+      ...peers,
+      usual: sheet.value('peers_most')?.mid,
+    }),
+    ...work(source, 'tikv', 'memory', sheet.value('memory_peers'), peers),
+  ];
+}
+
+function diskSpace(sheet: Sheet, disk: string) {
+  const limit = sheet.value('usable_share')?.mid ?? busyShare;
+  return { grows: 'data', copied: 1, limit, usual: sheet.value(disk)?.mid, isUsualAssumed: true } as const;
+}
+
+function cpuWorks(source: Source): Work[] {
+  const {
+    sheet,
+    subject: { plan, copies },
+  } = source;
+  const mid = (name: string) => sheet.value(name)?.mid ?? 0;
+  // The physical formulas include the reserve. The textbook's queries of a server take all of it.
+  const busy = sheet.value('cpu_limit')?.mid;
+  const cpu = (role: SizedRole, measured?: Planned<'share'>) => ({
+    factor: busy ?? 1,
+    limit: busy ?? busyShare,
+    usual: mid(`${role}_node_cores`),
+    isUsualAssumed: measured === undefined,
+  });
+  const tidb = cpu('tidb', plan?.observed.tidbCpu);
+  const writes = mid('write_share') * mid('tikv_write_cost');
+  const reads = (mid('point_share') + mid('range_share') + mid('read_share')) * mid('tikv_read_cost');
+  return [
+    ...work(source, 'tidb', 'cpu', sheet.value('tidb_servers_for_load'), {
+      ...tidb,
+      factor: tidb.factor * tidb.usual,
+    }),
+    ...work(source, 'tikv', 'cpu', sheet.value('tikv_cores_needed'), {
+      ...cpu('tikv', plan?.observed.tikvCpu),
+      copied: writes / (writes + reads || 1),
+      copies,
+    }),
+    ...work(source, 'pd', 'cpu', sheet.value('pd_cores_needed'), { ...cpu('pd'), usual: undefined }),
+    ...work(source, 'pd', 'timestamps', sheet.value('pd_tso_use'), { limit: 1, usual: 1 }),
+  ];
+}
+
+function trafficWorks(source: Source): Work[] {
+  const { sheet } = source;
+  const limited = (component: Component, resource: Resource, total: string, ofNode: string) => {
+    const usual = sheet.value(ofNode)?.mid;
+    return usual === undefined ? [] : work(source, component, resource, sheet.value(total), { usual });
+  };
+  const onDisks = (resource: Resource, total: string, ofNode: string, perRead: number) =>
+    limited('tikv', resource, total, ofNode).map((one) => diskWork(source, one, total, perRead));
+  return [
+    ...limited('tidb', 'network', 'tidb_traffic', 'machine_bandwidth'),
+    ...limited('tidb', 'connections', 'connections', 'tidb_connection_limit'),
+    ...limited('tikv', 'network', 'tikv_traffic', 'machine_bandwidth'),
+    ...onDisks('iops', 'disk_operations', 'tikv_disk_iops', 1),
+    ...onDisks('disk-bandwidth', 'disk_traffic', 'tikv_disk_bandwidth', blockBytes),
+  ];
+}
+
+const blockBytes = 32 * 1024;
+
+/** More stores have more block cache and fewer LSM levels each, so the work of the disks depends on their number. */
+function diskWork({ subject, sheet }: Source, today: Work, formula: string, perRead: number): Work {
+  const total = sheet.value(formula)?.mid ?? 1;
+  const factors = new Map([[subject.stores, 1]]);
+  const factorFor = (stores: number) => {
+    const blockCacheBytes = (subject.blockCacheBytes * stores) / subject.stores;
+    const { given } = storageInputs({ ...subject, stores, blockCacheBytes });
+    return (sheet.with(given).value(formula)?.mid ?? total) / total;
+  };
+  return {
+    ...today,
+    amount: (outlook, stores) =>
+      today.amount(outlook, stores) * cached(factors, Math.max(1, stores), factorFor),
+    copied: Math.max(0, 1 - ((sheet.value('disk_reads')?.mid ?? 0) * perRead) / total),
+    copies: subject.replicas,
+  };
+}
+
+function tiflashWorks(source: Source): Work[] {
+  const {
+    sheet,
+    subject: { cluster, plan, tiflashCopies },
+  } = source;
+  const component = isDisaggregated(cluster) ? 'tiflash-compute' : 'tiflash';
+  const nodes = instancesOf(cluster, component);
+  const cores = sheet.value('tiflash_node_cores')?.mid ?? 1;
+  const queries = tiflashMeasures.flatMap(([key, resource]) =>
+    work(
+      source,
+      component,
+      resource,
+      plan?.observed[key]?.value,
+      resource === 'cpu'
+        ? { usual: cores, factor: sum(coresOf(nodes).map((own) => own ?? cores)) }
+        : { usual: 1, factor: nodes.length },
+    ),
+  );
+  // With S3, no disk has to hold the data.
+  const stored = component === 'tiflash' ? sheet.value('tiflash_storage') : undefined;
+  return [
+    ...work(source, component, 'disk-space', stored, {
+      ...diskSpace(sheet, 'tiflash_node_disk'),
+      copies: tiflashCopies || 1,
+    }),
+    ...queries,
+  ];
+}
+
+/** Caches and limits take memory under any load, so every component with memory is looked at. */
+function reservedMemory({ workload }: Subject): Work[] {
+  const components: Component[] = workload.knowsData ? ['tidb', 'tiflash'] : ['tikv', 'tidb', 'tiflash'];
+  return components.map((component) => ({
+    component,
+    resource: 'memory',
+    amount: () => 0,
+    copied: 0,
+    copies: 1,
+    limit: 1,
+    usual: undefined,
+  }));
+}
+
+/** Whether the plan or a dump gives any load of the component. */
+export function knowsLoad({ works }: Demand, component: Component): boolean {
+  return works.some((one) => one.component === component && one.resource !== 'memory');
+}

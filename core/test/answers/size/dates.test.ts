@@ -1,0 +1,33 @@
+import { strict as assert } from 'node:assert';
+import { readFileSync } from 'node:fs';
+import { dateAfter } from '#core/answers/size/dates';
+import { size } from '#core/service/analysis/size';
+
+describe('dates of a sizing', () => {
+  for (const [today, months, date] of [
+    ['2026-12-25', 0, '2026-12'],
+    ['2026-12-25', 1, '2027-01'],
+    ['2027-01-31', 1, '2027-02'],
+    ['2027-01-01', 23, '2028-12'],
+    ['2027-01-01', 1e6, null],
+    ['2027-01-01', null, null],
+    [undefined, 3, null],
+  ] as const) {
+    it(`${months} months after ${today}: ${date}`, () => assert.equal(dateAfter(today, months), date));
+  }
+
+  it('are in every limit and order', () => {
+    const files = ['topology.yaml', 'topology.plan.yaml'].map((path) => ({
+      path,
+      text: readFileSync(`samples/three-zones/${path}`, 'utf8'),
+    }));
+    const answer = size(files, { language: 'en', horizon: 96, today: '2027-01-15' });
+    assert.ok(answer.ok);
+    const { growth, additions, bottleneck } = answer.result;
+    for (const row of [growth[0], additions[0], bottleneck]) {
+      assert.ok(row?.date);
+      assert.equal(row.date, dateAfter('2027-01-15', row.month));
+      assert.ok(row.sentence.includes(`(${row.date})`), row.sentence);
+    }
+  });
+});
