@@ -1,4 +1,5 @@
 import type { CancellationToken, Position } from 'vscode-languageserver';
+import { render } from '#core/base/messages/message';
 import { type JudgedObjective, judgedObjectives } from '#core/input/formats/plan/judged-objectives';
 import { sizeDescribed } from '#core/service/analysis/size';
 import { planHere } from '#core/service/assist/plan-here';
@@ -40,7 +41,12 @@ async function inCluster(
   const judged = objective === undefined ? [] : await judgedAs(session, document, objective, token);
   const language = languageOf(session, document.uri);
   const size = sizeDescribed(cluster, analysis.plans.get(cluster), language, { today: analysis.today });
-  return [...judged, ...planHere(of, cluster, size, language).map(escaped)];
+  return [
+    ...judged,
+    ...(size.ok ? planHere(of, cluster, size.result, language) : [render(size.problem, language)]).map(
+      escaped,
+    ),
+  ];
 }
 
 /** The words of the lens above. */

@@ -1,19 +1,23 @@
 /** What to order, in a sentence: the same on the command line, above the lines of a file and in the report. */
+
+import { groupBy } from '../../base/collections/maps';
 import { type Arguments, type Language, message, render, type Template } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printNumber, printShare } from '../../base/units/print';
+import { pathOf } from '../../model/capacity/fleet';
 import { resourceNames } from '../../model/results/resource';
 import type { Need, NodeMachine, Use } from '../../model/results/size-result';
 import { componentNames, scopeName } from '../../model/sizing/components';
 import type { Families } from '../../model/sizing/families';
+import { sum } from '../../model/sizing/intervals';
 
 /** A need without what only the answer of `size` shows. */
 export type Order = Omit<Need, 'sentence' | 'byMonth'>;
 
 const said = {
   more: {
-    en: 'Order {more} more {name}, {total} in all{range}, with {machine}: {why}',
-    'zh-cn': '需增购 {more} 个 {name}，共 {total} 个{range}，每个 {machine}；{why}',
+    en: 'Order {more} more {name}, {total} in all{range}, with {machine}: {why}{where}',
+    'zh-cn': '需增购 {more} 个 {name}，共 {total} 个{range}，每个 {machine}；{why}{where}',
   },
   first: {
     en: 'Order {total} {name}{range} with {machine}: {why}',
@@ -38,6 +42,8 @@ const said = {
     en: 'needs {total} {name}{range}, has {present}: {why}',
     'zh-cn': '需要 {total} 个 {name}{range}，现有 {present} 个；{why}',
   },
+  where: { en: '. Add {places}', 'zh-cn': '。扩容位置：{places}' },
+  place: { en: '{count} in {labels}', 'zh-cn': '{labels} {count} 个' },
   range: { en: '{low} to {high}', 'zh-cn': '{low} 至 {high} 个' },
   larger: {
     en: 'Order larger machines for PD, with {cores} cores instead of {own}: one leader does all the work',
@@ -81,7 +87,15 @@ export function orderSentence(
     const machine = machineText(each, families, language);
     const template = present === 0 ? said.first : said.more;
     return [
-      ...(short === null ? [] : [say(template, language, { ...argumentsOf(need, language), machine })]),
+      ...(short === null
+        ? []
+        : [
+            say(template, language, {
+              ...argumentsOf(need, language),
+              machine,
+              where: placesText(need, language),
+            }),
+          ]),
       ...(larger === null ? [] : [say(said.larger, language, { cores: larger.cores, own: each.cores })]),
     ];
   });
@@ -165,4 +179,19 @@ function listOf(parts: readonly string[], language: Language): string {
 
 function say(template: Template, language: Language, args: Arguments = {}): string {
   return render(message(template, args), language);
+}
+
+/** More places than this are summed up by their widest label. */
+const placesMost = 5;
+
+/** Where the missing nodes go; nothing where no label tells. */
+function placesText({ add }: Order, language: Language): string {
+  const byLabels = groupBy(add, ({ labels }) =>
+    pathOf(Object.entries(labels).slice(0, add.length > placesMost ? 1 : undefined)),
+  );
+  if (byLabels.has('') || byLabels.size === 0 || byLabels.size > placesMost) return '';
+  const places = [...byLabels].map(([labels, own]) =>
+    say(said.place, language, { labels, count: sum(own.map(({ count }) => count)) }),
+  );
+  return say(said.where, language, { places: listOf(places, language) });
 }

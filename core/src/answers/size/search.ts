@@ -19,6 +19,8 @@ export interface Smallest {
   readonly isAccepted: boolean;
 }
 
+type Accepts = (counts: Counts) => boolean;
+
 /** One search for each set of components that share machines, and so each other's cores. */
 export function searchesOf(fleet: Fleet, components: readonly Component[]): Search[] {
   let sets = components.map((component) => [component]);
@@ -73,8 +75,7 @@ export class Search {
       const level = fewest((tried) => accepts(at(tried)), guess(this.sites), most);
       counts = at(level ?? most);
       if (level === undefined) return { counts, fleet: this.fleetWith(counts), isAccepted: false };
-      for (const sites of groupBy(this.sites, hardwareKey).values())
-        counts = this.trimmed(counts, sites, ({ present }) => present, accepts, level);
+      counts = this.traded(this.trimmedOrder(counts, this.sites, accepts), accepts);
     }
     for (const [component, own] of groupBy(this.sites, (site) => site.component)) {
       if (!knowsLoad(demand, component) || own.some((site) => counts.get(site) !== site.present)) continue;
@@ -87,12 +88,41 @@ export class Search {
     return { counts, fleet: this.fleetWith(counts), isAccepted: true };
   }
 
+  /** Without the new machines that these sites can spare. */
+  private trimmedOrder(start: Counts, sites: readonly Site[], accepts: Accepts): Counts {
+    let counts = start;
+    for (const alike of groupBy(sites, hardwareKey).values())
+      counts = this.trimmed(counts, alike, ({ present }) => present, accepts, machinesMost);
+    return counts;
+  }
+
+  /** Either component relieves a machine that both share: a few more of one may save many of the other. */
+  private traded(start: Counts, accepts: Accepts): Counts {
+    let counts = start;
+    for (const component of this.components) {
+      const own = this.sites.filter((site) => site.component === component);
+      const others = this.sites.filter((site) => site.component !== component);
+      while (others.some((site) => counts.get(site) !== site.present)) {
+        const more = new Map(
+          [...counts].map(([site, count]) => [
+            site,
+            own.includes(site) ? Math.floor(count * 1.1) + 1 : count,
+          ]),
+        );
+        const tried = this.trimmedOrder(more, [...others, ...own], accepts);
+        if (sum([...tried.values()]) >= sum([...counts.values()]) || !accepts(tried)) break;
+        counts = tried;
+      }
+    }
+    return counts;
+  }
+
   /** Takes machines from the largest of these sites for as long as the judge accepts. `guess` is a count for one site. */
   private trimmed(
     counts: Counts,
     sites: readonly [Site, ...Site[]],
     least: (site: Site) => number,
-    accepts: (counts: Counts) => boolean,
+    accepts: Accepts,
     guess: number,
   ): Counts {
     const steps = this.keepsZonesEqual(sites[0]) ? 1 : sites.length;

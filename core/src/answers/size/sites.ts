@@ -90,11 +90,14 @@ function zoneReader(stores: readonly Group[]): (place: Labels) => string {
   return (place) => place.get(key ?? '')?.toLowerCase() ?? '';
 }
 
-/** The median by disks, then by cores. */
+/** The plan's machine for the component, else the median by disks and cores. */
 function usualMachine(groups: readonly [Group, ...Group[]], component: Component): Group {
   const disks = (group: Group) => sum(processesOf(group, component).map(({ diskWeight }) => diskWeight));
   const cores = ({ pools }: Group) => pools.find(({ resource }) => resource === 'cpu')?.capacity ?? 0;
-  const sorted = groups.toSorted((a, b) => disks(a) - disks(b) || cores(a) - cores(b));
+  const standard = groups.filter(({ isSpecial }) => !isSpecial);
+  const sorted = (standard.length > 0 ? standard : groups).toSorted(
+    (a, b) => disks(a) - disks(b) || cores(a) - cores(b),
+  );
   let left = sum(sorted.map(({ count }) => count)) / 2;
   for (const group of sorted) {
     left -= group.count;

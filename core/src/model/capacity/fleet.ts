@@ -9,6 +9,7 @@ import { isExclusiveLabel } from '../../engines/placement/label-constraint';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import { labelValueIn } from '../../engines/placement/store/label';
 import { isMachineLevel, rankOf } from '../../input/cluster/level-names';
+import type { HostPlan } from '../../input/formats/plan/plan';
 import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
 import type { Component } from '../results/size-result';
@@ -43,6 +44,8 @@ export interface Group {
   readonly kind: string;
   readonly processes: readonly Process[];
   readonly pools: readonly Pool[];
+  /** The plan gives their hardware under `hosts`, and not as that of the component. */
+  readonly isSpecial?: boolean;
   /** Where the machines stand, as far as it is known. */
   readonly place: Labels;
   /** The nodes of each machine by the index of their process. Empty for machines that are still to be bought. */
@@ -110,12 +113,17 @@ export const fleetOf = remembered((cluster: Description): Fleet => {
         ),
         processes,
         pools,
+        isSpecial: same.every(([{ node }]) => hasOwnHardware(plan?.hosts.get(node.machineName))),
         place: labelsOf(placeKeys, first[0], true),
         machines: same.map((own) => own.map(({ node }) => node)),
       };
     });
   return { groups, rules, tolerance };
 });
+
+function hasOwnHardware(host: HostPlan | undefined): boolean {
+  return (host?.cpu ?? host?.memory ?? host?.disks[0]) !== undefined;
+}
 
 interface Member extends Equipped {
   readonly node: Node;
@@ -144,7 +152,9 @@ function membersOf({ nodes, stores, hardware: hardwareById }: Description): Memb
     const signature = `${component} ${diskBytes?.toPrecision(4)} ${exclusive.length} ${JSON.stringify(hardware)}`;
     members.push({ node, component, hardware, diskBytes, labels, signature });
   }
-  return members.sort((a, b) => Number(a.signature < b.signature) - Number(a.signature > b.signature));
+  return members.sort((a, b) =>
+    (a.signature === b.signature ? a.node.id < b.node.id : a.signature > b.signature) ? -1 : 1,
+  );
 }
 
 /** Reads labels, with `ownValue` for a host label that names one machine and that no rule asks for. */

@@ -68,6 +68,7 @@ function* clusterReport(
   const asked = { language, allUpTo: matrixDomainsMax, alone: true };
   const template = unfilled(cluster, analysis);
   const isUnknown = cluster.fragment || template !== undefined;
+  const size = isUnknown ? undefined : sizeDescribed(cluster, plans.get(cluster), language, { today });
   return {
     id: clusterId(cluster),
     name: cluster.name,
@@ -76,7 +77,7 @@ function* clusterReport(
     version: cluster.version.value,
     topology: topologyOf(cluster, lines),
     ...(template === undefined ? {} : { unfilled: render(template, language) }),
-    ...(isUnknown ? {} : { size: sizeDescribed(cluster, plans.get(cluster), language, { today }) }),
+    ...(size?.ok === true ? { size: size.result } : {}),
     survive: isUnknown ? undefined : yield* surviving(describeCluster(cluster, plans.get(cluster)), asked),
     file,
   };

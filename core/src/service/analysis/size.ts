@@ -16,16 +16,17 @@ export interface SizeAsked extends AnswerOptions, Outlook {}
  * (`topology.plan.yaml` for `topology.yaml`) where the files hold one.
  */
 export function size(files: readonly InputFile[], options: SizeAsked): Answer<SizeResult> {
-  return answerFrom(files, options, (cluster, plan) => sizeCluster(describeCluster(cluster, plan), options));
+  return answerFrom(files, options, (cluster, plan) =>
+    sizeDescribed(cluster, plan, options.language, options),
+  );
 }
 
-/** The same for a cluster that was read already. Undefined where no count is enough. */
+/** The same for a cluster that was read already.  */
 export function sizeDescribed(
   cluster: Cluster,
   plan: Plan | undefined,
   language: Language,
   outlook: Outlook = {},
-): SizeResult | undefined {
-  const answer = sizeCluster(describeCluster(cluster, plan), { ...outlook, language });
-  return answer.ok ? answer.result : undefined;
+): Answer<SizeResult> {
+  return sizeCluster(describeCluster(cluster, plan), { ...outlook, language });
 }

@@ -29,12 +29,12 @@ describe('the sizing lenses', () => {
   it('say what each section holds and needs', () => {
     assert.deepEqual(lenses(`${workload}hardware: { tikv: { disk: 1.5 TB } }\n`), {
       pd_servers: '4,968 Regions · 13,000 timestamps/s, 1.21 % of a leader',
-      tidb_servers: 'needs 3 TiDB (2 to 3), has 2: CPU decides, at its limit now if one fails',
+      tidb_servers: 'needs 3 TiDB (3 to 4), has 2: CPU decides, at its limit now if one fails',
       tikv_servers: 'needs 3 TiKV · 694 GB usable · 80 % in 18 months',
     });
     assert.deepEqual(lenses(`${workload}hardware: { tikv: { disk: 1.5 TB } }\n`, 'zh-cn'), {
       pd_servers: '4,968 个 Region · 13,000 个时间戳/秒，占单 leader 能力的 1.21 %',
-      tidb_servers: '需要 3 个 TiDB（2 至 3 个），现有 2 个；瓶颈：CPU，现在若有一个失效则达到上限',
+      tidb_servers: '需要 3 个 TiDB（3 至 4 个），现有 2 个；瓶颈：CPU，现在若有一个失效则达到上限',
       tikv_servers: '需要 3 个 TiKV · 可用 694 GB · 18 个月后达 80 %',
     });
   });

@@ -261,11 +261,11 @@ describe('queries', () => {
     const plan = (survive: string) =>
       `workload: { qps: 100000, reads: 100 % }\nobjectives: { survive: ${survive} }\nprofile: textbook\n`;
     const text = topology(6, 3);
-    // 100,000 over 7,500 are 14; one more for a host, half as many again for one zone of three.
-    assert.equal(value(sized(text, plan('host')), 'tidb.count'), 15);
-    assert.equal(value(sized(text, plan('zone')), 'tidb.count'), 21);
+    // 100,000 over 80 % of 7,500 are 17; one more for a host, half as many again for one zone of three.
+    assert.equal(value(sized(text, plan('host')), 'tidb.count'), 18);
+    assert.equal(value(sized(text, plan('zone')), 'tidb.count'), 26);
     const unknown = sized(text, plan('rack'));
-    assert.equal(value(unknown, 'tidb.count'), 15);
+    assert.equal(value(unknown, 'tidb.count'), 18);
     assert.ok(unknown.assumptions.some((line) => /rack is not a location label/.test(line)));
   });
 

@@ -1,4 +1,5 @@
 import { isEnough } from '#core/answers/size/order';
+import { render } from '#core/base/messages/message';
 import type { JudgedObjective } from '#core/input/formats/plan/judged-objectives';
 import { describeCluster } from '#core/model/description/describe';
 import type { Analysis } from '#core/service/analysis/analyse';
@@ -34,9 +35,11 @@ export function* plan(
   const [cluster] = subjectsOf(analysis, path);
   const own = cluster && analysis.plans.get(cluster);
   if (cluster === undefined || own === undefined) return undefined;
-  if (question === 'p99') return judgeP99(sizeDescribed(cluster, own, language));
-  if (question === 'needs' || question === 'headroom') {
-    const size = sizeDescribed(cluster, own, language);
+  if (question === 'needs' || question === 'headroom' || question === 'p99') {
+    const answer = sizeDescribed(cluster, own, language);
+    if (!answer.ok) return { sentence: `✕ ${render(answer.problem, language)}` };
+    const size = answer.result;
+    if (question === 'p99') return judgeP99(size);
     return question === 'needs'
       ? { sentence: `${signOf(isEnough(size.needs))} ${size.answer}` }
       : judgeHeadroom(own, size, language);
