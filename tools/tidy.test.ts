@@ -32,7 +32,7 @@ const bans: readonly Ban[] = [
   { what: 'any', pattern: /\bas any\b|: any\s*[;,)=\]}|>]|<any>/, where: /^(?!tools\/tidy)/ },
   {
     what: 'the world outside in the core',
-    pattern: /from ['"](?:node:|vscode|fs|path|os)|\bDate\.now|\bnew Date\(\)|Math\.random|\bprocess\./,
+    pattern: /from ['"](?:node:|vscode|fs|path|os)|\bDate\.now|\bnew Date\(\)|Math\.random|\bprocess\.\w/,
     where: /^core\/src\//,
   },
   {

@@ -31,7 +31,7 @@ describe('the capacity in the report', () => {
       'what is full first, and the month in which it is',
       `workload: { data: 1 TB, growth: 10 GB/day, qps: 9000 }\n${hardware}`,
       [
-        'Order 6 more TiKV, 12 in all (12 to 15), with 16 cores, 64 GB, 1 TB: disk space decides, at its limit from month 3 on if one fails',
+        'Order 6 more TiKV, 12 in all (12 to 15), with 16 cores, 64 GB, 1 TB: disk space decides, at its limit from month 3 on if one fails. Add 2 in zone=z1, 2 in zone=z2 and 2 in zone=z3',
         'limit: 3.51 TB',
         'month 8',
         'Data over the coming months: 1 TB now, 4.65 TB in 12 months. Disks 80 % full, where PD places nothing more: in 8 months, perhaps in 4. Shaded: the range of 80 %.',
@@ -44,7 +44,7 @@ describe('the capacity in the report', () => {
       'what is missing',
       `workload: { data: 20 TB }\n${hardware}`,
       [
-        'Order 33 more TiKV, 39 in all (33 to 54), with 16 cores, 64 GB, 1 TB: disk space decides, at its limit now',
+        'Order 33 more TiKV, 39 in all (33 to 54), with 16 cores, 64 GB, 1 TB: disk space decides, at its limit now. Add 11 in zone=z1, 11 in zone=z2 and 11 in zone=z3',
         'TiKV: disk space over the limit 445.1 %',
         'TiKV 39 (33–54) ✕ 6',
       ],

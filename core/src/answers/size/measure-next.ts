@@ -1,5 +1,6 @@
 /** Which measurement narrows the counts most: each is tried by holding what it would settle at its middle value. */
 
+import { groupBy } from '../../base/collections/maps';
 import { type Language, message, render, type Template } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
 import { exactly, type Interval } from '../../base/units/quantity';
@@ -9,6 +10,7 @@ import type { Description } from '../../model/description/describe';
 import type { Measurement, Need } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
 import { demandOf } from '../../model/sizing/demand';
+import { sum } from '../../model/sizing/intervals';
 import type { Subject } from '../../model/sizing/subject';
 import { countersOf } from './count-nodes';
 
@@ -64,7 +66,11 @@ export function measureNext(cluster: Description, needs: readonly Need[], asked:
     };
     return tried(`workload.${key}`, { ...subject, plan: { ...plan, workload } }, []);
   });
-  return [...ofFormulas, ...ofGrowth].sort((a, b) => gainOf(b) - gainOf(a));
+  const byKey = groupBy(
+    [...ofFormulas, ...ofGrowth].sort((a, b) => gainOf(b) - gainOf(a)),
+    ({ key }) => key,
+  );
+  return [...byKey.values()].sort((a, b) => sum(b.map(gainOf)) - sum(a.map(gainOf))).flat();
 }
 
 function narrowed(
