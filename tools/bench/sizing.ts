@@ -1,8 +1,15 @@
 import { sizeLenses } from '#core/answers/size/lens';
+import { sizeCluster } from '#core/answers/size/size';
 import { formulasOf } from '#core/engines/formula/catalogue';
 import { type Sampling, usualSampling } from '#core/engines/formula/sampling';
+import type { Cluster } from '#core/input/cluster/cluster';
+import type { Plan } from '#core/input/formats/plan/plan';
+import { placedFleetOf } from '#core/model/capacity/assumed-places';
+import { judgeCapacity } from '#core/model/capacity/judge';
+import { type Description, describeCluster } from '#core/model/description/describe';
 import { fillSheet } from '#core/model/sizing/sheet';
 import { analyse } from '#core/service/analysis/analyse';
+import { openWorkspace } from '#core/service/analysis/workspace';
 import type { Figure } from './figures';
 import { topology } from './topologies';
 
@@ -36,12 +43,50 @@ export function measureLenses(): Figure[] {
     const mean = highs.reduce((sum, high) => sum + high, 0) / runs;
     return 100 * Math.max(...highs.map((high) => Math.abs(high / mean - 1)));
   });
-  const valuesMs = Array.from({ length: runs }, () => {
-    const from = performance.now();
-    sizeLenses(cluster, plans.get(cluster), 'en');
-    return performance.now() - from;
-  });
+  // Answers are kept with their cluster, so each run gets a copy, as it does after a keystroke. The rules have described it by then.
+  const timed = (
+    of: Cluster,
+    own: Plan | undefined,
+    work: (described: Description, copy: Cluster) => unknown,
+  ) =>
+    Array.from({ length: runs }, () => {
+      const copy = { ...of };
+      const described = describeCluster(copy, own);
+      const from = performance.now();
+      work(described, copy);
+      return performance.now() - from;
+    });
+  const valuesMs = timed(cluster, plans.get(cluster), (_, copy) =>
+    sizeLenses(copy, plans.get(cluster), 'en'),
+  );
+  const withStores = (tikv: number, work: (described: Description) => unknown) => {
+    const {
+      clusters: [one = cluster],
+      plans: own,
+    } = openWorkspace([
+      { path: 'topology.yaml', text: topology({ pd: 5, tidb: tikv / 5, tikv }, -1) },
+      {
+        path: 'topology.plan.yaml',
+        text: `${plan.replace('{ growth', `{ data: ${tikv} TB, growth`)}objectives: { survive: zone }`,
+      },
+    ]);
+    return timed(one, own.get(one), work);
+  };
   return [
+    {
+      name: 'one judgement of the capacity of 100 stores',
+      unit: 'ms',
+      aim: 5,
+      values: withStores(100, (one) =>
+        judgeCapacity(placedFleetOf(one), one.demand, { month: 12, end: 'mid' }),
+      ),
+    },
+    {
+      name: 'size of 1,000 stores',
+      unit: 'ms',
+      aim: 1000,
+      values: withStores(1000, (one) => sizeCluster(one, { language: 'en' })),
+    },
     { name: 'the sizing lenses of 1,000 instances and 100 tables', unit: 'ms', aim: 20, values: valuesMs },
     { name: `10,000 samples of ${ends.length} formulas, cold`, unit: 'ms', aim: 250, values: [sampledMs] },
     {

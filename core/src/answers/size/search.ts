@@ -72,7 +72,12 @@ export class Search {
       const at = (level: number): Counts =>
         new Map(this.sites.map((site) => [site, Math.max(site.present, level)]));
       const most = Math.floor((machinesMost * this.components.length) / this.sites.length);
-      const level = fewest((tried) => accepts(at(tried)), guess(this.sites), most);
+      // Use falls about in proportion to the machines, so one judgement corrects the guess for failures and unevenness.
+      const first = Math.min(most, Math.max(guess(this.sites), Math.min(...counts.values())));
+      const excess = this.lacks(at(first), demand, outlook).map((lack) =>
+        'limit' in lack ? lack.scalable / lack.limit : 1,
+      );
+      const level = fewest((tried) => accepts(at(tried)), Math.ceil(first * Math.max(1, ...excess)), most);
       counts = at(level ?? most);
       if (level === undefined) return { counts, fleet: this.fleetWith(counts), isAccepted: false };
       counts = this.traded(this.trimmedOrder(counts, this.sites, accepts), accepts);

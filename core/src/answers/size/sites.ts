@@ -159,9 +159,10 @@ function evenOrder(
     path: around(group),
     left: step > 0 ? Number.POSITIVE_INFINITY : group.count,
   }));
-  const order: Group[] = [];
+  const steps = new Map<Group, number[]>(choices.map((group) => [group, []]));
+  let taken = 0;
   return (count) => {
-    while (order.length < count && open.length > 0) {
+    while (taken < count && open.length > 0) {
       const next = open.reduce((best, other) => {
         const depth = best.path.findIndex(({ machines }, at) => machines !== other.path[at]?.machines);
         return depth >= 0 &&
@@ -171,11 +172,12 @@ function evenOrder(
       });
       for (const place of next.path) place.machines += step;
       if (--next.left === 0) open = open.filter((one) => one !== next);
-      order.push(next.group);
+      steps.get(next.group)?.push(taken++);
     }
-    return new Map(
-      [...groupBy(order.slice(0, count), (group) => group)].map(([group, steps]) => [group, steps.length]),
+    const times = [...steps].map(
+      ([group, own]) => [group, own.findLastIndex((at) => at < count) + 1] as const,
     );
+    return new Map(times.filter(([, machines]) => machines > 0));
   };
 }
 

@@ -5,6 +5,7 @@ import { remembered } from '../../base/text/remembered';
 import type { Component } from '../results/size-result';
 import type { Demand, Outlook } from '../sizing/demand';
 import { sum } from '../sizing/intervals';
+import { coarsened } from './coarsen';
 import type { CopyRule } from './copy-rules';
 import { type SingleFailure, singleFailures } from './failures';
 import { type Fleet, nodeCount } from './fleet';
@@ -34,10 +35,10 @@ export interface Capacity {
 }
 
 /** Where the data is with all nodes up. */
-export const allUp = remembered(({ rules, groups }: Fleet) => situationOf(rules, groups, false));
+export const allUp = remembered((fleet: Fleet) => situationOf(fleet.rules, coarsened(fleet).groups, false));
 
 const afterFailures = remembered((fleet: Fleet) =>
-  singleFailures(fleet).map((failure) => ({
+  singleFailures(coarsened(fleet)).map((failure) => ({
     ...failure,
     situation: situationOf(fleet.rules, failure.survivors, true),
   })),
@@ -50,7 +51,7 @@ export function usagesAllUp(fleet: Fleet, { works }: Demand, outlook: Outlook): 
 
 /** Judges a fleet in some month. The placement is kept with the fleet, so that other months cost little. */
 export function judgeCapacity(fleet: Fleet, demand: Demand, outlook: Outlook): Capacity {
-  const loads = loadsOf(demand.works, fleet.groups, outlook);
+  const loads = loadsOf(demand.works, coarsened(fleet).groups, outlook);
   const usages = usagesOf(allUp(fleet), loads);
   const beyond = (found: readonly Usage[], failure?: string) =>
     found.filter(({ use, limit }) => use > limit + 1e-9).map((usage) => ({ ...usage, failure }));
@@ -62,7 +63,7 @@ export function judgeCapacity(fleet: Fleet, demand: Demand, outlook: Outlook): C
   return {
     usages,
     shortfalls: shortfalls.sort((a, b) => b.use / b.limit - a.use / a.limit),
-    tooFew: tooFewOf(fleet, demand, failures),
+    tooFew: tooFewOf(coarsened(fleet), demand, failures),
   };
 }
 

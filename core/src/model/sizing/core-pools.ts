@@ -1,5 +1,8 @@
 /** The cores that a process may run on. */
 
+import { groupBy } from '../../base/collections/maps';
+import type { YamlNode } from '../../base/text/node';
+import { remembered } from '../../base/text/remembered';
 import { asMap, asScalar, find } from '../../base/text/walk';
 import type { Instance } from '../../input/cluster/cluster';
 import { sum } from './intervals';
@@ -28,12 +31,17 @@ export function corePools(instance: Instance): CorePool[] {
 /** Servers with NUMA mostly have two sockets. */
 const usualNumaNodes = 2;
 
+const pinningOf = remembered((node: YamlNode) =>
+  ['numa_node', 'numa_cores'].map(
+    (key) => asScalar(find(asMap(node), key)?.value)?.text.replaceAll(' ', '') ?? '',
+  ),
+);
+
 function pinnedCores({ node, resources: { machineCores, numaNodes } }: Instance): CorePool | undefined {
-  if (machineCores === undefined) return undefined;
-  const field = (key: string) => asScalar(find(asMap(node), key)?.value)?.text.replaceAll(' ', '') ?? '';
-  const nodes = field('numa_node');
+  if (machineCores === undefined || node === undefined) return undefined;
+  const [nodes = '', cores = ''] = pinningOf(node);
   if (nodes === '') return undefined;
-  const cores = field('numa_cores');
+
   if (cores !== '') return { key: `cores ${cores}`, cores: listLength(cores) };
   const share = Math.min(1, listLength(nodes) / (numaNodes?.value ?? usualNumaNodes));
   return { key: `numa ${nodes}`, cores: machineCores.value * share };
@@ -51,15 +59,14 @@ function listLength(list: string): number {
 
 /** The cores of each of these nodes. Cores that several of them share are divided among them. */
 export function coresOf(nodes: readonly Instance[]): (number | undefined)[] {
-  const users = new Map<string, number>();
-  const pools = nodes.map((node) =>
-    corePools(node).map(({ key, cores }) => ({
-      key: `${node.host?.value ?? node.id} ${key ?? node.id}`,
-      cores,
-    })),
-  );
-  for (const own of pools) for (const { key } of own) users.set(key, (users.get(key) ?? 0) + 1);
-  return pools.map((own) =>
-    own.length === 0 ? undefined : Math.min(...own.map(({ key, cores }) => cores / (users.get(key) ?? 1))),
-  );
+  const all = nodes.map((node) => ({ machine: node.host?.value ?? node.id, pools: corePools(node) }));
+  const onMachine = groupBy(all, ({ machine }) => machine);
+  return all.map(({ machine, pools }) => {
+    const users = (key: string | undefined) =>
+      key === undefined
+        ? 1
+        : (onMachine.get(machine)?.filter((other) => other.pools.some((pool) => pool.key === key)).length ??
+          1);
+    return pools.length === 0 ? undefined : Math.min(...pools.map(({ key, cores }) => cores / users(key)));
+  });
 }

@@ -1,0 +1,52 @@
+/** Leaves out the labels that change no store's share, so that more machines are alike. */
+
+import { groupBy } from '../../base/collections/maps';
+import { remembered } from '../../base/text/remembered';
+import { sum } from '../sizing/intervals';
+import type { CopyRule } from './copy-rules';
+import { type Fleet, type Group, type Labels, pathOf } from './fleet';
+
+/**
+ * The fleet without its finest level of places, typically racks, if no rule or objective names it and each place is too
+ * small ever to be offered two copies of a Region.
+ */
+export const coarsened = remembered((fleet: Fleet): Fleet => {
+  const { groups, rules, tolerance } = fleet;
+  const key = [
+    ...(groups.find(({ processes }) => processes[0]?.component === 'tikv')?.place.keys() ?? []),
+  ].at(-1);
+  if (key === undefined || tolerance.keys.includes(key)) return fleet;
+  const without = (labels: Labels) => new Map([...labels].filter(([other]) => other !== key));
+  const parents = [...groupBy(groups, ({ place }) => pathOf(without(place))).values()];
+  const matters = (rule: CopyRule, index: number) =>
+    rule.isolationLevel.toLowerCase() === key ||
+    parents.some((own) => hasLargePlace(own, key, index, rule.count));
+  if (rules.some(matters)) return fleet;
+  const kindOf = ({ kind, processes }: Group) =>
+    `${kind} ${processes.map(({ labels }) => pathOf(without(labels)))}`;
+  const merged = parents.flatMap((own) =>
+    [...groupBy(own, kindOf).values()].map(
+      (alike): Group => ({
+        ...alike[0],
+        count: sum(alike.map(({ count }) => count)),
+        place: without(alike[0].place),
+        processes: alike[0].processes.map((one) => ({ ...one, labels: without(one.labels) })),
+        // Enough to name a failure, and a machine that it leaves.
+        machines: alike.flatMap(({ machines }) => machines.slice(0, 2)),
+      }),
+    ),
+  );
+  return { rules, tolerance, groups: merged };
+});
+
+/** Whether one value of the label has so much of a rule's stores or disks that it would get more than a copy, once another fails. */
+function hasLargePlace(groups: readonly Group[], key: string, rule: number, copies: number): boolean {
+  const places = [...groupBy(groups, ({ place }) => place.get(key)).values()];
+  return [false, true].some((byDisk) => {
+    const weightOf = ({ count, processes }: Group) =>
+      count *
+      sum(processes.map(({ rules, diskWeight }) => (rules.includes(rule) ? (byDisk ? diskWeight : 1) : 0)));
+    const weights = places.map((own) => sum(own.map(weightOf)));
+    return Math.max(...weights) * (copies + 1) > sum(weights);
+  });
+}

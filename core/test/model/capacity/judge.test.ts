@@ -1,0 +1,203 @@
+import { strict as assert } from 'node:assert';
+import fc from 'fast-check';
+import { render } from '#core/base/messages/message';
+import { simulate } from '#core/service/analysis/simulate';
+import { size } from '#core/service/analysis/size';
+import { runs } from '../../../../tools/mocha/runs';
+import { resultOf } from '../../answers/survive/three-zones';
+import { filesOf, leadersInFirstZone, type Shape, tiers } from './clusters';
+
+const language = 'en';
+const sized = (shape: Shape, plan: string) => resultOf(size(filesOf(shape, plan), { language }));
+
+/** A byte of data takes a byte on disk. */
+const stored = (workload: string) =>
+  `workload: { ${workload} }\nformulas: { disk_per_byte: 1, raft_log: 0 B }`;
+const tables = (hotGb: number, coldGb: number) =>
+  stored(
+    `tables: [{ name: hot, rows: ${hotGb}e6, row: 1 kB }, { name: cold, rows: ${coldGb}e6, row: 1 kB }]`,
+  );
+const reads = (observed: string) => `workload: { reads: 100 % }\nobserved: { ${observed} }`;
+const zone = '\nobjectives: { survive: zone }';
+const six = { tikv: [2, 2, 2] };
+const fiveCopies = 'CREATE PLACEMENT POLICY p FOLLOWERS=4;\nALTER RANGE global PLACEMENT POLICY=p;';
+
+describe('the busiest node', () => {
+  const rows: readonly (readonly [string, Shape, plan: string, expected: string])[] = [
+    ['equal stores', six, stored('data: 1 TB'), 'tikv disk-space 0.50'],
+    [
+      'a small zone holds a whole copy',
+      { tikv: [4, 4, 1] },
+      stored('data: 600 GB'),
+      'zone=z3 disk-space 0.60',
+    ],
+    [
+      'a large zone of four holds only one',
+      { tikv: [9, 1, 1, 1] },
+      stored('data: 900 GB'),
+      'zone=z2 disk-space 0.60',
+    ],
+    ['five copies by max-replicas', { ...six, replicas: 5 }, stored('data: 600 GB'), 'tikv disk-space 0.50'],
+    [
+      'five copies by a rule',
+      { ...six, rules: [{ count: 5 }] },
+      stored('data: 600 GB'),
+      'tikv disk-space 0.50',
+    ],
+    [
+      'five copies by a global policy',
+      { ...six, sql: fiveCopies },
+      stored('data: 600 GB'),
+      'tikv disk-space 0.50',
+    ],
+    [
+      'a tier holds its own table',
+      { tikv: [1, 1, 1], cold: [3, 3, 3], sql: tiers },
+      tables(900, 300),
+      '10.0.1.1:20160 disk-space 0.90',
+    ],
+    // 30 % of 55 cores, a sixth of it on 5.
+    [
+      'a store with fewer cores leads as much',
+      { ...six, first: 'cpu: 5' },
+      reads('tikvCpu: 30 %'),
+      '10.0.1.1:20160 cpu 0.55',
+    ],
+    [
+      'reads go to the zone of the leaders',
+      { ...six, rules: leadersInFirstZone },
+      reads('tikvCpu: 20 %'),
+      'zone=z1 cpu 0.60',
+    ],
+    [
+      'components share a machine',
+      { ...six, isShared: true },
+      reads('tikvCpu: 20 %, tidbCpu: 30 %'),
+      'machine=10.0.1.1 cpu 0.50',
+    ],
+    [
+      'a pinned store has half of it',
+      { ...six, isShared: true, fields: ', numa_node: "0"' },
+      reads('tikvCpu: 20 %, tidbCpu: 30 %'),
+      'machine=10.0.1.1 cpu 0.40',
+    ],
+    [
+      'a quota is reached first',
+      { ...six, isShared: true, fields: ', resource_control: { cpu_quota: 200% }' },
+      reads('tikvCpu: 60 %, tidbCpu: 30 %'),
+      'tikv cpu 0.60',
+    ],
+  ];
+  for (const [name, shape, plan, expected] of rows) {
+    it(`${name}: ${expected}`, () => {
+      const { scope, resource, use } = sized(shape, plan).bottleneck ?? {};
+      assert.equal(`${scope} ${resource} ${use?.toFixed(2)}`, expected);
+    });
+  }
+
+  it('is as full as when PD’s own rules place the Regions one by one', () => {
+    const zones = fc.array(fc.integer({ min: 2, max: 6 }), { minLength: 3, maxLength: 5 });
+    const shapes = fc.record({
+      tikv: zones,
+      replicas: fc.constantFrom(3, 5),
+      racks: fc.constantFrom(1, 2, 6),
+      storesPerMachine: fc.constantFrom(1, 2),
+    });
+    fc.assert(
+      fc.property(shapes, (shape) => {
+        const plan = stored('data: 500 GB');
+        const { stores } = resultOf(
+          simulate(filesOf(shape, plan), { language, fail: 'machine=10.0.1.101', seed: 1, untilMs: 1000 }),
+        );
+        const placed = Math.max(...stores.map(({ before }) => before.usedBytes)) / 1e12;
+        const judged = sized(shape, plan).bottleneck?.use ?? 0;
+        assert.ok(Math.abs(placed / judged - 1) < 0.05, `${placed} placed, ${judged} judged`);
+      }),
+      runs(25),
+    );
+  });
+});
+
+describe('the nodes to add', () => {
+  const rows: readonly (readonly [string, Shape, plan: string, expected: string])[] = [
+    // Without z1, 2.7 busy servers need four.
+    [
+      'go to the small zones',
+      { ...six, tidb: [4, 1, 1] },
+      reads('tidbCpu: 45 %') + zone,
+      '1 tidb z2, 1 tidb z3',
+    ],
+    ['leave a TiDB in another zone', { ...six, tidb: [3, 0, 0] }, stored('data: 1 GB') + zone, '1 tidb z2'],
+    [
+      'go to the tier that is full',
+      { tikv: [1, 1, 1], cold: [1, 1, 1], sql: tiers },
+      tables(100, 900),
+      '1 tikv z1 hdd, 1 tikv z2 hdd, 1 tikv z3 hdd',
+    ],
+    [
+      'are whole machines',
+      { tikv: [1, 1, 1], storesPerMachine: 2 },
+      stored('data: 2 TB'),
+      '2 tikv z1 ssd, 2 tikv z2 ssd, 2 tikv z3 ssd',
+    ],
+    // 300,000 peers in a zone, on the three stores that one failure leaves.
+    [
+      'keep the Regions of a store below their limit',
+      { tikv: [3, 3, 3] },
+      `${stored('data: 1 GB')}\nobserved: { regions: 300000 }`,
+      '1 tikv z1 ssd, 1 tikv z2 ssd, 1 tikv z3 ssd',
+    ],
+  ];
+  for (const [name, shape, plan, expected] of rows) {
+    it(name, () => {
+      const added = sized(shape, plan).needs.flatMap(({ component, add }) =>
+        add.map(({ count, labels }) => [count, component, labels.zone, labels.disk].join(' ').trim()),
+      );
+      assert.equal(added.join(', '), expected);
+    });
+  }
+
+  it('give the same total however many stores there are today', () => {
+    const counts = [1, 3, 9, 30].map((each) => {
+      const files = filesOf(
+        { tikv: [each, each, each] },
+        `workload: { data: 1 TB, qps: 80000, reads: 30 % }${zone}`,
+      ).map((file) => ({
+        ...file,
+        text: file.text.replace('disk: 1 TB', 'disks: [{ size: 1 TB, iops: 3000, bandwidth: 125 MB/s }]'),
+      }));
+      return resultOf(size(files, { language })).needs[0]?.count.mid;
+    });
+    assert.equal(new Set(counts).size, 1, counts.join());
+  });
+
+  it('do not depend on the order of the stores', () => {
+    const [topology, ...rest] = filesOf(
+      { tikv: [3, 2, 2], first: 'disk: 2 TB' },
+      `workload: { data: 10 TB }${zone}`,
+    );
+    const [head, stores = ''] =
+      topology?.text
+        .replace('config: {', 'config: { rocksdb.defaultcf.bottommost-level-compression: "no",')
+        .split('tikv_servers:\n') ?? [];
+    const needsOf = (lines: string[]) =>
+      resultOf(
+        size([{ path: 'topology.yaml', text: `${head}tikv_servers:\n${lines.join('\n')}\n` }, ...rest], {
+          language,
+        }),
+      ).needs;
+    assert.deepEqual(needsOf(stores.split('\n').reverse()), needsOf(stores.split('\n')));
+  });
+
+  it('are refused where no number is enough', () => {
+    const files = filesOf(six, 'workload: { data: 6 TB }').map((file) => ({
+      ...file,
+      text: file.text.replace('disk: 1 TB', 'disk: 10 GB'),
+    }));
+    const answer = size(files, { language });
+    assert.match(
+      answer.ok ? answer.result.answer : render(answer.problem, language),
+      /^No number of such TiKV nodes is enough: with 10,000 machines/,
+    );
+  });
+});
