@@ -144,6 +144,21 @@ export function insertItem(list: SequenceNode, value: EditValue): readonly Edit[
   return insertLine(list, column, itemLines(value, column, lineBreakOf(list.block.text)));
 }
 
+/** Adds items or pairs that are YAML already, each as its lines. In a flow collection each must be in flow style. */
+export function appendYaml(
+  node: MapNode | SequenceNode,
+  added: readonly (readonly string[])[],
+): readonly Edit[] {
+  const isMap = node.kind === 'map';
+  if (added.length === 0 || (isMap && isUnusual(node))) return [];
+  if (node.flow) return insertInFlow(node, (isMap ? node.pairs : node.items).at(-1), added.flat().join(', '));
+  const lines = added.flatMap((own) =>
+    isMap ? own : own.map((line, at) => (at === 0 ? '- ' : '  ') + line),
+  );
+  const column = columnOf(node);
+  return insertLine(node, column, lines.join(lineBreakOf(node.block.text) + ' '.repeat(column)));
+}
+
 /**
  * Sets the value at a path of keys below a map; maps that are missing on the way are made. Nothing where a
  * list or a scalar stands in the way.

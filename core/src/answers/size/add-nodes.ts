@@ -1,0 +1,171 @@
+/** The edits that add ordered nodes to a topology and its plan. */
+
+import { groupBy } from '../../base/collections/maps';
+import { copyInFlow, copyLines, type Replace } from '../../base/text/copy-yaml';
+import { appendYaml, replaceScalar, setPath } from '../../base/text/edit';
+import type { Edit, MapNode, YamlNode } from '../../base/text/node';
+import { flowText, stringText } from '../../base/text/render';
+import { asMap, asSequence, entries, find, resolve } from '../../base/text/walk';
+import { numberPattern } from '../../base/units/exact';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
+import type { Description } from '../../model/description/describe';
+import type { Component } from '../../model/results/size-result';
+import { instancesOf, roleOf } from '../../model/sizing/components';
+import { coresOf } from '../../model/sizing/core-pools';
+import { sum } from '../../model/sizing/intervals';
+import { type NewMachine, type NewProcess, newMachinesOf, type Ordered } from './new-machines';
+
+/**
+ * Edits of several files: `edit.at.block.path` says of which. Undefined where the files cannot take the nodes, such as
+ * TiUP's own `meta.yaml`, or a manifest without Pods of the component. `usedAddresses` are those of other clusters.
+ */
+export function addNodes(
+  description: Description,
+  orders: Ordered,
+  usedAddresses: readonly string[] = [],
+): Edit[] | undefined {
+  const { cluster, plan } = description.demand.subject;
+  if (cluster.kind !== 'tiup' && cluster.kubernetes === undefined) return undefined;
+  const machines = newMachinesOf(description, orders, usedAddresses);
+  const parts =
+    cluster.kubernetes === undefined
+      ? [...addServers(cluster, machines), ...addHosts(plan?.root, machines)]
+      : addReplicas(cluster, machines);
+  if (parts.some((edits) => edits.length === 0)) return undefined;
+  return [...parts.flat(), ...rescaleObserved(description, machines)];
+}
+
+/** One list of edits for each thing to change. An empty list means that it cannot be changed. */
+type Parts = (readonly Edit[])[];
+
+function addServers({ root }: Cluster, machines: readonly NewMachine[]): Parts {
+  const top = asMap(root);
+  const sections = [...groupBy(machines, ({ component }) => `${roleOf(component)}_servers`)];
+  // A new section goes behind the items that the last one gets.
+  sections.sort(([a], [b]) => Number(find(top, a) === undefined) - Number(find(top, b) === undefined));
+  return sections.map(([section, own]) => {
+    const list = find(top, section)?.value;
+    if (top === undefined || list?.kind === 'alias') return [];
+    if (list?.kind !== 'sequence' || list.items.length === 0)
+      return setPath(top, [section], own.map(firstServer));
+    return appendYaml(
+      list,
+      own.flatMap((machine) =>
+        machine.processes.map((process) => {
+          const node = process.like?.node;
+          if (node === undefined) return [flowText(firstServer(machine))];
+          const replace = replacer(machine.address, process);
+          return list.flow ? [copyInFlow(node, replace)] : copyLines(node, replace);
+        }),
+      ),
+    );
+  });
+}
+
+function firstServer({ component, address, processes }: NewMachine) {
+  const labels = processes[0]?.labels ?? {};
+  const home = component === 'tikv' ? 'config' : 'learner_config';
+  const hasLabels = isStore(component) && Object.keys(labels).length > 0;
+  return { host: address, ...(hasLabels ? { [home]: { 'server.labels': labels } } : {}) };
+}
+
+function isStore(component: Component): boolean {
+  return component !== 'pd' && component !== 'tidb';
+}
+
+function replacer(address: string, { like, labels, name }: NewProcess): Replace {
+  return (path, text) => {
+    if (path === 'host' || path === 'manage_host') return address;
+    if (path === 'name') return name;
+    if (path === 'listen_host') return text === '0.0.0.0' || text === '::' ? undefined : address;
+    if (path.startsWith('advertise_'))
+      return text.replace(/^(\w+:\/\/)?.*?(:\d+)?$/, (_, scheme = '', port = '') => scheme + address + port);
+    const key = /\.labels\.(.+)$/.exec(path)?.[1]?.toLowerCase();
+    const label = Object.entries(labels).find(([own]) => own.toLowerCase() === key)?.[1];
+    return label ?? (text === like?.host?.value ? address : undefined);
+  };
+}
+
+/** Only the plan knows the hardware of a single machine, and the zone of a machine without a store. */
+function addHosts(root: MapNode | undefined, machines: readonly NewMachine[]): Parts {
+  const pair = find(root, 'hosts');
+  const hosts = asMap(pair?.value);
+  const lines = machines.flatMap(({ component, address, processes: [first] }) => {
+    const model = asMap(find(hosts, first?.like?.host?.value ?? '')?.value);
+    const fields = (model === undefined ? [] : entries(model))
+      .filter(({ key }) => key.text !== 'labels')
+      .map(({ key, value }) => `${key.text}: ${copyInFlow(value)}`);
+    const labels = first?.labels ?? {};
+    if (!isStore(component) && Object.keys(labels).length > 0) fields.push(`labels: ${flowText(labels)}`);
+    return fields.length === 0 ? [] : [`${stringText(address)}: { ${fields.join(', ')} }`];
+  });
+  if (root === undefined || lines.length === 0) return [];
+  if (hosts !== undefined)
+    return [
+      appendYaml(
+        hosts,
+        lines.map((line) => [line]),
+      ),
+    ];
+  const inFlow = `hosts: { ${lines.join(', ')} }`;
+  if (pair !== undefined) return [[{ at: pair, newText: inFlow }]];
+  return [appendYaml(root, [root.flow ? [inFlow] : ['hosts:', ...lines.map((line) => `  ${line}`)]])];
+}
+
+/** A Pod joins the set that has Pods with its labels, by preference that of its model. */
+function addReplicas(cluster: Cluster, machines: readonly NewMachine[]): Parts {
+  const sets = groupBy(machines, ({ component, processes: [first] }) => {
+    const fit = ({ labels }: Instance) =>
+      labels.filter(({ key, value }) => first?.labels[key] === value).length;
+    const model =
+      first?.like && instancesOf(cluster, component).reduce((a, b) => (fit(b) > fit(a) ? b : a), first.like);
+    return cluster.kubernetes?.podSets.find(({ instances }) => instances.includes(model?.id ?? ''));
+  });
+  return [...sets].map(([set, own]) => {
+    if (set === undefined) return [];
+    const owner = cluster.kind === 'operator-v2' ? set.spec : set.pods;
+    return setPath(owner, ['replicas'], set.instances.length + own.length);
+  });
+}
+
+/** What the plan observed is a mean over the nodes. The same total on more nodes is a lower mean. */
+function rescaleObserved({ demand }: Description, machines: readonly NewMachine[]): Edit[] {
+  const { cluster, plan } = demand.subject;
+  const observed = asMap(find(plan?.root, 'observed')?.value);
+  const tiflash = instancesOf(cluster, 'tiflash-compute').length > 0 ? 'tiflash-compute' : 'tiflash';
+  const keys = [
+    ['storeUsed', 'tikv'],
+    ['tikvCpu', 'tikv'],
+    ['tidbCpu', 'tidb'],
+    ['tiflashCpu', tiflash],
+    ['tiflashDiskBandwidth', tiflash],
+    ['tiflashNetwork', tiflash],
+  ] as const;
+  return keys.flatMap(([key, component]) => {
+    const usual = demand.sheet.value(`${roleOf(component)}_node_cores`)?.mid ?? 1;
+    const weight = (nodes: readonly Instance[]) =>
+      key.endsWith('Cpu') ? sum(coresOf(nodes).map((cores) => cores ?? usual)) : nodes.length;
+    const before = weight(instancesOf(cluster, component));
+    const added = sum(
+      machines
+        .filter((machine) => machine.component === component)
+        .map(({ processes }) => weight(processes.flatMap(({ like }) => like ?? []))),
+    );
+    return added === 0 ? [] : scaleNumbers(find(observed, key)?.value, before / (before + added));
+  });
+}
+
+/** Rounds down to four digits, so that rounding never takes an accepted cluster over a limit. */
+function scaleNumbers(source: YamlNode | undefined, factor: number): readonly Edit[] {
+  const node = resolve(source);
+  if (node?.kind !== 'scalar') {
+    const inner = asSequence(node)?.items ?? asMap(node)?.pairs.map(({ value }) => value) ?? [];
+    return inner.flatMap((one) => scaleNumbers(one, factor));
+  }
+  const text = node.text.replace(new RegExp(numberPattern.source), (digits) => {
+    const value = Number(digits.replace(/[_,]/g, '')) * factor;
+    const step = 10 ** (Math.floor(Math.log10(value)) - 3);
+    return value > 0 ? String(Number((Math.floor(value / step + 1e-9) * step).toPrecision(4))) : digits;
+  });
+  return node.style === 'plain' ? [{ at: source ?? node, newText: text }] : replaceScalar(node, text);
+}
