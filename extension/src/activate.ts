@@ -54,8 +54,8 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     editorCommands.registerCommand(commands.compareDeployed, (uri: unknown, deployed: unknown) =>
       compareDeployed(session, changes, status.atHand(uri), deployed),
     ),
-    editorCommands.registerCommand(commands.createPlan, (uri: unknown) =>
-      createPlan(session, status.atHand(uri)),
+    editorCommands.registerCommand(commands.createPlan, (uri: unknown, key: unknown) =>
+      createPlan(session, status.atHand(uri), key),
     ),
     editorCommands.registerCommand(commands.newTopology, (uri: unknown) => newTopology(session, uri)),
     editorCommands.registerCommand(commands.explainRule, (code: unknown) => explainRule(code)),

@@ -3,11 +3,12 @@ import { type NewPlanAnswer, newPlanRequest } from '../../../server/src/protocol
 import type { Session } from '../client';
 import { uriArgument } from '../documents';
 
-/** Creates the plan of a topology beside it, and opens it with its first value selected; one that is there is only opened. */
-export async function createPlan(session: Session, argument: unknown): Promise<void> {
+/** Opens the plan of a topology, after creating it if there is none. The cursor goes to `key`, which is added if it is missing. */
+export async function createPlan(session: Session, argument: unknown, key?: unknown): Promise<void> {
   const uri = uriArgument(argument) ?? window.activeTextEditor?.document.uri;
   if (uri !== undefined) await workspace.openTextDocument(uri);
-  const plan = uri && (await session.request<NewPlanAnswer | null>(newPlanRequest, { uri: uri.toString() }));
+  const plan =
+    uri && (await session.request<NewPlanAnswer | null>(newPlanRequest, { uri: uri.toString(), key }));
   if (!plan) {
     await window.showInformationMessage(l10n.t('Open and save a topology first, then create its plan.'));
     return;
@@ -22,11 +23,16 @@ export async function createPlan(session: Session, argument: unknown): Promise<v
     }
   }
   const document = await workspace.openTextDocument(target);
-  const found = /^ {2}data: (.*?) #/m.exec(plan.text ?? '');
-  const from = found === null ? 0 : found.index + '  data: '.length;
-  const selection = new Range(
-    document.positionAt(from),
-    document.positionAt(from + (found?.[1]?.length ?? 0)),
-  );
+  const { focus } = plan;
+  // VS Code keeps a byte order mark out of the document.
+  const text = focus?.text.replace(/^\ufeff/, '');
+  if (text !== undefined && text !== document.getText()) {
+    const edit = new WorkspaceEdit();
+    edit.replace(target, new Range(0, 0, document.lineCount, 0), text);
+    await workspace.applyEdit(edit);
+  }
+  const offset = focus && document.getText().length - (focus.text.length - focus.offset);
+  const cursor = document.positionAt(offset ?? plan.text?.search(/(?<=^ {2}data: )/m) ?? 0);
+  const selection = new Range(cursor, cursor);
   await window.showTextDocument(document, { selection, preview: false });
 }

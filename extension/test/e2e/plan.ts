@@ -21,16 +21,15 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
       workbench.page.locator('.codelens-decoration a', { hasText: 'Create plan…' }),
       workbench.tab('topology.plan.yaml'),
     );
-    assert.match(readFileSync(path, 'utf8'), /^workload:\n {2}data: 500 GB #/m);
+    assert.match(readFileSync(path, 'utf8'), /^workload:\n {2}data: +#/m);
   });
 
-  await tally.step('its lenses say what the cluster needs, and whether the objectives are met', async () => {
-    await workbench.lenses(/^✓.* TiKV/);
+  await tally.step('its lenses say whether the objectives are met', async () => {
     await workbench.lenses('recovers in');
     await workbench.screenshot('plan-created');
   });
 
-  await tally.step('they follow a value that is typed over the assumed one', async () => {
+  await tally.step('they follow a value that is typed at the cursor', async () => {
     await workbench.type('90 TB');
     await workbench.lenses(/^✕.* more TiKV/);
     await workbench.screenshot('plan-too-large');

@@ -5,7 +5,7 @@ import { render } from '#core/base/messages/message';
 import { toRange, touches } from './convert';
 import type { OpenDocument } from './document';
 import { fixEdit } from './fixes';
-import { newPlanAction } from './new-plan';
+import { newPlanAction, newPlanEdit, planKeyActions } from './new-plan';
 import { CodeActionKind } from './protocol-values';
 import { ruleAction } from './rule-action';
 import { languageOf, type Session } from './session';
@@ -36,7 +36,8 @@ export async function codeActions(session: Session, params: CodeActionParams): P
   // An editor that asks at each move of the cursor, for any kind, gets all fixes only beside one.
   const all = wants(fixAllKind) && (only !== undefined || here.length > 0) ? fixAll(session, document) : [];
   const plan = wants(CodeActionKind.Refactor) ? await newPlanAction(session, document, params) : [];
-  return [...here, ...plan, ...all];
+  const keys = wants(CodeActionKind.Refactor) ? planKeyActions(session, document, params) : [];
+  return [...here, ...plan, ...keys, ...all];
 }
 
 /** `codeAction/resolve`: the edit of an action that was sent without one. */
@@ -86,7 +87,10 @@ function quickFixes(
 ): CodeAction[] {
   const preferred = finding.fixes.findIndex((fix) => fix.safe);
   const reading = session.documents.read(document);
-  return finding.fixes.map((fix, position) => {
+  return finding.fixes.flatMap((fix, position) => {
+    const needsFile = fix.edits.some(({ at }) => !reading.analysis.lines.has(at.block.path));
+    const created = needsFile ? newPlanEdit(session, document, fix.edits) : undefined;
+    if (needsFile && created === undefined) return [];
     const isLazy = session.client.resolvesCodeActionEdits && fix.edits.length > editsSentMost;
     const data: Reference = {
       uri: document.uri,
@@ -98,7 +102,7 @@ function quickFixes(
       kind: CodeActionKind.QuickFix,
       diagnostics,
       ...(position === preferred ? { isPreferred: true } : {}),
-      ...(isLazy ? { data } : { edit: fixEdit(session, reading, fix.edits) }),
+      ...(isLazy ? { data } : { edit: created ?? fixEdit(session, reading, fix.edits) }),
     };
   });
 }

@@ -1,27 +1,36 @@
-import type { CodeAction, CodeActionParams } from 'vscode-languageserver';
+import type { CodeAction, CodeActionParams, WorkspaceEdit } from 'vscode-languageserver';
+import type { Edit } from '#core/base/findings/finding';
 import type { Cluster } from '#core/input/cluster/cluster';
 import { isIn } from '#core/input/cluster/described-in';
+import { withPlanKey } from '#core/input/formats/plan/edit';
 import { planDraft } from '#core/service/analysis/plan-draft';
 import { planPath } from '#core/service/analysis/plans';
 import { unfilled } from '#core/service/analysis/unfilled';
 import { commands, type NewPlanAnswer, type NewPlanParams } from '../protocol/requests';
 import { toRange, touches } from './convert';
 import type { OpenDocument, Reading } from './document';
+import { toWorkspaceEdit } from './fixes';
 import { resolveUri } from './neighbours';
 import { CodeActionKind } from './protocol-values';
 import { languageOf, type Session } from './session';
 import { texts } from './texts';
 
 /** `regionwise/newPlan`: the plan that belongs to a document's cluster, its text only where there is none yet. */
-export async function newPlan(session: Session, { uri }: NewPlanParams): Promise<NewPlanAnswer | null> {
+export async function newPlan(session: Session, { uri, key }: NewPlanParams): Promise<NewPlanAnswer | null> {
   const document = session.documents.get(uri);
   if (document === undefined) return null;
   const reading = await session.documents.settled(document);
   const cluster = plannable(reading);
   const target = planUri(document);
   if (cluster === undefined || target === undefined) return null;
-  if (isThere(session, document)) return { uri: target };
-  return { uri: target, text: planDraft(cluster, languageOf(session, uri)) };
+  const existing = planText(session, document);
+  const text = existing ?? planDraft(cluster, languageOf(session, uri));
+  const focus = typeof key === 'string' ? withPlanKey(text, key) : undefined;
+  return {
+    uri: target,
+    ...(existing === undefined ? { text } : {}),
+    ...(focus === undefined ? {} : { focus }),
+  };
 }
 
 /** The cluster of a document that has no plan, and may be given one. */
@@ -56,6 +65,62 @@ export async function newPlanAction(
   return plan?.text === undefined ? [] : [{ ...action, edit: createFile(plan.uri, plan.text) }];
 }
 
+const keyTitles = {
+  'workload.data': { en: 'Enter the amount of data in the plan…', 'zh-cn': '在规划文件中填写数据量…' },
+  'workload.qps': { en: 'Enter the queries per second in the plan…', 'zh-cn': '在规划文件中填写 QPS…' },
+  'hardware.tikv.disk': {
+    en: 'Enter the size of TiKV’s disks in the plan…',
+    'zh-cn': '在规划文件中填写 TiKV 磁盘容量…',
+  },
+};
+
+/** On the line of a section: for each input that is only assumed, an action that opens the plan at its key. */
+export function planKeyActions(
+  session: Session,
+  document: OpenDocument,
+  { range }: CodeActionParams,
+): CodeAction[] {
+  const reading = session.documents.read(document);
+  const cluster = plannable(reading);
+  if (cluster === undefined || !session.client.runsCommands || planUri(document) === undefined) return [];
+  if (
+    !cluster.sections.some(
+      ({ key }) => isIn(key, document.path) && touches(toRange(key, reading.lines), range),
+    )
+  )
+    return [];
+  const { workload, observed } = reading.analysis.plans.get(cluster) ?? {};
+  const keys: (keyof typeof keyTitles)[] = [];
+  if ((workload?.data ?? workload?.tables[0] ?? observed?.storeUsed) === undefined)
+    keys.push('workload.data');
+  if ((workload?.qps ?? observed?.qps) === undefined) keys.push('workload.qps');
+  if (cluster.instances.some(({ role, resources }) => role === 'tikv' && resources.diskBytes === undefined))
+    keys.push('hardware.tikv.disk');
+  return keys.map((key) => {
+    const title = keyTitles[key][languageOf(session, document.uri)];
+    return {
+      title,
+      kind: CodeActionKind.Refactor,
+      command: { title, command: commands.createPlan, arguments: [document.uri, key] },
+    };
+  });
+}
+
+/** The edit of a fix that starts the document's plan. Undefined if the client cannot make it. */
+export function newPlanEdit(
+  session: Session,
+  document: OpenDocument,
+  edits: readonly Edit[],
+): WorkspaceEdit | undefined {
+  const uri = planUri(document);
+  if (uri === undefined || edits.some(({ at }) => at.block.path !== planPath(document.path)))
+    return undefined;
+  const newText = edits.map((edit) => edit.newText).join('');
+  if (!isThere(session, document)) return session.client.createsFiles ? createFile(uri, newText) : undefined;
+  const start = { line: 0, character: 0 };
+  return toWorkspaceEdit(session, new Map([[uri, [{ range: { start, end: start }, newText }]]]));
+}
+
 /** Never over a file that is there: the client refuses the whole edit then. */
 export function createFile(uri: string, newText: string) {
   const start = { line: 0, character: 0 };
@@ -79,7 +144,11 @@ function planUri({ uri, path }: OpenDocument): string | undefined {
 }
 
 /** Whatever it holds. */
-function isThere({ documents, companions }: Session, { path }: OpenDocument): boolean {
+function isThere(session: Session, document: OpenDocument): boolean {
+  return planText(session, document) !== undefined;
+}
+
+function planText({ documents, companions }: Session, { path }: OpenDocument): string | undefined {
   const plan = planPath(path);
-  return (documents.at(plan) ?? companions.at(plan))?.getText() !== undefined;
+  return (documents.at(plan) ?? companions.at(plan))?.getText();
 }

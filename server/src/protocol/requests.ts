@@ -86,6 +86,8 @@ export const newPlanRequest = 'regionwise/newPlan';
 
 export interface NewPlanParams {
   readonly uri: string;
+  /** A key that the user wants to fill in, such as `workload.data`. */
+  readonly key?: string;
 }
 
 /** Null where the document has no cluster, or no place beside it. */
@@ -94,6 +96,8 @@ export interface NewPlanAnswer {
   readonly uri: string;
   /** What to write there; absent where a file is there already. */
   readonly text?: string;
+  /** With `key`: the plan's whole text with that key, and the UTF-16 offset at which to type its value. */
+  readonly focus?: { readonly text: string; readonly offset: number };
 }
 
 /** Asks what can be played on a document's cluster: the scenarios in its folder that name it, and the usual ones. */

@@ -43,6 +43,34 @@ describe('language server: a plan for a topology', () => {
     assert.deepEqual(creating(await client.actionsAt(uri, 'tikv_servers')), []);
   });
 
+  for (const [folder, old] of [
+    ['none', undefined],
+    ['closed', 'version: v8.5.0\n'],
+    ['empty', ''],
+  ] as const) {
+    it(`gets the zones from a quick fix, where it is ${folder}`, async () => {
+      const plan = `file:///${folder}/topology.plan.yaml`;
+      if (old !== undefined) files.set(plan, old);
+      const uri = client.openAt(`file:///${folder}/topology.yaml`, healthy);
+      const { focus } = await client.request<NewPlanAnswer>('regionwise/newPlan', {
+        uri,
+        key: 'hardware.tikv.disk',
+      });
+      if (old !== '') assert.match(focus?.text.slice(0, focus.offset) ?? '', /disk: $/);
+      const [action] = await client.actionsAt(uri, 'pd_servers', ['quickfix']);
+      const changes = action?.edit?.documentChanges ?? [];
+      assert.equal(changes.length, old === undefined ? 2 : 1);
+      const {
+        textDocument,
+        edits: [edit],
+      } = changes.at(-1) as TextDocumentEdit;
+      assert.deepEqual(textDocument, { uri: plan, version: null });
+      assert.ok(edit && 'newText' in edit);
+      assert.deepEqual(await client.diagnostics(client.openAt(plan, (old ?? '') + edit.newText)), []);
+      assert.deepEqual(await client.actionsAt(uri, 'pd_servers', ['quickfix']), []);
+    });
+  }
+
   it('is not offered on other lines, unless refactorings are asked for', async () => {
     const uri = client.open(healthy);
     assert.deepEqual(creating(await client.actionsAt(uri, '10.1.1.11')), []);

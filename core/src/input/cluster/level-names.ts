@@ -27,3 +27,11 @@ export function isMachineLevel(level: string): boolean {
 export function isWithinZone(level: string): boolean {
   return (rankOf(level) ?? 0) > 1;
 }
+
+/** Expands `zone` to `topology.kubernetes.io/zone`, if exactly one level ends so and none has the short name. */
+export function fullLevelName(name: string, levels: readonly string[]): string {
+  const short = name.toLowerCase();
+  if (levels.some((level) => level.toLowerCase() === short)) return name;
+  const [only, ...others] = levels.filter((level) => level.toLowerCase().endsWith(`/${short}`));
+  return only !== undefined && others.length === 0 ? only : name;
+}

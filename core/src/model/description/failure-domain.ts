@@ -1,5 +1,7 @@
 /** What a user means to fail: `zone=z1/host=h2,pd=pd-3`, read against the nodes of a cluster. */
 import { type Message, message } from '../../base/messages/message';
+import { fullLevelName } from '../../input/cluster/level-names';
+import { isZoneKey } from '../../input/formats/operator/scheduling';
 import { hostKeys, type Node, placeOf } from './nodes';
 
 /** The nodes of a cluster and its location labels, coarse to fine. */
@@ -25,6 +27,14 @@ export type ResolvedFailure =
 const fixedKinds = ['machine', 'store', 'pd', 'tidb', 'tiflash', 'tiproxy'] as const;
 
 const said = {
+  ambiguous: {
+    en: 'Several things have the name “{value}”. Choose one: {known}.',
+    'zh-cn': '有多个对象名为“{value}”，请指定其中之一：{known}。',
+  },
+  noZones: {
+    en: 'The zones of the Pods are unknown. Spread the Pods by zone in the manifest, and list the zones under `sites` in the plan.',
+    'zh-cn': 'Pod 所在的可用区未知。请在清单中按可用区打散 Pod，并在规划文件的 `sites` 中列出可用区。',
+  },
   empty: {
     en: 'Say what fails: a failure domain, such as {example}.',
     'zh-cn': '没有指定故障域，例如 {example}。',
@@ -66,13 +76,19 @@ function refuse(problem: Message): ResolvedFailure {
 function resolveOne(places: Places, path: string): ResolvedFailure {
   const { nodes, levels } = places;
   const kinds = [...levels, ...untoldKeys(places), ...fixedKinds];
-  const steps = splitPath(path, kinds);
+  const [named, ...namesakes] = path.includes('=') ? [] : pathsNamed(places, path);
+  if (named !== undefined) {
+    if (namesakes.length === 0) return resolveOne(places, named);
+    return refuse(message(said.ambiguous, { value: path, known: listed([named, ...namesakes]) }));
+  }
+  const written = splitPath(path, kinds);
+  const steps = written.map(({ kind, value }) => ({ kind: fullLevelName(kind, kinds), value }));
   const unknown = steps.find(
     ({ kind }) => !kinds.some((known) => known.toLowerCase() === kind.toLowerCase()),
   );
   const last = steps.at(-1);
   if (unknown !== undefined || last === undefined) {
-    const kind = unknown?.kind ?? path;
+    const kind = unknown?.kind ?? fullLevelName(path, kinds);
     const alone = kinds.find((known) => known.toLowerCase() === kind.toLowerCase());
     const [example, ...others] = alone === undefined ? [] : valuesOf(nodes, alone);
     if (alone !== undefined && example !== undefined) {
@@ -83,11 +99,27 @@ function resolveOne(places: Places, path: string): ResolvedFailure {
   }
   const inside = nodes.filter((node) => steps.every((step) => isIn(node, step)));
   if (inside.length === 0) {
-    const known = listed(valuesOf(nodes, last.kind));
+    const values = valuesOf(nodes, last.kind);
+    const arePods = nodes.every(({ address }) => address === undefined);
+    if (values.length === 0 && arePods && isZoneKey(last.kind)) return refuse(message(said.noZones));
+    const known = listed(values);
     return refuse(message(said.noDomain, { kind: last.kind, value: last.value, known }));
   }
   const perhaps = nodes.filter((node) => !inside.includes(node) && mayStandIn(node, steps));
-  return { ok: true, domains: [{ path, nodes: inside, perhaps }] };
+  const isShort = steps.some(({ kind }, index) => kind !== written[index]?.kind);
+  const fullPath = isShort ? steps.map(({ kind, value }) => `${kind}=${value}`).join('/') : path;
+  return { ok: true, domains: [{ path: fullPath, nodes: inside, perhaps }] };
+}
+
+/** The domains with a name such as `us-east-1a`. Those that hold the same nodes count as one. */
+function pathsNamed(places: Places, name: string): string[] {
+  const byNodes = new Map<string, string>();
+  for (const { path, nodes } of listDomains(places)) {
+    if (!path.toLowerCase().endsWith(`=${name.toLowerCase()}`)) continue;
+    const ids = nodes.map(({ id }) => id).join();
+    if (!byNodes.has(ids)) byNodes.set(ids, path);
+  }
+  return [...byNodes.values()];
 }
 
 function isIn(node: Node, { kind, value }: Step): boolean {

@@ -57,9 +57,9 @@ export function placeOf({ places }: Node, key: string): string | undefined {
 }
 
 /** As PD reads labels: without case, and the first of two counts. */
-function ownPlaces({ labels }: Instance): ReadonlyMap<string, string> {
+function ownPlaces({ labels, plannedPlaces = [] }: Instance): ReadonlyMap<string, string> {
   return new Map(
-    [...labels]
+    [...labels, ...plannedPlaces]
       .reverse()
       .filter(({ value }) => value !== '')
       .map(({ key, value }) => [key.toLowerCase(), value]),

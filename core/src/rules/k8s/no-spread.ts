@@ -1,8 +1,10 @@
+import { setPath } from '../../base/text/edit';
 import type { Place } from '../../base/text/node';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { PodSet, Zones } from '../../input/cluster/pod-set';
-import type { Rule, Violation } from '../rule';
-import { listed, related } from '../say';
+import { isZoneKey } from '../../input/formats/operator/scheduling';
+import type { Fix, Rule, Violation } from '../rule';
+import { choiceFix, listed, related } from '../say';
 import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
 
@@ -42,10 +44,26 @@ one Node, the loss of that Node stops the cluster.',
         continue;
       }
       const found = set.role === 'pd' ? membersTogether(set) : storesTogether(cluster, set);
-      if (found !== undefined) yield found;
+      if (found !== undefined) yield { ...found, fixes: spreadFix(cluster, set) };
     }
   },
 };
+
+/** Spreads over Nodes, and over zones if PD isolates copies by them. */
+function spreadFix(cluster: Cluster, { name, pods }: PodSet): Fix[] {
+  if (cluster.kind !== 'tidbcluster') return [];
+  const zone = cluster.replication.locationLabels.value.find(isZoneKey);
+  // TiDB Operator reads the short name from the well-known Node label.
+  const zoneKeys = zone === undefined ? [] : [zone === 'zone' ? 'topology.kubernetes.io/zone' : zone];
+  const keys = [...zoneKeys, 'kubernetes.io/hostname'];
+  const edits = setPath(
+    pods,
+    ['topologySpreadConstraints'],
+    keys.map((topologyKey) => ({ topologyKey })),
+  );
+  const title = { en: 'Spread {name} by {keys}', 'zh-cn': '按 {keys} 打散 {name}' };
+  return edits.length === 0 ? [] : [choiceFix(title, { name, keys: listed(keys) }, edits)];
+}
 
 /** Spread over zones that are named; or held to one, as a part of a cluster with a part for each. */
 function isPlaced(zones: Zones | undefined, isPart: boolean): boolean {

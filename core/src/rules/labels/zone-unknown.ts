@@ -6,6 +6,8 @@ import type { Rule } from '../rule';
 import { listed, relatedAll } from '../say';
 import { sectionKey } from '../settings';
 import { placedByLabels } from './levels';
+import { subnetFix } from './subnet-zones';
+import { unnamedZones } from './unnamed-zones';
 
 const topology = (pd: readonly string[]) => `server_configs:
   pd:
@@ -34,11 +36,11 @@ export const zoneUnknown: Rule = {
     en: 'The labels of the stores say what survives the loss of a place, if PD keeps a majority and a TiDB \
 is left. The file does not say whether that is so: these members share no machine with a labelled store. \
 Answers on the loss of a place treat them as unknown, never as surviving. The plan’s `hosts` can say where \
-they are.',
+they are. On Kubernetes, the plan’s `sites` names the zones.',
     'zh-cn':
       '由 TiKV 的标签可以得知失去一处后数据是否仍可用，但前提是 PD 仍有多数派、至少还有一个 TiDB。这些实例\
 不与任何带标签的 TiKV 位于同一台机器，文件中没有说明它们的位置。在回答某处故障的影响时，它们按“未知”处理，\
-不会假定存活。可在规划文件的 `hosts` 中说明其位置。',
+不会假定存活。可在规划文件的 `hosts` 中说明其位置；Kubernetes 集群则用 `sites` 列出可用区。',
   },
   sources: ['https://docs.pingcap.com/tidb/stable/multi-data-centers-in-one-city-deployment'],
   liveCheck: 'pd-ctl member',
@@ -47,6 +49,7 @@ they are.',
     good: topology(['10.0.1.1', '10.0.2.1', '10.0.3.1']),
   },
   check: function* (cluster, context) {
+    yield* unnamedZones(cluster, context.plan);
     if (!placedByLabels(cluster, context)) return;
     const { locations } = context;
     const top = topLevel(locations);
@@ -69,6 +72,7 @@ they are.',
         count: unknown.length,
         instances: listed(unknown.map(({ id }) => id)),
       },
+      fixes: subnetFix(cluster, context.plan, level.name, unknown),
       related: relatedAll(
         unknown,
         ({ head }) => head,

@@ -1,18 +1,17 @@
 /** A first plan for a cluster that has none, made from the cluster itself. */
 
-import { usableBytes } from '../../answers/size/usable';
 import { sizedRoles } from '../../base/facts/hardware';
 import type { Role } from '../../base/facts/roles';
 import { type Arguments, type Language, message, render, type Template } from '../../base/messages/message';
 import { stringText } from '../../base/text/render';
-import { printBytes } from '../../base/units/print';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { standings } from '../../input/cluster/location';
+import { unnamedZoneSpread } from '../../input/formats/operator/places';
 import { advisedMachine } from '../../input/formats/plan/advised-machine';
 import { levelPattern } from '../../input/formats/plan/keys/goals';
-import { describeCluster } from '../../model/description/describe';
 import { domainsOf } from '../../model/sizing/domains';
+import { zonesBySubnet } from '../../rules/labels/subnet-zones';
 
 const said = {
   title: {
@@ -20,10 +19,13 @@ const said = {
     'zh-cn': '{topology} 中集群的规划：负载、目标与硬件。',
   },
   assumed: {
-    en: 'The values are assumptions: replace them with yours. Remove a leading # to use that line.',
-    'zh-cn': '以下数值均为假设，请改为实际值。去掉行首的 # 即可启用该行。',
+    en: 'To use a line, remove its leading # and replace the example with your value.',
+    'zh-cn': '去掉行首的 # 并把示例改为实际值，即可启用该行。',
   },
-  data: { en: 'with indexes, one copy, before compression', 'zh-cn': '含索引，单副本，压缩前' },
+  data: {
+    en: 'such as 500 GB: with indexes, one copy, before compression',
+    'zh-cn': '如 500 GB：含索引，单副本，压缩前',
+  },
   growth: { en: 'or an amount, such as 5 GB/day', 'zh-cn': '也可写数据量，如 5 GB/day' },
   qps: { en: 'queries a second at the peak', 'zh-cn': '峰值每秒查询数' },
   survive: { en: 'any one {level} may fail', 'zh-cn': '任意 1 个 {level} 可以故障' },
@@ -35,37 +37,25 @@ const said = {
     'zh-cn': '单台机器；未填写时取 TiDB 文档的推荐配置',
   },
   count: { en: '{count} in the topology', 'zh-cn': '拓扑中有 {count} 个' },
+  subnet: { en: 'from the stores in the same subnet: check it', 'zh-cn': '取自同一子网内的 TiKV，请核对' },
+  sites: { en: 'the zones of your Nodes', 'zh-cn': 'Node 所在的可用区' },
   hosts: {
     en: 'where these machines are: they have no labels',
     'zh-cn': '以下机器没有标签，请填写其位置',
   },
 } satisfies Readonly<Record<string, Template>>;
 
-const names: Readonly<Partial<Record<Role, string>>> = {
-  pd: 'PD',
-  tidb: 'TiDB',
-  tikv: 'TiKV',
-  tiflash: 'TiFlash',
-  tiproxy: 'TiProxy',
-};
-
-const assumedDataBytes = 500e9;
-
-/** Processes without labels of their own, whose place decides what the cluster serves through. */
-const unlabelled: readonly Role[] = ['pd', 'tidb', 'tiproxy'];
-
-/** The text of a plan that `check` has nothing to say of. Hardware that nobody has told stands in comments. */
+/** The text of a first plan. Workload and hardware are left open, so that no answer rests on made-up numbers. */
 export function planDraft(cluster: Cluster, language: Language): string {
   const say = (template: Template, args: Arguments = {}) => render(message(template, args), language);
   const topology = cluster.path.split('/').at(-1) ?? cluster.path;
-  const data = dataText(cluster);
   const sections = [
     [`# ${say(said.title, { topology })}`, `# ${say(said.assumed)}`],
     [
       'workload:',
-      `  ${data} # ${say(said.data)}`,
-      `  ${data.startsWith('#') ? '# ' : ''}growth: 20 %/year # ${say(said.growth)}`,
-      `  qps: 5000 # ${say(said.qps)}`,
+      `  data:  # ${say(said.data)}`,
+      `  # growth: 20 %/year # ${say(said.growth)}`,
+      `  # qps: 5000 # ${say(said.qps)}`,
     ],
     [
       'objectives:',
@@ -74,7 +64,10 @@ export function planDraft(cluster: Cluster, language: Language): string {
       `  headroom: 20 % # ${say(said.headroom)}`,
     ],
     titled(`hardware: # ${say(said.hardware)}`, hardwareLines(cluster, say)),
-    titled(`hosts: # ${say(said.hosts)}`, hostLines(cluster)),
+    titled(`hosts: # ${say(said.hosts)}`, hostLines(cluster, say)),
+    cluster.kubernetes?.podSets.some(unnamedZoneSpread)
+      ? [`# sites: [{ zone: zone-a }, { zone: zone-b }, { zone: zone-c }] # ${say(said.sites)}`]
+      : [],
   ];
   return `${sections.flat().join('\n')}\n`;
 }
@@ -83,16 +76,6 @@ type Say = (template: Template, args?: Arguments) => string;
 
 function titled(title: string, lines: readonly string[]): readonly string[] {
   return lines.length === 0 ? [] : [title, ...lines];
-}
-
-/** What nobody knows yet: half of what fits on the disks, where the topology tells their size, and no large amount. */
-function dataText(cluster: Cluster): string {
-  const described = describeCluster(cluster);
-  const { sheet } = described.demand;
-  const fits =
-    usableBytes(described, sheet, sheet.value('usable_share')?.mid ?? 0)?.mid ?? Number.POSITIVE_INFINITY;
-  const bytes = Math.min(assumedDataBytes, Number((fits / 2).toPrecision(1)));
-  return bytes < 1e9 ? `# data: ${printBytes(assumedDataBytes)}` : `data: ${printBytes(bytes)}`;
 }
 
 /** The widest failure that the cluster is built for; a wish that it misses would be an error at once. */
@@ -113,8 +96,11 @@ function isSpreadOver(cluster: Cluster, name: string): boolean {
   const { level, domains } = domainsOf(cluster, name);
   if (level === undefined || domains.length < 3) return false;
   const where = standings(cluster);
+  const guesses = zonesBySubnet(cluster, name);
   const mostInOne = (role: Role): number => {
-    const places = ofRole(cluster, role).flatMap((node) => where.get(node)?.value(name) ?? []);
+    const places = ofRole(cluster, role).flatMap(
+      (node) => where.get(node)?.value(name) ?? guesses.get(node.host?.value ?? '') ?? [],
+    );
     return Math.max(0, ...places.map((place) => places.filter((other) => other === place).length));
   };
   const [servers, members] = [ofRole(cluster, 'tidb').length, ofRole(cluster, 'pd').length];
@@ -133,21 +119,16 @@ function hardwareLines(cluster: Cluster, say: Say): string[] {
 }
 
 /** One line a machine, since each stands somewhere else. */
-function hostLines(cluster: Cluster): string[] {
-  const [level] = cluster.replication.locationLabels.value;
-  if (level === undefined || isMachineLevel(level)) return [];
-  const where = standings(cluster);
-  const byHost = new Map<string, Set<string>>();
-  for (const instance of cluster.instances) {
-    const { role, host } = instance;
-    if (host === undefined || !unlabelled.includes(role)) continue;
-    if (where.get(instance)?.value(level) !== undefined) continue;
-    byHost.set(host.value, (byHost.get(host.value) ?? new Set()).add(names[role] ?? role));
-  }
-  return [...byHost].map(
-    ([host, held]) =>
-      `  # ${stringText(host)}: { labels: { ${stringText(level)}: } } # ${[...held].join(', ')}`,
-  );
+function hostLines(cluster: Cluster, say: Say): string[] {
+  const levels = cluster.replication.locationLabels.value.filter((name) => !isMachineLevel(name));
+  const level = levels.find((name) => domainsOf(cluster, name).level === name) ?? levels[0];
+  if (level === undefined) return [];
+  return [...zonesBySubnet(cluster, level)].map(([host, zone]) => {
+    const start = `${stringText(host)}: { labels: { ${stringText(level)}:`;
+    return zone === undefined
+      ? `  # ${start} } }`
+      : `  ${start} ${stringText(zone)} } } # ${say(said.subnet)}`;
+  });
 }
 
 function ofRole({ instances }: Cluster, role: Role): readonly Instance[] {

@@ -3,6 +3,7 @@
 import type { Finding } from '../../base/findings/finding';
 import { nearest } from '../../base/findings/nearest';
 import { message, type Template } from '../../base/messages/message';
+import { find } from '../../base/text/walk';
 import type { DimensionName } from '../../base/units/dimension';
 import {
   type PlannedDisk,
@@ -10,9 +11,12 @@ import {
   type PlannedHost,
   withPlan,
 } from '../../input/cluster/apply-plan';
-import type { Cluster } from '../../input/cluster/cluster';
+import type { Cluster, Label } from '../../input/cluster/cluster';
 import { filesOf } from '../../input/cluster/described-in';
+import { fullLevelName } from '../../input/cluster/level-names';
 import type { Sourced } from '../../input/cluster/source';
+import { withSites } from '../../input/formats/operator/places';
+import { planPath } from '../../input/formats/plan/edit';
 import type { Disk, Hardware, HostPlan, Plan, Planned } from '../../input/formats/plan/plan';
 
 /** A plan with the file that it was read from. */
@@ -29,6 +33,11 @@ export interface PlannedClusters {
 }
 
 const said = {
+  idleSites: {
+    en: '`sites` places no node here. It applies to Pods that a manifest spreads by zone with maxSkew 1 without naming the zones. PD’s location labels must include the zone.',
+    'zh-cn':
+      '`sites` 在此不起作用。它仅适用于清单中按可用区打散（maxSkew 为 1）且未列出可用区的 Pod，并且 PD 的位置标签须包含可用区。',
+  },
   unknownHost: {
     en: '{topology} has no instance on {host}{near}.',
     'zh-cn': '{topology} 中没有实例位于 {host}{near}。',
@@ -37,10 +46,7 @@ const said = {
   rename: { en: 'Change {host} to {near}', 'zh-cn': '将 {host} 改为 {near}' },
 } satisfies Record<string, Template>;
 
-/** The path of the plan that belongs to a topology: `topology.yaml` has `topology.plan.yaml` beside it. */
-export function planPath(topologyPath: string): string {
-  return topologyPath.replace(/(?:\.ya?ml)?$/i, '.plan.yaml');
-}
+export { planPath };
 
 /** Gives every cluster what its plan says, and finds the hosts that a plan names in vain. */
 export function applyPlans(clusters: readonly Cluster[], plans: readonly PlanAtHand[]): PlannedClusters {
@@ -57,19 +63,53 @@ export function applyPlans(clusters: readonly Cluster[], plans: readonly PlanAtH
       return ofBase === undefined ? cluster : plannedBy(cluster, ofBase);
     }
     const made = plannedBy(cluster, plan);
-    found.set(made, plan);
+    found.set(made, withFullLevel(plan, cluster));
     return made;
   });
   const findings = plans.flatMap(({ plan }) => {
-    const users = planned.filter((cluster) => found.get(cluster) === plan);
-    return users.length === 0 ? [] : unknownHosts(plan, users);
+    const users = planned.filter((cluster) => found.get(cluster)?.path === plan.path);
+    return users.length === 0 ? [] : [...unknownHosts(plan, users), ...idleSites(plan, users)];
   });
   return { clusters: planned, plans: found, findings };
 }
 
 /** The cluster with the version, the hardware and the places of a plan. */
 export function plannedBy(cluster: Cluster, plan: Plan): Cluster {
-  return withPlan(cluster, hardwareOf(plan));
+  const planned = withPlan(withSites(cluster, plan.sites), hardwareOf(withFullLevel(plan, cluster)));
+  const instances = planned.instances.map((instance) => {
+    const host = instance.role === 'tiflash' ? plan.hosts.get(instance.host?.value ?? '') : undefined;
+    return host === undefined ? instance : { ...instance, plannedPlaces: labelsOf(host) };
+  });
+  return { ...planned, instances };
+}
+
+/** Spells `objectives.survive` as the cluster spells that level. */
+function withFullLevel(plan: Plan, { replication }: Cluster): Plan {
+  const { survive } = plan.objectives;
+  if (survive === undefined) return plan;
+  const value = fullLevelName(survive.value, replication.locationLabels.value);
+  if (value === survive.value) return plan;
+  return { ...plan, objectives: { ...plan.objectives, survive: { ...survive, value } } };
+}
+
+function idleSites({ root, path }: Plan, users: readonly Cluster[]): Finding[] {
+  const at = find(root, 'sites')?.key;
+  const isFromSite = ({ where, valueAt }: Label) => where === 'scheduling' && valueAt.block.path === path;
+  if (
+    at === undefined ||
+    users.some(({ instances }) => instances.some(({ labels }) => labels.some(isFromSite)))
+  )
+    return [];
+  return [
+    {
+      code: 'plan/idle-key',
+      severity: 'information',
+      message: message(said.idleSites),
+      at,
+      related: [],
+      fixes: [],
+    },
+  ];
 }
 
 function unknownHosts(plan: Plan, users: readonly Cluster[]): Finding[] {

@@ -42,8 +42,12 @@ export function* eachFix(files: readonly InputFile[]): Iterable<MadeFix> {
   yield { name: 'all safe fixes', after, harms: worse(before, conditionOf(analyse(after, options))) };
 }
 
-function edited(files: readonly InputFile[], edits: readonly Edit[]): readonly InputFile[] {
-  return files.map((file) => {
+/** An edit to a file that is not there creates it. */
+export function edited(files: readonly InputFile[], edits: readonly Edit[]): readonly InputFile[] {
+  const created = [...new Set(edits.map(({ at }) => at.block.path))].filter((path) =>
+    files.every((file) => file.path !== path),
+  );
+  return [...files, ...created.map((path) => ({ path, text: '' }))].map((file) => {
     const own = edits.filter(({ at }) => at.block.path === file.path);
     return own.length === 0 ? file : { ...file, text: applyEdits(file.text, own) };
   });

@@ -30,12 +30,12 @@ describe('the draft of a plan', () => {
   it('has the workload, what the cluster can keep to, its components and its machines', () => {
     const [draft] = drafts([{ path: 'a/topology.yaml', text: zones }]);
     assert.equal(draft?.path, 'a/topology.plan.yaml');
-    const lines = draft?.text.split('\n').map((line) => line.replace(/(?<=\S) # .*$/, ''));
+    const lines = draft?.text.split('\n').map((line) => line.replace(/(?<=\S) +# .*$/, ''));
     assert.deepEqual(lines?.slice(2), [
       'workload:',
-      '  data: 500 GB',
-      '  growth: 20 %/year',
-      '  qps: 5000',
+      '  data:',
+      '  # growth: 20 %/year',
+      '  # qps: 5000',
       'objectives:',
       '  survive: zone',
       '  rto: 1 min',

@@ -1,7 +1,8 @@
 /** The labels that stores will get from their Nodes, where a manifest says in which zones its Pods run. */
 import type { Cluster, Instance, Label } from '../../cluster/cluster';
-import type { PodSet, Zones } from '../../cluster/pod-set';
-import { isZoneKey } from './scheduling';
+import type { PodSet, Spread, Zones } from '../../cluster/pod-set';
+import type { Site } from '../plan/plan';
+import { isZoneKey, isZoneSpread } from './scheduling';
 
 /**
  * Labels for the Pods whose zones are known. TiDB Operator copies the values of PD's location labels from the Node of each
@@ -9,10 +10,40 @@ import { isZoneKey } from './scheduling';
  * a Node of its own. Where a level is neither, nothing is known and the cluster stays as it is.
  */
 export function withPlaces(cluster: Cluster): Cluster {
+  return placePods(cluster, new Map());
+}
+
+/** Gives the plan's zones to the Pods that a manifest spreads evenly without naming zones. */
+export function withSites(cluster: Cluster, sites: readonly Site[]): Cluster {
+  const { kubernetes } = cluster;
+  if (kubernetes === undefined || sites.length === 0) return cluster;
+  const values = [...new Map(sites.map(({ zone, at }) => [zone, { name: zone, at, weight: 1 }])).values()];
+  const podSets = kubernetes.podSets.map((set) => {
+    const spread = unnamedZoneSpread(set);
+    if (spread === undefined) return set;
+    const zones = { key: spread.topologyKey, at: spread.at, values, even: true };
+    return { ...set, scheduling: { ...set.scheduling, zones } };
+  });
+  const regions = new Map(
+    sites.flatMap(({ zone, region }) => (region === undefined ? [] : [[zone, region] as const])),
+  );
+  return placePods({ ...cluster, kubernetes: { ...kubernetes, podSets } }, regions);
+}
+
+/** The constraint that spreads Pods over zones that nothing names. A skew above 1 does not say how many each zone gets. */
+export function unnamedZoneSpread({ scheduling: { zones, spread } }: PodSet): Spread | undefined {
+  return zones === undefined ? spread.find((one) => isZoneSpread(one) && one.maxSkew === 1) : undefined;
+}
+
+function placePods(cluster: Cluster, regions: ReadonlyMap<string, string>): Cluster {
   const levels = cluster.replication.locationLabels.value;
   const podSets = cluster.kubernetes?.podSets ?? [];
-  if (!levels.some(isZoneKey) || !levels.every((level) => isZoneKey(level) || isHostKey(level)))
-    return cluster;
+  const knowsRegions = podSets.every(
+    ({ scheduling }) => scheduling.zones?.values.every(({ name }) => regions.has(name)) ?? true,
+  );
+  const isKnown = (level: string) =>
+    isZoneKey(level) || isHostKey(level) || (knowsRegions && isRegionKey(level));
+  if (!levels.some(isZoneKey) || !levels.every(isKnown)) return cluster;
   const stores = podSets.filter(({ role, instances }) => role === 'tikv' && instances.length > 0);
   if (stores.length === 0 || !stores.every(({ scheduling }) => scheduling.zones?.even)) return cluster;
   const labels = new Map<string, readonly Label[]>();
@@ -25,7 +56,10 @@ export function withPlaces(cluster: Cluster): Cluster {
       if (zone === undefined) return;
       labels.set(
         id,
-        levels.map((level) => placeLabel(level, isZoneKey(level) ? zone.name : id, zone.at, set)),
+        levels.map((level) => {
+          const region = isRegionKey(level) ? regions.get(zone.name) : undefined;
+          return placeLabel(level, region ?? (isZoneKey(level) ? zone.name : id), zone.at, set);
+        }),
       );
     });
   }
@@ -35,6 +69,11 @@ export function withPlaces(cluster: Cluster): Cluster {
     return missing.length === 0 ? instance : { ...instance, labels: [...instance.labels, ...missing] };
   });
   return { ...cluster, instances };
+}
+
+/** `topology.kubernetes.io/region`, or a label of that name. */
+export function isRegionKey(level: string): boolean {
+  return /(?:^|\/)region$/.test(level);
 }
 
 function isHostKey(level: string): boolean {

@@ -203,6 +203,24 @@ support them there. Compute Nodes of TiFlash may be scaled: information, where i
     },
   },
   {
+    code: 'operator/requests-above-limits',
+    severity: 'error',
+    title: { en: 'A request is above its limit', 'zh-cn': 'requests 超过 limits' },
+    why: {
+      en: 'The API server accepts the TidbCluster, but refuses a container that requests more than its limit. The Pods are not created.',
+      'zh-cn': 'API Server 会接受 TidbCluster，但会拒绝 requests 超过 limits 的容器，因此 Pod 无法创建。',
+    },
+    sources: ['https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/'],
+    example: {
+      bad: spec({
+        pdms: '- name: tso\n  replicas: 2\n  requests: { memory: 32Gi }\n  limits: { memory: 16Gi }',
+      }),
+      good: spec({
+        pdms: '- name: tso\n  replicas: 2\n  requests: { memory: 32Gi }\n  limits: { memory: 32Gi }',
+      }),
+    },
+  },
+  {
     code: 'operator/webhook',
     severity: 'warning',
     title: { en: 'What TiDB Operator’s webhook refuses', 'zh-cn': '会被 TiDB Operator 的 webhook 拒绝' },

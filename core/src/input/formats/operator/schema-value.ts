@@ -63,10 +63,21 @@ export function checkValue({ schema, path }: At, scalar: ScalarNode): Finding[] 
     }
     if (schema.pattern !== undefined && !patternOf(schema.pattern).test(value)) {
       const args = { key, text, pattern: schema.pattern };
-      return [problem('operator/pattern', scalar, saidOfPattern(schema.pattern), args, path)];
+      const fixes = (schema.pattern.startsWith(quantity) ? quantitySpellings(text) : []).map((spelling) =>
+        edit(message(said.fixes.replace, { text: spelling }), false, scalar, spelling),
+      );
+      return [problem('operator/pattern', scalar, saidOfPattern(schema.pattern), args, path, fixes)];
     }
   }
   return [];
+}
+
+/** What `1000GB` may mean in Kubernetes: `1000Gi` or `1000G`. */
+function quantitySpellings(text: string): string[] {
+  const [, number, prefix, binary] = /^(\d+(?:\.\d+)?) *(?!m$)([MGTP])(i?)B?$/i.exec(text) ?? [];
+  if (prefix === undefined) return [];
+  const decimal = `${number}${prefix.toUpperCase()}`;
+  return binary === '' ? [`${decimal}i`, decimal] : [`${decimal}i`];
 }
 
 /** A pattern is read by few: what it asks for, where it is one of the three that all kinds share. */

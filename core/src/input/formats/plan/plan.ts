@@ -22,6 +22,7 @@ export interface Plan {
   readonly hardware: ReadonlyMap<string, Hardware>;
   /** By address, as the topology writes it. */
   readonly hosts: ReadonlyMap<string, HostPlan>;
+  readonly sites: readonly Site[];
   readonly network: Network;
   readonly failures: Failures;
   readonly prices: Prices;
@@ -114,6 +115,13 @@ export interface HostLabel {
   readonly value: string;
   readonly keyAt: Place;
   readonly valueAt: Place;
+}
+
+/** A zone in which machines may be. */
+export interface Site {
+  readonly zone: string;
+  readonly region?: string;
+  readonly at: Place;
 }
 
 export interface Network {

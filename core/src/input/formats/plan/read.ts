@@ -21,6 +21,7 @@ import type {
   Plan,
   Planned,
   ScheduledNodes,
+  Site,
   Statements,
   Table,
   Workload,
@@ -57,6 +58,7 @@ export function readPlan(parsed: ParsedFile): PlanFile {
     objectives: readObjectives(at.below('objectives')),
     hardware: new Map(at.below('hardware').each((inner, key) => [key, readHardware(inner)] as const)),
     hosts: new Map(at.below('hosts').each((inner, key, pair) => [key, readHost(inner, pair)] as const)),
+    sites: at.items('sites', readSite),
     network: readNetwork(at.below('network')),
     failures: readFailures(at.below('failures')),
     prices: readPrices(at.below('prices')),
@@ -244,6 +246,11 @@ function readHost(at: Reader, pair: MapNode['pairs'][number]): HostPlan {
       return [{ key: key.text, value: scalar.text, keyAt: key, valueAt: scalar }];
     }),
   };
+}
+
+function readSite(at: Reader): Site | undefined {
+  const zone = at.text('zone');
+  return zone && present<Site>({ zone: zone.value, region: at.text('region')?.value, at: zone.at });
 }
 
 function readNetwork(at: Reader): Plan['network'] {

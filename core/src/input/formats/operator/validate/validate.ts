@@ -8,6 +8,7 @@ import { asMap, find } from '../../../../base/text/walk';
 import { checkAnnotations } from './annotations';
 import { componentOf, componentsOf } from './component';
 import { checkContainers } from './containers';
+import { checkRequests } from './requests';
 import { checkClusterSettings, checkComponentSettings } from './settings';
 import { checkStorage } from './storage';
 import { checkTiFlashConfig } from './tiflash-config';
@@ -18,6 +19,7 @@ export function validateTidbCluster(root: MapNode): Finding[] {
   const components = componentsOf(spec).flatMap((component) => [
     ...checkContainers(component),
     ...checkStorage(component),
+    ...checkRequests(component),
     ...checkComponentSettings(component),
     ...(component.name === 'tiflash' ? checkTiFlashConfig(component) : []),
   ]);

@@ -54,6 +54,30 @@ export const machines: readonly KeySpec[] = [
     example: 'z1',
   },
   ...machine('hosts.*'),
+  {
+    path: 'sites',
+    type: { kind: 'list' },
+    description: {
+      en: 'The zones of the Kubernetes Nodes. Pods that the manifest spreads evenly by zone are placed in them.',
+      'zh-cn': 'Kubernetes Node 所在的可用区。清单中按可用区均匀打散的 Pod 会分布到这些可用区。',
+    },
+  },
+  { path: 'sites[]', type: { kind: 'map' }, description: { en: 'One zone.', 'zh-cn': '一个可用区。' } },
+  {
+    path: 'sites[].zone',
+    type: { kind: 'text' },
+    description: { en: 'The name of the zone.', 'zh-cn': '可用区名称。' },
+    example: 'us-east-1a',
+  },
+  {
+    path: 'sites[].region',
+    type: { kind: 'text' },
+    description: {
+      en: 'Its region. Needed if the region is a location label.',
+      'zh-cn': '所在地域。位置标签包含地域时需要填写。',
+    },
+    example: 'us-east-1',
+  },
 ];
 
 export const network: readonly KeySpec[] = [

@@ -1,0 +1,38 @@
+/** Writes into the plan of a topology. */
+import { applyEdits, setPath } from '../../../base/text/edit';
+import type { Edit } from '../../../base/text/node';
+import { parseFile } from '../../../base/text/parse';
+import { absolute } from '../../../base/text/place';
+import { type EditValue, pairLines } from '../../../base/text/render';
+import { asMap, find } from '../../../base/text/walk';
+import type { Plan } from './plan';
+
+/** The path of the plan that belongs to a topology: `topology.yaml` has `topology.plan.yaml` beside it. */
+export function planPath(topologyPath: string): string {
+  return topologyPath.replace(/(?:\.ya?ml)?$/i, '.plan.yaml');
+}
+
+/** Sets a top-level key. Without a plan, the edit is to an empty file, which the editor creates. */
+export function setPlanKey(
+  topologyPath: string,
+  plan: Plan | undefined,
+  key: string,
+  value: EditValue,
+): readonly Edit[] {
+  if (plan?.root !== undefined) return setPath(plan.root, [key], value);
+  const block = { path: planPath(topologyPath), text: '', start: 0 };
+  return [{ at: { block, from: 0, to: 0 }, newText: `${pairLines(key, value, 0, '\n')}\n` }];
+}
+
+/** A plan's text with a key such as `workload.data`, and the offset at which to type its value. Undefined if it cannot be added. */
+export function withPlanKey(text: string, key: string): { text: string; offset: number } | undefined {
+  const path = key.split('.');
+  const root = asMap(parseFile('plan.yaml', text).documents[0]?.root);
+  const parent = path.slice(0, -1).reduce((map, name) => asMap(find(map, name)?.value), root);
+  const value = find(parent, path.at(-1) ?? '')?.value;
+  if (value !== undefined) return { text, offset: absolute(value).to };
+  const cursor = 'REGIONWISE_CURSOR';
+  const marked = root === undefined ? text : applyEdits(text, setPath(root, path, cursor));
+  const offset = marked.indexOf(cursor);
+  return offset < 0 ? undefined : { text: marked.replace(cursor, ''), offset };
+}

@@ -1,0 +1,62 @@
+/** Guesses where machines without labels are, from the stores in their subnet. */
+
+import type { Role } from '../../base/facts/roles';
+import { setPath } from '../../base/text/edit';
+import { asMap, find } from '../../base/text/walk';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
+import { standings } from '../../input/cluster/location';
+import { setPlanKey } from '../../input/formats/plan/edit';
+import type { Plan } from '../../input/formats/plan/plan';
+import type { Fix } from '../rule';
+import { choiceFix } from '../say';
+
+const placedRoles: readonly Role[] = ['pd', 'tidb', 'tiflash', 'tiproxy'];
+
+/** The hosts whose `level` is unknown, each with the value that all TiKV in its IPv4 /24 share, if there is one. */
+export function zonesBySubnet(cluster: Cluster, level: string): ReadonlyMap<string, string | undefined> {
+  const bySubnet = new Map<string | undefined, string | undefined>();
+  const unknown = new Set<string>();
+  for (const [{ role, host, plannedPlaces }, standing] of standings(cluster)) {
+    if (host === undefined) continue;
+    const zone = standing.value(level) ?? plannedPlaces?.find(({ key }) => key === level)?.value;
+    if (zone === undefined && placedRoles.includes(role)) unknown.add(host.value);
+    const subnet = subnetOf(host.value);
+    if (role !== 'tikv' || subnet === undefined) continue;
+    bySubnet.set(subnet, !bySubnet.has(subnet) || bySubnet.get(subnet) === zone ? zone : undefined);
+  }
+  return new Map([...unknown].map((host) => [host, bySubnet.get(subnetOf(host))]));
+}
+
+function subnetOf(host: string): string | undefined {
+  return /^(\d+\.\d+\.\d+)\.\d+$/.exec(host)?.[1];
+}
+
+const title = {
+  en: 'Take the zones from the stores in the same subnet',
+  'zh-cn': '按同一子网内的 TiKV 填写可用区',
+};
+
+/** Writes the guesses into the plan, if they place one of `needed`. */
+export function subnetFix(
+  cluster: Cluster,
+  plan: Plan | undefined,
+  level: string,
+  needed: readonly Instance[],
+): Fix[] {
+  const zones = zonesBySubnet(cluster, level);
+  if (needed.every(({ host }) => zones.get(host?.value ?? '') === undefined)) return [];
+  const guesses = [...zones].flatMap(([host, zone]) => (zone === undefined ? [] : [{ host, zone }]));
+  const hosts = asMap(find(plan?.root, 'hosts')?.value);
+  // Listed hosts come first: the last one's new labels and the new hosts are inserted at the same offset.
+  guesses.sort((a, b) => Number(!find(hosts, a.host)) - Number(!find(hosts, b.host)));
+  const edits =
+    hosts === undefined || hosts.pairs.length === 0
+      ? setPlanKey(
+          cluster.path,
+          plan,
+          'hosts',
+          Object.fromEntries(guesses.map(({ host, zone }) => [host, { labels: { [level]: zone } }])),
+        )
+      : guesses.flatMap(({ host, zone }) => setPath(hosts, [host, 'labels', level], zone));
+  return edits.length === 0 ? [] : [choiceFix(title, {}, edits)];
+}
