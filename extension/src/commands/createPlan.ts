@@ -32,7 +32,7 @@ export async function createPlan(session: Session, argument: unknown, key?: unkn
     await workspace.applyEdit(edit);
   }
   const offset = focus && document.getText().length - (focus.text.length - focus.offset);
-  const cursor = document.positionAt(offset ?? plan.text?.search(/(?<=^ {2}data: )/m) ?? 0);
+  const cursor = document.positionAt(offset ?? plan.text?.indexOf('# data:') ?? 0);
   const selection = new Range(cursor, cursor);
   await window.showTextDocument(document, { selection, preview: false });
 }

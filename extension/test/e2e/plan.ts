@@ -21,7 +21,7 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
       workbench.page.locator('.codelens-decoration a', { hasText: 'Create plan…' }),
       workbench.tab('topology.plan.yaml'),
     );
-    assert.match(readFileSync(path, 'utf8'), /^workload:\n {2}data: +#/m);
+    assert.match(readFileSync(path, 'utf8'), /^workload:\n {2}# data: 500 GB #/m);
   });
 
   await tally.step('its lenses say whether the objectives are met', async () => {
@@ -30,7 +30,7 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
   });
 
   await tally.step('they follow a value that is typed at the cursor', async () => {
-    await workbench.type('90 TB');
+    await workbench.type('data: 90 TB ');
     await workbench.lenses(/^✕.* more TiKV/);
     await workbench.screenshot('plan-too-large');
   });

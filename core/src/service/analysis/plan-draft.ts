@@ -23,8 +23,8 @@ const said = {
     'zh-cn': '去掉行首的 # 并把示例改为实际值，即可启用该行。',
   },
   data: {
-    en: 'such as 500 GB: with indexes, one copy, before compression',
-    'zh-cn': '如 500 GB：含索引，单副本，压缩前',
+    en: 'with indexes, one copy, before compression',
+    'zh-cn': '含索引，单副本，压缩前',
   },
   growth: { en: 'or an amount, such as 5 GB/day', 'zh-cn': '也可写数据量，如 5 GB/day' },
   qps: { en: 'queries a second at the peak', 'zh-cn': '峰值每秒查询数' },
@@ -53,7 +53,7 @@ export function planDraft(cluster: Cluster, language: Language): string {
     [`# ${say(said.title, { topology })}`, `# ${say(said.assumed)}`],
     [
       'workload:',
-      `  data:  # ${say(said.data)}`,
+      `  # data: 500 GB # ${say(said.data)}`,
       `  # growth: 20 %/year # ${say(said.growth)}`,
       `  # qps: 5000 # ${say(said.qps)}`,
     ],

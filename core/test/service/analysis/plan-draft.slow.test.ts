@@ -33,7 +33,7 @@ describe('the draft of a plan', () => {
     const lines = draft?.text.split('\n').map((line) => line.replace(/(?<=\S) +# .*$/, ''));
     assert.deepEqual(lines?.slice(2), [
       'workload:',
-      '  data:',
+      '  # data: 500 GB',
       '  # growth: 20 %/year',
       '  # qps: 5000',
       'objectives:',
