@@ -1,12 +1,12 @@
 import { strict as assert } from 'node:assert';
 import type { Edit, Finding } from '#core/base/findings/finding';
 import { render } from '#core/base/messages/message';
-import { applyEdits } from '#core/base/text/edit';
 import { absolute } from '#core/base/text/place';
 import { catalogue } from '#core/rules/catalogue';
 import type { RuleExample } from '#core/rules/rule';
 import { analyse } from '#core/service/analysis/analyse';
 import { exampleFiles, examplePath } from '#core/service/analysis/example-files';
+import { edited } from '../service/analysis/harm';
 
 function findings(example: RuleExample, text: string): readonly Finding[] {
   const { byFile } = analyse(exampleFiles(example, text), { language: 'en' });
@@ -80,8 +80,16 @@ describe('the catalogue of rules', () => {
           for (const { fixes } of findings(rule.example, text)) {
             for (const { edits } of fixes) {
               assert.ok(edits.length > 0);
-              const fixed = applyEdits(text, edits);
-              assert.deepEqual(codes(rule.example, fixed), [], fixed);
+              const path = examplePath(rule.example);
+              const after = edited(exampleFiles(rule.example, text), edits);
+              const fixed = after.find((file) => file.path === path)?.text ?? '';
+              assert.deepEqual(
+                analyse(after, { language: 'en' })
+                  .byFile.get(path)
+                  ?.map(({ code }) => code),
+                [],
+                fixed,
+              );
               const linesGone = edits.reduce((sum, edit) => sum + linesRemoved(edit), 0);
               assert.ok(count(fixed, '# keep') >= count(text, '# keep') - linesGone, fixed);
               assert.equal(count(fixed, '\r\n'), text === crlf ? count(fixed, '\n') : 0);

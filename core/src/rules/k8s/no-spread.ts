@@ -44,23 +44,25 @@ one Node, the loss of that Node stops the cluster.',
         continue;
       }
       const found = set.role === 'pd' ? membersTogether(set) : storesTogether(cluster, set);
-      if (found !== undefined) yield { ...found, fixes: spreadFix(cluster, set) };
+      if (found !== undefined) yield { ...found, fixes: spreadFix(cluster) };
     }
   },
 };
 
-/** Spreads over Nodes, and over zones if PD isolates copies by them. */
-function spreadFix(cluster: Cluster, { name, pods }: PodSet): Fix[] {
+/** Spreads PD and TiKV over Nodes, and over zones if PD isolates copies by them. */
+function spreadFix(cluster: Cluster): Fix[] {
   if (cluster.kind !== 'tidbcluster') return [];
   const zone = cluster.replication.locationLabels.value.find(isZoneKey);
   // TiDB Operator reads the short name from the well-known Node label.
   const zoneKeys = zone === undefined ? [] : [zone === 'zone' ? 'topology.kubernetes.io/zone' : zone];
   const keys = [...zoneKeys, 'kubernetes.io/hostname'];
-  const edits = setPath(
-    pods,
-    ['topologySpreadConstraints'],
-    keys.map((topologyKey) => ({ topologyKey })),
+  const hasParts = podSetsOf(cluster, 'tikv').length > 1;
+  const sets = podSetsOf(cluster, 'pd', 'tikv').filter(
+    ({ scheduling: { spread, apart, zones } }) => spread.length === 0 && !apart && !isPlaced(zones, hasParts),
   );
+  const constraints = keys.map((topologyKey) => ({ topologyKey }));
+  const edits = sets.flatMap(({ pods }) => setPath(pods, ['topologySpreadConstraints'], constraints));
+  const name = listed(sets.map((set) => set.name));
   const title = { en: 'Spread {name} by {keys}', 'zh-cn': '按 {keys} 打散 {name}' };
   return edits.length === 0 ? [] : [choiceFix(title, { name, keys: listed(keys) }, edits)];
 }

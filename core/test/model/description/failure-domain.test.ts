@@ -26,9 +26,9 @@ const rows: readonly { readonly fail: string; readonly ids?: string; readonly pr
   { fail: 'pd=pd-a,tidb=10.0.0.9:4000', ids: 'pd 10.0.0.1:2379, tidb 10.0.0.9:4000' },
   { fail: 'rack=r1', ids: 'pd 10.0.0.1:2379, tikv 10.0.0.1:20160, tikv 10.0.0.2:20160' },
   { fail: 'machine=10.0.0.7', problem: /This cluster has no machine “10.0.0.7”.*10\.0\.0\.1/ },
-  { fail: 'zone=z1', problem: /“zone” is not a kind of failure domain.*rack, host, machine/ },
+  { fail: 'dc=z1', problem: /“dc” is not a kind of failure domain.*rack, host, machine/ },
   { fail: '', problem: /Say what fails.*zone=z1/ },
-  { fail: 'z1', problem: /“z1” is not a kind/ },
+  { fail: 'z9', problem: /“z9” is not a kind/ },
 ];
 
 describe('a label that PD was not told of', () => {

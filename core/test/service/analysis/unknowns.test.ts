@@ -61,7 +61,7 @@ describe('ways out of an unknown', () => {
       for (const { edits } of fixes) {
         const after = edited(files, edits);
         const codes = findings(after).map((finding) => finding.code);
-        assert.equal(codes.filter((other) => other === code).length, own.length - 1);
+        assert.ok(!codes.includes(code));
         assert.deepEqual(
           codes.filter((other) => before.every((old) => old.code !== other)),
           [],
