@@ -45,9 +45,13 @@ export function countersOf(cluster: Description, demand: Demand): Counter[] {
         const range = (month: number) => {
           const mid = count({ month, end: 'mid' });
           return {
-            low: Math.min(mid, count({ month, end: 'low' })),
+            get low() {
+              return Math.min(mid, count({ month, end: 'low' }));
+            },
             mid,
-            high: Math.max(mid, count({ month, end: 'high' })),
+            get high() {
+              return Math.max(mid, count({ month, end: 'high' }));
+            },
           };
         };
         return { component, search, smallest, count, range };

@@ -151,5 +151,5 @@ export function needOf(
     return [...between(from, middle), ...between(middle, to)];
   };
   const byMonth = [...between(0, horizon), countIn(horizon)].map((count, month) => ({ month, count }));
-  return { ...order, byMonth, sentence: needSentence(order, language) };
+  return { ...order, count: { ...order.count }, byMonth, sentence: needSentence(order, language) };
 }

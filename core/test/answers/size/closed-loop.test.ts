@@ -1,0 +1,154 @@
+/** What `size` orders is written into the files, and the other commands are asked about the result. */
+
+import { strict as assert } from 'node:assert';
+import fc from 'fast-check';
+import { addNodes } from '#core/answers/size/add-nodes';
+import { ordersOf } from '#core/answers/size/needs';
+import type { Order } from '#core/answers/size/order';
+import { safetyQuestion } from '#core/answers/survive/question';
+import { answeringSafety } from '#core/answers/survive/survive';
+import { groupBy } from '#core/base/collections/maps';
+import { toEnd } from '#core/base/steps/steps';
+import { applyEdits } from '#core/base/text/edit';
+import { check, type InputFile, simulate } from '#core/index';
+import { placedFleetOf } from '#core/model/capacity/assumed-places';
+import { judgeCapacity, needsNodes } from '#core/model/capacity/judge';
+import { type Description, describeCluster } from '#core/model/description/describe';
+import type { Safety } from '#core/model/results/safety';
+import { openWorkspace } from '#core/service/analysis/workspace';
+import { runs } from '../../../../tools/mocha/runs';
+import { filesOf, leadersInFirstZone, tiers } from '../../model/capacity/clusters';
+
+const zones = (min: number, max: number) =>
+  fc.array(fc.integer({ min, max }), { minLength: 3, maxLength: 3 });
+
+const shapes = fc
+  .tuple(
+    fc.record({
+      tikv: zones(1, 3),
+      tidb: zones(0, 3).filter((counts) => counts.some((count) => count > 0)),
+      racks: fc.constantFrom(1, 2),
+      storesPerMachine: fc.constantFrom(1, 1, 2),
+      isShared: fc.boolean(),
+      first: fc.constantFrom('cpu: 10', 'cpu: 6', 'disk: 3 TB'),
+    }),
+    fc.oneof(
+      fc.record({ isIsolated: fc.boolean() }),
+      fc.record({
+        tikv: fc.array(fc.integer({ min: 1, max: 4 }), { minLength: 4, maxLength: 4 }),
+        isIsolated: fc.boolean(),
+      }),
+      fc.record({ cold: zones(1, 2), sql: fc.constant(tiers) }),
+      fc.record({ tikv: zones(2, 3), rules: fc.constant([{ count: 5 }]) }),
+      fc.constant({ rules: leadersInFirstZone }),
+    ),
+  )
+  .map(([machines, placement]) => ({ ...machines, ...placement }));
+
+const workloads = fc.record({
+  hotGb: fc.integer({ min: 100, max: 4000 }),
+  coldGb: fc.integer({ min: 100, max: 4000 }),
+  qps: fc.integer({ min: 1000, max: 80_000 }),
+  level: fc.constantFrom('zone', 'host'),
+});
+
+function resultOf<Result>(answer: { ok: true; result: Result } | { ok: false; problem: string }): Result {
+  return answer.ok ? answer.result : assert.fail(answer.problem);
+}
+
+function described(files: readonly InputFile[]): Description {
+  const {
+    clusters: [cluster],
+    plans,
+  } = openWorkspace(files);
+  assert.ok(cluster);
+  return describeCluster(cluster, plans.get(cluster));
+}
+
+/** What `size` orders, without its figures. */
+function missing(files: readonly InputFile[]): Order[] {
+  return ordersOf(described(files)).filter(({ short }) => short !== null);
+}
+
+/** The answer of `survive --require`, without the table of all other failures. */
+function safetyOf(files: readonly InputFile[], level: string): Safety {
+  const cluster = described(files);
+  const asked = safetyQuestion(cluster, { require: level });
+  assert.ok(asked.ok);
+  return toEnd(answeringSafety(cluster, asked.question, 'en'));
+}
+
+function withNodes(files: readonly InputFile[], needs: readonly Order[]): InputFile[] {
+  const edits = addNodes(described(files), needs);
+  assert.ok(edits);
+  return files.map(({ path, text }) => ({
+    path,
+    text: applyEdits(
+      text,
+      edits.filter(({ at }) => at.block.path === path),
+    ),
+  }));
+}
+
+/** With one new machine fewer in each zone that gets some. */
+function oneFewer(need: Order): Order {
+  const add = [...groupBy(need.add, ({ labels }) => labels.zone).values()].flatMap(([first, ...rest]) => [
+    { ...first, count: first.count - first.count / first.machines, machines: first.machines - 1 },
+    ...rest,
+  ]);
+  return { ...need, add: add.filter(({ count }) => count > 0) };
+}
+
+function capacityFindings(files: readonly InputFile[]): string[] {
+  return resultOf(check(files))
+    .files.flatMap(({ findings }) => findings)
+    .filter(({ code }) => /objective|low-space|no-room|too-few-stores|more-than-stores/.test(code))
+    .map(({ code, message }) => `${code}: ${message}`);
+}
+
+describe('a cluster with the nodes that size orders', () => {
+  it('is enough for every command, and a smaller one is not', function () {
+    this.timeout(0);
+    fc.assert(
+      fc.property(shapes, workloads, (shape, { hotGb, coldGb, qps, level }) => {
+        const tables = `[{ name: hot, rows: ${hotGb}e6, row: 1 kB }, { name: cold, rows: ${coldGb}e6, row: 1 kB }]`;
+        const before = filesOf(
+          shape,
+          `workload: { qps: ${qps}, reads: 80 %, tables: ${tables} }\nobjectives: { survive: ${level} }\nobserved: { regions: 1000 }`,
+        );
+        const needs = missing(before);
+        const files = withNodes(before, needs);
+
+        assert.deepEqual(missing(files), []);
+        assert.deepEqual(capacityFindings(files), []);
+        const safety = safetyOf(files, level);
+        assert.equal(safety.answer, 'safe', safety.sentence);
+        const { stores, load } = resultOf(
+          simulate(files, { fail: level === 'zone' ? 'zone=z1' : 'machine=10.0.1.1' }),
+        );
+        assert.deepEqual(
+          stores.filter(({ after, capacityBytes }) => after.usedBytes > 0.85 * capacityBytes),
+          [],
+        );
+        assert.deepEqual(
+          load.filter(({ peak }) => peak > 1),
+          [],
+        );
+
+        for (const short of needs.filter(({ component, add }) => component !== 'pd' && add.length > 0)) {
+          const smaller = withNodes(
+            before,
+            needs.map((need) => (need === short ? oneFewer(need) : need)),
+          );
+          const cluster = described(smaller);
+          const { shortfalls, tooFew } = judgeCapacity(placedFleetOf(cluster), cluster.demand, {
+            month: 0,
+            end: 'mid',
+          });
+          assert.ok(shortfalls.some(needsNodes) || tooFew.length > 0, `fewer ${short.component} are enough`);
+        }
+      }),
+      { ...runs(20), endOnFailure: true },
+    );
+  });
+});
