@@ -7,22 +7,39 @@ describe('regionwise collect', () => {
   const desk = new Desk();
   after(() => desk.clear());
 
-  it('prints a script that fills the folder', () => {
-    // In place of TiUP: prints what it was asked.
-    desk.write({ 'a.yaml': topologyText(3, 2), 'bin/tiup': '#!/bin/sh\necho "$@"\n' });
+  /** In place of TiUP: like pd-ctl, it reads all its input and always exits with 0. */
+  function run(shell: string, reply: string) {
+    desk.write({ 'a.yaml': topologyText(3, 2), 'bin/tiup': `#!/bin/sh\ncat >/dev/null\necho '${reply}'\n` });
     chmodSync(join(desk.folder, 'bin/tiup'), 0o755);
-    const { code, err } = desk.shell(
-      'regionwise collect a.yaml --cluster-version v8.5.0 --to "new dumps" | PATH="$PWD/bin:$PATH" sh',
+    return desk.shell(
+      `regionwise collect a.yaml --cluster-version v8.5.0 --to "${shell} dumps" | PATH="$PWD/bin:$PATH" ${shell}`,
     );
-    assert.deepEqual([code, err], [0, '']);
-    assert.deepEqual(readdirSync(join(desk.folder, 'new dumps')), [
-      'config.json',
-      'members.json',
-      'region.json',
-      'rules.json',
-      'store.json',
-    ]);
-  });
+  }
+
+  for (const shell of ['sh', 'bash']) {
+    it(`fills the folder when piped into ${shell}`, () => {
+      const { code, err } = run(shell, '{}');
+      assert.deepEqual([code, err], [0, '']);
+      assert.deepEqual(readdirSync(join(desk.folder, `${shell} dumps`)), [
+        'config.json',
+        'evict-leader.json',
+        'grant-leader.json',
+        'health.json',
+        'members.json',
+        'paused-schedulers.json',
+        'region.json',
+        'rules.json',
+        'store.json',
+      ]);
+    });
+  }
+
+  for (const reply of ['Failed to get store: connection refused', '[503] no leader']) {
+    it(`fails on "${reply}"`, () => {
+      const { code, err } = run('sh', reply);
+      assert.deepEqual([code, err], [1, `${reply}\n`]);
+    });
+  }
 
   it('stops where the user has to fill in a name first', () => {
     const { code, err } = desk.shell('regionwise collect | sh');

@@ -10,6 +10,6 @@ export function asRunning(cluster: Cluster): Cluster {
 
 /** Which dumps there are, by the commands of pd-ctl. */
 export function partsOf({ stores, config, members, regions }: RunningState): string[] {
-  const parts = { store: stores, config, member: members, region: regions };
+  const parts = { store: stores, config, member: members, health: members?.[0]?.isHealthy, region: regions };
   return Object.entries(parts).flatMap(([name, part]) => (part === undefined ? [] : [name]));
 }

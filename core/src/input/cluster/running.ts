@@ -70,6 +70,8 @@ export interface RunningMember {
   readonly name: string;
   /** `10.0.1.1:2379`, of its first client URL. */
   readonly address: string;
+  /** Only `pd-ctl health` gives it. */
+  readonly isHealthy?: boolean;
   readonly at: Place;
 }
 
@@ -80,6 +82,12 @@ export interface RunningState {
   readonly config?: MapNode;
   readonly members?: readonly RunningMember[];
   readonly regions?: RunningRegions;
+  /** Names such as `balance-leader-scheduler`. */
+  readonly pausedSchedulers?: readonly string[];
+  /** The store ids in a scheduler's own configuration, by its type. */
+  readonly schedulerStores?: Readonly<Record<string, readonly number[] | undefined>>;
+  /** PD's reply that placement rules are disabled. */
+  readonly rulesOff?: Place;
   /** Where findings on the dumps as a whole stand. */
   readonly place: Place;
 }

@@ -3,6 +3,7 @@
 import type { Role } from '../../base/facts/roles';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import type { Cluster, Instance, TiFlashMode } from '../../input/cluster/cluster';
+import { memberOf } from '../../input/formats/pd/match';
 
 export interface Node {
   /** `ADDR:PORT`; on Kubernetes the Pod's name. Unique in the cluster. */
@@ -17,6 +18,8 @@ export interface Node {
   readonly machineName: string;
   /** Absent for Pods: Kubernetes chooses their machines later. */
   readonly address?: string;
+  /** Of a PD member, from the dump of `pd-ctl health`. Absent without that dump. */
+  readonly isHealthy?: boolean;
   readonly labels: readonly StoreLabel[];
   /** What is known of its places by the label's key in lower case. */
   readonly places: ReadonlyMap<string, string>;
@@ -37,11 +40,13 @@ export function nodesOf(cluster: Cluster): readonly Node[] {
   return cluster.instances.map((instance): Node => {
     const { id, role, tiflashMode, name, host, labels } = instance;
     const machine = machines.get(instance) ?? '';
+    const isHealthy = memberOf(cluster, instance)?.isHealthy;
     return {
       id,
       role,
       ...(tiflashMode === undefined ? {} : { tiflashMode }),
       name: name?.value ?? id,
+      ...(isHealthy === undefined ? {} : { isHealthy }),
       machine,
       machineName: host?.value ?? id,
       ...(host === undefined ? {} : { address: host.value }),
@@ -49,6 +54,11 @@ export function nodesOf(cluster: Cluster): readonly Node[] {
       places: new Map([...(shared.get(machine) ?? []), ...ownPlaces(instance)]),
     };
   });
+}
+
+/** The PD members that `pd-ctl health` shows as down. */
+export function deadMembers(nodes: readonly Node[]): readonly Node[] {
+  return nodes.filter(({ isHealthy }) => isHealthy === false);
 }
 
 /** The value of a label: its own, else that of the stores on the same machine; undefined where nothing says it. */

@@ -9,6 +9,8 @@ export interface CollectResult {
     readonly file: string;
     /** For a shell. `${NAME}` stands for what no file gives. */
     readonly command: string;
+    /** A command that fails if the file holds an error instead of the dump. */
+    readonly check: string;
     readonly about: string;
   }[];
 }

@@ -1,3 +1,4 @@
+import { memberOf } from '../../input/formats/pd/match';
 import type { Rule } from '../rule';
 import { related } from '../say';
 import { sectionKey } from '../settings';
@@ -34,9 +35,7 @@ that the file does not list still counts for the majority, even when its process
     const members = cluster.running?.state.members;
     if (members === undefined) return;
     const pds = cluster.instances.filter(({ role }) => role === 'pd');
-    const known = (name: string | undefined, address: string) =>
-      members.find((one) => one.name === name || one.address.toLowerCase() === address.toLowerCase());
-    const found = pds.map(({ name, id }) => known(name?.value, id));
+    const found = pds.map((pd) => memberOf(cluster, pd));
     for (const [index, pd] of pds.entries()) {
       if (found[index] !== undefined || cluster.kind === 'tiup-scale-out') continue;
       yield { at: pd.head, template: said.noMember, args: { id: pd.id } };

@@ -31,6 +31,8 @@ TiDB 也不支持降级。',
   check: function* (cluster) {
     const { running, version: said } = cluster;
     if (running === undefined || said.origin === 'default' || parseVersion(said.value) === undefined) return;
+    // No file gave the version. Stores differ during an upgrade.
+    if (said.origin === 'state') return;
     const newer = [...running.storeOf.values()].find((store) => isNewer(store, said.value));
     if (newer === undefined) return;
     const found = `v${newer.version?.replace(/^v/, '')}`;

@@ -49,10 +49,17 @@ describe('the commands that dump a running cluster', () => {
       const answer = collect(files, clusterVersion === undefined ? options : { ...options, clusterVersion });
       assert.ok(answer.ok);
       const commands = new Map(answer.result.dumps.map(({ file, command }) => [file, command]));
-      assert.equal(commands.get('store.json'), `${stores} > state/store.json`);
-      assert.equal(commands.get('rules.json'), `${rules} > state/rules.json`);
+      const isOld = clusterVersion === 'v4.0.9';
+      assert.equal(
+        commands.get('store.json'),
+        `${stores}${isOld ? '' : ' --state Up,Offline,Tombstone'} </dev/null > state/store.json`,
+      );
+      assert.equal(commands.get('rules.json'), `${rules} </dev/null > state/rules.json`);
       // Each is read under its name, and none is missing.
-      assert.deepEqual([...commands.keys()].map(kindByName).sort(), [...dumpKinds].sort());
+      assert.deepEqual(
+        [...commands.keys()].map(kindByName).sort(),
+        dumpKinds.filter((kind) => !isOld || !/paused|leader/.test(kind)).sort(),
+      );
     });
   }
 });

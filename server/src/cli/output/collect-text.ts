@@ -31,7 +31,12 @@ export function collectText({ cluster, folder, dumps }: CollectResult, language:
           ...[...blanks].map((name) => `: "\${${name}:?}"`),
         ]),
     `mkdir -p ${shellWord(folder)}`,
-    ...dumps.flatMap((dump) => ['', comment(dump.about), sanitizeLine(dump.command)]),
+    ...dumps.flatMap((dump) => [
+      '',
+      comment(dump.about),
+      sanitizeLine(dump.command),
+      sanitizeLine(dump.check),
+    ]),
     '',
   ].join('\n');
 }

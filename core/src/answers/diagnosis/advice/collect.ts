@@ -9,6 +9,8 @@ export interface DumpCommand {
   /** Of the folder. */
   readonly file: string;
   readonly command: string;
+  /** Fails if the file holds an error: pd-ctl itself exits with 0. */
+  readonly check: string;
   /** What the dump tells. */
   readonly about: Template;
 }
@@ -20,8 +22,15 @@ const about = {
   },
   config: { en: "PD's settings in force.", 'zh-cn': 'PD 当前生效的配置。' },
   members: {
-    en: 'PD members: their health, and which one is the leader.',
-    'zh-cn': 'PD 成员：健康状态与 leader。',
+    en: 'PD members: their names and addresses.',
+    'zh-cn': 'PD 成员：名称与地址。',
+  },
+  health: { en: 'Which PD members are alive.', 'zh-cn': '各 PD 成员是否存活。' },
+  paused: { en: 'Schedulers that are paused.', 'zh-cn': '已暂停的调度器。' },
+  evict: { en: 'Stores whose leaders are evicted, if any.', 'zh-cn': '正在驱逐 leader 的 store（如有）。' },
+  grant: {
+    en: 'Stores that all leaders are moved to, if any.',
+    'zh-cn': '被指定集中承载 leader 的 store（如有）。',
   },
   rules: {
     en: 'Placement rules, also those that SQL policies made.',
@@ -38,25 +47,36 @@ answers then assume that the Regions are spread as PD balances them.',
 /** In the order in which PD should be asked: the Regions last, since they take longest. */
 export function dumpCommands(subject: Subject, folder: string): readonly DumpCommand[] {
   const pdCtl = pdCtlOf(subject);
-  const dump = (file: string, command: string, told: Template): DumpCommand => ({
-    file,
-    command: `${pdCtl(command)} > ${shellWord(`${folder}/${file}`)}`,
-    about: told,
-  });
+  const dump = (file: string, command: string, told: Template, ...harmless: string[]): DumpCommand => {
+    const path = shellWord(`${folder}/${file}`);
+    const expected = shellWord([jsonLine, ...harmless].join('|'));
+    return {
+      file,
+      // pd-ctl reads a piped input as more arguments, and would swallow the rest of a piped script.
+      command: `${pdCtl(command)} </dev/null > ${path}`,
+      check: `head -c 999 ${path} | grep -Eq ${expected} || { cat ${path} >&2; false; }`,
+      about: told,
+    };
+  };
+  // Rule bundles, `--state` and `--status` came with v5.0 (tools/pd-ctl/pdctl/command of tikv/pd).
+  const isRecent = subject.version === '' || atLeast(subject.version, 'v5.0.0');
+  const rules = `config placement-rules ${isRecent ? 'rule-bundle load --out=' : 'show'}`;
   return [
-    dump('store.json', 'store', about.store),
+    dump('store.json', isRecent ? 'store --state Up,Offline,Tombstone' : 'store', about.store),
     dump('config.json', 'config show all', about.config),
     dump('members.json', 'member', about.members),
-    dump('rules.json', rulesCommand(subject.version), about.rules),
+    dump('health.json', 'health', about.health),
+    dump('rules.json', rules, about.rules, 'feature is disabled'),
+    ...(isRecent
+      ? [
+          dump('paused-schedulers.json', 'scheduler show --status paused', about.paused, '^null'),
+          dump('evict-leader.json', 'scheduler config evict-leader-scheduler', about.evict, '^.404'),
+          dump('grant-leader.json', 'scheduler config grant-leader-scheduler', about.grant, '^.404'),
+        ]
+      : []),
     dump('region.json', 'region', about.region),
   ];
 }
 
-/**
- * Bundles have the groups of the rules too; `load` without a file prints them
- * (`tools/pd-ctl/pdctl/command/config_command.go` of tikv/pd, since v5.0).
- */
-function rulesCommand(version: string): string {
-  const hasBundles = version === '' || atLeast(version, 'v5.0.0');
-  return `config placement-rules ${hasBundles ? 'rule-bundle load --out=' : 'show'}`;
-}
+/** The first line of a JSON reply. An error such as `[500] …` does not match. */
+const jsonLine = '^[{]|^[[]]?$';

@@ -1,5 +1,6 @@
 /** A cluster with what its PD says: PD's settings and labels outrank the file. */
 
+import { atLeast, parseVersion } from '../../../base/facts/versions';
 import type { MapNode } from '../../../base/text/node';
 import { asScalar, find } from '../../../base/text/walk';
 import type { Cluster, Instance, Replication } from '../../cluster/cluster';
@@ -33,12 +34,16 @@ export function withState(cluster: Cluster, state: RunningState): Cluster {
     const store = storeOf.get(cluster.instances[index] ?? instance);
     return store === undefined ? isMissing(instance, cluster, state) : store.state === 'Tombstone';
   });
+  const replication =
+    state.config === undefined ? cluster.replication : inForce(cluster.replication, state.config);
   return {
     ...cluster,
-    version: versionOf(cluster, state.config),
+    version: versionOf(cluster, state),
     instances: [...instances, ...unlisted.map(([instance]) => instance)],
     replication:
-      state.config === undefined ? cluster.replication : inForce(cluster.replication, state.config),
+      state.rulesOff === undefined || !replication.enablePlacementRules.value
+        ? replication
+        : { ...replication, enablePlacementRules: { value: false, origin: 'state', at: state.rulesOff } },
     running: {
       state,
       written: cluster,
@@ -56,10 +61,22 @@ function isMissing(instance: Instance, cluster: Cluster, { stores }: RunningStat
 }
 
 /** The version that all stores have, where no file says one. */
-function versionOf({ version }: Cluster, config: MapNode | undefined): Sourced<string> {
+function versionOf({ version }: Cluster, { config, stores = [] }: RunningState): Sourced<string> {
+  if (version.origin !== 'default') return version;
   const told = asScalar(find(config, 'cluster-version')?.value);
-  if (version.origin !== 'default' || told === undefined || !/^v?\d+\.\d+/.test(told.text)) return version;
+  if (told === undefined || !/^v?\d+\.\d+/.test(told.text)) return oldestVersion(stores) ?? version;
   return { value: `v${told.text.replace(/^v/, '')}`, origin: 'state', at: told };
+}
+
+/** PD's cluster version is that of its oldest store (`OnStoreVersionChange` of tikv/pd). */
+function oldestVersion(stores: readonly RunningStore[]): Sourced<string> | undefined {
+  let oldest: Sourced<string> | undefined;
+  for (const { version = '', state, at } of stores) {
+    if (state === 'Tombstone' || parseVersion(version) === undefined) continue;
+    const value = `v${version.replace(/^v/, '')}`;
+    if (oldest === undefined || !atLeast(value, oldest.value)) oldest = { value, origin: 'state', at };
+  }
+  return oldest;
 }
 
 function withStore(instance: Instance, store: RunningStore | undefined): Instance {

@@ -12,14 +12,17 @@ import { contentOf, type DumpKind, dumpCommands, jsonStart, kindByName } from '.
 import { readMembers } from './members';
 import { readRegions } from './regions';
 import { dumpCode, said, tellDump } from './said';
+import { readSchedulerDump, type SchedulerDump } from './schedulers';
 import { readStores } from './stores';
 
 /** What one dump gives. `rules` are read by whoever knows placement rules. */
 export type DumpContents =
   | { readonly kind: 'stores'; readonly stores: readonly RunningStore[] }
   | { readonly kind: 'config'; readonly config: MapNode }
-  | { readonly kind: 'members'; readonly members: readonly RunningMember[] }
+  | { readonly kind: 'members' | 'health'; readonly members: readonly RunningMember[] }
   | { readonly kind: 'regions'; readonly regions: RunningRegions }
+  | SchedulerDump
+  | { readonly kind: 'rules-off' }
   | { readonly kind: 'rules'; readonly root: YamlNode };
 
 export interface Dump {
@@ -43,6 +46,8 @@ export function readDump(path: string, text: string, whole = wholeText(text)): D
   const content = contentOf(text, from);
   const tells = (...findings: readonly Finding[]): Dump => ({ path, place, findings });
   if (content === undefined || content === 'one') {
+    const contents = contentsByName(wanted, text.slice(from));
+    if (contents !== undefined) return { path, place, contents, findings: [] };
     const problem = refusal(block, from, content, wanted);
     return problem === undefined ? tells() : tells(problem);
   }
@@ -65,6 +70,15 @@ export function readDump(path: string, text: string, whole = wholeText(text)): D
   };
 }
 
+/** Replies that have a meaning only together with the question. */
+function contentsByName(wanted: DumpKind | undefined, text: string): DumpContents | undefined {
+  if (wanted === 'paused' || wanted === 'evict-leader' || wanted === 'grant-leader')
+    return readSchedulerDump(wanted, text);
+  return wanted === 'rules' && /^.*placement rules feature is disabled/.test(text)
+    ? { kind: 'rules-off' }
+    : undefined;
+}
+
 /** Why a file gives nothing; a file of an unknown name may be anything, and nothing is said of it. */
 function refusal(
   block: Block,
@@ -81,9 +95,10 @@ function refusal(
   if (first === '') {
     return tellDump([dumpCode.empty, 'error'], { block, from: 0, to: 0 }, said.emptyFile, { command });
   }
-  if (!/^[[{]/.test(first)) {
+  // PD's errors begin like a list: `[500] "…"`, `[PD:apiutil:…]`.
+  if (!/^[[{]/.test(first) || /^\[(?:\d{3}\] |PD:)/.test(first)) {
     const line = first.split('\n', 1)[0] ?? '';
-    const args = { text: line.slice(0, 80).trim(), command };
+    const args = { text: line.slice(0, 160).trim(), command };
     return tellDump([dumpCode.broken, 'error'], { block, from, to: from + line.length }, said.answer, args);
   }
   const fault = faultOf(text, from);
@@ -115,7 +130,12 @@ interface Contents {
   readonly findings: readonly Finding[];
 }
 
-function contentsOf(kind: DumpKind, block: Block, from: number, whole: LongText): Contents {
+function contentsOf(
+  kind: Exclude<DumpKind, SchedulerDump['kind']>,
+  block: Block,
+  from: number,
+  whole: LongText,
+): Contents {
   if (kind === 'regions') {
     const { regions, fault, findings } = readRegions(block, from, whole);
     return { ...(regions === undefined ? {} : { contents: { kind, regions } }), fault, findings };
@@ -127,15 +147,15 @@ function contentsOf(kind: DumpKind, block: Block, from: number, whole: LongText)
   const map = asMap(root);
   if (root === undefined) return { fault, findings: [] };
   if (kind === 'rules') return { contents: { kind, root }, fault, findings: [] };
+  if (kind === 'members' || kind === 'health') {
+    const { members, findings } = readMembers(root);
+    return { ...(members.length === 0 ? {} : { contents: { kind, members } }), fault, findings };
+  }
   if (map === undefined) return { fault, findings: [] };
   switch (kind) {
     case 'stores': {
       const { stores, findings } = readStores(map);
       return { ...(stores.length === 0 ? {} : { contents: { kind, stores } }), fault, findings };
-    }
-    case 'members': {
-      const { members, findings } = readMembers(map);
-      return { ...(members.length === 0 ? {} : { contents: { kind, members } }), fault, findings };
     }
     case 'config':
       return { contents: { kind, config: readConfig(map) }, fault, findings: [] };

@@ -1,7 +1,17 @@
 /** What a dump of pd-ctl holds, by its content and by its name. */
 import { JsonCursor } from '../../../base/text/json-cursor';
 
-export const dumpKinds = ['stores', 'config', 'members', 'regions', 'rules'] as const;
+export const dumpKinds = [
+  'stores',
+  'config',
+  'members',
+  'health',
+  'regions',
+  'rules',
+  'paused',
+  'evict-leader',
+  'grant-leader',
+] as const;
 export type DumpKind = (typeof dumpKinds)[number];
 
 /** The command that makes each. */
@@ -9,12 +19,16 @@ export const dumpCommands: Readonly<Record<DumpKind, string>> = {
   stores: 'pd-ctl store',
   config: 'pd-ctl config show all',
   members: 'pd-ctl member',
+  health: 'pd-ctl health',
+  paused: 'pd-ctl scheduler show --status paused',
+  'evict-leader': 'pd-ctl scheduler config evict-leader-scheduler',
+  'grant-leader': 'pd-ctl scheduler config grant-leader-scheduler',
   regions: 'pd-ctl region',
   rules: 'pd-ctl config placement-rules rule-bundle load --out=',
 };
 
 /** `one`: the answer for a single store or Region, which says nothing of the others. */
-export type DumpContent = DumpKind | 'one' | undefined;
+export type DumpContent = Exclude<DumpKind, 'paused' | 'evict-leader' | 'grant-leader'> | 'one' | undefined;
 
 const deciding: readonly (readonly [string, DumpContent])[] = [
   ['stores', 'stores'],
@@ -32,22 +46,23 @@ const deciding: readonly (readonly [string, DumpContent])[] = [
   ['start_key', 'one'],
 ];
 
-/** Reads no further than to the first key that decides. A list at the top can only be of rules. */
+/** Reads no further than to the first key that decides. A list at the top can only be of rules or of members' health. */
 export function contentOf(text: string, from: number): DumpContent {
   const cursor = new JsonCursor(text, from);
   const kind = cursor.kind();
   if (kind === 'array') {
     cursor.enter();
     if (!cursor.item() || cursor.kind() !== 'object') return undefined;
-    return firstKey(cursor) === 'rules' ? 'rules' : undefined;
+    const content = firstKey(cursor, [...deciding, ['health', 'health']]);
+    return content === 'rules' || content === 'health' ? content : undefined;
   }
   return kind === 'object' ? firstKey(cursor) : undefined;
 }
 
-function firstKey(cursor: JsonCursor): DumpContent {
+function firstKey(cursor: JsonCursor, keys = deciding): DumpContent {
   cursor.enter();
   for (let key = cursor.key(); key !== undefined; key = cursor.key()) {
-    const found = deciding.find(([name]) => name === key);
+    const found = keys.find(([name]) => name === key);
     if (found !== undefined) return found[1];
     cursor.skip();
   }
@@ -58,8 +73,12 @@ const names: readonly (readonly [RegExp, DumpKind])[] = [
   [/^stores?$/, 'stores'],
   [/^(?:pd-?)?config(?:-show)?(?:-all)?$/, 'config'],
   [/^members?$/, 'members'],
+  [/^health$/, 'health'],
+  [/^(?:paused-schedulers|schedulers?-(?:status-)?paused)$/, 'paused'],
+  [/^(?:scheduler-config-)?evict-leader(?:-scheduler)?(?:-list)?$/, 'evict-leader'],
+  [/^(?:scheduler-config-)?grant-leader(?:-scheduler)?(?:-list)?$/, 'grant-leader'],
   [/^regions?$/, 'regions'],
-  [/^(?:placement-?)?rules?(?:-bundles?)?$/, 'rules'],
+  [/^(?:config-)?(?:placement-?)?rules?(?:-bundles?)?$/, 'rules'],
 ];
 
 /** What `state/store.json` should hold; undefined for names that say nothing. */

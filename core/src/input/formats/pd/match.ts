@@ -2,7 +2,7 @@
 
 import { asMap, asScalar, find } from '../../../base/text/walk';
 import type { Cluster, Instance } from '../../cluster/cluster';
-import type { RunningStore } from '../../cluster/running';
+import type { RunningMember, RunningStore } from '../../cluster/running';
 import { findPath } from '../keys';
 
 export interface Matched {
@@ -28,6 +28,16 @@ export function matchStores(cluster: Cluster, stores: readonly RunningStore[]): 
   }
   const taken = new Set(storeOf.values());
   return { storeOf, others: stores.filter((store) => !taken.has(store)) };
+}
+
+/** The PD member that an instance is: by its address or Pod, else by its name. */
+export function memberOf({ running }: Cluster, { role, name, id }: Instance): RunningMember | undefined {
+  const members = role === 'pd' ? running?.state.members : undefined;
+  const plain = (address: string) => address.toLowerCase().replace(/[[\]]/g, '');
+  return (
+    members?.find(({ address }) => plain(address) === plain(id)) ??
+    members?.find((member) => member.name === (name?.value ?? id))
+  );
 }
 
 /** On Kubernetes the Pod's name: the first label of `basic-tikv-0.basic-tikv-peer.tidb.svc:20160`. */

@@ -1,7 +1,8 @@
-/** `pd-ctl member`: the PD members as they know one another. */
+/** `pd-ctl member` and `pd-ctl health`: the PD members as they know one another. */
 
 import type { Finding } from '../../../base/findings/finding';
-import type { MapNode } from '../../../base/text/node';
+import type { YamlNode } from '../../../base/text/node';
+import { booleanOf } from '../../../base/text/scalar';
 import { asMap, asScalar, asSequence, find } from '../../../base/text/walk';
 import type { RunningMember } from '../../cluster/running';
 import { dumpCode, said, tellDump } from './said';
@@ -11,15 +12,23 @@ export interface ReadMembers {
   readonly findings: readonly Finding[];
 }
 
-export function readMembers(root: MapNode): ReadMembers {
-  const pair = find(root, 'members');
-  const items = asSequence(pair?.value)?.items ?? [];
+export function readMembers(root: YamlNode): ReadMembers {
+  const pair = find(asMap(root), 'members');
+  const items = asSequence(pair?.value ?? root)?.items ?? [];
   const members = items.flatMap((item): RunningMember[] => {
     const map = asMap(item);
     const name = asScalar(find(map, 'name')?.value);
     const url = asScalar(asSequence(find(map, 'client_urls')?.value)?.items[0]);
     if (name === undefined || url === undefined) return [];
-    return [{ name: name.text, address: url.text.replace(/^\w+:\/\//, '').replace(/\/.*$/, ''), at: name }];
+    const isHealthy = booleanOf(asScalar(find(map, 'health')?.value)?.text);
+    return [
+      {
+        name: name.text,
+        address: url.text.replace(/^\w+:\/\//, '').replace(/\/.*$/, ''),
+        at: name,
+        ...(isHealthy === undefined ? {} : { isHealthy }),
+      },
+    ];
   });
   const findings =
     members.length > 0 ? [] : [tellDump([dumpCode.empty, 'warning'], pair?.key ?? root, said.emptyList)];

@@ -16,6 +16,12 @@ export const said = {
     en: 'This is not a dump but a message of pd-ctl: “{text}”. Take the dump again with `{command}`.',
     'zh-cn': '这不是转储，而是 pd-ctl 的提示：“{text}”。请重新执行 `{command}`。',
   },
+  noReports: {
+    en: 'No store has reported to this PD leader yet, so the dump does not show which stores are alive. Check that \
+TiKV runs and can reach PD, wait a minute, and run `{command}` again.',
+    'zh-cn':
+      '尚无 store 向当前 PD leader 上报心跳，无法据此判断哪些 store 存活。请确认 TiKV 正在运行且能连接 PD，一分钟后重新执行 `{command}`。',
+  },
   emptyFile: {
     en: 'This dump is empty. Take it again with `{command}`.',
     'zh-cn': '此转储为空。请重新执行 `{command}`。',

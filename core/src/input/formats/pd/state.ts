@@ -12,7 +12,7 @@ export interface ReadState {
   readonly findings: readonly Finding[];
 }
 
-type Of<K extends DumpContents['kind']> = Extract<DumpContents, { kind: K }>;
+type Of<K extends DumpContents['kind']> = DumpContents & { kind: K };
 
 /** Puts dumps together; of two of a kind the first is used. */
 export function stateOf(dumps: readonly Dump[]): ReadState {
@@ -33,10 +33,18 @@ export function stateOf(dumps: readonly Dump[]): ReadState {
   const stores = get('stores')?.stores;
   const regions = get('regions')?.regions;
   const config = get('config')?.config;
-  const members = get('members')?.members;
+  const members = (get('health') ?? get('members'))?.members;
+  const pausedSchedulers = get('paused')?.names;
+  const rulesOff = first.get('rules-off')?.place;
   if (regions !== undefined) findings.push(...regionFindings(regions, stores));
   const state: RunningState = {
-    place: head.place,
+    place: (first.get('stores') ?? head).place,
+    schedulerStores: {
+      'evict-leader': get('evict-leader')?.storeIds,
+      'grant-leader': get('grant-leader')?.storeIds,
+    },
+    ...(pausedSchedulers === undefined ? {} : { pausedSchedulers }),
+    ...(rulesOff === undefined ? {} : { rulesOff }),
     ...(stores === undefined ? {} : { stores }),
     ...(config === undefined ? {} : { config }),
     ...(members === undefined ? {} : { members }),

@@ -33,7 +33,19 @@ export function readStores(root: MapNode): ReadStores {
   if (items.length === 0) findings.push(tellDump([dumpCode.empty, 'warning'], at, said.emptyList));
   else findings.push(...countFindings(root, items.length));
   const stores = [...byId.values()];
+  if (
+    stores.some(({ state }) => state === 'Disconnected' || state === 'Down') &&
+    stores.every(hasNotReported)
+  ) {
+    const args = { command: dumpCommands.stores };
+    return { stores: [], findings: [tellDump([dumpCode.broken, 'error'], at, said.noReports, args)] };
+  }
   return { stores, findings: [...findings, ...sameAddresses(stores)] };
+}
+
+/** A new PD leader shows sizes of zero until the store's first heartbeat. */
+function hasNotReported({ state, capacityBytes, availableBytes }: RunningStore): boolean {
+  return state !== 'Up' && capacityBytes === undefined && availableBytes?.value === 0;
 }
 
 /** `count` stands before the list and says how many there are. */
