@@ -53,8 +53,8 @@ const extension = {
 /** One row a bundle: where it starts, where it goes, for what it runs. */
 const bundles = [
   { entry: 'extension/src/main.ts', out: 'dist/extension.js', options: extension },
-  { entry: 'server/src/lsp/main.ts', out: 'dist/server.js', options: both },
-  { entry: 'server/src/cli/main.ts', out: 'dist/cli.cjs', options: node },
+  { entry: 'server/src/lsp/main.ts', out: 'dist/server.js', options: { ...both, charset: 'ascii' } },
+  { entry: 'server/src/cli/main.ts', out: 'dist/cli.cjs', options: { ...node, charset: 'ascii' } },
   // The library. With this build of `yaml` it needs no module of Node.
   { entry: 'core/src/index.ts', out: 'dist/index.js', options: { ...node, alias: both.alias } },
   { entry: 'tools/conformance/main.ts', out: 'dist/conformance.cjs', options: node },
@@ -74,6 +74,12 @@ if (production) mkdirSync('out', { recursive: true });
 const results = await Promise.all(
   bundles.map(({ entry, out, options }) => build({ ...options, entryPoints: [entry], outfile: out })),
 );
+// V8 keeps a source in memory, at two bytes a character unless all fit in one. esbuild does not escape regexes,
+// comments and tagged templates. An escape means the same there, except in `String.raw`, which we use for regexes only.
+for (const { out } of bundles.filter(({ options }) => options.charset === 'ascii')) {
+  const escaped = (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  writeFileSync(out, readFileSync(out, 'utf8').replace(/[\u0080-\uffff]/g, escaped));
+}
 // The bundles are CommonJS whatever the name of the file.
 writeFileSync('dist/package.json', '{ "type": "commonjs" }\n');
 if (process.argv.includes('--meta')) {

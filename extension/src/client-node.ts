@@ -1,4 +1,4 @@
-import { type ExtensionContext, Uri } from 'vscode';
+import type { ExtensionContext } from 'vscode';
 import {
   LanguageClient,
   type LanguageClientOptions,
@@ -11,13 +11,11 @@ export async function createClient(
   context: ExtensionContext,
   options: LanguageClientOptions,
 ): Promise<LanguageClient> {
-  const module = context.asAbsolutePath('dist/server.js');
-  // From Node 22 on: started again, the server is up in three quarters of the time, as it is not compiled again.
-  const env = { NODE_COMPILE_CACHE: Uri.joinPath(context.globalStorageUri, 'compiled').fsPath };
+  const module = context.asAbsolutePath('server/bin/server.cjs');
   return new LanguageClient(
     'regionwise',
     'Regionwise',
-    { module, transport: TransportKind.ipc, options: { env } },
+    { module, transport: TransportKind.ipc },
     { ...options, revealOutputChannelOn: RevealOutputChannelOn.Never },
   );
 }

@@ -1,14 +1,19 @@
 #!/usr/bin/env node
 // Committed, small, and only a door: the command itself is the bundle that the install builds.
-import { existsSync } from 'node:fs';
-import module, { createRequire } from 'node:module';
+import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
+
+const require = createRequire(import.meta.url);
+// An `import` of this module would also load its streams.
+const { existsSync } = require('node:fs');
 
 const bundle = fileURLToPath(new URL('../../dist/cli.cjs', import.meta.url));
 if (existsSync(bundle)) {
-  // From Node 22 on: the second start takes a third less, as the bundle is not compiled again.
-  module.enableCompileCache?.();
-  createRequire(import.meta.url)(bundle);
+  const { limitHeapGrowth, load } = require('./load.cjs');
+  const command = process.argv[2];
+  if (command === 'lsp') limitHeapGrowth();
+  // A cache fits the run that wrote it, so the commands that hooks and editors start have their own.
+  load(bundle, command === 'check' || command === 'lsp' ? command : 'cli');
 } else {
   process.stderr.write(
     'regionwise: dist/cli.cjs is missing. Run `npm ci` (or `npm run build`) in the checkout first.\n',

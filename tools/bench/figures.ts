@@ -13,6 +13,8 @@ export interface Figure {
   readonly values: readonly number[];
   /** The share of the values that must be at or below the figure; the median unless it says otherwise. */
   readonly quantile?: number;
+  /** The same measurement of another build. */
+  readonly baseValues?: readonly number[];
 }
 
 /** The value at or below which the given share of the values lie. */
@@ -34,8 +36,10 @@ export function median(values: readonly number[]): number {
 
 /** One line a figure, under `heading`. */
 export function print(figures: readonly Figure[]): string {
-  const rows = [['figure', 'aim', 'measured', 'fastest', 'n'], ...figures.map(row)];
-  const widths = [0, 1, 2, 3, 4].map((at) => Math.max(...rows.map((cells) => cells[at]?.length ?? 0)));
+  const heading = ['figure', 'aim', 'measured', 'fastest', 'n'];
+  if (figures.some(({ baseValues }) => baseValues !== undefined)) heading.push('base', 'ratio');
+  const rows = [heading, ...figures.map(row)];
+  const widths = heading.map((_, at) => Math.max(...rows.map((cells) => cells[at]?.length ?? 0)));
   return rows
     .map((cells) =>
       cells
@@ -45,15 +49,18 @@ export function print(figures: readonly Figure[]): string {
     .join('\n');
 }
 
-function row({ name, unit, aim, values, quantile: share }: Figure): string[] {
+function row({ name, unit, aim, values, baseValues, quantile: share }: Figure): string[] {
   const say = (value: number) =>
     `${value < 10 ? value.toFixed(1) : value.toFixed(0).replace(/\B(?=(?:\d{3})+$)/g, ',')} ${unit}`;
-  const measured = share === undefined ? median(values) : quantile(values, share);
+  const summary = (all: readonly number[]) => (share === undefined ? median(all) : quantile(all, share));
+  const measured = summary(values);
+  const base = baseValues && summary(baseValues);
   return [
     name,
     aim === undefined ? '' : say(aim),
     say(measured),
     say(rates.includes(unit) ? Math.max(...values) : Math.min(...values)),
     `${values.length}`,
+    ...(base === undefined ? [] : [say(base), (measured / base).toFixed(2)]),
   ];
 }

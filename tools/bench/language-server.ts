@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Diagnostic, Position } from 'vscode-languageserver';
 import { LanguageClient } from '../../server/test/lsp/language-client';
+import { type Build, dropCodeCache } from './builds';
 import type { Figure } from './figures';
 import type { BenchFiles } from './files';
 import { planted, typed } from './topologies';
@@ -14,21 +15,33 @@ const answers = 20;
 export const lookMs = 1500;
 
 /** From the start of the process to the first diagnostics of a file of 50 lines. */
-export async function measureStart({ name, small }: BenchFiles): Promise<Figure[]> {
-  const startMs: number[] = [];
-  const idleMiB: number[] = [];
-  for (let run = 0; run < starts; run++) {
+export async function measureStart({ name, small }: BenchFiles, build: Build): Promise<Figure[]> {
+  const start = async () => {
     const from = performance.now();
-    const client = await LanguageClient.ready();
-    const uri = client.open(small);
-    await firstSeen(client, uri, planted);
-    startMs.push(performance.now() - from);
-    idleMiB.push(residentMiB(client.pid));
+    const client = await LanguageClient.ready({ script: build.server });
+    await firstSeen(client, client.open(small), planted);
+    const result = { ms: performance.now() - from, memoryMiB: residentMiB(client.pid) };
     await client.stop();
-  }
+    return result;
+  };
+  dropCodeCache(build, 'server');
+  const first = await start();
+  const later = [];
+  for (let run = 0; run < starts; run++) later.push(await start());
   return [
-    { name: `start to first diagnostics, 50 lines, ${name}`, unit: 'ms', aim: 240, values: startMs },
-    { name: `memory after it, ${name}`, unit: 'MiB', aim: 70, values: idleMiB },
+    {
+      name: `start to first diagnostics, 50 lines, ${name}`,
+      unit: 'ms',
+      aim: 240,
+      values: later.map(({ ms }) => ms),
+    },
+    {
+      name: `memory after it, ${name}`,
+      unit: 'MiB',
+      aim: 70,
+      values: later.map(({ memoryMiB }) => memoryMiB),
+    },
+    { name: `the first start after an install, ${name}`, unit: 'ms', values: [first.ms] },
   ];
 }
 
@@ -97,8 +110,8 @@ async function openWhole(client: LanguageClient, text: string): Promise<Opened> 
 }
 
 /** From a key to the diagnostics that show it, in the middle of 1,000 instances. */
-export async function measureKeys({ name, large }: BenchFiles): Promise<Figure[]> {
-  const client = await LanguageClient.ready();
+export async function measureKeys({ name, large }: BenchFiles, build: Build): Promise<Figure[]> {
+  const client = await LanguageClient.ready({ script: build.server });
   const uri = client.open(large);
   await firstSeen(client, uri, planted);
   await client.until(() => client.status.find((status) => status.uri === uri));

@@ -1,11 +1,14 @@
 /**
  * `npm run bench [-- word…]`: figures, never assertions. With words, only the measurements whose name has one
  * of them. The cases that other servers were measured with are taken from `$CASES`, where they are at hand.
+ * With `BASE=folder`, `start`, `check` and `key` also measure that built checkout and print the ratios.
  */
 
 import { measureAssist } from './assist';
+import { compareBuilds } from './builds';
 import { measureBusy } from './busy';
 import { measureChange } from './change';
+import { measureCheck } from './check';
 import { measureExactness } from './exactness';
 import { type Figure, print } from './figures';
 import { caseFiles, ownFiles } from './files';
@@ -29,9 +32,19 @@ interface Measurement {
 async function main(words: readonly string[]): Promise<void> {
   const files = [ownFiles, ...(process.env.CASES === undefined ? [] : caseFiles(process.env.CASES))];
   const measurements: Measurement[] = [
-    ...files.map((set) => ({ name: `start ${set.name}`, run: () => measureStart(set) })),
+    ...files.map((set) => ({
+      name: `start ${set.name}`,
+      run: () => compareBuilds((build) => measureStart(set, build)),
+    })),
+    ...files.map((set) => ({
+      name: `check ${set.name}`,
+      run: () => compareBuilds(async (build) => measureCheck(set, build)),
+    })),
     ...files.map((set) => ({ name: `open ${set.name}`, run: () => measureOpen(set) })),
-    ...files.map((set) => ({ name: `key ${set.name}`, run: () => measureKeys(set) })),
+    ...files.map((set) => ({
+      name: `key ${set.name}`,
+      run: () => compareBuilds((build) => measureKeys(set, build)),
+    })),
     ...files.map((set) => ({ name: `answer ${set.name}`, run: () => measureAnswers(set) })),
     ...files.map((set) => ({ name: `assist ${set.name}`, run: () => measureAssist(set) })),
     { name: 'rival key open', run: () => measureRival(ownFiles) },

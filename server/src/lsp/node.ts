@@ -57,7 +57,7 @@ const host: Door['host'] = {
   },
   gitIn: (uri) => new Git(fileURLToPath(uri), true),
   startThread: (hear, onEnd) => {
-    const worker = new Worker(__filename, { argv: [workerName] });
+    const worker = new Worker(join(__dirname, '../server/bin/server.cjs'), { argv: [workerName] });
     worker.on('message', hear);
     worker.on('error', ({ message }) => onEnd(message));
     worker.on('exit', (code) => onEnd(`exit code ${code}`));

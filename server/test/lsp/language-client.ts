@@ -19,8 +19,8 @@ import type {
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import type { StatusParams } from '#server/protocol/requests';
 
-/** The bundle that is tested and measured: the one that ships, or another build of it. */
-export const serverBundle = process.env.REGIONWISE_SERVER ?? 'dist/server.js';
+/** The server that is tested and measured: the one that ships, or another build of it. */
+export const serverBundle = process.env.REGIONWISE_SERVER ?? 'server/bin/server.cjs';
 
 export interface ClientOptions {
   /** The script of another server, to be measured beside ours. */

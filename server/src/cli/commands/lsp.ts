@@ -35,7 +35,7 @@ export const lsp: Command = {
   run: async () => {
     // The server reads its transport from the process's own arguments, and lives until the editor ends it.
     if (!process.argv.includes('--stdio')) process.argv.push('--stdio');
-    createRequire(__filename)(join(__dirname, 'server.js'));
+    createRequire(__filename)(join(__dirname, '../server/bin/server.cjs'));
     return exitCode.clean;
   },
 };

@@ -1,5 +1,5 @@
 /** The instances of one host have the same operating system and processor. */
-import { type EffectiveInstance, hostOf, placeOf, textOf } from '../effective';
+import { type EffectiveInstance, hostOf, placeOf, sharingHosts, textOf } from '../effective';
 import type { Refusal, Validator } from './refusal';
 import { related } from './related';
 
@@ -16,7 +16,7 @@ refuses the file. Set “os” and “arch” alike for all its instances, or le
 
 export const platforms: Validator = function* ({ instances }) {
   const before = new Map<string, EffectiveInstance>();
-  for (const instance of instances) {
+  for (const instance of sharingHosts(instances)) {
     const host = hostOf(instance);
     if (host === '') continue;
     const other = before.get(host);

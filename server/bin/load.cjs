@@ -1,0 +1,81 @@
+// Runs a bundle of dist/ with V8's code cache, because compiling the bundle takes half of the start.
+// The first run writes the cache beside the bundle, so only those who can change the code can change its cache.
+const { isAscii } = require('node:buffer');
+const fs = require('node:fs');
+const { createRequire, enableCompileCache } = require('node:module');
+const { dirname, join } = require('node:path');
+const { Script } = require('node:vm');
+
+/**
+ * Runs the CommonJS bundle at an absolute path, with the cache `<name>.cache`.
+ * A missing, stale or rejected cache only costs time.
+ */
+exports.load = (bundle, name) => {
+  const cache = join(dirname(bundle), `${name}.cache`);
+  // V8 checks only the length of the source.
+  const { size, ctimeMs } = fs.statSync(bundle);
+  const stamp = Buffer.from(`${process.version} ${process.arch} ${size} ${ctimeMs}\n`);
+  const cachedData = readCache(cache, stamp);
+  if (cachedData === undefined && !isWritable(dirname(bundle))) {
+    // Node 22 and later have a cache of their own, in the temporary folder.
+    enableCompileCache?.();
+    require(bundle);
+    return;
+  }
+  const script = new Script(readWrapped(bundle), { filename: bundle, cachedData });
+  if (cachedData === undefined || script.cachedDataRejected) {
+    // By then, the cache also holds the functions that this run has called.
+    process.once('exit', () => writeCache(cache, stamp, script));
+  }
+  const loaded = { exports: {} };
+  script.runInThisContext()(loaded.exports, createRequire(bundle), loaded, bundle, dirname(bundle));
+};
+
+/**
+ * V8 lets the heap grow to four times the live data before it collects, and every keystroke leaves garbage.
+ * This allows twice the live data; less slows down simulations.
+ * Call this before `load`: V8 rejects a cache that was written with other flags.
+ */
+exports.limitHeapGrowth = () => {
+  if (require('node:worker_threads').isMainThread)
+    require('node:v8').setFlagsFromString('--heap-growing-percent=100');
+};
+
+function readWrapped(bundle) {
+  const bytes = fs.readFileSync(bundle);
+  const source = bytes.toString(isAscii(bytes) ? 'latin1' : 'utf8');
+  return `(function (exports, require, module, __filename, __dirname) {${source}\n})`;
+}
+
+function readCache(path, stamp) {
+  try {
+    const bytes = fs.readFileSync(path);
+    return bytes.subarray(-stamp.length).equals(stamp) ? bytes.subarray(0, -stamp.length) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Renames a finished file, so that another process never reads half of it. */
+function writeCache(path, stamp, script) {
+  const draft = `${path}.${process.pid}`;
+  try {
+    try {
+      fs.writeFileSync(draft, Buffer.concat([script.createCachedData(), stamp]), { flush: true });
+      fs.renameSync(draft, path);
+    } finally {
+      fs.rmSync(draft, { force: true });
+    }
+  } catch {
+    // For example, the disk is full. The next start compiles again.
+  }
+}
+
+function isWritable(folder) {
+  try {
+    fs.accessSync(folder, fs.constants.W_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
