@@ -78,6 +78,8 @@ import { ruleTooFewStores } from './placement-rules/too-few-stores';
 import { ruleTwoPlaces } from './placement-rules/two-places';
 import { ruleUnknownLabel } from './placement-rules/unknown-label';
 import { idleKey } from './plan/idle-key';
+import { objectiveMissed } from './plan/objective-missed';
+import { objectiveUnknown } from './plan/objective-unknown';
 import { p99TooLow } from './plan/p99-too-low';
 import { rpoNotKept } from './plan/rpo-not-kept';
 import { policyIsolationLost } from './policies/isolation-lost';
@@ -86,6 +88,7 @@ import { policyRulesOff } from './policies/rules-off';
 import { policyTooFewStores } from './policies/too-few-stores';
 import { tooManyPolicies } from './policies/too-many';
 import { policyUnknownLabel } from './policies/unknown-label';
+import { beyondLimit } from './replicas/beyond-limit';
 import { evenReplicas } from './replicas/even';
 import { invalidReplicas } from './replicas/invalid';
 import { moreThanDomains } from './replicas/more-than-domains';
@@ -221,6 +224,7 @@ export const catalogue: readonly Rule[] = [
   isolationNoSpare,
   invalidReplicas,
   singleReplica,
+  beyondLimit,
   evenReplicas,
   moreThanStores,
   tooFewDomains,
@@ -383,5 +387,7 @@ export const catalogue: readonly Rule[] = [
   smallDisk,
   idleKey,
   p99TooLow,
+  objectiveMissed,
+  objectiveUnknown,
   rpoNotKept,
 ];

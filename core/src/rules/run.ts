@@ -1,10 +1,12 @@
 import type { Finding } from '../base/findings/finding';
 import { message } from '../base/messages/message';
 import type { Cluster } from '../input/cluster/cluster';
+import { exceededLimits } from '../input/formats/count-limits';
 import type { Plan } from '../input/formats/plan/plan';
 import { catalogue } from './catalogue';
 import { type RuleContext, ruleContext } from './context';
 import { ruleFailed } from './failed';
+import { beyondLimit } from './replicas/beyond-limit';
 import type { Rule, Violation } from './rule';
 
 /** Runs every rule over every cluster. The order is the catalogue's, within a rule the file's. */
@@ -27,7 +29,9 @@ export function runRulesOn(
 ): Finding[] {
   const findings: Finding[] = [];
   const context = ruleContext(cluster, clusters, plan);
+  const isTooLarge = exceededLimits(cluster).length > 0;
   for (const rule of rules) {
+    if (isTooLarge && rule !== beyondLimit) continue;
     if (cluster.fragment && rule.onFragments !== true && !hasAll(cluster, rule.needs)) continue;
     try {
       findings.push(...runOne(rule, cluster, context));

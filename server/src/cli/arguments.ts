@@ -24,7 +24,8 @@ export function readArguments(
     if (flag === undefined) return unknown(command, token.rawName, flags);
     const slip = check(flag, token.rawName, token.value, token.inlineValue === true);
     if (slip !== undefined) return slip;
-    values.set(flag.name, [...(values.get(flag.name) ?? []), token.value ?? true]);
+    const given = [...(values.get(flag.name) ?? []), token.value ?? (true as const)];
+    values.set(flag.name, flag.joined ? [given.join(',')] : given);
   }
   return { operands, flags: lookup(values) };
 }

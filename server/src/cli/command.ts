@@ -15,6 +15,8 @@ export interface Flag {
   readonly values?: readonly string[];
   /** What the help writes behind the flag. */
   readonly placeholder?: string;
+  /** Its value is a list with commas, and repeating the flag adds to the list. */
+  readonly joined?: true;
   readonly about: Template;
   /** Works, but is not listed. */
   readonly hidden?: boolean;

@@ -59,8 +59,8 @@ export const words = {
     'zh-cn': '{path}：既不是文件也不是目录',
   },
   tooLarge: {
-    en: '{path}: {size} MiB is more than the {limit} MiB that a topology can sensibly have',
-    'zh-cn': '{path}：大小为 {size} MiB，超过合理拓扑文件的上限 {limit} MiB',
+    en: '{path}: {size} MiB is more than the {limit} MiB that an input file may have',
+    'zh-cn': '{path}：大小为 {size} MiB，超过输入文件的上限 {limit} MiB',
   },
   dumpTooLarge: {
     en: '{path}: {size} MiB is more than the {limit} MiB that a dump may have. Only the output of `pd-ctl region` may be longer',

@@ -5,7 +5,7 @@ import { isIn } from '#core/input/cluster/described-in';
 import { withPlanKey } from '#core/input/formats/plan/edit';
 import { planDraft } from '#core/service/analysis/plan-draft';
 import { planPath } from '#core/service/analysis/plans';
-import { unfilled } from '#core/service/analysis/unfilled';
+import { unanswerable } from '#core/service/analysis/unanswerable';
 import { commands, type NewPlanAnswer, type NewPlanParams } from '../protocol/requests';
 import { toRange, touches } from './convert';
 import type { OpenDocument, Reading } from './document';
@@ -134,7 +134,7 @@ export function createFile(uri: string, newText: string) {
 
 /** A whole cluster, filled in. */
 function plannable({ analysis, clusters }: Reading): Cluster | undefined {
-  return clusters.find((cluster) => !cluster.fragment && unfilled(cluster, analysis) === undefined);
+  return clusters.find((cluster) => !cluster.fragment && unanswerable(cluster, analysis) === undefined);
 }
 
 /** A document that was never saved has nothing beside it. */

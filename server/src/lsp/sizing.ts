@@ -3,7 +3,7 @@ import type { Language } from '#core/base/messages/message';
 import type { Cluster, Section } from '#core/input/cluster/cluster';
 import { isIn } from '#core/input/cluster/described-in';
 import type { Analysis } from '#core/service/analysis/analyse';
-import { unfilled } from '#core/service/analysis/unfilled';
+import { unanswerable } from '#core/service/analysis/unanswerable';
 
 /** The sizing of a section in one line. */
 export interface SectionSizing {
@@ -21,7 +21,7 @@ export function sizeSections(
   path: string,
   language: Language,
 ): SectionSizing[] {
-  if (cluster.fragment || unfilled(cluster, analysis) !== undefined) return [];
+  if (cluster.fragment || unanswerable(cluster, analysis) !== undefined) return [];
   return sizeLenses(cluster, analysis.plans.get(cluster), language).filter(({ section }) =>
     isIn(section.key, path),
   );

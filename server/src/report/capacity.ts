@@ -1,4 +1,3 @@
-import { isEnough } from '#core/answers/size/order';
 import { type Arguments, type Language, message, render, type Template } from '#core/base/messages/message';
 import { printBytes, printNumber } from '#core/base/units/print';
 import { percent } from '#core/model/results/percent';
@@ -7,6 +6,7 @@ import type { ForecastPoint, GrowthLimit, SizeResult } from '#core/model/results
 import { componentNames, scopeName } from '#core/model/sizing/components';
 import { type Band, lineChart } from './chart';
 import { html, type Markup } from './markup';
+import { outcomeBox } from './outcome';
 
 const words = {
   title: { en: 'Capacity', 'zh-cn': '容量' },
@@ -44,7 +44,7 @@ const barWidth = 150;
 /** What a cluster holds and needs, what is full first, and how long the data can grow: all that `size` has said. */
 export function capacitySection(size: SizeResult, id: string, language: Language): Markup {
   const isPlanned = size.figures.some(({ name }) => name === 'storage.logical' || name === 'pd.timestamps');
-  const ok = isEnough(size.needs);
+
   const growth = growthFigure(size, id, language);
   const table = needsTable(size, language);
   const steps = [...size.additions, ...size.measureNext.slice(0, 1)].map(
@@ -52,7 +52,7 @@ export function capacitySection(size: SizeResult, id: string, language: Language
   );
   const advice = steps.length === 0 ? undefined : html`<ul>${steps}</ul>`;
   const body = isPlanned
-    ? html`<p class="verdict ${ok === false ? 'outage' : 'serves'}">${size.answer}</p>
+    ? html`${outcomeBox(size.outcome, size.answer)}
 <div class="split">${growth}<div>${useTable(size, language)}${growth === undefined ? undefined : table}</div>${growth === undefined ? table : undefined}</div>${advice}`
     : html`<p class="note">${words.noLoad[language]}</p>`;
   const assumed = html`<details><summary>${words.assumptions[language]}</summary><ul class="assumptions">${size.assumptions.map((text) => html`<li>${text}</li>`)}</ul></details>`;

@@ -1,5 +1,5 @@
 import { type Language, message, render } from '#core/base/messages/message';
-import { levelSummary, type WorstFailure, worstSingle } from '#core/model/results/level-summary';
+import { levelSummary, type WorstFailure } from '#core/model/results/level-summary';
 import { percent } from '#core/model/results/percent';
 import type { ClusterReport } from '#core/model/results/report';
 import type { LevelResult, SurviveResult } from '#core/model/results/results';
@@ -13,6 +13,7 @@ import { classesSection, cutsSection, levelSection, stateLegend } from './failur
 import { findingList, type Links, placeLink } from './findings';
 import { type Box, layOut } from './layout';
 import { html, type Markup } from './markup';
+import { outcomeBox } from './outcome';
 import { roleName } from './role-names';
 import { askButton, simulationSection } from './simulation';
 import { kindWords, stateSigns, stateWords, words } from './words';
@@ -31,7 +32,7 @@ export function clusterSection(cluster: ClusterReport, id: string, language: Lan
 <header><h2 id="${id}-title">${cluster.name}</h2>${chips(cluster, language, links)}${survive && askButton('scenarios', language)}</header>
 ${comparisonSection(cluster, `${id}-comparison`, language)}
 ${cluster.simulations?.map((played, at) => simulationSection(played, cluster, `${id}-simulation-${at + 1}`, language, links))}
-${survive === undefined ? undefined : html`<p class="verdict ${worstSingle(survive)}">${survive.verdict}</p>${tiles(survive, language)}`}${note}
+${survive === undefined ? undefined : html`${outcomeBox(survive.outcome, survive.verdict)}${tiles(survive, language)}`}${note}
 <div class="split"><figure class="drawing" data-sentences="${JSON.stringify(choices.sentences)}">${drawing.svg}${choices.sentences.length === 0 ? undefined : livePanel(cluster.id, language)}<figcaption id="${id}-drawing">${words.drawing[language]}</figcaption>${roleLegend(drawing.boxes)}${topologyTable(drawing.boxes, language, links)}</figure>
 ${body}</div>
 ${cluster.size === undefined ? undefined : capacitySection(cluster.size, id, language)}

@@ -2,8 +2,8 @@
 
 import type { Language, Template } from '#core/base/messages/message';
 import { printBytes, printDuration } from '#core/model/results/amounts';
+import { formatOutcome } from '#core/model/results/outcome';
 import { percent } from '#core/model/results/percent';
-import { playVerdict } from '#core/model/results/play-verdict';
 import type { ClusterReport } from '#core/model/results/report';
 import type { SimulateResult } from '#core/model/results/results';
 import { lineChart, type Series } from './chart';
@@ -103,7 +103,7 @@ function figuresOf(result: SimulateResult, language: Language): Map<string, stri
     );
   const figures = new Map<string, string>();
   const add = (word: keyof typeof words, value: string) => figures.set(words[word][language], value);
-  add('verdict', playVerdict(result, language));
+  add('verdict', formatOutcome(result.outcome));
   add(
     'longest',
     client.longestMs === null ? words.forGood[language] : printDuration(client.longestMs, language),

@@ -1,10 +1,8 @@
 import { type Language, message, render, type Template } from '#core/base/messages/message';
 import { printBytes, printDuration } from '#core/model/results/amounts';
 import { percent } from '#core/model/results/percent';
-import { playVerdict } from '#core/model/results/play-verdict';
 import type { ClusterReport } from '#core/model/results/report';
 import type { CurvePoint, SimulatedStore, SimulateResult } from '#core/model/results/results';
-import type { FailureState } from '#core/model/results/state';
 import { lineChart } from './chart';
 import { draw } from './drawing';
 import { moreRows } from './failures';
@@ -12,6 +10,7 @@ import type { Links } from './findings';
 import { layOut } from './layout';
 import { html, type Markup } from './markup';
 import { type Moment, momentsOf } from './moments';
+import { outcomeBox } from './outcome';
 import { expectationTable, lineLink, loadTable, operationTable } from './play-tables';
 
 const words = {
@@ -89,7 +88,7 @@ export function simulationSection(
         : events[0]?.subject;
   return html`<section class="simulation" id="${id}" aria-labelledby="${id}-title" data-failure="${result.failure}" data-cluster="${clusterId}" data-moments="${JSON.stringify(moments)}">
 <header><h3 id="${id}-title">${title}</h3>${askButton('another', language)}${askButton('compare', language)}${askButton('clear', language)}</header>
-<p class="verdict ${toneOf(result)}"><b>${playVerdict(result, language)}</b> ${verdict.sentence}</p>
+${outcomeBox(result.outcome, verdict.sentence)}
 ${result.warnings?.map((warning) => html`<p class="bad">${warning}</p>`)}${expectationTable(result, language, links)}
 <div class="split"><figure class="drawing">
 <div class="player"><button type="button" class="play" data-pause="${say(words.pause)}" hidden>${say(words.play)}</button><input type="range" min="0" max="${last}" value="${last}" step="1" aria-label="${say(isFailure ? words.slider : words.sinceFirst)}">${marks(result, moments, language, links)}</div>
@@ -125,12 +124,6 @@ function marks(
         : undefined,
   );
   return html`<div class="marks">${cells}</div>`;
-}
-
-/** Green is for what is as safe as before. */
-function toneOf({ verdict, curve }: SimulateResult): FailureState {
-  if (!verdict.ok) return 'outage';
-  return (curve.at(-1)?.underReplicated ?? 0) > 0 ? 'thin' : 'serves';
 }
 
 /** The timeline; each event leads the slider to it. */

@@ -59,7 +59,7 @@ describe('the baseline of check', () => {
     const text = readFileSync(join(desk.folder, 'known.json'), 'utf8');
     const { findings } = JSON.parse(text) as { findings: readonly object[] };
     for (const entry of findings)
-      assert.deepEqual(Object.keys(entry), ['path', 'code', 'fingerprint', 'count']);
+      assert.deepEqual(Object.keys(entry), ['path', 'code', 'fingerprint', 'anchor', 'count']);
     assert.ok(!text.includes('z3'));
   });
 

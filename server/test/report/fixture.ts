@@ -116,6 +116,7 @@ function survival(zoneName: (zone: number) => string): SurviveResult {
   };
   return {
     schema: 'regionwise/survive/1',
+    outcome: { status: 'ok', headline: 'Survives the loss of any one zone' },
     cluster: 'demo',
     path: 'samples/demo/topology.yaml',
     replicas: 3,

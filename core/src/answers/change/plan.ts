@@ -12,6 +12,7 @@ import { playingOut } from '../simulate/simulate';
 import { differenceOf } from './difference/difference';
 import { phrasesOf } from './difference/phrases';
 import { impossible } from './impossible';
+import { changeOutcome } from './outcome';
 import { pdSettings, recordPdSettings } from './phases/pd-settings';
 import { placement } from './phases/placement';
 import { removeServers } from './phases/scale-in';
@@ -115,6 +116,7 @@ function resultOf(
         : message(said.summary, { verdict, phrases });
   return {
     schema: 'regionwise/change/1',
+    outcome: changeOutcome(book, verdict),
     cluster: after.name,
     from: before.path,
     to: after.path,

@@ -4,6 +4,7 @@ import { type Language, type Message, message, render, type Template } from '../
 import { punctuation } from '../../base/messages/punctuation';
 import { sanitizeLine } from '../../base/messages/sanitize';
 import type { Interval } from '../../base/units/quantity';
+import { knowsFill } from '../../model/description/fill';
 import { printBytes } from '../../model/results/amounts';
 import type { ChangeStep, StepEffect } from '../../model/results/change-result';
 import { percent } from '../../model/results/percent';
@@ -14,7 +15,6 @@ import type { Ending } from '../simulate/ending';
 import { unavailableOf } from '../simulate/leaderless';
 import { bottleneckOf } from '../simulate/operations';
 import type { Draft } from './runbook';
-import { knowsFill } from './unsafe';
 
 const said = {
   commands: { en: 'the commands themselves', 'zh-cn': '命令本身的执行时间' },

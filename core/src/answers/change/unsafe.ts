@@ -1,17 +1,20 @@
 /** What the play of a plan, and the cluster that it leaves, show to be unsafe. */
 import { type Message, message, render, type Template } from '../../base/messages/message';
+import { knowsFill } from '../../model/description/fill';
 import { percent } from '../../model/results/percent';
+import type { Work } from '../../model/sizing/demand';
 import { roomUpTo } from '../../simulator/pd/any-room';
 import { type Obstacle, obstaclesOf } from '../diagnosis/repair-obstacles';
 import { repairWords } from '../diagnosis/words/repair';
 import type { Ending } from '../simulate/ending';
 import { loadMessages, loadOf } from '../simulate/load';
 import { operationResults } from '../simulate/operations';
+import { countersOf } from '../size/count-nodes';
 import type { RefusalKind, Runbook } from './runbook';
 
 const stuck: Template = { en: 'PD cannot finish this. {why}', 'zh-cn': 'PD 无法完成此步骤。{why}' };
 const moreSpace: Template = {
-  en: 'Keep more stores, add some, or grow the disks first. The data needs at least {stores} TiKV of this size, evenly over the zones.',
+  en: 'Keep more stores, add some, or grow the disks first. The plan needs {stores} TiKV of this size, evenly over the zones.',
   'zh-cn':
     '请保留或新增更多 store，或先扩容磁盘。这些数据至少需要 {stores} 个同规格的 TiKV，且各可用区数量均衡。',
 };
@@ -71,7 +74,7 @@ export function judgePlay(book: Runbook, ending: Ending): void {
   const blocked = (at: number, obstacle: Obstacle | undefined, why = obstacle?.sentence ?? '') =>
     refuse(obstacle?.reason === 'low-space' ? refusals.space : refusals.stuck, at, {
       why,
-      stores: storesNeeded(book, ending),
+      stores: storesNeeded(book),
     });
   const open = operations.findIndex(({ endsMs }) => endsMs === undefined);
   const outage = stage.scenes.find(({ noQuorum }) => noQuorum > (stage.scenes[0]?.noQuorum ?? 0));
@@ -97,23 +100,15 @@ function fillLimit({ sides }: Runbook, { cluster }: Ending): number {
   );
 }
 
-function storesNeeded(book: Runbook, ending: Ending): number {
-  const { regions, copyBytes } = ending.cluster.data;
-  const copies = book.parts.reduce(
-    (sum, { share, now }) => sum + share * now.rules.reduce((all, { count }) => all + count, 0),
-    0,
-  );
-  const stores = ending.stage.storesOf(
-    book.nodesOf(book.difference.after.instances.filter(({ role }) => role === 'tikv')),
-  );
-  const diskBytes = stores.reduce(
-    (sum, { place }) => sum + ending.stage.world.capacityOf(place) / stores.length,
-    0,
-  );
-  return Math.max(
-    stores.length + 1,
-    Math.ceil((regions * copies * copyBytes) / (diskBytes * fillLimit(book, ending))),
-  );
+/** What `size` would order for the wanted cluster. The demand is today's: the plan observed it on today's nodes. */
+function storesNeeded({ sides: { today, wanted } }: Runbook): number {
+  const [now, then] = [today.description.demand, wanted.description.demand];
+  const limitOf = (work: Work) =>
+    then.works.find(({ component, resource }) => component === work.component && resource === work.resource)
+      ?.limit;
+  const works = now.works.map((work) => ({ ...work, limit: limitOf(work) ?? work.limit }));
+  const [tikv] = countersOf(wanted.description, { ...now, works });
+  return Math.max(then.subject.stores + 1, tikv?.count({ month: 0, end: 'mid' }) ?? 0);
 }
 
 /** Only what the change makes worse is held against it. */
@@ -135,7 +130,7 @@ function judgeRoom(book: Runbook, ending: Ending): void {
     book.refuse(refusals.headroom, 'TiKV', {
       fill: percent(fill, language),
       limit: percent(limit, language),
-      stores: storesNeeded(book, ending),
+      stores: storesNeeded(book),
     });
   }
   const rising = (scenes: typeof stage.scenes) =>
@@ -146,12 +141,4 @@ function judgeRoom(book: Runbook, ending: Ending): void {
   ))
     book.refuse(refusals.load, String(why.args.scope), { why });
   book.risks.push(...loadMessages(rising(stage.scenes), language));
-}
-
-/** Whether the files say how much data there is, and how large the disks are. */
-export function knowsFill({ cluster }: Ending): boolean {
-  return (
-    !cluster.data.isAssumed &&
-    cluster.stores.every(({ node, store }) => node.role !== 'tikv' || store.capacityBytes > 0)
-  );
 }

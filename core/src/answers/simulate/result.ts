@@ -3,6 +3,7 @@
 import { render } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { assumedDiskBytes } from '../../model/description/data';
+import { knowsFill } from '../../model/description/fill';
 import type { Node } from '../../model/description/nodes';
 import { printDuration } from '../../model/results/amounts';
 import type { Absence, SimulatedStore, SimulateResult } from '../../model/results/results';
@@ -18,6 +19,7 @@ import { rtoOf, unavailableOf } from './leaderless';
 import { loadMessages, loadOf } from './load';
 import { nextStepsOf } from './next';
 import { operationMessages, operationResults } from './operations';
+import { simulateOutcome } from './outcome';
 import { partialFailureMessages } from './partial-failures';
 import { repairOf } from './repair-result';
 import { lossMessages } from './sentence';
@@ -55,7 +57,7 @@ export function resultOf(ending: Ending, rtoMs: number | undefined): SimulateRes
     ...unmetMessages(expect),
   ];
   const lost = failures.filter(silences).flatMap(({ domains }) => domains);
-  return {
+  const result: Omit<SimulateResult, 'outcome'> = {
     schema: 'regionwise/simulate/1',
     cluster: cluster.name,
     path: cluster.path,
@@ -87,9 +89,10 @@ export function resultOf(ending: Ending, rtoMs: number | undefined): SimulateRes
       underReplicated: underReplicated / (world.regions.length * world.weight),
       usedShare: stores.map(({ capacityBytes }, place) => (usedBytes[place] ?? 0) / capacityBytes),
     })),
-    ...(cluster.data.isAssumed ? {} : { lowSpaceRatio: cluster.view.config.schedule.lowSpaceRatio }),
+    ...(!knowsFill(ending) ? {} : { lowSpaceRatio: cluster.view.config.schedule.lowSpaceRatio }),
     assumptions: assumptionsOf(ending),
   };
+  return { ...result, outcome: simulateOutcome(ending, result) };
 }
 
 function idsOf(nodes: readonly Node[]): string[] {
@@ -101,12 +104,13 @@ const empty = { leaders: 0, peers: 0, usedBytes: 0 };
 /** In the order of their places; Compute Nodes, which hold no Regions, come last. */
 function storesOf({ script, cluster, stage, last }: Ending): SimulatedStore[] {
   const { world, ledger } = stage;
-  const holding = cluster.stores.map(({ node, state }, place): SimulatedStore => {
+  const holding = cluster.stores.map(({ node, state, store }, place): SimulatedStore => {
     const fullAtMs = ledger.fullAtMs[place] ?? Number.NaN;
     return {
       address: node.id,
       role: node.role === 'tikv' ? 'tikv' : node.tiflashMode === 'write' ? 'tiflash-write' : 'tiflash',
       capacityBytes: world.capacityOf(place),
+      ...(store.capacityBytes === 0 ? { isCapacityAssumed: true } : {}),
       before: { state: script.cluster.stores[place]?.state ?? 'Up', ...(stage.before[place] ?? empty) },
       after: { state, ...world.momentOf(place), ...(state === 'Tombstone' ? empty : {}) },
       fullAtMs: Number.isFinite(fullAtMs) ? fullAtMs : null,

@@ -1,6 +1,7 @@
 /** Sentences on lost nodes and copies: serving first, healing second, since they are two things. */
 
-import { type Message, message, type Template } from '../../base/messages/message';
+import { groupBy } from '../../base/collections/maps';
+import { type Message, message, render, type Template } from '../../base/messages/message';
 import { ifIsolationAllows } from '../../model/description/untold-labels';
 import { printBytes, printDuration } from '../../model/results/amounts';
 import { percent } from '../../model/results/percent';
@@ -16,6 +17,7 @@ import { repairSoFar } from './repair-result';
 
 const said = {
   later: { en: ' fails, and later ', 'zh-cn': ' 故障，之后 ' },
+  repeated: { en: '{subject} ({count} times)', 'zh-cn': '{subject}（{count} 次）' },
   nothing: {
     en: '{failure} fails: no store is lost with it.',
     'zh-cn': '{failure} 故障：没有 store 随之丢失。',
@@ -45,10 +47,6 @@ const said = {
     en: '{share} have no copy left to restore them from.',
     'zh-cn': '{share} 的 Region 已没有可用于恢复的副本。',
   },
-  elects: {
-    en: 'Those that lost their leader ({share}) serve again within {max}, half of them within {p50}.',
-    'zh-cn': '失去 leader 的 Region（{share}）在 {max}内恢复服务，其中一半在 {p50}内。',
-  },
   leads: {
     en: 'Those that lost their leader ({share}) have a new one within {max}.',
     'zh-cn': '失去 leader 的 Region（{share}）在 {max}内选出新 leader。',
@@ -71,11 +69,11 @@ const said = {
     'zh-cn': 'TiFlash 剩余 {share}，不影响 TiKV。',
   },
   back: {
-    en: 'It is back after {time}, before PD gives the stores up: nothing is moved.',
+    en: 'It is away for {time}, and back before PD marks the stores Down: nothing is moved.',
     'zh-cn': '{time}后恢复，早于 PD 判定 store 失效的时间：无数据迁移。',
   },
   backLater: {
-    en: 'The stores are back after {time}, with the copies that were not rebuilt by then.',
+    en: 'The stores are away for {time}, and return with the copies that were not rebuilt by then.',
     'zh-cn': 'store 在 {time}后恢复：尚未重建的副本随之恢复。',
   },
   rebuilt: {
@@ -127,7 +125,11 @@ function failuresInOrder({ failures, language }: Ending): string {
   const moments = [...new Set(silent.map(({ atMs }) => atMs))].map((moment) =>
     [...new Set(silent.filter(({ atMs }) => atMs === moment).map(({ subject }) => subject))].join(' + '),
   );
-  return moments.join(said.later[language]);
+  return [...groupBy(moments, (subject) => subject)]
+    .map(([subject, { length: count }]) =>
+      count === 1 ? subject : render(message(said.repeated, { subject, count }), language),
+    )
+    .join(said.later[language]);
 }
 
 function quorums(ending: Ending): Message[] {
@@ -150,16 +152,8 @@ function quorums(ending: Ending): Message[] {
     new Set(electionsOf(ending).map(({ region }) => region)).size / stage.world.regions.length,
     language,
   );
-  // A leader alone serves nobody.
-  const template = worst.service.pd !== 'lost' && worst.service.tidb > 0 ? said.elects : said.leads;
-  return [
-    ...parts,
-    message(template, {
-      share,
-      max: printDuration(rto.max, language),
-      p50: printDuration(rto.p50, language),
-    }),
-  ];
+
+  return [...parts, message(said.leads, { share, max: printDuration(rto.max, language) })];
 }
 
 function services({ worst, cluster, language, stage }: Ending): Message[] {
@@ -174,7 +168,8 @@ function services({ worst, cluster, language, stage }: Ending): Message[] {
     parts.push(
       service.tidbUnknown === undefined ? message(said.tidb) : message(said.tidbUnknown, why('tidb')),
     );
-  if (service.tiflash !== undefined && service.tiflash < 1)
+  const isPlaced = !domains.some(({ perhaps }) => perhaps.some(({ role }) => role === 'tiflash'));
+  if (service.tiflash !== undefined && service.tiflash < 1 && isPlaced)
     parts.push(message(said.tiflash, { share: percent(service.tiflash, language) }));
   const computes = (nodes: typeof members) => nodes.some(({ tiflashMode }) => tiflashMode === 'compute');
   if (computes(members) && !computes(serving)) parts.push(message(said.noCompute));

@@ -51,10 +51,10 @@ function addServers({ root }: Cluster, machines: readonly NewMachine[]): Parts {
     return appendYaml(
       list,
       own.flatMap((machine) =>
-        machine.processes.map((process) => {
-          const node = process.like?.node;
+        machine.processes.map((server) => {
+          const node = server.like?.node;
           if (node === undefined) return [flowText(firstServer(machine))];
-          const replace = replacer(machine.address, process);
+          const replace = replacer(machine.address, server);
           return list.flow ? [copyInFlow(node, replace)] : copyLines(node, replace);
         }),
       ),
@@ -115,10 +115,11 @@ function addHosts(root: MapNode | undefined, machines: readonly NewMachine[]): P
 /** A Pod joins the set that has Pods with its labels, by preference that of its model. */
 function addReplicas(cluster: Cluster, machines: readonly NewMachine[]): Parts {
   const sets = groupBy(machines, ({ component, processes: [first] }) => {
-    const fit = ({ labels }: Instance) =>
+    const matches = ({ labels }: Instance) =>
       labels.filter(({ key, value }) => first?.labels[key] === value).length;
     const model =
-      first?.like && instancesOf(cluster, component).reduce((a, b) => (fit(b) > fit(a) ? b : a), first.like);
+      first?.like &&
+      instancesOf(cluster, component).reduce((a, b) => (matches(b) > matches(a) ? b : a), first.like);
     return cluster.kubernetes?.podSets.find(({ instances }) => instances.includes(model?.id ?? ''));
   });
   return [...sets].map(([set, own]) => {

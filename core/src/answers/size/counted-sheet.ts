@@ -1,8 +1,7 @@
 /** The formulas of a profile with the counts, the machines and their prices filled in. */
 
 import type { GivenValue, Sheet } from '../../engines/formula/sheet';
-import { placedFleetOf } from '../../model/capacity/assumed-places';
-import { usagesAllUp } from '../../model/capacity/judge';
+import { cpuSkew } from '../../model/capacity/uses';
 import type { Description } from '../../model/description/describe';
 import { sources } from '../../model/sizing/assumptions';
 import type { Demand } from '../../model/sizing/demand';
@@ -34,15 +33,4 @@ export function countedSheet(cluster: Description, demand: Demand, horizon: numb
     ['cpu_skew', value(cpuSkew(cluster, demand), sources.topology)],
   ];
   return { counters, orders, sheet: sheet.with(given) };
-}
-
-/** The use of the busiest CPU of TiDB and TiKV, against what the formulas give for equal machines of their own. */
-export function cpuSkew(cluster: Description, demand: Demand): number {
-  const uses = usagesAllUp(placedFleetOf(cluster), demand, { month: 0, end: 'mid' }).filter(
-    ({ component, resource }) => resource === 'cpu' && (component === 'tidb' || component === 'tikv'),
-  );
-  const even = demand.sheet.value('busiest_cpu_use')?.mid;
-  return even && uses.length > 0
-    ? Number((Math.max(...uses.map(({ use }) => use)) / even).toPrecision(6))
-    : 1;
 }

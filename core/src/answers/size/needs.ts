@@ -1,5 +1,6 @@
 /** The machines to have: how many of each component, what each is, where they go, and which resource decides. */
 
+import { fewest } from '../../base/collections/fewest';
 import type { Language } from '../../base/messages/message';
 import type { Interval } from '../../base/units/quantity';
 import { placedFleetOf } from '../../model/capacity/assumed-places';
@@ -10,7 +11,6 @@ import { instancesOf } from '../../model/sizing/components';
 import { type Demand, knowsLoad } from '../../model/sizing/demand';
 import { type Counter, countedInputs, countersOf, usualHorizon } from './count-nodes';
 import { eachOf } from './each';
-import { fewest } from './fewest';
 import { newNodesOf, withMore } from './new-nodes';
 import { needSentence, type Order } from './order';
 import { type Counts, sitesOf } from './sites';

@@ -5,6 +5,7 @@ import { type Arguments, type Language, message, render, type Template } from '.
 import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printNumber, printShare } from '../../base/units/print';
 import { pathOf } from '../../model/capacity/fleet';
+import { levelWord } from '../../model/results/names';
 import { resourceNames } from '../../model/results/resource';
 import type { Need, NodeMachine, Use } from '../../model/results/size-result';
 import { componentNames, scopeName } from '../../model/sizing/components';
@@ -187,7 +188,11 @@ const placesMost = 5;
 /** Where the missing nodes go; nothing where no label tells. */
 function placesText({ add }: Order, language: Language): string {
   const byLabels = groupBy(add, ({ labels }) =>
-    pathOf(Object.entries(labels).slice(0, add.length > placesMost ? 1 : undefined)),
+    pathOf(
+      Object.entries(labels)
+        .map(([key, value]) => [levelWord(key), value] as const)
+        .slice(0, add.length > placesMost ? 1 : undefined),
+    ),
   );
   if (byLabels.has('') || byLabels.size === 0 || byLabels.size > placesMost) return '';
   const places = [...byLabels].map(([labels, own]) =>

@@ -1,12 +1,18 @@
 /** What a workload needs of a cluster, and what the cluster has: the figures of `size`. */
 
 import { type Language, type Message, render } from '../../base/messages/message';
+import { toEnd } from '../../base/steps/steps';
 import { profiles } from '../../engines/formula/catalogue';
 import type { Sheet } from '../../engines/formula/sheet';
+import { usesOf } from '../../model/capacity/uses';
 import type { Description } from '../../model/description/describe';
+import { formatOutcome } from '../../model/results/outcome';
 import type { Figure, SizeResult } from '../../model/results/size-result';
 import { machineCaches } from '../../model/sizing/block-cache';
 import { demandOf } from '../../model/sizing/demand';
+import { judgedOutcome } from '../objectives/judgement';
+import { judgeLatency } from '../objectives/latency';
+import { judgingObjectives } from '../objectives/objectives';
 import { additionsOf } from './additions';
 import { assumptionsOf } from './assumption-list';
 import { bottleneckOf } from './bottleneck';
@@ -17,14 +23,13 @@ import { countedSheet } from './counted-sheet';
 import type { FigureRow } from './figure-row';
 import { figureRows } from './figure-rows';
 import { forecastOf, growthOf, toGrowthLimit } from './growth';
-import { latencyVerdict } from './latency-verdict';
 import { measureNext } from './measure-next';
 import { needOf } from './needs';
-import { orderSentence } from './order';
+import { isEnough, orderSentence } from './order';
 import { outOfReach } from './out-of-reach';
+import { sizeOutcome } from './outcome';
 import { tableFigures } from './table-figures';
 import { figure, type Teller, tellerOf } from './teller';
-import { usesOf } from './uses';
 
 export interface SizeOptions {
   readonly language: Language;
@@ -70,22 +75,26 @@ export function sizeCluster(
   ];
   const growth = growthOf(described);
   const uses = usesOf(described, horizon);
-  const physical = profile === 'physical' ? sheet : second.sheet;
-  const cpuUse = subject.workload.knowsQueries ? physical.value('busiest_cpu_use') : undefined;
-  const p99 = plan?.objectives.p99?.value;
-  const latency = p99 && latencyVerdict(p99, physical.value('query_latency'), cpuUse, uses);
+  const latency = judgeLatency(described);
+  // An order makes the headline whatever else is missed.
+  const only = (['survive', 'rpo', 'p99'] as const).filter(
+    (name) => plan?.objectives[name] && isEnough(needs) !== false,
+  );
+  const objectives = toEnd(judgingObjectives(described, horizon, { only, depth: 'quorums' }));
+  const missed = objectives.find(({ status, objective }) => status === 'missed' && objective !== 'p99');
   const result: SizeResult = {
     schema: 'regionwise/size/1',
+    outcome: sizeOutcome(described, { needs, uses }, objectives, language),
     cluster: cluster.name,
     path: cluster.path,
     profile,
-    answer: orderSentence(needs, uses, teller.families, language),
+    answer: missed ? render(missed.message, language) : orderSentence(needs, uses, teller.families, language),
     needs,
     additions: additionsOf(needs, language, today),
     measureNext: measureNext(described, needs, { profile, horizon, language }),
     bottleneck: bottleneckOf(uses, language, today),
     uses,
-    latency: latency === undefined ? null : render(latency, language),
+    latency: latency === undefined ? null : formatOutcome(judgedOutcome(latency, language)),
     figures,
     growth: growth.map((row) => toGrowthLimit(row, language, today)),
     forecast: forecastOf(subject, sheet, growth),

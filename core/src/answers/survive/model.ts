@@ -1,3 +1,4 @@
+import { limits } from '../../base/text/limits';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
 import type { Rule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
@@ -77,7 +78,7 @@ export interface SurvivalModels {
 /**
  * What lies beyond is not worked out: nobody keeps so many copies, and PD's score loses its meaning before.
  */
-export const replicasMax = 31;
+export const replicasMax = limits.copies;
 export const levelsMax = 16;
 
 export function survivalModel(cluster: Description): SurvivalModel {

@@ -1,6 +1,13 @@
 /** Whether any one more domain of a level may fail now, for every class of data. */
 
-import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
+import {
+  type Language,
+  localized,
+  type Message,
+  message,
+  render,
+  type Template,
+} from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { uncheckedLoad } from '../../model/capacity/load-assumptions';
 import type { FailureDomain } from '../../model/description/levels';
@@ -48,59 +55,80 @@ const said = {
 interface Trouble {
   readonly isCertain: boolean;
   readonly why: Message;
+  readonly kind: 'quorum' | 'service' | 'overload';
   /** The worst is told. */
   readonly weight: number;
   /** Paths of the domains that cause it; none where it is there already. */
   readonly paths: readonly string[];
 }
 
+/** The answer to a question of safety, before it is put into a language. */
+export interface SafetyJudgement extends Pick<Safety, 'answer' | 'unsafe' | 'unknown'> {
+  /** Why it is not safe, or not known. */
+  readonly why?: Message;
+  /** The worst first. */
+  readonly troubles: readonly Trouble[];
+  /** The files do not say enough to try every failure. */
+  readonly isPartial: boolean;
+  /** One domain of each kind. */
+  readonly examples: readonly string[];
+  readonly notes: readonly Message[];
+}
+
 /** `models`: the main one first. In steps of some milliseconds. */
 export function* judgingSafety(
   models: readonly [SurvivalModel, ...SurvivalModel[]],
   question: SafetyQuestion,
-  language: Language,
-): Generator<void, Safety> {
+): Generator<void, SafetyJudgement> {
   const troubles: Trouble[] = [];
-  for (const model of models) troubles.push(...(yield* findingTroubles(model, question, language)));
-  troubles.sort((a, b) => b.weight - a.weight);
-  const certain = troubles.filter(({ isCertain }) => isCertain);
-  const unsafe = new Set(certain.flatMap(({ paths }) => paths));
+  const examples = new Set<string>();
+  for (const model of models) troubles.push(...(yield* findingTroubles(model, question, examples)));
+  const rank = ({ isCertain, paths }: Trouble) => (isCertain ? 1 + Number(paths.length === 0) : 0);
+  troubles.sort((a, b) => rank(b) - rank(a) || b.weight - a.weight);
+  const unsafe = new Set(troubles.flatMap(({ isCertain, paths }) => (isCertain ? paths : [])));
   const unknown = new Set(troubles.flatMap(({ paths }) => paths).filter((path) => !unsafe.has(path)));
-  const [main] = models;
-  const level = levelWord(question.level);
-  const told = (answer: Safety['answer'], first: Message, ...notes: Message[]) => ({
-    ...safetyOf(answer, [first, ...downMessage(main, question), ...notes], question, language),
+  const [[main], [worst]] = [models, troubles];
+  const gap = gapIn(main, question);
+  const notes = downMessage(main, question);
+  const found = {
+    troubles,
+    notes,
+    isPartial: gap !== undefined,
+    examples: [...examples],
     unsafe: [...unsafe],
     unknown: [...unknown],
-  });
-  const worst = certain.find(({ paths }) => paths.length === 0) ?? certain[0];
-  if (worst !== undefined) {
-    const [domain = ''] = worst.paths;
-    return told('unsafe', message(domain === '' ? said.already : said.unsafe, { domain, why: worst.why }));
-  }
-  const why = gapIn(main, question) ?? troubles[0]?.why;
-  if (why !== undefined) return told('unknown', message(said.unknown, { level, why }));
-  return told('safe', message(said.safe, { level }), ...uncheckedLoad(main.cluster));
+  };
+  if (worst?.isCertain) return { ...found, answer: 'unsafe', why: worst.why };
+  const why = gap ?? worst?.why;
+  if (why !== undefined) return { ...found, answer: 'unknown', why };
+  return { ...found, answer: 'safe', notes: [...notes, ...uncheckedLoad(main.cluster)] };
 }
 
 /** For a cluster whose failures are not worked out. */
-export function unknownSafety(question: SafetyQuestion, why: string, language: Language): Safety {
-  return safetyOf(
-    'unknown',
-    [message(said.unknown, { level: levelWord(question.level), why })],
-    question,
-    language,
-  );
+export function unknownSafety(why: Message): SafetyJudgement {
+  return {
+    answer: 'unknown',
+    why,
+    troubles: [],
+    isPartial: true,
+    examples: [],
+    notes: [],
+    unsafe: [],
+    unknown: [],
+  };
 }
 
-function safetyOf(
-  answer: Safety['answer'],
-  parts: readonly Message[],
+/** The judgement as the JSON of `survive`. */
+export function safetyOf(
+  { answer, why, troubles, notes, unsafe, unknown }: SafetyJudgement,
   { level, down }: SafetyQuestion,
   language: Language,
 ): Safety {
+  const domain = troubles[0]?.paths[0] ?? '';
+  const template = answer === 'unsafe' && domain === '' ? said.already : said[answer];
+  const parts = [message(template, { level: levelWord(level), domain, why: why ?? '' }), ...notes];
   const sentence = parts.map((part) => render(part, language)).join(punctuation[language].sentence);
-  return { answer, sentence, level, down: down.map(({ path }) => path), unsafe: [], unknown: [] };
+  return { answer, sentence, level, down: down.map(({ path }) => path), unsafe, unknown };
 }
 
 function gapIn({ cluster, where }: SurvivalModel, { isUntold, level }: SafetyQuestion): Message | undefined {
@@ -120,7 +148,7 @@ function downMessage({ where, down }: SurvivalModel, question: SafetyQuestion): 
 function* findingTroubles(
   model: SurvivalModel,
   { domains }: SafetyQuestion,
-  language: Language,
+  examples: Set<string>,
 ): Generator<void, Trouble[]> {
   const count = toldApart(model);
   const classes = new Classes(true);
@@ -133,12 +161,21 @@ function* findingTroubles(
   for (const { example, alike, members } of [{ example: [], alike: [[]], members: [] }, ...classes.all()]) {
     const damage = damageOf(model, example, alike);
     yield;
+    for (const { path } of example) examples.add(path);
     if (damage.service.ok) continue;
-    const harm = harmOf(model, example, damage, language);
+    const harm = (language: Language) => harmOf(model, example, damage, language);
     const { lost, unavailable } = damage.shares;
     found.push({
-      isCertain: harm !== undefined,
-      why: harm ?? doubtOf(model, example, damage, language),
+      isCertain: harm('en') !== undefined,
+      why: localized((language) =>
+        render(harm(language) ?? doubtOf(model, example, damage, language), language),
+      ),
+      kind:
+        damage.range.high > 0
+          ? 'quorum'
+          : !stopsService(damage.service) && overloadOf(damage)
+            ? 'overload'
+            : 'service',
       weight: lost + unavailable + Number(stopsService(damage.service)),
       paths: members.flat().map(({ path }) => path),
     });

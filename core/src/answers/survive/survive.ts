@@ -1,4 +1,4 @@
-import { type Language, message, render, type Template } from '../../base/messages/message';
+import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
 import { toEnd } from '../../base/steps/steps';
 import type { Description } from '../../model/description/describe';
 import type { FailureLevel } from '../../model/description/levels';
@@ -11,11 +11,12 @@ import { type SurvivalClass, survivalClasses } from './data-classes';
 import { judge, toldApart } from './judge';
 import { type Judge, type JudgedClass, judgingLevel, levelResult, type MatrixOptions } from './matrix';
 import { levelsMax, replicasMax, type SurvivalModel, survivalModels } from './model';
+import { surviveOutcome } from './outcome';
 import { placementAssumptions } from './placement-assumptions';
 import type { SafetyQuestion } from './question';
 import type { RulePart } from './rule-parts';
 import { ruleWords } from './rule-words';
-import { judgingSafety, unknownSafety } from './safety';
+import { judgingSafety, type SafetyJudgement, safetyOf, unknownSafety } from './safety';
 import { type VerdictPart, verdictLine, verdictParts } from './verdict';
 
 export interface SurviveOptions extends MatrixOptions {
@@ -66,16 +67,17 @@ export function* surviving(
     stores: cluster.nodes.filter(({ role }) => role === 'tikv').length,
   };
   const classes = survivalClasses(cluster);
-  const beyond = beyondReach(classes, language);
+  const beyond = beyondReach(classes);
   if (beyond !== undefined) {
     const replicas = votersOf(classes[0]);
-    const safety = question && unknownSafety(question, beyond, language);
+    const safety = question && safetyOf(unknownSafety(beyond), question, language);
     return {
       schema,
+      outcome: surviveOutcome(cluster, { levels: [] }, language),
       ...(safety && { safety }),
       ...result,
       replicas,
-      verdict: beyond,
+      verdict: render(beyond, language),
       levels: [],
       cuts: [],
       assumptions: [],
@@ -85,15 +87,10 @@ export function* surviving(
   const main = yield* answering(models.main, options);
   const others: DataClassResult[] = [];
   for (const model of models.others) others.push(yield* classResult(model, options));
-  // Data under a rule that PD refuses stays under the others.
-  const placed = models.others.filter((model) => refusedPart(model) === undefined);
-  const safety =
-    question &&
-    (refusedPart(models.main) === undefined
-      ? yield* judgingSafety([models.main, ...placed], question, language)
-      : unknownSafety(question, main.verdict, language));
+  const safety = question && safetyOf(yield* judgingModels(models, question), question, language);
   return {
     schema,
+    outcome: surviveOutcome(cluster, { ...main, classes: others, ...(safety && { safety }) }, language),
     ...(safety && { safety }),
     ...result,
     replicas: models.main.replicas,
@@ -109,20 +106,30 @@ export function* answeringSafety(
   question: SafetyQuestion,
   language: Language,
 ): Generator<unknown, Safety> {
+  return safetyOf(yield* examiningSafety(cluster, question), question, language);
+}
+
+/** The same with its reasons, in no language yet. */
+export function* examiningSafety(
+  cluster: Description,
+  question: SafetyQuestion,
+): Generator<unknown, SafetyJudgement> {
   const classes = survivalClasses(cluster);
-  const beyond = beyondReach(classes, language);
-  if (beyond !== undefined) return unknownSafety(question, beyond, language);
-  const { main, others } = survivalModels(cluster, classes, question.down);
+  const beyond = beyondReach(classes);
+  if (beyond !== undefined) return unknownSafety(beyond);
+  return yield* judgingModels(survivalModels(cluster, classes, question.down), question);
+}
+
+function* judgingModels(
+  { main, others }: ReturnType<typeof survivalModels>,
+  question: SafetyQuestion,
+): Generator<unknown, SafetyJudgement> {
   const refused = refusedPart(main);
-  if (refused !== undefined)
-    return unknownSafety(
-      question,
-      render(message(said.refused, { rule: ruleWords(refused.rule) }), language),
-      language,
-    );
+  if (refused !== undefined) return unknownSafety(message(said.refused, { rule: ruleWords(refused.rule) }));
+  // Data under a rule that PD refuses stays under the others.
   const models = [main, ...others.filter((model) => refusedPart(model) === undefined)] as const;
   for (const model of models) yield* model.settling();
-  return yield* judgingSafety(models, question, language);
+  return yield* judgingSafety(models, question);
 }
 
 /** How much of the time has passed when the Regions are laid out, and when every level is judged: measured on 1,000 stores. */
@@ -185,16 +192,14 @@ function votersOf(data: SurvivalClass | undefined): number {
 }
 
 /** Why an answer is not worked out. */
-function beyondReach(classes: readonly SurvivalClass[], language: Language): string | undefined {
+function beyondReach(classes: readonly SurvivalClass[]): Message | undefined {
   const copies = Math.max(...classes.map(({ rules }) => rules.reduce((sum, { count }) => sum + count, 0)));
   const levels = Math.max(
     ...classes.flatMap(({ rules }) => rules.map(({ locationLabels }) => locationLabels.length)),
   );
-  return (
-    tooMany(said.replicas, copies, replicasMax, language) ?? tooMany(said.levels, levels, levelsMax, language)
-  );
+  return tooMany(said.replicas, copies, replicasMax) ?? tooMany(said.levels, levels, levelsMax);
 }
 
-function tooMany(template: Template, count: number, max: number, language: Language): string | undefined {
-  return count <= max ? undefined : render(message(template, { count, max }), language);
+function tooMany(template: Template, count: number, max: number): Message | undefined {
+  return count <= max ? undefined : message(template, { count, max });
 }

@@ -15,6 +15,7 @@ import { whyRegion } from '../diagnosis/region';
 import { whyStore } from '../diagnosis/store';
 import { findRegion, findStore } from '../diagnosis/subject';
 import { Teller } from '../diagnosis/teller';
+import { whyOutcome } from './outcome';
 import { answerOverall } from './overall';
 import { Supposed } from './supposed';
 import { withPd } from './verdict';
@@ -190,6 +191,7 @@ class Question {
       ok: true,
       result: {
         schema: 'regionwise/why/1',
+        outcome: whyOutcome(this.supposed, { verdict, ...part }, findings.noQuorum, language),
         cluster: this.whole.name,
         path: this.whole.path,
         question: render(question, language),

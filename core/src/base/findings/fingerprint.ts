@@ -20,7 +20,7 @@ function named(args: Arguments): string {
 }
 
 /** FNV-1a of 64 bits over UTF-16 code units, http://www.isthe.com/chongo/tech/comp/fnv/. */
-function fnv1a(text: string): string {
+export function fnv1a(text: string): string {
   let hash = 0xcbf29ce484222325n;
   for (let at = 0; at < text.length; at++) {
     hash = BigInt.asUintN(64, (hash ^ BigInt(text.charCodeAt(at))) * 0x100000001b3n);

@@ -31,3 +31,8 @@ export function render(said: Message, language: Language): string {
     return typeof value === 'string' ? sanitizeLine(value) : String(value);
   });
 }
+
+/** A message from text that is printed differently in each language, such as a duration. */
+export function localized(print: (language: Language) => string): Message {
+  return message({ en: print('en'), 'zh-cn': print('zh-cn') });
+}

@@ -106,8 +106,8 @@ export const textMessages = {
     'zh-cn': '此处的字符 {found} 只是看起来像空格，YAML 把它当作普通文字。',
   },
   undefinedAlias: {
-    en: 'There is no anchor `&{name}` before this alias.',
-    'zh-cn': '此别名之前没有定义锚点 `&{name}`。',
+    en: 'There is no anchor `&{name}` that ends before this alias. An alias cannot stand inside its own anchor.',
+    'zh-cn': '此别名之前没有已结束的锚点 `&{name}`。别名不能位于其锚点内部。',
   },
   aliasExpansion: {
     en: 'Written out, the aliases up to here hold more than {limit} nodes; from here on they are not followed.',

@@ -26,4 +26,10 @@ export const limits = {
   problems: 50,
   /** Problems of one file: nobody reads more, and each is a message to the editor. */
   fileProblems: 1000,
+  /** Replicas of one Region: `survive` keeps them in the bits of an integer. */
+  copies: 31,
+  /** Pods of one component or group. */
+  pods: 10_000,
+  /** Events of one scenario. Each failure is played in full. */
+  events: 200,
 } as const;

@@ -1,4 +1,5 @@
 import { asMap, asScalar, find } from '../../base/text/walk';
+
 import type { Cluster, Instance, Label, Resources } from './cluster';
 import type { Sourced } from './source';
 
@@ -148,9 +149,9 @@ function diskOf(instance: Instance, host: PlannedHost, stores: readonly Instance
   };
 }
 
-/** TiFlash alone takes several directories. */
-function mountsOf({ node, role }: Instance, host: PlannedHost): PlannedDisk[] {
-  const written = asScalar(find(asMap(node), 'data_dir')?.value)?.text ?? '';
+/** TiFlash alone takes several directories. Its `storage` lists replace `data_dir`. */
+function mountsOf({ node, role, storageDirs }: Instance, host: PlannedHost): PlannedDisk[] {
+  const written = storageDirs ?? asScalar(find(asMap(node), 'data_dir')?.value)?.text ?? '';
   const directories = role === 'tiflash' ? written.split(',') : [written];
   return [...new Set(directories.flatMap((directory) => mountOf(directory.trim(), host) ?? []))];
 }

@@ -43,6 +43,9 @@ export interface Resources {
 export interface Tenants {
   /** Under the load of their plans. */
   readonly busyCores: number;
+  /** Their TiKV, and the block caches of all of those. */
+  readonly stores: number;
+  readonly cacheBytes: number;
   /** That their caches and limits may take. */
   readonly memoryBytes: number;
 }
@@ -68,6 +71,8 @@ export interface Instance {
   /** Labels that stand where the component does not read them (TiFlash's under `config`). */
   readonly misplacedLabels: readonly Label[];
   readonly tiflashMode?: TiFlashMode;
+  /** The directories of TiFlash's `storage` lists, joined by commas. They replace `data_dir`. */
+  readonly storageDirs?: string | undefined;
   readonly resources: Resources;
   /** The whole item, and the token to underline where no smaller one is meant (the host's value). */
   readonly place: Place;

@@ -9,7 +9,9 @@ import type { Resource } from '../results/resource';
 import type { Overload } from '../results/results';
 import { roleOf } from '../sizing/components';
 import type { Outlook, Work } from '../sizing/demand';
+import { placedFleetOf } from './assumed-places';
 import { fleetOf, type Group, nodeCount, partOf } from './fleet';
+import { judgeCapacity } from './judge';
 import { situationOf } from './shares';
 import { type Load, loadsOf, type Usage, usagesOf } from './usage';
 
@@ -102,4 +104,19 @@ function groupsWith(groups: readonly Group[], nodes: readonly Node[]): Group[] {
       ),
     );
   });
+}
+
+/** Whether no file gives some cores, and usual machines would be overloaded after a failure. */
+export function mayBeOverloaded(cluster: Description): boolean {
+  const { demand } = cluster;
+  const isGuessed = ({ component, resource }: Pick<Work, 'component' | 'resource'>) =>
+    resource === 'cpu' &&
+    component !== 'pd' &&
+    demand.subject.shapes[roleOf(component)].cpuCores === undefined;
+  return (
+    demand.works.some(isGuessed) &&
+    judgeCapacity(placedFleetOf(cluster), demand, now).shortfalls.some(
+      (one) => isGuessed(one) && one.isAssumed && one.use > 1,
+    )
+  );
 }

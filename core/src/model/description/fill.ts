@@ -1,3 +1,4 @@
+import type { Description } from './describe';
 import type { DescribedStore } from './stores';
 
 /** The share of their disks that these stores fill; nothing where no disk is known. */
@@ -17,4 +18,12 @@ export function fillOf(
 /** Rounded, so that twice 50 % is not more than all. */
 function shareOf(amount: number, capacity: number): number | undefined {
   return capacity > 0 ? Number((amount / capacity).toPrecision(12)) : undefined;
+}
+
+/** Whether the files say how much data there is, and how large the disks are. */
+export function knowsFill({ cluster }: { readonly cluster: Description }): boolean {
+  return (
+    !cluster.data.isAssumed &&
+    cluster.stores.every(({ node, store }) => node.role !== 'tikv' || store.capacityBytes > 0)
+  );
 }

@@ -1,7 +1,8 @@
 /**
  * A baseline: the findings that a project knows of and lives with, so that only new ones count. An entry names a
- * file, a code and a fingerprint, never a line or a word of the file: lines move, and a file may hold secrets.
+ * file, a code and two hashes, never a line or a word of the file: lines move, and a file may hold secrets.
  */
+import { groupBy } from '../../base/collections/maps';
 import type { BaselineEntry, CheckedFile, CheckResult, FindingResult } from './results';
 import { countBySeverity } from './severity';
 
@@ -30,6 +31,30 @@ export function baselineOf(result: CheckResult, within: BaselinePath): Baseline 
 }
 
 /**
+ * Codes whose messages quote only the file, with the same arguments in every release. Another fingerprint there is another
+ * finding. The test of released baselines fails when such a message changes: then take its code out.
+ */
+const stableCodes =
+  /^(?:(?:tiup|json)\/|yaml\/duplicate-key$|labels\/value-pattern$)|\/unknown-(?:key|field)$/;
+
+interface Matcher {
+  readonly key: (entry: BaselineEntry) => string;
+  readonly applies: (entry: BaselineEntry) => boolean;
+}
+
+/** From the closest match to the loosest, so that a new finding cannot use up the entry of an unchanged one. */
+const matchers: readonly Matcher[] = [
+  { key: keyOf, applies: () => true },
+  { key: (entry) => keyOf({ ...entry, anchor: '' }), applies: () => true },
+  { key: (entry) => keyOf({ ...entry, fingerprint: '' }), applies: ({ anchor }) => anchor !== undefined },
+  // Once its message has changed, an entry without an anchor tells only the file and the code.
+  {
+    key: ({ path, code }) => `${path}\n${code}`,
+    applies: ({ anchor, code }) => anchor === undefined && !stableCodes.test(code),
+  },
+];
+
+/**
  * The result without what the baseline knows; of more findings than it counts, the first are taken for known.
  * `stale`: what it counts and the file no longer has. Files that were not checked are not judged, unless they
  * are gone.
@@ -40,33 +65,37 @@ export function withoutKnown(
   within: BaselinePath,
   isGone: (path: string) => boolean,
 ): CheckResult {
-  const left = new Map(baseline.findings.map((entry) => [keyOf(entry), entry.count]));
-  const files = result.files.map((file) => ({
-    ...file,
-    findings: file.findings.filter((finding) => {
-      const key = keyOf(entryOf(within(file.path), finding));
-      const count = left.get(key) ?? 0;
-      if (count > 0) left.set(key, count - 1);
-      return count === 0;
-    }),
-  }));
+  const left = baseline.findings.map((entry) => ({ ...entry }));
+  let { files } = result;
+  for (const { key, applies } of matchers) {
+    const candidates = groupBy(
+      left.filter((entry) => entry.count > 0 && applies(entry)),
+      key,
+    );
+    files = files.map((file) => {
+      const path = within(file.path);
+      const findings = file.findings.filter((finding) => {
+        const entry = candidates.get(key(entryOf(path, finding)))?.find(({ count }) => count > 0);
+        if (entry !== undefined) entry.count--;
+        return entry === undefined;
+      });
+      return { ...file, findings };
+    });
+  }
   const checked = new Set(result.files.map(({ path }) => within(path)));
-  const stale = baseline.findings
-    .filter(({ path }) => checked.has(path) || isGone(path))
-    .map((entry) => ({ ...entry, count: left.get(keyOf(entry)) ?? 0 }))
-    .filter(({ count }) => count > 0);
+  const stale = left.filter(({ path }) => checked.has(path) || isGone(path)).filter(({ count }) => count > 0);
   const known = total(result.files) - total(files);
   const silenced = result.summary.silenced + known;
   const summary = { ...result.summary, ...countBySeverity(files), silenced };
   return { ...result, files, summary, baseline: { known, stale } };
 }
 
-function entryOf(path: string, { code, fingerprint }: FindingResult): BaselineEntry {
-  return { path, code, fingerprint, count: 1 };
+function entryOf(path: string, { code, fingerprint, anchor }: FindingResult): BaselineEntry {
+  return { path, code, fingerprint, ...(anchor === undefined ? {} : { anchor }), count: 1 };
 }
 
-function keyOf({ path, code, fingerprint }: BaselineEntry): string {
-  return [path, code, fingerprint].join('\n');
+function keyOf({ path, code, fingerprint, anchor }: BaselineEntry): string {
+  return [path, code, fingerprint, anchor].join('\n');
 }
 
 function total(files: readonly CheckedFile[]): number {
@@ -89,6 +118,7 @@ function isBaseline(value: unknown): value is Baseline {
     (entry) =>
       isObject(entry) &&
       ['path', 'code', 'fingerprint'].every((key) => typeof entry[key] === 'string') &&
+      (entry.anchor === undefined || typeof entry.anchor === 'string') &&
       Number.isInteger(entry.count) &&
       Number(entry.count) > 0,
   );

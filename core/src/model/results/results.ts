@@ -4,6 +4,7 @@ import type { Severity } from '../../base/findings/finding';
 import type { Range } from '../../base/text/lines';
 import type { DocumentKind } from '../../input/cluster/cluster';
 import type { NextStep } from './next-step';
+import type { AnswerOutcome } from './outcome';
 import type { Resource } from './resource';
 import type { Safety } from './safety';
 
@@ -23,6 +24,8 @@ export interface BaselineEntry {
   readonly path: string;
   readonly code: string;
   readonly fingerprint: string;
+  /** Older baselines have none. */
+  readonly anchor?: string;
   /** How many of them the file has, from 1. */
   readonly count: number;
 }
@@ -64,6 +67,8 @@ export interface FindingResult {
   readonly fixes: readonly FixResult[];
   /** The same for the same fault, on whatever line it stands: `findings/fingerprint.ts`. */
   readonly fingerprint: string;
+  /** In `check`: a hash of what it points at, whatever its message says. */
+  readonly anchor?: string;
   readonly upstreamPath?: string;
   readonly topic?: string;
   readonly tags?: readonly ('deprecated' | 'unnecessary')[];
@@ -162,6 +167,7 @@ export interface CutResult {
 
 /** An answer on one cluster. */
 export interface Warned {
+  readonly outcome: AnswerOutcome;
   /** What it leaves out, since the cluster's files have errors; absent where all could be read. */
   readonly warnings?: readonly string[];
 }
@@ -360,6 +366,8 @@ export interface SimulatedStore {
   readonly address: string;
   readonly role: 'tikv' | 'tiflash' | 'tiflash-write' | 'tiflash-compute';
   readonly capacityBytes: number;
+  /** No file gives the size of the disk, so its fill is not known. */
+  readonly isCapacityAssumed?: true;
   readonly before: StoreMoment;
   readonly after: StoreMoment;
   /** When it crossed PD's low-space line, by default 80 %; null where it did not. */

@@ -48,17 +48,19 @@ export function sizedTables(
   const unsized = sum(tables.filter((_, at) => sizes[at] === undefined).map(piecesOf));
   const restEach = Math.max(0, all - known) / Math.max(1, unsized);
   return tables.map((table, at) => {
-    const part = (count: number, entryBytes: number | undefined): TablePart => {
+    const part = (count: number, entryBytes: number | undefined, own: RegionLimits): TablePart => {
       const pieces = count * (table.partitions?.value ?? 1);
       const keys = table.rows === undefined ? undefined : count * table.rows.value.mid * scale;
       const bytes = sizes[at] === undefined ? restEach * pieces : (keys ?? 0) * (entryBytes ?? 0);
-      return { bytes, entryBytes, keys, regions: regionsOf(pieces, bytes, keys ?? 0, limits) };
+      return { bytes, entryBytes, keys, regions: regionsOf(pieces, bytes, keys ?? 0, own) };
     };
+    // TiFlash has a rule for the rows of each partition, and PD does not merge across the edge of a rule.
+    const hasRules = (table.tiflash?.value ?? 0) > 0;
     return {
       table,
       name: table.name?.value ?? `tables[${at}]`,
-      rows: part(1, table.row?.value.mid),
-      indexes: part(indexCount(table), indexEntryBytes.mid),
+      rows: part(1, table.row?.value.mid, hasRules ? { ...limits, mergeBytes: undefined } : limits),
+      indexes: part(indexCount(table), indexEntryBytes.mid, limits),
     };
   });
 }

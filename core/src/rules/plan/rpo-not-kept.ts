@@ -24,7 +24,7 @@ Auto-Sync。',
   example: {
     path: 'topology.plan.yaml',
     bad: 'objectives: { survive: zone, rpo: 0 }\n',
-    good: 'objectives: { survive: zone, rpo: 10 s }\n',
+    good: 'objectives: { survive: host, rpo: 0 }\n',
     beside: { 'topology.yaml': twoZones },
   },
   check: function* (cluster, context) {

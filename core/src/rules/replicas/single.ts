@@ -1,3 +1,5 @@
+import type { Place } from '../../base/text/node';
+import type { Cluster } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import { hasReplicationMode } from '../labels/levels';
 import type { Rule } from '../rule';
@@ -12,6 +14,19 @@ ${pdAndTiDB}tikv_servers:
   - host: 10.0.2.1
   - host: 10.0.3.1
 `;
+
+/** Where one copy is asked for: in `max-replicas`, or in `pd/default` if no other rule adds voters to all its keys. */
+function singleCopyAt({ replication, placement }: Cluster): Place | undefined {
+  const { maxReplicas, enablePlacementRules } = replication;
+  if (maxReplicas.value === 1) return maxReplicas.at;
+  if (!enablePlacementRules.value || placement === undefined) return undefined;
+  const dumps = placement.ruleFiles.filter(({ isDump }) => isDump);
+  const [only, ...others] = (dumps.length > 0 ? dumps : placement.ruleFiles)
+    .flatMap(({ rules }) => rules)
+    .filter(({ rule }) => rule.role !== 'learner' && rule.startKey === '' && rule.endKey === '');
+  const isDefault = only?.rule.groupId === 'pd' && only.rule.id === 'default';
+  return isDefault && others.length === 0 && only.rule.count === 1 ? only.countAt : undefined;
+}
 
 export const singleReplica: Rule = {
   code: 'replicas/single',
@@ -28,11 +43,11 @@ copy. With several stores this is worse than one store: any of them can fail.',
   liveCheck: 'pd-ctl config show replication',
   example: { bad: topology(1), good: topology(3) },
   check: function* (cluster, context) {
-    const { maxReplicas } = cluster.replication;
-    if (maxReplicas.value !== 1 || maxReplicas.at === undefined || context.tikv.length < 2) return;
+    const at = singleCopyAt(cluster);
+    if (at === undefined || context.tikv.length < 2) return;
     if (hasReplicationMode(cluster, context)) return;
     yield {
-      at: maxReplicas.at,
+      at,
       template: {
         en: 'One replica on {count} TiKV: the failure of any of them makes its Regions unavailable, and a \
 lost disk loses data. Use 3 or more.',

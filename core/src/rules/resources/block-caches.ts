@@ -1,4 +1,5 @@
 import { cacheShareMax } from '../../answers/size/cache-figures';
+import { message, type Template } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { type MachineCaches, machineCaches } from '../../model/sizing/block-cache';
 import { cacheBytes } from '../../model/sizing/cache-bytes';
@@ -16,6 +17,11 @@ const topology = (cache: string) => `server_configs:
     storage.block-cache.capacity: ${cache}
 ${pdAndTiDB}tikv_servers:
 ${[1, 2, 3].map((host) => store(host, 20160) + store(host, 20161)).join('')}`;
+
+const withOthers: Template = {
+  en: '{machine} ({others} of other clusters)',
+  'zh-cn': '{machine}（含其他集群的 {others} 个）',
+};
 
 export const blockCaches: Rule = {
   code: 'resources/block-caches',
@@ -46,7 +52,8 @@ after.\n\nAbove 60 % of the machine it is a warning, above all of it an error. T
     // Only a plan tells the memory of whole machines.
     if (plan === undefined) return;
     const all = machineCaches(cluster).flatMap((machine) => {
-      const bytes = allBytes(machine);
+      const own = allBytes(machine);
+      const bytes = own && own + (cluster.tenants?.get(machine.machine)?.cacheBytes ?? 0);
       const { memoryBytes } = machine;
       const share = bytes === undefined || memoryBytes === undefined ? 0 : bytes / memoryBytes;
       return share > cacheShareMax
@@ -60,6 +67,7 @@ after.\n\nAbove 60 % of the machine it is a warning, above all of it an error. T
     const first = worst?.caches[0];
     if (worst === undefined || first === undefined) return;
     const { caches, bytes, memory, share } = worst;
+    const others = cluster.tenants?.get(worst.machine)?.stores ?? 0;
     yield {
       at: first.instance.head,
       ...(share > 1 ? {} : { severity: 'warning' as const }),
@@ -71,13 +79,13 @@ after.\n\nAbove 60 % of the machine it is a warning, above all of it an error. T
 请将 `storage.block-cache.capacity` 各设为不超过 {each}。',
       },
       args: {
-        count: caches.length,
-        machine: worst.machine,
+        count: caches.length + others,
+        machine: others === 0 ? worst.machine : message(withOthers, { machine: worst.machine, others }),
         cache: printBytes(bytes, 'binary'),
         memory: printBytes(memory, 'binary'),
         share: Math.round(share * 100),
         machines: all.length,
-        each: printBytes((cacheBytes({ memoryBytes: memory }) ?? 0) / caches.length, 'binary'),
+        each: printBytes((cacheBytes({ memoryBytes: memory }) ?? 0) / (caches.length + others), 'binary'),
       },
       related: relatedAll(
         caches.slice(1),

@@ -1,10 +1,17 @@
+import { message, type Template } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
+import { isTiKV } from '../../input/cluster/cluster';
 import { machineMemories } from '../../model/sizing/process-memory';
 import type { Rule } from '../rule';
 import { relatedAll } from '../say';
 import { cachesWithin } from './example';
 
 const topology = (cache: string) => `# regionwise: version=v8.5.0\n${cachesWithin('32G', cache)}`;
+
+const withOthers: Template = {
+  en: '{host}, with those of other clusters,',
+  'zh-cn': '{host}（连同其他集群的进程）',
+};
 
 export const memoryOnMachine: Rule = {
   code: 'resources/memory-on-machine',
@@ -42,8 +49,11 @@ the memory; limits set by SQL are not seen.',
         memoryBytes ??
         plan.hardware.get('default')?.memory?.value.mid;
       const takers = processes.map(({ instance }) => instance);
-      if (memory === undefined || new Set(takers.map(({ role }) => role)).size < 2) return [];
-      const sum = processes.reduce((total, { bytes }) => total + bytes, 0);
+      const tenants = cluster.tenants?.get(host);
+      const hasOnlyCaches = takers.every(isTiKV) && (tenants === undefined || tenants.stores > 0);
+      const isMixed = new Set(takers.map(({ role }) => role)).size > 1 || (tenants?.memoryBytes ?? 0) > 0;
+      if (memory === undefined || hasOnlyCaches || !isMixed) return [];
+      const sum = processes.reduce((total, { bytes }) => total + bytes, tenants?.memoryBytes ?? 0);
       return sum > memory ? [{ host, memory, sum, takers }] : [];
     });
     const [worst] = [...machines].sort((a, b) => b.sum / b.memory - a.sum / a.memory);
@@ -60,7 +70,7 @@ cache, `tidb_server_memory_limit` or TiFlash’s limit.',
       },
       args: {
         count: worst.takers.length,
-        host: worst.host,
+        host: cluster.tenants?.has(worst.host) ? message(withOthers, { host: worst.host }) : worst.host,
         sum: printBytes(worst.sum, 'binary'),
         memory: printBytes(worst.memory, 'binary'),
         machines: machines.length,

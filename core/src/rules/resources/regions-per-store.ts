@@ -5,7 +5,7 @@ import { printNumber } from '../../base/units/print';
 import type { Rule, Violation } from '../rule';
 import { sectionKey } from '../settings';
 import { planned, storesIn } from './example';
-import { dataRelated, sizedOf } from './sized';
+import { dataRelated, sizedOf, usageToday } from './sized';
 
 /** Peers on one store, from the largest. */
 const bands: readonly { readonly above: number; readonly severity: Severity; readonly effect: Template }[] = [
@@ -72,7 +72,8 @@ comes from PD if there is a dump of the stores, otherwise from the plan.',
       return;
     }
     const sized = sizedOf(cluster, context);
-    const peers = sized?.sheet.value('peers_per_store')?.mid;
+    const peers =
+      sized && (usageToday(sized, 'tikv', 'regions')?.use ?? 0) * (sized.sheet.value('peers_most')?.mid ?? 0);
     if (sized === undefined || peers === undefined) return;
     const violation = told(sectionKey(cluster, 'tikv'), peers, said.planned);
     if (violation !== undefined) yield { ...violation, related: dataRelated(sized) };
@@ -92,7 +93,7 @@ function told(at: Place, peers: number, template: Template): Violation | undefin
 
 const said = {
   planned: {
-    en: 'Each of these stores will hold about {count} Regions: above {above}, {effect}. Make Regions larger or add stores.',
+    en: 'A store will hold up to about {count} Regions: above {above}, {effect}. Make Regions larger or add stores.',
     'zh-cn': '每个 store 将承载约 {count} 个 Region：超过 {above} 时，{effect}。请调大 Region 或增加 store。',
   },
   counted: {

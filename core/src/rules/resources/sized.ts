@@ -6,7 +6,12 @@ import { printBytes } from '../../base/units/print';
 import type { Sheet } from '../../engines/formula/sheet';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
+import { placedFleetOf } from '../../model/capacity/assumed-places';
+import { usagesAllUp } from '../../model/capacity/judge';
+import type { Usage } from '../../model/capacity/usage';
 import { type Description, describeCluster } from '../../model/description/describe';
+import type { Resource } from '../../model/results/resource';
+import type { Component } from '../../model/results/size-result';
 import { familiesOf } from '../../model/sizing/families';
 import type { Subject } from '../../model/sizing/subject';
 import type { RuleContext } from '../context';
@@ -60,4 +65,15 @@ export function dataRelated({ plan, subject }: Sized): readonly Related[] {
   const { workload, observed, place } = plan;
   const at = workload.data?.at ?? observed.storeUsed?.at ?? workload.tables[0]?.place ?? place;
   return [related(at, { en: 'The planned data.', 'zh-cn': '计划的数据量。' })];
+}
+
+/** Today's use of a resource on the busiest node of a component, all nodes up. */
+export function usageToday(
+  { described }: Sized,
+  component: Component,
+  resource: Resource,
+): Usage | undefined {
+  return usagesAllUp(placedFleetOf(described), described.demand, { month: 0, end: 'mid' }).find(
+    (one) => one.component === component && one.resource === resource,
+  );
 }

@@ -1,5 +1,5 @@
 import { pdAndTiDB } from '../example';
-import { dataRelated, sizedOf } from '../resources/sized';
+import { dataRelated, sizedOf, usageToday } from '../resources/sized';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
 
@@ -43,10 +43,10 @@ hardware:
     const sized = nodes.length === 0 ? undefined : sizedOf(cluster, context);
     const needed = sized?.sheet.value('tiflash_storage')?.mid;
     if (sized === undefined || needed === undefined) return;
-    const disks = nodes.map(({ resources }) => resources.diskBytes?.value);
+    const usage = usageToday(sized, 'tiflash', 'disk-space');
     const ratio = cluster.replication.lowSpaceRatio.value;
-    const room = disks.reduce<number>((sum, disk) => sum + (disk ?? 0), 0) * ratio;
-    if (disks.includes(undefined) || needed <= room) return;
+    if (usage === undefined || usage.isAssumed || usage.use <= ratio) return;
+    const room = (needed * ratio) / usage.use;
     yield {
       at: sectionKey(cluster, 'tiflash'),
       template: {

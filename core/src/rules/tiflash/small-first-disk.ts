@@ -89,6 +89,7 @@ function disksUnder(instance: EffectiveInstance, plan: Plan): readonly Disk[] | 
 }
 
 function dirsPlace(instance: EffectiveInstance): Place {
-  const lists = findPath(asMap(find(instance.node, 'config')?.value), 'storage.main.dir');
+  const config = asMap(find(instance.node, 'config')?.value);
+  const lists = findPath(config, 'storage.latest.dir') ?? findPath(config, 'storage.main.dir');
   return lists?.pair.key ?? placeOf(instance, 'data_dir');
 }

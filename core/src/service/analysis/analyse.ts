@@ -5,7 +5,8 @@ import { LineIndex } from '../../base/text/lines';
 import { absolute } from '../../base/text/place';
 import { remembered } from '../../base/text/remembered';
 import type { Cluster } from '../../input/cluster/cluster';
-import { holdsClusters } from '../../input/cluster/described-in';
+import { filesOf, holdsClusters } from '../../input/cluster/described-in';
+import { catalogue } from '../../rules/catalogue';
 import { runRulesOn } from '../../rules/run';
 import { crossClusterFindings } from './cross-cluster';
 import type { InputFile } from './files';
@@ -154,4 +155,25 @@ function distinct(findings: readonly Finding[]): Finding[] {
 function compareText(a: string, b: string): number {
   if (a === b) return 0;
   return a < b ? -1 : 1;
+}
+
+/** The errors that `check` reports in the files of one cluster and in its plan. */
+export function clusterErrors(cluster: Cluster, workspace: Workspace): Finding[] {
+  const plan = workspace.plans.get(cluster);
+  const paths = [...filesOf(cluster), plan?.path];
+  const files = workspace.files
+    .filter(({ path }) => paths.includes(path))
+    .map((file) => ({ ...file, companion: false }));
+  const isError = ({ severity }: Pick<Finding, 'severity'>) => severity === 'error';
+  const errors = [
+    ...workspace.findings,
+    ...files.flatMap(({ parsed, read }) => [
+      ...syntaxFindings(parsed, holdsClusters(read.kind)),
+      ...read.findings,
+    ]),
+    ...runRulesOn(cluster, { clusters: workspace.clusters, plan }, catalogue.filter(isError)),
+  ].filter(isError);
+  if (errors.length === 0) return [];
+  const lines = new Map(files.map((file) => [file.path, linesOf(file, undefined)]));
+  return [...sortOut({ ...workspace, files }, errors, lines, undefined).byFile.values()].flat();
 }

@@ -3,7 +3,9 @@
 import { type Language, type Message, render } from '../../base/messages/message';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
+import type { Warned } from '../../model/results/results';
 import { chooseCluster } from './choose-cluster';
+import { errorsFirst } from './errors-first';
 import type { InputFile } from './files';
 import { brokenDump, unreadParts } from './unread';
 import { openWorkspace, type VersionOptions, type Workspace } from './workspace';
@@ -27,28 +29,28 @@ export type Answer<Result> =
  * Asks about the one cluster of the files. What the answer had to leave out of them stands in its `warnings`; a
  * dump that cannot be read refuses it, since the rest may tell the opposite.
  */
-export function answerFrom<Result extends object>(
+export function answerFrom<Result extends Warned>(
   files: readonly InputFile[],
   options: AnswerOptions,
   ask: (cluster: Cluster, plan: Plan | undefined) => Answer<Result>,
-): Answer<Result & { readonly warnings?: readonly string[] }> {
+): Answer<Result> {
   const workspace = openWorkspace(files, options);
   const chosen = chooseCluster(workspace, options.cluster);
   return chosen.ok ? answerOn(workspace, chosen.cluster, options.language, ask) : chosen;
 }
 
 /** The same for a cluster that is chosen already. */
-export function answerOn<Result extends object>(
+export function answerOn<Result extends Warned>(
   workspace: Workspace,
   cluster: Cluster,
   language: Language,
   ask: (cluster: Cluster, plan: Plan | undefined) => Answer<Result>,
-): Answer<Result & { readonly warnings?: readonly string[] }> {
+): Answer<Result> {
   const problem = brokenDump(workspace);
   if (problem !== undefined) return { ok: false, problem };
   const answer = ask(cluster, workspace.plans.get(cluster));
-  const parts = unreadParts(cluster, workspace);
-  if (!answer.ok || parts.length === 0) return answer;
-  const warnings = parts.map((part) => render(part, language));
-  return { ok: true, result: { ...answer.result, warnings } };
+  if (!answer.ok) return answer;
+  const warnings = unreadParts(cluster, workspace).map((part) => render(part, language));
+  const outcome = errorsFirst(answer.result.outcome, cluster, workspace, language);
+  return { ok: true, result: { ...answer.result, outcome, ...(warnings.length === 0 ? {} : { warnings }) } };
 }

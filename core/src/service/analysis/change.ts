@@ -18,6 +18,7 @@ import { runRulesOn } from '../../rules/run';
 import type { Resolved } from '../../simulator/play/script/failure';
 import type { Answer, AnswerOptions } from './answer';
 import { chooseCluster } from './choose-cluster';
+import { errorsFirst } from './errors-first';
 import type { InputFile } from './files';
 import { plannedBy } from './plans';
 import { brokenDump, unreadParts } from './unread';
@@ -104,7 +105,16 @@ export function* changing(
         .map((part) => render(part, language)),
     ),
   ];
-  return { ok: true, result: { ...planned.value, ...(warnings.length === 0 ? {} : { warnings }) } };
+  return {
+    ok: true,
+    result: {
+      ...planned.value,
+      outcome: planned.value.ok
+        ? errorsFirst(planned.value.outcome, wanted.cluster, wanted.workspace, language)
+        : planned.value.outcome,
+      ...(warnings.length === 0 ? {} : { warnings }),
+    },
+  };
 }
 
 /** The two states of one cluster, or why the files are not that. Nothing is played. */
@@ -195,6 +205,10 @@ function sidesOf(today: Opened, wanted: Opened): Sides {
   };
 }
 
+function nameOf({ kubernetes, path, name }: Cluster): string {
+  return kubernetes === undefined ? path : `${path} (${name})`;
+}
+
 function mismatch(before: Cluster, after: Cluster): Message | undefined {
   const paths = { from: before.path, to: after.path };
   const ids = new Set(before.instances.map(({ id }) => id));
@@ -203,7 +217,7 @@ function mismatch(before: Cluster, after: Cluster): Message | undefined {
     (before.kubernetes ?? after.kubernetes) === undefined
       ? after.instances.some(({ id }) => ids.has(id))
       : before.kind === after.kind && before.name === after.name && namespaces.size <= 1;
-  if (!isSame) return message(said.others, paths);
+  if (!isSame) return message(said.others, { from: nameOf(before), to: nameOf(after) });
   const versions = [before.version.value, after.version.value];
   if (before.version.origin === 'default' && after.version.origin !== 'default')
     return message(said.noVersion, { ...paths, version: after.version.value });

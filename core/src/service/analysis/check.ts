@@ -1,3 +1,4 @@
+import { anchorOf } from '../../base/findings/anchor';
 import type { Edit, Finding } from '../../base/findings/finding';
 import { fingerprint } from '../../base/findings/fingerprint';
 import { render } from '../../base/messages/message';
@@ -21,7 +22,10 @@ export function toCheckResult(analysis: Analysis): CheckResult {
     .map((file) => ({
       path: file.path,
       kind: file.read.kind,
-      findings: (analysis.byFile.get(file.path) ?? []).map((finding) => toFindingResult(finding, analysis)),
+      findings: (analysis.byFile.get(file.path) ?? []).map((finding) => ({
+        ...toFindingResult(finding, analysis),
+        anchor: anchorOf(finding.at, file.parsed, file.read.kind === 'sql'),
+      })),
       ms: Math.round((analysis.ms.get(file.path) ?? 0) * 1000) / 1000,
     }));
   return {

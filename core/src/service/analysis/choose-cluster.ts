@@ -1,6 +1,6 @@
 import { type Message, message } from '../../base/messages/message';
 import type { Cluster } from '../../input/cluster/cluster';
-import { unfilled } from './unfilled';
+import { unanswerable } from './unanswerable';
 import { unread } from './unread';
 import type { Workspace } from './workspace';
 
@@ -42,7 +42,7 @@ export function chooseCluster(workspace: Workspace, name: string | undefined): C
   const [part] = askedFor(workspace);
   if (clusters.length === 0 && part !== undefined) {
     const args = { path: part.path, missing: part.missing.join(', ') };
-    return refuse(unfilled(part, workspace) ?? message(said.fragment, args));
+    return refuse(unanswerable(part, workspace) ?? message(said.fragment, args));
   }
   if (clusters.length === 0) return refuse(unread(workspace) ?? message(said.none));
   const fitting =
@@ -53,8 +53,8 @@ export function chooseCluster(workspace: Workspace, name: string | undefined): C
   if (first === undefined)
     return refuse(message(said.unknown, { name: name ?? '', names: listed(clusters) }));
   if (second !== undefined) return refuse(message(said.several, { names: listed(fitting) }));
-  const template = unfilled(first, workspace);
-  return template === undefined ? { ok: true, cluster: first } : refuse(template);
+  const problem = unanswerable(first, workspace);
+  return problem === undefined ? { ok: true, cluster: first } : refuse(problem);
 }
 
 /** Where only a plan, rules or a part was given, those are asked about whose files were found beside it. */

@@ -1,5 +1,6 @@
 /** Clusters given together that want the same ports or directories of a machine. */
 
+import { cached } from '../../base/collections/maps';
 import type { Finding } from '../../base/findings/finding';
 import { message } from '../../base/messages/message';
 import type { Cluster } from '../../input/cluster/cluster';
@@ -116,4 +117,25 @@ function toFinding({ at, template, args = {}, related = [] }: Refusal, one: Know
     related,
     fixes: [],
   };
+}
+
+/** For each cluster, the others that share a machine with it and can run beside it: no server of theirs wants its ports. */
+export function coexisting(clusters: readonly Cluster[]): ReadonlyMap<Cluster, readonly Cluster[]> {
+  const whole = clusters.filter(
+    ({ kind, fragment }) => (kind === 'tiup' || kind === 'tiup-meta') && !fragment,
+  );
+  if (whole.length < 2) return new Map();
+  const known = whole.map(knownOf);
+  const onMachine = new Map<string, Known[]>();
+  for (const one of known) for (const machine of one.machines) cached(onMachine, machine, () => []).push(one);
+  const clash = (one: Known, other: Known) => [...one.ids].some((id) => other.ids.has(id));
+  return new Map(
+    known.flatMap((one) => {
+      const others: Known[] = [];
+      // Of several versions of a neighbour, only one runs.
+      for (const other of neighbours(one, onMachine))
+        if (![one, ...others].some((kept) => clash(kept, other))) others.push(other);
+      return others.length === 0 ? [] : [[one.cluster, others.map(({ cluster }) => cluster)]];
+    }),
+  );
 }

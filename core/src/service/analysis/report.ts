@@ -6,14 +6,15 @@ import { clusterId } from '../../input/cluster/cluster-id';
 import { filesOf } from '../../input/cluster/described-in';
 import { describeCluster } from '../../model/description/describe';
 import type { ClusterReport, MadeBy, ReportData } from '../../model/results/report';
-import type { CheckedFile } from '../../model/results/results';
+import type { CheckedFile, Warned } from '../../model/results/results';
 import { topologyOf } from '../../model/results/topology';
 import type { Analysis } from './analyse';
 import { toCheckResult } from './check';
+import { errorsFirst } from './errors-first';
 import { withJoining } from './joining';
 import { playable } from './scenarios';
 import { sizeDescribed } from './size';
-import { unfilled } from './unfilled';
+import { unanswerable } from './unanswerable';
 
 export interface ReportOptions {
   readonly title: string;
@@ -66,9 +67,13 @@ function* clusterReport(
 ): Generator<unknown, ClusterReport> {
   const { language, lines, plans, today } = analysis;
   const asked = { language, allUpTo: matrixDomainsMax, alone: true };
-  const template = unfilled(cluster, analysis);
+  const template = unanswerable(cluster, analysis);
   const isUnknown = cluster.fragment || template !== undefined;
   const size = isUnknown ? undefined : sizeDescribed(cluster, plans.get(cluster), language, { today });
+  const checked = <Result extends Warned>(result: Result) => ({
+    ...result,
+    outcome: errorsFirst(result.outcome, cluster, analysis, language),
+  });
   return {
     id: clusterId(cluster),
     name: cluster.name,
@@ -77,8 +82,10 @@ function* clusterReport(
     version: cluster.version.value,
     topology: topologyOf(cluster, lines),
     ...(template === undefined ? {} : { unfilled: render(template, language) }),
-    ...(size?.ok === true ? { size: size.result } : {}),
-    survive: isUnknown ? undefined : yield* surviving(describeCluster(cluster, plans.get(cluster)), asked),
+    ...(size?.ok === true ? { size: checked(size.result) } : {}),
+    survive: isUnknown
+      ? undefined
+      : checked(yield* surviving(describeCluster(cluster, plans.get(cluster)), asked)),
     file,
   };
 }

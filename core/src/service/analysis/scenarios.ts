@@ -9,8 +9,11 @@ import { absolute } from '../../base/text/place';
 import type { Cluster } from '../../input/cluster/cluster';
 import { filesOf } from '../../input/cluster/described-in';
 import type { Sourced } from '../../input/cluster/source';
+import { exceededLimits } from '../../input/formats/count-limits';
 import { scriptCodes } from '../../input/formats/scenario/codes';
+import { scenarioCodes } from '../../input/formats/scenario/read';
 import type { Scenario } from '../../input/formats/scenario/scenario';
+import { tell } from '../../input/formats/schema/said';
 import { joinScaleOut } from '../../input/formats/tiup/scale-out';
 import { describeCluster } from '../../model/description/describe';
 import type { Resolved } from '../../simulator/play/script/failure';
@@ -19,7 +22,7 @@ import type { Script } from '../../simulator/play/script/script';
 import type { InputFile } from './files';
 import { resolvePath } from './paths';
 import { plannedBy } from './plans';
-import { unfilled } from './unfilled';
+import { unanswerable } from './unanswerable';
 import { type AnalysedFile, analyseFile, type Workspace } from './workspace';
 
 const said = {
@@ -68,8 +71,8 @@ export function playable(workspace: Workspace, path: string, cluster?: Cluster):
     };
   }
   if (value === undefined || value.script.steps.length === 0) return none;
-  const template = unfilled(value.cluster, workspace);
-  return template === undefined ? { ok: true, value } : { ok: false, problem: template };
+  const problem = unanswerable(value.cluster, workspace);
+  return problem === undefined ? { ok: true, value } : { ok: false, problem };
 }
 
 function linesOf({ parsed }: AnalysedFile): (place: Place) => number {
@@ -91,16 +94,26 @@ function opened(
   });
   const cluster = given ?? clusterIn(workspace, resolvePath(file.path, scenario.topology.value));
   if (cluster === undefined) return missing(scenario.topology);
+  const tooLarge = limitFindings(cluster, scenario.topology.at ?? scenario.place);
+  if (tooLarge.length > 0) return { findings: tooLarge };
   const targets = new Map<string, Target>();
   for (const event of scenario.events) {
     if (event.kind !== 'do' || event.topology === undefined) continue;
-    const target = targetOf(workspace, cluster, resolvePath(file.path, event.topology.value));
+    const path = resolvePath(file.path, event.topology.value);
+    const findings = limitFindings(clusterIn(workspace, path), event.topology.at ?? scenario.place);
+    if (findings.length > 0) return { findings };
+    const target = targetOf(workspace, cluster, path);
     if (target === undefined) return missing(event.topology);
     targets.set(event.topology.value, target);
   }
   const described = describeCluster(cluster, workspace.plans.get(cluster));
   const { script, findings } = scenarioScript(scenario, described, { targets, lineOf: linesOf(file) });
   return { value: { script, cluster }, findings };
+}
+
+function limitFindings(cluster: Cluster | undefined, at: Place): Finding[] {
+  const exceeded = cluster === undefined ? [] : exceededLimits(cluster);
+  return exceeded.map(({ message }) => tell(scenarioCodes.value, at, message.template, message.args));
 }
 
 function clusterIn({ clusters }: Workspace, path: string): Cluster | undefined {

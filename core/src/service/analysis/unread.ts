@@ -9,6 +9,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { filesOf, holdsClusters, isIn } from '../../input/cluster/described-in';
 import { dumpCode } from '../../input/formats/pd/said';
 import { isMisnamedPlan } from './misnamed-plans';
+import { isSameObject } from './overlays';
 import { planPath } from './plans';
 import type { AnalysedFile, Workspace } from './workspace';
 
@@ -21,10 +22,15 @@ the error.',
     'zh-cn': '{path} 第 {line} 行有错误。本结果仅依据可读取的部分：运行 `regionwise check` 查看该错误。',
   },
   several: {
-    en: '{path} has {count} errors, the first on line {line}, and this answer uses only the rest. \
+    en: '{path} has {count} errors that keep parts from being read, the first on line {line}, and this answer uses only the rest. \
 `regionwise check` shows the errors.',
     'zh-cn':
       '{path} 有 {count} 处错误，第一处在第 {line} 行。本结果仅依据可读取的部分：运行 `regionwise check` 查看这些错误。',
+  },
+  patch: {
+    en: '{path} is a patch of {name}, and this answer leaves it out. To include it, pipe in the merged manifest, as in `kubectl kustomize . | regionwise survive -`.',
+    'zh-cn':
+      '{path} 是 {name} 的补丁，本结果未包含它。如需包含，请通过管道传入合并后的清单，例如 `kubectl kustomize . | regionwise survive -`。',
   },
   noPlan: {
     en: '{path} is not used: it cannot be read as a plan. `regionwise check` shows why.',
@@ -62,7 +68,7 @@ function unusable({ path, dump, companion }: AnalysedFile) {
 }
 
 /** What an answer on a cluster leaves out, since the text or the shape of the cluster's files has errors. */
-export function unreadParts(cluster: Cluster, { files, findings }: Workspace): Message[] {
+export function unreadParts(cluster: Cluster, { files, findings, clusters }: Workspace): Message[] {
   const paths = new Set([
     cluster.path,
     ...(cluster.parts ?? []).map(({ path }) => path),
@@ -70,7 +76,11 @@ export function unreadParts(cluster: Cluster, { files, findings }: Workspace): M
     ...filesOf(cluster).map(planPath),
   ]);
   const noPlans = files.filter((file) => isMisnamedPlan(cluster, file));
+  const patches = clusters.filter(
+    (part) => part !== cluster && part.kind === 'tidbcluster' && part.fragment && isSameObject(part, cluster),
+  );
   return [
+    ...patches.map(({ path, name }) => message(said.patch, { path, name })),
     ...files.flatMap((file) => unusable(file)?.told ?? []),
     ...noPlans.map(({ path }) => message(said.noPlan, { path })),
     ...files

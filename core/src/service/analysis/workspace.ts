@@ -18,6 +18,7 @@ import { applyPlans } from './plans';
 import { type SettingsByPath, settled } from './settings';
 import { applyState } from './state';
 import { Stopwatch } from './stopwatch';
+import { withTenants } from './tenants';
 
 /** A file by itself: what it holds and what is wrong with its text and shape. */
 export interface AnalysedFile {
@@ -120,7 +121,7 @@ export function openWorkspace(
   });
   const dumps = analysed.flatMap(({ dump }) => (dump === undefined ? [] : [dump]));
   const placed = applyPlacement(versioned, analysed);
-  const { clusters, plans, findings } = applyState(applyPlans(placed.clusters, atHand), dumps);
+  const { clusters, plans, findings } = applyState(withTenants(applyPlans(placed.clusters, atHand)), dumps);
   return {
     files: analysed,
     clusters,

@@ -13,7 +13,7 @@ export type Read<T> =
   | { readonly ok: false; readonly problem: Message };
 
 /** More are not made up by hand. */
-const machinesMost = 300;
+export const machinesMost = 300;
 const zonesMost = 9;
 
 const said = {

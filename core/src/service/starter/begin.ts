@@ -2,6 +2,7 @@
 import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
 import {
   type Answers,
+  machinesMost,
   type Read,
   readData,
   readMachines,
@@ -49,6 +50,10 @@ export type NewFiles = readonly [StarterFile, StarterFile];
 export type Beginning = { readonly question: Question } | { readonly files: NewFiles };
 
 const said = {
+  beyond: {
+    en: '{data} need more than {machines} machines. Check the amount.',
+    'zh-cn': '{data} 需要超过 {machines} 台机器，请检查数据量。',
+  },
   tooMuch: {
     en: '{data} need larger disks than TiKV should have (4 TB). {machines} machines are enough.',
     'zh-cn': '{data} 数据所需的磁盘超过 TiKV 的建议上限（4 TB）。{machines} 台机器即可满足。',
@@ -78,7 +83,12 @@ export function beginCluster(answers: Answers, options: StarterOptions): Beginni
   const wishes = { platform: platform.value, ...places, survive: survive.value, data: data.value };
   const made = starterFiles(wishes, name, language);
   if (made.ok) return { files: [made.topology, made.plan] };
-  return ask('data', { problem: message(said.tooMuch, { data: data.value, machines: made.machines }) });
+  return ask('data', {
+    problem: message(made.machines === undefined ? said.beyond : said.tooMuch, {
+      data: data.value,
+      machines: made.machines ?? machinesMost,
+    }),
+  });
 }
 
 /** An answer that is missing has no problem. */

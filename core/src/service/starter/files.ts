@@ -1,7 +1,9 @@
 /** The files of a new cluster: a topology and its plan. */
 
+import { fewest } from '../../base/collections/fewest';
 import type { Language } from '../../base/messages/message';
 import { planPath } from '../analysis/plans';
+import { machinesMost } from './answers';
 import { diskFor } from './disks';
 import { kubernetesFile } from './kubernetes-file';
 import { type Layout, layOut } from './layout';
@@ -16,20 +18,15 @@ export interface StarterFile {
 
 export type StarterFiles =
   | { readonly ok: true; readonly topology: StarterFile; readonly plan: StarterFile }
-  /** The data need more machines: so many are enough. */
-  | { readonly ok: false; readonly machines: number };
+  /** The data need more machines: so many are enough. Undefined above `machinesMost`. */
+  | { readonly ok: false; readonly machines: number | undefined };
 
 /** `name`: of the topology; that of its plan follows from it. */
 export function starterFiles(wishes: Wishes, name: string, language: Language): StarterFiles {
   const layout = layOut(wishes);
-  const disk = diskFor(
-    write(layout, wishes, { name, diskBytes: undefined }, language).map(({ name: path, text }) => ({
-      path,
-      text,
-    })),
-  );
-  if (!disk.fits) return { ok: false, machines: machinesFor(layout.stores / disk.share, wishes) };
-  const [topology, plan] = write(layout, wishes, { name, diskBytes: disk.bytes }, language);
+  const diskBytes = diskOf(wishes);
+  if (diskBytes === undefined) return { ok: false, machines: machinesFor(wishes) };
+  const [topology, plan] = write(layout, wishes, { name, diskBytes }, language);
   return { ok: true, topology, plan };
 }
 
@@ -61,9 +58,21 @@ function write(
   ];
 }
 
-/** The fewest machines that are laid out with so many stores. */
-function machinesFor(stores: number, { platform, zones }: Wishes): number {
-  let count = Math.ceil(stores);
-  while (layOut({ platform, zones, machines: { count } }).stores < stores) count += 1;
-  return count;
+function diskOf(wishes: Wishes): number | undefined {
+  return diskFor((diskBytes) =>
+    write(layOut(wishes), wishes, { name: 'topology.yaml', diskBytes }, 'en').map(({ name, text }) => ({
+      path: name,
+      text,
+    })),
+  );
+}
+
+/** The fewest machines whose files the judge accepts. */
+function machinesFor(wishes: Wishes): number | undefined {
+  const given = wishes.machines.count;
+  return fewest(
+    (count) => count > given && diskOf({ ...wishes, machines: { count } }) !== undefined,
+    given,
+    machinesMost,
+  );
 }

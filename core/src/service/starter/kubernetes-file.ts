@@ -1,4 +1,6 @@
 /** The TidbCluster for TiDB Operator, with the reason for each setting. */
+
+import { shellWord } from '../../answers/diagnosis/advice/shell-word';
 import { newestLts } from '../../base/facts/versions';
 import type { Language } from '../../base/messages/message';
 import { stringText } from '../../base/text/render';
@@ -25,7 +27,8 @@ export function kubernetesFile(
   return [
     ...say(survives[wishes.survive], 0, { machines: machines.length, zones: zones.length }),
     ...say('deploy', 0),
-    `#   kubectl apply -f ${name}`,
+    '#   kubectl create namespace tidb',
+    `#   kubectl apply -f ${shellWord(name)}`,
     'apiVersion: pingcap.com/v1alpha1',
     'kind: TidbCluster',
     'metadata:',

@@ -14,7 +14,11 @@ export function planFile(
   language: Language,
 ): string {
   const isTiUP = platform === 'tiup';
-  const levels = { zone: isTiUP ? 'zone' : 'topology.kubernetes.io/zone', machine: 'host' } as const;
+  const levels = {
+    zone: isTiUP ? 'zone' : 'topology.kubernetes.io/zone',
+    machine: 'host',
+    nothing: 'none',
+  } as const;
   const disk = diskBytes === undefined ? '' : `, disk: ${printBytes(diskBytes)}`;
   // The place of a store is in its labels; of a machine without one only the plan can tell.
   const placed = isTiUP && hasZones ? machines.filter(({ tikv }) => !tikv) : [];
@@ -23,9 +27,9 @@ export function planFile(
     'workload:',
     ...comment('data', language, 2),
     `  data: ${data}`,
-    ...(survive === 'nothing'
-      ? []
-      : ['objectives:', ...comment('objective', language, 2), `  survive: ${levels[survive]}`]),
+    'objectives:',
+    ...comment('objective', language, 2),
+    `  survive: ${levels[survive]}`,
     ...(isTiUP
       ? [
           ...comment('hardware', language, 0),

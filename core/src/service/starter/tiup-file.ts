@@ -1,4 +1,6 @@
 /** The topology for TiUP, with the reason for each setting. */
+
+import { shellWord } from '../../answers/diagnosis/advice/shell-word';
 import { newestLts } from '../../base/facts/versions';
 import type { Language } from '../../base/messages/message';
 import { stringText } from '../../base/text/render';
@@ -21,8 +23,8 @@ export function tiupFile(layout: Layout, wishes: Wishes, name: string, language:
     ...say(survives[wishes.survive], 0, { machines: machines.length, zones: layout.zones.length }),
     ...(wishes.machines.given === undefined ? say('exampleAddresses', 0) : []),
     ...say('deploy', 0),
-    `#   tiup cluster check ${name} --user root`,
-    `#   tiup cluster deploy NAME ${newestLts} ${name} --user root`,
+    `#   tiup cluster check ${shellWord(name)} --user root`,
+    `#   tiup cluster deploy NAME ${newestLts} ${shellWord(name)} --user root`,
     `# regionwise: version=${newestLts}`,
     '',
     'global:',

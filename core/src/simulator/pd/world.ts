@@ -1,5 +1,6 @@
 /** The cluster as PD sees it while a failure is played: its Regions, and what its stores hold. */
 
+import { assumedFill } from '../../base/facts/assumed-fill';
 import type { Choose } from '../../engines/placement/choice';
 import type { ClusterView } from '../../engines/placement/model/cluster-view';
 import { isLearner, type Region } from '../../engines/placement/model/region';
@@ -179,7 +180,10 @@ export class World {
 
   /** Where no disk is known, one is assumed for the figures. */
   capacityOf(place: number): number {
-    return this.stores[place]?.capacityBytes || assumedDiskBytes;
+    return (
+      this.stores[place]?.capacityBytes ||
+      Math.max(assumedDiskBytes, (this.cluster.stores[place]?.store.usedBytes ?? 0) / assumedFill.mid)
+    );
   }
 
   /** Bytes that these moves bring to their targets. */

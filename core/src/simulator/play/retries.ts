@@ -6,7 +6,7 @@ import type { TimeRange } from '../../model/results/results';
 import type { Gap } from './gaps';
 
 /** Pauses between the tries of a request double up to a cap, and half of each is random. A request gives up after the budget. */
-const backOff = { firstMs: 100, capMs: 2000, budgetMs: 20_000 };
+export const backOff = { firstMs: 100, capMs: 2000, budgetMs: 20_000 };
 
 /** A store that keeps its connections open fails a request only by this timeout; then a probe finds it dead. */
 const requestTimeoutMs = 30_000;

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { headline } from '#core/model/results/headline';
+import { formatOutcome } from '#core/model/results/outcome';
 import { failureState } from '#core/model/results/state';
 import { simulate } from '#core/service/analysis/simulate';
 import { size } from '#core/service/analysis/size';
@@ -43,7 +43,7 @@ describe('the load on the survivors', () => {
   it('is named in the verdict and the headline', () => {
     const result = survived(unequal);
     assert.match(result.verdict, /overloaded if 10.0.3.2 fails: TiDB needs 120 % of its CPU/);
-    assert.equal(headline(result, language), '✕ 10.0.3.2 overloads the rest: TiDB needs 120 % of its CPU');
+    assert.equal(formatOutcome(result.outcome), '✕ Losing one host can overload TiDB');
   });
 
   it('is the same in size, survive and simulate', () => {

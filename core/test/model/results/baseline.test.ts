@@ -8,7 +8,7 @@ import type { CheckResult } from '#core/model/results/results';
 const range = { start: { line: 0, character: 0 }, end: { line: 0, character: 1 } };
 const summary = { files: 1, errors: 0, warnings: 0, information: 0, hints: 0, silenced: 1, ms: 0 };
 
-/** `a.yaml: x1 x1 y2` is a file with three findings: a code and a fingerprint each. */
+/** `a.yaml: x1 x1 y2` is a file with three findings: a code, a fingerprint and perhaps an anchor each. */
 function result(...lines: readonly string[]): CheckResult {
   const files = lines.map((line) => {
     const [path = '', list = ''] = line.split(':');
@@ -17,8 +17,8 @@ function result(...lines: readonly string[]): CheckResult {
       path,
       kind: 'tiup' as const,
       ms: 0,
-      findings: findings.map(([code = '', mark = '']) => ({
-        ...{ code, fingerprint: mark, severity: 'warning' as const, message: '', range },
+      findings: findings.map(([code = '', mark = '', anchor = mark]) => ({
+        ...{ code, fingerprint: mark, anchor, severity: 'warning' as const, message: '', range },
         ...{ related: [], fixes: [] },
       })),
     };
@@ -46,6 +46,8 @@ const rows: readonly Row[] = [
   { known: ['a: x1'], now: ['a: x1 x1'], told: ['a: x1'], stale: [] },
   { known: ['a: x1'], now: ['b: x1'], told: ['b: x1'], stale: [] },
   { known: ['gone: x1 x1'], now: ['b:'], told: ['b:'], stale: ['2 x1 gone'] },
+  { known: ['a: x1p'], now: ['a: x3q x2p'], told: ['a: x3'], stale: [] },
+  { known: ['a: x1p'], now: ['a: x2p x1q'], told: ['a: x2'], stale: [] },
   { known: [], now: ['a: x1'], told: ['a: x1'], stale: [] },
 ];
 

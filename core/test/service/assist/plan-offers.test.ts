@@ -76,7 +76,11 @@ describe('completion in a plan, from its topology', () => {
       { path: 'topology.plan.yaml', text },
     ];
     const { byFile } = analyse(files, { language: 'en' });
-    assert.deepEqual(byFile.get('topology.plan.yaml'), []);
+    // The snippet leaves all hosts in the first zone until the user chooses theirs.
+    assert.deepEqual(
+      byFile.get('topology.plan.yaml')?.map(({ code }) => code),
+      ['plan/objective-missed'],
+    );
   });
 
   it('offers no section that is there, and none in brackets', () => {

@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { render } from '#core/base/messages/message';
 import { analyse } from '#core/service/analysis/analyse';
+import { size } from '#core/service/analysis/size';
 import { survive } from '#core/service/analysis/survive';
 import type { Answers } from '#core/service/starter/answers';
 import { type Beginning, beginCluster, type Question } from '#core/service/starter/begin';
@@ -64,6 +65,39 @@ describe('a new cluster', () => {
     fc.assert(
       fc.property(drawn, (answers) => assert.equal(fault(answers), undefined)),
       runs(10),
+    );
+  });
+
+  it('leaves nothing to order, also with the machines that it asks for', () => {
+    const drawn = fc.record({
+      platform: fc.constantFrom('tiup', 'kubernetes'),
+      machines: fc.integer({ min: 3, max: 40 }).map(String),
+      zones: fc.constant('3'),
+      survive: fc.constantFrom('zone', 'machine'),
+      data: fc.integer({ min: 1, max: 50 }).map((count) => `${count} TB`),
+    });
+    fc.assert(
+      fc.property(drawn, (answers) => {
+        const first = begin(answers);
+        const machines =
+          'question' in first
+            ? /(\d+) machines are enough/.exec(first.question.problem ?? '')?.[1]
+            : undefined;
+        const enough = { ...answers, machines: machines ?? answers.machines };
+        assert.equal(fault(enough), undefined);
+        const made = begin(enough);
+        assert.ok('files' in made);
+        const sized = size(
+          made.files.map(({ name, text }) => ({ path: name, text })),
+          { language: 'en' },
+        );
+        assert.ok(sized.ok);
+        assert.deepEqual(
+          sized.result.needs.flatMap(({ add }) => add),
+          [],
+        );
+      }),
+      runs(20),
     );
   });
 

@@ -74,6 +74,7 @@ export const simulate: Command = {
     },
     {
       name: 'fail',
+      joined: true,
       type: 'text',
       placeholder: 'DOMAIN',
       about: {

@@ -2,6 +2,7 @@ import { punctuation } from '#core/base/messages/punctuation';
 import { sanitizeLine } from '#core/base/messages/sanitize';
 import { changeWords, stepFacts } from '#core/model/results/change-document';
 import type { ChangeResult } from '#core/model/results/change-result';
+import { outcomeLine } from '../text/outcome';
 import type { Print } from './check-text';
 
 /** The summary, what is refused or risky, then the steps. Commands are not indented, so that they can be pasted. */
@@ -12,7 +13,8 @@ export function changeText(result: ChangeResult, { style, language }: Print): st
   const list = (title: string, items: readonly string[]) =>
     items.length === 0 ? [] : ['', style.strong(title), ...items.map((item) => `  - ${sanitizeLine(item)}`)];
   const lines = [
-    (result.ok ? style.strong : style.bad)(result.summary),
+    outcomeLine(result.outcome, style),
+    result.summary,
     style.faint(sanitizeLine(`${result.from} → ${result.to}`)),
     ...result.refused.flatMap(({ subject, reason, instead }) => [
       '',

@@ -3,11 +3,11 @@ import { punctuation } from '#core/base/messages/punctuation';
 import { sanitizeLine } from '#core/base/messages/sanitize';
 import { printBytes, printDuration } from '#core/model/results/amounts';
 import { percent } from '#core/model/results/percent';
-import { playVerdict } from '#core/model/results/play-verdict';
 import { resourceNames } from '#core/model/results/resource';
 import type { SimulatedStore, SimulateResult } from '#core/model/results/results';
 import { scopeName } from '#core/model/sizing/components';
 import { nextStepLines } from '../text/next-steps';
+import { outcomeLine } from '../text/outcome';
 import { type Column, table } from '../text/table';
 import type { Print } from './check-text';
 
@@ -52,11 +52,11 @@ export function simulateText(result: SimulateResult, print: Print): string {
     result.path,
     result.scenario ?? say(words.fails, { failure: result.failure }),
   ];
-  const verdict = (result.verdict.ok ? style.good : style.bad)(playVerdict(result, language));
+
   const lines = [
+    outcomeLine(result.outcome, style),
     style.faint(head.map(sanitizeLine).join(' · ')),
-    style.strong(sanitizeLine(result.verdict.sentence)),
-    verdict,
+    sanitizeLine(result.verdict.sentence),
     ...nextStepLines(result.verdict.next, print),
     ...expectationLines(result, print),
     '',
@@ -106,16 +106,18 @@ function storeLines(stores: readonly SimulatedStore[], { style, language }: Prin
   ];
   const change = (before: string, after: string) => (before === after ? before : `${before} → ${after}`);
   const count = (value: number) => String(Math.round(value));
-  const rows = stores.map(({ address, capacityBytes, before, after, fullAtMs }) => [
+  const rows = stores.map(({ address, capacityBytes, isCapacityAssumed, before, after, fullAtMs }) => [
     sanitizeLine(address),
     after.state === 'Up' ? after.state : style.bad(after.state),
     change(count(before.leaders), count(after.leaders)),
     change(count(before.peers), count(after.peers)),
     change(printBytes(before.usedBytes), printBytes(after.usedBytes)),
-    change(
-      percent(before.usedBytes / capacityBytes, language),
-      percent(after.usedBytes / capacityBytes, language),
-    ),
+    isCapacityAssumed
+      ? '?'
+      : change(
+          percent(before.usedBytes / capacityBytes, language),
+          percent(after.usedBytes / capacityBytes, language),
+        ),
     fullAtMs === null ? '' : style.doubtful(printDuration(fullAtMs, language)),
   ]);
   return table(columns, rows, style.faint).map((line) => `  ${line}`);

@@ -6,6 +6,7 @@ import { derivationLines } from '#core/engines/formula/derivation';
 import { resourceNames } from '#core/model/results/resource';
 import type { Figure, SizeResult } from '#core/model/results/size-result';
 import { componentNames } from '#core/model/sizing/components';
+import { outcomeLine } from '../text/outcome';
 import { type Column, table } from '../text/table';
 import type { Print } from './check-text';
 
@@ -42,9 +43,9 @@ export interface SizePrint extends Print {
 /** What to order, then the components, the growth and the assumptions; with `all` also every figure. */
 export function sizeText(result: SizeResult, print: SizePrint): string {
   const { style, language, all } = print;
-  const isShort = result.needs.some(({ count, present }) => count.mid > present);
+
   const head = [result.cluster, result.path, words.profile[language].replace('{profile}', result.profile)];
-  const lines = [(isShort ? style.bad : style.strong)(sanitizeLine(result.answer))];
+  const lines = [outcomeLine(result.outcome, style), sanitizeLine(result.answer)];
   if (result.bottleneck !== null) {
     const { sentence, month } = result.bottleneck;
     lines.push(month === 0 ? style.doubtful(sanitizeLine(sentence)) : sanitizeLine(sentence));

@@ -12,6 +12,7 @@ import type {
   SurviveResult,
 } from '#core/model/results/results';
 import { failureState, recoveryOf, stopsService } from '#core/model/results/state';
+import { outcomeLine } from '../text/outcome';
 import { type Column, table } from '../text/table';
 import type { Print } from './check-text';
 import { words } from './words';
@@ -33,7 +34,7 @@ export function surviveText(result: SurviveResult, print: SurvivePrint): string 
   const assumptions = result.assumptions.map((assumption) => `  - ${sanitizeLine(assumption)}`);
   // Parts, not one list with all pushed onto it: every failure of a large cluster is half a million lines.
   const parts = [
-    safetyLines(result, print),
+    [outcomeLine(result.outcome, style), ...safetyLines(result, print)],
     [style.faint(head), style.strong(sanitizeLine(result.verdict))],
     ...result.levels.map((level) => levelLines(level, print)),
     cutLines(result.cuts, print),

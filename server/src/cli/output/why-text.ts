@@ -15,6 +15,7 @@ import type {
   WhyResult,
 } from '#core/model/results/why-result';
 import { nextStepLines } from '../text/next-steps';
+import { outcomeLine } from '../text/outcome';
 import { type Column, table } from '../text/table';
 import type { Print } from './check-text';
 
@@ -83,6 +84,7 @@ class WhyPage {
     const paint = result.verdict.ok ? style.good : style.bad;
     const { overall, store, region, assumptions, next } = result;
     const lines = [
+      outcomeLine(result.outcome, style),
       style.faint(head.map(sanitizeLine).join(' · ')),
       style.strong(sanitizeLine(result.question)),
       paint(sanitizeLine(result.verdict.sentence)),

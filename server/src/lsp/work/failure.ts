@@ -9,7 +9,7 @@ import type { Analysis } from '#core/service/analysis/analyse';
 import { answerOn } from '#core/service/analysis/answer';
 import { playable } from '#core/service/analysis/scenarios';
 import { withObjectives } from '#core/service/analysis/simulate';
-import { unfilled } from '#core/service/analysis/unfilled';
+import { unanswerable } from '#core/service/analysis/unanswerable';
 import { failureScript, failureWords, type Resolved } from '#core/simulator/play/script/failure';
 import { operationScript } from '#core/simulator/play/script/operation';
 import type { Script } from '#core/simulator/play/script/script';
@@ -43,7 +43,7 @@ export function* failure(
   let refused: PlayedAnswer | undefined;
   for (const cluster of subjectsOf(analysis, path)) {
     if (cluster.fragment || !isWanted(cluster, wanted)) continue;
-    const template = unfilled(cluster, analysis);
+    const template = unanswerable(cluster, analysis);
     if (template !== undefined) {
       refused ??= { problem: render(template, language) };
       continue;
@@ -51,8 +51,11 @@ export function* failure(
     const plan = analysis.plans.get(cluster);
     const answer = yield* answers.answer(basisOf(cluster, plan, request), function* () {
       const script = scriptOf(describeCluster(cluster, plan), request);
+      const simulated = script.ok
+        ? yield* simulatingScript(script.value, withObjectives(request, plan))
+        : script;
       return toAnswer(
-        script.ok ? yield* simulatingScript(script.value, withObjectives(request, plan)) : script,
+        answerOn(analysis, cluster, language, () => simulated),
         language,
       );
     });

@@ -1,22 +1,20 @@
-import { isEnough } from '#core/answers/size/order';
+import type { Judgement } from '#core/answers/objectives/judgement';
+import { judgedOutcome } from '#core/answers/objectives/judgement';
+import { judgingObjectives } from '#core/answers/objectives/objectives';
 import { render } from '#core/base/messages/message';
 import type { JudgedObjective } from '#core/input/formats/plan/judged-objectives';
 import { describeCluster } from '#core/model/description/describe';
+import { type AnswerOutcome, formatOutcome, outcomeOf } from '#core/model/results/outcome';
 import type { Analysis } from '#core/service/analysis/analyse';
-import {
-  judgeHeadroom,
-  judgeP99,
-  judgeRpo,
-  judgeSurvive,
-  judgingRto,
-  type ObjectiveAnswer,
-} from '#core/service/analysis/objectives';
+import { errorsFirst } from '#core/service/analysis/errors-first';
 import { sizeDescribed } from '#core/service/analysis/size';
+import { unanswerable } from '#core/service/analysis/unanswerable';
+import { unfilled } from '#core/service/analysis/unfilled';
+import { texts } from '../texts';
 import type { Asked } from './asked';
 import { basisOf } from './basis';
 import { Lately } from './lately';
 import { subjectsOf } from './subjects';
-import { survivalOf } from './survival';
 
 /** What a lens of a plan answers: what the workload needs, or whether an objective is met. */
 export type PlanQuestion = 'needs' | JudgedObjective;
@@ -25,7 +23,14 @@ export interface PlanAsked extends Asked {
   readonly question: PlanQuestion;
 }
 
-const recoveries = new Lately<ObjectiveAnswer>(4);
+export interface ObjectiveAnswer {
+  /** With its mark: `✓ Recovers within 18 s`. */
+  readonly sentence: string;
+  /** The failure that was simulated for it, as `--fail` takes it. */
+  readonly fail?: string;
+}
+
+const judgements = new Lately<readonly Judgement[]>(8);
 
 /** What a lens of a plan says; nothing where that is not known. */
 export function* plan(
@@ -35,24 +40,22 @@ export function* plan(
   const [cluster] = subjectsOf(analysis, path);
   const own = cluster && analysis.plans.get(cluster);
   if (cluster === undefined || own === undefined) return undefined;
-  if (question === 'needs' || question === 'headroom' || question === 'p99') {
+  const problem = unanswerable(cluster, analysis);
+  if (problem !== undefined)
+    return {
+      sentence: unfilled(cluster, analysis) ? texts.notFilledIn[language] : render(problem, language),
+    };
+  const format = (outcome: AnswerOutcome) => formatOutcome(errorsFirst(outcome, cluster, analysis, language));
+  if (question === 'needs') {
     const answer = sizeDescribed(cluster, own, language);
-    if (!answer.ok) return { sentence: `✕ ${render(answer.problem, language)}` };
-    const size = answer.result;
-    if (question === 'p99') return judgeP99(size);
-    return question === 'needs'
-      ? { sentence: `${signOf(isEnough(size.needs))} ${size.answer}` }
-      : judgeHeadroom(own, size, language);
+    return {
+      sentence: format(answer.ok ? answer.result.outcome : outcomeOf('failed', language, answer.problem)),
+    };
   }
-  const { result, headline } = yield* survivalOf(analysis, cluster, language);
-  if (result === undefined) return { sentence: headline };
-  if (question === 'survive') return judgeSurvive(own, result, language);
-  if (question === 'rpo') return judgeRpo(own, result, language);
-  return yield* recoveries.answer(basisOf(cluster, own, { language }), () =>
-    judgingRto(own, describeCluster(cluster, own), result, language),
+  const [judgement] = yield* judgements.answer(basisOf(cluster, own, { question }), () =>
+    judgingObjectives(describeCluster(cluster, own), 0, { only: [question] }),
   );
-}
-
-function signOf(ok: boolean | undefined): string {
-  return ok === undefined ? '?' : ok ? '✓' : '✕';
+  if (judgement === undefined) return undefined;
+  const fail = question === 'rto' ? judgement.failure : undefined;
+  return { sentence: format(judgedOutcome(judgement, language)), ...(fail ? { fail } : {}) };
 }

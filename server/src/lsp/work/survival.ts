@@ -3,9 +3,11 @@ import { surviving } from '#core/answers/survive/survive';
 import { type Language, render } from '#core/base/messages/message';
 import type { Cluster } from '#core/input/cluster/cluster';
 import { describeCluster } from '#core/model/description/describe';
-import { headline } from '#core/model/results/headline';
+import { formatOutcome } from '#core/model/results/outcome';
 import type { SurviveResult } from '#core/model/results/results';
 import type { Analysis } from '#core/service/analysis/analyse';
+import { errorsFirst } from '#core/service/analysis/errors-first';
+import { unanswerable } from '#core/service/analysis/unanswerable';
 import { unfilled } from '#core/service/analysis/unfilled';
 import { survivalMarkdown } from '../survival-markdown';
 import { texts } from '../texts';
@@ -48,16 +50,20 @@ export function* survivalOf(
   cluster: Cluster,
   language: Language,
 ): Generator<unknown, Survival & { readonly result?: SurviveResult }> {
-  const template = unfilled(cluster, analysis);
+  const template = unanswerable(cluster, analysis);
   if (template !== undefined) {
-    const sentence = texts.notFilledIn[language];
+    const sentence = unfilled(cluster, analysis) ? texts.notFilledIn[language] : render(template, language);
     return { headline: sentence, sentence, derivation: render(template, language) };
   }
   const plan = analysis.plans.get(cluster);
-  return yield* survivals.answer(basisOf(cluster, plan, { language }), function* () {
+  const found = yield* survivals.answer(basisOf(cluster, plan, { language }), function* () {
     const described = describeCluster(cluster, plan);
     const result = yield* surviving(described, { language });
     const derivation = survivalMarkdown(result, derivationOf(described, result, language), language);
-    return { headline: headline(result, language), sentence: result.verdict, derivation, result };
+    return { headline: formatOutcome(result.outcome), sentence: result.verdict, derivation, result };
   });
+  return {
+    ...found,
+    headline: formatOutcome(errorsFirst(found.result.outcome, cluster, analysis, language)),
+  };
 }

@@ -1,6 +1,7 @@
 /** The Pods of a component as instances of the model. */
 
 import { configComponents } from '../../../base/facts/config/catalogue';
+import { limits } from '../../../base/text/limits';
 import type { MapNode, Pair, Place, ScalarNode } from '../../../base/text/node';
 import { asMap, asScalar, find } from '../../../base/text/walk';
 import type { Instance, Role, TiFlashMode } from '../../cluster/cluster';
@@ -11,9 +12,6 @@ import { configTree } from './config';
 import { keptConfig } from './config-dropped';
 import { decodeReplicas } from './decode';
 import { readPodResources } from './resources';
-
-/** No cluster has more Pods of a kind; a slip of the keyboard must not fill the memory. */
-const podsMax = 10_000;
 
 export interface PodSource {
   readonly cluster: string;
@@ -61,8 +59,14 @@ export function readPods(source: PodSource): Instance[] {
 }
 
 /** How many Pods `replicas` asks for; none where it cannot be read. A number in quotes is refused, but what it means is plain. */
+export function requestedPods(replicas: ScalarNode | undefined): number {
+  return decodeReplicas(replicas && { ...replicas, style: 'plain' }) ?? 0;
+}
+
+/** How many Pods to model. Above the limit the cluster is refused (`exceededLimits`), and one Pod stands for the component. */
 export function podCount(replicas: ScalarNode | undefined): number {
-  return Math.min(decodeReplicas(replicas && { ...replicas, style: 'plain' }) ?? 0, podsMax);
+  const count = requestedPods(replicas);
+  return count > limits.pods ? 1 : count;
 }
 
 /** TiFlash has two: its own under `config.config`, its learner's under `config.proxy`. */

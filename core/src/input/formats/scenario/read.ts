@@ -2,6 +2,7 @@
 
 import type { Finding } from '../../../base/findings/finding';
 import type { Template } from '../../../base/messages/message';
+import { limits } from '../../../base/text/limits';
 import type { MapNode, ParsedFile, ScalarNode } from '../../../base/text/node';
 import { booleanOf } from '../../../base/text/scalar';
 import { asMap, asScalar, asSequence, entries, find, resolve } from '../../../base/text/walk';
@@ -24,6 +25,10 @@ import {
 export const scenarioCodes = codesOf('scenario');
 
 const said = {
+  tooMany: {
+    en: 'The scenario has {count} events. Regionwise plays at most {limit}. Split it into several files',
+    'zh-cn': '场景包含 {count} 个事件，而 Regionwise 最多模拟 {limit} 个。请拆分为多个文件',
+  },
   noTime: { en: 'An event needs `at`: when it happens', 'zh-cn': '事件需要 `at`：发生时间' },
   noWhat: {
     en: 'An event needs one of `fail`, `heal` and `do`',
@@ -59,7 +64,9 @@ export function readScenario(parsed: ParsedFile): ScenarioFile {
     from: 0,
     to: 0,
   };
-  const events = itemsOf(root, 'events').map(readEvent);
+  const items = itemsOf(root, 'events');
+  const isTooLong = items.length > limits.events;
+  const events = isTooLong ? [] : items.map(readEvent);
   const expectations = itemsOf(root, 'expect').flatMap(readExpectations);
   const state = asMap(find(root, 'state')?.value);
   const seed = asScalar(find(root, 'seed')?.value)?.text;
@@ -76,6 +83,11 @@ export function readScenario(parsed: ParsedFile): ScenarioFile {
     ...named('untilMs', quantityAt(root, 'until', 'duration')),
     expectations: expectations.flatMap(({ expectation }) => (expectation === undefined ? [] : [expectation])),
   };
+  if (isTooLong) {
+    const at = find(root, 'events')?.key ?? place;
+    const args = { count: items.length, limit: limits.events };
+    return { scenario, findings: [tell(scenarioCodes.value, at, said.tooMany, args)] };
+  }
   const findings = [
     ...validate(document?.root, scenarioTree, scenarioCodes, 'scenario'),
     ...(scenario.topology === undefined && root !== undefined

@@ -10,6 +10,7 @@ import { isNull, meantInt } from './decode';
 import { mergeLabels, readLabels } from './labels';
 import { readResources } from './resources';
 import { labelPath, type Shared } from './shared';
+import { tiflashDataDir } from './tiflash-dirs';
 
 /** What an item says by itself; kept as long as its node lives, since a keystroke changes one item. */
 interface Own {
@@ -80,7 +81,7 @@ function makeInstance(item: MapNode, section: ServerSection, shared: Shared, own
     ...(name === undefined ? {} : { name }),
     labels: mergeLabels(own.labels, shared.labels.get(section.role) ?? []),
     misplacedLabels: mergeLabels(own.misplacedLabels, shared.misplacedLabels.get(section.role) ?? []),
-    ...(mode === undefined ? {} : { tiflashMode: mode }),
+    ...(mode === undefined ? {} : { tiflashMode: mode, storageDirs: tiflashDataDir(item).dirs }),
     resources: readResources(
       own.resourceControl,
       shared.globalResources,

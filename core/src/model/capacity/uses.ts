@@ -1,13 +1,13 @@
 /** How much of each resource the workload uses with all nodes up, and when it passes its limit. */
 
+import { fewest } from '../../base/collections/fewest';
 import { cached, groupBy } from '../../base/collections/maps';
-import { placedFleetOf } from '../../model/capacity/assumed-places';
-import { usagesAllUp } from '../../model/capacity/judge';
-import type { Usage } from '../../model/capacity/usage';
-import type { Description } from '../../model/description/describe';
-import type { Use } from '../../model/results/size-result';
-import type { Demand } from '../../model/sizing/demand';
-import { fewest } from './fewest';
+import type { Description } from '../description/describe';
+import type { Use } from '../results/size-result';
+import type { Demand } from '../sizing/demand';
+import { placedFleetOf } from './assumed-places';
+import { usagesAllUp } from './judge';
+import type { Usage } from './usage';
 
 /** The first to reach its limit first; of those that have passed it, the one that is used most. */
 export function usesOf(cluster: Description, horizon: number): Use[] {
@@ -41,4 +41,15 @@ function withHotRegion(usage: Usage, { sheet, subject, growing }: Demand, month:
   const own = cores / (sheet.value('tikv_node_cores')?.mid ?? 1);
   // Its followers do the other half; the rest of the work is everybody's.
   return { ...usage, use: Math.max(usage.use, own + Math.max(0, usage.use - (2 * own) / subject.stores)) };
+}
+
+/** The use of the busiest CPU of TiDB and TiKV, against what the formulas give for equal machines of their own. */
+export function cpuSkew(cluster: Description, demand: Demand): number {
+  const uses = usagesAllUp(placedFleetOf(cluster), demand, { month: 0, end: 'mid' }).filter(
+    ({ component, resource }) => resource === 'cpu' && (component === 'tidb' || component === 'tikv'),
+  );
+  const even = demand.sheet.value('busiest_cpu_use')?.mid;
+  return even && uses.length > 0
+    ? Number((Math.max(...uses.map(({ use }) => use)) / even).toPrecision(6))
+    : 1;
 }

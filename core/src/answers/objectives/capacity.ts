@@ -1,0 +1,119 @@
+/** The capacity judge's shortfalls as missed or unknown objectives. */
+
+import { type Message, message, type Template } from '../../base/messages/message';
+import { printShare } from '../../base/units/print';
+import { placedFleetOf } from '../../model/capacity/assumed-places';
+import type { Capacity, Shortfall } from '../../model/capacity/judge';
+import { needsNodes } from '../../model/capacity/judge';
+import { isHardLimit } from '../../model/capacity/serving-load';
+import type { Usage } from '../../model/capacity/usage';
+import type { Description } from '../../model/description/describe';
+import { levelWord } from '../../model/results/names';
+import { resourceNames } from '../../model/results/resource';
+import { componentNames, roleOf, scopeName } from '../../model/sizing/components';
+import type { Judgement } from './judgement';
+
+const messages = {
+  allUp: {
+    en: '{scope} needs {use} of its {resource} (limit {limit})',
+    'zh-cn': '{scope} 的{resource}使用率达 {use}（上限 {limit}）',
+  },
+  failed: {
+    en: 'If {failure} fails, {scope} needs {use} of its {resource} (limit {limit})',
+    'zh-cn': '若 {failure} 故障，{scope} 的{resource}使用率达 {use}（上限 {limit}）',
+  },
+  later: { en: '{sentence} in month {month}', 'zh-cn': '第 {month} 个月：{sentence}' },
+  anyDomain: { en: 'one {level}', 'zh-cn': '任一 {level}' },
+  hardware: { en: 'The {resource} of {name} is unknown', 'zh-cn': '{name} 的{resource}规格未知' },
+  shares: {
+    en: 'The amount of data under each placement rule is unknown',
+    'zh-cn': '各放置规则下的数据量未知',
+  },
+  data: { en: 'The amount of data is unknown', 'zh-cn': '数据量未知' },
+  free: { en: '{share} of the fullest disk stays free', 'zh-cn': '最满的磁盘仍有 {share} 余量' },
+} satisfies Record<string, Template>;
+
+/** Whether requests fail or the data does not fit. Any other shortfall only uses up the reserve. */
+export function isOverload(shortfall: Shortfall): boolean {
+  const { use, resource, failure } = shortfall;
+  return use > 1 && (isHardLimit(shortfall) || (resource === 'disk-space' && failure === undefined));
+}
+
+/** Missed by the first shortfall that is certain, unknown where all rest on a guess, undefined without any. */
+export function judgeShortfalls(
+  cluster: Description,
+  shortfalls: readonly Shortfall[],
+  month: number,
+): Judgement | undefined {
+  const certain = shortfalls.filter((one) => guessBehind(cluster, one) === undefined);
+  const shortfall = certain.find(({ failure }) => failure === undefined) ?? certain[0];
+  if (shortfall === undefined) return shortfalls[0] && guessBehind(cluster, shortfalls[0]);
+  const sentence = shortfallMessage(cluster, shortfall);
+  return {
+    status: 'missed',
+    cause: 'capacity',
+    shortfall,
+    failure: shortfall.failure,
+    message: month === 0 ? sentence : message(messages.later, { sentence, month }),
+  };
+}
+
+/** `objectives.headroom`: the disks keep that share free, and every other resource keeps its usual reserve. */
+export function judgeReserve(
+  cluster: Description,
+  { usages, shortfalls }: Capacity,
+  month: number,
+): Judgement {
+  const isDisk = ({ resource }: Usage) => resource === 'disk-space';
+  const found = [shortfalls.filter(isDisk), shortfalls.filter(needsNodes)].flatMap(
+    (own) => judgeShortfalls(cluster, own, month) ?? [],
+  );
+  const disks = usages.filter(isDisk);
+  const open =
+    found.find(({ status }) => status === 'missed') ??
+    found[0] ??
+    disks.flatMap((one) => guessBehind(cluster, one) ?? [])[0];
+  if (open !== undefined) return open;
+  if (disks.length === 0) return { status: 'unknown', missing: 'workload', message: message(messages.data) };
+  const share = printShare(1 - Math.max(...disks.map(({ use }) => use)));
+  return { status: 'met', message: message(messages.free, { share }) };
+}
+
+/** The guess that a usage rests on, as an unknown objective. */
+export function guessBehind(
+  cluster: Description,
+  { isAssumed, component, resource, mean, limit }: Usage,
+): Judgement | undefined {
+  const args = { name: componentNames[component], resource: message(resourceNames[resource]) };
+  const hasCores =
+    resource === 'cpu' && cluster.demand.subject.shapes[roleOf(component)].cpuCores !== undefined;
+  if (isAssumed && !hasCores)
+    return { status: 'unknown', missing: 'hardware', message: message(messages.hardware, args) };
+  if (
+    cluster.areSharesAssumed &&
+    cluster.demand.subject.cluster.placement !== undefined &&
+    component === 'tikv' &&
+    mean <= limit
+  )
+    return { status: 'unknown', missing: 'workload', message: message(messages.shares) };
+  return undefined;
+}
+
+function shortfallMessage(
+  cluster: Description,
+  { scope, use, limit, resource, failure }: Shortfall,
+): Message {
+  const args = {
+    scope: scopeName(scope),
+    use: printShare(use),
+    limit: printShare(limit),
+    resource: message(resourceNames[resource]),
+  };
+  if (failure === undefined) return message(messages.allUp, args);
+
+  const level = levelWord(placedFleetOf(cluster).tolerance.keys.at(-1) ?? 'host');
+  return message(messages.failed, {
+    ...args,
+    failure: failure === '' ? message(messages.anyDomain, { level }) : failure,
+  });
+}

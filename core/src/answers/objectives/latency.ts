@@ -1,0 +1,57 @@
+/** The modelled latency against `objectives.p99`, in the same words for `size` and the lens. */
+
+import { message, type Template } from '../../base/messages/message';
+import { printFigure, printFigureInterval } from '../../engines/formula/derivation';
+import { cpuSkew, usesOf } from '../../model/capacity/uses';
+import type { Description } from '../../model/description/describe';
+import type { Resource } from '../../model/results/resource';
+import { sources } from '../../model/sizing/assumptions';
+import { demandOf } from '../../model/sizing/demand';
+import { value } from '../../model/sizing/given';
+import type { Judgement } from './judgement';
+
+const messages = {
+  met: { en: 'p99 of about {got}, wanted {wanted}', 'zh-cn': 'p99 约为 {got}，目标为 {wanted}' },
+  missed: { en: 'p99 of about {got}, wanted {wanted}', 'zh-cn': 'p99 约为 {got}，目标为 {wanted}' },
+  open: { en: 'p99 of about {got} may miss {wanted}', 'zh-cn': 'p99 约为 {got}，不一定能达到 {wanted}' },
+  overloaded: {
+    en: 'no p99 of {wanted}: the nodes cannot carry the load',
+    'zh-cn': 'p99 无法达到 {wanted}：现有节点承载不了该负载',
+  },
+  nearlyFull: {
+    en: 'p99 may miss {wanted}: the CPUs may be full',
+    'zh-cn': 'p99 不一定能达到 {wanted}：CPU 可能跑满',
+  },
+  unknown: { en: 'p99 is not known without workload.qps', 'zh-cn': '未给出 workload.qps，无法估算 p99' },
+} satisfies Readonly<Record<string, Template>>;
+
+/** What queries wait for. */
+const queued: readonly Resource[] = ['cpu', 'iops', 'disk-bandwidth', 'network', 'timestamps'];
+
+/** Met or missed only if the whole range of the model is. Undefined where the plan has no such objective. */
+export function judgeLatency(cluster: Description): Judgement | undefined {
+  const { subject } = cluster.demand;
+  const wanted = subject.plan?.objectives.p99?.value;
+  if (wanted === undefined) return undefined;
+  // The textbook has no formula for latency.
+  const demand = subject.plan?.profile?.value === 'textbook' ? demandOf(subject, 'physical') : cluster.demand;
+  const sheet = demand.sheet.with([['cpu_skew', value(cpuSkew(cluster, demand), sources.topology)]]);
+  const use = subject.workload.knowsQueries ? sheet.value('busiest_cpu_use') : undefined;
+  const p99 = sheet.value('query_latency');
+  const args = { wanted: printFigure(wanted.mid, 'ms') };
+  const isFull = usesOf(cluster, 0).some((one) => one.use >= 1 && queued.includes(one.resource));
+  if (isFull || (use?.mid ?? 0) >= 1)
+    return { status: 'missed', cause: 'capacity', message: message(messages.overloaded, args) };
+  if (p99 === undefined || use === undefined)
+    return { status: 'unknown', missing: 'workload', message: message(messages.unknown) };
+  const figures = { ...args, got: printFigureInterval(p99, 'ms') };
+  if (p99.low > wanted.high)
+    return { status: 'missed', cause: 'time', message: message(messages.missed, figures) };
+  if (use.high < 1 && p99.high <= wanted.mid)
+    return { status: 'met', message: message(messages.met, figures) };
+  return {
+    status: 'unknown',
+    missing: 'measurement',
+    message: message(use.high >= 1 ? messages.nearlyFull : messages.open, figures),
+  };
+}

@@ -1,0 +1,89 @@
+/** Whether a cluster meets the objectives of its plan. Every command, lens and finding asks here. */
+
+import { message, type Template } from '../../base/messages/message';
+import { type JudgedObjective, judgedObjectives } from '../../input/formats/plan/judged-objectives';
+import { placedFleetOf } from '../../model/capacity/assumed-places';
+import { judgeCapacity } from '../../model/capacity/judge';
+import type { Description } from '../../model/description/describe';
+import { levelWord } from '../../model/results/names';
+import { safetyQuestion } from '../survive/question';
+import { examiningSafety } from '../survive/survive';
+import { isOverload, judgeReserve, judgeShortfalls } from './capacity';
+import { judgeRecoveryBound, judgeService, judgeSurvival, judgeWrites, judgingRecovery } from './failures';
+import type { Judgement } from './judgement';
+import { judgeLatency } from './latency';
+
+export interface JudgeOptions {
+  /** By default those that the plan states. `survive` (one machine) and `headroom` can be asked of any plan. */
+  readonly only?: readonly JudgedObjective[];
+  /**
+   * How much work to do; `simulation` by default. `capacity` takes milliseconds. `quorums` also places the copies and tries
+   * each failure. An objective that needs more work to decide is left out of the answer.
+   */
+  readonly depth?: 'capacity' | 'quorums' | 'simulation';
+}
+
+export interface ObjectiveJudgement extends Judgement {
+  readonly objective: JudgedObjective;
+}
+
+const messages = {
+  noLevel: { en: 'The {level} of each store is unknown', 'zh-cn': '各 store 所在的 {level} 未知' },
+  nothing: { en: 'No failure has to be survived', 'zh-cn': '不要求容忍故障' },
+} satisfies Record<string, Template>;
+
+/** Judges the objectives under the load of `month` (0 is today), in steps. Recovery time and latency are today's. */
+export function* judgingObjectives(
+  cluster: Description,
+  month: number,
+  { only, depth = 'simulation' }: JudgeOptions = {},
+): Generator<unknown, ObjectiveJudgement[]> {
+  const stated = cluster.demand.subject.plan?.objectives;
+  const asked = only ?? judgedObjectives.filter((name) => stated?.[name] !== undefined);
+  if (asked.length === 0) return [];
+  const fleet = placedFleetOf(cluster);
+  const capacity = judgeCapacity(fleet, cluster.demand, { month, end: 'mid' });
+  const found = yield* judgingFailures(cluster, asked, depth);
+  const overload = judgeShortfalls(cluster, capacity.shortfalls.filter(isOverload), month);
+  const { status, cause = 'capacity' } = found.survive ?? {};
+  if (
+    overload?.status === 'missed'
+      ? cause === 'capacity'
+      : overload !== undefined && (status ?? 'met') === 'met'
+  )
+    found.survive = overload;
+  found.headroom = judgeReserve(cluster, capacity, month);
+  if (asked.includes('p99')) found.p99 = judgeLatency(cluster);
+  return asked.flatMap((objective) => {
+    const judgement = found[objective];
+    return judgement === undefined ? [] : [{ objective, ...judgement }];
+  });
+}
+
+type Judgements = Partial<Record<JudgedObjective, Judgement | undefined>>;
+
+function* judgingFailures(
+  cluster: Description,
+  asked: readonly JudgedObjective[],
+  depth: JudgeOptions['depth'],
+): Generator<unknown, Judgements> {
+  const { survive, rto } = cluster.demand.subject.plan?.objectives ?? {};
+  const rtoMs = depth === 'simulation' && asked.includes('rto') ? rto?.value.mid : undefined;
+  if (!asked.includes('survive') && !asked.includes('rpo') && rtoMs === undefined) return {};
+  const all = (judgement: Judgement) => ({ survive: judgement, rpo: judgement, rto: judgement });
+  const level = survive?.value ?? (cluster.isKubernetes ? 'store' : 'host');
+  if (level.toLowerCase() === 'none') return all({ status: 'met', message: message(messages.nothing) });
+  const question = safetyQuestion(cluster, { require: level });
+  const bound = rto && judgeRecoveryBound(cluster, rto.value.mid);
+  if (depth === 'capacity')
+    return { survive: question.ok ? judgeService(cluster, question.question) : undefined, rto: bound };
+  if (!question.ok)
+    return all({ status: 'unknown', missing: 'places', message: message(messages.noLevel, { level }) });
+  const safety = yield* examiningSafety(cluster, question.question);
+  const word = levelWord(level);
+  return {
+    survive: judgeSurvival(safety, word),
+    rpo: judgeWrites(safety, word),
+    rto: rtoMs === undefined ? bound : yield* judgingRecovery(cluster, safety, word, rtoMs),
+  };
+}

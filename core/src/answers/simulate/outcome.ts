@@ -1,0 +1,81 @@
+/** The headline of `simulate`. */
+
+import { type Role, roleName } from '../../base/facts/roles';
+import { type Arguments, message, type Template } from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
+import { isHardLimit, mayBeOverloaded, servingLoad } from '../../model/capacity/serving-load';
+import { knowsFill } from '../../model/description/fill';
+import { printDuration } from '../../model/results/amounts';
+import { type AnswerOutcome, type OutcomeStatus, outcomeOf } from '../../model/results/outcome';
+import { busyShare } from '../../model/results/overload';
+import type { SimulateResult } from '../../model/results/results';
+import { roleOf } from '../../model/sizing/components';
+import type { Ending } from './ending';
+
+const messages = {
+  stands: { en: 'Service does not return by itself', 'zh-cn': '服务无法自行恢复' },
+  overloaded: { en: 'The nodes that are left cannot carry the load', 'zh-cn': '剩余节点无法承载负载' },
+  open: { en: 'An operation does not end', 'zh-cn': '有操作未能完成' },
+  unexpected: { en: 'An expectation is not met', 'zh-cn': '有期望未满足' },
+  late: { en: 'Recovery takes up to {got} (goal {wanted})', 'zh-cn': '恢复最长需要 {got}（目标 {wanted}）' },
+  places: { en: 'Cannot tell: the location of {roles} is unknown', 'zh-cn': '无法判断：{roles} 的位置未知' },
+  cores: {
+    en: 'Cannot tell whether the rest carries the load: the cores are unknown',
+    'zh-cn': '无法判断剩余节点能否承载负载：CPU 核数未知',
+  },
+  room: {
+    en: 'Cannot tell whether the data fits: its size or the disks are unknown',
+    'zh-cn': '无法判断数据能否容纳：数据量或磁盘容量未知',
+  },
+  unnoticed: { en: 'Service is not interrupted', 'zh-cn': '服务不会中断' },
+  returns: { en: 'Service returns when the failure is over', 'zh-cn': '故障结束后服务恢复' },
+  recovers: { en: 'Service returns by itself within {time}', 'zh-cn': '服务可在 {time}内自行恢复' },
+} satisfies Record<string, Template>;
+
+/** Names the worst that is true of the simulation. */
+export function simulateOutcome(
+  ending: Ending,
+  { client, unavailable, load, operations, expect, verdict, healsMs }: Omit<SimulateResult, 'outcome'>,
+): AnswerOutcome {
+  const { language, script } = ending;
+  const answer = (status: OutcomeStatus, template: Template, args: Arguments = {}) =>
+    outcomeOf(status, language, message(template, args));
+  if (client.recoveredMs === null || (unavailable.at(-1)?.share ?? 0) > 0)
+    return answer('failed', messages.stands);
+  if (load.some(({ peak }) => peak > 1)) return answer('failed', messages.overloaded);
+  if (operations.some(({ endsMs }) => endsMs === null)) return answer('failed', messages.open);
+  if (expect.some(({ ok }) => !ok)) return answer('failed', messages.unexpected);
+  const missed = verdict.objectives.find(({ ok }) => !ok);
+  if (missed !== undefined)
+    return answer('failed', messages.late, { got: missed.got, wanted: missed.wanted });
+  if (!verdict.ok) return answer('failed', messages.stands);
+  const roles = undecidedRoles(ending).map(roleName).join(punctuation[language].comma);
+  if (roles !== '') return answer('unknown', messages.places, { roles });
+  if (mayBeOverloaded(script.start)) return answer('unknown', messages.cores);
+  if (!knowsFill(ending) && operations.some(({ what, bytes }) => what === 'scaleIn' && bytes > 0))
+    return answer('unknown', messages.room);
+  if (healsMs !== undefined && client.recoveredMs.high > 0 && client.recoveredMs.low >= healsMs)
+    return answer('warning', messages.returns);
+  const status = load.some(({ peak }) => peak > busyShare) ? 'warning' : 'ok';
+  return client.recoveredMs.high === 0
+    ? answer(status, messages.unnoticed)
+    : answer(status, messages.recovers, { time: printDuration(client.longestMs ?? 0, language) });
+}
+
+/** The components with nodes of unknown location, whose failure with the rest would change the answer. */
+function undecidedRoles({ stage, script }: Ending): Role[] {
+  const roles = new Set<Role>();
+  for (const { service, domains, serving } of stage.scenes) {
+    const perhaps = new Set(domains.flatMap((domain) => domain.perhaps));
+    if (service.pd === 'unknown') roles.add('pd');
+    if (perhaps.size === 0) continue;
+    if (service.tidb === 0) roles.add('tidb');
+    if ([...perhaps].some(({ role }) => role === 'tikv')) roles.add('tikv');
+    for (const usage of servingLoad(
+      script.cluster,
+      serving.filter((node) => !perhaps.has(node)),
+    ))
+      if (isHardLimit(usage) && usage.use > 1) roles.add(roleOf(usage.component));
+  }
+  return [...roles];
+}

@@ -1,0 +1,137 @@
+/** The headline of `size`. */
+
+import {
+  type Arguments,
+  type Language,
+  type Message,
+  message,
+  render,
+  type Template,
+} from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
+import { placedFleetOf } from '../../model/capacity/assumed-places';
+import { usagesAllUp } from '../../model/capacity/judge';
+import type { Description } from '../../model/description/describe';
+import { type AnswerOutcome, type OutcomeStatus, outcomeOf } from '../../model/results/outcome';
+import { resourceNames } from '../../model/results/resource';
+import type { Need, SizeResult } from '../../model/results/size-result';
+import { componentNames, scopeName } from '../../model/sizing/components';
+import { guessBehind } from '../objectives/capacity';
+import type { ObjectiveJudgement } from '../objectives/objectives';
+import { isEnough } from './order';
+
+const messages = {
+  now: { en: 'Add {nodes} now: limited by {reasons}', 'zh-cn': '现在需增加 {nodes}，瓶颈：{reasons}' },
+  later: {
+    en: 'Add {nodes} by month {month}: limited by {reasons}',
+    'zh-cn': '第 {month} 个月前需增加 {nodes}，瓶颈：{reasons}',
+  },
+  guessed: { en: '{headline} (assumed)', 'zh-cn': '{headline}（基于假设）' },
+  more: { en: '{more} {name}', 'zh-cn': '{more} 个 {name}' },
+  total: { en: '{more} {name} ({total} in all)', 'zh-cn': '{more} 个 {name}（共 {total} 个）' },
+  redundancy: { en: 'redundancy', 'zh-cn': '冗余度' },
+  formula: { en: 'the plan’s formula', 'zh-cn': '规划文件中的公式' },
+  larger: { en: 'PD needs larger machines, with {cores} cores', 'zh-cn': 'PD 需要更大的机器（{cores} 核）' },
+  limited: {
+    en: 'More nodes do not help: {scope} is limited by {resource}',
+    'zh-cn': '扩容无济于事：{scope} 的瓶颈是{resource}',
+  },
+  missed: {
+    en: 'The cluster misses objectives.{objective}, whatever its capacity',
+    'zh-cn': '与容量无关，集群未达到 objectives.{objective}',
+  },
+  noLoad: { en: 'Cannot tell what it needs: the workload is unknown', 'zh-cn': '无法判断所需资源：负载未知' },
+  hardware: {
+    en: 'Cannot tell whether it is enough: disks or cores are unknown',
+    'zh-cn': '无法判断是否够用：磁盘容量或 CPU 核数未知',
+  },
+  places: {
+    en: 'Cannot tell whether it is enough: the location of some nodes is unknown',
+    'zh-cn': '无法判断是否够用：部分节点的位置未知',
+  },
+  workload: {
+    en: 'Cannot tell whether it is enough: a part of the workload is unknown',
+    'zh-cn': '无法判断是否够用：部分负载未知',
+  },
+  measurement: {
+    en: 'Cannot tell whether it is fast enough: measure the latency',
+    'zh-cn': '无法判断延迟是否达标：请实测',
+  },
+  enough: { en: 'The nodes are enough for {months} months', 'zh-cn': '现有节点可满足未来 {months} 个月' },
+} satisfies Record<string, Template>;
+
+/** `objectives`: those of the plan, judged on the nodes that are there. */
+export function sizeOutcome(
+  cluster: Description,
+  { needs, uses: [first] }: Pick<SizeResult, 'needs' | 'uses'>,
+  objectives: readonly ObjectiveJudgement[],
+  language: Language,
+): AnswerOutcome {
+  const answer = (status: OutcomeStatus, template: Template, args: Arguments = {}) =>
+    outcomeOf(status, language, message(template, args));
+  const guesses = usagesAllUp(placedFleetOf(cluster), cluster.demand, { month: 0, end: 'mid' }).flatMap(
+    (usage) => {
+      const guess = guessBehind(cluster, usage);
+      return guess === undefined ? [] : [{ ...usage, ...guess }];
+    },
+  );
+  const short = needs.filter((need) => need.short !== null);
+  if (short.length > 0) {
+    const month = Math.min(...short.map((need) => need.short?.month ?? 0));
+    const headlines = [messages.total, messages.more].map((each) =>
+      orderHeadline(short, month, each, language),
+    );
+    const isGuessed = short.every(({ component, because }) =>
+      guesses.some((guess) => guess.component === component && guess.resource === because),
+    );
+    if (isGuessed)
+      return outcomeOf(
+        'unknown',
+        language,
+        ...headlines.map((headline) => message(messages.guessed, { headline })),
+      );
+    return outcomeOf(month === 0 ? 'failed' : 'warning', language, ...headlines);
+  }
+  const larger = needs.find((need) => need.larger !== null)?.larger;
+  if (larger) return answer('failed', messages.larger, larger);
+  const missed = objectives.find(({ status }) => status === 'missed');
+  if (missed !== undefined)
+    return outcomeOf(
+      'failed',
+      language,
+      missed.message,
+      message(messages.missed, { objective: missed.objective }),
+    );
+  if (isEnough(needs) === undefined) return answer('unknown', messages.noLoad);
+  if (first !== undefined && first.month !== null)
+    return answer('warning', messages.limited, {
+      scope: scopeName(first.scope),
+      resource: message(resourceNames[first.resource]),
+    });
+  const open = guesses[0] ?? objectives.find(({ status }) => status === 'unknown');
+  if (open !== undefined) return answer('unknown', messages[open.missing ?? 'places']);
+  return answer('ok', messages.enough, { months: needs[0]?.byMonth.at(-1)?.month ?? 0 });
+}
+
+function orderHeadline(short: readonly Need[], month: number, each: Template, language: Language): Message {
+  const { comma } = punctuation[language];
+  const nodes = short.map(({ component, count, present }) =>
+    render(
+      message(each, { name: componentNames[component], more: count.mid - present, total: count.mid }),
+      language,
+    ),
+  );
+  const reasons = short.map(
+    ({ because }) =>
+      (because === null
+        ? messages.formula
+        : because === 'failures'
+          ? messages.redundancy
+          : resourceNames[because])[language],
+  );
+  return message(month === 0 ? messages.now : messages.later, {
+    month,
+    nodes: nodes.join(comma),
+    reasons: [...new Set(reasons)].join(comma),
+  });
+}

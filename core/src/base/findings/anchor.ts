@@ -1,0 +1,51 @@
+import type { ParsedFile, Place, YamlNode } from '../text/node';
+import { absolute } from '../text/place';
+import { asMap, asScalar, find } from '../text/walk';
+import { fnv1a } from './fingerprint';
+
+/** The keys that tell a document or an item of a list from its neighbours. */
+const namingKeys = ['kind', 'name', 'namespace', 'host', 'port', 'client_port', 'tcp_port', 'group_id', 'id'];
+
+/**
+ * A hash of what a finding points at: the keys that lead there and the value, or the SQL statement up to there. It depends on the
+ * file alone, so no change to a message or a model affects it. Baselines store it: do not change how it is made.
+ */
+export function anchorOf(place: Place, file: ParsedFile, isSql: boolean): string {
+  const { from, to } = absolute(place);
+  if (isSql) {
+    const statement = file.text.slice(file.text.lastIndexOf(';', from) + 1, to);
+    return fnv1a(statement.replace(/(?:--|#).*|\s/g, ''));
+  }
+  const roots = file.documents.flatMap(({ root }) => root ?? []);
+  const root = lastStartingBy(roots, from);
+  const [token = ''] = place.block.text.slice(place.from, place.to).split(/\r?\n/, 1);
+  // The value may be a secret. One byte of its hash shows an edit, and is too little to recover it from.
+  return fnv1a(JSON.stringify([nameOf(root), ...pathTo(root, from), fnv1a(token).slice(-2)]));
+}
+
+function pathTo(node: YamlNode | undefined, offset: number): string[] {
+  if (node?.kind === 'map') {
+    const pair = lastStartingBy(node.pairs, offset);
+    return pair === undefined ? [] : [pair.key.text, ...pathTo(pair.value, offset)];
+  }
+  const item = node?.kind === 'sequence' ? lastStartingBy(node.items, offset) : undefined;
+  return item === undefined ? [] : [nameOf(item), ...pathTo(item, offset)];
+}
+
+function nameOf(node: YamlNode | undefined): string {
+  const maps = [asMap(node), asMap(find(asMap(node), 'metadata')?.value)];
+  return maps
+    .flatMap((map) => namingKeys.flatMap((key) => asScalar(find(map, key)?.value)?.text ?? []))
+    .join();
+}
+
+function lastStartingBy<T extends Place>(places: readonly T[], offset: number): T | undefined {
+  let [low, high] = [0, places.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    const place = places[middle];
+    if (place !== undefined && absolute(place).from <= offset) low = middle + 1;
+    else high = middle;
+  }
+  return places[low - 1];
+}

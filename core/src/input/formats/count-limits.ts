@@ -1,0 +1,45 @@
+/** Counts that are too large to model. `docs/limits.md` states them. */
+import { type Message, message } from '../../base/messages/message';
+import { limits } from '../../base/text/limits';
+import type { Place } from '../../base/text/node';
+import { asScalar, find } from '../../base/text/walk';
+import type { Cluster } from '../cluster/cluster';
+import { requestedPods } from './operator/pods';
+
+const messages = {
+  copies: {
+    en: '{name} asks for {count} replicas of a Region. Regionwise handles at most {limit}. Lower the number: most clusters use 3 or 5.',
+    'zh-cn':
+      '{name} 要求每个 Region 有 {count} 个副本，而 Regionwise 最多支持 {limit} 个。请调小该值，通常为 3 或 5。',
+  },
+  pods: {
+    en: '{name} asks for {count} Pods. Regionwise handles at most {limit} for a component. Lower `replicas`.',
+    'zh-cn': '{name} 要求 {count} 个 Pod，而 Regionwise 对每个组件最多支持 {limit} 个。请调小 `replicas`。',
+  },
+};
+
+export interface ExceededLimit {
+  readonly at: Place;
+  readonly message: Message;
+}
+
+/** Every count of Pods or of replicas in a cluster, its rules and its policies that is above its limit. */
+export function exceededLimits({ replication, placement, kubernetes, place }: Cluster): ExceededLimit[] {
+  const exceeded: ExceededLimit[] = [];
+  const check = (kind: keyof typeof messages, name: string, count: number, at: Place) => {
+    const limit = limits[kind];
+    if (count > limit) exceeded.push({ at, message: message(messages[kind], { name, count, limit }) });
+  };
+  check('copies', 'max-replicas', replication.maxReplicas.value, replication.maxReplicas.at ?? place);
+  for (const { rule, countAt } of placement?.ruleFiles.flatMap(({ rules }) => rules) ?? [])
+    check('copies', `${rule.groupId}/${rule.id}`, rule.count, countAt);
+  for (const { name, rules, at } of placement?.policies ?? []) {
+    const count = rules.reduce((sum, { rule }) => sum + rule.count, 0);
+    check('copies', name, count, at);
+  }
+  for (const { name, pods, spec, countAt } of kubernetes?.podSets ?? []) {
+    const replicas = find(pods, 'replicas') ?? find(spec, 'replicas');
+    check('pods', name, requestedPods(asScalar(replicas?.value)), countAt);
+  }
+  return exceeded;
+}

@@ -1,0 +1,60 @@
+/** The objectives of a plan, judged as far as a keystroke allows. */
+
+import { judgingObjectives, type ObjectiveJudgement } from '../../answers/objectives/objectives';
+import { usualHorizon } from '../../answers/size/count-nodes';
+import { groupBy } from '../../base/collections/maps';
+import { toEnd } from '../../base/steps/steps';
+import type { Place } from '../../base/text/node';
+import { remembered } from '../../base/text/remembered';
+import type { Cluster } from '../../input/cluster/cluster';
+import { isMachineLevel } from '../../input/cluster/level-names';
+import type { Plan } from '../../input/formats/plan/plan';
+import { type Description, describeCluster } from '../../model/description/describe';
+import { quorumOf } from '../majority';
+import { levelNamed, votersBy } from './voters';
+
+export interface PlacedJudgement extends ObjectiveJudgement {
+  readonly at: Place;
+  /** Only a reserve is used up, or the objective is missed only later. */
+  readonly isMild: boolean;
+}
+
+/** Placing the copies of more stores takes too long. */
+const storesMost = 200;
+
+const judged = remembered((cluster: Description): PlacedJudgement[] => {
+  const { objectives = {}, workload } = cluster.demand.subject.plan ?? {};
+  const depth = cluster.stores.length <= storesMost && mayLoseQuorum(cluster) ? 'quorums' : 'capacity';
+  const only = ['survive', 'headroom', 'rto', 'p99'] as const;
+  const today = toEnd(judgingObjectives(cluster, 0, { only, depth }));
+  const later =
+    (workload?.growth ?? workload?.qpsGrowth)
+      ? toEnd(judgingObjectives(cluster, usualHorizon, { only: ['survive', 'headroom'], depth: 'capacity' }))
+      : [];
+  const found = [...today, ...later].flatMap((one): PlacedJudgement[] => {
+    const own = objectives[one.objective]?.at;
+    // Surviving a failure takes the usual reserve, also where the plan names no headroom.
+    const at =
+      own ?? (one.objective === 'headroom' && one.status === 'missed' ? objectives.survive?.at : undefined);
+    return at === undefined || one.status === 'met'
+      ? []
+      : [{ ...one, at, isMild: own === undefined || later.includes(one) || one.cause === 'time' }];
+  });
+  return [...groupBy(found, ({ at }) => at).values()].map(
+    (own) => own.find(({ status }) => status === 'missed') ?? own[0],
+  );
+});
+
+/** At most one for each line of `objectives`: those that are missed or unknown. */
+export function openObjectives(cluster: Cluster, plan: Plan | undefined): PlacedJudgement[] {
+  return plan === undefined || Object.keys(plan.objectives).length === 0
+    ? []
+    : judged(describeCluster(cluster, plan));
+}
+
+function mayLoseQuorum(cluster: Description): boolean {
+  const wanted = cluster.demand.subject.plan?.objectives.survive?.value;
+  if (wanted === undefined) return false;
+  const level = isMachineLevel(wanted) ? undefined : levelNamed(cluster.levels, wanted);
+  return votersBy(cluster, level).some(({ all, inOne }) => inOne > all - quorumOf(all));
+}

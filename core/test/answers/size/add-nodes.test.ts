@@ -1,0 +1,80 @@
+import assert from 'node:assert/strict';
+import { addNodes } from '#core/answers/size/add-nodes';
+import { ordersOf } from '#core/answers/size/needs';
+import { applyEdits } from '#core/base/text/edit';
+import { describeCluster } from '#core/model/description/describe';
+import { storesIn } from '#core/rules/resources/example';
+import { analyse } from '#core/service/analysis/analyse';
+import type { InputFile } from '#core/service/analysis/files';
+import { openWorkspace } from '#core/service/analysis/workspace';
+
+const each = (text: (n: number) => string, between = ', ') => [1, 2, 3].map(text).join(between);
+const store = (n: number, port: number) =>
+  `{ host: kv${n}.dc1, port: ${port}, status_port: ${port + 20}, config: { server.labels: { zone: z${n}, host: h${n} } } }`;
+const group = (kind: string) =>
+  `apiVersion: core.pingcap.com/v1alpha1\nkind: ${kind}Group\nmetadata: { name: ${kind.toLowerCase()} }\nspec:\n  cluster: { name: db }\n  replicas: 3\n  template: { spec: { version: v8.5.0 } }\n`;
+const topologies = {
+  'block style': storesIn(1),
+  'CRLF without a last line break': storesIn(1).trimEnd().replaceAll('\n', '\r\n'),
+  'flow style with two stores a machine': `server_configs: { pd: { replication.location-labels: [zone, host] } }
+pd_servers: [{ host: kv1.dc1, name: pd }]
+tidb_servers: [${each((n) => `{ host: kv${n}.dc1 }`)}]
+tikv_servers: [${each((n) => `${store(n, 20160)}, ${store(n, 20161)}`)}]
+`,
+  TidbCluster:
+    'apiVersion: pingcap.com/v1alpha1\nkind: TidbCluster\nmetadata: { name: db }\nspec:\n  pd: { replicas: 3 }\n  tidb: { replicas: 2 }\n  tikv: { replicas: 3 }\n',
+  groups: ['PD', 'TiKV', 'TiDB'].map(group).join('---\n'),
+};
+const loads = [
+  'workload: { data: 9 TB, qps: 150000 }',
+  'observed: { storeUsed: 1.9 TB, tidbCpu: 55 %, tikvCpu: 35 % }',
+];
+
+function described(files: readonly InputFile[]) {
+  const {
+    clusters: [cluster],
+    plans,
+  } = openWorkspace(files);
+  assert.ok(cluster);
+  return describeCluster(cluster, plans.get(cluster));
+}
+
+function errors(files: readonly InputFile[]) {
+  return [...analyse(files, { language: 'en' }).byFile.values()]
+    .flat()
+    .filter(({ severity }) => severity === 'error')
+    .map(({ code }) => code);
+}
+
+describe('addNodes', () => {
+  for (const [name, topology] of Object.entries(topologies))
+    for (const load of loads)
+      it(`leaves nothing to order: ${name}, ${load}`, () => {
+        const files = [
+          { path: 'a.yaml', text: topology },
+          {
+            path: 'a.plan.yaml',
+            text: `${load} # kept\nobjectives: { survive: zone }\nhardware: { default: { cpu: 16, disk: 2 TB } }\n`,
+          },
+        ];
+        const before = described(files);
+        const edits = addNodes(before, ordersOf(before)) ?? [];
+        assert.ok(edits.length > 0);
+        const after = files.map(({ path, text }) => ({
+          path,
+          text: applyEdits(
+            text,
+            edits.filter(({ at }) => at.block.path === path),
+          ),
+        }));
+        assert.deepEqual(
+          ordersOf(described(after)).flatMap(({ add }) => add),
+          [],
+        );
+        assert.deepEqual(
+          errors(after).filter((code) => !errors(files).includes(code)),
+          [],
+        );
+        assert.match(after[1]?.text ?? '', /# kept/);
+      });
+});
