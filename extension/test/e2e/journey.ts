@@ -58,7 +58,7 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
 
   await tally.step('a lens says what the cluster survives', async () => {
     await workbench.openFile('six-stores/topology.yaml');
-    assertSome(await workbench.lenses('any one store'), /any of 3 machines takes 20 % of the data offline/);
+    assertSome(await workbench.lenses('Losing one'), /one machine can take 20 % of the data offline/);
     await workbench.screenshot('lens');
   });
 

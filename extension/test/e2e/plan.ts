@@ -25,7 +25,7 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
   });
 
   await tally.step('its lenses say whether the objectives are met', async () => {
-    await workbench.lenses('recovers in');
+    await workbench.lenses('Recovers within');
     await workbench.screenshot('plan-created');
   });
 

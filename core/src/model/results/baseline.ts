@@ -35,7 +35,7 @@ export function baselineOf(result: CheckResult, within: BaselinePath): Baseline 
  * finding. The test of released baselines fails when such a message changes: then take its code out.
  */
 const stableCodes =
-  /^(?:(?:tiup|json)\/|yaml\/duplicate-key$|labels\/value-pattern$)|\/unknown-(?:key|field)$/;
+  /^(?:tiup\/(?!cross-cluster)|json\/|yaml\/duplicate-key$|labels\/value-pattern$)|\/unknown-(?:key|field)$/;
 
 interface Matcher {
   readonly key: (entry: BaselineEntry) => string;

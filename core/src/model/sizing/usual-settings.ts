@@ -34,5 +34,5 @@ export const usualStoreSettings = remembered((cluster: Cluster): InstanceSetting
 /** Most stores have only their labels, which are under `server`. */
 function hasOwnSettings({ config }: Instance): boolean {
   const map = asMap(config);
-return map !== undefined && [...entries(map)].some(({ key }) => !/^server\b/.test(key.text));
+  return map !== undefined && [...entries(map)].some(({ key }) => !/^server\b/.test(key.text));
 }
