@@ -2,6 +2,7 @@ import { corpus } from './corpus';
 import { lsm } from './lsm';
 import { operator } from './operator';
 import { pd } from './pd';
+import { pdHttp } from './pd-http';
 import { published } from './published';
 import { raftConfchange } from './raft/confchange';
 import { raftInteraction } from './raft/interaction';
@@ -13,6 +14,7 @@ import { tiup } from './tiup';
 /** Every suite by the name that `npm run conformance -- SUITE DIR` calls it. */
 export const suites: ReadonlyMap<string, Suite> = new Map([
   ['pd', pd],
+  ['pd-http', pdHttp],
   ['tiup', tiup],
   ['operator', operator],
   ['corpus', corpus],

@@ -116,6 +116,7 @@ import { driftStoreMissing } from './state/drift-store-missing';
 import { driftStoreUnlisted } from './state/drift-store-unlisted';
 import { driftVersion } from './state/drift-version';
 import { stateLowSpace } from './state/low-space';
+import { memberDown } from './state/member-down';
 import { storeNotUp } from './state/store-not-up';
 import { onePlace } from './tidb/one-place';
 import { zoneLabel } from './tidb/zone-label';
@@ -339,6 +340,7 @@ export const catalogue: readonly Rule[] = [
   driftCapacity,
   driftLabels,
   driftMembers,
+  memberDown,
   driftSetting,
   driftStoreMissing,
   driftStoreUnlisted,

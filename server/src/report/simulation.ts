@@ -1,5 +1,6 @@
 import { type Language, message, render, type Template } from '#core/base/messages/message';
 import { printBytes, printDuration } from '#core/model/results/amounts';
+import { diskFill } from '#core/model/results/disk-fill';
 import { percent } from '#core/model/results/percent';
 import type { ClusterReport } from '#core/model/results/report';
 import type { CurvePoint, SimulatedStore, SimulateResult } from '#core/model/results/results';
@@ -267,16 +268,13 @@ function mostChanged(one: SimulatedStore, other: SimulatedStore): number {
   return rank(other) - rank(one);
 }
 
-function storeRow(
-  { address, capacityBytes, before, after, fullAtMs }: SimulatedStore,
-  hasFill: boolean,
-  language: Language,
-): Markup {
+function storeRow(store: SimulatedStore, hasFill: boolean, language: Language): Markup {
+  const { address, before, after, fullAtMs } = store;
   const change = (from: string, to: string) => (from === to ? from : `${from} → ${to}`);
   const count = (value: number) => String(Math.round(value));
   const used = change(
-    percent(before.usedBytes / capacityBytes, language),
-    percent(after.usedBytes / capacityBytes, language),
+    percent(diskFill(store, 'before'), language),
+    percent(diskFill(store, 'after'), language),
   );
   const fill = html`<td class="n">${used}<span class="reason">${printBytes(after.usedBytes)}</span></td><td class="n">${fullAtMs === null ? '' : printDuration(fullAtMs, language)}</td>`;
   return html`<tr><th scope="row"><code>${address}</code></th><td class="${after.state === 'Up' ? '' : 'bad'}">${after.state}</td>

@@ -2,6 +2,7 @@
 
 import type { Template } from '../../base/messages/message';
 import { schedulerOf } from '../../engines/placement/schedulers/catalogue';
+import { said as assumptions } from '../../model/description/said';
 import type { RunningScheduler } from '../../model/description/schedulers';
 import type { Obstacle } from '../../model/results/why-result';
 import type { Teller } from './teller';
@@ -18,6 +19,10 @@ const said = {
   noHot: {
     en: '{name} does not run: nothing spreads hot Regions.',
     'zh-cn': '{name} 未运行：没有调度器会打散热点 Region。',
+  },
+  paused: {
+    en: '{name} is paused: it moves nothing until the pause ends.',
+    'zh-cn': '{name} 已暂停：暂停结束前不会产生调度。',
   },
   evicts: {
     en: '{store} has no leaders: {name} takes them away, and keeps others from coming.',
@@ -43,9 +48,20 @@ const holders: ReadonlyMap<string, Template> = new Map([
 ]);
 
 export function schedulerObstacles(teller: Teller): readonly Obstacle[] {
-  const { stopped, running } = teller.cluster.schedulers;
+  const { stopped, running, paused, withUnknownStores } = teller.cluster.schedulers;
   return [
     ...stopped.flatMap((type) => offObstacle(teller, type)),
+    ...paused
+      .filter((type) => balancers.has(type))
+      .map((type) => {
+        const name = schedulerOf(type)?.name ?? type;
+        return { code: 'scheduler-paused', scheduler: name, sentence: teller.say(said.paused, { name }) };
+      }),
+    ...withUnknownStores.map((type) => ({
+      code: 'scheduler-stores-unknown',
+      scheduler: `${type}-scheduler`,
+      sentence: teller.say(assumptions.schedulerStores, { type }),
+    })),
     ...running.flatMap((one) => held(teller, one)),
   ];
 }

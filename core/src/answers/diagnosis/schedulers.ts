@@ -33,6 +33,7 @@ import { touchedStores } from './words/operators';
 
 const said = {
   stopped: { en: 'switched off: nothing is evened out by it', 'zh-cn': '已停用：不会进行相应的均衡' },
+  paused: { en: 'paused', 'zh-cn': '已暂停' },
   halted: {
     en: 'scheduling is halted (schedule.halt-scheduling)',
     'zh-cn': '调度已暂停（schedule.halt-scheduling）',
@@ -96,11 +97,12 @@ export function schedulersWhy(
   index: RegionIndex | undefined,
   storeId?: number,
 ): readonly SchedulerWhy[] {
-  const { running, stopped } = teller.cluster.schedulers;
+  const { running, stopped, paused } = teller.cluster.schedulers;
   const rows = balancers(teller, index?.count ?? 0);
   const off = stopped.filter((type) => rows[type] !== undefined);
   return [
     ...off.map((name) => ({ name, isIdle: true, sentence: teller.say(said.stopped), moves: [] })),
+    ...paused.map((name) => ({ name, isIdle: true, sentence: teller.say(said.paused), moves: [] })),
     ...running
       .filter(({ type }) => !quiet.includes(type))
       .map((scheduler) => {

@@ -43,6 +43,10 @@ const said = {
   noVoterRule: { en: 'no rule for voters may use it', 'zh-cn': '没有 voter 规则可以使用它' },
   noLeaderRule: { en: '{rule} has the leaders elsewhere', 'zh-cn': '{rule} 要求 leader 位于别处' },
   andLeaders: { en: '{said} and leaders.', 'zh-cn': '{said}和 leader。' },
+  perhapsEvicted: {
+    en: '{said}. Whether it takes leaders is not known: evict-leader-scheduler runs, and no dump lists its stores.',
+    'zh-cn': '{said}。是否接收 leader 未知：evict-leader-scheduler 正在运行，但转储未列出其作用的 store。',
+  },
   butNoLeader: { en: '{said}, but no leader: {why}.', 'zh-cn': '{said}，但不接收 leader：{why}。' },
   gathers: {
     en: '{said}. It keeps all its leaders: grant-leader-scheduler gathers them there, and no other scheduler takes them away.',
@@ -163,6 +167,8 @@ function verdictOf(teller: Teller, why: StoreWhy, leads: boolean): string {
   // TiFlash is not expected to lead, and where no rule may use the store all is said.
   if (!leads || takesPeers.some(({ code }) => code === 'no-rule'))
     return teller.say(said.plain, { said: peers });
+  if (takesLeaders.length === 0 && teller.cluster.schedulers.withUnknownStores.includes('evict-leader'))
+    return teller.say(said.perhapsEvicted, { said: peers });
   if (takesLeaders.length === 0)
     return teller.say(takes ? said.andLeaders : said.leadersToo, { said: peers });
   if (takes && takesLeaders.every(isGathering)) return teller.say(said.gathers, { said: peers });

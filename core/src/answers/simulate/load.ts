@@ -97,10 +97,10 @@ function diskSpace({ cluster, script, stage, curve }: Ending): LoadResult[] {
         .flatMap(({ place }) => cluster.stores[place] ?? []);
       return fillOf(stores, (store) => usedBytes[places.get(store) ?? -1] ?? 0);
     };
-    const before = shareOf(
-      script.start.nodes,
-      stage.before.map(({ usedBytes }) => usedBytes),
+    const atStart = stage.before.map(
+      ({ usedBytes }, place) => usedBytes + (stage.world.otherBytes[place] ?? 0),
     );
+    const before = shareOf(script.start.nodes, atStart);
     const points = curve.map(({ tMs, usedBytes }) => ({
       tMs,
       share: shareOf(stage.scenes.findLast((scene) => scene.tMs <= tMs)?.serving ?? [], usedBytes),

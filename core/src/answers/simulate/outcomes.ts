@@ -2,6 +2,7 @@ import { type Language, message, render, type Template } from '../../base/messag
 import type { Instance } from '../../input/cluster/cluster';
 import { idsIn } from '../../model/results/absences';
 import { printBytes, printDuration } from '../../model/results/amounts';
+import { diskFill } from '../../model/results/disk-fill';
 import { percent } from '../../model/results/percent';
 import type { SimulatedStore, SimulateResult } from '../../model/results/results';
 import { absenceOutcome } from './absence-outcome';
@@ -164,11 +165,12 @@ function serverOutcomes(
   };
 }
 
-function stateOf({ before, after, fullAtMs, capacityBytes }: SimulatedStore): OutcomeState {
+function stateOf(store: SimulatedStore): OutcomeState {
+  const { before, after, fullAtMs } = store;
   if (after.state !== 'Up') return 'failed';
   if (fullAtMs !== null) return 'full';
   if (after.peers <= before.peers) return 'same';
-  return after.usedBytes / capacityBytes > nearlyFull ? 'filling' : 'grows';
+  return diskFill(store, 'after') > nearlyFull ? 'filling' : 'grows';
 }
 
 /** Where the amount of data is assumed, figures would pretend to know it: only what grows how much is told. */
@@ -203,13 +205,14 @@ function templateOf(store: SimulatedStore, state: OutcomeState): Template {
   }
 }
 
-function argumentsOf({ before, after, capacityBytes, fullAtMs }: SimulatedStore, language: Language) {
+function argumentsOf(store: SimulatedStore, language: Language) {
+  const { before, after, fullAtMs } = store;
   const count = (value: number) => String(Math.round(value));
   const failed = after.state !== 'Up';
   return {
     state: after.state,
-    before: percent(before.usedBytes / capacityBytes, language),
-    after: percent(after.usedBytes / capacityBytes, language),
+    before: percent(diskFill(store, 'before'), language),
+    after: percent(diskFill(store, 'after'), language),
     time: fullAtMs === null ? '' : printDuration(fullAtMs, language),
     leaders: count(failed ? before.leaders : after.leaders - before.leaders),
     peers: count(failed ? before.peers : after.peers - before.peers),
@@ -221,7 +224,7 @@ function argumentsOf({ before, after, capacityBytes, fullAtMs }: SimulatedStore,
     peersAfter: count(after.peers),
     usedBefore: printBytes(before.usedBytes),
     usedAfter: printBytes(after.usedBytes),
-    capacity: printBytes(capacityBytes),
+    capacity: printBytes(store.capacityBytes),
   };
 }
 

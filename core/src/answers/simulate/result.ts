@@ -105,12 +105,14 @@ const empty = { leaders: 0, peers: 0, usedBytes: 0 };
 function storesOf({ script, cluster, stage, last }: Ending): SimulatedStore[] {
   const { world, ledger } = stage;
   const holding = cluster.stores.map(({ node, state, store }, place): SimulatedStore => {
+    const otherBytes = world.otherBytes[place] ?? 0;
     const fullAtMs = ledger.fullAtMs[place] ?? Number.NaN;
     return {
       address: node.id,
       role: node.role === 'tikv' ? 'tikv' : node.tiflashMode === 'write' ? 'tiflash-write' : 'tiflash',
       capacityBytes: world.capacityOf(place),
       ...(store.capacityBytes === 0 ? { isCapacityAssumed: true } : {}),
+      ...(otherBytes > 0 ? { otherBytes } : {}),
       before: { state: script.cluster.stores[place]?.state ?? 'Up', ...(stage.before[place] ?? empty) },
       after: { state, ...world.momentOf(place), ...(state === 'Tombstone' ? empty : {}) },
       fullAtMs: Number.isFinite(fullAtMs) ? fullAtMs : null,

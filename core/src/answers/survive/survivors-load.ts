@@ -9,7 +9,7 @@ import {
 } from '../../model/capacity/serving-load';
 import type { Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
-import { fillOf } from '../../model/description/fill';
+import { fillOf, otherBytesOf } from '../../model/description/fill';
 import type { Members } from '../../model/description/levels';
 import { kinds } from '../../model/description/levels';
 import type { DescribedStore } from '../../model/description/stores';
@@ -57,13 +57,14 @@ export function diskSpaceWithout(
   const stores = cluster.stores.filter(({ node }) => node.role === 'tikv');
   const left = stores.filter((_, at) => !failed.has(at));
   const own = ({ store }: DescribedStore) => played?.get(store.id) ?? store.usedBytes;
-  const held = fillOf(left, own);
+  const taken = (one: DescribedStore) => own(one) + otherBytesOf(cluster, one);
+  const held = fillOf(left, taken);
   if (held === undefined) return [];
   // A store whose copies were rebuilt long ago still shows its last size.
   const moved = rebuilt.includes(outcome)
     ? stores.filter(({ store }, at) => failed.has(at) && store.regionCount > 0)
     : [];
   const more = sum(moved.map(own)) / left.length;
-  const wanted = fillOf(left, (one) => own(one) + more) ?? held;
+  const wanted = fillOf(left, (one) => taken(one) + more) ?? held;
   return [filledTo(cluster, 'tikv', held, wanted)];
 }

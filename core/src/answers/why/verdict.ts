@@ -2,6 +2,7 @@
 
 import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
+import { deadMembers } from '../../model/description/nodes';
 import { ifIsolationAllows } from '../../model/description/untold-labels';
 import { percent } from '../../model/results/percent';
 import type { BlockedBy, RegionCounts, WhyResult } from '../../model/results/why-result';
@@ -68,7 +69,10 @@ export function verdictAfter(supposed: Supposed, outcome: Outcome, language: Lan
 export function withPd({ service, domains, whole }: Supposed, verdict: Verdict, language: Language): Verdict {
   if (service.pd === 'quorum') return verdict;
   if (service.pd === 'lost') {
-    const lost = domains.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'pd'));
+    const lost = [
+      ...deadMembers(whole.nodes),
+      ...domains.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'pd')),
+    ];
     const members = [...new Set(lost.map(({ name }) => name))].join(punctuation[language].comma);
     return { ok: false, sentence: render(message(said.noPd, { members }), language) };
   }

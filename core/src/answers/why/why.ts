@@ -1,6 +1,7 @@
 /** `why`: a question about PD's decisions on one cluster, answered with the engine. */
 
 import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
+import type { Region } from '../../engines/placement/model/region';
 import { RegionIndex } from '../../engines/placement/schedulers/region-index';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
@@ -15,6 +16,7 @@ import { whyRegion } from '../diagnosis/region';
 import { whyStore } from '../diagnosis/store';
 import { findRegion, findStore } from '../diagnosis/subject';
 import { Teller } from '../diagnosis/teller';
+import { dumpSteps } from './dump-steps';
 import { whyOutcome } from './outcome';
 import { answerOverall } from './overall';
 import { Supposed } from './supposed';
@@ -72,7 +74,10 @@ export function whyCluster(cluster: Cluster, plan: Plan | undefined, request: Wh
 }
 
 /** What an answer found, as the next steps need it. */
-type Findings = Pick<Reached, 'noQuorum' | 'lost' | 'missing' | 'obstacles' | 'about'>;
+type Findings = { readonly leaderless?: Region | undefined } & Pick<
+  Reached,
+  'noQuorum' | 'lost' | 'missing' | 'obstacles' | 'about'
+>;
 
 class Question {
   private readonly supposed: Supposed;
@@ -159,6 +164,7 @@ class Question {
       0,
     );
     return {
+      leaderless: stuck.find(({ want }) => want.reason === 'no-leader')?.example,
       noQuorum: leaderless / count,
       lost: lost / count,
       missing: (counts.stuck - leaderless) / count,
@@ -197,7 +203,12 @@ class Question {
         question: render(question, language),
         failed: domains.map(({ path }) => path),
         verdict,
-        next: verdict.ok ? [] : stepsFrom(reached, language),
+        next: verdict.ok
+          ? []
+          : [
+              ...(domains.length === 0 ? dumpSteps(this.whole, findings.leaderless, language) : []),
+              ...stepsFrom(reached, language),
+            ],
         ...part,
         assumptions: assumptions.map((assumption) => render(assumption, language)),
       },

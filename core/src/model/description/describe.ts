@@ -212,10 +212,15 @@ function dumpsOf({ running, placement }: Cluster): readonly string[] {
 
 function stateAssumptions(cluster: Cluster, schedulers: Schedulers): readonly Message[] {
   const { running } = cluster;
+  const members = running?.state.members ?? [];
+  const dead = members.filter(({ isHealthy }) => isHealthy === false).map(({ name }) => name);
   const names = schedulers.running.map(({ type }) => type).join(', ');
   return [
     ...(running === undefined ? [] : [message(said.running, { what: dumpsOf(cluster).join(', ') })]),
     ...(running?.state.config === undefined ? [message(said.settings)] : []),
     ...(schedulers.isAssumed ? [message(said.schedulersDefault, { names })] : []),
+    ...schedulers.withUnknownStores.map((type) => message(said.schedulerStores, { type })),
+    ...(members.some(({ isHealthy }) => isHealthy === undefined) ? [message(said.membersAlive)] : []),
+    ...(dead.length === 0 ? [] : [message(said.membersDead, { names: dead.join(', ') })]),
   ];
 }

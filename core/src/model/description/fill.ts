@@ -27,3 +27,14 @@ export function knowsFill({ cluster }: { readonly cluster: Description }): boole
     cluster.stores.every(({ node, store }) => node.role !== 'tikv' || store.capacityBytes > 0)
   );
 }
+
+/**
+ * Bytes on the store's disk that are no store's data: logs, reserved space, other files. Only a dump shows them.
+ * Stores on one disk get equal parts.
+ */
+export function otherBytesOf({ dumps, stores }: Description, { store, disk }: DescribedStore): number {
+  if (!dumps.includes('store')) return 0;
+  const sharing = stores.filter((other) => other.disk === disk);
+  const data = sharing.reduce((sum, other) => sum + other.store.usedBytes, 0);
+  return Math.max(0, Math.round((store.capacityBytes - store.availableBytes - data) / sharing.length));
+}

@@ -45,6 +45,20 @@ healthy one first.',
     en: 'PD’s default schedulers run: {names}.',
     'zh-cn': '假设运行 PD 默认的调度器：{names}。',
   },
+  schedulerStores: {
+    en: '{type}-scheduler runs, but its stores are not known. Save the output of `pd-ctl scheduler config \
+{type}-scheduler` as {type}.json beside the other dumps.',
+    'zh-cn':
+      '{type}-scheduler 正在运行，但其作用的 store 未知。请将 `pd-ctl scheduler config {type}-scheduler` 的输出保存为转储目录下的 {type}.json。',
+  },
+  membersAlive: {
+    en: 'PD members are assumed to be alive: no dump of `pd-ctl health` was given.',
+    'zh-cn': '假设 PD 成员均存活：未提供 `pd-ctl health` 的转储。',
+  },
+  membersDead: {
+    en: 'These PD members are down in the dump, and stay down: {names}.',
+    'zh-cn': '以下 PD 成员在转储中已宕机，且假设不会恢复：{names}。',
+  },
   rulesDefault: {
     en: 'PD’s own rule pd/default is what the replication settings say: no dump of placement rules was given.',
     'zh-cn': '假设 PD 的默认规则 pd/default 与副本配置一致：未提供 Placement Rules 转储。',

@@ -18,36 +18,47 @@ export interface Schedulers {
   readonly running: readonly RunningScheduler[];
   /** Defaults of PD that are switched off. */
   readonly stopped: readonly string[];
+  /** They do nothing until their pause ends. */
+  readonly paused: readonly string[];
+  /** They run for some stores, and no dump says which. */
+  readonly withUnknownStores: readonly string[];
   /** No dump lists them. */
   readonly isAssumed: boolean;
 }
 
+/** These mark their stores, and the mark stays during a pause. */
+const forStores = ['evict-leader', 'grant-leader'];
+
 /**
- * `schedule.schedulers-v2` lists them with the arguments that they were added with; what is disabled is not run. The
- * stores that one has now are in `schedule.schedulers-payload` (`GetConfig` of tikv/pd's server.go).
+ * `schedule.schedulers-v2` lists the schedulers. Its `args` keep the first store forever, so they are not read. The
+ * current stores are in the scheduler's own configuration, and before v8.3 in `schedule.schedulers-payload`.
  */
 export function schedulersOf({ running, version }: Cluster): Schedulers {
+  const { config, schedulerStores, pausedSchedulers } = running?.state ?? {};
   const defaults = defaultSchedulersOf(version.value).map(({ type }) => type);
-  const found = findPath(running?.state.config, 'schedule.schedulers-v2')?.value;
-  const items = asSequence(found)?.items.map(asMap);
-  if (items === undefined) {
-    return { running: defaults.map((type) => ({ type, storeIds: [] })), stopped: [], isAssumed: true };
-  }
-  const payloads = asMap(findPath(running?.state.config, 'schedule.schedulers-payload')?.value);
-  const listed = items.map((item) => {
-    const type = asScalar(find(item, 'type')?.value)?.text ?? '';
-    const payload = asMap(find(payloads, schedulerOf(type)?.name ?? type)?.value);
-    return {
-      type,
-      storeIds: storesNow(payload) ?? idsIn(asSequence(find(item, 'args')?.value)),
-      isDisabled: booleanOf(asScalar(find(item, 'disable')?.value)?.text) === true,
-    };
-  });
-  const kept = listed.filter(({ isDisabled }) => !isDisabled);
+  const listed = asSequence(findPath(config, 'schedule.schedulers-v2')?.value)
+    ?.items.map(asMap)
+    .filter((item) => booleanOf(asScalar(find(item, 'disable')?.value)?.text) !== true)
+    .map((item) => asScalar(find(item, 'type')?.value)?.text ?? '');
+  const payloads = asMap(findPath(config, 'schedule.schedulers-payload')?.value);
+  const nameOf = (type: string) => schedulerOf(type)?.name ?? type;
+  const storesOf = (type: string) =>
+    (forStores.includes(type) ? schedulerStores?.[type] : undefined) ??
+    storesNow(asMap(find(payloads, nameOf(type))?.value));
+  const types = [
+    ...new Set([...(listed ?? defaults), ...forStores.filter((type) => schedulerStores?.[type]?.length)]),
+  ];
+  const paused = types.filter(
+    (type) => !forStores.includes(type) && pausedSchedulers?.includes(nameOf(type)),
+  );
   return {
-    running: kept.map(({ type, storeIds }) => ({ type, storeIds })),
-    stopped: defaults.filter((type) => !kept.some((scheduler) => scheduler.type === type)),
-    isAssumed: false,
+    running: types
+      .filter((type) => !paused.includes(type))
+      .map((type) => ({ type, storeIds: storesOf(type) ?? [] })),
+    stopped: defaults.filter((type) => !types.includes(type)),
+    paused,
+    withUnknownStores: forStores.filter((type) => types.includes(type) && storesOf(type) === undefined),
+    isAssumed: listed === undefined,
   };
 }
 

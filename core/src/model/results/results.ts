@@ -368,6 +368,8 @@ export interface SimulatedStore {
   readonly capacityBytes: number;
   /** No file gives the size of the disk, so its fill is not known. */
   readonly isCapacityAssumed?: true;
+  /** What a dump shows on the disk besides the store's data. */
+  readonly otherBytes?: number;
   readonly before: StoreMoment;
   readonly after: StoreMoment;
   /** When it crossed PD's low-space line, by default 80 %; null where it did not. */

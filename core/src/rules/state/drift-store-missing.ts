@@ -14,7 +14,7 @@ Regions, and what the cluster survives is worked out without it.',
 或对外公布了其他地址。它不持有任何 Region，容灾能力的推算不包含它。',
   },
   sources: stateSources,
-  liveCheck: 'pd-ctl store',
+  liveCheck: 'pd-ctl store --state Up,Offline,Tombstone',
   example: {
     bad: topologyOf([
       ['10.0.1.1', 'z1'],
@@ -33,8 +33,10 @@ Regions, and what the cluster survives is worked out without it.',
       yield {
         at: instance.head,
         template: {
-          en: 'PD does not know a store {id}: it holds no Regions. Start it, or remove it from the file.',
-          'zh-cn': 'PD 中没有 store {id}：它不持有任何 Region。请启动它，或将其从文件中移除。',
+          en: 'PD does not know a store {id}: it holds no Regions. If it was scaled in, remove it from the file (`tiup cluster \
+prune`): plain `pd-ctl store` hides Tombstones. Otherwise start it.',
+          'zh-cn':
+            'PD 中没有 store {id}：它不持有任何 Region。若已缩容，请将其从文件中移除（`tiup cluster prune`）：`pd-ctl store` 默认不显示 Tombstone。否则请启动它。',
         },
         args: { id: instance.id },
       };

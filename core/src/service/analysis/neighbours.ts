@@ -18,7 +18,15 @@ export interface Neighbour {
 }
 
 /** The dumps that are read beside a topology; that of the Regions only with `--state`, for its size. */
-const dumps = ['store', 'config', 'members'].map((name) => `state/${name}.json`);
+const dumps = [
+  'store',
+  'config',
+  'members',
+  'health',
+  'paused-schedulers',
+  'evict-leader',
+  'grant-leader',
+].map((name) => `state/${name}.json`);
 
 /** Of more files in one folder, the others are read only where the folder itself is asked about. */
 export const neighboursMost = 100;

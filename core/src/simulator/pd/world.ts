@@ -9,6 +9,7 @@ import { DrawnRegions } from '../../engines/placement/settle/drawn-regions';
 import { isLowSpace, isUp } from '../../engines/placement/store/state';
 import { assumedDiskBytes, copyBytesOn } from '../../model/description/data';
 import type { Description } from '../../model/description/describe';
+import { otherBytesOf } from '../../model/description/fill';
 import type { Layout } from './layout/regions';
 import type { Timing } from './pace';
 
@@ -47,6 +48,8 @@ export class World {
   private readonly silentSinceMs = new Map<number, number>();
   private readonly stores: Store[];
   private readonly changed = new Set<number>();
+  /** By place: what a dump shows on the disk besides the stores' data. */
+  readonly otherBytes: readonly number[];
   /** Bytes that something else than the store has put on its disk. */
   private readonly foreignBytes = new Map<number, number>();
   /** How many reasons there are to keep leaders off a store. */
@@ -65,6 +68,7 @@ export class World {
     this.weight = weight;
     this.sizeMib = Math.max(2, regionMib(cluster) * weight);
     for (const [place, { store }] of stores.entries()) this.placeOf[store.id] = place;
+    this.otherBytes = cluster.stores.map((store) => otherBytesOf(cluster, store));
     this.onDisk = stores.map(({ disk }) =>
       [...stores.keys()].filter((place) => stores[place]?.disk === disk),
     );
@@ -198,7 +202,9 @@ export class World {
 
   /** Bytes of the store's data, and of whatever else has filled its disk. */
   takenBytes(place: number): number {
-    return this.momentOf(place).usedBytes + (this.foreignBytes.get(place) ?? 0);
+    return (
+      this.momentOf(place).usedBytes + (this.otherBytes[place] ?? 0) + (this.foreignBytes.get(place) ?? 0)
+    );
   }
 
   /** The same as a share of the disk. */

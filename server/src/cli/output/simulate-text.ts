@@ -2,6 +2,7 @@ import type { Language, Template } from '#core/base/messages/message';
 import { punctuation } from '#core/base/messages/punctuation';
 import { sanitizeLine } from '#core/base/messages/sanitize';
 import { printBytes, printDuration } from '#core/model/results/amounts';
+import { diskFill } from '#core/model/results/disk-fill';
 import { percent } from '#core/model/results/percent';
 import { resourceNames } from '#core/model/results/resource';
 import type { SimulatedStore, SimulateResult } from '#core/model/results/results';
@@ -106,20 +107,18 @@ function storeLines(stores: readonly SimulatedStore[], { style, language }: Prin
   ];
   const change = (before: string, after: string) => (before === after ? before : `${before} → ${after}`);
   const count = (value: number) => String(Math.round(value));
-  const rows = stores.map(({ address, capacityBytes, isCapacityAssumed, before, after, fullAtMs }) => [
-    sanitizeLine(address),
-    after.state === 'Up' ? after.state : style.bad(after.state),
-    change(count(before.leaders), count(after.leaders)),
-    change(count(before.peers), count(after.peers)),
-    change(printBytes(before.usedBytes), printBytes(after.usedBytes)),
-    isCapacityAssumed
-      ? '?'
-      : change(
-          percent(before.usedBytes / capacityBytes, language),
-          percent(after.usedBytes / capacityBytes, language),
-        ),
-    fullAtMs === null ? '' : style.doubtful(printDuration(fullAtMs, language)),
-  ]);
+  const rows = stores.map((store) => {
+    const { address, before, after, fullAtMs } = store;
+    return [
+      sanitizeLine(address),
+      after.state === 'Up' ? after.state : style.bad(after.state),
+      change(count(before.leaders), count(after.leaders)),
+      change(count(before.peers), count(after.peers)),
+      change(printBytes(before.usedBytes), printBytes(after.usedBytes)),
+      store.isCapacityAssumed ? '?' : change(percent(diskFill(store, 'before'), language), percent(diskFill(store, 'after'), language)),
+      fullAtMs === null ? '' : style.doubtful(printDuration(fullAtMs, language)),
+    ];
+  });
   return table(columns, rows, style.faint).map((line) => `  ${line}`);
 }
 

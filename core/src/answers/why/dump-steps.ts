@@ -1,0 +1,57 @@
+/** Next steps for states that only a dump shows. */
+import { type Language, message, render, type Template } from '../../base/messages/message';
+import type { Region } from '../../engines/placement/model/region';
+import { schedulerOf } from '../../engines/placement/schedulers/catalogue';
+import { isDisconnected } from '../../engines/placement/store/state';
+import type { Description } from '../../model/description/describe';
+import type { NextStep } from '../../model/results/next-step';
+import { pdCtlOf } from '../diagnosis/advice/pd-ctl';
+import { shellWord } from '../diagnosis/advice/shell-word';
+import { subjectOf } from '../diagnosis/advice/subject';
+
+const messages = {
+  resume: {
+    en: 'Resume {name}, unless a restore or an import has paused it.',
+    'zh-cn': '恢复 {name}；若它是被恢复或导入任务暂停的，请勿执行。',
+  },
+  leaderless: {
+    en: 'Region {id} has no leader although its stores answer. Inspect each peer with `tikv-ctl --host STORE raft region -r {id}`. \
+If the Region belongs to no table, stop one TiKV that stays and run `tikv-ctl recreate-region` there.',
+    'zh-cn':
+      'Region {id} 所在的 store 均有响应，但它没有 leader。请用 `tikv-ctl --host STORE raft region -r {id}` 检查各 peer。\
+若它不属于任何表，可停止一个要保留的 TiKV，并在其上执行 `tikv-ctl recreate-region`。',
+  },
+  dataLoss: {
+    en: 'Do not recreate a Region that has data: the new one is empty. If PD has just restarted, take the dump again first.',
+    'zh-cn': '不要重建仍有数据的 Region：重建后为空。若 PD 刚刚重启，请先重新获取转储。',
+  },
+} satisfies Record<string, Template>;
+
+/** `leaderless` is an example of the dump's Regions without a leader. */
+export function dumpSteps(
+  cluster: Description,
+  leaderless: Region | undefined,
+  language: Language,
+): NextStep[] {
+  const pdCtl = pdCtlOf(subjectOf(cluster, []));
+  const steps = cluster.schedulers.paused.map((type): NextStep => {
+    const name = schedulerOf(type)?.name ?? type;
+    return {
+      title: render(message(messages.resume, { name }), language),
+      commands: [pdCtl(`scheduler resume ${shellWord(name)}`)],
+    };
+  });
+  const answers = (id: number) => {
+    const store = cluster.storeById.get(id)?.store;
+    return store !== undefined && !isDisconnected(store, cluster.view.nowMs);
+  };
+  if (leaderless?.peers.every(({ storeId }) => answers(storeId))) {
+    const id = String(leaderless.id);
+    steps.unshift({
+      title: render(message(messages.leaderless, { id }), language),
+      commands: [pdCtl(`region ${id}`)],
+      unless: messages.dataLoss[language],
+    });
+  }
+  return steps;
+}

@@ -1,0 +1,39 @@
+import { memberOf } from '../../input/formats/pd/match';
+import type { Rule } from '../rule';
+import { stateSources, topologyOf } from './example';
+
+const health = [1, 2, 3].map(
+  (zone) =>
+    `  { "name": "pd-${zone}", "client_urls": ["http://10.0.${zone}.1:2379"], "health": ${zone < 3} }`,
+);
+
+export const memberDown: Rule = {
+  code: 'state/member-down',
+  severity: 'warning',
+  title: { en: 'A PD member is down', 'zh-cn': 'PD 成员已宕机' },
+  why: {
+    en: 'A member that is down still counts for the majority. With one of three down, the next failure or restart of a \
+member stops the cluster.',
+    'zh-cn': '宕机的成员仍计入成员总数。三个成员中已有一个宕机时，再有成员故障或重启，集群就会停止服务。',
+  },
+  sources: stateSources,
+  liveCheck: 'pd-ctl health',
+  example: {
+    bad: topologyOf(),
+    good: topologyOf().replace('10.0.3.1\ntidb', '10.0.3.2\ntidb'),
+    beside: { 'state/health.json': `[\n${health.join(',\n')}\n]\n` },
+  },
+  check: function* (cluster) {
+    for (const instance of cluster.instances) {
+      if (memberOf(cluster, instance)?.isHealthy !== false) continue;
+      yield {
+        at: instance.head,
+        template: {
+          en: 'PD member {id} is down. Start or replace it before you restart another member.',
+          'zh-cn': 'PD 成员 {id} 已宕机。请先启动或替换它，再重启其他成员。',
+        },
+        args: { id: instance.id },
+      };
+    }
+  },
+};
