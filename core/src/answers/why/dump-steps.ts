@@ -55,3 +55,11 @@ export function dumpSteps(
   }
   return steps;
 }
+
+/** The first Region of the dump that has a peer on the store and no leader. PD cannot move it. */
+export function leaderlessOn({ regions }: Description, storeId: number): Region | undefined {
+  for (const region of regions?.all() ?? []) {
+    if (region.leader === null && region.peers.some((peer) => peer.storeId === storeId)) return region;
+  }
+  return undefined;
+}

@@ -16,7 +16,7 @@ import { whyRegion } from '../diagnosis/region';
 import { whyStore } from '../diagnosis/store';
 import { findRegion, findStore } from '../diagnosis/subject';
 import { Teller } from '../diagnosis/teller';
-import { dumpSteps } from './dump-steps';
+import { dumpSteps, leaderlessOn } from './dump-steps';
 import { whyOutcome } from './outcome';
 import { answerOverall } from './overall';
 import { Supposed } from './supposed';
@@ -104,7 +104,8 @@ class Question {
     const { cluster, circumstances } = this.supposed;
     const found = findStore(cluster, name);
     if (!found.ok) return found;
-    const { why, obstacles, ...verdict } = whyStore(this.teller, found.value, circumstances, this.index());
+    const index = this.index();
+    const { why, obstacles, ...verdict } = whyStore(this.teller, found.value, circumstances, index);
     const question = message(said.store, { store: why.address });
     return this.result(
       question,
@@ -116,6 +117,7 @@ class Question {
         missing: 0,
         obstacles: obstacles.flatMap((one) => namedObstacle(cluster, one)),
         about: new Set([why.id]),
+        leaderless: index === undefined ? undefined : leaderlessOn(this.whole, why.id),
       },
     );
   }

@@ -6,6 +6,7 @@ const health = [1, 2, 3].map(
   (zone) =>
     `  { "name": "pd-${zone}", "client_urls": ["http://10.0.${zone}.1:2379"], "health": ${zone < 3} }`,
 );
+const dump = `[\n${health.join(',\n')}\n]\n`;
 
 export const memberDown: Rule = {
   code: 'state/member-down',
@@ -19,15 +20,17 @@ member stops the cluster.',
   sources: stateSources,
   liveCheck: 'pd-ctl health',
   example: {
-    bad: topologyOf(),
-    good: topologyOf().replace('10.0.3.1\ntidb', '10.0.3.2\ntidb'),
-    beside: { 'state/health.json': `[\n${health.join(',\n')}\n]\n` },
+    bad: dump,
+    good: dump.replace('false', 'true'),
+    path: 'state/health.json',
+    beside: { 'topology.yaml': topologyOf() },
   },
   check: function* (cluster) {
     for (const instance of cluster.instances) {
-      if (memberOf(cluster, instance)?.isHealthy !== false) continue;
+      const member = memberOf(cluster, instance);
+      if (member?.isHealthy !== false) continue;
       yield {
-        at: instance.head,
+        at: member.at,
         template: {
           en: 'PD member {id} is down. Start or replace it before you restart another member.',
           'zh-cn': 'PD 成员 {id} 已宕机。请先启动或替换它，再重启其他成员。',

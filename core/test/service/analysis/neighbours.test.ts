@@ -59,7 +59,11 @@ describe('which files belong to another one', () => {
   }
 
   const names: readonly (readonly [string, string, string])[] = [
-    ['a.yaml', '', 'a.plan.yaml a.scenario.yaml state/store.json state/config.json state/members.json'],
+    [
+      'a.yaml',
+      '',
+      'a.plan.yaml a.scenario.yaml state/store.json state/config.json state/members.json state/health.json state/paused-schedulers.json state/evict-leader.json state/grant-leader.json',
+    ],
     ['a.plan.yaml', '', 'a.yaml a.yml'],
     ['rules.json', '', 'topology.yaml topology.yml'],
     ['new/more.yaml', '../a.yaml', 'more.plan.yaml more.scenario.yaml ../a.yaml! ../a.plan.yaml'],

@@ -115,7 +115,9 @@ function storeLines(stores: readonly SimulatedStore[], { style, language }: Prin
       change(count(before.leaders), count(after.leaders)),
       change(count(before.peers), count(after.peers)),
       change(printBytes(before.usedBytes), printBytes(after.usedBytes)),
-      store.isCapacityAssumed ? '?' : change(percent(diskFill(store, 'before'), language), percent(diskFill(store, 'after'), language)),
+      store.isCapacityAssumed
+        ? '?'
+        : change(percent(diskFill(store, 'before'), language), percent(diskFill(store, 'after'), language)),
       fullAtMs === null ? '' : style.doubtful(printDuration(fullAtMs, language)),
     ];
   });
