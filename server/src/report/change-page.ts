@@ -6,6 +6,7 @@ import { changeWords, linksMost, stepFacts } from '#core/model/results/change-do
 import type { ChangedLine, ChangeResult, ChangeStep } from '#core/model/results/change-result';
 import { placeLink } from './findings';
 import { html, type Markup } from './markup';
+import { outcomeBox } from './outcome';
 import { wholePage } from './page';
 import { pageStyle } from './style';
 
@@ -35,7 +36,7 @@ details { margin-top: 18px; }
 
 /** The whole page, with `{{nonce}}` still to be filled in. */
 export function changePage(result: ChangeResult, language: Language): string {
-  const { ok, summary, refused, steps, assumptions } = result;
+  const { outcome, setup, rollback, summary, refused, steps, assumptions } = result;
   const title = `${words.title[language]} · ${result.from} → ${result.to}`;
   const risks = [...(result.warnings ?? []), ...result.risks];
   const refusals = refused.map(
@@ -44,24 +45,25 @@ export function changePage(result: ChangeResult, language: Language): string {
   );
   const body = html`<main>
 <header><h1>${title}</h1><button type="button" class="again" data-ask="markdown" hidden>${words.markdown[language]}</button></header>
-<p class="verdict ${ok ? (risks.length > 0 ? 'thin' : 'serves') : 'outage'}">${ok ? '✓' : '✕'} ${summary}</p>
+${outcomeBox(outcome, summary)}
 <p class="note">${words.fixed[language]}</p>
 ${refusals}
 ${risks.length === 0 ? undefined : html`<section><h2>${words.risks[language]}</h2>${list(risks)}</section>`}
-${steps.map((step) => stepSection(step, language))}
+${setup.length === 0 ? undefined : html`<section><h2>${words.setup[language]}</h2>${commandList(setup)}</section>`}
+${steps.map((step) => stepSection(step, rollback.find(({ n }) => n === step.n)?.commands, language))}
 ${assumptions.length === 0 ? undefined : html`<details><summary>${words.assumptions[language]}</summary>${list(assumptions)}</details>`}
 </main>`;
   return wholePage(title, language, pageStyle + style, body);
 }
 
-function stepSection(step: ChangeStep, language: Language): Markup {
+function stepSection(step: ChangeStep, rollback: readonly string[] | undefined, language: Language): Markup {
   const box = (label: Template, text = '') =>
     html`<label><input type="checkbox"><span><b>${label[language]}</b>${text && punctuation[language].colon + text}</span></label>`;
   return html`<section><h2>${step.n}. ${step.title}</h2>${links(step.lines)}
 ${step.before.map((text) => box(words.before, text))}
-${box(words.run)}${step.commands.map((command) => html`<code class="command">${command}</code>`)}
+${box(words.run)}${commandList(step.commands)}
 ${box(words.waitFor, step.waitFor)}
-<dl>${stepFacts(step, language).map(([label, text]) => html`<dt>${label}</dt><dd>${text}</dd>`)}</dl></section>`;
+<dl>${stepFacts(step, language).map(([label, text]) => html`<dt>${label}</dt><dd>${text}</dd>`)}</dl>${rollback && html`<details><summary>${words.undo[language]}</summary>${commandList(rollback)}</details>`}</section>`;
 }
 
 function links(lines: readonly ChangedLine[]): Markup {
@@ -74,4 +76,8 @@ function links(lines: readonly ChangedLine[]): Markup {
 
 function list(items: readonly string[]): Markup {
   return html`<ul>${items.map((item) => html`<li>${item}</li>`)}</ul>`;
+}
+
+function commandList(commands: readonly string[]): Markup[] {
+  return commands.map((command) => html`<code class="command">${command}</code>`);
 }

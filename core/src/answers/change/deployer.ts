@@ -1,28 +1,24 @@
 import type { Instance } from '../../input/cluster/cluster';
 import { withoutSecrets } from '../../model/results/secrets';
+import type { Command } from '../actions/action';
 import type { Difference } from './difference/difference';
 
 /** What is to be written into the topology or the manifests. */
 export type Edits = Partial<Pick<Difference, 'settings' | 'fields' | 'manifests' | 'relabelled'>>;
 
-/** TiUP or TiDB Operator: the commands of a change, as lines for a shell. The instances of one call have one role. */
+/** TiUP or TiDB Operator: the actions of a change. The instances of one call have one role. */
 export interface Deployer {
   readonly show: string;
   /** `n`: the number of the step, for the name of its file. */
-  readonly scaleOut: (instances: readonly Instance[], n: number) => string[];
-  readonly scaleIn: (instances: readonly Instance[]) => string[];
+  readonly scaleOut: (instances: readonly Instance[], n: number) => Command[];
+  readonly scaleIn: (instances: readonly Instance[]) => Command[];
   /** Once they are gone or Tombstone. */
-  readonly cleanUp: (instances: readonly Instance[]) => string[];
+  readonly cleanUp: (instances: readonly Instance[]) => Command[];
   /** Writes the edits, and restarts `restarted` one after another. */
-  readonly edit: (edits: Edits, restarted: readonly Instance[]) => string[];
+  readonly edit: (edits: Edits, restarted: readonly Instance[]) => Command[];
   /** Whether any edit of its configuration restarts an instance. */
   readonly restartsOnEdit: (instance: Instance) => boolean;
-  readonly upgrade: () => string[];
-}
-
-/** A command that reads these lines from its standard input. None of them may hold a line end. */
-export function withInput(command: string, lines: readonly string[]): string {
-  return [`${command} <<'EOF'`, ...lines, 'EOF'].join('\n');
+  readonly upgrade: () => Command[];
 }
 
 /** A value, with dots in its place if its key calls it a secret. */

@@ -5,6 +5,7 @@ import { atLeast } from '../../base/facts/versions';
 import { placeOf } from '../../model/description/nodes';
 import { byOperator } from './by-operator';
 import type { Phase, RefusalKind } from './runbook';
+import { isPin } from './tiup';
 
 const newCluster = {
   en: 'Keep it as it is, or create a new cluster with it and bring the data over by export and import (Dumpling, TiDB Lightning).',
@@ -58,6 +59,37 @@ const refusals = {
         '保持不变。目录可在单个实例上修改（先缩容再扩容）；TLS 请用 tiup cluster tls，版本请用 tiup cluster upgrade。',
     },
   },
+  pdMode: {
+    reason: {
+      en: 'A change of pd_mode is an outage: there are no timestamps from PD’s restart until their new source is up.',
+      'zh-cn': '修改 pd_mode 会导致服务中断：从 PD 重启到新的时间戳服务就绪之前无法获取时间戳。',
+    },
+    instead: {
+      en: 'Do it by hand in a maintenance window: reload only PD, and scale the TSO nodes at once. Restart nothing else meanwhile.',
+      'zh-cn': '请在维护窗口手动操作：只 reload PD，随即扩缩容 TSO 节点，期间不要重启其他组件。',
+    },
+  },
+  oldTiflash: {
+    reason: {
+      en: 'TiFlash cannot be upgraded online from a version before v5.3.',
+      'zh-cn': 'v5.3 之前的 TiFlash 不支持在线升级。',
+    },
+    instead: {
+      en: 'Do it by hand in a maintenance window: stop TiFlash, upgrade with --offline, then reload the cluster.',
+      'zh-cn': '请在维护窗口手动操作：停止 TiFlash，使用 --offline 升级，再 reload 集群。',
+    },
+  },
+  titan: {
+    reason: {
+      en: 'TiKV does not start without Titan while blob files are left.',
+      'zh-cn': '仍有 blob 文件时，关闭 Titan 会导致 TiKV 无法启动。',
+    },
+    instead: {
+      en: 'Set rocksdb.defaultcf.titan.blob-run-mode to fallback. Switch Titan off by hand once compaction has removed all blob files.',
+      'zh-cn':
+        '请将 rocksdb.defaultcf.titan.blob-run-mode 设为 fallback，待 compaction 清除全部 blob 文件后再手动关闭 Titan。',
+    },
+  },
   rulesOff: {
     reason: {
       en: 'PD does not switch placement rules off while TiFlash is in the cluster.',
@@ -109,6 +141,16 @@ const refusals = {
       'zh-cn': '请先恢复它，或单独将其缩容，然后重新获取转储。',
     },
   },
+  deadPd: {
+    reason: {
+      en: 'The PD member {subject} is down. A restart or a change of members could now cost PD its majority.',
+      'zh-cn': 'PD 成员 {subject} 已宕机。此时重启或变更成员可能使 PD 失去多数派。',
+    },
+    instead: {
+      en: 'Bring it back first, or replace it as a change of its own. Then take new dumps.',
+      'zh-cn': '请先恢复该成员，或单独替换它，然后重新导出状态。',
+    },
+  },
   leaving: {
     reason: {
       en: '{subject} is still Offline. Two stores of one Region would leave together, and volumes do not grow meanwhile.',
@@ -129,9 +171,10 @@ const fixedSettings: readonly (readonly [RegExp, RefusalKind])[] = [
   ],
   [/^tikv storage\.(?:engine|enable-ttl|api-version)=/, refusals.format],
   [
-    /^tikv (?:storage\.data-dir|raftstore\.raftdb-path|(?:rocksdb|raftdb)\.wal-dir|raft-engine\.dir)=|^tikv rocksdb\.titan\.enabled=true/,
+    /^tikv (?:storage\.data-dir|raftstore\.raftdb-path|(?:rocksdb|raftdb)\.wal-dir|raft-engine\.dir)=/,
     refusals.onDisk,
   ],
+  [/^tikv rocksdb\.titan\.enabled=true/, refusals.titan],
 ];
 
 const fixedValues: Phase = (book) => {
@@ -142,14 +185,32 @@ const fixedValues: Phase = (book) => {
     const kind = fixedSettings.find(([pattern]) =>
       pattern.test(`${change.section} ${change.key}=${change.before}`),
     )?.[1];
-    if (kind !== undefined && (kind !== refusals.onDisk || settings.includes(change)))
+    if (
+      kind !== undefined &&
+      ((kind !== refusals.onDisk && kind !== refusals.titan) || settings.includes(change))
+    )
       book.refuse(kind, change.key, {}, change.at);
   }
   const off = settings.find(({ key }) => key === 'replication.enable-placement-rules');
   if (off?.after === 'false' && before.instances.some(({ role }) => role === 'tiflash'))
     book.refuse(refusals.rulesOff, off.key, {}, off.at);
-  for (const { owner, name, instance, isEditable, at } of fields) {
-    if (instance === undefined && !isEditable) book.refuse(refusals.immutable, `${owner}.${name}`, {}, at);
+  if (
+    before.kubernetes === undefined &&
+    !atLeast(from, 'v5.3.0') &&
+    atLeast(to, 'v5.3.0') &&
+    before.instances.some(({ role }) => role === 'tiflash')
+  )
+    book.refuse(refusals.oldTiflash, 'TiFlash', {}, after.version.at);
+  for (const field of fields) {
+    const { owner, name, instance, isEditable, at } = field;
+    const [pin, oldPin] = [field.written, book.start.topology.maps.get(owner)?.get(name)].map((text) =>
+      text?.replaceAll('"', ''),
+    );
+    if (isPin(field) && pin && oldPin && !atLeast(pin, oldPin))
+      book.refuse(refusals.downgrade, name, { from: oldPin, to: pin }, at);
+    if (name === 'pd_mode') book.refuse(refusals.pdMode, name, {}, at);
+    if (instance === undefined && !isEditable && !isPin(field))
+      book.refuse(refusals.immutable, `${owner}.${name}`, {}, at);
   }
 };
 
@@ -191,6 +252,15 @@ const health: Phase = (book) => {
   const lowers = book.cluster.view.config.replication.maxReplicas < view.config.replication.maxReplicas;
   if (down.length > 0 && (restarts || lowers || (leaves.length > 0 && down.some(stays))))
     book.refuse(refusals.unhealthy, book.names(down));
+  const deadPd = book.cluster.nodes.filter(
+    ({ id, role }) =>
+      role === 'pd' && book.state.dead.has(id) && book.difference.kept.some((one) => one.id === id),
+  );
+  if (
+    deadPd.length > 0 &&
+    operations.some((one) => [...one.nodes, ...one.joins, ...one.leaves].some(({ role }) => role === 'pd'))
+  )
+    book.refuse(refusals.deadPd, book.names(deadPd));
   const resizes = book.difference.manifests.some(({ what }) => what === 'volumes');
   if (offline.length > 0 && (resizes || (leaves.length > 0 && offline.some(stays))))
     book.refuse(refusals.leaving, book.names(offline));

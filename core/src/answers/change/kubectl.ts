@@ -6,9 +6,9 @@ import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { findPath } from '../../input/formats/keys';
 import { asObject } from '../../input/formats/operator/json';
-import { shellWord, wordOr } from '../diagnosis/advice/shell-word';
+import { shellWord, withInput, wordOr } from '../actions/shell';
 import type { Subject } from '../diagnosis/advice/subject';
-import { type Deployer, shownValue, withInput } from './deployer';
+import { type Deployer, shownValue } from './deployer';
 import type { Difference } from './difference/difference';
 import { type Manifest, type ManifestChange, manifestsOf } from './difference/manifests';
 

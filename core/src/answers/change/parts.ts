@@ -5,12 +5,13 @@
 
 import type { RuleView } from '../../engines/placement/model/cluster-view';
 import type { Rule } from '../../engines/placement/model/rule';
-import { tiflashRule } from '../../engines/placement/rules/default-rules';
+import { defaultRules, tiflashRule } from '../../engines/placement/rules/default-rules';
 import { type DataClass, isForTiflash } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 import { holdsRegions } from '../../model/description/stores';
 import { tableRange } from '../../model/description/table-range';
 import { tablesOf } from '../../model/description/tables';
+import { toldIsolation } from '../../model/description/untold-labels';
 import { tableBytes } from '../../model/sizing/table-bytes';
 import type { Side, Sides } from './sides';
 
@@ -24,6 +25,8 @@ export interface Placed {
 export interface Part {
   /** None for data that no file names a table for. */
   readonly tables: string[];
+  /** A key of it among today's rules. */
+  readonly key: string;
   /** Of all data, 0..1. */
   share: number;
   /** After the steps so far. */
@@ -46,7 +49,7 @@ export function partsOf({ today, wanted }: Sides): Part[] {
       ...placedAt(wanted.description, is.get(key)?.startKey),
       tiflash: is.get(key)?.tiflash ?? tiflash,
     };
-    return { tables: [name], bytes, now: { ...now, tiflash }, wanted: then };
+    return { tables: [name], key: '', bytes, now: { ...now, tiflash }, wanted: then };
   });
   const tableKeys = new Set([...was.values(), ...is.values()].map(({ startKey }) => startKey));
   const keys = new Set(
@@ -59,6 +62,7 @@ export function partsOf({ today, wanted }: Sides): Part[] {
       const bytes = key === '' && ofTables.length > 0 ? 0 : undefined;
       return {
         tables: [],
+        key,
         bytes,
         now,
         wanted: { ...placedAt(wanted.description, key), tiflash: now.tiflash },
@@ -71,7 +75,13 @@ export function partsOf({ today, wanted }: Sides): Part[] {
     const identity = JSON.stringify([one.now, one.wanted], (key, value) =>
       ['id', 'startKey', 'endKey'].includes(key) ? undefined : value,
     );
-    const part = parts.get(identity) ?? { tables: [], share: 0, now: one.now, wanted: one.wanted };
+    const part = parts.get(identity) ?? {
+      tables: [],
+      key: one.key,
+      share: 0,
+      now: one.now,
+      wanted: one.wanted,
+    };
     part.tables.push(...one.tables);
     part.share += (one.bytes ?? 0) / bytes;
     parts.set(identity, part);
@@ -103,4 +113,21 @@ export function withParts(cluster: Description, parts: readonly Part[]): Descrip
   const byKey = new Map(classes.map(({ range, rules }) => [range.startKey, rules]));
   const rules: RuleView = { rulesFor: (startKey) => byKey.get(startKey) ?? [], splitKeys: () => [] };
   return { ...cluster, classes, regions: undefined, view: { ...cluster.view, rules } };
+}
+
+/** TiDB writes these rules itself, for a policy. */
+export function isOfPolicy({ rules }: Placed): boolean {
+  return rules.some(({ groupId }) => groupId.startsWith('TiDB_'));
+}
+
+/** Puts the parts without a policy under the rules that PD holds now. Isolation by labels that no file has is left out. */
+export function followRules(parts: readonly Part[], cluster: Description, untold: readonly string[]): void {
+  const { config, rules } = toldIsolation(cluster.view.config, cluster.rules, untold);
+  for (const part of parts) {
+    const held =
+      rules === undefined
+        ? { ...part.now, rules: defaultRules(config.replication, false) }
+        : placedAt({ ...cluster, rules }, part.key);
+    if (!isOfPolicy(part.now) && !isOfPolicy(held)) part.now = { ...part.now, rules: held.rules };
+  }
 }

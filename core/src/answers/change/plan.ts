@@ -6,41 +6,21 @@ import { printMinutes } from '../../model/results/amounts';
 import type { ChangedLine, ChangeResult } from '../../model/results/change-result';
 import { add } from '../../model/sizing/intervals';
 import type { Resolved } from '../../simulator/play/script/failure';
+import { setupLines } from '../actions/shell';
 import { assumptionsOf } from '../simulate/assumptions';
 import type { Ending } from '../simulate/ending';
 import { playingOut } from '../simulate/simulate';
 import { differenceOf } from './difference/difference';
 import { phrasesOf } from './difference/phrases';
 import { impossible } from './impossible';
+import { writeSteps } from './order';
 import { changeOutcome } from './outcome';
-import { pdSettings, recordPdSettings } from './phases/pd-settings';
-import { placement } from './phases/placement';
-import { removeServers } from './phases/scale-in';
-import { addServers } from './phases/scale-out';
-import { serverSettings } from './phases/server-settings';
-import { tiflash } from './phases/tiflash';
-import { upgrade } from './phases/upgrade';
-import { volumes } from './phases/volumes';
+import { prove, type TopologyReader } from './proof';
 import { type Phase, Runbook } from './runbook';
 import type { Sides } from './sides';
-import { stepResult } from './step-result';
+import { printedCommands, stepResult } from './step-result';
 import { judgingSurvival } from './survival';
 import { judgePlay } from './unsafe';
-
-/** In the order of doing: make room, restart while no data moves, add before anything is taken away. */
-const phases: readonly Phase[] = [
-  volumes,
-  serverSettings('first'),
-  upgrade,
-  serverSettings('upgraded'),
-  pdSettings,
-  addServers,
-  placement,
-  tiflash,
-  serverSettings('last'),
-  removeServers,
-  recordPdSettings,
-];
 
 const said = {
   nothing: {
@@ -66,13 +46,29 @@ export interface ChangeRequest {
   readonly lineOf: (place: Place) => ChangedLine | undefined;
   /** Adds what is wrong with the wanted files by themselves. */
   readonly check: Phase;
+  readonly read: TopologyReader;
+}
+
+/** The steps of a change, with their actions applied and the result compared. Nothing is simulated yet. */
+export function writeRunbook(
+  sides: Sides,
+  { language, check, read }: Omit<ChangeRequest, 'lineOf'>,
+): Runbook {
+  const book = new Runbook(sides, differenceOf(sides.today.cluster, sides.wanted.cluster), language);
+  writeSteps(book);
+  // A command is often refused because of something that has a refusal with a better way out.
+  const ofCommands = book.refusals.splice(0);
+  for (const phase of impossible) phase(book);
+  if (book.refusals.length === 0) book.refusals.push(...ofCommands);
+  check(book);
+  if (book.refusals.length === 0) prove(book, read);
+  return book;
 }
 
 /** In steps of some milliseconds, most of which tell the share that is done. */
 export function* planning(sides: Sides, request: ChangeRequest): Generator<unknown, Resolved<ChangeResult>> {
   const { language } = request;
-  const book = new Runbook(sides, differenceOf(sides.today.cluster, sides.wanted.cluster), language);
-  for (const phase of [...phases, ...impossible, request.check]) phase(book);
+  const book = writeRunbook(sides, request);
   if (book.refusals.length === 0) yield* judgingSurvival(book);
   const { script } = book;
   const played =
@@ -100,6 +96,10 @@ function resultOf(
     ...stepResult(draft, ending, language),
     lines: linesOf(draft.at),
   }));
+  const rollback = (ok ? book.steps : [])
+    .map((step, at) => ({ n: at + 1, commands: printedCommands(step.rollback, step.access) }))
+    .filter(({ commands }) => commands.length > 0)
+    .reverse();
   const minutes = add(steps.map((step) => step.minutes));
   const verdict = message(ok ? (steps.length === 1 ? said.one : said.several) : said.refused, {
     count: steps.length,
@@ -123,7 +123,9 @@ function resultOf(
     ok,
     summary: render(summary, language),
     minutes: ok ? minutes : null,
+    setup: setupLines(steps.flatMap(({ commands }) => commands)),
     steps,
+    rollback,
     refused: book.refusals.map(({ subject, reason, instead, at }) => ({
       reason: render(reason, language),
       subject,

@@ -5,6 +5,7 @@ import {
   type Language,
   type Message,
   message,
+  render,
   type Template,
 } from '../../base/messages/message';
 import type { Place } from '../../base/text/node';
@@ -13,15 +14,17 @@ import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import { withNodesOf } from '../../model/description/with-stores';
 import type { Operation, Script } from '../../simulator/play/script/script';
-import { mysqlAsWritten } from '../diagnosis/advice/mysql';
-import { pdCtlOf } from '../diagnosis/advice/pd-ctl';
+import type { Access, Action, ClusterState, Command } from '../actions/action';
+import { mysqlAsWritten } from '../actions/mysql';
+import { pdRead } from '../actions/pd-ctl';
 import { type Subject, subjectOf } from '../diagnosis/advice/subject';
 import { listed } from '../survive/say';
 import type { Deployer } from './deployer';
 import type { Difference } from './difference/difference';
 import { kubectlDeployer } from './kubectl';
-import { type Part, partsOf, withParts } from './parts';
+import { followRules, type Part, partsOf, withParts } from './parts';
 import type { Sides } from './sides';
+import { startState } from './state';
 import { tiupDeployer } from './tiup';
 
 /** What every step of one kind says. */
@@ -31,6 +34,8 @@ export interface StepKind {
   readonly waitFor: Template;
   readonly ifSkipped: Template;
   readonly undo: Template;
+  /** `undo` says already what the step destroys. */
+  readonly isFinal?: true;
   /** For its commands, besides what is played. Our assumption. */
   readonly minutes: number;
   /** What takes the time, and what users notice, where the play does not show it. */
@@ -41,13 +46,23 @@ export interface StepKind {
 export interface Draft {
   readonly kind: StepKind;
   readonly args: Arguments;
-  readonly commands: readonly string[];
+  readonly commands: readonly Command[];
   /** Further things that must hold before. */
   readonly before?: readonly Message[];
   /** What the simulator plays for it. */
   readonly operations?: readonly Operation[];
+  /** The simulated PD then takes what the actions have made of it. With `apply`, the step waits for the data. */
+  readonly configures?: 'set' | 'apply';
   /** In the wanted files. */
   readonly at?: readonly (Place | undefined)[];
+}
+
+/** A step whose actions have been applied. */
+export interface WrittenStep extends Draft {
+  readonly access: Access;
+  /** The actions that take the step back, in their order, and what they cannot bring back. */
+  readonly rollback: readonly Action[];
+  readonly destroys: readonly Message[];
 }
 
 export interface RefusalKind {
@@ -70,14 +85,25 @@ export const allHealthy: Template = {
   'zh-cn': '所有保留的节点均为 Up，且没有 Region 缺副本（pd-ctl region check miss-peer、down-peer）。',
 };
 
+export const refusedCommand: RefusalKind = {
+  reason: { en: '{problem}', 'zh-cn': '{problem}' },
+  instead: {
+    en: 'Correct that first, as a change of its own, or leave this part out.',
+    'zh-cn': '请先单独解决该问题，或将这部分从本次变更中移除。',
+  },
+};
+
 export class Runbook {
-  readonly steps: Draft[] = [];
+  readonly steps: WrittenStep[] = [];
   readonly refusals: Refusal[] = [];
   readonly risks: Message[] = [];
   readonly parts: readonly Part[];
   readonly deployer: Deployer;
-  /** With all nodes of both sides, and the settings after the steps so far. */
-  cluster: Description;
+  readonly start: ClusterState;
+  /** After the steps so far. */
+  state: ClusterState;
+  /** After each step. */
+  readonly states: ClusterState[] = [];
   /** A step has started PD moving copies, and left the waiting to a later one. */
   isMoving = false;
   private readonly first: Pick<Script, 'start' | 'cluster'>;
@@ -90,17 +116,31 @@ export class Runbook {
   ) {
     this.parts = partsOf(sides);
     const start = withParts(sides.today.description, this.parts);
-    this.cluster = withNodesOf(start, sides.wanted.description);
+    this.start = startState(withNodesOf(start, sides.wanted.description), difference);
+    this.state = this.start;
     this.first = { start, cluster: this.cluster };
     this.members = new Set(start.nodes);
-    this.deployer = (start.isKubernetes ? kubectlDeployer : tiupDeployer)(this.subject, difference);
+    this.deployer = start.isKubernetes
+      ? kubectlDeployer(this.subject, difference)
+      : tiupDeployer(this.subject, difference, () => this.state);
+  }
+
+  /** With all nodes of both sides, and the settings after the steps so far. */
+  get cluster(): Description {
+    return this.state.cluster;
+  }
+
+  set cluster(cluster: Description) {
+    this.state = { ...this.state, cluster };
   }
 
   /** Commands go to a PD and a TiDB that are there at this step, the newest first: old ones may be about to leave. */
   get subject(): Subject {
     const stays = (node: Node) =>
       Number(this.sides.wanted.description.nodes.some(({ id }) => id === node.id));
-    const servers = [...this.members].filter(({ role }) => role === 'pd' || role === 'tidb');
+    const servers = [...this.members].filter(
+      ({ id, role }) => (role === 'pd' || role === 'tidb') && !this.state.dead.has(id),
+    );
     return subjectOf({ ...this.cluster, nodes: servers.sort((a, b) => stays(b) - stays(a)) }, []);
   }
 
@@ -114,17 +154,44 @@ export class Runbook {
     };
   }
 
+  /** A command of pd-ctl that only reads. */
   pdCtl(command: string): string {
-    return pdCtlOf(this.subject)(command);
+    return pdRead(this.subject, command);
   }
 
-  /** `table`: the one that the statement names; without its database the command asks for that. */
-  sql(statement: string, table = '.'): string {
-    return mysqlAsWritten(this.subject.tidbAddress, statement, !table.includes('.'));
+  /** A statement that only reads. */
+  sql(query: string): string {
+    return mysqlAsWritten(this.subject.tidbAddress, query, false);
   }
 
+  /** Applies the step's actions. What one of them refuses, the plan refuses. */
   add(draft: Draft): void {
-    this.steps.push(draft);
+    const access = this.subject;
+    const [rollback, destroys]: [Action[], Message[]] = [[], []];
+    const { rules } = this.cluster;
+    for (const action of draft.commands) {
+      if (typeof action === 'string') continue;
+      const undo = action.undo(this.state);
+      if ('destroys' in undo) destroys.push(undo.destroys);
+      else rollback.unshift(...undo);
+      const applied = action.apply(this.state);
+      if ('state' in applied) this.state = applied.state;
+      else
+        this.refuse(
+          refusedCommand,
+          render(message(draft.kind.title, draft.args), this.language),
+          { problem: applied.refusal },
+          draft.at?.[0],
+        );
+    }
+    if (draft.configures !== undefined && (rules === undefined || rules !== this.cluster.rules))
+      followRules(this.parts, this.cluster, this.sides.wanted.description.untoldLabels);
+    const operations = [
+      ...(draft.operations ?? []),
+      ...(draft.configures === undefined ? [] : [this.configured(draft.configures)]),
+    ];
+    this.steps.push({ ...draft, operations, access, rollback, destroys });
+    this.states.push(this.state);
     for (const { joins, leaves } of draft.operations ?? []) {
       for (const node of joins) this.members.add(node);
       for (const node of leaves) this.members.delete(node);
@@ -163,12 +230,4 @@ export class Runbook {
       this.language,
     );
   }
-}
-
-/** A name in SQL: `db.table` with each part in backticks. */
-export function sqlName(name: string): string {
-  return name
-    .split('.')
-    .map((part) => `\`${part.replaceAll('`', '``')}\``)
-    .join('.');
 }

@@ -11,17 +11,15 @@ import { percent } from '../../model/results/percent';
 import { stopsService } from '../../model/results/state';
 import type { Progress } from '../../simulator/play/operations';
 import { shareAt } from '../../simulator/play/shares';
+import { type Access, type Command, commandLines } from '../actions/action';
 import type { Ending } from '../simulate/ending';
 import { unavailableOf } from '../simulate/leaderless';
 import { bottleneckOf } from '../simulate/operations';
-import type { Draft } from './runbook';
+import type { Draft, WrittenStep } from './runbook';
 
 const said = {
   commands: { en: 'the commands themselves', 'zh-cn': '命令本身的执行时间' },
-  secrets: {
-    en: 'You have replaced the dots (•) in the commands with the secrets from your file.',
-    'zh-cn': '已将命令中的圆点（•）替换为文件中的密钥。',
-  },
+
   serves: { en: 'All Regions keep serving.', 'zh-cn': '所有 Region 持续可用。' },
   unavailable: {
     en: 'Up to {share} of the Regions are unavailable.',
@@ -49,23 +47,23 @@ const spread = { played: { low: 0.9, mid: 1, high: 1.5 }, commands: { low: 0.5, 
 
 /** `ending` is undefined where no step has anything to play. */
 export function stepResult(
-  draft: Draft,
+  draft: WrittenStep,
   ending: Ending | undefined,
   language: Language,
 ): Omit<ChangeStep, 'n' | 'lines'> {
-  const { kind, args, commands, before = [] } = draft;
+  const { kind, args, commands, access, destroys, before = [] } = draft;
   const say = (template: Template) => render(message(template, args), language);
   const played = ending?.operations.filter(({ operation }) => draft.operations?.includes(operation)) ?? [];
   const [longest] = played.toSorted((a, b) => durationMs(b) - durationMs(a));
   const limit = ending && longest && bottleneckOf(ending, longest);
-  const hasSecrets = commands.some((command) => command.includes('•'));
+  const losses = destroys.map((one) => render(one, language));
   return {
     title: say(kind.title),
-    commands: commands.map((command) => command.split('\n').map(sanitizeLine).join('\n')),
+    commands: printedCommands(commands, access),
     before: [
       ...kind.before.map(say),
       ...before.map((one) => render(one, language)),
-      ...(hasSecrets ? [say(said.secrets)] : []),
+      ...(kind.isFinal ? [] : losses),
     ],
     waitFor: say(kind.waitFor),
     minutes: minutesOf(kind.minutes, played, ending?.cluster.data.isAssumed === true),
@@ -75,7 +73,8 @@ export function stepResult(
         : render(limit, language).trim(),
     effect: effectOf(draft, played, ending, language),
     ifSkipped: say(kind.ifSkipped),
-    undo: say(kind.undo),
+    undo: [say(kind.undo), ...(kind.isFinal ? [] : losses)].join(punctuation[language].sentence),
+    destroys: losses,
   };
 }
 
@@ -108,7 +107,10 @@ function effectOf(
   const { regions = [] } = ending?.stage.world ?? {};
   const bytesMoved = sum(({ moves }) => ending?.stage.world.bytesOf(moves) ?? 0);
   const figures = {
-    unavailable: Math.max(shareAt(curve, fromMs), ...during(curve).map(({ share }) => share)),
+    // Elections for a store that died before are not the step's doing.
+    unavailable: !played.some(({ operation }) => operation.what === 'restart')
+      ? Math.max(0, ...scenes.map(({ noQuorum }) => noQuorum))
+      : Math.max(shareAt(curve, fromMs), ...during(curve).map(({ share }) => share)),
     degraded: Math.max(0, ...scenes.map(({ degraded }) => degraded)),
     leadersMoved: Math.min(1, sum(({ leaders }) => leaders) / Math.max(1, regions.length)),
     bytesMoved,
@@ -135,4 +137,9 @@ function effectOf(
     ...figures,
     sentence: messages.map((one) => render(one, language)).join(punctuation[language].sentence),
   };
+}
+
+/** Without the control characters that names from files may have. */
+export function printedCommands(commands: readonly Command[], access: Access): string[] {
+  return commandLines(commands, access).map((command) => command.split('\n').map(sanitizeLine).join('\n'));
 }

@@ -1,82 +1,101 @@
-/** Source: pingcap/tiup, `components/cluster/command`. */
+/** The actions of a change on TiUP. */
 
-import { sanitizeLine } from '../../base/messages/sanitize';
-import { flowText } from '../../base/text/flow';
+import { groupBy } from '../../base/collections/maps';
 import type { Instance } from '../../input/cluster/cluster';
-import { withoutSecrets } from '../../model/results/secrets';
-import { shellWord, wordOr } from '../diagnosis/advice/shell-word';
-import type { Subject } from '../diagnosis/advice/subject';
-import { type Deployer, type Edits, withInput } from './deployer';
+import { storeLabels } from '../../model/description/stores';
+import type { Access, ClusterState } from '../actions/action';
+import { labelsKey, storedTopologyOf } from '../actions/stored-topology';
+import {
+  drainedRoles,
+  editTopology,
+  nodesFlag,
+  prune,
+  scaleIn,
+  scaleOut,
+  type TopologyEdit,
+  tiupCommand,
+  upgradeCluster,
+  versionFlags,
+} from '../actions/tiup';
+import type { Deployer, Edits } from './deployer';
 import type { Difference } from './difference/difference';
-import { deployedAs } from './difference/tiup-fields';
+import { deployedAs, type FieldChange } from './difference/tiup-fields';
 
-/** TiUP stops these only when they are Tombstone and it is told to prune. */
-const drained = ['tikv', 'tiflash', 'pump', 'drainer'];
-
-export function tiupDeployer(subject: Subject, { after, kept, inherited }: Difference): Deployer {
-  const run = (command: string, rest = '') =>
-    `tiup cluster ${command} ${wordOr('CLUSTER', subject.cluster)} ${rest}`.trim();
-  const nodes = (instances: readonly Instance[]) =>
-    `-N ${shellWord(instances.map(({ id }) => id).join(','))}`;
-  const editConfig = (edits: Edits) => {
-    const lines = editedLines(edits).map((line) => `#   ${sanitizeLine(withoutSecrets(line))}`);
-    return lines.length === 0 ? [] : [[run('edit-config'), ...lines].join('\n')];
+/** `state`: after the steps so far. */
+export function tiupDeployer(
+  subject: Access,
+  { after, kept, inherited, fields }: Difference,
+  state: () => ClusterState,
+): Deployer {
+  const wanted = storedTopologyOf(after).maps;
+  /** Each key is written wherever the stored topology and the wanted one differ in it. */
+  const editsOf = ({ settings = [], fields = [], relabelled = [] }: Edits): TopologyEdit[] => {
+    const places = [
+      ...settings.flatMap(({ section, key, role }) => {
+        const map = section === 'tiflash-learner' ? 'learner_config' : 'config';
+        return [
+          `server_configs > ${section}`,
+          ...kept.flatMap((one) => (one.role === role ? `${one.id} > ${map}` : [])),
+        ].map((owner) => ({ owner, key }));
+      }),
+      ...fields.map(({ owner, name }) => ({ owner, key: name })),
+      ...relabelled.map(({ id, role }) => ({
+        owner: `${id} > ${role === 'tiflash' ? 'learner_config' : 'config'}`,
+        key: labelsKey,
+      })),
+    ];
+    return [...groupBy(places, ({ owner, key }) => `${owner} ${key}`).values()]
+      .map(([{ owner, key }]) => ({ owner, key, value: wanted.get(owner)?.get(key) }))
+      .filter(({ owner, key, value }) => state().topology.maps.get(owner)?.get(key) !== value);
   };
   const chosen = (instances: readonly Instance[]) => {
     const sections = new Set(instances.map(({ section }) => section));
     const components = new Set(instances.map((instance) => deployedAs(after, instance)?.section.component));
     const isWhole = kept.filter(({ section }) => sections.has(section)).length === instances.length;
-    return isWhole ? `-R ${[...components].join(',')}` : nodes(instances);
+    return isWhole ? `-R ${[...components].join(',')}` : nodesFlag(instances.map(({ id }) => id));
   };
+  const edit: Deployer['edit'] = (changes, restarted) => {
+    const edits = editsOf(changes);
+    const labels = new Map(changes.relabelled?.map((one) => [one.id, storeLabels(one)]));
+    if (restarted.length > 0) return [editTopology(edits, { flags: chosen(restarted), labels })];
+    return edits.length === 0 ? [] : [editTopology(edits)];
+  };
+  const pins = () => editsOf({ fields: fields.filter(isPin) });
+  const isDead = ({ id }: Instance) => state().dead.has(id);
   return {
-    show: run('display'),
+    show: tiupCommand(subject, 'display'),
     scaleOut: (instances, n) => {
-      const file = `scale-out-step-${n}.yaml`;
-      const lines = [...new Set(instances.map(({ section }) => section))].flatMap((section) => [
-        `${section}:`,
-        ...instances
-          .filter((one) => one.section === section)
-          .map(({ node }) => `  - ${withoutSecrets(flowText(node))}`),
-      ]);
-      // TiUP ignores the server_configs of a scale-out file.
-      const shared = editConfig({ settings: inherited.filter(({ role }) => role === instances[0]?.role) });
+      const isOwn = ({ key }: TopologyEdit) => instances.some((one) => versionKeyOf(one) === key);
       return [
-        ...shared,
-        withInput(`cat > ${file}`, lines),
-        run('check', `${file} --cluster`),
-        run('scale-out', file),
+        ...edit({ settings: inherited.filter(({ role }) => role === instances[0]?.role) }, []),
+        scaleOut(instances, `scale-out-step-${n}.yaml`, pins().filter(isOwn)),
       ];
     },
-    scaleIn: (instances) => [run('scale-in', nodes(instances))],
-    cleanUp: (instances) => (instances.some(({ role }) => drained.includes(role)) ? [run('prune')] : []),
-    edit: (edits, restarted) => [
-      ...editConfig(edits),
-      ...(restarted.length === 0 ? [] : [run('reload', chosen(restarted))]),
+    scaleIn: (instances) => [
+      scaleIn(
+        instances,
+        instances.every((one) => one.role === 'pd' && isDead(one)),
+      ),
     ],
+    cleanUp: (instances) =>
+      instances.some(({ role }) => drainedRoles.includes(role)) ? [prune(instances.some(isDead))] : [],
+    edit,
     restartsOnEdit: () => false,
-    upgrade: () => [run('upgrade', shellWord(after.version.value))],
+    upgrade: () => [
+      upgradeCluster(
+        after.version.origin === 'default' ? undefined : after.version.value,
+        pins().filter(({ key }) => kept.some((one) => versionKeyOf(one) === key)),
+      ),
+    ],
   };
 }
 
-/** What to change in the editor that `edit-config` opens, as in a diff: `+` writes a value, `-` takes one out. */
-function editedLines({ settings = [], fields = [], relabelled = [] }: Edits): string[] {
-  const line = (where: string, key: string, written: string | undefined) =>
-    written === undefined ? `- ${where} > ${key}` : `+ ${where} > ${key}: ${written}`;
-  return [
-    ...settings.flatMap(({ section, key, written, isOwn, instances }) => {
-      const map = section === 'tiflash-learner' ? 'learner_config' : 'config';
-      return (isOwn ? instances.map(({ id }) => `${id} > ${map}`) : [`server_configs > ${section}`]).map(
-        (where) => line(where, key, written),
-      );
-    }),
-    ...fields.map(({ owner, name, written }) => line(owner, name, written)),
-    ...relabelled.map(({ id, role, labels }) => {
-      const pairs = labels.map(({ key, value }) => `${key}: '${value}'`);
-      return line(
-        `${id} > ${role === 'tiflash' ? 'learner_config' : 'config'}`,
-        'server.labels',
-        `{ ${pairs.join(', ')} }`,
-      );
-    }),
-  ];
+/** A new value in `component_versions` that `upgrade` or a first `scale-out` can set. */
+export function isPin({ owner, name, written }: FieldChange): boolean {
+  return owner === 'component_versions' && written !== undefined && name in versionFlags;
+}
+
+/** The key of `component_versions` for an instance. */
+export function versionKeyOf({ section = '' }: Instance): string {
+  return section.replace(/_servers$/, '');
 }

@@ -82,6 +82,8 @@ export interface PlacementPolicy {
 export interface PolicyTarget {
   readonly kind: 'TABLE' | 'DATABASE' | 'RANGE';
   readonly name: string;
+  /** Those of `name`, where one has a dot of its own. */
+  readonly parts?: readonly string[];
   readonly partition?: string;
 }
 

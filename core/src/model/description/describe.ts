@@ -5,6 +5,8 @@
 
 import { repairsSurplusAsNow } from '../../base/facts/pd-versions';
 import { type Message, message } from '../../base/messages/message';
+import { booleanOf } from '../../base/text/scalar';
+import { asMap } from '../../base/text/walk';
 import { type ClusterView, clusterView, noRules } from '../../engines/placement/model/cluster-view';
 import type { Rule } from '../../engines/placement/model/rule';
 import { profileOf } from '../../engines/placement/profile';
@@ -25,7 +27,7 @@ import { type DiskReserve, diskReserveOf } from './disk-reserve';
 import { failoverPodsOf } from './failover';
 import { hardwareOf, type NodeHardware } from './hardware';
 import { type Node, nodesOf } from './nodes';
-import { pdConfigOf } from './pd-config';
+import { pdConfigOf, settingOf } from './pd-config';
 import { raftstoreOf } from './raftstore-settings';
 import { type RegionSource, regionSource } from './regions';
 import { type Requests, requestsOf } from './requests';
@@ -45,6 +47,8 @@ export interface Description {
   /** No file gives the version: the newest LTS is taken. */
   readonly isVersionAssumed: boolean;
   readonly isKubernetes: boolean;
+  /** Between the components. */
+  readonly hasTls: boolean;
   readonly kind: Cluster['kind'];
   readonly namespace?: string;
   /** As TiUP or Kubernetes knows it; empty where no file tells. */
@@ -156,6 +160,7 @@ function make(cluster: Cluster, plan: Plan | undefined): Description {
     version,
     isVersionAssumed: cluster.version.origin === 'default',
     kind: cluster.kind,
+    hasTls: hasTls(cluster),
     isKubernetes: cluster.kubernetes !== undefined,
     ...(cluster.kubernetes === undefined ? {} : { namespace: cluster.kubernetes.namespace }),
     deployedAs: cluster.kubernetes === undefined ? '' : cluster.name,
@@ -223,4 +228,14 @@ function stateAssumptions(cluster: Cluster, schedulers: Schedulers): readonly Me
     ...(members.some(({ isHealthy }) => isHealthy === undefined) ? [message(said.membersAlive)] : []),
     ...(dead.length === 0 ? [] : [message(said.membersDead, { names: dead.join(', ') })]),
   ];
+}
+
+function hasTls({ root, parts = [], kubernetes }: Cluster): boolean {
+  const maps = [root, ...parts.map((part) => part.root)].flatMap((node) => asMap(node) ?? []);
+  return (
+    booleanOf(
+      settingOf(maps, kubernetes ? 'spec.tlsCluster.enabled' : 'global.enable_tls'),
+      kubernetes ? 'kubernetes' : 'tiup',
+    ) === true
+  );
 }

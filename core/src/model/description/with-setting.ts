@@ -3,8 +3,10 @@ import { configKey, configKeys } from '../../base/facts/config/catalogue';
 import { knowsHaltScheduling } from '../../base/facts/pd-versions';
 import { type Message, message, type Template } from '../../base/messages/message';
 import { nearestWords } from '../../base/messages/nearest';
+import { booleanOf } from '../../base/text/scalar';
 import { parseReadableSize } from '../../base/units/bytes';
 import type { ReplicationConfig } from '../../engines/placement/model/config';
+import { defaultRules } from '../../engines/placement/rules/default-rules';
 import { changeReplication } from '../../engines/placement/rules/replication-change';
 import { ruleView } from '../../engines/placement/rules/rule-list';
 import { ruleSet } from '../../engines/placement/rules/rule-set';
@@ -30,6 +32,10 @@ const said = {
     en: 'PD refuses to change {key}, because the rule pd/default was edited. Change that rule instead.',
     'zh-cn': '规则 pd/default 已被修改，PD 会拒绝更改 {key}。请直接修改该规则。',
   },
+  ratios: {
+    en: 'PD refuses this: low-space-ratio must stay above high-space-ratio after each change.',
+    'zh-cn': 'PD 拒绝此修改：每次修改后 low-space-ratio 都必须大于 high-space-ratio。',
+  },
   idle: {
     en: 'The setting {key} is not modelled: it changes nothing here.',
     'zh-cn': '未对配置项 {key} 建模：它不影响本次模拟。',
@@ -49,6 +55,7 @@ const replicationRows = new Map<string, (text: string) => Partial<ReplicationCon
     'replication.location-labels',
     (text) => ({ locationLabels: text.split(/[\s,]+/).filter((label) => label !== '') }),
   ],
+  ['replication.strictly-match-label', (text) => ({ strictlyMatchLabel: booleanOf(text) === true })],
   ['replication.isolation-level', (text) => ({ isolationLevel: text })],
 ]);
 
@@ -67,6 +74,15 @@ export function withSetting(cluster: Description, key: string, text: string): Ch
   }
   const path = [key, `schedule.${key}`, `replication.${key}`].find((each) => isKnown(each, version));
   if (path === undefined) return { ok: false, problem: unknownSetting(key, version) };
+  if (
+    path === 'replication.enable-placement-rules' &&
+    booleanOf(text) === true &&
+    cluster.rules === undefined
+  ) {
+    const first = ruleSet(defaultRules(view.config.replication, false), []);
+    if (first.ok)
+      return withReplication({ ...cluster, rules: first.value }, { enablePlacementRules: true }, key);
+  }
   const replication = replicationRows.get(path);
   if (replication !== undefined) {
     const part = replication(text);
@@ -78,6 +94,8 @@ export function withSetting(cluster: Description, key: string, text: string): Ch
   const [field, [, parse]] = row;
   const value = parse(text);
   const schedule = { ...view.config.schedule, [field]: value };
+  if (schedule.lowSpaceRatio <= schedule.highSpaceRatio && path.endsWith('-space-ratio'))
+    return { ok: false, problem: message(said.ratios) };
   return value === undefined
     ? badValue
     : changed({ view: { ...view, config: { ...view.config, schedule } } });

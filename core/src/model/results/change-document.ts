@@ -5,6 +5,7 @@ import { punctuation } from '../../base/messages/punctuation';
 import type { Interval } from '../../base/units/quantity';
 import { printMinutes } from './amounts';
 import type { ChangedLine, ChangeResult, ChangeStep } from './change-result';
+import { statusMarks } from './outcome';
 
 export const changeWords = {
   title: { en: 'Change plan', 'zh-cn': '变更计划' },
@@ -15,7 +16,8 @@ export const changeWords = {
   limit: { en: ', limited by ', 'zh-cn': '，取决于 ' },
   meanwhile: { en: 'Meanwhile', 'zh-cn': '影响' },
   ifSkipped: { en: 'If skipped', 'zh-cn': '若跳过' },
-  undo: { en: 'Way back', 'zh-cn': '回退' },
+  setup: { en: 'Set these variables first', 'zh-cn': '请先设置以下变量' },
+  undo: { en: 'Rollback', 'zh-cn': '回退' },
   refused: { en: 'Refused', 'zh-cn': '拒绝' },
   instead: { en: 'Instead', 'zh-cn': '建议' },
   risks: { en: 'Know before you start', 'zh-cn': '开始前须知' },
@@ -60,18 +62,23 @@ export function changeDocument(
   const list = (title: string, items: readonly string[]) =>
     items.length === 0 ? [] : [`## ${title}`, items.map((item) => `- ${escapeMarkdown(item)}`).join('\n')];
   const stepBlocks = (step: ChangeStep) => {
-    const lines = step.commands.flatMap((command) => command.split('\n'));
-    const fence = '`'.repeat(Math.max(2, ...(lines.join().match(/`+/g) ?? []).map((run) => run.length)) + 1);
     const boxes = [
       ...step.before.map((text) => `- [ ] ${labelled(word('before'), text)}`),
       `- [ ] **${word('run')}**`,
-      ...[`${fence}sh`, ...lines, fence].map((line) => `  ${line}`),
+      ...codeBlock(step.commands).map((line) => `  ${line}`),
       `- [ ] ${labelled(word('waitFor'), step.waitFor)}`,
     ];
     return [
       `## ${step.n}. ${escapeMarkdown(step.title)}`,
       links(step.lines),
-      boxes.join('\n'),
+      boxes.join('  \n'),
+      ...result.rollback
+        .filter(({ n }) => n === step.n)
+        .map(({ commands }) =>
+          [`<details><summary>${word('undo')}</summary>`, '', ...codeBlock(commands), '', '</details>'].join(
+            '\n',
+          ),
+        ),
       stepFacts(step, language)
         .map(([label, text]) => `> ${labelled(label, text)}`)
         .join('  \n'),
@@ -79,7 +86,7 @@ export function changeDocument(
   };
   const blocks = [
     `# ${word('title')}${punctuation[language].colon}${escapeMarkdown(`${result.from} → ${result.to}`)}`,
-    `${result.ok ? '✓' : '✕'} ${escapeMarkdown(result.summary)}`,
+    `${statusMarks[result.outcome.status]} ${escapeMarkdown(result.summary)}`,
     ...result.refused.flatMap(({ subject, reason, instead, lines }) => [
       `## ${word('refused')}${punctuation[language].colon}${escapeMarkdown(subject)}`,
       links(lines),
@@ -87,8 +94,15 @@ export function changeDocument(
       labelled(word('instead'), instead),
     ]),
     ...list(word('risks'), [...(result.warnings ?? []), ...result.risks]),
+    ...(result.setup.length === 0 ? [] : [`## ${word('setup')}`, codeBlock(result.setup).join('\n')]),
     ...result.steps.flatMap(stepBlocks),
     ...list(word('assumptions'), result.assumptions),
   ];
   return `${blocks.filter((block) => block !== '').join('\n\n')}\n`;
+}
+
+function codeBlock(commands: readonly string[]): string[] {
+  const lines = commands.flatMap((command) => command.split('\n'));
+  const fence = '`'.repeat(Math.max(2, ...(lines.join().match(/`+/g) ?? []).map((run) => run.length)) + 1);
+  return [`${fence}sh`, ...lines, fence];
 }

@@ -12,6 +12,10 @@ export interface ChangeResult extends Warned {
   readonly summary: string;
   /** Of all steps, with the waiting for data to move; null where something is refused. */
   readonly minutes: Interval | null;
+  /** Lines for the top of a script, one for each variable that the commands need. */
+  readonly setup: readonly string[];
+  /** The commands that take back step `n` before the next one has begun, the last step first. */
+  readonly rollback: readonly { readonly n: number; readonly commands: readonly string[] }[];
   /** Empty where something is refused. */
   readonly steps: readonly ChangeStep[];
   readonly refused: readonly RefusedChange[];
@@ -40,6 +44,8 @@ export interface ChangeStep {
   readonly effect: StepEffect;
   readonly ifSkipped: string;
   readonly undo: string;
+  /** What no rollback brings back. */
+  readonly destroys: readonly string[];
   readonly lines: readonly ChangedLine[];
 }
 

@@ -8,15 +8,28 @@
  * name does not make its value public.
  */
 const secretKey =
-  /((?:^|[\s{,.'"_-])(?:acc?ess?[_-]?key(?:[_-]?id)?|[a-z_-]*key[_-]?id|s[ae]cc?re?t(?:[_-]?access)?(?:[_-]?key)?|password|passwd|passphrase|token|private[_-]?key|session[_-]?token)["']?\s*[:=]\s*)("[^"]*"?|'[^']*'?|[^\s,}#][^,}#]*)/gi;
+  /((?:^|[\s{,.'"_-])(?:acc?ess?[_-]?key(?:[_-]?id)?|[a-z_-]*key[_-]?id|s[ae]cc?re?t(?:[_-]?access)?(?:[_-]?key)?|password|passwd|passphrase|authorization|credentials|token|private[_-]?key|session[_-]?token)["']?\s*[:=]\s*)("[^"]*"?|'[^']*'?|[^\s,}#][^,}#]*)/gi;
 
 const userInfo = /(:\/\/)([^\s/@'"]+)(@)/g;
 
 /** A line of a user's file, or a text that quotes one, without its secrets. */
 export function withoutSecrets(line: string): string {
+  return replaceSecrets(line, (_, value) => cover(value));
+}
+
+/** The key that `replaceSecrets` gives for the `user:password` of an address. */
+export const userInfoKey = 'user_and_password';
+
+/** A line with other text for each secret. `value` has its quotes. A boolean is no secret. */
+export function replaceSecrets(line: string, replace: (key: string, value: string) => string): string {
   return line
-    .replace(secretKey, (_, key: string, value: string) => key + cover(value))
-    .replace(userInfo, (_, scheme: string, user: string, at: string) => scheme + cover(user) + at);
+    .replace(secretKey, (all, key: string, value: string) =>
+      /^(?:true|false)\s*$/i.test(value) ? all : key + replace(key, value),
+    )
+    .replace(
+      userInfo,
+      (_, scheme: string, user: string, at: string) => scheme + replace(userInfoKey, user) + at,
+    );
 }
 
 /** Quotes stay, so that the line still reads as what it is. */

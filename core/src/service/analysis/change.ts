@@ -1,5 +1,7 @@
 /** `change` of the command line and of the editor: two sets of files to a plan. */
+
 import { planning } from '../../answers/change/plan';
+import type { TopologyReader } from '../../answers/change/proof';
 import type { Phase, RefusalKind } from '../../answers/change/runbook';
 import type { Side, Sides } from '../../answers/change/sides';
 import { atLeast, newestLts, parseVersion } from '../../base/facts/versions';
@@ -14,6 +16,7 @@ import { filesOf } from '../../input/cluster/described-in';
 import type { Plan } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 import type { ChangeResult } from '../../model/results/change-result';
+import { catalogue } from '../../rules/catalogue';
 import { runRulesOn } from '../../rules/run';
 import type { Resolved } from '../../simulator/play/script/failure';
 import type { Answer, AnswerOptions } from './answer';
@@ -22,7 +25,7 @@ import { errorsFirst } from './errors-first';
 import type { InputFile } from './files';
 import { plannedBy } from './plans';
 import { brokenDump, unreadParts } from './unread';
-import { openWorkspace, type Workspace } from './workspace';
+import { analyseFile, openWorkspace, type Workspace } from './workspace';
 
 const said = {
   broken: {
@@ -42,6 +45,10 @@ const said = {
   unknownVersion: {
     en: 'The version {version} is not known, so an upgrade cannot be planned. Regionwise knows releases up to {newest}.',
     'zh-cn': '无法识别版本 {version}，因此不能规划升级。Regionwise 已知的最新版本为 {newest}。',
+  },
+  drift: {
+    en: 'Drift, which this plan keeps unless the new file changes it: {what}',
+    'zh-cn': '配置漂移（除非新文件修改了它，本计划不会改动）：{what}',
   },
   unlisted: {
     en: 'Only PD’s dump has {names}. They are removed, because the wanted file lacks them.',
@@ -96,6 +103,7 @@ export function* changing(
     language,
     lineOf: linesOf(wanted.workspace),
     check: newErrors(today, wanted, sides),
+    read: readTopology,
   });
   if (!planned.ok) return planned;
   const warnings = [
@@ -246,6 +254,12 @@ function newErrors(today: Opened, wanted: Opened, sides: Sides): Phase {
   return (book) => {
     const unlisted = book.difference.removed.filter(({ node }) => node === undefined);
     if (unlisted.length > 0) book.risks.push(message(said.unlisted, { names: book.names(unlisted) }));
+    const drifts = runRulesOn(
+      today.cluster,
+      { clusters: [] },
+      catalogue.filter(({ code }) => /^state\/drift-(?:setting|labels)$/.test(code)),
+    );
+    book.risks.push(...drifts.map(({ message: what }) => message(said.drift, { what })));
     const errors = book.refusals.length === 0 ? errorsOf(wanted, sides.wanted) : [];
     const known = errors.length === 0 ? [] : errorsOf(today, sides.today);
     const count = (all: typeof errors, code: string) => all.filter((one) => one.code === code).length;
@@ -257,3 +271,17 @@ function newErrors(today: Opened, wanted: Opened, sides: Sides): Phase {
     }
   };
 }
+
+/** With the rules that are TiUP's own validation. */
+export const readTopology: TopologyReader = (text, version) => {
+  const [read] = analyseFile('topology.yaml', text).read.clusters;
+  const cluster = read && { ...read, version };
+  const rules = catalogue.filter(({ code, severity }) => code.startsWith('tiup/') && severity === 'error');
+  return (
+    cluster && {
+      cluster,
+      errors: () =>
+        runRulesOn(cluster, { clusters: [] }, rules).filter(({ severity }) => severity === 'error'),
+    }
+  );
+};

@@ -1,6 +1,6 @@
 /** The TidbCluster for TiDB Operator, with the reason for each setting. */
 
-import { shellWord } from '../../answers/diagnosis/advice/shell-word';
+import { shellWord } from '../../answers/actions/shell';
 import { newestLts } from '../../base/facts/versions';
 import type { Language } from '../../base/messages/message';
 import { stringText } from '../../base/text/render';

@@ -23,6 +23,7 @@ export function changeText(result: ChangeResult, { style, language }: Print): st
       labelled(word('instead'), instead),
     ]),
     ...list(word('risks'), result.risks),
+    ...(result.setup.length === 0 ? [] : ['', style.strong(word('setup')), '', ...result.setup]),
     ...result.steps.flatMap((step) => [
       '',
       style.strong(`${step.n}. ${step.title}`),
@@ -30,6 +31,12 @@ export function changeText(result: ChangeResult, { style, language }: Print): st
       ...['', ...step.commands, ''],
       labelled(word('waitFor'), step.waitFor),
       ...stepFacts(step, language).map(([label, text]) => labelled(label, text)),
+    ]),
+    ...result.rollback.flatMap(({ n, commands }) => [
+      '',
+      style.strong(`${word('undo')}${colon}${n}. ${result.steps[n - 1]?.title}`),
+      '',
+      ...commands,
     ]),
     ...list(word('assumptions'), result.assumptions),
   ];

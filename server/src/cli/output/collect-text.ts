@@ -1,4 +1,4 @@
-import { shellWord } from '#core/answers/diagnosis/advice/shell-word';
+import { shellWord } from '#core/answers/actions/shell';
 import { type Language, message, render } from '#core/base/messages/message';
 import { sanitizeLine } from '#core/base/messages/sanitize';
 import type { CollectResult } from '#core/model/results/collect-result';

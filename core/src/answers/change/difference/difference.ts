@@ -20,7 +20,7 @@ export interface Difference {
   /** TiFlash goes from coupled to disaggregated or back: all its old nodes are removed, and all new ones added. */
   readonly switchesTiflash: boolean;
   readonly settings: readonly SettingChange[];
-  /** Shared settings of components of which no instance stays: the new instances start with them. */
+  /** Shared settings that change nothing for the instances that stay: the new ones start with them. */
   readonly inherited: readonly SettingChange[];
   readonly fields: readonly FieldChange[];
   readonly manifests: readonly ManifestChange[];
@@ -52,12 +52,15 @@ export function differenceOf(today: Cluster, after: Cluster): Difference {
   ];
   const paired = new Set([...kept, ...redeployed].flat());
   const compared = kept.filter(([was]) => was.node !== undefined);
-  const fresh = after.instances.filter(({ role }) => !compared.some(([was]) => was.role === role));
+  const stays = new Set(compared.map(([, now]) => now));
+  const fresh = after.instances.filter((one) => !stays.has(one));
+  const felt = settingChanges(before, after, compared);
+  const written = new Map((today.running?.written ?? before).instances.map((one) => [identityOf(one), one]));
   const shared = settingChanges(
     before,
     after,
     fresh.map((one) => [one, one]),
-  );
+  ).filter(({ section, key }) => !felt.some((one) => one.section === section && one.key === key));
   return {
     before,
     after,
@@ -65,12 +68,11 @@ export function differenceOf(today: Cluster, after: Cluster): Difference {
     removed: before.instances.filter((one) => !paired.has(one)),
     redeployed,
     kept: kept.map(([, now]) => now),
-    relabelled: kept.flatMap(([was, now]) => (isRelabelled(was, now) ? [now] : [])),
+    relabelled: kept.flatMap(([was, now]) =>
+      isRelabelled(written.get(identityOf(was)) ?? was, now) ? [now] : [],
+    ),
     switchesTiflash,
-    settings: [
-      ...settingChanges(before, after, compared),
-      ...shared.filter(({ known }) => known?.persisted === true),
-    ],
+    settings: [...felt, ...shared.filter(({ known }) => known?.persisted === true)],
     inherited: shared.filter(({ known }) => known?.persisted !== true),
     fields,
     manifests: manifestChanges(before, after),

@@ -32,8 +32,8 @@ export function placementChanges(before: Cluster, after: Cluster): PlacementChan
   const [hadPolicy, hasPolicy] = [attachments(before, isQualified), attachments(after, isQualified)];
   const written = ({ placement }: Cluster) =>
     placement?.ruleFiles.filter(({ isDump }) => isDump !== true) ?? [];
-  const dumped = before.placement?.ruleFiles.filter(({ isDump }) => isDump === true) ?? [];
-  const inForce = new Set((dumped.length > 0 ? dumped : written(before)).flatMap(itemsOf));
+
+  const inForce = new Set(written(before).flatMap(itemsOf));
   const rulesIn = (cluster: Cluster) =>
     written(cluster).flatMap(({ rules }) => rules.map(({ rule }) => rule));
   return {

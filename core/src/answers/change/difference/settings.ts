@@ -23,6 +23,8 @@ export interface SettingChange {
   /** As pd-ctl and SQL take them; undefined where the file leaves it to the default. */
   readonly before: string | undefined;
   readonly after: string | undefined;
+  /** PD's dump has the new value already. */
+  readonly isInForce: boolean;
   /** The new value as YAML. */
   readonly written: string | undefined;
   /** It stands at the instances, and not in the map that all share. */
@@ -39,7 +41,7 @@ interface Entry extends ConfigEntry {
   readonly isOwn: boolean;
 }
 
-/** One change for each key and new value. PD's persisted settings are compared with its dump, where there is one. */
+/** One change for each key and new value. The old value of what PD keeps is that of its dump, where there is one. */
 export function settingChanges(before: Cluster, after: Cluster, kept: readonly Kept[]): SettingChange[] {
   const changes = new Map<string, SettingChange>();
   for (const pair of kept) {
@@ -71,15 +73,16 @@ function changesIn(
     role;
   const [was, is] = [entriesOf(before, section, old[map]), entriesOf(after, section, now[map])];
   return [...new Map([...was, ...is])].flatMap(([key, entry]): SettingChange[] => {
-    // Labels are compared as places.
-    if (/^server\.labels\b/.test(key)) return [];
+    // The labels of a machine are compared as places.
+    if (now.host !== undefined && /^server\.labels\b/.test(key)) return [];
     const known = component && configKey(component, key);
     const running =
       known?.persisted === true ? findPath(before.running?.state.config, key)?.value : undefined;
     const wanted = is.get(key);
     const texts = { before: textOf(running ?? was.get(key)?.value), after: textOf(wanted?.value) };
     const config = component && { component, map: entry.map, ...judgedBy(after, component) };
-    if (isSame(texts, known, config)) return [];
+    // A value that only the dump has otherwise is drift: nobody asked to change it.
+    if (isSame({ ...texts, before: textOf(was.get(key)?.value) }, known, config)) return [];
     return [
       {
         role,
@@ -87,6 +90,7 @@ function changesIn(
         key,
         known,
         ...texts,
+        isInForce: isSame(texts, known, config),
         written: wanted && flowText(wanted.value),
         isOwn: entry.isOwn || was.get(key)?.isOwn === true,
         instances: [],
@@ -124,4 +128,24 @@ function isSame(
   const meaning = (text: string) =>
     amountOfText(text, known, config) ?? (/^(?:true|false)$/i.test(text) ? text.toLowerCase() : text);
   return meaning(one) === meaning(other);
+}
+
+/** Settings that PD keeps, and that `config set` does not take. */
+export const notPlain = /^(?:label-property|schedule\.schedulers|schedule\.store-limit(?:\.|$))/;
+
+export function isPersisted({ role, key, known }: SettingChange): boolean {
+  return role === 'pd' && (known?.persisted === true || notPlain.test(key));
+}
+
+/** The value that is written, else the default. With 0, PD derives the keys of a merge from its size again. */
+export function valueInForce(
+  version: string,
+  change: SettingChange,
+  side: 'before' | 'after',
+): string | undefined {
+  return (
+    change[side] ??
+    change.known?.fallback(version)?.toString() ??
+    (change.key === 'schedule.max-merge-region-keys' ? '0' : undefined)
+  );
 }

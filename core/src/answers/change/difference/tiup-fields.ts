@@ -1,7 +1,13 @@
 /** Fields of a TiUP topology that differ, with TiUP's defaults filled in: directories, ports, limits. */
 
 import type { Field } from '../../../base/facts/tiup/field';
-import { componentVersions, global, monitored } from '../../../base/facts/tiup/map-sections';
+import {
+  componentSources,
+  componentVersions,
+  global,
+  monitored,
+} from '../../../base/facts/tiup/map-sections';
+import { atLeast } from '../../../base/facts/versions';
 import { flowText } from '../../../base/text/flow';
 import type { MapNode, Place } from '../../../base/text/node';
 import { remembered } from '../../../base/text/remembered';
@@ -11,7 +17,7 @@ import type { EffectiveInstance, Values } from '../../../input/formats/tiup/effe
 import { expandRelativeDirs } from '../../../input/formats/tiup/expand';
 import { topologyOf } from '../../../input/formats/tiup/of-cluster';
 import { isEditable } from '../../../input/formats/tiup/validate/immutable-fields';
-import { plain, samePlain } from '../../../input/formats/tiup/values';
+import { plain, plainMap, samePlain } from '../../../input/formats/tiup/values';
 import type { Kept } from './settings';
 
 export interface FieldChange {
@@ -75,7 +81,20 @@ export function fieldChanges(before: Cluster, after: Cluster, kept: readonly Kep
       instance,
     }));
   });
-  return [...shared, ...own];
+  const sourcesOf = ({ root }: Cluster) => {
+    const node = asMap(find(asMap(root), componentSources.name)?.value);
+    return {
+      node,
+      values: Object.fromEntries(Object.entries(plainMap(node)).map(([key, value]) => [key, String(value)])),
+    };
+  };
+  const sources = changesOf(componentSources.fields, sourcesOf(before), sourcesOf(after), isMeta).map(
+    (change) => ({ ...change, owner: componentSources.name, instance: undefined }),
+  );
+  // TiFlash has not used this port since v7.1.
+  const isUsed = ({ name, instance }: FieldChange) =>
+    name !== 'http_port' || instance?.role !== 'tiflash' || !atLeast(after.version.value, 'v7.1.0');
+  return [...shared, ...sources, ...own.filter(isUsed)];
 }
 
 function asWritten(cluster: Cluster, instance: EffectiveInstance | undefined): EffectiveInstance | undefined {
@@ -115,9 +134,11 @@ function changesOf(
   });
 }
 
-/** Whether a new instance needs a port or a directory that an old one on its machine still has. */
+/** Whether a new instance needs the name of an old one, or a port or a directory of one on its machine. */
 export function clashes(old: EffectiveInstance | undefined, now: EffectiveInstance | undefined): boolean {
-  if (old === undefined || now === undefined || old.host !== now.host) return false;
+  if (old === undefined || now === undefined) return false;
+  if (old.section === now.section && old.values.name && old.values.name === now.values.name) return true;
+  if (old.host !== now.host) return false;
   const taken = ({ section, values }: EffectiveInstance) =>
     [...section.ports, 'data_dir', 'deploy_dir'].flatMap((name) => values[name] || []);
   return taken(old).some((value) => taken(now).includes(value));

@@ -1,8 +1,11 @@
 /** PD reads its scheduling and replication settings from the file only at its first start; later they take pd-ctl. */
 
 import { withSetting } from '../../../model/description/with-setting';
-import { shellWord, wordOr } from '../../diagnosis/advice/shell-word';
+import { withoutSecrets } from '../../../model/results/secrets';
+import type { Action } from '../../actions/action';
+import { setPdSetting } from '../../actions/pd-settings';
 import type { SettingChange } from '../difference/settings';
+import { isPersisted, notPlain, valueInForce } from '../difference/settings';
 import type { Phase, RefusalKind, Runbook, StepKind } from '../runbook';
 
 export const pdSetting: StepKind = {
@@ -36,9 +39,15 @@ const recording: StepKind = {
 };
 
 const refused = {
-  byPd: {
-    reason: { en: '{problem}', 'zh-cn': '{problem}' },
-    instead: { en: 'Keep {subject} as it is, or correct it.', 'zh-cn': '保持 {subject} 不变，或将其改正。' },
+  noDefault: {
+    reason: {
+      en: 'The default of {subject} is unknown, so it cannot be set back.',
+      'zh-cn': '{subject} 的默认值未知，无法恢复为默认值。',
+    },
+    instead: {
+      en: 'Write the value that you want into the new file.',
+      'zh-cn': '请在新文件中写明所需的值。',
+    },
   },
   notPlain: {
     reason: {
@@ -54,54 +63,47 @@ const refused = {
 
 /** They move copies, so the phase `placement` finds their moment. */
 const placing = /^replication\.(?:max-replicas|location-labels|isolation-level|strictly-match-label)$/;
-const notPlain = /^(?:label-property|schedule\.schedulers|schedule\.store-limit(?:\.|$))/;
 
-export function isPersisted({ role, key, known }: SettingChange): boolean {
-  return role === 'pd' && (known?.persisted === true || notPlain.test(key));
-}
-
-/** The value that is in force: the one that is written, else the default. */
-export function valueInForce(
-  { cluster }: Runbook,
-  change: SettingChange,
-  side: 'before' | 'after',
-): string | undefined {
-  return change[side] ?? change.known?.fallback(cluster.version)?.toString();
-}
-
-/** Sets a value in the runbook's cluster and returns the command, or adds PD's refusal. */
-export function setInPd(book: Runbook, key: string, text: string | undefined): string {
-  const changed = text === undefined ? undefined : withSetting(book.cluster, key, text);
-  if (changed?.ok === false) book.refuse(refused.byPd, key, { problem: changed.problem });
-  if (changed?.ok === true) book.cluster = changed.cluster;
-  const name = /^replication-mode\./.test(key)
-    ? [...new Set(key.split('.'))]
-    : [key.replace(/^(?:schedule|replication)\./, '')];
-  return book.pdCtl(
-    `config set ${name.map(shellWord).join(' ')} ${text === '' ? "''" : wordOr('VALUE', text)}`,
-  );
+/** One step that sets these in their order. `restored`: those that a rollback needs, if not all. */
+export function setInPd(
+  book: Runbook,
+  kind: StepKind,
+  changes: readonly SettingChange[],
+  restored = changes,
+): void {
+  const commands = changes.flatMap((change): Action[] => {
+    const text = valueInForce(book.cluster.version, change, 'after');
+    if (text === undefined) book.refuse(refused.noDefault, change.key, {}, change.at);
+    if (text === undefined || change.isInForce) return [];
+    const action = setPdSetting(change.key, text);
+    return [restored.includes(change) ? action : { ...action, undo: () => [] }];
+  });
+  if (commands.length === 0) return;
+  const old = restored
+    .map(({ key }) => withoutSecrets(`${key} = ${book.state.pdSettings.get(key) || "''"}`))
+    .join(', ');
+  book.add({
+    kind,
+    args: { keys: book.names(changes.map(({ key }) => ({ id: key }))), old },
+    commands,
+    configures: 'set',
+    at: changes.map(({ at }) => at),
+  });
 }
 
 export const pdSettings: Phase = (book) => {
-  const changes = book.difference.settings.filter((one) => isPersisted(one) && !placing.test(one.key));
-  if (changes.length === 0) return;
+  const changes = book.difference.settings.filter(
+    (one) => isPersisted(one) && !placing.test(one.key) && !one.key.startsWith('replication-mode.'),
+  );
   for (const { key, at } of changes) if (notPlain.test(key)) book.refuse(refused.notPlain, key, {}, at);
-  // A mode of replication is switched on once its sites are set.
-  const plain = changes
-    .filter(({ key }) => !notPlain.test(key))
-    .sort(
-      (a, b) => Number(a.key.endsWith('.replication-mode')) - Number(b.key.endsWith('.replication-mode')),
-    );
-  book.add({
-    kind: pdSetting,
-    args: {
-      keys: book.names(plain.map(({ key }) => ({ id: key }))),
-      old: plain.map((one) => `${one.key} ${valueInForce(book, one, 'before') ?? "''"}`).join(', '),
-    },
-    commands: plain.map((one) => setInPd(book, one.key, valueInForce(book, one, 'after'))),
-    operations: [book.configured('set')],
-    at: plain.map(({ at }) => at),
-  });
+  // PD validates after each value, so one that it refuses now may be right after the others.
+  const isRefused = (one: SettingChange) =>
+    Number(!withSetting(book.cluster, one.key, valueInForce(book.cluster.version, one, 'after') ?? '').ok);
+  setInPd(
+    book,
+    pdSetting,
+    changes.filter(({ key }) => !notPlain.test(key)).sort((a, b) => isRefused(a) - isRefused(b)),
+  );
 };
 
 export const recordPdSettings: Phase = (book) => {

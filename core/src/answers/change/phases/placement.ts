@@ -5,10 +5,15 @@
 
 import { message, type Template } from '../../../base/messages/message';
 import { withFigures } from '../../../model/description/with-stores';
+import { saveRules } from '../../actions/pd-rules';
+import { setPdSetting } from '../../actions/pd-settings';
 import { countedNodes } from '../difference/phrases';
 import { changesPlacement } from '../difference/placement';
+import { valueInForce } from '../difference/settings';
+import { isOfPolicy } from '../parts';
 import { allHealthy, type Draft, type Phase, type Runbook, type StepKind } from '../runbook';
-import { pdSetting, setInPd, valueInForce } from './pd-settings';
+import { staleLabels, widenedRules } from './labels';
+import { pdSetting } from './pd-settings';
 import { ruleCommands } from './rule-commands';
 import { leave, redeploy } from './scale-in';
 import { join } from './scale-out';
@@ -18,8 +23,8 @@ const relabelling: StepKind = {
   ...restarting,
   title: { en: 'Change the labels of {nodes}', 'zh-cn': '修改 {nodes} 的标签' },
   waitFor: {
-    en: 'pd-ctl store shows the new labels. PD keeps a label that was only taken out of the file.',
-    'zh-cn': 'pd-ctl store 显示新标签。仅从文件中删除的标签仍会保留在 PD 中。',
+    en: 'pd-ctl store shows the new labels.',
+    'zh-cn': 'pd-ctl store 显示新标签。',
   },
   ifSkipped: {
     en: 'PD takes stores without a label to be in one place, and cannot keep copies apart by it.',
@@ -51,6 +56,27 @@ const ruling: StepKind = {
   minutes: 2,
 };
 
+const widening: StepKind = {
+  ...ruling,
+  title: { en: 'Let the rules match both the old and the new labels', 'zh-cn': '让放置规则同时匹配新旧标签' },
+  ifSkipped: {
+    en: 'A relabelled store matches no rule, and PD moves its data and leaders away.',
+    'zh-cn': '改完标签的 store 不匹配任何规则，PD 会迁走其数据和 leader。',
+  },
+};
+
+const unlabelling: StepKind = {
+  title: { en: 'Delete the old labels in PD', 'zh-cn': '在 PD 中删除旧标签' },
+  before: [],
+  waitFor: { en: 'pd-ctl store shows only the new labels.', 'zh-cn': 'pd-ctl store 只显示新标签。' },
+  ifSkipped: {
+    en: 'PD keeps them. They still match rules, and with strictly-match-label no such store can start again.',
+    'zh-cn': 'PD 会保留旧标签：它们仍会匹配规则；开启 strictly-match-label 后，这些 store 将无法再次启动。',
+  },
+  undo: { en: 'Set the labels again.', 'zh-cn': '重新设置这些标签。' },
+  minutes: 1,
+};
+
 const settled: Template = {
   en: 'PD has nothing left to move: pd-ctl operator show, region check miss-peer and region check extra-peer are empty.',
   'zh-cn': 'PD 已完成调度：pd-ctl operator show、region check miss-peer 与 region check extra-peer 均为空。',
@@ -78,7 +104,7 @@ export const placement: Phase = (book) => {
   const now = book.cluster.view.config.replication;
   const wanted = (name: string) => {
     const change = settings.find(({ role, key }) => role === 'pd' && key === `replication.${name}`);
-    return change && (valueInForce(book, change, 'after') ?? '');
+    return change && (valueInForce(book.cluster.version, change, 'after') ?? '');
   };
   const set = (name: string, text: string | undefined, old: unknown): Move[] =>
     text === undefined || text === String(old)
@@ -92,6 +118,7 @@ export const placement: Phase = (book) => {
   // With strictly-match-label a store does not start while its labels and PD's differ.
   const loosens =
     now.strictlyMatchLabel && (levels !== undefined || wanted('strictly-match-label') === 'false');
+  const stale = staleLabels(book);
   const moves: Move[] = [
     ...(loosens ? set('strictly-match-label', 'false', true) : []),
     ...(lifts ? set('isolation-level', '', now.isolationLevel) : []),
@@ -101,6 +128,9 @@ export const placement: Phase = (book) => {
     ...set('isolation-level', isolation, lifts ? '' : now.isolationLevel),
     ...set('max-replicas', wanted('max-replicas'), now.maxReplicas),
     ...(changesPlacement(book.difference.placement) ? [(waits: boolean) => changeRules(book, waits)] : []),
+    ...(stale.length === 0
+      ? []
+      : [(waits: boolean) => add(book, { kind: unlabelling, args: {}, commands: stale }, waits)]),
   ];
   for (const move of moves) move(move === moves.at(-1) && leaving.length === 0);
   book.isMoving = moves.length > 0 && leaving.length > 0;
@@ -116,8 +146,11 @@ export const placement: Phase = (book) => {
 };
 
 function add(book: Runbook, draft: Draft, waits: boolean): void {
-  const operations = [...(draft.operations ?? []), book.configured(waits ? 'apply' : 'set')];
-  book.add({ ...draft, operations, kind: waits ? { ...draft.kind, waitFor: settled } : draft.kind });
+  book.add({
+    ...draft,
+    configures: waits ? 'apply' : 'set',
+    kind: waits ? { ...draft.kind, waitFor: settled } : draft.kind,
+  });
 }
 
 function takeWantedLabels(book: Runbook): void {
@@ -132,7 +165,8 @@ function takeWantedLabels(book: Runbook): void {
 /** A store tells PD its labels when it starts, so the file must have them in any case. */
 function relabel(book: Runbook, waits: boolean): void {
   const { relabelled } = book.difference;
-  takeWantedLabels(book);
+  const widened = widenedRules(book);
+  if (widened.length > 0) add(book, { kind: widening, args: {}, commands: [saveRules(widened)] }, false);
   const isMixed = new Set(relabelled.map(({ role }) => role)).size > 1;
   const args = { nodes: isMixed ? 'TiKV, TiFlash' : countedNodes(book.difference, relabelled) };
   const commands = [...book.deployer.edit({ relabelled }, relabelled), book.pdCtl('store')];
@@ -152,19 +186,10 @@ function relabel(book: Runbook, waits: boolean): void {
 /** PD writes these settings into its own rule; rules of policies stay as they are. */
 function setReplication(book: Runbook, name: string, text: string, old: string, waits: boolean): void {
   const key = `replication.${name}`;
-  const isOpen = name === 'isolation-level' && book.sides.wanted.description.openIsolation.length > 0;
-  const commands = [setInPd(book, key, text)];
+
+  const commands = [setPdSetting(key, text)];
   // TiDB Operator copies the labels that PD asks for from the Nodes.
   if (name === 'location-labels' && book.cluster.isKubernetes) takeWantedLabels(book);
-  const { maxReplicas: count, locationLabels, isolationLevel } = book.cluster.view.config.replication;
-  for (const part of isOpen ? [] : book.parts) {
-    const rules = part.now.rules.map((rule) =>
-      rule.groupId === 'pd' && rule.id === 'default'
-        ? { ...rule, count, locationLabels, isolationLevel }
-        : rule,
-    );
-    part.now = { ...part.now, rules };
-  }
   const args = { keys: `${name} = ${text || "''"}`, old: `${name} = ${old || "''"}` };
   const at = book.difference.settings.filter((one) => one.key === key).map((one) => one.at);
   add(book, { kind: { ...pdSetting, before: [allHealthy] }, args, commands, at }, waits);
@@ -176,11 +201,13 @@ function changeRules(book: Runbook, waits: boolean): void {
     if (kind === 'DATABASE') book.risks.push(message(risks.database, { name }));
     else if (kind === 'RANGE' || partition !== undefined) book.risks.push(message(risks.unsized, { name }));
   }
-  for (const part of book.parts) part.now = { ...part.now, rules: part.wanted.rules };
+  for (const part of book.parts)
+    if (isOfPolicy(part.now) || isOfPolicy(part.wanted)) part.now = { ...part.now, rules: part.wanted.rules };
   const at = [
     ...policies.map(({ policy }) => policy.at),
     ...attached.map((one) => one.at),
     ...ruleFiles.map(({ rules }) => rules[0]?.at),
   ];
-  add(book, { kind: ruling, args: {}, commands: ruleCommands(book), at }, waits);
+  const commands = ruleCommands(book);
+  if (commands.length > 0) add(book, { kind: ruling, args: {}, commands, at }, waits);
 }

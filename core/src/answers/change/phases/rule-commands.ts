@@ -1,79 +1,59 @@
 /** Changed policies as SQL, and changed rules as commands of pd-ctl. */
 
+import { message, type Template } from '../../../base/messages/message';
 import type { Rule } from '../../../engines/placement/model/rule';
-import type { PlacementPolicy, RuleFile } from '../../../input/cluster/placement';
-import { shellWord } from '../../diagnosis/advice/shell-word';
-import { withInput } from '../deployer';
-import type { Attached } from '../difference/placement';
-import { type Runbook, sqlName } from '../runbook';
+import type { Action } from '../../actions/action';
+import { groupIn, ruleKey, saveBundles, saveRules, setRuleGroup } from '../../actions/pd-rules';
+import { attachPolicy, dropPolicy, writePolicy } from '../../actions/sql';
+import type { Runbook } from '../runbook';
+import { optionsOf, ruleTexts, writtenRules } from '../state';
 
-/** New ones first: a policy cannot be dropped while a table has it, and no key may be left without a rule. */
-export function ruleCommands(book: Runbook): string[] {
-  const { policies, attached, droppedPolicies, ruleFiles, droppedRules } = book.difference.placement;
-  const replacesAll = ruleFiles.some(({ shape }) => shape === 'bundles');
-  const dropped = replacesAll ? [] : droppedRules.map((rule) => droppedJson(book, rule));
+const keepsDefault: Template = {
+  en: 'A list of rules is added to PD’s own, so pd/default stays and its copies add up with the others. To replace it, write a bundle for the group pd.',
+  'zh-cn':
+    '规则列表会叠加在 PD 自带的规则之上，因此 pd/default 仍然生效，副本数会累加。如需替换，请为 pd 分组编写 bundle。',
+};
+
+/** New policies first: a policy cannot be dropped while a table has it. */
+export function ruleCommands(book: Runbook): Action[] {
+  const { policies, attached, droppedPolicies } = book.difference.placement;
   return [
-    ...ruleFiles.flatMap((file) => saveCommands(book, file)),
-    ...(dropped.length === 0 ? [] : [withInput(fromInput(book, 'save'), [JSON.stringify(dropped)])]),
+    ...ruleActions(book),
     ...policies.map(({ policy, isNew }) =>
-      book.sql(`${isNew ? 'CREATE' : 'ALTER'} PLACEMENT POLICY ${sqlName(policy.name)} ${optionsOf(policy)}`),
+      writePolicy(isNew ? 'CREATE' : 'ALTER', policy.name, optionsOf(policy)),
     ),
-    ...attached.map((one) => attachCommand(book, one)),
-    ...droppedPolicies.map((name) => book.sql(`DROP PLACEMENT POLICY ${sqlName(name)}`)),
+    ...attached.map(({ target, policy }) => attachPolicy(target, policy)),
+    ...droppedPolicies.map(dropPolicy),
   ];
 }
 
-function attachCommand(book: Runbook, { target: { kind, name, partition }, policy }: Attached): string {
-  const target = [
-    kind,
-    sqlName(name),
-    ...(partition === undefined ? [] : ['PARTITION', sqlName(partition)]),
-  ].join(' ');
-  return book.sql(
-    `ALTER ${target} PLACEMENT POLICY = ${policy === undefined ? 'DEFAULT' : sqlName(policy)}`,
-    kind === 'TABLE' ? name : undefined,
+/** Only the rules that the files change are touched. New and dropped ones go together: PD takes no state without a rule, or with two leaders. */
+function ruleActions({ difference: { before, after, placement }, cluster, risks }: Runbook): Action[] {
+  if (placement.ruleFiles.length + placement.droppedRules.length === 0) return [];
+  const [old, wanted] = [writtenRules(before), writtenRules(after)];
+  const [oldTexts, wantedTexts, held] = [ruleTexts(old), ruleTexts(wanted), ruleTexts(cluster.rules)];
+  const differs = (rule: Rule) =>
+    [oldTexts, held].every((texts) => texts.get(ruleKey(rule)) !== wantedTexts.get(ruleKey(rule)));
+  const changed = wanted?.rules.filter(differs) ?? [];
+  const dropped = old?.rules.filter((rule) => differs(rule) && !wantedTexts.has(ruleKey(rule))) ?? [];
+  if (
+    placement.ruleFiles.length > 0 &&
+    wantedTexts.has('pd/default') &&
+    placement.droppedRules.some((rule) => ruleKey(rule) === 'pd/default')
+  )
+    risks.push(message(keepsDefault));
+  const ids = [...new Set([old, wanted].flatMap((set) => set?.groups.map(({ id }) => id) ?? []))];
+  const groups = ids.filter((id) =>
+    [old, cluster.rules].every(
+      (set) => JSON.stringify(groupIn(set, id)) !== JSON.stringify(groupIn(wanted, id)),
+    ),
   );
-}
-
-/** As written, on one line and without comments. */
-function optionsOf({ at, end }: PlacementPolicy): string {
-  const written = at.block.text.slice(at.to, end.to).replace(/^`/, '');
-  return written
-    .replace(/("[^"]*"|'[^']*')|(?:--\s|#).*|\/\*[\s\S]*?\*\//g, (_, quoted = ' ') => quoted)
-    .replace(/\s+/g, ' ')
-    .trim();
-}
-
-/** In a Pod, pd-ctl does not see your files. */
-function fromInput(book: Runbook, command: string): string {
-  return book.pdCtl(`config placement-rules ${command} --in=/dev/stdin`).replace(/^kubectl exec/, '$& -i');
-}
-
-function saveCommands(book: Runbook, { shape, path, groups }: RuleFile): string[] {
-  if (shape === 'groups') {
-    return groups.map(({ group }) =>
-      book.pdCtl(
-        `config placement-rules rule-group set ${shellWord(group.id)} ${group.index} ${group.override}`,
-      ),
-    );
-  }
-  const command = { rules: 'save', bundle: 'rule-bundle set', bundles: 'rule-bundle save' }[shape];
-  const file = shellWord(path);
-  return [
-    book.cluster.isKubernetes
-      ? `${fromInput(book, command)} < ${file}`
-      : book.pdCtl(`config placement-rules ${command} --in=${file}`),
-  ];
-}
-
-/** pd-ctl deletes a rule that is saved without a count. PD's own rule goes back to the replication settings instead. */
-function droppedJson({ cluster }: Runbook, { groupId, id }: Rule): object {
-  const { maxReplicas, locationLabels, isolationLevel } = cluster.view.config.replication;
-  const usual = {
-    role: 'voter',
-    count: maxReplicas,
-    location_labels: locationLabels,
-    isolation_level: isolationLevel,
-  };
-  return { group_id: groupId, id, ...(groupId === 'pd' && id === 'default' ? usual : {}) };
+  const touched = [...new Set([...groups, ...[...changed, ...dropped].map(({ groupId }) => groupId)])];
+  // Only a bundle changes a group together with its rules. It replaces the whole group, so the files must have all of it.
+  const isWhole = after.placement?.ruleFiles.every(({ shape }) => shape === 'bundle' || shape === 'bundles');
+  if (groups.length > 0 && isWhole) return [saveBundles(touched, wanted)];
+  const saves = changed.length + dropped.length === 0 ? [] : [saveRules(changed, dropped)];
+  const isNew = (id: string) => !cluster.rules?.rules.some(({ groupId }) => groupId === id);
+  const setting = (own: readonly string[]) => own.map((id) => setRuleGroup(groupIn(wanted, id)));
+  return [...setting(groups.filter(isNew)), ...saves, ...setting(groups.filter((id) => !isNew(id)))];
 }

@@ -1,13 +1,16 @@
 /** Old nodes leave: stores in waves, PD members one by one. */
 
+import { atLeast } from '../../../base/facts/versions';
 import { message, type Template } from '../../../base/messages/message';
 import type { Instance } from '../../../input/cluster/cluster';
 import { isForTiflash } from '../../../model/description/classes';
+import type { Description } from '../../../model/description/describe';
 import { type Node, placeOf } from '../../../model/description/nodes';
-import { shellWord } from '../../diagnosis/advice/shell-word';
+import type { Action } from '../../actions/action';
+import { transferPdLeader } from '../../actions/pd-settings';
 import { countedNodes } from '../difference/phrases';
-import { allHealthy, type Phase, type Runbook, type StepKind } from '../runbook';
-import { byRole, isStore, join } from './scale-out';
+import { allHealthy, type Runbook, type StepKind } from '../runbook';
+import { isStore, join } from './scale-out';
 
 const servers: StepKind = {
   title: { en: 'Remove {nodes}', 'zh-cn': '缩容 {nodes}' },
@@ -85,6 +88,7 @@ const cleaning: StepKind = {
     en: 'Their data stays on the disks, and their addresses cannot be used again.',
     'zh-cn': '数据残留在磁盘上，其地址也无法复用。',
   },
+  isFinal: true,
   undo: { en: 'None: their data directories are deleted.', 'zh-cn': '无法回退：数据目录会被删除。' },
   minutes: 2,
 };
@@ -92,6 +96,19 @@ const cleaning: StepKind = {
 const waveTitle: Template = {
   en: 'Remove {nodes} (wave {wave} of {waves})',
   'zh-cn': '缩容 {nodes}（第 {wave} 批，共 {waves} 批）',
+};
+
+const othersUp: Template = { en: 'All other stores are Up.', 'zh-cn': '其余 store 均为 Up。' };
+
+const lastCdc: Template = {
+  en: 'All changefeeds are removed. Without TiCDC they stop, and hold back garbage collection until gc-ttl.',
+  'zh-cn': '已删除所有 changefeed。没有 TiCDC 后它们会停止，并阻塞 GC 直到 gc-ttl 到期。',
+};
+
+const undoByHttp: Template = {
+  en: 'While a store is Offline, a POST to PD’s /pd/api/v1/store/ID/state?state=Up keeps it. Once it is Tombstone, only a new, empty store can take its place.',
+  'zh-cn':
+    'store 处于 Offline 时，向 PD 的 /pd/api/v1/store/ID/state?state=Up 发送 POST 即可保留。变为 Tombstone 后只能用新的空 store 替代。',
 };
 
 const inWaves: Template = {
@@ -105,6 +122,8 @@ export function leave(book: Runbook, instances: readonly Instance[]): void {
   if (first === undefined) return;
   const { deployer, difference, cluster } = book;
   const waves = wavesOf(book, instances);
+  const isLastCdc =
+    first.role === 'ticdc' && difference.after.instances.every(({ role }) => role !== 'ticdc');
   const isWave = waves.length > 1 && isStore(first);
   const argsOf = (some: readonly Instance[]) => ({
     nodes: countedNodes(difference, some),
@@ -113,17 +132,22 @@ export function leave(book: Runbook, instances: readonly Instance[]): void {
   const at = difference.after.sections.filter(({ role }) => role === first.role).map(({ key }) => key);
   for (const [index, wave] of waves.entries()) {
     const nodes = book.nodesOf(wave);
+    const isDead = wave.every(({ id }) => book.state.dead.has(id));
     const turns = cluster.isKubernetes ? nodes.reverse().map((node) => [node]) : [nodes];
     const waits = book.isMoving && index === waves.length - 1 ? [book.configured('apply')] : [];
     book.add({
-      kind: { ...kindOf(first, cluster.isKubernetes), ...(isWave ? { title: waveTitle } : {}) },
+      kind: {
+        ...kindOf(first, cluster),
+        ...(isDead && isStore(first) ? { before: [othersUp] } : {}),
+        ...(isWave ? { title: waveTitle } : {}),
+      },
       args: { ...argsOf(wave), wave: index + 1, waves: waves.length },
       commands: [
-        ...(first.role === 'pd' && index === 0 ? leaderAway(book) : []),
+        ...(first.role === 'pd' && index === 0 && !isDead ? leaderAway(book) : []),
         ...deployer.scaleIn(wave),
         deployer.show,
       ],
-      before: isWave ? [message(inWaves)] : [],
+      before: [...(isWave ? [message(inWaves)] : []), ...(isLastCdc ? [message(lastCdc)] : [])],
       operations: [...turns.map((leaves) => book.operation('scaleIn', { leaves })), ...waits],
       at,
     });
@@ -133,19 +157,20 @@ export function leave(book: Runbook, instances: readonly Instance[]): void {
   if (commands.length > 0) book.add({ kind: cleaning, args: argsOf(instances), commands, at });
 }
 
-function kindOf(instance: Instance, isKubernetes: boolean): StepKind {
-  if (isStore(instance)) return isKubernetes ? pods : stores;
+function kindOf(instance: Instance, { isKubernetes, version }: Description): StepKind {
+  if (isStore(instance))
+    return isKubernetes ? pods : atLeast(version, 'v6.1.0') ? stores : { ...stores, undo: undoByHttp };
   if (instance.role === 'pd') return member;
   return instance.role === 'tidb' || instance.role === 'tiproxy' ? gateways : servers;
 }
 
 /** A change of leader also makes TiKV fetch the list of members anew. The operator does it by itself. */
-function leaderAway(book: Runbook): string[] {
+function leaderAway(book: Runbook): Action[] {
   const { kept, added } = book.difference;
-  const [next] = book.nodesOf([...kept, ...added].filter(({ role }) => role === 'pd'));
-  return next === undefined || book.cluster.isKubernetes
-    ? []
-    : [book.pdCtl(`member leader transfer ${shellWord(next.name)}`)];
+  const [next] = book.nodesOf(
+    [...kept, ...added].filter(({ id, role }) => role === 'pd' && !book.state.dead.has(id)),
+  );
+  return next === undefined || book.cluster.isKubernetes ? [] : [transferPdLeader(next.name)];
 }
 
 /** Stores leave together only if no Region has a copy on two of them: PD keeps its copies in different places. */
@@ -157,7 +182,9 @@ function wavesOf(book: Runbook, instances: readonly Instance[]): (readonly Insta
   for (const instance of instances) {
     const [node] = book.nodesOf([instance]);
     // Stores that are down or leaving already hold no copy that a later wave could count on.
-    const isUp = book.cluster.stores.every((store) => store.node !== node || store.state === 'Up');
+    const isUp =
+      !book.state.dead.has(instance.id) &&
+      book.cluster.stores.every((store) => store.node !== node || store.state === 'Up');
     const place = isUp ? ((node && placeFor?.(node)) ?? instance.id) : '';
     waves.set(place, [...(waves.get(place) ?? []), instance]);
   }
@@ -187,15 +214,11 @@ function separatingPlace({ sides: { today, wanted } }: Runbook): ((node: Node) =
     .find((place) => new Set(nodes.filter(({ role }) => role === 'tikv').map(place)).size >= copies);
 }
 
-export const removeServers: Phase = (book) => {
-  for (const instances of byRole(book.difference.removed.filter((one) => !isStore(one))))
-    leave(book, instances);
-};
-
 /** TiUP cannot change a directory or a port: each such instance leaves and joins again, one at a time. */
-export const redeploy: Phase = (book) => {
+export function redeploy(book: Runbook, isTiflash = false): void {
   for (const [old, now] of book.difference.redeployed) {
+    if ((old.role === 'tiflash') !== isTiflash) continue;
     leave(book, [old]);
     join(book, [now]);
   }
-};
+}

@@ -3,7 +3,8 @@
 import { message, type Template } from '../../../base/messages/message';
 import type { Instance, Role } from '../../../input/cluster/cluster';
 import { countedNodes } from '../difference/phrases';
-import type { Phase, Runbook, StepKind } from '../runbook';
+import type { Runbook, StepKind } from '../runbook';
+import { restarting } from './server-settings';
 
 const servers: StepKind = {
   title: { en: 'Add {nodes}', 'zh-cn': '扩容 {nodes}' },
@@ -37,7 +38,29 @@ const gateways: StepKind = {
   },
 };
 
+/** Source: pingcap/tiup, buildSessionCertTasks. */
+const signing: StepKind = {
+  ...restarting,
+  title: {
+    en: 'Restart TiDB one by one, so that sessions can move',
+    'zh-cn': '滚动重启 TiDB，使会话可以迁移',
+  },
+  ifSkipped: {
+    en: 'TiDB lacks the certificate that signs sessions, so TiProxy cannot move them.',
+    'zh-cn': 'TiDB 未加载用于签名会话的证书，TiProxy 无法迁移会话。',
+  },
+  undo: { en: 'None is needed.', 'zh-cn': '无需回退。' },
+};
+
 const ready = {
+  dead: {
+    en: 'If the machine of {id} is dead, scale-out starts the new nodes and then ends with an error there. Go on once they are Up.',
+    'zh-cn': '若 {id} 所在机器已宕机，scale-out 会在启动新节点后于该机器上报错。新节点变为 Up 后即可继续。',
+  },
+  shared: {
+    en: 'The scale-out also writes {keys} into the files of the old nodes. One that restarts before it leaves uses the new value.',
+    'zh-cn': '扩容也会把 {keys} 写入旧节点的配置文件。旧节点若在下线前重启，将使用新值。',
+  },
   machines: {
     en: 'TiUP reaches the machines over SSH, and their data directories are empty.',
     'zh-cn': 'TiUP 能通过 SSH 访问这些机器，且数据目录为空。',
@@ -47,13 +70,6 @@ const ready = {
     'zh-cn': 'Node 有足够资源，没有进行中的缩容，且没有同名旧 Pod 遗留的 PVC。',
   },
 } satisfies Record<string, Template>;
-
-/** In groups of one role. */
-export function byRole(instances: readonly Instance[]): Instance[][] {
-  return [...new Set(instances.map(({ role }) => role))].map((role) =>
-    instances.filter((one) => one.role === role),
-  );
-}
 
 export function isStore({ role }: { readonly role: Role }): boolean {
   return role === 'tikv' || role === 'tiflash';
@@ -66,17 +82,32 @@ export function join(book: Runbook, instances: readonly Instance[], waits = true
   const { deployer, difference, steps, cluster } = book;
   // A Compute Node at the address of an old store does not bring that store back.
   const joins = book.nodesOf(instances.filter(({ tiflashMode }) => tiflashMode !== 'compute'));
+  const { topology } = book.state;
+  const dead = [...topology.servers.values()].filter(({ id }) => book.state.dead.has(id));
+  const hasRole = [...topology.servers.values()].some(({ role }) => role === first.role);
+  const keys = difference.inherited
+    .filter(
+      ({ role, key }) =>
+        role === first.role &&
+        difference.removed.some(
+          (old) => old.role === role && !topology.maps.get(`${old.id} > config`)?.has(key),
+        ),
+    )
+    .map(({ key }) => key);
+  if (keys.length > 0 && hasRole) book.risks.push(message(ready.shared, { keys: keys.join(', ') }));
   const isGateway = first.role === 'tidb' || first.role === 'tiproxy';
   book.add({
     kind: isStore(first) && waits ? stores : isGateway ? gateways : servers,
     args: { nodes: countedNodes(difference, instances), names: book.names(instances) },
     commands: [...deployer.scaleOut(instances, steps.length + 1), deployer.show],
-    before: [message(cluster.isKubernetes ? ready.pods : ready.machines)],
+    before: [
+      message(cluster.isKubernetes ? ready.pods : ready.machines),
+      ...dead.map(({ id }) => message(ready.dead, { id })),
+    ],
     operations: [book.operation('scaleOut', { joins, endsAtOnce: !waits })],
     at: instances.map(({ head }) => head),
   });
+  const tidb = difference.kept.filter(({ role }) => role === 'tidb');
+  if (first.role === 'tiproxy' && !hasRole && !cluster.isKubernetes && tidb.length > 0)
+    book.add({ kind: signing, args: {}, commands: deployer.edit({}, tidb), operations: book.restart(tidb) });
 }
-
-export const addServers: Phase = (book) => {
-  for (const instances of byRole(book.difference.added.filter((one) => !isStore(one)))) join(book, instances);
-};

@@ -4,11 +4,15 @@ import { roleName } from '../../../base/facts/roles';
 import type { Instance, Role } from '../../../input/cluster/cluster';
 import { snapshotKeys } from '../../../model/description/snapshots';
 import { withFigures } from '../../../model/description/with-stores';
-import { type Edits, shownValue } from '../deployer';
+import { withoutSecrets } from '../../../model/results/secrets';
+import type { Action } from '../../actions/action';
+import { hostPort } from '../../actions/shell';
+import { setOnline } from '../../actions/sql';
+import type { Edits } from '../deployer';
 import type { SettingChange } from '../difference/settings';
+import { isPersisted, valueInForce } from '../difference/settings';
 import { deployedAs } from '../difference/tiup-fields';
-import { allHealthy, type Phase, type Runbook, type StepKind } from '../runbook';
-import { isPersisted, valueInForce } from './pd-settings';
+import { allHealthy, type Runbook, type StepKind } from '../runbook';
 
 export const restarting: StepKind = {
   title: { en: 'Change {keys}, and restart {role} one by one', 'zh-cn': '修改 {keys}，并滚动重启 {role}' },
@@ -46,44 +50,30 @@ const quiet: StepKind = {
 /** Fields that only TiUP itself reads. */
 const ofTiup = ['ssh_port', 'ssh_type', 'manage_host', 'custom'];
 
-/** `first`: what today's version knows, before an upgrade. `last`: TiDB's switch to the new TiFlash, once that is there. */
-type Moment = 'first' | 'upgraded' | 'last';
-
-function momentOf({ difference }: Runbook, role: Role): Moment {
-  const own = difference.settings.filter((one) => one.role === role);
-  if (own.some(({ key }) => key === 'disaggregated-tiflash')) return 'last';
-  const isNew = ({ known, after }: SettingChange) =>
-    after !== undefined && known?.presence(difference.before.version.value) !== 'present';
-  return own.some(isNew) ? 'upgraded' : 'first';
-}
-
-export function serverSettings(moment: Moment): Phase {
-  return (book) => {
-    const roles = [...new Set(book.difference.kept.map(({ role }) => role))];
-    if (moment === 'first') sharedFields(book);
-    for (const role of roles) if (momentOf(book, role) === moment) ofRole(book, role);
-  };
-}
+/** Fields that a reload puts in force. A change of any other is not planned. */
+const reloaded =
+  /^(?:additional_\w+|anonymous_enable|config_file|dashboard_dir|default_theme|domain|external_alertmanagers|java_home|listen_host|ng_\w+|numa_\w+|org_\w+|password|pushgateway_addrs|remote_config|resource_control|root_url|rule_dir|scrape_\w+|spark_\w+|storage_retention\w*|tz|username|data_dir)$/;
 
 /** What restarts nothing, then what restarts every component. */
-function sharedFields(book: Runbook): void {
+export function sharedFields(book: Runbook): void {
   const { fields, manifests, kept } = book.difference;
   add(book, quiet, [], {
     fields: fields.filter(({ name }) => ofTiup.includes(name)),
     manifests: manifests.filter(({ what }) => what === 'quiet'),
   });
   add(book, restarting, kept, {
-    fields: fields.filter(({ name, instance }) => instance === undefined && !ofTiup.includes(name)),
+    fields: fields.filter(({ name, instance }) => instance === undefined && reloaded.test(name)),
     manifests: manifests.filter(({ what, sets }) => what === 'pods' && sets.length !== 1),
   });
 }
 
-function ofRole(book: Runbook, role: Role): void {
+/** The settings and fields of the instances of one role that stay. */
+export function serverSettings(book: Runbook, role: Role): void {
   const { difference, deployer } = book;
   const kept = difference.kept.filter((one) => one.role === role);
   const settings = difference.settings.filter((one) => one.role === role && !isPersisted(one));
   const fields = difference.fields.filter(
-    ({ name, instance }) => kept.some((one) => one === instance) && !ofTiup.includes(name),
+    ({ name, instance }) => kept.some((one) => one === instance) && reloaded.test(name),
   );
   const isIn = (instances: readonly Instance[], ids: readonly string[] = []) =>
     instances.some(({ id }) => ids.includes(id));
@@ -113,36 +103,45 @@ function ofRole(book: Runbook, role: Role): void {
       online,
       [],
       { settings, manifests },
-      statements.flatMap((all = []) => all.map((statement) => book.sql(`${statement}; SHOW WARNINGS`))),
+      statements.flatMap((all = []) => all),
     );
 }
 
 /** Undefined where it takes a restart. Source: docs.pingcap.com, dynamic-config. */
-function onlineStatements(book: Runbook, change: SettingChange, all: number): string[] | undefined {
+function onlineStatements(book: Runbook, change: SettingChange, all: number): Action[] | undefined {
   const { role, key, known, instances } = change;
-  const [before, text] = [valueInForce(book, change, 'before'), valueInForce(book, change, 'after')];
+  const [before, text] = (['before', 'after'] as const).map((side) =>
+    valueInForce(book.cluster.version, change, side),
+  );
+  if (known?.presence(book.cluster.version) === 'removed') {
+    const variable = /\btidb_\w+/.exec(known.replacedBy ?? '')?.[0];
+    return variable === undefined || change.after === undefined
+      ? []
+      : [setOnline(`GLOBAL ${variable}`, change.after, undefined)];
+  }
   const switchesPool = key === 'raftstore.store-io-pool-size' && [before, text].includes('0');
   if (
     known?.online !== true ||
     (role !== 'tikv' && role !== 'pd') ||
     text === undefined ||
     switchesPool ||
+    withoutSecrets(`${key}: ${text}`) !== `${key}: ${text}` ||
     change.written?.startsWith('[')
   )
     return undefined;
-  const value = /^(?:[\d.]+|true|false)$/.test(text) ? text : JSON.stringify(shownValue(key, text));
+
   const isForAll = instances.length === all && !(change.isOwn && book.difference.removed.length > 0);
   const targets = isForAll ? [role] : instances.map((instance) => statusAddress(book, instance));
   return targets.includes(undefined)
     ? undefined
-    : targets.map((target) => `SET CONFIG ${target} \`${key}\` = ${value}`);
+    : targets.map((target) => setOnline(`CONFIG ${target} \`${key}\``, text, before));
 }
 
 function statusAddress({ difference }: Runbook, instance: Instance): string | undefined {
   const deployed = deployedAs(difference.after, instance);
   return (
     deployed &&
-    JSON.stringify(`${deployed.host}:${deployed.values.status_port ?? deployed.values.client_port}`)
+    JSON.stringify(hostPort(`${deployed.host}:${deployed.values.status_port ?? deployed.values.client_port}`))
   );
 }
 
@@ -151,7 +150,7 @@ function add(
   kind: StepKind,
   restarted: readonly Instance[],
   edits: Edits,
-  first: readonly string[] = [],
+  first: readonly Action[] = [],
 ): void {
   const { settings = [], fields = [], manifests = [] } = edits;
   const keys = new Set([

@@ -4,10 +4,11 @@
  */
 
 import { message, type Template } from '../../../base/messages/message';
-import { mysql } from '../../diagnosis/advice/mysql';
+import { holdsRegions } from '../../../model/description/stores';
+import { setTiflashReplicas } from '../../actions/sql';
 import { type Part, tiflashNodes } from '../parts';
-import { type Phase, type RefusalKind, type Runbook, type StepKind, sqlName } from '../runbook';
-import { leave } from './scale-in';
+import type { Phase, RefusalKind, Runbook, StepKind } from '../runbook';
+import { leave, redeploy } from './scale-in';
 import { join } from './scale-out';
 
 const lowering: StepKind = {
@@ -84,8 +85,11 @@ export const tiflash: Phase = (book) => {
   }
   const isUnknown = parts.every(({ now, wanted }) => now.tiflash + wanted.tiflash === 0);
   const movesData = [...joining, ...leaving].some(({ tiflashMode }) => tiflashMode !== 'compute');
-  if (isUnknown && movesData) book.risks.push(message(noTables));
-  const least = difference.switchesTiflash ? 0 : nodes;
+  if (isUnknown && (movesData || difference.redeployed.some(([old]) => old.role === 'tiflash')))
+    book.risks.push(message(noTables));
+  // A node that is redeployed is away for a while.
+  const redeploys = difference.redeployed.some(([old]) => old.role === 'tiflash' && holdsRegions(old));
+  const least = difference.switchesTiflash ? 0 : nodes - Number(redeploys);
   setReplicas(
     book,
     lowering,
@@ -95,8 +99,9 @@ export const tiflash: Phase = (book) => {
   );
   if (difference.switchesTiflash) leave(book, leaving);
   join(book, joining, had > 0 && leaving.length === 0 && movesData);
+  redeploy(book, true);
   if (!difference.switchesTiflash) leave(book, leaving);
-  const isFirst = nodes > 0 && (had === 0 || difference.switchesTiflash);
+  const isFirst = nodes > 0 && (had === 0 || difference.switchesTiflash || (redeploys && isUnknown));
   setReplicas(book, raising, ({ wanted }) => Math.min(wanted.tiflash, nodes), Math.min(2, nodes), isFirst);
 };
 
@@ -110,17 +115,13 @@ function setReplicas(
 ): void {
   const changed = book.parts.filter((part) => countOf(part) !== part.now.tiflash);
   if (changed.length === 0 && !isNeeded) return;
-  for (const part of changed) part.now = { ...part.now, tiflash: countOf(part) };
-  const named = changed.flatMap(({ tables, now }) =>
-    tables.map((table) =>
-      book.sql(`ALTER TABLE ${sqlName(table)} SET TIFLASH REPLICA ${now.tiflash}`, table),
-    ),
+  const named = changed.flatMap((part) =>
+    part.tables.map((table) => setTiflashReplicas(table, countOf(part), part.now.tiflash)),
   );
+  for (const part of changed) part.now = { ...part.now, tiflash: countOf(part) };
   const query = book.sql(kind === lowering ? `${replicas} WHERE replica_count > ${most}` : replicas);
   const isCovered = changed.length === 0 && book.parts.some(({ now }) => now.tiflash > 0);
-  const unnamed = isCovered
-    ? []
-    : [mysql(book.subject.tidbAddress, `ALTER TABLE \${DATABASE}.\${TABLE} SET TIFLASH REPLICA ${most}`)];
+  const unnamed = isCovered ? [] : [setTiflashReplicas(undefined, most)];
   book.add({
     kind,
     args: { most },

@@ -8,6 +8,7 @@ import { componentMaps } from '../../../input/config/component-maps';
 import { findPath } from '../../../input/formats/keys';
 import type { Difference } from '../difference/difference';
 import { allHealthy, type Phase, type StepKind } from '../runbook';
+import { isPin, versionKeyOf } from '../tiup';
 
 const upgrading: StepKind = {
   title: { en: 'Upgrade from {from} to {to}', 'zh-cn': '从 {from} 升级到 {to}' },
@@ -38,12 +39,13 @@ const upgrading: StepKind = {
     en: 'There is no downgrade. Restore the backup into a new cluster of {from}.',
     'zh-cn': '不支持降级。只能将备份恢复到新的 {from} 集群。',
   },
+  isFinal: true,
   minutes: 10,
 };
 
 const images: StepKind = {
   ...upgrading,
-  title: { en: 'Change the images of {roles}', 'zh-cn': '更换 {roles} 的镜像' },
+  title: { en: 'Change the version of {roles}', 'zh-cn': '更换 {roles} 的版本' },
 };
 
 const said = {
@@ -61,20 +63,29 @@ const said = {
 const keepsRegionSizeSince = 'v8.5.3';
 
 export const upgrade: Phase = (book) => {
-  const { before, after, manifests } = book.difference;
+  const { before, after, manifests, kept, added, fields } = book.difference;
   const [from, to] = [before.version.value, after.version.value];
   const changes = manifests.filter(({ what }) => what === 'version');
-  if (book.cluster.isKubernetes ? changes.length === 0 : from === to) return;
+  const pinned = kept.filter((one) =>
+    fields.some((field) => isPin(field) && field.name === versionKeyOf(one)),
+  );
+  if (book.cluster.isKubernetes ? changes.length === 0 : from === to && pinned.length === 0) return;
   const roles = new Set(changes.flatMap(({ sets }) => sets.map(({ role }) => role)));
   book.risks.push(...changedDefaults(book.difference));
   book.add({
     kind: from === to ? images : upgrading,
-    args: { from, to, roles: [...roles].map(roleName).join(', ') },
+    args: {
+      from,
+      to,
+      roles: [...new Set([...roles, ...pinned.map(({ role }) => role)])].map(roleName).join(', '),
+    },
     commands: [...book.deployer.upgrade(), book.deployer.show],
-    operations: book.restart(before.instances.filter(({ role }) => roles.size === 0 || roles.has(role))),
+    operations: book.restart(
+      [...before.instances, ...added].filter(({ role }) => roles.size === 0 || roles.has(role)),
+    ),
     at: [after.version.at, ...changes.map(({ at }) => at)],
   });
-  book.cluster = { ...book.cluster, version: to };
+  if (book.cluster.isKubernetes) book.cluster = { ...book.cluster, version: to };
 };
 
 /** Of the documented keys that the wanted files leave unset. */

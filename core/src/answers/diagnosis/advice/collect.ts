@@ -1,8 +1,8 @@
 /** The commands that dump the state of a running cluster. All of them only read. */
 import { atLeast } from '../../../base/facts/versions';
 import type { Template } from '../../../base/messages/message';
-import { pdCtlOf } from './pd-ctl';
-import { shellWord } from './shell-word';
+import { pdCtlOf } from '../../actions/pd-ctl';
+import { shellWord } from '../../actions/shell';
 import type { Subject } from './subject';
 
 export interface DumpCommand {

@@ -1,6 +1,6 @@
-import { mysql } from './mysql';
-import { pdCtlOf } from './pd-ctl';
-import { shellWord, wordOr } from './shell-word';
+import { mysql } from '../../actions/mysql';
+import { pdCtlOf } from '../../actions/pd-ctl';
+import { shellWord, wordOr } from '../../actions/shell';
 import type { Tools } from './tools';
 import type { Trouble } from './trouble';
 

@@ -10,6 +10,7 @@ export type Subject = Pick<
   | 'cluster'
   | 'namespace'
   | 'version'
+  | 'hasTls'
   | 'pdAddress'
   | 'tidbAddress'
   | 'pdFailed'
@@ -33,6 +34,7 @@ export function subjectOf(cluster: Description, domains: readonly FailedDomain[]
     ...(isSecond ? { operator: 'v2' } : {}),
     cluster: cluster.isKubernetes ? deployedAs : (tiupName.exec(path)?.[1] ?? deployedAs),
     ...(namespace === undefined ? {} : { namespace }),
+    hasTls: cluster.hasTls,
     version: cluster.isVersionAssumed ? '' : cluster.version,
     // The second operator ends the names of Pods as it likes: no file has them.
     ...(up === undefined || isSecond ? {} : { pdAddress: up.id }),

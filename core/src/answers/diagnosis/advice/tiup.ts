@@ -1,7 +1,7 @@
 import { atLeast } from '../../../base/facts/versions';
-import { mysql, partsOf } from './mysql';
-import { pdCtlOf } from './pd-ctl';
-import { shellWord, wordOr } from './shell-word';
+import { mysql, partsOf } from '../../actions/mysql';
+import { pdCtlOf } from '../../actions/pd-ctl';
+import { shellWord, wordOr } from '../../actions/shell';
 import type { Tools } from './tools';
 import type { Trouble } from './trouble';
 

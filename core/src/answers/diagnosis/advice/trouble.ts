@@ -6,6 +6,7 @@ export interface Trouble {
   /** As TiUP or Kubernetes knows it; empty where no file gives it. */
   readonly cluster: string;
   readonly namespace?: string;
+  readonly hasTls?: boolean;
   /** Empty where no file gives it. */
   readonly version: string;
   /** A member that is up: `ADDR:PORT`, on Kubernetes its Pod. */

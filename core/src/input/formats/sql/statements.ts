@@ -160,7 +160,13 @@ class StatementReader {
       this.at++;
       parts.push(this.identifier()?.text);
     }
-    this.target = parts.includes(undefined) ? undefined : { kind, name: parts.join('.') };
+    this.target = parts.includes(undefined)
+      ? undefined
+      : {
+          kind,
+          name: parts.join('.'),
+          ...(parts.some((part) => part?.includes('.')) ? { parts: parts.map(String) } : {}),
+        };
     this.at = this.target === undefined ? start : this.at - 1;
   }
 

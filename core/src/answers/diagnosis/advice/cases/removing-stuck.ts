@@ -1,7 +1,7 @@
 import { atLeast } from '../../../../base/facts/versions';
 import { message, type Template } from '../../../../base/messages/message';
+import { wordOr } from '../../../actions/shell';
 import type { Advice, Case, Scene } from '../advice';
-import { wordOr } from '../shell-word';
 import { leavingStores } from '../silent-stores';
 import type { TroubledStore } from '../trouble';
 

@@ -1,6 +1,6 @@
 import { message, type Template } from '../../../../base/messages/message';
+import { shellWord } from '../../../actions/shell';
 import type { Advice, Case, Scene } from '../advice';
-import { shellWord } from '../shell-word';
 import type { ObstacleReason, TroubleObstacle } from '../trouble';
 
 interface Row {

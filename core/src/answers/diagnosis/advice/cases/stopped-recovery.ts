@@ -1,6 +1,6 @@
 import { message, type Template } from '../../../../base/messages/message';
+import { wordOr } from '../../../actions/shell';
 import type { Case } from '../advice';
-import { wordOr } from '../shell-word';
 import { silentStores } from '../silent-stores';
 import { recoversOnline } from './unsafe-recovery';
 

@@ -1,7 +1,7 @@
 import { atLeast } from '../../../../base/facts/versions';
 import { message, type Template } from '../../../../base/messages/message';
+import { wordOr } from '../../../actions/shell';
 import type { Case } from '../advice';
-import { wordOr } from '../shell-word';
 import { silentStores } from '../silent-stores';
 import type { Trouble } from '../trouble';
 

@@ -1,4 +1,4 @@
-import { shellWord, wordOr } from './shell-word';
+import { shellWord, wordOr } from './shell';
 
 /** A statement for TiDB's own port. Names to be filled in stand in `${…}`, which the shell replaces. */
 export function mysql(tidbAddress: string | undefined, statement: string): string {

@@ -1,0 +1,63 @@
+/** What a step of a runbook is made of. An action's commands and its effect come from the same values. */
+
+import type { Message } from '../../base/messages/message';
+import type { Description } from '../../model/description/describe';
+import type { StoredTopology } from './stored-topology';
+
+/** How commands reach a cluster. What is empty or absent becomes a shell variable. */
+export interface Access {
+  readonly platform: 'tiup' | 'kubernetes';
+  readonly cluster: string;
+  readonly namespace?: string;
+  readonly version: string;
+  /** A member that is up: `ADDR:PORT`, on Kubernetes its Pod. */
+  readonly pdAddress?: string;
+  readonly tidbAddress?: string;
+  /** The components accept only TLS with a client certificate. */
+  readonly hasTls?: boolean;
+}
+
+/** All that commands change. */
+export interface ClusterState {
+  /** The version, and what PD holds: settings, rules and the labels of the stores. */
+  readonly cluster: Description;
+  /** PD's settings as text, by their path. It has at least those that are to change. */
+  readonly pdSettings: ReadonlyMap<string, string>;
+  /** What SQL sets, such as the options of a policy, by a name for it. */
+  readonly sql: ReadonlyMap<string, string>;
+  /** What TiUP has stored. Empty on Kubernetes. */
+  readonly topology: StoredTopology;
+  /** The ids of the nodes that do not answer. */
+  readonly dead: ReadonlySet<string>;
+}
+
+/** The state after an action, or what the action needs and does not have. */
+export type Applied = { readonly state: ClusterState } | { readonly refusal: Message };
+
+export interface Action {
+  /** For bash and dash. Each fails with an exit code if it is refused. */
+  readonly commands: (access: Access) => readonly string[];
+  /** Refuses what PD, TiDB or the deployer would refuse. */
+  readonly apply: (state: ClusterState) => Applied;
+  /** The actions that lead back to `before`, or what is destroyed for good. */
+  readonly undo: (before: ClusterState) => readonly Action[] | { readonly destroys: Message };
+}
+
+/** Plain text is a command that only reads. */
+export type Command = Action | string;
+
+export function commandLines(commands: readonly Command[], access: Access): string[] {
+  return commands.flatMap((command) => (typeof command === 'string' ? command : command.commands(access)));
+}
+
+/** A copy of a map with one value set, or taken out if it is undefined. */
+export function withEntry<Value>(
+  map: ReadonlyMap<string, Value>,
+  key: string,
+  value: Value | undefined,
+): Map<string, Value> {
+  const copy = new Map(map);
+  if (value === undefined) copy.delete(key);
+  else copy.set(key, value);
+  return copy;
+}

@@ -1,0 +1,86 @@
+/** How pd-ctl and curl reach PD: through TiUP, or in the Pod of PD, whose image holds pd-ctl beside the server. */
+
+import { atLeast } from '../../base/facts/versions';
+import type { Access } from './action';
+import { hostPort, shellWord, withInput, wordOr } from './shell';
+
+/** The files of a client certificate. Sources: TiUP's `pkg/cluster/spec`, and TiDB Operator's mounts for PD. */
+export function tlsFlags({ platform, cluster, hasTls }: Access): string {
+  if (hasTls !== true) return '';
+  if (platform === 'kubernetes')
+    return ' --cacert /var/lib/pd-tls/ca.crt --cert /var/lib/pd-tls/tls.crt --key /var/lib/pd-tls/tls.key';
+  const folder = `\${TIUP_HOME:-$HOME/.tiup}/storage/cluster/clusters/${wordOr('CLUSTER', cluster)}/tls`;
+  return ` --cacert ${folder}/ca.crt --cert ${folder}/client.crt --key ${folder}/client.pem`;
+}
+
+export function pdUrl({ platform, pdAddress = '', hasTls }: Access): string {
+  return `${hasTls ? 'https' : 'http'}://${platform === 'kubernetes' ? '127.0.0.1:2379' : wordOr('PD', hostPort(pdAddress))}`;
+}
+
+function inPod({ namespace, pdAddress }: Access, flags = ''): string {
+  return `kubectl exec${flags} -n ${wordOr('NAMESPACE', namespace)} ${wordOr('PD', pdAddress)} --`;
+}
+
+/** The bare command. pd-ctl reads a piped input as more arguments, so a script needs `pdRead` or `pdChange`. */
+export function pdCtlOf(access: Access): (command: string) => string {
+  const address = ` -u ${pdUrl(access)}${tlsFlags(access)}`;
+  const program =
+    access.platform === 'kubernetes'
+      ? `${inPod(access)} /pd-ctl${access.hasTls ? address : ''}`
+      : `tiup ctl:${wordOr('VERSION', access.version)} pd${address}`;
+  return (command) => `${program} ${command}`;
+}
+
+export function pdRead(access: Access, command: string): string {
+  return `${pdCtlOf(access)(command)} </dev/null`;
+}
+
+/** pd-ctl exits with 0 when PD refuses or is not there. So the reply is printed, and must match `success`. */
+export function pdChange(access: Access, command: string, success = '^Success|successfully'): string {
+  return `${pdRead(access, command)} | awk '1; /${success}/ { ok = 1 } END { exit !ok }'`;
+}
+
+/** A change that reads a JSON list from a file. The file is written where pd-ctl runs. */
+export function pdChangeFrom(access: Access, command: string, items: readonly object[]): string[] {
+  const isPod = access.platform === 'kubernetes';
+  const file = `${isPod ? '/tmp/' : ''}regionwise-rules.tmp`;
+  const lines = items.map((item, at) => `  ${JSON.stringify(item)}${at < items.length - 1 ? ',' : ''}`);
+  return [
+    withInput(isPod ? `${inPod(access, ' -i')} sh -c 'cat > ${file}'` : `cat > ${file}`, [
+      '[',
+      ...lines,
+      ']',
+    ]),
+    pdChange(access, `${command} --in=${file}`),
+  ];
+}
+
+/** A store by its address, and by PD's id where a dump gives it. */
+export interface StoreName {
+  readonly address: string;
+  readonly id?: number | undefined;
+}
+
+/** A command about a store, after one that asks PD for its id where that is not known. */
+export function withStoreId(
+  access: Access,
+  { address, id }: StoreName,
+  command: (id: string) => string,
+): string[] {
+  if (id !== undefined) return [command(`${id}`)];
+  // A Pod's address is its name with that of its Service.
+  const start = shellWord(`"${access.platform === 'kubernetes' ? `${address}.` : `${hostPort(address)}"`}`);
+  const find = `awk -v a=${start} '/"id":/ { id = $2 } /"address":/ && index($2, a) == 1 { sub(/,/, "", id); print id }'`;
+  return [`store=$(${pdRead(access, 'store')} | ${find})`, command(`\${store:?}`)];
+}
+
+/** Keeps a store that is still Offline. pd-ctl has `cancel-delete` since v6.1.0. */
+export function cancelRemoval(access: Access, store: StoreName): string[] {
+  const isRecent = access.version === '' || atLeast(access.version, 'v6.1.0');
+  const curl = `${access.platform === 'kubernetes' ? `${inPod(access)} ` : ''}curl -fsS -X POST${tlsFlags(access)}`;
+  return withStoreId(access, store, (id) =>
+    isRecent
+      ? pdChange(access, `store cancel-delete ${id}`)
+      : `${curl} ${pdUrl(access)}/pd/api/v1/store/${id}/state?state=Up`,
+  );
+}

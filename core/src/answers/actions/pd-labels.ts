@@ -1,0 +1,65 @@
+/** The labels that PD keeps for a store. */
+
+import { atLeast } from '../../base/facts/versions';
+import type { StoreLabel } from '../../engines/placement/model/store';
+import { withFigures } from '../../model/description/with-stores';
+import type { Action, ClusterState } from './action';
+import { pdChange, type StoreName, withStoreId } from './pd-ctl';
+import { shellWord } from './shell';
+
+function labelsOf({ cluster }: ClusterState, address: string): readonly StoreLabel[] {
+  return cluster.stores.find(({ node }) => node.id === address)?.store.labels ?? [];
+}
+
+/** A store that starts adds its labels to those that PD has, and takes none away. Source: tikv/pd pkg/core/store.go, MergeLabels. */
+export function withReportedLabels(
+  state: ClusterState,
+  reported: ReadonlyMap<string, readonly StoreLabel[]>,
+): ClusterState {
+  const cluster = withFigures(state.cluster, ({ node, store }) => {
+    const labels = new Map(
+      [...store.labels, ...(reported.get(node.id) ?? [])].map((label) => [label.key.toLowerCase(), label]),
+    );
+    return reported.has(node.id) ? { labels: [...labels.values()] } : {};
+  });
+  return { ...state, cluster };
+}
+
+function setLabel(store: StoreName, label: StoreLabel): Action {
+  return {
+    commands: (access) =>
+      withStoreId(access, store, (id) =>
+        pdChange(access, `store label ${id} ${shellWord(label.key)} ${shellWord(label.value)}`),
+      ),
+    apply: (state) => ({ state: withReportedLabels(state, new Map([[store.address, [label]]])) }),
+    undo: (before) => [deleteLabel(store, label.key, labelsOf(before, store.address))],
+  };
+}
+
+/** Takes one label away. Before v6.5, pd-ctl can only replace all of them, by `rest`. */
+export function deleteLabel(store: StoreName, key: string, rest: readonly StoreLabel[]): Action {
+  return {
+    commands: (access) => {
+      const isRecent = access.version === '' || atLeast(access.version, 'v6.5.0');
+      const words = isRecent
+        ? [key, '--delete']
+        : [...rest.flatMap((label) => [label.key, label.value]), '--force'];
+      return withStoreId(access, store, (id) =>
+        pdChange(access, `store label ${id} ${words.map(shellWord).join(' ')}`, '^Success|is deleted'),
+      );
+    },
+    apply: (state) => {
+      const labels = labelsOf(state, store.address).filter((label) => label.key !== key);
+      return {
+        state: {
+          ...state,
+          cluster: withFigures(state.cluster, ({ node }) => (node.id === store.address ? { labels } : {})),
+        },
+      };
+    },
+    undo: (before) =>
+      labelsOf(before, store.address)
+        .filter((label) => label.key === key)
+        .map((label) => setLabel(store, label)),
+  };
+}

@@ -1,0 +1,121 @@
+/** Actions on PD's placement rules. Each is one request, which PD takes whole or not at all. */
+
+import { message, type Template } from '../../base/messages/message';
+import type { Rule, RuleGroup } from '../../engines/placement/model/rule';
+import { type BatchStep, changeRules, type RuleChange } from '../../engines/placement/rules/change';
+import type { RuleSet } from '../../engines/placement/rules/rule-set';
+import { ruleErrors } from '../../model/description/rule-errors';
+import type { Action, Applied, ClusterState } from './action';
+import { pdChange, pdChangeFrom } from './pd-ctl';
+import { shellWord } from './shell';
+
+const messages = {
+  refused: { en: 'PD refuses the rules: {reason}.', 'zh-cn': 'PD 拒绝这些规则：{reason}。' },
+  off: { en: 'Placement rules are switched off in PD.', 'zh-cn': 'PD 未启用放置规则。' },
+} satisfies Record<string, Template>;
+
+export function ruleKey({ groupId, id }: Rule): string {
+  return `${groupId}/${id}`;
+}
+
+/** A rule as pd-ctl reads it, without what is PD's default. */
+export function ruleJson(rule: Rule): object {
+  const constraints = rule.labelConstraints.map(({ key, op, values }) => ({ key, op, values }));
+  return {
+    group_id: rule.groupId,
+    id: rule.id,
+    index: rule.index || undefined,
+    override: rule.override || undefined,
+    start_key: rule.startKey,
+    end_key: rule.endKey,
+    role: rule.role,
+    is_witness: rule.isWitness || undefined,
+    count: rule.count,
+    label_constraints: constraints.length > 0 ? constraints : undefined,
+    location_labels: rule.locationLabels,
+    isolation_level: rule.isolationLevel || undefined,
+  };
+}
+
+/** Writes some rules and deletes others. pd-ctl deletes a rule that is saved without a count. */
+export function saveRules(rules: readonly Rule[], dropped: readonly Rule[] = []): Action {
+  const steps = [
+    ...rules.map((rule): BatchStep => ({ action: 'add', rule })),
+    ...dropped.map(({ groupId, id }): BatchStep => ({ action: 'delete', groupId, id, byPrefix: false })),
+  ];
+  return {
+    commands: (access) =>
+      pdChangeFrom(access, 'config placement-rules save', [
+        ...rules.map(ruleJson),
+        ...dropped.map(({ groupId, id }) => ({ group_id: groupId, id })),
+      ]),
+    apply: (state) => changed(state, { do: 'batch', steps }),
+    undo: ({ cluster }) => {
+      const old = new Map(cluster.rules?.rules.map((rule) => [ruleKey(rule), rule]));
+      return [
+        saveRules(
+          [...rules, ...dropped].flatMap((rule) => old.get(ruleKey(rule)) ?? []),
+          rules.filter((rule) => !old.has(ruleKey(rule))),
+        ),
+      ];
+    },
+  };
+}
+
+/** Replaces these groups by what `set` has of them. Without `--partial`, PD would delete all others: TiFlash's and the policies' too. */
+export function saveBundles(ids: readonly string[], set: RuleSet | undefined): Action {
+  const bundles = ids.map((id) => ({
+    ...groupIn(set, id),
+    rules: set?.rules.filter(({ groupId }) => groupId === id) ?? [],
+  }));
+  return {
+    commands: (access) =>
+      pdChangeFrom(
+        access,
+        'config placement-rules rule-bundle save --partial',
+        bundles.map(({ id, index, override, rules }) => ({
+          group_id: id,
+          group_index: index,
+          group_override: override,
+          rules: rules.map(ruleJson),
+        })),
+      ),
+    apply: (state) => changed(state, { do: 'setBundles', bundles, override: false }),
+    undo: ({ cluster }) => [saveBundles(ids, cluster.rules)],
+  };
+}
+
+export function setRuleGroup(group: RuleGroup): Action {
+  return {
+    commands: (access) => [
+      pdChange(
+        access,
+        `config placement-rules rule-group set ${shellWord(group.id)} ${group.index} ${group.override}`,
+      ),
+    ],
+    apply: (state) => changed(state, { do: 'setGroup', group }),
+    undo: ({ cluster }) => [setRuleGroup(groupIn(cluster.rules, group.id))],
+  };
+}
+
+/** A group that nobody has set has the index 0 and overrides nothing. */
+export function groupIn(set: RuleSet | undefined, id: string): RuleGroup {
+  const { index = 0, override = false } = set?.groups.find((group) => group.id === id) ?? {};
+  return { id, index, override };
+}
+
+function changed(state: ClusterState, change: RuleChange): Applied {
+  const { cluster, topology } = state;
+  const { rules, view } = cluster;
+  if (rules === undefined) return { refusal: message(messages.off) };
+  // A rule must match a store. The labels of Pods are not known, and with no store nothing is checked.
+  const stores = cluster.stores.flatMap(({ node, store }) => (topology.servers.has(node.id) ? store : []));
+  const result = changeRules(rules, change, {
+    keyType: view.config.keyType,
+    maxReplicas: view.config.replication.maxReplicas,
+    stores,
+  });
+  if (!result.ok)
+    return { refusal: message(messages.refused, { reason: message(ruleErrors[result.error.code]) }) };
+  return { state: { ...state, cluster: { ...cluster, rules: result.value } } };
+}

@@ -1,0 +1,87 @@
+/** Actions on PD's settings and members. */
+
+import { type Message, message, type Template } from '../../base/messages/message';
+import { parseGoDuration } from '../../base/units/duration';
+import { engineKey } from '../../engines/placement/store/label';
+import { withSetting } from '../../model/description/with-setting';
+import { withoutSecrets } from '../../model/results/secrets';
+import { type Action, type ClusterState, withEntry } from './action';
+import { pdChange } from './pd-ctl';
+import { secretVariable, shellWord } from './shell';
+
+const messages = {
+  noCommand: {
+    en: 'pd-ctl cannot set {key}. Use PD’s HTTP API.',
+    'zh-cn': 'pd-ctl 无法设置 {key}，请使用 PD 的 HTTP API。',
+  },
+  interval: { en: 'PD takes 1ms to 100ms for {key}.', 'zh-cn': 'PD 要求 {key} 在 1ms 到 100ms 之间。' },
+  strict: {
+    en: 'With strictly-match-label, PD would refuse {store} at its next start: its labels are not the location labels.',
+    'zh-cn':
+      '开启 strictly-match-label 后，{store} 的标签与 location-labels 不一致，下次启动时会被 PD 拒绝。',
+  },
+  unknown: {
+    en: 'The old value of {key} is unknown. Note it first.',
+    'zh-cn': '{key} 的原值未知，请事先记录。',
+  },
+} satisfies Record<string, Template>;
+
+/** `config set`, or its counterpart for the resource controller. Source: tikv/pd server/api/config.go, updateConfig. */
+export function setPdSetting(key: string, text: string): Action {
+  return {
+    commands: (access) => {
+      const isSecret = withoutSecrets(`${key}: ${text}`) !== `${key}: ${text}`;
+      const value = isSecret ? `"${secretVariable(key)}"` : shellWord(text);
+      const [section, ...rest] = key.split('.');
+      if (section === 'controller')
+        return [
+          pdChange(
+            access,
+            `resource-manager config controller set ${shellWord(rest.at(-1) ?? '')} ${value}`,
+            'Success',
+          ),
+        ];
+      const name =
+        section === 'replication-mode'
+          ? [...new Set([section, ...rest])]
+          : [key.replace(/^(?:schedule|replication)\./, '')];
+      return [pdChange(access, `config set ${name.map(shellWord).join(' ')} ${value}`)];
+    },
+    apply: (state) => {
+      const refusal = refusalOf(state, key, text);
+      if (refusal !== undefined) return { refusal };
+      const changed = withSetting(state.cluster, key, text);
+      return changed.ok
+        ? {
+            state: { ...state, cluster: changed.cluster, pdSettings: withEntry(state.pdSettings, key, text) },
+          }
+        : { refusal: changed.problem };
+    },
+    undo: ({ pdSettings }) => {
+      const old = pdSettings.get(key);
+      return old === undefined ? { destroys: message(messages.unknown, { key }) } : [setPdSetting(key, old)];
+    },
+  };
+}
+
+function refusalOf({ cluster, topology }: ClusterState, key: string, text: string): Message | undefined {
+  // pd-ctl sends these as text, and PD wants a boolean or a list.
+  if (/^keyspace\.(?:wait-region-split|pre-alloc)$/.test(key)) return message(messages.noCommand, { key });
+  const ms = key === 'keyspace.check-region-split-interval' ? (parseGoDuration(text) ?? 0) : 1;
+  if (ms < 1 || ms > 100) return message(messages.interval, { key });
+  if (key !== 'replication.strictly-match-label' || text !== 'true') return undefined;
+  const odd = cluster.stores.find(({ node, store }) => {
+    const keys = store.labels.map((label) => label.key).filter((name) => name !== engineKey);
+    return topology.servers.has(node.id) && keys.toSorted().join() !== cluster.levels.toSorted().join();
+  });
+  return odd && message(messages.strict, { store: odd.node.id });
+}
+
+/** Makes another member PD's leader. */
+export function transferPdLeader(name: string): Action {
+  return {
+    commands: (access) => [pdChange(access, `member leader transfer ${shellWord(name)}`)],
+    apply: (state) => ({ state }),
+    undo: () => [],
+  };
+}

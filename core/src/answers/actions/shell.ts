@@ -1,0 +1,61 @@
+import { cached } from '../../base/collections/maps';
+import { replaceSecrets, userInfoKey, withoutSecrets } from '../../model/results/secrets';
+
+const plain = /^[\w@%+=:,./-]+$/;
+
+/** One word of a command: names come from files, and a command is copied into a shell. */
+export function shellWord(text: string): string {
+  return plain.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
+}
+
+/** What a file gives, else a name to fill in: `${CLUSTER}`. */
+export function wordOr(name: string, text: string | undefined): string {
+  return text === undefined || text === '' ? `\${${name}}` : shellWord(text);
+}
+
+/** `ADDR:PORT` with an IPv6 address in brackets, as TiUP, PD and URLs have it. */
+export function hostPort(id: string): string {
+  return id.replace(/^([^[]*:.*):(\d+)$/, '[$1]:$2');
+}
+
+/** A variable for the secret at a key. The command stops while it is not set. */
+export function secretVariable(key: string): string {
+  return `\${${
+    key
+      .toUpperCase()
+      .replace(/[^A-Z0-9]+/g, '_')
+      .replace(/^[_\d]+|_$/g, '') || 'SECRET'
+  }:?}`;
+}
+
+/** A command that reads these lines from its standard input. None of them may hold a line end. */
+export function withInput(command: string, lines: readonly string[]): string {
+  return [`${command} <<'EOF'`, ...lines, 'EOF'].join('\n');
+}
+
+/** The same for lines of YAML in flow style, with a variable in place of each secret. */
+export function withSecretInput(command: string, lines: readonly string[]): string {
+  if (lines.every((line) => withoutSecrets(line) === line)) return withInput(command, lines);
+  const values = new Map<string, string[]>();
+  const variable = (key: string, value: string) => {
+    const known = cached(values, key, () => []);
+    if (!known.includes(value)) known.push(value);
+    const name = secretVariable(known[0] === value ? key : `${key}_${known.indexOf(value) + 1}`);
+    return key === userInfoKey ? name : `'${name}' `;
+  };
+  return [
+    `${command} <<EOF`,
+    ...lines.map((line) => replaceSecrets(line.replace(/[\\$`]/g, '\\$&'), variable)),
+    'EOF',
+  ].join('\n');
+}
+
+/** Lines for the top of a script: they stop it until every variable of these commands is set. */
+export function setupLines(commands: readonly string[]): string[] {
+  const names = commands.flatMap((command) =>
+    [...command.replace(/<<'EOF'.*/s, '').matchAll(/(?<!\\)\$\{([A-Z][A-Z0-9_]*)(?::\?)?\}/g)].map(
+      ([, name]) => name,
+    ),
+  );
+  return [...new Set(names)].map((name) => `export ${name}="\${${name}:?}"`);
+}

@@ -1,0 +1,111 @@
+/** Actions in SQL. */
+
+import { message, type Template } from '../../base/messages/message';
+import type { PolicyTarget } from '../../input/cluster/placement';
+import { type Action, withEntry } from './action';
+import { mysql, mysqlAsWritten } from './mysql';
+
+const messages = {
+  inUse: {
+    en: 'TiDB does not drop the policy {name} while {target} has it.',
+    'zh-cn': '{target} 仍在使用放置策略 {name}，TiDB 不允许删除。',
+  },
+  unknown: {
+    en: 'The old value of {name} is unknown. Note it first.',
+    'zh-cn': '{name} 的原值未知，请事先记录。',
+  },
+} satisfies Record<string, Template>;
+
+/** A name in SQL: `db.table` with each part in backticks. Without `parts`, the name is split at its dots. */
+export function sqlName(name: string, parts: readonly string[] = name.split('.')): string {
+  return parts.map((part) => `\`${part.replaceAll('`', '``')}\``).join('.');
+}
+
+/** A statement that sets the entry `name` of the state. `table`: one that it names, which may lack its database. */
+function statement(
+  text: string,
+  name: string,
+  value: string | undefined,
+  undo: (old: string | undefined) => Action | undefined,
+  table = '.',
+): Action {
+  return {
+    commands: ({ tidbAddress }) => [mysqlAsWritten(tidbAddress, text, !table.includes('.'))],
+    apply: (state) => ({ state: { ...state, sql: withEntry(state.sql, name, value) } }),
+    undo: ({ sql }) => {
+      const back = undo(sql.get(name));
+      return back === undefined ? { destroys: message(messages.unknown, { name }) } : [back];
+    },
+  };
+}
+
+export function policyEntry(name: string): string {
+  return `POLICY ${name.toLowerCase()}`;
+}
+
+export function targetEntry({ kind, name, partition }: PolicyTarget): string {
+  return `${kind} ${name.toLowerCase()} ${partition?.toLowerCase() ?? ''}`.trim();
+}
+
+export function writePolicy(verb: 'CREATE' | 'ALTER', name: string, options: string): Action {
+  const text = `${verb} PLACEMENT POLICY ${sqlName(name, [name])} ${options}`;
+  return statement(text, policyEntry(name), options, (old) =>
+    old === undefined ? dropPolicy(name) : writePolicy('ALTER', name, old),
+  );
+}
+
+export function dropPolicy(name: string): Action {
+  const drop = statement(
+    `DROP PLACEMENT POLICY ${sqlName(name, [name])}`,
+    policyEntry(name),
+    undefined,
+    (old = '') => writePolicy('CREATE', name, old),
+  );
+  return {
+    ...drop,
+    apply: (state) => {
+      const [target] = [...state.sql].find(([, value]) => value === name.toLowerCase()) ?? [];
+      return target === undefined
+        ? drop.apply(state)
+        : { refusal: message(messages.inUse, { name, target }) };
+    },
+  };
+}
+
+/** Without a policy, the target goes back to the default. */
+export function attachPolicy(target: PolicyTarget, policy: string | undefined): Action {
+  const { kind, name, parts, partition } = target;
+  const what = `${kind} ${sqlName(name, parts)}${partition === undefined ? '' : ` PARTITION ${sqlName(partition, [partition])}`}`;
+  const text = `ALTER ${what} PLACEMENT POLICY = ${policy === undefined ? 'DEFAULT' : sqlName(policy, [policy])}`;
+  return statement(
+    text,
+    targetEntry(target),
+    policy,
+    (old) => attachPolicy(target, old),
+    kind === 'TABLE' ? name : undefined,
+  );
+}
+
+/** Without a table, it is for each that the user finds by the query before it. */
+export function setTiflashReplicas(table: string | undefined, count: number, old?: number): Action {
+  const back = () => (old === undefined ? undefined : setTiflashReplicas(table, old, count));
+  const text = (name: string) => `ALTER TABLE ${name} SET TIFLASH REPLICA ${count}`;
+  const action = statement(
+    text(sqlName(table ?? '')),
+    `TIFLASH REPLICA ${table ?? ''}`.trim(),
+    `${count}`,
+    back,
+    table,
+  );
+  return table === undefined
+    ? { ...action, commands: ({ tidbAddress }) => [mysql(tidbAddress, text(`\${DATABASE}.\${TABLE}`))] }
+    : action;
+}
+
+/** `SET name = value`, for `CONFIG tikv key` or `GLOBAL variable`. */
+export function setOnline(name: string, value: string, old: string | undefined): Action {
+  const literal = /^(?:[\d.]+|true|false)$/.test(value) ? value : JSON.stringify(value);
+  return statement(`SET ${name} = ${literal}; SHOW WARNINGS`, name, value, () =>
+    old === undefined ? undefined : setOnline(name, old, value),
+  );
+}

@@ -1,0 +1,106 @@
+/** The topology that TiUP keeps for a deployed cluster, in the terms of an edit. Values are YAML on one line. */
+
+import { groupBy } from '../../base/collections/maps';
+import { flowText } from '../../base/text/flow';
+import type { Pair, YamlNode } from '../../base/text/node';
+import { stringText } from '../../base/text/render';
+import { asMap, entries, find } from '../../base/text/walk';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
+import { configEntries } from '../../input/config/walk';
+import { plain } from '../../input/formats/tiup/values';
+export type Values = ReadonlyMap<string, string>;
+
+export interface StoredTopology {
+  /** By id, each as it joined. Later edits are in `maps`. */
+  readonly servers: ReadonlyMap<string, Instance>;
+  /** By owner: `global`, `server_configs > tikv`, an id, `ID > config`. Settings have dotted keys. */
+  readonly maps: ReadonlyMap<string, Values>;
+  /** Stores that were scaled in, and that TiUP lists until they are pruned. */
+  readonly leaving: ReadonlySet<string>;
+}
+
+const topLevel = ['global', 'monitored', 'component_versions', 'component_sources'];
+const configMaps = ['config', 'learner_config'];
+export const labelsKey = 'server.labels';
+
+export const noTopology: StoredTopology = { servers: new Map(), maps: new Map(), leaving: new Set() };
+
+export function storedTopologyOf({ root, instances, kubernetes }: Cluster): StoredTopology {
+  if (kubernetes !== undefined) return noTopology;
+  const top = asMap(root);
+  const maps = new Map(topLevel.map((name) => [name, fieldsOf(find(top, name)?.value)]));
+  for (const { key, value } of pairsIn(find(top, 'server_configs')?.value))
+    maps.set(`server_configs > ${key.text}`, settingsOf(value));
+  return withServers({ ...noTopology, maps }, instances);
+}
+
+export function withServers(topology: StoredTopology, instances: readonly Instance[]): StoredTopology {
+  const [servers, maps] = [new Map(topology.servers), new Map(topology.maps)];
+  for (const instance of instances) {
+    const { id, node } = instance;
+    servers.set(id, instance);
+    maps.set(id, fieldsOf(node));
+    for (const name of configMaps) maps.set(`${id} > ${name}`, settingsOf(find(asMap(node), name)?.value));
+  }
+  return { ...topology, servers, maps };
+}
+
+export function withoutServers(topology: StoredTopology, ids: readonly string[]): StoredTopology {
+  return {
+    ...topology,
+    servers: new Map([...topology.servers].filter(([id]) => !ids.includes(id))),
+    leaving: new Set([...topology.leaving].filter((id) => !ids.includes(id))),
+  };
+}
+
+function pairsIn(node: YamlNode | undefined): readonly Pair[] {
+  const map = asMap(node);
+  return map === undefined ? [] : entries(map);
+}
+
+function fieldsOf(node: YamlNode | undefined): Values {
+  return new Map(
+    pairsIn(node).flatMap(({ key, value }) =>
+      configMaps.includes(key.text) || plain(value) === null ? [] : [[key.text, flowText(value)]],
+    ),
+  );
+}
+
+function settingsOf(node: YamlNode | undefined): Values {
+  const map = asMap(node);
+  const settings = new Map<string, string>();
+  const labels = new Map<string, string>();
+  for (const { key, value } of map === undefined ? [] : configEntries(map)) {
+    if (value === undefined || value.kind === 'map') continue;
+    if (key.startsWith(`${labelsKey}.`)) labels.set(key.slice(labelsKey.length + 1), flowText(value));
+    else settings.set(key, flowText(value));
+  }
+  return labels.size === 0 ? settings : settings.set(labelsKey, mapText(labels));
+}
+
+function mapText(values: Iterable<readonly [string, string]> = []): string {
+  return `{ ${[...values].map(([key, value]) => `${stringText(key)}: ${value}`).join(', ')} }`;
+}
+
+/** As a topology file. Stores that only a dump knows are left out. */
+export function topologyText({ servers, maps }: StoredTopology): string {
+  const below = (owner: string, names: readonly string[]) =>
+    names.flatMap((name) => {
+      const values = maps.get(`${owner} > ${name}`);
+      return values?.size ? [[name, mapText(values)] as const] : [];
+    });
+  const shared = [...maps.keys()].flatMap((owner) => /^server_configs > (.*)/.exec(owner)?.[1] ?? []);
+  const sections = groupBy(
+    [...servers.values()].filter(({ node }) => node !== undefined),
+    ({ section }) => section,
+  );
+  return [
+    ...topLevel.map((name) => `${name}: ${mapText(maps.get(name))}`),
+    `server_configs: ${mapText(below('server_configs', shared))}`,
+    ...[...sections].flatMap(([section, own]) => [
+      `${section}:`,
+      ...own.map(({ id }) => `  - ${mapText([...(maps.get(id) ?? []), ...below(id, configMaps)])}`),
+    ]),
+    '',
+  ].join('\n');
+}

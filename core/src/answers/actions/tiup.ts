@@ -1,0 +1,257 @@
+/** Actions of `tiup cluster`. Source: pingcap/tiup, `components/cluster/command` and `pkg/cluster/manager`. */
+
+import { groupBy } from '../../base/collections/maps';
+import type { Role } from '../../base/facts/roles';
+import { message, type Template } from '../../base/messages/message';
+import { sanitizeLine } from '../../base/messages/sanitize';
+import { flowText } from '../../base/text/flow';
+import type { StoreLabel } from '../../engines/placement/model/store';
+import { labelValue } from '../../engines/placement/store/label';
+import type { Instance } from '../../input/cluster/cluster';
+import type { Description } from '../../model/description/describe';
+import { type DescribedStore, storeLabels } from '../../model/description/stores';
+import { withFigures } from '../../model/description/with-stores';
+import { replaceSecrets } from '../../model/results/secrets';
+import { type Access, type Action, type Applied, type ClusterState, withEntry } from './action';
+import { cancelRemoval, type StoreName } from './pd-ctl';
+import { deleteLabel, withReportedLabels } from './pd-labels';
+import { hostPort, shellWord, withSecretInput, wordOr } from './shell';
+import { withoutServers, withServers } from './stored-topology';
+
+const messages = {
+  dead: {
+    en: '{node} is down. TiUP must reach every machine before it restarts anything, whatever -R or -N say.',
+    'zh-cn': '{node} 已宕机。无论是否指定 -R 或 -N，TiUP 都必须先连通所有机器才会开始重启。',
+  },
+  taken: { en: 'TiUP still has a node {node}.', 'zh-cn': 'TiUP 中仍有节点 {node}。' },
+  pruned: {
+    en: 'The data directories of the pruned nodes are deleted.',
+    'zh-cn': '被清理节点的数据目录将被删除。',
+  },
+  upgraded: { en: 'TiDB has no downgrade.', 'zh-cn': 'TiDB 不支持降级。' },
+} satisfies Record<string, Template>;
+
+/** What a scale-in deletes that no other node has. */
+const losses: Partial<Record<Role, Template>> = {
+  monitoring: {
+    en: 'Prometheus’s history is deleted. Copy its data directory first.',
+    'zh-cn': 'Prometheus 的历史数据将被删除，请先备份其数据目录。',
+  },
+  grafana: {
+    en: 'Grafana’s own dashboards and users are deleted. Export them first.',
+    'zh-cn': 'Grafana 中自建的面板和用户将被删除，请先导出。',
+  },
+  alertmanager: {
+    en: 'Alertmanager’s silences on this node are deleted.',
+    'zh-cn': '此节点上 Alertmanager 的静默规则将被删除。',
+  },
+  pump: {
+    en: 'The binlogs on this Pump are lost. Let Drainer read them first.',
+    'zh-cn': '此 Pump 上的 binlog 将丢失，请先等 Drainer 消费完。',
+  },
+  drainer: {
+    en: 'This Drainer’s replication ends. Note its checkpoint first.',
+    'zh-cn': '此 Drainer 的同步将终止，请先记录其 checkpoint。',
+  },
+};
+
+/** TiUP stops these only when they are Tombstone and it is told to prune. */
+export const drainedRoles: readonly Role[] = ['tikv', 'tiflash', 'pump', 'drainer'];
+
+export function tiupCommand({ cluster }: Access, verb: string, rest = ''): string {
+  return `tiup cluster ${verb} ${wordOr('CLUSTER', cluster)} ${rest}`.trim();
+}
+
+export function nodesFlag(ids: readonly string[]): string {
+  return `-N ${shellWord(ids.map(hostPort).join(','))}`;
+}
+
+/** One line of an edit. Without a value, the key is taken out. */
+export interface TopologyEdit {
+  readonly owner: string;
+  readonly key: string;
+  readonly value: string | undefined;
+}
+
+function edited(state: ClusterState, edits: readonly TopologyEdit[]): ClusterState {
+  const maps = new Map(state.topology.maps);
+  for (const { owner, key, value } of edits)
+    maps.set(owner, withEntry(maps.get(owner) ?? new Map(), key, value));
+  return { ...state, topology: { ...state.topology, maps } };
+}
+
+function deadNode({ dead, topology }: ClusterState): Applied | undefined {
+  const node = [...dead].find((id) => topology.servers.has(id));
+  return node === undefined ? undefined : { refusal: message(messages.dead, { node }) };
+}
+
+/** A rolling restart: `-R tikv` or `-N …`, and the labels that stores report when they start. */
+export interface Reload {
+  readonly flags: string;
+  readonly labels: ReadonlyMap<string, readonly StoreLabel[]>;
+}
+
+/** `edit-config`, with the lines to change in its editor as comments, and the restart that puts them in force. */
+export function editTopology(edits: readonly TopologyEdit[], reload?: Reload): Action {
+  const lines = edits.map(({ owner, key, value }) =>
+    value === undefined
+      ? `- ${owner} > ${key}`
+      : replaceSecrets(`+ ${owner} > ${key}: ${value}`, () => '<from your file>'),
+  );
+  return {
+    commands: (access) => [
+      ...(lines.length === 0
+        ? []
+        : [
+            [tiupCommand(access, 'edit-config'), ...lines.map((line) => `#   ${sanitizeLine(line)}`)].join(
+              '\n',
+            ),
+          ]),
+      ...(reload === undefined ? [] : [tiupCommand(access, 'reload', reload.flags)]),
+    ],
+    apply: (state) =>
+      reload === undefined
+        ? { state: edited(state, edits) }
+        : (deadNode(state) ?? { state: withReportedLabels(edited(state, edits), reload.labels) }),
+    undo: ({ topology, cluster }) => {
+      const old = edits.map(({ owner, key }) => ({ owner, key, value: topology.maps.get(owner)?.get(key) }));
+      const stores = cluster.stores.filter(({ node }) => reload?.labels.has(node.id));
+      const labels = new Map(stores.map(({ node, store }) => [node.id, store.labels]));
+      const stale = stores.flatMap((one) =>
+        (reload?.labels.get(one.node.id) ?? [])
+          .filter(({ key }) => labelValue(one.store, key) === '')
+          .map(({ key }) => deleteLabel(storeNameOf(one), key, one.store.labels)),
+      );
+      return [editTopology(old, reload && { ...reload, labels }), ...stale];
+    },
+  };
+}
+
+export function storeNameOf({ node, store, hasPdId }: DescribedStore): StoreName {
+  return { address: node.id, id: hasPdId ? store.id : undefined };
+}
+
+/** Writes `file` and scales out by it. TiUP ignores `server_configs` there, and takes `component_versions`. */
+export function scaleOut(
+  instances: readonly Instance[],
+  file: string,
+  versions: readonly TopologyEdit[] = [],
+): Action {
+  const lines = [
+    ...(versions.length === 0
+      ? []
+      : ['component_versions:', ...versions.map(({ key, value }) => `  ${key}: ${value}`)]),
+    ...[...groupBy(instances, ({ section }) => section)].flatMap(([section, own]) => [
+      `${section}:`,
+      ...own.map(({ node }) => `  - ${flowText(node)}`),
+    ]),
+  ];
+  return {
+    commands: (access) => [
+      withSecretInput(`cat > ${file}`, lines),
+      tiupCommand(access, 'check', `${file} --cluster`),
+      tiupCommand(access, 'scale-out', file),
+    ],
+    apply: (state) => {
+      const taken = instances.find(({ id }) => state.topology.servers.has(id));
+      if (taken !== undefined) return { refusal: message(messages.taken, { node: taken.id }) };
+      const labels = new Map(instances.map((instance) => [instance.id, storeLabels(instance)]));
+      const cluster = withFigures(state.cluster, ({ node, store }) => ({
+        labels: labels.get(node.id) ?? store.labels,
+      }));
+      const dead = new Set([...state.dead].filter((id) => !labels.has(id)));
+      return {
+        state: edited(
+          { ...state, cluster, dead, topology: withServers(state.topology, instances) },
+          versions,
+        ),
+      };
+    },
+    undo: () => [
+      scaleIn(instances),
+      ...(instances.some(({ role }) => drainedRoles.includes(role)) ? [prune()] : []),
+    ],
+  };
+}
+
+/** `isForced` skips the machine. It is not for stores: TiUP would forget them before PD has moved their data. */
+export function scaleIn(instances: readonly Instance[], isForced = false): Action {
+  const ids = instances.map(({ id }) => id);
+  const isDrained = instances.some(({ role }) => drainedRoles.includes(role));
+  return {
+    commands: (access) => [tiupCommand(access, 'scale-in', `${nodesFlag(ids)}${isForced ? ' --force' : ''}`)],
+    apply: ({ topology, ...state }) => ({
+      state: {
+        ...state,
+        topology: isDrained
+          ? { ...topology, leaving: new Set([...topology.leaving, ...ids]) }
+          : withoutServers(topology, ids),
+      },
+    }),
+    undo: ({ cluster }) => {
+      const [loss] = instances.flatMap(({ role }) => losses[role] ?? []);
+      if (loss !== undefined) return { destroys: message(loss) };
+      return [isDrained ? keepStores(instances, cluster) : scaleOut(instances, 'rollback.yaml')];
+    },
+  };
+}
+
+function keepStores(instances: readonly Instance[], { stores }: Description): Action {
+  const ids = instances.map(({ id }) => id);
+  return {
+    commands: (access) =>
+      stores
+        .filter(({ node }) => ids.includes(node.id))
+        .flatMap((store) => cancelRemoval(access, storeNameOf(store))),
+    apply: ({ topology, ...state }) => ({
+      state: {
+        ...state,
+        topology: { ...topology, leaving: new Set([...topology.leaving].filter((id) => !ids.includes(id))) },
+      },
+    }),
+    undo: () => [scaleIn(instances)],
+  };
+}
+
+/** Wipes the nodes that are Tombstone. Without `isForced` it fails on a machine that does not answer. */
+export function prune(isForced = false): Action {
+  return {
+    commands: (access) => [tiupCommand(access, 'prune', isForced ? '--force' : '')],
+    apply: (state) => ({
+      state: { ...state, topology: withoutServers(state.topology, [...state.topology.leaving]) },
+    }),
+    undo: () => ({ destroys: message(messages.pruned) }),
+  };
+}
+
+/** The keys of `component_versions` that `upgrade` can set, with their flags. */
+export const versionFlags: Readonly<Record<string, string>> = {
+  tikv: '--tikv-version',
+  pd: '--pd-version',
+  tiflash: '--tiflash-version',
+  tidb_dashboard: '--tidb-dashboard-version',
+  cdc: '--cdc-version',
+  kvcdc: '--tikv-cdc-version',
+  alertmanager: '--alertmanager-version',
+  tiproxy: '--tiproxy-version',
+};
+
+/** Without a version, the cluster keeps its own and only the pinned components change. */
+export function upgradeCluster(version: string | undefined, pinned: readonly TopologyEdit[]): Action {
+  const flags = pinned
+    .map(({ key, value = '' }) => ` ${versionFlags[key]} ${shellWord(value.replaceAll('"', ''))}`)
+    .join('');
+  return {
+    commands: (access) => [
+      tiupCommand(access, 'upgrade', wordOr('VERSION', version ?? access.version) + flags),
+    ],
+    apply: (state) =>
+      deadNode(state) ?? {
+        state: edited(
+          { ...state, cluster: { ...state.cluster, version: version ?? state.cluster.version } },
+          pinned,
+        ),
+      },
+    undo: () => ({ destroys: message(messages.upgraded) }),
+  };
+}

@@ -1,0 +1,36 @@
+/** DR auto-sync on, off, or with other sites. Source: docs.pingcap.com, two-data-centers-in-one-city-deployment. */
+
+import type { Template } from '../../../base/messages/message';
+import { isPersisted } from '../difference/settings';
+import type { Phase } from '../runbook';
+import { pdSetting, setInPd } from './pd-settings';
+
+const modeKey = 'replication-mode.replication-mode';
+
+const inSync: Template = {
+  en: 'pd-ctl config show replication-mode has the new values, and PD’s /pd/api/v1/replication_mode/status has the state sync.',
+  'zh-cn':
+    'pd-ctl config show replication-mode 显示新值，且 PD 的 /pd/api/v1/replication_mode/status 状态为 sync。',
+};
+const wasInSync: Template = {
+  en: 'PD’s /pd/api/v1/replication_mode/status has the state sync.',
+  'zh-cn': 'PD 的 /pd/api/v1/replication_mode/status 状态为 sync。',
+};
+const off: Template = {
+  en: 'pd-ctl config show replication-mode has majority.',
+  'zh-cn': 'pd-ctl config show replication-mode 显示 majority。',
+};
+
+export const replicationMode: Phase = (book) => {
+  const changes = book.difference.settings.filter(
+    (one) => isPersisted(one) && one.key.startsWith('replication-mode.'),
+  );
+  const [wasOn, isOn] = [book.sides.today, book.sides.wanted].map(
+    ({ description }) => description.requests.drAutoSync !== undefined,
+  );
+  const mode = changes.filter(({ key }) => key === modeKey);
+  // Without the mode, PD ignores the sites.
+  const sites = changes.filter(({ key, after }) => key !== modeKey && (isOn || after !== undefined));
+  const kind = { ...pdSetting, before: wasOn && isOn ? [wasInSync] : [], waitFor: isOn ? inSync : off };
+  setInPd(book, kind, isOn ? [...sites, ...mode] : [...mode, ...sites], wasOn ? undefined : mode);
+};

@@ -1,0 +1,152 @@
+/** Whether the actions of a plan lead to the wanted cluster. What they leave over is refused as not planned. */
+
+import type { Finding } from '../../base/findings/finding';
+import type { Config } from '../../engines/placement/model/config';
+import type { StoreLabel } from '../../engines/placement/model/store';
+import { engineKey } from '../../engines/placement/store/label';
+import type { Cluster } from '../../input/cluster/cluster';
+import { pdConfigOf, scheduleRows } from '../../model/description/pd-config';
+import { holdsRegions } from '../../model/description/stores';
+import type { ClusterState } from '../actions/action';
+import { policyEntry, targetEntry } from '../actions/sql';
+import { labelsKey, topologyText, type Values } from '../actions/stored-topology';
+import { differenceOf } from './difference/difference';
+import { type RefusalKind, type Runbook, refusedCommand } from './runbook';
+import { ruleTexts, sqlEntries, writtenRules } from './state';
+
+export const notPlanned: RefusalKind = {
+  reason: {
+    en: 'Not planned: Regionwise knows no safe procedure for {subject}.',
+    'zh-cn': '未纳入计划：Regionwise 没有变更 {subject} 的安全步骤。',
+  },
+  instead: {
+    en: 'Leave it out of this change, and do it by hand from TiDB’s documentation.',
+    'zh-cn': '请将其从本次变更中移除，并参照 TiDB 文档手动完成。',
+  },
+};
+
+/** Reads a topology as TiUP would: the cluster, and what its validation refuses. */
+export type TopologyReader = (
+  text: string,
+  version: Cluster['version'],
+) => { readonly cluster: Cluster; readonly errors: () => readonly Finding[] } | undefined;
+
+export function prove(book: Runbook, read: TopologyReader): void {
+  const left = [
+    ...pdLeftovers(book),
+    ...ruleLeftovers(book),
+    ...(book.cluster.isKubernetes ? [] : topologyLeftovers(book, read)),
+  ];
+  for (const subject of new Set(left)) book.refuse(notPlanned, subject);
+  if (!book.cluster.isKubernetes) validateJoins(book, read);
+}
+
+/** What the files change must be as the new one has it. All else must be as it was, also where it has drifted. */
+function threeWay(old: Values, wanted: Values, start: Values, end: Values): string[] {
+  const keys = new Set([old, wanted, start, end].flatMap((values) => [...values.keys()]));
+  return [...keys].filter(
+    (key) => end.get(key) !== (old.get(key) === wanted.get(key) ? start : wanted).get(key),
+  );
+}
+
+function pdLeftovers({ start, state, difference: { before, after, relabelled, added } }: Runbook): string[] {
+  const values = ({ schedule, replication: { maxReplicas, locationLabels, strictlyMatchLabel } }: Config) =>
+    new Map([
+      ...Object.entries(scheduleRows).map(
+        ([field, [key]]) => [key, String(Reflect.get(schedule, field))] as const,
+      ),
+      ['max-replicas', `${maxReplicas}`],
+      ['location-labels', `${locationLabels}`],
+      ['strictly-match-label', `${strictlyMatchLabel}`],
+    ]);
+  // Both by one version: PD keeps its values through an upgrade, whatever the new defaults are.
+  const written = (cluster: Cluster) =>
+    values(pdConfigOf({ ...(cluster.running?.written ?? cluster), version: after.version }));
+  const labels = new Map(state.cluster.stores.map(({ node, store }) => [node.id, store.labels]));
+  const text = (own: readonly StoreLabel[] = []) =>
+    own
+      .flatMap(({ key, value }) => (key === engineKey ? [] : `${key}=${value}`.toLowerCase()))
+      .sort()
+      .join();
+  const mislabelled = [...relabelled, ...added].filter(
+    (one) => one.host !== undefined && holdsRegions(one) && text(labels.get(one.id)) !== text(one.labels),
+  );
+  return [
+    ...threeWay(
+      written(before),
+      written(after),
+      values(start.cluster.view.config),
+      values(state.cluster.view.config),
+    ),
+    ...mislabelled.map(({ id }) => `${id} > ${labelsKey}`),
+  ];
+}
+
+function ruleLeftovers({ start, state, sides, difference: { before, after, placement } }: Runbook): string[] {
+  const wanted = writtenRules(after);
+  const isOpen =
+    sides.today.description.openIsolation.length + sides.wanted.description.openIsolation.length > 0;
+  const rules =
+    wanted === undefined || isOpen
+      ? []
+      : threeWay(
+          ruleTexts(writtenRules(before)),
+          ruleTexts(wanted),
+          ruleTexts(start.cluster.rules),
+          ruleTexts(state.cluster.rules),
+        );
+  // Without a file of rules, PD's own follows the settings, each of which may have drifted.
+  const followsSettings = (name: string) =>
+    name === 'pd/default' && placement.ruleFiles.length + placement.droppedRules.length === 0;
+  const sql = sqlEntries(after);
+  const names = [
+    ...placement.policies.map(({ policy }) => policyEntry(policy.name)),
+    ...placement.droppedPolicies.map(policyEntry),
+    ...placement.attached.map(({ target }) => targetEntry(target)),
+  ];
+  return [
+    ...rules.filter((name) => !followsSettings(name)),
+    ...names.filter((name) => state.sql.get(name) !== sql.get(name)),
+  ];
+}
+
+/** The topology that the commands leave is read like a file, and compared with the wanted one. */
+function topologyLeftovers(
+  { state, difference: { before, after } }: Runbook,
+  read: TopologyReader,
+): string[] {
+  const end = read(topologyText(state.topology), after.version)?.cluster;
+  if (end === undefined) return [after.path];
+  const { added, removed, redeployed, relabelled, settings, fields } = differenceOf(
+    { ...end, kind: before.kind },
+    after,
+  );
+  return [
+    ...(state.cluster.version === after.version.value ? [] : [after.version.value]),
+    // A store that only a dump has is in no stored topology, and runs all the same.
+    ...[
+      ...added.filter(({ id }) => !state.topology.servers.has(id)),
+      ...removed,
+      ...redeployed.map(([old]) => old),
+      ...relabelled,
+    ].map(({ id }) => id),
+    ...settings.map(({ section, key }) => `${section} > ${key}`),
+    ...fields.map(({ owner, name }) => `${owner} > ${name}`),
+  ];
+}
+
+/** TiUP validates old and new nodes together, so two valid files can still clash on the way from one to the other. */
+function validateJoins(book: Runbook, read: TopologyReader): void {
+  const { states, difference } = book;
+  const errorsIn = ({ topology }: ClusterState) =>
+    read(topologyText(topology), difference.before.version)?.errors() ?? [];
+  const sizeAt = (at: number) => states[at]?.topology.servers.size ?? Number.POSITIVE_INFINITY;
+  const errors = states
+    .filter((_, at) => sizeAt(at + 1) < sizeAt(at) && difference.added.length > 0)
+    .flatMap(errorsIn);
+  const known = new Set(
+    errors.length === 0 ? [] : [book.start, book.state].flatMap(errorsIn).map(({ code }) => code),
+  );
+  const error = errors.find(({ code }) => !known.has(code));
+  if (error !== undefined) book.refuse(refusedCommand, error.code, { problem: error.message });
+}

@@ -1,0 +1,78 @@
+/** The state that a change starts from, and the parts of it that the wanted files give. */
+
+import type { RuleSet } from '../../engines/placement/rules/rule-set';
+import type { Cluster } from '../../input/cluster/cluster';
+import type { PlacementPolicy } from '../../input/cluster/placement';
+import type { Description } from '../../model/description/describe';
+import { pdConfigOf } from '../../model/description/pd-config';
+import { rulesOf } from '../../model/description/rules';
+import type { ClusterState } from '../actions/action';
+import { groupIn, ruleJson, ruleKey } from '../actions/pd-rules';
+import { policyEntry, targetEntry } from '../actions/sql';
+import { storedTopologyOf } from '../actions/stored-topology';
+import type { Difference } from './difference/difference';
+import { isPersisted, valueInForce } from './difference/settings';
+
+/** `cluster`: today's, with the stores that will join. */
+export function startState(cluster: Description, { before, settings }: Difference): ClusterState {
+  const silent = cluster.stores
+    .filter(({ state }) => state === 'Down' || state === 'Disconnected')
+    .map(({ node }) => node);
+  const members = cluster.nodes.filter(({ isHealthy }) => isHealthy === false);
+  const { maxReplicas, locationLabels, isolationLevel, strictlyMatchLabel } = cluster.view.config.replication;
+  const pdSettings = new Map([
+    ['replication.max-replicas', `${maxReplicas}`],
+    ['replication.location-labels', `${locationLabels}`],
+    ['replication.isolation-level', isolationLevel],
+    ['replication.strictly-match-label', `${strictlyMatchLabel}`],
+  ]);
+  for (const change of settings.filter(isPersisted)) {
+    const text = valueInForce(cluster.version, change, 'before');
+    if (text !== undefined) pdSettings.set(change.key, text);
+  }
+  return {
+    cluster,
+    pdSettings,
+    sql: sqlEntries(before),
+    topology: storedTopologyOf(before),
+    dead: new Set([...silent, ...members].map(({ id }) => id)),
+  };
+}
+
+/** The policies of a cluster's SQL files, and what has them. */
+export function sqlEntries({ placement }: Cluster): Map<string, string> {
+  const result = new Map(placement?.policies.map((policy) => [policyEntry(policy.name), optionsOf(policy)]));
+  for (const { target, policy } of placement?.attachments ?? []) {
+    if (target === undefined) continue;
+    if (policy === undefined) result.delete(targetEntry(target));
+    else result.set(targetEntry(target), policy.text.toLowerCase());
+  }
+  return result;
+}
+
+/** The rules that a cluster's own files give PD: without dumps, policies and TiFlash. */
+export function writtenRules(cluster: Cluster): RuleSet | undefined {
+  const written = cluster.running?.written ?? cluster;
+  const ruleFiles = cluster.placement?.ruleFiles.filter(({ isDump }) => isDump !== true) ?? [];
+  return rulesOf(
+    { ...written, placement: { ruleFiles, policies: [], attachments: [], words: [] } },
+    [],
+    pdConfigOf(written),
+  ).set;
+}
+
+/** Each rule as text, by its name. */
+export function ruleTexts(set: RuleSet | undefined): Map<string, string> {
+  return new Map(
+    set?.rules.map((rule) => [ruleKey(rule), JSON.stringify([ruleJson(rule), groupIn(set, rule.groupId)])]),
+  );
+}
+
+/** As written, on one line and without comments. */
+export function optionsOf({ at, end }: PlacementPolicy): string {
+  const written = at.block.text.slice(at.to, end.to).replace(/^`/, '');
+  return written
+    .replace(/("[^"]*"|'[^']*')|(?:--\s|#).*|\/\*[\s\S]*?\*\//g, (_, quoted = ' ') => quoted)
+    .replace(/\s+/g, ' ')
+    .trim();
+}
