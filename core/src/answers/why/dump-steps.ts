@@ -5,8 +5,8 @@ import { schedulerOf } from '../../engines/placement/schedulers/catalogue';
 import { isDisconnected } from '../../engines/placement/store/state';
 import type { Description } from '../../model/description/describe';
 import type { NextStep } from '../../model/results/next-step';
-import { pdCtlOf } from '../diagnosis/advice/pd-ctl';
-import { shellWord } from '../diagnosis/advice/shell-word';
+import { pdChange, pdRead } from '../actions/pd-ctl';
+import { shellWord } from '../actions/shell';
 import { subjectOf } from '../diagnosis/advice/subject';
 
 const messages = {
@@ -33,12 +33,12 @@ export function dumpSteps(
   leaderless: Region | undefined,
   language: Language,
 ): NextStep[] {
-  const pdCtl = pdCtlOf(subjectOf(cluster, []));
+  const access = subjectOf(cluster, []);
   const steps = cluster.schedulers.paused.map((type): NextStep => {
     const name = schedulerOf(type)?.name ?? type;
     return {
       title: render(message(messages.resume, { name }), language),
-      commands: [pdCtl(`scheduler resume ${shellWord(name)}`)],
+      commands: [pdChange(access, `scheduler resume ${shellWord(name)}`)],
     };
   });
   const answers = (id: number) => {
@@ -49,7 +49,7 @@ export function dumpSteps(
     const id = String(leaderless.id);
     steps.unshift({
       title: render(message(messages.leaderless, { id }), language),
-      commands: [pdCtl(`region ${id}`)],
+      commands: [pdRead(access, `region ${id}`)],
       unless: messages.dataLoss[language],
     });
   }
