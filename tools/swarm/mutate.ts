@@ -22,7 +22,7 @@ function mutation(mutant: Mutant, applied: Set<string>): Plugin {
   return {
     name: 'mutant',
     setup(build) {
-      build.onLoad({ filter: /core[\\/]src[\\/]raft[\\/].*\.ts$/ }, ({ path }) => {
+      build.onLoad({ filter: /core[\\/]src[\\/]engines[\\/]raft[\\/].*\.ts$/ }, ({ path }) => {
         const file = relative(process.cwd(), path).replaceAll('\\', '/');
         const text = readFileSync(path, 'utf8');
         const contents = patched(file, text, mutant);
