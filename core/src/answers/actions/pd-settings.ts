@@ -1,6 +1,7 @@
 /** Actions on PD's settings and members. */
 
 import { type Message, message, type Template } from '../../base/messages/message';
+import { booleanOf } from '../../base/text/scalar';
 import { parseGoDuration } from '../../base/units/duration';
 import { engineKey } from '../../engines/placement/store/label';
 import { withSetting } from '../../model/description/with-setting';
@@ -69,7 +70,7 @@ function refusalOf({ cluster, topology }: ClusterState, key: string, text: strin
   if (/^keyspace\.(?:wait-region-split|pre-alloc)$/.test(key)) return message(messages.noCommand, { key });
   const ms = key === 'keyspace.check-region-split-interval' ? (parseGoDuration(text) ?? 0) : 1;
   if (ms < 1 || ms > 100) return message(messages.interval, { key });
-  if (key !== 'replication.strictly-match-label' || text !== 'true') return undefined;
+  if (key !== 'replication.strictly-match-label' || booleanOf(text) !== true) return undefined;
   const odd = cluster.stores.find(({ node, store }) => {
     const keys = store.labels.map((label) => label.key).filter((name) => name !== engineKey);
     return topology.servers.has(node.id) && keys.toSorted().join() !== cluster.levels.toSorted().join();
