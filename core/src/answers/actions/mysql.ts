@@ -11,7 +11,7 @@ export function mysqlAsWritten(
   statement: string,
   needsDatabase: boolean,
 ): string {
-  return `${client(tidbAddress)}${needsDatabase ? ` -D \${DATABASE}` : ''} -e ${shellWord(statement)}`;
+  return `${client(tidbAddress)}${needsDatabase ? ` -D ${wordOr('DATABASE', undefined)}` : ''} -e ${shellWord(statement)}`;
 }
 
 function client(tidbAddress = ''): string {

@@ -9,7 +9,7 @@ export function tlsFlags({ platform, cluster, hasTls }: Access): string {
   if (hasTls !== true) return '';
   if (platform === 'kubernetes')
     return ' --cacert /var/lib/pd-tls/ca.crt --cert /var/lib/pd-tls/tls.crt --key /var/lib/pd-tls/tls.key';
-  const folder = `\${TIUP_HOME:-$HOME/.tiup}/storage/cluster/clusters/${wordOr('CLUSTER', cluster)}/tls`;
+  const folder = `"\${TIUP_HOME:-$HOME/.tiup}"/storage/cluster/clusters/${wordOr('CLUSTER', cluster)}/tls`;
   return ` --cacert ${folder}/ca.crt --cert ${folder}/client.crt --key ${folder}/client.pem`;
 }
 
@@ -71,16 +71,16 @@ export function withStoreId(
   // A Pod's address is its name with that of its Service.
   const start = shellWord(`"${access.platform === 'kubernetes' ? `${address}.` : `${hostPort(address)}"`}`);
   const find = `awk -v a=${start} '/"id":/ { id = $2 } /"address":/ && index($2, a) == 1 { sub(/,/, "", id); print id }'`;
-  return [`store=$(${pdRead(access, 'store')} | ${find})`, command(`\${store:?}`)];
+  return [`store=$(${pdRead(access, 'store')} | ${find})`, command(`"\${store:?}"`)];
 }
 
 /** Keeps a store that is still Offline. pd-ctl has `cancel-delete` since v6.1.0. */
 export function cancelRemoval(access: Access, store: StoreName): string[] {
   const isRecent = access.version === '' || atLeast(access.version, 'v6.1.0');
-  const curl = `${access.platform === 'kubernetes' ? `${inPod(access)} ` : ''}curl -fsS -X POST${tlsFlags(access)}`;
+  const curl = `${access.platform === 'kubernetes' ? `${inPod(access)} ` : ''}curl -fgsS -X POST${tlsFlags(access)}`;
   return withStoreId(access, store, (id) =>
     isRecent
       ? pdChange(access, `store cancel-delete ${id}`)
-      : `${curl} ${pdUrl(access)}/pd/api/v1/store/${id}/state?state=Up`,
+      : `${curl} ${pdUrl(access)}/pd/api/v1/store/${id}/state'?state=Up'`,
   );
 }
