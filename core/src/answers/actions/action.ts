@@ -2,6 +2,7 @@
 
 import type { Message } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
+import type { Objects } from './kubectl-objects';
 import type { StoredTopology } from './stored-topology';
 
 /** How commands reach a cluster. What is empty or absent becomes a shell variable. */
@@ -27,6 +28,8 @@ export interface ClusterState {
   readonly sql: ReadonlyMap<string, string>;
   /** What TiUP has stored. Empty on Kubernetes. */
   readonly topology: StoredTopology;
+  /** What Kubernetes has stored. Empty with TiUP. */
+  readonly objects: Objects;
   /** The ids of the nodes that do not answer. */
   readonly dead: ReadonlySet<string>;
 }

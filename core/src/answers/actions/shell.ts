@@ -18,14 +18,19 @@ export function hostPort(id: string): string {
   return id.replace(/^([^[]*:.*):(\d+)$/, '[$1]:$2');
 }
 
-/** A variable for the secret at a key. The command stops while it is not set. */
-export function secretVariable(key: string): string {
-  return `\${${
-    key
+/** Any text as the name of a shell variable. */
+export function variableName(text: string): string {
+  return (
+    text
       .toUpperCase()
       .replace(/[^A-Z0-9]+/g, '_')
       .replace(/^[_\d]+|_$/g, '') || 'SECRET'
-  }:?}`;
+  );
+}
+
+/** A variable for the secret at a key. The command stops while it is not set. */
+export function secretVariable(key: string): string {
+  return `\${${variableName(key)}:?}`;
 }
 
 /** A command that reads these lines from its standard input. None of them may hold a line end. */

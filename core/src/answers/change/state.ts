@@ -11,6 +11,7 @@ import { groupIn, ruleJson, ruleKey } from '../actions/pd-rules';
 import { policyEntry, targetEntry } from '../actions/sql';
 import { storedTopologyOf } from '../actions/stored-topology';
 import type { Difference } from './difference/difference';
+import { objectsIn } from './difference/manifests';
 import { isPersisted, valueInForce } from './difference/settings';
 
 /** `cluster`: today's, with the stores that will join. */
@@ -35,6 +36,7 @@ export function startState(cluster: Description, { before, settings }: Differenc
     pdSettings,
     sql: sqlEntries(before),
     topology: storedTopologyOf(before),
+    objects: objectsIn(before),
     dead: new Set([...silent, ...members].map(({ id }) => id)),
   };
 }

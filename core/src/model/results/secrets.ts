@@ -8,13 +8,18 @@
  * name does not make its value public.
  */
 const secretKey =
-  /((?:^|[\s{,.'"_-])(?:acc?ess?[_-]?key(?:[_-]?id)?|[a-z_-]*key[_-]?id|s[ae]cc?re?t(?:[_-]?access)?(?:[_-]?key)?|password|passwd|passphrase|authorization|credentials|token|private[_-]?key|session[_-]?token)["']?\s*[:=]\s*)("[^"]*"?|'[^']*'?|[^\s,}#][^,}#]*)/gi;
+  /((?:^|[\s{,.'"_-])(?:acc?ess?[_-]?key(?:[_-]?id)?|[a-z_-]*key[_-]?id|s[ae]cc?re?t(?:[_-]?access)?(?:[_-]?key)?|password|passwd|passphrase|authorization|credentials|token|private[_-]?key|(?:session|bearer)[_-]?token|(?:api|account|storage)[_-]?key)["']?\s*[:=]\s*)("""[^]*?"""|'''[^]*?'''|"(?:\\.|[^"])*"?|'[^']*'?|[^\s,}#][^,}#\n]*)/gi;
 
 const userInfo = /(:\/\/)([^\s/@'"]+)(@)/g;
 
 /** A line of a user's file, or a text that quotes one, without its secrets. */
 export function withoutSecrets(line: string): string {
   return replaceSecrets(line, (_, value) => cover(value));
+}
+
+/** Whether all of the value of a field, or of a variable of the environment, is a secret. */
+export function isSecretKey(key: string): boolean {
+  return withoutSecrets(`${key}: x`).endsWith('•') || /^[A-Z\d_]+_(?:KEY|PASS|PWD)$/.test(key);
 }
 
 /** The key that `replaceSecrets` gives for the `user:password` of an address. */

@@ -8,6 +8,7 @@ import type { Cluster } from '../../../input/cluster/cluster';
 import type { PodSet } from '../../../input/cluster/pod-set';
 import { textAt } from '../../../input/formats/operator/detect';
 import { asObject, effectiveJson, sameJson } from '../../../input/formats/operator/json';
+import { type Objects, objectKey } from '../../actions/kubectl-objects';
 
 export interface Manifest {
   /** As kubectl takes it: `tidbcluster`, `tikvgroup`. */
@@ -57,6 +58,13 @@ export function manifestsOf({ root, parts = [], kubernetes }: Cluster): Manifest
     root: map,
     sets: kubernetes?.podSets.filter(({ spec }) => spec === asMap(find(map, 'spec')?.value)) ?? [],
   }));
+}
+
+/** The objects of a cluster as JSON. */
+export function objectsIn(cluster: Cluster): Objects {
+  return new Map(
+    manifestsOf(cluster).map((one) => [objectKey(one), asObject(effectiveJson(one.root, undefined)) ?? {}]),
+  );
 }
 
 /** The same object among others. */

@@ -1,0 +1,201 @@
+/** What kubectl does to the objects of TiDB Operator. */
+
+import type { Json } from '../../base/facts/operator/schema';
+import { components } from '../../base/facts/operator/tidb-cluster';
+import { message, type Template } from '../../base/messages/message';
+import { asObject, type JsonObject } from '../../input/formats/operator/json';
+import { type Access, type Action, type Applied, type ClusterState, withEntry } from './action';
+import { commandJson, type Secrets, withJsonArgument, withJsonInput } from './kubectl-json';
+import { inversePatch, mergePatch, type ObjectName, objectKey, valueAt, withValue } from './kubectl-objects';
+import { shellWord, wordOr } from './shell';
+
+const messages = {
+  missing: { en: 'Kubernetes has no {object}.', 'zh-cn': 'Kubernetes 中不存在 {object}。' },
+  exists: { en: 'Kubernetes has {object} already.', 'zh-cn': 'Kubernetes 中已存在 {object}。' },
+  hasPods: {
+    en: '{object} still has Pods, which must be scaled in first.',
+    'zh-cn': '{object} 仍有 Pod，须先缩容。',
+  },
+  claims: {
+    en: 'The volume claims of {name} are deleted, with the data on them.',
+    'zh-cn': '{name} 的 PVC 及其中的数据将被删除。',
+  },
+} satisfies Record<string, Template>;
+
+/** The Pods of one description: a component of a TidbCluster, or a group of TiDB Operator v2. */
+export interface Workload {
+  readonly object: ObjectName;
+  /** Below `spec`: `[tikv]` in a TidbCluster, nothing in a group. */
+  readonly path: readonly string[];
+}
+
+/** A new value of this annotation makes the operator restart Pods gracefully. */
+export const restartAnnotation = 'tidb.pingcap.com/restartedAt';
+
+/** A command in the cluster's namespace: `kubectl(access, 'get', 'pod -o wide')`. */
+export function kubectl({ namespace }: Pick<Access, 'namespace'>, verb: string, rest: string): string {
+  return `kubectl ${verb} -n ${wordOr('NAMESPACE', namespace)} ${rest}`;
+}
+
+function about(access: Access, verb: string, object: ObjectName, rest = ''): string {
+  const { kind, name } = object;
+  const variable = kind.endsWith('group') ? `${kind.slice(0, -5).toUpperCase()}_GROUP` : 'CLUSTER';
+  return kubectl({ ...access, ...object }, verb, `${kind} ${wordOr(variable, name)}${rest}`);
+}
+
+function ownerOf({ kind, name }: ObjectName): string {
+  return kind === 'tidbcluster' ? name : `${kind}_${name}`;
+}
+
+function refusal(template: Template, object: ObjectName): Applied {
+  return { refusal: message(template, { object: objectKey(object) }) };
+}
+
+function withObject(state: ClusterState, object: ObjectName, value: JsonObject | undefined): Applied {
+  return { state: { ...state, objects: withEntry(state.objects, objectKey(object), value) } };
+}
+
+/** The paths below `spec` that ask for Pods with data or connections. */
+function pathsWithPods({ kind }: ObjectName, value: Json | undefined): string[][] {
+  const paths =
+    kind === 'tidbcluster' ? components.map(({ key }) => [key]) : kind.endsWith('group') ? [[]] : [];
+  return paths.filter((path) => Number(valueAt(value, ['spec', ...path, 'replicas'])) > 0);
+}
+
+/** A merge patch. `restarted`: Pods that read it only at their start. A rollback restarts them again. */
+export function patchObject(object: ObjectName, patch: Json, restarted: readonly Workload[] = []): Action {
+  return patching(object, patch, restarted, undefined);
+}
+
+function patching(
+  object: ObjectName,
+  patch: Json,
+  restarted: readonly Workload[],
+  newer: Secrets | undefined,
+): Action {
+  const json = commandJson(ownerOf(object), patch, newer);
+  return {
+    commands: (access) => [
+      withJsonArgument(about(access, 'patch', object, ' --type merge -p'), json),
+      ...restarted.flatMap((pods) => restartPods(pods).commands(access)),
+    ],
+    apply: (state) => {
+      const old = state.objects.get(objectKey(object));
+      if (old === undefined) return refusal(messages.missing, object);
+      const patched = asObject(mergePatch(old, patch));
+      // The operator stops looking after a component that is taken out, and its Pods run on.
+      const orphans = pathsWithPods(object, old).some((path) => !valueAt(patched, ['spec', ...path]));
+      return orphans ? refusal(messages.hasPods, object) : withObject(state, object, patched);
+    },
+    undo: ({ objects }) => [
+      patching(object, inversePatch(objects.get(objectKey(object)), patch), restarted, json.secrets),
+    ],
+  };
+}
+
+/** Sets the number of Pods. */
+export function scalePods({ object, path }: Workload, replicas: number): Action {
+  return patchObject(object, withValue({}, ['spec', ...path, 'replicas'], replicas));
+}
+
+/** The same as a command, with the number in `${REPLICAS}`. */
+export function scaleCommand(access: Access, { object, path }: Workload): string {
+  return about(
+    access,
+    'patch',
+    object,
+    ` --type merge -p ${flowPatch([...path, 'replicas'], `\${REPLICAS}`)}`,
+  );
+}
+
+/** A patch in YAML, whose value the shell fills in. */
+function flowPatch(path: readonly string[], value: string): string {
+  return `"spec: ${path.reduceRight((inner, key) => `{${key}: ${inner}}`, value)}"`;
+}
+
+/** Creates an object from its whole manifest. */
+export function createObject(object: ObjectName, manifest: JsonObject): Action {
+  return creating(object, manifest, undefined);
+}
+
+function creating(object: ObjectName, manifest: JsonObject, newer: Secrets | undefined): Action {
+  const json = commandJson(ownerOf(object), manifest, newer);
+  return {
+    commands: (access) => [withJsonInput(kubectl({ ...access, ...object }, 'apply', '-f -'), json)],
+    apply: (state) =>
+      state.objects.has(objectKey(object))
+        ? refusal(messages.exists, object)
+        : withObject(state, object, manifest),
+    undo: () => [deleteObject(object)],
+  };
+}
+
+/** Refuses an object that still has Pods: stores would go before their Regions have moved. */
+export function deleteObject(object: ObjectName): Action {
+  return {
+    commands: (access) => [about(access, 'delete', object)],
+    apply: (state) => {
+      const old = state.objects.get(objectKey(object));
+      if (old === undefined) return refusal(messages.missing, object);
+      return pathsWithPods(object, old).length > 0
+        ? refusal(messages.hasPods, object)
+        : withObject(state, object, undefined);
+    },
+    undo: ({ objects }) => {
+      const old = objects.get(objectKey(object));
+      return old === undefined ? [] : [creating(object, old, new Map())];
+    },
+  };
+}
+
+/** An action that leaves the manifests as they are. */
+function onPods({ object }: Workload, command: (access: Access) => string): Action {
+  return {
+    commands: (access) => [command(access)],
+    apply: (state) => (state.objects.has(objectKey(object)) ? { state } : refusal(messages.missing, object)),
+    undo: () => [],
+  };
+}
+
+/** A graceful rolling restart. TiDB Operator v2 ignores the annotations of `overlay.pod` (pkg/reloadable, convertOverlay). */
+export function restartPods(pods: Workload): Action {
+  const above = pods.path.length > 0 ? pods.path : ['template', 'metadata'];
+  const patch = flowPatch([...above, 'annotations', restartAnnotation], "'$(date +%FT%T)'");
+  return onPods(pods, (access) => about(access, 'patch', pods.object, ` --type merge -p ${patch}`));
+}
+
+/** The labels of the Pods and their volume claims. Sources: TiDB Operator's pkg/apis/label (v1) and api/core/v1alpha1 (v2). */
+function selector({ object: { kind, name }, path: [component] }: Workload): string {
+  return shellWord(
+    component === undefined
+      ? `pingcap.com/group=${name},pingcap.com/component=${kind.replace(/group$/, '')}`
+      : `app.kubernetes.io/instance=${name},app.kubernetes.io/component=${component}`,
+  );
+}
+
+/** Ends when the last Pod is gone. A store goes only after its Regions have moved, so this waits for up to a week. */
+export function waitUntilGone(pods: Workload): Action {
+  return onPods(pods, (access) =>
+    kubectl(access, 'wait', `pod -l ${selector(pods)} --for=delete --timeout=168h`),
+  );
+}
+
+function statefulSetName({ object, path }: Workload): string {
+  return [object.name, ...path].join('-');
+}
+
+/** Of a component of a TidbCluster. The operator makes it anew while the component is there. */
+export function deleteStatefulSet(pods: Workload, podsAre: 'gone' | 'kept'): Action {
+  const flags = podsAre === 'kept' ? ' --cascade=orphan' : '';
+  return onPods(pods, (access) =>
+    kubectl(access, 'delete', `statefulset ${shellWord(statefulSetName(pods))}${flags}`),
+  );
+}
+
+/** The volume claims that Pods have left. */
+export function deleteClaims(pods: Workload): Action {
+  return {
+    ...onPods(pods, (access) => kubectl(access, 'delete', `pvc -l ${selector(pods)}`)),
+    undo: () => ({ destroys: message(messages.claims, { name: statefulSetName(pods) }) }),
+  };
+}
