@@ -6,7 +6,7 @@ branding:
   color: blue
 inputs:
   paths:
-    description: Files and folders to check, separated by spaces.
+    description: Files and folders to check, separated by spaces or line breaks.
     default: .
   fail-on:
     description: The severity from which on the step fails, or never. Without it, what .regionwise.yaml says, or error.
@@ -40,7 +40,7 @@ runs:
         SARIF: ${{ inputs.sarif }}
         REGIONWISE: ${{ github.action_path }}/server/bin/regionwise.mjs
       run: |
-        read -r -a paths <<<"$PATHS"
+        read -r -a paths <<<"${PATHS//[$'\r\n']/ }"
         flags=(--format github)
         if test -n "$FAIL_ON"; then flags+=(--fail-on "$FAIL_ON"); fi
         if test -n "$CLUSTER_VERSION"; then flags+=(--cluster-version "$CLUSTER_VERSION"); fi
@@ -57,7 +57,7 @@ runs:
         LINK_BASE: ${{ github.server_url }}/${{ github.repository }}/blob/${{ github.sha }}/
         REGIONWISE: ${{ github.action_path }}/server/bin/regionwise.mjs
       run: |
-        read -r -a paths <<<"$PATHS"
+        read -r -a paths <<<"${PATHS//[$'\r\n']/ }"
         flags=(--format markdown --link-base "$LINK_BASE")
         if test -n "$CLUSTER_VERSION"; then flags+=(--cluster-version "$CLUSTER_VERSION"); fi
         code=0

@@ -16,6 +16,8 @@ interface Action {
 const workflows: readonly (readonly [inputs: Readonly<Record<string, string>>, code: number])[] = [
   [{}, 1],
   [{ PATHS: 'a.yaml b.yaml' }, 1],
+  [{ PATHS: 'b.yaml\na.yaml\n' }, 1],
+  [{ PATHS: '\nb.yaml\r\n\r\na.yaml\r\n' }, 1],
   [{ PATHS: 'b.yaml' }, 0],
   [{ FAIL_ON: 'never', CLUSTER_VERSION: 'v8.5.0' }, 0],
   [{ BASELINE: 'known.json', SARIF: 'out/a.sarif' }, 0],
@@ -66,7 +68,7 @@ describe('what runs the command in pipelines', () => {
         [
           'git init -q && git add a.yaml && git -c user.name=test -c user.email= commit -qm today',
           'mv wanted.txt a.yaml',
-          `PATHS=a.yaml CHANGE_FROM=${revision} LINK_BASE=blob/ GITHUB_STEP_SUMMARY=summary.md`,
+          `PATHS='\na.yaml\n' CHANGE_FROM=${revision} LINK_BASE=blob/ GITHUB_STEP_SUMMARY=summary.md`,
           'node() { shift; regionwise "$@"; }',
           action.runs.steps.find((step) => step.name === 'Plan the change')?.run,
         ].join('\n'),
