@@ -211,7 +211,7 @@ function partOfRegions({ count }: RunningRegions): Message {
 
 function dumpsOf({ running, placement }: Cluster): readonly string[] {
   if (running === undefined) return [];
-  const hasRules = placement?.ruleFiles.some(({ isDump }) => isDump === true) ?? false;
+  const hasRules = running.state.rulesOff !== undefined || placement?.ruleFiles.some(({ isDump }) => isDump);
   return [...partsOf(running.state), ...(hasRules ? ['placement-rules'] : [])];
 }
 
@@ -219,9 +219,10 @@ function stateAssumptions(cluster: Cluster, schedulers: Schedulers): readonly Me
   const { running } = cluster;
   const members = running?.state.members ?? [];
   const dead = members.filter(({ isHealthy }) => isHealthy === false).map(({ name }) => name);
+  const what = dumpsOf(cluster).join(', ');
   const names = schedulers.running.map(({ type }) => type).join(', ');
   return [
-    ...(running === undefined ? [] : [message(said.running, { what: dumpsOf(cluster).join(', ') })]),
+    ...(what === '' ? [] : [message(said.running, { what })]),
     ...(running?.state.config === undefined ? [message(said.settings)] : []),
     ...(schedulers.isAssumed ? [message(said.schedulersDefault, { names })] : []),
     ...schedulers.withUnknownStores.map((type) => message(said.schedulerStores, { type })),

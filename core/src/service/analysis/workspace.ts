@@ -1,5 +1,6 @@
 /** The files of a run, each parsed and read, and the clusters that they make together. */
 
+import { groupBy } from '../../base/collections/maps';
 import type { Finding } from '../../base/findings/finding';
 import type { ParsedFile, YamlNode } from '../../base/text/node';
 import { parseFile } from '../../base/text/parse';
@@ -7,12 +8,14 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { type Dump, readDump } from '../../input/formats/pd/dump';
 import { detectRules } from '../../input/formats/pd/rules/detect';
 import { type ReadRules, readRules } from '../../input/formats/pd/rules/read';
+import { replacedRuleDumps } from '../../input/formats/pd/state';
 import type { Plan } from '../../input/formats/plan/plan';
 import { type ReadResult, readParsed } from '../../input/formats/read';
 import type { Governed, InputFile } from './files';
 import { joinClusters } from './join';
 import { kubernetesUpdates } from './kubernetes-updates';
 import { tellMisnamedPlans } from './misnamed-plans';
+import { folderOf } from './paths';
 import { applyPlacement } from './placement';
 import { applyPlans } from './plans';
 import { type SettingsByPath, settled } from './settings';
@@ -120,7 +123,13 @@ export function openWorkspace(
     return withVersion(cluster, own === undefined ? options : { ...options, defaultVersion: own });
   });
   const dumps = analysed.flatMap(({ dump }) => (dump === undefined ? [] : [dump]));
-  const placed = applyPlacement(versioned, analysed);
+  const replaced = new Set(
+    [...groupBy(dumps, ({ path }) => folderOf(path)).values()].flatMap(replacedRuleDumps),
+  );
+  const placed = applyPlacement(
+    versioned,
+    analysed.filter(({ dump }) => dump === undefined || !replaced.has(dump)),
+  );
   const { clusters, plans, findings } = applyState(withTenants(applyPlans(placed.clusters, atHand)), dumps);
   return {
     files: analysed,

@@ -1,6 +1,7 @@
 /** One file of a folder of dumps: what it holds, and what is wrong with it. */
 
 import type { Finding } from '../../../base/findings/finding';
+import type { Template } from '../../../base/messages/message';
 import { parseJson } from '../../../base/text/json';
 import { JsonCursor, type JsonFault } from '../../../base/text/json-cursor';
 import { type LongText, wholeText } from '../../../base/text/long-text';
@@ -53,6 +54,8 @@ export function readDump(path: string, text: string, whole = wholeText(text)): D
   }
   const { contents, fault, findings } = contentsOf(content, block, from, whole);
   if (fault !== undefined) return tells(broken(block, fault, content));
+  // An empty `regions/check/miss-peer` is good news, and `regions/count` never has a list.
+  if (content === 'regions' && contents === undefined && wanted === undefined) return tells();
   const surprise =
     wanted === undefined || wanted === content
       ? []
@@ -99,7 +102,12 @@ function refusal(
   if (!/^[[{]/.test(first) || /^\[(?:\d{3}\] |PD:)/.test(first)) {
     const line = first.split('\n', 1)[0] ?? '';
     const args = { text: line.slice(0, 160).trim(), command };
-    return tellDump([dumpCode.broken, 'error'], { block, from, to: from + line.length }, said.answer, args);
+    return tellDump(
+      [dumpCode.broken, 'error'],
+      { block, from, to: from + line.length },
+      replyMessage(line),
+      args,
+    );
   }
   const fault = faultOf(text, from);
   if (fault !== undefined) return broken(block, fault, wanted);
@@ -107,6 +115,12 @@ function refusal(
   return isEmpty
     ? tellDump([dumpCode.empty, 'warning'], at, said.emptyList)
     : tellDump([dumpCode.wrongFile, 'error'], at, said.noDump, { command });
+}
+
+/** Taking the dump again does not help with these two: the cluster has to change first. */
+function replyMessage(line: string): Template {
+  if (line.includes('ErrNotBootstrapped')) return said.notBootstrapped;
+  return /ErrRedirectNoLeader|no leader/.test(line) ? said.noLeader : said.answer;
 }
 
 /** The first place where the text stops being JSON. */

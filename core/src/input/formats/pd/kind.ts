@@ -70,7 +70,7 @@ function firstKey(cursor: JsonCursor, keys = deciding): DumpContent {
 }
 
 const names: readonly (readonly [RegExp, DumpKind])[] = [
-  [/^stores?$/, 'stores'],
+  [/^stores?(?:-state-\d)*$/, 'stores'],
   [/^(?:pd-?)?config(?:-show)?(?:-all)?$/, 'config'],
   [/^members?$/, 'members'],
   [/^health$/, 'health'],

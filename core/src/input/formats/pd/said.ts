@@ -16,6 +16,16 @@ export const said = {
     en: 'This is not a dump but a message of pd-ctl: “{text}”. Take the dump again with `{command}`.',
     'zh-cn': '这不是转储，而是 pd-ctl 的提示：“{text}”。请重新执行 `{command}`。',
   },
+  notBootstrapped: {
+    en: 'PD answered “{text}”: no TiKV has joined it yet. Start TiKV, or ask the PD of the right cluster, and run `{command}` again.',
+    'zh-cn':
+      'PD 返回“{text}”：尚无 TiKV 加入。请启动 TiKV，或确认连接的是正确集群的 PD，然后重新执行 `{command}`。',
+  },
+  noLeader: {
+    en: 'PD answered “{text}”: it has no leader. If that lasts, most PD members are down or cut off. Bring them back, and run `{command}` again.',
+    'zh-cn':
+      'PD 返回“{text}”：PD 没有 leader。如果持续如此，说明多数 PD 成员已宕机或网络不通。请先恢复这些成员，再重新执行 `{command}`。',
+  },
   noReports: {
     en: 'No store has reported to this PD leader yet, so the dump does not show which stores are alive. Check that \
 TiKV runs and can reach PD, wait a minute, and run `{command}` again.',

@@ -3,7 +3,7 @@
 import type { Finding } from '../../../base/findings/finding';
 import type { RunningRegions, RunningState, RunningStore } from '../../cluster/running';
 import type { Dump, DumpContents } from './dump';
-import { dumpCommands } from './kind';
+import { dumpCommands, kindByName } from './kind';
 import { dumpCode, said, tellDump } from './said';
 
 export interface ReadState {
@@ -14,20 +14,21 @@ export interface ReadState {
 
 type Of<K extends DumpContents['kind']> = DumpContents & { kind: K };
 
-/** Puts dumps together; of two of a kind the first is used. */
+/** Puts dumps together; of several of a kind the best is used. */
 export function stateOf(dumps: readonly Dump[]): ReadState {
   const findings: Finding[] = [];
   const first = new Map<string, Dump>();
-  for (const dump of dumps) {
+  for (const dump of dumps.toSorted(bestFirst)) {
     if (dump.contents === undefined) continue;
     const before = first.get(dump.contents.kind);
     if (before === undefined) first.set(dump.contents.kind, dump);
-    else {
+    // All rule groups that are dumped one by one count.
+    else if (dump.contents.kind !== 'rules-off' && !isOneGroup(dump)) {
       const args = { other: before.path };
       findings.push(tellDump([dumpCode.wrongFile, 'warning'], dump.place, said.twice, args));
     }
   }
-  const [head] = first.values();
+  const head = dumps.find(({ contents }) => contents !== undefined);
   if (head === undefined) return { state: undefined, findings };
   const get = <K extends DumpContents['kind']>(kind: K) => first.get(kind)?.contents as Of<K> | undefined;
   const stores = get('stores')?.stores;
@@ -51,6 +52,24 @@ export function stateOf(dumps: readonly Dump[]): ReadState {
     ...(regions === undefined || stores === undefined ? {} : { regions }),
   };
   return { state, findings };
+}
+
+/** The file with the usual name, then the one that tells most: `regions/check/down-peer` or `config/replicate` is only a part. */
+function bestFirst(one: Dump, other: Dump): number {
+  const isNamed = ({ path, contents }: Dump) => Number(kindByName(path) === contents?.kind);
+  const size = ({ contents, place }: Dump) =>
+    contents?.kind === 'regions' ? contents.regions.count : place.block.text.length;
+  return isNamed(other) - isNamed(one) || size(other) - size(one);
+}
+
+function isOneGroup({ contents }: Dump): boolean {
+  return contents?.kind === 'rules' && contents.root.kind === 'map';
+}
+
+/** The dumps of rules that another one in their folder replaces. */
+export function replacedRuleDumps(dumps: readonly Dump[]): readonly Dump[] {
+  const [best, ...others] = dumps.filter(({ contents }) => contents?.kind === 'rules').sort(bestFirst);
+  return best === undefined || isOneGroup(best) ? [] : others;
 }
 
 /** Stores with peers that `pd-ctl store` does not list; it leaves out those that are Tombstone. */
