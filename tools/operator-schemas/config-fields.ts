@@ -12,22 +12,26 @@ const roots = {
   tidb: 'TiDBConfig',
   tiflash: 'CommonConfig',
   'tiflash-learner': 'ProxyConfig',
+  ticdc: 'TiCDCConfig',
 } as const;
 
 interface Field {
   readonly type: string;
   /** Empty for a struct whose fields stand among those of this one. */
   readonly name: string;
+  /** Its name in the TOML that the server gets. */
+  readonly tomlName: string;
 }
 
-/** A struct, or 1 for a value, below which anything may stand. */
-type Tree = 1 | { readonly [name: string]: Tree };
+/** A struct, or a value, below which anything may stand: 1, or its name in TOML if that differs. */
+type Tree = 1 | string | { readonly [name: string]: Tree };
 
 const [, , folder] = process.argv;
 if (folder === undefined) throw new Error('usage: config-fields.ts FOLDER');
 const source = readdirSync(folder)
   .filter((name) => /_config\.go$/.test(name))
   .map((name) => readFileSync(join(folder, name), 'utf8'))
+  .concat(/^type TiCDCConfig struct.*?^\}/ms.exec(readFileSync(join(folder, 'types.go'), 'utf8')) ?? [])
   .join('\n');
 
 const structs = new Map(
@@ -40,7 +44,8 @@ const structs = new Map(
 function fieldOf(line: string): Field[] {
   const found = /^\s*(?:\w+\s+)?(\S+)\s+`.*?json:"([^",]*)/.exec(line);
   if (found === null || found[2] === '-') return [];
-  return [{ type: (found[1] ?? '').replace('*', ''), name: found[2] ?? '' }];
+  const [, type = '', name = ''] = found;
+  return [{ type: type.replace('*', ''), name, tomlName: /toml:"([^",]+)/.exec(line)?.[1] ?? name }];
 }
 
 function treeOf(type: string): Tree {
@@ -50,7 +55,8 @@ function treeOf(type: string): Tree {
   const tree: Record<string, Tree> = {};
   for (const field of fields) {
     const below = treeOf(field.type);
-    if (field.name !== '') tree[field.name] = below;
+    if (field.name !== '')
+      tree[field.name] = below === 1 && field.tomlName !== field.name ? field.tomlName : below;
     else if (below !== 1) Object.assign(tree, below);
   }
   return tree;

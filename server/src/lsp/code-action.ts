@@ -59,7 +59,7 @@ function atCursor(session: Session, document: OpenDocument, params: CodeActionPa
     if (!touches(range, params.range)) return [];
     return [{ finding, index, range, diagnostics: shownAs(finding, range, params) }];
   });
-  return [
+  return withoutRepeats([
     ...found.flatMap(({ finding, index, diagnostics }) =>
       quickFixes(session, document, finding, index, diagnostics),
     ),
@@ -67,7 +67,19 @@ function atCursor(session: Session, document: OpenDocument, params: CodeActionPa
       suppressActions(session, document, finding, range, diagnostics),
     ),
     ...found.flatMap(({ finding, diagnostics }) => ruleAction(session, document, finding, diagnostics)),
-  ];
+  ]);
+}
+
+/** Findings of one rule at one place offer the same actions. Each is listed once, for all their diagnostics. */
+function withoutRepeats(actions: readonly CodeAction[]): CodeAction[] {
+  const distinct = new Map<string, CodeAction>();
+  for (const action of actions) {
+    const key = JSON.stringify([action.title, action.edit, action.data]);
+    const first = distinct.get(key) ?? action;
+    const diagnostics = [...new Set([...(first.diagnostics ?? []), ...(action.diagnostics ?? [])])];
+    distinct.set(key, { ...first, diagnostics });
+  }
+  return [...distinct.values()];
 }
 
 /** The client's own diagnostics that stand for a finding: it strikes them out when the fix is made. */

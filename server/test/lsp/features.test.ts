@@ -40,6 +40,15 @@ describe('language server: features', () => {
       assert.deepEqual(mistakes(await client.diagnostics(uri)), []);
     });
 
+    it('list an action once that several findings offer', async () => {
+      const uri = client.open(
+        `${misspelt}monitoring_servers:\n  - { host: 10.7.7.7, port: 9093, ng_port: 9094 }\nalertmanager_servers:\n  - host: 10.7.7.7 # here\n`,
+      );
+      const titles = (await client.actionsAt(uri, '10.7.7.7 # here')).map(({ title }) => title);
+      assert.ok(titles.includes('Disable tiup/port-conflict for this line'), titles.join());
+      assert.deepEqual(titles, [...new Set(titles)]);
+    });
+
     it('apply all safe fixes at once, made when chosen', async () => {
       const uri = client.open(misspelt.replace('10.1.1.1\n', '10.1.1.1\n    client_prot: 2379\n'));
       assert.equal(mistakes(await client.diagnostics(uri)).length, 2);

@@ -4,7 +4,8 @@ import { hasRelease } from '../../input/config/setting';
 import { tomlHostOf } from '../../input/formats/operator/config';
 import type { Rule } from '../rule';
 import { eachSetting, exampleWith } from './judge';
-import { renameFixes } from './renamed';
+import { isReplaced, renameFixes } from './renamed';
+import { removalFixes } from './value-fixes';
 
 export const deprecated: Rule = {
   code: 'config/deprecated',
@@ -40,7 +41,7 @@ easier when the file has the new names only.',
             },
       args: { key: entry.key, since, instead: message(inBothLanguages(key.replacedBy ?? '')) },
       tags: ['deprecated'],
-      fixes: renameFixes(setting, config),
+      fixes: isReplaced(setting, config) ? removalFixes(setting, config) : renameFixes(setting, config),
     };
   }),
 };

@@ -1,35 +1,108 @@
 /** The fix that both deprecated and removed keys have: the new name of the same setting. */
 
-import { configKey } from '../../base/facts/config/catalogue';
+import { type ConfigKey, configKey } from '../../base/facts/config/catalogue';
+import { isKeptInMap } from '../../base/facts/operator/config-fields';
 import type { Edit } from '../../base/findings/finding';
-import { renameTomlKey } from '../../base/text/toml-edit';
+import { appendYaml, editsOverlap, removePair, replaceScalar } from '../../base/text/edit';
+import { renameTomlKey, setTomlValue } from '../../base/text/toml-edit';
+import { asScalar } from '../../base/text/walk';
 import type { ConfigMap } from '../../input/config/maps';
 import type { Setting } from '../../input/config/setting';
+import { sizeBytes } from '../../input/config/value';
 import { type ConfigEntry, configEntries } from '../../input/config/walk';
 import { tomlHostOf } from '../../input/formats/operator/config';
 import type { Fix } from '../rule';
-import { safeFix } from '../say';
+import { choiceFix, safeFix } from '../say';
 
-/**
- * Renames a key to the one that took its place, where the version has it, the value means the same there and
- * the file does not set it yet.
- */
-export function renameFixes({ entry, key }: Setting, config: ConfigMap): readonly Fix[] {
-  const to = key.replacedBy;
-  if (to === undefined) return [];
-  const next = configKey(config.component, to);
-  if (next === undefined || next.type !== key.type || next.unit !== key.unit) return [];
-  // A switch that turned round, or a limit of one part that became a limit of the whole, is no new name.
-  if (!keepsMeaning(key.key, to) || next.presence(config.version) !== 'present') return [];
-  if (configEntries(config.map).some((other) => other.key === to)) return [];
-  const edits = renameEdits(entry, to, config);
-  const title = { en: 'Rename {key} to {to}', 'zh-cn': '将 {key} 改为 {to}' };
-  return edits.length === 0 ? [] : [safeFix(title, { key: entry.key, to }, edits)];
+const titles = {
+  rename: { en: 'Rename {key} to {to}', 'zh-cn': '将 {key} 改为 {to}' },
+  replace: { en: 'Replace {key} with {to}: {value}', 'zh-cn': '将 {key} 替换为 {to}: {value}' },
+};
+
+/** Whether the file also sets the key that took this one's place. */
+export function isReplaced({ key }: Setting, config: ConfigMap): boolean {
+  return configEntries(config.map).some((other) => other.key === key.replacedBy);
 }
 
-function keepsMeaning(from: string, to: string): boolean {
-  const isSwitch = (key: string) => /(?:^|[.-])disable-/.test(key);
-  return isSwitch(from) === isSwitch(to) && !from.includes('block-cache') && !from.includes('_size_limit');
+/**
+ * Renames a key to the one that took its place, where the version has it and the file does not set it yet. The value is
+ * converted if the new key says the same in another way.
+ */
+export function renameFixes(setting: Setting, config: ConfigMap): readonly Fix[] {
+  const { entry, key } = setting;
+  const to = key.replacedBy;
+  const next = to === undefined ? undefined : configKey(config.component, to);
+  if (to === undefined || next?.presence(config.version) !== 'present' || isReplaced(setting, config))
+    return [];
+  if (keepsValue(key, next)) {
+    const renamed = renameEdits(entry, to, config);
+    const edits = renamed.length > 0 ? renamed : moveEdits(entry, to, undefined, config);
+    return edits.length === 0 ? [] : [safeFix(titles.rename, { key: entry.key, to }, edits)];
+  }
+  const value = convertedValue(setting, next, config);
+  if (value === undefined) return [];
+  const edits = moveEdits(entry, to, value, config);
+  return edits.length === 0
+    ? []
+    : [choiceFix(titles.replace, { key: entry.key, to, value: `${value}` }, edits)];
+}
+
+function isTurnedRound(old: ConfigKey, next: ConfigKey): boolean {
+  const disables = ({ key }: ConfigKey) => /(?:^|[.-])disable-/.test(key);
+  return disables(old) !== disables(next);
+}
+
+function keepsValue(old: ConfigKey, next: ConfigKey): boolean {
+  const isSameType = next.type === old.type || (old.type === 'string' && next.type === 'enum');
+  // Of `log.slow-threshold` only the new name states its milliseconds.
+  const isSameUnit = next.unit === old.unit || (old.unit === undefined && next.unit === 'ms');
+  // A limit of one part that became a limit of the whole is no new name.
+  return isSameType && isSameUnit && !isTurnedRound(old, next) && !/block-cache|_size_limit/.test(old.key);
+}
+
+/** The opposite for a switch that turned round, a number for a size that is now given in MiB. */
+function convertedValue(
+  { entry, key }: Setting,
+  next: ConfigKey,
+  config: ConfigMap,
+): boolean | number | undefined {
+  const text = asScalar(entry.value)?.text ?? '';
+  if (next.type === 'bool' && isTurnedRound(key, next))
+    return /^(?:true|false)$/.test(text) ? text === 'false' : undefined;
+  if (key.type !== 'size' || next.unit !== 'MB') return undefined;
+  const mib = (sizeBytes(text, config) ?? Number.NaN) / 2 ** 20;
+  return Number.isInteger(mib) ? mib : undefined;
+}
+
+/** Takes a setting out of its section and writes it with its dotted key. Without `value` it keeps the one it has. */
+function moveEdits(
+  entry: ConfigEntry,
+  to: string,
+  value: boolean | number | undefined,
+  config: ConfigMap,
+): readonly Edit[] {
+  const { pair, map } = entry;
+  const old = pair.value;
+  const host = tomlHostOf(config.map);
+  if (old?.kind !== 'scalar' || old.template) return [];
+  const renamed = renameEdits(entry, to, config);
+  if (renamed.length > 0 && value !== undefined) {
+    const changed =
+      host === undefined ? replaceScalar(old, value) : setTomlValue(host, entry.key.split('.'), value);
+    const clash = changed.some((one) => renamed.some((other) => editsOverlap(one, other)));
+    return changed.length === 0 || clash ? [] : [...renamed, ...changed];
+  }
+  const top = config.map.pairs.find(
+    ({ block, from, to }) => block === pair.block && from <= pair.from && pair.to <= to,
+  );
+  const written = value ?? old.block.text.slice(old.from, old.to);
+  if (config.deployer !== 'tiup' || top === undefined || top.value !== map || `${written}`.includes('\n'))
+    return [];
+  const line = `${to}: ${written}`;
+  if (map.pairs.length === 1)
+    return [{ at: { block: top.block, from: top.from, to: map.flow ? top.to : old.to }, newText: line }];
+  const [removed, added] = [removePair(map, pair), appendYaml(config.map, [[line]])];
+  return removed.length === 0 || added.length === 0 ? [] : [...removed, ...added];
 }
 
 /** Edits that give a setting another key; none where the place cannot hold it. */
@@ -42,7 +115,8 @@ export function renameEdits(
   const host = tomlHostOf(config.map);
   if (host !== undefined) return renameTomlKey(host, key.split('.'), to.split('.'));
   const name = to.slice(prefix.length);
-  // TiDB Operator hands the maps of a manifest on as they are: there a dot does not stand for a section.
-  if (!to.startsWith(prefix) || (config.deployer === 'operator' && name.includes('.'))) return [];
+  // In the maps of a manifest a dot does not stand for a section, and TiDB Operator drops keys that it does not know.
+  const isLost = config.deployer === 'operator' && (name.includes('.') || !isKeptInMap(config.component, to));
+  if (!to.startsWith(prefix) || isLost) return [];
   return [{ at: pair.key, newText: name }];
 }

@@ -13,6 +13,7 @@ import type { Rule, Violation } from '../rule';
 import { choiceFix, safeFix } from '../say';
 import { eachMap, exampleWith, programName, unknownSeverity } from './judge';
 import { renameEdits } from './renamed';
+import { removalFixes } from './value-fixes';
 
 export const unknownKey: Rule = {
   code: 'config/unknown-key',
@@ -134,6 +135,11 @@ function violation(config: ConfigMap, entry: ConfigEntry): Violation | undefined
       other: other === undefined ? '' : programName(other),
     },
     severity: unknownSeverity(config, key),
-    fixes: edits.length === 0 ? [] : [make(told.rename, { key, meant: meant ?? '' }, edits)],
+    fixes:
+      edits.length === 0
+        ? other === undefined
+          ? removalFixes({ entry }, config)
+          : []
+        : [make(told.rename, { key, meant: meant ?? '' }, edits)],
   };
 }

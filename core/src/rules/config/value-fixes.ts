@@ -86,10 +86,23 @@ export function unitFixes({ entry, key }: Setting, config: ConfigMap): readonly 
   );
   if (same !== undefined) return [safeFix(change, { value: same }, edits(same))];
   if (unit !== '' || key.type === 'size') return [];
-  return ['s', 'ms', 'm']
-    .map((each) => `${number}${each}`)
+  const usualMs = durationMs(String(key.fallback(config.version)), config);
+  return likelyDurations(number, usualMs, config)
     .filter(fits)
     .map((each) => choiceFix(change, { value: each }, edits(each)));
+}
+
+/** A duration this many times longer or shorter than the default was hardly meant. */
+const unlikelyFactor = 20;
+
+/** A bare number with each unit that may have been meant: the nearest to the default first. */
+function likelyDurations(number: string, usualMs: number | undefined, config: ConfigMap): string[] {
+  if (!usualMs || Number(number) === 0) return ['s', 'ms', 'm'].map((unit) => number + unit);
+  const distance = (text: string) => Math.abs(Math.log((durationMs(text, config) ?? 0) / usualMs));
+  return ['ms', 's', 'm', 'h']
+    .map((unit) => number + unit)
+    .sort((a, b) => distance(a) - distance(b))
+    .filter((text, index) => index === 0 || distance(text) < Math.log(unlikelyFactor));
 }
 
 /** `1gb`, `1 Gib`: capitals alone are wrong. */

@@ -60,8 +60,10 @@ TiFlash 的副本不参与投票，为警告。',
     const trial = !cluster.fragment && onOneMachine([...context.tikv, ...tiflash]);
     for (const stores of [context.tikv, tiflash]) {
       const lower = trial ? 'information' : stores === tiflash ? 'warning' : undefined;
-      for (const group of byMachine(stores)) {
-        if (group.length < 2) continue;
+      for (const listed of byMachine(stores)) {
+        if (listed.length < 2) continue;
+        // An entry that is listed twice has a wrong address, not wrong labels: `tiup/port-conflict` reports it.
+        const group = listed.filter((store) => listed.find(({ id }) => id === store.id) === store);
         const levels = levelsToCompare(group, context.locations.levels);
         for (const found of checkMachine(
           group,

@@ -10,6 +10,7 @@ import type { Rule, Violation } from '../rule';
 import { listed, related, safeFix } from '../say';
 import { onKubernetes } from '../settings';
 import { isLabelKey } from './key-pattern';
+import { likelyLabelFixes } from './likely-labels';
 import { misspeltKey } from './misspelt';
 
 const topology = (fourth: string) => `server_configs:
@@ -122,7 +123,7 @@ function violation(store: Instance, missing: readonly Level[], stores: readonly 
       ),
       ...missing.map((level) => related(level.at, { en: 'The level.', 'zh-cn': '该级标签。' })),
     ],
-    fixes: inferred(store, missing, stores),
+    fixes: [...inferred(store, missing, stores), ...likelyLabelFixes(store, missing, stores)],
   };
 }
 

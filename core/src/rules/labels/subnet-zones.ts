@@ -27,7 +27,8 @@ export function zonesBySubnet(cluster: Cluster, level: string): ReadonlyMap<stri
   return new Map([...unknown].map((host) => [host, bySubnet.get(subnetOf(host))]));
 }
 
-function subnetOf(host: string): string | undefined {
+/** `10.0.1` of `10.0.1.5`; nothing for a name or an IPv6 address. */
+export function subnetOf(host: string): string | undefined {
   return /^(\d+\.\d+\.\d+)\.\d+$/.exec(host)?.[1];
 }
 

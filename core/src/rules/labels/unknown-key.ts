@@ -1,11 +1,12 @@
 import type { Fix } from '../../base/findings/finding';
 import { rememberedEach } from '../../base/text/remembered';
 import type { Instance, Label } from '../../input/cluster/cluster';
+import { rankOf } from '../../input/cluster/level-names';
 import { pdAndTiDB } from '../example';
 import { keyPlace, renameKey } from '../label-edits';
-import type { Level, Locations } from '../locations';
+import { type Level, type Locations, labelOf } from '../locations';
 import type { Rule, Violation } from '../rule';
-import { listed, related, relatedAll, safeFix } from '../say';
+import { choiceFix, listed, related, relatedAll, safeFix } from '../say';
 import { isLabelKey } from './key-pattern';
 import { misspeltKey, replacementLevel } from './misspelt';
 
@@ -133,14 +134,23 @@ function violation(
         ({ store }) => ({ store: store.id }),
       ),
     ],
-    fixes: meant === undefined ? [] : [renameKeys(owned, meant.name)],
+    fixes: meant === undefined ? synonymFixes(owned, levels) : [renameKeys(owned, meant.name, safeFix)],
   };
   return { violation, misspelt: meant !== undefined };
 }
 
-function renameKeys(owned: readonly Owned[], meant: string): Fix {
+/** `az` for `zone`: a level of the same rank that these stores lack. Offered only, since the values may mean something else. */
+function synonymFixes(owned: readonly Owned[], levels: readonly Level[]): Fix[] {
+  const fits = ({ store, label }: Owned, name: string) =>
+    rankOf(name) !== undefined && rankOf(name) === rankOf(label.key) && labelOf(store, name) === undefined;
+  return levels
+    .filter(({ name }) => owned.every((each) => fits(each, name)))
+    .map(({ name }) => renameKeys(owned, name, choiceFix));
+}
+
+function renameKeys(owned: readonly Owned[], meant: string, make: typeof safeFix): Fix {
   const key = owned[0]?.label.key ?? '';
-  return safeFix(
+  return make(
     told.rename,
     { key, meant },
     owned.map(({ label }) => renameKey(label, meant)),

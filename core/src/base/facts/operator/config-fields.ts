@@ -5,13 +5,25 @@
 import type { ConfigComponent } from '../config/catalogue';
 import { configFieldsText } from './generated/config-fields';
 
-/** The fields of a table; 1 for a value, below which anything may stand. */
-export type ConfigFields = 1 | { readonly [name: string]: ConfigFields };
+/** The fields of a table, or a value, below which anything may stand: 1, or the name that the server gets if that differs. */
+export type ConfigFields = 1 | string | { readonly [name: string]: ConfigFields };
 
 /** Nothing for components whose maps are taken as they are. */
 export function configFieldsOf(component: ConfigComponent): ConfigFields | undefined {
   table ??= JSON.parse(configFieldsText) as Table; // Made by our own compiler.
   return table[component];
+}
+
+/** Whether a setting with this dotted key reaches the server under the same name. */
+export function isKeptInMap(component: ConfigComponent, key: string): boolean {
+  let fields = configFieldsOf(component) ?? 1;
+  for (const name of key.split('.')) {
+    if (typeof fields !== 'object') break;
+    const below = Object.hasOwn(fields, name) ? fields[name] : undefined;
+    if (below === undefined) return false;
+    fields = below;
+  }
+  return typeof fields !== 'string';
 }
 
 type Table = Readonly<Partial<Record<ConfigComponent, ConfigFields>>>;

@@ -5,8 +5,9 @@ import type { Finding } from '../../../base/findings/finding';
 import { message, type Template } from '../../../base/messages/message';
 import type { MapNode, Pair, YamlNode } from '../../../base/text/node';
 import { remembered } from '../../../base/text/remembered';
-import { asMap, entries, resolve } from '../../../base/text/walk';
+import { asMap, entries, find, resolve } from '../../../base/text/walk';
 import { configTree } from './config';
+import { edit } from './problem';
 
 interface Kept {
   readonly map: MapNode;
@@ -16,6 +17,8 @@ interface Kept {
 interface Dropped {
   readonly key: string;
   readonly pair: Pair;
+  /** The field that becomes this key, if the map does not have it yet: `gcTTL` for `gc-ttl`. */
+  readonly field: string | undefined;
 }
 
 const keptIn = remembered((map: MapNode, component): Kept => {
@@ -24,38 +27,50 @@ const keptIn = remembered((map: MapNode, component): Kept => {
 });
 
 function keep(map: MapNode, fields: ConfigFields, above: string): Kept {
-  if (fields === 1) return { map, dropped: [] };
+  if (typeof fields !== 'object') return { map, dropped: [] };
   const dropped: Dropped[] = [];
+  let isChanged = false;
   const pairs = entries(map).flatMap((pair): Pair[] => {
     const name = pair.key.text;
     const below = Object.hasOwn(fields, name) ? fields[name] : undefined;
     if (below === undefined) {
       if (pair.key.template) return [pair];
-      dropped.push({ key: above + name, pair });
+      const field = Object.keys(fields).find((each) => fields[each] === name && !find(map, each));
+      dropped.push({ key: above + name, pair, field });
       return [];
+    }
+    if (typeof below === 'string') {
+      isChanged = true;
+      return [{ ...pair, key: { ...pair.key, text: below } }];
     }
     const table = asMap(pair.value);
     if (table === undefined) return [pair];
     const inner = keep(table, below, `${above}${name}.`);
     dropped.push(...inner.dropped);
+    isChanged ||= inner.map !== table;
     return [inner.map === table ? pair : { ...pair, value: inner.map }];
   });
-  return dropped.length === 0 ? { map, dropped } : { map: { ...map, pairs }, dropped };
+  return dropped.length === 0 && !isChanged ? { map, dropped } : { map: { ...map, pairs }, dropped };
 }
 
-/** The configuration that reaches the server: all of a text, the known fields of a map. */
+/** The configuration that reaches the server: all of a text, the known fields of a map, under the server's names. */
 export function keptConfig(node: YamlNode | undefined, component: ConfigComponent): MapNode | undefined {
   const map = resolve(node);
   return map?.kind === 'map' ? keptIn(map, component).map : configTree(node);
 }
 
-const said: Record<'dropped' | 'more', Template> = {
+const said: Record<'dropped' | 'otherName' | 'rename' | 'more', Template> = {
   dropped: {
     en: 'TiDB Operator drops {key}: of a config that is a map it keeps old fields only, and no dotted keys. Write the config as text \
 (config: |) in TOML.',
     'zh-cn':
       'TiDB Operator 会丢弃 {key}：config 写成映射时只保留旧版字段，且不识别带点的键。请将 config 写成 TOML 文本（config: |）。',
   },
+  otherName: {
+    en: 'TiDB Operator drops {key}: in a config that is a map, this setting is called {field}.',
+    'zh-cn': 'TiDB Operator 会丢弃 {key}：config 写成映射时，该配置项的名称是 {field}。',
+  },
+  rename: { en: 'Rename {key} to {field}', 'zh-cn': '将 {key} 改为 {field}' },
   more: { en: '{key} is dropped too.', 'zh-cn': '{key} 同样会被丢弃。' },
 };
 
@@ -69,14 +84,15 @@ export function checkDropped(
   if (map?.kind !== 'map') return [];
   const [first, ...others] = keptIn(map, component).dropped;
   if (first === undefined) return [];
+  const { key, field, pair } = first;
   return [
     {
       code: 'operator/config-dropped',
       severity: 'warning',
-      message: message(said.dropped, { key: first.key }),
-      at: first.pair.key,
+      message: field === undefined ? message(said.dropped, { key }) : message(said.otherName, { key, field }),
+      at: pair.key,
       related: others.map(({ key, pair }) => ({ at: pair.key, message: message(said.more, { key }) })),
-      fixes: [],
+      fixes: field === undefined ? [] : [edit(message(said.rename, { key, field }), false, pair.key, field)],
       upstreamPath: path,
     },
   ];

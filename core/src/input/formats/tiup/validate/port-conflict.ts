@@ -1,8 +1,12 @@
 /** Two processes on one address want one port, defaults included; addresses are compared as text. */
 import { monitored } from '../../../../base/facts/tiup/map-sections';
+import type { Fix } from '../../../../base/findings/finding';
+import { message } from '../../../../base/messages/message';
 import type { Place } from '../../../../base/text/node';
 import { rememberedEach } from '../../../../base/text/remembered';
 import { asMap, find } from '../../../../base/text/walk';
+import type { Label } from '../../../cluster/label';
+import { rankOf } from '../../../cluster/level-names';
 import {
   comparable,
   type EffectiveInstance,
@@ -12,6 +16,7 @@ import {
   numberOf,
   placeOf,
 } from '../effective';
+import { readLabels } from '../labels';
 import { freePorts } from './free-port';
 import type { Refusal, Validator } from './refusal';
 import { related } from './related';
@@ -22,6 +27,11 @@ const said = {
 refuses the file. Give one of them a free port.',
     'zh-cn':
       '{host} 的端口 {port} 被占用两次：此 {section} 条目的 {field} 与 {owner} 的 {other}。TiUP 会拒绝此文件，请将其中之一改为空闲端口。',
+  },
+  twice: {
+    en: '{owner} is listed twice. TiUP refuses the file. Correct the address, or give a second instance on this machine its own ports.',
+    'zh-cn':
+      '{owner} 重复出现，TiUP 会拒绝此文件。请修正地址；如果确实要在这台机器上部署第二个实例，请为其设置不同的端口。',
   },
   ngPort: {
     en: 'ng_port counts as {port} for both Prometheus of {host}: TiUP compares it like any port, even where it is not set \
@@ -41,6 +51,7 @@ free port.',
     'zh-cn':
       '{field} 与 {other} 都是 {port}，且会在集群的每台机器上运行。TiUP 会拒绝此文件，请将其中之一改为空闲端口。',
   },
+  ownPorts: { en: 'Give this second instance free ports', 'zh-cn': '为第二个实例分配空闲端口' },
   other: { en: '{field} {port} is used here', 'zh-cn': '此处的 {field} 占用了 {port}' },
 } as const;
 
@@ -66,11 +77,17 @@ export const portConflict: Validator = function* (topology) {
   for (const instance of comparable(topology.instances, tidy)) {
     const host = hostOf(instance);
     if (host === '') continue;
+    const clashes: Clash[] = [];
     for (const owner of owned(instance)) {
-      const { port } = owner;
-      const first = taken.get(`${host} ${port}`);
-      if (first === undefined) taken.set(`${host} ${port}`, owner);
-      else yield { ...conflict(owner, first), fixes: free(owner) };
+      const first = taken.get(`${host} ${owner.port}`);
+      if (first === undefined) taken.set(`${host} ${owner.port}`, owner);
+      else clashes.push({ owner, first, fixes: free(owner) });
+    }
+    const copy = clashes.find(isSameEntry);
+    const ofCopy = clashes.filter(({ first }) => first.instance === copy?.first.instance);
+    if (copy !== undefined) yield listedTwice(copy, ofCopy);
+    for (const clash of clashes) {
+      if (!ofCopy.includes(clash)) yield { ...conflict(clash.owner, clash.first), fixes: clash.fixes };
     }
   }
   yield* amongExporters(exporters, topology);
@@ -79,6 +96,37 @@ export const portConflict: Validator = function* (topology) {
     if (exporter !== undefined) yield { ...withExporter(owner, exporter), fixes: free(owner) };
   }
 };
+
+interface Clash {
+  readonly owner: Owner;
+  readonly first: Owner;
+  readonly fixes: readonly Fix[];
+}
+
+/** Two entries of one section have one address and one main port. */
+function isSameEntry({ owner, first }: Clash): boolean {
+  const { section } = owner.instance;
+  const isOther = first.instance !== owner.instance && first.instance.section === section;
+  return isOther && owner.field === section.mainPort && first.field === section.mainPort;
+}
+
+/** One refusal for all ports of a copied entry. Other labels show that another machine was meant: then new ports are no fix. */
+function listedTwice({ owner, first }: Clash, clashes: readonly Clash[]): Refusal {
+  const [own, other] = [owner, first].map(({ instance }) => labelsOf(instance));
+  const isElsewhere = own?.some(({ key, value }) =>
+    other?.some((label) => label.key === key && label.value !== value && rankOf(key) !== undefined),
+  );
+  const edits = clashes.flatMap(({ fixes }) => fixes[0]?.edits ?? []);
+  const canFix = !isElsewhere && clashes.every(({ fixes }) => fixes.length > 0);
+  const fixes = canFix ? [{ title: message(said.ownPorts), safe: false, edits }] : [];
+  return { ...conflict(owner, first), template: said.twice, fixes };
+}
+
+function labelsOf({ node }: EffectiveInstance): readonly Label[] {
+  return ['config', 'learner_config'].flatMap((home) =>
+    ['server.labels', 'labels'].flatMap((path) => readLabels(asMap(find(node, home)?.value), path, 'config')),
+  );
+}
 
 function owned(instance: EffectiveInstance): readonly Owner[] {
   const owners = instance.section.ports.map((field) => {

@@ -1,0 +1,53 @@
+/** Fixes for a store that lacks location labels and has no neighbour on its machine to take them from. */
+import type { Instance } from '../../input/cluster/cluster';
+import { isMachineLevel } from '../../input/cluster/level-names';
+import { addLabels } from '../label-edits';
+import { type Level, labelOf } from '../locations';
+import type { Fix } from '../rule';
+import { choiceFix } from '../say';
+import { subnetOf } from './subnet-zones';
+
+/** More choices than that are no help. */
+const choicesMost = 5;
+
+const title = { en: 'Add the labels {labels}', 'zh-cn': '添加标签 {labels}' };
+
+/**
+ * One choice for each place that agrees with the labels the store has: those of its IPv4 /24 if other stores are there.
+ * The machine is named by its address.
+ */
+export function likelyLabelFixes(
+  store: Instance,
+  missing: readonly Level[],
+  stores: readonly Instance[],
+): Fix[] {
+  const host = store.host?.value ?? '';
+  const names = missing.map(({ name }) => name);
+  const others = stores.filter((other) => other !== store);
+  // An empty value, or a key under another name, has to be mended instead.
+  const isOdd = store.labels.some(
+    ({ key, value }) => value === '' || others.every((other) => !labelOf(other, key)),
+  );
+  if (isOdd || !/^\w[\w.-]*$/.test(host) || others.some((other) => other.host?.value === host)) return [];
+  const agreeing = others.filter((other) =>
+    store.labels.every(({ key, value }) => isMachineLevel(key) || labelOf(other, key)?.value === value),
+  );
+  const subnet = subnetOf(host);
+  const near = agreeing.filter(
+    (other) => subnet !== undefined && subnetOf(other.host?.value ?? '') === subnet,
+  );
+  const choices = new Map<string, Record<string, string>>();
+  for (const other of near.length > 0 ? near : agreeing) {
+    const labels = names.map(
+      (name) => [name, isMachineLevel(name) ? host : labelOf(other, name)?.value] as const,
+    );
+    const known = labels.flatMap(([name, value]) => (value ? [[name, value] as const] : []));
+    if (known.length === names.length)
+      choices.set(known.map((label) => label.join(': ')).join(', '), Object.fromEntries(known));
+    if (choices.size > choicesMost) return [];
+  }
+  return [...choices].flatMap(([text, labels]) => {
+    const edits = addLabels(store, labels);
+    return edits.length === 0 ? [] : [choiceFix(title, { labels: text }, edits)];
+  });
+}
