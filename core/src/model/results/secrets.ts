@@ -8,7 +8,7 @@
  * name does not make its value public.
  */
 const secretKey =
-  /((?:^|[\s{,.'"_-])(?:acc?ess?[_-]?key(?:[_-]?id)?|[a-z_-]*key[_-]?id|s[ae]cc?re?t(?:[_-]?access)?(?:[_-]?key)?|password|passwd|passphrase|authorization|credentials|token|private[_-]?key|(?:session|bearer)[_-]?token|(?:api|account|storage)[_-]?key)["']?\s*[:=]\s*)("""[^]*?"""|'''[^]*?'''|"(?:\\.|[^"])*"?|'[^']*'?|[^\s,}#][^,}#\n]*)/gi;
+  /((?:^|[\s{,.'"_-])(?:acc?ess?[_-]?key(?:[_-]?id)?|[a-z_-]*key[_-]?id|s[ae]cc?re?t(?:[_-]?access)?(?:[_-]?key)?|password|passwd|passphrase|authorization|credentials|token|private[_-]?key|(?:session|bearer)[_-]?token|(?:api|account|storage)[_-]?key)["']?\s*[:=]\s*)("""[\s\S]*?"""|'''[\s\S]*?'''|"(?:\\.|[^"])*"?|'[^']*'?|[^\s,}#][^,}#\n]*)/gi;
 
 const userInfo = /(:\/\/)([^\s/@'"]+)(@)/g;
 
