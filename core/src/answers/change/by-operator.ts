@@ -1,15 +1,21 @@
 /** What TiDB Operator and Kubernetes refuse of a change, or take without doing it. */
 
+import { celRules } from '../../base/facts/operator/cel-rules';
 import { roleName } from '../../base/facts/roles';
 import { atLeast } from '../../base/facts/versions';
 import { message, type Template } from '../../base/messages/message';
+import type { MapNode } from '../../base/text/node';
 import { asMap, asSequence } from '../../base/text/walk';
 import type { Cluster } from '../../input/cluster/cluster';
+import type { PodSet, Zones } from '../../input/cluster/pod-set';
 import { findPath } from '../../input/formats/keys';
 import { textAt } from '../../input/formats/operator/detect';
 import { asObject, effectiveJson } from '../../input/formats/operator/json';
 import { judgeUpdate } from '../../input/formats/operator/judge';
-import { counterpart, manifestsOf } from './difference/manifests';
+import { untypedMounts } from '../../input/formats/operator/needs-release';
+import { isZoneSpread, requiredZones, selectedZone } from '../../input/formats/operator/scheduling';
+import { counterpart, type Manifest, manifestsOf } from './difference/manifests';
+import { podsOf } from './kubectl';
 import type { Phase, RefusalKind } from './runbook';
 
 const itsReason = { en: '{problem}', 'zh-cn': '{problem}' };
@@ -69,6 +75,46 @@ const refusals = {
       'zh-cn': '先去掉该注解进行比较，确认剩余节点容量足够；再在同一个 patch 中修改该注解与 replicas。',
     },
   },
+  zones: {
+    reason: {
+      en: 'The Pods of {subject} may now run only in {zones}. A Pod whose volume is in another zone would stay Pending after its restart.',
+      'zh-cn': '{subject} 的 Pod 将只能运行在 {zones}。存储卷位于其他可用区的 Pod 重启后会一直处于 Pending。',
+    },
+    instead: {
+      en: 'Add a new group of Pods there (a second TidbCluster, or a new group), then scale this one in.',
+      'zh-cn': '请在目标可用区新建一组 Pod（第二个 TidbCluster 或新的 Group），再将这一组缩容。',
+    },
+  },
+  pdGroup: {
+    reason: {
+      en: 'TiDB Operator v2.0 fails on a cluster with two PDGroups, so one cannot take over from another.',
+      'zh-cn': 'TiDB Operator v2.0 不支持一个集群有两个 PDGroup，因此无法用一个替换另一个。',
+    },
+    instead: {
+      en: 'Keep the PDGroup and its name, and change its fields.',
+      'zh-cn': '请保留现有 PDGroup 及其名称，直接修改其字段。',
+    },
+  },
+  pdMode: {
+    reason: {
+      en: 'TiDB Operator v2.0 takes the mode of PD only when the PDGroup is created.',
+      'zh-cn': 'TiDB Operator v2.0 只允许在创建 PDGroup 时设置 PD 的 mode。',
+    },
+    instead: {
+      en: 'Keep it as it is, or create a new cluster with the new mode.',
+      'zh-cn': '请保持不变，或用新的 mode 创建集群。',
+    },
+  },
+  noCluster: {
+    reason: {
+      en: 'Only the new files have the Cluster {subject}, so what changes in it is unknown.',
+      'zh-cn': '只有新文件包含 Cluster {subject}，无法得知其中的变更。',
+    },
+    instead: {
+      en: 'Add it to the old files. `kubectl get cluster {subject} -o yaml` prints it.',
+      'zh-cn': '请将其加入旧文件，可用 `kubectl get cluster {subject} -o yaml` 导出。',
+    },
+  },
   paused: {
     reason: {
       en: 'The operator changes no Pods while the cluster is paused, so the steps would not end.',
@@ -87,6 +133,11 @@ const risks = {
     'zh-cn':
       '若开启了 TiDB Operator 的 webhook，它会拒绝清单中 [{section}] 的修改。此时不必写入清单：以 pd-ctl 设置的值为准。',
   },
+  bound: {
+    en: 'Volumes do not move with their Pods. A Pod of {subject} stays Pending if the new {key} rules out the Node or zone of its volume.',
+    'zh-cn':
+      '存储卷不会随 Pod 迁移。若新的 {key} 排除了存储卷所在的 Node 或可用区，{subject} 的 Pod 会一直处于 Pending。',
+  },
   storageClass: {
     en: 'A new storageClassName applies to new volumes. The data is not moved to other storage.',
     'zh-cn': '新的 storageClassName 只对新建的卷生效，已有数据不会迁移到其他存储。',
@@ -97,6 +148,15 @@ const risks = {
 const handled = /tiflash-|component-removed|claims-appended|config-not-loaded|resize-and-scale|region-size/;
 const harmless = /policy-moves-nothing|storage-class-changed|local-asks-more|webhook/;
 
+const aboutBootstrap: readonly Template[] = [
+  celRules['replicas-before-bootstrap'].said,
+  celRules['bootstrapped-stays'].said,
+];
+
+function specOf(manifest: Manifest | undefined): MapNode | undefined {
+  return asMap(findPath(manifest?.root, 'spec')?.value);
+}
+
 const manifests: Phase = (book) => {
   const { before, after, removed } = book.difference;
   const isDowngrade = !atLeast(after.version.value, before.version.value);
@@ -105,6 +165,9 @@ const manifests: Phase = (book) => {
     for (const { code, message: problem, at } of old === undefined
       ? []
       : judgeUpdate(manifest.root, old.root)) {
+      // The operator sets it when PD first runs, and no file in git has it.
+      if (aboutBootstrap.includes(problem.template) && textAt(specOf(old), 'bootstrapped') !== 'false')
+        continue;
       if (handled.test(code) || (isDowngrade && code === 'k8s/downgrade')) continue;
       if ('section' in problem.args) book.risks.push(message(risks.webhook, problem.args));
       else if (harmless.test(code)) book.risks.push(problem);
@@ -166,4 +229,51 @@ const switches: Phase = (book) => {
   if (changes.some(({ changesClass }) => changesClass)) book.risks.push(message(risks.storageClass));
 };
 
-export const byOperator: readonly Phase[] = [manifests, switches];
+const groups: Phase = (book) => {
+  for (const { manifest, path, value, at } of book.difference.manifests) {
+    const { kind, name, root } = manifest;
+    if (kind === 'cluster' && path.length === 0) book.refuse(refusals.noCluster, name, {}, at);
+    if (kind === 'pdgroup' && path.length === 0 && value !== null)
+      book.refuse(refusals.pdGroup, name, {}, at);
+    if (kind === 'pdgroup' && path.at(-1) === 'mode') book.refuse(refusals.pdMode, 'mode', {}, at);
+    if (path.length === 0 ? value !== null : path.at(-1) === 'volumes')
+      book.risks.push(...untypedMounts(root).map((one) => one.message));
+  }
+};
+
+/** The zones that Kubernetes holds the Pods to. The policy of a group places only new ones. */
+function allowedZones({ pods, scheduling }: PodSet, kind: string): Zones | undefined {
+  if (kind === 'tidbcluster') return scheduling.zones;
+  const pod = asMap(findPath(pods, 'overlay.pod.spec')?.value);
+  return selectedZone(pod) ?? requiredZones(asMap(findPath(pod, 'affinity')?.value), false);
+}
+
+/** A volume is bound to its zone, and a local one to its Node. */
+const boundVolumes: Phase = (book) => {
+  const { before, after, kept, manifests: changes } = book.difference;
+  const old = podsOf(before, kept);
+  for (const { object, set } of podsOf(after, kept)) {
+    const was = old.find((one) => one.object.name === object.name && one.set.name === set.name)?.set;
+    if (was === undefined || !['pd', 'tikv', 'tiflash', 'pump'].includes(set.role)) continue;
+    const [moved] = changes
+      .filter(({ what, sets }) => what === 'pods' && sets.includes(set))
+      .flatMap(({ path, value, at }) => {
+        const key = /\b(?:nodeSelector|affinity|topologySpreadConstraints)\b/.exec(
+          JSON.stringify([path, value]),
+        )?.[0];
+        return key === undefined || value === null ? [] : [{ key, at }];
+      });
+    if (moved === undefined) continue;
+    const zones = allowedZones(set, object.kind)?.values.map(({ name }) => name);
+    const { zones: used, spread } = was.scheduling;
+    const strands =
+      used === undefined
+        ? zones?.length === 1 && spread.some(isZoneSpread) && was.instances.length > 1
+        : used.values.some(({ name }) => zones?.includes(name) === false);
+    const subject = roleName(set.role);
+    if (strands) book.refuse(refusals.zones, subject, { zones: zones?.join(', ') ?? '' }, moved.at);
+    else book.risks.push(message(risks.bound, { subject, key: moved.key }));
+  }
+};
+
+export const byOperator: readonly Phase[] = [manifests, switches, groups, boundVolumes];

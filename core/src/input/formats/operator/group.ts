@@ -11,7 +11,7 @@ import { checkConfig } from './config-shape';
 import { fieldSchema } from './json';
 import { kindOf } from './kind';
 import { checkManagedKeys } from './managed-keys';
-import { checkReleases } from './needs-release';
+import { checkReleases, untypedMounts } from './needs-release';
 import { problem } from './problem';
 import * as said from './said';
 import { checkSchema } from './schema-check';
@@ -46,6 +46,7 @@ export function checkGroup(root: MapNode, old?: MapNode): Finding[] {
     ...(spec === undefined ? [] : checkConfig(spec, path)),
     ...(spec === undefined ? [] : checkManagedKeys(kind, spec, path)),
     ...checkReleases(kind, root),
+    ...untypedMounts(root),
   ];
 }
 

@@ -4,8 +4,10 @@ import type { Finding } from '../../../base/findings/finding';
 import { message, type Template } from '../../../base/messages/message';
 import type { MapNode, Pair } from '../../../base/text/node';
 import { asMap, entries, find } from '../../../base/text/walk';
+import { findPath } from '../keys';
+import { itemsOf } from './validate/component';
 
-const said: Record<'kind' | 'needs' | 'more', Template> = {
+const said: Record<'kind' | 'needs' | 'more' | 'mount', Template> = {
   kind: {
     en: '{key} needs TiDB Operator {since}: older releases do not have this kind.',
     'zh-cn': '{key} 需要 TiDB Operator {since}：更早的版本没有此类资源。',
@@ -13,6 +15,10 @@ const said: Record<'kind' | 'needs' | 'more', Template> = {
   needs: {
     en: '{key} needs TiDB Operator {since}: older releases refuse it as an unknown field.',
     'zh-cn': '{key} 需要 TiDB Operator {since}：更早的版本会将其视为未知字段而拒绝。',
+  },
+  mount: {
+    en: 'TiDB Operator v2.0 refuses a mount without a type, and only later releases take it. Give it a type.',
+    'zh-cn': 'TiDB Operator v2.0 会拒绝没有 type 的挂载，只有更新的版本才接受。请填写 type。',
   },
   more: { en: '{key} needs {since} too.', 'zh-cn': '{key} 同样需要 {since}。' },
 };
@@ -60,6 +66,21 @@ export function checkReleases(kind: string, root: MapNode): readonly Finding[] {
       },
     ];
   });
+}
+
+/** The CRDs of v2.0 require the `type` of a volume's mount; those of v2.2 do not. */
+export function untypedMounts(root: MapNode): Finding[] {
+  return itemsOf(asMap(findPath(root, 'spec.template.spec')?.value), 'volumes')
+    .flatMap(({ map }) => itemsOf(map, 'mounts'))
+    .filter(({ map }) => find(map, 'type') === undefined)
+    .map(({ map }) => ({
+      code: 'operator/needs-release',
+      severity: 'information',
+      message: message(said.mount),
+      at: map.pairs[0]?.key ?? map,
+      related: [],
+      fixes: [],
+    }));
 }
 
 function youngIn(kind: string, map: MapNode, above: string): Young[] {

@@ -1,0 +1,185 @@
+import { strict as assert } from 'node:assert';
+import * as fc from 'fast-check';
+import { type ClusterState, commandLines } from '#core/answers/actions/action';
+import { writeRunbook } from '#core/answers/change/plan';
+import type { Runbook } from '#core/answers/change/runbook';
+import type { Json } from '#core/base/facts/operator/schema';
+import { render } from '#core/base/messages/message';
+import { openBoth, readTopology } from '#core/service/analysis/change';
+import { runs } from '../../../../tools/mocha/runs';
+import { filesOf, type Generation, type Manifests, objectsOf, v1, v2, yamlOf } from './manifest-pairs';
+
+function runbook(from: readonly Json[], to: readonly Json[]): Runbook {
+  const both = openBoth({ today: filesOf(yamlOf(from)), wanted: filesOf(yamlOf(to)) }, { language: 'en' });
+  if (!both.ok) assert.fail(render(both.problem, 'en'));
+  return writeRunbook(both.value.sides, { language: 'en', check: () => undefined, read: readTopology });
+}
+
+/** The commands that change something, the rollback and the risks on one line; or the refusals. */
+function summary({ steps, refusals, risks }: Runbook): string {
+  if (refusals.length > 0) return `refused: ${refusals.map(({ reason }) => render(reason, 'en'))}`;
+  const lines = [
+    ...steps.flatMap(({ commands, access }) => commandLines(commands, access)),
+    ...steps
+      .toReversed()
+      .flatMap(({ rollback, destroys, access }) => [
+        ...commandLines(rollback, access).map((line) => `UNDO ${line}`),
+        ...destroys.map((one) => `LOST ${render(one, 'en')}`),
+      ]),
+    ...risks.map((one) => `RISK ${render(one, 'en')}`),
+  ];
+  return lines
+    .filter((line) => !line.startsWith('kubectl get'))
+    .join(' ; ')
+    .replaceAll('\n', ' ');
+}
+
+const tc = (spec: Json): Manifests => ({ 'TidbCluster orders': { spec } });
+const zone = 'topology.kubernetes.io/zone';
+const inZones = (...values: string[]) => ({
+  nodeAffinity: {
+    requiredDuringSchedulingIgnoredDuringExecution: {
+      nodeSelectorTerms: [{ matchExpressions: [{ key: zone, operator: 'In', values }] }],
+    },
+  },
+});
+const pods = (key: string, spec: Json): Manifests => ({ [key]: { spec: { template: { spec } } } });
+
+describe('the commands for manifests', () => {
+  type Edit = string | Manifests;
+  const rows: readonly (readonly [Generation, from: Edit, to: Edit, RegExp])[] = [
+    [v1, {}, 'block cache beside a key', /key-id = \\"'"\$\{orders_tikv_config_key_id:\?\}"'\\"/],
+    [v1, {}, 'new password', /^\w+=.*\$\{ORDERS_TIDB_ENV_DB_PASSWORD:\?.*UNDO .*\$\{OLD_ORDERS_TIDB_ENV_DB/],
+    [v1, {}, 'setting in place', /password = false.*restartedAt.*UNDO [^;]*1500[^;]*; UNDO [^;]*restartedAt/],
+    [v1, {}, 'store label', /patch .*nvme.*UNDO/],
+    [v1, {}, 'metadata', /\{"metadata":\{"labels":\{"team":"db"\}.*UNDO .*"team":null/],
+    [v1, {}, 'TiCDC without Pods', /^[^;]*"ticdc":\{"replicas":0\}[^;]*; UNDO [^;]*"ticdc":null/],
+    [v1, {}, 'first TiCDC', /UNDO [^;]*"replicas":0[^;]*; UNDO kubectl wait[^;]*; UNDO [^;]*"ticdc":null/],
+    [v1, {}, 'TiFlash to zero with new requests', /"replicas":0.*"requests":\{"cpu":"4"/],
+    [v1, {}, 'no TiFlash', /"replicas":0.*"tiflash":null.*delete .*pvc.*LOST The volume claims/],
+    [v1, {}, 'larger volume', /^[^;]*2Ti[^;]*; LOST The volumes/],
+    [v1, {}, 'upgrade', /^[^;]*v8.5.1[^;]*; LOST /],
+    [v1, {}, 'second TidbCluster', /^kubectl apply[^;]*"tikv":\{"replicas":0[^;]*; [^;]*big .*"replicas":3/],
+    [v1, 'second TidbCluster', {}, /^([^;]*big [^;]*"replicas":0[^;]*; ){2}kubectl delete[^;]* big ;/],
+    [
+      v1,
+      'second TidbCluster',
+      { ...v1.planned['second TidbCluster'], ...tc({ timezone: 'CET' }) },
+      /^(?!.*big)/,
+    ],
+    [v1, {}, 'monitor', /kubectl apply[^;]*TidbMonitor[^;]*; UNDO kubectl delete -n shop tidbmonitor watch$/],
+    [v1, 'monitor', {}, /^kubectl delete -n shop tidbmonitor watch ; LOST /],
+    [v1, {}, tc({ tidb: { config: '# Why.\ntoken-limit=1500' } }), /^$/],
+    [v1, {}, tc({ tikv: { nodeSelector: { [zone]: 'a' } } }), /^refused: .*TiKV may now run only in a\./],
+    [
+      v1,
+      tc({ affinity: inZones('a', 'b') }),
+      tc({ affinity: inZones('a', 'c') }),
+      /^refused: .*only in a, c/,
+    ],
+    [v1, tc({ affinity: inZones('a') }), tc({ affinity: inZones('a', 'c') }), /^kubectl patch/],
+    [v1, {}, tc({ tikv: { nodeSelector: { disk: 'nvme' } } }), /RISK Volumes do not move/],
+    [v1, {}, tc({ tidb: { nodeSelector: { [zone]: 'a' } } }), /^kubectl patch(?!.*RISK)/],
+    [v2, {}, 'setting without a reload', /; [^;]*\{template: \{metadata: \{annotations: /],
+    [v2, {}, 'policies', /^kubectl patch -n shop cluster (?!.*restartedAt)/],
+    [v2, {}, 'more PD', /^kubectl patch[^;]*"replicas":5/],
+    [v2, { 'PDGroup pd': { spec: { bootstrapped: true } } }, 'more PD', /^kubectl(?!.*bootstrapped)/],
+    [v2, { 'PDGroup pd': { spec: { bootstrapped: false } } }, 'more PD', /^refused: .*bootstrapped/],
+    [v2, {}, pods('PDGroup pd', { mode: 'ms' }), /^refused: .*only when the PDGroup is created/],
+    [
+      v2,
+      {},
+      { 'PDGroup pd': null, 'PDGroup next': v2.base['PDGroup pd'] ?? null },
+      /^refused: .*two PDGroups/,
+    ],
+    [v2, { 'Cluster orders': null }, {}, /^refused: Only the new files have the Cluster/],
+    [v2, {}, { 'Cluster orders': null }, /^$/],
+    [
+      v2,
+      {},
+      pods('TiDBGroup db', { volumes: [{ name: 'log', mounts: [{ mountPath: '/log' }], storage: '1Gi' }] }),
+      /RISK TiDB Operator v2.0 refuses a mount without a type/,
+    ],
+    [
+      v2,
+      pods('TiKVGroup kv', { overlay: { pod: { spec: { affinity: inZones('a', 'b') } } } }),
+      pods('TiKVGroup kv', { overlay: { pod: { spec: { nodeSelector: { [zone]: 'a' } } } } }),
+      /^refused: .*stay Pending/,
+    ],
+    ...[v1, v2].flatMap((one) =>
+      Object.values(one.unknown).map((edit) => [one, {}, edit, /^refused: Not planned: /] as const),
+    ),
+  ];
+  for (const [{ base, planned }, from, to, expected] of rows) {
+    const side = (edit: Edit) =>
+      objectsOf(base, [typeof edit === 'string' ? (planned[edit] ?? assert.fail(edit)) : edit]);
+    it(`${JSON.stringify([from, to]).slice(0, 100)}: ${expected}`, () =>
+      assert.match(summary(runbook(side(from), side(to))), expected));
+  }
+});
+
+describe('a live object', () => {
+  const metadata = {
+    uid: '1',
+    generation: 4,
+    annotations: { 'kubectl.kubernetes.io/last-applied-configuration': '{}' },
+  };
+  const restarted = { annotations: { 'tidb.pingcap.com/restartedAt': 'today' } };
+  const rows: readonly (readonly [Generation, Manifests])[] = [
+    [v1, { 'TidbCluster orders': { metadata, status: { clusterID: '7' } } }],
+    [v1, tc({ imagePullPolicy: 'IfNotPresent', pd: { initWaitTime: 0, startTimeout: 30 } })],
+    [v1, tc({ topologySpreadConstraints: [{ topologyKey: zone, maxSkew: 1 }], tidb: restarted })],
+    [v1, tc({ enablePVReclaim: false, tlsCluster: {}, tikv: { maxFailoverCount: 3 } })],
+    [v1, tc({ tikv: { requests: { storage: '1024Gi' } } })],
+    [v2, { 'PDGroup pd': { spec: { bootstrapped: true, features: ['FeatureModification'] } } }],
+    [v2, pods('TiKVGroup kv', { updateStrategy: { config: 'Restart' }, server: { ports: {} } })],
+    [v2, { 'TiDBGroup db': { spec: { template: { metadata: restarted } } } }],
+  ];
+  for (const [{ base }, added] of rows)
+    it(`equals its file with ${JSON.stringify(added).slice(0, 110)}`, () => {
+      const [file, live] = [objectsOf(base, []), objectsOf(base, [added])];
+      assert.deepEqual([runbook(live, file), runbook(file, live)].map(summary), ['', '']);
+    });
+});
+
+describe('drawn pairs of manifests', () => {
+  /** A patch that takes the last label out leaves an empty map. */
+  const normal = (objects: Iterable<Json>) =>
+    new Set(
+      [...objects].map((object) =>
+        JSON.parse(JSON.stringify(object), (key, value) =>
+          /^(?:labels|annotations)$/.test(key) && Object.keys(value).length === 0 ? undefined : value,
+        ),
+      ),
+    );
+  for (const [name, { base, planned, unknown }] of Object.entries({ v1, v2 })) {
+    it(`${name}: the actions lead to the new ones, and the rollback to the old ones unless it names a loss`, () => {
+      const edits = fc
+        .subarray(Object.keys(planned), { maxLength: 4 })
+        .map((names) => names.flatMap((one) => planned[one] ?? []));
+      const odd = fc.option(fc.constantFrom(...Object.values(unknown)), { freq: 2, nil: {} });
+      let plans = 0;
+      const property = fc.property(edits, edits, fc.oneof(fc.constant({}), odd), (a, b, extra) => {
+        const [from, to] = [objectsOf(base, a), objectsOf(base, [...b, extra])];
+        const book = runbook(from, to);
+        const text = summary(book);
+        assert.doesNotMatch(text, /hush|•/);
+        if (Object.keys(extra).length === 0) assert.doesNotMatch(text, /Not planned|Kubernetes has|has Pods/);
+        if (book.refusals.length > 0) return;
+        plans += 1;
+        assert.deepEqual(normal(book.state.objects.values()), normal(to));
+        const end = book.steps
+          .toReversed()
+          .flatMap(({ rollback }) => rollback)
+          .reduce((state: ClusterState, action) => {
+            const applied = action.apply(state);
+            return 'state' in applied ? applied.state : assert.fail(render(applied.refusal, 'en'));
+          }, book.state);
+        if (book.steps.every(({ destroys }) => destroys.length === 0))
+          assert.deepEqual(normal(end.objects.values()), normal(from));
+      });
+      fc.assert(property, runs(100));
+      assert.ok(plans > runs(100).numRuns / 4, `only ${plans} pairs have a plan`);
+    });
+  }
+});
