@@ -87,9 +87,14 @@ function patching(
       const orphans = pathsWithPods(object, old).some((path) => !valueAt(patched, ['spec', ...path]));
       return orphans ? refusal(messages.hasPods, object) : withObject(state, object, patched);
     },
-    undo: ({ objects }) => [
-      patching(object, inversePatch(objects.get(objectKey(object)), patch), restarted, json.secrets),
-    ],
+    undo: ({ objects }) => {
+      // Key by key: other tools have labels and annotations there too.
+      const old = mergePatch(
+        { metadata: { labels: {}, annotations: {} } },
+        objects.get(objectKey(object)) ?? {},
+      );
+      return [patching(object, inversePatch(old, patch), restarted, json.secrets)];
+    },
   };
 }
 

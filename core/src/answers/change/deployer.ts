@@ -1,5 +1,4 @@
 import type { Instance } from '../../input/cluster/cluster';
-import { withoutSecrets } from '../../model/results/secrets';
 import type { Command } from '../actions/action';
 import type { Difference } from './difference/difference';
 
@@ -19,13 +18,4 @@ export interface Deployer {
   /** Whether any edit of its configuration restarts an instance. */
   readonly restartsOnEdit: (instance: Instance) => boolean;
   readonly upgrade: () => Command[];
-}
-
-/** A value, with dots in its place if its key calls it a secret. */
-export function shownValue(key: string, value: string): string {
-  return `${key}: ${value}`
-    .split('\n')
-    .map(withoutSecrets)
-    .join('\n')
-    .slice(key.length + 2);
 }

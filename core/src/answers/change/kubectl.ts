@@ -1,149 +1,200 @@
 /** Each step patches only its own fields: `kubectl apply` of the whole file would start all steps at once. */
 
+import { groupBy } from '../../base/collections/maps';
 import type { Json } from '../../base/facts/operator/schema';
+import { message, type Template } from '../../base/messages/message';
 import { asScalar } from '../../base/text/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { findPath } from '../../input/formats/keys';
 import { asObject } from '../../input/formats/operator/json';
-import { shellWord, withInput, wordOr } from '../actions/shell';
-import type { Subject } from '../diagnosis/advice/subject';
-import { type Deployer, shownValue } from './deployer';
+import type { Access, Action, ClusterState } from '../actions/action';
+import {
+  createObject,
+  deleteClaims,
+  deleteObject,
+  deleteStatefulSet,
+  kubectl,
+  patchObject,
+  scalePods,
+  type Workload,
+  waitUntilGone,
+} from '../actions/kubectl';
+import { objectKey, valueAt, withValue } from '../actions/kubectl-objects';
+import type { Deployer } from './deployer';
 import type { Difference } from './difference/difference';
-import { type Manifest, type ManifestChange, manifestsOf } from './difference/manifests';
+import { fullPath, type Manifest, type ManifestChange, manifestsOf } from './difference/manifests';
 
 type Patch = Pick<ManifestChange, 'manifest' | 'path' | 'value'>;
 
-export interface Pods {
-  readonly manifest: Manifest;
+export interface Pods extends Workload {
+  readonly object: Manifest;
   readonly set: PodSet;
-  /** Of the set below `spec`: `[tikv]` in a TidbCluster, nothing in a group. */
-  readonly path: readonly string[];
+}
+
+/** Changes that no patch takes back. */
+const irreversible: readonly (readonly [(change: ManifestChange) => boolean, Template])[] = [
+  [
+    ({ what, path }) => what === 'volumes' && !path.includes('limits'),
+    {
+      en: 'The volumes of {object} cannot shrink or be taken out again.',
+      'zh-cn': '{object} 的存储卷无法再缩小或移除。',
+    },
+  ],
+  [
+    ({ what, path }) => what === 'version' && !path.includes('baseImage'),
+    { en: '{object} cannot go back to its old version.', 'zh-cn': '{object} 无法降级到原版本。' },
+  ],
+  [
+    ({ path }) => path[0] === 'bootstrapSQL',
+    {
+      en: 'bootstrapSQL cannot be added to {object} again.',
+      'zh-cn': '无法再向 {object} 添加 bootstrapSQL。',
+    },
+  ],
+];
+
+const monitorData: Template = {
+  en: '{object} is deleted. Its metrics are lost unless they are on a persistent volume.',
+  'zh-cn': '{object} 将被删除。未保存在持久卷上的监控数据会丢失。',
+};
+
+function setsOf(object: Manifest): Pods[] {
+  return object.sets.map((set) => ({
+    object,
+    set,
+    path: object.kind === 'tidbcluster' ? set.name.split('.').slice(1) : [],
+  }));
 }
 
 /** The sets that these instances of a cluster belong to. */
 export function podsOf(cluster: Cluster, instances: readonly Instance[]): Pods[] {
   const ids = new Set(instances.map(({ id }) => id));
-  return manifestsOf(cluster).flatMap((manifest) =>
-    manifest.sets
-      .filter((set) => set.instances.some((id) => ids.has(id)))
-      .map((set) => ({
-        manifest,
-        set,
-        path: manifest.kind === 'tidbcluster' ? set.name.split('.').slice(1) : [],
-      })),
-  );
+  return manifestsOf(cluster)
+    .flatMap(setsOf)
+    .filter(({ set }) => set.instances.some((id) => ids.has(id)));
 }
 
-export function kubectl({ namespace }: Subject, verb: string, rest: string): string {
-  return `kubectl ${verb} -n ${wordOr('NAMESPACE', namespace)} ${rest}`;
-}
-
-/** The StatefulSet of a component of a TidbCluster. */
-export function statefulSet({ manifest, path }: Pods): string {
-  return `statefulset ${shellWord([manifest.name, ...path].join('-'))}`;
-}
-
-export function kubectlDeployer(
-  subject: Subject,
-  { before, after, manifests, switchesTiflash }: Difference,
-): Deployer {
-  const patch = (patches: readonly Patch[]) => patchCommands(subject, patches);
-  const replicas = ({ manifest, path }: Pods, value: number): Patch => ({
-    manifest,
-    path: [...path, 'replicas'],
-    value,
-  });
-  const changesOf = ({ set }: Pods) => manifests.filter(({ sets }) => sets.length === 1 && sets[0] === set);
+/** `state`: after the steps so far. */
+export function kubectlDeployer(access: Access, difference: Difference, state: () => ClusterState): Deployer {
+  const { before, after, manifests } = difference;
+  const wanted = new Set(after.instances.map(({ id }) => id));
   return {
-    show: kubectl(subject, 'get', 'pod -o wide'),
+    show: kubectl(access, 'get', 'pod -o wide'),
     scaleOut: (instances) =>
-      podsOf(after, instances).flatMap((pods) => {
-        // A set without Pods so far gets all its new values at once.
-        const changes = pods.set.instances.every((id) => instances.some((one) => one.id === id))
-          ? changesOf(pods)
-          : [];
-        return patch([...changes, replicas(pods, pods.set.instances.length)]);
-      }),
+      podsOf(after, instances).map((pods) =>
+        pods.set.instances.every((id) => instances.some((one) => one.id === id))
+          ? firstPods(pods, manifests, state())
+          : scalePods(pods, pods.set.instances.length),
+      ),
     scaleIn: (instances) =>
-      patch(
-        podsOf(before, instances).map((pods) =>
-          replicas(pods, pods.set.instances.filter((id) => instances.every((one) => one.id !== id)).length),
+      podsOf(before, instances).map((pods) =>
+        scalePods(
+          pods,
+          pods.set.instances.filter((id) => wanted.has(id) && instances.every((one) => one.id !== id)).length,
         ),
       ),
-    cleanUp: (instances) =>
-      podsOf(before, instances).flatMap((pods) => {
-        const gone = changesOf(pods).filter(({ what }) => what === 'set');
-        const isEmptied =
-          pods.path.length > 0 && (gone.length > 0 || (switchesTiflash && pods.set.role === 'tiflash'));
-        const selector = shellWord(
-          `app.kubernetes.io/instance=${pods.manifest.name},app.kubernetes.io/component=tiflash`,
-        );
-        // A later TiFlash would find its old store id on the volumes, and refuse to start.
-        const claims = pods.set.role === 'tiflash' ? [`pvc -l ${selector}`] : [];
-        return [
-          ...patch(gone),
-          ...(isEmptied ? [statefulSet(pods), ...claims] : []).map((what) =>
-            kubectl(subject, 'delete', what),
-          ),
-        ];
-      }),
+    cleanUp: (instances) => podsOf(before, instances).flatMap((pods) => afterPods(pods, difference, state())),
     edit: ({ manifests: changes = [] }, restarted) => {
-      const rolls = (pods: Pods) =>
-        changes.some(
-          ({ what, sets }) => sets.includes(pods.set) && (what !== 'config' || restartsOnConfig(pods)),
-        );
-      return [
-        ...patch(changes),
-        ...podsOf(after, restarted)
-          .filter((pods) => !rolls(pods))
-          .map((pods) => restartCommand(subject, pods)),
-      ];
+      // Whatever else changes in a Pod makes the operator restart it.
+      const isStale = (pods: Pods) => {
+        const own = changes.filter(({ sets }) => sets.includes(pods.set));
+        return own.length > 0 && own.every(({ what }) => what === 'config') && !restartsOnConfig(pods);
+      };
+      return write(changes, podsOf(after, restarted).filter(isStale));
     },
     restartsOnEdit: (instance) => podsOf(after, [instance]).some(restartsOnConfig),
-    upgrade: () => patch(manifests.filter(({ what }) => what === 'version')),
+    upgrade: () => write(manifests.filter(({ what }) => what === 'version')),
   };
 }
 
+/** Of this set alone, or of its whole object. */
+function changesOf({ object, set }: Pods, manifests: readonly ManifestChange[]): ManifestChange[] {
+  return manifests.filter(
+    ({ manifest, sets, path }) =>
+      objectKey(manifest) === objectKey(object) &&
+      (path.length === 0 || (sets.length === 1 && sets[0]?.name === set.name)),
+  );
+}
+
+/** A set without Pods so far gets all its new values at once. A new object's other components wait for their own steps. */
+function firstPods(pods: Pods, manifests: readonly ManifestChange[], { objects }: ClusterState): Action {
+  const { object, path, set } = pods;
+  const changes = changesOf(pods, manifests);
+  const whole = changes.find((one) => one.path.length === 0)?.value;
+  const replicas = { manifest: object, path: [...path, 'replicas'], value: set.instances.length };
+  const others = setsOf(object).filter((one) => one.set !== set);
+  const action =
+    whole === undefined || objects.has(objectKey(object))
+      ? patchObject(object, patchOf([...changes.filter((one) => one.path.length > 0), replicas]))
+      : createObject(
+          object,
+          asObject(
+            others.reduce((all, one) => withValue(all, ['spec', ...one.path, 'replicas'], 0), whole),
+          ) ?? {},
+        );
+  return {
+    ...action,
+    undo: (before) => {
+      const undo = action.undo(before);
+      return 'destroys' in undo ? undo : [scalePods(pods, 0), waitUntilGone(pods), ...undo];
+    },
+  };
+}
+
+/** What is left to do once Pods of a set are gone. An object goes with its last Pods. */
+function afterPods(
+  pods: Pods,
+  { manifests, switchesTiflash }: Difference,
+  { objects }: ClusterState,
+): Action[] {
+  const { object, path, set } = pods;
+  const changes = changesOf(pods, manifests).filter(({ what }) => what === 'set');
+  const isDeleted = changes.some((one) => one.path.length === 0);
+  const isRemoved = changes.some((one) => one.path.length === 1 && one.value === null);
+  const isEmptied =
+    path.length > 0 && (isDeleted || isRemoved || (switchesTiflash && set.role === 'tiflash'));
+  const isLast = setsOf(object).every(
+    (one) => !valueAt(objects.get(objectKey(object)), ['spec', ...one.path, 'replicas']),
+  );
+  return [
+    ...(isDeleted ? [] : write(changes)),
+    ...(isEmptied && !isDeleted ? [deleteStatefulSet(pods, 'gone')] : []),
+    // A later TiFlash would find its old store id on the volumes, and refuse to start.
+    ...(isEmptied && set.role === 'tiflash' ? [deleteClaims(pods)] : []),
+    ...(isDeleted && isLast ? [deleteObject(object)] : []),
+  ];
+}
+
 /** A TidbCluster updates in place unless it is told otherwise; a group restarts unless it is. */
-function restartsOnConfig({ manifest, set }: Pods): boolean {
+function restartsOnConfig({ object, set }: Pods): boolean {
   const text = (path: string) =>
     asScalar((findPath(set.pods, path) ?? findPath(set.spec, path))?.value)?.text;
-  return manifest.kind === 'tidbcluster'
+  return object.kind === 'tidbcluster'
     ? text('configUpdateStrategy') === 'RollingUpdate'
     : text('updateStrategy.config') !== 'HotReload';
 }
 
-/** A new annotation of the Pods makes the operator restart them gracefully. */
-function restartCommand(subject: Subject, { manifest, path }: Pods): string {
-  const above = path.length > 0 ? path : ['template', 'spec', 'overlay', 'pod', 'metadata'];
-  const patch = ['spec', ...above, 'annotations'].reduceRight(
-    (inner, key) => `{${key}: ${inner}}`,
-    "{tidb.pingcap.com/restartedAt: '$(date +%FT%T)'}",
-  );
-  return kubectl(
-    subject,
-    'patch',
-    `${manifest.kind} ${shellWord(manifest.name)} --type merge -p "${patch.slice(1, -1)}"`,
-  );
+function patchOf(patches: readonly Patch[]): Json {
+  return patches.reduce<Json>((all, one) => withValue(all, fullPath(one), one.value), {});
 }
 
-/** One command for each object. */
-function patchCommands(subject: Subject, patches: readonly Patch[]): string[] {
-  const objectOf = ({ manifest }: Patch) => `${manifest.kind} ${shellWord(manifest.name)}`;
-  const json = (value: Json) =>
-    JSON.stringify(value, (key, inner) => (typeof inner === 'string' ? shownValue(key, inner) : inner));
-  return [...new Set(patches.map(objectOf))].map((object) => {
-    const own = patches.filter((one) => objectOf(one) === object);
-    const whole = own.find(({ path }) => path.length === 0)?.value;
-    if (whole === null) return kubectl(subject, 'delete', object);
-    if (whole !== undefined) return withInput(kubectl(subject, 'apply', '-f -'), [json(whole)]);
-    const spec = own.reduce<Json>((all, { path, value }) => withValue(all, path, value), {});
-    return kubectl(subject, 'patch', `${object} --type merge -p ${shellWord(json({ spec }))}`);
+/** One action for each object. */
+function write(changes: readonly ManifestChange[], restarted: readonly Pods[] = []): Action[] {
+  return [...groupBy(changes, ({ manifest }) => objectKey(manifest))].map(([key, own]): Action => {
+    const [{ manifest, path, value }] = own;
+    const destroying = (action: Action, template: Template | undefined): Action =>
+      template === undefined
+        ? action
+        : { ...action, undo: () => ({ destroys: message(template, { object: key }) }) };
+    if (path.length === 0)
+      return value === null
+        ? destroying(deleteObject(manifest), manifest.sets.length === 0 ? monitorData : undefined)
+        : createObject(manifest, asObject(value) ?? {});
+    const stale = restarted.filter(({ object }) => objectKey(object) === key);
+    return destroying(
+      patchObject(manifest, patchOf(own), stale),
+      irreversible.find(([applies]) => own.some(applies))?.[1],
+    );
   });
-}
-
-function withValue(into: Json | undefined, [key, ...below]: readonly string[], value: Json): Json {
-  const object = asObject(into) ?? {};
-  return key === undefined ? value : { ...object, [key]: withValue(object[key], below, value) };
 }

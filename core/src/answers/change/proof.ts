@@ -11,6 +11,7 @@ import type { ClusterState } from '../actions/action';
 import { policyEntry, targetEntry } from '../actions/sql';
 import { labelsKey, topologyText, type Values } from '../actions/stored-topology';
 import { differenceOf } from './difference/difference';
+import { objectLeftovers } from './kubernetes-proof';
 import { type RefusalKind, type Runbook, refusedCommand } from './runbook';
 import { ruleTexts, sqlEntries, writtenRules } from './state';
 
@@ -35,7 +36,7 @@ export function prove(book: Runbook, read: TopologyReader): void {
   const left = [
     ...pdLeftovers(book),
     ...ruleLeftovers(book),
-    ...(book.cluster.isKubernetes ? [] : topologyLeftovers(book, read)),
+    ...(book.cluster.isKubernetes ? objectLeftovers(book) : topologyLeftovers(book, read)),
   ];
   for (const subject of new Set(left)) book.refuse(notPlanned, subject);
   if (!book.cluster.isKubernetes) validateJoins(book, read);

@@ -121,7 +121,7 @@ export class Runbook {
     this.first = { start, cluster: this.cluster };
     this.members = new Set(start.nodes);
     this.deployer = start.isKubernetes
-      ? kubectlDeployer(this.subject, difference)
+      ? kubectlDeployer(this.subject, difference, () => this.state)
       : tiupDeployer(this.subject, difference, () => this.state);
   }
 

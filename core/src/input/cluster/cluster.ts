@@ -1,5 +1,5 @@
 import type { Role } from '../../base/facts/roles';
-import type { Place, YamlNode } from '../../base/text/node';
+import type { MapNode, Place, YamlNode } from '../../base/text/node';
 import type { Label } from './label';
 import type { Placement } from './placement';
 import type { PodSet } from './pod-set';
@@ -120,6 +120,8 @@ export interface KubernetesIdentity {
   readonly namespace: string;
   readonly joins?: { readonly namespace: string; readonly name: Sourced<string> };
   readonly podSets: readonly PodSet[];
+  /** Its TidbMonitors and their like. Only a change looks for them. */
+  readonly monitors?: readonly MapNode[];
 }
 
 /** Another manifest whose Pods were joined to the cluster. */

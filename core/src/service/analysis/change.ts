@@ -9,10 +9,11 @@ import { syntaxFinding } from '../../base/findings/syntax';
 import { type Message, message, render, type Template } from '../../base/messages/message';
 import { toEnd } from '../../base/steps/steps';
 import { LineIndex } from '../../base/text/lines';
-import type { Place } from '../../base/text/node';
+import type { ParsedFile, Place } from '../../base/text/node';
 import { absolute } from '../../base/text/place';
 import type { Cluster } from '../../input/cluster/cluster';
 import { filesOf } from '../../input/cluster/described-in';
+import { withMonitors } from '../../input/formats/operator/monitors';
 import type { Plan } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 import type { ChangeResult } from '../../model/results/change-result';
@@ -185,7 +186,7 @@ function linesOf({ files }: Workspace) {
 /** A side without a plan borrows the other's. The newer plan says how much data there is; today's tables stay today's. */
 function sidesOf(today: Opened, wanted: Opened): Sides {
   const side = (own: Opened, cluster: Cluster, plan: Plan | undefined): Side => ({
-    ...{ cluster, plan, hasOwnPlan: own.plan !== undefined },
+    ...{ cluster: withMonitors(cluster, filesBeside(own)), plan, hasOwnPlan: own.plan !== undefined },
     description: describeCluster(cluster, plan),
   });
   const planned = ({ cluster, plan }: Opened, other: Opened) =>
@@ -211,6 +212,13 @@ function sidesOf(today: Opened, wanted: Opened): Sides {
       now,
     ),
   };
+}
+
+/** Not those of another cluster, or of another state of this one. */
+function filesBeside({ workspace, cluster }: Opened): ParsedFile[] {
+  return workspace.files
+    .filter(({ path, read }) => read.clusters.length === 0 || filesOf(cluster).includes(path))
+    .map(({ parsed }) => parsed);
 }
 
 function nameOf({ kubernetes, path, name }: Cluster): string {

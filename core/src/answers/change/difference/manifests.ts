@@ -3,17 +3,13 @@
 import type { Json } from '../../../base/facts/operator/schema';
 import type { MapNode, Place, YamlNode } from '../../../base/text/node';
 import { asMap, find } from '../../../base/text/walk';
-import { parseKubernetesQuantity } from '../../../base/units/bytes';
 import type { Cluster } from '../../../input/cluster/cluster';
 import type { PodSet } from '../../../input/cluster/pod-set';
 import { textAt } from '../../../input/formats/operator/detect';
-import { asObject, effectiveJson, sameJson } from '../../../input/formats/operator/json';
-import { type Objects, objectKey } from '../../actions/kubectl-objects';
+import { leaves, objectChanges, storedObject } from '../../../input/formats/operator/stored-object';
+import { type ObjectName, type Objects, objectKey, valueAt } from '../../actions/kubectl-objects';
 
-export interface Manifest {
-  /** As kubectl takes it: `tidbcluster`, `tikvgroup`. */
-  readonly kind: string;
-  readonly name: string;
+export interface Manifest extends ObjectName {
   readonly root: MapNode;
   readonly sets: readonly PodSet[];
 }
@@ -21,12 +17,15 @@ export interface Manifest {
 export interface ManifestChange {
   /** The wanted one; today's where it goes. */
   readonly manifest: Manifest;
-  /** Below `spec`; empty where the whole object comes or goes. */
+  /** Below `spec`, unless it starts with `metadata`. Empty where the whole object comes or goes. */
   readonly path: readonly string[];
   /** Null where it is taken out, as in a merge patch. */
   readonly value: Json;
-  /** `set`: a component or a group comes or goes. `pods`: something else that restarts them. `quiet`: nothing restarts. */
-  readonly what: 'set' | 'replicas' | 'version' | 'volumes' | 'config' | 'pods' | 'quiet';
+  /**
+   * `set`: it is written before the first Pod of a component or group comes, or after the last has gone. `pods`: something else
+   * that restarts them. `quiet`: nothing restarts. `unknown`: we know no safe procedure, so no step writes it.
+   */
+  readonly what: 'set' | 'replicas' | 'version' | 'volumes' | 'config' | 'pods' | 'quiet' | 'unknown';
   /** A volume in a list gets another StorageClass, or one names its class for the first time. */
   readonly changesClass?: boolean;
   /** The Pods that it is about. */
@@ -34,37 +33,67 @@ export interface ManifestChange {
   readonly at: Place | undefined;
 }
 
-/** By the path below a component; the first that fits. */
+function fields(names: string): RegExp {
+  return new RegExp(`^(?:${names.trim().split(/\s+/).join('|').replaceAll('.', '\\.')})(?:\\.|$)`);
+}
+
+/**
+ * By the path below a component; the first that fits. Sources: the Pod templates of TiDB Operator v1.6 (pkg/manager/member), and
+ * pkg/reloadable of v2.0.
+ */
 const meanings: readonly (readonly [RegExp, ManifestChange['what']])[] = [
   [/^replicas$/, 'replicas'],
   [/^(?:version|image|baseImage)$/, 'version'],
   [/^(?:(?:requests|limits)\.storage|storageClaims|storageVolumes|volumes)$/, 'volumes'],
-  [/^(?:config|proxyConfig)\b/, 'config'],
+  [fields('config proxyConfig'), 'config'],
+  // The operator takes these as orders, or selects Pods by them.
+  [/^metadata\.(?:annotations\..*pingcap\.com\/|labels\.app\.kubernetes\.io\/instance$)/, 'unknown'],
   [
-    /^(?:maxFailoverCount|recoverFailover|failover|evictLeaderTimeout|scalePolicy|schedulePolicies|service|pvReclaimPolicy|enablePVReclaim|paused|discovery|storageClassName)\b/,
+    fields(`metadata maxFailoverCount recoverFailover failover evictLeaderTimeout waitLeaderTransferBackTimeout
+      gracefulShutdownTimeout spareVolReplaceReplicas scalePolicy schedulePolicies service services pvReclaimPolicy
+      enablePVReclaim paused discovery storageClassName storeLabels initializer configUpdateStrategy updateStrategy
+      upgradePolicy revisionHistoryLimit minReadySeconds maxSurge bootstrapSQL server.labels overlay.pod.metadata
+      overlay.volumeClaims`),
     'quiet',
+  ],
+  [
+    fields(`requests limits resources env envFrom labels annotations template.metadata overlay affinity nodeSelector
+      tolerations topologySpreadConstraints schedulerName priorityClassName claims additionalContainers initContainers
+      additionalVolumes additionalVolumeMounts imagePullPolicy imagePullSecrets helper timezone setTimeZone dnsConfig
+      dnsPolicy hostNetwork serviceAccount automountServiceAccountToken podSecurityContext securityContext privileged
+      terminationGracePeriodSeconds lifecycle preStop probes readinessProbe customizedStartupProbe initWaitTime
+      startTimeout startScriptVersion startScriptV2FeatureFlags startUpScriptVersion enableDynamicConfiguration
+      arguments plugins binlogEnabled logTailer slowLog slowLogTailer separateSlowLog separateRaftLog separateRocksDBLog
+      slowLogVolumeName raftLogVolumeName rocksDBLogVolumeName enableNamedStatusPort enableDashboardInternalProxy
+      mountClusterClientSecret security tlsClient tlsClientSecretName tlsClientSecretNames sslEnableTiDB
+      tokenBasedAuthEnabled`),
+    'pods',
   ],
 ];
 
+/** Of a TidbMonitor and its like. Their other fields restart nothing of the cluster. */
+const monitorVolumes = /(?:^|\.)(?:persistent|storage\w*)$/;
+
 export function manifestsOf({ root, parts = [], kubernetes }: Cluster): Manifest[] {
-  const roots = new Set(
-    kubernetes === undefined
-      ? []
-      : [root, ...parts.map((part) => part.root)].flatMap((node) => asMap(node) ?? []),
-  );
-  return [...roots].map((map) => ({
-    kind: (textAt(map, 'kind') ?? '').toLowerCase(),
-    name: textAt(asMap(find(map, 'metadata')?.value), 'name') ?? '',
-    root: map,
-    sets: kubernetes?.podSets.filter(({ spec }) => spec === asMap(find(map, 'spec')?.value)) ?? [],
-  }));
+  if (kubernetes === undefined) return [];
+  const { podSets, monitors = [] } = kubernetes;
+  const roots = new Set([root, ...parts.map((part) => part.root)].flatMap((node) => asMap(node) ?? []));
+  return [...roots, ...monitors].map((map) => {
+    const metadata = asMap(find(map, 'metadata')?.value);
+    const namespace = textAt(metadata, 'namespace');
+    return {
+      kind: (textAt(map, 'kind') ?? '').toLowerCase(),
+      name: textAt(metadata, 'name') ?? '',
+      ...(namespace ? { namespace } : {}),
+      root: map,
+      sets: podSets.filter(({ spec }) => spec === asMap(find(map, 'spec')?.value)),
+    };
+  });
 }
 
 /** The objects of a cluster as JSON. */
 export function objectsIn(cluster: Cluster): Objects {
-  return new Map(
-    manifestsOf(cluster).map((one) => [objectKey(one), asObject(effectiveJson(one.root, undefined)) ?? {}]),
-  );
+  return new Map(manifestsOf(cluster).map((one) => [objectKey(one), storedObject(one.root)]));
 }
 
 /** The same object among others. */
@@ -72,81 +101,74 @@ export function counterpart({ kind, name }: Manifest, others: readonly Manifest[
   return others.find((other) => other.kind === kind && other.name === name);
 }
 
+/** The path of a change from the top of its object. */
+export function fullPath({ path }: Pick<ManifestChange, 'path'>): readonly string[] {
+  return path[0] === 'metadata' ? path : ['spec', ...path];
+}
+
 export function manifestChanges(before: Cluster, after: Cluster): ManifestChange[] {
   const [old, wanted] = [manifestsOf(before), manifestsOf(after)];
   const whole = (manifest: Manifest, value: Json): ManifestChange => ({
     ...{ manifest, path: [], value, sets: manifest.sets },
-    ...{ what: manifest.sets.length > 0 ? 'set' : 'quiet', at: value === null ? undefined : manifest.root },
+    // The Cluster of running groups exists, and we do not know what it holds.
+    what: manifest.kind === 'cluster' ? 'unknown' : hasPods(manifest.sets) ? 'set' : 'quiet',
+    at: value === null ? undefined : manifest.root,
   });
   return [
     ...wanted.flatMap((manifest) => {
       const was = counterpart(manifest, old);
-      return was === undefined
-        ? [whole(manifest, effectiveJson(manifest.root, undefined) ?? null)]
-        : changesOf(was, manifest);
+      return was === undefined ? [whole(manifest, storedObject(manifest.root))] : changesOf(was, manifest);
     }),
-    // An object without Pods, such as the Cluster, may just stand in a file that was not given.
+    // The Cluster may just stand in a file that was not given.
     ...old
-      .filter((one) => one.sets.length > 0 && counterpart(one, wanted) === undefined)
+      .filter((one) => one.kind !== 'cluster' && counterpart(one, wanted) === undefined)
       .map((one) => whole(one, null)),
   ];
 }
 
+function hasPods(sets: readonly PodSet[]): boolean {
+  return sets.some(({ instances }) => instances.length > 0);
+}
+
 function changesOf(was: Manifest, manifest: Manifest): ManifestChange[] {
-  const specOf = ({ root }: Manifest) => find(root, 'spec')?.value;
-  const [before, after] = [was, manifest].map((one) => effectiveJson(specOf(one), undefined));
-  return leaves(before, after, []).map(([path, value]) => {
+  const before = storedObject(was.root);
+  const isMonitor = !/(?:cluster|group)$/.test(manifest.kind);
+  return objectChanges(before, storedObject(manifest.root)).map(([full, value]) => {
+    const path = full[0] === 'spec' ? full.slice(1) : full;
     const named = ({ sets }: Manifest) => sets.filter(({ name }) => name === `spec.${path[0]}`);
     const own = value === null && path.length === 1 ? named(was) : named(manifest);
+    const sets = own.length > 0 ? own : manifest.sets;
     const below = (own.length > 0 ? path.slice(1) : path).join('.').replace(/^template\.spec\./, '');
-    const what =
-      below === '' && own.length > 0
-        ? 'set'
-        : (meanings.find(([pattern]) => pattern.test(below))?.[1] ?? 'pods');
-    const at = path.reduce<YamlNode | undefined>(
-      (node, key) => find(asMap(node), key)?.value,
-      specOf(manifest),
-    );
-    const old = path.reduce((inner, key) => asObject(inner)?.[key], before);
+    const old = valueAt(before, full);
     const pairs =
       Array.isArray(old) && Array.isArray(value)
-        ? value.map((item, index) => leaves(old[index] ?? null, item, []))
+        ? value.map((item, index) => leaves(old[index], item, [], undefined))
         : [];
     const isClass = pairs.flat().map(([[key]]) => key === 'storageClassName');
     const changesClass = isClass.includes(true) || (path.at(-1) === 'storageClassName' && old === undefined);
+    const usual = changesClass && !isClass.includes(false) ? 'quiet' : meaningOf(below, old, value);
+    const [had, has] = [was, manifest].map((one) => hasPods(own.length > 0 ? named(one) : one.sets));
+    const isIdle = sets.length === 1 && !(had && has) && usual !== 'quiet';
+    const idle = had || has ? (usual === 'replicas' ? usual : 'set') : 'quiet';
     return {
       manifest,
       path,
       value,
       changesClass,
-      what: changesClass && !isClass.includes(false) ? 'quiet' : what,
-      sets: own.length > 0 ? own : manifest.sets,
-      at,
+      what: isMonitor ? (monitorVolumes.test(below) ? 'unknown' : 'quiet') : isIdle ? idle : usual,
+      sets,
+      at: full.reduce<YamlNode | undefined>((node, key) => find(asMap(node), key)?.value, manifest.root),
     };
   });
 }
 
-/** Lists count as one value, as in a merge patch. */
-function leaves(
-  before: Json | undefined,
-  after: Json | undefined,
-  path: readonly string[],
-): [readonly string[], Json][] {
-  const [one, other] = [asObject(before), asObject(after)];
-  if (one !== undefined && other !== undefined) {
-    return Object.keys({ ...one, ...other }).flatMap((key) => leaves(one[key], other[key], [...path, key]));
-  }
-  const key = path.at(-1) ?? '';
-  return sameJson(normal(before ?? {}, key), normal(after ?? {}, key)) ? [] : [[path, after ?? null]];
-}
-
-/** With quantities as numbers: `1024Gi` is `1Ti`. */
-function normal(value: Json, key: string): Json {
-  if (Array.isArray(value)) return value.map((item) => normal(item, key));
-  const object = asObject(value);
-  if (object !== undefined)
-    return Object.fromEntries(Object.entries(object).map(([name, inner]) => [name, normal(inner, name)]));
-  return /^(?:storage|storageSize|cpu|memory)$/.test(key)
-    ? (parseKubernetesQuantity(String(value)) ?? value)
-    : value;
+/** A map that comes or goes as a whole means as much as the weightiest of its fields. */
+function meaningOf(path: string, old: Json | undefined, value: Json): ManifestChange['what'] {
+  const own = meanings.find(([pattern]) => pattern.test(path))?.[1];
+  const inside = /^(?:server|overlay(?:\.pod)?)$/.test(path)
+    ? leaves(old ?? {}, value ?? {}, [], undefined).map(([[key = ''], inner]) =>
+        meaningOf(`${path}.${key}`, valueAt(old, [key]), inner),
+      )
+    : [own ?? 'unknown'];
+  return inside.find((one) => one === 'unknown') ?? inside.find((one) => one !== 'quiet') ?? 'quiet';
 }

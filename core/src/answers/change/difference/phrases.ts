@@ -3,6 +3,7 @@
 import { roleName } from '../../../base/facts/roles';
 import { type Language, type Message, message, render, type Template } from '../../../base/messages/message';
 import type { Instance, Role } from '../../../input/cluster/cluster';
+import { objectKey } from '../../actions/kubectl-objects';
 import type { Difference } from './difference';
 import { changesPlacement } from './placement';
 
@@ -44,8 +45,8 @@ export function phrasesOf(difference: Difference, language: Language): Phrase[] 
   const { before, after, placement, fields, manifests } = difference;
   const keys = new Set([
     ...fields.flatMap(({ instance, name }) => (instance === undefined ? [name] : [])),
-    ...manifests.flatMap(({ what, sets, path }) =>
-      what !== 'version' && sets.length !== 1 ? path.slice(0, 1) : [],
+    ...manifests.flatMap(({ what, sets, path, manifest }) =>
+      what !== 'version' && sets.length !== 1 ? (path[0] ?? objectKey(manifest)) : [],
     ),
   ]);
   const [from, to] = [before.version.value, after.version.value];
@@ -84,13 +85,13 @@ function messagesOf(difference: Difference, role: Role): Message[] {
     const own = instances.filter((instance) => instance.role === role);
     return own.length === 0 ? [] : [message(template, { nodes: countedNodes(difference, own) })];
   };
+  const isUpgrade = difference.before.version.value !== difference.after.version.value;
+  const kinds = ['volumes', 'pods', 'quiet', 'unknown', ...(isUpgrade ? [] : ['version'])];
   const keys = new Set([
     ...settings.flatMap((one) => (one.role === role ? [one.key] : [])),
     ...fields.flatMap(({ instance, name }) => (instance?.role === role ? [name] : [])),
     ...manifests.flatMap(({ what, sets, path }) =>
-      ['volumes', 'pods', 'quiet'].includes(what) && sets.length === 1 && sets[0]?.role === role
-        ? path.slice(-1)
-        : [],
+      kinds.includes(what) && sets.length === 1 && sets[0]?.role === role ? path.slice(-1) : [],
     ),
   ]);
   return [

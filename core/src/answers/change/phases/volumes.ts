@@ -3,7 +3,8 @@
 import { roleName } from '../../../base/facts/roles';
 import { asSequence, find } from '../../../base/text/walk';
 import { withFigures } from '../../../model/description/with-stores';
-import { kubectl, type Pods, podsOf, statefulSet } from '../kubectl';
+import { deleteStatefulSet, kubectl } from '../../actions/kubectl';
+import { type Pods, podsOf } from '../kubectl';
 import { allHealthy, type Phase, type StepKind } from '../runbook';
 
 const growing: StepKind = {
@@ -24,6 +25,7 @@ const growing: StepKind = {
     'zh-cn': '磁盘容量不变，后续步骤可能因空间不足而卡住。',
   },
   undo: { en: 'None: a volume cannot shrink.', 'zh-cn': '无法回退：存储卷不能缩小。' },
+  isFinal: true,
   bottleneck: { en: 'the storage provider', 'zh-cn': '存储提供方的扩容速度' },
   minutes: 15,
 };
@@ -79,10 +81,7 @@ export const volumes: Phase = (book) => {
       return { capacityBytes: store.capacityBytes + more, availableBytes: store.availableBytes + more };
     });
     // The claims of a StatefulSet cannot change. Orphaned Pods keep running, and are then restarted one by one.
-    const renewal =
-      isAppended && pods.path.length > 0
-        ? [kubectl(book.subject, 'delete', `${statefulSet(pods)} --cascade=orphan`)]
-        : [];
+    const renewal = isAppended && pods.path.length > 0 ? [deleteStatefulSet(pods, 'kept')] : [];
     book.add({
       kind: renewal.length > 0 ? appending : growing,
       args: { role: roleName(pods.set.role) },
