@@ -100,7 +100,9 @@ export function timeline(
     if (endsMs !== undefined && endsMs !== startsMs)
       add(endsMs, said.ends, render(operationName(progress), language), operation);
   }
-  if (served !== null && served.mid > 0) {
+  const { service } = ending.last;
+  // Where no file says whether PD or any TiDB is left, no recovery is promised.
+  if (served !== null && served.mid > 0 && service.pd !== 'unknown' && service.tidb > 0) {
     add(
       served.mid,
       message(said.served, { high: printDuration(served.high, language) }),
