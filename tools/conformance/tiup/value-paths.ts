@@ -1,5 +1,6 @@
 /** The values in force by their paths: `tikv_servers[0].data_dir`, `global.custom.name`. */
-import { asMap, find } from '#core/base/text/walk';
+import type { MapNode } from '#core/base/text/node';
+import { asMap, asScalar, entries, find } from '#core/base/text/walk';
 import type { EffectiveTopology, Value, Values } from '#core/input/formats/tiup/effective';
 import { type Plain, plainMap } from '#core/input/formats/tiup/values';
 
@@ -8,17 +9,26 @@ export function valuePaths(topology: EffectiveTopology): ReadonlyMap<string, Pla
   const put = (prefix: string, values: Values | Readonly<Record<string, Plain>>) => {
     for (const [name, value] of Object.entries<Value | Plain>(values)) paths.set(`${prefix}.${name}`, value);
   };
+  // All its fields are text, also where they look like a number.
+  const putLimits = (prefix: string, owner: MapNode | undefined) => {
+    const limits = asMap(find(owner, 'resource_control')?.value);
+    for (const { key, value } of limits === undefined ? [] : entries(limits))
+      paths.set(`${prefix}.resource_control.${key.text}`, asScalar(value)?.text ?? '');
+  };
+  const global = asMap(find(topology.root, 'global')?.value);
   put('global', topology.global);
-  const custom = find(asMap(find(topology.root, 'global')?.value), 'custom');
+  putLimits('global', global);
+  const custom = find(global, 'custom');
   put('global.custom', plainMap(custom?.value));
   put('monitored', topology.monitored);
   put('component_versions', topology.componentVersions);
   put('component_sources', topology.componentSources);
   const counts = new Map<string, number>();
-  for (const { section, values } of topology.instances) {
+  for (const { section, values, node } of topology.instances) {
     const at = counts.get(section.name) ?? 0;
     counts.set(section.name, at + 1);
     put(`${section.name}[${at}]`, values);
+    putLimits(`${section.name}[${at}]`, node);
   }
   return paths;
 }
