@@ -3,6 +3,7 @@ import { lsm } from './lsm';
 import { operator } from './operator';
 import { pd } from './pd';
 import { pdHttp } from './pd-http';
+import { pdStates } from './pd-states';
 import { published } from './published';
 import { raftConfchange } from './raft/confchange';
 import { raftInteraction } from './raft/interaction';
@@ -15,6 +16,7 @@ import { tiup } from './tiup';
 export const suites: ReadonlyMap<string, Suite> = new Map([
   ['pd', pd],
   ['pd-http', pdHttp],
+  ['pd-states', pdStates],
   ['tiup', tiup],
   ['operator', operator],
   ['corpus', corpus],

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { chmodSync, readdirSync } from 'node:fs';
+import { chmodSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Desk, topologyText } from './command';
 
@@ -38,6 +38,35 @@ describe('regionwise collect', () => {
     it(`fails on "${reply}"`, () => {
       const { code, err } = run('sh', reply);
       assert.deepEqual([code, err], [1, `${reply}\n`]);
+    });
+  }
+
+  for (const shell of ['dash', 'bash']) {
+    it(`hands an IPv6 address and the certificates to pd-ctl in ${shell}`, () => {
+      const topology =
+        'global: { enable_tls: true }\npd_servers: [{ host: "fd00::1" }]\ntikv_servers: [{ host: "fd00::2" }]\n';
+      desk.write({
+        'tls.yaml': topology,
+        'bin/tiup': `#!/bin/sh\necho '{}'\nprintf '%s\\n' "$@" >arguments\n`,
+      });
+      chmodSync(join(desk.folder, 'bin/tiup'), 0o755);
+      const { code, err } = desk.shell(
+        `regionwise collect tls.yaml --cluster-version v8.5.0 --to tls | CLUSTER=shop TIUP_HOME='/my tiup' PATH="$PWD/bin:$PATH" ${shell}`,
+      );
+      assert.deepEqual([code, err], [0, '']);
+      const folder = '/my tiup/storage/cluster/clusters/shop/tls';
+      assert.deepEqual(readFileSync(join(desk.folder, 'arguments'), 'utf8').trim().split('\n'), [
+        ...['ctl:v8.5.0', 'pd', '-u', 'https://[fd00::1]:2379'],
+        ...[
+          '--cacert',
+          `${folder}/ca.crt`,
+          '--cert',
+          `${folder}/client.crt`,
+          '--key',
+          `${folder}/client.pem`,
+        ],
+        'region',
+      ]);
     });
   }
 

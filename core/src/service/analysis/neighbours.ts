@@ -23,6 +23,7 @@ const dumps = [
   'config',
   'members',
   'health',
+  'rules',
   'paused-schedulers',
   'evict-leader',
   'grant-leader',

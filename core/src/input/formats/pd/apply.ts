@@ -115,7 +115,7 @@ function unlistedInstance(store: RunningStore, cluster: Cluster): Instance {
   const { address, at, capacityBytes } = store;
   const onPods = cluster.instances.every(({ host }) => host === undefined);
   const colon = address.lastIndexOf(':');
-  const [host, port] = [address.slice(0, colon), Number(address.slice(colon + 1))];
+  const [host, port] = [address.slice(0, colon).replace(/^\[|\]$/g, ''), Number(address.slice(colon + 1))];
   return {
     role: store.isTiFlash ? 'tiflash' : 'tikv',
     id: onPods ? (address.split('.')[0] ?? address) : address,

@@ -22,7 +22,7 @@ export function matchStores(cluster: Cluster, stores: readonly RunningStore[]): 
   for (const instance of cluster.instances) {
     if (instance.role !== 'tikv' && instance.role !== 'tiflash') continue;
     const found = addressesOf(instance)
-      .map((address) => byAddress.get(address.toLowerCase()))
+      .map((address) => byAddress.get(plain(address)))
       .find((store) => store !== undefined);
     if (found !== undefined) storeOf.set(instance, found);
   }
@@ -33,7 +33,6 @@ export function matchStores(cluster: Cluster, stores: readonly RunningStore[]): 
 /** The PD member that an instance is: by its address or Pod, else by its name. */
 export function memberOf({ running }: Cluster, { role, name, id }: Instance): RunningMember | undefined {
   const members = role === 'pd' ? running?.state.members : undefined;
-  const plain = (address: string) => address.toLowerCase().replace(/[[\]]/g, '');
   return (
     members?.find(({ address }) => plain(address) === plain(id)) ??
     members?.find((member) => member.name === (name?.value ?? id))
@@ -43,14 +42,22 @@ export function memberOf({ running }: Cluster, { role, name, id }: Instance): Ru
 /** On Kubernetes the Pod's name: the first label of `basic-tikv-0.basic-tikv-peer.tidb.svc:20160`. */
 function nameOf(address: string, cluster: Cluster): string {
   const name = cluster.instances.some(({ host }) => host !== undefined) ? address : address.split('.')[0];
-  return (name ?? address).toLowerCase();
+  return plain(name ?? address);
+}
+
+/** PD has an IPv6 address in brackets, an instance's id does not. */
+function plain(address: string): string {
+  return address.toLowerCase().replace(/[[\]]/g, '');
 }
 
 /** What an instance may be known by: what it advertises, else its own address. */
 function addressesOf(instance: Instance): string[] {
   const advertised = [
     ...(instance.role === 'tikv'
-      ? [asScalar(findPath(asMap(instance.config), 'server.advertise-addr')?.value)]
+      ? [
+          asScalar(find(asMap(instance.node), 'advertise_addr')?.value),
+          asScalar(findPath(asMap(instance.config), 'server.advertise-addr')?.value),
+        ]
       : []),
     ...(instance.role === 'tiflash'
       ? [asScalar(findPath(asMap(instance.config), 'flash.service_addr')?.value)]
