@@ -161,3 +161,9 @@ export const stdinFilenameFlag: Flag = {
     'zh-cn': '与 `-` 合用：标准输入所代表的文件，可以不存在',
   },
 };
+
+export const allFlag: Flag = {
+  name: 'all',
+  type: 'switch',
+  about: { en: 'show the whole answer, not just one screen', 'zh-cn': '显示完整结果，而不只是一屏摘要' },
+};

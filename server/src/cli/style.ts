@@ -1,4 +1,5 @@
 import type { Severity } from '#core/base/findings/finding';
+import type { OutcomeStatus } from '#core/model/results/outcome';
 import type { Terminal } from './terminal';
 import { painter } from './text/colour';
 
@@ -10,6 +11,8 @@ export interface Style {
   readonly good: Paint;
   readonly bad: Paint;
   readonly doubtful: Paint;
+  /** No colour without a status. */
+  readonly status: (status: OutcomeStatus | undefined) => Paint;
   readonly strong: Paint;
   readonly faint: Paint;
 }
@@ -30,6 +33,8 @@ export function style(choice: ColorChoice, terminal: Terminal): Style {
     good: green,
     bad: red,
     doubtful: yellow,
+    status: (status) =>
+      status ? { ok: green, warning: yellow, failed: red, unknown: yellow }[status] : String,
     strong: bold,
     faint: dim,
   };

@@ -39,16 +39,16 @@ describe('every command', () => {
       assert.equal(read('typo.yaml'), misspelt.replace('prot', 'port'));
     },
     size() {
-      assert.match(output('size shop'), /Nothing to order.* 3 of 6 TiKV and 2 TiDB are enough/);
+      assert.match(output('size shop'), /^✓ The nodes are enough for 12 months .* TiKV 6 3 16 cores/);
     },
     survive() {
       desk.write({ 'six.yaml': readFileSync('samples/six-stores/topology.yaml') });
-      assert.match(output('survive six.yaml'), /20 % of Regions unavailable if any of 3 machines fails/);
+      assert.match(output('survive six.yaml'), /one machine ✕ 20 % of data down/);
     },
     simulate() {
       assert.match(
         output('simulate shop --fail host=h1 --html report.html'),
-        /host=h1 fails: every Region keeps a quorum/,
+        /^✓ Survives the loss of host h1 .* Data lost none/,
       );
       assert.match(read('report.html'), /Failure of \S*host=h1/);
     },
@@ -75,7 +75,7 @@ describe('every command', () => {
       assert.deepEqual(mistakes(found), ['11:4-8 error tiup/unknown-field']);
     },
     demo() {
-      assert.match(output('demo shop --html report.html'), /6 stores/);
+      assert.match(output('demo shop --html report.html'), /Verdict shop .* Try next: npx regionwise check/);
       assert.match(read('report.html'), /<svg.*10\.1\.3\.12/s);
     },
   };

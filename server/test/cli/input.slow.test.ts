@@ -63,7 +63,11 @@ describe('the input of the command', () => {
         others.map(({ message }) => message),
         b?.findings.map(({ message }) => message),
       );
-      const answer = (file: string) => desk.run(['survive', file]).out.replace(/^.*\n/, '');
+      const answer = (file: string) =>
+        desk
+          .run(['survive', file])
+          .out.replaceAll(file, '')
+          .replace(/\n.* · /, '');
       assert.equal(answer('a.yaml'), answer('b.yaml'));
     });
   }

@@ -74,10 +74,10 @@ describe('what must not be read beside a topology', () => {
   for (const [command, answer] of [
     ['check w', /No findings in 1 file/],
     ['size w', /w\/a\/topology\.yaml/],
-    ['survive w', /serves through any 1 zone/],
+    ['survive w', /Survives the loss of any one zone/],
     ['simulate w --fail zone=z1 --until 1min', /zone=z1 fails/],
     ['why w', /Nothing is in PD’s way/],
-    ['demo w', /serves through any 1 zone/],
+    ['demo w', /Survives the loss of any one zone/],
   ] as const) {
     it(`is named by ${command}, which answers for the rest and ends with 2`, () => {
       const { code, out, err } = run(command);

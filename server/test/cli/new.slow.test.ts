@@ -16,7 +16,7 @@ describe('regionwise new', () => {
     });
     const checked = desk.run(['check', 'shop', '--fail-on', 'hint']);
     assert.deepEqual([checked.code, checked.out], [0, 'No findings in 2 files\n']);
-    assert.match(desk.run(['survive', 'shop']).out, /serves through any 1 zone/);
+    assert.match(desk.run(['survive', 'shop']).out, /Survives the loss of any one zone/);
   });
 
   it('never writes over a file, and then writes none', () => {

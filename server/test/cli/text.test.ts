@@ -53,8 +53,8 @@ describe('an excerpt', () => {
 describe('a table', () => {
   it('aligns wide characters and colours', () => {
     const columns = [
-      { head: '故障', align: 'left' },
-      { head: '丢失', align: 'right' },
+      { title: '故障', align: 'left' },
+      { title: '丢失', align: 'right' },
     ] as const;
     const rows = [
       ['zone=z1', '\u001b[31m20%\u001b[39m'],

@@ -58,31 +58,29 @@ describe('why on the command line', () => {
   const why = (...args: string[]) => desk.run(['why', 'topology.yaml', '--state', 'state', ...args]);
 
   it('tells what holds Regions up, with the figures of the filter', () => {
-    const { code, out, err } = why();
+    const { code, out, err } = why('--all');
     assert.deepEqual([code, err], [1, '']);
-    assert.match(
-      out,
-      /^topology · topology\.yaml\nWhy does PD make operators, or none\?\nPD cannot do what 1 of the 1 Regions in the dump need/,
-    );
+    assert.match(out, /^✕ PD cannot place 100 % of the Regions as the rules ask\n/);
+    assert.match(out, /\nPD cannot do what 1 of the 1 Regions in the dump need/);
     assert.match(out, /10\.0\.1\.4:20160: low space: 85 % of 107 GB used, 16\.1 GB free; from 80 % on/);
     assert.match(out, /balance-region: /);
     assert.match(out, /Assumptions\n {2}- PD’s state comes from the dumps \(store, region\)/);
   });
 
   it('shows what was tried for a Region, and every store as a place', () => {
-    const { code, out } = why('--region', '10');
+    const { code, out } = why('--region', '10', '--all');
     assert.equal(code, 1);
-    assert.match(out, /10\.0\.1\.3:20160 {2}voter {2}down {4}Down/);
+    assert.match(out, /10\.0\.1\.3:20160 {2}voter, down +Down/);
     assert.match(
       out,
-      /\nWhat PD tries\n {2}Replace the peer on the store that is down\n {4}10\.0\.1\.1:20160: it has a peer/,
+      /\nWhat PD tries\n {2}- Replace the peer on the store that is down\n {4}- 10\.0\.1\.1:20160: it has a peer/,
     );
     assert.match(out, /\nWhere a peer of pd\/default could go\n/);
   });
 
   it('puts the scores of a store beside the others', () => {
-    const { out } = why('--store', '10.0.1.4:20160');
-    assert.match(out, /takes peers {4}no: low space/);
+    const { out } = why('--store', '10.0.1.4:20160', '--all');
+    assert.match(out, /Takes peers {4}✕ no \(low space/);
     assert.match(out, /→ 10\.0\.1\.4:20160 .* 85 % {2}low-space\n/);
   });
 
@@ -90,21 +88,21 @@ describe('why on the command line', () => {
     const { out } = why();
     assert.match(
       out,
-      /\n\nNext: Bring back 10\.0\.1\.3:20160: .*\n {4}tiup cluster start \$\{CLUSTER\} -N 10\.0\.1\.3:20160\n {2}Do not /,
+      /\n\nNext: Bring back 10\.0\.1\.3:20160: .* Do not .*\n.*\n {2}tiup cluster start \S+ -N 10\.0\.1\.3:20160\n/,
     );
     assert.match(out, /\nThen: Free or enlarge the disk of 10\.0\.1\.4:20160/);
     assert.doesNotMatch(desk.run(['why', 'other/three.yaml']).out, /Next:/);
   });
 
   it('speaks Chinese', () => {
-    const { out } = why('--lang', 'zh-cn', '--region', '10');
+    const { out } = why('--lang', 'zh-cn', '--region', '10', '--all');
     assert.match(out, /PD 不会为 Region 10 生成 operator。pd\/default 的副本无处放置。/);
     assert.match(out, /前提假设/);
   });
 
   it('json: the keys of the contract', () => {
     const parse = (...args: string[]) => JSON.parse(why('--format', 'json', ...args).out) as WhyResult;
-    const common = ['schema', 'cluster', 'path', 'question', 'failed', 'verdict', 'next'];
+    const common = ['schema', 'outcome', 'cluster', 'path', 'question', 'failed', 'verdict', 'next'];
     const overall = parse();
     assert.deepEqual(Object.keys(overall), [...common, 'overall', 'assumptions']);
     assert.equal(overall.schema, 'regionwise/why/1');

@@ -1,15 +1,18 @@
 /** The headline of `simulate`. */
 
-import { type Role, roleName } from '../../base/facts/roles';
+import type { Role } from '../../base/facts/roles';
 import { type Arguments, message, type Template } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { isHardLimit, mayBeOverloaded, servingLoad } from '../../model/capacity/serving-load';
 import { knowsFill } from '../../model/description/fill';
 import { printDuration } from '../../model/results/amounts';
+import { domainName } from '../../model/results/names';
 import { type AnswerOutcome, type OutcomeStatus, outcomeOf } from '../../model/results/outcome';
 import { busyShare } from '../../model/results/overload';
+import { percent } from '../../model/results/percent';
+import { resourceNames } from '../../model/results/resource';
 import type { SimulateResult } from '../../model/results/results';
-import { roleOf } from '../../model/sizing/components';
+import { roleOf, scopeName } from '../../model/sizing/components';
 import type { Ending } from './ending';
 
 const messages = {
@@ -29,13 +32,27 @@ const messages = {
   },
   unnoticed: { en: 'Service is not interrupted', 'zh-cn': '服务不会中断' },
   returns: { en: 'Service returns when the failure is over', 'zh-cn': '故障结束后服务恢复' },
+  survives: { en: 'Survives the loss of {failure}', 'zh-cn': '可承受 {failure} 故障' },
+  busy: {
+    en: '{headline}, with {scope} {resource} at {share}',
+    'zh-cn': '{headline}，但 {scope} {resource}使用率达 {share}',
+  },
   recovers: { en: 'Service returns by itself within {time}', 'zh-cn': '服务可在 {time}内自行恢复' },
 } satisfies Record<string, Template>;
 
 /** Names the worst that is true of the simulation. */
 export function simulateOutcome(
   ending: Ending,
-  { client, unavailable, load, operations, expect, verdict, healsMs }: Omit<SimulateResult, 'outcome'>,
+  {
+    client,
+    unavailable,
+    load,
+    operations,
+    expect,
+    verdict,
+    healsMs,
+    unplaced,
+  }: Omit<SimulateResult, 'outcome'>,
 ): AnswerOutcome {
   const { language, script } = ending;
   const answer = (status: OutcomeStatus, template: Template, args: Arguments = {}) =>
@@ -49,21 +66,40 @@ export function simulateOutcome(
   if (missed !== undefined)
     return answer('failed', messages.late, { got: missed.got, wanted: missed.wanted });
   if (!verdict.ok) return answer('failed', messages.stands);
-  const roles = undecidedRoles(ending).map(roleName).join(punctuation[language].comma);
+  const roles = unplaced.join(punctuation[language].comma);
   if (roles !== '') return answer('unknown', messages.places, { roles });
   if (mayBeOverloaded(script.start)) return answer('unknown', messages.cores);
   if (!knowsFill(ending) && operations.some(({ what, bytes }) => what === 'scaleIn' && bytes > 0))
     return answer('unknown', messages.room);
   if (healsMs !== undefined && client.recoveredMs.high > 0 && client.recoveredMs.low >= healsMs)
     return answer('warning', messages.returns);
-  const status = load.some(({ peak }) => peak > busyShare) ? 'warning' : 'ok';
-  return client.recoveredMs.high === 0
-    ? answer(status, messages.unnoticed)
-    : answer(status, messages.recovers, { time: printDuration(client.longestMs ?? 0, language) });
+  const headlines = [
+    ...lossOf(ending).map((failure) => message(messages.survives, { failure })),
+    client.recoveredMs.high === 0
+      ? message(messages.unnoticed)
+      : message(messages.recovers, { time: printDuration(client.longestMs ?? 0, language) }),
+  ];
+  const [busy] = load.filter(({ peak }) => peak > busyShare).sort((a, b) => b.peak - a.peak);
+  if (busy === undefined) return outcomeOf('ok', language, ...headlines);
+  const args = {
+    scope: scopeName(busy.scope),
+    resource: message(resourceNames[busy.resource]),
+    share: percent(busy.peak, language),
+  };
+  const withLoad = headlines.map((headline) => message(messages.busy, { headline, ...args }));
+  return outcomeOf('warning', language, ...withLoad, ...headlines);
+}
+
+/** `zone z3`, where one domain goes down and nothing else happens. */
+function lossOf({ script, failures: [failure, other] }: Ending): string[] {
+  const [domain, second] = failure?.domains ?? [];
+  const isOne = script.file === undefined && other === undefined && second === undefined;
+  const isLoss = failure?.how.kind === 'crash' || failure?.how.kind === 'power';
+  return isOne && isLoss && domain !== undefined ? [domainName(domain.path)] : [];
 }
 
 /** The components with nodes of unknown location, whose failure with the rest would change the answer. */
-function undecidedRoles({ stage, script }: Ending): Role[] {
+export function undecidedRoles({ stage, script }: Ending): Role[] {
   const roles = new Set<Role>();
   for (const { service, domains, serving } of stage.scenes) {
     const perhaps = new Set(domains.flatMap((domain) => domain.perhaps));

@@ -1,5 +1,6 @@
 /** The end of a play as the JSON of `simulate`. */
 
+import { roleName } from '../../base/facts/roles';
 import { render } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { assumedDiskBytes } from '../../model/description/data';
@@ -19,7 +20,7 @@ import { rtoOf, unavailableOf } from './leaderless';
 import { loadMessages, loadOf } from './load';
 import { nextStepsOf } from './next';
 import { operationMessages, operationResults } from './operations';
-import { simulateOutcome } from './outcome';
+import { simulateOutcome, undecidedRoles } from './outcome';
 import { partialFailureMessages } from './partial-failures';
 import { repairOf } from './repair-result';
 import { lossMessages } from './sentence';
@@ -68,6 +69,8 @@ export function resultOf(ending: Ending, rtoMs: number | undefined): SimulateRes
     horizonMs: ending.horizonMs,
     failed: idsOf(nodesIn(lost)),
     perhapsFailed: idsOf(lost.flatMap(({ perhaps }) => perhaps)),
+    unplaced: undecidedRoles(ending).map(roleName),
+    lost: ending.worst.lost,
     verdict: {
       ok,
       sentence: sentences.map((part) => render(part, language)).join(punctuation[language].sentence),

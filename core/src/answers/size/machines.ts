@@ -69,6 +69,27 @@ export function machineInputs({ cluster, plan }: Subject, needs: readonly Order[
   ];
 }
 
+const hoursOfMonth = 730;
+
+/** USD a month for the machines of a component. A shared one counts for its most expensive. Null without prices. */
+export function costOf(
+  component: Component,
+  { cluster, plan }: Subject,
+  needs: readonly Order[],
+): number | null {
+  const alone = (one: Component) => priceOf({ count: 1, runs: [one] }, plan, needs) ?? 0;
+  const payer = ({ runs }: Machines) =>
+    needs
+      .map((need) => need.component)
+      .filter((one) => runs.includes(one))
+      .sort((a, b) => alone(b) - alone(a))[0];
+  const prices = [...present(cluster.instances, needs), ...missing(needs)]
+    .filter((machines) => payer(machines) === component)
+    .map((machines) => priceOf(machines, plan, needs));
+  if (!plan?.prices.nodes.size || prices.includes(undefined)) return null;
+  return prices.reduce<number>((total, price = 0) => total + price * hoursOfMonth, 0);
+}
+
 /** Nodes stay where others are needed anyway; what is spare is left out. */
 function present(instances: readonly Instance[], needs: readonly Order[]): Machines[] {
   const onMachine = new Map<string, Instance[]>();
@@ -140,7 +161,7 @@ export function otherMachines(instances: readonly Instance[]): Machines[] {
 
 /** Of all that are alike, USD an hour on average over the day. */
 function priceOf(
-  { count, runs }: Machines,
+  { count, runs }: Pick<Machines, 'count' | 'runs'>,
   plan: Plan | undefined,
   needs: readonly Order[],
 ): number | undefined {

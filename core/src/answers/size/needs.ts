@@ -139,7 +139,7 @@ export function needOf(
   counters: readonly Counter[],
   horizon: number,
   language: Language,
-): Need {
+): Omit<Need, 'costPerMonth'> {
   const counter =
     order.because === null ? undefined : counters.find(({ component }) => component === order.component);
   const countIn = (month: number) => counter?.count({ month, end: 'mid' }) ?? order.count.mid;

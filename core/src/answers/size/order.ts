@@ -13,7 +13,7 @@ import type { Families } from '../../model/sizing/families';
 import { sum } from '../../model/sizing/intervals';
 
 /** A need without what only the answer of `size` shows. */
-export type Order = Omit<Need, 'sentence' | 'byMonth'>;
+export type Order = Omit<Need, 'sentence' | 'byMonth' | 'costPerMonth'>;
 
 const said = {
   more: {
@@ -185,8 +185,13 @@ function say(template: Template, language: Language, args: Arguments = {}): stri
 /** More places than this are summed up by their widest label. */
 const placesMost = 5;
 
-/** Where the missing nodes go; nothing where no label tells. */
-function placesText({ add }: Order, language: Language): string {
+function placesText(need: Order, language: Language): string {
+  const places = newPlaces(need, language);
+  return places === '' ? '' : say(said.where, language, { places });
+}
+
+/** Where the missing nodes go: `1 in zone=z1 and 2 in zone=z2`. Empty where no label tells. */
+export function newPlaces({ add }: Order, language: Language): string {
   const byLabels = groupBy(add, ({ labels }) =>
     pathOf(
       Object.entries(labels)
@@ -198,5 +203,5 @@ function placesText({ add }: Order, language: Language): string {
   const places = [...byLabels].map(([labels, own]) =>
     say(said.place, language, { labels, count: sum(own.map(({ count }) => count)) }),
   );
-  return say(said.where, language, { places: listOf(places, language) });
+  return listOf(places, language);
 }

@@ -23,6 +23,7 @@ import { countedSheet } from './counted-sheet';
 import type { FigureRow } from './figure-row';
 import { figureRows } from './figure-rows';
 import { forecastOf, growthOf, toGrowthLimit } from './growth';
+import { costOf } from './machines';
 import { measureNext } from './measure-next';
 import { needOf } from './needs';
 import { isEnough, orderSentence } from './order';
@@ -56,7 +57,10 @@ export function sizeCluster(
   if (problem !== undefined) return { ok: false, problem };
   const capped = outOfReach(counters, demand, { month: horizon, end: 'high' });
   const second = countedSheet(described, demandOf(subject, other), horizon);
-  const needs = orders.map((order) => needOf(order, counters, horizon, language));
+  const needs = orders.map((order) => ({
+    ...needOf(order, counters, horizon, language),
+    costPerMonth: costOf(order.component, subject, orders),
+  }));
   const teller = tellerOf(described, language);
   const caches = machineCaches(cluster);
   const own = [

@@ -11,6 +11,7 @@ import { type SurvivalClass, survivalClasses } from './data-classes';
 import { judge, toldApart } from './judge';
 import { type Judge, type JudgedClass, judgingLevel, levelResult, type MatrixOptions } from './matrix';
 import { levelsMax, replicasMax, type SurvivalModel, survivalModels } from './model';
+import { locationSteps } from './next';
 import { surviveOutcome } from './outcome';
 import { placementAssumptions } from './placement-assumptions';
 import type { SafetyQuestion } from './question';
@@ -80,6 +81,7 @@ export function* surviving(
       verdict: render(beyond, language),
       levels: [],
       cuts: [],
+      next: [],
       assumptions: [],
     };
   }
@@ -96,6 +98,7 @@ export function* surviving(
     replicas: models.main.replicas,
     ...main,
     ...(others.length === 0 ? {} : { classes: others }),
+    next: locationSteps(models.main, language),
     assumptions: assumptionsOf(models, language),
   };
 }

@@ -32,6 +32,13 @@ export function render(said: Message, language: Language): string {
   });
 }
 
+/** Fills a template in a language that is chosen already. */
+export type Format = (template: Template, args?: Arguments) => string;
+
+export function formatIn(language: Language): Format {
+  return (template, args = {}) => render({ template, args }, language);
+}
+
 /** A message from text that is printed differently in each language, such as a duration. */
 export function localized(print: (language: Language) => string): Message {
   return message({ en: print('en'), 'zh-cn': print('zh-cn') });

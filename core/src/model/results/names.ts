@@ -14,3 +14,9 @@ export function shortName(path: string): string {
   const [finest = path, ...coarser] = values.reverse();
   return coarser.length === 0 ? finest : `${finest} (${coarser.join(', ')})`;
 }
+
+/** `host h1 (z1)` for `zone=z1/host=h1`. */
+export function domainName(path: string): string {
+  const [level = ''] = path.split(betweenSteps).at(-1)?.split('=') ?? [];
+  return path.includes('=') ? `${levelWord(level)} ${shortName(path)}` : path;
+}

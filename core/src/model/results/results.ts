@@ -170,6 +170,8 @@ export interface Warned {
   readonly outcome: AnswerOutcome;
   /** What it leaves out, since the cluster's files have errors; absent where all could be read. */
   readonly warnings?: readonly string[];
+  /** How many errors `check` finds in them; absent without any. */
+  readonly errors?: number;
 }
 
 export interface SurviveResult extends Warned {
@@ -188,6 +190,8 @@ export interface SurviveResult extends Warned {
   readonly alone?: readonly LoneResult[];
   /** The same for data that policies or ranges of placement rules set apart; absent where there is none. */
   readonly classes?: readonly DataClassResult[];
+  /** What to tell Regionwise where the answer is not known. */
+  readonly next: readonly NextStep[];
   readonly assumptions: readonly string[];
 }
 
@@ -220,6 +224,10 @@ export interface SimulateResult extends Warned {
   /** The ids of all processes that fail, and of those that may, since nothing says where they stand. */
   readonly failed: readonly string[];
   readonly perhapsFailed: readonly string[];
+  /** The components whose unknown location decides the answer, such as `PD`. The figures assume that they stay up. */
+  readonly unplaced: readonly string[];
+  /** Share of Regions without any copy left. */
+  readonly lost: number;
   readonly verdict: SimulateVerdict;
   /** One for each expectation of the scenario, and for each of its `do` events. */
   readonly expect: readonly ExpectationResult[];

@@ -82,6 +82,8 @@ export interface Need {
   readonly short: { readonly month: number; readonly allUp: boolean } | null;
   /** What each must have where more of them are no help: one PD leads. Null where it has it. */
   readonly larger: { readonly cores: number } | null;
+  /** USD for its machines. A shared machine counts for its most expensive component. Null without prices. */
+  readonly costPerMonth: number | null;
   /** `count.mid` as the load grows, from now on. */
   readonly byMonth: readonly { readonly month: number; readonly count: number }[];
   /** `9 TiKV (has 6): disk space decides, from month 11 on`. */

@@ -42,3 +42,14 @@ export function wrapped(text: string, columns: number): string[] {
   }
   return line === '' && lines.length > 0 ? lines : [...lines, line];
 }
+
+/** A text of at most so many columns. One that is cut ends with an ellipsis. */
+export function shortened(text: string, columns: number): string {
+  if (width(text) <= columns) return text;
+  let kept = '';
+  for (const character of text) {
+    if (width(kept + character) >= columns) break;
+    kept += character;
+  }
+  return `${kept.trimEnd()}…`;
+}

@@ -5,7 +5,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import type { Warned } from '../../model/results/results';
 import { chooseCluster } from './choose-cluster';
-import { errorsFirst } from './errors-first';
+import { withErrors } from './errors-first';
 import type { InputFile } from './files';
 import { brokenDump, unreadParts } from './unread';
 import { openWorkspace, type VersionOptions, type Workspace } from './workspace';
@@ -51,6 +51,6 @@ export function answerOn<Result extends Warned>(
   const answer = ask(cluster, workspace.plans.get(cluster));
   if (!answer.ok) return answer;
   const warnings = unreadParts(cluster, workspace).map((part) => render(part, language));
-  const outcome = errorsFirst(answer.result.outcome, cluster, workspace, language);
-  return { ok: true, result: { ...answer.result, outcome, ...(warnings.length === 0 ? {} : { warnings }) } };
+  const result = withErrors(answer.result, cluster, workspace, language);
+  return { ok: true, result: warnings.length === 0 ? result : { ...result, warnings } };
 }

@@ -4,6 +4,7 @@ import { type Language, message, type Template } from '../../base/messages/messa
 import type { Cluster } from '../../input/cluster/cluster';
 import { filesOf } from '../../input/cluster/described-in';
 import { type AnswerOutcome, outcomeOf } from '../../model/results/outcome';
+import type { Warned } from '../../model/results/results';
 import { clusterErrors } from './analyse';
 import type { Workspace } from './workspace';
 
@@ -41,4 +42,16 @@ export function errorsFirst(
     );
   if (errors.length === 0 || outcome.status !== 'ok') return outcome;
   return outcomeOf('warning', language, message(errors.length === 1 ? messages.one : messages.several, args));
+}
+
+/** The same for a whole answer, which also gets the count of the errors. */
+export function withErrors<Result extends Warned>(
+  result: Result,
+  cluster: Cluster,
+  workspace: Workspace,
+  language: Language,
+): Result {
+  const errors = clusterErrors(cluster, workspace).length;
+  if (errors === 0) return result;
+  return { ...result, outcome: errorsFirst(result.outcome, cluster, workspace, language), errors };
 }

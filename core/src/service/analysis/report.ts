@@ -10,7 +10,7 @@ import type { CheckedFile, Warned } from '../../model/results/results';
 import { topologyOf } from '../../model/results/topology';
 import type { Analysis } from './analyse';
 import { toCheckResult } from './check';
-import { errorsFirst } from './errors-first';
+import { withErrors } from './errors-first';
 import { withJoining } from './joining';
 import { playable } from './scenarios';
 import { sizeDescribed } from './size';
@@ -70,10 +70,7 @@ function* clusterReport(
   const template = unanswerable(cluster, analysis);
   const isUnknown = cluster.fragment || template !== undefined;
   const size = isUnknown ? undefined : sizeDescribed(cluster, plans.get(cluster), language, { today });
-  const checked = <Result extends Warned>(result: Result) => ({
-    ...result,
-    outcome: errorsFirst(result.outcome, cluster, analysis, language),
-  });
+  const checked = <Result extends Warned>(result: Result) => withErrors(result, cluster, analysis, language);
   return {
     id: clusterId(cluster),
     name: cluster.name,

@@ -2,7 +2,6 @@ import { posix, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { message, render } from '#core/base/messages/message';
 import { analyse } from '#core/service/analysis/analyse';
-import { toCheckResult } from '#core/service/analysis/check';
 import { report } from '#core/service/analysis/report';
 import { version } from '../../version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
@@ -62,8 +61,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   ]);
   const data = report(analysis, { title: reportTitle[language], madeBy: { version, command } });
   if (data.clusters.length === 0) return refuse(message(words.noCluster, { path: paths.join(', ') }));
-  const texts = new Map(files.map(({ path, text }) => [path, text]));
-  terminal.out(demoText(data, toCheckResult(analysis), texts, { style, language }));
+  terminal.out(demoText(data, { style, language }));
   if (file === undefined) return exitCode.clean;
   const problem = await writeReport(data, file, terminal.cwd);
   if (problem !== undefined) return refuse(problem);

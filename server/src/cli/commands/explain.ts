@@ -67,9 +67,9 @@ function list({ language, style }: Call): string {
     title[language],
   ]);
   const columns = [
-    { head: 'CODE', align: 'left' },
-    { head: '', align: 'left' },
-    { head: '', align: 'left' },
+    { title: 'CODE', align: 'left' },
+    { title: '', align: 'left' },
+    { title: '', align: 'left' },
   ] as const;
   return `${table(columns, rows, style.faint).join('\n')}\n`;
 }

@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { simulateSummary } from '#core/answers/summary/simulate';
 import { message, render } from '#core/base/messages/message';
 import { type Outcome, simulate as play } from '#core/index';
-import { toJson } from '#core/model/results/json';
 import type { SimulateResult } from '#core/model/results/results';
 import { analyse } from '#core/service/analysis/analyse';
 import type { InputFile } from '#core/service/analysis/files';
@@ -17,9 +17,8 @@ import { type ExitCode, exitCode } from '../exit';
 import { readForAnswer } from '../files/input';
 import type { InputSet } from '../files/read';
 import { writeReport } from '../files/write-report';
-import { clusterFlag, clusterVersionFlag, formatFlag, htmlFlag, stateFlag } from '../flags';
-import { simulateText } from '../output/simulate-text';
-import { tellWarnings } from '../output/warnings';
+import { allFlag, clusterFlag, clusterVersionFlag, formatFlag, htmlFlag, stateFlag } from '../flags';
+import { printAnswer } from '../output/print-answer';
 import { reportTitle, writtenTo } from '../output/words';
 import { Progress } from '../progress';
 import { timeOf } from '../time-flag';
@@ -110,6 +109,7 @@ export const simulate: Command = {
         'zh-cn': '相同种子得到相同结果（默认：1）',
       },
     },
+    allFlag,
     clusterFlag,
     stateFlag,
     clusterVersionFlag,
@@ -134,7 +134,7 @@ function timeFlag(name: string, en: string, zh: string) {
 }
 
 async function run(call: Call): Promise<ExitCode | Refusal> {
-  const { flags, terminal } = call;
+  const { flags } = call;
   const scenario = flags.text('scenario');
   const paths = scenario === undefined ? call.paths : [...call.paths, scenario];
   if (paths.length === 0) return refuse(message(words.noPaths, { command: 'simulate' }));
@@ -145,10 +145,8 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const answer = answerOf(call, input, times);
   if (isRefusal(answer)) return answer;
   if (!answer.ok) return refuse(answer.problem);
-  tellWarnings(answer.result, call);
   const { result } = answer;
-  const asJson = flags.text('format') === 'json';
-  terminal.out(asJson ? toJson(result) : simulateText(result, call));
+  printAnswer(call, result, simulateSummary);
   const html = flags.text('html');
   const refused = html === undefined ? undefined : await writePage(call, input.files, result, html);
   return refused ?? (result.verdict.ok ? exitCode.clean : exitCode.findings);

@@ -1,14 +1,15 @@
+import { sizeSummary } from '#core/answers/summary/size';
 import { nearest } from '#core/base/findings/nearest';
 import { message } from '#core/base/messages/message';
 import { size as sizeFiles } from '#core/index';
-import { toJson } from '#core/model/results/json';
 import { maxHorizonMonths } from '#core/service/library/validate';
 import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readForAnswer } from '../files/input';
-import { clusterFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
-import { derivationText, sizeText } from '../output/size-text';
+import { allFlag, clusterFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
+import { derivationText } from '../output/derivation-text';
+import { printAnswer } from '../output/print-answer';
 import { tellWarnings } from '../output/warnings';
 import { timeOf } from '../time-flag';
 import { words } from '../words';
@@ -58,14 +59,7 @@ export const size: Command = {
       placeholder: 'FIGURE',
       about: { en: 'print how one figure comes about', 'zh-cn': '显示某个数值的推导过程' },
     },
-    {
-      name: 'all',
-      type: 'switch',
-      about: {
-        en: 'also every figure, those of single instances among them',
-        'zh-cn': '同时列出全部数值，包括各实例的数值',
-      },
-    },
+    allFlag,
     clusterFlag,
     stateFlag,
     clusterVersionFlag,
@@ -93,10 +87,10 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     cluster: flags.text('cluster'),
   });
   if (!answer.ok) return refuse(answer.problem);
-  tellWarnings(answer.result, call);
   const { result } = answer;
   const name = flags.text('explain');
   if (name !== undefined) {
+    tellWarnings(result, call);
     const figures = result.figures.filter((figure) => figure.name === name);
     if (figures.length === 0)
       return noFigure(
@@ -107,9 +101,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     terminal.out(derivationText(figures, call));
     return exitCode.clean;
   }
-  const asJson = flags.text('format') === 'json';
-  const print = { ...call, all: flags.has('all') };
-  terminal.out(asJson ? toJson(result) : sizeText(result, print));
+  printAnswer(call, result, sizeSummary);
   return exitCode.clean;
 }
 

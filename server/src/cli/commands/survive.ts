@@ -1,13 +1,12 @@
+import { surviveSummary } from '#core/answers/summary/survive';
 import { message } from '#core/base/messages/message';
 import { survive as surviveFiles } from '#core/index';
-import { toJson } from '#core/model/results/json';
 import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readForAnswer } from '../files/input';
 import { clusterFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
-import { surviveText } from '../output/survive-text';
-import { tellWarnings } from '../output/warnings';
+import { printAnswer } from '../output/print-answer';
 import { Progress } from '../progress';
 import { words } from '../words';
 
@@ -40,15 +39,15 @@ export const survive: Command = {
       name: 'all',
       type: 'switch',
       about: {
-        en: 'list every failure, not one for all that are alike',
-        'zh-cn': '列出每个故障，而不是同类只列一个',
+        en: 'show the whole answer, with every failure',
+        'zh-cn': '显示完整结果，列出每个故障',
       },
     },
     {
       name: 'top',
       type: 'number',
       placeholder: 'N',
-      about: { en: 'only the worst N of each level', 'zh-cn': '每级只列最严重的 N 个' },
+      about: { en: 'list the worst N failures of each level', 'zh-cn': '每级列出最严重的 N 个故障' },
     },
     {
       name: 'down',
@@ -86,7 +85,7 @@ export const survive: Command = {
 };
 
 async function run(call: Call): Promise<ExitCode | Refusal> {
-  const { flags, language, terminal, style } = call;
+  const { flags, language, terminal } = call;
   const versions = clusterVersion(flags);
   if (isRefusal(versions)) return versions;
   if (call.paths.length === 0) return refuse(message(words.noPaths, { command: 'survive' }));
@@ -107,9 +106,6 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     ...versions,
   });
   if (!answer.ok) return refuse(answer.problem);
-  tellWarnings(answer.result, call);
-  const asJson = flags.text('format') === 'json';
-  const print = { style, language, all: all || top !== undefined };
-  terminal.out(asJson ? toJson(answer.result) : surviveText(answer.result, print));
+  printAnswer(call, answer.result, surviveSummary, all || top !== undefined);
   return level === undefined || answer.result.safety?.answer === 'safe' ? exitCode.clean : exitCode.findings;
 }

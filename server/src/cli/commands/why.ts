@@ -1,13 +1,12 @@
+import { whySummary } from '#core/answers/summary/why';
 import { message } from '#core/base/messages/message';
 import { why as answerWhy } from '#core/index';
-import { toJson } from '#core/model/results/json';
 import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readForAnswer } from '../files/input';
-import { clusterFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
-import { tellWarnings } from '../output/warnings';
-import { whyText } from '../output/why-text';
+import { allFlag, clusterFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
+import { printAnswer } from '../output/print-answer';
 import { words } from '../words';
 
 /** `regionwise why`: what PD does with a store or a Region, and why it does nothing. */
@@ -72,6 +71,7 @@ export const why: Command = {
         'zh-cn': '假设其失联已超过 max-store-down-time：zone=z1、machine=ADDR、store=ADDR:PORT',
       },
     },
+    allFlag,
     clusterFlag,
     stateFlag,
     clusterVersionFlag,
@@ -88,7 +88,7 @@ export const why: Command = {
 };
 
 async function run(call: Call): Promise<ExitCode | Refusal> {
-  const { flags, language, terminal, style } = call;
+  const { flags, language } = call;
   const versions = clusterVersion(flags);
   if (isRefusal(versions)) return versions;
   if (call.paths.length === 0) return refuse(message(words.noPaths, { command: 'why' }));
@@ -103,9 +103,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     cluster: flags.text('cluster'),
   });
   if (!answer.ok) return refuse(answer.problem);
-  tellWarnings(answer.result, call);
-  const asJson = flags.text('format') === 'json';
   const { result } = answer;
-  terminal.out(asJson ? toJson(result) : whyText(result, { style, language }));
+  printAnswer(call, result, whySummary);
   return result.verdict.ok ? exitCode.clean : exitCode.findings;
 }

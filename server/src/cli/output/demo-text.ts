@@ -1,66 +1,79 @@
-import { type Language, message, render } from '#core/base/messages/message';
+import { ownCommand } from '#core/answers/summary/parts';
+import { formatIn, type Template } from '#core/base/messages/message';
 import { sanitizeLine } from '#core/base/messages/sanitize';
-import { worstSingle } from '#core/model/results/level-summary';
+import { formatOutcome } from '#core/model/results/outcome';
 import type { ClusterReport, ReportData } from '#core/model/results/report';
-import type { CheckResult, FindingResult } from '#core/model/results/results';
 import { atLeast } from '#core/model/results/severity';
-import type { Style } from '../style';
-import { findingLines, findingTitle, type Print, summaryLines } from './check-text';
-import { words } from './words';
+import type { Cell } from '#core/model/results/summary';
+import { fittedTable } from '../text/summary-table';
+import type { Print } from './check-text';
 
-/** Every cluster: what it survives, its findings; then the count of all. */
-export function demoText(
-  data: ReportData,
-  result: CheckResult,
-  texts: ReadonlyMap<string, string>,
-  print: Print,
-): string {
-  const blocks = data.clusters.map((cluster) => clusterLines(cluster, texts, print).join('\n'));
-  const others = data.otherFiles.flatMap(({ path, findings }) =>
-    findings.map((finding) => findingLines(path, finding, linesOf(texts, path), print).join('\n')),
-  );
-  return `${[...blocks, ...others, summaryLines(result, print).join('\n')].join('\n\n')}\n`;
-}
+const messages = {
+  title: {
+    en: 'Regionwise finds mistakes in TiDB topologies, and says what each cluster survives.',
+    'zh-cn': 'Regionwise 检查 TiDB 拓扑中的错误，并说明每个集群可承受哪些故障。',
+  },
+  cluster: { en: 'Cluster', 'zh-cn': '集群' },
+  mistakes: { en: 'Mistakes', 'zh-cn': '问题数' },
+  verdict: { en: 'Verdict', 'zh-cn': '结论' },
+  fragment: { en: 'This is only a part of a cluster', 'zh-cn': '这只是集群的一部分' },
+  next: { en: 'Try next:', 'zh-cn': '接下来可以试试：' },
+  check: { en: 'show the mistakes', 'zh-cn': '查看问题' },
+  survive: { en: 'what may fail', 'zh-cn': '可承受的故障' },
+  simulate: { en: 'downtime and repair', 'zh-cn': '中断时长与副本修复' },
+  size: { en: 'what to buy', 'zh-cn': '需要多少节点' },
+} satisfies Record<string, Template>;
 
-function clusterLines(
-  { name, path, survive, file }: ClusterReport,
-  texts: ReadonlyMap<string, string>,
-  print: Print,
-): string[] {
+/** With the title, the commands and the path of the report, so many fit on one screen. */
+const clustersMost = 17;
+
+/** One line for each cluster, and four commands to go on with. */
+export function demoText({ clusters }: ReportData, print: Print): string {
   const { style, language } = print;
-  const head = `${style.strong(sanitizeLine(name))}  ${style.faint(sanitizeLine(path))}`;
-  const verdict =
-    survive === undefined
-      ? words.fragment[language]
-      : paintOf(worstSingle(survive), style)(sanitizeLine(survive.verdict));
-  const lines = linesOf(texts, path);
-  const serious = (finding: FindingResult) => atLeast(finding.severity, 'warning');
-  // Advice in one line each: the report has the rest.
-  const findings = file.findings.flatMap((finding) =>
-    serious(finding) ? findingLines(path, finding, lines, print) : [findingTitle(path, finding, print)],
+  const format = formatIn(language);
+  const row = (cluster: ClusterReport): Cell[] => {
+    const outcome = cluster.survive?.outcome;
+    const verdict = outcome
+      ? { text: formatOutcome(outcome), status: outcome.status }
+      : (cluster.unfilled ?? format(messages.fragment));
+    const isUnique = clusters.filter(({ name }) => name === cluster.name).length === 1;
+    const name = isUnique ? cluster.name : cluster.path.split('/').slice(-2).join('/');
+    return [name, mistakesOf(cluster) === 0 ? '' : String(mistakesOf(cluster)), verdict];
+  };
+  const columns = [
+    { title: format(messages.cluster), align: 'left' },
+    { title: format(messages.mistakes), align: 'right' },
+    { title: format(messages.verdict), align: 'left' },
+  ] as const;
+  const commands = suggestions(clusters).map(([cluster, command, ...flags]) => {
+    const line = sanitizeLine(`npx ${ownCommand(cluster, print, command, ...flags)}`);
+    return `  ${line}  ${style.faint(`# ${format(messages[command])}`)}`;
+  });
+  const table = fittedTable({ columns, rows: clusters.map(row) }, print, clustersMost);
+  return `${[style.strong(format(messages.title)), '', ...table, '', style.strong(format(messages.next)), ...commands].join('\n')}\n`;
+}
+
+/** Errors and warnings. */
+function mistakesOf({ file }: ClusterReport): number {
+  return file.findings.filter(({ severity }) => atLeast(severity, 'warning')).length;
+}
+
+type Suggestion = readonly [ClusterReport, 'check' | 'survive' | 'simulate' | 'size', ...flags: string[]];
+
+/** For each command, a cluster of which it has something to say. */
+function suggestions(clusters: readonly ClusterReport[]): Suggestion[] {
+  const faulty = clusters.toSorted((a, b) => mistakesOf(b) - mistakesOf(a))[0];
+  const healthy = clusters.findLast(
+    ({ survive, size }) => survive?.outcome.status === 'ok' && size?.uses.length,
   );
-  return [head, `  ${verdict}`, ...(findings.length === 0 ? [none(style, language)] : findings)];
-}
-
-function none(style: Style, language: Language): string {
-  return `  ${style.good(render(message(words.clean), language))}`;
-}
-
-function paintOf(state: ReturnType<typeof worstSingle>, style: Style): (text: string) => string {
-  switch (state) {
-    case 'serves':
-      return style.good;
-    case 'thin':
-    case 'unknown':
-      return style.doubtful;
-    case 'overload':
-    case 'partial':
-    case 'outage':
-    case 'loss':
-      return style.bad;
-  }
-}
-
-function linesOf(texts: ReadonlyMap<string, string>, path: string): string[] {
-  return (texts.get(path) ?? '').split(/\r\n|\n|\r/);
+  const domain = healthy?.survive?.levels[0]?.failures.find(({ domains }) => domains.length === 1)
+    ?.domains[0];
+  const short = clusters.findLast(({ size }) => size?.additions.length) ?? healthy;
+  const all: (Suggestion | undefined)[] = [
+    faulty && [faulty, 'check'],
+    healthy && [healthy, 'survive'],
+    healthy && domain !== undefined ? [healthy, 'simulate', '--fail', domain] : undefined,
+    short && [short, 'size'],
+  ];
+  return all.filter((one) => one !== undefined);
 }

@@ -28,42 +28,7 @@ export const words = {
     en: '`regionwise explain CODE` says why, with its sources.',
     'zh-cn': '`regionwise explain CODE` 说明原因与出处。',
   },
-  fragment: {
-    en: 'This is only a part of a cluster. It does not say what the whole cluster survives.',
-    'zh-cn': '只是集群的一部分：无法判断整个集群能承受哪些故障。',
-  },
-  replicas: { en: '{count} replicas', 'zh-cn': '{count} 副本' },
-  dataUnder: { en: 'Data under {names}: {count} voters', 'zh-cn': '受 {names} 约束的数据：{count} 个 voter' },
-  level: { en: 'Failures of one or two: {level} ({count})', 'zh-cn': '一个或两个故障：{level}（{count}）' },
-  fails: { en: 'fails', 'zh-cn': '故障' },
-  like: { en: 'like it', 'zh-cn': '同类' },
-  unavailable: { en: 'unavailable', 'zh-cn': '不可用' },
-  lost: { en: 'lost', 'zh-cn': '丢失' },
-  degraded: { en: 'degraded', 'zh-cn': '副本不足' },
-  serves: { en: 'serves', 'zh-cn': '可服务' },
-  heals: { en: 'heals', 'zh-cn': '自愈' },
-  yes: { en: 'yes', 'zh-cn': '是' },
-  no: { en: 'no', 'zh-cn': '否' },
-  together: { en: 'at risk', 'zh-cn': '有风险' },
-  quorum: { en: 'quorum', 'zh-cn': '多数派' },
-  unknown: { en: 'unknown', 'zh-cn': '未知' },
-  range: { en: '{share} ({range})', 'zh-cn': '{share}（{range}）' },
-  cuts: {
-    en: 'Smallest sets of failures that take service or data',
-    'zh-cn': '使服务中断或数据丢失的最小故障组合',
-  },
-  more: {
-    en: 'Rows not shown: {count}. `--top N` shows N, `--all` shows each failure separately.',
-    'zh-cn': '另有 {count} 行：`--top N` 显示前 N 行，`--all` 逐个列出故障。',
-  },
   warning: { en: 'warning: ', 'zh-cn': '警告：' },
-  assumptions: { en: 'Assumptions', 'zh-cn': '前提假设' },
-  terms: {
-    en: 'unavailable = Regions without a quorum; lost = with no copy left to restore them from (part of \
-unavailable); degraded = with a quorum, but with missing copies.',
-    'zh-cn':
-      '不可用 = 失去多数派的 Region；丢失 = 已没有可用于恢复的副本（计入不可用）；副本不足 = 多数派尚在，但副本数少于期望。',
-  },
 } satisfies Record<string, Template>;
 
 interface Counted {

@@ -1,9 +1,5 @@
+import type { Column } from '#core/model/results/summary';
 import { padEnd, padStart, width } from '#core/model/results/width';
-
-export interface Column {
-  readonly head: string;
-  readonly align: 'left' | 'right';
-}
 
 /** A table of plain columns, two spaces apart. Cells may hold colour codes and wide characters. */
 export function table(
@@ -11,13 +7,13 @@ export function table(
   rows: readonly (readonly string[])[],
   paintHead: (text: string) => string,
 ): string[] {
-  const widths = columns.map(({ head }, at) =>
-    rows.reduce((widest, row) => Math.max(widest, width(row[at] ?? '')), width(head)),
+  const widths = columns.map(({ title }, at) =>
+    rows.reduce((widest, row) => Math.max(widest, width(row[at] ?? '')), width(title)),
   );
   const line = (cells: readonly string[]) =>
     columns
       .map(({ align }, at) => (align === 'right' ? padStart : padEnd)(cells[at] ?? '', widths[at] ?? 0))
       .join('  ')
       .trimEnd();
-  return [paintHead(line(columns.map(({ head }) => head))), ...rows.map(line)];
+  return [paintHead(line(columns.map(({ title }) => title))), ...rows.map(line)];
 }

@@ -1,0 +1,155 @@
+/** The folded part of `simulate`: events, stores, load and expectations. */
+
+import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
+import { printBytes, printDuration } from '../../model/results/amounts';
+import { diskFill } from '../../model/results/disk-fill';
+import { percent } from '../../model/results/percent';
+import { resourceNames } from '../../model/results/resource';
+import type { SimulatedStore, SimulateResult } from '../../model/results/results';
+import type { Cell, Section, Value } from '../../model/results/summary';
+import { scopeName } from '../../model/sizing/components';
+import { detailSection, left, marked, right } from './parts';
+
+const messages = {
+  expectations: { en: 'Expectations and objectives', 'zh-cn': '期望与目标' },
+  got: { en: '{text}: got {got}', 'zh-cn': '{text}：实际 {got}' },
+  objective: {
+    en: 'objectives.{name} is {wanted}: got {got}',
+    'zh-cn': 'objectives.{name} 为 {wanted}：实际 {got}',
+  },
+  events: { en: 'Events', 'zh-cn': '事件' },
+  oneEvent: { en: '1 event', 'zh-cn': '1 个事件' },
+  someEvents: { en: '{count} events', 'zh-cn': '{count} 个事件' },
+  time: { en: 'Time', 'zh-cn': '时间' },
+  event: { en: 'What happens', 'zh-cn': '事件' },
+  stores: { en: 'Stores', 'zh-cn': '各 store' },
+  oneStore: { en: '1 store', 'zh-cn': '1 个 store' },
+  someStores: { en: '{count} stores', 'zh-cn': '{count} 个 store' },
+  store: { en: 'Store', 'zh-cn': 'store' },
+  state: { en: 'State', 'zh-cn': '状态' },
+  leaders: { en: 'Leaders', 'zh-cn': 'leader' },
+  peers: { en: 'Peers', 'zh-cn': 'peer' },
+  used: { en: 'Used', 'zh-cn': '已用' },
+  fill: { en: 'Of disk', 'zh-cn': '占磁盘' },
+  low: { en: 'Low on space after', 'zh-cn': '空间不足于' },
+  load: { en: 'Load', 'zh-cn': '负载' },
+  resource: { en: 'Resource', 'zh-cn': '资源' },
+  before: { en: 'Before', 'zh-cn': '此前' },
+  peak: { en: 'Peak', 'zh-cn': '峰值' },
+  range: { en: 'The repair with less and with more data', 'zh-cn': '数据更少或更多时的副本修复' },
+  rebuilt: { en: 'PD copies {bytes} and is done after {time}.', 'zh-cn': 'PD 复制 {bytes}，{time}后完成。' },
+  rebuilding: {
+    en: 'PD copies {bytes} and is not done within the simulated time.',
+    'zh-cn': 'PD 复制 {bytes}，在模拟时间内未完成。',
+  },
+  seed: {
+    en: 'The seed is {seed}. The same seed gives the same result.',
+    'zh-cn': '随机种子为 {seed}，相同种子得到相同结果。',
+  },
+} satisfies Record<string, Template>;
+
+/** `✓ rto < 30 s: got 25 s`, in the order of the scenario. */
+export function expectationValues({ expect }: SimulateResult, language: Language): Value[] {
+  const format = formatIn(language);
+  return expect.map(({ text, got, ok }) => marked(ok ? 'ok' : 'failed', format(messages.got, { text, got })));
+}
+
+export function simulateSections(result: SimulateResult, language: Language): Section[] {
+  const format = formatIn(language);
+  const { verdict, events, stores, load, scenario, seed } = result;
+  const objectives = verdict.objectives.map(({ ok, ...args }) =>
+    marked(ok ? 'ok' : 'failed', format(messages.objective, args)),
+  );
+  const time = (ms: number) => (scenario === undefined ? printDuration(ms, language) : clockTime(ms));
+  const storeHeads = [messages.leaders, messages.peers, messages.used, messages.fill, messages.low];
+  return [
+    detailSection(
+      verdict.sentence + punctuation[language].sentence + format(messages.seed, { seed }),
+      format,
+    ),
+    {
+      id: 'expectations',
+      title: format(messages.expectations),
+      items: [...expectationValues(result, language), ...objectives],
+    },
+    {
+      id: 'events',
+      title: format(messages.events),
+      contents: format(events.length === 1 ? messages.oneEvent : messages.someEvents, {
+        count: events.length,
+      }),
+      table: {
+        columns: [right(format(messages.time)), left(format(messages.event))],
+        rows: events.map(({ tMs, subject, what }) => [
+          time(tMs),
+          subject + punctuation[language].colon + what,
+        ]),
+      },
+    },
+    {
+      id: 'stores',
+      title: format(messages.stores),
+      contents: format(stores.length === 1 ? messages.oneStore : messages.someStores, {
+        count: stores.length,
+      }),
+      table: {
+        columns: [
+          left(format(messages.store)),
+          left(format(messages.state)),
+          ...storeHeads.map((head) => right(format(head))),
+        ],
+        rows: stores.map((store) => storeRow(store, language)),
+      },
+    },
+    {
+      id: 'load',
+      title: format(messages.load),
+      table: {
+        columns: [
+          left(format(messages.resource)),
+          right(format(messages.before)),
+          right(format(messages.peak)),
+        ],
+        rows: load.map(({ scope, resource, before, peak }) => [
+          `${scopeName(scope)} ${resourceNames[resource][language]}`,
+          percent(before, language),
+          { text: percent(peak, language), status: peak > 1 ? 'failed' : undefined },
+        ]),
+      },
+    },
+    { id: 'range', title: format(messages.range), items: repairRange(result, language) },
+  ];
+}
+
+/** `5:00:18`: late in a scenario, seconds still matter. */
+function clockTime(ms: number): string {
+  const seconds = Math.round(ms / 1000);
+  const twoDigits = (value: number) => String(Math.floor(value) % 60).padStart(2, '0');
+  return `${Math.floor(seconds / 3600)}:${twoDigits(seconds / 60)}:${twoDigits(seconds)}`;
+}
+
+function storeRow(store: SimulatedStore, language: Language): Cell[] {
+  const change = (print: (moment: 'before' | 'after') => string) =>
+    [...new Set([print('before'), print('after')])].join(' → ');
+  return [
+    store.address,
+    { text: store.after.state, status: store.after.state === 'Up' ? undefined : 'failed' },
+    change((moment) => String(Math.round(store[moment].leaders))),
+    change((moment) => String(Math.round(store[moment].peers))),
+    change((moment) => printBytes(store[moment].usedBytes)),
+    store.isCapacityAssumed ? '?' : change((moment) => percent(diskFill(store, moment), language)),
+    store.fullAtMs === null ? '' : { text: printDuration(store.fullAtMs, language), status: 'warning' },
+  ];
+}
+
+function repairRange({ repair }: SimulateResult, language: Language): string[] {
+  if (repair?.range === undefined || repair.startsMs === null) return [];
+  const { bytes, endsMs } = repair.range;
+  return (['low', 'high'] as const).map((end) =>
+    formatIn(language)(endsMs[end] === null ? messages.rebuilding : messages.rebuilt, {
+      bytes: printBytes(bytes[end]),
+      time: printDuration(endsMs[end] ?? 0, language),
+    }),
+  );
+}

@@ -1,0 +1,13 @@
+import { sanitizeLine } from '#core/base/messages/sanitize';
+import { derivationLines } from '#core/engines/formula/derivation';
+import type { Figure } from '#core/model/results/size-result';
+import type { Print } from './check-text';
+
+/** How figures are calculated, line by line. */
+export function derivationText(figures: readonly Figure[], { style, language }: Print): string {
+  const blocks = figures.map(({ name, scope, derivation }) => {
+    const lines = derivationLines(derivation, language).map((line) => `  ${sanitizeLine(line)}`);
+    return [style.strong(`${name} · ${scope}`), ...lines].join('\n');
+  });
+  return `${blocks.join('\n\n')}\n`;
+}

@@ -1,0 +1,142 @@
+/** Draws the summary of any answer in a terminal. */
+
+import { formatIn, type Template } from '#core/base/messages/message';
+import { punctuation } from '#core/base/messages/punctuation';
+import { sanitizeLine } from '#core/base/messages/sanitize';
+import type { NextStep } from '#core/model/results/next-step';
+import { type ListItem, type Section, type Summary, toValue } from '#core/model/results/summary';
+import { padEnd, width } from '#core/model/results/width';
+import { outcomeLine } from '../text/outcome';
+import { paragraph, screen } from '../text/screen';
+import { fittedTable, fullTable } from '../text/summary-table';
+import type { Print } from './check-text';
+
+const messages = {
+  next: { en: 'Next', 'zh-cn': '下一步' },
+  later: { en: 'Then', 'zh-cn': '然后' },
+  oneStep: { en: '1 more step', 'zh-cn': '另外 1 个步骤' },
+  steps: { en: '{count} more steps', 'zh-cn': '另外 {count} 个步骤' },
+  commands: { en: 'the commands', 'zh-cn': '具体命令' },
+  rest: { en: 'the rest of this answer', 'zh-cn': '其余内容' },
+  and: { en: '{some} and {last}', 'zh-cn': '{some}和 {last}' },
+  all: { en: '--all shows {contents}.', 'zh-cn': '--all 可显示：{contents}。' },
+} satisfies Record<string, Template>;
+
+type Block = readonly string[];
+
+/** Lines that the notes may take of a screen; `notesLeast` even where the steps want them. */
+const [notesLeast, notesMost] = [3, 8];
+
+/** One screen, or with `all` everything. Only commands are longer than a line of the screen. */
+export function summaryText(summary: Summary, print: Print & { readonly all: boolean }): string {
+  const blocks = print.all ? everything(summary, print) : oneScreen(summary, print);
+  const shown = blocks.filter((lines) => lines.length > 0);
+  return `${shown.map((lines) => lines.join('\n')).join('\n\n')}\n`;
+}
+
+function everything(summary: Summary, print: Print): Block[] {
+  return [
+    ...top(summary, print, Number.POSITIVE_INFINITY),
+    noteLines(summary, print, Number.POSITIVE_INFINITY),
+    summary.next.flatMap((step, at) => stepLines(step, at, print)),
+    ...summary.sections.map((section) => sectionLines(section, print)),
+  ];
+}
+
+/** Steps are shown whole or not at all, because half of a procedure may do harm. */
+function oneScreen(summary: Summary, print: Print): Block[] {
+  const head = top(summary, print, 2);
+  const size = (blocks: readonly Block[]) =>
+    blocks.reduce((sum, { length }) => sum + (length && length + 1), 0);
+  // The last line says what is left out.
+  const room = screen.lines - 1 - size(head);
+  const kept = size([noteLines(summary, print, notesLeast)]);
+  const all = summary.next.map((step, at) => stepLines(step, at, print));
+  const count = all.findIndex((_, at) => size([all.slice(0, at + 1).flat()]) > room - kept);
+  const [first] = summary.next;
+  const steps =
+    count === 0 && first
+      ? stepLines({ title: first.title, commands: [] }, 0, print).slice(0, room - kept - 1)
+      : all.slice(0, count < 0 ? undefined : count).flat();
+  const notes = noteLines(summary, print, Math.min(notesMost, room - size([steps]) - 1));
+  return [...head, notes, steps, footer(summary, count < 0 ? undefined : count, print)];
+}
+
+function top({ outcome, subject, figures, table }: Summary, print: Print, figureLines: number): Block[] {
+  const { style, language } = print;
+  const labels = Math.max(0, ...figures.map(({ label }) => width(label)));
+  const lines = figures.flatMap(({ label, text, note, status }) => {
+    const whole = note === undefined ? text : text + punctuation[language].remark(note);
+    const paint = (line: string, at: number) =>
+      at === 0 && line.startsWith(text)
+        ? style.status(status)(text) + style.faint(line.slice(text.length))
+        : style.faint(line);
+    return paragraph(whole, { indent: labels + 4, lines: figureLines }).map(
+      (line, at) => `  ${padEnd(at === 0 ? label : '', labels)}  ${paint(line, at)}`,
+    );
+  });
+  const about = paragraph(subject.join(' · '), { indent: 2, lines: 1 }).map(
+    (line) => `  ${style.faint(line)}`,
+  );
+  return [[outcomeLine(outcome, style), ...about], lines, table ? fittedTable(table, print) : []];
+}
+
+function noteLines({ notes }: Summary, { style }: Print, most: number): string[] {
+  const lines: string[] = [];
+  for (const { text, status } of notes)
+    lines.push(...paragraph(text, { lines: most - lines.length }).map(style.status(status)));
+  return lines;
+}
+
+function stepLines({ title, commands, unless }: NextStep, at: number, { style, language }: Print): string[] {
+  const label = (at === 0 ? messages.next : messages.later)[language] + punctuation[language].colon;
+  const sentences = [title, ...(unless === undefined ? [] : [unless])].join(punctuation[language].sentence);
+  const [first = '', ...rest] = paragraph(label + sentences);
+  return [
+    style.strong(label) + first.slice(label.length),
+    ...rest,
+    // The end of a here-document must start its line.
+    ...commands
+      .flatMap((command) => (command.includes('\n') ? command.split('\n') : `  ${command}`))
+      .map(sanitizeLine),
+  ];
+}
+
+/** `shown`: how many steps fitted, where not all did. */
+function footer(
+  { next, sections }: Summary,
+  shown: number | undefined,
+  { style, language }: Print,
+): string[] {
+  const format = formatIn(language);
+  const count = shown === undefined ? 0 : next.length - Math.max(1, shown);
+  const parts = [
+    ...(shown === 0 ? [format(messages.commands)] : []),
+    ...(count === 0 ? [] : [format(count === 1 ? messages.oneStep : messages.steps, { count })]),
+    ...new Set(sections.flatMap(({ contents }) => contents ?? [])),
+  ];
+  const [last = format(messages.rest)] = parts.splice(-1);
+  const some = parts.join(punctuation[language].comma);
+  const contents = some === '' ? last : format(messages.and, { some, last });
+  const paint = shown === undefined ? style.faint : style.strong;
+  return paragraph(format(messages.all, { contents }), { lines: 1 }).map(paint);
+}
+
+function sectionLines({ title, text, items = [], table }: Section, print: Print): string[] {
+  return [
+    print.style.strong(sanitizeLine(title)),
+    ...(text ? paragraph(text, { indent: 2 }).map((line) => `  ${line}`) : []),
+    ...items.flatMap((item) => itemLines(item, 1, print)),
+    ...(table ? fullTable(table, print) : []),
+  ];
+}
+
+/** An item stays on one line, so that `grep` finds it. */
+function itemLines(item: ListItem, depth: number, print: Print): string[] {
+  const { text, status, items = [] } = toValue(item);
+  const bullet = status === undefined ? '- ' : '';
+  return [
+    '  '.repeat(depth) + bullet + print.style.status(status)(sanitizeLine(text)),
+    ...items.flatMap((inner) => itemLines(inner, depth + 1, print)),
+  ];
+}

@@ -1,0 +1,15 @@
+/** The screen that an answer must fit, and text cut to it. */
+
+import { sanitizeLine } from '#core/base/messages/sanitize';
+import { shortened, wrapped } from '#core/model/results/width';
+
+export const screen = { lines: 30, columns: 100 };
+
+/** A text in lines that leave room for `indent` columns. What needs more than `lines` ends with an ellipsis. */
+export function paragraph(text: string, { indent = 0, lines = Number.POSITIVE_INFINITY } = {}): string[] {
+  if (lines <= 0) return [];
+  const columns = screen.columns - indent;
+  const all = wrapped(sanitizeLine(text), columns);
+  const fitted = all.length > lines ? [...all.slice(0, lines - 1), all.slice(lines - 1).join(' ')] : all;
+  return Number.isFinite(lines) ? fitted.map((line) => shortened(line, columns)) : fitted;
+}
