@@ -40,8 +40,8 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     outcomes,
     new ScenarioTests(session),
     registerRulePages(session),
-    editorCommands.registerCommand(commands.showReport, (uri: unknown) =>
-      showReport(reports, status.atHand(uri)),
+    editorCommands.registerCommand(commands.showReport, (uri: unknown, tab: unknown) =>
+      showReport(reports, status.atHand(uri), tab),
     ),
     editorCommands.registerCommand(
       commands.simulateFailure,

@@ -14,6 +14,7 @@ import {
   commands,
   type ReportAnswer,
   type ReportParams,
+  type ReportTab,
   reportRequest,
   type Shown,
   type SimulateAnswer,
@@ -53,11 +54,13 @@ export class ReportPanels implements WebviewPanelSerializer {
 
   /**
    * Shows the report of a document beside it, or brings forward the one that is there. `played`: with that failure in it, from now on.
+   * `tab`: the one to turn to; without it, the report stays where it is.
    */
-  async open(uri: Uri, played?: Playing): Promise<void> {
+  async open(uri: Uri, played?: Playing, tab?: ReportTab): Promise<void> {
     const existing = this.panels.get(uri.toString());
     if (existing !== undefined) {
       existing.reveal();
+      if (tab !== undefined) existing.turnTo(tab);
       if (played !== undefined) await existing.play(played);
       return;
     }
@@ -69,7 +72,7 @@ export class ReportPanels implements WebviewPanelSerializer {
     );
     // What is drawn on the lines and what the report says go together.
     const failure = this.outcomes.failureOf(uri);
-    await this.adopt(panel, uri, played ?? (failure && { failure }));
+    await this.adopt(panel, uri, played ?? (failure && { failure }), tab);
   }
 
   /** Whether the report plays the failure of a topology again whenever the text changes. */
@@ -96,7 +99,7 @@ export class ReportPanels implements WebviewPanelSerializer {
     for (const panel of [...this.panels.values()]) panel.dispose();
   }
 
-  private async adopt(panel: WebviewPanel, uri: Uri, played?: Playing): Promise<void> {
+  private async adopt(panel: WebviewPanel, uri: Uri, played?: Playing, tab?: ReportTab): Promise<void> {
     const key = uri.toString();
     panel.iconPath = Uri.joinPath(this.extensionUri, 'extension/icons/regionwise.png');
     const report = new ReportPanel(panel, uri, this.session, this.outcomes);
@@ -105,6 +108,7 @@ export class ReportPanels implements WebviewPanelSerializer {
       report.release();
       this.panels.delete(key);
     });
+    if (tab !== undefined) report.turnTo(tab);
     await (played === undefined ? report.refresh() : report.play(played));
   }
 
@@ -125,6 +129,8 @@ class ReportPanel {
   private files: Readonly<Record<string, string>> = {};
   /** The page on show, as the server made it: the same one again would only flicker. */
   private shown = '';
+  /** The tab on which the next page opens. */
+  private tab: ReportTab | undefined;
   private timer: ReturnType<typeof setTimeout> | undefined;
   /** The document changed while the panel was out of sight. */
   private stale = false;
@@ -167,6 +173,12 @@ class ReportPanel {
 
   reveal(): void {
     this.panel.reveal(undefined, true);
+  }
+
+  /** The page is loaded again, because a message is lost on a page that is out of sight or still loading. */
+  turnTo(tab: ReportTab): void {
+    this.tab = tab;
+    if (this.shown !== '') this.load();
   }
 
   dispose(): void {
@@ -240,12 +252,16 @@ class ReportPanel {
   }
 
   private show({ title, html, files }: ReportAnswer): void {
-    const { webview } = this.panel;
     this.files = files ?? {};
     if (html === this.shown) return;
     this.shown = html;
     this.panel.title = title;
-    showPage(webview, html, this.uri.toString());
+    this.load();
+  }
+
+  private load(): void {
+    showPage(this.panel.webview, this.shown, this.uri.toString(), this.tab);
+    this.tab = undefined;
   }
 
   /** Draws the page anew when things have settled, or when it comes into sight. */

@@ -1,5 +1,5 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import type { ReportAnswer, ReportParams } from '../protocol/requests';
+import { type ReportAnswer, type ReportParams, readTab } from '../protocol/requests';
 import type { OpenDocument } from './document';
 import { type OnShare, withProgress } from './progress';
 import { languageOf, type Session } from './session';
@@ -16,7 +16,7 @@ export async function report(
   if (document === undefined) return null;
   const title = progressTexts.report[languageOf(session, document.uri)];
   const made = await withProgress(session, { title, params, token }, (...waiting) =>
-    makeReport(session, document, waiting),
+    makeReport(session, document, waiting, { tab: readTab(params.tab) }),
   );
   return made === undefined
     ? null

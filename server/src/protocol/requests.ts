@@ -11,8 +11,19 @@ export interface WorkDone {
 /** Asks for the report of a document's cluster as one self-contained HTML page. */
 export const reportRequest = 'regionwise/report';
 
+export const reportTabs = ['overview', 'failures', 'capacity', 'findings'] as const;
+
+export type ReportTab = (typeof reportTabs)[number];
+
+/** The tab that an argument of a command names; nothing for any other value. */
+export function readTab(value: unknown): ReportTab | undefined {
+  return reportTabs.find((tab) => tab === value);
+}
+
 export interface ReportParams extends WorkDone {
   readonly uri: string;
+  /** The tab on which the page opens; without it, the overview. */
+  readonly tab?: ReportTab | undefined;
 }
 
 /**
@@ -295,7 +306,7 @@ export type ListFolderAnswer = { readonly names: readonly string[] } | null;
  * `runsCommands`.
  */
 export const commands = {
-  /** `[uri: string]`; without it, the document of the active editor, or one that the reader chooses. */
+  /** `[uri: string, tab?: ReportTab]`; without the first, the document of the active editor, or one that the reader chooses. */
   showReport: 'regionwise.showReport',
   /** `[code: string]`; without it, the reader chooses among the codes found in the active document. */
   explainRule: 'regionwise.explainRule',

@@ -6,7 +6,7 @@ import { type Language, message, render } from '#core/base/messages/message';
 import { worstSingle } from '#core/model/results/level-summary';
 import type { ClusterReport, ReportData } from '#core/model/results/report';
 import type { CheckedFile } from '#core/model/results/results';
-import type { Shown } from '../protocol/requests';
+import type { ReportTab, Shown } from '../protocol/requests';
 import { clusterSection } from './cluster';
 import { findingList, type Links } from './findings';
 import { html, type Markup, trusted } from './markup';
@@ -26,11 +26,15 @@ const policy = [
 ].join('; ');
 
 /** The whole page, with `{{nonce}}` still to be filled in by `withNonce`. `shown`: what an editor asks for to get it again. */
-export function reportPage(data: ReportData, links: Links = {}, shown?: Shown): string {
+export function reportPage(
+  data: ReportData,
+  links: Links & { readonly tab?: ReportTab | undefined } = {},
+  shown?: Shown,
+): string {
   const { language, clusters } = data;
   const nonce = noncePlaceholder;
   const contents = clusters.length > 1 ? tableOfContents(clusters, language) : undefined;
-  const body = html`<main${shown && html` data-shown="${JSON.stringify(shown)}"`}>
+  const body = html`<main data-tab="${links.tab ?? 'overview'}"${shown && html` data-shown="${JSON.stringify(shown)}"`}>
 <header class="page"><h1>${data.title}</h1></header>
 ${contents}
 ${clusters.map((cluster, at) => clusterSection(cluster, `cluster-${at + 1}`, language, links))}

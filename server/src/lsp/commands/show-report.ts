@@ -1,4 +1,5 @@
 import type { CancellationToken } from 'vscode-languageserver';
+import { readTab } from '../../protocol/requests';
 import { withNonce } from '../../report/page';
 import type { OpenDocument } from '../document';
 import { report } from '../report';
@@ -6,14 +7,14 @@ import type { Session } from '../session';
 import { fileStem, showPage } from './show-page';
 import { topologyOf } from './topology';
 
-/** `regionwise.showReport [uri]`: the report of a cluster, in the browser. */
+/** `regionwise.showReport [uri, tab]`: the report of a cluster, in the browser. */
 export async function showReport(
   session: Session,
-  [uri]: readonly unknown[],
+  [uri, tab]: readonly unknown[],
   token: CancellationToken,
 ): Promise<void> {
   const document = await topologyOf(session, uri);
-  const answer = document && (await report(session, { uri: document.uri }, token));
+  const answer = document && (await report(session, { uri: document.uri, tab: readTab(tab) }, token));
   if (document !== undefined && answer) await showReportPage(session, document, answer.html);
 }
 

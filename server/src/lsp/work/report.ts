@@ -7,7 +7,7 @@ import type { SimulateResult } from '#core/model/results/results';
 import type { Analysis } from '#core/service/analysis/analyse';
 import { withJoining } from '#core/service/analysis/joining';
 import { reporting } from '#core/service/analysis/report';
-import type { OutcomeLine, Shown } from '../../protocol/requests';
+import type { OutcomeLine, ReportTab, Shown } from '../../protocol/requests';
 import { reportPage } from '../../report/page';
 import { version } from '../../version';
 import { toRange } from '../convert';
@@ -23,6 +23,7 @@ export interface ReportAsked extends Asked {
   readonly compared?: string;
   /** What was asked to be played. */
   readonly shown?: Shown;
+  readonly tab?: ReportTab | undefined;
   /** Where the files are that it leads to, by path, for a page that stands by itself. */
   readonly links?: Readonly<Record<string, string>>;
 }
@@ -42,11 +43,11 @@ export interface ReportMade {
 /** The report of a document's clusters as one page. */
 export function* report(
   analysis: Analysis,
-  { path, language, played, playedIn, compared, shown, links }: ReportAsked,
+  { path, language, played, playedIn, compared, shown, tab, links }: ReportAsked,
 ): Generator<unknown, ReportMade> {
   const title = `${texts.report[language]} · ${path.split('/').at(-1)}`;
   const data = yield* reporting({ ...analysis, language }, { title, madeBy: { version } });
-  const options = links === undefined ? {} : { hrefOf: (file: string) => links[file] };
+  const options = { tab, ...(links && { hrefOf: (file: string) => links[file] }) };
   if (played === undefined) return { title, html: reportPage(data, options) };
   const result: SimulateResult = JSON.parse(played);
   const cluster = analysis.clusters.find((one) => clusterId(one) === playedIn && one.path === result.path);
