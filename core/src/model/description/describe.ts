@@ -26,6 +26,7 @@ import { copiesOf, type Data, dataOf, tiflashCopiesOf } from './data';
 import { type DiskReserve, diskReserveOf } from './disk-reserve';
 import { failoverPodsOf } from './failover';
 import { hardwareOf, type NodeHardware } from './hardware';
+import { withDumpedMembers } from './members';
 import { type Node, nodesOf } from './nodes';
 import { pdConfigOf, settingOf } from './pd-config';
 import { raftstoreOf } from './raftstore-settings';
@@ -105,7 +106,7 @@ const made = new WeakMap<Cluster, { readonly plan: Plan | undefined; readonly de
 export function describeCluster(cluster: Cluster, plan?: Plan): Description {
   const known = made.get(cluster);
   if (known !== undefined && known.plan === plan) return known.description;
-  const description = make(asRunning(cluster), plan);
+  const description = make(withDumpedMembers(asRunning(cluster)), plan);
   made.set(cluster, { plan, description });
   return description;
 }

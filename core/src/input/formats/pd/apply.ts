@@ -3,7 +3,7 @@
 import { atLeast, parseVersion } from '../../../base/facts/versions';
 import type { MapNode } from '../../../base/text/node';
 import { asScalar, find } from '../../../base/text/walk';
-import type { Cluster, Instance, Replication } from '../../cluster/cluster';
+import type { Cluster, Instance, Replication, Role } from '../../cluster/cluster';
 import type { Label } from '../../cluster/label';
 import type { RunningState, RunningStore } from '../../cluster/running';
 import type { Sourced } from '../../cluster/source';
@@ -23,7 +23,7 @@ export function withState(cluster: Cluster, state: RunningState): Cluster {
   );
   const unlisted = others
     .filter((store) => store.state !== 'Tombstone')
-    .map((store) => [unlistedInstance(store, cluster), store] as const);
+    .map((store) => [unlistedStore(store, cluster), store] as const);
   const matched = cluster.instances.flatMap((instance) => {
     const store = storeOf.get(instance);
     const now = made.get(instance);
@@ -111,19 +111,32 @@ export function sameLabels(one: readonly Label[], other: readonly Label[]): bool
   return texts(one).join('\n\n') === texts(other).join('\n\n');
 }
 
-function unlistedInstance(store: RunningStore, cluster: Cluster): Instance {
-  const { address, at, capacityBytes } = store;
+function unlistedStore(store: RunningStore, cluster: Cluster): Instance {
+  const { capacityBytes } = store;
+  return {
+    ...unlistedInstance(store.isTiFlash ? 'tiflash' : 'tikv', store, cluster),
+    labels: placeLabels(store),
+    resources: capacityBytes === undefined ? {} : { diskBytes: capacityBytes },
+  };
+}
+
+/** A store or member that only a dump has. */
+export function unlistedInstance(
+  role: Role,
+  { address, at }: Pick<RunningStore, 'address' | 'at'>,
+  cluster: Cluster,
+): Instance {
   const onPods = cluster.instances.every(({ host }) => host === undefined);
   const colon = address.lastIndexOf(':');
   const [host, port] = [address.slice(0, colon).replace(/^\[|\]$/g, ''), Number(address.slice(colon + 1))];
   return {
-    role: store.isTiFlash ? 'tiflash' : 'tikv',
+    role,
     id: onPods ? (address.split('.')[0] ?? address) : address,
     host: onPods ? undefined : { value: host, origin: 'state', at },
     port: { value: port, origin: 'state', at },
-    labels: placeLabels(store),
+    labels: [],
     misplacedLabels: [],
-    resources: capacityBytes === undefined ? {} : { diskBytes: capacityBytes },
+    resources: {},
     place: at,
     head: at,
     node: undefined,

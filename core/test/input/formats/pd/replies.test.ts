@@ -19,6 +19,8 @@ const health = [1, 2, 3].map((id) => ({
   client_urls: [`http://10.0.${id}.1:2379`],
   health: id < 3,
 }));
+const alive = health.map((member) => ({ ...member, health: true }));
+const fourth = { name: 'pd-4', client_urls: ['http://10.0.2.1:2381'], health: true };
 const config = { schedule: { 'schedulers-v2': [{ type: 'evict-leader', args: ['1'] }] } };
 const region = {
   count: 1,
@@ -49,6 +51,24 @@ const rows: readonly [string, Record<string, unknown>, Ask, RegExp][] = [
   ['a paused scheduler', { 'paused-schedulers': ['balance-leader-scheduler'] }, why, /scheduler-paused/],
   ['a dead member is reported', { health }, check, /state.member-down/],
   ['a dead member does not vote', { health }, fail, /pd-recover/],
+  [
+    'a member that only the file has does not vote',
+    { health: health.slice(0, 2) },
+    fail,
+    /PD has no majority/,
+  ],
+  [
+    'a dead member that the file lacks counts for the majority',
+    { health: [...alive, { ...fourth, health: false }] },
+    fail,
+    /PD has no majority/,
+  ],
+  [
+    'a living one votes',
+    { health: [...health, fourth, { ...fourth, name: 'pd-5', client_urls: ['http://10.0.3.1:2381'] }] },
+    fail,
+    /^(?!.*PD has no majority).*regionwise.simulate/,
+  ],
   ['rules are off', { rules: '[412] "placement rules feature is disabled"' }, why, /regionwise.why/],
   ['an error is quoted', { rules: '[503] try later' }, check, /503. try later/],
   ['other files fill a disk', {}, fail, /"disk-space","before":0.7,/],
