@@ -1,0 +1,89 @@
+/** Draws the summary of any answer as Markdown, for hovers, runbooks and pull requests. */
+
+import type { Language, Template } from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
+import { sanitize, sanitizeLine } from '../../base/messages/sanitize';
+import type { NextStep } from './next-step';
+import { formatOutcome } from './outcome';
+import { type Cell, type ListItem, type Section, type Summary, type Table, toValue } from './summary';
+
+const messages = {
+  next: { en: 'Next', 'zh-cn': '下一步' },
+  later: { en: 'Then', 'zh-cn': '然后' },
+} satisfies Record<string, Template>;
+
+/**
+ * The headline, the figures or the table, the notes and the next steps. With `all`, also the subject and the sections,
+ * each folded in a `<details>` element, which a hover cannot show.
+ */
+export function summaryMarkdown(
+  summary: Summary,
+  { language, all = false }: { readonly language: Language; readonly all?: boolean },
+): string {
+  const { outcome, subject, figures, table, notes, next, sections } = summary;
+  const { colon } = punctuation[language];
+  return paragraphs([
+    `**${inlineMarkdown(formatOutcome(outcome))}**`,
+    all ? inlineMarkdown(subject.join(' · ')) : '',
+    figures.map((one) => `- ${inlineMarkdown(one.label)}${colon}${cellMarkdown(one, language)}`).join('\n'),
+    table === undefined ? '' : tableMarkdown(table, language),
+    ...notes.map((note) => cellMarkdown(note, language)),
+    ...next.map((step, at) => stepMarkdown(step, at === 0 ? messages.next : messages.later, language)),
+    ...(all ? sections.map((section) => sectionMarkdown(section, language)) : []),
+  ]);
+}
+
+/** One line in which only `code` is markup, so that a name from a file makes no link, picture or table cell. */
+export function inlineMarkdown(text: string): string {
+  return sanitizeLine(text).replace(/`[^`|]+`|[\\`*_~[\]<>|#]/g, (found) =>
+    found.length > 1 ? found : `\\${found}`,
+  );
+}
+
+/** Commands in a fence that none of them can end. */
+export function commandsMarkdown(commands: readonly string[]): string {
+  const text = sanitize(commands.join('\n'));
+  const fence = '`'.repeat(Math.max(2, ...(text.match(/`+/g) ?? []).map(({ length }) => length)) + 1);
+  return commands.length === 0 ? '' : `${fence}sh\n${text}\n${fence}`;
+}
+
+function paragraphs(texts: readonly string[]): string {
+  return texts.filter((text) => text !== '').join('\n\n');
+}
+
+function cellMarkdown(cell: Cell, language: Language): string {
+  const { text, note } = toValue(cell);
+  return inlineMarkdown(note === undefined ? text : text + punctuation[language].remark(note));
+}
+
+function tableMarkdown({ columns, rows }: Table, language: Language): string {
+  return [
+    columns.map(({ title }) => inlineMarkdown(title)),
+    columns.map(({ align }) => (align === 'right' ? '--:' : ':--')),
+    ...rows.map((row) => row.map((cell) => cellMarkdown(cell, language))),
+  ]
+    .map((cells) => `| ${cells.join(' | ')} |`)
+    .join('\n');
+}
+
+function stepMarkdown({ title, commands, unless }: NextStep, label: Template, language: Language): string {
+  const { colon, sentence } = punctuation[language];
+  const text = unless === undefined ? title : title + sentence + unless;
+  return paragraphs([`**${label[language]}**${colon}${inlineMarkdown(text)}`, commandsMarkdown(commands)]);
+}
+
+function sectionMarkdown({ title, text = '', items = [], table }: Section, language: Language): string {
+  const heading = sanitizeLine(title).replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+  return paragraphs([
+    `<details><summary>${heading}</summary>`,
+    inlineMarkdown(text),
+    items.flatMap((item) => itemLines(item, '', language)).join('\n'),
+    table === undefined ? '' : tableMarkdown(table, language),
+    '</details>',
+  ]);
+}
+
+function itemLines(item: ListItem, indent: string, language: Language): string[] {
+  const inner = (toValue(item).items ?? []).flatMap((one) => itemLines(one, `${indent}  `, language));
+  return [`${indent}- ${cellMarkdown(item, language)}`, ...inner];
+}
