@@ -32,7 +32,6 @@ export function reportPage(
   shown?: Shown,
 ): string {
   const { language, clusters } = data;
-  const nonce = noncePlaceholder;
   const contents = clusters.length > 1 ? tableOfContents(clusters, language) : undefined;
   const body = html`<main data-tab="${links.tab ?? 'overview'}"${shown && html` data-shown="${JSON.stringify(shown)}"`}>
 <header class="page"><h1>${data.title}</h1></header>
@@ -40,8 +39,7 @@ ${contents}
 ${clusters.map((cluster, at) => clusterSection(cluster, `cluster-${at + 1}`, language, links))}
 ${otherFiles(data, links)}
 <footer>${madeBy(data)}</footer>
-</main>
-<script nonce="${trusted(nonce)}">${trusted(pageScript())}</script>`;
+</main>`;
   return wholePage(data.title, language, pageStyle, body);
 }
 
@@ -59,6 +57,7 @@ export function wholePage(title: string, language: Language, style: string, body
 </head>
 <body>
 ${body}
+<script nonce="${trusted(noncePlaceholder)}">${trusted(pageScript())}</script>
 </body>
 </html>
 `;

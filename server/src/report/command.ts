@@ -1,0 +1,12 @@
+import type { Language, Template } from '#core/base/messages/message';
+import { html, type Markup } from './markup';
+
+const messages = {
+  copy: { en: 'Copy', 'zh-cn': '复制' },
+  copied: { en: 'Copied', 'zh-cn': '已复制' },
+} satisfies Record<string, Template>;
+
+/** A command for a shell, with a button that copies it. The button needs the page's script. */
+export function commandBlock(command: string, language: Language): Markup {
+  return html`<div class="command"><code>${command}</code><button type="button" class="scripted" data-copied="${messages.copied[language]}">${messages.copy[language]}</button></div>`;
+}
