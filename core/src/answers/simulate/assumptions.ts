@@ -66,8 +66,8 @@ part. The plan can give the sizes of all tables.',
     'zh-cn': '假设进程重启需要 {restart} 秒，store 每 1,000 个 peer 另加 1 秒。',
   },
   applied: {
-    en: '`apply` adds and removes nodes. Other differences of the file are not played.',
-    'zh-cn': '`apply` 只增删节点，不模拟该文件的其他差异。',
+    en: '`apply` adds and removes nodes, and restarts them for a new version. Other differences of the file are not played.',
+    'zh-cn': '`apply` 只增删节点，并在版本变化时滚动重启，不模拟该文件的其他差异。',
   },
 } as const;
 
@@ -96,6 +96,9 @@ function ofSteps({ script, failures, operations, language }: Ending): Message[] 
     ...failures.map(({ how, cut }) => (cut === undefined ? how.kind : 'cut')),
     ...operations.map(({ operation: { what } }) =>
       what === 'apply' && script.file !== undefined ? 'applied' : what,
+    ),
+    ...operations.flatMap(({ operation }) =>
+      operation.what === 'apply' && operation.nodes.length > 0 ? 'restart' : [],
     ),
     ...(firstMs > 0 ? ['shifted'] : []),
   ]);

@@ -68,6 +68,10 @@ const reasons = {
     en: '{node} is down, and the restart cannot go past it.',
     'zh-cn': '{node} 处于故障中，重启无法继续。',
   },
+  unreachable: {
+    en: '{node} is down. TiUP must reach every machine before it restarts anything.',
+    'zh-cn': '{node} 处于故障中。TiUP 必须先连通所有机器才会开始重启。',
+  },
   time: {
     en: 'The time that is played ends before it: raise `until`.',
     'zh-cn': '模拟时长不足：请调大 `until`。',
@@ -182,7 +186,8 @@ export function bottleneckOf(
   { operation, moves, leaders, limit = stage.pd.pace.limitOf(moves) }: Progress,
 ): Message | undefined {
   if (limit !== undefined) return limitMessage(limit);
-  if (operation.what === 'restart') return message(leaders === 0 ? said.inTurn : said.restarts);
+  if (operation.what !== 'evictLeader' && operation.nodes.length > 0)
+    return message(leaders === 0 ? said.inTurn : said.restarts);
   return leaders === 0
     ? undefined
     : message(said.leaders, { value: cluster.view.config.schedule.leaderScheduleLimit });

@@ -52,8 +52,6 @@ export class World {
   readonly otherBytes: readonly number[];
   /** Bytes that something else than the store has put on its disk. */
   private readonly foreignBytes = new Map<number, number>();
-  /** How many reasons there are to keep leaders off a store. */
-  private readonly pauses = new Map<number, number>();
   private view: ClusterView;
   private timeMs = 0;
   private index: DrawnRegions | undefined;
@@ -151,11 +149,9 @@ export class World {
     this.hear();
   }
 
-  /** PD counts who pauses the transfer of leaders to a store, and resumes when all have let go. */
+  /** evict-leader-scheduler lists a store once, whoever has added it. */
   keepLeadersOff(place: number, isPaused: boolean): void {
-    const before = this.pauses.get(place) ?? Number(this.stores[place]?.pauseLeaderIn);
-    this.pauses.set(place, before + (isPaused ? 1 : -1));
-    this.change(place, { pauseLeaderIn: isPaused || before > 1 });
+    this.change(place, { pauseLeaderIn: isPaused });
   }
 
   /** Something else takes all free space of the store's disk, or gives it back. */

@@ -84,11 +84,11 @@ function after(tMs: number, range: TimeRange): TimeRange {
 
 function withoutLeader({ gaps, world, script }: Stage): Disturbance[] {
   const random = randomStream(script.seed, 'clients');
-  const { hibernateRegions } = script.cluster.raftstore;
+  const { staleCheckMs } = script.cluster.raftstore;
   const share = 1 / world.regions.length;
   return gaps.all.map((gap) => ({
     fromMs: gap.fromMs,
-    toMs: servedMs(gap, hibernateRegions, random),
+    toMs: servedMs(gap, staleCheckMs, random),
     share,
   }));
 }

@@ -1,13 +1,14 @@
 /** What an operator does: scale out and in, restart, evict leaders, change settings. */
 
 import { type RemovalRefusal, refusesRemoval } from '../../engines/placement/store/life-cycle';
+import type { FailedDomain } from '../../model/description/failure-domain';
 import type { Node } from '../../model/description/nodes';
 import type { Limit } from '../pd/pace';
 import type { Done } from '../pd/patrol';
 import type { Process } from './agenda';
 import { evicting } from './eviction';
 import type { Listener } from './pd';
-import type { Failure, Operation } from './script/script';
+import { type Failure, nodesIn, type Operation, silences } from './script/script';
 import type { Stage } from './stage';
 
 /** How far an operation has come. */
@@ -15,7 +16,7 @@ export interface Progress {
   readonly operation: Operation;
   startsMs: number | undefined;
   endsMs: number | undefined;
-  refusal: RemovalRefusal | 'no-pd' | 'address-in-use' | 'last-pd' | undefined;
+  refusal: RemovalRefusal | 'no-pd' | 'address-in-use' | 'last-pd' | 'unreachable' | undefined;
   /** Played copies that were moved for it, and played leaders. */
   readonly moves: Done[];
   leaders: number;
@@ -23,7 +24,7 @@ export interface Progress {
   limit: Limit | undefined;
   /** Stores that were restarted with leaders on them. */
   readonly timedOut: Node[];
-  /** A node that is down, and that a restart waits for. */
+  /** A node that is down, and that a restart waits for or cannot reach. */
   waitsFor: Node | undefined;
   /** The largest share of a TiKV disk in use at its end. */
   fill: number | undefined;
@@ -50,10 +51,16 @@ export function progressOf(operation: Operation): Progress {
 /** Plays the operation from now on, and keeps `progress` up to date. */
 export function* operating(stage: Stage, progress: Progress): Process {
   const { what, nodes } = progress.operation;
-  progress.refusal = refusalOf(stage, progress.operation);
+  const restarted = what === 'evictLeader' ? [] : nodes;
+  const isReload = restarted.length > 0 && !stage.pd.cluster.isKubernetes;
+  progress.waitsFor = isReload ? onDeadMachine(stage) : undefined;
+  progress.refusal = progress.waitsFor === undefined ? refusalOf(stage, progress.operation) : 'unreachable';
   if (progress.refusal !== undefined) return;
   progress.startsMs = stage.nowMs;
-  if (what === 'restart') for (const node of nodes) yield* restarting(stage, progress, node);
+  const raises = Number(isReload && restarted.some(({ role }) => role === 'tikv'));
+  stage.pd.reloads += raises;
+  for (const node of restarted) yield* restarting(stage, progress, node);
+  stage.pd.reloads -= raises;
   if (what === 'evictLeader') {
     const stores = stage.storesOf(nodes);
     for (const { place } of stores) stage.world.keepLeadersOff(place, true);
@@ -65,6 +72,25 @@ export function* operating(stage: Stage, progress: Progress): Process {
     : stage.nowMs;
   const tikv = stage.storesOf(stage.members).filter(({ node }) => node.role === 'tikv');
   progress.fill = Math.max(0, ...tikv.map(({ place }) => stage.world.usedShare(place)));
+}
+
+/** TiUP refreshes the files of all nodes before it restarts any. Source: pingcap/tiup, Manager.Reload. */
+function onDeadMachine({ faults, members }: Stage): Node | undefined {
+  for (const { failure, nodes, isPlanned } of faults.lasting) {
+    if (isPlanned || !silences(failure)) continue;
+    // A crash or a hang of one process leaves its machine within reach.
+    const isOfMachine = ({ path }: FailedDomain) =>
+      failure.how.kind === 'power' || failure.how.kind === 'partition' || !namesProcess(path);
+    const node = nodesIn(failure.domains.filter(isOfMachine)).find(
+      (one) => nodes.has(one) && members.has(one),
+    );
+    if (node !== undefined) return node;
+  }
+  return undefined;
+}
+
+function namesProcess(path: string): boolean {
+  return /(?:^|\/)(?:store|pd|tidb|tiflash|tiproxy)=/i.test(path);
 }
 
 /** PD's own check of each store that is to leave, with those that join counted in. */
@@ -157,7 +183,10 @@ function* removing(stage: Stage, operation: Operation, node: Node, lastMoveMs: (
   stage.update();
 }
 
-/** As `tiup cluster reload`: leaders go first, and after the timeout the store restarts with those that are left. */
+/**
+ * As `tiup cluster reload`: leaders go first, and after the timeout the store restarts with those that are left. Then
+ * its eviction is removed, also one that was there before.
+ */
 function* restarting(stage: Stage, progress: Progress, node: Node): Process {
   const { world, faults, pd } = stage;
   const { operation } = progress;
@@ -194,6 +223,7 @@ function* restarting(stage: Stage, progress: Progress, node: Node): Process {
   );
   faults.end(fault, [node], stage.nowMs);
   if (place !== undefined) world.keepLeadersOff(place, false);
+  pd.reconsiderLeaders();
   stage.update();
   stage.note('restarted', operation, node.id);
 }

@@ -15,6 +15,9 @@ import { World } from '../pd/world';
 /** One transfer of a leader, from PD's operator to the heartbeat that ends it. Source: the log in tikv/tikv#10942. */
 const transferMs = 30;
 
+/** TiUP raises `leader-schedule-limit` while it restarts TiKV. Source: pingcap/tiup, increaseScheduleLimit. */
+const reloadLimit = { more: 32, most: 64 };
+
 export type Listener = (before: Region, done: Done, isRepair: boolean) => void;
 
 export class Pd {
@@ -29,6 +32,8 @@ export class Pd {
   resumesMs = 0;
   /** Balancing then goes on beside the checkers. Else it has nothing to do before they are done, and is not asked. */
   hasNewStores = false;
+  /** Rolling restarts of TiKV that TiUP is running. */
+  reloads = 0;
   private readonly choose: Choose;
   private areRegionsEven: boolean;
   /** From when on there was time to move leaders; undefined while they are even. */
@@ -71,7 +76,9 @@ export class Pd {
 
   /** The time that one played leader takes to move; infinite where `leader-schedule-limit` is 0. */
   get leaderMs(): number {
-    return (transferMs * this.world.weight) / this.cluster.view.config.schedule.leaderScheduleLimit;
+    const limit = this.cluster.view.config.schedule.leaderScheduleLimit;
+    const raised = this.reloads > 0 ? Math.min(limit + reloadLimit.more, reloadLimit.most) : 0;
+    return (transferMs * this.world.weight) / Math.max(limit, raised);
   }
 
   runs(scheduler: string): boolean {

@@ -11,6 +11,7 @@ function answer(events: readonly string[], rest = '', topology = zoned(3, 3)) {
   const texts = {
     'topology.yaml': topology,
     'topology.plan.yaml': 'hardware: { tikv: { disk: 100 GB } }\n',
+    'newer.yaml': `# regionwise: version=v8.5.9\n${topology}`,
     'more.yaml':
       'tikv_servers:\n  - { host: 10.0.3.9, config: { server.labels: { zone: z3, host: new } } }\n',
     'a.scenario.yaml': `topology: topology.yaml\nstate: { fill: 30 %, regions: 900 }\nevents:\n${events.map((event) => `  - { at: ${event} }\n`).join('')}${rest}\n`,
@@ -98,6 +99,54 @@ describe('why an operation does not end', () => {
       assert.match(operations.at(-1)?.blockedBy ?? '', reason);
     });
   }
+});
+
+describe('a restart as TiUP does it', () => {
+  const restart = 'do: restart, store: "10.0.1.3:20160"';
+
+  it('raises leader-schedule-limit while it runs', () => {
+    const { operations } = play(['0 s, do: set, config: { leader-schedule-limit: 0 }', `0 s, ${restart}`]);
+    assert.ok((operations.at(-1)?.endsMs ?? Number.NaN) < minute, JSON.stringify(operations));
+  });
+
+  const failures = [
+    ['host=z3h2, how: power', false],
+    ['host=z3h2', false],
+    ['"store=10.0.3.2:20160", how: partition', false],
+    ['"store=10.0.3.2:20160"', true],
+  ] as const;
+  for (const [failure, starts] of failures) {
+    it(`${starts ? 'starts' : 'restarts nothing'} after ${failure}`, () => {
+      const [operation] = play([`0 s, fail: ${failure}`, `1 min, ${restart}`]).operations;
+      assert.equal(operation?.startsMs !== null, starts);
+    });
+  }
+
+  it('removes an earlier eviction', () => {
+    const evict = '0 s, do: evictLeader, store: "10.0.1.3:20160"';
+    const leaders = (...events: string[]) =>
+      play(events, 'until: 1 h').stores.find(({ address }) => address === '10.0.1.3:20160')?.after.leaders;
+    assert.equal(leaders(evict), 0);
+    assert.ok((leaders(evict, `5 min, ${restart}`) ?? 0) > 50);
+  });
+
+  it('is what a new version takes, once', () => {
+    const apply = 'do: apply, topology: newer.yaml';
+    const [first, second] = play([`0 s, ${apply}`, `1 h, ${apply}`]).operations;
+    assert.ok((first?.endsMs ?? 0) > 5 * minute, JSON.stringify(first));
+    assert.equal(second?.endsMs, second?.startsMs);
+  });
+});
+
+it('refuses space ratios in an order that PD refuses', () => {
+  const set = (config: string) => answer([`0 s, do: set, config: { ${config} }`]).ok;
+  assert.equal(set('high-space-ratio: 0.85, low-space-ratio: 0.9'), false);
+  assert.equal(set('low-space-ratio: 0.9, high-space-ratio: 0.85'), true);
+});
+
+it('has the measured 13 min of a hang within its range', () => {
+  const { low = 0, high = 0 } = play(['0 s, fail: host=z1h2, how: hang']).client.recoveredMs ?? {};
+  assert.ok(low === 10 * minute && high > 13 * minute && high < 17 * minute, `${low} to ${high}`);
 });
 
 describe('when applications are served again, at the latest', () => {

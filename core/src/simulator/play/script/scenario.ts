@@ -219,6 +219,20 @@ class Walk {
       this.down.delete(node);
     }
     for (const node of leaves) this.scaledIn.add(node);
-    return { ...plain, subject: file, joins, leaves };
+    const kept = [...members].filter((node) => !leaves.includes(node));
+    return {
+      ...plain,
+      subject: file,
+      joins,
+      leaves,
+      nodes: plain.what === 'apply' ? this.upgraded(target.cluster, kept) : [],
+    };
+  }
+
+  /** Another version restarts these nodes, in TiUP's order. */
+  private upgraded({ version, isVersionAssumed }: Description, nodes: readonly Node[]): Node[] {
+    if (isVersionAssumed || version === this.settings.version) return [];
+    this.settings = { ...this.settings, version };
+    return ['tiflash', 'pd', 'tikv', 'tidb'].flatMap((role) => nodes.filter((node) => node.role === role));
   }
 }
