@@ -144,8 +144,8 @@ function eventList(
 function nextSteps({ verdict: { next } }: SimulateResult, language: Language): Markup | undefined {
   if (next.length === 0) return undefined;
   const steps = next.map(
-    ({ title, commands, unless }) =>
-      html`<li>${title}${commands.map((command) => html`<code class="command">${command}</code>`)}${unless === undefined ? undefined : html`<span class="reason">${unless}</span>`}</li>`,
+    ({ title, setup = [], commands, unless }) =>
+      html`<li>${title}${[...setup, ...commands].map((command) => html`<code class="command">${command}</code>`)}${unless === undefined ? undefined : html`<span class="reason">${unless}</span>`}</li>`,
   );
   return html`<h4>${words.next[language]}</h4><ol class="steps">${steps}</ol>`;
 }

@@ -171,7 +171,7 @@ figcaption { margin-top: 8px; }
 .steps li { counter-increment: step; padding: 4px 8px 8px 34px; text-indent: -26px; }
 .steps li::before { content: counter(step) "."; display: inline-block; width: 26px; text-indent: 0; color: var(--faint); }
 .steps .reason, .command { text-indent: 0; }
-.command { display: block; margin: 4px 0; padding: 4px 8px; border-radius: 5px; background: var(--raised); overflow-wrap: anywhere; }
+.command { display: block; white-space: pre-wrap; margin: 4px 0; padding: 4px 8px; border-radius: 5px; background: var(--raised); overflow-wrap: anywhere; }
 .curves { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 380px), 1fr)); gap: 12px 36px; margin-top: 24px; }
 .wide { overflow-x: auto; }
 .filling rect { fill: color-mix(in srgb, var(--yellow) 34%, var(--bg)); stroke: var(--yellow); }

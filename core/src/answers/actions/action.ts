@@ -8,6 +8,8 @@ import type { StoredTopology } from './stored-topology';
 /** How commands reach a cluster. What is empty or absent becomes a shell variable. */
 export interface Access {
   readonly platform: 'tiup' | 'kubernetes';
+  /** TiDB Operator v1 where it is absent. */
+  readonly operator?: 'v1' | 'v2';
   readonly cluster: string;
   readonly namespace?: string;
   readonly version: string;
@@ -32,6 +34,21 @@ export interface ClusterState {
   readonly objects: Objects;
   /** The ids of the nodes that do not answer. */
   readonly dead: ReadonlySet<string>;
+  /** Absent until a recovery begins. */
+  readonly recovery?: Recovery;
+}
+
+/** How far a recovery has come. Nodes are named by their ids. */
+export interface Recovery {
+  readonly stopped?: readonly string[];
+  /** PD's members, once they are no longer those of the description. */
+  readonly pdMembers?: readonly string[];
+  /** What PD needs before TiKV may use it. */
+  readonly pdNeeds?: 'pd-recover' | 'restart' | undefined;
+  /** The stores that have not registered again since pd-recover. */
+  readonly unregistered?: readonly string[];
+  /** The stores that no Region waits for any more. */
+  readonly givenUp?: readonly string[];
 }
 
 /** The state after an action, or what the action needs and does not have. */

@@ -103,6 +103,13 @@ export function scalePods({ object, path }: Workload, replicas: number): Action 
   return patchObject(object, withValue({}, ['spec', ...path, 'replicas'], replicas));
 }
 
+/** The Pods of a role, where no manifest is at hand. The name of a group of TiDB Operator v2 is left to a variable. */
+export function workloadOf({ cluster, operator }: Access, role: string): Workload {
+  return operator === 'v2'
+    ? { object: { kind: `${role}group`, name: '' }, path: [] }
+    : { object: { kind: 'tidbcluster', name: cluster }, path: [role] };
+}
+
 /** The same as a command, with the number in `${REPLICAS}`. */
 export function scaleCommand(access: Access, { object, path }: Workload): string {
   return about(

@@ -2,7 +2,7 @@
 
 import { atLeast } from '../../base/facts/versions';
 import type { Access } from './action';
-import { hostPort, shellWord, withInput, wordOr } from './shell';
+import { checked, hostPort, shellWord, withInput, wordOr } from './shell';
 
 /** The files of a client certificate. Sources: TiUP's `pkg/cluster/spec`, and TiDB Operator's mounts for PD. */
 export function tlsFlags({ platform, cluster, hasTls }: Access): string {
@@ -17,7 +17,7 @@ export function pdUrl({ platform, pdAddress = '', hasTls }: Access): string {
   return `${hasTls ? 'https' : 'http'}://${platform === 'kubernetes' ? '127.0.0.1:2379' : wordOr('PD', hostPort(pdAddress))}`;
 }
 
-function inPod({ namespace, pdAddress }: Access, flags = ''): string {
+export function inPod({ namespace, pdAddress }: Access, flags = ''): string {
   return `kubectl exec${flags} -n ${wordOr('NAMESPACE', namespace)} ${wordOr('PD', pdAddress)} --`;
 }
 
@@ -37,7 +37,7 @@ export function pdRead(access: Access, command: string): string {
 
 /** pd-ctl exits with 0 when PD refuses or is not there. So the reply is printed, and must match `success`. */
 export function pdChange(access: Access, command: string, success = '^Success|successfully'): string {
-  return `${pdRead(access, command)} | awk '1; /${success}/ { ok = 1 } END { exit !ok }'`;
+  return checked(pdRead(access, command), success);
 }
 
 /** A change that reads a JSON list from a file. The file is written where pd-ctl runs. */

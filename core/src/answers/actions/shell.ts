@@ -33,6 +33,11 @@ export function secretVariable(key: string): string {
   return `\${${variableName(key)}:?}`;
 }
 
+/** For a program that exits with 0 on errors: prints its output, and fails unless a line matches `success`. */
+export function checked(command: string, success: string): string {
+  return `${command} | awk '1; /${success}/ { ok = 1 } END { exit !ok }'`;
+}
+
 /** A command that reads these lines from its standard input. None of them may hold a line end. */
 export function withInput(command: string, lines: readonly string[]): string {
   return [`${command} <<'EOF'`, ...lines, 'EOF'].join('\n');

@@ -131,6 +131,10 @@ export function storeNameOf({ node, store, hasPdId }: DescribedStore): StoreName
   return { address: node.id, id: hasPdId ? store.id : undefined };
 }
 
+export function scaleOutCommands(access: Access, file: string): string[] {
+  return [tiupCommand(access, 'check', `${file} --cluster`), tiupCommand(access, 'scale-out', file)];
+}
+
 /** Writes `file` and scales out by it. TiUP ignores `server_configs` there, and takes `component_versions`. */
 export function scaleOut(
   instances: readonly Instance[],
@@ -147,11 +151,7 @@ export function scaleOut(
     ]),
   ];
   return {
-    commands: (access) => [
-      withSecretInput(`cat > ${file}`, lines),
-      tiupCommand(access, 'check', `${file} --cluster`),
-      tiupCommand(access, 'scale-out', file),
-    ],
+    commands: (access) => [withSecretInput(`cat > ${file}`, lines), ...scaleOutCommands(access, file)],
     apply: (state) => {
       const taken = instances.find(({ id }) => state.topology.servers.has(id));
       if (taken !== undefined) return { refusal: message(messages.taken, { node: taken.id }) };
@@ -174,10 +174,13 @@ export function scaleOut(
   };
 }
 
-/** `isForced` skips the machine. It is not for stores: TiUP would forget them before PD has moved their data. */
-export function scaleIn(instances: readonly Instance[], isForced = false): Action {
-  const ids = instances.map(({ id }) => id);
-  const isDrained = instances.some(({ role }) => drainedRoles.includes(role));
+/** A scale-in without its inverse. `isForced` skips the machine, and forgets a store before PD has moved its data. */
+export function removeNodes(
+  nodes: readonly Pick<Instance, 'id' | 'role'>[],
+  isForced: boolean,
+): Omit<Action, 'undo'> {
+  const ids = nodes.map(({ id }) => id);
+  const isDrained = !isForced && nodes.some(({ role }) => drainedRoles.includes(role));
   return {
     commands: (access) => [tiupCommand(access, 'scale-in', `${nodesFlag(ids)}${isForced ? ' --force' : ''}`)],
     apply: ({ topology, ...state }) => ({
@@ -188,6 +191,14 @@ export function scaleIn(instances: readonly Instance[], isForced = false): Actio
           : withoutServers(topology, ids),
       },
     }),
+  };
+}
+
+/** `isForced` is not for stores that still count. */
+export function scaleIn(instances: readonly Instance[], isForced = false): Action {
+  const isDrained = instances.some(({ role }) => drainedRoles.includes(role));
+  return {
+    ...removeNodes(instances, isForced),
     undo: ({ cluster }) => {
       const [loss] = instances.flatMap(({ role }) => losses[role] ?? []);
       if (loss !== undefined) return { destroys: message(loss) };

@@ -5,8 +5,9 @@ import { schedulerOf } from '../../engines/placement/schedulers/catalogue';
 import { isDisconnected } from '../../engines/placement/store/state';
 import type { Description } from '../../model/description/describe';
 import type { NextStep } from '../../model/results/next-step';
-import { pdChange, pdRead } from '../actions/pd-ctl';
-import { shellWord } from '../actions/shell';
+import { pdRead } from '../actions/pd-ctl';
+import { resumeScheduler } from '../actions/pd-scheduling';
+import { tikvRead } from '../actions/unsafe-recovery';
 import { subjectOf } from '../diagnosis/advice/subject';
 
 const messages = {
@@ -15,10 +16,10 @@ const messages = {
     'zh-cn': '恢复 {name}；若它是被恢复或导入任务暂停的，请勿执行。',
   },
   leaderless: {
-    en: 'Region {id} has no leader although its stores answer. Inspect each peer with `tikv-ctl --host STORE raft region -r {id}`. \
+    en: 'Region {id} has no leader although its stores answer. Inspect each peer. \
 If the Region belongs to no table, stop one TiKV that stays and run `tikv-ctl recreate-region` there.',
     'zh-cn':
-      'Region {id} 所在的 store 均有响应，但它没有 leader。请用 `tikv-ctl --host STORE raft region -r {id}` 检查各 peer。\
+      'Region {id} 所在的 store 均有响应，但它没有 leader。请检查各 peer。\
 若它不属于任何表，可停止一个要保留的 TiKV，并在其上执行 `tikv-ctl recreate-region`。',
   },
   dataLoss: {
@@ -38,7 +39,7 @@ export function dumpSteps(
     const name = schedulerOf(type)?.name ?? type;
     return {
       title: render(message(messages.resume, { name }), language),
-      commands: [pdChange(access, `scheduler resume ${shellWord(name)}`)],
+      commands: resumeScheduler(name).commands(access),
     };
   });
   const answers = (id: number) => {
@@ -49,7 +50,13 @@ export function dumpSteps(
     const id = String(leaderless.id);
     steps.unshift({
       title: render(message(messages.leaderless, { id }), language),
-      commands: [pdRead(access, `region ${id}`)],
+      commands: [
+        pdRead(access, `region ${id}`),
+        ...leaderless.peers.flatMap(({ storeId }) => {
+          const node = cluster.storeById.get(storeId)?.node;
+          return node?.role === 'tikv' ? tikvRead(access, node.id, `raft region -r ${id}`) : [];
+        }),
+      ],
       unless: messages.dataLoss[language],
     });
   }

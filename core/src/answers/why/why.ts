@@ -9,6 +9,7 @@ import { type Description, describeCluster } from '../../model/description/descr
 import { type FailedDomain, resolveFailure } from '../../model/description/failure-domain';
 import type { WhyResult } from '../../model/results/why-result';
 import { namedObstacle } from '../diagnosis/advice/named-obstacle';
+import { withSetup } from '../diagnosis/advice/next-steps';
 import { obstacleOf } from '../diagnosis/advice/obstacle';
 import { type Reached, stepsFrom } from '../diagnosis/advice/reached';
 import { type Census, censusOf } from '../diagnosis/census';
@@ -207,10 +208,10 @@ class Question {
         verdict,
         next: verdict.ok
           ? []
-          : [
+          : withSetup([
               ...(domains.length === 0 ? dumpSteps(this.whole, findings.leaderless, language) : []),
               ...stepsFrom(reached, language),
-            ],
+            ]),
         ...part,
         assumptions: assumptions.map((assumption) => render(assumption, language)),
       },

@@ -2,6 +2,7 @@
 
 import { message, type Template } from '../../../base/messages/message';
 import type { Instance, Role } from '../../../input/cluster/cluster';
+import { scaleOutEndsWithError } from '../../actions/dead-nodes';
 import { countedNodes } from '../difference/phrases';
 import type { Runbook, StepKind } from '../runbook';
 import { restarting } from './server-settings';
@@ -53,10 +54,6 @@ const signing: StepKind = {
 };
 
 const ready = {
-  dead: {
-    en: 'If the machine of {id} is dead, scale-out starts the new nodes and then ends with an error there. Go on once they are Up.',
-    'zh-cn': '若 {id} 所在机器已宕机，scale-out 会在启动新节点后于该机器上报错。新节点变为 Up 后即可继续。',
-  },
   shared: {
     en: 'The scale-out also writes {keys} into the files of the old nodes. One that restarts before it leaves uses the new value.',
     'zh-cn': '扩容也会把 {keys} 写入旧节点的配置文件。旧节点若在下线前重启，将使用新值。',
@@ -102,7 +99,7 @@ export function join(book: Runbook, instances: readonly Instance[], waits = true
     commands: [...deployer.scaleOut(instances, steps.length + 1), deployer.show],
     before: [
       message(cluster.isKubernetes ? ready.pods : ready.machines),
-      ...dead.map(({ id }) => message(ready.dead, { id })),
+      ...dead.map(({ id }) => message(scaleOutEndsWithError, { id })),
     ],
     operations: [book.operation('scaleOut', { joins, endsAtOnce: !waits })],
     at: instances.map(({ head }) => head),

@@ -1,21 +1,18 @@
 import { type Language, type Message, message, type Template } from '../../../base/messages/message';
 import { punctuation } from '../../../base/messages/punctuation';
-import { kubectl } from './kubectl';
-import { tiup } from './tiup';
-import type { Tools } from './tools';
+import type { Action, Command } from '../../actions/action';
 import type { Trouble } from './trouble';
 
 /** A step before it is put into the reader's language. */
 export interface Advice {
   readonly title: Message;
-  readonly commands: readonly string[];
+  readonly commands: readonly Command[];
   readonly unless?: Message;
 }
 
 /** What every case looks at. */
 export interface Scene {
   readonly trouble: Trouble;
-  readonly tools: Tools;
   readonly language: Language;
   /** Names for a sentence: the first few, and how many more. */
   readonly names: (addresses: readonly string[]) => Message | string;
@@ -23,6 +20,11 @@ export interface Scene {
 
 /** One kind of trouble, and what helps; nothing where it is not there. */
 export type Case = (scene: Scene) => readonly Advice[];
+
+/** The action for some nodes; none where there are none. */
+export function forAny<One>(nodes: readonly One[], action: (nodes: readonly One[]) => Action): Action[] {
+  return nodes.length === 0 ? [] : [action(nodes)];
+}
 
 const andMore = { en: '{names} and {count} more', 'zh-cn': '{names} 等共 {all} 个' } satisfies Template;
 
@@ -32,7 +34,6 @@ export function sceneOf(trouble: Trouble, language: Language): Scene {
   return {
     trouble,
     language,
-    tools: trouble.platform === 'tiup' ? tiup(trouble) : kubectl(trouble),
     names: (addresses) => {
       const names = addresses.slice(0, namedMost).join(punctuation[language].comma);
       const count = addresses.length - namedMost;

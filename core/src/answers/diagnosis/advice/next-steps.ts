@@ -1,26 +1,27 @@
 import { type Language, render } from '../../../base/messages/message';
 import type { NextStep } from '../../../model/results/next-step';
-import { type Case, sceneOf } from './advice';
+import { commandLines } from '../../actions/action';
+import { setupLines } from '../../actions/shell';
+import { type Advice, type Case, sceneOf } from './advice';
 import { diskFull } from './cases/disk-full';
 import { failoverRoom } from './cases/failover-room';
 import { oneByOne } from './cases/one-by-one';
 import { partialFailures } from './cases/partial-failures';
 import { pdMajority } from './cases/pd-majority';
-import { pdRebuild } from './cases/pd-rebuild';
+import { emptyMembers, survivorOf } from './cases/pd-rebuild';
 import { pdSpare } from './cases/pd-spare';
 import { plannedWork } from './cases/planned-work';
 import { quorums } from './cases/quorums';
+import { allLost, isAllLost, recovery } from './cases/recovery';
 import { removingStuck } from './cases/removing-stuck';
 import { replacement } from './cases/replacement';
 import { room } from './cases/room';
 import { schedulers } from './cases/schedulers';
 import { settings } from './cases/settings';
 import { slowStores } from './cases/slow-stores';
-import { stoppedRecovery } from './cases/stopped-recovery';
 import { storesBack } from './cases/stores-back';
 import { tidb } from './cases/tidb';
 import { tiflashReplicas } from './cases/tiflash-replicas';
-import { unsafeRecovery } from './cases/unsafe-recovery';
 import { joinedObstacles } from './joined-obstacles';
 import type { Trouble } from './trouble';
 
@@ -30,12 +31,10 @@ const cases: readonly Case[] = [
   plannedWork,
   partialFailures,
   pdMajority,
-  pdRebuild,
   quorums,
-  unsafeRecovery,
-  stoppedRecovery,
   tidb,
   pdSpare,
+  recovery,
   settings,
   schedulers,
   slowStores,
@@ -49,13 +48,31 @@ const cases: readonly Case[] = [
 ];
 
 /** What to do now, in order; nothing where nothing is wrong. */
-export function nextSteps(trouble: Trouble, language: Language): readonly NextStep[] {
+export function adviceFor(trouble: Trouble, language: Language): readonly Advice[] {
   const scene = sceneOf({ ...trouble, obstacles: joinedObstacles(trouble) }, language);
-  return cases
-    .flatMap((one) => one(scene))
-    .map(({ title, commands, unless }) => ({
+  return (isAllLost(trouble) ? [allLost] : cases).flatMap((one) => one(scene));
+}
+
+/** The advice as text and commands. */
+export function nextSteps(trouble: Trouble, language: Language): readonly NextStep[] {
+  // Without a survivor, commands go to the first member of the new PD.
+  const [pdAddress = ''] =
+    trouble.pd === 'lost' && survivorOf(trouble) === undefined ? emptyMembers(trouble) : [trouble.pdAddress];
+  return withSetup(
+    adviceFor(trouble, language).map(({ title, commands, unless }) => ({
       title: render(title, language),
-      commands,
+      commands: commandLines(commands, { ...trouble, pdAddress }),
       ...(unless === undefined ? {} : { unless: render(unless, language) }),
-    }));
+    })),
+  );
+}
+
+/** Each variable is asked for once, above the first step that needs it: a later step may never be taken. */
+export function withSetup(steps: readonly NextStep[]): NextStep[] {
+  const asked = new Set<string>();
+  return steps.map(({ setup: _, ...step }) => {
+    const setup = setupLines(step.commands).filter((line) => !asked.has(line));
+    for (const line of setup) asked.add(line);
+    return setup.length === 0 ? step : { ...step, setup };
+  });
 }

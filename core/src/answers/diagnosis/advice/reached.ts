@@ -1,13 +1,16 @@
 /** The one way from a state of a cluster to the advice: what is supposed, played or dumped ends here. */
 
 import type { Language } from '../../../base/messages/message';
+import { labelValue } from '../../../engines/placement/store/label';
 import { isDisconnected } from '../../../engines/placement/store/state';
 import type { Description } from '../../../model/description/describe';
 import type { FailedDomain } from '../../../model/description/failure-domain';
+import { deadMembers } from '../../../model/description/nodes';
 import type { NextStep } from '../../../model/results/next-step';
 import type { Service } from '../../../model/results/results';
 import { nextSteps } from './next-steps';
-import { failedStores } from './silent-stores';
+import { failedStores, silentStores } from './silent-stores';
+import { siteRules } from './site-rules';
 import { subjectOf } from './subject';
 import type { Trouble, TroubledStore, TroubleObstacle } from './trouble';
 
@@ -24,34 +27,61 @@ export interface Reached extends Pick<Trouble, 'noQuorum' | 'lost' | 'missing' |
 }
 
 export function stepsFrom(reached: Reached, language: Language): readonly NextStep[] {
-  const { cluster, domains, service, noQuorum, lost, missing, obstacles } = reached;
-  const stores = unwell(reached);
-  return nextSteps(
-    {
-      ...subjectOf(cluster, domains),
-      ...reached.hindsight,
-      pd: service.pd,
-      tidbLost: service.tidb === 0 && service.tidbUnknown === undefined,
-      stores,
-      upStores: servingTikv(reached),
-      noQuorum,
-      lost,
-      missing,
-      obstacles: obstacles.map((obstacle) => furtherStore(cluster, stores, obstacle)),
-    },
-    language,
-  );
+  return nextSteps(troubleOf(reached), language);
 }
 
-function servingTikv({ cluster, domains }: Reached): readonly string[] {
-  const gone = new Set(domains.flatMap(({ nodes }) => nodes));
-  return cluster.stores.flatMap(({ node, state }) =>
-    node.role === 'tikv' && state === 'Up' && !gone.has(node) ? [node.id] : [],
+export function troubleOf(reached: Reached): Trouble {
+  const { cluster, domains, service, noQuorum, lost, missing, obstacles } = reached;
+  // A recovery must name every lost store, whichever the question is about.
+  const stores = unwell(noQuorum > 0 ? { cluster, domains } : reached);
+  return {
+    ...subjectOf(cluster, domains),
+    ...reached.hindsight,
+    ...whatIsLeft(reached),
+    pd: service.pd,
+    tidbLost: service.tidb === 0 && service.tidbUnknown === undefined,
+    stores,
+    noQuorum,
+    lost,
+    missing,
+    obstacles: obstacles.map((obstacle) => furtherStore(cluster, stores, obstacle)),
+  };
+}
+
+function whatIsLeft({
+  cluster,
+  domains,
+  noQuorum,
+}: Reached): Pick<Trouble, 'liveNodes' | 'deadNodes' | 'siteRules' | 'isDrSiteLost'> {
+  const silent = silentStores({ stores: unwell({ cluster, domains }) });
+  const gone = new Set([
+    ...[...domains.flatMap(({ nodes }) => nodes), ...deadMembers(cluster.nodes)].map(({ id }) => id),
+    ...silent.map(({ address }) => address),
+  ]);
+  const left = new Set(
+    cluster.stores.flatMap(({ node, state, isListed }) =>
+      state === 'Tombstone' || (!isListed && gone.has(node.id)) ? node : [],
+    ),
   );
+  const nodes = cluster.nodes.filter((node) => !left.has(node));
+  const tikv = cluster.stores.flatMap(({ node, store }) =>
+    node.role === 'tikv' && !gone.has(node.id) && !left.has(node) ? store : [],
+  );
+  const label = cluster.requests.drAutoSync?.label;
+  return {
+    liveNodes: nodes.filter(({ id }) => !gone.has(id)),
+    deadNodes: nodes.filter(({ id }) => gone.has(id)),
+    siteRules: noQuorum > 0 ? siteRules(cluster.rules, tikv) : undefined,
+    isDrSiteLost: label !== undefined && new Set(tikv.map((store) => labelValue(store, label))).size === 1,
+  };
 }
 
 /** Those that failed, and those that a dump shows to be gone or to leave. */
-function unwell({ cluster, domains, about }: Reached): readonly TroubledStore[] {
+function unwell({
+  cluster,
+  domains,
+  about,
+}: Pick<Reached, 'cluster' | 'domains' | 'about'>): readonly TroubledStore[] {
   const gone = new Set(domains.flatMap(({ nodes }) => nodes));
   const { nowMs } = cluster.view;
   return cluster.stores.flatMap(({ node, store, state, hasPdId, isListed }): TroubledStore[] => {

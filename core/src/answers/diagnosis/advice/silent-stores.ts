@@ -14,3 +14,8 @@ export function failedStores({ stores }: Pick<Trouble, 'stores'>): readonly Trou
 export function leavingStores({ stores }: Pick<Trouble, 'stores'>): readonly TroubledStore[] {
   return stores.filter(({ state, isSilent }) => state === 'Offline' && isSilent !== true);
 }
+
+/** The addresses of those that TiUP has removed by force, and PD still knows. */
+export function forgottenStores({ stores }: Pick<Trouble, 'stores'>): readonly string[] {
+  return stores.flatMap(({ address, isForgotten }) => (isForgotten === true ? address : []));
+}

@@ -1,27 +1,24 @@
+import type { Access } from '../../actions/action';
+import type { NodeName } from '../../actions/processes';
+import type { SiteRules } from './site-rules';
+
 /** The state that was reached, in plain data. Shares are 0..1. */
-export interface Trouble {
-  readonly platform: 'tiup' | 'kubernetes';
-  /** TiDB Operator v1 where it is absent; the second has groups instead of one `TidbCluster`. */
-  readonly operator?: 'v1' | 'v2';
-  /** As TiUP or Kubernetes knows it; empty where no file gives it. */
-  readonly cluster: string;
-  readonly namespace?: string;
-  readonly hasTls?: boolean;
-  /** Empty where no file gives it. */
-  readonly version: string;
-  /** A member that is up: `ADDR:PORT`, on Kubernetes its Pod. */
-  readonly pdAddress?: string;
+export interface Trouble extends Access {
   readonly pd: 'quorum' | 'lost' | 'unknown';
-  /** A TiDB server that is up: `ADDR:PORT`. */
-  readonly tidbAddress?: string;
   /** Members that are gone: `ADDR:PORT`, on Kubernetes their Pods. */
   readonly pdFailed: readonly string[];
   /** Members whose place nothing tells. */
   readonly pdUnknown: readonly string[];
   /** Those that are not well. */
   readonly stores: readonly TroubledStore[];
-  /** TiKV that serves: `ADDR:PORT`, on Kubernetes the Pod. */
-  readonly upStores?: readonly string[];
+  /** Those that are not known to be down. */
+  readonly liveNodes: readonly NodeName[];
+  /** Those that do not answer, and that the deployer knows. */
+  readonly deadNodes: readonly NodeName[];
+  /** Where Regions have no quorum, and the rules ask for voters on stores that are all gone. */
+  readonly siteRules?: SiteRules | undefined;
+  /** Under DR auto-sync, the stores that are left are all at one site. */
+  readonly isDrSiteLost?: boolean;
   /** Share of Regions without a quorum. */
   readonly noQuorum: number;
   /** Share of Regions without any copy left. */
@@ -35,6 +32,10 @@ export interface Trouble {
   readonly together?: readonly string[];
   /** What keeps PD from making the missing copies. */
   readonly obstacles: readonly TroubleObstacle[];
+}
+
+export function isStore({ role }: NodeName): boolean {
+  return role === 'tikv' || role === 'tiflash';
 }
 
 export interface TroubledStore {

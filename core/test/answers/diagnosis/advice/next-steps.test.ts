@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { join } from 'node:path';
+import type { NodeName } from '#core/answers/actions/processes';
 import { nextSteps } from '#core/answers/diagnosis/advice/next-steps';
 import type { ObstacleReason, Trouble, TroubledStore } from '#core/answers/diagnosis/advice/trouble';
 import { type FixtureCommand, runFixtures } from '../../../fixtures';
@@ -14,6 +15,8 @@ const well: Trouble = {
   pdFailed: [],
   pdUnknown: [],
   stores: [],
+  liveNodes: [],
+  deadNodes: [],
   noQuorum: 0,
   lost: 0,
   missing: 0,
@@ -73,7 +76,22 @@ const next: FixtureCommand = ({ args }) => {
         ...(list('emptied').includes(store.address) ? { isEmptied: true } : {}),
         ...(list('forgotten').includes(store.address) ? { isForgotten: true } : {}),
       })),
-    upStores: list('up'),
+    liveNodes: [
+      ...nodes('pd', args.has('no-member') ? [] : [args.has('kubernetes') ? 'shop-pd-0' : '10.0.0.1:2379']),
+      ...nodes(
+        'tikv',
+        args.has('up') ? list('up') : [args.has('kubernetes') ? 'shop-tikv-0' : '10.0.1.9:20160'],
+      ),
+    ],
+    deadNodes: [
+      ...nodes('pd', list('pd-failed')),
+      ...nodes(
+        'tikv',
+        ['down', 'disconnected', 'silent'].flatMap(list).map((text) => storeOf(text, 'Down').address),
+      ).filter(({ id }) => !list('forgotten').includes(id)),
+      ...nodes('tidb', args.has('tidb-lost') ? ['10.0.0.9:4000'] : []),
+    ],
+    hasTls: args.has('tls'),
     noQuorum: share('no-quorum'),
     lost: share('lost'),
     missing: share('missing'),
@@ -88,13 +106,17 @@ const next: FixtureCommand = ({ args }) => {
     }),
   };
   return nextSteps(trouble, args.has('zh-cn') ? 'zh-cn' : 'en')
-    .flatMap(({ title, commands, unless }) => [
+    .flatMap(({ title, setup = [], commands, unless }) => [
       `- ${title}`,
-      ...commands.map((command) => `    ${command}`),
+      ...[...setup, ...commands].map((command) => `    ${command}`),
       ...(unless === undefined ? [] : [`  ! ${unless}`]),
     ])
     .join('\n');
 };
+
+function nodes(role: NodeName['role'], ids: readonly string[]): NodeName[] {
+  return ids.map((id) => ({ id, role }));
+}
 
 function storeOf(text: string, state: TroubledStore['state']): TroubledStore {
   const [address = '', id] = text.split('#');

@@ -1,4 +1,5 @@
 import { message, type Template } from '../../../../base/messages/message';
+import { mysql } from '../../../actions/mysql';
 import type { Case } from '../advice';
 
 const said = {
@@ -18,11 +19,14 @@ const largest =
   'SELECT table_schema, table_name, data_length + index_length AS bytes FROM information_schema.tables ORDER BY bytes DESC LIMIT 10';
 
 /** What comes after it, more room, takes longer. Stores that refuse everything cannot drop either. */
-export const diskFull: Case = ({ trouble, tools, names }) =>
+export const diskFull: Case = ({ trouble, names }) =>
   trouble.obstacles
     .filter(({ reason }) => reason === 'disk-full')
     .map(({ stores }) => ({
       title: message(said.drop, { stores: names(stores) }),
-      commands: [tools.sql(largest), tools.sql(`DROP TABLE \${DATABASE}.\${TABLE}`)],
+      commands: [
+        mysql(trouble.tidbAddress, largest),
+        mysql(trouble.tidbAddress, `DROP TABLE \${DATABASE}.\${TABLE}`),
+      ],
       unless: message(said.later),
     }));

@@ -1,4 +1,5 @@
 import { message, type Template } from '../../../../base/messages/message';
+import { showNodes } from '../../../actions/processes';
 import type { Case } from '../advice';
 
 const said = {
@@ -12,13 +13,13 @@ const said = {
   },
 } satisfies Record<string, Template>;
 
-export const failoverRoom: Case = ({ trouble, tools, names }) =>
+export const failoverRoom: Case = ({ trouble, names }) =>
   trouble.platform !== 'kubernetes'
     ? []
     : trouble.obstacles
         .filter(({ reason }) => reason === 'failover-room')
         .map(({ stores }) => ({
           title: message(said.node, { stores: names(stores) }),
-          commands: tools.showPd(),
+          commands: [showNodes(trouble)],
           unless: message(said.volumes),
         }));

@@ -1,4 +1,5 @@
 import { message, type Template } from '../../../../base/messages/message';
+import { pdRead } from '../../../actions/pd-ctl';
 import type { Case } from '../advice';
 
 const said = {
@@ -13,9 +14,9 @@ const said = {
 } satisfies Record<string, Template>;
 
 /** What comes back by itself could have stayed in service. */
-export const oneByOne: Case = ({ trouble, tools, names }) => {
+export const oneByOne: Case = ({ trouble, names }) => {
   const { together = [] } = trouble;
   if (together.length < 2) return [];
   const title = message(said.apart, { stores: names(together) });
-  return [{ title, commands: [tools.pdCtl('store')], unless: message(said.wait) }];
+  return [{ title, commands: [pdRead(trouble, 'store')], unless: message(said.wait) }];
 };

@@ -1,4 +1,7 @@
 import { message, type Template } from '../../../../base/messages/message';
+import type { Command } from '../../../actions/action';
+import { pdRead } from '../../../actions/pd-ctl';
+import { evictLeaders } from '../../../actions/pd-scheduling';
 import type { Case } from '../advice';
 
 const said = {
@@ -29,18 +32,22 @@ const said = {
 } satisfies Record<string, Template>;
 
 /** Failures that leave the processes running, so that PD does nothing about them. */
-export const partialFailures: Case = ({ trouble, tools, names }) =>
+export const partialFailures: Case = ({ trouble, names }) =>
   trouble.obstacles.flatMap(({ reason, stores }) => {
-    const step = (title: Template, commands: readonly string[], unless: Template) => [
+    const step = (title: Template, commands: readonly Command[], unless: Template) => [
       {
         title: message(title, { stores: names(stores) }),
-        commands: commands.map(tools.pdCtl),
+        commands,
         unless: message(unless),
       },
     ];
-    if (reason === 'line-cut') return step(said.cut, ['member leader show'], said.noStop);
+    if (reason === 'line-cut') return step(said.cut, [pdRead(trouble, 'member leader show')], said.noStop);
     if (reason === 'hanging') return step(said.hang, [], said.noEvict);
     return reason === 'slow-leaders'
-      ? step(said.slow, ['store', `scheduler add evict-leader-scheduler \${STORE_ID}`], said.oneByOne)
+      ? step(
+          said.slow,
+          stores.map((address) => evictLeaders({ address })),
+          said.oneByOne,
+        )
       : [];
   });

@@ -1,4 +1,5 @@
 import { message, type Template } from '../../../../base/messages/message';
+import { bringBack, showNodes } from '../../../actions/processes';
 import type { Case } from '../advice';
 
 const said = {
@@ -17,12 +18,12 @@ const said = {
 } satisfies Record<string, Template>;
 
 /** Without a majority PD has no leader: no timestamps, no operators, no changes. */
-export const pdMajority: Case = ({ trouble, tools, names }) => {
+export const pdMajority: Case = ({ trouble, names }) => {
   const { pd, pdFailed } = trouble;
   if (pd === 'quorum') return [];
   if (pd === 'lost' && pdFailed.length > 0) {
     const title = message(said.start, { members: names(pdFailed) });
-    return [{ title, commands: tools.start(pdFailed), unless: message(said.refused) }];
+    return [{ title, commands: [bringBack(pdFailed)], unless: message(said.refused) }];
   }
-  return [{ title: message(said.look), commands: tools.showPd() }];
+  return [{ title: message(said.look), commands: [showNodes(trouble, 'pd')] }];
 };

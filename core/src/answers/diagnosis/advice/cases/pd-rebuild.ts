@@ -1,52 +1,114 @@
 import { atLeast } from '../../../../base/facts/versions';
 import { message, type Template } from '../../../../base/messages/message';
-import type { Case } from '../advice';
+import { dropNodes, emptyPods } from '../../../actions/dead-nodes';
+import {
+  forceNewCluster,
+  fromOldMemberSince,
+  recoverPd,
+  restartPd,
+  startEmptyPd,
+} from '../../../actions/pd-recover';
+import { idsOf, type NodeName, startNodes, stopNodes } from '../../../actions/processes';
+import { type Advice, type Case, forAny, type Scene } from '../advice';
+import { isStore, type Trouble } from '../trouble';
 
-const said = {
+const messages = {
   rebuild: {
-    en: 'Only if {members} can never start again: stop the other members, restart {survivor} with \
---force-new-cluster in its scripts/run_pd.sh, and run pd-recover so that IDs and timestamps are safe. Then \
-remove the flag, and remove the lost members from the cluster.',
+    en: 'Only if {members} can never start again: make {survivor} the only member of PD, and start the other nodes again. \
+Table data is not touched. Changes to PD’s settings and rules that had not reached {survivor} are lost.',
     'zh-cn':
-      '仅当 {members} 确定无法再启动时：停止其他组件，在 {survivor} 的 scripts/run_pd.sh 中加入 --force-new-cluster 并重启，再用 pd-recover 修正其 id 与时间戳；最后去掉该参数，并下线损坏的成员。',
+      '仅当 {members} 确定无法再启动时：将 {survivor} 重建为 PD 的唯一成员，再重新启动其他节点。表数据不受影响，但尚未同步到 {survivor} 的 PD 配置和规则变更会丢失。',
   },
   canReturn: {
-    en: 'Not while a majority of the members can still start: changes that {survivor} has not received are \
-lost.',
-    'zh-cn': '只要多数成员还能启动，就不要执行：{survivor} 尚未同步的信息会丢失。',
+    en: 'Not while a majority of the members can still start. Never start an old member again. The clock of {survivor} must not be behind.',
+    'zh-cn': '只要多数成员还能启动，就不要执行。之后不要再启动任何旧成员。{survivor} 的时钟不能落后。',
   },
-  refound: {
-    en: "Only if the data of {members} is lost: start PD with empty data directories. Give it the old \
-cluster ID, which is in TiKV's log, and an alloc-id far above every ID in use.",
+  empty: {
+    en: 'Only if PD cannot get its majority back: start an empty PD under the old cluster ID, and start the other nodes again. \
+Table data is not touched. PD’s settings and placement rules are lost: set them again. ALLOC_ID must be far above every ID in use. {how}',
     'zh-cn':
-      '仅当 {members} 的数据已全部丢失时：清空数据目录后启动 PD，再写入原集群 ID（见 TiKV 日志）和远大于已分配 ID 的 alloc-id。',
+      '仅当 PD 确定无法恢复多数派时：用原集群 ID 启动空的 PD，再重新启动其他节点。表数据不受影响，但 PD 的配置和放置规则会丢失，需要重新设置。ALLOC_ID 须远大于所有已分配的 ID。{how}',
   },
-  settingsGo: {
-    en: 'Not while one member still has its data. PD’s settings and placement rules are lost, and you must \
-set them again.',
-    'zh-cn': '只要还有一个成员保有数据，就不要执行：PD 的配置和 Placement Rules 会丢失，需要重新设置。',
+  onMachines: {
+    en: 'First deploy PD at the old addresses, or move its data directories away. CLUSTER_ID is in TiKV’s log, after “connect to PD cluster”.',
+    'zh-cn': '请先在原地址上部署 PD，或移走其数据目录。CLUSTER_ID 见 TiKV 日志中的“connect to PD cluster”。',
+  },
+  inPods: {
+    en: 'The volumes of all PD Pods are deleted.',
+    'zh-cn': '所有 PD Pod 的存储卷都会被删除。',
+  },
+  hasData: {
+    en: 'Not while a majority of the members can still start.',
+    'zh-cn': '只要多数成员还能启动，就不要执行。',
+  },
+  program: {
+    en: '{step} PD_RECOVER is the path of pd-recover from the TiDB Toolkit.',
+    'zh-cn': '{step}PD_RECOVER 是 TiDB 工具包中 pd-recover 的路径。',
   },
 } satisfies Record<string, Template>;
 
-/** `pd-recover --from-old-member` (tools/pd-recover of tikv/pd; docs: pd-recover, the first method). */
-const fromOldMemberSince = 'v5.3.0';
+/** The member from which PD can be rebuilt. */
+export function survivorOf({ pdAddress, version }: Trouble): string | undefined {
+  return pdAddress !== '' && atLeast(version, fromOldMemberSince) ? pdAddress : undefined;
+}
 
-/** A member that is left can be made the only one; without any PD begins anew (docs: pd-recover, the second method). */
-export const pdRebuild: Case = ({ trouble, tools, names }) => {
-  const { pd, pdFailed, pdUnknown, pdAddress: survivor, version } = trouble;
-  if (pd !== 'lost') return [];
-  const [member] = pdFailed;
-  if (survivor === undefined && pdUnknown.length === 0 && member !== undefined && tools.refoundPd) {
-    const title = message(said.refound, { members: names(pdFailed) });
-    return [{ title, commands: tools.refoundPd(member), unless: message(said.settingsGo) }];
-  }
-  if (survivor === undefined || survivor === '' || tools.rebuildPd === undefined) return [];
-  if (!atLeast(version, fromOldMemberSince)) return [];
+/** The members that a rebuild leaves out, and that need successors. */
+export function droppedMembers(trouble: Trouble): NodeName[] {
+  const survivor = survivorOf(trouble);
+  const members = [...trouble.liveNodes, ...trouble.deadNodes].filter(({ role }) => role === 'pd');
+  if (survivor !== undefined) return members.filter(({ id }) => id !== survivor);
+  return trouble.platform === 'tiup' ? [] : members.filter(({ id }) => id !== emptyMembers(trouble)[0]);
+}
+
+/** The members that start empty. Commands go to the first. */
+export function emptyMembers({ liveNodes, deadNodes, platform }: Trouble): string[] {
+  const members = idsOf([...liveNodes, ...deadNodes].filter(({ role }) => role === 'pd')).toSorted();
+  return platform === 'tiup' ? members : members.slice(0, 1);
+}
+
+/** What a rebuild stops and starts besides PD and the stores. */
+export function clientsOf({ liveNodes }: Trouble): NodeName[] {
+  return liveNodes.filter(({ role }) => role === 'tidb');
+}
+
+/** TiDB cannot start while Regions lack their quorum: then a later step starts it. */
+export const pdRebuild: Case = (scene) => {
+  const { trouble } = scene;
+  const isTiup = trouble.platform === 'tiup';
+  const stores = trouble.liveNodes.filter(isStore);
+  const dropped = droppedMembers(trouble);
+  const others = trouble.liveNodes.filter((node) => dropped.includes(node));
+  const step = rebuild(scene);
   return [
     {
-      title: message(said.rebuild, { members: names(pdFailed), survivor }),
-      commands: tools.rebuildPd(survivor),
-      unless: message(said.canReturn, { survivor }),
+      ...step,
+      title: isTiup ? step.title : message(messages.program, { step: step.title }),
+      commands: [
+        ...(isTiup ? forAny([...clientsOf(trouble), ...stores, ...others], stopNodes) : []),
+        ...step.commands,
+        // A member that is left out must not start again with its old data.
+        ...(survivorOf(trouble) === undefined ? [] : forAny(dropped, isTiup ? dropNodes : emptyPods)),
+        ...forAny(stores, startNodes),
+        ...(trouble.noQuorum > 0 ? [] : forAny(clientsOf(trouble), startNodes)),
+      ],
     },
   ];
 };
+
+function rebuild({ trouble, names }: Scene): Advice {
+  const survivor = survivorOf(trouble);
+  if (survivor !== undefined) {
+    return {
+      title: message(messages.rebuild, { members: names(trouble.pdFailed), survivor }),
+      commands: [forceNewCluster(survivor), recoverPd('old-member'), restartPd([survivor])],
+      unless: message(messages.canReturn, { survivor }),
+    };
+  }
+  const members = emptyMembers(trouble);
+  const how = message(trouble.platform === 'tiup' ? messages.onMachines : messages.inPods);
+  return {
+    title: message(messages.empty, { how }),
+    commands: [startEmptyPd(members), recoverPd('empty'), restartPd(members)],
+    unless: message(messages.hasData),
+  };
+}

@@ -1,4 +1,5 @@
 import { message, type Template } from '../../../../base/messages/message';
+import { bringBack } from '../../../actions/processes';
 import type { Case } from '../advice';
 
 const said = {
@@ -12,9 +13,9 @@ const said = {
   },
 } satisfies Record<string, Template>;
 
-export const pdSpare: Case = ({ trouble, tools, names }) => {
+export const pdSpare: Case = ({ trouble, names }) => {
   const { pd, pdFailed } = trouble;
   if (pd === 'lost' || pdFailed.length === 0) return [];
   const title = message(said.start, { members: names(pdFailed) });
-  return [{ title, commands: tools.start(pdFailed), unless: message(said.others) }];
+  return [{ title, commands: [bringBack(pdFailed)], unless: message(said.others) }];
 };

@@ -1,5 +1,6 @@
 import { message, type Template } from '../../../../base/messages/message';
 import { printDuration } from '../../../../model/results/amounts';
+import { setPdSetting } from '../../../actions/pd-settings';
 import type { Case } from '../advice';
 
 const said = {
@@ -19,14 +20,14 @@ const margin = 1.5;
 const tenMinutesMs = 600_000;
 
 /** Source: docs.pingcap.com, pd-configuration-file, max-store-down-time: PD replaces the copies of a store after it. */
-export const plannedWork: Case = ({ trouble, tools, language }) => {
+export const plannedWork: Case = ({ trouble, language }) => {
   const { away } = trouble;
   if (away === undefined) return [];
   const minutes = Math.ceil((away.forMs * margin) / tenMinutesMs) * 10;
   return [
     {
       title: message(said.wait),
-      commands: [tools.pdCtl(`config set max-store-down-time ${minutes}m`)],
+      commands: [setPdSetting('schedule.max-store-down-time', `${minutes}m`)],
       unless: message(said.setBack, { down: printDuration(away.downMs, language) }),
     },
   ];

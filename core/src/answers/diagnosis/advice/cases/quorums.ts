@@ -1,6 +1,8 @@
 import { message, type Template } from '../../../../base/messages/message';
+import { pdRead } from '../../../actions/pd-ctl';
+import { bringBack } from '../../../actions/processes';
 import type { Case } from '../advice';
-import { silentStores } from '../silent-stores';
+import { forgottenStores, silentStores } from '../silent-stores';
 
 const said = {
   start: {
@@ -17,13 +19,19 @@ const said = {
   },
 } satisfies Record<string, Template>;
 
-export const quorums: Case = ({ trouble, tools, names }) => {
+export const quorums: Case = ({ trouble, names }) => {
   if (trouble.noQuorum === 0) return [];
   const silent = silentStores(trouble).map(({ address }) => address);
   const unless = message(said.keep);
   if (silent.length > 0) {
-    return [{ title: message(said.start, { stores: names(silent) }), commands: tools.start(silent), unless }];
+    return [
+      {
+        title: message(said.start, { stores: names(silent) }),
+        commands: [bringBack(silent, forgottenStores(trouble))],
+        unless,
+      },
+    ];
   }
   if (trouble.pd === 'lost') return [];
-  return [{ title: message(said.look), commands: [tools.pdCtl('region check down-peer')], unless }];
+  return [{ title: message(said.look), commands: [pdRead(trouble, 'region check down-peer')], unless }];
 };

@@ -1,6 +1,6 @@
-import { atLeast } from '../../../../base/facts/versions';
 import { message, type Template } from '../../../../base/messages/message';
-import { wordOr } from '../../../actions/shell';
+import { addNodes } from '../../../actions/dead-nodes';
+import { cancelRemoval } from '../../../actions/pd-ctl';
 import type { Advice, Case, Scene } from '../advice';
 import { leavingStores } from '../silent-stores';
 import type { TroubledStore } from '../trouble';
@@ -33,12 +33,9 @@ there.',
   },
 } satisfies Record<string, Template>;
 
-/** `store cancel-delete` of pd-ctl (`store_command.go` of tikv/pd); PD's API has had the state before. */
-const cancelSince = 'v6.1.0';
-
 /** A store that leaves stays `Offline` until its last Region has moved. */
 export const removingStuck: Case = (scene) => {
-  const { trouble, tools, names } = scene;
+  const { trouble, names } = scene;
   const { pd, noQuorum, missing, obstacles } = trouble;
   if (pd === 'lost') return [];
   const leaving = leavingStores(trouble);
@@ -47,7 +44,7 @@ export const removingStuck: Case = (scene) => {
   return [
     ...stuck.map(({ stores, tiflash }) => ({
       title: message(tiflash === undefined ? said.add : said.addTiflash, { stores: names(stores) }),
-      commands: tools.addStore(tiflash === undefined ? 'tikv' : 'tiflash'),
+      commands: [addNodes(tiflash === undefined ? 'tikv' : 'tiflash')],
       unless: message(stores.some(answers) ? said.force : said.forceInVain),
     })),
     // Whatever keeps it from being emptied: without the removal nothing has to move.
@@ -56,16 +53,12 @@ export const removingStuck: Case = (scene) => {
 };
 
 /** On Kubernetes the operator would remove it again. */
-function cancelled({ trouble, tools, names }: Scene, stores: readonly TroubledStore[]): readonly Advice[] {
+function cancelled({ trouble, names }: Scene, stores: readonly TroubledStore[]): readonly Advice[] {
   if (trouble.platform === 'kubernetes' || stores.length === 0) return [];
-  const command = (id: string) =>
-    atLeast(trouble.version, cancelSince)
-      ? tools.pdCtl(`store cancel-delete ${id}`)
-      : `curl -X POST http://${wordOr('PD', trouble.pdAddress)}/pd/api/v1/store/${id}/state?state=Up`;
   return [
     {
       title: message(said.cancel, { stores: names(stores.map(({ address }) => address)) }),
-      commands: stores.map(({ id }) => command(String(id ?? wordOr('STORE_ID', undefined)))),
+      commands: stores.flatMap((store) => cancelRemoval(trouble, store)),
       unless: message(said.tooLate),
     },
   ];

@@ -1,13 +1,17 @@
 import { message, type Template } from '../../../../base/messages/message';
-import type { Advice, Case } from '../advice';
+import { addNodes, drainStores, dropNodes, scaleOutEndsWithError } from '../../../actions/dead-nodes';
+import { deleteStore } from '../../../actions/pd-scheduling';
+import { idsOf } from '../../../actions/processes';
+import { prune } from '../../../actions/tiup';
+import { type Advice, type Case, forAny } from '../advice';
 import { failedStores } from '../silent-stores';
-import type { TroubledStore } from '../trouble';
+import { isStore, type TroubledStore } from '../trouble';
 import { addsStore } from './room';
 
 const said = {
   replace: {
-    en: 'Only if {nodes} can never start again: deploy replacements.',
-    'zh-cn': '仅当 {nodes} 确定无法再启动时：部署新节点来替换。',
+    en: 'Only if {nodes} can never start again: write new machines into replacements.yaml, and deploy them.',
+    'zh-cn': '仅当 {nodes} 确定无法再启动时：将新机器写入 replacements.yaml 并部署。',
   },
   takeOut: {
     en: 'Once the new store is up, and only if {nodes} can never start again: remove the old one.',
@@ -33,45 +37,63 @@ const said = {
     en: 'Not while anything there can still start: its data is deleted.',
     'zh-cn': '只要它们还能启动，就不要执行：其数据会被删除。',
   },
+  prune: {
+    en: 'Once the state of {nodes} is Tombstone, let TiUP forget them. --force skips the dead machines.',
+    'zh-cn': '{nodes} 变为 Tombstone 后，将其从 TiUP 中清理。--force 会跳过已宕机的机器。',
+  },
+  both: { en: '{first} {second}', 'zh-cn': '{first}{second}' },
 } satisfies Record<string, Template>;
 
-/** A store leaves last: PD refuses to go below `max-replicas` of them (`RemoveStore` of tikv/pd). */
-export const replacement: Case = ({ trouble, tools, names }) => {
-  const { pd, pdFailed, noQuorum, obstacles } = trouble;
-  const { replacePd, removeStores } = tools;
+/**
+ * Dead members of PD leave before others join, else the majority grows. A store leaves last: PD refuses to go below
+ * `max-replicas` of them (`RemoveStore` of tikv/pd).
+ */
+export const replacement: Case = ({ trouble, names }) => {
+  const { pd, pdFailed, noQuorum, obstacles, deadNodes, platform } = trouble;
   const failed = failedStores(trouble);
-  if (pd !== 'quorum' || noQuorum > 0 || pdFailed.length + failed.length === 0) return [];
-  if (replacePd === undefined || removeStores === undefined) return [];
+  if (platform !== 'tiup' || pd !== 'quorum' || noQuorum > 0 || pdFailed.length + failed.length === 0)
+    return [];
   const isAdded = addsStore(obstacles);
-  const isLast = isAdded && pdFailed.length === 0;
-  // Where the others have room for its copies, these need no successor.
-  const of = (isMeant: (store: TroubledStore) => boolean) =>
-    isAdded ? [] : failed.filter(isMeant).map(({ address }) => address);
-  const forgotten = of((store) => store.isForgotten === true);
-  const emptied = of((store) => store.isEmptied === true && store.isForgotten !== true);
-  const takeOut = (done: readonly string[], title: Template, unless: Template): readonly Advice[] => {
-    if (done.length === 0) return [];
-    const commands = removeStores(done);
-    return [{ title: message(title, { nodes: names(done) }), commands, unless: message(unless) }];
+  // Where the others have room for their copies, these need no successor.
+  const forgotten = isAdded ? [] : failed.filter(({ isForgotten }) => isForgotten);
+  const emptied = isAdded ? [] : failed.filter(({ isEmptied, isForgotten }) => isEmptied && !isForgotten);
+  const stores = failed.filter((store) => !forgotten.includes(store) && !emptied.includes(store));
+  const servers = pdFailed.length + stores.length === 0 ? [] : deadNodes.filter((node) => !isStore(node));
+  const needsNew = servers.length > 0 || (stores.length > 0 && !isAdded);
+  const addresses = (some: readonly TroubledStore[]) => some.map(({ address }) => address);
+  const removal = (some: readonly TroubledStore[], title: Template, unless: Template): Advice[] => {
+    const listed = some.flatMap(({ address, isForgotten }) =>
+      isForgotten ? [] : { id: address, role: 'tikv' as const },
+    );
+    const commands = [
+      ...forAny(listed, drainStores),
+      ...some.filter(({ isForgotten }) => isForgotten).map(deleteStore),
+    ];
+    return some.length === 0
+      ? []
+      : [{ title: message(title, { nodes: names(addresses(some)) }), commands, unless: message(unless) }];
   };
-  const takenOut = [
-    ...takeOut(forgotten, said.forgotten, said.notInFile),
-    ...takeOut(emptied, said.emptied, said.orBack),
-  ];
-  const known = new Set([...forgotten, ...emptied]);
-  const stores = failed.flatMap(({ address }) => (known.has(address) ? [] : [address]));
-  const nodes = [...pdFailed, ...stores];
-  if (nodes.length === 0) return takenOut;
+  const pruned = addresses(failed.filter(({ isForgotten }) => !isForgotten));
+  const replace: Advice = {
+    title: message(said.replace, {
+      nodes: names([...idsOf(servers), ...(isAdded ? [] : addresses(stores))]),
+    }),
+    commands: [...forAny(servers, dropNodes), addNodes('tikv', 'replacements.yaml')],
+    unless:
+      pruned.length === 0
+        ? message(said.canReturn)
+        : message(said.both, {
+            first: message(said.canReturn),
+            second: message(scaleOutEndsWithError, { id: names(pruned) }),
+          }),
+  };
   return [
-    ...takenOut,
-    {
-      title: message(isLast ? said.takeOut : said.replace, { nodes: names(nodes) }),
-      commands: [
-        ...(pdFailed.length === 0 ? [] : replacePd(pdFailed)),
-        ...(stores.length === 0 || isAdded ? [] : tools.addStore()),
-        ...(stores.length === 0 ? [] : removeStores(stores)),
-      ],
-      unless: message(said.canReturn),
-    },
+    ...removal(forgotten, said.forgotten, said.notInFile),
+    ...removal(emptied, said.emptied, said.orBack),
+    ...(needsNew ? [replace] : []),
+    ...removal(stores, said.takeOut, said.canReturn),
+    ...(pruned.length === 0
+      ? []
+      : [{ title: message(said.prune, { nodes: names(pruned) }), commands: [prune(true)] }]),
   ];
 };

@@ -1,4 +1,7 @@
 import { message, type Template } from '../../../../base/messages/message';
+import type { Access } from '../../../actions/action';
+import { addNodes } from '../../../actions/dead-nodes';
+import { pdRead } from '../../../actions/pd-ctl';
 import { shellWord } from '../../../actions/shell';
 import type { Advice, Case, Scene } from '../advice';
 import type { ObstacleReason, TroubleObstacle } from '../trouble';
@@ -67,7 +70,7 @@ export function addsStore(obstacles: readonly TroubleObstacle[]): boolean {
 }
 
 function roomOf(
-  { tools, names }: Scene,
+  { trouble, names }: Scene,
   { reason, stores, level, rule, tiflash }: TroubleObstacle,
 ): Advice[] {
   const row = rows[reason];
@@ -83,8 +86,8 @@ function roomOf(
     {
       title: message(row.title, args),
       commands: [
-        ...(reason === 'label-constraint' ? showRule(tools, rule) : []),
-        ...tools.addStore(tiflash === undefined ? 'tikv' : 'tiflash'),
+        ...(reason === 'label-constraint' ? showRule(trouble, rule) : []),
+        addNodes(tiflash === undefined ? 'tikv' : 'tiflash'),
       ],
       unless: message(row.unless, args),
     },
@@ -92,9 +95,9 @@ function roomOf(
 }
 
 /** `pd/default`: the group, then the id, which may hold slashes itself. */
-function showRule(tools: Scene['tools'], rule = ''): readonly string[] {
+function showRule(access: Access, rule = ''): readonly string[] {
   const cut = rule.indexOf('/');
   if (cut < 0) return [];
   const [group, id] = [rule.slice(0, cut), rule.slice(cut + 1)].map(shellWord);
-  return [tools.pdCtl(`config placement-rules show --group=${group} --id=${id}`)];
+  return [pdRead(access, `config placement-rules show --group=${group} --id=${id}`)];
 }

@@ -1,4 +1,5 @@
 import { message, type Template } from '../../../../base/messages/message';
+import { addScheduler, removeScheduler, setStoreWeight } from '../../../actions/pd-scheduling';
 import type { Case } from '../advice';
 
 const said = {
@@ -29,20 +30,19 @@ scheduler afterwards.',
   },
 } satisfies Record<string, Template>;
 
-/** Removing `evict-leader-scheduler-4` takes store 4 out and leaves the others (`scheduler.go` of pd-ctl, since v4.0). */
-export const schedulers: Case = ({ trouble, tools, names }) => {
+export const schedulers: Case = ({ trouble, names }) => {
   if (trouble.pd === 'lost') return [];
   return trouble.obstacles.flatMap(({ reason, stores, setting: name = '' }) => {
     if (reason === 'scheduler-off') {
-      const commands = [tools.pdCtl(`scheduler add ${name}`)];
+      const commands = [addScheduler(name)];
       return [{ title: message(said.add, { name }), commands, unless: message(said.onPurpose) }];
     }
     if (reason === 'weight-zero') {
       const title = message(said.weigh, { stores: names(stores) });
-      return [{ title, commands: [tools.pdCtl(`store weight ${name}`)], unless: message(said.emptied) }];
+      return [{ title, commands: [setStoreWeight(name)], unless: message(said.emptied) }];
     }
     if (reason !== 'leaders-held') return [];
     const title = message(said.remove, { stores: names(stores), name });
-    return [{ title, commands: [tools.pdCtl(`scheduler remove ${name}`)], unless: message(said.underWay) }];
+    return [{ title, commands: [removeScheduler(name)], unless: message(said.underWay) }];
   });
 };

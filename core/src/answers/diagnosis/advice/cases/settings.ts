@@ -1,5 +1,8 @@
 import { atLeast } from '../../../../base/facts/versions';
 import { type Message, message, type Template } from '../../../../base/messages/message';
+import type { Action } from '../../../actions/action';
+import { setStoreLimit } from '../../../actions/pd-scheduling';
+import { setPdSetting } from '../../../actions/pd-settings';
 import type { Advice, Case } from '../advice';
 
 const said = {
@@ -35,24 +38,27 @@ dropped tables stay.',
 } satisfies Record<string, Template>;
 
 /** Defaults since v4.0 (`config.go` of tikv/pd); a store's limit counts peers a minute. */
-const defaults: ReadonlyMap<string, string> = new Map([
-  ['replica-schedule-limit', 'config set replica-schedule-limit 64'],
-  ['region-schedule-limit', 'config set region-schedule-limit 2048'],
-  ['leader-schedule-limit', 'config set leader-schedule-limit 4'],
-  ['merge-schedule-limit', 'config set merge-schedule-limit 8'],
-  ['store-limit', 'store limit all 15'],
+const defaults: ReadonlyMap<string, number> = new Map([
+  ['replica-schedule-limit', 64],
+  ['region-schedule-limit', 2048],
+  ['leader-schedule-limit', 4],
+  ['merge-schedule-limit', 8],
+  ['store-limit', 15],
 ]);
 
-/** The default followed the size of Regions in v8.4. */
-function mergeSize(version: string): string {
-  return `config set max-merge-region-size ${atLeast(version, 'v8.4.0') ? 54 : 20}`;
+function toDefault(setting: string, version: string): Action | undefined {
+  // The default followed the size of Regions in v8.4.
+  const value =
+    setting === 'max-merge-region-size' ? (atLeast(version, 'v8.4.0') ? 54 : 20) : defaults.get(setting);
+  if (value === undefined) return undefined;
+  return setting === 'store-limit' ? setStoreLimit(value) : setPdSetting(`schedule.${setting}`, `${value}`);
 }
 
 /** One command each, so they come before everything that takes a machine. */
-export const settings: Case = ({ trouble, tools, names }) => {
+export const settings: Case = ({ trouble, names }) => {
   if (trouble.pd === 'lost') return [];
-  const step = (title: Message, command: string): Advice => {
-    return { title, commands: [tools.pdCtl(command)], unless: message(said.onPurpose) };
+  const step = (title: Message, command: Action): Advice => {
+    return { title, commands: [command], unless: message(said.onPurpose) };
   };
   const halted = trouble.obstacles.filter(({ reason }) => reason === 'halted');
   const apart = trouble.obstacles.filter(({ reason }) => reason === 'merge-within-tables');
@@ -60,17 +66,20 @@ export const settings: Case = ({ trouble, tools, names }) => {
   const off = trouble.obstacles.filter(({ reason }) => reason === 'rules-off');
   const limits = trouble.obstacles.filter(({ reason }) => reason === 'limit-zero');
   return [
-    ...halted.map(() => step(message(said.halted), 'config set halt-scheduling false')),
+    ...halted.map(() => step(message(said.halted), setPdSetting('schedule.halt-scheduling', 'false'))),
     ...ratios.map(({ stores }) => ({
       title: message(said.ratio, { stores: names(stores) }),
-      commands: [tools.pdCtl('config set low-space-ratio 0.8')],
+      commands: [setPdSetting('schedule.low-space-ratio', '0.8')],
       unless: message(said.keptEmpty),
     })),
-    ...off.map(() => step(message(said.rulesOff), 'config placement-rules enable')),
-    ...apart.map(() => step(message(said.acrossTables), 'config set enable-cross-table-merge true')),
+    ...off.map(() =>
+      step(message(said.rulesOff), setPdSetting('replication.enable-placement-rules', 'true')),
+    ),
+    ...apart.map(() =>
+      step(message(said.acrossTables), setPdSetting('schedule.enable-cross-table-merge', 'true')),
+    ),
     ...limits.flatMap(({ setting = 'replica-schedule-limit' }) => {
-      const command =
-        setting === 'max-merge-region-size' ? mergeSize(trouble.version) : defaults.get(setting);
+      const command = toDefault(setting, trouble.version);
       return command === undefined ? [] : [step(message(said.limit, { setting }), command)];
     }),
   ];

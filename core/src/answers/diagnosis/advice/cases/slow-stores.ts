@@ -1,4 +1,5 @@
 import { message, type Template } from '../../../../base/messages/message';
+import { pdRead } from '../../../actions/pd-ctl';
 import type { Case } from '../advice';
 
 const said = {
@@ -15,11 +16,11 @@ been 1 for a while.',
 } satisfies Record<string, Template>;
 
 /** PD's evict-slow-store takes the leaders off one such store (`evict_slow_store.go` of tikv/pd). */
-export const slowStores: Case = ({ trouble, tools, names }) =>
+export const slowStores: Case = ({ trouble, names }) =>
   trouble.obstacles
     .filter(({ reason }) => reason === 'slow-store')
     .map(({ stores }) => ({
       title: message(said.look, { stores: names(stores) }),
-      commands: [tools.pdCtl('store')],
+      commands: [pdRead(trouble, 'store')],
       unless: message(said.force),
     }));

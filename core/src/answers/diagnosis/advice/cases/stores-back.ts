@@ -1,4 +1,5 @@
 import { message, type Template } from '../../../../base/messages/message';
+import { bringBack } from '../../../actions/processes';
 import type { Case } from '../advice';
 import { failedStores } from '../silent-stores';
 
@@ -18,12 +19,12 @@ const said = {
 } satisfies Record<string, Template>;
 
 /** Where quorums are lost, `quorums` has said so already. What was scaled in by force has lost its data, and nobody waits for a store without copies. */
-export const storesBack: Case = ({ trouble, tools, names }) => {
+export const storesBack: Case = ({ trouble, names }) => {
   const silent = failedStores(trouble).flatMap(({ address, isForgotten, isEmptied }) =>
     isForgotten === true || isEmptied === true ? [] : [address],
   );
   if (trouble.noQuorum > 0 || silent.length === 0) return [];
-  const commands = tools.start(silent);
+  const commands = [bringBack(silent)];
   const args = { stores: names(silent) };
   return trouble.missing > 0
     ? [{ title: message(said.missing, args), commands, unless: message(said.others) }]

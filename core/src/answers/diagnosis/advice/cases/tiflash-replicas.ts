@@ -1,4 +1,7 @@
 import { message, type Template } from '../../../../base/messages/message';
+import { addNodes } from '../../../actions/dead-nodes';
+import { mysql } from '../../../actions/mysql';
+import { setTiflashReplicas } from '../../../actions/sql';
 import type { Case } from '../advice';
 
 const said = {
@@ -22,7 +25,7 @@ stay. There is no place for more.',
 } satisfies Record<string, Template>;
 
 /** A table's replicas on TiFlash are one setting, which TiDB turns into PD's rule (docs: troubleshoot-tiflash). */
-export const tiflashReplicas: Case = ({ trouble, tools }) => {
+export const tiflashReplicas: Case = ({ trouble }) => {
   const short = trouble.obstacles.find(
     ({ reason, tiflash }) =>
       tiflash !== undefined && (reason === 'too-few-stores' || reason === 'removing-stuck'),
@@ -33,15 +36,16 @@ export const tiflashReplicas: Case = ({ trouble, tools }) => {
     {
       title: message(nodes === 0 ? said.none : said.fewer, { nodes }),
       commands: [
-        tools.sql(
+        mysql(
+          trouble.tidbAddress,
           `SELECT table_schema, table_name FROM information_schema.tiflash_replica WHERE replica_count > ${nodes}`,
         ),
-        tools.sql(`ALTER TABLE \${DATABASE}.\${TABLE} SET TIFLASH REPLICA ${nodes}`),
+        setTiflashReplicas(undefined, nodes),
       ],
       unless: message(said.queries),
     },
     ...(short?.reason === 'too-few-stores'
-      ? [{ title: message(said.add), commands: tools.addStore('tiflash') }]
+      ? [{ title: message(said.add), commands: [addNodes('tiflash')] }]
       : []),
   ];
 };

@@ -1,52 +1,136 @@
 import { atLeast } from '../../../../base/facts/versions';
-import { message, type Template } from '../../../../base/messages/message';
-import { wordOr } from '../../../actions/shell';
-import type { Case } from '../advice';
+import { type Message, message, type Template } from '../../../../base/messages/message';
+import type { Command } from '../../../actions/action';
+import { mysql } from '../../../actions/mysql';
+import type { StoreName } from '../../../actions/pd-ctl';
+import { startNodes, stopNodes } from '../../../actions/processes';
+import {
+  autoDetectSince,
+  onlineRecoverySince,
+  removeFailedStores,
+  removeFailedStoresOffline,
+  removeUnknownStores,
+  showStoreIds,
+} from '../../../actions/unsafe-recovery';
+import { type Advice, type Case, forAny, type Scene } from '../advice';
 import { silentStores } from '../silent-stores';
-import type { Trouble } from '../trouble';
+import { isStore, type Trouble } from '../trouble';
+import { clientsOf } from './pd-rebuild';
 
-const said = {
-  giveUp: {
-    en: 'Only if {stores} can never start again: let PD rebuild the Regions from the copies that are left. \
-The last writes may be lost.',
-    'zh-cn': '仅当 {stores} 确定无法再启动时：让 PD 用剩余副本重建 Region，最近的写入可能丢失。',
+const messages = {
+  online: {
+    en: 'Only if {stores} can never start again: let PD rebuild the Regions from the copies that are left. {loss}',
+    'zh-cn': '仅当 {stores} 确定无法再启动时：让 PD 用剩余副本重建 Region。{loss}',
   },
-  andEmpty: {
-    en: '{said} Regions without any copy come back empty: restore their tables from a backup.',
-    'zh-cn': '{said}没有任何副本的 Region 会重建为空：请从备份恢复相关表。',
+  lastWrites: { en: 'The last writes may be lost.', 'zh-cn': '最近的写入可能丢失。' },
+  bySync: {
+    en: 'If DR_STATE says sync, no committed write is lost. \
+Otherwise the writes since it left sync may be lost, and transactions may be incomplete.',
+    'zh-cn':
+      '若 DR_STATE 为 sync，已提交的写入不会丢失；否则，退出 sync 之后的写入可能丢失，事务也可能不完整。',
+  },
+  empty: {
+    en: 'The last writes may be lost. Regions without any copy come back empty: restore their tables from a backup.',
+    'zh-cn': '最近的写入可能丢失。没有任何副本的 Region 会重建为空：请从备份恢复相关表。',
   },
   canReturn: {
-    en: 'Not while one of them can still start: PD never accepts it again. Name all lost stores in one \
-command.',
+    en: 'Not while one of them can still start: PD never accepts it again. Name all lost stores in one command.',
     'zh-cn':
       '只要其中任何一个还能启动，就不要执行：执行后 PD 不会再接纳它。须在一条命令中列出全部已损坏的 store。',
   },
+  afterRebuild: {
+    en: 'Not while one of them can still start, and never start one afterwards. If PD came back without pd-recover, \
+name the IDs of all lost stores in place of --auto-detect.',
+    'zh-cn':
+      '只要其中任何一个还能启动，就不要执行；执行后也不要再启动它们。若 PD 未经 pd-recover 即已恢复，请用全部已损坏 store 的 ID 代替 --auto-detect。',
+  },
+  stop: {
+    en: 'Only if {stores} can never start again: stop all other TiKV stores, so that tikv-ctl can rebuild the Regions. {loss}',
+    'zh-cn': '仅当 {stores} 确定无法再启动时：停止其余所有 TiKV，以便用 tikv-ctl 重建 Region。{loss}',
+  },
+  stayLost: {
+    en: 'The last writes may be lost. Regions without any copy stay unavailable. Create them again, empty, with `tikv-ctl \
+recreate-region`, and restore their tables from a backup.',
+    'zh-cn':
+      '最近的写入可能丢失。没有任何副本的 Region 仍不可用：用 `tikv-ctl recreate-region` 重建为空，并从备份恢复相关表。',
+  },
+  onEach: {
+    en: 'Run this on the machine of each stopped store, with its data directory.',
+    'zh-cn': '在每个已停止 store 的机器上，对其数据目录执行此命令。',
+  },
+  everywhere: {
+    en: 'Leave no store out: otherwise the copies do not agree on which stores are gone.',
+    'zh-cn': '不要遗漏任何 store，否则各副本的成员信息会不一致。',
+  },
+  start: { en: 'Start the stores again.', 'zh-cn': '重新启动这些 store。' },
+  check: {
+    en: 'Check each affected table: its indexes may not match its rows. Rebuild an index that fails the check.',
+    'zh-cn': '逐个检查受影响的表：索引可能与数据不一致。请重建未通过检查的索引。',
+  },
 } satisfies Record<string, Template>;
 
-/** Before it the schedulers had to be stopped by hand, and it was an experiment (docs: online-unsafe-recovery). */
-const unsafeRecoverySince = 'v6.1.0';
-
-export function recoversOnline({ version }: Pick<Trouble, 'version'>): boolean {
-  return atLeast(version, unsafeRecoverySince);
+/** After pd-recover, PD does not know the lost stores, and takes no IDs of them. */
+export function recoversOnline({ version, pd }: Trouble): boolean {
+  return atLeast(version, pd === 'lost' ? autoDetectSince : onlineRecoverySince);
 }
 
-/** The last resort. PD takes it with a majority only, and refuses stores that are connected. */
-export const unsafeRecovery: Case = ({ trouble, tools, names }) => {
-  const silent = silentStores(trouble);
-  if (trouble.noQuorum === 0 || silent.length === 0 || trouble.pd !== 'quorum') return [];
-  if (!recoversOnline(trouble)) return [];
-  const ids = silent.flatMap(({ id }) => id ?? []);
-  const isKnown = ids.length === silent.length;
-  const title = message(said.giveUp, { stores: names(silent.map(({ address }) => address)) });
+/** The last resort for Regions without a quorum. */
+export const unsafeRecovery: Case = (scene) => {
+  const { trouble } = scene;
+  const check = mysql(trouble.tidbAddress, `ADMIN CHECK TABLE \${DATABASE}.\${TABLE}`);
+  const clients = trouble.pd === 'lost' ? forAny(clientsOf(trouble), startNodes) : [];
   return [
-    {
-      title: trouble.lost > 0 ? message(said.andEmpty, { said: title }) : title,
-      commands: [
-        ...(isKnown ? [] : [tools.pdCtl('store')]),
-        tools.pdCtl(`unsafe remove-failed-stores ${wordOr('STORE_IDS', isKnown ? ids.join(',') : '')}`),
-        tools.pdCtl('unsafe remove-failed-stores show'),
-      ],
-      unless: message(said.canReturn),
-    },
+    ...(recoversOnline(trouble) ? online(scene, clients) : offline(scene, clients)),
+    { title: message(messages.check), commands: [check] },
   ];
 };
+
+/** PD knows TiFlash by its `flash_service_port`. Where that is not the default, the command finds no ID and stops. */
+function lostStores(trouble: Trouble): StoreName[] {
+  const isTiflash = (address: string) =>
+    trouble.deadNodes.some(({ id, role }) => id === address && role === 'tiflash');
+  return silentStores(trouble).map(({ address, id }) => ({
+    address: isTiflash(address) ? address.replace(/:\d+$/, ':3930') : address,
+    id,
+  }));
+}
+
+function titleOf({ trouble, names }: Scene, title: Template, withoutCopies: Template): Message {
+  const loss =
+    trouble.lost > 0 ? withoutCopies : trouble.isDrSiteLost ? messages.bySync : messages.lastWrites;
+  const stores = names(silentStores(trouble).map(({ address }) => address));
+  return message(title, { stores, loss: message(loss) });
+}
+
+function online(scene: Scene, clients: readonly Command[]): Advice[] {
+  const { trouble } = scene;
+  const isRebuilt = trouble.pd === 'lost';
+  const remove = isRebuilt
+    ? removeUnknownStores(trouble.liveNodes.filter(isStore).length)
+    : removeFailedStores(lostStores(trouble));
+  return [
+    {
+      title: titleOf(scene, messages.online, messages.empty),
+      commands: [remove, ...clients],
+      unless: message(isRebuilt ? messages.afterRebuild : messages.canReturn),
+    },
+  ];
+}
+
+function offline(scene: Scene, clients: readonly Command[]): Advice[] {
+  const { trouble } = scene;
+  const left = trouble.liveNodes.filter(({ role }) => role === 'tikv');
+  const lost = lostStores(trouble);
+  return [
+    {
+      title: titleOf(scene, messages.stop, messages.stayLost),
+      commands: [...(trouble.pd === 'lost' ? [] : showStoreIds(trouble, lost)), stopNodes(left)],
+    },
+    {
+      title: message(messages.onEach),
+      commands: [removeFailedStoresOffline(lost)],
+      unless: message(messages.everywhere),
+    },
+    { title: message(messages.start), commands: [startNodes(left), ...clients] },
+  ];
+}

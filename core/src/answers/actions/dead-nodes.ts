@@ -1,0 +1,60 @@
+/** How nodes whose machines are dead are replaced. Source: pingcap/tiup, Manager.ScaleIn, ScaleOut and DestroyTombstone. */
+
+import type { Template } from '../../base/messages/message';
+import type { Action } from './action';
+import { kubectl, scaleCommand, workloadOf } from './kubectl';
+import { destroys, idsOf, type NodeName, withRecovery } from './processes';
+import { shellWord } from './shell';
+import { removeNodes, scaleOutCommands } from './tiup';
+
+export const scaleOutEndsWithError: Template = {
+  en: 'If the machine of {id} is dead, scale-out starts the new nodes and then ends with an error there. Go on once they are Up.',
+  'zh-cn': '若 {id} 所在机器已宕机，scale-out 会在启动新节点后于该机器上报错。新节点变为 Up 后即可继续。',
+};
+
+const deleted: Template = { en: 'The nodes’ data is deleted.', 'zh-cn': '这些节点的数据将被删除。' };
+
+/** Takes nodes out at once. A store that PD still counts needs `drainStores` instead. */
+export function dropNodes(nodes: readonly NodeName[]): Action {
+  return { ...removeNodes(nodes, true), undo: destroys(deleted) };
+}
+
+/** TiUP lists them until they are Tombstone and pruned by force. */
+export function drainStores(stores: readonly NodeName[]): Action {
+  return { ...removeNodes(stores, false), undo: destroys(deleted) };
+}
+
+/** Kubernetes makes the Pods anew, empty. TiDB Operator v1 names a claim by the component and the Pod. */
+export function emptyPods(pods: readonly NodeName[]): Action {
+  const ids = idsOf(pods);
+  const claims = pods.flatMap(({ id, role }) =>
+    role === 'pd' || role === 'tikv' ? `${role}-${id}` : role === 'tiflash' ? `data0-${id}` : [],
+  );
+  return {
+    commands: (access) => [
+      ...(claims.length === 0
+        ? []
+        : [kubectl(access, 'delete pvc', `${claims.map(shellWord).join(' ')} --wait=false`)]),
+      // A Pod on a dead Node never confirms its end.
+      kubectl(access, 'delete pod', `${ids.map(shellWord).join(' ')} --force --ignore-not-found`),
+    ],
+    apply: (state) => {
+      const dead = new Set([...state.dead].filter((id) => !ids.includes(id)));
+      const stopped = state.recovery?.stopped?.filter((id) => !ids.includes(id)) ?? [];
+      return { state: withRecovery({ ...state, dead }, { stopped }) };
+    },
+    undo: destroys(deleted),
+  };
+}
+
+/** Nodes on machines that the user chooses, and writes into `file`. The description does not have them. */
+export function addNodes(role: string, file = `${role}.yaml`): Action {
+  return {
+    commands: (access) =>
+      access.platform === 'tiup'
+        ? scaleOutCommands(access, file)
+        : [scaleCommand(access, workloadOf(access, role))],
+    apply: (state) => ({ state }),
+    undo: destroys(deleted),
+  };
+}

@@ -1,0 +1,158 @@
+/**
+ * Actions that rebuild a PD without a majority. Sources: tikv/pd tools/pd-recover, and the page pd-recover in the docs
+ * of TiDB and of TiDB Operator v1.
+ */
+
+import { message, type Template } from '../../base/messages/message';
+import type { Access, Action, ClusterState } from './action';
+import { deleteClaims, kubectl, scalePods, workloadOf } from './kubectl';
+import { partsOf } from './mysql';
+import { inPod, pdRead, pdUrl, tlsFlags } from './pd-ctl';
+import { destroys, isRunning, withRecovery } from './processes';
+import { checked, shellWord, wordOr } from './shell';
+import { nodesFlag, tiupCommand } from './tiup';
+
+const messages = {
+  members: {
+    en: 'The other members are removed, with the changes that only they had.',
+    'zh-cn': '其余成员将被移除，仅存在于其上的变更也会丢失。',
+  },
+  data: { en: 'PD’s settings and placement rules are lost.', 'zh-cn': 'PD 的配置和放置规则将丢失。' },
+  stores: {
+    en: 'PD forgets all stores until they start again.',
+    'zh-cn': '在 store 重新启动前，PD 中没有其记录。',
+  },
+  dead: { en: '{member} is down.', 'zh-cn': '{member} 已宕机。' },
+  notRebuilt: {
+    en: 'pd-recover needs a PD that has a leader.',
+    'zh-cn': 'pd-recover 需要 PD 已选出 leader。',
+  },
+} satisfies Record<string, Template>;
+
+/** `--from-old-member` of pd-recover. */
+export const fromOldMemberSince = 'v5.3.0';
+
+/** `health` is answered once PD has a leader. */
+function waitForPd(access: Access): string {
+  return `until ${pdRead(access, 'health')} | grep '"health": true'; do sleep 5; done`;
+}
+
+/** Starts one member as the only one. The flag is in force for this start alone. */
+export function forceNewCluster(member: string): Action {
+  const onTiup = (access: Access) => {
+    const edit = (script: string) =>
+      tiupCommand(
+        access,
+        'exec',
+        `-N ${shellWord(partsOf(member).host)} --command "sed -i '${script}' \${PD_DEPLOY_DIR:?}/scripts/run_pd.sh"`,
+      );
+    return [
+      edit('s|bin/pd-server|& --force-new-cluster|'),
+      tiupCommand(access, 'restart', nodesFlag([member])),
+      waitForPd(access),
+      edit('s| --force-new-cluster||g'),
+    ];
+  };
+  // In debug mode the Pod's start script idles. A copy of it starts PD with the Pod's own arguments.
+  const inDebugMode = (access: Access) => [
+    kubectl(access, 'annotate pod', `${shellWord(member)} runmode=debug --overwrite`),
+    `until ${inPod(access)} grep runmode /etc/podinfo/annotations; do sleep 5; done`,
+    `${inPod(access)} kill -s TERM 1`,
+    `until ${kubectl(access, 'logs', shellWord(member))} | grep 'entering debug mode'; do sleep 5; done`,
+    `${inPod(access)} sh -c 'sed "s|tail -f /dev/null|:|; s|^exec /pd-server|& --force-new-cluster|" /usr/local/bin/pd_start_script.sh > /tmp/force.sh; sh /tmp/force.sh > /tmp/force.log 2>&1 &'`,
+    waitForPd(access),
+  ];
+  return {
+    commands: (access) => (access.platform === 'tiup' ? onTiup(access) : inDebugMode(access)),
+    apply: (state) =>
+      state.dead.has(member)
+        ? { refusal: message(messages.dead, { member }) }
+        : { state: withMembers(state, [member]) },
+    undo: destroys(messages.members),
+  };
+}
+
+/** On TiUP the user has emptied the members' data directories. On Kubernetes only the first member starts. */
+export function startEmptyPd(members: readonly string[]): Action {
+  const inPods = (access: Access) => [
+    `cluster_id=$(${kubectl(access, 'get', `tidbcluster ${wordOr('CLUSTER', access.cluster)} -o 'jsonpath={.status.clusterID}'`)})`,
+    `echo "cluster ID: \${cluster_id:?}"`,
+    ...setPdReplicas(access, 0),
+    ...deleteClaims(workloadOf(access, 'pd')).commands(access),
+    ...setPdReplicas(access, 1),
+  ];
+  return {
+    commands: (access) => [
+      ...(access.platform === 'tiup' ? [tiupCommand(access, 'restart', '-R pd')] : inPods(access)),
+      waitForPd(access),
+    ],
+    apply: (state) => {
+      const dead = new Set([...state.dead].filter((id) => !members.includes(id)));
+      return { state: withMembers({ ...state, dead }, members) };
+    },
+    undo: destroys(messages.data),
+  };
+}
+
+/** The operator does not scale a PD without a majority, so its StatefulSet is scaled too. */
+function setPdReplicas(access: Access, count: number): string[] {
+  const name = wordOr('CLUSTER', access.cluster);
+  return [
+    ...scalePods(workloadOf(access, 'pd'), count).commands(access),
+    kubectl(access, 'scale', `statefulset ${name}-pd --replicas=${count}`),
+  ];
+}
+
+function withMembers(state: ClusterState, pdMembers: readonly string[]): ClusterState {
+  const stopped = state.recovery?.stopped?.filter((id) => !pdMembers.includes(id)) ?? [];
+  return withRecovery(state, { pdMembers, stopped, pdNeeds: 'pd-recover' });
+}
+
+/** Moves PD's next ID past all that are in use. Either form leaves PD without its records of the stores. */
+export function recoverPd(from: 'old-member' | 'empty'): Action {
+  return {
+    commands: (access) => {
+      const isPod = access.platform === 'kubernetes';
+      const flags =
+        from === 'old-member'
+          ? '--from-old-member'
+          : `--cluster-id="\${${isPod ? 'cluster_id' : 'CLUSTER_ID'}:?}" --alloc-id="\${ALLOC_ID:?}"`;
+      const program = isPod
+        ? `${inPod(access)} /tmp/pd-recover`
+        : `tiup pd-recover:${wordOr('VERSION', access.version)}`;
+      const copy = kubectl(
+        access,
+        'cp',
+        `"\${PD_RECOVER:?}" ${wordOr('PD', access.pdAddress)}:/tmp/pd-recover`,
+      );
+      return [
+        ...(isPod ? [copy] : []),
+        checked(`${program} ${flags} --endpoints=${pdUrl(access)}${tlsFlags(access)}`, '^recover success'),
+      ];
+    },
+    apply: (state) => {
+      const { pdNeeds, pdMembers = [] } = state.recovery ?? {};
+      if (pdNeeds !== 'pd-recover' || !pdMembers.every((id) => isRunning(state, id)))
+        return { refusal: message(messages.notRebuilt) };
+      const unregistered = state.cluster.stores.map(({ node }) => node.id);
+      return { state: withRecovery(state, { pdNeeds: 'restart', unregistered }) };
+    },
+    undo: destroys(messages.stores),
+  };
+}
+
+/** PD reads what pd-recover wrote only at its start. */
+export function restartPd(members: readonly string[]): Action {
+  return {
+    commands: (access) => [
+      access.platform === 'tiup'
+        ? tiupCommand(access, 'restart', nodesFlag(members))
+        : kubectl(access, 'delete pod', members.map(shellWord).join(' ')),
+      waitForPd(access),
+    ],
+    apply: (state) => ({
+      state: state.recovery?.pdNeeds === 'restart' ? withRecovery(state, { pdNeeds: undefined }) : state,
+    }),
+    undo: () => [],
+  };
+}

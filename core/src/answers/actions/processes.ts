@@ -1,0 +1,119 @@
+/** Actions that stop and start processes. Source: pingcap/tiup pkg/cluster/operation/action.go. */
+
+import { type Message, message, type Template } from '../../base/messages/message';
+import type { Node } from '../../model/description/nodes';
+import type { Access, Action, Applied, ClusterState, Recovery } from './action';
+import { kubectl } from './kubectl';
+import { partsOf } from './mysql';
+import { shellWord } from './shell';
+import { nodesFlag, tiupCommand } from './tiup';
+
+const messages = {
+  dead: { en: 'TiUP cannot reach {node}.', 'zh-cn': 'TiUP 无法连接 {node}。' },
+  noPd: {
+    en: '{node} does not start without a working PD.',
+    'zh-cn': 'PD 不可用时，{node} 无法启动。',
+  },
+} satisfies Record<string, Template>;
+
+export type NodeName = Pick<Node, 'id' | 'role'>;
+
+export function idsOf(nodes: readonly NodeName[]): string[] {
+  return nodes.map(({ id }) => id);
+}
+
+export function withRecovery(state: ClusterState, part: Recovery): ClusterState {
+  return { ...state, recovery: { ...state.recovery, ...part } };
+}
+
+export function isRunning({ dead, recovery }: ClusterState, id: string): boolean {
+  return !dead.has(id) && !recovery?.stopped?.includes(id);
+}
+
+/** A majority of PD's members runs, and no repair of it is half done. */
+export function pdServes(state: ClusterState): boolean {
+  const { pdMembers = idsOf(state.cluster.nodes.filter(({ role }) => role === 'pd')), pdNeeds } =
+    state.recovery ?? {};
+  return (
+    pdNeeds === undefined && 2 * pdMembers.filter((id) => isRunning(state, id)).length > pdMembers.length
+  );
+}
+
+function unreachable({ dead }: ClusterState, nodes: readonly NodeName[]): Applied | undefined {
+  const node = idsOf(nodes).find((id) => dead.has(id));
+  return node === undefined ? undefined : { refusal: message(messages.dead, { node }) };
+}
+
+export function stopNodes(nodes: readonly NodeName[]): Action {
+  return {
+    commands: (access) => [tiupCommand(access, 'stop', nodesFlag(idsOf(nodes)))],
+    apply: (state) =>
+      unreachable(state, nodes) ?? {
+        state: withRecovery(state, { stopped: [...(state.recovery?.stopped ?? []), ...idsOf(nodes)] }),
+      },
+    undo: () => [startNodes(nodes)],
+  };
+}
+
+/** Nodes are named, because TiUP stops at the first machine that it cannot reach. On Kubernetes their Pods are made anew. */
+export function startNodes(nodes: readonly NodeName[]): Action {
+  const ids = idsOf(nodes);
+  const without = (some: readonly string[] = []) => some.filter((id) => !ids.includes(id));
+  return {
+    commands: (access) => [
+      access.platform === 'tiup'
+        ? tiupCommand(access, 'start', nodesFlag(ids))
+        : kubectl(access, 'delete pod', ids.map(shellWord).join(' ')),
+    ],
+    apply: (state) => {
+      const { stopped, unregistered } = state.recovery ?? {};
+      const after = withRecovery(state, { stopped: without(stopped), unregistered: without(unregistered) });
+      const client = pdServes(after) ? undefined : nodes.find(({ role }) => role !== 'pd');
+      if (client !== undefined) return { refusal: message(messages.noPd, { node: client.id }) };
+      return unreachable(state, nodes) ?? { state: after };
+    },
+    undo: () => [stopNodes(nodes)],
+  };
+}
+
+/** More addresses than this are no command that anybody reads. */
+const listedMost = 12;
+
+/**
+ * Starts nodes whose machines are back. Kubernetes does that by itself, so there the commands show why it does not.
+ * TiUP starts nothing that it has forgotten, and says that all went well: those are started by their unit.
+ */
+export function bringBack(ids: readonly string[], forgotten: readonly string[] = []): Action {
+  const known = ids.filter((id) => !forgotten.includes(id));
+  const byUnit = (id: string) => {
+    const { host, port } = partsOf(id);
+    return `ssh -n ${shellWord(host)} sudo systemctl start tikv-${shellWord(port)}`;
+  };
+  return {
+    commands: (access) => {
+      if (access.platform === 'kubernetes') {
+        // Operator v2 ends the names of Pods as it likes: no file has them.
+        const named = access.operator === 'v2' || ids.length > listedMost ? [] : ids;
+        const describe = kubectl(access, 'describe pod', named.map(shellWord).join(' '));
+        return [showNodes(access), ...(named.length === 0 ? [] : [describe])];
+      }
+      const start = tiupCommand(access, 'start', known.length > listedMost ? '' : nodesFlag(known));
+      return [...(known.length === 0 ? [] : [start]), ...ids.filter((id) => !known.includes(id)).map(byUnit)];
+    },
+    apply: (state) => ({
+      state: { ...state, dead: new Set([...state.dead].filter((id) => !ids.includes(id))) },
+    }),
+    undo: ({ cluster }) => [stopNodes(cluster.nodes.filter(({ id }) => known.includes(id)))],
+  };
+}
+
+/** Lists the nodes with their state. */
+export function showNodes(access: Access, role?: string): string {
+  if (access.platform === 'kubernetes') return kubectl(access, 'get pod', '-o wide');
+  return tiupCommand(access, 'display', role === undefined ? '' : `-R ${role}`);
+}
+
+/** The `undo` of an action that has none. */
+export function destroys(loss: Template): () => { readonly destroys: Message } {
+  return () => ({ destroys: message(loss) });
+}

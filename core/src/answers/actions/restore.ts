@@ -1,0 +1,38 @@
+/** A new cluster from a backup. Sources: the pages br-snapshot-manual of TiDB's docs and backup-restore-cr of TiDB Operator's. */
+
+import type { Template } from '../../base/messages/message';
+import type { Access, Action } from './action';
+import { kubectl } from './kubectl';
+import { tlsFlags } from './pd-ctl';
+import { destroys } from './processes';
+import { wordOr } from './shell';
+import { tiupCommand } from './tiup';
+
+const writes: Template = { en: 'Writes after the backup are lost.', 'zh-cn': '备份之后的写入将丢失。' };
+
+function onTiup(old: Access): string[] {
+  const version = wordOr('VERSION', old.version);
+  const access = { ...old, cluster: '' };
+  return [
+    tiupCommand(access, 'deploy', `${version} new-cluster.yaml`),
+    tiupCommand(access, 'start', '--init'),
+    `tiup br:${version} restore full --pd "\${NEW_PD:?}" --storage "\${BACKUP:?}"${tlsFlags(access).replace('--cacert', '--ca')}`,
+  ].map((command) => command.replaceAll(`\${CLUSTER}`, `\${NEW_CLUSTER:?}`));
+}
+
+/** The user writes the new cluster's file, and on Kubernetes a Restore object. Its nodes stand for the old ones. */
+export function restoreBackup(): Action {
+  return {
+    commands: (access) =>
+      access.platform === 'tiup'
+        ? onTiup(access)
+        : [
+            kubectl(access, 'apply', '-f new-cluster.yaml'),
+            kubectl(access, 'wait', '-f new-cluster.yaml --for=condition=Ready --timeout=30m'),
+            kubectl(access, 'apply', '-f restore.yaml'),
+            kubectl(access, 'wait', '-f restore.yaml --for=condition=Complete --timeout=-1s'),
+          ],
+    apply: (state) => ({ state: { ...state, dead: new Set(), recovery: {} } }),
+    undo: destroys(writes),
+  };
+}

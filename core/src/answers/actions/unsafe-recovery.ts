@@ -1,0 +1,125 @@
+/**
+ * Actions that take lost stores out of the Regions that have no quorum. Sources: tikv/pd pkg/unsaferecovery, and the
+ * pages online-unsafe-recovery and tikv-control of TiDB's docs.
+ */
+
+import { atLeast } from '../../base/facts/versions';
+import { message, type Template } from '../../base/messages/message';
+import type { Access, Action, ClusterState } from './action';
+import { kubectl } from './kubectl';
+import { pdChange, pdRead, type StoreName, tlsFlags } from './pd-ctl';
+import { destroys, isRunning, pdServes, withRecovery } from './processes';
+import { hostPort, shellWord, wordOr } from './shell';
+
+const messages = {
+  writes: {
+    en: 'Writes that only the lost stores had are gone.',
+    'zh-cn': '仅存在于已损坏 store 上的写入将丢失。',
+  },
+  noPd: { en: 'PD has no leader.', 'zh-cn': 'PD 没有 leader。' },
+  unknown: { en: 'PD does not know the store {store}.', 'zh-cn': 'PD 中没有 store {store}。' },
+  silent: { en: 'PD would wait in vain for {store}.', 'zh-cn': 'PD 会一直等待 {store} 的上报。' },
+  running: { en: '{store} is still running.', 'zh-cn': '{store} 仍在运行。' },
+} satisfies Record<string, Template>;
+
+/** Before it, the command was an experiment, and the schedulers had to be stopped by hand. */
+export const onlineRecoverySince = 'v6.1.0';
+export const autoDetectSince = 'v6.3.0';
+
+/** Sets `$stores` to the ids of all these stores, or to nothing if PD lacks one of them. */
+function findStoreIds(access: Access, stores: readonly StoreName[]): string {
+  // A Pod's address is its name with that of its Service.
+  const starts = stores.map(({ address }) =>
+    access.platform === 'kubernetes' ? `"${address}.` : `"${hostPort(address)}"`,
+  );
+  const find = `BEGIN { n = split(a, s) } /"id":/ { id = $2 } /"address":/ { for (i in s) if (index($2, s[i]) == 1) { ids = ids id; found++ } } END { sub(/,$/, "", ids); if (found == n) print ids }`;
+  return `stores=$(${pdRead(access, 'store')} | awk -v a=${shellWord(starts.join(' '))} '${find}')`;
+}
+
+function knownIds(stores: readonly StoreName[]): string | undefined {
+  return stores.every(({ id }) => id !== undefined) ? stores.map(({ id }) => id).join(',') : undefined;
+}
+
+function online(access: Access, target: string): string[] {
+  const show = 'unsafe remove-failed-stores show';
+  return [
+    pdChange(access, `unsafe remove-failed-stores ${target}`),
+    `while ${pdRead(access, show)} | grep 'Collecting reports'; do sleep 10; done`,
+    pdChange(access, show, 'recovery [Ff]inished'),
+  ];
+}
+
+/** PD asks every store that it knows and that is not `failed` for a report. */
+function applyOnline(state: ClusterState, failed: readonly string[]): ReturnType<Action['apply']> {
+  if (!pdServes(state)) return { refusal: message(messages.noPd) };
+  const [store] = state.cluster.stores.flatMap(({ node, state: now }) =>
+    now === 'Tombstone' || failed.includes(node.id) || isRunning(state, node.id) ? [] : node.id,
+  );
+  if (store !== undefined) return { refusal: message(messages.silent, { store }) };
+  return { state: withRecovery(state, { givenUp: failed }) };
+}
+
+/** Names the lost stores to a PD that knows them, and waits for the end. PD makes them Tombstone. */
+export function removeFailedStores(stores: readonly StoreName[]): Action {
+  const ids = knownIds(stores);
+  return {
+    commands: (access) => [
+      ...(ids === undefined ? [findStoreIds(access, stores)] : []),
+      ...online(access, ids ?? `"\${stores:?}"`),
+    ],
+    apply: (state) => {
+      const failed = [...state.dead];
+      const store = state.recovery?.unregistered?.find((id) => failed.includes(id));
+      return store === undefined
+        ? applyOnline(state, failed)
+        : { refusal: message(messages.unknown, { store }) };
+    },
+    undo: destroys(messages.writes),
+  };
+}
+
+/** After pd-recover: every store that PD does not know counts as lost. So all `liveStores` must have registered first. */
+export function removeUnknownStores(liveStores: number): Action {
+  return {
+    commands: (access) => [
+      `until [ "$(${pdRead(access, 'store')} | grep -c '"state_name": "Up"')" -ge ${liveStores} ]; do sleep 5; done`,
+      ...online(access, '--auto-detect'),
+    ],
+    apply: (state) => applyOnline(state, state.recovery?.unregistered ?? []),
+    undo: destroys(messages.writes),
+  };
+}
+
+/** Prints the ids that `removeFailedStoresOffline` needs; nothing where they are known. */
+export function showStoreIds(access: Access, stores: readonly StoreName[]): string[] {
+  return knownIds(stores) === undefined
+    ? [findStoreIds(access, stores), `echo "STORE_IDS=\${stores:?}"`]
+    : [];
+}
+
+/** For the machine of each TiKV that is left, while it is stopped. `--data-dir` is there since v5.1. */
+export function removeFailedStoresOffline(stores: readonly StoreName[]): Action {
+  return {
+    commands: ({ version }) => [
+      `tikv-ctl ${atLeast(version, 'v5.1.0') ? `--data-dir "\${DATA_DIR:?}"` : `--db "\${DATA_DIR:?}"/db`} unsafe-recover remove-fail-stores -s ${knownIds(stores) ?? `"\${STORE_IDS:?}"`} --all-regions`,
+    ],
+    apply: (state) => {
+      const running = state.cluster.nodes.find(({ id, role }) => role === 'tikv' && isRunning(state, id));
+      return running === undefined
+        ? { state: withRecovery(state, { givenUp: [...state.dead] }) }
+        : { refusal: message(messages.running, { store: running.id }) };
+    },
+    undo: destroys(messages.writes),
+  };
+}
+
+/** Asks a running TiKV. tikv-ctl has its own names for the flags of the certificate. */
+export function tikvRead(access: Access, store: string, command: string): string {
+  const tls = tlsFlags(access)
+    .replace(/ --(ca|cert|key)(?:cert)? /g, ' --$1-path ')
+    .replaceAll('/pd-tls/', '/tikv-tls/');
+  if (access.platform === 'tiup')
+    return `tiup ctl:${wordOr('VERSION', access.version)} tikv --host ${shellWord(hostPort(store))}${tls} ${command}`;
+  const pod = wordOr('TIKV', access.operator === 'v2' ? undefined : store);
+  return kubectl(access, 'exec', `${pod} -- /tikv-ctl --host 127.0.0.1:20160${tls} ${command}`);
+}

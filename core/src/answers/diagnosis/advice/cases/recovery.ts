@@ -1,0 +1,153 @@
+/** The runbook for what is lost for good: PD first, then the rules, the Regions, and successors for the dead. */
+
+import { message, type Template } from '../../../../base/messages/message';
+import { addNodes, dropNodes, emptyPods } from '../../../actions/dead-nodes';
+import { saveBundles } from '../../../actions/pd-rules';
+import { setPdSetting } from '../../../actions/pd-settings';
+import { bringBack, idsOf } from '../../../actions/processes';
+import { restoreBackup } from '../../../actions/restore';
+import { type Advice, type Case, forAny, type Scene } from '../advice';
+import { silentStores } from '../silent-stores';
+import type { Trouble } from '../trouble';
+import { droppedMembers, pdRebuild, survivorOf } from './pd-rebuild';
+import { recoversOnline, unsafeRecovery } from './unsafe-recovery';
+
+const messages = {
+  startAll: {
+    en: 'No TiKV store is left. If the disks are intact, start the machines and the cluster: no data is lost. Otherwise only a backup helps.',
+    'zh-cn': '已没有可用的 TiKV。若磁盘完好，请启动机器和集群，数据不会丢失；否则只能从备份恢复。',
+  },
+  restore: {
+    en: 'Only if the disks are lost: describe a new cluster in new-cluster.yaml, and restore a backup into it. \
+All writes after the backup are lost. {how}',
+    'zh-cn':
+      '仅当磁盘已损坏时：在 new-cluster.yaml 中描述新集群，并将备份恢复到其中。备份之后的写入将全部丢失。{how}',
+  },
+  byBr: {
+    en: 'With a log backup, use `br restore point` to lose only the last minutes.',
+    'zh-cn': '若有日志备份，请改用 `br restore point`，只会丢失最后几分钟的数据。',
+  },
+  byObject: {
+    en: 'Write the Restore object into restore.yaml. With a log backup, `restoreMode: pitr` loses only the last minutes.',
+    'zh-cn':
+      '请将 Restore 对象写入 restore.yaml。若有日志备份，使用 `restoreMode: pitr` 只会丢失最后几分钟的数据。',
+  },
+  keepDisks: {
+    en: 'Do not wipe or reuse the old disks before the restored data is checked.',
+    'zh-cn': '在核对恢复的数据之前，不要清空或复用旧磁盘。',
+  },
+  noProcedure: {
+    en: 'If the lost nodes can never start again: we know no procedure for this version on Kubernetes. Ask PingCAP, or restore a backup into a new cluster.',
+    'zh-cn':
+      '若这些节点确定无法再启动：我们没有适用于 Kubernetes 上此版本的恢复步骤。请咨询 PingCAP，或将备份恢复到新集群。',
+  },
+  drState: {
+    en: 'Before any recovery, copy the file DR_STATE from the data directory of a PD member that is left. It tells whether the sites were in sync.',
+    'zh-cn':
+      '开始任何恢复之前，请先从剩余 PD 成员的数据目录中复制 DR_STATE 文件：它记录了两个站点是否处于同步状态。',
+  },
+  site: {
+    en: 'Only if {stores} can never start again: let the stores that are left hold all voters and commit on their own.',
+    'zh-cn': '仅当 {stores} 确定无法再启动时：让剩余的 store 承载全部 voter，并独立提交写入。',
+  },
+  policies: {
+    en: 'Save the old placement rules first. Placement policies that name the lost site need ALTER PLACEMENT POLICY once TiDB serves.',
+    'zh-cn':
+      '请先保存原有的放置规则。引用了故障站点的放置策略，需在 TiDB 恢复后用 ALTER PLACEMENT POLICY 修改。',
+  },
+  successors: {
+    en: 'After that recovery, replace {nodes}. Write the new machines into replacements.yaml first.',
+    'zh-cn': '完成上述恢复后，替换 {nodes}。请先将新机器写入 replacements.yaml。',
+  },
+  newPods: {
+    en: 'After that recovery, let Kubernetes make {nodes} anew, with empty volumes.',
+    'zh-cn': '完成上述恢复后，让 Kubernetes 用空的存储卷重建 {nodes}。',
+  },
+  morePd: {
+    en: 'After that recovery, raise the replicas of PD to the old number.',
+    'zh-cn': '完成上述恢复后，将 PD 的 replicas 调回原值。',
+  },
+  isBack: {
+    en: 'Leave out every node that can still start: its data would be deleted.',
+    'zh-cn': '请排除仍能启动的节点，否则其数据会被删除。',
+  },
+} satisfies Record<string, Template>;
+
+/** No TiKV answers, so there is nothing to recover from. */
+export function isAllLost(trouble: Trouble): boolean {
+  return (
+    trouble.lost > 0 &&
+    silentStores(trouble).length > 0 &&
+    trouble.liveNodes.every(({ role }) => role !== 'tikv')
+  );
+}
+
+export const allLost: Case = ({ trouble }) => [
+  { title: message(messages.startAll), commands: [bringBack(idsOf(trouble.deadNodes))] },
+  {
+    title: message(messages.restore, {
+      how: message(trouble.platform === 'tiup' ? messages.byBr : messages.byObject),
+    }),
+    commands: [restoreBackup()],
+    unless: message(messages.keepDisks),
+  },
+];
+
+export const recovery: Case = (scene) => {
+  const { trouble } = scene;
+  const needsPd = trouble.pd === 'lost' && trouble.pdFailed.length > 0;
+  const needsRegions = trouble.noQuorum > 0 && silentStores(trouble).length > 0;
+  if (!needsPd && !needsRegions) return [];
+  const isUnknown =
+    trouble.platform === 'kubernetes' &&
+    ((needsPd && trouble.operator === 'v2') || (needsRegions && !recoversOnline(trouble)));
+  if (isUnknown) return [{ title: message(messages.noProcedure), commands: [] }];
+  const regions = needsRegions ? [...lostSite(scene), ...unsafeRecovery(scene)] : [];
+  // The check of the tables comes last: it may need a new TiDB server.
+  return [
+    ...(needsRegions && trouble.isDrSiteLost ? [{ title: message(messages.drState), commands: [] }] : []),
+    ...(needsPd ? pdRebuild(scene) : []),
+    ...regions.slice(0, -1),
+    ...successors(scene),
+    ...regions.slice(-1),
+  ];
+};
+
+/** Under DR auto-sync a write waits for both sites, and PD leaves that state only while most voters are up. */
+function lostSite({ trouble, names }: Scene): Advice[] {
+  const { siteRules, isDrSiteLost } = trouble;
+  const commands = [
+    ...(siteRules === undefined ? [] : [saveBundles(siteRules.groups, siteRules.set)]),
+    ...(isDrSiteLost ? [setPdSetting('replication-mode.replication-mode', 'majority')] : []),
+  ];
+  const stores = names(silentStores(trouble).map(({ address }) => address));
+  return commands.length === 0
+    ? []
+    : [{ title: message(messages.site, { stores }), commands, unless: message(messages.policies) }];
+}
+
+/** PD has given up or forgotten the dead stores, so they leave by force, and scale-out meets no dead machine. */
+function successors({ trouble, names }: Scene): Advice[] {
+  const isRebuilt = trouble.pd === 'lost';
+  const dead = trouble.deadNodes.filter(({ role }) => !isRebuilt || role !== 'pd');
+  const members = isRebuilt ? droppedMembers(trouble) : [];
+  const unless = dead.length === 0 ? {} : { unless: message(messages.isBack) };
+  if (trouble.platform === 'tiup') {
+    const nodes = idsOf([...members, ...dead]);
+    const commands = [...forAny(dead, dropNodes), addNodes('tikv', 'replacements.yaml')];
+    return nodes.length === 0
+      ? []
+      : [{ title: message(messages.successors, { nodes: names(nodes) }), commands, ...unless }];
+  }
+  // A member that PD still counts cannot join again empty: the operator's failover replaces it.
+  const pods = dead.filter(({ role }) => role !== 'pd');
+  const title = message(messages.newPods, { nodes: names(idsOf(pods)) });
+  return [
+    ...(members.length > 0 && survivorOf(trouble) === undefined
+      ? [{ title: message(messages.morePd), commands: [addNodes('pd')] }]
+      : []),
+    ...(pods.length === 0 || trouble.operator === 'v2'
+      ? []
+      : [{ title, commands: [emptyPods(pods)], ...unless }]),
+  ];
+}

@@ -1,0 +1,52 @@
+/** Placement rules for the stores that are left, where the old ones ask for voters on stores that are all gone. */
+
+import { groupBy } from '../../../base/collections/maps';
+import { matchesConstraints } from '../../../engines/placement/label-constraint';
+import type { Rule } from '../../../engines/placement/model/rule';
+import type { Store } from '../../../engines/placement/model/store';
+import { type RuleSet, ruleSet } from '../../../engines/placement/rules/rule-set';
+import { isForTiflash } from '../../../model/description/classes';
+import { policyPrefix } from '../../../model/description/rules';
+
+export interface SiteRules {
+  /** The groups that change. */
+  readonly groups: readonly string[];
+  readonly set: RuleSet;
+}
+
+/** One site needs no more. */
+const mostVoters = 3;
+
+/** The rules of each such key range become one rule of voters. TiDB's policies are left to SQL. `live`: TiKV stores. */
+export function siteRules(old: RuleSet | undefined, live: readonly Store[]): SiteRules | undefined {
+  if (old === undefined || live.length === 0) return undefined;
+  const matching = ({ labelConstraints }: Pick<Rule, 'labelConstraints'>) =>
+    live.filter((store) => matchesConstraints(store, labelConstraints)).length;
+  const own = old.rules.filter((rule) => !rule.groupId.startsWith(policyPrefix) && !isForTiflash(rule));
+  const broken = [
+    ...groupBy(own, (rule) => `${rule.groupId} ${rule.startKey} ${rule.endKey}`).values(),
+  ].filter((rules) => rules.some((rule) => rule.role !== 'learner' && matching(rule) === 0));
+  const replacements = broken.map((rules, at): Rule => {
+    const [first] = rules;
+    const left = groupBy(
+      rules.filter((rule) => matching(rule) > 0),
+      (rule) => JSON.stringify(rule.labelConstraints),
+    );
+    const labelConstraints = left.size === 1 ? ([...left.values()][0]?.[0].labelConstraints ?? []) : [];
+    const count = Math.min(mostVoters, matching({ labelConstraints }));
+    return {
+      ...first,
+      id: `recovered-${at + 1}`,
+      role: 'voter',
+      isWitness: false,
+      count,
+      labelConstraints,
+      isolationLevel: '',
+    };
+  });
+  const dropped = new Set(broken.flat());
+  const set = ruleSet([...old.rules.filter((rule) => !dropped.has(rule)), ...replacements], old.groups);
+  return broken.length > 0 && set.ok
+    ? { groups: [...new Set(replacements.map(({ groupId }) => groupId))], set: set.value }
+    : undefined;
+}
