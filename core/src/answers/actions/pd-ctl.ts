@@ -81,6 +81,6 @@ export function cancelRemoval(access: Access, store: StoreName): string[] {
   return withStoreId(access, store, (id) =>
     isRecent
       ? pdChange(access, `store cancel-delete ${id}`)
-      : `${curl} ${pdUrl(access)}/pd/api/v1/store/${id}/state'?state=Up'`,
+      : `${curl} ${pdUrl(access)}"/pd/api/v1/store/${id.replaceAll('"', '')}/state?state=Up"`,
   );
 }

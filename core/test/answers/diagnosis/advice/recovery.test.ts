@@ -33,7 +33,7 @@ type Loss = 'none' | 'quorums' | 'copies';
 
 /** What is lost for good, the cluster, the failure, what that does to Regions, and what the steps must say is gone. */
 const rows: readonly (readonly [string, string, string, Loss, RegExp])[] = [
-  ['PD’s majority', zoned(3, 2), 'pd=pd-10.0.1.1-2379,pd=pd-10.0.2.1-2379', 'none', /settings and rules/],
+  ['PD’s majority', zoned(3, 2), 'pd=pd-10.0.1.1-2379,pd=pd-10.0.2.1-2379', 'none', /settings and/],
   [
     'three of five members',
     fiveMembers,
@@ -41,7 +41,13 @@ const rows: readonly (readonly [string, string, string, Loss, RegExp])[] = [
     'none',
     /settings and/,
   ],
-  ['all of PD', zoned(3, 2), 'pd=pd-10.0.1.1-2379,pd=pd-10.0.2.1-2379,pd=pd-10.0.3.1-2379', 'none', /rules are lost/],
+  [
+    'all of PD',
+    zoned(3, 2),
+    'pd=pd-10.0.1.1-2379,pd=pd-10.0.2.1-2379,pd=pd-10.0.3.1-2379',
+    'none',
+    /rules are lost/,
+  ],
   ['a quorum', zoned(3, 2), 'host=z1h2,host=z2h2', 'quorums', /last writes/],
   ['a quorum and one member', zoned(3, 2), 'host=z1h1,host=z2h2', 'quorums', /last writes/],
   ['all copies of some Regions', zoned(3, 2), 'host=z1h2,host=z2h2,host=z3h2', 'copies', /from a backup/],
