@@ -66,10 +66,17 @@ function tableMarkdown({ columns, rows }: Table, language: Language): string {
     .join('\n');
 }
 
-function stepMarkdown({ title, commands, unless }: NextStep, label: Template, language: Language): string {
+function stepMarkdown(
+  { title, setup = [], commands, unless }: NextStep,
+  label: Template,
+  language: Language,
+): string {
   const { colon, sentence } = punctuation[language];
   const text = unless === undefined ? title : title + sentence + unless;
-  return paragraphs([`**${label[language]}**${colon}${inlineMarkdown(text)}`, commandsMarkdown(commands)]);
+  return paragraphs([
+    `**${label[language]}**${colon}${inlineMarkdown(text)}`,
+    commandsMarkdown([...setup, ...commands]),
+  ]);
 }
 
 function sectionMarkdown({ title, text = '', items = [], table }: Section, language: Language): string {

@@ -88,7 +88,11 @@ function noteLines({ notes }: Summary, { style }: Print, most: number): string[]
   return lines;
 }
 
-function stepLines({ title, commands, unless }: NextStep, at: number, { style, language }: Print): string[] {
+function stepLines(
+  { title, setup = [], commands, unless }: NextStep,
+  at: number,
+  { style, language }: Print,
+): string[] {
   const label = (at === 0 ? messages.next : messages.later)[language] + punctuation[language].colon;
   const sentences = [title, ...(unless === undefined ? [] : [unless])].join(punctuation[language].sentence);
   const [first = '', ...rest] = paragraph(label + sentences);
@@ -96,7 +100,7 @@ function stepLines({ title, commands, unless }: NextStep, at: number, { style, l
     style.strong(label) + first.slice(label.length),
     ...rest,
     // The end of a here-document must start its line.
-    ...commands
+    ...[...setup, ...commands]
       .flatMap((command) => (command.includes('\n') ? command.split('\n') : `  ${command}`))
       .map(sanitizeLine),
   ];
