@@ -137,11 +137,15 @@ export const v2: Generation = {
 };
 
 /** The objects after these edits, as they stand in a file. */
-export function objectsOf(base: Manifests, edits: readonly Manifests[], namespace = 'shop'): Json[] {
+export function objectsOf(
+  base: Manifests,
+  edits: readonly Manifests[],
+  namespace: string | null = 'shop',
+): Json[] {
   return Object.entries(edits.reduce<Json>(mergePatch, base) ?? {}).map(([key, object]) => {
     const [kind = '', name = ''] = key.split(' ');
     const apiVersion = `${kind.startsWith('Tidb') ? '' : 'core.'}pingcap.com/v1alpha1`;
-    return mergePatch({ apiVersion, kind, metadata: { name, namespace } }, object);
+    return [{ apiVersion, kind, metadata: { name, namespace } }, object].reduce(mergePatch, {});
   });
 }
 

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import * as fc from 'fast-check';
 import { type ClusterState, commandLines } from '#core/answers/actions/action';
+import { phrasesOf } from '#core/answers/change/difference/phrases';
 import { writeRunbook } from '#core/answers/change/plan';
 import type { Runbook } from '#core/answers/change/runbook';
 import type { Json } from '#core/base/facts/operator/schema';
@@ -118,6 +119,20 @@ describe('the commands for manifests', () => {
   }
 });
 
+describe('the summary of a change of manifests', () => {
+  for (const [name, expected] of [
+    ['version of TiDB', 'changes version of TiDB'],
+    ['monitor', 'changes tidbmonitor watch'],
+  ] as const)
+    it(`${name}: ${expected}`, () => {
+      const { difference } = runbook(objectsOf(v1.base, []), objectsOf(v1.base, [v1.planned[name] ?? {}]));
+      assert.deepEqual(
+        phrasesOf(difference, 'en').map(({ text }) => text),
+        [expected],
+      );
+    });
+});
+
 describe('a live object', () => {
   const metadata = {
     uid: '1',
@@ -156,7 +171,7 @@ describe('drawn pairs of manifests', () => {
     it(`${name}: the actions lead to the new ones, and the rollback to the old ones unless it names a loss`, () => {
       const edits = fc
         .subarray(Object.keys(planned), { maxLength: 4 })
-        .map((names) => names.flatMap((one) => planned[one] ?? []));
+        .map((names) => names.map((one) => planned[one] ?? {}));
       const odd = fc.option(fc.constantFrom(...Object.values(unknown)), { freq: 2, nil: {} });
       let plans = 0;
       const property = fc.property(edits, edits, fc.oneof(fc.constant({}), odd), (a, b, extra) => {

@@ -1,0 +1,167 @@
+/** What is tried on the API server. Each check has namespaces of its own. */
+import { strict as assert } from 'node:assert';
+import { restartAnnotation } from '#core/answers/actions/kubectl';
+import type { Json } from '#core/base/facts/operator/schema';
+import { render } from '#core/base/messages/message';
+import type { ChangeResult } from '#core/model/results/change-result';
+import { change } from '#core/service/analysis/change';
+import { beginCluster } from '#core/service/starter/begin';
+import {
+  filesOf,
+  type Manifests,
+  objectsOf,
+  secrets,
+  v1,
+  v2,
+  yamlOf,
+} from '../../../core/test/answers/change/manifest-pairs';
+import type { ApiServer } from './api-server';
+
+type Check = readonly [name: string, run: () => Promise<void>];
+
+const kinds = 'tidbcluster,tidbmonitor,cluster,pdgroup,tikvgroup,tidbgroup,tiflashgroup';
+
+/** What the server, kubectl, the operator and a restart add. */
+const added = [
+  ...['uid', 'resourceVersion', 'generation', 'creationTimestamp', 'namespace', 'status', 'bootstrapped'],
+  ...['kubectl.kubernetes.io/last-applied-configuration', restartAnnotation],
+];
+
+/** Edits that are also tried from NEW to OLD, because that takes other commands than their rollback. */
+const reversed = ['second TidbCluster', 'monitor', 'other group of TiDB'];
+
+/** Without a namespace, so that one plan serves both shells. */
+function manifests(base: Manifests, edits: readonly Manifests[]): string {
+  return yamlOf(objectsOf(base, edits, null));
+}
+
+function plan(from: string, to: string): ChangeResult {
+  const answer = change({ today: filesOf(from), wanted: filesOf(to) }, { language: 'en' });
+  if (!answer.ok) assert.fail(render(answer.problem, 'en'));
+  assert.deepEqual(answer.result.refused, []);
+  assert.doesNotMatch(JSON.stringify(answer.result), /hush|•/);
+  return answer.result;
+}
+
+/** No Pod runs, so there is no pd-ctl, no SQL and no StatefulSet. */
+function scriptOf(steps: readonly { readonly commands: readonly string[] }[]): string {
+  return steps
+    .flatMap(({ commands }) => commands)
+    .filter((command) => /^kubectl (?!exec|delete .* statefulset)/m.test(command))
+    .join('\n');
+}
+
+/** The objects in kubectl's JSON, in any order. */
+function objectsIn(json: string): Set<Json> {
+  const all: Json[] = JSON.parse(`[${json.replace(/^\}\s*\{/gm, '},{')}]`, (key, value) => {
+    const isEmpty = /^(?:metadata|labels|annotations)$/.test(key) && Object.keys(value).length === 0;
+    return added.includes(key) || isEmpty ? undefined : (value?.kind === 'List' && value.items) || value;
+  });
+  return new Set(all.flat());
+}
+
+export function checks(server: ApiServer): Check[] {
+  let count = 0;
+  const deploy = async (input: string) => {
+    const NAMESPACE = `test-${count++}`;
+    const namespace = yamlOf([{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: NAMESPACE } }]);
+    const bootstrap = `kubectl patch -n ${NAMESPACE} pdgroup pd --type merge -p '{"spec":{"bootstrapped":true}}'`;
+    // `apply` and validation each load the schemas, which takes most of kubectl's time. The dry run validates.
+    const create = `kubectl create -n ${NAMESPACE} --save-config --validate=false -f -`;
+    await server.run(`${create}\n${input.includes('PDGroup') ? bootstrap : ''}`, {
+      input: `${namespace}---\n${input}`,
+    });
+    return NAMESPACE;
+  };
+  const get = (namespace: string, format = 'json') =>
+    server.run(`kubectl get -n ${namespace} ${kinds} -o ${format}`);
+  const stored = new Map<string, Set<Json>>();
+  /** What the server would make of a file. */
+  const asStored = async (input: string) => {
+    const objects =
+      stored.get(input) ??
+      objectsIn(await server.run('kubectl create -n default --dry-run=server -o json -f -', { input }));
+    stored.set(input, objects);
+    return objects;
+  };
+
+  const tryPlan = async (from: string, to: string) => {
+    const { setup = [], steps, rollback = [] } = plan(from, to);
+    const [old, wanted] = [await asStored(from), await asStored(to)];
+    const inShell = async (shell: string) => {
+      const NAMESPACE = await deploy(from);
+      const options = { shell, variables: { ...secrets, NAMESPACE } };
+      await server.run([...setup, scriptOf(steps)].join('\n'), options);
+      assert.deepEqual(objectsIn(await get(NAMESPACE)), wanted);
+      await server.run(scriptOf(rollback), options);
+      if (steps.every(({ destroys = [] }) => destroys.length === 0))
+        assert.deepEqual(objectsIn(await get(NAMESPACE)), old);
+    };
+    await Promise.all(['bash', 'dash'].map(inShell));
+  };
+
+  const tryWithoutSecret = async (name: string) => {
+    const [from, to] = [manifests(v1.base, []), manifests(v1.base, [v1.planned[name] ?? {}])];
+    const NAMESPACE = await deploy(from);
+    // As pasted into a terminal, where a failed line does not stop the next.
+    const script = `set +e\n${scriptOf(plan(from, to).steps)}`;
+    for (const shell of ['bash', 'dash'])
+      await assert.rejects(
+        server.run(script, { shell, variables: { NAMESPACE } }),
+        /parameter (?:null or )?not set/,
+      );
+    assert.deepEqual(objectsIn(await get(NAMESPACE)), await asStored(from));
+  };
+
+  const tryLive = async (file: string) => {
+    const namespace = await deploy(file);
+    const single = file.includes('---')
+      ? []
+      : ['yaml', 'json'].map((format) =>
+          server.run(`kubectl get -n ${namespace} tidbcluster orders -o ${format}`),
+        );
+    for (const live of await Promise.all([get(namespace, 'yaml'), get(namespace), ...single]))
+      assert.deepEqual([plan(live, file).steps, plan(file, live).steps], [[], []]);
+  };
+
+  let hasNamespace = false;
+  const tryNew = async (machines: string, zones: string, survive: string) => {
+    const made = beginCluster(
+      { platform: 'kubernetes', machines, zones, survive, data: '100 GB' },
+      { language: 'en' },
+    );
+    if (!('files' in made)) assert.fail(made.question.problem ?? made.question.title);
+    const [{ name, text }] = made.files;
+    server.write(name, text);
+    const commands = text.match(/(?<=^# +)kubectl .*/gm) ?? [];
+    // A namespace does not go away without a controller, so only the first file creates it.
+    await server.run([...commands.slice(hasNamespace ? 1 : 0), `kubectl delete -f ${name}`].join('\n'));
+    hasNamespace = true;
+  };
+
+  return [
+    ...Object.entries({ v1, v2 }).flatMap(([generation, { base, planned }]): Check[] => {
+      const old = manifests(base, []);
+      const all = manifests(
+        base,
+        Object.values(planned).filter((edit) => edit !== planned['no TiFlash']),
+      );
+      return [
+        ...Object.entries(planned).flatMap(([name, edit]): Check[] => {
+          const edited = manifests(base, [edit]);
+          const back: Check = [`${generation}: ${name}, taken away`, () => tryPlan(edited, old)];
+          return [
+            [`${generation}: ${name}`, () => tryPlan(old, edited)],
+            ...(reversed.includes(name) ? [back] : []),
+          ];
+        }),
+        [`${generation}: live objects equal their file`, () => tryLive(old).then(() => tryLive(all))],
+      ];
+    }),
+    ['a patch stops without its secret', () => tryWithoutSecret('block cache beside a key')],
+    ['a new object stops without its secret', () => tryWithoutSecret('monitor')],
+    ['new: one machine', () => tryNew('1', '1', 'nothing')],
+    ['new: three machines', () => tryNew('3', '1', 'machine')],
+    ['new: three zones', () => tryNew('9', 'a,b,c', 'zone')],
+  ];
+}

@@ -1,0 +1,42 @@
+/**
+ * Printed kubectl commands against a real API server: `npm run test:kubernetes [-- PATTERN]`. It needs etcd,
+ * kube-apiserver and kubectl on PATH, and TiDB Operator's CRDs in $CASES/vectors/crds.
+ */
+import { strict as assert } from 'node:assert';
+import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { Tally } from '../../../tools/ci/tally';
+import { ApiServer } from './api-server';
+import { checks } from './checks';
+
+async function main(): Promise<void> {
+  const crds = resolve(process.env.CASES ?? '../shared', 'vectors/crds');
+  const missing = [
+    ...['etcd', 'kube-apiserver', 'kubectl', 'bash', 'dash'].filter(
+      (program) => spawnSync('sh', ['-c', `command -v ${program}`]).status !== 0,
+    ),
+    ...(existsSync(crds) ? [] : [crds]),
+  ];
+  assert.ok(missing.length === 0, `Missing: ${missing.join(', ')}. CONTRIBUTING.md says how to get them.`);
+  const server = new ApiServer();
+  for (const signal of ['SIGINT', 'SIGTERM'])
+    process.once(signal, () => server.stop().finally(() => process.exit(1)));
+  try {
+    await server.start();
+    // `apply` would keep a copy of each in an annotation, which is too small for them.
+    await server.run('kubectl create -R -f "$CRDS"', { variables: { CRDS: crds } });
+    await server.run('kubectl wait crd --all --for=condition=Established --timeout=60s');
+    const tally = new Tally('kubernetes');
+    for (const [name, check] of checks(server))
+      if (new RegExp(process.argv[2] ?? '').test(name)) await tally.step(name, check);
+    tally.close();
+  } finally {
+    await server.stop();
+  }
+}
+
+main().catch((error: unknown) => {
+  console.error(error instanceof Error ? error.message : error);
+  process.exitCode = 1;
+});
