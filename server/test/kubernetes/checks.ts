@@ -86,12 +86,12 @@ export function checks(server: ApiServer): Check[] {
   };
 
   const tryPlan = async (from: string, to: string) => {
-    const { setup = [], steps, rollback = [] } = plan(from, to);
+    const { steps, rollback = [] } = plan(from, to);
     const [old, wanted] = [await asStored(from), await asStored(to)];
     const inShell = async (shell: string) => {
       const NAMESPACE = await deploy(from);
       const options = { shell, variables: { ...secrets, NAMESPACE } };
-      await server.run([...setup, scriptOf(steps)].join('\n'), options);
+      await server.run(scriptOf(steps), options);
       assert.deepEqual(objectsIn(await get(NAMESPACE)), wanted);
       await server.run(scriptOf(rollback), options);
       if (steps.every(({ destroys = [] }) => destroys.length === 0))

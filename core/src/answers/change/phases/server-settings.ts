@@ -157,7 +157,7 @@ function add(
     ...settings.map(({ key }) => key),
     ...fields.map(({ name }) => name),
     ...manifests.flatMap(({ what, path, manifest }) =>
-      what === 'config' ? [] : [path.join('.') || manifest.name],
+      what === 'config' ? [] : [path.join('.') || `${manifest.kind} ${manifest.name}`],
     ),
   ]);
   if (keys.size === 0) return;
