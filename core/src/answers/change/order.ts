@@ -4,6 +4,7 @@ import { groupBy } from '../../base/collections/maps';
 import { atLeast } from '../../base/facts/versions';
 import type { Instance } from '../../input/cluster/cluster';
 import type { SettingChange } from './difference/settings';
+import { revertedLabels } from './phases/labels';
 import { pdSettings, recordPdSettings } from './phases/pd-settings';
 import { placement } from './phases/placement';
 import { replicationMode } from './phases/replication-mode';
@@ -54,6 +55,7 @@ function tasksOf({ difference: { kept, added, removed } }: Runbook): Task[] {
     { name: 'TiFlash', run: tiflash },
     ...each('remove', servers(removed), leave),
     { name: 'record', run: recordPdSettings },
+    { name: 'drift', run: revertedLabels },
   ];
 }
 

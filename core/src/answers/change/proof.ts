@@ -3,8 +3,8 @@
 import type { Finding } from '../../base/findings/finding';
 import type { Config } from '../../engines/placement/model/config';
 import type { StoreLabel } from '../../engines/placement/model/store';
-import { engineKey } from '../../engines/placement/store/label';
-import type { Cluster } from '../../input/cluster/cluster';
+import { engineKey, labelValueIn } from '../../engines/placement/store/label';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { pdConfigOf, scheduleRows } from '../../model/description/pd-config';
 import { holdsRegions } from '../../model/description/stores';
 import type { ClusterState } from '../actions/action';
@@ -12,6 +12,7 @@ import { policyEntry, targetEntry } from '../actions/sql';
 import { labelsKey, topologyText, type Values } from '../actions/stored-topology';
 import { differenceOf } from './difference/difference';
 import { objectLeftovers } from './kubernetes-proof';
+import { unwrittenLabels } from './phases/labels';
 import { type RefusalKind, type Runbook, refusedCommand } from './runbook';
 import { ruleTexts, sqlEntries, writtenRules } from './state';
 
@@ -50,7 +51,9 @@ function threeWay(old: Values, wanted: Values, start: Values, end: Values): stri
   );
 }
 
-function pdLeftovers({ start, state, difference: { before, after, relabelled, added } }: Runbook): string[] {
+function pdLeftovers(book: Runbook): string[] {
+  const { start, state } = book;
+  const { before, after, relabelled, added } = book.difference;
   const values = ({ schedule, replication: { maxReplicas, locationLabels, strictlyMatchLabel } }: Config) =>
     new Map([
       ...Object.entries(scheduleRows).map(
@@ -69,8 +72,12 @@ function pdLeftovers({ start, state, difference: { before, after, relabelled, ad
       .flatMap(({ key, value }) => (key === engineKey ? [] : `${key}=${value}`.toLowerCase()))
       .sort()
       .join();
+  const expected = ({ id, labels: own }: Instance) => [
+    ...own,
+    ...unwrittenLabels(book, id).filter(({ key }) => labelValueIn(own, key) === ''),
+  ];
   const mislabelled = [...relabelled, ...added].filter(
-    (one) => one.host !== undefined && holdsRegions(one) && text(labels.get(one.id)) !== text(one.labels),
+    (one) => one.host !== undefined && holdsRegions(one) && text(labels.get(one.id)) !== text(expected(one)),
   );
   return [
     ...threeWay(

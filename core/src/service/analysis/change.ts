@@ -1,12 +1,12 @@
 /** `change` of the command line and of the editor: two sets of files to a plan. */
 
-import { planning } from '../../answers/change/plan';
+import { type ChangeRequest, planning } from '../../answers/change/plan';
 import type { TopologyReader } from '../../answers/change/proof';
 import type { Phase, RefusalKind } from '../../answers/change/runbook';
 import type { Side, Sides } from '../../answers/change/sides';
 import { atLeast, newestLts, parseVersion } from '../../base/facts/versions';
 import { syntaxFinding } from '../../base/findings/syntax';
-import { type Message, message, render, type Template } from '../../base/messages/message';
+import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
 import { toEnd } from '../../base/steps/steps';
 import { LineIndex } from '../../base/text/lines';
 import type { ParsedFile, Place } from '../../base/text/node';
@@ -48,8 +48,8 @@ const said = {
     'zh-cn': '无法识别版本 {version}，因此不能规划升级。Regionwise 已知的最新版本为 {newest}。',
   },
   drift: {
-    en: 'Drift, which this plan keeps unless the new file changes it: {what}',
-    'zh-cn': '配置漂移（除非新文件修改了它，本计划不会改动）：{what}',
+    en: 'Drift, which this plan does not correct unless the new file asks for it: {what}',
+    'zh-cn': '配置漂移（除非新文件要求，本计划不会纠正）：{what}',
   },
   unlisted: {
     en: 'Only PD’s dump has {names}. They are removed, because the wanted file lacks them.',
@@ -86,6 +86,12 @@ interface Opened {
   readonly plan: Plan | undefined;
 }
 
+interface Both {
+  readonly today: Opened;
+  readonly wanted: Opened;
+  readonly sides: Sides;
+}
+
 /** A refused change is a result; input that cannot be used is a problem. `clusterVersion` is today's. */
 export function change(files: ChangeFiles, options: AnswerOptions): Answer<ChangeResult> {
   return toEnd(changing(files, options), options.onStep);
@@ -101,10 +107,8 @@ export function* changing(
   const { today, wanted, sides } = both.value;
   const { language } = options;
   const planned = yield* planning(sides, {
-    language,
+    ...runbookRequest(both.value, language),
     lineOf: linesOf(wanted.workspace),
-    check: newErrors(today, wanted, sides),
-    read: readTopology,
   });
   if (!planned.ok) return planned;
   const warnings = [
@@ -126,11 +130,19 @@ export function* changing(
   };
 }
 
+/** What `writeRunbook` needs of the readers and the rules. */
+export function runbookRequest(
+  { today, wanted, sides }: Both,
+  language: Language,
+): Omit<ChangeRequest, 'lineOf'> {
+  return { language, check: newErrors(today, wanted, sides), read: readTopology };
+}
+
 /** The two states of one cluster, or why the files are not that. Nothing is played. */
 export function openBoth(
   files: ChangeFiles,
   options: AnswerOptions,
-): Resolved<{ readonly today: Opened; readonly wanted: Opened; readonly sides: Sides }> {
+): Resolved<Both> {
   const isDump = ({ state }: InputFile) => state === true;
   const { clusterVersion: _, ...ofWanted } = options;
   const today = open(
@@ -222,7 +234,7 @@ function filesBeside({ workspace, cluster }: Opened): ParsedFile[] {
 }
 
 function nameOf({ kubernetes, path, name }: Cluster): string {
-  return kubernetes === undefined ? path : `${path} (${name})`;
+  return kubernetes === undefined ? path : `${path} (${kubernetes.namespace ? `${kubernetes.namespace}/` : ''}${name})`;
 }
 
 function mismatch(before: Cluster, after: Cluster): Message | undefined {
@@ -281,7 +293,7 @@ function newErrors(today: Opened, wanted: Opened, sides: Sides): Phase {
 }
 
 /** With the rules that are TiUP's own validation. */
-export const readTopology: TopologyReader = (text, version) => {
+const readTopology: TopologyReader = (text, version) => {
   const [read] = analyseFile('topology.yaml', text).read.clusters;
   const cluster = read && { ...read, version };
   const rules = catalogue.filter(({ code, severity }) => code.startsWith('tiup/') && severity === 'error');

@@ -1,12 +1,14 @@
 /** What PD needs besides the restart when stores get other labels. */
 
+import { message, type Template } from '../../../base/messages/message';
+import type { StoreLabel } from '../../../engines/placement/model/store';
 import type { LabelConstraint, Rule } from '../../../engines/placement/model/rule';
 import { engineKey, labelValueIn } from '../../../engines/placement/store/label';
 import { storeLabels } from '../../../model/description/stores';
 import type { Action } from '../../actions/action';
 import { deleteLabel } from '../../actions/pd-labels';
 import { storeNameOf } from '../../actions/tiup';
-import type { RefusalKind, Runbook } from '../runbook';
+import type { Phase, RefusalKind, Runbook } from '../runbook';
 
 const namedByPolicy: RefusalKind = {
   reason: {
@@ -19,6 +21,11 @@ const namedByPolicy: RefusalKind = {
   },
 };
 
+const reverted: Template = {
+  en: 'The restart gives {names} the labels of the file again, and PD may then move data. To keep PD’s labels, write them into the new file.',
+  'zh-cn': '重启后 {names} 会恢复为文件中的标签，PD 可能因此迁移数据。如需保留 PD 中的标签，请将其写入新文件。',
+};
+
 /** Each relabelled store as PD has it, with the labels that it gets. */
 function relabelledStores({ cluster, difference }: Runbook) {
   const wanted = new Map(difference.relabelled.map((one) => [one.id, storeLabels(one)]));
@@ -28,14 +35,38 @@ function relabelledStores({ cluster, difference }: Runbook) {
   });
 }
 
+/** The labels that PD has for a store and that its old file does not name: somebody set them with pd-ctl. */
+export function unwrittenLabels({ start, sides }: Runbook, id: string): StoreLabel[] {
+  const written = sides.today.cluster.running?.written.instances.find((one) => one.id === id);
+  const held = start.cluster.stores.find(({ node }) => node.id === id)?.store.labels ?? [];
+  return written === undefined ? [] : held.filter(({ key }) => labelValueIn(storeLabels(written), key) === '');
+}
+
 /** Deletes the labels that the files drop. PD would keep them. */
 export function staleLabels(book: Runbook): Action[] {
-  return relabelledStores(book).flatMap(({ described, labels }) =>
-    described.store.labels
-      .filter(({ key }) => !key.startsWith(engineKey) && labelValueIn(labels, key) === '')
-      .map(({ key }) => deleteLabel(storeNameOf(described), key, labels)),
-  );
+  return relabelledStores(book).flatMap(({ described, labels }) => {
+    const unwritten = unwrittenLabels(book, described.node.id);
+    const rest = [...labels, ...unwritten.filter(({ key }) => labelValueIn(labels, key) === '')];
+    return described.store.labels
+      .filter(({ key }) => !key.startsWith(engineKey) && labelValueIn(rest, key) === '')
+      .map(({ key }) => deleteLabel(storeNameOf(described), key, rest));
+  });
 }
+
+/** A store that starts reports the labels of its file, also where PD was given other values. */
+export const revertedLabels: Phase = (book) => {
+  const { start, steps, sides, risks } = book;
+  const restarted = new Set(
+    steps.flatMap(({ operations = [] }) => operations.flatMap(({ nodes }) => nodes.map(({ id }) => id))),
+  );
+  const written = new Map(sides.today.cluster.running?.written.instances.map((one) => [one.id, one]));
+  const drifted = start.cluster.stores.flatMap(({ node, store }) => {
+    const own = written.get(node.id);
+    const differs = ({ key, value }: StoreLabel) => labelValueIn(store.labels, key) !== value;
+    return own?.host !== undefined && restarted.has(node.id) && storeLabels(own).some(differs) ? [node] : [];
+  });
+  if (drifted.length > 0) risks.push(message(reverted, { names: book.names(drifted) }));
+};
 
 /** The rules that name a label value which is renamed, with the new name beside the old one. Refuses a policy that does. */
 export function widenedRules(book: Runbook): Rule[] {
