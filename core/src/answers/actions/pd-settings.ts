@@ -27,12 +27,15 @@ const messages = {
   },
 } satisfies Record<string, Template>;
 
-/** `config set`, or its counterpart for the resource controller. Source: tikv/pd server/api/config.go, updateConfig. */
-export function setPdSetting(key: string, text: string): Action {
+/**
+ * `config set`, or its counterpart for the resource controller. A secret comes from a variable called after `secretName`.
+ * Source: tikv/pd server/api/config.go, updateConfig.
+ */
+export function setPdSetting(key: string, text: string, secretName = key): Action {
   return {
     commands: (access) => {
       const isSecret = withoutSecrets(`${key}: ${text}`) !== `${key}: ${text}`;
-      const value = isSecret ? `"${secretVariable(key)}"` : shellWord(text);
+      const value = isSecret ? `"${secretVariable(secretName)}"` : shellWord(text);
       const [section, ...rest] = key.split('.');
       if (section === 'controller')
         return [
@@ -60,7 +63,7 @@ export function setPdSetting(key: string, text: string): Action {
     },
     undo: ({ pdSettings }) => {
       const old = pdSettings.get(key);
-      return old === undefined ? { destroys: message(messages.unknown, { key }) } : [setPdSetting(key, old)];
+      return old === undefined ? { destroys: message(messages.unknown, { key }) } : [setPdSetting(key, old, `old ${key}`)];
     },
   };
 }
