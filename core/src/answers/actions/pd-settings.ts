@@ -15,7 +15,18 @@ const messages = {
     en: 'pd-ctl cannot set {key}. Use PD’s HTTP API.',
     'zh-cn': 'pd-ctl 无法设置 {key}，请使用 PD 的 HTTP API。',
   },
-  interval: { en: 'PD takes 1ms to 100ms for {key}.', 'zh-cn': 'PD 要求 {key} 在 1ms 到 100ms 之间。' },
+  range: {
+    en: 'PD takes {least} to {most} for {key}.',
+    'zh-cn': 'PD 要求 {key} 在 {least} 到 {most} 之间。',
+  },
+  deprecated: {
+    en: '{key} is deprecated, and cannot be changed in a running PD.',
+    'zh-cn': '{key} 已废弃，无法在运行中的 PD 上修改。',
+  },
+  own: {
+    en: 'PD derives {key} from the versions of the stores.',
+    'zh-cn': '{key} 由 PD 根据各 store 的版本自动确定。',
+  },
   strict: {
     en: 'With strictly-match-label, PD would refuse {store} at its next start: its labels are not the location labels.',
     'zh-cn':
@@ -63,16 +74,29 @@ export function setPdSetting(key: string, text: string, secretName = key): Actio
     },
     undo: ({ pdSettings }) => {
       const old = pdSettings.get(key);
-      return old === undefined ? { destroys: message(messages.unknown, { key }) } : [setPdSetting(key, old, `old ${key}`)];
+      return old === undefined
+        ? { destroys: message(messages.unknown, { key }) }
+        : [setPdSetting(key, old, `old ${key}`)];
     },
   };
 }
 
+/** Source: tikv/pd, `ScheduleConfig.Deprecated`. */
+const deprecated = /^schedule\.(?:disable-.*|store-balance-rate)$/;
+
+const ranges = new Map<string, readonly [least: string, most: string, parse: (text: string) => number]>([
+  ['keyspace.check-region-split-interval', ['1ms', '100ms', (text) => parseGoDuration(text) ?? 0]],
+  ['pd-server.server-memory-limit', ['0', '0.99', Number]],
+]);
+
 function refusalOf({ cluster, topology }: ClusterState, key: string, text: string): Message | undefined {
   // pd-ctl sends these as text, and PD wants a boolean or a list.
   if (/^keyspace\.(?:wait-region-split|pre-alloc)$/.test(key)) return message(messages.noCommand, { key });
-  const ms = key === 'keyspace.check-region-split-interval' ? (parseGoDuration(text) ?? 0) : 1;
-  if (ms < 1 || ms > 100) return message(messages.interval, { key });
+  if (deprecated.test(key)) return message(messages.deprecated, { key });
+  if (key === 'cluster-version') return message(messages.own, { key });
+  const [least, most, parse] = ranges.get(key) ?? [];
+  if (least && most && parse && !(parse(text) >= parse(least) && parse(text) <= parse(most)))
+    return message(messages.range, { key, least, most });
   if (key !== 'replication.strictly-match-label' || booleanOf(text) !== true) return undefined;
   const odd = cluster.stores.find(({ node, store }) => {
     const keys = store.labels.map((label) => label.key).filter((name) => name !== engineKey);

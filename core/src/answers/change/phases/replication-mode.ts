@@ -32,5 +32,6 @@ export const replicationMode: Phase = (book) => {
   // Without the mode, PD ignores the sites.
   const sites = changes.filter(({ key, after }) => key !== modeKey && (isOn || after !== undefined));
   const kind = { ...pdSetting, before: wasOn && isOn ? [wasInSync] : [], waitFor: isOn ? inSync : off };
-  setInPd(book, kind, isOn ? [...sites, ...mode] : [...mode, ...sites], wasOn ? undefined : mode);
+  const restored = changes.filter(({ key }) => wasOn || book.state.pdSettings.get(key));
+  setInPd(book, kind, isOn ? [...sites, ...mode] : [...mode, ...sites], restored);
 };
