@@ -1,4 +1,5 @@
-import { shellWord, wordOr } from './shell';
+import { sanitizeLine } from '../../base/messages/sanitize';
+import { shellWord, withInput, wordOr } from './shell';
 
 /** A statement for TiDB's own port. Names to be filled in stand in `${…}`, which the shell replaces. */
 export function mysql(tidbAddress: string | undefined, statement: string): string {
@@ -11,7 +12,11 @@ export function mysqlAsWritten(
   statement: string,
   needsDatabase: boolean,
 ): string {
-  return `${client(tidbAddress)}${needsDatabase ? ` -D ${wordOr('DATABASE', undefined)}` : ''} -e ${shellWord(statement)}`;
+  const command = `${client(tidbAddress)}${needsDatabase ? ` -D ${wordOr('DATABASE', undefined)}` : ''}`;
+  // As input, names in backticks and quoted constraints need no escapes.
+  return /[`$']/.test(statement)
+    ? withInput(command, [`${sanitizeLine(statement)};`])
+    : `${command} -e ${shellWord(statement)}`;
 }
 
 function client(tidbAddress = ''): string {

@@ -169,8 +169,22 @@ export function scaleOut(
     },
     undo: () => [
       scaleIn(instances),
-      ...(instances.some(({ role }) => drainedRoles.includes(role)) ? [prune()] : []),
+      ...(instances.some(({ role }) => drainedRoles.includes(role))
+        ? [untilDrained(instances), prune()]
+        : []),
     ],
+  };
+}
+
+/** `prune` passes over a node that is not Tombstone yet, and ends without an error. */
+function untilDrained(instances: readonly Instance[]): Action {
+  const nodes = nodesFlag(instances.map(({ id }) => id));
+  return {
+    commands: (access) => [
+      `while ${tiupCommand(access, 'display', nodes)} | grep Offline; do sleep 30; done`,
+    ],
+    apply: (state) => ({ state }),
+    undo: () => [],
   };
 }
 

@@ -15,6 +15,7 @@ import { tiflash } from './phases/tiflash';
 import { upgrade } from './phases/upgrade';
 import { volumes } from './phases/volumes';
 import type { Phase, RefusalKind, Runbook } from './runbook';
+import { needsForce } from './tiup';
 
 interface Task {
   readonly name: string;
@@ -33,7 +34,7 @@ const circular: RefusalKind = {
 };
 
 /** Where nothing else is needed: make room, restart while no data moves, and add before anything is taken away. */
-function tasksOf({ difference: { kept, added, removed } }: Runbook): Task[] {
+function tasksOf({ state, difference: { kept, added, removed } }: Runbook): Task[] {
   const each = (
     verb: string,
     instances: readonly Instance[],
@@ -43,6 +44,8 @@ function tasksOf({ difference: { kept, added, removed } }: Runbook): Task[] {
       ([role, own]): Task => ({ name: `${verb} ${role}`, run: (book) => run(book, own) }),
     );
   const servers = (instances: readonly Instance[]) => instances.filter((one) => !isStore(one));
+  // Each later command of TiUP would end with an error at a dead machine that still has one of these.
+  const stranded = removed.filter((one) => one.role !== 'pd' && needsForce(state, one));
   return [
     { name: 'volumes', run: volumes },
     { name: 'shared fields', run: sharedFields },
@@ -51,9 +54,14 @@ function tasksOf({ difference: { kept, added, removed } }: Runbook): Task[] {
     { name: 'PD settings', run: pdSettings },
     { name: 'replication mode', run: replicationMode },
     ...each('add', servers(added), join),
+    ...each('force out', stranded, leave),
     { name: 'placement', run: placement },
     { name: 'TiFlash', run: tiflash },
-    ...each('remove', servers(removed), leave),
+    ...each(
+      'remove',
+      servers(removed).filter((one) => !stranded.includes(one)),
+      leave,
+    ),
     { name: 'record', run: recordPdSettings },
     { name: 'drift', run: revertedLabels },
   ];
@@ -78,6 +86,9 @@ function needsOf({ difference, state, sides }: Runbook): (readonly [task: string
     // TiDB does not start with Binlog and no Pump. And replication must not stop before its successor is there.
     ['configure tidb', 'add pump', sets('binlog.enable')],
     ['configure tidb', 'add ticdc', sets('binlog.enable')],
+    // TiUP cannot write Grafana's files without a Prometheus, and every scale-in or scale-out writes them.
+    ['add grafana', 'add monitoring', true],
+    ['remove monitoring', 'remove grafana', true],
     ['add drainer', 'add pump', true],
     ['remove pump', 'configure tidb', true],
     ['remove drainer', 'remove pump', true],
@@ -93,6 +104,7 @@ function needsOf({ difference, state, sides }: Runbook): (readonly [task: string
       removed.some(({ id }) => state.dead.has(id)) &&
         removed.every(({ id, role }) => role !== 'pd' || state.dead.has(id)),
     ],
+    ['placement', 'remove pd', removed.some(({ id, role }) => role === 'pd' && state.dead.has(id))],
     // DR auto-sync needs the stores and the rules of both sites.
     ['replication mode', 'placement', sides.wanted.description.requests.drAutoSync !== undefined],
   ];

@@ -123,7 +123,7 @@ function resultOf(
     ok,
     summary: render(summary, language),
     minutes: ok ? minutes : null,
-    setup: setupLines(steps.flatMap(({ commands }) => commands)),
+    setup: setupLines([...steps, ...rollback].flatMap(({ commands }) => commands)),
     steps,
     rollback,
     refused: book.refusals.map(({ subject, reason, instead, at }) => ({

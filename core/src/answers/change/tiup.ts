@@ -74,7 +74,7 @@ export function tiupDeployer(
     scaleIn: (instances) => [
       scaleIn(
         instances,
-        instances.every((one) => one.role === 'pd' && isDead(one)),
+        instances.every((one) => needsForce(state(), one)),
       ),
     ],
     cleanUp: (instances) =>
@@ -88,6 +88,15 @@ export function tiupDeployer(
       ),
     ],
   };
+}
+
+/** A server on the machine of a dead node. TiUP removes it only by force if that machine does not answer. */
+export function needsForce({ topology, dead }: ClusterState, { role, host }: Instance): boolean {
+  return (
+    !drainedRoles.includes(role) &&
+    host !== undefined &&
+    [...dead].some((id) => topology.servers.get(id)?.host?.value === host.value)
+  );
 }
 
 /** A new value in `component_versions` that `upgrade` or a first `scale-out` can set. */

@@ -139,10 +139,7 @@ export function runbookRequest(
 }
 
 /** The two states of one cluster, or why the files are not that. Nothing is played. */
-export function openBoth(
-  files: ChangeFiles,
-  options: AnswerOptions,
-): Resolved<Both> {
+export function openBoth(files: ChangeFiles, options: AnswerOptions): Resolved<Both> {
   const isDump = ({ state }: InputFile) => state === true;
   const { clusterVersion: _, ...ofWanted } = options;
   const today = open(
@@ -234,7 +231,9 @@ function filesBeside({ workspace, cluster }: Opened): ParsedFile[] {
 }
 
 function nameOf({ kubernetes, path, name }: Cluster): string {
-  return kubernetes === undefined ? path : `${path} (${kubernetes.namespace ? `${kubernetes.namespace}/` : ''}${name})`;
+  return kubernetes === undefined
+    ? path
+    : `${path} (${kubernetes.namespace ? `${kubernetes.namespace}/` : ''}${name})`;
 }
 
 function mismatch(before: Cluster, after: Cluster): Message | undefined {

@@ -1,8 +1,8 @@
 /** What PD needs besides the restart when stores get other labels. */
 
 import { message, type Template } from '../../../base/messages/message';
-import type { StoreLabel } from '../../../engines/placement/model/store';
 import type { LabelConstraint, Rule } from '../../../engines/placement/model/rule';
+import type { StoreLabel } from '../../../engines/placement/model/store';
 import { engineKey, labelValueIn } from '../../../engines/placement/store/label';
 import { storeLabels } from '../../../model/description/stores';
 import type { Action } from '../../actions/action';
@@ -23,7 +23,8 @@ const namedByPolicy: RefusalKind = {
 
 const reverted: Template = {
   en: 'The restart gives {names} the labels of the file again, and PD may then move data. To keep PD’s labels, write them into the new file.',
-  'zh-cn': '重启后 {names} 会恢复为文件中的标签，PD 可能因此迁移数据。如需保留 PD 中的标签，请将其写入新文件。',
+  'zh-cn':
+    '重启后 {names} 会恢复为文件中的标签，PD 可能因此迁移数据。如需保留 PD 中的标签，请将其写入新文件。',
 };
 
 /** Each relabelled store as PD has it, with the labels that it gets. */
@@ -39,7 +40,9 @@ function relabelledStores({ cluster, difference }: Runbook) {
 export function unwrittenLabels({ start, sides }: Runbook, id: string): StoreLabel[] {
   const written = sides.today.cluster.running?.written.instances.find((one) => one.id === id);
   const held = start.cluster.stores.find(({ node }) => node.id === id)?.store.labels ?? [];
-  return written === undefined ? [] : held.filter(({ key }) => labelValueIn(storeLabels(written), key) === '');
+  return written === undefined
+    ? []
+    : held.filter(({ key }) => labelValueIn(storeLabels(written), key) === '');
 }
 
 /** Deletes the labels that the files drop. PD would keep them. */

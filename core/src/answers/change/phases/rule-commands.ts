@@ -36,10 +36,14 @@ function ruleActions({ difference: { before, after, placement }, cluster, risks 
     [oldTexts, held].every((texts) => texts.get(ruleKey(rule)) !== wantedTexts.get(ruleKey(rule)));
   const changed = wanted?.rules.filter(differs) ?? [];
   const dropped = old?.rules.filter((rule) => differs(rule) && !wantedTexts.has(ruleKey(rule))) ?? [];
+  const isDefault = (rule: Rule) => ruleKey(rule) === 'pd/default';
+  const writesDefault = after.placement?.ruleFiles.some(({ rules }) =>
+    rules.some(({ rule }) => isDefault(rule)),
+  );
+  const isNewVoter = (rule: Rule) => rule.role !== 'learner' && !isDefault(rule) && differs(rule);
   if (
-    placement.ruleFiles.length > 0 &&
-    wantedTexts.has('pd/default') &&
-    placement.droppedRules.some((rule) => ruleKey(rule) === 'pd/default')
+    !writesDefault &&
+    wanted?.list.some(({ applied }) => applied.some(isDefault) && applied.some(isNewVoter))
   )
     risks.push(message(keepsDefault));
   const ids = [...new Set([old, wanted].flatMap((set) => set?.groups.map(({ id }) => id) ?? []))];

@@ -8,6 +8,7 @@ import type { Description } from '../../../model/description/describe';
 import { type Node, placeOf } from '../../../model/description/nodes';
 import type { Action } from '../../actions/action';
 import { transferPdLeader } from '../../actions/pd-settings';
+import { drainedRoles } from '../../actions/tiup';
 import { countedNodes } from '../difference/phrases';
 import { allHealthy, type Runbook, type StepKind } from '../runbook';
 import { isStore, join } from './scale-out';
@@ -161,6 +162,7 @@ function kindOf(instance: Instance, { isKubernetes, version }: Description): Ste
   if (isStore(instance))
     return isKubernetes ? pods : atLeast(version, 'v6.1.0') ? stores : { ...stores, undo: undoByHttp };
   if (instance.role === 'pd') return member;
+  if (!isKubernetes && drainedRoles.includes(instance.role)) return { ...servers, waitFor: stores.waitFor };
   return instance.role === 'tidb' || instance.role === 'tiproxy' ? gateways : servers;
 }
 

@@ -1,6 +1,7 @@
 /** Settings and fields of running servers: online where the server allows it, else by a rolling restart of those concerned. */
 
 import { roleName } from '../../../base/facts/roles';
+import { message, type Template } from '../../../base/messages/message';
 import type { Instance, Role } from '../../../input/cluster/cluster';
 import { snapshotKeys } from '../../../model/description/snapshots';
 import { withFigures } from '../../../model/description/with-stores';
@@ -45,6 +46,11 @@ const quiet: StepKind = {
   title: { en: 'Change {keys}; nothing restarts', 'zh-cn': '修改 {keys}，无需重启' },
   waitFor: { en: 'The change is saved.', 'zh-cn': '修改已保存。' },
   ifSkipped: { en: 'The old values stay.', 'zh-cn': '仍使用旧值。' },
+};
+
+const binlogEnds: Template = {
+  en: 'A TiCDC changefeed has taken over from each Drainer, or nothing needs their data. Binlog’s replication ends here.',
+  'zh-cn': '各 Drainer 的同步已由 TiCDC changefeed 接管，或下游不再需要这些数据。Binlog 同步将在此步骤终止。',
 };
 
 /** Fields that only TiUP itself reads. */
@@ -173,6 +179,9 @@ function add(
   book.add({
     kind,
     args: { keys: book.names([...keys].map((id) => ({ id }))), role: [...roles].join(', ') },
+    before: settings.some(({ key, before }) => key === 'binlog.enable' && before === 'true')
+      ? [message(binlogEnds)]
+      : [],
     commands: [...first, ...book.deployer.edit(edits, restarted)],
     operations: [...book.restart(restarted), ...(snapshots || resizes ? [book.configured('set')] : [])],
     at: [...settings, ...fields, ...manifests].map(({ at }) => at),
