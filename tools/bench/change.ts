@@ -1,10 +1,10 @@
 import { change } from '#core/service/analysis/change';
 import type { Figure } from './figures';
-import { clusterOf } from './simulation';
+import { clusterOf, processorMs } from './simulation';
 
 const regions = 10_000_000;
 
-/** From the files to the played plan. */
+/** From the files to the proved and simulated plan. */
 export function measureChange(): Figure[] {
   const today = clusterOf(100, regions);
   const edited = (from: string, to: string) =>
@@ -16,12 +16,15 @@ export function measureChange(): Figure[] {
     'an upgrade': edited('v8.1.0', 'v8.5.0'),
   };
   return Object.entries(changes).map(([name, wanted]) => {
-    const values = Array.from({ length: 3 }, () => {
-      const from = performance.now();
+    const values = processorMs(() => {
       const answer = change({ today, wanted }, { language: 'en' });
       if (!answer.ok || answer.result.steps.length === 0) throw new Error(`no plan for ${name}`);
-      return performance.now() - from;
     });
-    return { name: `a plan for 100 stores and 10 million Regions: ${name}`, unit: 'ms', aim: 2000, values };
+    return {
+      name: `a plan for 100 stores and 10 million Regions: ${name}, processor time`,
+      unit: 'ms',
+      aim: 2000,
+      values,
+    };
   });
 }

@@ -14,6 +14,8 @@ packages=(chromium libkrb5-dev libx11-dev libxkbfile-dev libsecret-1-dev pkg-con
 packages+=(fonts-noto-cjk)
 # The other editor that the language server is tried in.
 packages+=(neovim)
+# For the commands that Regionwise prints.
+packages+=(shellcheck)
 
 install_packages() {
   local missing=()

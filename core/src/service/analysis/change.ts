@@ -292,7 +292,7 @@ function newErrors(today: Opened, wanted: Opened, sides: Sides): Phase {
 }
 
 /** With the rules that are TiUP's own validation. */
-const readTopology: TopologyReader = (text, version) => {
+export const readTopology: TopologyReader = (text, version) => {
   const [read] = analyseFile('topology.yaml', text).read.clusters;
   const cluster = read && { ...read, version };
   const rules = catalogue.filter(({ code, severity }) => code.startsWith('tiup/') && severity === 'error');

@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { change } from '#core/service/analysis/change';
 import { zoned } from '../../cluster-of';
 import { outcome } from './outcome';
 
@@ -34,5 +35,10 @@ describe('the plan of a change', () => {
     ['another cluster', today, today.replaceAll('10.0.', '10.9.'), /^unusable: .*different clusters/],
     ['a broken old file', `${today}  - { host: [\n`, today, /^unusable: .*line \d+/],
   ] as const;
+  it('sets at the top what only the rollback needs', () => {
+    const files = (text: string) => [{ path: 'topology.yaml', text }];
+    const answer = change({ today: files(zoned(3, 3)), wanted: files(today) }, { language: 'en' });
+    assert.match(answer.ok ? answer.result.setup.join() : '', /export CLUSTER=.*export VERSION=/);
+  });
   for (const [name, from, to, expected] of rows) it(name, () => assert.match(outcome(from, to), expected));
 });

@@ -1,0 +1,144 @@
+import { strict as assert } from 'node:assert';
+import * as fc from 'fast-check';
+import type { Action, ClusterState } from '#core/answers/actions/action';
+import { ruleKey } from '#core/answers/actions/pd-rules';
+import { hostPort } from '#core/answers/actions/shell';
+import type { Runbook } from '#core/answers/change/runbook';
+import { ruleTexts } from '#core/answers/change/state';
+import { render } from '#core/base/messages/message';
+import { runs } from '../../../../tools/mocha/runs';
+import { filesOf, pairs, rulesOf, runningFilesOf, type Shape, secret, storesOf, topologyOf } from './drawn';
+import { linesOf, runbookOf } from './written';
+
+/** The labels that PD has for each TiKV of the topology, by its machine. */
+function labelsOf({ cluster, topology }: ClusterState) {
+  return Object.fromEntries(
+    cluster.stores.flatMap(({ node, store }) => {
+      const server = topology.servers.get(node.id);
+      const labels = Object.fromEntries(store.labels.map(({ key, value }) => [key, value]));
+      return server?.role === 'tikv' ? [[server.host?.value, labels]] : [];
+    }),
+  );
+}
+
+/** The expected values come from the drawn shapes, and not from the plan's own proof. */
+function assertReached({ state, start }: Runbook, today: Shape, wanted: Shape): void {
+  const { cluster, topology, sql } = state;
+  const { global, server_configs, ...sections } = topologyOf(wanted);
+  assert.deepEqual(
+    [...topology.servers.values()].map(({ section, host }) => `${section} ${host?.value}`).sort(),
+    Object.entries(sections)
+      .flatMap(([section, own]) => own.map(({ host }) => `${section} ${host}`))
+      .sort(),
+  );
+  assert.equal(topology.leaving.size, 0);
+  for (const role of ['tikv', 'tidb'] as const) {
+    const stored = [...(topology.maps.get(`server_configs > ${role}`) ?? [])];
+    assert.deepEqual(
+      Object.fromEntries(stored.map(([key, value]) => [key, JSON.parse(value)])),
+      server_configs[role],
+    );
+  }
+  const { replication, schedule } = cluster.view.config;
+  assert.deepEqual(
+    [
+      cluster.version,
+      replication.maxReplicas,
+      replication.locationLabels,
+      replication.isolationLevel,
+      replication.strictlyMatchLabel,
+    ],
+    [wanted.version, wanted.replicas, ['zone', wanted.hostKey], wanted.isolation, wanted.isStrict],
+  );
+  assert.deepEqual(
+    [
+      schedule.highSpaceRatio,
+      schedule.lowSpaceRatio,
+      schedule.leaderScheduleLimit,
+      schedule.regionScheduleLimit,
+    ],
+    [...wanted.ratios, wanted.leaderLimit, today.hasDrift ? 77 : 2048],
+  );
+  const stays = (host: string) =>
+    [...topology.servers.values()].some(
+      (one) => one.host?.value === host && start.topology.servers.get(one.id) === one,
+    );
+  const drifted = (host: string) =>
+    today.hasDrift && !today.isStrict && stays(host) ? { owner: 'ops' } : {};
+  assert.deepEqual(
+    labelsOf(state),
+    Object.fromEntries(storesOf(wanted).map(({ host, labels }) => [host, { ...labels, ...drifted(host) }])),
+  );
+  const rules = cluster.rules?.rules ?? [];
+  assert.deepEqual(
+    rules
+      .filter(({ groupId }) => groupId === 'pd')
+      .map(({ id, count, labelConstraints }) => `${id} ${count} ${labelConstraints[0]?.values ?? ''}`)
+      .sort(),
+    wanted.rules === 'none'
+      ? [`default ${wanted.replicas} `]
+      : rulesOf(wanted)
+          .map(({ id, count, label_constraints }) => `${id} ${count} ${label_constraints[0]?.values}`)
+          .sort(),
+  );
+  assert.equal(rules.map(ruleKey).includes('foreign/copy'), today.hasDrift);
+  assert.equal(sql.get('POLICY p'), wanted.followers === 0 ? undefined : `FOLLOWERS=${wanted.followers}`);
+}
+
+/** What a rollback must bring back. */
+function pictureOf(state: ClusterState) {
+  const { cluster, topology, sql, pdSettings } = state;
+  const isThere = (owner: string) => !/:\d+/.test(owner) || topology.servers.has(owner.split(' ')[0] ?? '');
+  return {
+    servers: [...topology.servers.keys()].map(hostPort).sort(),
+    leaving: topology.leaving,
+    maps: new Map([...topology.maps].filter(([owner, values]) => values.size > 0 && isThere(owner))),
+    config: cluster.view.config,
+    rules: ruleTexts(cluster.rules),
+    labels: labelsOf(state),
+    // An online setting has no entry until it is set.
+    sql: new Map([...sql].filter(([name]) => !name.startsWith('CONFIG'))),
+    pdSettings,
+  };
+}
+
+function applied(state: ClusterState, action: Action): ClusterState {
+  const result = action.apply(state);
+  return 'state' in result
+    ? result.state
+    : assert.fail(`the rollback is refused: ${render(result.refusal, 'en')}`);
+}
+
+/** From the end to the start. Behind a step that destroys something, it goes on from the state before that step. */
+function assertRollsBack({ steps, states, start, state: end }: Runbook): void {
+  let state = end;
+  for (const [at, { rollback, destroys }] of [...steps.entries()].reverse()) {
+    const before = states[at - 1] ?? start;
+    state = destroys.length > 0 ? before : rollback.reduce(applied, state);
+    assert.deepEqual(pictureOf(state), pictureOf(before));
+  }
+}
+
+describe('the plan between two drawn TiUP clusters', () => {
+  it('reaches the wanted one, rolls back and shows no secret, or is refused with a reason', function () {
+    this.timeout(0);
+    const planned: boolean[] = [];
+    fc.assert(
+      fc.property(pairs, ([today, wanted]) => {
+        const book = runbookOf(runningFilesOf(today), filesOf(wanted));
+        const text = linesOf(book).join('\n');
+        assert.doesNotMatch(text, new RegExp(`${secret}|\\{\\w+\\}(?<!\\$\\{\\w+\\})|undefined`));
+        assert.doesNotMatch(text, /^(?!risk|refused|before).*•/m);
+        // All that is drawn has a known procedure.
+        assert.doesNotMatch(text, /Not planned/);
+        planned.push(book.refusals.length === 0);
+        if (book.refusals.length > 0) return assert.match(text, /^refused: .{20,}\ninstead: .{20,}/);
+        assertReached(book, today, wanted);
+        assertRollsBack(book);
+      }),
+      runs(100),
+    );
+    const share = planned.filter(Boolean).length / planned.length;
+    assert.ok(share > 0.5, `only ${share} of the pairs got a plan`);
+  });
+});

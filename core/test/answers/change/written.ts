@@ -1,0 +1,123 @@
+/** Plans for TiUP clusters as `writeRunbook` leaves them: proved, and not simulated. */
+
+import { writeRunbook } from '#core/answers/change/plan';
+import type { Runbook } from '#core/answers/change/runbook';
+import { printedCommands } from '#core/answers/change/step-result';
+import { type Message, message, render } from '#core/base/messages/message';
+import { openBoth, runbookRequest } from '#core/service/analysis/change';
+import { withDumps } from '../../dumps';
+
+/** Texts by path. Those below `state/` are dumps. A single text is the topology. */
+export type Files = string | Readonly<Record<string, string>>;
+
+export function inputFiles(files: Files) {
+  const texts = typeof files === 'string' ? { 'topology.yaml': files } : files;
+  return withDumps(Object.entries(texts).map(([path, text]) => ({ path, text })));
+}
+
+/** Throws if the files cannot be used. */
+export function runbookOf(today: Files, wanted: Files): Runbook {
+  const both = openBoth({ today: inputFiles(today), wanted: inputFiles(wanted) }, { language: 'en' });
+  if (!both.ok) throw new Error(render(both.problem, 'en'));
+  return writeRunbook(both.value.sides, runbookRequest(both.value, 'en'));
+}
+
+export function commandsOf({ steps }: Runbook): string[] {
+  return steps.flatMap(({ commands, access }) => printedCommands(commands, access));
+}
+
+/** The last step first. */
+export function rollbackOf({ steps }: Runbook): string[] {
+  return steps.toReversed().flatMap(({ rollback, access }) => printedCommands(rollback, access));
+}
+
+/** A plan as lines, without what all commands of a program share. Each line that is no command has a prefix. */
+export function linesOf(book: Runbook): string[] {
+  const text = (prefix: string) => (one: Message) => `${prefix}: ${render(one, 'en')}`;
+  if (book.refusals.length > 0)
+    return book.refusals.flatMap(({ reason, instead }) => [
+      text('refused')(reason),
+      text('instead')(instead),
+    ]);
+  return [
+    ...book.steps.flatMap(({ kind, args, before = [], destroys, commands, access }) => [
+      ...[...kind.before.map((one) => message(one, args)), ...before].map(text('before')),
+      ...printedCommands(commands, access).map(shortened),
+      text('until')(message(kind.waitFor, args)),
+      ...destroys.map(text('destroys')),
+    ]),
+    ...book.risks.map(text('risk')),
+    ...rollbackOf(book).map((command) => `rollback: ${shortened(command)}`),
+  ];
+}
+
+function shortened(command: string): string {
+  return command
+    .replace(/tiup ctl:\S+ pd -u \S+/g, 'pd-ctl')
+    .replace(/ <\/dev\/null( \| awk '1;.*)?/, '')
+    .replace(/^tiup cluster (\S+) \S+/, 'tiup $1')
+    .replace(/^mysql .*? (?:-e|<<'EOF')\s/, 'sql ')
+    .replace(/\s+/g, ' ');
+}
+
+export interface DumpedStore {
+  readonly host: string;
+  readonly labels: Readonly<Record<string, string>>;
+  readonly state?: string;
+  readonly port?: number;
+}
+
+/** `pd-ctl store`. Ids count from 1. */
+export function storeDump(stores: readonly DumpedStore[]): string {
+  return JSON.stringify({
+    count: stores.length,
+    stores: stores.map(({ host, labels, state = 'Up', port = 20160 }, at) => ({
+      store: {
+        id: at + 1,
+        address: `${host}:${port}`,
+        labels: Object.entries(labels).map(([key, value]) => ({ key, value })),
+        state_name: state,
+      },
+      status: { capacity: '500GiB', available: '450GiB', used_size: '50GiB', region_count: 500 },
+    })),
+  });
+}
+
+/** `pd-ctl health`. */
+export function healthDump(hosts: readonly string[], dead: string): string {
+  return JSON.stringify(
+    hosts.map((host, at) => ({
+      name: `pd-${host}-2379`,
+      member_id: at + 1,
+      client_urls: [`http://${host}:2379`],
+      health: host !== dead,
+    })),
+  );
+}
+
+/** `pd-ctl config show all`, with some settings of replication. */
+export function configDump(replication: object, schedule: object = {}): string {
+  return JSON.stringify({
+    schedule: { 'max-store-down-time': '30m0s', 'leader-schedule-limit': 4, ...schedule },
+    replication: { 'max-replicas': 3, 'location-labels': 'zone,host', ...replication },
+  });
+}
+
+/** A placement rule over all keys, for the stores of these zones. */
+export function rule(id: string, count: number, zones: readonly string[] = [], role = 'voter', group = 'pd') {
+  const constraints = zones.length === 0 ? [] : [{ key: 'zone', op: 'in', values: zones }];
+  return {
+    group_id: group,
+    id,
+    start_key: '',
+    end_key: '',
+    role,
+    count,
+    label_constraints: constraints,
+    location_labels: ['zone', 'host'],
+  };
+}
+
+export function bundle(rules: readonly ReturnType<typeof rule>[], index = 0) {
+  return { group_id: rules[0]?.group_id, group_index: index, group_override: false, rules };
+}

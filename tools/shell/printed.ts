@@ -1,0 +1,96 @@
+/** `npm run test:shell`: the commands that Regionwise prints pass shellcheck. It needs that program, so `npm test` leaves it out. */
+
+import { strict as assert } from 'node:assert';
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import * as fc from 'fast-check';
+import { setupLines } from '#core/answers/actions/shell';
+import type { SimulateResult } from '#core/model/results/results';
+import type { WhyResult } from '#core/model/results/why-result';
+import type { Answer } from '#core/service/analysis/answer';
+import { collect } from '#core/service/analysis/collect';
+import { simulate } from '#core/service/analysis/simulate';
+import { why } from '#core/service/analysis/why';
+import { filesOf, pairs, runningFilesOf } from '../../core/test/answers/change/drawn';
+import { commandsOf, inputFiles, rollbackOf, runbookOf } from '../../core/test/answers/change/written';
+import { collectText } from '../../server/src/cli/output/collect-text';
+
+const language = 'en';
+
+/** As POSIX sh, which dash and bash both run. A finding comes with its line. */
+function assertClean(scripts: readonly string[]): void {
+  assert.ok(scripts.length > 0);
+  const folder = mkdtempSync(join(tmpdir(), 'regionwise-shell-'));
+  const paths = [...new Set(scripts)].map((script, at) => {
+    const path = join(folder, `${at}.sh`);
+    writeFileSync(path, script);
+    return path;
+  });
+  const { status, stdout, stderr, error } = spawnSync('shellcheck', ['--norc', '--shell=sh', ...paths], {
+    encoding: 'utf8',
+  });
+  rmSync(folder, { recursive: true });
+  assert.equal(status, 0, error?.message ?? stdout + stderr);
+}
+
+function scriptOf(commands: readonly string[]): string[] {
+  return commands.length === 0 ? [] : [[...setupLines(commands), ...commands, ''].join('\n')];
+}
+
+/** The files of a sample by their paths in it. `isWanted` chooses among them. */
+function sample(name: string, isWanted = (_: string) => true): Record<string, string> {
+  const paths = readdirSync(`samples/${name}`, { recursive: true, encoding: 'utf8' });
+  return Object.fromEntries(
+    paths
+      .filter((path) => /\.(?:yaml|json|sql)$/.test(path) && isWanted(path))
+      .map((path) => [path, readFileSync(`samples/${name}/${path}`, 'utf8')]),
+  );
+}
+
+function nextScripts(answer: Answer<WhyResult | SimulateResult>): string[] {
+  if (!answer.ok) return [];
+  const { next } = 'next' in answer.result ? answer.result : answer.result.verdict;
+  return next.flatMap(({ commands }) => scriptOf(commands));
+}
+
+describe('shellcheck', function () {
+  this.timeout(0);
+  const drawn = fc.sample(pairs, 40);
+  const clusters = [
+    ...readdirSync('samples')
+      .filter((name) => !['README.md', 'changes', 'scenarios'].includes(name))
+      .map((name) => sample(name)),
+    ...drawn.slice(0, 6).map(([today]) => runningFilesOf(today)),
+  ].map(inputFiles);
+
+  it('passes the plans of change, with their rollbacks', () => {
+    const side = (name: string) => sample('changes', (path) => path.startsWith(`${name}.`));
+    const names = readdirSync('samples/changes').flatMap((path) => /^([\w-]+)\.yaml$/.exec(path)?.[1] ?? []);
+    const books = [
+      ...names.map((name) => runbookOf(side('today'), side(name))),
+      runbookOf(sample('kubernetes'), sample('changes/kubernetes')),
+      ...drawn.map(([today, wanted]) => runbookOf(runningFilesOf(today), filesOf(wanted))),
+    ];
+    assertClean(books.flatMap((book) => [commandsOf(book), rollbackOf(book)].flatMap(scriptOf)));
+  });
+
+  it('passes the script of collect', () => {
+    const answers = [[], ...clusters].map((files) => collect(files, { language, folder: 'my state' }));
+    assertClean(answers.flatMap((answer) => (answer.ok ? collectText(answer.result, language) : [])));
+  });
+
+  it('passes the next steps of simulate and why', () => {
+    const failures = ['zone=z1', 'zone=z2,zone=z3'];
+    assertClean(
+      clusters.flatMap((files) => [
+        ...nextScripts(why(files, { language })),
+        ...failures.flatMap((fail) => [
+          ...nextScripts(why(files, { language, fail })),
+          ...nextScripts(simulate(files, { language, fail, seed: 1 })),
+        ]),
+      ]),
+    );
+  });
+});
