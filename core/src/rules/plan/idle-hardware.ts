@@ -13,7 +13,9 @@ export function idleHardware({ instances }: Cluster, plan: Plan): IdleKey[] {
     if (name === 'default') return sizeless(path, hardware);
     const nodes = instances.filter(({ role }) => role === name);
     if (nodes.length === 0) return [];
-    if (!sizedRoles.some((role) => role === name)) return [{ path, reason: reasons.notSized }];
+    // Their cores and memory count in the totals of `size`.
+    if (!sizedRoles.some((role) => role === name))
+      return ['numa', 'disk', 'disks'].map((key) => ({ path: [...path, key], reason: reasons.notSized }));
     return name === 'tikv' ? sizeless(path, hardware) : ofOthers(path, hardware, nodes);
   });
   return [...ofRoles, ...[...plan.hosts].flatMap(([host, hardware]) => sizeless(['hosts', host], hardware))];

@@ -22,8 +22,8 @@ export const reasons = {
     'zh-cn': '{key} 不影响任何结果：以 {other} 为准。',
   },
   notSized: {
-    en: '{key} changes no answer: Regionwise does not size {name}.',
-    'zh-cn': '{key} 不影响任何结果：Regionwise 不对 {name} 做容量规划。',
+    en: '{key} changes no answer: only the cores and memory of this component are counted.',
+    'zh-cn': '{key} 不影响任何结果：该组件只统计 CPU 核数与内存。',
   },
   onlyTiKV: {
     en: '{key} changes no answer: it is used only for TiKV.',
