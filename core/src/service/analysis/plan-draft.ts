@@ -1,8 +1,11 @@
 /** A first plan for a cluster that has none, made from the cluster itself. */
 
+import { safetyQuestion } from '../../answers/survive/question';
+import { examiningSafety } from '../../answers/survive/survive';
 import { sizedRoles } from '../../base/facts/hardware';
 import type { Role } from '../../base/facts/roles';
 import { type Arguments, type Language, message, render, type Template } from '../../base/messages/message';
+import { toEnd } from '../../base/steps/steps';
 import { stringText } from '../../base/text/render';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
@@ -10,6 +13,7 @@ import { standings } from '../../input/cluster/location';
 import { unnamedZoneSpread } from '../../input/formats/operator/places';
 import { advisedMachine } from '../../input/formats/plan/advised-machine';
 import { levelPattern } from '../../input/formats/plan/keys/goals';
+import { describeCluster } from '../../model/description/describe';
 import { domainsOf } from '../../model/sizing/domains';
 import { zonesBySubnet } from '../../rules/labels/subnet-zones';
 
@@ -80,13 +84,14 @@ function titled(title: string, lines: readonly string[]): readonly string[] {
 
 /** The widest failure that the cluster is built for; a wish that it misses would be an error at once. */
 function surviveLine(cluster: Cluster, say: Say): string {
-  const servers = new Set(ofRole(cluster, 'tidb').map(({ host, id }) => host?.value ?? id));
-  const { level: label, domains } = domainsOf(cluster, 'host');
-  // Without a label for machines PD may put two copies on one that has several stores.
-  const isApart = label !== undefined || domains.every(({ machines }) => machines.flat().length === 1);
-  if (servers.size === 1 || domains.length < 3 || !isApart) return `  # survive: host # ${say(said.cannot)}`;
-  const level =
-    cluster.replication.locationLabels.value.find((name) => isSpreadOver(cluster, name)) ?? 'host';
+  const described = describeCluster(cluster, undefined);
+  const isMissed = (require: string) => {
+    const asked = safetyQuestion(described, { require });
+    return asked.ok && toEnd(examiningSafety(described, asked.question)).answer === 'unsafe';
+  };
+  if (isMissed('host')) return `  # survive: host # ${say(said.cannot)}`;
+  const levels = cluster.replication.locationLabels.value;
+  const level = levels.find((name) => isSpreadOver(cluster, name) && !isMissed(name)) ?? 'host';
   return `  survive: ${stringText(level)} # ${say(said.survive, { level })}`;
 }
 

@@ -13,6 +13,8 @@ const zones = `server_configs:
   pd: { replication.location-labels: [zone, host] }
 pd_servers:
   - host: 10.0.9.1
+  - host: 10.0.0.2
+  - host: 10.0.0.3
 tidb_servers:
   - host: 10.0.9.1
   - host: 10.0.0.1
@@ -55,10 +57,7 @@ describe('the draft of a plan', () => {
     ['two zones on three machines', zones.replace('zone: z3', 'zone: z2'), '  survive: host'],
     [
       'three zones with most PD in one',
-      zones.replace(
-        '- host: 10.0.9.1',
-        '- host: 10.0.0.1\n  - host: 10.0.0.1\n    client_port: 2479\n    peer_port: 2480\n  - host: 10.0.0.2',
-      ),
+      `${zones.replace('10.0.9.1', '10.0.0.4')}  - { host: 10.0.0.4, config: { server.labels: { zone: z2, host: h4 } } }\n`,
       '  survive: host',
     ],
     ['a store without a zone', zones.replace('zone: z3, ', ''), '  survive: host'],
@@ -68,6 +67,8 @@ describe('the draft of a plan', () => {
         '  - host: 10.0.0.3\n',
       '  # survive: host',
     ],
+    ['a single PD', zones.replace('  - host: 10.0.0.2\n  - host: 10.0.0.3\n', ''), '  # survive: host'],
+    ['a single replica', zones.replace('pd: {', 'pd: { replication.max-replicas: 1,'), '  # survive: host'],
     ['a single TiDB', zones.replace('  - host: 10.0.0.1\n', ''), '  # survive: host'],
     ['two machines', zones.replace(/ {2}- \{ host: 10\.0\.0\.3.*\n/, ''), '  # survive: host'],
   ];
@@ -95,14 +96,16 @@ describe('the draft of a plan', () => {
       findings.map(({ code, severity, message }) => `${path} ${severity} ${code} ${message}`),
     );
 
-  it('brings no finding to any sample or wrong example of a rule', () => {
+  it('brings no finding to any sample or wrong example of a rule, but that its objectives need more input', () => {
     let made = 0;
     for (const { name, files } of [...samples, ...examples]) {
       const plans = drafts(files);
       if (plans.length === 0 || files.some(({ path }) => path.endsWith('.plan.yaml'))) continue;
       made += plans.length;
       const before = new Set(told(files));
-      const news = told([...files, ...plans]).filter((finding) => !before.has(finding));
+      const news = told([...files, ...plans]).filter(
+        (finding) => !before.has(finding) && !finding.includes(' information plan/objective-unknown '),
+      );
       assert.deepEqual(news, [], `${name}\n${plans.map(({ text }) => text).join('\n')}`);
     }
     assert.ok(made > 50, `${made} plans`);
