@@ -139,7 +139,7 @@ describe('language server: files beside a document', () => {
     await untold(uri, '0:53-55 error policies/unknown-label');
     const rules = client.openAt(
       'file:///c/rules.json',
-      '[{"group_id": "pd", "id": "a", "role": "voter", "count": 99}]',
+      '[{"group_id": "pd", "id": "a", "role": "voter", "count": 29}]',
     );
     await told(rules, '0:57-59 error placement-rules/too-few-stores');
   });
