@@ -4,6 +4,7 @@ import { type ConfigKey, configKey } from '../../base/facts/config/catalogue';
 import { isKeptInMap } from '../../base/facts/operator/config-fields';
 import type { Edit } from '../../base/findings/finding';
 import { appendYaml, editsOverlap, removePair, replaceScalar } from '../../base/text/edit';
+import { booleanOf } from '../../base/text/scalar';
 import { renameTomlKey, setTomlValue } from '../../base/text/toml-edit';
 import { asScalar } from '../../base/text/walk';
 import type { ConfigMap } from '../../input/config/maps';
@@ -67,8 +68,8 @@ function convertedValue(
   config: ConfigMap,
 ): boolean | number | undefined {
   const text = asScalar(entry.value)?.text ?? '';
-  if (next.type === 'bool' && isTurnedRound(key, next))
-    return /^(?:true|false)$/.test(text) ? text === 'false' : undefined;
+  const isSet = booleanOf(text);
+  if (next.type === 'bool' && isTurnedRound(key, next)) return isSet === undefined ? undefined : !isSet;
   if (key.type !== 'size' || next.unit !== 'MB') return undefined;
   const mib = (sizeBytes(text, config) ?? Number.NaN) / 2 ** 20;
   return Number.isInteger(mib) ? mib : undefined;
