@@ -6,6 +6,7 @@ import { type CreateClient, Session } from './client';
 import { compareDeployed } from './commands/compareDeployed';
 import { createPlan } from './commands/createPlan';
 import { explainRule, registerRulePages } from './commands/explainRule';
+import { newScenario } from './commands/newScenario';
 import { newTopology } from './commands/newTopology';
 import { openSample } from './commands/openSample';
 import { playScenario } from './commands/playScenario';
@@ -56,6 +57,9 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     ),
     editorCommands.registerCommand(commands.createPlan, (uri: unknown, key: unknown) =>
       createPlan(session, status.atHand(uri), key),
+    ),
+    editorCommands.registerCommand(commands.newScenario, (uri: unknown) =>
+      newScenario(session, status.atHand(uri)),
     ),
     editorCommands.registerCommand(commands.newTopology, (uri: unknown) => newTopology(session, uri)),
     editorCommands.registerCommand(commands.explainRule, (code: unknown) => explainRule(code)),

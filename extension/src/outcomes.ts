@@ -23,6 +23,7 @@ const colours: Readonly<Record<OutcomeLine['state'], string>> = {
   full: 'charts.red',
   filling: 'charts.yellow',
   grows: 'charts.blue',
+  met: 'charts.green',
   same: 'descriptionForeground',
 };
 

@@ -24,8 +24,8 @@ export async function play(desk: SimulationDesk, uri: Uri, failure: Shown): Prom
   const params: SimulateParams = { uri: uri.toString(), ...failure };
   const title =
     failure.fail === undefined
-      ? l10n.t('Playing {0}', runName(failure))
-      : l10n.t('Playing the failure of {0}', failure.fail);
+      ? l10n.t('Simulating {0}', runName(failure))
+      : l10n.t('Simulating the failure of {0}', failure.fail);
   const answer = await desk.session.requestWithProgress<SimulateAnswer | null>(
     title,
     simulateRequest,

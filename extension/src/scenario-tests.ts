@@ -38,7 +38,7 @@ export class ScenarioTests implements Disposable {
     controller.resolveHandler = (file) => (file === undefined ? this.findFiles() : this.read(file));
     controller.refreshHandler = () => this.findFiles();
     controller.createRunProfile(
-      l10n.t('Play'),
+      l10n.t('Simulate'),
       TestRunProfileKind.Run,
       (request, token) => this.run(request, token),
       true,
@@ -140,7 +140,8 @@ export class ScenarioTests implements Disposable {
       for (const [, item] of file.children) run.skipped(item);
       return run.errored(file, messageAt(file, answer.problem));
     }
-    const { expect = [], sentence, ok } = answer;
+    const { expect = [], ok } = answer;
+    const sentence = answer.summary ?? answer.sentence;
     for (const [at, item] of this.list(file, expect).entries()) {
       const got = expect[at]?.got ?? '';
       if (expect[at]?.ok === true) run.passed(item);

@@ -37,6 +37,7 @@ export class TopologyStatus implements Disposable {
   private readonly latest = new Map<string, StatusParams>();
   private readonly subscription: Disposable;
   private items: { readonly file: LanguageStatusItem; readonly server: LanguageStatusItem } | undefined;
+  private verdict: LanguageStatusItem | undefined;
   private lastTopology: Uri | undefined;
 
   constructor() {
@@ -76,6 +77,17 @@ export class TopologyStatus implements Disposable {
     this.items?.file.dispose();
     this.items?.server.dispose();
     this.items = undefined;
+    this.showVerdict(undefined);
+  }
+
+  private showVerdict(status: StatusParams | undefined): void {
+    if (status?.headline === undefined) {
+      this.verdict?.dispose();
+      this.verdict = undefined;
+      return;
+    }
+    this.verdict ??= newItem('regionwise.verdict', l10n.t('What the cluster survives'));
+    this.verdict.text = status.headline;
   }
 
   private fill(status: StatusParams, isTopology: boolean): void {
@@ -83,6 +95,7 @@ export class TopologyStatus implements Disposable {
       file: newItem('regionwise.file', 'Regionwise'),
       server: newItem('regionwise.server', l10n.t('Regionwise language server')),
     };
+    this.showVerdict(isTopology ? status : undefined);
     const { file, server } = this.items;
     const { kind, unread, version } = status;
     const name = unread === undefined ? (kindNames[kind]?.() ?? kind) : l10n.t('Not read as a topology');

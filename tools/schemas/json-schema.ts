@@ -1,5 +1,12 @@
 /** The rows as a JSON Schema (draft-07), for editors and tools that do not run Regionwise. */
-import { type DimensionName, dimensionless, dimensions, sameExponents } from '#core/base/units/dimension';
+import {
+  type Dimension,
+  type DimensionName,
+  dimensionless,
+  dimensions,
+  multipliers,
+  sameExponents,
+} from '#core/base/units/dimension';
 import { numberPattern } from '#core/base/units/exact';
 import { units } from '#core/base/units/unit';
 import type { KeyNode, QuantityType, ValueType } from '#core/input/formats/schema/key-spec';
@@ -20,8 +27,8 @@ export function jsonSchema(tree: KeyNode, id: string, title: string): Json {
 
 /** A quantity of one dimension by its spelling; whether it is sensible, Regionwise alone tells. */
 function quantityOf(name: DimensionName): Json {
-  const { plain, example } = dimensions[name];
-  const number = numberPattern.source;
+  const { plain, example, isCounted }: Dimension = dimensions[name];
+  const number = numberPattern.source + (isCounted ? `(?:\\s*[${Object.keys(multipliers).join('')}])?` : '');
   const unit = unitPattern(name);
   // Every step ends in a unit, so that digits cannot be split up in many ways.
   const quantity =

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { parseQuantity } from '#core/base/units/parse-quantity';
 import { planKeys } from '#core/input/formats/plan/keys';
 import { planPage, withKeys } from './plan-page';
 import { schemas } from './schemas';
@@ -21,6 +22,23 @@ describe('the page of the plan', () => {
 });
 
 describe('the JSON Schemas', () => {
+  for (const [dimension, text] of [
+    ['rate', '40k'],
+    ['rate', '1.5M/s'],
+    ['rate', '4万'],
+    ['rate', '40m'],
+    ['count', '20亿'],
+    ['bytes', '500M'],
+  ] as const) {
+    it(`agree with the reader on ${text} as ${dimension}`, () => {
+      const { definitions } = JSON.parse(readFileSync('schemas/plan.schema.json', 'utf8'));
+      assert.equal(
+        new RegExp(definitions[dimension].anyOf[1].pattern, 'u').test(text),
+        parseQuantity(text, dimension).ok,
+      );
+    });
+  }
+
   for (const [name, text] of schemas()) {
     it(`${name} is what \`npm run schemas\` makes`, () => {
       assert.equal(readFileSync(join('schemas', name), 'utf8'), text);

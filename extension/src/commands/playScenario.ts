@@ -4,7 +4,7 @@ import { readShown } from '../../webview/messages';
 import { uriArgument } from '../documents';
 import { play, type SimulationDesk } from '../play';
 
-/** *Play Scenario…*: plays a scenario file, or one that is picked for a topology. With `beside`, side by side with that run. */
+/** *Simulate Scenario…*: simulates a scenario file, or one that is picked for a topology. With `beside`, side by side with that run. */
 export async function playScenario(desk: SimulationDesk, argument: unknown, beside?: unknown): Promise<void> {
   const uri = uriArgument(argument) ?? window.activeTextEditor?.document.uri;
   if (uri !== undefined) await workspace.openTextDocument(uri);

@@ -8,6 +8,7 @@ import {
 import type { Session } from '../client';
 import { uriArgument } from '../documents';
 import { play, type SimulationDesk } from '../play';
+import { playScenario } from './playScenario';
 
 /** *Simulate failure…*: picks a failure domain, plays its loss, draws the outcome on the lines and opens the report. */
 export async function simulateFailure(
@@ -23,7 +24,8 @@ export async function simulateFailure(
   }
   await workspace.openTextDocument(uri);
   const failure = readGiven(given, cluster) ?? (await pickDomain(desk.session, uri));
-  if (failure !== undefined) await play(desk, uri, failure);
+  if (failure === 'scenarios') await playScenario(desk, uri);
+  else if (failure !== undefined) await play(desk, uri, failure);
 }
 
 function readGiven(fail: unknown, cluster: unknown): Run | undefined {
@@ -31,7 +33,7 @@ function readGiven(fail: unknown, cluster: unknown): Run | undefined {
   return typeof cluster === 'string' ? { fail, cluster } : { fail };
 }
 
-async function pickDomain(session: Session, uri: Uri): Promise<Run | undefined> {
+async function pickDomain(session: Session, uri: Uri): Promise<Run | 'scenarios' | undefined> {
   const { domains } = await session.request<DomainsAnswer>(domainsRequest, { uri: uri.toString() });
   if (domains.length === 0) {
     await window.showInformationMessage(l10n.t('No cluster was found in this file.'));
@@ -41,7 +43,8 @@ async function pickDomain(session: Session, uri: Uri): Promise<Run | undefined> 
     { label: level, kind: QuickPickItemKind.Separator },
     ...domains.filter((domain) => domain.level === level).map(item),
   ]);
-  const picked = await window.showQuickPick(items, {
+  const scenarios = { label: l10n.t('Scenarios and other kinds of failure…'), failure: 'scenarios' as const };
+  const picked = await window.showQuickPick([scenarios, ...items], {
     placeHolder: l10n.t('What fails?'),
     matchOnDescription: true,
   });

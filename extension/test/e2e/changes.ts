@@ -30,7 +30,7 @@ export async function changes(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.runCommand('View: Toggle Primary Side Bar Visibility');
     await workbench.openFile('prod/shop.yaml');
     await workbench.clickUntil(
-      page.locator('.codelens-decoration a', { hasText: 'adds 1 TiKV in z1' }),
+      page.locator('.codelens-decoration a', { hasText: 'Δ' }),
       workbench.tab('Change plan'),
     );
     await heading('1. Add 1 TiKV in z1');
@@ -59,7 +59,7 @@ export async function changes(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.runCommand('View: Revert and Close Editor');
     await workbench.closeAll();
     await workbench.openFile('prod/shop.yaml');
-    await workbench.lenses('removes 3 TiKV in z3');
+    await workbench.lenses('removes 1 PD');
     await workbench.runCommand('Regionwise: Compare with the Deployed Version…');
     await workbench.pick('HEAD', () => workbench.screenshot('change-choice'));
     await heading('Refused');

@@ -21,7 +21,7 @@ export async function firstHour(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.screenshot('begin-completion');
     await workbench.accept('topology: three zones, three machines');
     await workbench.leaveSnippet();
-    await workbench.lenses('loss of any one zone');
+    await workbench.lenses('Survives any one zone');
     await workbench.screenshot('begin-completed');
     await workbench.save();
     await workbench.closeAll();
@@ -35,7 +35,7 @@ export async function firstHour(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.pick('Any one zone', () => workbench.screenshot('begin-survive'));
     await workbench.pick('500 GB', () => workbench.screenshot('begin-data'));
     await workbench.tab('topology.yaml').waitFor();
-    await workbench.lenses('loss of any one zone');
+    await workbench.lenses('Survives any one zone');
     await workbench.screenshot('begin-made');
     assert.ok(existsSync(made.replace('.yaml', '.plan.yaml')));
     assert.match(readFileSync(made, 'utf8'), /location-labels: \[zone, host\]/);
@@ -70,7 +70,7 @@ export async function firstHour(workbench: Workbench, editor: Editor, tally: Tal
       ['Begin a cluster', 'New Topology…'],
       ['Find a mistake, and fix it', 'Open a Sample with a Mistake'],
       ['See what it survives', 'Show Report'],
-      ['Play a failure', 'Simulate Failure…'],
+      ['Simulate a failure', 'Simulate Failure…'],
       ['Size it', 'Open the Plan'],
     ] as const;
     for (const [title, button] of steps) {

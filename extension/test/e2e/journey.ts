@@ -58,7 +58,7 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
 
   await tally.step('a lens says what the cluster survives', async () => {
     await workbench.openFile('six-stores/topology.yaml');
-    assertSome(await workbench.lenses('Losing one'), /one machine can take 20 % of the data offline/);
+    assertSome(await workbench.lenses('Machine loss'), /^✕\sMachine\sloss:\s20\s%\soffline/);
     await workbench.screenshot('lens');
   });
 
@@ -116,7 +116,7 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
   await tally.step('the server restarts', async () => {
     await workbench.openFile('six-stores/topology.yaml');
     await workbench.runCommand('Regionwise: Restart Language Server');
-    await workbench.lenses('any one store');
+    await workbench.lenses('Machine loss');
   });
 
   await tally.step('a failure is picked, played, and drawn on the lines', async () => {
@@ -135,7 +135,7 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.runCommand('View: Toggle Primary Side Bar Visibility');
     await workbench.runCommand('Regionwise: Show Report');
     await workbench.webview().locator('svg').first().waitFor();
-    await workbench.lenses('any one store');
+    await workbench.lenses('Machine loss');
     const machine = { name: /^Fail 10\.2\.0\.1: / };
     // Beside its stores, which fail alone.
     await workbench.repeatUntil(

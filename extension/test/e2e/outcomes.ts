@@ -16,9 +16,9 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.openFile('three-zones/topology.yaml');
     await workbench.runCommand('Regionwise: Simulate Failure…');
     await workbench.pick('zone=z3');
-    await marked(workbench, '10.1.3.1', /✗ gone · 2 of 3 PD left/);
-    await marked(workbench, '10.1.3.2', /✗ gone · 2 of 3 TiDB left/);
-    await marked(workbench, '10.1.1.2', /33\.3 % → 50 % of the connections/);
+    await marked(workbench, '10.1.3.1', /✕ gone · 2 of 3 PD left/);
+    await marked(workbench, '10.1.3.2', /✕ gone · 2 of 3 TiDB left/);
+    await marked(workbench, '10.1.1.2', /connections 33\.3 % → 50 %/);
     await workbench.webview().getByRole('heading', { name: 'Failure of zone=z3' }).waitFor();
     await workbench.screenshot('outcomes');
   });
@@ -38,7 +38,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
   await tally.step('an edit leaves the outcomes at their lines', async () => {
     await workbench.goTo(1, 1);
     await workbench.type('# one line more\n');
-    await marked(workbench, '10.1.3.1', /✗ gone/);
+    await marked(workbench, '10.1.3.1', /✕ gone/);
     await workbench.screenshot('outcomes-edited');
   });
 
@@ -47,7 +47,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await page.keyboard.press('Control+Z');
     await workbench.openFile('six-stores/topology.yaml');
     await workbench.openFile('three-zones/topology.yaml');
-    await marked(workbench, '10.1.3.1', /✗ gone/);
+    await marked(workbench, '10.1.3.1', /✕ gone/);
     assert.equal(await markOf(workbench, '10.1.2.1'), '');
   });
 
@@ -66,7 +66,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     const simulate = report.getByRole('button', { name: 'Simulate this failure' });
     await workbench.clickUntil(report.getByRole('button', { name: /^Fail PD 10\.1\.1\.1:2379/ }), simulate);
     await simulate.click();
-    await marked(workbench, '10.1.1.1', /✗ gone · 2 of 3 PD left/);
+    await marked(workbench, '10.1.1.1', /✕ gone · 2 of 3 PD left/);
     await marked(workbench, '10.1.3.1', /^$/);
     await workbench.screenshot('outcomes-clicked');
   });
@@ -77,7 +77,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.openFile('kubernetes/tidb-cluster.yaml');
     await workbench.runCommand('Regionwise: Simulate Failure…');
     await workbench.pick('store=orders-tikv-0');
-    await marked(workbench, 'replicas: 6', /✗ 1 of 6 Pods gone/);
+    await marked(workbench, 'replicas: 6', /✕ 1 of 6 Pods gone/);
     await workbench.screenshot('outcomes-manifest');
     await workbench.closeAll();
   });

@@ -15,7 +15,7 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
   await tally.step('a lens creates the plan of a topology, and opens it', async () => {
     await workbench.closeAll();
     await workbench.openFile(topology);
-    await workbench.lenses('any one');
+    await workbench.lenses('Create plan…');
     await workbench.screenshot('plan-missing');
     await workbench.clickUntil(
       workbench.page.locator('.codelens-decoration a', { hasText: 'Create plan…' }),
@@ -31,7 +31,7 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
 
   await tally.step('they follow a value that is typed at the cursor', async () => {
     await workbench.type('data: 90 TB ');
-    await workbench.lenses(/^✕.* more TiKV/);
+    await workbench.lenses(/^✕\sAdd.*TiKV/);
     await workbench.screenshot('plan-too-large');
   });
 

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { readdirSync, writeFileSync } from 'node:fs';
+import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
@@ -23,7 +23,7 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
 
   await tally.step('a topology offers its scenarios, and the report a second run', async () => {
     await workbench.openFile('scenarios/topology.yaml');
-    await workbench.runCommand('Regionwise: Play Scenario…');
+    await workbench.runCommand('Regionwise: Simulate Scenario…');
     await workbench.pick('full-disk.scenario.yaml', () => workbench.screenshot('scenario-choice'));
     await heading('Scenario full-disk');
     await marked(workbench, '10.30.1.12', /full disk for 30 min/);
@@ -41,13 +41,32 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.closeAll();
     await workbench.openFile('scenarios/second-failure.scenario.yaml');
     await workbench.clickUntil(
-      page.locator('.codelens-decoration a', { hasText: 'Play scenario' }),
+      page.locator('.codelens-decoration a', { hasText: 'Simulate this scenario' }),
       workbench.webview().getByRole('heading', { name: 'Scenario second-failure' }).first(),
     );
     await workbench.followLink(
       workbench.webview().locator('.marks').getByRole('button', { name: 'line 5' }),
       5,
     );
+  });
+
+  await tally.step('a new scenario runs as it is, and leaves marks on its lines', async () => {
+    await workbench.closeAll();
+    await workbench.openFile('three-zones/topology.yaml');
+    await workbench.runCommand('Regionwise: New Scenario…');
+    await workbench.pick('Power is cut in zone z1', () => workbench.screenshot('scenario-new'));
+    await workbench.tab('zone-outage.scenario.yaml').waitFor();
+    await workbench.clickUntil(
+      page.locator('.codelens-decoration a', { hasText: 'Simulate this scenario' }),
+      workbench.tab(/report/),
+    );
+    await marked(workbench, 'unavailable', /✓ met/);
+    await workbench.screenshot('scenario-marks');
+    await workbench.closeAll();
+    rmSync(join(editor.workspace, 'three-zones/zone-outage.scenario.yaml'));
+    await workbench.openFile('scenarios/second-failure.scenario.yaml');
+    await workbench.runCommand('Regionwise: Simulate Scenario…');
+    await marked(workbench, 'lost', /✓ met/);
   });
 
   await tally.step('all sample scenarios are green in the Test Explorer', async () => {
@@ -72,7 +91,7 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.closeAll();
     writeFileSync(join(editor.workspace, 'unmet.scenario.yaml'), unmet);
     await workbench.openFile('unmet.scenario.yaml');
-    await workbench.lenses('Play scenario');
+    await workbench.lenses('Simulate this scenario');
     await row('unmet').waitFor();
     await workbench.runCommand('Test: Run Tests in Current File');
     await row('unmet (Failed)').waitFor();

@@ -1,6 +1,6 @@
 /** Above each section that differs from the deployed version: how it differs. A click opens the change plan. */
-import type { CodeLens } from 'vscode-languageserver';
 import type { Phrase } from '#core/answers/change/difference/phrases';
+import { formatIn } from '#core/base/messages/message';
 import { asMap } from '#core/base/text/walk';
 import { isIn } from '#core/input/cluster/described-in';
 import { findPath } from '#core/input/formats/keys';
@@ -8,7 +8,9 @@ import { commands, type Deployed } from '../protocol/requests';
 import { toRange } from './convert';
 import { deployedName, readToday } from './deployed';
 import type { OpenDocument, Reading } from './document';
+import type { LensDraft } from './lens-line';
 import { languageOf, type Session } from './session';
+import { texts } from './texts';
 
 /** So long the text must rest before it is compared. */
 const pauseMs = 400;
@@ -25,20 +27,21 @@ interface Comparison {
 const comparisons = new WeakMap<OpenDocument, Comparison>();
 
 /** What the last comparison found, so that no other lens waits for git. */
-export function changeLenses(session: Session, document: OpenDocument, reading: Reading): CodeLens[] {
+export function changeLenses(session: Session, document: OpenDocument, reading: Reading): LensDraft[] {
   const { phrases = [], deployed = document.deployed } = comparisons.get(document) ?? {};
+  const format = formatIn(languageOf(session, document.uri));
   const lines = phrases.map((phrase) => lineOf(phrase, document, reading));
   return [...new Set(lines)].flatMap((line) => {
     if (line === undefined) return [];
-    const texts = phrases.filter((_, at) => lines[at] === line).map(({ text }) => text);
-    const title = `Δ ${deployedName(session, deployed).split('/').at(-1)}: ${texts.join(' · ')}`;
+    const own = phrases.filter((_, at) => lines[at] === line).map(({ text }) => text);
+    const name = deployedName(session, deployed).split('/').at(-1);
+    const count = format(own.length === 1 ? texts.oneChange : texts.changes, { count: own.length });
     const start = { line, character: 0 };
-    return [
-      {
-        range: { start, end: start },
-        command: { title, command: commands.compareDeployed, arguments: [document.uri, deployed] },
-      },
-    ];
+    return {
+      range: { start, end: start },
+      titles: [`Δ ${name}: ${own.join(' · ')}`, `Δ ${own.join(' · ')}`, `Δ ${count}`, `Δ ${name}`, 'Δ'],
+      command: { command: commands.compareDeployed, arguments: [document.uri, deployed] },
+    };
   });
 }
 

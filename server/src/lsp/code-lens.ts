@@ -1,16 +1,18 @@
 import type { CancellationToken, CodeLens, CodeLensParams } from 'vscode-languageserver';
 import type { Cluster } from '#core/input/cluster/cluster';
 import { isIn } from '#core/input/cluster/described-in';
-import { invitesTopology } from '#core/service/assist/whole-topologies';
+import { isScenarioName } from '#core/service/analysis/neighbours';
+import { holdsNothing, invitesTopology } from '#core/service/assist/whole-topologies';
 import { commands } from '../protocol/requests';
 import { carry } from './carry';
 import { changeLenses, compareSoon } from './change-lens';
 import { toRange } from './convert';
 import type { LastGood, OpenDocument, Reading } from './document';
+import { fitLenses, fitTitle, type LensDraft } from './lens-line';
 import { withoutPlan } from './new-plan';
 import { planLenses, resolvePlanLens } from './plan-lens';
 import { languageOf, type Session } from './session';
-import { type SectionSizing, sizeSections } from './sizing';
+import { sizeSections } from './sizing';
 import { tellStatus } from './status';
 import { survivalOf } from './survival';
 import { texts } from './texts';
@@ -23,11 +25,16 @@ interface LensData {
   readonly cluster: number;
   /** Of a plan: what it says. */
   readonly plan?: PlanQuestion;
+  /** Columns that its title may take. */
+  readonly room: number;
 }
 
+/** Columns that are kept for the verdict, whatever else stands on its line. */
+const verdictColumns = 30;
+
 /**
- * `textDocument/codeLens`: above the TiKV section of each cluster what it survives, without its text, *Simulate…*, *Scenarios…*, and
- * *Create plan…* where it has none; above every section what it holds and needs. While the grammar of the text is hurt, the lenses stay where they
+ * `textDocument/codeLens`: above every section what it needs; above the TiKV section also what the cluster survives, without its
+ * text, *Simulate…*, and *Create plan…* where it has none. While the grammar of the text is hurt, the lenses stay where they
  * were: a lens that comes and goes makes the text jump.
  */
 export async function codeLenses(session: Session, { textDocument }: CodeLensParams): Promise<CodeLens[]> {
@@ -37,15 +44,17 @@ export async function codeLenses(session: Session, { textDocument }: CodeLensPar
   if (reading.kind === 'none' && invitesTopology(document.path, document.getText())) {
     return [topLens(session, document, 'newTopology')];
   }
+  if (isScenarioName(document.path) && holdsNothing(document.getText()))
+    return [topLens(session, document, 'newScenario')];
   if (reading.kind === 'scenario') return [topLens(session, document, 'playScenario')];
   const good = document.lastGood;
   if (reading.broken && good !== undefined) return keptLenses(good);
   const hasCluster = reading.clusters.length > 0;
   if (hasCluster) compareSoon(session, document);
-  reading.lenses ??= [
-    ...(hasCluster ? changeLenses(session, document, reading) : []),
+  reading.lenses ??= fitLenses([
     ...readingLenses(session, document, reading),
-  ];
+    ...(hasCluster ? changeLenses(session, document, reading) : []),
+  ]);
   return [...reading.lenses];
 }
 
@@ -58,14 +67,13 @@ export async function resolveCodeLens(
   const data = readData(lens.data);
   const document = data && session.documents.get(data.uri);
   if (document === undefined || data === undefined) return lens;
-  if (data.plan !== undefined) return resolvePlanLens(session, document, lens, data.plan, token);
+  if (data.plan !== undefined)
+    return resolvePlanLens(session, document, lens, { question: data.plan, room: data.room }, token);
   const survival = await survivalOf(session, document, data.cluster, token);
   if (survival === undefined) return lens;
   tellStatus(session, document);
-  return {
-    ...lens,
-    command: { title: survival.headline, command: commands.showReport, arguments: [data.uri] },
-  };
+  const title = fitTitle(survival.titles, data.room);
+  return { ...lens, command: { title, command: commands.showReport, arguments: [data.uri, survival.tab] } };
 }
 
 /** The section of a file that the verdict is about: where the stores are. */
@@ -73,8 +81,12 @@ export function lensSection({ sections, fragment }: Cluster, path: string) {
   return sections.find(({ role, key }) => role === 'tikv' && isIn(key, path) && !fragment);
 }
 
-/** Above the first line: of a scenario, or of a file that is to be a topology and holds nothing yet. */
-function topLens(session: Session, { uri }: OpenDocument, name: 'newTopology' | 'playScenario'): CodeLens {
+/** Above the first line: of a scenario, or of a file that holds nothing yet. */
+function topLens(
+  session: Session,
+  { uri }: OpenDocument,
+  name: 'newTopology' | 'newScenario' | 'playScenario',
+): CodeLens {
   const start = { line: 0, character: 0 };
   const title = texts[name][languageOf(session, uri)];
   return {
@@ -88,37 +100,35 @@ export function lensesNow(document: OpenDocument, reading: Reading): readonly Co
   return reading.lenses ?? (document.lastGood === undefined ? [] : keptLenses(document.lastGood));
 }
 
-function readingLenses(session: Session, document: OpenDocument, reading: Reading): CodeLens[] {
+function readingLenses(session: Session, document: OpenDocument, reading: Reading): LensDraft[] {
   if (reading.kind === 'plan') return planLenses(document, reading);
-  const language = languageOf(session, document.uri);
-  return reading.clusters.flatMap((cluster, index) => {
-    const sizings = sizeSections(reading.analysis, cluster, document.path, language);
-    const section = lensSection(cluster, document.path);
-    if (section === undefined) return sizings.map((sizing) => sizingLens(document, reading, sizing));
+  const { uri, path } = document;
+  const language = languageOf(session, uri);
+  return reading.clusters.flatMap((cluster, index): LensDraft[] => {
+    const sizings = sizeSections(reading.analysis, cluster, path, language).map(
+      ({ section, titles, isShort }) => ({
+        range: toRange(section.key, reading.lines),
+        titles: [...titles, ''],
+        command: { command: commands.showReport, arguments: [uri, 'capacity'] },
+        isMinor: !isShort,
+      }),
+    );
+    const section = lensSection(cluster, path);
+    if (section === undefined) return sizings;
     const range = toRange(section.key, reading.lines);
-    const data: LensData = { uri: document.uri, cluster: index };
-    const command = (title: string, name: string): CodeLens => ({
+    const action = (title: string, command: string) => ({
       range,
-      command: { title, command: name, arguments: [document.uri] },
+      titles: [title],
+      command: { command, arguments: [uri] },
     });
     const lacksPlan = withoutPlan(session, document, reading) === cluster;
     return [
-      { range, data },
-      command(texts.simulate[language], commands.simulateFailure),
-      command(texts.scenarios[language], commands.playScenario),
-      ...sizings.map((sizing) => sizingLens(document, reading, sizing)),
-      ...(lacksPlan ? [command(texts.createPlan[language], commands.createPlan)] : []),
+      { range, data: { uri, cluster: index }, columns: verdictColumns },
+      ...sizings,
+      action(texts.simulate[language], commands.simulateFailure),
+      ...(lacksPlan ? [action(texts.createPlan[language], commands.createPlan)] : []),
     ];
   });
-}
-
-function sizingLens(
-  { uri }: OpenDocument,
-  { lines }: Reading,
-  { section, sentence }: SectionSizing,
-): CodeLens {
-  const command = { title: sentence, command: commands.showReport, arguments: [uri] };
-  return { range: toRange(section.key, lines), command };
 }
 
 /** Our own data, back from the client: what was sent with a URI is one. */

@@ -3,6 +3,7 @@ import { commands } from '../protocol/requests';
 import { compareDeployed } from './commands/compare-deployed';
 import { createPlan } from './commands/create-plan';
 import { explainRule } from './commands/explain-rule';
+import { newScenario } from './commands/new-scenario';
 import { newTopology } from './commands/new-topology';
 import { playScenario } from './commands/play-scenario';
 import { showReport } from './commands/show-report';
@@ -18,6 +19,7 @@ const runs: Readonly<Record<(typeof commands)[keyof typeof commands], Run>> = {
   [commands.explainRule]: explainRule,
   [commands.createPlan]: createPlan,
   [commands.newTopology]: newTopology,
+  [commands.newScenario]: newScenario,
   [commands.compareDeployed]: compareDeployed,
 };
 

@@ -49,15 +49,15 @@ async function inCluster(
   ];
 }
 
-/** The words of the lens above. */
+/** The sentence that the lens above is short for. */
 async function judgedAs(
   session: Session,
   document: OpenDocument,
   question: JudgedObjective,
   token: CancellationToken,
 ): Promise<string[]> {
-  const answer = await answerAtRest(session, document, 'plan', { question }, token);
-  return answer === undefined ? [] : [plain(answer.sentence)];
+  const answer = await answerAtRest(session, document, 'plan', { question, cluster: 0 }, token);
+  return answer === undefined ? [] : [answer.markdown];
 }
 
 /** Lists stay lists. */

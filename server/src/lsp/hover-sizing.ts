@@ -1,24 +1,31 @@
-import type { Position } from 'vscode-languageserver';
+import type { CancellationToken, Position } from 'vscode-languageserver';
 import { sectionFigures } from '#core/answers/size/section-figures';
 import { sizedRoles } from '#core/base/facts/hardware';
 import type { Language } from '#core/base/messages/message';
 import { derivationLines } from '#core/engines/formula/derivation';
 import { isIn } from '#core/input/cluster/described-in';
 import type { Figure } from '#core/model/results/size-result';
+import { answerAtRest } from './answer-at-rest';
 import { toRange } from './convert';
 import type { OpenDocument } from './document';
 import { plain } from './markdown';
 import { languageOf, type Session } from './session';
 import { sizeSections } from './sizing';
+import { texts } from './texts';
 
 /** Steps from a figure to what it is made of; more would not be read in a hover. */
 const depthMost = 3;
 
-/** On the line of a section: how the figures of its lens come about, as a tree. */
-export function sizingHover(session: Session, document: OpenDocument, { line }: Position): string[] {
+/** On the line of a section: the summary of the sizing, and how the figures of this section are calculated. */
+export async function sizingHover(
+  session: Session,
+  document: OpenDocument,
+  { line }: Position,
+  token: CancellationToken,
+): Promise<string[]> {
   const { analysis, clusters, lines } = session.documents.read(document);
   const language = languageOf(session, document.uri);
-  for (const cluster of clusters) {
+  for (const [index, cluster] of clusters.entries()) {
     const isHere = cluster.sections.some(
       ({ key }) => isIn(key, document.path) && toRange(key, lines).start.line === line,
     );
@@ -28,7 +35,18 @@ export function sizingHover(session: Session, document: OpenDocument, { line }: 
     const role = sizedRoles.find((sized) => sized === here?.section.role);
     if (here === undefined || role === undefined) continue;
     const figures = sectionFigures(cluster, analysis.plans.get(cluster), role, language);
-    return [[`**${plain(here.sentence)}**`, ...figures.map((figure) => tree(figure, language))].join('\n\n')];
+    const answer = await answerAtRest(
+      session,
+      document,
+      'plan',
+      { question: 'needs', cluster: index },
+      token,
+    );
+    const summary = answer?.markdown ?? `**${plain(here.titles[0] ?? '')}**`;
+    const trees = figures.map((figure) => tree(figure, language));
+    return [
+      [summary, ...(trees.length > 0 ? [`**${texts.calculated[language]}**`] : []), ...trees].join('\n\n'),
+    ];
   }
   return [];
 }

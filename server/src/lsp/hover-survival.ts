@@ -5,7 +5,7 @@ import type { OpenDocument } from './document';
 import type { Session } from './session';
 import { survivalOf } from './survival';
 
-/** On the line of the lens: how the verdict comes about. */
+/** On the line of the lens: the summary of the verdict, and how it is calculated. */
 export async function survivalHover(
   session: Session,
   document: OpenDocument,
@@ -19,5 +19,5 @@ export async function survivalHover(
   });
   if (index < 0) return [];
   const survival = await survivalOf(session, document, index, token);
-  return survival === undefined ? [] : [survival.derivation];
+  return survival === undefined ? [] : [survival.markdown];
 }

@@ -1,4 +1,5 @@
 import type { CancellationToken, CodeLens } from 'vscode-languageserver';
+import type { Place } from '#core/base/text/node';
 import { asMap, find } from '#core/base/text/walk';
 import { type JudgedObjective, judgedObjectives } from '#core/input/formats/plan/judged-objectives';
 import type { Plan } from '#core/input/formats/plan/plan';
@@ -6,23 +7,33 @@ import { commands } from '../protocol/requests';
 import { answerAtRest } from './answer-at-rest';
 import { toRange } from './convert';
 import type { OpenDocument, Reading } from './document';
+import { fitTitle, type LensDraft } from './lens-line';
 import type { Session } from './session';
 import type { PlanQuestion } from './work/plan';
 import { subjectsOf } from './work/subjects';
 
-/** Above `workload` what the cluster needs, above `objectives` whether each is met; all without their texts. */
-export function planLenses(document: OpenDocument, reading: Reading): CodeLens[] {
+/** Above `workload` what the cluster needs, above each objective whether it is met; all without their texts. */
+export function planLenses(document: OpenDocument, reading: Reading): LensDraft[] {
   const [cluster] = subjectsOf(reading.analysis, document.path);
   const plan = cluster && reading.analysis.plans.get(cluster);
   const root = asMap(document.file?.parsed.documents[0]?.root);
   if (plan === undefined || root === undefined || cluster?.fragment === true) return [];
-  const above = (section: string, questions: readonly PlanQuestion[]): CodeLens[] => {
-    const key = find(root, section)?.key;
-    if (key === undefined) return [];
-    const range = toRange(key, reading.lines);
-    return questions.map((question) => ({ range, data: { uri: document.uri, cluster: 0, plan: question } }));
-  };
-  return [...above('workload', ['needs']), ...above('objectives', objectivesIn(plan))];
+  const above = (key: Place | undefined, question: PlanQuestion): LensDraft[] =>
+    key === undefined
+      ? []
+      : [
+          {
+            range: toRange(key, reading.lines),
+            data: { uri: document.uri, cluster: 0, plan: question },
+            columns: 0,
+          },
+        ];
+  const objectives = find(root, 'objectives');
+  const own = asMap(objectives?.value);
+  return [
+    ...above(find(root, 'workload')?.key, 'needs'),
+    ...objectivesIn(plan).flatMap((name) => above((own && find(own, name)?.key) ?? objectives?.key, name)),
+  ];
 }
 
 function objectivesIn({ objectives }: Plan): JudgedObjective[] {
@@ -31,24 +42,25 @@ function objectivesIn({ objectives }: Plan): JudgedObjective[] {
   );
 }
 
-/** The answer as the lens's text; its click plays the failure that was judged, or shows the report of the topology. */
+/** The answer as the lens's text; its click simulates the failure that was judged, or shows the report of the topology. */
 export async function resolvePlanLens(
   session: Session,
   document: OpenDocument,
   lens: CodeLens,
-  question: PlanQuestion,
+  { question, room }: { readonly question: PlanQuestion; readonly room: number },
   token: CancellationToken,
 ): Promise<CodeLens> {
   const { analysis } = await session.documents.settled(document);
   const [cluster] = subjectsOf(analysis, document.path);
   const topology = cluster && session.documents.uriAt(cluster.path);
   if (topology === undefined) return lens;
-  const answer = await answerAtRest(session, document, 'plan', { question }, token);
+  const answer = await answerAtRest(session, document, 'plan', { question, cluster: 0 }, token);
   if (answer === undefined) return lens;
-  const { sentence, fail } = answer;
+  const { titles, tab, fail } = answer;
+  const title = fitTitle(titles, room);
   const command =
     fail === undefined
-      ? { title: sentence, command: commands.showReport, arguments: [topology] }
-      : { title: sentence, command: commands.simulateFailure, arguments: [topology, fail] };
+      ? { title, command: commands.showReport, arguments: [topology, tab] }
+      : { title, command: commands.simulateFailure, arguments: [topology, fail] };
   return { ...lens, command };
 }

@@ -17,8 +17,10 @@ import {
   type ExpectationsAnswer,
   expectationsRequest,
   explainRequest,
+  type NewScenarioAnswer,
   type NewTopologyAnswer,
   newPlanRequest,
+  newScenarioRequest,
   newTopologyRequest,
   reportRequest,
   type ScenariosAnswer,
@@ -53,6 +55,7 @@ import type { Host } from './host';
 import { hover } from './hover';
 import { answerRefused } from './life-cycle';
 import { newPlan } from './new-plan';
+import { newScenario } from './new-scenario';
 import { newTopology } from './new-topology';
 import { readOpenFolders } from './open-folders';
 import type { ResponseError } from './protocol-values';
@@ -191,6 +194,10 @@ function answer(session: Session): void {
     by(deployedRequest, (): DeployedAnswer => ({ choices: [] }), deployedChoices),
   );
   connection.onRequest<ChangeAnswer | null, void>(changeRequest, by(changeRequest, nothing, changePlan));
+  connection.onRequest<NewScenarioAnswer, void>(
+    newScenarioRequest,
+    by(newScenarioRequest, (): NewScenarioAnswer => ({ drafts: [] }), newScenario),
+  );
   connection.onRequest(newPlanRequest, by(newPlanRequest, nothing, newPlan));
   connection.onRequest<SimulateAnswer | null, void>(
     simulateRequest,

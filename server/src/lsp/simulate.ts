@@ -1,8 +1,14 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import { message, render } from '#core/base/messages/message';
+import { scenarioMarks } from '#core/answers/simulate/scenario-marks';
+import { simulateSummary } from '#core/answers/summary/simulate';
+import { type Language, message, render } from '#core/base/messages/message';
+import { punctuation } from '#core/base/messages/punctuation';
+import { asMap, find } from '#core/base/text/walk';
+import { formatOutcome } from '#core/model/results/outcome';
 import type { SimulateResult } from '#core/model/results/results';
 import type { OutcomeLine, Run, SimulateAnswer, SimulateParams } from '../protocol/requests';
 import { runName } from '../protocol/run-name';
+import { toRange } from './convert';
 import type { OpenDocument } from './document';
 import { withProgress } from './progress';
 import { filesOf, makeReport, type Waiting } from './report';
@@ -84,10 +90,15 @@ async function playAndReport(
       })) ?? null
     );
   };
+  const simulatedRevision = document.revision;
   const answer = await play(document, run, 0);
   if (answer === null) return null;
   if ('problem' in answer) return { ...nothing, problem: answer.problem };
-  const verdict = run.scenario === undefined && !withoutReport ? {} : verdictOf(session, answer.played);
+  const result: SimulateResult = JSON.parse(answer.played);
+  const verdict = {
+    summary: summaryLine(result, language),
+    ...(run.scenario === undefined && !withoutReport ? {} : verdictOf(session, result)),
+  };
   if (withoutReport) return { ...nothing, ...verdict };
   const other = compared && (await onDocument(session, uri, compared, (on) => play(on, compared, share)));
   if (other === null) return null;
@@ -119,11 +130,29 @@ async function playAndReport(
     if (path === document.path) return [line];
     return elsewhere === undefined ? [] : [{ ...line, uri: elsewhere }];
   });
-  return { ...verdict, title, html, files, sentence, ok, lines: told };
+  const isScenario = run.scenario !== undefined && document.revision === simulatedRevision;
+  const marks = isScenario ? scenarioMarks(result, eventsLine(session, document), language) : [];
+  const own = marks.map((mark) => ({ ...mark, uri: document.uri }));
+  return { ...verdict, title, html, files, sentence, ok, lines: [...told, ...own] };
 }
 
-function verdictOf({ documents }: Session, played: string): Partial<SimulateAnswer> {
-  const { verdict, expect, path }: SimulateResult = JSON.parse(played);
+function eventsLine({ documents }: Session, scenario: OpenDocument): number {
+  const { lines } = documents.read(scenario);
+  const root = asMap(scenario.file?.parsed.documents[0]?.root);
+  const key = root && find(root, 'events')?.key;
+  return key === undefined ? 0 : toRange(key, lines).start.line;
+}
+
+function summaryLine(result: SimulateResult, language: Language): string {
+  const { outcome, figures } = simulateSummary(result, { language });
+  const { colon } = punctuation[language];
+  return [formatOutcome(outcome), ...figures.map(({ label, text }) => label + colon + text)].join(' · ');
+}
+
+function verdictOf(
+  { documents }: Session,
+  { verdict, expect, path }: SimulateResult,
+): Partial<SimulateAnswer> {
   const topology = documents.uriAt(path);
   return {
     sentence: verdict.sentence,

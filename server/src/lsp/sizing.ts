@@ -1,15 +1,9 @@
-import { sizeLenses } from '#core/answers/size/lens';
+import { type SizeLens, sizeLenses } from '#core/answers/size/lens';
 import type { Language } from '#core/base/messages/message';
-import type { Cluster, Section } from '#core/input/cluster/cluster';
+import type { Cluster } from '#core/input/cluster/cluster';
 import { isIn } from '#core/input/cluster/described-in';
 import type { Analysis } from '#core/service/analysis/analyse';
 import { unanswerable } from '#core/service/analysis/unanswerable';
-
-/** The sizing of a section in one line. */
-export interface SectionSizing {
-  readonly section: Section;
-  readonly sentence: string;
-}
 
 /**
  * What the sections of a cluster that stand in a file hold and need; nothing of a template. It takes some milliseconds for a thousand instances, so that
@@ -20,7 +14,7 @@ export function sizeSections(
   cluster: Cluster,
   path: string,
   language: Language,
-): SectionSizing[] {
+): SizeLens[] {
   if (cluster.fragment || unanswerable(cluster, analysis) !== undefined) return [];
   return sizeLenses(cluster, analysis.plans.get(cluster), language).filter(({ section }) =>
     isIn(section.key, path),

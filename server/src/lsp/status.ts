@@ -13,13 +13,15 @@ export function tellStatus(session: Session, document: OpenDocument): void {
   const unread = kind === 'none' ? whyNoTopology(document.path, document.getText()) : undefined;
   if (kind === 'none' && unread === undefined && !session.statusSent.has(uri)) return;
   const [plan] = clusters.flatMap((cluster) => analysis.plans.get(cluster)?.path ?? []);
+  const survival = lastAnswer(document, 'survival', { cluster: 0 });
   const status: StatusParams = {
     uri,
     kind,
     version: sanitizeLine(clusters[0]?.version.value ?? ''),
     errors: count(findings, 'error'),
     warnings: count(findings, 'warning'),
-    sentence: lastAnswer(document, 'survival', { cluster: 0 })?.sentence ?? '',
+    sentence: survival?.sentence ?? '',
+    ...(survival && { headline: survival.headline }),
     clusters: clusters.length,
     stores: clusters.reduce(
       (sum, { instances }) => sum + instances.filter(({ role }) => role === 'tikv').length,

@@ -50,6 +50,8 @@ export interface StatusParams {
   readonly errors: number;
   readonly warnings: number;
   readonly sentence: string;
+  /** What the first cluster survives, with its mark; absent until that is known. */
+  readonly headline?: string;
   /** Clusters that the file describes, alone or with others, and their TiKV stores. */
   readonly clusters?: number;
   readonly stores?: number;
@@ -129,6 +131,20 @@ export interface ScenarioChoice {
   readonly runs: readonly { readonly label: string; readonly detail: string; readonly run: Run }[];
 }
 
+/** Asks for scenarios to start from, with `ScenariosParams`: of a topology, or of an empty scenario file. Nothing is written. */
+export const newScenarioRequest = 'regionwise/newScenario';
+
+export interface NewScenarioAnswer {
+  /** None where no saved topology is at hand. */
+  readonly drafts: readonly {
+    readonly label: string;
+    readonly detail: string;
+    /** The empty file that was asked about, or one that does not exist yet. */
+    readonly uri: string;
+    readonly text: string;
+  }[];
+}
+
 /** Asks what a scenario file expects, with `ScenariosParams`. The file need not be open. */
 export const expectationsRequest = 'regionwise/expectations';
 
@@ -177,11 +193,13 @@ export interface SimulateAnswer {
   /** Why nothing was played; then the rest is empty. */
   readonly problem?: string;
   readonly sentence: string;
+  /** The headline and the figures in one line, for a notification. */
+  readonly summary?: string;
   readonly ok: boolean;
   /** Of a scenario: the URI of its topology, and what became of its expectations, in their order. */
   readonly topology?: string;
   readonly expect?: readonly (ExpectationLine & { readonly got: string; readonly ok: boolean })[];
-  /** What to draw on the lines of the instances. */
+  /** What to draw on the lines of the instances, and of the scenario. */
   readonly lines: readonly OutcomeLine[];
   /** The whole report with the simulation in it, as in `ReportAnswer`. */
   readonly html: string;
@@ -198,7 +216,7 @@ export interface OutcomeLine {
   readonly text: string;
   /** A longer text for the hover, Markdown. */
   readonly hover: string;
-  readonly state: 'failed' | 'filling' | 'full' | 'grows' | 'same';
+  readonly state: 'failed' | 'filling' | 'full' | 'grows' | 'same' | 'met';
 }
 
 /** Where the deployed version of a cluster is: in a revision of git, in the file at a URI, or in a folder of PD's dumps at a URI. */
@@ -318,6 +336,8 @@ export const commands = {
   createPlan: 'regionwise.createPlan',
   /** `[uri: string]` of an empty document to be filled; without it, new files are made. */
   newTopology: 'regionwise.newTopology',
+  /** `[uri: string]` of a topology, beside which the scenario is made; or of an empty scenario file, which is filled. */
+  newScenario: 'regionwise.newScenario',
   /** `[uri: string, deployed: Deployed]`; without the second, the reader chooses. */
   compareDeployed: 'regionwise.compareDeployed',
 } as const;

@@ -74,6 +74,19 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
       .waitFor();
     await page.locator('#failures option:checked', { hasText: 'zone=z3' }).waitFor({ state: 'attached' });
   });
+  await tally.step('a topology of one’s own keeps nothing of the sample', async () => {
+    await page.getByRole('button', { name: 'Paste your own' }).click();
+    await page.locator('#message', { hasText: 'Paste a TiUP topology' }).waitFor();
+    assert.deepEqual(await page.getByRole('tab').allTextContents(), ['topology.yaml']);
+    assert.deepEqual(
+      [await page.locator('#about').textContent(), await page.locator('#samples').inputValue()],
+      ['', ''],
+    );
+    await page.keyboard.insertText('pd_servers: [{ host: 10.7.7.1 }]\ntikv_servers: [{ host: 10.7.7.2 }]\n');
+    await report(page).locator('body', { hasText: '10.7.7.2' }).waitFor();
+    await page.goBack();
+    await page.getByRole('tab', { name: 'topology.plan.yaml' }).waitFor();
+  });
   await tally.step('a link holds the text, and opens in Chinese', async () => {
     await page.getByRole('button', { name: 'Copy link' }).click();
     await page.waitForURL(/#files=/);

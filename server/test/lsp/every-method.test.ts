@@ -216,6 +216,11 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
     assert.equal(plan.uri, document.replace('.yaml', '.plan.yaml'));
     assert.match(plan.text ?? '', /^workload:/m);
   },
+  async 'regionwise/newScenario'(method) {
+    const { drafts } = await client.request<custom.NewScenarioAnswer>(method, { uri });
+    assert.equal(drafts[0]?.uri, 'file:///shop/zone-outage.scenario.yaml');
+    assert.match(drafts[0]?.text ?? '', /^topology: topology\.yaml\nevents:\n.*fail: zone=z1/m);
+  },
   async 'regionwise/newTopology'(method) {
     const answers: Record<string, string> = {};
     for (;;) {
@@ -252,6 +257,10 @@ const commandTests: Record<keyof typeof commands, [args: () => unknown[], expect
   playScenario: [() => [client.openAt(scenario, files.get(scenario) ?? '')], /Scenario outage/],
   createPlan: [() => [client.open(healthy)], /topology\.plan\.yaml.*workload:/],
   newTopology: [() => [client.open('')], /tikv_servers:/],
+  newScenario: [
+    () => [client.openAt('file:///shop/empty.scenario.yaml', '')],
+    /empty\.scenario\.yaml.*fail: zone=z1/,
+  ],
   compareDeployed: [() => [uri, deployed], /tiup cluster scale-out/],
 };
 

@@ -5,7 +5,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { CancellationTokenSource } from 'vscode-jsonrpc/node';
-import type { ScenariosAnswer, SimulateAnswer, SimulateParams } from '#server/protocol/requests';
+import type { CodeLens } from 'vscode-languageserver';
+import type {
+  NewScenarioAnswer,
+  ScenariosAnswer,
+  SimulateAnswer,
+  SimulateParams,
+} from '#server/protocol/requests';
 import { LanguageClient } from './language-client';
 
 const scenarioOn = (topology: string, fail: string) => `topology: ${topology}
@@ -81,7 +87,7 @@ describe('language server: scenarios', () => {
     const { scenarios } = await client.request<ScenariosAnswer>('regionwise/scenarios', { uri: topology });
     assert.equal(scenarios[0]?.label, 'add-stores.scenario.yaml');
     const { lines } = await play({ ...scenarios.at(-1)?.runs[0]?.run });
-    assert.match(lines[0]?.text ?? '', /^✗ scaled in after .+ · Tombstone$/);
+    assert.match(lines[0]?.text ?? '', /^✕ scaled in after .+ · Tombstone$/);
   });
 
   it('draws the stores that join, and a second run beside the first', async () => {
@@ -91,6 +97,43 @@ describe('language server: scenarios', () => {
     assert.equal(answer.lines.filter(({ uri }) => uri === uriOf('scenarios/scale-out.yaml')).length, 3);
     for (const part of ['>host h12<', '>host=h1 hangs</th>', '>line 4<'])
       assert.ok(answer.html.includes(part), part);
+  });
+
+  it('marks the lines of a scenario with its outcome and its expectations', async () => {
+    const uri = client.openAt(
+      uriOf('marked.scenario.yaml'),
+      scenarioOn('three-zones/topology.yaml', 'zone=z1'),
+    );
+    const { lines } = await play({ uri, scenario: uri });
+    assert.deepEqual(
+      lines
+        .filter((line) => line.uri === uri)
+        .map(({ line, state, text }) => `${line} ${state} ${text.replace(/got .*/, 'got')}`),
+      ['1 full ✕ An expectation is not met', '4 full ✕ not met · got', '5 met ✓ met · got'],
+    );
+    client.close(uri);
+  });
+
+  it('offers an empty scenario file the drafts for the topologies beside it', async () => {
+    const uri = client.openAt(uriOf('three-zones/new.scenario.yaml'), '# to do\n');
+    const lenses = await client.ask<CodeLens[]>('textDocument/codeLens', uri);
+    assert.deepEqual(
+      lenses.map(({ command }) => command?.title),
+      ['New Scenario…'],
+    );
+    const { drafts } = await client.request<NewScenarioAnswer>('regionwise/newScenario', { uri });
+    assert.deepEqual(
+      [drafts.length, drafts[0]?.uri, drafts[0]?.label],
+      [5, uri, 'Power is cut in zone z1 for two hours'],
+    );
+    client.edit(uri, '# to do\n', drafts[0]?.text ?? '');
+    assert.equal((await play({ uri, scenario: uri, withoutReport: true })).ok, true);
+    client.close(uri);
+  });
+
+  it('names a new scenario so that no file is overwritten', async () => {
+    const { drafts } = await client.request<NewScenarioAnswer>('regionwise/newScenario', { uri: topology });
+    assert.equal(drafts[0]?.uri, uriOf('scenarios/zone-outage-2.scenario.yaml'));
   });
 
   it('says why it plays nothing', async () => {

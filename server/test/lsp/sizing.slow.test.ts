@@ -29,23 +29,27 @@ describe('language server: sizing', () => {
     return found.map(({ range, command }) => `${lines[range.start.line]} ${command?.title ?? '?'}`);
   };
 
-  it('stands above each section, after survival and the way to simulate', async () => {
+  it('stands above each section, between survival and the way to simulate', async () => {
     assert.deepEqual(await lenses(uri), [
       'tikv_servers: ?',
+      'tikv_servers: Needs 3, has 3',
       'tikv_servers: Simulate…',
-      'tikv_servers: Scenarios…',
-      'pd_servers: 1,863 Regions · 12,000 timestamps/s, 1.12 % of a leader',
-      'tidb_servers: needs 3 TiDB',
-      'tikv_servers: needs 3 TiKV · 694 GB usable',
+      'pd_servers: Needs 3, has 3',
+      'tidb_servers: Needs 3, has 3',
     ]);
     const found = await client.ask<CodeLens[]>('textDocument/codeLens', uri);
-    assert.deepEqual(found[1]?.command?.command, 'regionwise.simulateFailure');
-    assert.deepEqual(found[1]?.command?.arguments, [uri]);
+    assert.deepEqual(
+      found.slice(1, 3).map(({ command }) => [command?.command, command?.arguments]),
+      [
+        ['regionwise.showReport', [uri, 'capacity']],
+        ['regionwise.simulateFailure', [uri]],
+      ],
+    );
   });
 
   it('follows the plan while that is typed', async () => {
     client.edit(plan, 'qps: 10000', 'qps: 90000');
-    assert.match((await lenses(uri)).join('\n'), /tidb_servers: needs 13 TiDB/);
+    assert.match((await lenses(uri)).join('\n'), /tidb_servers: Needs 13, has 3/);
   });
 
   it('stays while the grammar is hurt, and moves with the text', async () => {
@@ -58,7 +62,6 @@ describe('language server: sizing', () => {
     assert.deepEqual(await lenses(client.open(healthy)), [
       'tikv_servers: ?',
       'tikv_servers: Simulate…',
-      'tikv_servers: Scenarios…',
       'tikv_servers: Create plan…',
     ]);
   });
@@ -68,7 +71,7 @@ describe('language server: sizing', () => {
     const hover = await client.ask<Hover | null>('textDocument/hover', uri, { position });
     assert.ok(hover !== null && 'value' in Object(hover.contents));
     const { value } = Object(hover.contents);
-    assert.match(value, /^\*\*needs 3 TiDB\*\*\n\n- /m);
+    assert.match(value, /^\| TiDB \| 3 \| 3 .*\*\*How it is calculated\*\*\n\n- /ms);
     assert.match(value, /\n {2}- .*10,000/);
   });
 });

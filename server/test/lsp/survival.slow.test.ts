@@ -31,9 +31,9 @@ describe('language server: survival', () => {
     assert.equal(lens?.range.start.line, 12);
     assert.equal(lens?.command, undefined);
     const { command } = await resolve(lens);
-    assert.equal(command?.title, '✓ any one host may fail · ? whether a zone may fail is not known');
+    assert.equal(command?.title, '? Zone loss: cannot tell');
     assert.equal(command?.command, 'regionwise.showReport');
-    assert.deepEqual(command?.arguments, [uri]);
+    assert.deepEqual(command?.arguments, [uri, 'failures']);
     assert.match(
       client.status.findLast((status) => status.uri === uri)?.sentence ?? '',
       /^6 stores · 3 zones/,
@@ -46,18 +46,18 @@ describe('language server: survival', () => {
     const [lens, ...more] = await lenses(uri);
     assert.deepEqual(more, []);
     assert.equal(text.split('\n')[lens?.range.start.line ?? 0], '  tikv:');
-    assert.match((await resolve(lens)).command?.title ?? '', /^✓ any one Pod/);
+    assert.match((await resolve(lens)).command?.title ?? '', /^✓ Survives any one zone$/);
   });
 
   it('answers nothing for a template before it is filled in', async () => {
     const template = healthy.replace('10.1.1.11', '{{ host }}');
     const uri = client.open(template);
     const [lens] = await lenses(uri);
-    assert.equal((await resolve(lens)).command?.title, 'template: not filled in');
+    assert.equal((await resolve(lens)).command?.title, '? Template is not filled in');
     const all = await client.ask<CodeLens[]>('textDocument/codeLens', uri);
     assert.deepEqual(
       all.flatMap(({ command }) => command?.title ?? []),
-      ['Simulate…', 'Scenarios…'],
+      ['Simulate…'],
     );
     const position = client.position(uri, 'tikv_servers');
     const hover = await client.ask<Hover>('textDocument/hover', uri, { position });
@@ -68,7 +68,7 @@ describe('language server: survival', () => {
     assert.match(page.html, /is a template/);
     client.edit(uri, '{{ host }}', '10.1.1.11');
     const [filled] = await lenses(uri);
-    assert.match((await resolve(filled)).command?.title ?? '', /^✓ any one host/);
+    assert.match((await resolve(filled)).command?.title ?? '', /^\? Zone loss/);
   });
 
   it('says of a template that it is one in Chinese too', async () => {
@@ -77,7 +77,7 @@ describe('language server: survival', () => {
     const found = await chinese.ask<CodeLens[]>('textDocument/codeLens', uri);
     const lens = found.find(({ command }) => command === undefined);
     const { command } = await chinese.request<CodeLens>('codeLens/resolve', lens ?? {});
-    assert.equal(command?.title, '模板：尚未渲染');
+    assert.equal(command?.title, '? 模板尚未渲染');
     assert.equal(await chinese.stop(), 0);
   });
 
@@ -86,7 +86,7 @@ describe('language server: survival', () => {
     const before = await resolve((await lenses(uri))[0]);
     client.edit(uri, '  - host: 10.1.3.1\n', '');
     const after = await resolve((await lenses(uri))[0]);
-    assert.match(before.command?.title ?? '', /^✓ any one host/);
+    assert.match(before.command?.title ?? '', /^\? Zone loss/);
     assert.match(after.command?.title ?? '', /^✕/);
   });
 
@@ -102,13 +102,14 @@ describe('language server: survival', () => {
     assert.equal((await resolve(broken[0])).command?.title, before.command?.title);
   });
 
-  it('says in a hover how the verdict comes about', async () => {
+  it('has the summary in a hover, and how it is calculated', async () => {
     const uri = client.open(healthy);
     const position = client.position(uri, 'tikv_servers');
     const hover = await client.ask<Hover | null>('textDocument/hover', uri, { position });
     const text = JSON.stringify(hover?.contents ?? '');
     assert.match(text, /3 copies of a Region on 6 stores; a quorum is 2/);
-    assert.match(text, /\| `zone=z1` \| 3 \|/);
+    assert.match(text, /"\*\*\? Cannot tell whether it survives the loss of one zone\*\*/);
+    assert.match(text, /\| one zone \| \? unknown \|.*How it is calculated.*with chance 1\/2/);
   });
 
   it('lets other questions through while a large cluster of unequal zones is worked out', async () => {

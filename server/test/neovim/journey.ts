@@ -94,7 +94,7 @@ export async function journey(neovim: Neovim, folder: string, tally: Tally): Pro
         for _, lens in ipairs(vim.lsp.codelens.get(0)) do if not lens.command then return end end
         return true`),
     );
-    await answer('loss of any one zone');
+    await answer('any one zone');
     await neovim.lua('vim.lsp.codelens.run()');
     const [, page = ''] = await told(/Open (\S+\.html)/);
     assert.match(readFileSync(page, 'utf8'), /<h1>.*topology\.yaml/);
@@ -104,7 +104,7 @@ export async function journey(neovim: Neovim, folder: string, tally: Tally): Pro
     await cursorTo('^tikv_servers');
     await answer('Simulate', 'zone', 'zone=z3');
     await neovim.lua('vim.lsp.codelens.run()');
-    await told(/zone=z3 fails/);
+    await told(/zone z3.* · Downtime: /);
   });
 
   await tally.step('leads from a finding to its rule', async () => {

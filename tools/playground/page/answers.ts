@@ -78,9 +78,13 @@ export class Answers {
     });
     if (this.asked !== asked) return;
     elements.region.ariaBusy = 'false';
-    elements.message.textContent = answer === null ? this.say('noCluster') : (answer.problem ?? '');
+    elements.message.textContent =
+      answer === null ? this.say(this.isEmpty() ? 'empty' : 'noCluster') : (answer.problem ?? '');
     if (this.isStale) this.refreshSoon();
-    if (answer === null) this.frame.clear();
+    if (answer === null) {
+      this.frame.clear();
+      this.menu.offer([], undefined);
+    }
     if (!answer?.html) return;
     this.files = answer.files ?? {};
     this.frame.show(answer.html, asked.uri);
@@ -92,10 +96,15 @@ export class Answers {
 
   private async ask(asked: { readonly uri: string }): Promise<Answer> {
     const report = () => this.client.request<object, ReportAnswer | null>(reportRequest, asked);
+    if (this.isEmpty()) return null;
     if (this.played === undefined) return report();
     const answer = await this.client.request<object, SimulateAnswer | null>(simulateRequest, asked);
     // The domain may be gone from the text for now.
     return answer?.problem === undefined ? answer : { ...(await report()), problem: answer.problem };
+  }
+
+  private isEmpty(): boolean {
+    return this.editors.opened().files[0]?.text.trim() === '';
   }
 
   private hear(message: PageMessage): void {

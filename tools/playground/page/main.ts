@@ -113,6 +113,10 @@ menu.addEventListener('change', () => {
   const sample = samples.find(({ name }) => name === menu.value);
   if (sample !== undefined) void turnTo(sample);
 });
+byId('paste').addEventListener('click', async () => {
+  await turnTo({ name: 'my-cluster', files: [{ name: 'topology.yaml', text: '' }] });
+  editors.reveal(editors.mainUri, { line: 0, character: 0 });
+});
 byId('begin').addEventListener('click', () => void newCluster.begin());
 window.addEventListener('popstate', async () => {
   await openAddress();

@@ -3,6 +3,11 @@ import type { Language } from '#core/base/messages/message';
 /** What the page itself says. Elements of the document name theirs in `data-word`. */
 export const words = {
   sample: { en: 'Sample', 'zh-cn': '示例' },
+  paste: { en: 'Paste your own', 'zh-cn': '粘贴自己的拓扑' },
+  empty: {
+    en: 'Paste a TiUP topology or a TidbCluster into the editor. The answers appear here.',
+    'zh-cn': '请将 TiUP 拓扑或 TidbCluster 清单粘贴到编辑器中，结果会显示在这里。',
+  },
   newCluster: { en: 'New cluster…', 'zh-cn': '新建集群…' },
   back: { en: 'Back', 'zh-cn': '上一步' },
   cancel: { en: 'Cancel', 'zh-cn': '取消' },

@@ -21,6 +21,10 @@ const messages = {
   failed: {
     en: 'If {failure} fails, {scope} needs {use} of its {resource} (limit {limit})',
     'zh-cn': '若 {failure} 故障，{scope} 的{resource}使用率达 {use}（上限 {limit}）',
+    short: {
+      en: 'After a failure, {scope} needs {use} of its {resource}',
+      'zh-cn': '故障后 {scope} 的{resource}使用率达 {use}',
+    },
   },
   later: { en: '{sentence} in month {month}', 'zh-cn': '第 {month} 个月：{sentence}' },
   anyDomain: { en: 'one {level}', 'zh-cn': '任一 {level}' },

@@ -15,12 +15,25 @@ import type { SafetyJudgement } from '../survive/safety';
 import type { Judgement } from './judgement';
 
 const messages = {
-  survives: { en: 'Survives the loss of any one {level}', 'zh-cn': '可承受任意 1 个 {level} 故障' },
-  fails: { en: 'If {failure} fails, {why}', 'zh-cn': '若 {failure} 故障，{why}' },
-  already: { en: 'Even without a failure, {why}', 'zh-cn': '即使没有故障，{why}' },
+  survives: {
+    en: 'Survives the loss of any one {level}',
+    'zh-cn': '可承受任意 1 个 {level} 故障',
+    short: { en: 'Survives any one {level}', 'zh-cn': '可承受任一 {level} 故障' },
+  },
+  fails: {
+    en: 'If {failure} fails, {why}',
+    'zh-cn': '若 {failure} 故障，{why}',
+    short: { en: 'One failure can stop the service', 'zh-cn': '单个故障即可导致服务中断' },
+  },
+  already: {
+    en: 'Even without a failure, {why}',
+    'zh-cn': '即使没有故障，{why}',
+    short: { en: 'Missed even without a failure', 'zh-cn': '即使没有故障也未达标' },
+  },
   unknown: {
     en: 'Cannot tell what the loss of a {level} does: {why}',
     'zh-cn': '无法判断 {level} 故障的影响：{why}',
+    short: { en: 'Cannot tell what the loss of a {level} does', 'zh-cn': '无法判断 {level} 故障的影响' },
   },
   pd: { en: 'PD has no majority', 'zh-cn': 'PD 失去多数派' },
   tidb: { en: 'no TiDB is left', 'zh-cn': '没有剩余的 TiDB' },
@@ -31,6 +44,7 @@ const messages = {
   bound: {
     en: 'Elections and retries can take more than {time}. `regionwise simulate` gives the recovery time',
     'zh-cn': '选举加重试可能超过 {time}。恢复时间见 `regionwise simulate`',
+    short: { en: 'Recovery can take more than {time}', 'zh-cn': '恢复可能超过 {time}' },
   },
   keeps: { en: 'Loses no writes', 'zh-cn': '不丢失写入' },
   mayLose: {

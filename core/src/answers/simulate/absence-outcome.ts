@@ -5,12 +5,12 @@ import { printDuration } from '../../model/results/amounts';
 import type { Absence } from '../../model/results/results';
 
 const said = {
-  removed: { en: '✗ scaled in after {time}', 'zh-cn': '✗ {time}后完成缩容' },
+  removed: { en: '✕ scaled in after {time}', 'zh-cn': '✕ {time}后完成缩容' },
   leaving: { en: '▼ its scale-in does not end', 'zh-cn': '▼ 缩容未能完成' },
-  back: { en: '✗ gone for {time}, then back', 'zh-cn': '✗ 丢失 {time}后恢复' },
+  back: { en: '✕ gone for {time}, then back', 'zh-cn': '✕ 丢失 {time}后恢复' },
   restarted: { en: '↻ restarted after {time}', 'zh-cn': '↻ {time}后完成重启' },
   joins: { en: '+ joins', 'zh-cn': '+ 加入集群' },
-  stays: { en: '✗ does not join', 'zh-cn': '✗ 未能加入集群' },
+  stays: { en: '✕ does not join', 'zh-cn': '✕ 未能加入集群' },
   forSome: { en: '{what} for {time}', 'zh-cn': '{what}，持续 {time}' },
 } satisfies Record<string, Template>;
 

@@ -2,22 +2,27 @@ import { type Language, message, render, type Template } from '../../base/messag
 import type { Place } from '../../base/text/node';
 import type { Instance } from '../../input/cluster/cluster';
 import type { SimulateResult } from '../../model/results/results';
+import { width } from '../../model/results/width';
 import { type Outcome, type OutcomeState, outcomesOf } from './outcomes';
 
 /** What became of the instances that a line of a file describes: of one, or of all Pods of a component. */
 export interface LineOutcome {
   readonly head: Place;
   readonly state: OutcomeState;
+  /** At most 40 columns. */
   readonly text: string;
   readonly detail: string;
 }
 
 const said = {
-  all: { en: '✗ all {count} Pods gone', 'zh-cn': '✗ {count} 个 Pod 全部丢失' },
-  some: { en: '✗ {gone} of {count} Pods gone', 'zh-cn': '✗ {count} 个 Pod 中丢失 {gone} 个' },
-  others: { en: '{gone} · the others {text}', 'zh-cn': '{gone} · 其余每个 {text}' },
-  each: { en: 'each of {count} Pods {text}', 'zh-cn': '{count} 个 Pod 每个 {text}' },
+  all: { en: '✕ all {count} Pods gone', 'zh-cn': '✕ {count} 个 Pod 全部丢失' },
+  some: { en: '✕ {gone} of {count} Pods gone', 'zh-cn': '✕ {count} 个 Pod 中丢失 {gone} 个' },
+  each: { en: 'each Pod {text}', 'zh-cn': '每个 Pod {text}' },
+  few: { en: 'some Pods {text}', 'zh-cn': '部分 Pod {text}' },
 } satisfies Record<string, Template>;
+
+/** Columns that a mark may take behind its line. */
+export const markColumns = 40;
 
 /** Pods that a hover lists by name. */
 const listedMost = 12;
@@ -36,12 +41,24 @@ export function outcomeLines(
   });
   return [...byHead]
     .map(([head, outcomes]) => ({ head, ...together(outcomes, language) }))
-    .filter(({ text }) => text !== '');
+    .filter(({ text }) => text !== '')
+    .map((line) => ({ ...line, text: fitMark(line.text) }));
+}
+
+/** The first parts of a mark, as many as fit. */
+export function fitMark(text: string): string {
+  const parts = text.split(' · ');
+  while (parts.length > 1 && width(parts.join(' · ')) > markColumns) parts.pop();
+  return parts.join(' · ');
 }
 
 function together(outcomes: readonly Outcome[], language: Language): Omit<LineOutcome, 'head'> {
   const [only, second] = outcomes;
-  if (only !== undefined && second === undefined) return only;
+  if (only !== undefined && second === undefined) {
+    const { text, detail } = only;
+    // The hover has what the mark leaves out.
+    return fitMark(text) === text || detail === text ? only : { ...only, detail: `${text}  \n${detail}` };
+  }
   const say = (template: Template, args: Readonly<Record<string, string | number>>) =>
     render(message(template, args), language);
   const count = outcomes.length;
@@ -58,15 +75,16 @@ function together(outcomes: readonly Outcome[], language: Language): Omit<LineOu
     // What only some Pods go through, such as a slow disk, is not said of each.
     const troubled = outcomes.find(({ state }) => state === 'filling' || state === 'full') ?? other;
     if (troubled !== undefined && outcomes.some((each) => each.text[0] !== troubled.text[0])) {
-      return { state: troubled.state, text: `${troubled.id} ${troubled.text}`, detail };
+      const named = `${troubled.id} ${troubled.text}`;
+      const fits = width(fitMark(named)) <= markColumns;
+      return { state: troubled.state, text: fits ? named : say(said.few, { text: troubled.text }), detail };
     }
     return {
       state: other?.state ?? 'same',
-      text: text === '' ? '' : say(said.each, { count, text }),
+      text: text === '' ? '' : say(said.each, { text }),
       detail,
     };
   }
-  const some = say(said.some, { gone: gone.length, count });
   const state = other?.state === 'full' ? 'full' : 'filling';
-  return { state, text: text === '' ? some : say(said.others, { gone: some, text }), detail };
+  return { state, text: say(said.some, { gone: gone.length, count }), detail };
 }

@@ -17,27 +17,49 @@ import type { Ending } from './ending';
 
 const messages = {
   stands: { en: 'Service does not return by itself', 'zh-cn': '服务无法自行恢复' },
-  overloaded: { en: 'The nodes that are left cannot carry the load', 'zh-cn': '剩余节点无法承载负载' },
+  overloaded: {
+    en: 'The nodes that are left cannot carry the load',
+    'zh-cn': '剩余节点无法承载负载',
+    short: { en: 'The rest cannot carry the load', 'zh-cn': '剩余节点无法承载负载' },
+  },
   open: { en: 'An operation does not end', 'zh-cn': '有操作未能完成' },
   unexpected: { en: 'An expectation is not met', 'zh-cn': '有期望未满足' },
-  late: { en: 'Recovery takes up to {got} (goal {wanted})', 'zh-cn': '恢复最长需要 {got}（目标 {wanted}）' },
-  places: { en: 'Cannot tell: the location of {roles} is unknown', 'zh-cn': '无法判断：{roles} 的位置未知' },
+  late: {
+    en: 'Recovery takes up to {got} (goal {wanted})',
+    'zh-cn': '恢复最长需要 {got}（目标 {wanted}）',
+    short: { en: 'Recovery takes up to {got}', 'zh-cn': '恢复最长需要 {got}' },
+  },
+  places: {
+    en: 'Cannot tell: the location of {roles} is unknown',
+    'zh-cn': '无法判断：{roles} 的位置未知',
+    short: { en: 'Cannot tell: locations are unknown', 'zh-cn': '无法判断：部分节点位置未知' },
+  },
   cores: {
     en: 'Cannot tell whether the rest carries the load: the cores are unknown',
     'zh-cn': '无法判断剩余节点能否承载负载：CPU 核数未知',
+    short: { en: 'Cannot tell: the cores are unknown', 'zh-cn': '无法判断：CPU 核数未知' },
   },
   room: {
     en: 'Cannot tell whether the data fits: its size or the disks are unknown',
     'zh-cn': '无法判断数据能否容纳：数据量或磁盘容量未知',
+    short: { en: 'Cannot tell whether the data fits', 'zh-cn': '无法判断数据能否容纳' },
   },
   unnoticed: { en: 'Service is not interrupted', 'zh-cn': '服务不会中断' },
-  returns: { en: 'Service returns when the failure is over', 'zh-cn': '故障结束后服务恢复' },
+  returns: {
+    en: 'Service returns when the failure is over',
+    'zh-cn': '故障结束后服务恢复',
+    short: { en: 'Service returns after the failure', 'zh-cn': '故障结束后服务恢复' },
+  },
   survives: { en: 'Survives the loss of {failure}', 'zh-cn': '可承受 {failure} 故障' },
   busy: {
     en: '{headline}, with {scope} {resource} at {share}',
     'zh-cn': '{headline}，但 {scope} {resource}使用率达 {share}',
   },
-  recovers: { en: 'Service returns by itself within {time}', 'zh-cn': '服务可在 {time}内自行恢复' },
+  recovers: {
+    en: 'Service returns by itself within {time}',
+    'zh-cn': '服务可在 {time}内自行恢复',
+    short: { en: 'Service returns within {time}', 'zh-cn': '服务可在 {time}内恢复' },
+  },
 } satisfies Record<string, Template>;
 
 /** Names the worst that is true of the simulation. */

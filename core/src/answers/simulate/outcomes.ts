@@ -13,31 +13,31 @@ export type OutcomeState = 'failed' | 'filling' | 'full' | 'grows' | 'same';
 export interface Outcome {
   readonly id: string;
   readonly state: OutcomeState;
-  /** Empty where there is nothing to say. */
+  /** Parts between ` · `, the most important first. Empty where there is nothing to say. */
   readonly text: string;
   readonly detail: string;
 }
 
 const said = {
   down: {
-    en: '✗ {state} · {leaders} leaders and {peers} peers gone',
-    'zh-cn': '✗ {state} · 失去 {leaders} 个 leader、{peers} 个 peer',
+    en: '✕ {state} · had {peers} peers · {leaders} leaders',
+    'zh-cn': '✕ {state} · 原有 {peers} 个 peer · {leaders} 个 leader',
   },
   full: {
-    en: '▲ {before} → {after} · low space after {time}',
-    'zh-cn': '▲ {before} → {after} · {time}后空间不足',
+    en: '▲ low space after {time} · {before} → {after}',
+    'zh-cn': '▲ {time}后空间不足 · {before} → {after}',
   },
   grows: {
-    en: '▲ {before} → {after} · +{peers} peers',
-    'zh-cn': '▲ {before} → {after} · +{peers} 个 peer',
+    en: '▲ disk {before} → {after} · +{peers} peers',
+    'zh-cn': '▲ 磁盘 {before} → {after} · +{peers} 个 peer',
   },
   growsAndLeads: {
-    en: '▲ {before} → {after} · +{peers} peers · +{leaders} leaders',
-    'zh-cn': '▲ {before} → {after} · +{peers} 个 peer · +{leaders} 个 leader',
+    en: '▲ disk {before} → {after} · +{peers} peers · +{leaders} leaders',
+    'zh-cn': '▲ 磁盘 {before} → {after} · +{peers} 个 peer · +{leaders} 个 leader',
   },
   leads: { en: '▲ +{leaders} leaders', 'zh-cn': '▲ +{leaders} 个 leader' },
   same: { en: '', 'zh-cn': '' },
-  downAlone: { en: '✗ {state}', 'zh-cn': '✗ {state}' },
+  downAlone: { en: '✕ {state}', 'zh-cn': '✕ {state}' },
   moreData: { en: '▲ {data} times the data', 'zh-cn': '▲ 数据量为原来的 {data} 倍' },
   moreLeaders: { en: '▲ {leads} times the leaders', 'zh-cn': '▲ leader 数为原来的 {leads} 倍' },
   store: {
@@ -45,25 +45,25 @@ const said = {
     'zh-cn':
       'leader {leadersBefore} → {leadersAfter}，peer {peersBefore} → {peersAfter}，{usedBefore} → {usedAfter}，共 {capacity}',
   },
-  shrinks: { en: '▼ {before} → {after}', 'zh-cn': '▼ {before} → {after}' },
+  shrinks: { en: '▼ disk {before} → {after}', 'zh-cn': '▼ 磁盘 {before} → {after}' },
   lessData: { en: '▼ {data} times the data', 'zh-cn': '▼ 数据量为原来的 {data} 倍' },
   noLeaders: { en: '▼ no leaders', 'zh-cn': '▼ 不再承载 leader' },
-  gone: { en: '✗ gone', 'zh-cn': '✗ 丢失' },
+  gone: { en: '✕ gone', 'zh-cn': '✕ 丢失' },
   goneOf: {
-    en: '✗ gone · {left} of {count} {role} left',
-    'zh-cn': '✗ 丢失 · {count} 个 {role} 剩 {left} 个',
+    en: '✕ gone · {left} of {count} {role} left',
+    'zh-cn': '✕ 丢失 · {count} 个 {role} 剩 {left} 个',
   },
   perhaps: {
-    en: '? may be gone too: no file says where it is',
-    'zh-cn': '? 可能一并丢失：文件未说明其位置',
+    en: '? may be gone too · location unknown',
+    'zh-cn': '? 可能一并丢失 · 位置未知',
   },
   noMajority: {
-    en: '▲ up, but PD has no majority: {left} of {count} members left',
-    'zh-cn': '▲ 仍在运行，但 PD 失去多数派：{count} 个成员剩 {left} 个',
+    en: '▲ PD has no majority · {left} of {count} left',
+    'zh-cn': '▲ PD 失去多数派 · {count} 个剩 {left} 个',
   },
   connections: {
-    en: '▲ {before} → {after} of the connections',
-    'zh-cn': '▲ 承担的连接：{before} → {after}',
+    en: '▲ connections {before} → {after}',
+    'zh-cn': '▲ 连接占比 {before} → {after}',
   },
   serves: { en: 'keeps serving', 'zh-cn': '继续服务' },
 } satisfies Record<string, Template>;

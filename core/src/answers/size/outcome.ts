@@ -21,12 +21,21 @@ import type { ObjectiveJudgement } from '../objectives/objectives';
 import { isEnough } from './order';
 
 const messages = {
-  now: { en: 'Add {nodes} now: limited by {reasons}', 'zh-cn': '现在需增加 {nodes}，瓶颈：{reasons}' },
+  now: {
+    en: 'Add {nodes} now: limited by {reasons}',
+    'zh-cn': '现在需增加 {nodes}，瓶颈：{reasons}',
+    short: { en: 'Add {nodes} now', 'zh-cn': '现在需增加 {nodes}' },
+  },
   later: {
     en: 'Add {nodes} by month {month}: limited by {reasons}',
     'zh-cn': '第 {month} 个月前需增加 {nodes}，瓶颈：{reasons}',
+    short: { en: 'Add {nodes} by month {month}', 'zh-cn': '第 {month} 个月前需增加 {nodes}' },
   },
-  guessed: { en: '{headline} (assumed)', 'zh-cn': '{headline}（基于假设）' },
+  guessed: {
+    en: '{headline} (assumed)',
+    'zh-cn': '{headline}（基于假设）',
+    short: { en: '{headline} (assumed)', 'zh-cn': '{headline}（基于假设）' },
+  },
   more: { en: '{more} {name}', 'zh-cn': '{more} 个 {name}' },
   total: { en: '{more} {name} ({total} in all)', 'zh-cn': '{more} 个 {name}（共 {total} 个）' },
   redundancy: { en: 'redundancy', 'zh-cn': '冗余度' },
@@ -35,10 +44,12 @@ const messages = {
   limited: {
     en: 'More nodes do not help: {scope} is limited by {resource}',
     'zh-cn': '扩容无济于事：{scope} 的瓶颈是{resource}',
+    short: { en: '{scope} is limited by {resource}', 'zh-cn': '{scope} 的瓶颈是{resource}' },
   },
   missed: {
     en: 'The cluster misses objectives.{objective}, whatever its capacity',
     'zh-cn': '与容量无关，集群未达到 objectives.{objective}',
+    short: { en: 'Misses objectives.{objective}', 'zh-cn': '未达到 objectives.{objective}' },
   },
   noLoad: { en: 'Cannot tell what it needs: the workload is unknown', 'zh-cn': '无法判断所需资源：负载未知' },
   hardware: {
@@ -48,10 +59,15 @@ const messages = {
   places: {
     en: 'Cannot tell whether it is enough: the location of some nodes is unknown',
     'zh-cn': '无法判断是否够用：部分节点的位置未知',
+    short: {
+      en: 'Cannot tell: the location of some nodes is unknown',
+      'zh-cn': '无法判断：部分节点的位置未知',
+    },
   },
   workload: {
     en: 'Cannot tell whether it is enough: a part of the workload is unknown',
     'zh-cn': '无法判断是否够用：部分负载未知',
+    short: { en: 'Cannot tell: a part of the workload is unknown', 'zh-cn': '无法判断：部分负载未知' },
   },
   measurement: {
     en: 'Cannot tell whether it is fast enough: measure the latency',

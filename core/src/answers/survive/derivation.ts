@@ -3,7 +3,6 @@ import type { Description } from '../../model/description/describe';
 import type { FailureDomain } from '../../model/description/levels';
 import { percent } from '../../model/results/percent';
 import type { FailureResult, SurviveResult } from '../../model/results/results';
-import { type Recovery, recoveryOf } from '../../model/results/state';
 import { type Hit, hitOf } from './hit';
 import { damageOf } from './judge';
 import { type SurvivalModel, survivalModel } from './model';
@@ -12,29 +11,17 @@ import type { RulePart } from './rule-parts';
 import { ruleWords } from './rule-words';
 import { breaking } from './shares';
 
-/** How an answer comes about, as lines that a hover shows. */
+/** How an answer is calculated, as lines that a hover shows. */
 export interface Derivation {
   /** What placement was taken. */
   readonly placement: readonly string[];
   /** The failure that is worked out, and its steps; absent where nothing can be lost. */
   readonly example: Example | undefined;
-  /** The worst failures of each level. */
-  readonly rows: readonly DerivationRow[];
 }
 
 export interface Example {
   readonly domains: readonly string[];
   readonly steps: readonly string[];
-}
-
-export interface DerivationRow {
-  readonly domains: string;
-  readonly count: number;
-  readonly unavailable: string;
-  readonly degraded: string;
-  readonly serves: boolean;
-  readonly recovery: Recovery;
-  readonly reason: string;
 }
 
 const said = {
@@ -62,22 +49,21 @@ stores is equally likely.',
     'zh-cn': '按 {count} 个样本 Region 统计：按上述规则放置，并按 PD 的 region score 均衡。',
   },
   settled: {
-    en: '{place}, copies {copies}, domains {count}: {domain} has {fixed}.',
-    'zh-cn': '{place}，副本 {copies} 个，故障域 {count} 个：{domain} 有 {fixed} 个。',
+    en: '{domain} holds {fixed} of the {copies} copies in {place}.',
+    'zh-cn': '{place} 的 {copies} 个副本中，有 {fixed} 个位于 {domain}。',
+  },
+  single: {
+    en: 'The copy in {place} is on {domain} with chance {chance}.',
+    'zh-cn': '{place} 中的副本位于 {domain} 的概率为 {chance}。',
   },
   chosen: {
-    en: '{place}, copies {copies}, domains {count}: {domain} has {fixed}, and one more with chance {chance}.',
-    'zh-cn':
-      '{place}，副本 {copies} 个，故障域 {count} 个：{domain} 有 {fixed} 个，并以 {chance} 的概率再多一个。',
+    en: '{domain} holds {fixed} of the {copies} copies in {place}, or one more with chance {chance}.',
+    'zh-cn': '{place} 的 {copies} 个副本中，有 {fixed} 个位于 {domain}，再多一个的概率为 {chance}。',
   },
   pool: {
-    en: '{place}, copies {copies}: {failed} of {stores} stores fail; they hold x of the copies with chance C({failed}, x) · C({left}, {copies} − x) / C({stores}, {copies}).',
+    en: '{failed} of the {stores} stores in {place} fail. They hold x of its copies with chance C({failed}, x) · C({left}, {copies} − x) / C({stores}, {copies}).',
     'zh-cn':
-      '{place}，副本 {copies} 个：{stores} 个 store 中有 {failed} 个故障；它们持有 x 个副本的概率为 C({failed}, x) · C({left}, {copies} − x) / C({stores}, {copies})。',
-  },
-  whole: {
-    en: '{place}, copies {copies}: all of them fail.',
-    'zh-cn': '{place}，副本 {copies} 个：全部故障。',
+      '{place} 的 {stores} 个 store 中有 {failed} 个故障，它们持有 x 个副本的概率为 C({failed}, x) · C({left}, {copies} − x) / C({stores}, {copies})。',
   },
   chances: { en: 'Failed copies of a Region: {chances}.', 'zh-cn': '一个 Region 的故障副本数：{chances}。' },
   chance: { en: '{gone} with chance {chance}', 'zh-cn': '{gone} 个的概率为 {chance}' },
@@ -91,20 +77,13 @@ stores is equally likely.',
   },
 } satisfies Record<string, Template>;
 
-/** Rows of one level that a hover shows, and steps of an example; the report has all. */
-const rowsMax = 4;
+/** Steps of an example that a hover shows. */
 const stepsMax = 12;
 
-/**
- * How the answer for a cluster comes about: its placement, the failure that the verdict names, and the worst
- * ones.
- */
+/** How the answer for a cluster is calculated: its placement, and the failure that the verdict names. */
 export function derivationOf(cluster: Description, result: SurviveResult, language: Language): Derivation {
   const say = sayIn(language);
-  const rows = result.levels.flatMap(({ failures }) =>
-    failures.slice(0, rowsMax).map((failure) => rowOf(failure, language)),
-  );
-  if (result.levels.length === 0) return { placement: [...result.assumptions], example: undefined, rows };
+  if (result.levels.length === 0) return { placement: [], example: undefined };
   const model = survivalModel(cluster);
   const { placed, replicas } = model;
   const stores = result.stores;
@@ -120,7 +99,7 @@ export function derivationOf(cluster: Description, result: SurviveResult, langua
   const steps = telling === undefined ? undefined : stepsOf(model, telling.domains, language);
   const example =
     telling === undefined || steps === undefined ? undefined : { domains: telling.domains, steps };
-  return { placement, example, rows };
+  return { placement, example };
 }
 
 /** The settings of the one rule that most clusters have, else the rules. */
@@ -191,7 +170,7 @@ function stepsOf(
   return steps;
 }
 
-/** One line for each domain with failed stores, and each number of copies that it may have. */
+/** One line for each domain whose copies fail or are a matter of chance. */
 function placeSteps(
   part: RulePart,
   node: PlacementNode,
@@ -204,10 +183,7 @@ function placeSteps(
   if (failed === 0 || copies === 0 || steps.length >= stepsMax) return;
   const { shape } = node;
   const place = node.path === '' ? say(said.cluster) : node.path;
-  if (failed === shape.stores) {
-    if (node.path !== '') steps.push(say(said.whole, { place, copies }));
-    return;
-  }
+  if (failed === shape.stores) return;
   if (shape.kind === 'pool') {
     const { stores } = shape;
     steps.push(say(said.pool, { place, failed, stores, copies, left: stores - failed }));
@@ -218,9 +194,13 @@ function placeSteps(
     const index = shape.groups.findIndex((group) => group.shape === child.shape);
     const certain = fixed[index] ?? 0;
     const more = free.find(({ group }) => group === index);
-    const args = { place, copies, count: node.children.length, domain: child.path, fixed: certain };
-    if (more === undefined) steps.push(say(said.settled, args));
-    else steps.push(say(said.chosen, { ...args, chance: fraction(more.chance, 'en') }));
+    const args = { place, copies, domain: child.path, fixed: certain };
+    const failsWhole = hit.failed.get(child) === child.shape.stores;
+    if (more !== undefined)
+      steps.push(
+        say(copies === 1 ? said.single : said.chosen, { ...args, chance: fraction(more.chance, 'en') }),
+      );
+    else if (failsWhole && copies > 1) steps.push(say(said.settled, args));
     placeSteps(part, child, certain, hit, say, steps);
     if (more !== undefined) placeSteps(part, child, certain + 1, hit, say, steps);
   }
@@ -239,19 +219,4 @@ function fraction(value: number, language: Language): string {
     if (above > 0 && above < below && Math.abs(above / below - value) < 1e-12) return `${above}/${below}`;
   }
   return percent(value, language);
-}
-
-function rowOf(failure: FailureResult, language: Language): DerivationRow {
-  const { low, high } = failure.range;
-  const expected = percent(failure.unavailable, language);
-  const bounds = `${percent(low, language)} … ${percent(high, language)}`;
-  return {
-    domains: failure.domains.join(' + '),
-    count: failure.count,
-    unavailable: low === high ? expected : `${expected} (${bounds})`,
-    degraded: percent(failure.degraded, language),
-    serves: failure.service.ok,
-    recovery: recoveryOf(failure),
-    reason: failure.healing.reason,
-  };
 }

@@ -13,25 +13,45 @@ import type { SurviveResult } from '../../model/results/results';
 import { scopeName } from '../../model/sizing/components';
 
 const messages = {
-  survives: { en: 'Survives the loss of any one {level}', 'zh-cn': '可承受任意 1 个 {level} 故障' },
-  outage: { en: 'Losing one {level} can stop the cluster', 'zh-cn': '1 个 {level} 故障即可导致集群不可用' },
+  survives: {
+    en: 'Survives the loss of any one {level}',
+    'zh-cn': '可承受任意 1 个 {level} 故障',
+    short: { en: 'Survives any one {level}', 'zh-cn': '可承受任一 {level} 故障' },
+  },
+  outage: {
+    en: 'Losing one {level} can stop the cluster',
+    'zh-cn': '1 个 {level} 故障即可导致集群不可用',
+    short: { en: '{level} loss stops service', 'zh-cn': '{level} 故障会中断服务' },
+  },
   partial: {
     en: 'Losing one {level} can take {share} of the data offline',
     'zh-cn': '1 个 {level} 故障即可导致 {share} 的数据不可用',
+    short: { en: '{level} loss: {share} offline', 'zh-cn': '{level} 故障：{share} 不可用' },
   },
   loss: {
     en: 'Losing one {level} can destroy {share} of the data',
     'zh-cn': '1 个 {level} 故障即可导致 {share} 的数据丢失',
+    short: { en: '{level} loss destroys data', 'zh-cn': '{level} 故障会丢失数据' },
   },
   overload: {
     en: 'Losing one {level} can overload {scope}',
     'zh-cn': '1 个 {level} 故障即可导致 {scope} 过载',
+    short: { en: '{level} loss overloads {scope}', 'zh-cn': '{level} 故障致 {scope} 过载' },
   },
-  overfull: { en: 'The data does not fit on the disks', 'zh-cn': '磁盘容纳不下数据' },
-  unsafe: { en: 'Does not survive the loss of one {level}', 'zh-cn': '无法承受 1 个 {level} 故障' },
+  overfull: {
+    en: 'The data does not fit on the disks',
+    'zh-cn': '磁盘容纳不下数据',
+    short: { en: 'The data does not fit', 'zh-cn': '磁盘容纳不下数据' },
+  },
+  unsafe: {
+    en: 'Does not survive the loss of one {level}',
+    'zh-cn': '无法承受 1 个 {level} 故障',
+    short: { en: 'Cannot lose one {level}', 'zh-cn': '无法承受 {level} 故障' },
+  },
   unknown: {
     en: 'Cannot tell whether it survives the loss of one {level}',
     'zh-cn': '无法判断能否承受 1 个 {level} 故障',
+    short: { en: '{level} loss: cannot tell', 'zh-cn': '{level} 故障：无法判断' },
   },
   noAnswer: { en: 'Cannot tell what it survives', 'zh-cn': '无法判断可承受哪些故障' },
 } satisfies Record<string, Template>;

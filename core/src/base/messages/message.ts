@@ -4,7 +4,10 @@ import { sanitizeLine } from './sanitize';
 export type Language = 'en' | 'zh-cn';
 
 /** A sentence with holes: `{store} has no label {level}`. */
-export type Template = Readonly<Record<Language, string>>;
+export type Template = Readonly<Record<Language, string>> & {
+  /** The same in a few words, where a headline must also fit a lens. It may leave holes out. */
+  readonly short?: Readonly<Record<Language, string>>;
+};
 
 /** What fills the holes; a message fills one in the reader's language (`{found}` is “a list”). */
 export type Arguments = { readonly [hole: string]: string | number | Message };

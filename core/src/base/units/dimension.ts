@@ -44,10 +44,22 @@ export interface Dimension {
   readonly canonical: string;
   /** Whether a plain number is such a quantity; elsewhere only 0 needs no unit. */
   readonly plain: boolean;
+  /** Whether its number may end in one of the `multipliers`: `40k`. */
+  readonly isCounted?: boolean;
   /** The usual spellings, for completion and for the nearest right word. */
   readonly units: readonly string[];
   readonly example: string;
 }
+
+/** As people shorten large counts. A small `m` is left out: it is a minute, and a thousandth in Kubernetes. */
+export const multipliers: Readonly<Record<string, bigint>> = {
+  k: 1000n,
+  K: 1000n,
+  M: 1_000_000n,
+  千: 1000n,
+  万: 10_000n,
+  亿: 100_000_000n,
+};
 
 const sizes = ['GB', 'TB', 'MB', 'PB', 'kB', 'B', 'GiB', 'TiB', 'MiB', 'PiB', 'KiB'] as const;
 
@@ -85,7 +97,7 @@ export const dimensions = {
   },
   share: { exponents: dimensionless, canonical: '', plain: true, units: ['%'], example: '70 %' },
   factor: { exponents: dimensionless, canonical: '', plain: true, units: ['%'], example: '1.4' },
-  count: { exponents: dimensionless, canonical: '', plain: true, units: [], example: '2e9' },
+  count: { exponents: dimensionless, canonical: '', plain: true, isCounted: true, units: [], example: '2e9' },
   cores: {
     exponents: powers({ cores: 1 }),
     canonical: 'cores',
@@ -97,6 +109,7 @@ export const dimensions = {
     exponents: powers({ seconds: -1 }),
     canonical: '/s',
     plain: true,
+    isCounted: true,
     units: ['/s', '/min', '/h'],
     example: '10000',
   },

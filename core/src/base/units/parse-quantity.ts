@@ -1,5 +1,5 @@
 /** Quantities as our own files (plan, scenario) and formulas write them. */
-import { type DimensionName, dimensions, sameExponents } from './dimension';
+import { type Dimension, type DimensionName, dimensions, multipliers, sameExponents } from './dimension';
 import { numberPattern, scaleExactly } from './exact';
 import { exactly, type Quantity } from './quantity';
 import { suggest } from './suggest';
@@ -34,7 +34,7 @@ const step = new RegExp(`(${stepNumber})\\s*([a-zµμ]+)\\s*`, 'gi');
 const steps = new RegExp(`^(?:${stepNumber}\\s*[a-zµμ]+\\s*){2,}$`, 'i');
 
 /**
- * Reads `500 GB`, `500GB`, `20 %/year`, `1h30m`, `0`. The value is in the canonical unit of `dimension`.
+ * Reads `500 GB`, `500GB`, `20 %/year`, `1h30m`, `40k`, `0`. The value is in the canonical unit of `dimension`.
  * Nothing is guessed: `500 G` is a problem with the suggestions `500 GB` and `500 GiB`.
  */
 export function parseQuantity<D extends DimensionName>(text: string, dimension: D): ParsedQuantity<D> {
@@ -58,7 +58,8 @@ function read<D extends DimensionName>(text: string, dimension: D): Quantity<D> 
   }
   const found = shape.exec(text);
   if (found === null) return { kind: 'no-number', unit: text };
-  const [, number = '', unitText = ''] = found;
+  const [, number = '', rest = ''] = found;
+  const { times, unitText } = multiplierOf(rest, dimensions[dimension]);
   if (unitText === '' && !dimensions[dimension].plain && Number(number.replaceAll('_', '')) !== 0) {
     return { kind: 'no-unit', unit: '' };
   }
@@ -67,9 +68,15 @@ function read<D extends DimensionName>(text: string, dimension: D): Quantity<D> 
   if (!measures(parsed.unit, dimension)) return { kind: 'wrong-dimension', unit: unitText };
   return {
     dimension,
-    ...exactly(inCanonical(number, parsed.unit, dimension)),
+    ...exactly(inCanonical(number, { ...parsed.unit, numerator: parsed.unit.numerator * times }, dimension)),
     ...(parsed.unit.family === undefined ? {} : { family: parsed.unit.family }),
   };
+}
+
+/** Splits `k/s` into a thousand and `/s`. */
+function multiplierOf(text: string, { isCounted }: Dimension): { times: bigint; unitText: string } {
+  const times = isCounted && /^.\s*(?:\/|$)/.test(text) ? multipliers[text.charAt(0)] : undefined;
+  return times === undefined ? { times: 1n, unitText: text } : { times, unitText: text.slice(1).trim() };
 }
 
 function plainUnit(dimension: DimensionName): { unit: Unit } | { unknown: string } {

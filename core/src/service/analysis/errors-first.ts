@@ -9,13 +9,26 @@ import { clusterErrors } from './analyse';
 import type { Workspace } from './workspace';
 
 const messages = {
-  refusedOne: { en: '1 error: {deployer} refuses this file', 'zh-cn': '1 个错误：{deployer} 会拒绝此文件' },
+  refusedOne: {
+    en: '1 error: {deployer} refuses this file',
+    'zh-cn': '1 个错误：{deployer} 会拒绝此文件',
+    short: { en: '1 error: cannot deploy', 'zh-cn': '1 个错误：无法部署' },
+  },
   refused: {
     en: '{count} errors: {deployer} refuses this file',
     'zh-cn': '{count} 个错误：{deployer} 会拒绝此文件',
+    short: { en: '{count} errors: cannot deploy', 'zh-cn': '{count} 个错误：无法部署' },
   },
-  one: { en: '{headline}; the files have 1 error', 'zh-cn': '{headline}，但有 1 个错误' },
-  several: { en: '{headline}; the files have {count} errors', 'zh-cn': '{headline}，但有 {count} 个错误' },
+  one: {
+    en: '{headline}; the files have 1 error',
+    'zh-cn': '{headline}，但有 1 个错误',
+    short: { en: '1 error to fix first', 'zh-cn': '请先修复 1 个错误' },
+  },
+  several: {
+    en: '{headline}; the files have {count} errors',
+    'zh-cn': '{headline}，但有 {count} 个错误',
+    short: { en: '{count} errors to fix first', 'zh-cn': '请先修复 {count} 个错误' },
+  },
 } satisfies Record<string, Template>;
 
 /** What the deployer refuses itself. Other errors show only when the servers start, or later. */

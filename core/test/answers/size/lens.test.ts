@@ -19,39 +19,41 @@ function lenses(plan: string | undefined, language: Language = 'en'): Record<str
   const [cluster] = clusters;
   assert.ok(cluster !== undefined);
   const all = sizeLenses(cluster, plans.get(cluster), language);
-  return Object.fromEntries(all.map(({ section, sentence }) => [section.name, sentence]));
+  return Object.fromEntries(all.map(({ section, titles }) => [section.name, titles.join(' / ')]));
 }
 
 const workload =
   'workload: { data: 500 GB, growth: 20 %/year, qps: 10000, reads: 70 % }\nprofile: textbook\n';
 
 describe('the sizing lenses', () => {
-  it('say what each section holds and needs', () => {
+  it('say what each section needs, in ever fewer words', () => {
     assert.deepEqual(lenses(`${workload}hardware: { tikv: { disk: 1.5 TB } }\n`), {
-      pd_servers: '4,968 Regions · 13,000 timestamps/s, 1.21 % of a leader',
-      tidb_servers: 'needs 3 TiDB (3 to 4), has 2: CPU decides, at its limit now if one fails',
-      tikv_servers: 'needs 3 TiKV · 694 GB usable · 80 % in 18 months',
+      pd_servers: 'Needs 3, has 3',
+      tidb_servers: 'Needs 3, has 2: limited by CPU / Needs 3, has 2',
+      tikv_servers: 'Needs 3, has 3',
     });
-    assert.deepEqual(lenses(`${workload}hardware: { tikv: { disk: 1.5 TB } }\n`, 'zh-cn'), {
-      pd_servers: '4,968 个 Region · 13,000 个时间戳/秒，占单 leader 能力的 1.21 %',
-      tidb_servers: '需要 3 个 TiDB（3 至 4 个），现有 2 个；瓶颈：CPU，现在若有一个失效则达到上限',
-      tikv_servers: '需要 3 个 TiKV · 可用 694 GB · 18 个月后达 80 %',
-    });
+    assert.equal(lenses(workload, 'zh-cn').tidb_servers, '需 3，现有 2；瓶颈：CPU / 需 3，现有 2');
   });
 
-  it('say what is missing', () => {
-    assert.equal(
-      lenses(`${workload}hardware: { tikv: { disk: 500 GB } }\n`).tikv_servers,
-      'needs 9 TiKV, has 3: disk space decides, at its limit now · 231 GB usable',
-    );
-    assert.equal(lenses(workload).tikv_servers, 'needs 3 TiKV · disks of 1.5 TB');
-    assert.equal(
-      lenses('hardware: { tikv: { disk: 1 TB } }\nprofile: textbook\n').tikv_servers,
-      '463 GB usable',
-    );
-    const tables = 'workload: { tables: [{ name: a, rows: 1e9, row: 1 kB, tiflash: 1 }] }\n';
-    assert.equal(lenses(tables).tiflash_servers, 'needs 2 TiFlash, has 1: fewer would not survive a failure');
-  });
+  for (const [plan, section, titles] of [
+    [
+      `${workload}hardware: { tikv: { disk: 500 GB } }`,
+      'tikv_servers',
+      'Needs 9, has 3: limited by disk space / Needs 9, has 3',
+    ],
+    [
+      `${workload}hardware: { tikv: { disk: 1.2 TB } }`,
+      'tikv_servers',
+      'Needs 6 by month 7, has 3: limited by disk space / Needs 6 by month 7, has 3 / Needs 6, has 3',
+    ],
+    ['hardware: { tikv: { disk: 1 TB } }\nprofile: textbook', 'tikv_servers', '463 GB usable'],
+    [
+      'workload: { tables: [{ name: a, rows: 1e9, row: 1 kB, tiflash: 1 }] }',
+      'tiflash_servers',
+      'Needs 2, has 1',
+    ],
+  ] as const)
+    it(titles, () => assert.equal(lenses(plan)[section], titles));
 
   it('are silent where nothing is known', () => assert.deepEqual(lenses(undefined), {}));
 });

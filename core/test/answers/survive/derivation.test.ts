@@ -9,7 +9,7 @@ const flat = topology({ stores: [1, 1, 2, 2, 3, 3].map((machine) => `10.0.0.${ma
 describe('the derivation of an answer', () => {
   it('is the hypergeometric distribution where nothing is labelled', () => {
     assert.deepEqual(deriveFailure(describedBy(flat), ['machine=10.0.0.1'], 'en'), [
-      'the cluster, copies 3: 2 of 6 stores fail; they hold x of the copies with chance C(2, x) · C(4, 3 − x) / C(6, 3).',
+      '2 of the 6 stores in the cluster fail. They hold x of its copies with chance C(2, x) · C(4, 3 − x) / C(6, 3).',
       'Failed copies of a Region: 0 with chance 1/5, 1 with chance 3/5, 2 with chance 1/5.',
       'Regions with 2 or more have no quorum: 20 %.',
       'Other placements with equally full stores give between 0 % and 50 %.',
@@ -19,12 +19,8 @@ describe('the derivation of an answer', () => {
   it('goes down the levels where labels nest', () => {
     const steps = deriveFailure(describedBy(zoned(3, 3)), ['zone=z1/host=z1h1', 'zone=z2/host=z2h1'], 'en');
     assert.deepEqual(steps, [
-      'the cluster, copies 3, domains 3: zone=z1 has 1.',
-      'zone=z1, copies 1, domains 3: zone=z1/host=z1h1 has 0, and one more with chance 1/3.',
-      'zone=z1/host=z1h1, copies 1: all of them fail.',
-      'the cluster, copies 3, domains 3: zone=z2 has 1.',
-      'zone=z2, copies 1, domains 3: zone=z2/host=z2h1 has 0, and one more with chance 1/3.',
-      'zone=z2/host=z2h1, copies 1: all of them fail.',
+      'The copy in zone=z1 is on zone=z1/host=z1h1 with chance 1/3.',
+      'The copy in zone=z2 is on zone=z2/host=z2h1 with chance 1/3.',
       'Failed copies of a Region: 0 with chance 4/9, 1 with chance 4/9, 2 with chance 1/9.',
       'Regions with 2 or more have no quorum: 11.1 %.',
       'Other placements with equally full stores give between 0 % and 33.3 %.',
@@ -38,13 +34,12 @@ describe('the derivation of an answer', () => {
   it('shows the failure that the verdict is about', () => {
     const cluster = describedBy(flat);
     const result = surviveCluster(cluster, { language: 'en' });
-    const { placement, example, rows } = derivationOf(cluster, result, 'en');
+    const { placement, example } = derivationOf(cluster, result, 'en');
     assert.deepEqual(placement, [
       '3 copies of a Region on 6 stores; a quorum is 2 of 3.',
       'There are no location labels: PD treats every store as its own place, and each set of 3 stores is \
 equally likely.',
     ]);
     assert.deepEqual(example?.domains, ['machine=10.0.0.1']);
-    assert.equal(rows[0]?.unavailable, '20 % (0 % … 50 %)');
   });
 });

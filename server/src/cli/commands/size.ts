@@ -91,7 +91,9 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const name = flags.text('explain');
   if (name !== undefined) {
     tellWarnings(result, call);
-    const figures = result.figures.filter((figure) => figure.name === name);
+    // A component alone stands for the number of its nodes.
+    const wanted = [name, `${name}.count`].map((one) => one.toLowerCase());
+    const figures = result.figures.filter((figure) => wanted.includes(figure.name.toLowerCase()));
     if (figures.length === 0)
       return noFigure(
         name,
@@ -114,7 +116,10 @@ function horizonOf(call: Call): number | Refusal | undefined {
 }
 
 function noFigure(name: string, names: readonly string[], { language }: Call): Refusal {
-  const near = nearest(name, names);
+  const family = [...new Set(names)].filter(
+    (one) => one.startsWith(`${name.toLowerCase()}.`) && !one.includes('@'),
+  );
+  const near = family.length > 0 ? family.slice(0, 4).join(', ') : nearest(name, names);
   const hint = near === undefined ? '' : said.near[language].replace('{near}', near);
   return refuse(message(said.noFigure, { name, near: hint }));
 }

@@ -1,9 +1,6 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import { scenarioChoices } from '../scenario-choices';
-import { languageOf, type Session } from '../session';
-import { texts } from '../texts';
-import { pick } from './choose';
-import { playAndShow } from './simulate-failure';
+import type { Session } from '../session';
+import { chooseScenario, playAndShow } from './simulate-failure';
 import { topologyOf } from './topology';
 
 /** `regionwise.playScenario [uri]`: plays a scenario file, or one that the reader chooses for a topology. */
@@ -16,8 +13,6 @@ export async function playScenario(
   const isScenario = named !== undefined && session.documents.read(named).kind === 'scenario';
   const document = isScenario ? named : await topologyOf(session, uri);
   if (document === undefined) return;
-  const { scenarios } = await scenarioChoices(session, document);
-  const scenario = await pick(session, texts.whichScenario[languageOf(session, document.uri)], scenarios);
-  const picked = scenario && (await pick(session, scenario.label, scenario.runs));
-  if (picked !== undefined) await playAndShow(session, document, picked.run, token);
+  const run = await chooseScenario(session, document);
+  if (run !== undefined) await playAndShow(session, document, run, token);
 }

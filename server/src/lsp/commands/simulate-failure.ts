@@ -2,10 +2,11 @@ import type { CancellationToken } from 'vscode-languageserver';
 import type { FailureChoice, Run } from '../../protocol/requests';
 import type { OpenDocument } from '../document';
 import { failureChoices } from '../failure-choices';
+import { scenarioChoices } from '../scenario-choices';
 import { languageOf, type Session } from '../session';
 import { simulateFailure as play } from '../simulate';
 import { texts } from '../texts';
-import { choose } from './choose';
+import { choose, pick } from './choose';
 import { showReportPage } from './show-report';
 import { tell } from './tell';
 import { topologyOf } from './topology';
@@ -20,9 +21,8 @@ export async function simulateFailure(
   token: CancellationToken,
 ): Promise<void> {
   const document = await topologyOf(session, uri);
-  const fail = document && (typeof given === 'string' ? given : await chooseFailure(session, document));
-  if (document === undefined || fail === undefined) return;
-  await playAndShow(session, document, { fail }, token);
+  const run = document && (typeof given === 'string' ? { fail: given } : await chooseRun(session, document));
+  if (document !== undefined && run !== undefined) await playAndShow(session, document, run, token);
 }
 
 /** Plays a run, tells its verdict and shows its report. */
@@ -38,20 +38,31 @@ export async function playAndShow(
     tell(session, 'error', answer.problem);
     return;
   }
-  if (answer.ok) tell(session, 'information', answer.sentence);
-  else tell(session, 'warning', answer.sentence);
+  tell(session, answer.ok ? 'information' : 'warning', answer.summary ?? answer.sentence);
   await showReportPage(session, document, answer.html);
 }
 
-async function chooseFailure(session: Session, { uri }: OpenDocument): Promise<string | undefined> {
-  const question = texts.whatFails[languageOf(session, uri)];
-  const { domains } = failureChoices(session, { uri });
-  const levels = [...new Set(domains.map(({ level }) => level))];
-  const level = domains.length > choicesMost ? await choose(session, question, levels) : undefined;
-  if (domains.length > choicesMost && level === undefined) return undefined;
-  const offered = level === undefined ? domains : domains.filter((domain) => domain.level === level);
-  const picked = await choose(session, question, offered.map(titleOf));
-  return offered.find((choice) => titleOf(choice) === picked)?.path;
+/** One of the scenarios of a document, and what it happens to. */
+export async function chooseScenario(session: Session, document: OpenDocument): Promise<Run | undefined> {
+  const { scenarios } = await scenarioChoices(session, document);
+  const scenario = await pick(session, texts.whichScenario[languageOf(session, document.uri)], scenarios);
+  return scenario && (await pick(session, scenario.label, scenario.runs))?.run;
+}
+
+/** The first list also leads to the scenarios. */
+async function chooseRun(session: Session, document: OpenDocument): Promise<Run | undefined> {
+  const language = languageOf(session, document.uri);
+  const [question, scenarios] = [texts.whatFails[language], texts.scenarios[language]];
+  const { domains } = failureChoices(session, document);
+  const isLong = domains.length >= choicesMost;
+  const offered = isLong ? [...new Set(domains.map(({ level }) => level))] : domains.map(titleOf);
+  const first = await choose(session, question, [...offered, scenarios]);
+  if (first === scenarios) return chooseScenario(session, document);
+  const picked = isLong
+    ? await choose(session, question, domains.filter(({ level }) => level === first).map(titleOf))
+    : first;
+  const fail = domains.find((choice) => titleOf(choice) === picked)?.path;
+  return fail === undefined ? undefined : { fail };
 }
 
 function titleOf({ path, detail }: FailureChoice): string {

@@ -166,7 +166,7 @@ export class LongWork {
 
 /** Of two questions of one place the newer one makes the older one pointless. */
 function placeOf({ work, asked, document, purpose }: Order<Work>): string {
-  const part = 'cluster' in asked ? asked.cluster : 'question' in asked ? asked.question : '';
+  const part = ['cluster' in asked && asked.cluster, 'question' in asked && asked.question];
   return JSON.stringify([work, document.uri, part, purpose]);
 }
 

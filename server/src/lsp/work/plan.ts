@@ -1,19 +1,25 @@
 import type { Judgement } from '#core/answers/objectives/judgement';
 import { judgedOutcome } from '#core/answers/objectives/judgement';
 import { judgingObjectives } from '#core/answers/objectives/objectives';
+import { sizeSummary } from '#core/answers/summary/size';
 import { render } from '#core/base/messages/message';
 import type { JudgedObjective } from '#core/input/formats/plan/judged-objectives';
 import { describeCluster } from '#core/model/description/describe';
-import { type AnswerOutcome, formatOutcome, outcomeOf } from '#core/model/results/outcome';
+import {
+  type AnswerOutcome,
+  formatOutcome,
+  formatShortOutcome,
+  outcomeOf,
+  statusMarks,
+} from '#core/model/results/outcome';
+import { inlineMarkdown, summaryMarkdown } from '#core/model/results/summary-markdown';
 import type { Analysis } from '#core/service/analysis/analyse';
-import { errorsFirst } from '#core/service/analysis/errors-first';
+import { errorsFirst, withErrors } from '#core/service/analysis/errors-first';
 import { sizeDescribed } from '#core/service/analysis/size';
-import { unanswerable } from '#core/service/analysis/unanswerable';
-import { unfilled } from '#core/service/analysis/unfilled';
-import { texts } from '../texts';
 import type { Asked } from './asked';
 import { basisOf } from './basis';
 import { Lately } from './lately';
+import { type LensAnswer, refusalOf } from './lens-answer';
 import { subjectsOf } from './subjects';
 
 /** What a lens of a plan answers: what the workload needs, or whether an objective is met. */
@@ -21,11 +27,11 @@ export type PlanQuestion = 'needs' | JudgedObjective;
 
 export interface PlanAsked extends Asked {
   readonly question: PlanQuestion;
+  /** Of the clusters that the document is about, from 0. */
+  readonly cluster: number;
 }
 
-export interface ObjectiveAnswer {
-  /** With its mark: `✓ Recovers within 18 s`. */
-  readonly sentence: string;
+export interface ObjectiveAnswer extends LensAnswer {
   /** The failure that was simulated for it, as `--fail` takes it. */
   readonly fail?: string;
 }
@@ -35,27 +41,42 @@ const judgements = new Lately<readonly Judgement[]>(8);
 /** What a lens of a plan says; nothing where that is not known. */
 export function* plan(
   analysis: Analysis,
-  { path, language, question }: PlanAsked,
+  { path, language, question, cluster: index }: PlanAsked,
 ): Generator<unknown, ObjectiveAnswer | undefined> {
-  const [cluster] = subjectsOf(analysis, path);
+  const cluster = subjectsOf(analysis, path)[index];
   const own = cluster && analysis.plans.get(cluster);
   if (cluster === undefined || own === undefined) return undefined;
-  const problem = unanswerable(cluster, analysis);
-  if (problem !== undefined)
+  const refusal = refusalOf(cluster, analysis, language);
+  if (refusal !== undefined) return refusal;
+  /** `sentence`: what the headline says, however long. */
+  const answerOf = (found: AnswerOutcome, sentence: string): LensAnswer => {
+    const outcome = errorsFirst(found, cluster, analysis, language);
+    const mark = statusMarks[outcome.status];
+    const isCapacity = question === 'needs' || question === 'headroom' || question === 'p99';
     return {
-      sentence: unfilled(cluster, analysis) ? texts.notFilledIn[language] : render(problem, language),
+      titles: [
+        formatOutcome(outcome),
+        formatShortOutcome(outcome),
+        `${mark} ${question === 'needs' ? 'workload' : question}`,
+      ],
+      markdown: inlineMarkdown(outcome === found ? `${mark} ${sentence}` : formatOutcome(outcome)),
+      tab: outcome !== found ? 'findings' : isCapacity ? 'capacity' : 'failures',
     };
-  const format = (outcome: AnswerOutcome) => formatOutcome(errorsFirst(outcome, cluster, analysis, language));
+  };
   if (question === 'needs') {
     const answer = sizeDescribed(cluster, own, language);
-    return {
-      sentence: format(answer.ok ? answer.result.outcome : outcomeOf('failed', language, answer.problem)),
-    };
+    if (!answer.ok)
+      return answerOf(outcomeOf('failed', language, answer.problem), render(answer.problem, language));
+    const summary = sizeSummary(withErrors(answer.result, cluster, analysis, language), { language });
+    return { ...answerOf(answer.result.outcome, ''), markdown: summaryMarkdown(summary, { language }) };
   }
   const [judgement] = yield* judgements.answer(basisOf(cluster, own, { question }), () =>
     judgingObjectives(describeCluster(cluster, own), 0, { only: [question] }),
   );
   if (judgement === undefined) return undefined;
   const fail = question === 'rto' ? judgement.failure : undefined;
-  return { sentence: format(judgedOutcome(judgement, language)), ...(fail ? { fail } : {}) };
+  return {
+    ...answerOf(judgedOutcome(judgement, language), render(judgement.message, language)),
+    ...(fail ? { fail } : {}),
+  };
 }

@@ -1,19 +1,19 @@
-import { derivationOf } from '#core/answers/survive/derivation';
+import { surviveSummary } from '#core/answers/summary/survive';
+import { type Derivation, derivationOf } from '#core/answers/survive/derivation';
 import { surviving } from '#core/answers/survive/survive';
-import { type Language, render } from '#core/base/messages/message';
-import type { Cluster } from '#core/input/cluster/cluster';
+import { formatIn, type Language } from '#core/base/messages/message';
 import { describeCluster } from '#core/model/description/describe';
-import { formatOutcome } from '#core/model/results/outcome';
+import { shortName } from '#core/model/results/names';
+import { formatOutcome, formatShortOutcome, statusMarks } from '#core/model/results/outcome';
 import type { SurviveResult } from '#core/model/results/results';
+import { inlineMarkdown, summaryMarkdown } from '#core/model/results/summary-markdown';
 import type { Analysis } from '#core/service/analysis/analyse';
-import { errorsFirst } from '#core/service/analysis/errors-first';
-import { unanswerable } from '#core/service/analysis/unanswerable';
-import { unfilled } from '#core/service/analysis/unfilled';
-import { survivalMarkdown } from '../survival-markdown';
+import { withErrors } from '#core/service/analysis/errors-first';
 import { texts } from '../texts';
 import type { Asked } from './asked';
 import { basisOf } from './basis';
 import { Lately } from './lately';
+import { type LensAnswer, refusalOf } from './lens-answer';
 import { subjectsOf } from './subjects';
 
 export interface SurvivalAsked extends Asked {
@@ -22,16 +22,14 @@ export interface SurvivalAsked extends Asked {
 }
 
 /** What is said of a cluster's survival. */
-export interface Survival {
-  /** A few words, for a lens. */
+export interface Survival extends LensAnswer {
+  /** With its mark. */
   readonly headline: string;
-  /** The verdict in a sentence. */
+  /** The verdict in full. */
   readonly sentence: string;
-  /** How it comes about, as Markdown. */
-  readonly derivation: string;
 }
 
-const survivals = new Lately<Survival & { readonly result: SurviveResult }>(8);
+const survivals = new Lately<{ readonly result: SurviveResult; readonly derivation: Derivation }>(8);
 
 /** What the lens above the stores says, and the hover on it. */
 export function* survival(
@@ -40,30 +38,35 @@ export function* survival(
 ): Generator<unknown, Survival | undefined> {
   const cluster = subjectsOf(analysis, path)[index];
   if (cluster === undefined) return undefined;
-  const { result: _, ...said } = yield* survivalOf(analysis, cluster, language);
-  return said;
-}
-
-/** The same with the answer itself; of a template only that it is one. */
-export function* survivalOf(
-  analysis: Analysis,
-  cluster: Cluster,
-  language: Language,
-): Generator<unknown, Survival & { readonly result?: SurviveResult }> {
-  const template = unanswerable(cluster, analysis);
-  if (template !== undefined) {
-    const sentence = unfilled(cluster, analysis) ? texts.notFilledIn[language] : render(template, language);
-    return { headline: sentence, sentence, derivation: render(template, language) };
-  }
+  const refusal = refusalOf(cluster, analysis, language);
+  if (refusal !== undefined) return { ...refusal, headline: refusal.titles[0] ?? '' };
   const plan = analysis.plans.get(cluster);
   const found = yield* survivals.answer(basisOf(cluster, plan, { language }), function* () {
     const described = describeCluster(cluster, plan);
     const result = yield* surviving(described, { language });
-    const derivation = survivalMarkdown(result, derivationOf(described, result, language), language);
-    return { headline: formatOutcome(result.outcome), sentence: result.verdict, derivation, result };
+    return { result, derivation: derivationOf(described, result, language) };
   });
+  const result = withErrors({ ...found.result, path: cluster.path }, cluster, analysis, language);
+  const { outcome } = result;
+  const summary = summaryMarkdown(surviveSummary(result, { language }), { language });
   return {
-    ...found,
-    headline: formatOutcome(errorsFirst(found.result.outcome, cluster, analysis, language)),
+    titles: [formatShortOutcome(outcome), `${statusMarks[outcome.status]} ${texts.seeReport[language]}`],
+    tab: outcome === found.result.outcome ? 'failures' : 'findings',
+    headline: formatOutcome(outcome),
+    sentence: result.verdict,
+    markdown: [summary, ...exampleMarkdown(found.derivation, language)].join('\n\n'),
   };
+}
+
+/** One failure, worked out step by step. */
+function exampleMarkdown({ placement, example }: Derivation, language: Language): string[] {
+  if (placement.length === 0) return [];
+  const format = formatIn(language);
+  const failure = example?.domains.map(shortName).join(' + ');
+  const title = failure === undefined ? format(texts.calculated) : format(texts.calculatedFor, { failure });
+  const steps = [...placement, ...(example?.steps ?? [])];
+  return [
+    `**${inlineMarkdown(title)}**`,
+    steps.map((step, at) => `${at + 1}. ${inlineMarkdown(step)}`).join('\n'),
+  ];
 }

@@ -92,8 +92,8 @@ const event: readonly KeySpec[] = [
     path: 'events[].fail',
     type: { kind: 'text' },
     description: {
-      en: 'The failure domain that fails: its path, or several with commas.',
-      'zh-cn': '失效的故障域：路径，多个用逗号分隔。',
+      en: 'The failure domain that fails: its path or its unique name, or several with commas.',
+      'zh-cn': '失效的故障域：路径或唯一的名称，多个用逗号分隔。',
     },
     example: 'zone=z3',
   },

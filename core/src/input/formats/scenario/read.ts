@@ -161,9 +161,9 @@ function readEvent(map: MapNode): ReadEvent {
   return { event: findings.length > 0 || atMs === undefined ? undefined : eventOf(map, atMs), findings };
 }
 
-/** `zone=z1/host=h2`, several with commas. Whether there is such a domain is for the topology to say. */
+/** `zone=z1/host=h2` or a name alone, several with commas. Whether there is such a domain is for the topology to say. */
 function isDomain(scalar: ScalarNode): boolean {
-  return scalar.text.split(',').every((path) => /^\s*[^=\s,]+=[^=,]+(\/[^=,]+=[^=,]+)*\s*$/.test(path));
+  return scalar.text.split(',').every((path) => /^\s*[^=\s,]+(=[^=,]+(\/[^=,]+=[^=,]+)*)?\s*$/.test(path));
 }
 
 function eventOf(map: MapNode, atMs: number): ScenarioEvent | undefined {

@@ -95,9 +95,9 @@ describe('a scenario', () => {
       ['scenario/bad-value: at: An event needs one of `fail`, `heal` and `do`'],
     ],
     [
-      'topology: t\nevents: [{at: 0 s, fail: z1}]',
+      'topology: t\nevents: [{at: 0 s, fail: zone z1}]',
       [
-        'scenario/bad-value: z1: “z1” is not a failure domain; write its path, such as zone=z3 or \
+        'scenario/bad-value: zone z1: “zone z1” is not a failure domain; write its path, such as zone=z3 or \
 machine=10.0.1.5',
       ],
     ],

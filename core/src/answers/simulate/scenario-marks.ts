@@ -1,0 +1,45 @@
+/** What a simulation leaves on the lines of its scenario. */
+
+import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { formatOutcome, formatShortOutcome, statusMarks } from '../../model/results/outcome';
+import type { SimulateResult } from '../../model/results/results';
+import { fitMark } from './outcome-lines';
+
+const messages = {
+  met: { en: 'met · got {got}', 'zh-cn': '满足 · 实际 {got}' },
+  missed: { en: 'not met · got {got}', 'zh-cn': '未满足 · 实际 {got}' },
+  detail: { en: 'Expected `{text}`, got {got}.', 'zh-cn': '期望 `{text}`，实际为 {got}。' },
+} satisfies Record<string, Template>;
+
+const states = { ok: 'met', warning: 'filling', unknown: 'filling', failed: 'full' } as const;
+
+export interface ScenarioMark {
+  /** From 0. */
+  readonly line: number;
+  readonly state: (typeof states)[keyof typeof states];
+  readonly text: string;
+  readonly hover: string;
+}
+
+/** The outcome on `eventsLine`, and each expectation on its own line. Of several on one line, one that is not met shows. */
+export function scenarioMarks(
+  { outcome, expect }: SimulateResult,
+  eventsLine: number,
+  language: Language,
+): ScenarioMark[] {
+  const format = formatIn(language);
+  const [text, hover] = [formatShortOutcome(outcome), formatOutcome(outcome)];
+  const marks = [...expect]
+    .sort((a, b) => Number(b.ok) - Number(a.ok))
+    .map(({ line, ok, text, got }): ScenarioMark => {
+      const status = ok ? 'ok' : 'failed';
+      return {
+        line,
+        state: states[status],
+        text: fitMark(`${statusMarks[status]} ${format(ok ? messages.met : messages.missed, { got })}`),
+        hover: format(messages.detail, { text, got }),
+      };
+    });
+  const all = [...marks, { line: eventsLine, state: states[outcome.status], text, hover }];
+  return [...new Map(all.map((mark) => [mark.line, mark])).values()].sort((a, b) => a.line - b.line);
+}

@@ -1,0 +1,93 @@
+/** Scenarios to start from. They name what the cluster has, so each runs as it is. */
+
+import { type Arguments, formatIn, type Language, type Template } from '../../base/messages/message';
+import type { Cluster } from '../../input/cluster/cluster';
+import { isMachineLevel } from '../../input/cluster/level-names';
+import { listDomains } from '../../model/description/failure-domain';
+import { nodesOf } from '../../model/description/nodes';
+import { domainName, levelWord } from '../../model/results/names';
+
+export interface ScenarioDraft {
+  /** For the name of its file: `zone-outage`. */
+  readonly name: string;
+  readonly title: string;
+  readonly text: string;
+}
+
+const messages = {
+  outage: { en: 'Power is cut in {domain} for two hours', 'zh-cn': '{domain} 断电两小时' },
+  loss: { en: 'The cluster loses {domain} for good', 'zh-cn': '{domain} 永久故障' },
+  slowDisk: { en: 'The disk of {domain} becomes slow', 'zh-cn': '{domain} 出现慢盘' },
+  restart: { en: 'All TiKV restart, one after another', 'zh-cn': '滚动重启全部 TiKV' },
+  scaleIn: { en: 'Store {store} is scaled in', 'zh-cn': '缩容 store {store}' },
+} satisfies Record<string, Template>;
+
+const isBack = '{ unavailable: "= 0", from: 1 min }';
+const neverDown = '{ unavailable: "= 0", from: 0 s }';
+const isRepaired = '{ degraded: "= 0", at: end }';
+
+/** `file`: the path of the topology from the scenario's folder. None for a cluster without stores. */
+export function scenarioDrafts(cluster: Cluster, file: string, language: Language): ScenarioDraft[] {
+  const domains = listDomains({
+    nodes: nodesOf(cluster),
+    levels: cluster.replication.locationLabels.value,
+  }).filter(({ nodes }) => nodes.some(({ role }) => role === 'tikv'));
+  const store = domains.find(({ level }) => level === 'store');
+  if (store === undefined) return [];
+  const machine = domains.find(({ level }) => isMachineLevel(level)) ?? store;
+  const [largest = store] = domains;
+  const id = store.path.slice('store='.length);
+  const draft = (name: string, title: Template, args: Arguments, events: string[], expect: string[]) => {
+    const words = formatIn(language)(title, args);
+    const list = (items: string[]) => items.map((item) => `  - ${item}`);
+    const lines = [
+      `# ${words}`,
+      `topology: ${scalar(file)}`,
+      'events:',
+      ...list(events),
+      'expect:',
+      ...list(expect),
+    ];
+    return { name, title: words, text: `${lines.join('\n')}\n` };
+  };
+  const about = ({ path }: { readonly path: string }) => ({ domain: domainName(path) });
+  return [
+    draft(
+      `${levelWord(largest.level).replace(/\W/g, '-')}-outage`,
+      messages.outage,
+      about(largest),
+      [
+        `{ at: 0 s, fail: ${scalar(largest.path)}, how: power }`,
+        `{ at: 2 h, heal: ${scalar(largest.path)} }`,
+      ],
+      [isBack, isRepaired],
+    ),
+    draft(
+      'machine-loss',
+      messages.loss,
+      about(machine),
+      [`{ at: 0 s, fail: ${scalar(machine.path)} }`],
+      [isBack, isRepaired],
+    ),
+    draft(
+      'slow-disk',
+      messages.slowDisk,
+      about(store),
+      [`{ at: 0 s, fail: ${scalar(store.path)}, how: { slowDisk: { factor: 1000 } } }`],
+      [neverDown],
+    ),
+    draft('rolling-restart', messages.restart, {}, ['{ at: 0 s, do: restart }'], [neverDown]),
+    draft(
+      'scale-in',
+      messages.scaleIn,
+      { store: id },
+      [`{ at: 0 s, do: scaleIn, store: ${scalar(id)} }`],
+      [neverDown, isRepaired],
+    ),
+  ];
+}
+
+/** Quoted where YAML could take it for something else. */
+function scalar(text: string): string {
+  return /^[a-z][\w./=-]*$/i.test(text) ? text : JSON.stringify(text);
+}

@@ -1,0 +1,36 @@
+import { formatIn } from '#core/base/messages/message';
+import { toWorkspaceEdit } from '../fixes';
+import { createFile } from '../new-plan';
+import { newScenario as draftsFor } from '../new-scenario';
+import { languageOf, type Session } from '../session';
+import { texts } from '../texts';
+import { pick } from './choose';
+import { openFile } from './show-page';
+import { tell } from './tell';
+import { topologyOf } from './topology';
+
+/** `regionwise.newScenario [uri]`: fills an empty scenario file, or creates a scenario beside a topology and opens it. */
+export async function newScenario(session: Session, [uri]: readonly unknown[]): Promise<void> {
+  const named = typeof uri === 'string' ? session.documents.get(uri) : undefined;
+  const document = named ?? (await topologyOf(session, uri));
+  if (document === undefined) return;
+  const format = formatIn(languageOf(session, document.uri));
+  const { drafts } = await draftsFor(session, document);
+  if (drafts.length === 0) return tell(session, 'warning', format(texts.noTopology));
+  const draft = await pick(session, format(texts.whichDraft), drafts);
+  if (draft === undefined) return;
+  const { workspace } = session.connection;
+  if (draft.uri === document.uri) {
+    // Comments that are there stay above it.
+    const text = document.getText();
+    const end = document.positionAt(text.length);
+    const edit = { range: { start: end, end }, newText: (end.character > 0 ? '\n' : '') + draft.text };
+    await workspace.applyEdit(toWorkspaceEdit(session, new Map([[draft.uri, [edit]]])));
+    return;
+  }
+  const path = session.documents.pathOf(draft.uri);
+  const isMade =
+    session.client.createsFiles && (await workspace.applyEdit(createFile(draft.uri, draft.text))).applied;
+  if (isMade) await openFile(session, { uri: draft.uri, path, external: false });
+  else tell(session, 'error', format(texts.notCreated, { path }));
+}
