@@ -8,9 +8,9 @@ export function shellWord(text: string): string {
   return plain.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
 }
 
-/** What a file gives, else a name to fill in: `"${CLUSTER}"`. */
+/** What a file gives, else a name to fill in: `${CLUSTER}`. Programs that read the JSON rely on this form. */
 export function wordOr(name: string, text: string | undefined): string {
-  return text === undefined || text === '' ? `"\${${name}}"` : shellWord(text);
+  return text === undefined || text === '' ? `\${${name}}` : shellWord(text);
 }
 
 /** `ADDR:PORT` with an IPv6 address in brackets, as TiUP, PD and URLs have it. */

@@ -36,8 +36,8 @@ const rows: readonly (readonly [string, string | undefined, string | undefined, 
     'no file',
     undefined,
     undefined,
-    `tiup ctl:"\${VERSION}" pd -u http://"\${PD}" store`,
-    `tiup ctl:"\${VERSION}" pd -u http://"\${PD}" config placement-rules rule-bundle load --out=`,
+    `tiup ctl:\${VERSION} pd -u http://\${PD} store`,
+    `tiup ctl:\${VERSION} pd -u http://\${PD} config placement-rules rule-bundle load --out=`,
   ],
 ];
 
