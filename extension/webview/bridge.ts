@@ -12,20 +12,39 @@ interface EditorApi {
 declare function acquireVsCodeApi(): EditorApi;
 
 const api = acquireVsCodeApi();
-const uri = document.currentScript?.dataset.uri ?? '';
-const simulation = document.querySelector<HTMLElement>('.comparison, .simulation');
+const { uri = '', tab } = document.currentScript?.dataset ?? {};
+const page = document.currentScript?.nonce ?? '';
 const played = readShown(JSON.parse(document.querySelector('main')?.dataset.shown ?? 'null'));
 
-const before = readState(api.getState());
-const keep = (scrollPx: number): void => {
-  api.setState({ uri, scrollPx, ...(played === undefined ? {} : { played }) });
+const state = readState(api.getState());
+const before = state?.uri === uri ? state : undefined;
+for (const id of before?.folds ?? []) document.getElementById(id)?.setAttribute('open', '');
+// The editor loads a page again when it comes back into sight; then the reader may have left its first tab.
+const isAsked = tab !== undefined && before?.page !== page;
+const isJustPlayed = played !== undefined && JSON.stringify(before?.played) !== JSON.stringify(played);
+if (isAsked) {
+  const cluster = document.querySelector('.cluster.open:not(#clusters)') ?? document;
+  cluster.querySelector<HTMLElement>(`[role=tab][data-tab=${tab}]`)?.click();
+} else if (before !== undefined && !isJustPlayed) {
+  if (before.panel !== undefined) document.getElementById(`${before.panel}-tab`)?.click();
+  window.scrollTo({ top: before.scrollPx, behavior: 'instant' });
+}
+
+const keep = (): void => {
+  const panel = document.querySelector('.cluster.open .panel.open')?.id;
+  const folds = [...document.querySelectorAll('details[id][open]')].map(({ id }) => id);
+  api.setState({
+    uri,
+    page,
+    scrollPx: window.scrollY,
+    folds,
+    ...(panel && { panel }),
+    ...(played && { played }),
+  });
 };
-const isSame = before?.uri === uri && JSON.stringify(before.played) === JSON.stringify(played);
-// A failure that was just played is what the reader wants to see; otherwise they go on where they were.
-if (simulation !== null && !isSame) simulation.scrollIntoView({ behavior: 'instant' });
-else if (before?.uri === uri) window.scrollTo({ top: before.scrollPx, behavior: 'instant' });
-keep(window.scrollY);
-window.addEventListener('scrollend', () => keep(window.scrollY));
+keep();
+for (const type of ['scrollend', 'toggle', 'tabchange'])
+  window.addEventListener(type, keep, { capture: true });
 
 for (const button of document.querySelectorAll<HTMLElement>('[data-simulate], [data-ask]'))
   button.hidden = false;

@@ -38,6 +38,11 @@ export interface PageState {
   readonly played?: Shown;
   /** How far the reader had scrolled, in CSS pixels. */
   readonly scrollPx: number;
+  /** The ids of the open tab's panel and of the open folds. */
+  readonly panel?: string;
+  readonly folds?: readonly string[];
+  /** The nonce of the page that left it. */
+  readonly page?: string;
 }
 
 /** Reads a message from the page; nothing where it is none of ours. */
@@ -61,12 +66,15 @@ export function readMessage(value: unknown): PageMessage | undefined {
 /** Reads the state of a page; nothing where it does not name a document. */
 export function readState(value: unknown): PageState | undefined {
   if (!isRecord(value) || typeof value.uri !== 'string' || value.uri === '') return undefined;
-  const { uri, scrollPx } = value;
+  const { uri, scrollPx, panel, folds, page } = value;
   const played = readShown(value.played);
   return {
     uri,
     ...(played === undefined ? {} : { played }),
     scrollPx: typeof scrollPx === 'number' && scrollPx > 0 ? scrollPx : 0,
+    ...(typeof panel === 'string' && { panel }),
+    ...(Array.isArray(folds) && { folds: folds.filter((id) => typeof id === 'string') }),
+    ...(typeof page === 'string' && { page }),
   };
 }
 

@@ -80,7 +80,7 @@ export async function firstHour(workbench: Workbench, editor: Editor, tally: Tal
     await step('See what it survives').click();
     await workbench.clickUntil(
       step('See what it survives').locator('.monaco-button'),
-      workbench.webview().locator('svg').first(),
+      workbench.webview().locator('.topology').first(),
     );
     await workbench.screenshot('walkthrough-report');
     await step('See what it survives').locator('.codicon-getting-started-step-checked').waitFor();

@@ -89,9 +89,11 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.openFile(sample);
     await workbench.runCommand('Regionwise: Show Report');
     const report = workbench.webview();
-    await report.locator('svg').first().waitFor();
+    await report.locator('.topology').first().waitFor();
     await workbench.screenshot('report');
-    await workbench.followLink(report.locator(`[data-line="${line - 1}"]`).first(), line);
+    const finding = report.locator(`.panel.open .findings [data-line="${line - 1}"]`).first();
+    await workbench.clickUntil(report.getByRole('tab', { name: /^Findings/ }), finding);
+    await workbench.followLink(finding, line);
   });
 
   await tally.step('a quick fix changes its own place and nothing else', async () => {
@@ -105,7 +107,10 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
 
   await tally.step('the report is back after a reload', async () => {
     await workbench.reload();
-    await workbench.webview().locator('svg').first().waitFor();
+    await workbench
+      .webview()
+      .getByRole('tab', { name: /^Findings/, selected: true })
+      .waitFor();
     await workbench.closeAll();
   });
 
@@ -134,17 +139,12 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.openFile('six-stores/topology.yaml');
     await workbench.runCommand('View: Toggle Primary Side Bar Visibility');
     await workbench.runCommand('Regionwise: Show Report');
-    await workbench.webview().locator('svg').first().waitFor();
+    await workbench.webview().locator('.topology').first().waitFor();
     await workbench.lenses('Machine loss');
-    const machine = { name: /^Fail 10\.2\.0\.1: / };
-    // Beside its stores, which fail alone.
+    const machine = { name: /^Fail 10\.2\.0\.1$/ };
     await workbench.repeatUntil(
-      () =>
-        workbench
-          .webview()
-          .getByRole('button', machine)
-          .click({ position: { x: 12, y: 6 } }),
-      workbench.webview().locator('[aria-live]', { hasText: '20 %' }).first(),
+      () => workbench.webview().getByRole('button', machine).click(),
+      workbench.webview().locator('.popup dl:visible', { hasText: '20 %' }).first(),
     );
     await workbench.screenshot('side-by-side');
   });

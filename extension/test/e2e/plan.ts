@@ -61,8 +61,7 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.openFile(topology);
     await workbench.runCommand('Regionwise: Show Report');
     const capacity = workbench.webview().locator('.capacity');
-    await capacity.locator('svg').first().waitFor();
-    await capacity.scrollIntoViewIfNeeded();
+    await workbench.clickUntil(workbench.webview().getByRole('tab', { name: 'Capacity' }), capacity);
     await workbench.screenshot('plan-report');
     await workbench.closeAll();
   });

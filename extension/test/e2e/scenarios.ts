@@ -44,10 +44,10 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
       page.locator('.codelens-decoration a', { hasText: 'Simulate this scenario' }),
       workbench.webview().getByRole('heading', { name: 'Scenario second-failure' }).first(),
     );
-    await workbench.followLink(
-      workbench.webview().locator('.marks').getByRole('button', { name: 'line 5' }),
-      5,
-    );
+    const events = workbench.webview().locator('details[id*="-events-"]');
+    const link = events.getByRole('button', { name: 'line 5' }).first();
+    await workbench.clickUntil(events.locator('summary'), link);
+    await workbench.followLink(link, 5);
   });
 
   await tally.step('a new scenario runs as it is, and leaves marks on its lines', async () => {

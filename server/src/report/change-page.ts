@@ -4,11 +4,12 @@ import type { Language, Template } from '#core/base/messages/message';
 import { punctuation } from '#core/base/messages/punctuation';
 import { changeWords, linksMost, stepFacts } from '#core/model/results/change-document';
 import type { ChangedLine, ChangeResult, ChangeStep } from '#core/model/results/change-result';
-import { placeLink } from './findings';
+import { commandBlock } from './command';
+import { placeLink } from './links';
 import { html, type Markup } from './markup';
-import { outcomeBox } from './outcome';
 import { wholePage } from './page';
 import { pageStyle } from './style';
+import { headline } from './summary';
 
 const words = {
   ...changeWords,
@@ -27,7 +28,7 @@ h2 { font-size: 16px; margin-bottom: 4px; }
 ul { padding-left: 20px; list-style: disc; }
 label { display: flex; gap: 8px; align-items: baseline; margin: 6px 0; cursor: pointer; }
 :checked + span { color: var(--faint); text-decoration: line-through; }
-.command { margin-left: 28px; white-space: pre-wrap; user-select: all; color: inherit; }
+.command { margin-left: 28px; }
 dl { display: grid; grid-template-columns: auto 1fr; gap: 2px 14px; margin: 10px 0 0 28px; font-size: 13px; }
 dt { color: var(--faint); }
 dd { margin: 0; }
@@ -45,11 +46,11 @@ export function changePage(result: ChangeResult, language: Language): string {
   );
   const body = html`<main>
 <header><h1>${title}</h1><button type="button" class="again" data-ask="markdown" hidden>${words.markdown[language]}</button></header>
-${outcomeBox(outcome, summary)}
+${headline(outcome, 2)}<p>${summary}</p>
 <p class="note">${words.fixed[language]}</p>
 ${refusals}
 ${risks.length === 0 ? undefined : html`<section><h2>${words.risks[language]}</h2>${list(risks)}</section>`}
-${setup.length === 0 ? undefined : html`<section><h2>${words.setup[language]}</h2>${commandList(setup)}</section>`}
+${setup.length === 0 ? undefined : html`<section><h2>${words.setup[language]}</h2>${commandList(setup, language)}</section>`}
 ${steps.map((step) => stepSection(step, rollback.find(({ n }) => n === step.n)?.commands, language))}
 ${assumptions.length === 0 ? undefined : html`<details><summary>${words.assumptions[language]}</summary>${list(assumptions)}</details>`}
 </main>`;
@@ -61,15 +62,14 @@ function stepSection(step: ChangeStep, rollback: readonly string[] | undefined, 
     html`<label><input type="checkbox"><span><b>${label[language]}</b>${text && punctuation[language].colon + text}</span></label>`;
   return html`<section><h2>${step.n}. ${step.title}</h2>${links(step.lines)}
 ${step.before.map((text) => box(words.before, text))}
-${box(words.run)}${commandList(step.commands)}
+${box(words.run)}${commandList(step.commands, language)}
 ${box(words.waitFor, step.waitFor)}
-<dl>${stepFacts(step, language).map(([label, text]) => html`<dt>${label}</dt><dd>${text}</dd>`)}</dl>${rollback && html`<details><summary>${words.undo[language]}</summary>${commandList(rollback)}</details>`}</section>`;
+<dl>${stepFacts(step, language).map(([label, text]) => html`<dt>${label}</dt><dd>${text}</dd>`)}</dl>${rollback && html`<details><summary>${words.undo[language]}</summary>${commandList(rollback, language)}</details>`}</section>`;
 }
 
 function links(lines: readonly ChangedLine[]): Markup {
   const link = ({ path, line }: ChangedLine) => {
-    const start = { line, character: 0 };
-    return html`${placeLink(path, { start, end: start }, {}, `${path.split('/').at(-1)}:${line + 1}`)} `;
+    return html`${placeLink(path, { line, character: 0 }, {}, `${path.split('/').at(-1)}:${line + 1}`)} `;
   };
   return html`<p>${lines.slice(0, linksMost).map(link)}</p>`;
 }
@@ -78,6 +78,6 @@ function list(items: readonly string[]): Markup {
   return html`<ul>${items.map((item) => html`<li>${item}</li>`)}</ul>`;
 }
 
-function commandList(commands: readonly string[]): Markup[] {
-  return commands.map((command) => html`<code class="command">${command}</code>`);
+function commandList(commands: readonly string[], language: Language): Markup[] {
+  return commands.map((command) => commandBlock(command, language));
 }

@@ -1,99 +1,107 @@
+/** A line chart that takes the width that it gets, while its letters keep their size. */
+
+import { width as columnsOf } from '#core/model/results/width';
 import { html, type Markup } from './markup';
 
-/** One line of a chart. */
+/** `x` is a share of the chart's width, 0..1; `y` is in the chart's unit. */
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
 export interface Series {
-  readonly name: string;
-  readonly className: string;
-  readonly points: readonly { readonly x: number; readonly y: number }[];
+  /** Classes: a colour, and `area`, `band` or `dashed`. The points of a band go round it. */
+  readonly look: string;
+  readonly points: readonly Point[];
   /** Stays at a value until the next point, as a share that changes at an instant does. */
   readonly steps?: boolean;
 }
 
-export interface Band {
-  readonly className: string;
-  readonly points: readonly { readonly x: number; readonly low: number; readonly high: number }[];
+export interface Tick {
+  readonly x: number;
+  readonly label: string;
+  /** What happens there. */
+  readonly event?: string | undefined;
 }
 
 export interface Chart {
-  /** Unique in the page. */
-  readonly id: string;
-  /** What the picture shows, in a sentence: the caption, and what a screen reader says. */
-  readonly caption: string;
+  /** What a screen reader says. */
+  readonly label: string;
   readonly series: readonly Series[];
-  /** Shaded areas behind the lines: what is uncertain. */
-  readonly bands?: readonly Band[];
-  readonly xMax: number;
-  readonly yMax: number;
-  readonly xLabel: (x: number) => string;
+  /** The most important first: of two that have no room side by side, the later is left out. */
+  readonly ticks: readonly Tick[];
+  /** The axis ends at the next round number. */
+  readonly yMost: number;
   readonly yLabel: (y: number) => string;
-  /** A line across, such as the low-space line. */
-  readonly mark?: {
-    readonly y: number;
-    readonly label: string;
-    /** The label stands where the line begins, since a curve rises to its end. */
-    readonly isLeft?: boolean;
-  };
-  /** A line down, such as the month in which the mark is reached. */
-  readonly moment?: { readonly x: number; readonly label: string };
+  readonly limits?: readonly { readonly y: number; readonly label: string; readonly look: string }[];
+  /** Drawn over the plot. */
+  readonly overlay?: Markup;
 }
 
-const size = { width: 560, height: 190, left: 58, right: 12, top: 12, bottom: 30 } as const;
+/** Of the plot, in pixels. */
+export const height = 132;
+/** The least width of the plot, in pixels, for each class `room-N`. The style sheet shows one of them. */
+export const rooms = [260, 420, 600, 780, 980];
+const letterPx = 6.6;
 
-/** A line chart as SVG: five lines across, five ticks along, colours by class alone. The page's script moves the cursor. */
-export function lineChart(chart: Chart): Markup {
-  const inner = { width: size.width - size.left - size.right, height: size.height - size.top - size.bottom };
-  const x = (value: number) => round(size.left + (inner.width * value) / Math.max(chart.xMax, 1e-9));
-  const y = (value: number) => round(size.top + inner.height * (1 - value / Math.max(chart.yMax, 1e-9)));
-  const steps = [0, 0.25, 0.5, 0.75, 1];
-  const across = steps.map((share) => {
-    const at = y(share * chart.yMax);
-    return html`<line class="grid" x1="${size.left}" x2="${size.width - size.right}" y1="${at}" y2="${at}"/><text class="tick-y" x="${size.left - 7}" y="${at}">${chart.yLabel(share * chart.yMax)}</text>`;
-  });
-  const along = steps.map((share) => {
-    const label = chart.xLabel(share * chart.xMax);
-    return html`<text class="tick-x${share === 1 ? ' last' : ''}" x="${x(share * chart.xMax)}" y="${size.height - 10}">${label}</text>`;
-  });
-  const mark =
-    chart.mark === undefined
-      ? undefined
-      : html`<line class="mark" x1="${size.left}" x2="${size.width - size.right}" y1="${y(chart.mark.y)}" y2="${y(chart.mark.y)}"/><text class="mark-label${chart.mark.isLeft ? ' from-here' : ''}" x="${chart.mark.isLeft ? size.left + 4 : size.width - size.right}" y="${y(chart.mark.y) - 5}">${chart.mark.label}</text>`;
-  const moment = chart.moment === undefined ? undefined : momentLine(chart.moment, x(chart.moment.x));
-  const lines = chart.series.map(
-    (series) =>
-      html`<path class="series ${series.className}" d="${path(series, x, y, chart.xMax)}"><title>${series.name}</title></path>`,
+/** Round values from 0 to the first that is at least `most`, in at most `count` steps. */
+export function roundTicks(most: number, count = 4): number[] {
+  const power = 10 ** Math.floor(Math.log10(most / count));
+  const step = power * ([1, 2, 5].find((one) => one * power * count >= most) ?? 10);
+  const length = Math.ceil(most / step - 1e-9) + 1;
+  return Array.from({ length }, (_, at) => Number((at * step).toPrecision(12)));
+}
+
+export function lineChart({ label, series, ticks, yMost, yLabel, limits = [], overlay }: Chart): Markup {
+  const values = roundTicks(yMost);
+  const top = values.at(-1) ?? yMost;
+  const y = (value: number) => round(height * (1 - Math.min(1, value / top)));
+  const across = (value: number, look: string) =>
+    html`<line class="${look}" x2="100%" y1="${y(value)}" y2="${y(value)}"/>`;
+  const grid = values.map(
+    (value) =>
+      html`${across(value, 'grid')}<text class="end" x="-12" y="${y(value) + 4}">${value === 0 ? 0 : yLabel(value)}</text>`,
   );
-  const bands = chart.bands?.map(({ className, points }) => {
-    const edge = (end: 'low' | 'high') =>
-      points.map((point) => `${x(point.x)},${y(Math.min(point[end], chart.yMax))}`);
-    return html`<polygon class="band ${className}" points="${[...edge('low'), ...edge('high').reverse()].join(' ')}"/>`;
+  const lines = series.map((one) => {
+    const line = path(one, y);
+    const area = one.look.includes('area')
+      ? html`<path class="${one.look} band" d="${line}V${height}H0Z"/>`
+      : undefined;
+    return html`${area}<path class="${one.look}" d="${line}"/>`;
   });
-  const cursor = html`<line class="cursor" x1="${size.left}" x2="${size.left}" y1="${size.top}" y2="${size.height - size.bottom}" data-max="${chart.xMax}" data-left="${size.left}" data-width="${inner.width}"/>`;
-  return html`<figcaption id="${chart.id}">${chart.caption}</figcaption><svg class="chart" viewBox="0 0 ${size.width} ${size.height}" width="${size.width}" height="${size.height}" role="img" aria-labelledby="${chart.id}">${bands}${across}${along}${mark}${moment}${lines}${cursor}</svg>`;
+  // The label of the lowest of several limits stands below its line, where no other is.
+  const isBelow = (value: number) => limits.some((other) => other.y > value && y(value) - y(other.y) < 16);
+  const marks = limits.map(
+    (limit) =>
+      html`<g class="limit ${limit.look}">${across(limit.y, 'dashed')}<text class="end" x="100%" y="${y(limit.y) + (isBelow(limit.y) ? 14 : -5)}">${limit.label}</text></g>`,
+  );
+  return html`<div class="chart"><svg width="100%" height="${height}" role="img" aria-label="${label}">${grid}<svg viewBox="0 0 1000 ${height}" preserveAspectRatio="none">${lines}</svg>${marks}${axis(ticks)}</svg>${overlay}</div>`;
 }
 
-/** Its label stands on the side that has more room. */
-function momentLine({ label }: { readonly label: string }, at: number): Markup {
-  const isLeft = at > size.width / 2;
-  const labelAt = isLeft ? at - 6 : at + 6;
-  return html`<line class="mark" x1="${at}" x2="${at}" y1="${size.top}" y2="${size.height - size.bottom}"/><text class="mark-label${isLeft ? '' : ' from-here'}" x="${labelAt}" y="${size.height - size.bottom - 8}">${label}</text>`;
+/** The labels that fit, for each width of the chart. */
+function axis(ticks: readonly Tick[]): Markup[] {
+  return rooms.map((roomPx, room) => {
+    const taken: (readonly [number, number])[] = [];
+    const shown = ticks.map(({ x, label, event = '' }) => {
+      const px = letterPx * Math.max(columnsOf(label), columnsOf(event));
+      const anchor =
+        x * roomPx < px / 2 - 30 || x === 0 ? 'start' : (1 - x) * roomPx < px / 2 ? 'end' : 'middle';
+      const from = x * roomPx - { start: 0, middle: px / 2, end: px }[anchor];
+      if (taken.some(([left, right]) => from < right + 8 && from + px > left - 8)) return undefined;
+      taken.push([from, from + px]);
+      const at = `${round(x * 100)}%`;
+      return html`<line class="tick" x1="${at}" x2="${at}" y1="${event === '' ? height : 0}" y2="${height + 8}"/><text class="${anchor}" x="${at}" y="${height + 23}">${label}</text>${event && html`<text class="${anchor} event" x="${at}" y="${height + 38}">${event}</text>`}`;
+    });
+    return html`<g class="room-${room}">${shown}</g>`;
+  });
 }
 
-function path(
-  { points, steps }: Series,
-  x: (value: number) => number,
-  y: (value: number) => number,
-  xMax: number,
-): string {
-  const parts: string[] = [];
-  let last = 0;
-  points.forEach((point, index) => {
-    if (index === 0) parts.push(`M${x(point.x)} ${y(point.y)}`);
-    else if (steps === true) parts.push(`H${x(Math.min(point.x, xMax))}V${y(point.y)}`);
-    else parts.push(`L${x(Math.min(point.x, xMax))} ${y(point.y)}`);
-    last = point.x;
+function path({ points, steps }: Series, y: (value: number) => number): string {
+  const parts = points.map((point, at) => {
+    const [left, top] = [round(point.x * 1000), y(point.y)];
+    return at === 0 ? `M${left} ${top}` : steps ? `H${left}V${top}` : `L${left} ${top}`;
   });
-  if (points.length > 0 && last < xMax) parts.push(`H${x(xMax)}`);
-  return parts.join('');
+  return parts.join('') + (steps && parts.length > 0 ? 'H1000' : '');
 }
 
 function round(value: number): number {

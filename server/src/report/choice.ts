@@ -1,74 +1,64 @@
-import type { Role } from '#core/base/facts/roles';
-import { type Language, message, render } from '#core/base/messages/message';
-import { punctuation } from '#core/base/messages/punctuation';
+import { repairCell, serviceCell } from '#core/answers/summary/failure-cells';
+import { formatIn, type Template } from '#core/base/messages/message';
 import type { LoneResult } from '#core/model/results/results';
-import { failureState } from '#core/model/results/state';
-import { sentence } from './failures';
-import { html, type Markup } from './markup';
-import { roleName } from './role-names';
-import { stateSigns, stateWords, words } from './words';
+import { recoveryOf } from '#core/model/results/state';
+import type { TopologyInstance } from '#core/model/results/topology';
+import type { View } from './links';
+import { html, type Markup, trusted } from './markup';
+import { value } from './summary';
 
-/** The script puts the name of what was chosen in the place of this. */
-const nameHole = '{}';
+const messages = {
+  fail: { en: 'Fail {domain}', 'zh-cn': '查看 {domain} 故障的影响' },
+  fails: { en: 'If {domain} fails', 'zh-cn': '若 {domain} 故障' },
+  service: { en: 'Service', 'zh-cn': '服务' },
+  repair: { en: 'Repair', 'zh-cn': '副本修复' },
+  simulate: { en: 'Simulate this failure', 'zh-cn': '模拟此故障' },
+} satisfies Record<string, Template>;
 
-/** What can fail alone, ready to be chosen in the drawing. */
+/** What can fail alone in a drawing, and the answers that open next to a click. */
 export class Choices {
-  /** What the page says of each, without its name: a thousand equal machines have one sentence. */
-  readonly sentences: string[] = [];
-  private readonly known = new Map<string, LoneResult>();
+  /** With their numbers. A thousand equal machines have one answer. */
+  private readonly answers = new Map<string, number>();
+  private readonly known: ReadonlyMap<string, LoneResult>;
+  private readonly numbers: ReadonlyMap<string, number>;
 
   constructor(
     alone: readonly LoneResult[],
-    private readonly roleOf: (id: string) => Role | undefined,
-    private readonly language: Language,
+    instances: readonly TopologyInstance[],
+    private readonly view: View,
   ) {
     // PD compares labels without case: results may spell a domain as another of its stores does.
-    for (const each of alone) this.known.set((each.domains[0] ?? '').toLowerCase(), each);
+    this.known = new Map(alone.map((one) => [(one.domains[0] ?? '').toLowerCase(), one]));
+    this.numbers = new Map(instances.map(({ id }, at) => [id, at]));
   }
 
-  /** The ids of what falls with a domain. */
-  membersOf(domain: string): readonly string[] {
-    return this.known.get(domain.toLowerCase())?.members ?? [];
-  }
-
-  /** Of a part with these names: what its title says, and the attributes that make it a button; nothing where no answer is known. */
-  of(
-    title: string,
-    domains: readonly string[],
-  ): { readonly title: string; readonly button: Markup } | undefined {
-    const found = domains
-      .map((domain) => this.known.get(domain.toLowerCase()))
-      .find((each) => each !== undefined);
+  /** The attributes that make a button of the part with these names and instances; nothing where no answer is known. */
+  of(title: string, domains: readonly string[], inside: readonly TopologyInstance[]): Markup | undefined {
+    const [found] = domains.flatMap((domain) => this.known.get(domain.toLowerCase()) ?? []);
     if (found === undefined) return undefined;
-    const { language } = this;
-    const state = failureState(found);
-    // A process is what its title says.
-    const isProcess = /^(?:store|pd|tidb)=/.test(found.domains[0] ?? '');
-    const template = isProcess ? words.failOne : words.failThis;
-    const fails = render(message(template, { domain: title, members: this.countsOf(found) }), language);
-    const outcome = `${stateSigns[state]} ${stateWords[state][language]}`;
-    const said = this.numberOf(sentence({ ...found, domains: [nameHole] }, language));
-    return {
-      title: `${fails}\n${outcome}`,
-      button: html`role="button" aria-pressed="false" aria-label="${fails}" data-fail="${found.domains[0]}" data-sentence="${said}"`,
-    };
+    // A machine whose stores have different labels is drawn in several places.
+    const falling = new Set([...inside.map(({ id }) => id), ...found.members]);
+    const nodes = [...falling].flatMap((id) => this.numbers.get(id) ?? []).join(' ');
+    const label = formatIn(this.view.language)(messages.fail, { domain: title });
+    return html`aria-label="${label}" tabindex="-1" data-fail="${found.domains[0]}" data-nodes="${nodes}" data-answer="${this.numberOf(found)}"`;
   }
 
-  /** `2 TiKV, 1 PD`. */
-  private countsOf({ members }: LoneResult): string {
-    const counts = new Map<string, number>();
-    for (const id of members) {
-      const role = this.roleOf(id);
-      if (role !== undefined) counts.set(roleName(role), (counts.get(roleName(role)) ?? 0) + 1);
-    }
-    const isChinese = this.language === 'zh-cn';
-    return [...counts]
-      .map(([name, count]) => (isChinese ? `${count} 个 ${name}` : `${count} ${name}`))
-      .join(punctuation[this.language].comma);
+  /** Holds the answers of all buttons made so far. An editor shows the button that simulates. */
+  popup(cluster: string): Markup | undefined {
+    if (this.answers.size === 0) return undefined;
+    const { language } = this.view;
+    const answers = [...this.answers.keys()].map((text) => html`<dl hidden>${trusted(text)}</dl>`);
+    return html`<div aria-live="polite"><div class="popup" hidden><b data-title="${messages.fails[language]}"></b>${answers}<button type="button" class="again" data-simulate="" data-cluster="${cluster}" hidden>${messages.simulate[language]}</button></div></div>`;
   }
 
-  private numberOf(text: string): number {
-    const known = this.sentences.indexOf(text);
-    return known < 0 ? this.sentences.push(text) - 1 : known;
+  private numberOf(failure: LoneResult): number {
+    const { view, answers } = this;
+    const { language } = view;
+    const note = ['back', 'not-needed'].includes(recoveryOf(failure)) ? undefined : failure.healing.reason;
+    const { text } =
+      html`<dt>${messages.service[language]}</dt><dd>${value(serviceCell(failure, language), view)}</dd><dt>${messages.repair[language]}</dt><dd>${value({ ...repairCell(failure, language), note }, view)}</dd>`;
+    const number = answers.get(text) ?? answers.size;
+    answers.set(text, number);
+    return number;
   }
 }

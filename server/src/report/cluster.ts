@@ -1,135 +1,174 @@
-import { type Language, message, render } from '#core/base/messages/message';
-import { levelSummary, type WorstFailure } from '#core/model/results/level-summary';
-import { percent } from '#core/model/results/percent';
+/** One cluster in four tabs. Without a script, and on paper, they stand below one another. */
+
+import { surviveSummary } from '#core/answers/summary/survive';
+import type { Language, Template } from '#core/base/messages/message';
+import type { AnswerOutcome } from '#core/model/results/outcome';
 import type { ClusterReport } from '#core/model/results/report';
-import type { LevelResult, SurviveResult } from '#core/model/results/results';
-import { failureState, failureStates } from '#core/model/results/state';
-import type { TopologyInstance, TopologyNode } from '#core/model/results/topology';
+import { countBySeverity } from '#core/model/results/severity';
+import type { TopologyNode } from '#core/model/results/topology';
+import { type ReportTab, reportTabs } from '../protocol/requests';
 import { capacitySection } from './capacity';
-import { Choices } from './choice';
 import { comparisonSection } from './comparison';
-import { addressOf, boxTitle, type Drawing, draw } from './drawing';
-import { classesSection, cutsSection, levelSection, stateLegend } from './failures';
-import { findingList, type Links, placeLink } from './findings';
-import { type Box, layOut } from './layout';
-import { html, type Markup } from './markup';
-import { outcomeBox } from './outcome';
+import { drawing, fillStep, type Look } from './drawing';
+import { findingList, findingsOutcome } from './findings';
+import { askButton, placeLink, type View } from './links';
+import { html, type Markup, prose } from './markup';
 import { roleName } from './role-names';
-import { askButton, simulationSection } from './simulation';
-import { kindWords, stateSigns, stateWords, words } from './words';
+import { simulationSection } from './simulation';
+import { fold, headline, statusSign, summaryBlock } from './summary';
 
-/** One cluster: verdict, drawing, matrices, findings, assumptions. `id` is unique in the page. */
-export function clusterSection(cluster: ClusterReport, id: string, language: Language, links: Links): Markup {
-  const { survive } = cluster;
-  const choices = choicesOf(cluster, language);
-  const drawing = draw(layOut(cluster.topology), language, `${id}-drawing`, choices);
-  const body = survive === undefined ? undefined : survival(survive, drawing, id, language);
-  const note =
-    survive === undefined
-      ? html`<p class="note">${cluster.unfilled ?? words.notSurveyed[language]}</p>`
-      : undefined;
-  return html`<section class="cluster" id="${id}" aria-labelledby="${id}-title">
-<header><h2 id="${id}-title">${cluster.name}</h2>${chips(cluster, language, links)}${survive && askButton('scenarios', language)}</header>
-${comparisonSection(cluster, `${id}-comparison`, language)}
-${cluster.simulations?.map((played, at) => simulationSection(played, cluster, `${id}-simulation-${at + 1}`, language, links))}
-${survive === undefined ? undefined : html`${outcomeBox(survive.outcome, survive.verdict)}${tiles(survive, language)}`}${note}
-<div class="split"><figure class="drawing" data-sentences="${JSON.stringify(choices.sentences)}">${drawing.svg}${choices.sentences.length === 0 ? undefined : livePanel(cluster.id, language)}<figcaption id="${id}-drawing">${words.drawing[language]}</figcaption>${roleLegend(drawing.boxes)}${topologyTable(drawing.boxes, language, links)}</figure>
-${body}</div>
-${cluster.size === undefined ? undefined : capacitySection(cluster.size, id, language)}
-<h3>${words.findings[language]}${cluster.file.path === cluster.path ? '' : ` · ${cluster.file.path}`}</h3>
-${findingList(cluster.file, language, links)}
-${assumptions(survive, language)}
-</section>`;
-}
+export const tabNames: Readonly<Record<ReportTab, Template>> = {
+  overview: { en: 'Overview', 'zh-cn': '概览' },
+  failures: { en: 'Failures', 'zh-cn': '故障' },
+  capacity: { en: 'Capacity', 'zh-cn': '容量' },
+  findings: { en: 'Findings', 'zh-cn': '问题' },
+};
 
-/** What the chosen failure does; an editor shows the button that plays it. */
-function livePanel(cluster: string, language: Language): Markup {
-  const hint = words.chooseHint[language];
-  return html`<div class="live"><p aria-live="polite" data-hint="${hint}">${hint}</p><button type="button" class="play-failure" data-simulate="" data-cluster="${cluster}" hidden>${words.play[language]}</button></div>`;
-}
+const messages = {
+  fragment: { en: 'This file is only a part of a cluster', 'zh-cn': '该文件只是集群的一部分' },
+  noSize: { en: 'Cannot tell what it needs', 'zh-cn': '无法判断所需资源' },
+  all: { en: 'All clusters', 'zh-cn': '全部集群' },
+  instances: { en: 'Instances', 'zh-cn': '实例' },
+  instance: { en: 'Instance', 'zh-cn': '实例' },
+  role: { en: 'Role', 'zh-cn': '组件' },
+  location: { en: 'Location', 'zh-cn': '位置' },
+} satisfies Record<string, Template>;
 
-function chips(cluster: ClusterReport, language: Language, links: Links): Markup {
-  const { survive } = cluster;
-  const start = { line: 0, character: 0 };
-  const count = (template: { en: string; 'zh-cn': string }, value: number) =>
-    html`<li>${render(message(template, { count: value }), language)}</li>`;
-  return html`<ul class="facts"><li>${placeLink(cluster.path, { start, end: start }, links, cluster.path)}</li><li>${kindWords[cluster.kind]?.[language] ?? cluster.kind}</li><li>${cluster.version}</li>${survive === undefined ? undefined : [count(words.stores, survive.stores), count(words.replicas, survive.replicas)]}</ul>`;
-}
+/** Errors on the first screen. The tab of the findings has all. */
+const errorsMost = 3;
 
-function tiles({ levels }: SurviveResult, language: Language): Markup {
-  const tile = (level: LevelResult) => {
-    const { one, two } = levelSummary(level);
-    const title = render(message(words.ofCount, { level: level.level, count: level.count }), language);
-    return html`<li><h3>${title}</h3>${worstLine(words.anyOne[language], one, language)}${worstLine(words.anyTwo[language], two, language)}</li>`;
+/** The headline of each tab but the overview. */
+export function outcomesOf(
+  cluster: ClusterReport,
+  language: Language,
+): Record<Exclude<ReportTab, 'overview'>, AnswerOutcome> {
+  const { survive, size, unfilled, file, otherFiles } = cluster;
+  const unknown = (text: Template): AnswerOutcome => ({
+    status: 'unknown',
+    headline: unfilled ?? text[language],
+  });
+  return {
+    failures: survive?.outcome ?? unknown(messages.fragment),
+    capacity: size?.outcome ?? unknown(survive === undefined ? messages.fragment : messages.noSize),
+    findings: findingsOutcome([file, ...otherFiles], language),
   };
-  return html`<ul class="tiles">${levels.map(tile)}</ul>`;
 }
 
-function worstLine(label: string, worst: WorstFailure | undefined, language: Language): Markup | undefined {
-  if (worst === undefined) return undefined;
-  const { state, unavailable, bad, count } = worst;
-  const share = unavailable > 0 && unavailable < 1 ? ` · ${percent(unavailable, language)}` : '';
-  const some = bad > 0 && bad < count ? ` · ${render(message(words.badOf, { bad, count }), language)}` : '';
-  return html`<p><span class="dot ${state}" aria-hidden="true">${stateSigns[state]}</span> <b>${label}</b> ${stateWords[state][language]}${share}${some}</p>`;
+interface Placing {
+  /** The tab that is open. */
+  readonly tab: ReportTab;
+  readonly isOpen: boolean;
+  readonly isAlone: boolean;
 }
 
-/** Every part of the drawing that can fail alone can be chosen in it. */
-function choicesOf({ topology, survive }: ClusterReport, language: Language): Choices {
-  const roles = new Map<string, TopologyInstance['role']>();
-  const visit = ({ instances, children }: TopologyNode) => {
-    for (const { id, role } of instances) roles.set(id, role);
-    children.forEach(visit);
+export function clusterSection(
+  cluster: ClusterReport,
+  view: View,
+  { tab: open, isOpen, isAlone }: Placing,
+): Markup {
+  const { id, language } = view;
+  const { size } = cluster;
+  const files = [cluster.file, ...cluster.otherFiles];
+  const outcomes = outcomesOf(cluster, language);
+  const viewOf = (tab: ReportTab) => ({ ...view, id: `${id}-${tab}` });
+  const panels: Readonly<Record<ReportTab, Markup>> = {
+    overview: overview(cluster, view),
+    failures: failures(cluster, viewOf('failures')),
+    capacity:
+      size === undefined
+        ? headline(outcomes.capacity)
+        : capacitySection(size, cluster.input, viewOf('capacity')),
+    findings: html`${headline(outcomes.findings)}${findingList(files, view)}`,
   };
-  visit(topology);
-  return new Choices(survive?.alone ?? [], (id) => roles.get(id), language);
-}
-
-function survival(survive: SurviveResult, drawing: Drawing, id: string, language: Language): Markup {
-  const view = {
-    language,
-    boxesOf: (failure: { readonly domains: readonly string[] }) =>
-      [...new Set(failure.domains.flatMap(drawing.idsOf))].join(' '),
-  };
-  const states = new Set(survive.levels.flatMap(({ failures }) => failures.map(failureState)));
-  const legend = stateLegend(
-    failureStates.filter((state) => states.has(state)),
-    language,
+  const { length } = files.flatMap(({ findings }) => findings);
+  const count =
+    length === 0
+      ? undefined
+      : html` <span class="count ${outcomes.findings.status === 'ok' ? 'hint' : outcomes.findings.status}">${length}</span>`;
+  const tabs = reportTabs.map(
+    (tab) =>
+      html`<button type="button" role="tab" id="${id}-${tab}-tab" data-tab="${tab}" aria-controls="${id}-${tab}" aria-selected="${String(tab === open)}" tabindex="${tab === open ? 0 : -1}">${tabNames[tab][language]}${tab === 'findings' ? count : undefined}</button>`,
   );
-  return html`<div class="survival"><h3 id="${id}-failures">${words.failures[language]}</h3>${legend}${survive.levels.map((level, at) => levelSection(level, view, `${id}-level-${at + 1}`))}${cutsSection(survive, language)}${classesSection(survive, language)}<p class="note">${words.terms[language]}</p></div>`;
+  const bodies = reportTabs.map(
+    (tab) =>
+      html`<div class="panel${tab === open ? ' open' : ''}" role="tabpanel" id="${id}-${tab}" aria-labelledby="${id}-${tab}-tab"><p class="panel-title">${tabNames[tab][language]}</p>${panels[tab]}</div>`,
+  );
+  const back = isAlone ? undefined : html`<a class="back" href="#clusters">← ${messages.all[language]}</a>`;
+  return html`<section class="cluster${isOpen ? ' open' : ''}" id="${id}">${back}
+<header><h2>${cluster.name} <small>${cluster.version}</small></h2><div class="scripted" role="tablist" aria-label="${cluster.name}">${tabs}</div></header>
+${bodies}</section>`;
 }
 
-function roleLegend(boxes: readonly Box[]): Markup {
-  const roles = [...new Set(boxes.flatMap(({ chips: held }) => held.map(({ instance }) => instance.role)))];
-  const item = (role: TopologyInstance['role']) =>
-    html`<li><span class="key ${role}"></span> ${roleName(role)}</li>`;
-  return html`<ul class="legend roles">${roles.map(item)}</ul>`;
+/** What it survives, its errors, a card that leads to each other answer, and the drawing. */
+function overview(cluster: ClusterReport, view: View): Markup {
+  const { id, language } = view;
+  const { path, topology, survive, input } = cluster;
+  const files = [cluster.file, ...cluster.otherFiles];
+  const outcomes = outcomesOf(cluster, language);
+  const errors = Math.min(errorsMost, countBySeverity(files).errors);
+  const card = (tab: keyof typeof outcomes) =>
+    html`<a href="#${id}-${tab}"><small>${tabNames[tab][language]}</small>${statusSign(outcomes[tab].status)}<span>${prose(outcomes[tab].headline)}</span></a>`;
+  // Errors in the files give all answers the same headline.
+  const others = (['capacity', 'findings'] as const).filter(
+    (tab) => outcomes[tab].headline !== outcomes.failures.headline,
+  );
+  const rows = instanceRows(topology, view);
+  const heads = [messages.instance, messages.role, messages.location].map(
+    (head) => html`<th scope="col">${head[language]}</th>`,
+  );
+  const picture = html`${errors === 0 ? undefined : findingList(files, view, errors)}
+<div class="answers">${others.map(card)}</div>${clusterDrawing(cluster, view)}`;
+  const { subject = [], notes = [], next = [] } = survive ? surviveSummary(survive, { language, input }) : {};
+  // Only where the answer is open does the next step matter more than the drawing's hint to click.
+  const isOpen = outcomes.failures.status === 'unknown';
+  const summary = {
+    outcome: outcomes.failures,
+    subject,
+    notes,
+    next: isOpen ? next : [],
+    figures: [],
+    sections: [],
+  };
+  const instances = html`<p>${placeLink(path, { line: 0, character: 0 }, view, path)}</p><table><thead><tr>${heads}</tr></thead><tbody>${rows}</tbody></table>`;
+  return html`${summaryBlock(summary, view, picture)}${fold(`${id}-instances`, messages.instances[language], rows.length, instances)}`;
+}
+
+function failures(cluster: ClusterReport, view: View): Markup {
+  const { id, language } = view;
+  const { survive, simulations = [], compared, input } = cluster;
+  const [first] = simulations;
+  const runs = simulations.map((run, at) =>
+    simulationSection(run, cluster, { ...view, id: `${id}-run-${at + 1}` }),
+  );
+  const survival =
+    survive === undefined
+      ? headline(outcomesOf(cluster, language).failures)
+      : html`<div class="actions">${askButton('scenarios', language)}</div>${summaryBlock(surviveSummary(survive, { language, input }), view, first ? undefined : clusterDrawing(cluster, view))}`;
+  return html`${first && compared && comparisonSection([first, compared], view)}${runs}<div class="survival">${survival}</div>`;
+}
+
+/** With all nodes up. `size` knows how full the disks of a component are together, or only its fullest. */
+function clusterDrawing({ id, topology, survive, size }: ClusterReport, view: View): Markup {
+  const hasDisks = size?.figures.some(({ name }) => name === 'storage.capacity');
+  const disks = (hasDisks ? (size?.uses ?? []) : []).filter(
+    ({ resource, scope, component }) => resource === 'disk-space' && scope === component,
+  );
+  const look: Look = {
+    caption: disks.length > 0 ? 'average' : 'squares',
+    fillOf: ({ role }) =>
+      disks.filter(({ component }) => component === role).map(({ use }) => fillStep(use))[0],
+  };
+  return drawing(topology, survive?.alone ?? [], look, { ...view, cluster: id });
 }
 
 /** The drawing in words; each instance leads to its line. */
-function topologyTable(boxes: readonly Box[], language: Language, links: Links): Markup {
-  const rows = boxes.flatMap((box) =>
-    box.chips.map(({ instance }) => {
-      const place = placeLink(instance.path, { start: instance.at, end: instance.at }, links, instance.id);
-      const domain =
-        box.node.kind === 'label' ? (box.node.domains[0] ?? '') : enclosing(box, boxes, language);
-      const machine = box.node.kind === 'machine' ? box.node.name : (addressOf(box) ?? '');
-      return html`<tr><td>${domain}</td><td>${machine}</td><td>${roleName(instance.role)}</td><td>${place}</td></tr>`;
-    }),
-  );
-  const heads = [words.domain, words.machine, words.role, words.instance].map((word) => word[language]);
-  return html`<details><summary>${words.drawingTable[language]}</summary><table><thead><tr>${heads.map((head) => html`<th scope="col">${head}</th>`)}</tr></thead><tbody>${rows}</tbody></table></details>`;
-}
-
-/** The domain around a machine's box. */
-function enclosing(box: Box, boxes: readonly Box[], language: Language): string {
-  const parent = boxes.find((candidate) => candidate.boxes.includes(box));
-  if (parent === undefined || parent.node.kind === 'cluster') {
-    return box.node.kind === 'unscheduled' ? boxTitle(box, language) : '';
-  }
-  return parent.node.domains[0] ?? boxTitle(parent, language);
-}
-
-function assumptions(survive: SurviveResult | undefined, language: Language): Markup | undefined {
-  if (survive === undefined || survive.assumptions.length === 0) return undefined;
-  return html`<h3>${words.assumptions[language]}</h3><ul class="assumptions">${survive.assumptions.map((text) => html`<li>${text}</li>`)}</ul>`;
+function instanceRows(node: TopologyNode, view: View, above = ''): Markup[] {
+  const location = node.kind === 'label' ? (node.domains[0] ?? above) : above;
+  return [
+    ...node.instances.map(
+      ({ id, role, path, at }) =>
+        html`<tr><th scope="row">${placeLink(path, at, view, id)}</th><td>${roleName(role)}</td><td>${location}</td></tr>`,
+    ),
+    ...node.children.flatMap((child) => instanceRows(child, view, location)),
+  ];
 }

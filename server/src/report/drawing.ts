@@ -1,158 +1,177 @@
-import type { Language } from '#core/base/messages/message';
-import type { TopologyInstance } from '#core/model/results/topology';
-import { width as columnsOf } from '#core/model/results/width';
-import type { Choices } from './choice';
-import type { Box, Chip, Layout, Metrics } from './layout';
+/** The cluster as a card for each zone, a row for each rack and a square for each store. The browser lays it out. */
+
+import { groupBy } from '#core/base/collections/maps';
+import { formatIn, type Template } from '#core/base/messages/message';
+import { isMachineLevel } from '#core/input/cluster/level-names';
+import { levelWord } from '#core/model/results/names';
+import type { LoneResult } from '#core/model/results/results';
+import type { TopologyInstance, TopologyNode } from '#core/model/results/topology';
+import { Choices } from './choice';
+import type { View } from './links';
 import { html, type Markup } from './markup';
-import { roleName, shortRoleName } from './role-names';
-import { words } from './words';
+import { roleName } from './role-names';
 
-export interface Drawing {
-  readonly svg: Markup;
-  /** The boxes and chips that a domain of the results names, by its spelling. */
-  readonly idsOf: (domain: string) => readonly number[];
-  /** The chip of an instance, by its id. */
-  readonly idsOfInstance: (id: string) => readonly number[];
-  /** All boxes, parents before children, for the table beside the drawing. */
-  readonly boxes: readonly Box[];
+const messages = {
+  title: { en: 'The cluster', 'zh-cn': '集群拓扑' },
+  unplaced: { en: 'Location unknown', 'zh-cn': '位置未知' },
+  unscheduled: { en: 'Pods', 'zh-cn': 'Pod（节点待调度）' },
+  machines: { en: 'Machines', 'zh-cn': '机器' },
+  count: { en: '{count} {role}', 'zh-cn': '{count} 个 {role}' },
+  squares: { en: 'One square for each store.', 'zh-cn': '每个方块是一个 store。' },
+  filled: {
+    en: 'One square for each store, filled as its disk is.',
+    'zh-cn': '每个方块是一个 store，填充高度即磁盘使用率。',
+  },
+  average: {
+    en: 'One square for each store, filled as the average disk is.',
+    'zh-cn': '每个方块是一个 store，填充高度即平均磁盘使用率。',
+  },
+  click: { en: 'Click anything to fail it.', 'zh-cn': '点击任意部分，查看其故障的影响。' },
+  failed: { en: 'down', 'zh-cn': '故障' },
+  impaired: { en: 'impaired or leaving', 'zh-cn': '异常或下线中' },
+  outside: { en: 'not in the cluster', 'zh-cn': '不在集群中' },
+  low: { en: 'low on space', 'zh-cn': '空间不足' },
+} satisfies Record<string, Template>;
+
+/** `low`: it runs, and PD puts nothing more on its disk. */
+export const nodeStates = ['failed', 'impaired', 'outside', 'low'] as const;
+
+export type NodeState = (typeof nodeStates)[number];
+
+/** A square is filled in so many steps. The page's policy forbids inline styles, so each step is a rule. */
+export const fillSteps = 20;
+
+/** What the instances look like. */
+export interface Look {
+  readonly caption: 'squares' | 'filled' | 'average';
+  /** In `fillSteps`; nothing where it is not known. */
+  readonly fillOf: (instance: TopologyInstance) => number | undefined;
+  readonly stateOf?: (instance: TopologyInstance) => NodeState | undefined;
+  /** The states that the legend explains. */
+  readonly states?: readonly NodeState[];
+  readonly title?: Markup;
 }
 
-interface Pen {
-  readonly metrics: Metrics;
-  readonly language: Language;
-  readonly choices: Choices | undefined;
-  readonly idsOf: Drawing['idsOf'];
+interface Pen extends Look, View {
+  readonly choices: Choices;
+  readonly numbers: ReadonlyMap<TopologyInstance, number>;
 }
 
-/**
- * The cluster as nested failure domains. With `choices` each of them, each machine and each process is a button. `caption`: id of the
- * element that describes the picture.
- */
-export function draw(
-  { root, metrics }: Layout,
-  language: Language,
-  caption: string,
-  choices?: Choices,
-): Drawing {
-  const boxes = allBoxes(root);
-  const byDomain = new Map<string, number[]>();
-  // PD compares labels without case: results may spell a domain as another of its stores does.
-  const remember = (domain: string, id: number) => {
-    const ids = byDomain.get(domain.toLowerCase());
-    if (ids === undefined) byDomain.set(domain.toLowerCase(), [id]);
-    else ids.push(id);
-  };
-  const byInstance = new Map<string, number>();
-  for (const { id, node, chips } of boxes) {
-    for (const domain of node.domains) remember(domain, id);
-    for (const chip of chips) {
-      byInstance.set(chip.instance.id, chip.id);
-      for (const domain of chip.instance.domains) remember(domain, chip.id);
-    }
-  }
-  const idsOfInstance = (id: string) => [byInstance.get(id) ?? []].flat();
-  // Labels that the drawing has no level for: what falls with them is shown one by one.
-  const idsOf = (domain: string) =>
-    byDomain.get(domain.toLowerCase()) ?? (choices?.membersOf(domain) ?? []).flatMap(idsOfInstance);
-  const pen: Pen = { metrics, language, choices, idsOf };
-  const [width, height] = [Math.ceil(root.width), Math.ceil(root.height)];
-  const svg = html`<svg class="topology ${metrics.density}" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="group" aria-labelledby="${caption}">${drawBox(root, pen)}</svg>`;
-  return { svg, boxes, idsOf, idsOfInstance };
+/** Up to so many machines with stores are named in a card; more share a row. A card that is alone has room for more. */
+const [namedMost, namedAloneMost] = [4, 24];
+
+/** A share of a disk as a step of a square. A disk with any data shows some. */
+export function fillStep(share: number): number {
+  return share <= 0 ? 0 : Math.min(fillSteps, Math.max(1, Math.round(share * fillSteps)));
 }
 
-function allBoxes(box: Box): Box[] {
-  return [box, ...box.boxes.flatMap(allBoxes)];
+/** Their order gives them their numbers, `data-node`. */
+export function instancesIn({ instances, children }: TopologyNode): TopologyInstance[] {
+  return [...instances, ...children.flatMap(instancesIn)];
 }
 
-function drawBox(box: Box, pen: Pen): Markup {
-  const inside = [
-    ...box.chips.map((chip) => drawChip(chip, isTwin(chip, box), pen)),
-    ...box.boxes.map((child) => drawBox(child, pen)),
+/** Every part of which `alone` says what its failure does is a button. */
+export function drawing(
+  topology: TopologyNode,
+  alone: readonly LoneResult[],
+  look: Look,
+  view: View & { readonly cluster: string },
+): Markup {
+  const format = formatIn(view.language);
+  const instances = instancesIn(topology);
+  const choices = new Choices(alone, instances, view);
+  const pen: Pen = { ...look, ...view, choices, numbers: new Map(instances.map((one, at) => [one, at])) };
+  const machines = topology.children.filter(isMachine);
+  const isFew = machines.length <= namedMost;
+  const places = topology.children.filter((node) => isFew || !isMachine(node));
+  const cards = isFew ? places : [{ ...topology, children: machines }, ...places];
+  const drawn = cards.map((node) => card(node, cards.length === 1 ? namedAloneMost : namedMost, pen));
+  const key = (kind: string, state: NodeState | undefined, text: string) =>
+    html` <span class="key"><span class="store ${kind}" data-state="${state}"></span> ${text}</span>`;
+  const keys = [
+    instances.some(({ role }) => role === 'tiflash') ? key('tiflash', undefined, 'TiFlash') : undefined,
+    look.states?.map((state) => key('tikv', state, format(messages[state]))),
   ];
-  if (box.node.kind === 'cluster') return html`<g>${inside}</g>`;
-  const title = boxTitle(box, pen.language);
-  const choice = pen.choices?.of(title, box.node.domains);
-  const button = choice && buttonOf(choice.button, box.node.domains, pen);
-  const frame = html`<rect class="box" x="${box.x}" y="${box.y}" width="${box.width}" height="${box.height}" rx="6"${button}/>`;
-  return html`<g class="domain ${box.node.kind}" data-box="${box.id}"><title>${choice?.title ?? title}</title>${frame}${drawTitle(box, title, pen)}${inside}</g>`;
+  const hint =
+    alone.length === 0 ? undefined : html` <span class="scripted">${format(messages.click)}</span>`;
+  return html`<h4>${look.title ?? format(messages.title)}</h4><figure class="topology"><div class="cards">${drawn}</div>${choices.popup(view.cluster)}<figcaption>${format(messages[look.caption])}${hint}${keys}</figcaption></figure>`;
 }
 
-/** A box or a chip that can be chosen: the arrow keys lead from one to the next, so that a drawing is one stop for Tab. */
-function buttonOf(button: Markup, domains: readonly string[], { idsOf }: Pen): Markup {
-  const boxes = domains.slice(0, 1).flatMap(idsOf).join(' ');
-  return html` ${button} tabindex="-1" data-boxes="${boxes}"`;
+function isMachine({ kind, level, children }: TopologyNode): boolean {
+  return kind === 'machine' || (kind === 'label' && isMachineLevel(level) && children.length === 0);
 }
 
-/** What stands on a box: `zone z1`, an address, or why its place is not known. */
-export function boxTitle({ node }: Box, language: Language): string {
-  switch (node.kind) {
-    case 'cluster':
-      return node.name;
-    case 'label':
-      return `${node.level} ${node.name}`;
-    case 'machine':
-      return node.name;
-    case 'unplaced':
-      return words.unplaced[language];
-    case 'unscheduled':
-      return words.unscheduled[language];
-  }
+function isStore({ role }: TopologyInstance): boolean {
+  return role === 'tikv' || role === 'tiflash';
 }
 
-function drawTitle(box: Box, title: string, { metrics }: Pen): Markup | undefined {
-  if (box.head === 0) return undefined;
-  const room = Math.floor((box.width - 2 * metrics.pad - 14) / metrics.letter);
-  const shown = clip(title, room);
-  const x = box.x + metrics.pad;
-  const y = box.y + box.head - 7;
-  const address = addressOf(box);
-  const aside =
-    address !== undefined && metrics.density === 'full' && columnsOf(title) + address.length + 2 < room
-      ? html`<text class="aside" x="${box.x + box.width - metrics.pad - 14}" y="${y}">${address}</text>`
-      : undefined;
-  const cross = html`<text class="cross" aria-hidden="true" x="${box.x + box.width - metrics.pad}" y="${y}">✕</text>`;
-  return html`<text class="title" x="${x}" y="${y}">${shown}</text>${aside}${cross}`;
+function storesFirst({ instances }: TopologyNode): TopologyInstance[] {
+  return instances.toSorted((a, b) => Number(isStore(b)) - Number(isStore(a)));
 }
 
-/** The address of a labelled domain that is one machine. */
-export function addressOf({ node }: Box): string | undefined {
-  if (node.kind !== 'label') return undefined;
-  return node.domains.find((domain) => domain.startsWith('machine='))?.slice('machine='.length);
+function card(node: TopologyNode, namedUpTo: number, pen: Pen): Markup {
+  const format = formatIn(pen.language);
+  const counts = [...groupBy(instancesIn(node), ({ role }) => role)].map(
+    ([role, { length }], at) =>
+      html`${at > 0 ? ' · ' : ''}<span class="unit">${format(messages.count, { count: length, role: roleName(role) })}</span>`,
+  );
+  return html`<div class="card ${node.kind}">${name(node, 'name', pen)}<small>${counts}</small><div class="rows">${rows(node, namedUpTo, pen)}</div></div>`;
 }
 
-function drawChip({ id, instance, x, y }: Chip, twin: boolean, pen: Pen): Markup {
-  const { chipWidth, chipHeight, density } = pen.metrics;
-  const label = density === 'dots' ? undefined : chipLabel(instance, twin, pen.metrics);
+/** A row for each rack, then the machines. What has no store comes last. */
+function rows(node: TopologyNode, namedUpTo: number, pen: Pen): Markup {
+  const machines = node.children.filter(isMachine);
+  const withStores = machines.filter(({ instances }) => instances.some(isStore));
+  const named = withStores.length <= namedUpTo ? withStores : [];
+  const row = (child: TopologyNode) =>
+    html`<div class="row">${name(child, 'name', pen)}<div class="rows">${rows(child, 0, pen)}</div></div>`;
+  const racks = node.children.filter((child) => !isMachine(child));
+  const own = [
+    racks.map(row),
+    named.length === 0 ? undefined : html`<div class="named">${named.map(row)}</div>`,
+  ];
+  const rest = [
+    ...storesFirst(node).map((one) => square(one, pen)),
+    ...(named.length > 0 ? [] : withStores).map((one) => machine(one, pen)),
+
+    ...machines.filter((one) => !withStores.includes(one)).map((one) => machine(one, pen)),
+  ];
+  return html`${own}${rest.length === 0 ? undefined : html`<div class="squares">${rest}</div>`}`;
+}
+
+/** A bar ties together the instances of one machine. */
+function machine(node: TopologyNode, pen: Pen): Markup {
+  const squares = storesFirst(node).map((one) => square(one, pen));
+  return squares.length === 1
+    ? html`${squares}`
+    : html`<div class="machine">${name(node, 'bar', pen)}${squares}</div>`;
+}
+
+function name(node: TopologyNode, kind: 'name' | 'bar', pen: Pen): Markup {
   const text =
-    label === undefined
-      ? undefined
-      : html`<text x="${x + chipWidth / 2}" y="${y + chipHeight / 2}">${clip(label, Math.floor(chipWidth / 5.6))}</text>`;
-  const title = `${roleName(instance.role)} ${instance.id}`;
-  const choice = pen.choices?.of(title, instance.domains);
-  const button = choice && buttonOf(choice.button, instance.domains, pen);
-  const rect = html`<rect x="${x}" y="${y}" width="${chipWidth}" height="${chipHeight}" rx="${density === 'dots' ? 2 : 4}"${button}/>`;
-  return html`<g class="chip ${instance.role}" data-box="${id}"><title>${choice?.title ?? title}</title>${rect}${text}</g>`;
+    node.kind === 'label' || node.kind === 'machine'
+      ? node.name
+      : messages[node.kind === 'cluster' ? 'machines' : node.kind][pen.language];
+  const title = node.kind === 'label' ? `${levelWord(node.level)} ${text}` : text;
+  const choice = pen.choices.of(title, node.domains, instancesIn(node));
+  return part(html`class="${kind}" title="${title}"`, choice, kind === 'name' ? text : '');
 }
 
-/** Another of its kind is in the same box. */
-function isTwin({ instance }: Chip, { chips }: Box): boolean {
-  return chips.some((chip) => chip.instance !== instance && chip.instance.role === instance.role);
+function square(instance: TopologyInstance, pen: Pen): Markup {
+  const { role, id, domains } = instance;
+  const title = `${roleName(role)} ${id}`;
+  const [fill, state] = [pen.fillOf(instance), pen.stateOf?.(instance)];
+  const looks = html`${fill === undefined ? undefined : html` data-fill="${fill}"`}${state && html` data-state="${state}"`}`;
+  const attributes = html`class="${isStore(instance) ? 'store' : 'chip'} ${role}" title="${title}" data-node="${pen.numbers.get(instance)}"${looks}`;
+  return part(
+    attributes,
+    pen.choices.of(title, domains, [instance]),
+    isStore(instance) ? '' : roleName(role),
+  );
 }
 
-/** Twins with their port, Pods with their number. */
-function chipLabel({ role, id }: TopologyInstance, twin: boolean, { density }: Metrics): string {
-  if (density === 'compact') return shortRoleName(role);
-  const number = twin ? /[:-](\d+)$/.exec(id)?.[1] : undefined;
-  return number === undefined ? roleName(role) : `${roleName(role)} ${number}`;
-}
-
-/** At most `columns` columns wide. */
-function clip(text: string, columns: number): string {
-  if (columnsOf(text) <= columns) return text;
-  let shown = '';
-  for (const character of text) {
-    if (columnsOf(shown + character) >= columns) break;
-    shown += character;
-  }
-  return `${shown}…`;
+function part(attributes: Markup, choice: Markup | undefined, text: string): Markup {
+  return choice === undefined
+    ? html`<span ${attributes}>${text}</span>`
+    : html`<button type="button" ${attributes} ${choice}>${text}</button>`;
 }

@@ -1,48 +1,57 @@
-import type { Language } from '#core/base/messages/message';
+import { formatIn, type Language, type Template } from '#core/base/messages/message';
 import { punctuation } from '#core/base/messages/punctuation';
-import type { Range } from '#core/base/text/lines';
+import type { AnswerOutcome } from '#core/model/results/outcome';
 import type { CheckedFile, FindingResult } from '#core/model/results/results';
+import { countBySeverity, severities } from '#core/model/results/severity';
 import { severityName } from '#core/service/analysis/rule-page';
-import { html, type Markup } from './markup';
-import { words } from './words';
+import { placeLink, type View } from './links';
+import { html, type Markup, prose } from './markup';
 
-export interface Links {
-  /**
-   * The address of a file for who opens the page in a browser, relative to the page; nothing for a file that
-   * cannot be reached. Absent in an editor, which makes links of its own.
-   */
-  readonly hrefOf?: (path: string) => string | undefined;
+const messages = {
+  none: { en: 'No findings', 'zh-cn': '没有发现问题' },
+  error: { en: '1 error', 'zh-cn': '1 个错误' },
+  errors: { en: '{count} errors', 'zh-cn': '{count} 个错误' },
+  warning: { en: '1 warning', 'zh-cn': '1 个警告' },
+  warnings: { en: '{count} warnings', 'zh-cn': '{count} 个警告' },
+  note: { en: '1 note', 'zh-cn': '1 条提示' },
+  notes: { en: '{count} notes', 'zh-cn': '{count} 条提示' },
+  fix: { en: 'Fix', 'zh-cn': '修复' },
+} satisfies Record<string, Template>;
+
+const signs = { error: '✕', warning: '▲', information: 'i', hint: '·' } as const;
+
+/** `✕ 2 errors, 1 warning`. */
+export function findingsOutcome(files: readonly CheckedFile[], language: Language): AnswerOutcome {
+  const format = formatIn(language);
+  const { errors, warnings, information, hints } = countBySeverity(files);
+  const counted = (count: number, one: Template, many: Template) =>
+    count === 0 ? [] : [format(count === 1 ? one : many, { count })];
+  const parts = [
+    ...counted(errors, messages.error, messages.errors),
+    ...counted(warnings, messages.warning, messages.warnings),
+    ...counted(information + hints, messages.note, messages.notes),
+  ];
+  return {
+    status: errors > 0 ? 'failed' : warnings > 0 ? 'warning' : 'ok',
+    headline: parts.join(punctuation[language].comma) || format(messages.none),
+  };
 }
 
-const severitySigns = { error: '✕', warning: '▲', information: 'i', hint: '·' } as const;
-
-export function findingList(file: CheckedFile, language: Language, links: Links): Markup {
-  if (file.findings.length === 0) return html`<p class="good">✓ ${words.noFindings[language]}</p>`;
-  return html`<ul class="findings">${file.findings.map((finding) => findingItem(file.path, finding, language, links))}</ul>`;
+/** The worst first; no more than `most`. */
+export function findingList(files: readonly CheckedFile[], view: View, most?: number): Markup {
+  const all = files.flatMap(({ path, findings }) => findings.map((finding) => ({ path, finding })));
+  const sorted = severities.flatMap((severity) => all.filter(({ finding }) => finding.severity === severity));
+  return html`<ul class="findings">${sorted.slice(0, most).map(({ path, finding }) => findingItem(path, finding, view))}</ul>`;
 }
 
-function findingItem(path: string, finding: FindingResult, language: Language, links: Links): Markup {
+function findingItem(path: string, finding: FindingResult, view: View): Markup {
   const { severity, code, message, range, related, fixes } = finding;
-  const also = related.map(
-    (other) =>
-      html`<p class="related">${words.also[language]} ${placeLink(other.path, other.range, links)} ${other.message}</p>`,
+  const { language } = view;
+  const others = related.map(
+    (other) => html`<p>${placeLink(other.path, other.range.start, view)} ${prose(other.message)}</p>`,
   );
-  const ways = fixes.map(
-    ({ title }) =>
-      html`<p class="fix"><b>${words.fix[language]}${punctuation[language].colon}</b>${title}</p>`,
+  const titles = fixes.map(
+    ({ title }) => html`<p>${messages.fix[language]}${punctuation[language].colon}${prose(title)}</p>`,
   );
-  return html`<li class="${severity}"><p><span class="severity ${severity}"><span aria-hidden="true">${severitySigns[severity]}</span> ${severityName(severity, language)}</span> <code>${code}</code> ${placeLink(path, range, links)}</p><p class="message">${message}</p>${also}${ways}</li>`;
-}
-
-/**
- * Leads to a place in a file: an editor makes of `data-line` a jump, a browser at least opens the file where
- * the page knows its address.
- */
-export function placeLink(path: string, { start }: Range, { hrefOf }: Links, text?: string): Markup {
-  const label = text ?? `${path}:${start.line + 1}:${start.character + 1}`;
-  const place = html`data-path="${path}" data-line="${start.line}" data-character="${start.character}"`;
-  if (hrefOf === undefined) return html`<button type="button" class="link" ${place}>${label}</button>`;
-  const href = hrefOf(path);
-  if (href === undefined) return html`<code>${label}</code>`;
-  return html`<a href="${href}" ${place}>${label}</a>`;
+  return html`<li><span class="sign ${severity}" role="img" aria-label="${severityName(severity, language)}">${signs[severity]}</span><div><p>${prose(message)}</p><p>${placeLink(path, range.start, view)} <code>${code}</code></p>${others}${titles}</div></li>`;
 }

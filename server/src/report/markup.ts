@@ -21,6 +21,16 @@ export function trusted(text: string): Markup {
   return new Markup(text);
 }
 
+const amount =
+  /(\d[\d,.]* (?:%|ms|s|min|h|days|months|cores|[kKMGTP]?i?B|秒|分钟|小时|天|核|个月)(?![A-Za-z]))/;
+
+/** A sentence: `code` between backticks is set as code, and no line breaks between a number and its unit. */
+export function prose(text: string): Markup {
+  const words = (part: string) =>
+    part.split(amount).map((piece, at) => (at % 2 === 0 ? piece : html`<span class="unit">${piece}</span>`));
+  return html`${text.split(/`([^`]+)`/).map((part, at) => (at % 2 === 0 ? words(part) : html`<code>${part}</code>`))}`;
+}
+
 function flatten(value: Piece): string {
   if (value === undefined) return '';
   if (value instanceof Markup) return value.text;

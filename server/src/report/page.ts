@@ -2,17 +2,16 @@
  * The report as one self-contained page: styles and script inline, nothing from the network. Pure text to
  * text: the command line writes it to a file, the language server hands it to the editor's webview.
  */
-import { type Language, message, render } from '#core/base/messages/message';
-import { worstSingle } from '#core/model/results/level-summary';
+import type { Language, Template } from '#core/base/messages/message';
 import type { ClusterReport, ReportData } from '#core/model/results/report';
-import type { CheckedFile } from '#core/model/results/results';
 import type { ReportTab, Shown } from '../protocol/requests';
-import { clusterSection } from './cluster';
-import { findingList, type Links } from './findings';
-import { html, type Markup, trusted } from './markup';
+import { clusterSection, outcomesOf, tabNames } from './cluster';
+import { findingList } from './findings';
+import type { Links, View } from './links';
+import { html, type Markup, prose, trusted } from './markup';
 import { pageScript } from './script';
 import { pageStyle } from './style';
-import { stateSigns, stateWords, words } from './words';
+import { statusSign } from './summary';
 
 /** Whoever shows the page puts a nonce in the place of this. */
 export const noncePlaceholder = '{{nonce}}';
@@ -25,20 +24,44 @@ const policy = [
   "form-action 'none'",
 ].join('; ');
 
+const messages = {
+  cluster: { en: 'Cluster', 'zh-cn': '集群' },
+  unknown: { en: 'Unknown', 'zh-cn': '未知' },
+  otherFiles: { en: 'Other files', 'zh-cn': '其他文件' },
+} satisfies Record<string, Template>;
+
+export interface PageOptions extends Links {
+  /** The tab on which it opens. Default: that of a simulation, else the overview or the list of the clusters. */
+  readonly tab?: ReportTab | undefined;
+}
+
 /** The whole page, with `{{nonce}}` still to be filled in by `withNonce`. `shown`: what an editor asks for to get it again. */
-export function reportPage(
-  data: ReportData,
-  links: Links & { readonly tab?: ReportTab | undefined } = {},
-  shown?: Shown,
-): string {
-  const { language, clusters } = data;
-  const contents = clusters.length > 1 ? tableOfContents(clusters, language) : undefined;
-  const body = html`<main data-tab="${links.tab ?? 'overview'}"${shown && html` data-shown="${JSON.stringify(shown)}"`}>
-<header class="page"><h1>${data.title}</h1></header>
-${contents}
-${clusters.map((cluster, at) => clusterSection(cluster, `cluster-${at + 1}`, language, links))}
-${otherFiles(data, links)}
-<footer>${madeBy(data)}</footer>
+export function reportPage(data: ReportData, { tab, ...links }: PageOptions = {}, shown?: Shown): string {
+  const { language, clusters, otherFiles, madeBy } = data;
+  const isAlone = clusters.length === 1;
+  const simulated = clusters.findIndex(({ simulations }) => simulations?.length);
+  const open = simulated < 0 && (isAlone || tab !== undefined) ? 0 : simulated;
+  const viewOf = (id: string): View => ({ ...links, language, id });
+  const sections = clusters.map((cluster, at) =>
+    clusterSection(
+      isAlone ? { ...cluster, otherFiles: [...cluster.otherFiles, ...otherFiles] } : cluster,
+      viewOf(`cluster-${at + 1}`),
+      {
+        tab: tab ?? (at === simulated ? 'failures' : 'overview'),
+        isOpen: at === open,
+        isAlone,
+      },
+    ),
+  );
+  const others =
+    otherFiles.length === 0
+      ? undefined
+      : html`<h2>${messages.otherFiles[language]}</h2>${otherFiles.map((file) => html`<h3>${file.path}</h3>${findingList([file], viewOf('other'))}`)}`;
+  const list = html`<section class="cluster${open < 0 ? ' open' : ''}" id="clusters"><p class="verdict" aria-hidden="true">${data.title}</p>${clusterList(clusters, language)}${others}</section>`;
+  const body = html`<main${shown && html` data-shown="${JSON.stringify(shown)}"`}>
+<h1 class="unseen">${data.title}</h1>
+${isAlone ? sections : html`${list}${sections}`}
+<footer>Regionwise ${madeBy.version}${madeBy.command && html` · <code>${madeBy.command}</code>`}</footer>
 </main>`;
   return wholePage(data.title, language, pageStyle, body);
 }
@@ -69,27 +92,20 @@ export function withNonce(page: string, nonce: string): string {
   return page.replaceAll(noncePlaceholder, nonce);
 }
 
-function tableOfContents(clusters: readonly ClusterReport[], language: Language): Markup {
-  const item = ({ name, path, survive }: ClusterReport, at: number) => {
-    const worst = survive === undefined ? undefined : worstSingle(survive);
-    const sign =
-      worst === undefined
-        ? undefined
-        : html`<span class="dot ${worst}" title="${stateWords[worst][language]}">${stateSigns[worst]}</span> `;
-    return html`<li><a href="#cluster-${at + 1}">${sign}<b>${name}</b></a> <span class="path">${path}</span><span class="verdict-line">${survive?.verdict}</span></li>`;
+/** A row for each cluster with its three answers, each of which leads to its tab. */
+function clusterList(clusters: readonly ClusterReport[], language: Language): Markup {
+  const tabs = ['failures', 'capacity', 'findings'] as const;
+  const row = (cluster: ClusterReport, at: number) => {
+    const outcomes = outcomesOf(cluster, language);
+    const cells = tabs.map(
+      (tab) =>
+        html`<td data-column="${tabNames[tab][language]}"><a class="${outcomes[tab].status}" href="#cluster-${at + 1}-${tab}">${statusSign(outcomes[tab].status)}<span>${prose(tab === 'capacity' && outcomes[tab].status === 'unknown' ? messages.unknown[language] : outcomes[tab].headline)}</span></a></td>`,
+    );
+    const isUnique = clusters.filter(({ name }) => name === cluster.name).length === 1;
+    return html`<tr><th scope="row"><a href="#cluster-${at + 1}-overview">${cluster.name}</a>${isUnique ? undefined : html`<small>${cluster.path.split('/').slice(-2).join('/')}</small>`}</th>${cells}</tr>`;
   };
-  return html`<nav aria-label="${words.contents[language]}"><ol class="contents">${clusters.map(item)}</ol></nav>`;
-}
-
-/** Files that belong to no cluster, or to a part of one, and still have findings. */
-function otherFiles({ otherFiles: files, language }: ReportData, links: Links): Markup | undefined {
-  if (files.length === 0) return undefined;
-  const one = (file: CheckedFile) => html`<h3>${file.path}</h3>${findingList(file, language, links)}`;
-  return html`<section class="cluster"><h2>${words.otherFiles[language]}</h2>${files.map(one)}</section>`;
-}
-
-function madeBy({ madeBy: { version, command }, language }: ReportData): Markup {
-  const made = render(message(words.made, { version }), language);
-  if (command === undefined) return html`<p>${made}</p>`;
-  return html`<p>${made} · ${words.again[language]} <code>${command}</code></p>`;
+  const heads = [messages.cluster, ...tabs.map((tab) => tabNames[tab])].map(
+    (head) => html`<th scope="col">${head[language]}</th>`,
+  );
+  return html`<table class="answer clusters"><thead><tr>${heads}</tr></thead><tbody>${clusters.map(row)}</tbody></table>`;
 }

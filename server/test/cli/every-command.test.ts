@@ -76,7 +76,7 @@ describe('every command', () => {
     },
     demo() {
       assert.match(output('demo shop --html report.html'), /Verdict shop .* Try next: npx regionwise check/);
-      assert.match(read('report.html'), /<svg.*10\.1\.3\.12/s);
+      assert.match(read('report.html'), /class="topology".*10\.1\.3\.12/s);
     },
   };
 

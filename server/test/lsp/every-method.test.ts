@@ -163,7 +163,10 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
     assert.deepEqual([symbol?.location.uri, symbol?.location.range.start.line], [document, 28]);
   },
   async 'regionwise/report'(method) {
-    assert.match((await client.request<custom.ReportAnswer>(method, { uri })).html, /<svg.*10\.1\.3\.12/s);
+    assert.match(
+      (await client.request<custom.ReportAnswer>(method, { uri })).html,
+      /class="topology".*10\.1\.3\.12/s,
+    );
   },
   async 'regionwise/explain'(method) {
     const { markdown } = await client.request<custom.ExplainAnswer>(method, { code: 'labels/value-slip' });
@@ -251,7 +254,7 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
 
 /** The arguments of each command, and what the page that it opens or the edit that it makes must contain. */
 const commandTests: Record<keyof typeof commands, [args: () => unknown[], expected: RegExp]> = {
-  showReport: [() => [uri], /<svg.*10\.1\.3\.12/s],
+  showReport: [() => [uri], /class="topology".*10\.1\.3\.12/s],
   explainRule: [() => ['labels/value-slip'], /`labels\/value-slip` · warning/],
   simulateFailure: [() => [uri, 'zone=z3'], /Failure of zone=z3/],
   playScenario: [() => [client.openAt(scenario, files.get(scenario) ?? '')], /Scenario outage/],

@@ -71,7 +71,7 @@ describe('language server: simulation', () => {
       });
       assert.deepEqual([...new Set(answer.lines.map((each) => each.line))], [line]);
       assert.equal(answer.html.split('data-failure=').length - 1, 1);
-      assert.ok(answer.html.includes(`data-cluster="${cluster}" data-moments`), cluster);
+      assert.ok(answer.html.includes(`data-failure="store=shop-tikv-0" data-cluster="${cluster}"`), cluster);
     }
   });
 
@@ -93,7 +93,7 @@ describe('language server: someone who never stops typing', () => {
       const typing = setInterval(() => client.edit(uri, '#', '#'), 2);
       try {
         const { html } = await client.request<{ html: string }>(method, { uri, fail: 'zone=z1' });
-        assert.match(html, /<svg/);
+        assert.match(html, /class="topology"/);
       } finally {
         clearInterval(typing);
         await client.stop();

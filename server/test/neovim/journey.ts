@@ -97,7 +97,7 @@ export async function journey(neovim: Neovim, folder: string, tally: Tally): Pro
     await answer('any one zone');
     await neovim.lua('vim.lsp.codelens.run()');
     const [, page = ''] = await told(/Open (\S+\.html)/);
-    assert.match(readFileSync(page, 'utf8'), /<h1>.*topology\.yaml/);
+    assert.match(readFileSync(page, 'utf8'), /<h1.*topology\.yaml/);
   });
 
   await tally.step('plays a failure that is chosen from a list', async () => {

@@ -1,10 +1,9 @@
+import { strict as assert } from 'node:assert';
 import type { Language } from '#core/base/messages/message';
-import { LineIndex } from '#core/base/text/lines';
-import type { ClusterReport, ReportData } from '#core/model/results/report';
-import type { FailureResult, LevelResult, SurviveResult } from '#core/model/results/results';
-import { topologyOf } from '#core/model/results/topology';
+import type { ReportData } from '#core/model/results/report';
 import { analyse } from '#core/service/analysis/analyse';
-import { toCheckResult } from '#core/service/analysis/check';
+import { report } from '#core/service/analysis/report';
+import { simulate } from '#core/service/analysis/simulate';
 
 /** A topology with `zones` × `hosts` stores, PD and TiDB on their machines. */
 export function topologyText(zones: number, hosts: number, zoneName = (zone: number) => `z${zone}`): string {
@@ -31,101 +30,35 @@ export function topologyText(zones: number, hosts: number, zoneName = (zone: num
   ].join('\n');
 }
 
-/** A report as the command makes it, the survival filled in by hand: three zones, any one may fail. */
-export function reportData(
-  text: string,
-  language: Language = 'en',
-  zoneName = (zone: number) => `z${zone}`,
-): ReportData {
-  const path = 'samples/demo/topology.yaml';
-  const analysis = analyse([{ path, text }], { language });
-  const [file] = toCheckResult(analysis).files;
-  const [cluster] = analysis.clusters;
-  if (cluster === undefined || file === undefined) throw new Error('the fixture holds one cluster');
-  const report: ClusterReport = {
-    id: cluster.name,
-    name: cluster.name,
-    path,
-    kind: cluster.kind,
-    version: cluster.version.value,
-    topology: topologyOf(cluster, new Map([[cluster.path, new LineIndex(text)]])),
-    survive: survival(zoneName),
-    file,
-  };
+export interface Extras {
+  readonly language?: Language;
+  readonly plan?: string;
+  /** A failure to be simulated in it. */
+  readonly fail?: string;
+}
+
+/** The report of a topology, as the command makes it. */
+export function reportData(text: string, { language = 'en', plan, fail }: Extras = {}): ReportData {
+  const files = [
+    { path: 'demo/topology.yaml', text },
+    ...(plan === undefined ? [] : [{ path: 'demo/topology.plan.yaml', text: plan }]),
+  ];
+  const madeBy = { version: '0.1.0', command: 'regionwise demo samples --html out/report.html' };
+  const data = report(analyse(files, { language }), { title: 'Regionwise report', madeBy });
+  if (fail === undefined) return data;
+  const answer = simulate(files, { fail, language });
+  assert.ok(answer.ok);
   return {
-    language,
-    title: 'Regionwise report',
-    madeBy: { version: '0.1.0', command: 'regionwise demo samples --html out/report.html' },
-    clusters: [report],
-    otherFiles: [],
+    ...data,
+    clusters: data.clusters.map((cluster) => ({ ...cluster, simulations: [answer.result] })),
   };
 }
 
-export function failure(domains: readonly string[], change: Partial<FailureResult> = {}): FailureResult {
-  return {
-    domains,
-    count: 1,
-    unavailable: 0,
-    lost: 0,
-    degraded: 1,
-    range: { low: change.unavailable ?? 0, high: change.unavailable ?? 0 },
-    service: { pd: 'quorum', tidb: 2 / 3, ok: (change.unavailable ?? 0) === 0 },
-    heals: true,
-    healing: { outcome: 'full', copies: 3, reason: '' },
-    overloaded: [],
-    ...change,
-  };
-}
-
-function survival(zoneName: (zone: number) => string): SurviveResult {
-  const zones = [1, 2, 3].map((zone) => `zone=${zoneName(zone)}`);
-  const alone = {
-    heals: false,
-    healing: { outcome: 'blocked' as const, copies: 2, reason: 'No zone is left for the third copy.' },
-  };
-  const gone = {
-    unavailable: 1,
-    degraded: 0,
-    service: { pd: 'lost' as const, tidb: 1 / 3, ok: false },
-    heals: false,
-    healing: { outcome: 'no-quorum' as const, copies: 1, reason: 'Without a quorum PD can move nothing.' },
-  };
-  const zone: LevelResult = {
-    level: 'zone',
-    count: 3,
-    failures: [
-      ...zones.map((domain) => failure([domain], alone)),
-      failure([zones[0] ?? '', zones[1] ?? ''], gone),
-      failure([zones[0] ?? '', zones[2] ?? ''], gone),
-      failure([zones[1] ?? '', zones[2] ?? ''], gone),
-    ],
-  };
-  const host: LevelResult = {
-    level: 'host',
-    count: 9,
-    failures: [
-      failure([`${zones[0]}/host=h1-1`], { count: 9, degraded: 1 / 3 }),
-      failure([`${zones[0]}/host=h1-1`, `${zones[1]}/host=h2-1`], {
-        count: 27,
-        unavailable: 1 / 9,
-        degraded: 5 / 9,
-        range: { low: 0, high: 0.2 },
-        heals: false,
-      }),
-    ],
-  };
-  return {
-    schema: 'regionwise/survive/1',
-    outcome: { status: 'ok', headline: 'Survives the loss of any one zone' },
-    cluster: 'demo',
-    path: 'samples/demo/topology.yaml',
-    replicas: 3,
-    stores: 9,
-    verdict: 'Serves through any one zone and any one host; a host heals, a zone does not.',
-    levels: [zone, host],
-    cuts: [
-      { domains: [zones[0] ?? '', zones[1] ?? ''], count: 3, unavailable: 1, lost: 0, service: gone.service },
-    ],
-    assumptions: ['PD’s persisted settings equal those of the file.'],
-  };
+/** What a reader sees of some markup, with single blanks between its parts. */
+export function textOf(markup: string): string {
+  return markup
+    .replace(/<(style|script)\b.*?<\/\1>|<\/?span\b[^>]*>/gs, '')
+    .replace(/<[^>]*>/g, ' ')
+    .replace(/\s+/g, ' ')
+    .trim();
 }

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import type { ReportData } from '#core/model/results/report';
 import { reportPage, withNonce } from '#server/report/page';
-import { reportData, topologyText } from './fixture';
+import { reportData, textOf, topologyText } from './fixture';
 
 /** Elements that have no end. */
 const voids = new Set(['meta', 'br']);
@@ -27,9 +27,26 @@ function tagsOf(page: string): string[] {
   return found;
 }
 
-const page = reportPage(reportData(topologyText(3, 3)));
+const healthy = topologyText(3, 3);
+const plan =
+  'workload: { data: 100 GB, growth: 1 GB/day }\nhardware: { default: { cpu: 16, memory: 64 GB, disk: 1 TB } }\n';
+
+/** The text of a tab of the first cluster. */
+function tabOf(page: string, tab: string): string {
+  const panel = page
+    .split('<div class="panel')
+    .find((part) => part.includes(`"tabpanel" id="cluster-1-${tab}"`));
+  return textOf(`<${panel}`);
+}
 
 describe('the report page', () => {
+  let data: ReportData;
+  let page = '';
+  before(() => {
+    data = reportData(healthy, { plan, fail: 'zone=z3' });
+    page = reportPage(data);
+  });
+
   it('is well-formed', () => {
     assert.ok(tagsOf(page).length > 100);
   });
@@ -56,69 +73,84 @@ describe('the report page', () => {
     assert.ok(!withNonce(page, 'abc').includes('{{'));
   });
 
-  it('has a table beside every picture, and names on all that can be chosen', () => {
-    const tags = tagsOf(page);
-    const pictures = tags.filter((tag) => tag.startsWith('<svg'));
-    assert.equal(pictures.length, 1);
-    for (const tag of pictures) assert.match(tag, / aria-labelledby="cluster-1-drawing"/);
-    assert.match(page, /<svg[\s\S]*<\/svg>[\s\S]*<details><summary>The drawing as a table/);
-    for (const tag of tags.filter((found) => / role="button"/.test(found))) {
-      assert.match(tag, / tabindex="0" aria-label="[^"]+"/);
-    }
-    for (const tag of tags.filter((found) => / class="cell /.test(found)))
-      assert.match(tag, / aria-label="[^"]+"/);
-    const ids = [...page.matchAll(/ id="([^"]*)"/g)].map(([, id]) => id);
-    assert.equal(new Set(ids).size, ids.length, 'ids are unique');
+  it('names every picture and every button of the drawing, and has unique ids', () => {
+    const named = tagsOf(page).filter((tag) => / role="img"| data-fail=/.test(tag));
+    assert.ok(named.length > 30);
+    for (const tag of named) assert.match(tag, / aria-label="[^"]+"/);
+    const twice = reportPage({ ...data, clusters: [...data.clusters, ...data.clusters] });
+    const ids = [...twice.matchAll(/ id="([^"]*)"/g)].map(([, id]) => id);
+    assert.equal(new Set(ids).size, ids.length);
   });
 
-  it('knows the boxes of every failure', () => {
-    const boxes = new Set([...page.matchAll(/ data-box="(\d+)"/g)].map(([, id]) => id));
-    const failing = [...page.matchAll(/ data-boxes="([^"]*)"/g)].map(([, ids = '']) => ids);
-    assert.ok(failing.length > 0);
-    for (const ids of failing) {
-      assert.notEqual(ids, '');
-      for (const id of ids.split(' ')) assert.ok(boxes.has(id), `box ${id}`);
+  for (const [tab, texts] of [
+    ['overview', ['✓ Survives the loss of any one zone', 'Findings ✓1 note', 'Instances (15)']],
+    [
+      'failures',
+      ['✓ Survives the loss of zone z3', 'Data lost none', 'The cluster at 0 s', 'one zone ✓ stays up'],
+    ],
+    ['capacity', ['Role Has Needs', 'Data, one copy', 'Use today']],
+  ] as const) {
+    it(`has the answer in the tab ${tab}`, () => {
+      for (const text of texts) assert.ok(tabOf(page, tab).includes(text), `${text}\n${tabOf(page, tab)}`);
+    });
+  }
+
+  it('opens on the tab that is asked for, else on a simulation, the only cluster or the list', () => {
+    const idle = data.clusters.map((cluster) => ({ ...cluster, simulations: [] }));
+    for (const [clusters, tab, wanted] of [
+      [idle, undefined, 'cluster-1-overview'],
+      [idle, 'capacity', 'cluster-1-capacity'],
+      [data.clusters, undefined, 'cluster-1-failures'],
+      [[...idle, ...data.clusters], undefined, 'cluster-2-failures'],
+      [[...idle, ...idle], 'findings', 'cluster-1-findings'],
+      [[...idle, ...idle], undefined, 'clusters'],
+    ] as const) {
+      const open = /"cluster open" id="(clusters)"|"cluster open".*?"panel open"[^>]*? id="([^"]+)"/s.exec(
+        reportPage({ ...data, clusters }, { tab }),
+      );
+      assert.equal(open?.[1] ?? open?.[2], wanted);
     }
   });
 
-  it('says the verdict, the shares, the assumptions and how it was made', () => {
-    for (const text of [
-      'Serves through any one zone and any one host; a host heals, a zone does not.',
-      'zone=z1 + zone=z2: outage. Regions: 100 % unavailable',
-      '11.1 %',
-      '0 % to 20 %',
-      'and 26 like it',
-      'PD’s persisted settings equal those of the file.',
-      'regionwise demo samples --html out/report.html',
-    ]) {
-      assert.ok(page.includes(text), text);
-    }
+  it('has the first errors on the first screen', () => {
+    const broken = reportPage(reportData(`global: { a: 1, b: 1, c: 1, d: 1 }\n${healthy}`));
+    assert.match(tabOf(broken, 'overview'), /^Overview ✕ 4 errors: TiUP refuses this file/);
+    const counts = ['overview', 'findings'].map(
+      (tab) => tabOf(broken, tab).match(/tiup\/unknown-field/g)?.length,
+    );
+    assert.deepEqual(counts, [3, 4]);
+  });
+
+  it('counts the findings of the plan with those of the topology', () => {
+    const shown = reportPage(reportData(healthy, { plan: 'workload: { data: much }\n' }));
+    for (const tab of ['overview', 'findings']) assert.match(tabOf(shown, tab), /topology\.plan\.yaml:1/);
+  });
+
+  it('has a copy button for every command, and keeps numbers with their units', () => {
+    assert.match(page, /<code>tiup cluster start [^<]*<\/code><button[^>]*data-copied/);
+    assert.match(page, /<span class="unit">64 GB<\/span>/);
   });
 
   it('is Chinese where it is asked to be', () => {
-    const chinese = reportPage(reportData(topologyText(3, 3), 'zh-cn'));
+    const chinese = reportPage(reportData(healthy, { language: 'zh-cn' }));
     assert.match(chinese, /<html lang="zh-Hans">/);
-    for (const text of ['故障与影响', '任意一个', '以表格显示此图', '没有发现问题'])
-      assert.ok(chinese.includes(text), text);
+    for (const text of ['概览', '故障范围', '集群拓扑', '复制']) assert.ok(chinese.includes(text), text);
   });
 
   it('leads to the source: marks for an editor, addresses for a browser', () => {
-    assert.match(
-      page,
-      /<button type="button" class="link" data-path="samples\/demo\/topology.yaml" data-line="0"/,
-    );
-    const browser = reportPage(reportData(topologyText(3, 3)), { hrefOf: (path) => `./${path}` });
+    assert.match(page, /<button type="button" class="link" data-path="demo\/topology.yaml" data-line="0"/);
+    const browser = reportPage(data, { hrefOf: (path) => `./${path}` });
     assert.match(
       browser,
-      /<a href="\.\/samples\/demo\/topology\.yaml" data-path="[^"]*" data-line="0"[^>]*>samples\/demo\/topology\.yaml<\/a>/,
+      /<a href="\.\/demo\/topology\.yaml" class="link" data-path="[^"]*" data-line="0"[^>]*>demo\/topology\.yaml<\/a>/,
     );
-    const nowhere = reportPage(reportData(topologyText(3, 3)), { hrefOf: () => undefined });
-    assert.match(nowhere, /<code>samples\/demo\/topology\.yaml<\/code>/);
+    const nowhere = reportPage(data, { hrefOf: () => undefined });
+    assert.match(nowhere, /<code>demo\/topology\.yaml<\/code>/);
   });
 
   it('shows what files say and never runs it', () => {
     const evil = (zone: number) => `z${zone}</title><script>alert("1")</script>'"&{{nonce}}\u0000`;
-    const data = reportData(topologyText(3, 3, evil), 'en', evil);
+    const data = reportData(topologyText(3, 3, evil));
     const hurt: ReportData = {
       ...data,
       title: evil(1),
@@ -142,20 +174,10 @@ describe('the report page', () => {
   });
 
   it('says what it has no survival of', () => {
-    const data = reportData(topologyText(3, 3));
     const part = { ...data, clusters: data.clusters.map((cluster) => ({ ...cluster, survive: undefined })) };
     const shown = reportPage(part);
     tagsOf(shown);
-    assert.ok(shown.includes('This file is a part of a cluster'));
-  });
-
-  it('begins with a table of contents where there are several clusters', () => {
-    const data = reportData(topologyText(3, 3));
-    const shown = reportPage({ ...data, clusters: [...data.clusters, ...data.clusters] });
-    tagsOf(shown);
-    assert.match(shown, /<nav aria-label="Clusters">[\s\S]*href="#cluster-2"/);
-    const ids = [...shown.matchAll(/ id="([^"]*)"/g)].map(([, id]) => id);
-    assert.equal(new Set(ids).size, ids.length, 'ids are unique');
+    assert.ok(shown.includes('This file is only a part of a cluster'));
   });
 });
 

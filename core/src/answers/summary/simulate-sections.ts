@@ -23,6 +23,14 @@ const messages = {
   someEvents: { en: '{count} events', 'zh-cn': '{count} 个事件' },
   time: { en: 'Time', 'zh-cn': '时间' },
   event: { en: 'What happens', 'zh-cn': '事件' },
+  operations: { en: 'Operations', 'zh-cn': '运维操作' },
+  operation: { en: 'Operation', 'zh-cn': '操作' },
+  takes: { en: 'Takes', 'zh-cn': '耗时' },
+  moves: { en: 'Moves', 'zh-cn': '迁移量' },
+  limit: { en: 'Limited by', 'zh-cn': '瓶颈' },
+  refused: { en: 'does not start', 'zh-cn': '无法开始' },
+  open: { en: 'does not end', 'zh-cn': '未能完成' },
+  someLeaders: { en: '{count} leaders', 'zh-cn': '{count} 个 leader' },
   stores: { en: 'Stores', 'zh-cn': '各 store' },
   oneStore: { en: '1 store', 'zh-cn': '1 个 store' },
   someStores: { en: '{count} stores', 'zh-cn': '{count} 个 store' },
@@ -50,9 +58,16 @@ const messages = {
 } satisfies Record<string, Template>;
 
 /** `✓ rto < 30 s: got 25 s`, in the order of the scenario. */
-export function expectationValues({ expect }: SimulateResult, language: Language): Value[] {
+export function expectationValues({ expect, scenario }: SimulateResult, language: Language): Value[] {
   const format = formatIn(language);
-  return expect.map(({ text, got, ok }) => marked(ok ? 'ok' : 'failed', format(messages.got, { text, got })));
+  return expect.map(({ text, got, ok, line }) => ({
+    ...marked(ok ? 'ok' : 'failed', format(messages.got, { text, got })),
+    source: sourceOf(scenario, line),
+  }));
+}
+
+function sourceOf(path: string | undefined, line: number | undefined): Value['source'] {
+  return path === undefined || line === undefined ? undefined : { path, line };
 }
 
 export function simulateSections(result: SimulateResult, language: Language): Section[] {
@@ -81,12 +96,13 @@ export function simulateSections(result: SimulateResult, language: Language): Se
       }),
       table: {
         columns: [right(format(messages.time)), left(format(messages.event))],
-        rows: events.map(({ tMs, subject, what }) => [
+        rows: events.map(({ tMs, subject, what, line }) => [
           time(tMs),
-          subject + punctuation[language].colon + what,
+          { text: subject + punctuation[language].colon + what, source: sourceOf(scenario, line) },
         ]),
       },
     },
+    operationSection(result, language),
     {
       id: 'stores',
       title: format(messages.stores),
@@ -120,6 +136,30 @@ export function simulateSections(result: SimulateResult, language: Language): Se
     },
     { id: 'range', title: format(messages.range), items: repairRange(result, language) },
   ];
+}
+
+function operationSection({ operations }: SimulateResult, language: Language): Section {
+  const format = formatIn(language);
+  const heads = [messages.operation, messages.takes, messages.moves, messages.limit];
+  return {
+    id: 'operations',
+    title: format(messages.operations),
+    table: {
+      columns: heads.map((head) => left(format(head))),
+      rows: operations.map(({ what, subject, startsMs, endsMs, bytes, leaders, blockedBy, bottleneck }) => [
+        `${what} ${subject}`,
+        startsMs === null || endsMs === null
+          ? { text: format(startsMs === null ? messages.refused : messages.open), status: 'failed' }
+          : printDuration(endsMs - startsMs, language),
+        bytes > 0
+          ? printBytes(bytes)
+          : leaders > 0
+            ? format(messages.someLeaders, { count: Math.round(leaders) })
+            : '',
+        blockedBy ?? bottleneck ?? '',
+      ]),
+    },
+  };
 }
 
 /** `5:00:18`: late in a scenario, seconds still matter. */

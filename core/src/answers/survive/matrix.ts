@@ -9,8 +9,6 @@ import type { Judgement } from './judge';
 export interface MatrixOptions {
   /** Lists every failure by itself instead of one for each class of equivalent ones. */
   readonly all?: boolean;
-  /** The same for levels of at most so many domains, for a matrix that is drawn. */
-  readonly allUpTo?: number;
   /** Keeps the worst so many of each level. */
   readonly top?: number;
 }
@@ -30,10 +28,9 @@ export function* judgingLevel(
   { domains }: FailureLevel,
   equivalence: Equivalence,
   judge: Judge,
-  { all, allUpTo = 0 }: MatrixOptions,
+  { all: listed = false }: MatrixOptions,
   count?: Count,
 ): Generator<void, JudgedClass[]> {
-  const listed = all === true || domains.length <= allUpTo;
   if (count !== undefined && domains.length <= countedMax) {
     return yield* judged(yield* countedClasses(domains, equivalence, count, listed), judge);
   }

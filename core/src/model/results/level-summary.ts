@@ -1,4 +1,4 @@
-import type { FailureResult, LevelResult, SurviveResult } from './results';
+import type { FailureResult, LevelResult } from './results';
 import { type FailureState, failureState, failureStates } from './state';
 
 /** The worst of several failures. */
@@ -28,12 +28,6 @@ export function levelSummary({ failures, ...level }: LevelResult): LevelSummary 
     one: worst(failures.filter(({ domains }) => domains.length === 1)),
     two: worst(failures.filter(({ domains }) => domains.length === 2)),
   };
-}
-
-/** What the worst failure of a single domain, at any level, does: the answer in one word. */
-export function worstSingle({ levels }: SurviveResult): FailureState {
-  const ranks = levels.map((level) => rankOf(levelSummary(level).one?.state ?? 'serves'));
-  return failureStates[Math.max(0, ...ranks)] ?? 'serves';
 }
 
 function worst(failures: readonly FailureResult[]): WorstFailure | undefined {

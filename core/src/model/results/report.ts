@@ -39,6 +39,10 @@ export interface ClusterReport {
   readonly size?: SizeResult;
   /** The file that was checked: its own, or the scenario for which it was read. */
   readonly file: CheckedFile;
+  /** Its plan and the other files that describe it, where they have findings. */
+  readonly otherFiles: readonly CheckedFile[];
+  /** The paths and flags that name it to a command. */
+  readonly input: readonly string[];
   /** The drawing with the nodes that a scenario adds, by the path of the scenario. */
   readonly scaledOut?: Readonly<Record<string, TopologyNode>>;
   /** Another run, which is shown side by side with the first of `simulations`. */

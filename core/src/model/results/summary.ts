@@ -23,6 +23,8 @@ export interface Value {
   readonly status?: OutcomeStatus | undefined;
   /** Fainter words that go with it. */
   readonly note?: string | undefined;
+  /** The line of a file that it is about, from 0. A page links to it. */
+  readonly source?: { readonly path: string; readonly line: number } | undefined;
 }
 
 export interface SummaryFigure extends Value {

@@ -21,9 +21,6 @@ export interface ReportOptions {
   readonly madeBy: MadeBy;
 }
 
-/** Levels of at most so many domains are listed failure by failure, to be drawn as a matrix. */
-export const matrixDomainsMax = 14;
-
 /** All that a report says of the files of an analysis: their findings, their clusters and what those survive. */
 export function report(analysis: Analysis, options: ReportOptions): ReportData {
   return toEnd(reporting(analysis, options));
@@ -47,10 +44,16 @@ export function* reporting(analysis: Analysis, options: ReportOptions): Generato
         ? [[scenario.path, topologyOf(whole, analysis.lines)] as const]
         : [];
     });
-    const made = yield* clusterReport(cluster, file, analysis);
+    const paths = [...filesOf(cluster), analysis.plans.get(cluster)?.path];
+    const otherFiles = files.filter(
+      (one) => one !== file && paths.includes(one.path) && one.findings.length > 0,
+    );
+    const made = { ...(yield* clusterReport(cluster, file, analysis)), otherFiles };
     clusters.push(grown.length === 0 ? made : { ...made, scaledOut: Object.fromEntries(grown) });
   }
-  const told = new Set(clusters.map(({ file }) => file.path));
+  const told = new Set(
+    clusters.flatMap(({ file, otherFiles }) => [file, ...otherFiles].map(({ path }) => path)),
+  );
   const otherFiles = files.filter(({ path, findings }) => !told.has(path) && findings.length > 0);
   return { language, ...options, clusters, otherFiles };
 }
@@ -64,15 +67,17 @@ function* clusterReport(
   cluster: Cluster,
   file: CheckedFile,
   analysis: Analysis,
-): Generator<unknown, ClusterReport> {
+): Generator<unknown, Omit<ClusterReport, 'otherFiles'>> {
   const { language, lines, plans, today } = analysis;
-  const asked = { language, allUpTo: matrixDomainsMax, alone: true };
+  const asked = { language, alone: true };
   const template = unanswerable(cluster, analysis);
   const isUnknown = cluster.fragment || template !== undefined;
   const size = isUnknown ? undefined : sizeDescribed(cluster, plans.get(cluster), language, { today });
   const checked = <Result extends Warned>(result: Result) => withErrors(result, cluster, analysis, language);
+  const sharesFile = analysis.clusters.some((other) => other !== cluster && other.path === cluster.path);
   return {
     id: clusterId(cluster),
+    input: [cluster.path, ...(sharesFile ? ['--cluster', clusterId(cluster)] : [])],
     name: cluster.name,
     path: filesOf(cluster).includes(file.path) ? file.path : cluster.path,
     kind: cluster.kind,

@@ -1,36 +1,21 @@
-/** Makes the whole drawing one stop for Tab. */
-export function setTabStop(parts: readonly SVGElement[], stop: SVGElement | undefined): void {
-  for (const part of parts) part.setAttribute('tabindex', part === stop ? '0' : '-1');
-}
-
-/** Moves the focus from the part at `index` to the part that the key points to. */
-export function moveInDrawing(event: KeyboardEvent, parts: readonly SVGElement[], index: number): void {
-  const next = {
-    ArrowLeft: parts[index - 1],
-    ArrowUp: parts[index - 1],
-    ArrowRight: parts[index + 1],
-    ArrowDown: parts[index + 1],
-    Home: parts[0],
-    End: parts.at(-1),
-  }[event.key];
-  if (next === undefined) return;
-  event.preventDefault();
-  setTabStop(parts, next);
-  next.focus();
-}
-
-/** Moves the focus to the next cell of the matrix. Tab still reaches every cell. */
-export function moveInMatrix(event: KeyboardEvent): void {
-  const cell =
-    event.target instanceof Element ? event.target.closest<HTMLTableCellElement>('.matrix td') : null;
-  if (cell === null) return;
-  const next = {
-    ArrowLeft: cell.previousElementSibling,
-    ArrowRight: cell.nextElementSibling,
-    ArrowUp: cell.parentElement?.previousElementSibling?.children[cell.cellIndex],
-    ArrowDown: cell.parentElement?.nextElementSibling?.children[cell.cellIndex],
-  }[event.key]?.querySelector('button');
-  if (!next) return;
-  event.preventDefault();
-  next.focus();
+/** Makes `parts` one stop for Tab, in which the arrow keys, Home and End move the focus. `onMove` hears of each move. */
+export function connectArrowKeys(parts: readonly HTMLElement[], onMove?: (part: HTMLElement) => void): void {
+  for (const [at, part] of parts.entries()) {
+    part.addEventListener('keydown', (event) => {
+      const [before, after] = [parts.at(at - 1), parts[(at + 1) % parts.length]];
+      const next = {
+        ArrowLeft: before,
+        ArrowUp: before,
+        ArrowRight: after,
+        ArrowDown: after,
+        Home: parts[0],
+        End: parts.at(-1),
+      }[event.key];
+      if (next === undefined) return;
+      event.preventDefault();
+      for (const other of parts) other.tabIndex = other === next ? 0 : -1;
+      next.focus();
+      onMove?.(next);
+    });
+  }
 }

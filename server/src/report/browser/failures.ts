@@ -1,52 +1,51 @@
-import { moveInDrawing, moveInMatrix, setTabStop } from './arrow-keys';
+import { connectArrowKeys } from './arrow-keys';
 
-/** A part of the drawing, or a button in a table. */
-type Button = HTMLElement | SVGElement;
+const gapPx = 6;
 
-/** Shows the failure that the reader chooses in the drawing of a cluster. */
-export function connectFailures(section: HTMLElement): void {
-  const drawing = section.querySelector<HTMLElement>('figure[data-sentences]');
-  const caption = drawing?.querySelector<HTMLElement>('.live p');
-  if (!drawing || !caption) return;
-  const sentences: readonly string[] = JSON.parse(drawing.dataset.sentences ?? '[]');
-  const play = drawing.querySelector('[data-simulate]');
-  const parts = [...drawing.querySelectorAll<SVGElement>('[data-boxes]')];
-  const buttons = section.querySelectorAll<Button>('[data-boxes]');
-  const boxes = drawing.querySelectorAll<SVGElement>('[data-box]');
-  let chosen: Button | undefined;
+/** Fails what the reader clicks in a drawing, and opens the answer next to it. */
+export function connectFailures(drawing: HTMLElement): void {
+  const popup = drawing.querySelector<HTMLElement>('.popup');
+  const title = popup?.querySelector('b');
+  if (!popup || !title) return;
+  const parts = [...drawing.querySelectorAll<HTMLElement>('[data-fail]')];
+  let chosen: HTMLElement | undefined;
 
-  const choose = (button?: Button) => {
-    chosen = button?.dataset.boxes === chosen?.dataset.boxes ? undefined : button;
-    const ids = chosen?.dataset.boxes;
-    const failed = new Set(ids?.split(' '));
-    for (const box of boxes) box.classList.toggle('failed', failed.has(box.dataset.box ?? ''));
-    for (const each of buttons) {
-      const pressed = String(each.dataset.boxes === ids);
-      if (each.getAttribute('aria-pressed') !== pressed) each.setAttribute('aria-pressed', pressed);
-    }
-    play?.setAttribute('data-simulate', chosen?.dataset.fail ?? '');
-    caption.textContent = chosen === undefined ? (caption.dataset.hint ?? '') : describe(chosen, sentences);
+  const choose = (part?: HTMLElement) => {
+    chosen?.removeAttribute('aria-expanded');
+    chosen = part === chosen ? undefined : part;
+    const { nodes, answer, fail = '' } = chosen?.dataset ?? {};
+    const falling = new Set(nodes?.split(' '));
+    for (const node of drawing.querySelectorAll<HTMLElement>('[data-node]'))
+      node.classList.toggle('falls', falling.has(node.dataset.node ?? ''));
+    drawing.classList.toggle('choosing', chosen !== undefined);
+    popup.hidden = chosen === undefined;
+    if (chosen === undefined) return;
+    chosen.ariaExpanded = 'true';
+    const name = chosen.title;
+    title.textContent = (title.dataset.title ?? '').replace('{domain}', () => name);
+    for (const [at, one] of popup.querySelectorAll('dl').entries()) one.hidden = at !== Number(answer);
+    popup.querySelector('[data-simulate]')?.setAttribute('data-simulate', fail);
+    place(popup, chosen, drawing);
   };
 
-  section.addEventListener('click', ({ target }) => {
-    const button = target instanceof Element ? target.closest<Button>('[data-boxes]') : null;
-    if (button !== null) choose(button);
+  document.addEventListener('click', ({ target }) => {
+    if (target instanceof Node && popup.contains(target)) return;
+    const part = parts.find((one) => one === target);
+    if (part !== undefined || chosen !== undefined) choose(part);
   });
-  section.addEventListener('keydown', (event) => {
-    const part = parts.find((each) => each === event.target);
-    if (event.key === 'Escape' && chosen !== undefined) choose();
-    else if (part === undefined) moveInMatrix(event);
-    else if (event.key === 'Enter' || event.key === ' ') {
-      event.preventDefault();
-      choose(part);
-    } else moveInDrawing(event, parts, parts.indexOf(part));
+  drawing.addEventListener('keydown', ({ key }) => {
+    if (key !== 'Escape') return;
+    chosen?.focus();
+    choose();
   });
-  setTabStop(parts, parts[0]);
+  connectArrowKeys(parts);
+  parts[0]?.setAttribute('tabindex', '0');
 }
 
-function describe(button: Button, sentences: readonly string[]): string {
-  const { sentence, said, fail = '' } = button.dataset;
-  return (
-    sentences[Number(sentence)]?.replace('{}', () => fail) ?? said ?? button.getAttribute('aria-label') ?? ''
-  );
+/** Above the part, so that what fails stays in view; below it where the window ends. */
+function place(popup: HTMLElement, part: HTMLElement, drawing: HTMLElement): void {
+  const [at, frame] = [part.getBoundingClientRect(), drawing.getBoundingClientRect()];
+  const above = at.top - popup.offsetHeight - gapPx;
+  popup.style.top = `${(above < 0 ? at.bottom + gapPx : above) - frame.top}px`;
+  popup.style.left = `${Math.max(0, Math.min(at.left - frame.left - 2 * gapPx, frame.width - popup.offsetWidth))}px`;
 }

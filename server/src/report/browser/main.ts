@@ -1,8 +1,10 @@
-/** The script of the report page. It changes classes, attributes and text, never markup. */
+/** The script of every page. It changes classes, attributes and text, never markup. */
 import { connectCopy } from './copy';
 import { connectFailures } from './failures';
+import { connectTabs } from './tabs';
 import { connectTimeline } from './timeline';
 
-document.querySelectorAll<HTMLElement>('section.simulation').forEach(connectTimeline);
-document.querySelectorAll<HTMLElement>('section.cluster').forEach(connectFailures);
+connectTabs();
+document.querySelectorAll<HTMLElement>('.timeline').forEach(connectTimeline);
+document.querySelectorAll<HTMLElement>('.topology').forEach(connectFailures);
 document.querySelectorAll<HTMLElement>('[data-copied]').forEach(connectCopy);

@@ -1,15 +1,13 @@
 import type { Moment } from '../moments';
 
-const states = ['failed', 'impaired', 'outside', 'filling', 'low'] as const;
-const stepMs = 1400;
+const stepMs = 450;
 
-/** Lets the slider, the play button and the events of a simulation move through its time. */
-export function connectTimeline(section: HTMLElement): void {
-  const moments: readonly Moment[] = JSON.parse(section.dataset.moments ?? '[]');
-  const slider = section.querySelector<HTMLInputElement>('input[type=range]');
-  const play = section.querySelector<HTMLElement>('.play');
+/** Lets the slider and the play button move the figures and the drawing through the time of a simulation. */
+export function connectTimeline(timeline: HTMLElement): void {
+  const moments: readonly Moment[] = JSON.parse(timeline.dataset.moments ?? '[]');
+  const slider = timeline.querySelector('input');
+  const play = timeline.querySelector<HTMLElement>('[data-pause]');
   if (slider === null || play === null) return;
-  const events = section.querySelectorAll<HTMLElement>('button[data-moment]');
   const playLabel = play.textContent;
   let timer: number | undefined;
 
@@ -18,12 +16,9 @@ export function connectTimeline(section: HTMLElement): void {
     const moment = moments[index];
     if (moment === undefined) return;
     slider.valueAsNumber = index;
-    slider.setAttribute('aria-valuetext', `${moment.time} ${moment.text} ${moment.figures}`);
-    for (const event of events) {
-      if (Number(event.dataset.moment) === index) event.setAttribute('aria-current', 'step');
-      else event.removeAttribute('aria-current');
-    }
-    draw(section, moment);
+    draw(timeline, moment);
+    const figures = [...timeline.querySelectorAll('.legend li')].map(({ textContent }) => textContent);
+    slider.ariaValueText = [moment.time, moment.text, ...figures].join(' · ');
   };
   const pause = () => {
     window.clearInterval(timer);
@@ -38,31 +33,23 @@ export function connectTimeline(section: HTMLElement): void {
       if (isAtEnd()) pause();
     }, stepMs);
   };
-  const pauseAt = (index: number) => {
-    pause();
-    goTo(index);
-  };
 
-  play.hidden = false;
   play.addEventListener('click', () => (timer === undefined ? start() : pause()));
-  slider.addEventListener('input', () => pauseAt(slider.valueAsNumber));
-  for (const event of events) event.addEventListener('click', () => pauseAt(Number(event.dataset.moment)));
+  slider.addEventListener('input', () => {
+    pause();
+    goTo(slider.valueAsNumber);
+  });
   goTo(slider.valueAsNumber);
 }
 
-function draw(section: HTMLElement, moment: Moment): void {
-  const captions = section.querySelector('.moment')?.children;
-  for (const [index, text] of [moment.time, moment.text, moment.figures].entries())
-    captions?.[index]?.replaceChildren(text);
-  const boxes = section.querySelectorAll<SVGElement>('[data-box]');
-  for (const state of states) {
-    const ids = new Set(moment[state]);
-    for (const box of boxes) box.classList.toggle(state, ids.has(Number(box.dataset.box)));
-  }
-  for (const cursor of section.querySelectorAll<SVGElement>('.cursor')) {
-    const { max, left, width } = cursor.dataset;
-    const x = String(Number(left) + Number(width) * Math.min(1, moment.tMs / Number(max)));
-    cursor.setAttribute('x1', x);
-    cursor.setAttribute('x2', x);
+function draw(timeline: HTMLElement, { time, text, values, states, fills }: Moment): void {
+  for (const part of timeline.querySelectorAll('[data-time]')) part.textContent = time;
+  timeline.querySelector('[data-text]')?.replaceChildren(text);
+  for (const [at, part] of timeline.querySelectorAll('[data-value]').entries())
+    part.textContent = values[at] ?? '';
+  for (const { dataset } of timeline.querySelectorAll<HTMLElement>('[data-node]')) {
+    const at = Number(dataset.node);
+    dataset.state = states[at] ?? '';
+    if (dataset.fill !== undefined) dataset.fill = String(Number.parseInt(fills[at] ?? '0', 36));
   }
 }

@@ -1,0 +1,47 @@
+/** What a simulation measures over time. */
+
+import type { Template } from '#core/base/messages/message';
+import type { SimulateResult } from '#core/model/results/results';
+import type { Shares } from './time-axis';
+
+export interface Curve {
+  readonly name: Template;
+  /** As `Series` has it. */
+  readonly look: string;
+  readonly sharesOf: (result: SimulateResult) => Shares;
+}
+
+export const failedRequests: Curve = {
+  name: { en: 'Failed requests', 'zh-cn': '失败的请求' },
+  look: 'failed area',
+  sharesOf: ({ client }) => client.errors,
+};
+
+export const missingCopies: Curve = {
+  name: { en: 'Regions missing a copy', 'zh-cn': '缺少副本的 Region' },
+  look: 'warning dashed',
+  sharesOf: ({ curve }) => curve.map(({ tMs, underReplicated }) => ({ tMs, share: underReplicated })),
+};
+
+/** Empty where the amount of data or the size of a disk is assumed. */
+export const fullestDisk: Curve = {
+  name: { en: 'Fullest disk', 'zh-cn': '最满的磁盘' },
+  look: 'information',
+  sharesOf: ({ curve, stores, absences, lowSpaceRatio }) => {
+    if (lowSpaceRatio === undefined || stores.some(({ isCapacityAssumed }) => isCapacityAssumed)) return [];
+    // A disk that a scenario fills is full of other files, which the samples do not count.
+    const filled = absences.filter(({ why }) => why === 'fullDisk');
+    const times = [
+      ...curve.map(({ tMs }) => tMs),
+      ...filled.flatMap(({ fromMs, toMs }) => [fromMs, toMs ?? fromMs]),
+    ];
+    return times
+      .sort((a, b) => a - b)
+      .map((tMs) => ({
+        tMs,
+        share: filled.some(({ fromMs, toMs }) => fromMs <= tMs && (toMs === null || tMs < toMs))
+          ? 1
+          : Math.max(0, ...(curve.findLast((point) => point.tMs <= tMs)?.usedShare ?? [])),
+      }));
+  },
+};

@@ -1,0 +1,45 @@
+/** What leads out of the page: to a line of a file, or to the editor around it. */
+
+import type { Language, Template } from '#core/base/messages/message';
+import type { Position } from '#core/base/text/lines';
+import { html, type Markup } from './markup';
+
+export interface Links {
+  /**
+   * The address of a file for who opens the page in a browser, relative to the page; nothing for a file that
+   * cannot be reached. Absent in an editor, which makes links of its own.
+   */
+  readonly hrefOf?: (path: string) => string | undefined;
+}
+
+/** What every part of a page needs to know. */
+export interface View extends Links {
+  readonly language: Language;
+  /** Of the part, unique in the page. Its own ids begin with this. */
+  readonly id: string;
+}
+
+const asks = {
+  another: { en: 'Another failure…', 'zh-cn': '模拟其他故障…' },
+  scenarios: { en: 'Scenarios…', 'zh-cn': '场景…' },
+  compare: { en: 'Compare with…', 'zh-cn': '对比…' },
+  clear: { en: 'Clear', 'zh-cn': '清除' },
+} satisfies Record<string, Template>;
+
+/**
+ * Leads to a place in a file: an editor makes of `data-line` a jump, a browser at least opens the file where
+ * the page knows its address.
+ */
+export function placeLink(path: string, at: Position, { hrefOf }: Links, text?: string): Markup {
+  const label = text ?? `${path.split('/').at(-1)}:${at.line + 1}`;
+  const place = html`data-path="${path}" data-line="${at.line}" data-character="${at.character}"`;
+  if (hrefOf === undefined) return html`<button type="button" class="link" ${place}>${label}</button>`;
+  const href = hrefOf(path);
+  if (href === undefined) return html`<code>${label}</code>`;
+  return html`<a href="${href}" class="link" ${place}>${label}</a>`;
+}
+
+/** A button that an editor shows and answers. */
+export function askButton(ask: keyof typeof asks, language: Language): Markup {
+  return html`<button type="button" class="again" data-ask="${ask}" hidden>${asks[ask][language]}</button>`;
+}

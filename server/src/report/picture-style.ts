@@ -1,0 +1,99 @@
+import { height, rooms } from './chart';
+import { fillSteps } from './drawing';
+
+const fills = Array.from(
+  { length: fillSteps + 1 },
+  (_, step) => `[data-fill="${step}"] { --fill: ${(100 * step) / fillSteps}%; }`,
+);
+
+const roomRules = rooms
+  .map(
+    (px, at) =>
+      `@container (min-width: ${px}px) { .chart .room-${at - 1} { display: none; } .chart .room-${at} { display: inline; } }`,
+  )
+  .slice(1);
+
+/** The part of the style sheet for the drawing and the charts. */
+export const pictureStyle = `
+.topology { position: relative; }
+.cards { display: flex; flex-wrap: wrap; gap: 10px; }
+.card { flex: 1 1 180px; min-width: 0; padding: 8px 12px 12px; border: 1px solid var(--line); border-radius: 8px; }
+.card.unplaced, .card.unscheduled { flex-basis: 100%; border: 1px dashed var(--faint); }
+.card > small { display: block; margin-bottom: 8px; font-size: 12px; }
+.name { min-width: 24px; min-height: 24px; font-size: 12px; line-height: 24px; text-align: left; overflow-wrap: anywhere; }
+.card > .name { display: block; width: 100%; font-size: 14px; font-weight: 650; }
+button.name:hover { color: var(--link); text-decoration: underline; }
+.rows { display: grid; grid-template-columns: fit-content(55%) minmax(0, 1fr); gap: 5px 6px; align-items: start; }
+.row { display: grid; grid-column: 1 / -1; grid-template-columns: subgrid; align-items: start; }
+.named { display: flex; flex-wrap: wrap; gap: 5px 14px; grid-column: 1 / -1; }
+.named > .row { display: flex; gap: 4px; }
+.squares, .machine { display: flex; flex-wrap: wrap; gap: 4px; grid-column: 1 / -1; align-items: start; }
+.squares:has(.machine) { gap: 4px 7px; }
+:is(.row, .named) + .squares { margin-top: 3px; }
+.machine { position: relative; gap: 1px; padding-bottom: 7px; }
+.bar { position: absolute; inset: auto 0 0; width: 100%; height: 7px; border-block: 2px solid var(--bg); border-radius: 3px; background: color-mix(in srgb, var(--fg) 28%, var(--bg)); }
+button.bar:hover { background: var(--link); }
+.store, .chip { display: inline-block; height: 24px; border: 1px solid color-mix(in srgb, var(--role) 45%, var(--bg)); border-radius: 4px; text-align: center; }
+.store { width: 24px; --fill: 0%; line-height: 22px; font-size: 12px;
+  background: linear-gradient(to top, color-mix(in srgb, var(--role) 80%, var(--bg)) var(--fill), color-mix(in srgb, var(--role) 14%, var(--bg)) var(--fill)); }
+.chip { --role: var(--faint); min-width: 24px; padding: 0 5px; font-size: 11px; line-height: 22px; background: color-mix(in srgb, var(--role) 7%, var(--bg)); }
+.tikv { --role: var(--blue); }
+.tiflash { --role: var(--purple); border-radius: 50%; }
+button:is(.store, .chip):hover { border-color: var(--fg); }
+${fills.join('\n')}
+[data-state=low] { --role: var(--yellow); }
+.store[data-state=low]::after { content: "!"; color: var(--bg); font-weight: 700; }
+[data-state=impaired] { --role: var(--yellow); border: 2px dotted var(--role); }
+[data-state=outside] { border: 1px dashed var(--faint); background: none; }
+.topology:not(.choosing) [data-state=failed], .key [data-state=failed], .falls { --role: var(--red); --fill: 0%; }
+.topology:not(.choosing) .store[data-state=failed]::after, .store.falls::after { content: "✕"; color: var(--red); }
+.topology:not(.choosing) .chip[data-state=failed], .chip.falls { text-decoration: line-through; background: color-mix(in srgb, var(--red) 14%, var(--bg)); }
+.topology:not(.choosing) .card:has([data-state=failed]):not(:has([data-node]:not([data-state=failed], [data-state=outside]))),
+.card:has(> [aria-expanded=true]) { border-color: var(--red); background: color-mix(in srgb, var(--red) 4%, var(--bg)); }
+.topology figcaption { margin-top: 8px; font-size: 12px; }
+.key { display: inline-block; margin-left: 10px; }
+.key .store { width: 14px; height: 14px; font-size: 9px; line-height: 12px; vertical-align: middle; }
+.key [data-state=low] { --fill: 100%; }
+.popup { position: absolute; z-index: 3; width: max-content; min-width: 220px; max-width: min(340px, 100%); padding: 10px 14px 12px; border: 1px solid var(--line); border-radius: 8px;
+  background: var(--raised); box-shadow: 0 6px 24px rgb(0 0 0 / .22); font-size: 13px; }
+.popup dl { display: grid; grid-template-columns: auto 1fr; gap: 2px 12px; margin-top: 6px; align-items: baseline; }
+.popup .value { font-weight: 600; }
+.popup small { display: block; font-size: 12px; }
+.popup .again { margin-top: 10px; }
+
+.legend { display: flex; flex-wrap: wrap; gap: 2px 20px; margin-top: 18px; font-size: 12.5px; }
+h4 + .legend { margin-top: 0; }
+.legend b { display: inline-block; min-width: 4em; font-variant-numeric: tabular-nums; }
+.legend i { display: inline-block; width: 14px; margin-right: 6px; border-top: 2px solid var(--tone); vertical-align: middle; }
+.legend .dashed { border-top-style: dashed; }
+.legend .band { border-top-width: 10px; opacity: .18; }
+.chart { position: relative; margin: 18px 8px 54px 56px; container-type: inline-size; }
+.chart svg { display: block; overflow: visible; }
+.chart text { fill: var(--faint); font-size: 11.5px; }
+.chart .middle { text-anchor: middle; }
+.chart .end { text-anchor: end; }
+.chart .event { fill: var(--fg); }
+.chart line { stroke: var(--tone, var(--line)); }
+.chart .grid { opacity: .6; }
+.chart path { fill: none; stroke: var(--tone); stroke-width: 2; stroke-linejoin: round; vector-effect: non-scaling-stroke; }
+.chart .band { fill: var(--tone); stroke: none; opacity: .14; }
+.chart .dashed { stroke-dasharray: 5 4; stroke-width: 1.3; }
+.chart .limit text { fill: color-mix(in srgb, var(--tone) 88%, var(--fg)); stroke: var(--bg); stroke-width: 3; paint-order: stroke; }
+.chart [class^=room-]:where(:not(.room-0)) { display: none; }
+${roomRules.join('\n')}
+.chart input { position: absolute; top: -6px; left: -12px; width: calc(100% + 24px); height: ${height + 14}px; margin: 0; background: none; appearance: none; cursor: ew-resize; touch-action: pan-y;
+  --thumb: radial-gradient(circle at 12px ${height + 6}px, var(--link) 6.5px, transparent 7.5px), linear-gradient(var(--link), var(--link)) 11px 0 / 2px ${height + 6}px no-repeat; }
+.chart input::-webkit-slider-thumb { appearance: none; width: 24px; height: ${height + 14}px; border: 0; background: var(--thumb); box-shadow: none; }
+.chart input::-moz-range-thumb { width: 24px; height: ${height + 14}px; border: 0; border-radius: 0; background: var(--thumb); }
+.moment { display: flex; gap: 10px; align-items: baseline; min-height: 40px; font-size: 13px; }
+.moment b { color: var(--link); white-space: nowrap; }
+.moment .again { min-width: 58px; }
+.moment + h4 { margin-top: 2px; }
+@media (max-width: 620px) { .moment { min-height: 80px; } }
+:is(.vscode-high-contrast, .vscode-high-contrast-light) :is(.store, .chip) { border-color: var(--role); }
+@media (forced-colors: active) {
+  :root { --fg: CanvasText; --bg: Canvas; --faint: CanvasText; --line: GrayText; --link: LinkText; }
+  .store, .bar, .chart, .legend i { forced-color-adjust: none; }
+  .store { border-color: CanvasText; }
+  [role=tab][aria-selected=false] { border-color: Canvas; }
+}`;

@@ -1,0 +1,95 @@
+/** Draws the summary of any answer in a page. */
+
+import { formatIn, type Template } from '#core/base/messages/message';
+import type { NextStep } from '#core/model/results/next-step';
+import { type AnswerOutcome, type OutcomeStatus, statusMarks } from '#core/model/results/outcome';
+import {
+  type ListItem,
+  type Section,
+  type Summary,
+  type SummaryFigure,
+  type Table,
+  toValue,
+} from '#core/model/results/summary';
+import { commandBlock } from './command';
+import { placeLink, type View } from './links';
+import { html, type Markup, prose } from './markup';
+
+const messages = {
+  next: { en: 'Next', 'zh-cn': '下一步' },
+  later: { en: 'Further steps', 'zh-cn': '后续步骤' },
+  line: { en: 'line {line}', 'zh-cn': '第 {line} 行' },
+} satisfies Record<string, Template>;
+
+/** Headline, figures or table, notes, `picture`, the next step, and the rest folded. */
+export function summaryBlock(summary: Summary, view: View, picture?: Markup): Markup {
+  const { outcome, subject, figures, table, notes, next, sections } = summary;
+  // The page names the cluster and its file itself.
+  const about = subject.slice(1, -1).join(' · ');
+  const folds = sections.map((section, at) => {
+    const before = sections.slice(0, at).filter(({ id }) => id === section.id).length;
+    return sectionFold(section, { ...view, id: `${view.id}-${section.id}-${before}` });
+  });
+  return html`${headline(outcome)}${about && html`<p class="about">${prose(about)}</p>`}
+${tiles(figures)}${table && tableBlock(table, view, 'answer')}${list(notes, view, 'notes')}
+${picture}${nextSteps(next, view)}${folds}`;
+}
+
+/** The first line of an answer, as a heading of that level. */
+export function headline({ status, headline: text }: AnswerOutcome, level = 3): Markup {
+  return html`<h${level} class="verdict">${statusSign(status)} <span>${prose(text)}</span></h${level}>`;
+}
+
+export function statusSign(status: OutcomeStatus): Markup {
+  return html`<span class="sign ${status}">${statusMarks[status]}</span>`;
+}
+
+export function tiles(figures: readonly SummaryFigure[]): Markup | undefined {
+  const tile = ({ label, text, status, note }: SummaryFigure) =>
+    html`<div><dt>${label}</dt><dd class="value ${status}">${prose(text)}</dd>${note && html`<dd>${prose(note)}</dd>`}</div>`;
+  return figures.length === 0 ? undefined : html`<dl class="tiles">${figures.map(tile)}</dl>`;
+}
+
+/** The cells of an `answer` name their column, so that a narrow page can set them below one another. */
+export function tableBlock({ columns, rows }: Table, view: View, kind?: 'answer'): Markup {
+  const align = (at: number) => (columns[at]?.align === 'right' ? html` class="right"` : undefined);
+  const cell = (item: ListItem, at: number) =>
+    at === 0
+      ? html`<th scope="row"${align(at)}>${value(item, view)}</th>`
+      : html`<td${align(at)}${kind && html` data-column="${columns[at]?.title}"`}>${value(item, view)}</td>`;
+  const heads = columns.map(({ title }, at) => html`<th scope="col"${align(at)}>${title}</th>`);
+  return html`<table class="${kind}"><thead><tr>${heads}</tr></thead><tbody>${rows.map((row) => html`<tr>${row.map(cell)}</tr>`)}</tbody></table>`;
+}
+
+/** A text in the colour of its status, with its note and the link to its line. */
+export function value(item: ListItem, view: View): Markup {
+  const { text, status, note, source } = toValue(item);
+  const label = source && formatIn(view.language)(messages.line, { line: source.line + 1 });
+  const link = source && placeLink(source.path, { line: source.line, character: 0 }, view, label);
+  const main = status === undefined ? prose(text) : html`<span class="value ${status}">${prose(text)}</span>`;
+  return html`${main}${note && html` <small>${prose(note)}</small>`}${link && html` ${link}`}`;
+}
+
+/** By its id an editor keeps it open when the page is drawn anew. What is too wide in it scrolls. */
+export function fold(id: string, title: string, count: number | undefined, body: Markup): Markup {
+  return html`<details id="${id}"><summary>${title}${count === undefined ? undefined : html` <small>(${count})</small>`}</summary><div role="group" aria-label="${title}" tabindex="0">${body}</div></details>`;
+}
+
+function sectionFold({ title, text, items, table }: Section, view: View): Markup {
+  const count = /\d/.test(title) ? undefined : (table?.rows ?? items)?.length;
+  const body = html`${text && html`<p>${prose(text)}</p>`}${list(items ?? [], view)}${table && tableBlock(table, view)}`;
+  return fold(view.id, title, count, body);
+}
+
+function list(items: readonly ListItem[], view: View, kind = 'items'): Markup | undefined {
+  const item = (one: ListItem) => html`<li>${value(one, view)}${list(toValue(one).items ?? [], view)}</li>`;
+  return items.length === 0 ? undefined : html`<ul class="${kind}">${items.map(item)}</ul>`;
+}
+
+function nextSteps([first, ...later]: readonly NextStep[], { id, language }: View): Markup | undefined {
+  if (first === undefined) return undefined;
+  const step = ({ title, setup = [], commands, unless }: NextStep) =>
+    html`<p>${prose(title)}${unless && html` <b>${prose(unless)}</b>`}</p>${[setup.join('\n'), ...commands].filter(Boolean).map((command) => commandBlock(command, language))}`;
+  const steps = html`<ol class="steps" start="2">${later.map((one) => html`<li>${step(one)}</li>`)}</ol>`;
+  return html`<div class="next"><h4>${messages.next[language]}</h4>${step(first)}</div>${later.length === 0 ? undefined : fold(`${id}-steps`, messages.later[language], later.length, steps)}`;
+}

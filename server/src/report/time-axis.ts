@@ -1,0 +1,117 @@
+/** The time axis of a simulation. It is stretched between events, so that 18 seconds and 30 minutes both can be seen. */
+
+import { formatIn, type Language, type Template } from '#core/base/messages/message';
+import { printDuration } from '#core/model/results/amounts';
+import { shortName } from '#core/model/results/names';
+import type { SimulatedEvent, SimulateResult } from '#core/model/results/results';
+import { width as columnsOf } from '#core/model/results/width';
+import type { Point, Tick } from './chart';
+
+const messages = {
+  back: { en: 'service is back', 'zh-cn': '服务恢复' },
+  repairs: { en: 'repair starts', 'zh-cn': '开始补副本' },
+  repaired: { en: 'repair is done', 'zh-cn': '副本补齐' },
+  low: { en: 'low on space', 'zh-cn': '空间不足' },
+} satisfies Record<string, Template>;
+
+/** A share over time, in ms from the first event. It stays at a value until the next one. */
+export type Shares = readonly { readonly tMs: number; readonly share: number }[];
+
+/** Steps of the slider between two events, where something changes and where nothing does. */
+const [busySteps, quietSteps] = [6, 2];
+/** With more events than this, the events alone are steps enough. */
+const dividedMost = 24;
+const labelColumns = 24;
+
+/** The times at which the slider stops, in ms and ascending; at least two. They stand at equal distances on the axis. */
+export function stopsOf(runs: readonly SimulateResult[]): number[] {
+  const times = runs.flatMap((run) => {
+    const { events, absences, client, curve } = run;
+    const edges = client.errors.filter(({ share }, at) => share > 0 && !client.errors[at - 1]?.share);
+    return [
+      ...[...events, ...edges, ...client.errors.slice(-1), ...curve.slice(-1)].map(({ tMs }) => tMs),
+      ...absences.flatMap(({ fromMs, toMs }) => [fromMs, toMs ?? 0]).filter((tMs) => tMs <= run.horizonMs),
+      worstTime(run),
+    ];
+  });
+  const known = [...new Set([0, ...times])].sort((a, b) => a - b);
+  const last = known.at(-1) ?? 0;
+  const knots = [...known, last + Math.max(1000, Math.round(last / 20))];
+  const changes = runs.flatMap(({ client, curve }) => [...client.errors, ...curve].map(({ tMs }) => tMs));
+  return knots.flatMap((from, at) => {
+    const to = knots[at + 1];
+    if (to === undefined || knots.length > dividedMost || to - from < 3000) return [from];
+    const isBusy = changes.filter((tMs) => tMs > from && tMs < to).length > 1;
+    const steps = isBusy
+      ? busySteps
+      : to - from > 60_000 && at < known.length - 1
+        ? quietSteps * 2
+        : quietSteps;
+    return Array.from({ length: steps }, (_, step) => from + Math.round(((to - from) * step) / steps));
+  });
+}
+
+/** When most requests fail; else when most copies are missing, or a node is first impaired; else when a disk is fullest. */
+export function worstTime({ client, curve, absences }: SimulateResult): number {
+  const peak = (shares: Shares) =>
+    shares.reduce((most, one) => (one.share > most.share ? one : most), { tMs: -1, share: 0 }).tMs;
+  const times = [
+    peak(client.errors),
+    peak(curve.map(({ tMs, underReplicated }) => ({ tMs, share: underReplicated }))),
+    absences.find(({ why }) => why !== 'notJoined')?.fromMs ?? -1,
+    peak(curve.map(({ tMs, usedShare }) => ({ tMs, share: Math.max(0, ...usedShare) }))),
+  ];
+  return times.find((tMs) => tMs >= 0) ?? 0;
+}
+
+/** Where a time stands on the axis, 0..1. */
+export function placeOf(stops: readonly number[], tMs: number): number {
+  const at = stops.findLastIndex((stop) => stop <= tMs);
+  const [from = 0, to] = [stops[at], stops[at + 1]];
+  return to === undefined ? 1 : (at + (tMs - from) / (to - from)) / (stops.length - 1);
+}
+
+export function pointsOf(stops: readonly number[], shares: Shares): Point[] {
+  return shares.map(({ tMs, share }) => ({ x: placeOf(stops, tMs), y: share }));
+}
+
+/** `0 s`, not `0.0 s`. */
+export function printTime(tMs: number, language: Language): string {
+  return printDuration(tMs, language).replace('.0 ', ' ');
+}
+
+/** The events, named in a few words, the most important first. */
+export function eventTicks(result: SimulateResult, stops: readonly number[], language: Language): Tick[] {
+  const format = formatIn(language);
+  const { events, client, repair, stores, unplaced } = result;
+  const milestone = (tMs: number | null | undefined, name: Template) =>
+    tMs ? [{ tMs, name: format(name) }] : [];
+  const named = (event: SimulatedEvent) => ({ tMs: event.tMs, name: eventName(event) });
+  const [firstLow] = stores.flatMap(({ fullAtMs }) => fullAtMs ?? []).sort((a, b) => a - b);
+  const begins = events.filter(({ line }, at) => events.findIndex((other) => other.line === line) === at);
+  return [
+    ...begins.slice(0, 1).map(named),
+    ...milestone(unplaced.length === 0 ? client.recoveredMs?.mid : undefined, messages.back),
+    ...begins.slice(1).map(named),
+    ...milestone(
+      repair?.bytes && repair.blockedBy.length === 0 ? repair.endsMs : undefined,
+      messages.repaired,
+    ),
+    ...milestone(repair?.bytes ? repair.startsMs : undefined, messages.repairs),
+    ...milestone(firstLow, messages.low),
+    ...events
+      .toReversed()
+      .map(named)
+      .filter(({ name }) => !name.endsWith('…')),
+    ...events.map(({ tMs }) => ({ tMs, name: undefined })),
+  ].map(({ tMs, name }) => ({ x: placeOf(stops, tMs), label: printTime(tMs, language), event: name }));
+}
+
+function eventName({ subject, what }: SimulatedEvent): string {
+  const text = `${/^[^\s,]+=[^\s,]+$/.test(subject) ? shortName(subject) : subject} ${what}`;
+  if (columnsOf(text) <= labelColumns) return text;
+  // By words, so that no address is cut into another one.
+  const words = text.split(' ');
+  const count = words.findIndex((_, at) => columnsOf(words.slice(0, at + 1).join(' ')) >= labelColumns);
+  return `${words.slice(0, count).join(' ')}…`;
+}
