@@ -69,8 +69,10 @@ export function lineChart({ label, series, ticks, yMost, yLabel, limits = [], ov
       : undefined;
     return html`${area}<path class="${one.look}" d="${line}"/>`;
   });
-  // The label of the lowest of several limits stands below its line, where no other is.
-  const isBelow = (value: number) => limits.some((other) => other.y > value && y(value) - y(other.y) < 16);
+  // A label stands below its line where a curve ends above it, or another label needs the room.
+  const ends = [...series.map(({ points }) => points.at(-1)?.y ?? 0), ...limits.map((limit) => limit.y)];
+  const isBelow = (value: number) =>
+    limits.every((other) => other.y >= value) && ends.some((end) => end > value) && y(value) < height - 18;
   const marks = limits.map(
     (limit) =>
       html`<g class="limit ${limit.look}">${across(limit.y, 'dashed')}<text class="end" x="100%" y="${y(limit.y) + (isBelow(limit.y) ? 14 : -5)}">${limit.label}</text></g>`,

@@ -143,7 +143,7 @@ function failures(cluster: ClusterReport, view: View): Markup {
   const survival =
     survive === undefined
       ? headline(outcomesOf(cluster, language).failures)
-      : html`<div class="actions">${askButton('scenarios', language)}</div>${summaryBlock(surviveSummary(survive, { language, input }), view, first ? undefined : clusterDrawing(cluster, view))}`;
+      : html`<div class="actions">${askButton('scenarios', language)}</div>${summaryBlock({ ...surviveSummary(survive, { language, input }), ...(first && { next: [] }) }, view, first ? undefined : clusterDrawing(cluster, view))}`;
   return html`${first && compared && comparisonSection([first, compared], view)}${runs}<div class="survival">${survival}</div>`;
 }
 

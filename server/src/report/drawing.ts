@@ -60,6 +60,9 @@ interface Pen extends Look, View {
 /** Up to so many machines with stores are named in a card; more share a row. A card that is alone has room for more. */
 const [namedMost, namedAloneMost] = [4, 24];
 
+/** Cards with so few instances stand side by side on a narrow page too. */
+const fewPerCard = 8;
+
 /** A share of a disk as a step of a square. A disk with any data shows some. */
 export function fillStep(share: number): number {
   return share <= 0 ? 0 : Math.min(fillSteps, Math.max(1, Math.round(share * fillSteps)));
@@ -94,7 +97,7 @@ export function drawing(
   ];
   const hint =
     alone.length === 0 ? undefined : html` <span class="scripted">${format(messages.click)}</span>`;
-  return html`<h4>${look.title ?? format(messages.title)}</h4><figure class="topology"><div class="cards">${drawn}</div>${choices.popup(view.cluster)}<figcaption>${format(messages[look.caption])}${hint}${keys}</figcaption></figure>`;
+  return html`<h4>${look.title ?? format(messages.title)}</h4><figure class="topology"><div class="cards${instances.length <= fewPerCard * cards.length ? ' few' : ''}">${drawn}</div>${choices.popup(view.cluster)}<figcaption>${format(messages[look.caption])}${hint}${keys}</figcaption></figure>`;
 }
 
 function isMachine({ kind, level, children }: TopologyNode): boolean {

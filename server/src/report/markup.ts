@@ -22,7 +22,7 @@ export function trusted(text: string): Markup {
 }
 
 const amount =
-  /(\d[\d,.]* (?:%|ms|s|min|h|days|months|cores|[kKMGTP]?i?B|秒|分钟|小时|天|核|个月)(?![A-Za-z]))/;
+  /(month \d+|\d[\d,.]* (?:%|ms|s|min|h|days|months|cores|[kKMGTP]?i?B|秒|分钟|小时|天|核|个月)(?![A-Za-z]))/;
 
 /** A sentence: `code` between backticks is set as code, and no line breaks between a number and its unit. */
 export function prose(text: string): Markup {

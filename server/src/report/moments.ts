@@ -5,7 +5,7 @@ import { percent } from '#core/model/results/percent';
 import type { SimulateResult } from '#core/model/results/results';
 import type { TopologyInstance } from '#core/model/results/topology';
 import { fillStep, type NodeState } from './drawing';
-import { printTime, type Shares } from './time-axis';
+import { type Shares, timeLabel } from './time-axis';
 
 /** The cluster at one stop of the slider. */
 export interface Moment {
@@ -61,8 +61,11 @@ export function momentAt(
     .map(({ subject, what }) => subject + signs.colon + what);
   const text = [...happened.slice(0, eventsMost), ...(happened.length > eventsMost ? ['…'] : [])].join(' · ');
   return {
-    time: printTime(tMs, language),
-    text: lastMs === undefined || lastMs === tMs ? text : text + signs.remark(printTime(lastMs, language)),
+    time: timeLabel(tMs, result, language),
+    text:
+      lastMs === undefined || lastMs === tMs
+        ? text
+        : text + signs.remark(timeLabel(lastMs, result, language)),
     values: curves.map((one) => percent(one.findLast((each) => each.tMs <= tMs)?.share ?? 0, language)),
     states: Object.fromEntries(states),
     fills: instances

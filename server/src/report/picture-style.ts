@@ -23,13 +23,15 @@ export const pictureStyle = `
 .name { min-width: 24px; min-height: 24px; font-size: 12px; line-height: 24px; text-align: left; overflow-wrap: anywhere; }
 .card > .name { display: block; width: 100%; font-size: 14px; font-weight: 650; }
 button.name:hover { color: var(--link); text-decoration: underline; }
-.rows { display: grid; grid-template-columns: fit-content(55%) minmax(0, 1fr); gap: 5px 6px; align-items: start; }
+.rows { display: grid; grid-template-columns: fit-content(55%) minmax(0, 1fr); gap: 8px 6px; align-items: start; }
 .row { display: grid; grid-column: 1 / -1; grid-template-columns: subgrid; align-items: start; }
-.named { display: flex; flex-wrap: wrap; gap: 5px 14px; grid-column: 1 / -1; }
-.named > .row { display: flex; gap: 4px; }
+.named { display: flex; flex-wrap: wrap; gap: 6px; grid-column: 1 / -1; }
+.named > .row { display: flex; flex-wrap: wrap; gap: 0 4px; padding: 3px; border-radius: 6px; background: color-mix(in srgb, var(--fg) 5%, var(--bg)); }
+.named .name { padding: 0 2px 0 4px; }
+.named .rows { display: block; }
 .squares, .machine { display: flex; flex-wrap: wrap; gap: 4px; grid-column: 1 / -1; align-items: start; }
 .squares:has(.machine) { gap: 4px 7px; }
-:is(.row, .named) + .squares { margin-top: 3px; }
+
 .machine { position: relative; gap: 1px; padding-bottom: 7px; }
 .bar { position: absolute; inset: auto 0 0; width: 100%; height: 7px; border-block: 2px solid var(--bg); border-radius: 3px; background: color-mix(in srgb, var(--fg) 28%, var(--bg)); }
 button.bar:hover { background: var(--link); }
@@ -89,11 +91,16 @@ ${roomRules.join('\n')}
 .moment b { color: var(--link); white-space: nowrap; }
 .moment .again { min-width: 58px; }
 .moment + h4 { margin-top: 2px; }
-@media (max-width: 620px) { .moment { min-height: 80px; } }
+@media (max-width: 620px) {
+  .moment { min-height: 62px; }
+  .cards { gap: 6px; }
+  .card { padding: 6px 8px 8px; }
+  .few .card:not(.unplaced, .unscheduled) { flex-basis: 104px; }
+}
 :is(.vscode-high-contrast, .vscode-high-contrast-light) :is(.store, .chip) { border-color: var(--role); }
 @media (forced-colors: active) {
   :root { --fg: CanvasText; --bg: Canvas; --faint: CanvasText; --line: GrayText; --link: LinkText; }
   .store, .bar, .chart, .legend i { forced-color-adjust: none; }
   .store { border-color: CanvasText; }
-  [role=tab][aria-selected=false] { border-color: Canvas; }
+  [role=tab][aria-selected=false] { margin-bottom: 0; border-color: Canvas; }
 }`;

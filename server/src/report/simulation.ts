@@ -19,7 +19,7 @@ const messages = {
   lowSpace: { en: 'low space', 'zh-cn': '空间不足' },
   play: { en: 'Play', 'zh-cn': '播放' },
   pause: { en: 'Pause', 'zh-cn': '暂停' },
-  cluster: { en: 'The cluster at {time}', 'zh-cn': '{time} 时的集群' },
+  cluster: { en: 'The cluster at {time}', 'zh-cn': '{time}时的集群' },
 } satisfies Record<string, Template>;
 
 /** A share that changes by less than this is drawn as no curve. */

@@ -61,9 +61,9 @@ a, .link { color: var(--link); text-underline-offset: 2px; }
 footer { margin-top: 28px; }
 
 .ok { --tone: var(--green); }
-.warning { --tone: var(--yellow); }
+.warning, .unknown { --tone: var(--yellow); }
 .failed, .error { --tone: var(--red); }
-.unknown, .hint { --tone: var(--faint); }
+.hint, .clusters .unknown { --tone: var(--faint); }
 .information { --tone: var(--blue); }
 .value, .sign, .count { color: color-mix(in srgb, var(--tone, var(--fg)) 88%, var(--fg)); }
 .sign, .count { background: color-mix(in srgb, var(--tone) 13%, var(--bg)); font-weight: 700; text-align: center; }
@@ -101,7 +101,8 @@ h4 + .tiles { margin-top: 0; }
 .answers small::after { content: "›"; float: right; }
 .notes { margin-top: 12px; font-size: 13px; }
 .notes li + li { margin-top: 2px; }
-.next { margin: 20px 0; padding: 12px 16px; border-radius: 8px; background: var(--raised); }
+.notes .link { margin-left: 4px; }
+.next { margin: 20px 0; padding: 12px 16px; border: 1px solid var(--vscode-contrastBorder, transparent); border-radius: 8px; background: var(--raised); }
 .next h4 { margin: 0 0 2px; color: var(--link); }
 .next b, .steps b { font-weight: 600; }
 .steps { padding-left: 24px; }
@@ -119,6 +120,8 @@ tbody tr { border-top: 1px solid var(--line); }
 .answer { margin-top: 14px; border-bottom: 1px solid var(--line); font-size: 14px; }
 .answer tbody :is(th, td) { padding-block: 8px; }
 .answer tbody th, .answer .value { font-weight: 600; }
+:not(.comparison) > .answer td small::before { content: "("; }
+:not(.comparison) > .answer td small::after { content: ")"; }
 .comparison td small, details td small, .clusters small { display: block; }
 .clusters { font-size: 13px; }
 .clusters a { display: flex; gap: 8px; align-items: baseline; min-height: 24px; text-decoration: none; }

@@ -80,6 +80,23 @@ export function printTime(tMs: number, language: Language): string {
   return printDuration(tMs, language).replace('.0 ', ' ');
 }
 
+/** Late in a scenario the seconds after an event would be rounded away: `5 h + 18 s`. */
+export function timeLabel(tMs: number, result: SimulateResult, language: Language): string {
+  const fromMs = beginnings(result).findLast((event) => event.tMs <= tMs)?.tMs ?? 0;
+  const isClose = tMs > fromMs && tMs - fromMs < fromMs / 20;
+  return isClose
+    ? `${printTime(fromMs, language)} + ${printTime(tMs - fromMs, language)}`
+    : printTime(tMs, language);
+}
+
+/** The first event that each line of the scenario leads to. */
+function beginnings({ events }: SimulateResult): SimulatedEvent[] {
+  return events.filter(
+    ({ line }, at) =>
+      at === 0 || (line !== undefined && events.findIndex((other) => other.line === line) === at),
+  );
+}
+
 /** The events, named in a few words, the most important first. */
 export function eventTicks(result: SimulateResult, stops: readonly number[], language: Language): Tick[] {
   const format = formatIn(language);
@@ -88,7 +105,7 @@ export function eventTicks(result: SimulateResult, stops: readonly number[], lan
     tMs ? [{ tMs, name: format(name) }] : [];
   const named = (event: SimulatedEvent) => ({ tMs: event.tMs, name: eventName(event) });
   const [firstLow] = stores.flatMap(({ fullAtMs }) => fullAtMs ?? []).sort((a, b) => a - b);
-  const begins = events.filter(({ line }, at) => events.findIndex((other) => other.line === line) === at);
+  const begins = beginnings(result);
   return [
     ...begins.slice(0, 1).map(named),
     ...milestone(unplaced.length === 0 ? client.recoveredMs?.mid : undefined, messages.back),
@@ -104,7 +121,11 @@ export function eventTicks(result: SimulateResult, stops: readonly number[], lan
       .map(named)
       .filter(({ name }) => !name.endsWith('…')),
     ...events.map(({ tMs }) => ({ tMs, name: undefined })),
-  ].map(({ tMs, name }) => ({ x: placeOf(stops, tMs), label: printTime(tMs, language), event: name }));
+  ].map(({ tMs, name }) => ({
+    x: placeOf(stops, tMs),
+    label: timeLabel(tMs, result, language),
+    event: name,
+  }));
 }
 
 function eventName({ subject, what }: SimulatedEvent): string {

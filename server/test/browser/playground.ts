@@ -6,10 +6,11 @@ import { pathToFileURL } from 'node:url';
 import type { Browser, FrameLocator, Page } from 'playwright-core';
 import type { Tally } from '../../../tools/ci/tally';
 import { buildPlayground } from '../../../tools/playground/build';
-import { audit, everyRule } from './reports';
+import { audit, everyRule } from './audit';
 import { samples } from './samples';
 
 const bytesMost = 3_000_000;
+const patienceMs = 30_000;
 
 export async function playground(browser: Browser, tally: Tally): Promise<void> {
   const path = await buildPlayground();
@@ -24,7 +25,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
   await tally.step('the playground opens from the disk, with the verdict of a sample', async () => {
     assert.ok(statSync(path).size < bytesMost);
     await page.goto(`${address}#sample=six-stores`);
-    await verdict(page, /^6 stores · 3 machines · serves through any 1 store/);
+    await verdict(page, /Losing one machine can take 20 % of the data offline/);
     const offered = await page.locator('#samples option:not([hidden])').allTextContents();
     assert.deepEqual(
       offered.map((name) => `samples/${name}`).sort(),
@@ -43,14 +44,17 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await page.locator('.cm-diagnosticAction').first().click();
     await editor.locator('.cm-lintRange', { hasText: 'ssh_prot' }).waitFor({ state: 'detached' });
   });
-  await tally.step('an edit changes the verdict', async () => {
+  await tally.step('an edit changes the verdict, and the tab and its folds stay open', async () => {
     await page.locator('#samples').selectOption('three-zones');
-    await verdict(page, /any 1 zone \(does not heal\)/);
+    await verdict(page, /Survives the loss of any one zone 9 stores/);
+    await report(page).getByRole('tab', { name: 'Failures' }).click();
+    await report(page).locator('summary:visible', { hasText: 'Terms' }).click();
+    await verdict(page, /one zone ✓ stays up ▲ blocked/i);
     await page.locator('.editor:visible').getByText('replication.isolation-level').click();
     await page.keyboard.press('Home');
     await page.keyboard.press('Shift+End');
     await page.keyboard.press('Delete');
-    await verdict(page, /any 1 zone \(heals\)/);
+    await verdict(page, /one zone ✓ stays up ✓ automatic.*Unavailable Regions have no quorum/i);
   });
   await tally.step('an address is renamed wherever it stands', async () => {
     const lines = page.locator('.editor:visible .cm-line', { hasText: '10.1.1.2' });
@@ -61,7 +65,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await name.fill('10.1.1.9');
     await name.press('Enter');
     await lines.first().waitFor({ state: 'detached' });
-    await report(page).locator('.topology', { hasText: '10.1.1.9' }).first().waitFor();
+    await report(page).getByRole('button', { name: 'Fail TiDB 10.1.1.9' }).waitFor();
   });
   await tally.step('a failure chosen in the drawing is simulated', async () => {
     await report(page)
@@ -90,10 +94,10 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
   await tally.step('a link holds the text, and opens in Chinese', async () => {
     await page.getByRole('button', { name: 'Copy link' }).click();
     await page.waitForURL(/#files=/);
-    await report(page).locator('.verdict').first().waitFor();
+    await report(page).locator('.verdict:visible').first().waitFor();
     const other = await browser.newPage({ locale: 'zh-CN' });
     await other.goto(page.url());
-    await verdict(other, /^9 个 store/);
+    await verdict(other, /9 个 store/);
     assert.doesNotMatch(
       (await other.locator('.editor:visible').textContent()) ?? '',
       /isolation-level: zone/,
@@ -107,9 +111,9 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     }
     await page.getByRole('dialog').getByRole('textbox').fill('750 GB');
     await page.keyboard.press('Enter');
-    await verdict(page, /^6 stores · 3 zones · serves through any 1 zone/);
+    await verdict(page, /any one zone 6 stores/);
     await page.goBack();
-    await verdict(page, /^9 stores/);
+    await verdict(page, /9 stores/);
   });
   await tally.step('a scenario of a sample is played from the menu', async () => {
     await page.locator('#samples').selectOption('scenarios');
@@ -138,6 +142,18 @@ function report(page: Page): FrameLocator {
   return page.frameLocator('iframe:not(.coming)');
 }
 
+/** Waits until the open tab shows this. */
 async function verdict(page: Page, expected: RegExp): Promise<void> {
-  await report(page).locator('.verdict', { hasText: expected }).first().waitFor();
+  const deadline = performance.now() + patienceMs;
+  let text = '';
+  while (!expected.test(text) && performance.now() < deadline) {
+    await page.waitForTimeout(100);
+    // A frame may be replaced while it is read.
+    const shown = await report(page)
+      .locator('.panel.open')
+      .innerText()
+      .catch(() => '');
+    text = shown.replace(/\s+/g, ' ');
+  }
+  assert.match(text, expected);
 }

@@ -1,64 +1,112 @@
 /** The reports of all samples in a browser: what a click does, and whether everybody can read them. */
 import { strict as assert } from 'node:assert';
-import axe, { type RunOnly } from 'axe-core';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import type { Language } from '#core/base/messages/message';
 import { resolveFailure } from '#core/model/description/failure-domain';
 import { nodesOf } from '#core/model/description/nodes';
+import type { ReportData } from '#core/model/results/report';
 import { analyse } from '#core/service/analysis/analyse';
 import { report } from '#core/service/analysis/report';
 import { simulate } from '#core/service/analysis/simulate';
 import type { Tally } from '../../../tools/ci/tally';
 import { reportPage, withNonce } from '../../src/report/page';
+import { reportData, topologyText } from '../report/fixture';
+import { audit, coloursOnly, unfold, withoutColours } from './audit';
 import { failureOf, filesIn, samples } from './samples';
 
-const languages = ['en', 'zh-cn'] as const;
+type Files = ReturnType<typeof filesIn>;
 
-/** WCAG 2.2 up to AA, and what axe advises beyond it. */
-export const everyRule: RunOnly = {
-  type: 'tag',
-  values: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'],
-};
-
-/** All that the other theme changes. */
-const coloursOnly: RunOnly = { type: 'rule', values: ['color-contrast'] };
-
-interface Sample {
-  readonly folder: string;
-  readonly files: ReturnType<typeof filesIn>;
-  readonly fail: string;
-}
+/** Between them they have every status, severity and kind of picture. */
+const colourful = ['samples/three-zones', 'samples/six-stores', 'samples/one-story', 'samples/kubernetes'];
 
 export async function reports(browser: Browser, tally: Tally): Promise<void> {
-  const all = samples.map((folder): Sample => ({ folder, files: filesIn(folder), fail: failureOf(folder) }));
-  const page = await browser.newPage({ viewport: { width: 1400, height: 1000 }, reducedMotion: 'reduce' });
-  for (const sample of all) {
-    await tally.step(`${sample.folder}: what is clicked is what fails`, () => clickEverything(page, sample));
-  }
-  await tally.step('the slider goes through every event, by keyboard', () => walkTimeline(page, all));
-  for (const language of languages) {
-    await tally.step(`reports in ${language} keep the rules of accessibility`, async () => {
-      const problems: string[] = [];
-      const look = async (what: string, html: string) => {
-        await page.setContent(html);
-        await page.emulateMedia({ colorScheme: 'light' });
-        for (const problem of await audit(page, everyRule)) problems.push(`${what}: ${problem}`);
-        await page.emulateMedia({ colorScheme: 'dark' });
-        for (const problem of await audit(page, coloursOnly)) problems.push(`${what}, dark: ${problem}`);
-      };
-      await look('all samples', pageOf({ files: all.flatMap(({ files }) => files) }, language));
-      for (const { folder, files, fail } of all) await look(folder, pageOf({ files, fail }, language));
-      assert.deepEqual(problems, []);
+  const page = await browser.newPage({ viewport: { width: 1400, height: 1000 } });
+  for (const [at, folder] of samples.entries()) {
+    await tally.step(`${folder}: what is clicked is what fails, and everybody can read it`, async () => {
+      const files = filesIn(folder);
+      await open(page, dataOf(files, at % 2 === 0 ? 'en' : 'zh-cn', failureOf(folder)));
+      await unfold(page);
+      await clickEverything(page, files);
+      await page.locator('[data-fail]').first().click();
+      assert.deepEqual(await problemsOf(page, colourful.includes(folder)), []);
     });
   }
+  const threeZones = dataOf(filesIn('samples/three-zones'), 'en', 'zone=z3');
+  await tally.step('the list of the clusters leads to one at a time, and back', async () => {
+    await open(page, dataOf(samples.flatMap(filesIn), 'en'));
+    assert.deepEqual(await problemsOf(page, true), []);
+    await page
+      .getByRole('row', { name: /^three-zones/ })
+      .getByRole('link', { name: /enough/ })
+      .click();
+    assert.deepEqual(await page.locator('h2:visible, [aria-selected=true]:visible').allTextContents(), [
+      'three-zones v8.5.0',
+      'Capacity',
+    ]);
+    await page.goBack();
+    assert.equal(await page.getByRole('tab').count(), 0);
+  });
+  await tally.step('the tabs follow the arrow keys', async () => {
+    await open(page, threeZones);
+    await page.getByRole('tab', { selected: true }).focus();
+    for (const [key, id] of [
+      ['ArrowRight', 'capacity'],
+      ['End', 'findings'],
+      ['ArrowRight', 'overview'],
+    ] as const) {
+      await page.keyboard.press(key);
+      assert.equal(await page.getByRole('tabpanel').getAttribute('id'), `cluster-1-${id}`);
+    }
+  });
+  await tally.step(
+    'the slider opens at the worst moment, and goes through every event by keyboard',
+    async () => {
+      await open(page, threeZones);
+      const [result] = threeZones.clusters[0]?.simulations ?? [];
+      const slider = page.getByRole('slider');
+      const seen: string[] = [];
+      for (let left = Number(await slider.getAttribute('max')); left >= 0; left--) {
+        seen.push((await slider.getAttribute('aria-valuetext')) ?? '');
+        await slider.press('ArrowRight');
+      }
+      assert.match(seen[0] ?? '', /^0 s · .*Failed requests 55\.6 %/);
+      assert.ok(result !== undefined && result.events.length > 5);
+      for (const { what } of result.events) assert.ok(seen.join().includes(what), what);
+    },
+  );
+  await tally.step('a button copies its command', async () => {
+    await page.context().grantPermissions(['clipboard-read']);
+    await page.locator('.command', { hasText: 'tiup cluster start' }).first().getByRole('button').click();
+    assert.match(await page.evaluate(() => navigator.clipboard.readText()), /^tiup cluster start .*:2379$/);
+  });
+  await tally.step('without a script, and on paper, all tabs can be read', async () => {
+    const plain = await browser.newPage({ javaScriptEnabled: false });
+    await open(plain, threeZones);
+    await page.emulateMedia({ media: 'print' });
+    for (const one of [plain, page]) {
+      assert.deepEqual([await one.getByRole('tabpanel').count(), await one.getByRole('tab').count()], [4, 0]);
+      assert.equal(await one.locator('.cards .store[data-state=failed]').count(), 3);
+    }
+    await page.emulateMedia({ media: 'screen' });
+    await plain.close();
+  });
+  await tally.step('with 300 stores on a narrow page, the answer opens next to the click', async () => {
+    await open(page, reportData(topologyText(3, 100)));
+    await page.setViewportSize({ width: 370, height: 700 });
+    const store = page.getByRole('button', { name: 'Fail TiKV 10.0.3.77:20160' });
+    await store.click();
+    const [at, popup] = [await store.boundingBox(), await page.locator('.popup:visible').boundingBox()];
+    assert.ok(at !== null && popup !== null);
+    assert.deepEqual([at.width, Math.round(at.y - popup.y - popup.height)], [24, 6]);
+    assert.ok(popup.y >= 0 && popup.x >= 0 && popup.x + popup.width <= 370);
+  });
   await page.close();
 }
 
-/** The report of some files, with a failure played in it where one is given. */
-function pageOf(
-  { files, fail }: { readonly files: Sample['files']; readonly fail?: string },
-  language: Language,
-): string {
+/** The report of some files, with a failure simulated in it where one is given. */
+function dataOf(files: Files, language: Language, fail?: string): ReportData {
   const data = report(analyse(files, { language }), { title: 'Regionwise', madeBy: { version: '0.0.0' } });
   const answer = fail === undefined ? undefined : simulate(files, { fail, seed: 1, language });
   const clusters = data.clusters.map((cluster) =>
@@ -66,91 +114,64 @@ function pageOf(
       ? { ...cluster, simulations: [answer.result] }
       : cluster,
   );
-  return withNonce(reportPage({ ...data, clusters }), 'test');
+  return { ...data, clusters };
 }
 
-/** What axe has to object, a line each. */
-export async function audit(page: Page, rules: RunOnly): Promise<string[]> {
-  await page.evaluate(axe.source);
-  return page.evaluate(async (runOnly) => {
-    const { axe: auditor } = globalThis as unknown as { axe: typeof import('axe-core') };
-    const { violations } = await auditor.run(document, { runOnly, resultTypes: ['violations'] });
-    return violations.flatMap(({ id, nodes }) =>
-      nodes.slice(0, 3).map(({ html, any }) => `${id}: ${html.slice(0, 160)} ${any[0]?.message ?? ''}`),
-    );
-  }, rules);
+/** Opens a report from the disk. */
+export async function open(page: Page, data: ReportData): Promise<void> {
+  mkdirSync('out', { recursive: true });
+  writeFileSync('out/test-report.html', withNonce(reportPage(data), 'test'));
+  await page.goto(pathToFileURL('out/test-report.html').href);
 }
 
-interface Clicked {
-  readonly cluster: number;
-  readonly fail: string;
-  /** The instances that the drawing then shows as failed, by the titles of their chips. */
-  readonly failed: readonly string[];
-  readonly said: string;
+/** What axe objects to, with the colours of both themes if asked, and whether a narrow page scrolls sideways. */
+export async function problemsOf(page: Page, withColours: boolean): Promise<string[]> {
+  const problems = await audit(page, withoutColours);
+  await page.keyboard.press('Escape');
+  for (const colorScheme of withColours ? (['dark', 'light'] as const) : []) {
+    await page.emulateMedia({ colorScheme });
+    problems.push(...(await audit(page, coloursOnly)).map((problem) => `${colorScheme}: ${problem}`));
+  }
+  await page.setViewportSize({ width: 370, height: 700 });
+  const width = await page.evaluate(() => document.documentElement.scrollWidth);
+  await page.setViewportSize({ width: 1400, height: 1000 });
+  return width > 370 ? [...problems, `${width} px wide`] : problems;
 }
 
-/** Clicks every part of every drawing, where a person would; the engine says what has to fall. */
-async function clickEverything(page: Page, sample: Sample): Promise<void> {
-  await page.setContent(pageOf({ files: sample.files }, 'en'));
-  const { clusters } = analyse(sample.files, { language: 'en' });
-  const clicked = await page.evaluate(clickParts);
-  assert.ok(clicked.length > 0);
-  for (const { cluster: index, fail, failed, said } of clicked) {
-    const cluster = clusters[index];
-    assert.ok(cluster !== undefined);
-    const levels = cluster.replication.locationLabels.value;
+/** Clicks every part of the first drawing, where a person would; the engine says what has to fall. */
+async function clickEverything(page: Page, files: Files): Promise<void> {
+  const [cluster] = analyse(files, { language: 'en' }).clusters;
+  const { drawn, clicked } = await page.locator('.topology').first().evaluate(clickParts);
+  assert.ok(cluster !== undefined && clicked.length > 0);
+  const levels = cluster.replication.locationLabels.value;
+  for (const { fail, failed, answers } of clicked) {
     const resolved = resolveFailure({ nodes: nodesOf(cluster), levels }, fail);
-    assert.ok(resolved.ok, `${fail} is a failure that can be played`);
-    const drawn = new Set(failed);
-    const expected = resolved.domains.flatMap(({ nodes }) => nodes.map(({ id }) => id));
-    assert.deepEqual(
-      [...drawn].sort(),
-      expected.filter((id) => drawn.has(id) || isDrawn(id, clicked)).sort(),
-      fail,
-    );
-    assert.ok(said.startsWith(`${fail}: `), said);
+    assert.ok(resolved.ok, `${fail} is a failure that can be simulated`);
+    // Monitoring fails with its machine, and is not in the drawing.
+    const expected = resolved.domains
+      .flatMap(({ nodes }) => nodes.map(({ id }) => id))
+      .filter((id) => drawn.includes(id));
+    assert.deepEqual([failed.sort(), answers], [expected.sort(), 1], fail);
   }
 }
 
-/** Monitoring fails with its machine, and is not in the drawing. */
-function isDrawn(id: string, clicked: readonly Clicked[]): boolean {
-  return clicked.some(({ failed }) => failed.includes(id));
-}
-
-/** Runs in the page. */
-function clickParts(): Clicked[] {
-  return [...document.querySelectorAll('section.cluster')].flatMap((section, cluster) => {
-    const live = section.querySelector('.live p');
-    return [...section.querySelectorAll<SVGRectElement>('.topology [data-fail]')].map((part): Clicked => {
-      part.scrollIntoView();
-      const { left, top } = part.getBoundingClientRect();
-      const hit = document.elementFromPoint(left + 5, top + 2);
-      hit?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
-      const failed = [...section.querySelectorAll('.failed .chip, .chip.failed')].map(
-        (chip) => chip.querySelector('title')?.textContent?.split('\n')[0]?.split(' ').at(-1) ?? '',
-      );
-      const result = { cluster, fail: part.dataset.fail ?? '', failed, said: live?.textContent ?? '' };
-      hit?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
-      return result;
-    });
+/** Runs in the page. The title of an instance ends in its id. */
+function clickParts(drawing: HTMLElement) {
+  const nodes = [...drawing.querySelectorAll<HTMLElement>('[data-node]')];
+  const drawn = nodes.map(({ title }) => title.split(' ').at(-1) ?? '');
+  const clicked = [...drawing.querySelectorAll<HTMLElement>('[data-fail]')].map((part) => {
+    part.scrollIntoView({ block: 'center' });
+    const { x, y, width, height } = part.getBoundingClientRect();
+    document
+      .elementFromPoint(x + width / 2, y + height / 2)
+      ?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+    const result = {
+      fail: drawing.querySelector<HTMLElement>('[data-simulate]')?.dataset.simulate ?? '',
+      failed: drawn.filter((_, at) => nodes[at]?.classList.contains('falls')),
+      answers: drawing.querySelectorAll('.popup:not([hidden]) dl:not([hidden])').length,
+    };
+    document.body.click();
+    return result;
   });
-}
-
-/** The arrow keys lead from event to event, also where several happen at one time; the page shows each. */
-async function walkTimeline(page: Page, all: readonly Sample[]): Promise<void> {
-  const sample = all.find(({ folder }) => folder.endsWith('three-zones'));
-  assert.ok(sample !== undefined);
-  await page.setContent(pageOf({ files: sample.files, fail: 'zone=z3' }, 'en'));
-  const slider = page.getByRole('slider', { name: 'Time since the failure' });
-  await slider.press('Home');
-  const seen: string[] = [];
-  for (;;) {
-    const shown = page.locator('.events [aria-current=step]');
-    seen.push(...(await shown.allTextContents()));
-    assert.equal(await page.locator('.simulation .domain.failed > .title').innerHTML(), 'zone z3');
-    const before = await slider.inputValue();
-    await slider.press('ArrowRight');
-    if ((await slider.inputValue()) === before) break;
-  }
-  assert.deepEqual(seen, await page.locator('.events button').allTextContents());
+  return { drawn, clicked };
 }

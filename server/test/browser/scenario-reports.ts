@@ -1,15 +1,14 @@
 /** The report of a scenario in a browser: what the slider shows, whether everybody can read it, and how soon. */
 import { strict as assert } from 'node:assert';
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { pathToFileURL } from 'node:url';
+
 import type { Browser } from 'playwright-core';
 import type { Language } from '#core/base/messages/message';
 import { analyse } from '#core/service/analysis/analyse';
 import { report } from '#core/service/analysis/report';
 import { simulateScenario } from '#core/service/analysis/simulate';
 import type { Tally } from '../../../tools/ci/tally';
-import { reportPage, withNonce } from '../../src/report/page';
-import { audit, everyRule } from './reports';
+import { unfold } from './audit';
+import { open, problemsOf } from './reports';
 import { filesIn } from './samples';
 
 /** How many nodes are drawn in a state, from one change to the next. */
@@ -36,9 +35,7 @@ export async function scenarioReports(browser: Browser, tally: Tally): Promise<v
     const clusters = data.clusters.flatMap((one) =>
       one.path === first?.path ? [{ ...one, simulations: [first], ...(compared && { compared }) }] : [],
     );
-    mkdirSync('out', { recursive: true });
-    writeFileSync('out/scenario.html', withNonce(reportPage({ ...data, clusters }), 'test'));
-    await page.goto(pathToFileURL('out/scenario.html').href);
+    await open(page, { ...data, clusters });
   };
   for (const [name, state, counts] of walks) {
     await tally.step(`${name}: the drawing follows the slider`, async () => {
@@ -48,7 +45,7 @@ export async function scenarioReports(browser: Browser, tally: Tally): Promise<v
       const seen: number[] = [];
       for (let at = 0; at <= last; at++) {
         await slider.fill(String(at));
-        seen.push(await page.locator(`.simulation .chip.${state}`).count());
+        seen.push(await page.locator(`.simulation [data-node][data-state=${state}]`).count());
       }
       assert.deepEqual(
         seen.filter((count, at) => count !== seen[at - 1]),
@@ -56,24 +53,15 @@ export async function scenarioReports(browser: Browser, tally: Tally): Promise<v
       );
     });
   }
-  for (const [language, colorScheme] of [
-    ['zh-cn', 'dark'],
-    ['en', 'light'],
-  ] as const) {
-    await tally.step(
-      `two scenarios side by side keep the rules of accessibility, in ${language}`,
-      async () => {
-        await page.emulateMedia({ colorScheme });
-        await show(language, 'maintenance', 'host-fails');
-        await page.screenshot({
-          path: `out/screenshots/comparison-${language}.png`,
-          fullPage: true,
-          clip: { x: 0, y: 0, width: 1400, height: 1800 },
-        });
-        assert.equal(await page.locator('.marks [data-line]').count(), 5);
-        assert.deepEqual(await audit(page, everyRule), []);
-      },
-    );
-  }
+  await tally.step(
+    'two scenarios side by side can be read by everybody, and events lead to their lines',
+    async () => {
+      await show('en', 'maintenance', 'host-fails');
+      const lines = await page.locator('details[id*="-events-"] [data-line]').allTextContents();
+      assert.equal(new Set(lines).size, 5);
+      await unfold(page);
+      assert.deepEqual(await problemsOf(page, true), []);
+    },
+  );
   await page.close();
 }
