@@ -84,12 +84,15 @@ export function lineChart({ label, series, ticks, yMost, yLabel, limits = [], ov
 function axis(ticks: readonly Tick[]): Markup[] {
   return rooms.map((roomPx, room) => {
     const taken: (readonly [number, number])[] = [];
+    const labels = new Set<string>();
     const shown = ticks.map(({ x, label, event = '' }) => {
       const px = letterPx * Math.max(columnsOf(label), columnsOf(event));
       const anchor =
         x * roomPx < px / 2 - 30 || x === 0 ? 'start' : (1 - x) * roomPx < px / 2 ? 'end' : 'middle';
       const from = x * roomPx - { start: 0, middle: px / 2, end: px }[anchor];
       if (taken.some(([left, right]) => from < right + 8 && from + px > left - 8)) return undefined;
+      if (event === '' && labels.has(label)) return undefined;
+      labels.add(label);
       taken.push([from, from + px]);
       const at = `${round(x * 100)}%`;
       return html`<line class="tick" x1="${at}" x2="${at}" y1="${event === '' ? height : 0}" y2="${height + 8}"/><text class="${anchor}" x="${at}" y="${height + 23}">${label}</text>${event && html`<text class="${anchor} event" x="${at}" y="${height + 38}">${event}</text>`}`;

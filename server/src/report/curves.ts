@@ -2,7 +2,9 @@
 
 import type { Template } from '#core/base/messages/message';
 import type { SimulateResult } from '#core/model/results/results';
-import type { Shares } from './time-axis';
+
+/** A share over time, in ms from the first event. It stays at a value until the next one. */
+export type Shares = readonly { readonly tMs: number; readonly share: number }[];
 
 export interface Curve {
   readonly name: Template;
@@ -45,3 +47,12 @@ export const fullestDisk: Curve = {
       }));
   },
 };
+
+export const allCurves = [failedRequests, missingCopies, fullestDisk];
+
+/** A share that changes by less than this looks like a straight line. */
+const flatBelow = 0.002;
+
+export function changes(shares: Shares): boolean {
+  return shares.some(({ share }) => Math.abs(share - (shares[0]?.share ?? 0)) > flatBelow);
+}

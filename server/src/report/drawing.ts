@@ -118,7 +118,7 @@ function card(node: TopologyNode, namedUpTo: number, pen: Pen): Markup {
     ([role, { length }], at) =>
       html`${at > 0 ? ' · ' : ''}<span class="unit">${format(messages.count, { count: length, role: roleName(role) })}</span>`,
   );
-  return html`<div class="card ${node.kind}">${name(node, 'name', pen)}<small>${counts}</small><div class="rows">${rows(node, namedUpTo, pen)}</div></div>`;
+  return html`<div class="card${node.kind === 'unplaced' || node.kind === 'unscheduled' ? ' unplaced' : ''}">${name(node, 'name', pen)}<small>${counts}</small><div class="rows">${rows(node, namedUpTo, pen)}</div></div>`;
 }
 
 /** A row for each rack, then the machines. What has no store comes last. */

@@ -37,11 +37,11 @@ export function findingsOutcome(files: readonly CheckedFile[], language: Languag
   };
 }
 
-/** The worst first; no more than `most`. */
+/** The worst first; with `most`, no more than that, and without the other places that they name. */
 export function findingList(files: readonly CheckedFile[], view: View, most?: number): Markup {
   const all = files.flatMap(({ path, findings }) => findings.map((finding) => ({ path, finding })));
   const sorted = severities.flatMap((severity) => all.filter(({ finding }) => finding.severity === severity));
-  return html`<ul class="findings">${sorted.slice(0, most).map(({ path, finding }) => findingItem(path, finding, view))}</ul>`;
+  return html`<ul class="findings">${sorted.slice(0, most).map(({ path, finding }) => findingItem(path, most === undefined ? finding : { ...finding, related: [] }, view))}</ul>`;
 }
 
 function findingItem(path: string, finding: FindingResult, view: View): Markup {

@@ -4,8 +4,9 @@ import { idsIn } from '#core/model/results/absences';
 import { percent } from '#core/model/results/percent';
 import type { SimulateResult } from '#core/model/results/results';
 import type { TopologyInstance } from '#core/model/results/topology';
+import type { Shares } from './curves';
 import { fillStep, type NodeState } from './drawing';
-import { type Shares, timeLabel } from './time-axis';
+import { timeLabel } from './time-axis';
 
 /** The cluster at one stop of the slider. */
 export interface Moment {

@@ -18,16 +18,16 @@ export const pictureStyle = `
 .topology { position: relative; }
 .cards { display: flex; flex-wrap: wrap; gap: 10px; }
 .card { flex: 1 1 180px; min-width: 0; padding: 8px 12px 12px; border: 1px solid var(--line); border-radius: 8px; }
-.card.unplaced, .card.unscheduled { flex-basis: 100%; border: 1px dashed var(--faint); }
+.card.unplaced { flex-basis: 100%; border: 1px dashed var(--faint); }
 .card > small { display: block; margin-bottom: 8px; font-size: 12px; }
 .name { min-width: 24px; min-height: 24px; font-size: 12px; line-height: 24px; text-align: left; overflow-wrap: anywhere; }
 .card > .name { display: block; width: 100%; font-size: 14px; font-weight: 650; }
 button.name:hover { color: var(--link); text-decoration: underline; }
 .rows { display: grid; grid-template-columns: fit-content(55%) minmax(0, 1fr); gap: 8px 6px; align-items: start; }
 .row { display: grid; grid-column: 1 / -1; grid-template-columns: subgrid; align-items: start; }
-.named { display: flex; flex-wrap: wrap; gap: 6px; grid-column: 1 / -1; }
-.named > .row { display: flex; flex-wrap: wrap; gap: 0 4px; padding: 3px; border-radius: 6px; background: color-mix(in srgb, var(--fg) 5%, var(--bg)); }
-.named .name { padding: 0 2px 0 4px; }
+.named { display: flex; flex-wrap: wrap; gap: 4px; grid-column: 1 / -1; }
+.named > .row { display: flex; flex-wrap: wrap; gap: 0 2px; padding: 2px; border-radius: 6px; background: color-mix(in srgb, var(--fg) 5%, var(--bg)); }
+.named .name { padding: 0 3px; }
 .named .rows { display: block; }
 .squares, .machine { display: flex; flex-wrap: wrap; gap: 4px; grid-column: 1 / -1; align-items: start; }
 .squares:has(.machine) { gap: 4px 7px; }
@@ -91,11 +91,11 @@ ${roomRules.join('\n')}
 .moment b { color: var(--link); white-space: nowrap; }
 .moment .again { min-width: 58px; }
 .moment + h4 { margin-top: 2px; }
-@media (max-width: 620px) {
+@media (max-width: 540px) {
   .moment { min-height: 62px; }
   .cards { gap: 6px; }
   .card { padding: 6px 8px 8px; }
-  .few .card:not(.unplaced, .unscheduled) { flex-basis: 104px; }
+  .few .card:not(.unplaced) { flex-basis: 104px; }
 }
 :is(.vscode-high-contrast, .vscode-high-contrast-light) :is(.store, .chip) { border-color: var(--role); }
 @media (forced-colors: active) {

@@ -4,7 +4,7 @@ import { percent } from '#core/model/results/percent';
 import type { ClusterReport } from '#core/model/results/report';
 import type { SimulateResult } from '#core/model/results/results';
 import { lineChart } from './chart';
-import { failedRequests, fullestDisk, missingCopies } from './curves';
+import { allCurves, changes, fullestDisk } from './curves';
 import { drawing, instancesIn, type Look, nodeStates } from './drawing';
 import { askButton, type View } from './links';
 import { html, type Markup } from './markup';
@@ -21,9 +21,6 @@ const messages = {
   pause: { en: 'Pause', 'zh-cn': '暂停' },
   cluster: { en: 'The cluster at {time}', 'zh-cn': '{time}时的集群' },
 } satisfies Record<string, Template>;
-
-/** A share that changes by less than this is drawn as no curve. */
-const flatBelow = 0.002;
 
 /** A simulated failure or scenario: its summary around the curves and the drawing, which follow one slider. */
 export function simulationSection(result: SimulateResult, cluster: ClusterReport, view: View): Markup {
@@ -52,7 +49,7 @@ function timeline(result: SimulateResult, cluster: ClusterReport, view: View): M
   const topology = cluster.scaledOut?.[result.scenario ?? ''] ?? cluster.topology;
   const instances = instancesIn(topology);
   const stops = stopsOf([result]);
-  const curves = [failedRequests, missingCopies, fullestDisk]
+  const curves = allCurves
     .map((curve) => ({ ...curve, shares: curve.sharesOf(result) }))
     .filter(({ shares }, at) => at === 0 || shares.some(({ share }) => share > 0));
   const shares = curves.map((curve) => curve.shares);
@@ -60,10 +57,7 @@ function timeline(result: SimulateResult, cluster: ClusterReport, view: View): M
   const worst = stops.indexOf(worstTime(result));
   const now = moments[worst];
   // A line that never changes would only flatten the others. The legend has its figure.
-  const drawn = curves.filter(
-    ({ shares }, at) =>
-      at === 0 || shares.some(({ share }) => Math.abs(share - (shares[0]?.share ?? 0)) > flatBelow),
-  );
+  const drawn = curves.filter(({ shares }, at) => at === 0 || changes(shares));
   const { lowSpaceRatio = 1 } = result;
   const isFilling = drawn.some(({ name }) => name === fullestDisk.name);
   const chart = lineChart({

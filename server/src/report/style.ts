@@ -151,7 +151,12 @@ ${pictureStyle}
   .scripted { display: none !important; }
   .cluster > header { flex-direction: row; }
 }
-@media (max-width: 620px) {
+@media (max-width: 720px) {
+  main { padding: 0 18px 24px; }
+  .tiles > div { padding: 8px 10px; }
+  .tiles .value { font-size: 17px; }
+}
+@media (max-width: 540px) {
   main { padding: 0 14px 24px; }
   .cluster > header h2 { order: -1; flex: 1 1 100%; margin-bottom: -4px; }
   [role=tablist] { gap: 16px; font-size: 13px; }
@@ -159,9 +164,8 @@ ${pictureStyle}
   .verdict .sign { font-size: 14px; }
   .about { margin-left: 34px; }
   .toolbar { margin-bottom: -8px; }
+  .toolbar h3 { flex-basis: 100%; }
   .tiles { grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 8px; }
-  .tiles > div { padding: 8px 10px; }
-  .tiles .value { font-size: 17px; }
   .answer thead, .answer td:empty { display: none; }
   .answer tbody tr { display: block; padding: 8px 0; }
   .answer tbody :is(th, td) { display: block; width: auto; padding: 0; text-align: left; }

@@ -6,19 +6,27 @@ import { shortName } from '#core/model/results/names';
 import type { SimulatedEvent, SimulateResult } from '#core/model/results/results';
 import { width as columnsOf } from '#core/model/results/width';
 import type { Point, Tick } from './chart';
+import { allCurves, changes, type Shares } from './curves';
 
 const messages = {
   back: { en: 'service is back', 'zh-cn': '服务恢复' },
   repairs: { en: 'repair starts', 'zh-cn': '开始补副本' },
   repaired: { en: 'repair is done', 'zh-cn': '副本补齐' },
   low: { en: 'low on space', 'zh-cn': '空间不足' },
+  starts: { en: '{operation} starts', 'zh-cn': '{operation}开始' },
+  ends: { en: '{operation} is done', 'zh-cn': '{operation}完成' },
+  scaleIn: { en: 'scale-in', 'zh-cn': '缩容' },
+  scaleOut: { en: 'scale-out', 'zh-cn': '扩容' },
+  evictLeader: { en: 'eviction', 'zh-cn': 'leader 驱逐' },
+  restart: { en: 'restart', 'zh-cn': '重启' },
+  apply: { en: 'change', 'zh-cn': '变更' },
+  set: { en: 'setting changes', 'zh-cn': '修改配置' },
 } satisfies Record<string, Template>;
 
-/** A share over time, in ms from the first event. It stays at a value until the next one. */
-export type Shares = readonly { readonly tMs: number; readonly share: number }[];
-
-/** Steps of the slider between two events, where something changes and where nothing does. */
-const [busySteps, quietSteps] = [6, 2];
+/** Steps of the slider between two events: at least so many where a curve changes, and so many where none does. */
+const [busySteps, quietSteps] = [6, 3];
+/** Steps that the stretches in which a curve changes share among them. */
+const sharedSteps = 24;
 /** With more events than this, the events alone are steps enough. */
 const dividedMost = 24;
 const labelColumns = 24;
@@ -26,27 +34,25 @@ const labelColumns = 24;
 /** The times at which the slider stops, in ms and ascending; at least two. They stand at equal distances on the axis. */
 export function stopsOf(runs: readonly SimulateResult[]): number[] {
   const times = runs.flatMap((run) => {
-    const { events, absences, client, curve } = run;
-    const edges = client.errors.filter(({ share }, at) => share > 0 && !client.errors[at - 1]?.share);
+    const { events, absences, client, horizonMs } = run;
+    const onsets = client.errors.filter(({ share }, at) => share > 0 && !client.errors[at - 1]?.share);
     return [
-      ...[...events, ...edges, ...client.errors.slice(-1), ...curve.slice(-1)].map(({ tMs }) => tMs),
-      ...absences.flatMap(({ fromMs, toMs }) => [fromMs, toMs ?? 0]).filter((tMs) => tMs <= run.horizonMs),
+      ...[...events, ...onsets, ...client.errors.slice(-1)].map(({ tMs }) => tMs),
+      ...absences.flatMap(({ fromMs, toMs }) => [fromMs, toMs ?? 0]).filter((tMs) => tMs <= horizonMs),
       worstTime(run),
+      Math.max(1, horizonMs),
     ];
   });
-  const known = [...new Set([0, ...times])].sort((a, b) => a - b);
-  const last = known.at(-1) ?? 0;
-  const knots = [...known, last + Math.max(1000, Math.round(last / 20))];
-  const changes = runs.flatMap(({ client, curve }) => [...client.errors, ...curve].map(({ tMs }) => tMs));
+  const knots = [...new Set([0, ...times])].sort((a, b) => a - b);
+  const curves = runs.flatMap((run) => allCurves.map(({ sharesOf }) => sharesOf(run)));
+  const isBusy = knots.map((from, at) =>
+    curves.some((shares) => changes(shares.filter(({ tMs }) => tMs >= from && tMs < (knots[at + 1] ?? 0)))),
+  );
+  const share = Math.max(busySteps, Math.floor(sharedSteps / isBusy.filter(Boolean).length));
   return knots.flatMap((from, at) => {
     const to = knots[at + 1];
     if (to === undefined || knots.length > dividedMost || to - from < 3000) return [from];
-    const isBusy = changes.filter((tMs) => tMs > from && tMs < to).length > 1;
-    const steps = isBusy
-      ? busySteps
-      : to - from > 60_000 && at < known.length - 1
-        ? quietSteps * 2
-        : quietSteps;
+    const steps = isBusy[at] ? share : quietSteps;
     return Array.from({ length: steps }, (_, step) => from + Math.round(((to - from) * step) / steps));
   });
 }
@@ -100,16 +106,28 @@ function beginnings({ events }: SimulateResult): SimulatedEvent[] {
 /** The events, named in a few words, the most important first. */
 export function eventTicks(result: SimulateResult, stops: readonly number[], language: Language): Tick[] {
   const format = formatIn(language);
-  const { events, client, repair, stores, unplaced } = result;
+  const { events, client, repair, stores, unplaced, operations } = result;
   const milestone = (tMs: number | null | undefined, name: Template) =>
     tMs ? [{ tMs, name: format(name) }] : [];
   const named = (event: SimulatedEvent) => ({ tMs: event.tMs, name: eventName(event) });
   const [firstLow] = stores.flatMap(({ fullAtMs }) => fullAtMs ?? []).sort((a, b) => a - b);
-  const begins = beginnings(result);
+
+  const phases = (end: 'startsMs' | 'endsMs', template: Template) =>
+    operations.flatMap(({ what, [end]: tMs }) => {
+      const operation = format(messages[what]);
+      return tMs === null
+        ? []
+        : [{ tMs, name: what === 'set' ? operation : format(template, { operation }) }];
+    });
+  const starts = phases('startsMs', messages.starts);
+  const begins = beginnings(result).map(
+    (event) => starts.find(({ tMs }) => tMs === event.tMs) ?? named(event),
+  );
   return [
-    ...begins.slice(0, 1).map(named),
+    ...begins.slice(0, 1),
     ...milestone(unplaced.length === 0 ? client.recoveredMs?.mid : undefined, messages.back),
-    ...begins.slice(1).map(named),
+    ...begins.slice(1),
+    ...phases('endsMs', messages.ends),
     ...milestone(
       repair?.bytes && repair.blockedBy.length === 0 ? repair.endsMs : undefined,
       messages.repaired,

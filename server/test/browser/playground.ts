@@ -151,9 +151,9 @@ async function verdict(page: Page, expected: RegExp): Promise<void> {
     // A frame may be replaced while it is read.
     const shown = await report(page)
       .locator('.panel.open')
-      .innerText()
-      .catch(() => '');
-    text = shown.replace(/\s+/g, ' ');
+      .allInnerTexts()
+      .catch(() => []);
+    text = shown.join().replace(/\s+/g, ' ');
   }
   assert.match(text, expected);
 }
