@@ -10,6 +10,7 @@ const plain: Style = {
   good: asIs,
   bad: asIs,
   doubtful: asIs,
+  status: () => String,
   strong: asIs,
   faint: asIs,
 };

@@ -1,4 +1,5 @@
 import type { CancellationToken } from 'vscode-languageserver';
+import { changeSummary } from '#core/answers/summary/change';
 import { render } from '#core/base/messages/message';
 import { changeDocument, changeWords } from '#core/model/results/change-document';
 import { readDeployed } from '../protocol/read-deployed';
@@ -42,7 +43,12 @@ export async function changePlan(
     summary: result.summary,
     title: `${changeWords.title[language]} · ${path.split('/').at(-1)}`,
     html: changePage(result, language),
-    markdown: changeDocument(result, language, (file) => files[file] ?? file),
+    markdown: changeDocument(
+      result,
+      changeSummary(result, language),
+      language,
+      (file) => files[file] ?? file,
+    ),
     files,
   };
 }

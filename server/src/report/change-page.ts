@@ -1,5 +1,6 @@
 /** A change plan as a page for an editor, with boxes to tick. */
 
+import { changeSummary } from '#core/answers/summary/change';
 import type { Language, Template } from '#core/base/messages/message';
 import { punctuation } from '#core/base/messages/punctuation';
 import { changeWords, linksMost, stepFacts } from '#core/model/results/change-document';
@@ -9,11 +10,12 @@ import { placeLink } from './links';
 import { html, type Markup } from './markup';
 import { wholePage } from './page';
 import { pageStyle } from './style';
-import { headline } from './summary';
+import { headline, tableBlock } from './summary';
 
 const words = {
   ...changeWords,
   markdown: { en: 'Open as Markdown', 'zh-cn': '以 Markdown 打开' },
+  facts: { en: 'Time, impact and rollback', 'zh-cn': '耗时、影响与回退' },
   fixed: {
     en: 'This plan does not follow later edits. Regionwise runs none of its commands.',
     'zh-cn': '此计划不随之后的编辑更新。Regionwise 不会执行其中的命令。',
@@ -26,18 +28,22 @@ header { display: flex; gap: 12px; justify-content: space-between; align-items: 
 section { margin-top: 18px; padding-top: 14px; border-top: 1px solid var(--line); }
 h2 { font-size: 16px; margin-bottom: 4px; }
 ul { padding-left: 20px; list-style: disc; }
+ul.diff { margin: 12px 0; padding: 0; list-style: none; font: 13px/1.6 var(--mono); white-space: pre-wrap; }
 label { display: flex; gap: 8px; align-items: baseline; margin: 6px 0; cursor: pointer; }
 :checked + span { color: var(--faint); text-decoration: line-through; }
 .command { margin-left: 28px; }
-dl { display: grid; grid-template-columns: auto 1fr; gap: 2px 14px; margin: 10px 0 0 28px; font-size: 13px; }
+dl { display: grid; grid-template-columns: auto 1fr; gap: 2px 14px; margin: 6px 0; font-size: 13px; }
 dt { color: var(--faint); }
 dd { margin: 0; }
 details { margin-top: 18px; }
+section details { margin: 8px 0 0 28px; border: 0; }
 `;
 
 /** The whole page, with `{{nonce}}` still to be filled in. */
 export function changePage(result: ChangeResult, language: Language): string {
-  const { outcome, setup, rollback, summary, refused, steps, assumptions } = result;
+  const { setup, rollback, refused, steps, assumptions } = result;
+  const { outcome, diff = [], table } = changeSummary(result, language);
+  const view = { id: 'change', language };
   const title = `${words.title[language]} · ${result.from} → ${result.to}`;
   const risks = [...(result.warnings ?? []), ...result.risks];
   const refusals = refused.map(
@@ -46,7 +52,9 @@ export function changePage(result: ChangeResult, language: Language): string {
   );
   const body = html`<main>
 <header><h1>${title}</h1><button type="button" class="again" data-ask="markdown" hidden>${words.markdown[language]}</button></header>
-${headline(outcome, 2)}<p>${summary}</p>
+${headline(outcome, 2)}
+${diff.length === 0 ? undefined : html`<ul class="diff">${diff.map(({ text, status }) => html`<li class="value ${status}">${text}</li>`)}</ul>`}
+${table && tableBlock(table, view)}
 <p class="note">${words.fixed[language]}</p>
 ${refusals}
 ${risks.length === 0 ? undefined : html`<section><h2>${words.risks[language]}</h2>${list(risks)}</section>`}
@@ -64,7 +72,7 @@ function stepSection(step: ChangeStep, rollback: readonly string[] | undefined, 
 ${step.before.map((text) => box(words.before, text))}
 ${box(words.run)}${commandList(step.commands, language)}
 ${box(words.waitFor, step.waitFor)}
-<dl>${stepFacts(step, language).map(([label, text]) => html`<dt>${label}</dt><dd>${text}</dd>`)}</dl>${rollback && html`<details><summary>${words.undo[language]}</summary>${commandList(rollback, language)}</details>`}</section>`;
+<details><summary>${words.facts[language]}</summary><dl>${stepFacts(step, language).map(([label, text]) => html`<dt>${label}</dt><dd>${text}</dd>`)}</dl>${commandList(rollback ?? [], language)}</details></section>`;
 }
 
 function links(lines: readonly ChangedLine[]): Markup {

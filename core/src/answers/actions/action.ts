@@ -59,8 +59,10 @@ export interface Action {
   readonly commands: (access: Access) => readonly string[];
   /** Refuses what PD, TiDB or the deployer would refuse. */
   readonly apply: (state: ClusterState) => Applied;
-  /** The actions that lead back to `before`, or what is destroyed for good. */
-  readonly undo: (before: ClusterState) => readonly Action[] | { readonly destroys: Message };
+  /** The actions that lead back to `before`, or what is destroyed for good. `isData`: files on a disk. */
+  readonly undo: (
+    before: ClusterState,
+  ) => readonly Action[] | { readonly destroys: Message; readonly isData?: true };
 }
 
 /** Plain text is a command that only reads. */

@@ -208,6 +208,6 @@ export function deleteStatefulSet(pods: Workload, podsAre: 'gone' | 'kept'): Act
 export function deleteClaims(pods: Workload): Action {
   return {
     ...onPods(pods, (access) => kubectl(access, 'delete', `pvc -l ${selector(pods)}`)),
-    undo: () => ({ destroys: message(messages.claims, { name: statefulSetName(pods) }) }),
+    undo: () => ({ destroys: message(messages.claims, { name: statefulSetName(pods) }), isData: true }),
   };
 }

@@ -215,7 +215,7 @@ export function scaleIn(instances: readonly Instance[], isForced = false): Actio
     ...removeNodes(instances, isForced),
     undo: ({ cluster }) => {
       const [loss] = instances.flatMap(({ role }) => losses[role] ?? []);
-      if (loss !== undefined) return { destroys: message(loss) };
+      if (loss !== undefined) return { destroys: message(loss), isData: true };
       return [isDrained ? keepStores(instances, cluster) : scaleOut(instances, 'rollback.yaml')];
     },
   };
@@ -245,7 +245,7 @@ export function prune(isForced = false): Action {
     apply: (state) => ({
       state: { ...state, topology: withoutServers(state.topology, [...state.topology.leaving]) },
     }),
-    undo: () => ({ destroys: message(messages.pruned) }),
+    undo: () => ({ destroys: message(messages.pruned), isData: true }),
   };
 }
 

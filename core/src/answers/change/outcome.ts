@@ -3,11 +3,16 @@
 import { type Message, message, type Template } from '../../base/messages/message';
 import { isTiKV } from '../../input/cluster/cluster';
 import { knowsFill } from '../../model/description/fill';
+import { type ChangeStep, interrupts } from '../../model/results/change-result';
 import { type AnswerOutcome, outcomeOf } from '../../model/results/outcome';
 import type { Runbook } from './runbook';
 
 const messages = {
   nothing: { en: 'Nothing to do', 'zh-cn': '无需变更' },
+  online: { en: '{verdict}, no downtime', 'zh-cn': '{verdict}，服务不中断' },
+  downtime: { en: '{verdict}, with downtime in step {n}', 'zh-cn': '{verdict}，第 {n} 步服务中断' },
+  deletes: { en: '{verdict}; step {n} deletes data', 'zh-cn': '{verdict}；第 {n} 步会删除数据' },
+  final: { en: '{verdict}; step {n} has no rollback', 'zh-cn': '{verdict}；第 {n} 步无法回退' },
   risks: { en: '{verdict}; read the risks first', 'zh-cn': '{verdict}；请先阅读风险' },
   room: {
     en: '{verdict}, if the data fits: the disk usage is unknown',
@@ -17,15 +22,30 @@ const messages = {
 
 /** `verdict`: the steps and their time, or that the change is refused. */
 export function changeOutcome(
-  { refusals, steps, risks, difference, sides, language }: Runbook,
+  { refusals, risks, steps: drafts, difference, sides, language }: Runbook,
+  steps: readonly ChangeStep[],
   verdict: Message,
 ): AnswerOutcome {
   if (refusals.length > 0) return outcomeOf('failed', language, verdict);
   const shrinks = difference.removed.filter(isTiKV).length > difference.added.filter(isTiKV).length;
   if (shrinks && !knowsFill({ cluster: sides.today.description }))
     return outcomeOf('unknown', language, message(messages.room, { verdict }));
-  const headline = steps.length === 0 ? message(messages.nothing) : verdict;
-  return risks.length > 0
-    ? outcomeOf('warning', language, message(messages.risks, { verdict: headline }))
-    : outcomeOf('ok', language, headline);
+  const outage = steps.find(interrupts);
+  // Risks and written effects may be outages that the simulation does not show, so such a plan promises nothing.
+  const service =
+    steps.length === 0
+      ? message(messages.nothing)
+      : outage !== undefined
+        ? message(messages.downtime, { verdict, n: outage.n })
+        : risks.length > 0 || drafts.some(({ kind }) => kind.effect)
+          ? verdict
+          : message(messages.online, { verdict });
+  const final = steps.find(({ deletesData }) => deletesData) ?? steps.find(({ isFinal }) => isFinal);
+  const whole =
+    final === undefined
+      ? service
+      : message(final.deletesData ? messages.deletes : messages.final, { verdict: service, n: final.n });
+  const headlines =
+    risks.length === 0 ? [whole] : [whole, service].map((one) => message(messages.risks, { verdict: one }));
+  return outcomeOf(outage || final || risks.length > 0 ? 'warning' : 'ok', language, ...headlines, service);
 }

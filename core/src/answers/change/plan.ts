@@ -11,6 +11,7 @@ import { assumptionsOf } from '../simulate/assumptions';
 import type { Ending } from '../simulate/ending';
 import { playingOut } from '../simulate/simulate';
 import { differenceOf } from './difference/difference';
+import { differenceLines } from './difference/lines';
 import { phrasesOf } from './difference/phrases';
 import { impossible } from './impossible';
 import { writeSteps } from './order';
@@ -116,12 +117,13 @@ function resultOf(
         : message(said.summary, { verdict, phrases });
   return {
     schema: 'regionwise/change/1',
-    outcome: changeOutcome(book, verdict),
+    outcome: changeOutcome(book, steps, verdict),
     cluster: after.name,
     from: before.path,
     to: after.path,
     ok,
     summary: render(summary, language),
+    diff: differenceLines(book.difference),
     minutes: ok ? minutes : null,
     setup: setupLines([...steps, ...rollback].flatMap(({ commands }) => commands)),
     steps,

@@ -63,6 +63,7 @@ export interface WrittenStep extends Draft {
   /** The actions that take the step back, in their order, and what they cannot bring back. */
   readonly rollback: readonly Action[];
   readonly destroys: readonly Message[];
+  readonly deletesData: boolean;
 }
 
 export interface RefusalKind {
@@ -169,11 +170,14 @@ export class Runbook {
     const access = this.subject;
     const [rollback, destroys]: [Action[], Message[]] = [[], []];
     const { rules } = this.cluster;
+    let deletesData = false;
     for (const action of draft.commands) {
       if (typeof action === 'string') continue;
       const undo = action.undo(this.state);
-      if ('destroys' in undo) destroys.push(undo.destroys);
-      else rollback.unshift(...undo);
+      if ('destroys' in undo) {
+        destroys.push(undo.destroys);
+        deletesData ||= undo.isData === true;
+      } else rollback.unshift(...undo);
       const applied = action.apply(this.state);
       if ('state' in applied) this.state = applied.state;
       else
@@ -190,7 +194,7 @@ export class Runbook {
       ...(draft.operations ?? []),
       ...(draft.configures === undefined ? [] : [this.configured(draft.configures)]),
     ];
-    this.steps.push({ ...draft, operations, access, rollback, destroys });
+    this.steps.push({ ...draft, operations, access, rollback, destroys, deletesData });
     this.states.push(this.state);
     for (const { joins, leaves } of draft.operations ?? []) {
       for (const node of joins) this.members.add(node);

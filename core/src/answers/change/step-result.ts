@@ -51,7 +51,7 @@ export function stepResult(
   ending: Ending | undefined,
   language: Language,
 ): Omit<ChangeStep, 'n' | 'lines'> {
-  const { kind, args, commands, access, destroys, before = [] } = draft;
+  const { kind, args, commands, access, destroys, deletesData, before = [] } = draft;
   const say = (template: Template) => render(message(template, args), language);
   const played = ending?.operations.filter(({ operation }) => draft.operations?.includes(operation)) ?? [];
   const [longest] = played.toSorted((a, b) => durationMs(b) - durationMs(a));
@@ -75,6 +75,8 @@ export function stepResult(
     ifSkipped: say(kind.ifSkipped),
     undo: [say(kind.undo), ...(kind.isFinal ? [] : losses)].join(punctuation[language].sentence),
     destroys: losses,
+    deletesData,
+    isFinal: deletesData || kind.isFinal === true,
   };
 }
 
@@ -135,6 +137,7 @@ function effectOf(
   );
   return {
     ...figures,
+    stopsService: stops,
     sentence: messages.map((one) => render(one, language)).join(punctuation[language].sentence),
   };
 }

@@ -5,7 +5,8 @@ import { punctuation } from '../../base/messages/punctuation';
 import type { Interval } from '../../base/units/quantity';
 import { printMinutes } from './amounts';
 import type { ChangedLine, ChangeResult, ChangeStep } from './change-result';
-import { statusMarks } from './outcome';
+import type { Summary } from './summary';
+import { codeBlock, summaryMarkdown } from './summary-markdown';
 
 export const changeWords = {
   title: { en: 'Change plan', 'zh-cn': '变更计划' },
@@ -45,6 +46,7 @@ export const linksMost = 6;
 /** `addressOf`: what a link to a file points at. */
 export function changeDocument(
   result: ChangeResult,
+  summary: Summary,
   language: Language,
   addressOf: (path: string) => string,
 ): string {
@@ -65,7 +67,9 @@ export function changeDocument(
     const boxes = [
       ...step.before.map((text) => `- [ ] ${labelled(word('before'), text)}`),
       `- [ ] **${word('run')}**`,
-      ...codeBlock(step.commands).map((line) => `  ${line}`),
+      ...codeBlock(step.commands)
+        .split('\n')
+        .map((line) => `  ${line}`),
       `- [ ] ${labelled(word('waitFor'), step.waitFor)}`,
     ];
     return [
@@ -75,7 +79,7 @@ export function changeDocument(
       ...result.rollback
         .filter(({ n }) => n === step.n)
         .map(({ commands }) =>
-          [`<details><summary>${word('undo')}</summary>`, '', ...codeBlock(commands), '', '</details>'].join(
+          [`<details><summary>${word('undo')}</summary>`, '', codeBlock(commands), '', '</details>'].join(
             '\n',
           ),
         ),
@@ -86,7 +90,7 @@ export function changeDocument(
   };
   const blocks = [
     `# ${word('title')}${punctuation[language].colon}${escapeMarkdown(`${result.from} → ${result.to}`)}`,
-    `${statusMarks[result.outcome.status]} ${escapeMarkdown(result.summary)}`,
+    summaryMarkdown(summary, { language }),
     ...result.refused.flatMap(({ subject, reason, instead, lines }) => [
       `## ${word('refused')}${punctuation[language].colon}${escapeMarkdown(subject)}`,
       links(lines),
@@ -94,15 +98,9 @@ export function changeDocument(
       labelled(word('instead'), instead),
     ]),
     ...list(word('risks'), [...(result.warnings ?? []), ...result.risks]),
-    ...(result.setup.length === 0 ? [] : [`## ${word('setup')}`, codeBlock(result.setup).join('\n')]),
+    ...(result.setup.length === 0 ? [] : [`## ${word('setup')}`, codeBlock(result.setup)]),
     ...result.steps.flatMap(stepBlocks),
     ...list(word('assumptions'), result.assumptions),
   ];
   return `${blocks.filter((block) => block !== '').join('\n\n')}\n`;
-}
-
-function codeBlock(commands: readonly string[]): string[] {
-  const lines = commands.flatMap((command) => command.split('\n'));
-  const fence = '`'.repeat(Math.max(2, ...(lines.join().match(/`+/g) ?? []).map((run) => run.length)) + 1);
-  return [`${fence}sh`, ...lines, fence];
 }

@@ -10,6 +10,8 @@ export interface ChangeResult extends Warned {
   readonly to: string;
   readonly ok: boolean;
   readonly summary: string;
+  /** What differs between the two sides. */
+  readonly diff: readonly DiffLine[];
   /** Of all steps, with the waiting for data to move; null where something is refused. */
   readonly minutes: Interval | null;
   /** Lines for the top of a script, one for each variable that the commands need. */
@@ -22,6 +24,16 @@ export interface ChangeResult extends Warned {
   /** What is allowed, and should be known before. */
   readonly risks: readonly string[];
   readonly assumptions: readonly string[];
+}
+
+/** A node, object, rule or policy that comes (`+`) or goes (`-`), or a value that changes (`~`). */
+export interface DiffLine {
+  readonly sign: '+' | '-' | '~';
+  /** `tikv 10.0.1.9:20160`, `tikv storage.block-cache.capacity`. */
+  readonly subject: string;
+  /** Null where it is not set. Absent for secrets and long values. */
+  readonly from?: string | null;
+  readonly to?: string | null;
 }
 
 /** A line of the wanted files, from 0. */
@@ -46,6 +58,10 @@ export interface ChangeStep {
   readonly undo: string;
   /** What no rollback brings back. */
   readonly destroys: readonly string[];
+  /** Some of that is data on a disk. */
+  readonly deletesData: boolean;
+  /** It cannot be taken back, not even with the old values at hand. */
+  readonly isFinal: boolean;
   readonly lines: readonly ChangedLine[];
 }
 
@@ -57,6 +73,8 @@ export interface StepEffect {
   readonly bytesMoved: number;
   /** Of the fullest TiKV disk afterwards; null where the step moves nothing, or the amount of data is not known. */
   readonly fill: number | null;
+  /** PD or TiDB is gone for a while. */
+  readonly stopsService: boolean;
   readonly sentence: string;
 }
 
@@ -65,4 +83,9 @@ export interface RefusedChange {
   readonly subject: string;
   readonly instead: string;
   readonly lines: readonly ChangedLine[];
+}
+
+/** Whether applications see an outage during a step. */
+export function interrupts({ effect }: Pick<ChangeStep, 'effect'>): boolean {
+  return effect.stopsService || effect.unavailable > 0;
 }

@@ -20,11 +20,15 @@ export function summaryMarkdown(
   summary: Summary,
   { language, all = false }: { readonly language: Language; readonly all?: boolean },
 ): string {
-  const { outcome, subject, figures, table, notes, next, sections } = summary;
+  const { outcome, subject, diff = [], figures, table, notes, next, sections } = summary;
   const { colon } = punctuation[language];
   return paragraphs([
     `**${inlineMarkdown(formatOutcome(outcome))}**`,
     all ? inlineMarkdown(subject.join(' · ')) : '',
+    codeBlock(
+      diff.map(({ text }) => sanitizeLine(text)),
+      'diff',
+    ),
     figures.map((one) => `- ${inlineMarkdown(one.label)}${colon}${cellMarkdown(one, language)}`).join('\n'),
     table === undefined ? '' : tableMarkdown(table, language),
     ...notes.map((note) => cellMarkdown(note, language)),
@@ -40,11 +44,11 @@ export function inlineMarkdown(text: string): string {
   );
 }
 
-/** Commands in a fence that none of them can end. */
-export function commandsMarkdown(commands: readonly string[]): string {
+/** Lines in a fence that none of them can end. */
+export function codeBlock(commands: readonly string[], syntax = 'sh'): string {
   const text = sanitize(commands.join('\n'));
   const fence = '`'.repeat(Math.max(2, ...(text.match(/`+/g) ?? []).map(({ length }) => length)) + 1);
-  return commands.length === 0 ? '' : `${fence}sh\n${text}\n${fence}`;
+  return commands.length === 0 ? '' : `${fence}${syntax}\n${text}\n${fence}`;
 }
 
 function paragraphs(texts: readonly string[]): string {
@@ -75,7 +79,7 @@ function stepMarkdown(
   const text = unless === undefined ? title : title + sentence + unless;
   return paragraphs([
     `**${label[language]}**${colon}${inlineMarkdown(text)}`,
-    commandsMarkdown([...setup, ...commands]),
+    codeBlock([...setup, ...commands]),
   ]);
 }
 

@@ -7,6 +7,8 @@ export interface Summary {
   readonly outcome: AnswerOutcome;
   /** What the answer is about, in a few short parts: the cluster first, the path of its file last. */
   readonly subject: readonly string[];
+  /** Of a change: lines that begin with `+`, `-` or `~`. */
+  readonly diff?: readonly Value[];
   /** Up to four. An answer has figures or a table. */
   readonly figures: readonly SummaryFigure[];
   readonly table?: Table;

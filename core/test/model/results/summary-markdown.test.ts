@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import type { Summary } from '#core/model/results/summary';
-import { commandsMarkdown, inlineMarkdown, summaryMarkdown } from '#core/model/results/summary-markdown';
+import { codeBlock, inlineMarkdown, summaryMarkdown } from '#core/model/results/summary-markdown';
 
 const summary: Summary = {
   outcome: { status: 'ok', headline: 'Survives the loss of zone z3' },
@@ -53,6 +53,6 @@ describe('a summary as Markdown', () => {
     it(`writes ${JSON.stringify(text)} as text`, () => assert.equal(inlineMarkdown(text), markdown));
 
   it('keeps a command inside its fence', () => {
-    assert.equal(commandsMarkdown(['echo "```"']), '````sh\necho "```"\n````');
+    assert.equal(codeBlock(['echo "```"']), '````sh\necho "```"\n````');
   });
 });

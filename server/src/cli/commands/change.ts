@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { changeSummary } from '#core/answers/summary/change';
 import { message, type Template } from '#core/base/messages/message';
 import { change as planChange } from '#core/index';
 import { changeDocument } from '#core/model/results/change-document';
@@ -94,7 +95,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     format === 'json'
       ? toJson(result)
       : format === 'markdown'
-        ? changeDocument(result, language, addressOf)
+        ? changeDocument(result, changeSummary(result, language), language, addressOf)
         : changeText(result, call),
   );
   return result.ok ? exitCode.clean : exitCode.findings;

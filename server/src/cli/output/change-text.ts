@@ -1,9 +1,10 @@
+import { changeSummary } from '#core/answers/summary/change';
 import { punctuation } from '#core/base/messages/punctuation';
 import { sanitizeLine } from '#core/base/messages/sanitize';
 import { changeWords, stepFacts } from '#core/model/results/change-document';
 import type { ChangeResult } from '#core/model/results/change-result';
-import { outcomeLine } from '../text/outcome';
 import type { Print } from './check-text';
+import { summaryText } from './summary-text';
 
 /** The summary, what is refused or risky, then the steps. Commands are not indented, so that they can be pasted. */
 export function changeText(result: ChangeResult, { style, language }: Print): string {
@@ -13,9 +14,7 @@ export function changeText(result: ChangeResult, { style, language }: Print): st
   const list = (title: string, items: readonly string[]) =>
     items.length === 0 ? [] : ['', style.strong(title), ...items.map((item) => `  - ${sanitizeLine(item)}`)];
   const lines = [
-    outcomeLine(result.outcome, style),
-    result.summary,
-    style.faint(sanitizeLine(`${result.from} → ${result.to}`)),
+    summaryText(changeSummary(result, language), { style, language, all: true }).trimEnd(),
     ...result.refused.flatMap(({ subject, reason, instead }) => [
       '',
       style.bad(word('refused') + colon + sanitizeLine(subject)),

@@ -36,7 +36,7 @@ export function summaryText(summary: Summary, print: Print & { readonly all: boo
 
 function everything(summary: Summary, print: Print): Block[] {
   return [
-    ...top(summary, print, Number.POSITIVE_INFINITY),
+    ...top(summary, print, Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY),
     noteLines(summary, print, Number.POSITIVE_INFINITY),
     summary.next.flatMap((step, at) => stepLines(step, at, print)),
     ...summary.sections.map((section) => sectionLines(section, print)),
@@ -45,7 +45,7 @@ function everything(summary: Summary, print: Print): Block[] {
 
 /** Steps are shown whole or not at all, because half of a procedure may do harm. */
 function oneScreen(summary: Summary, print: Print): Block[] {
-  const head = top(summary, print, 2);
+  const head = top(summary, print, 2, 12);
   const size = (blocks: readonly Block[]) =>
     blocks.reduce((sum, { length }) => sum + (length && length + 1), 0);
   // The last line says what is left out.
@@ -62,7 +62,12 @@ function oneScreen(summary: Summary, print: Print): Block[] {
   return [...head, notes, steps, footer(summary, count < 0 ? undefined : count, print)];
 }
 
-function top({ outcome, subject, figures, table }: Summary, print: Print, figureLines: number): Block[] {
+function top(
+  { outcome, subject, diff = [], figures, table }: Summary,
+  print: Print,
+  figureLines: number,
+  rowsMost: number,
+): Block[] {
   const { style, language } = print;
   const labels = Math.max(0, ...figures.map(({ label }) => width(label)));
   const lines = figures.flatMap(({ label, text, note, status }) => {
@@ -78,7 +83,13 @@ function top({ outcome, subject, figures, table }: Summary, print: Print, figure
   const about = paragraph(subject.join(' · '), { indent: 2, lines: 1 }).map(
     (line) => `  ${style.faint(line)}`,
   );
-  return [[outcomeLine(outcome, style), ...about], lines, table ? fittedTable(table, print) : []];
+  const changes = diff.map(({ text, status }) => `  ${style.status(status)(sanitizeLine(text))}`);
+  return [
+    [outcomeLine(outcome, style), ...about],
+    changes,
+    lines,
+    table ? fittedTable(table, print, rowsMost) : [],
+  ];
 }
 
 function noteLines({ notes }: Summary, { style }: Print, most: number): string[] {

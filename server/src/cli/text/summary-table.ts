@@ -9,7 +9,11 @@ import { screen } from './screen';
 import { table } from './table';
 
 /** Notes stand in their cells. The widest columns are cut until the table fits the screen. */
-export function fittedTable({ columns, rows }: Table, { style, language }: Print, rowsMost = 12): string[] {
+export function fittedTable(
+  { columns, rows }: Table,
+  { style, language }: Print,
+  rowsMost: number,
+): string[] {
   const cells = rows.slice(0, rowsMost).map((row) =>
     row.map(toValue).map(({ text, note, status }) => ({
       text: sanitizeLine(note === undefined ? text : text + punctuation[language].remark(note)),

@@ -21,6 +21,7 @@ export interface ManifestChange {
   readonly path: readonly string[];
   /** Null where it is taken out, as in a merge patch. */
   readonly value: Json;
+  readonly old?: Json | undefined;
   /**
    * `set`: it is written before the first Pod of a component or group comes, or after the last has gone. `pods`: something else
    * that restarts them. `quiet`: nothing restarts. `unknown`: we know no safe procedure, so no step writes it.
@@ -154,6 +155,7 @@ function changesOf(was: Manifest, manifest: Manifest): ManifestChange[] {
       manifest,
       path,
       value,
+      old,
       changesClass,
       what: isMonitor ? (monitorVolumes.test(below) ? 'unknown' : 'quiet') : isIdle ? idle : usual,
       sets,
