@@ -68,6 +68,19 @@ const names =
 /** Says itself in other words in Chinese: “and three more” is “eight in all”. */
 const otherHoles = new Set(['{names} and {count} more']);
 
+/** Words that English messages do not use, with what to write instead. Code in backticks and holes may have them. */
+const replacedWords: readonly (readonly [RegExp, string])[] = [
+  [/\bserve[sd]? through\b/i, 'survives'],
+  [/\bheal(?:s|ed|ing)?\b/i, 'repairs itself'],
+  [/\bplay(?:s|ed|ing)?\b(?!$)/i, 'simulate'],
+  [/\bgives? (?:up on|(?:the|a) stores? up)\b/i, 'marks the stores Down'],
+  [/(?:\{\w*\}|resource) decides, /, 'limited by'],
+  [/\bno file (?:says|tells)\b/i, 'is unknown'],
+  [/\bway back\b/i, 'rollback'],
+  [/\bqueries a second\b/i, 'QPS'],
+  [/\bcomes? about\b/i, 'is calculated'],
+];
+
 describe('translations', () => {
   before(() => {
     const listed = execFileSync('git', ['ls-files', 'core/src', 'server/src', 'extension'], {
@@ -91,6 +104,16 @@ describe('translations', () => {
     const odd = sentences.filter(
       ({ en, chinese }) => !otherHoles.has(en) && holes(en).sort().join() !== holes(chinese).sort().join(),
     );
+    assert.deepEqual(odd, []);
+  });
+
+  it('use the words of TiDB’s documentation in English', () => {
+    const odd = sentences.flatMap(({ place, en }) => {
+      const prose = en.replace(/`[^`]*`/g, '').replace(/\{\w+\}/g, '{}');
+      return replacedWords.flatMap(([old, word]) =>
+        old.test(prose) ? `${place}: write “${word}” in: ${en}` : [],
+      );
+    });
     assert.deepEqual(odd, []);
   });
 

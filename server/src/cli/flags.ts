@@ -79,7 +79,7 @@ export const clusterVersionFlag: Flag = {
   type: 'text',
   placeholder: 'VERSION',
   about: {
-    en: 'the version of TiDB, like v8.5.0; wins over what the files say',
+    en: 'the version of TiDB, like v8.5.0; overrides the files',
     'zh-cn': 'TiDB 的版本，例如 v8.5.0；优先于文件中的说明',
   },
 };
@@ -89,7 +89,7 @@ export const stateFlag: Flag = {
   type: 'text',
   placeholder: 'DIR',
   about: {
-    en: 'the running cluster: a folder with the output of pd-ctl (store.json, config.json, region.json, …), which outranks the files',
+    en: 'the running cluster: a folder with the output of pd-ctl (store.json, config.json, region.json, …), which overrides the files',
     'zh-cn': '运行中的集群：存放 pd-ctl 输出（store.json、config.json、region.json 等）的目录，优先于文件',
   },
 };
@@ -138,7 +138,7 @@ export const baselineFlag: Flag = {
   type: 'text',
   placeholder: 'FILE',
   about: {
-    en: 'tell only findings that this file does not know yet',
+    en: 'report only findings that are not in this file',
     'zh-cn': '只报告此基线文件中尚未记录的问题',
   },
 };
@@ -147,7 +147,7 @@ export const writeBaselineFlag: Flag = {
   name: 'write-baseline',
   type: 'switch',
   about: {
-    en: 'with --baseline: write all present findings to that file, and tell none',
+    en: 'with --baseline: write all present findings to that file, and report none',
     'zh-cn': '与 --baseline 合用：将当前所有问题写入该文件，不再报告',
   },
 };

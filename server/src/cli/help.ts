@@ -21,7 +21,7 @@ const words = {
   findings: { en: 'findings, or an objective missed', 'zh-cn': '发现问题，或未达到目标' },
   unusable: { en: 'arguments or input that cannot be used', 'zh-cn': '参数或输入无法使用' },
   more: {
-    en: '`regionwise help COMMAND` tells more about one.',
+    en: '`regionwise help COMMAND` describes one command.',
     'zh-cn': '`regionwise help 命令` 显示某个命令的详细说明。',
   },
 } as const;

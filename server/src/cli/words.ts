@@ -101,7 +101,7 @@ export const words = {
     'zh-cn': '{path}：无法写入（{reason}）',
   },
   isThere: {
-    en: '{path} is there already and stays as it is. Choose another name.',
+    en: '{path} already exists and was not changed. Choose another name.',
     'zh-cn': '{path} 已存在，未作改动。请使用其他名称。',
   },
   written: { en: '{path}: written', 'zh-cn': '{path}：已写入' },

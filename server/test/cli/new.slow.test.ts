@@ -23,7 +23,7 @@ describe('regionwise new', () => {
     desk.write({ 'old/topology.plan.yaml': 'mine' });
     const { code, err } = desk.run(['new', '--output', 'old/topology.yaml']);
     assert.equal(code, 2);
-    assert.match(err, /old\/topology\.plan\.yaml is there already/);
+    assert.match(err, /old\/topology\.plan\.yaml already exists/);
     assert.deepEqual(readdirSync(join(desk.folder, 'old')), ['topology.plan.yaml']);
     assert.equal(readFileSync(join(desk.folder, 'old/topology.plan.yaml'), 'utf8'), 'mine');
   });

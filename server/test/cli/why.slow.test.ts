@@ -61,8 +61,8 @@ describe('why on the command line', () => {
     const { code, out, err } = why('--all');
     assert.deepEqual([code, err], [1, '']);
     assert.match(out, /^✕ PD cannot place 100 % of the Regions as the rules ask\n/);
-    assert.match(out, /\nPD cannot do what 1 of the 1 Regions in the dump need/);
-    assert.match(out, /10\.0\.1\.4:20160: low space: 85 % of 107 GB used, 16\.1 GB free; from 80 % on/);
+    assert.match(out, /\n1 of the 1 Regions in the dump are stuck/);
+    assert.match(out, /10\.0\.1\.4:20160: low space \(85 % of 107 GB used, 16\.1 GB free\)/);
     assert.match(out, /balance-region: /);
     assert.match(out, /Assumptions\n {2}- PD’s state comes from the dumps \(store, region\)/);
   });

@@ -134,7 +134,7 @@ describe('language server: the lenses of a plan', () => {
       ['survive', /^✓ any one host may fail$/],
       ['p99', /^✕ p99 of about .*, wanted 5 ms$/],
       ['10.1.1.1', /^Runs pd 10\.1\.1\.1:2379\.$/],
-      ['workload', /^Assumed, since no file says it:\n- (.*\n)*- Headroom of 20 % is assumed\./],
+      ['workload', /^Unknown, and therefore assumed:\n- (.*\n)*- Headroom of 20 % is assumed\./],
     ];
     for (const [what, said] of rows) assert.match((await hover(what))[1] ?? '', said);
   });

@@ -33,7 +33,7 @@ const said = {
   refused: { en: 'No safe way', 'zh-cn': '没有安全的执行方式' },
   summary: { en: '{verdict}. The new file {phrases}.', 'zh-cn': '{verdict}。此变更：{phrases}。' },
   times: {
-    en: 'Queries do not slow the moves and restarts that are played. The ranges, and the minutes for running commands, are estimates.',
+    en: 'Queries do not slow the moves and restarts in the simulation. The ranges, and the minutes for running commands, are estimates.',
     'zh-cn': '模拟时不考虑业务负载对数据迁移与重启速度的影响。时间范围及执行命令所需的分钟数为估计值。',
   },
 } satisfies Record<string, Template>;

@@ -17,16 +17,16 @@ import { refusalMessage } from './words/refusals';
 
 const said = {
   noPair: {
-    en: 'fewer than two stores may give and take: nothing to even out',
+    en: 'fewer than two stores may give and take: nothing to balance',
     'zh-cn': '可调出与调入的 store 不足两个：无法均衡',
   },
   tolerated: {
-    en: '{source} scores highest ({sourceScore}), {target} lowest ({targetScore}): with the tolerance of {tolerance} {unit} on both sides moving one would not pay',
+    en: '{source} scores highest ({sourceScore}), {target} lowest ({targetScore}): with the tolerance of {tolerance} {unit} on both sides a move gains nothing',
     'zh-cn':
       '{source} 得分最高（{sourceScore}），{target} 得分最低（{targetScore}）：两侧各计入 {tolerance} {unit} 的容忍度后，无需移动',
   },
   noSizes: {
-    en: 'what the stores hold is not known: nothing to compare',
+    en: 'the contents of the stores are unknown, so they cannot be compared',
     'zh-cn': '各 store 的数据量未知：无从比较',
   },
   settled: {
@@ -53,8 +53,7 @@ stay: elsewhere their copies would be closer together by the location labels ({l
       '{source} 的得分（{sourceScore}）高于 {target}（{targetScore}），但其 Region 只能留在原处：移到别处会使副本按 location-labels（{labels}）的隔离变差',
   },
   noPlaceApart: {
-    en: 'elsewhere their copies would be closer together by the location labels ({labels}), or it would \
-not pay',
+    en: 'elsewhere their copies would be closer together by the location labels ({labels}), or a move gains nothing',
     'zh-cn': '移到别处会使副本按 location-labels（{labels}）的隔离变差，或不值得移动',
   },
   noPlace: {

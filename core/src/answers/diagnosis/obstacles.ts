@@ -32,11 +32,11 @@ const said = {
   regions: { en: 'no scheduler moves a peer', 'zh-cn': '没有调度器会移动副本' },
   replicas: { en: 'the checkers repair nothing', 'zh-cn': 'checker 不做任何修复' },
   down: {
-    en: '{store} is down: its peers are replaced where there is room.',
+    en: '{store} is down. PD replaces its peers where there is room.',
     'zh-cn': '{store} 宕机：有空间时其副本会被替换。',
   },
   disconnected: {
-    en: '{store} is disconnected: nothing is placed there, and nothing replaced before max-store-down-time.',
+    en: '{store} is disconnected. PD places nothing there, and replaces its peers only after max-store-down-time.',
     'zh-cn': '{store} 失联：不会向其放置副本，且在 max-store-down-time 之前不会替换其副本。',
   },
   lowSpace: { en: '{store}: {why}.', 'zh-cn': '{store}：{why}。' },

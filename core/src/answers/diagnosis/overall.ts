@@ -21,7 +21,7 @@ const said = {
     'zh-cn': 'PD 不会为转储中的 Region 产生 operator：全部 {count} 个均满足其规则。',
   },
   nothingMade: {
-    en: 'Nothing is in PD’s way: every copy that the rules ask for has a place.',
+    en: 'Nothing blocks PD. Every copy that the rules ask for has a place.',
     'zh-cn': 'PD 没有阻碍：规则要求的每个副本都有位置可放。',
   },
   balancing: {
@@ -41,15 +41,15 @@ const said = {
     'zh-cn': 'PD 会为 {share} 的 Region 生成 operator；没有 Region 的需求得不到满足。',
   },
   stuck: {
-    en: 'PD cannot do what {stuck} of {count} Regions need. {reason}',
+    en: '{stuck} of {count} Regions are stuck. {reason}',
     'zh-cn': '{count} 个 Region 中有 {stuck} 个的需求 PD 无法满足。{reason}',
   },
   stuckListed: {
-    en: 'PD cannot do what {stuck} of the {count} Regions in the dump need. {reason}',
+    en: '{stuck} of the {count} Regions in the dump are stuck. {reason}',
     'zh-cn': '转储的 {count} 个 Region 中有 {stuck} 个的需求 PD 无法满足。{reason}',
   },
   stuckMade: {
-    en: 'PD cannot do what {share} of the Regions need. {reason}',
+    en: '{share} of the Regions are stuck. {reason}',
     'zh-cn': '{share} 的 Region 的需求 PD 无法满足。{reason}',
   },
   leftAlone: {

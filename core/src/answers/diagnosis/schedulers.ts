@@ -32,7 +32,7 @@ import type { Circumstances } from './want';
 import { touchedStores } from './words/operators';
 
 const said = {
-  stopped: { en: 'switched off: nothing is evened out by it', 'zh-cn': '已停用：不会进行相应的均衡' },
+  stopped: { en: 'switched off, so it balances nothing', 'zh-cn': '已停用：不会进行相应的均衡' },
   paused: { en: 'paused', 'zh-cn': '已暂停' },
   halted: {
     en: 'scheduling is halted (schedule.halt-scheduling)',
@@ -45,7 +45,7 @@ const said = {
     'zh-cn': '驱逐 {stores} 上的所有 leader，且 PD 不再向其调度 leader',
   },
   grant: { en: 'gives all leaders that it can to {stores}', 'zh-cn': '将可转移的 leader 都交给 {stores}' },
-  other: { en: 'not followed here', 'zh-cn': '此处不作推演' },
+  other: { en: 'not simulated', 'zh-cn': '此处不作推演' },
   unknownStores: { en: 'the stores that it was given', 'zh-cn': '其指定的 store' },
 } satisfies Record<string, Template>;
 

@@ -10,7 +10,7 @@ import { ruleRanges } from './rule-ranges';
 
 const said = {
   noStore: {
-    en: 'No store “{name}”{near}. There is: {known}.',
+    en: 'No store “{name}”{near}. Available: {known}.',
     'zh-cn': '没有 store “{name}”{near}。现有：{known}。',
   },
   near: { en: ' (did you mean {near}?)', 'zh-cn': '（您是指 {near} 吗？）' },
@@ -30,7 +30,7 @@ const said = {
     'zh-cn': '一个 Region 在一个 store 上最多一个副本：{store} 出现了两次。',
   },
   noRange: {
-    en: 'No range has rules of the group “{group}”. There is: {known}.',
+    en: 'No range has rules of the group “{group}”. Available: {known}.',
     'zh-cn': '没有范围使用规则组 “{group}”。现有：{known}。',
   },
 } satisfies Record<string, Template>;

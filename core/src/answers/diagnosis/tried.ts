@@ -23,11 +23,11 @@ const said = {
   other: { en: '{scope}', 'zh-cn': '{scope}' },
   refused: { en: '{store}: {why}', 'zh-cn': '{store}：{why}' },
   takes: { en: 'could take the peer: {stores}', 'zh-cn': '可接收该副本：{stores}' },
-  gives: { en: 'would give a peer up: {stores}', 'zh-cn': '将移出副本：{stores}' },
+  gives: { en: 'would lose a peer: {stores}', 'zh-cn': '将移出副本：{stores}' },
   nothing: { en: 'nothing is left to choose from', 'zh-cn': '没有可选的 store' },
-  failed: { en: 'nothing comes of it: {why}', 'zh-cn': '未能成功：{why}' },
+  failed: { en: 'no result: {why}', 'zh-cn': '未能成功：{why}' },
   noLeader: {
-    en: 'The Region has no leader: without a quorum PD can do nothing for it',
+    en: 'The Region has no leader, and PD cannot repair it without a quorum',
     'zh-cn': '该 Region 没有 leader：失去多数派时 PD 无法处理',
   },
   needsSplit: {

@@ -25,7 +25,7 @@ part. The plan can give the sizes of all tables.',
     'zh-cn': '各策略或规则下的数据量未知：假设各占相同比例。在规划文件中给出所有表的大小即可得知。',
   },
   weight: {
-    en: 'Of {all} Regions {played} are played, each for all that are like it.',
+    en: '{played} of the {all} Regions are simulated. Each stands for those that are like it.',
     'zh-cn': '共 {all} 个 Region，模拟其中 {played} 个，每个代表与其相同的若干个。',
   },
   idle: {
@@ -62,11 +62,11 @@ part. The plan can give the sizes of all tables.',
     'zh-cn': '假设占满磁盘的内容不再增长。',
   },
   restart: {
-    en: 'A process is assumed to take {restart} s to restart, and a store a second more for each 1,000 peers.',
+    en: 'A process is assumed to take {restart} s to restart. A store takes 1 s more for each 1,000 peers.',
     'zh-cn': '假设进程重启需要 {restart} 秒，store 每 1,000 个 peer 另加 1 秒。',
   },
   applied: {
-    en: '`apply` adds and removes nodes, and restarts them for a new version. Other differences of the file are not played.',
+    en: '`apply` adds and removes nodes, and restarts them for a new version. Other differences of the file are not simulated.',
     'zh-cn': '`apply` 只增删节点，并在版本变化时滚动重启，不模拟该文件的其他差异。',
   },
 } as const;

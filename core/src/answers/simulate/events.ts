@@ -1,6 +1,7 @@
-/** What happens when, in the order of time. */
+/** What happens when, in the order of time. The subject and `what` of an event read as one sentence. */
 
 import { type Message, message, render, type Template } from '../../base/messages/message';
+import { joinList } from '../../base/messages/punctuation';
 import type { FailureMode } from '../../input/formats/scenario/scenario';
 import { printDuration } from '../../model/results/amounts';
 import type { SimulatedEvent, SimulatedStore, TimeRange } from '../../model/results/results';
@@ -23,51 +24,55 @@ const fails: Readonly<Record<FailureMode['kind'], Template>> = {
 };
 
 const said = {
-  slow: { en: 'is slow for PD, which evicts its leaders', 'zh-cn': '被 PD 判定为慢节点，开始驱逐 leader' },
-  fast: { en: 'may have leaders again', 'zh-cn': '可重新承载 leader' },
+  slow: { en: 'is marked slow, and PD evicts its leaders', 'zh-cn': '被 PD 判定为慢节点，开始驱逐 leader' },
+  fast: { en: 'can take leaders again', 'zh-cn': '可重新承载 leader' },
   handsOver: { en: 'hands its leaders over', 'zh-cn': '让出 leader' },
-  hasSpace: { en: 'writes again, since PD has moved copies away', 'zh-cn': 'PD 已迁走部分副本，恢复写入' },
+  hasSpace: {
+    en: 'accepts writes again, because PD has moved copies away',
+    'zh-cn': '恢复写入，PD 已迁走部分副本',
+  },
   timeJumps: {
-    en: 'moves its timestamps ahead: locks and old versions expire early',
-    'zh-cn': '时间戳向前跳变：锁与旧版本提前过期',
+    en: 'moves its timestamps ahead, so locks and old versions expire early',
+    'zh-cn': '的时间戳向前跳变，锁与旧版本提前过期',
   },
   timeStands: {
-    en: 'stops the time in its timestamps: locks and old versions do not expire',
-    'zh-cn': '时间戳的物理时间停滞：锁与旧版本不再过期',
+    en: 'stops the time in its timestamps, so locks and old versions do not expire',
+    'zh-cn': '的时间戳物理时间停滞，锁与旧版本不再过期',
   },
-  timeRuns: { en: 'has timestamps that follow its clock again', 'zh-cn': '时间戳恢复随时钟前进' },
-  timeout: { en: 'still has leaders at the transfer timeout', 'zh-cn': 'leader 迁移超时' },
+  timeRuns: { en: 'has timestamps that follow its clock again', 'zh-cn': '的时间戳恢复随时钟前进' },
+  timeout: { en: 'still has leaders at the transfer timeout', 'zh-cn': '的 leader 迁移超时' },
   restarted: { en: 'is up again', 'zh-cn': '重启完成' },
   tombstone: { en: 'is empty and becomes Tombstone', 'zh-cn': '已清空，变为 Tombstone' },
-  begins: { en: 'begins', 'zh-cn': '开始' },
+  begins: { en: 'starts', 'zh-cn': '开始' },
   ends: { en: 'is done', 'zh-cn': '完成' },
   refused: { en: 'is refused', 'zh-cn': '被拒绝' },
   half: {
-    en: 'half of those without a leader have a new one',
-    'zh-cn': '中失去 leader 的已有半数选出新 leader',
+    en: 'are half finished',
+    'zh-cn': '已完成一半',
   },
-  all: { en: 'all that can elect a leader have one', 'zh-cn': '中可恢复的均已选出新 leader' },
-  pd: { en: 'has no majority any more', 'zh-cn': '失去多数派' },
-  pdMember: { en: 'is gone; PD continues with its other members', 'zh-cn': '丢失；PD 由其余成员继续服务' },
-  disconnected: { en: 'is Disconnected for PD', 'zh-cn': '被 PD 视为 Disconnected' },
+  all: { en: 'are finished', 'zh-cn': '已结束' },
+  pd: { en: 'loses its majority', 'zh-cn': '失去多数派' },
+  pdMember: { en: 'continues without {members}', 'zh-cn': '失去 {members}，由其余成员继续服务' },
+  disconnected: { en: 'is marked Disconnected by PD', 'zh-cn': '被 PD 标记为 Disconnected' },
   reported: {
-    en: 'has its peers reported as down by their leaders',
+    en: 'is reported down by the leaders of its Regions',
     'zh-cn': '的 peer 被其 leader 上报为 down',
   },
-  down: { en: 'is Down for PD', 'zh-cn': '被 PD 视为 Down' },
-  repair: { en: 'begins to rebuild the missing copies', 'zh-cn': '开始重建缺失的副本' },
+  down: { en: 'is marked Down by PD', 'zh-cn': '被 PD 标记为 Down' },
+  repair: { en: 'starts to rebuild the missing copies', 'zh-cn': '开始重建缺失的副本' },
   full: {
-    en: 'crosses the low-space line: PD puts nothing more there',
-    'zh-cn': '超过 low-space 阈值：PD 不再向其放置副本',
+    en: 'reaches low-space-ratio and gets no more copies',
+    'zh-cn': '达到 low-space-ratio，PD 不再向其放置副本',
   },
-  repaired: { en: 'have every copy again', 'zh-cn': '的所有副本均已恢复' },
+  repaired: { en: 'have all their copies again', 'zh-cn': '的所有副本均已恢复' },
   repairedRest: {
-    en: 'have every copy again, except those without a quorum',
+    en: 'have all their copies again, except those without a quorum',
     'zh-cn': '的所有副本均已恢复，失去多数派的 Region 除外',
   },
-  stopped: { en: 'can rebuild no more', 'zh-cn': '无法继续重建' },
+  stopped: { en: 'cannot rebuild more copies', 'zh-cn': '无法继续重建' },
   heals: { en: 'is back', 'zh-cn': '恢复' },
-  served: { en: 'work as before, after {high} at the latest', 'zh-cn': '恢复如常，最迟 {high}' },
+  served: { en: 'work as before (after {high} at the latest)', 'zh-cn': '恢复正常（最迟 {high}）' },
+  elections: { en: 'Leader elections', 'zh-cn': 'leader 选举' },
   applications: { en: 'Applications', 'zh-cn': '应用' },
 } satisfies Record<string, Template>;
 
@@ -91,8 +96,8 @@ export function timeline(
   const elections = electionsOf(ending);
   for (const fromMs of new Set(elections.map((gap) => gap.fromMs))) {
     const together = elections.filter((gap) => gap.fromMs === fromMs);
-    add(fromMs + gapMs(together, 0.5), said.half, regionsName[language]);
-    add(fromMs + gapMs(together, 1), said.all, regionsName[language]);
+    add(fromMs + gapMs(together, 0.5), said.half, said.elections[language]);
+    add(fromMs + gapMs(together, 1), said.all, said.elections[language]);
   }
   for (const { tMs, what, subject, step } of stage.happenings) add(tMs, said[what], subject, step);
   for (const progress of ending.operations) {
@@ -128,7 +133,7 @@ function stepEvents({ operations, stage, language }: Ending, step: Step, tMs: nu
   if (!silences(step) || members.length === 0) return;
   if (stage.scenes.some((scene) => scene.tMs === tMs && scene.service.pd === 'lost'))
     add(tMs, said.pd, 'PD', step);
-  else add(tMs, said.pdMember, members.join(', '), step);
+  else add(tMs, message(said.pdMember, { members: joinList(members, language) }), 'PD', step);
 }
 
 function repairEvents(ending: Ending, stores: readonly SimulatedStore[], add: Add): void {

@@ -5,6 +5,7 @@ import type { Comparison } from '../../input/formats/scenario/scenario';
 import { printBytes, printDuration } from '../../model/results/amounts';
 import { percent } from '../../model/results/percent';
 import type { ExpectationResult } from '../../model/results/results';
+import { clientOf } from '../../simulator/play/client';
 import type { ScriptExpectation } from '../../simulator/play/script/script';
 import { type SharePoint, shareAt } from '../../simulator/play/shares';
 import type { Ending } from './ending';
@@ -12,8 +13,9 @@ import { gapMs } from './leaderless';
 
 const said = {
   never: { en: 'never', 'zh-cn': '不会发生' },
-  notPlayed: { en: 'not played', 'zh-cn': '未模拟' },
-  unmet: { en: 'Expected {text}, and got {got}.', 'zh-cn': '期望 {text}，实际为 {got}。' },
+  notPlayed: { en: 'not simulated', 'zh-cn': '未模拟' },
+  leaderless: { en: 'time without a leader', 'zh-cn': '无 leader 时长' },
+  unmet: { en: 'Expected {text}, but got {got}.', 'zh-cn': '期望 {text}，实际为 {got}。' },
 } satisfies Record<string, Template>;
 
 /** By the sign of `got - wanted`. */
@@ -32,8 +34,10 @@ export function expectationResults(ending: Ending, unavailable: readonly SharePo
   const { script, language } = ending;
   return script.expectations.map((expectation) => {
     const { text, line, metric, comparison, value, at, fromMs = 0 } = expectation;
+    // `rto` in a plan is the application's downtime. Here it is not, so it is shown under another name.
+    const title = metric === 'rto' ? text.replace(metric, said.leaderless[language]) : text;
     if ((typeof at === 'number' ? at : fromMs) > (script.untilMs ?? never))
-      return { text, got: said.notPlayed[language], ok: false, line };
+      return { text, title, got: said.notPlayed[language], ok: false, line };
     const holds = (got: number) =>
       holdsFor[comparison].includes(Math.abs(got - value) < 1e-9 ? 0 : Math.sign(got - value));
     const values = valuesOf(ending, expectation, unavailable).sort((a, b) =>
@@ -43,11 +47,12 @@ export function expectationResults(ending: Ending, unavailable: readonly SharePo
     const print =
       metric === 'repair.bytes'
         ? printBytes
-        : metric === 'rto' || metric.endsWith('Ms')
+        : metric === 'rto' || metric === 'downtime' || metric.endsWith('Ms')
           ? printDuration
           : percent;
     return {
       text,
+      title,
       got: worst === never ? said.never[language] : print(worst, language),
       ok: holds(worst),
       line,
@@ -56,7 +61,7 @@ export function expectationResults(ending: Ending, unavailable: readonly SharePo
 }
 
 export function unmetMessages(results: readonly ExpectationResult[]): Message[] {
-  return results.flatMap(({ text, got, ok }) => (ok ? [] : [message(said.unmet, { text, got })]));
+  return results.flatMap(({ title, got, ok }) => (ok ? [] : [message(said.unmet, { text: title, got })]));
 }
 
 /** All values that the expectation must hold for. A share without a time is judged at its peak. */
@@ -74,6 +79,7 @@ function valuesOf(
         percentile / 100,
       ),
     ];
+  if (metric === 'downtime') return [clientOf(stage, fromMs).longestMs ?? never];
   if (metric === 'repair.bytes') return [repair.bytes];
   if (metric === 'repair.startsMs') return [repair.startsMs ?? never];
   if (metric === 'repair.endsMs') return [stage.ledger.missingShare > 0 ? never : (repair.endsMs ?? 0)];

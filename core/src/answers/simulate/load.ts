@@ -21,12 +21,12 @@ import type { Ending } from './ending';
 
 const said = {
   high: {
-    en: '{scope} needs {peak} of its {resource} ({before} before): little is left.',
-    'zh-cn': '{scope} 的 {resource} 使用率达 {peak}（此前 {before}）：余量很小。',
+    en: '{scope} needs {peak} of its {resource} (was {before}) and has little headroom.',
+    'zh-cn': '{scope} 的 {resource} 使用率达 {peak}（此前 {before}），余量很小。',
   },
   over: {
-    en: '{scope} needs {peak} of its {resource} ({before} before): it cannot carry the load.',
-    'zh-cn': '{scope} 的 {resource} 使用率达 {peak}（此前 {before}）：无法承载负载。',
+    en: '{scope} needs {peak} of its {resource} (was {before}) and cannot carry the load.',
+    'zh-cn': '{scope} 的 {resource} 使用率达 {peak}（此前 {before}），无法承载负载。',
   },
 } satisfies Record<string, Template>;
 

@@ -13,21 +13,22 @@ import type { Ending } from './ending';
 const names: Readonly<Record<Action, Template>> = {
   set: { en: 'Setting {subject}', 'zh-cn': '设置 {subject}' },
   scaleIn: { en: 'The scale-in of {subject}', 'zh-cn': '缩容 {subject}' },
-  scaleOut: { en: 'The scale-out by {subject}', 'zh-cn': '按 {subject} 扩容' },
+  scaleOut: { en: 'The scale-out with {subject}', 'zh-cn': '按 {subject} 扩容' },
   apply: { en: 'The change to {subject}', 'zh-cn': '变更为 {subject}' },
   evictLeader: { en: 'Evicting the leaders of {subject}', 'zh-cn': '驱逐 {subject} 的 leader' },
   restart: { en: 'The rolling restart of {subject}', 'zh-cn': '滚动重启 {subject}' },
 };
 
 const said = {
-  instant: { en: '{name} takes effect at once.', 'zh-cn': '{name} 立即生效。' },
-  takes: { en: '{name} takes {time}.', 'zh-cn': '{name} 需要 {time}。' },
+  instant: { en: '{name} takes effect immediately.', 'zh-cn': '{name} 立即生效。' },
+  takes: { en: '{name} is done after {time}.', 'zh-cn': '{name} 在 {time}后完成。' },
   moves: {
-    en: '{name} moves {bytes} in {time}, limited by {limit}.',
-    'zh-cn': '{name} 迁移 {bytes}，需要 {time}，瓶颈是{limit}。',
+    en: '{name} moves {bytes} and is done after {time}. It is limited by {limit}.',
+    'zh-cn': '{name} 迁移 {bytes}，{time}后完成，瓶颈是{limit}。',
   },
+  starts: { en: 'It starts after {time}.', 'zh-cn': '该操作在 {time}后开始。' },
   refused: { en: '{name} does not start. {why}', 'zh-cn': '{name} 无法开始。{why}' },
-  open: { en: '{name} does not end. {why}', 'zh-cn': '{name} 未能完成。{why}' },
+  open: { en: '{name} does not finish. {why}', 'zh-cn': '{name} 未能完成。{why}' },
   timedOut: {
     en: '{stores} still has leaders at the transfer timeout, and restarts with them.',
     'zh-cn': '{stores} 在 leader 迁移超时后仍有 leader，随即被重启。',
@@ -45,11 +46,11 @@ const said = {
 
 const reasons = {
   'too-few-stores': {
-    en: 'PD refuses it: fewer TiKV than the {replicas} replicas would be left. Scale out first.',
+    en: 'PD refuses it, because fewer TiKV than the {replicas} replicas would be left. Scale out first.',
     'zh-cn': 'PD 会拒绝：剩余 TiKV 将少于副本数 {replicas}。请先扩容。',
   },
   'no-store-for-leaders': {
-    en: 'PD refuses it: leaders are evicted from all other stores.',
+    en: 'PD refuses it, because leaders are evicted from all other stores.',
     'zh-cn': 'PD 会拒绝：其余 store 均处于 leader 驱逐状态。',
   },
   'already-removed': { en: 'The store has been removed already.', 'zh-cn': '该 store 已被移除。' },
@@ -73,7 +74,7 @@ const reasons = {
     'zh-cn': '{node} 处于故障中。TiUP 必须先连通所有机器才会开始重启。',
   },
   time: {
-    en: 'The time that is played ends before it: raise `until`.',
+    en: 'The simulation ends before it does. Raise `until`.',
     'zh-cn': '模拟时长不足：请调大 `until`。',
   },
   leaders: {
@@ -95,7 +96,7 @@ const operators: Template = {
   'zh-cn': ' {name}（同时执行 {value} 个 operator）',
 };
 const storeLimit: Template = {
-  en: 'the store limit {name} ({stores} × {value} a minute)',
+  en: 'the store limit {name} ({stores} × {value} per minute)',
   'zh-cn': ' store limit {name}（每分钟 {stores} × {value} 个）',
 };
 const limits: Readonly<Record<Limit['name'], Template>> = {
@@ -141,7 +142,7 @@ export function operationResults(ending: Ending): OperationResult[] {
   });
 }
 
-/** A changed setting is told only where nothing else happens. */
+/** Times count from the first event. A changed setting is told only where nothing else happens. */
 export function operationMessages(ending: Ending): Message[] {
   const { language, stage, script } = ending;
   const isAllSettings = script.steps.every((step) => step.kind === 'do' && step.what === 'set');
@@ -157,7 +158,7 @@ export function operationMessages(ending: Ending): Message[] {
       return operation.what !== 'set' || isAllSettings ? [message(said.instant, { name })] : [];
     const args = {
       name,
-      time: printDuration(endsMs - startsMs, language),
+      time: printDuration(endsMs, language),
       bytes: printBytes(stage.world.bytesOf(moves)),
     };
     const late =
@@ -175,6 +176,7 @@ export function operationMessages(ending: Ending): Message[] {
       limit === undefined
         ? message(said.takes, args)
         : message(said.moves, { ...args, limit: limitMessage(limit) }),
+      ...(startsMs > 0 ? [message(said.starts, { time: printDuration(startsMs, language) })] : []),
       ...late,
     ];
   });

@@ -2,7 +2,7 @@
 
 import type { Role } from '../../base/facts/roles';
 import { type Arguments, message, type Template } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
+import { joinList } from '../../base/messages/punctuation';
 import { isHardLimit, mayBeOverloaded, servingLoad } from '../../model/capacity/serving-load';
 import { knowsFill } from '../../model/description/fill';
 import { printDuration } from '../../model/results/amounts';
@@ -88,7 +88,7 @@ export function simulateOutcome(
   if (missed !== undefined)
     return answer('failed', messages.late, { got: missed.got, wanted: missed.wanted });
   if (!verdict.ok) return answer('failed', messages.stands);
-  const roles = unplaced.join(punctuation[language].comma);
+  const roles = joinList(unplaced, language);
   if (roles !== '') return answer('unknown', messages.places, { roles });
   if (mayBeOverloaded(script.start)) return answer('unknown', messages.cores);
   if (!knowsFill(ending) && operations.some(({ what, bytes }) => what === 'scaleIn' && bytes > 0))

@@ -9,7 +9,7 @@ import { perhapsFailed, untoldPlace } from '../survive/untold-place';
 import type { Ending } from './ending';
 
 const said = {
-  cut: { en: 'The line between {sides} is cut.', 'zh-cn': '{sides} 之间的网络中断。' },
+  cut: { en: 'The network link {sides} is cut.', 'zh-cn': '{sides} 之间的网络中断。' },
   perhapsCut: {
     en: 'Whether TiDB servers are behind the cut is not known: {why}.',
     'zh-cn': 'TiDB server 是否受该中断影响未知：{why}。',
@@ -23,7 +23,7 @@ const said = {
     'zh-cn': 'TiDB 经 follower 转发 {share} 的请求。',
   },
   evicted: {
-    en: '{subject} has a slow disk: PD takes its leaders away after {time}.',
+    en: '{subject} has a slow disk. PD evicts its leaders after {time}.',
     'zh-cn': '{subject} 磁盘变慢：PD 在 {time}后驱逐其 leader。',
   },
   slow: {
@@ -32,15 +32,15 @@ const said = {
       '{subject} 磁盘变慢但仍保留 leader，相关写入随之变慢。只有启用 evict-slow-store 且恰有一个 store 的 slow score 达到 100 时 PD 才会驱逐。',
   },
   full: {
-    en: '{subject} has a full disk: it refuses writes and hands its leaders over where it can.',
+    en: '{subject} has a full disk. It refuses writes and hands its leaders over where it can.',
     'zh-cn': '{subject} 磁盘写满：拒绝写入，并尽量让出 leader。',
   },
   refused: {
-    en: 'Writes fail, {share} of all requests, until the disks work again.',
+    en: 'Writes fail until the disks work again. They are {share} of all requests.',
     'zh-cn': '磁盘恢复之前写入持续失败，占全部请求的 {share}。',
   },
   refusedFirst: {
-    en: 'Writes fail for a while, {share} of all requests.',
+    en: 'Writes fail for a while. They are {share} of all requests.',
     'zh-cn': '写入会暂时失败，占全部请求的 {share}。',
   },
   unsynced: {

@@ -2,7 +2,7 @@
 
 import { roleName } from '../../base/facts/roles';
 import { render } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
+import { joinSentences } from '../../base/messages/punctuation';
 import { assumedDiskBytes } from '../../model/description/data';
 import { knowsFill } from '../../model/description/fill';
 import type { Node } from '../../model/description/nodes';
@@ -23,6 +23,7 @@ import { operationMessages, operationResults } from './operations';
 import { simulateOutcome, undecidedRoles } from './outcome';
 import { partialFailureMessages } from './partial-failures';
 import { repairOf } from './repair-result';
+import { restartCause } from './restart-overlap';
 import { lossMessages } from './sentence';
 
 /** `rtoMs`: the plan's objective. */
@@ -57,6 +58,7 @@ export function resultOf(ending: Ending, rtoMs: number | undefined): SimulateRes
     ...loadMessages(load, language),
     ...unmetMessages(expect),
   ];
+  const cause = restartCause(stage, language);
   const lost = failures.filter(silences).flatMap(({ domains }) => domains);
   const result: Omit<SimulateResult, 'outcome'> = {
     schema: 'regionwise/simulate/1',
@@ -73,7 +75,8 @@ export function resultOf(ending: Ending, rtoMs: number | undefined): SimulateRes
     lost: ending.worst.lost,
     verdict: {
       ok,
-      sentence: sentences.map((part) => render(part, language)).join(punctuation[language].sentence),
+      sentence: joinSentences(sentences, language),
+      ...(cause && { cause: render(cause, language) }),
       objectives,
       next: nextStepsOf(ending),
     },

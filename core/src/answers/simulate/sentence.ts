@@ -1,7 +1,8 @@
-/** Sentences on lost nodes and copies: serving first, healing second, since they are two things. */
+/** Sentences on lost nodes and copies: first the service, then the repair. Times count from the first event. */
 
 import { groupBy } from '../../base/collections/maps';
 import { type Message, message, render, type Template } from '../../base/messages/message';
+import { joinList } from '../../base/messages/punctuation';
 import { ifIsolationAllows } from '../../model/description/untold-labels';
 import { printBytes, printDuration } from '../../model/results/amounts';
 import { percent } from '../../model/results/percent';
@@ -14,81 +15,87 @@ import type { Ending } from './ending';
 import { electionsOf, rtoOf } from './leaderless';
 import { limitMessage } from './operations';
 import { repairSoFar } from './repair-result';
+import { restartCause, scenesHurtByRestart } from './restart-overlap';
 
 const said = {
-  later: { en: ' fails, and later ', 'zh-cn': ' 故障，之后 ' },
+  fails: { en: '{failure} fails.', 'zh-cn': '{failure} 故障。' },
+  failTogether: { en: '{failure} fail together.', 'zh-cn': '{failure} 同时故障。' },
+  inTurn: { en: '{failure} fail one after another.', 'zh-cn': '{failure} 先后故障。' },
   repeated: { en: '{subject} ({count} times)', 'zh-cn': '{subject}（{count} 次）' },
   nothing: {
-    en: '{failure} fails: no store is lost with it.',
-    'zh-cn': '{failure} 故障：没有 store 随之丢失。',
+    en: 'No store is lost.',
+    'zh-cn': '没有 store 随之丢失。',
   },
   serves: {
-    en: '{failure} fails: every Region keeps a quorum.',
-    'zh-cn': '{failure} 故障：所有 Region 均保有多数派。',
+    en: 'Every Region keeps a quorum.',
+    'zh-cn': '所有 Region 均保有多数派。',
   },
   outage: {
-    en: '{failure} fails: {share} of the Regions have no quorum and stay unavailable until the stores return.',
-    'zh-cn': '{failure} 故障：{share} 的 Region 失去多数派，在 store 恢复前不可用。',
+    en: '{share} of the Regions have no quorum and stay unavailable until the stores return.',
+    'zh-cn': '{share} 的 Region 失去多数派，在 store 恢复前不可用。',
   },
   meanwhile: {
     en: 'Meanwhile up to {share} of the Regions have no quorum.',
     'zh-cn': '其间最多 {share} 的 Region 失去多数派。',
   },
   noCompute: {
-    en: 'No Compute Node is left: queries cannot use TiFlash.',
+    en: 'No Compute Node is left, so queries cannot use TiFlash.',
     'zh-cn': '没有剩余的 Compute Node：查询无法使用 TiFlash。',
   },
   noColumns: {
-    en: '{share} of the Regions in TiFlash have no copy there: queries on their tables cannot use TiFlash meanwhile.',
+    en: '{share} of the Regions in TiFlash have no copy there, so queries on their tables cannot use TiFlash.',
     'zh-cn': 'TiFlash 中 {share} 的 Region 没有可用副本：其间相关表的查询无法使用 TiFlash。',
   },
-  limit: { en: 'It is limited by {limit}.', 'zh-cn': '瓶颈是{limit}。' },
+  limit: { en: 'It is limited by {limit}.', 'zh-cn': '补副本的瓶颈是{limit}。' },
   lost: {
-    en: '{share} have no copy left to restore them from.',
+    en: '{share} of the Regions have no copy left to restore them from.',
     'zh-cn': '{share} 的 Region 已没有可用于恢复的副本。',
   },
   leads: {
-    en: 'Those that lost their leader ({share}) have a new one within {max}.',
-    'zh-cn': '失去 leader 的 Region（{share}）在 {max}内选出新 leader。',
+    en: '{share} of the Regions lose their leader, and are without one for up to {max}.',
+    'zh-cn': '{share} 的 Region 失去 leader，无 leader 的时间最长为 {max}。',
   },
   pd: {
-    en: 'PD has no majority: there are no timestamps and no scheduling, so the whole cluster stops.',
+    en: 'PD has no majority. Without its timestamps the whole cluster stops.',
     'zh-cn': 'PD 失去多数派：无法分配时间戳也无法调度，整个集群停止服务。',
   },
   pdUnknown: {
     en: 'Whether PD keeps a majority is not known: {why}.',
-    'zh-cn': 'PD 能否保有多数派未知：{why}。',
+    'zh-cn': '无法判断 PD 能否保有多数派：{why}。',
   },
   tidbUnknown: {
     en: 'Whether a TiDB server is left is not known: {why}.',
-    'zh-cn': '是否还有可用的 TiDB server 未知：{why}。',
+    'zh-cn': '无法判断是否还有可用的 TiDB server：{why}。',
   },
-  tidb: { en: 'No TiDB server is left to take statements.', 'zh-cn': '没有剩余的 TiDB server 接收语句。' },
+  tidb: { en: 'No TiDB server is left to run queries.', 'zh-cn': '没有剩余的 TiDB server 处理查询。' },
   tiflash: {
-    en: '{share} of TiFlash is left; TiKV does not depend on it.',
+    en: '{share} of TiFlash is left. TiKV does not depend on it.',
     'zh-cn': 'TiFlash 剩余 {share}，不影响 TiKV。',
   },
   back: {
-    en: 'It is away for {time}, and back before PD marks the stores Down: nothing is moved.',
-    'zh-cn': '{time}后恢复，早于 PD 判定 store 失效的时间：无数据迁移。',
+    en: 'The stores are back after {time}. PD has not marked them Down, so it moves no data.',
+    'zh-cn': 'store 在 {time}后恢复。PD 未将其标记为 Down，因此没有数据迁移。',
   },
   backLater: {
-    en: 'The stores are away for {time}, and return with the copies that were not rebuilt by then.',
-    'zh-cn': 'store 在 {time}后恢复：尚未重建的副本随之恢复。',
+    en: 'The stores are back after {time}, with the copies that PD has not rebuilt by then.',
+    'zh-cn': 'store 在 {time}后恢复，尚未重建的副本随之恢复。',
   },
   rebuilt: {
-    en: 'PD rebuilds {bytes} from {start} on and is done after {end}.',
-    'zh-cn': 'PD 从 {start}起重建 {bytes}，{end}后完成。',
+    en: 'The repair starts after {start}, copies {bytes} and is done after {end}.',
+    'zh-cn': '{start}后开始补副本，共复制 {bytes}，{end}后完成。',
   },
   rebuiltInPart: {
-    en: 'PD rebuilds {bytes} from {start} on, and can do no more after {end}.',
-    'zh-cn': 'PD 从 {start}起重建 {bytes}，{end}后无法继续。',
+    en: 'The repair starts after {start}, copies {bytes} and is blocked after {end}.',
+    'zh-cn': '{start}后开始补副本，共复制 {bytes}，{end}后受阻。',
   },
   rebuilding: {
-    en: 'PD rebuilds from {start} on, {bytes} within the time shown, and is not done then.',
-    'zh-cn': 'PD 从 {start}起重建，在所示时间内完成 {bytes}，尚未结束。',
+    en: 'The repair starts after {start} and copies {bytes}. It is not done within the simulated time.',
+    'zh-cn': '{start}后开始补副本，已复制 {bytes}，在模拟时间内未完成。',
   },
-  full: { en: '{address} reaches {ratio} after {time}.', 'zh-cn': '{address} 在 {time}后达到 {ratio}。' },
+  full: {
+    en: 'The disk of {address} is {ratio} full after {time}.',
+    'zh-cn': '{address} 的磁盘使用率在 {time}后达到 {ratio}。',
+  },
 } satisfies Record<string, Template>;
 
 /** `roomUpTo`: how full the disks may be for all copies to find room, where the amount of data is not known. */
@@ -119,32 +126,39 @@ export function lossMessages(
   ];
 }
 
-/** `a + b` fail together. What a cluster survives one after the other, it may not survive at once. */
-function failuresInOrder({ failures, language }: Ending): string {
-  const silent = failures.filter(silences);
-  const moments = [...new Set(silent.map(({ atMs }) => atMs))].map((moment) =>
-    [...new Set(silent.filter(({ atMs }) => atMs === moment).map(({ subject }) => subject))].join(' + '),
-  );
-  return [...groupBy(moments, (subject) => subject)]
-    .map(([subject, { length: count }]) =>
+/** What a cluster survives one after the other, it may not survive at once. In a series, `a + b` fail together. */
+function failureMessage({ failures, language }: Ending): Message | undefined {
+  const moments = [...groupBy(failures.filter(silences), ({ atMs }) => atMs).values()].map((together) => [
+    ...new Set(together.map(({ subject }) => subject)),
+  ]);
+  const [first] = moments;
+  if (first === undefined) return undefined;
+  if (moments.length === 1)
+    return message(first.length === 1 ? said.fails : said.failTogether, {
+      failure: joinList(first, language),
+    });
+  const subjects = [...groupBy(moments, (together) => together.join(' + '))].map(
+    ([subject, { length: count }]) =>
       count === 1 ? subject : render(message(said.repeated, { subject, count }), language),
-    )
-    .join(said.later[language]);
+  );
+  return message(subjects.length === 1 ? said.fails : said.inTurn, { failure: joinList(subjects, language) });
 }
 
 function quorums(ending: Ending): Message[] {
   const { worst, language, stage } = ending;
-  const failure = failuresInOrder(ending);
-  const noQuorum = stage.scenes.reduce((most, scene) => Math.max(most, scene.noQuorum), 0);
-  const parts: Message[] = [];
+  const failure = failureMessage(ending);
+  const restart = restartCause(stage, language);
+  const ofRestart = new Set(scenesHurtByRestart(stage));
+  const noQuorum = stage.scenes.reduce(
+    (most, scene) => (ofRestart.has(scene) ? most : Math.max(most, scene.noQuorum)),
+    0,
+  );
+  const parts = failure === undefined ? [] : [failure];
   if (noQuorum > 0)
-    parts.push(
-      message(failure === '' ? said.meanwhile : said.outage, { failure, share: percent(noQuorum, language) }),
-    );
-  else if (failure !== '')
-    parts.push(
-      message(stage.scenes.some(({ degraded }) => degraded > 0) ? said.serves : said.nothing, { failure }),
-    );
+    parts.push(message(failure ? said.outage : said.meanwhile, { share: percent(noQuorum, language) }));
+  else if (failure !== undefined && restart === undefined)
+    parts.push(message(stage.scenes.some(({ degraded }) => degraded > 0) ? said.serves : said.nothing));
+  if (restart !== undefined) parts.push(restart);
   if (worst.lost > 0) parts.push(message(said.lost, { share: percent(worst.lost, language) }));
   const rto = rtoOf(ending);
   if (rto === null) return parts;
@@ -181,7 +195,7 @@ function services({ worst, cluster, language, stage }: Ending): Message[] {
 
 function healing(ending: Ending): Message[] {
   const { cluster, stage, obstacles, healsMs, language, last, layout } = ending;
-  const time = printDuration(stage.faults.longestMs, language);
+  const time = printDuration(healsMs ?? 0, language);
   const wasAway =
     healsMs !== undefined &&
     ending.failures.some(silences) &&

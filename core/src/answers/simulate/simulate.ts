@@ -34,7 +34,7 @@ const said = {
     'zh-cn': '此集群没有 TiKV，无可模拟内容。',
   },
   tooFar: {
-    en: 'Until {until} after the failure is too far: {max} days are played at the most.',
+    en: 'Cannot simulate {until} after the failure. The limit is {max} days.',
     'zh-cn': '故障后 {until} 过长：最多模拟 {max} 天。',
   },
   broken: {

@@ -9,16 +9,16 @@ import { dateAfter, dateRemark } from './dates';
 
 const said = {
   never: {
-    en: 'Nearest to its limit: {resource} of {scope}, {use} used',
-    'zh-cn': '最接近上限：{scope}，{resource}，已用 {use}',
+    en: 'Nearest to its limit: {resource} of {scope}, with {use} used.',
+    'zh-cn': '{scope} 的 {resource} 最接近上限，已用 {use}。',
   },
   later: {
-    en: 'Reached first: {resource} of {scope}, {use} used now and at its limit in month {month}{date}',
-    'zh-cn': '最先用尽：{scope}，{resource}，目前已用 {use}，第 {month} 个月{date}达到上限',
+    en: '{scope} is limited by {resource} from month {month}{date}. It uses {use} now.',
+    'zh-cn': '{scope} 的 {resource} 已用 {use}，将在第 {month} 个月{date}最先达到上限。',
   },
   now: {
-    en: 'Over its limit now: {resource} of {scope}, {use} used',
-    'zh-cn': '现已超限：{scope}，{resource}，已用 {use}',
+    en: '{scope} is already over its limit for {resource}, with {use} used.',
+    'zh-cn': '{scope} 的 {resource} 现已超过上限，已用 {use}。',
   },
 } as const satisfies Readonly<Record<string, Template>>;
 

@@ -16,15 +16,15 @@ const said = {
   soon: { en: '{limit}: within a month', 'zh-cn': '{limit}：一个月内' },
   month: { en: '{limit}: in {month} months{date}', 'zh-cn': '{limit}：{month} 个月后{date}' },
   range: {
-    en: '{limit}: in {month} months{date}, perhaps in {earliest}',
+    en: '{limit}: in {month} months{date}, at the earliest in {earliest}',
     'zh-cn': '{limit}：{month} 个月后{date}，最早 {earliest} 个月后',
   },
   lowSpace: {
-    en: 'Disks {share} full, where PD places nothing more',
-    'zh-cn': '磁盘使用率 {share}（PD 停止放置副本）',
+    en: 'Disks reach {share} (low-space-ratio)',
+    'zh-cn': '磁盘使用率达到 {share}（low-space-ratio）',
   },
-  headroom: { en: 'Headroom of {share} used up', 'zh-cn': '用尽 {share} 的预留空间' },
-  regions: { en: '{count} peers on a store', 'zh-cn': '单节点 {count} 个 peer' },
+  headroom: { en: 'The headroom of {share} is used up', 'zh-cn': '用尽 {share} 的预留空间' },
+  regions: { en: 'A store reaches {count} peers', 'zh-cn': '单节点 {count} 个 peer' },
 } as const satisfies Readonly<Record<string, Template>>;
 
 export interface GrowthRow extends Omit<GrowthLimit, 'sentence' | 'date'> {

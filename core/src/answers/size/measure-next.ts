@@ -29,8 +29,8 @@ const settledBy: Readonly<Record<string, string>> = {
 };
 
 const said: Template = {
-  en: 'Measure {key} and put it in the plan: the range of {component} would narrow from {before} to about {after}',
-  'zh-cn': '实测 {key} 并写入规划文件：{component} 的范围可由 {before} 缩小到约 {after}',
+  en: 'Measure {key} and add it to the plan. That narrows the range of {component} from {before} to about {after}.',
+  'zh-cn': '实测 {key} 并写入规划文件，可将 {component} 的范围从 {before} 缩小到约 {after}。',
 };
 
 interface Asked {

@@ -1,8 +1,15 @@
-/** What to order, in a sentence: the same on the command line, above the lines of a file and in the report. */
+/** What to order, in sentences: the same on the command line, above the lines of a file and in the report. */
 
 import { groupBy } from '../../base/collections/maps';
-import { type Arguments, type Language, message, render, type Template } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
+import {
+  formatIn,
+  type Language,
+  type Message,
+  message,
+  render,
+  type Template,
+} from '../../base/messages/message';
+import { joinList, joinSentences } from '../../base/messages/punctuation';
 import { printBytes, printNumber, printShare } from '../../base/units/print';
 import { pathOf } from '../../model/capacity/fleet';
 import { levelWord } from '../../model/results/names';
@@ -15,53 +22,54 @@ import { sum } from '../../model/sizing/intervals';
 /** A need without what only the answer of `size` shows. */
 export type Order = Omit<Need, 'sentence' | 'byMonth' | 'costPerMonth'>;
 
-const said = {
+const messages = {
   more: {
-    en: 'Order {more} more {name}, {total} in all{range}, with {machine}: {why}{where}',
-    'zh-cn': '需增购 {more} 个 {name}，共 {total} 个{range}，每个 {machine}；{why}{where}',
+    en: 'Order {more} more {name} with {machine} each, for a total of {total}.',
+    'zh-cn': '需增购 {more} 个 {name}，每个 {machine}，共需 {total}。',
   },
-  first: {
-    en: 'Order {total} {name}{range} with {machine}: {why}',
-    'zh-cn': '需采购 {total} 个 {name}{range}，每个 {machine}；{why}',
-  },
+  first: { en: 'Order {total} with {machine} each.', 'zh-cn': '需采购 {total}，每个 {machine}。' },
   nothing: {
-    en: 'Nothing to order for {months} months: {nodes} are enough',
-    'zh-cn': '{months} 个月内无需采购：{nodes} 已足够',
+    en: 'Nothing to order for {months} months: {nodes} are enough.',
+    'zh-cn': '{months} 个月内无需采购：{nodes} 已足够。',
   },
-  limited: {
-    en: 'No machines to order, but {resource} of {scope} is at its limit {when}: {use} used',
-    'zh-cn': '无需采购机器，但 {scope}（{resource}）{when}达到上限：已用 {use}',
+  atLimit: {
+    en: 'No machines to order. {limited} It uses {use} now.',
+    'zh-cn': '无需采购机器。{limited}当前已用 {use}。',
   },
   unknown: {
-    en: 'Fill in data and qps in the plan to see how many machines are needed',
-    'zh-cn': '在规划文件中填写 data 与 qps 后，可得出所需机器数量',
+    en: 'Fill in data and qps in the plan to see how many machines are needed.',
+    'zh-cn': '在规划文件中填写 data 与 qps 后，可得出所需机器数量。',
   },
-  all: { en: '{total} {name}', 'zh-cn': '{total} 个 {name}' },
-  some: { en: '{total} of {present} {name}', 'zh-cn': '{present} 个 {name} 中的 {total} 个' },
-  needs: { en: 'needs {nodes}', 'zh-cn': '需要 {nodes}' },
-  lacks: {
-    en: 'needs {total} {name}{range}, has {present}: {why}',
-    'zh-cn': '需要 {total} 个 {name}{range}，现有 {present} 个；{why}',
-  },
-  where: { en: '. Add {places}', 'zh-cn': '。扩容位置：{places}' },
+  all: { en: '{mid} {name}', 'zh-cn': '{mid} 个 {name}' },
+  range: { en: '{mid} {name} ({low} to {high})', 'zh-cn': '{mid} 个 {name}（{low} 至 {high} 个）' },
+  some: { en: '{mid} of {present} {name}', 'zh-cn': '{present} 个 {name} 中的 {mid} 个' },
+  needs: { en: 'Needs {nodes}.', 'zh-cn': '需要 {nodes}。' },
+  lacks: { en: 'Needs {total}, has {present}.', 'zh-cn': '需要 {total}，现有 {present} 个。' },
+  where: { en: 'Add {places}.', 'zh-cn': '扩容位置：{places}。' },
   place: { en: '{count} in {labels}', 'zh-cn': '{labels} {count} 个' },
-  range: { en: '{low} to {high}', 'zh-cn': '{low} 至 {high} 个' },
   larger: {
-    en: 'Order larger machines for PD, with {cores} cores instead of {own}: one leader does all the work',
-    'zh-cn': '需为 PD 更换更大的机器，{cores} 核而非 {own} 核：全部工作由单个 leader 承担',
+    en: 'Order larger machines for PD, with {cores} cores instead of {own}. One leader does all the work.',
+    'zh-cn': '需为 PD 更换更大的机器，{cores} 核而非 {own} 核，因为全部工作由单个 leader 承担。',
   },
-  decides: { en: '{resource} decides, at its limit {when}', 'zh-cn': '瓶颈：{resource}，{when}达到上限' },
-  faster: {
-    en: '{resource} decides, at its limit {when}, and faster disks would also help',
-    'zh-cn': '瓶颈：{resource}，{when}达到上限；也可更换更快的磁盘',
+  now: {
+    en: '{name} is already limited by {resource}.',
+    'zh-cn': '{name} 现已达到上限（瓶颈：{resource}）。',
   },
-  now: { en: 'now', 'zh-cn': '现已' },
-  later: { en: 'from month {month} on', 'zh-cn': '第 {month} 个月起' },
-  failedNow: { en: 'now if one fails', 'zh-cn': '现在若有一个失效则' },
-  failedLater: { en: 'from month {month} on if one fails', 'zh-cn': '第 {month} 个月起若有一个失效则' },
-  failures: { en: 'fewer would not survive a failure', 'zh-cn': '更少则无法容忍一次故障' },
-  own: { en: 'by the plan’s own formula', 'zh-cn': '按规划文件中的公式' },
-  and: { en: ' and ', 'zh-cn': '和' },
+  later: {
+    en: '{name} is limited by {resource} from month {month}.',
+    'zh-cn': '{name} 从第 {month} 个月起达到上限（瓶颈：{resource}）。',
+  },
+  failedNow: {
+    en: 'After a failure, {name} would already be limited by {resource}.',
+    'zh-cn': '若发生故障，{name} 现在就会达到上限（瓶颈：{resource}）。',
+  },
+  failedLater: {
+    en: 'After a failure, {name} would be limited by {resource} from month {month}.',
+    'zh-cn': '若发生故障，{name} 从第 {month} 个月起会达到上限（瓶颈：{resource}）。',
+  },
+  faster: { en: 'Faster disks would also help.', 'zh-cn': '也可更换更快的磁盘。' },
+  failures: { en: 'Fewer would not survive a failure.', 'zh-cn': '更少的节点无法承受一次故障。' },
+  own: { en: 'The count comes from a formula in the plan.', 'zh-cn': '该数量来自规划文件中的公式。' },
   cores: { en: '{cores} cores', 'zh-cn': '{cores} 核' },
 } as const satisfies Readonly<Record<string, Template>>;
 
@@ -82,113 +90,88 @@ export function orderSentence(
   families: Families,
   language: Language,
 ): string {
-  const signs = punctuation[language];
-  const missing = needs.flatMap((need) => {
-    const { present, short, larger, each } = need;
-    const machine = machineText(each, families, language);
-    const template = present === 0 ? said.first : said.more;
-    return [
-      ...(short === null
-        ? []
-        : [
-            say(template, language, {
-              ...argumentsOf(need, language),
-              machine,
-              where: placesText(need, language),
-            }),
-          ]),
-      ...(larger === null ? [] : [say(said.larger, language, { cores: larger.cores, own: each.cores })]),
-    ];
-  });
-  if (missing.length > 0) return missing.join(signs.semicolon);
+  const format = formatIn(language);
+  const orders = needs.flatMap((need) => orderMessages(need, families, language));
+  if (orders.length > 0) return joinSentences(orders, language);
   const known = loaded(needs);
-  if (known.length === 0) return say(said.unknown, language);
+  if (known.length === 0) return format(messages.unknown);
   if (first !== undefined && first.month !== null) {
     const { scope, resource, use, month } = first;
-    return say(said.limited, language, {
-      resource: message(resourceNames[resource]),
-      scope: scopeName(scope),
-      when: message(month === 0 ? said.now : said.later, { month }),
-      use: printShare(use),
-    });
+    const args = { name: scopeName(scope), resource: message(resourceNames[resource]), month };
+    const limited = message(month === 0 ? messages.now : messages.later, args);
+    return format(messages.atLimit, { limited, use: printShare(use) });
   }
   const months = known[0]?.byMonth.at(-1)?.month ?? 0;
-  const nodes = listOf(
-    known.map((need) => enoughText(need, language)),
-    language,
-  );
-  return say(said.nothing, language, { months, nodes });
+  const nodes = known.map((need) => render(enough(need), language));
+  return format(messages.nothing, { months, nodes: joinList(nodes, language) });
 }
 
-/** One component's part of it, above its section. */
+function orderMessages(need: Need, families: Families, language: Language): Message[] {
+  const { component, present, count, short, larger, each } = need;
+  const upgrade = larger === null ? [] : [message(messages.larger, { cores: larger.cores, own: each.cores })];
+  if (short === null) return upgrade;
+  const places = newPlaces(need, language);
+  return [
+    message(present === 0 ? messages.first : messages.more, {
+      name: componentNames[component],
+      more: count.mid - present,
+      total: total(need),
+      machine: machineText(each, families, language),
+    }),
+    ...reasons(need),
+    ...(places === '' ? [] : [message(messages.where, { places })]),
+    ...upgrade,
+  ];
+}
+
+/** One component's part of it. */
 export function needSentence(need: Order, language: Language): string {
-  if (need.short !== null) return say(said.lacks, language, argumentsOf(need, language));
-  return say(said.needs, language, { nodes: enoughText(need, language) });
+  if (need.short === null) return formatIn(language)(messages.needs, { nodes: enough(need) });
+  const lacks = message(messages.lacks, { total: total(need), present: need.present });
+  return joinSentences([lacks, ...reasons(need)], language);
 }
 
-function enoughText({ component, present, count }: Order, language: Language): string {
-  const args = { name: componentNames[component], total: count.mid, present };
-  return say(count.mid < present ? said.some : said.all, language, args);
-}
-
-function argumentsOf(need: Order, language: Language): Arguments {
-  const { component, present, count } = need;
-  const { low, mid, high } = count;
-  const range = low === high ? '' : punctuation[language].remark(say(said.range, language, { low, high }));
-  return {
+function enough({ component, present, count: { mid } }: Order): Message {
+  return message(mid < present ? messages.some : messages.all, {
     name: componentNames[component],
-    more: mid - present,
-    total: mid,
+    mid,
     present,
-    range,
-    why: reasonOf(need, language),
-  };
+  });
 }
 
-function reasonOf({ because, short }: Order, language: Language): string {
-  if (because === null) return say(said.own, language);
-  if (because === 'failures' || short === null) return say(said.failures, language);
+function total({ component, count }: Order): Message {
+  return message(count.low === count.high ? messages.all : messages.range, {
+    name: componentNames[component],
+    ...count,
+  });
+}
+
+function reasons({ component, because, short }: Order): Message[] {
+  if (because === null) return [message(messages.own)];
+  if (because === 'failures' || short === null) return [message(messages.failures)];
   const { month, allUp } = short;
-  const isNow = month === 0;
-  const template = allUp ? (isNow ? said.now : said.later) : isNow ? said.failedNow : said.failedLater;
-  const args = { resource: message(resourceNames[because]), when: message(template, { month }) };
-  const faster = because === 'iops' || because === 'disk-bandwidth' ? said.faster : said.decides;
-  return say(faster, language, args);
+  const [now, later] = allUp ? [messages.now, messages.later] : [messages.failedNow, messages.failedLater];
+  const args = { name: componentNames[component], resource: message(resourceNames[because]), month };
+  const isDisk = because === 'iops' || because === 'disk-bandwidth';
+  return [message(month === 0 ? now : later, args), ...(isDisk ? [message(messages.faster)] : [])];
 }
 
-/** `16 cores, 64 GiB, 2 TB`. */
+/** `16 cores, 64 GiB and 2 TB`. */
 function machineText(
   { cores, memoryBytes, diskBytes }: NodeMachine,
   { memory, data }: Families,
   language: Language,
 ): string {
   const parts = [
-    say(said.cores, language, { cores: printNumber(cores) }),
+    formatIn(language)(messages.cores, { cores: printNumber(cores) }),
     printBytes(memoryBytes, memory),
     ...(diskBytes > 0 ? [printBytes(diskBytes, data)] : []),
   ];
-  return parts.join(punctuation[language].comma);
-}
-
-/** `3 TiKV, 2 TiDB and 2 TiFlash`. */
-function listOf(parts: readonly string[], language: Language): string {
-  const signs = punctuation[language];
-  const last = parts.at(-1) ?? '';
-  if (parts.length < 2) return last;
-  return `${parts.slice(0, -1).join(signs.comma)}${say(said.and, language)}${last}`;
-}
-
-function say(template: Template, language: Language, args: Arguments = {}): string {
-  return render(message(template, args), language);
+  return joinList(parts, language);
 }
 
 /** More places than this are summed up by their widest label. */
 const placesMost = 5;
-
-function placesText(need: Order, language: Language): string {
-  const places = newPlaces(need, language);
-  return places === '' ? '' : say(said.where, language, { places });
-}
 
 /** Where the missing nodes go: `1 in zone=z1 and 2 in zone=z2`. Empty where no label tells. */
 export function newPlaces({ add }: Order, language: Language): string {
@@ -201,7 +184,7 @@ export function newPlaces({ add }: Order, language: Language): string {
   );
   if (byLabels.has('') || byLabels.size === 0 || byLabels.size > placesMost) return '';
   const places = [...byLabels].map(([labels, own]) =>
-    say(said.place, language, { labels, count: sum(own.map(({ count }) => count)) }),
+    formatIn(language)(messages.place, { labels, count: sum(own.map(({ count }) => count)) }),
   );
-  return listOf(places, language);
+  return joinList(places, language);
 }

@@ -15,8 +15,8 @@ const messages = {
   expectations: { en: 'Expectations and objectives', 'zh-cn': '期望与目标' },
   got: { en: '{text}: got {got}', 'zh-cn': '{text}：实际 {got}' },
   objective: {
-    en: 'objectives.{name} is {wanted}: got {got}',
-    'zh-cn': 'objectives.{name} 为 {wanted}：实际 {got}',
+    en: 'downtime <= {wanted} (objectives.{name}): got {got}',
+    'zh-cn': '中断时长 <= {wanted}（objectives.{name}）：实际 {got}',
   },
   events: { en: 'Events', 'zh-cn': '事件' },
   oneEvent: { en: '1 event', 'zh-cn': '1 个事件' },
@@ -39,7 +39,7 @@ const messages = {
   leaders: { en: 'Leaders', 'zh-cn': 'leader' },
   peers: { en: 'Peers', 'zh-cn': 'peer' },
   used: { en: 'Used', 'zh-cn': '已用' },
-  fill: { en: 'Of disk', 'zh-cn': '占磁盘' },
+  fill: { en: 'Disk usage', 'zh-cn': '磁盘使用率' },
   low: { en: 'Low on space after', 'zh-cn': '空间不足于' },
   load: { en: 'Load', 'zh-cn': '负载' },
   resource: { en: 'Resource', 'zh-cn': '资源' },
@@ -52,22 +52,27 @@ const messages = {
     'zh-cn': 'PD 复制 {bytes}，在模拟时间内未完成。',
   },
   seed: {
-    en: 'The seed is {seed}. The same seed gives the same result.',
-    'zh-cn': '随机种子为 {seed}，相同种子得到相同结果。',
+    en: 'Times count from the first event. The seed is {seed}, and the same seed gives the same result.',
+    'zh-cn': '时间均从第一个事件算起。随机种子为 {seed}，相同种子得到相同结果。',
   },
 } satisfies Record<string, Template>;
 
-/** `✓ rto < 30 s: got 25 s`, in the order of the scenario. */
+/** `✓ downtime < 1 min: got 39 s`, in the order of the scenario. */
 export function expectationValues({ expect, scenario }: SimulateResult, language: Language): Value[] {
   const format = formatIn(language);
-  return expect.map(({ text, got, ok, line }) => ({
-    ...marked(ok ? 'ok' : 'failed', format(messages.got, { text, got })),
+  return expect.map(({ title, got, ok, line }) => ({
+    ...marked(ok ? 'ok' : 'failed', format(messages.got, { text: title, got })),
     source: sourceOf(scenario, line),
   }));
 }
 
 function sourceOf(path: string | undefined, line: number | undefined): Value['source'] {
   return path === undefined || line === undefined ? undefined : { path, line };
+}
+
+/** Chinese has no space between two of its own words. */
+function eventSentence(subject: string, what: string): string {
+  return /\p{Script=Han}$/u.test(subject) ? subject + what : `${subject} ${what}`;
 }
 
 export function simulateSections(result: SimulateResult, language: Language): Section[] {
@@ -98,7 +103,7 @@ export function simulateSections(result: SimulateResult, language: Language): Se
         columns: [right(format(messages.time)), left(format(messages.event))],
         rows: events.map(({ tMs, subject, what, line }) => [
           time(tMs),
-          { text: subject + punctuation[language].colon + what, source: sourceOf(scenario, line) },
+          { text: eventSentence(subject, what), source: sourceOf(scenario, line) },
         ]),
       },
     },

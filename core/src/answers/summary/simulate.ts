@@ -1,7 +1,7 @@
 /** The summary of `simulate`: downtime, data lost, repair and peak load. */
 
 import { formatIn, type Language, message, type Template } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
+import { joinList, punctuation } from '../../base/messages/punctuation';
 import { printBytes, printDuration } from '../../model/results/amounts';
 import { busyShare } from '../../model/results/overload';
 import { percent } from '../../model/results/percent';
@@ -24,7 +24,7 @@ const messages = {
   atMost: { en: 'at most {time}', 'zh-cn': '最长 {time}' },
   upTo: { en: 'up to {time}', 'zh-cn': '最长 {time}' },
   goal: { en: 'goal {time}', 'zh-cn': '目标 {time}' },
-  ifUp: { en: '{time} if {roles} stay up', 'zh-cn': '若 {roles} 不受影响：{time}' },
+  ifUp: { en: '{time} if the failure spares {roles}', 'zh-cn': '若 {roles} 不受影响：{time}' },
   dataLost: { en: 'Data lost', 'zh-cn': '数据丢失' },
   regions: { en: '{share} of the Regions', 'zh-cn': '{share} 的 Region' },
   noCopy: { en: 'no copy is left', 'zh-cn': '已没有任何副本' },
@@ -54,11 +54,11 @@ const messages = {
   loadOf: { en: '{scope} {resource}, was {share}', 'zh-cn': '{scope} {resource}，此前 {share}' },
   noLoad: { en: 'the plan has no workload', 'zh-cn': '规划文件中没有负载' },
   assumedData: {
-    en: 'The amount of data is assumed, and so are the times to move it. Set workload.data in the plan.',
+    en: 'The amount of data is assumed, so the time to move it is an estimate. Set workload.data in the plan.',
     'zh-cn': '数据量为假设值，迁移耗时也随之不确定。请在规划文件中填写 workload.data。',
   },
   unplaced: {
-    en: 'The location of {roles} is unknown. If they are in what fails, the service may stop.',
+    en: 'The location of {roles} is unknown. If the failure hits them too, the service may stop.',
     'zh-cn': '{roles} 的位置未知。若它们位于故障范围内，服务可能中断。',
   },
   met: { en: '{met} of {count} expectations are met.', 'zh-cn': '{count} 条期望中满足 {met} 条。' },
@@ -114,7 +114,7 @@ function downtimeValue({ client, verdict, scenario, unplaced }: SimulateResult, 
         ? time(recoveredMs.mid).time
         : format(messages.upTo, time(longestMs));
   if (unplaced.length > 0) {
-    const roles = unplaced.join(punctuation[language].comma);
+    const roles = joinList(unplaced, language);
     return {
       text: format(messages.unknown),
       status: 'unknown',
@@ -210,8 +210,8 @@ function loadValue({ load }: SimulateResult, language: Language): Value {
 
 function notesOf(result: SimulateResult, language: Language): Value[] {
   const format = formatIn(language);
-  const { unplaced, operations, expect, repair, lowSpaceRatio } = result;
-  const roles = unplaced.join(punctuation[language].comma);
+  const { unplaced, operations, expect, repair, lowSpaceRatio, verdict } = result;
+  const roles = joinList(unplaced, language);
   const expectations = expectationValues(result, language);
   const unmet = expectations.filter(({ status }) => status === 'failed');
   const counts = { met: expect.length - unmet.length, count: expect.length };
@@ -219,6 +219,7 @@ function notesOf(result: SimulateResult, language: Language): Value[] {
   const isAssumed = movesData && lowSpaceRatio === undefined && repair?.range !== undefined;
   return [
     ...(roles === '' ? [] : [{ text: format(messages.unplaced, { roles }), status: 'unknown' as const }]),
+    ...(verdict.cause === undefined ? [] : [{ text: verdict.cause, status: 'warning' as const }]),
     ...operations
       .flatMap(({ subject, blockedBy }) =>
         blockedBy === null ? [] : [subject + punctuation[language].colon + blockedBy],

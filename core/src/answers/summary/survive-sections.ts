@@ -1,7 +1,7 @@
 /** The folded part of `survive`: every failure of every level, and the smallest sets that do harm. */
 
 import { formatIn, type Language, render, type Template } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
+import { joinList, punctuation } from '../../base/messages/punctuation';
 import { levelWord } from '../../model/results/names';
 import { overloadMessage } from '../../model/results/overload';
 import { percent, percentRange } from '../../model/results/percent';
@@ -47,7 +47,7 @@ export function surviveSections(result: SurviveResult, language: Language): Sect
         : { ...section, title: owner + punctuation[language].colon + section.title },
     );
   const classes = (result.classes ?? []).flatMap((data): Section[] => {
-    const names = data.names.join(punctuation[language].comma);
+    const names = joinList(data.names, language);
     const own = data.assumptions.filter((one) => !result.assumptions.includes(one));
     const title = format(messages.data, { names, count: data.replicas });
     const contents = format(messages.policies);

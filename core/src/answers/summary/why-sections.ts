@@ -44,7 +44,7 @@ const messages = {
   placeScore: { en: 'Location score', 'zh-cn': '位置得分' },
   peers: { en: 'Peers', 'zh-cn': 'peer' },
   leaders: { en: 'Leaders', 'zh-cn': 'leader' },
-  fill: { en: 'Of disk', 'zh-cn': '占磁盘' },
+  fill: { en: 'Disk usage', 'zh-cn': '磁盘使用率' },
   refused: { en: 'Refused by', 'zh-cn': '拒绝原因' },
   orphans: { en: 'No rule needs: {peers}', 'zh-cn': '没有规则需要：{peers}' },
   operators: { en: 'What PD does', 'zh-cn': 'PD 的操作' },

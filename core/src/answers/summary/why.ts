@@ -1,7 +1,7 @@
 /** The summary of `why`, for a cluster, a store or a Region. */
 
 import { formatIn, type Language, type Template } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
+import { joinList, punctuation } from '../../base/messages/punctuation';
 import { printBytes } from '../../model/results/amounts';
 import type { Summary, SummaryFigure, Table } from '../../model/results/summary';
 import type { OverallWhy, RegionWhy, StoreWhy, WhyResult } from '../../model/results/why-result';
@@ -30,7 +30,7 @@ const messages = {
 export function whySummary(result: WhyResult, options: SummaryOptions): Summary {
   const { language } = options;
   const { cluster, failed, question, verdict, next, overall, store, region } = result;
-  const without = formatIn(language)(messages.without, { failed: failed.join(', ') });
+  const without = formatIn(language)(messages.without, { failed: joinList(failed, language) });
   return summaryOf(result, options, {
     subject: [
       cluster,

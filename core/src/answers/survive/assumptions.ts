@@ -9,7 +9,7 @@ import { listed, nameOf, type Say } from './say';
 
 const said = {
   missing: {
-    en: 'The cluster is not complete: {missing} is missing.',
+    en: 'The cluster is incomplete. It has no {missing}.',
     'zh-cn': '集群不完整：缺少 {missing}。',
   },
   state: {
@@ -30,8 +30,7 @@ cluster was given.',
     'zh-cn': 'isolation-level {level} 不在 location-labels 中：PD 会拒绝该配置，此处不予考虑。',
   },
   labelsIgnored: {
-    en: 'The labels {labels} are not among PD’s location-labels, so PD ignores them when it places copies. \
-Here they say what fails together.',
+    en: 'The labels {labels} are not among PD’s location-labels, so PD ignores them when it places copies. Regionwise uses them to tell what fails together.',
     'zh-cn':
       '标签 {labels} 不在 PD 的 location-labels 中：PD 放置副本时不考虑它们；此处仅用来说明哪些实例会同时故障。',
   },
@@ -42,18 +41,17 @@ may be in any, it counts as failed with each.',
       '{stores} 没有标签 {level}：PD 视其与任何 store 处于同一 {level}；由于它可能位于任何 {level}，此处将其计入每个 {level} 的故障。',
   },
   levelMissing: {
-    en: 'No store has a label {level}. PD cannot tell stores apart on that level, and its failures cannot \
-be worked out.',
+    en: 'No store has a label {level}. PD cannot tell stores apart on that level, and its failures cannot be calculated.',
     'zh-cn': '没有 store 带有标签 {level}：PD 在该级别上无法区分任何 store，也无法回答该级别的故障。',
   },
   podsUnknown: {
     en: 'The labels {levels} come from the Kubernetes nodes and are not known here. Shares are those of a \
-placement without them, the range covers any placement, and the loss of a whole {level} is not worked out.',
+placement without them, the range covers any placement, and the loss of a whole {level} is not calculated.',
     'zh-cn':
       '标签 {levels} 来自 Kubernetes 节点，此处未知：比例按不含这些标签的放置计算，范围为任意放置可能的结果，整个 {level} 故障的后果无法回答。',
   },
   pods: {
-    en: 'Every Pod is assumed to run on its own machine: Kubernetes decides that later.',
+    en: 'Every Pod is assumed to run on its own machine. Kubernetes chooses the machines later.',
     'zh-cn': '假设每个 Pod 运行在独立的机器上：实际由 Kubernetes 稍后决定。',
   },
   torn: {
@@ -68,8 +66,8 @@ several for isolation-level. Here they fail together.',
       '{level} 的取值仅大小写不同：PD 分散副本时视其为同一位置，而 isolation-level 视其为不同位置。此处假设它们同时故障。',
   },
   placeUnknown: {
-    en: 'No file says in which {level} {role} {names} is, so it is not assumed to survive.',
-    'zh-cn': '无法得知 {role} {names} 位于哪个 {level}：不假设其存活。',
+    en: 'The {level} of {role} {names} is unknown, so it is not assumed to survive.',
+    'zh-cn': '{role} {names} 所在的 {level} 未知，因此不假设其存活。',
   },
   noPd: {
     en: 'The file has no PD, so it is not known whether PD serves.',
@@ -84,7 +82,7 @@ several for isolation-level. Here they fail together.',
     'zh-cn': '假设客户端通过负载均衡访问 TiDB，负载均衡会剔除故障的 TiDB 且自身不会故障。',
   },
   room: {
-    en: 'Disks are assumed to have room for the rebuilt copies: how full they are is not known.',
+    en: 'The disk usage is unknown. The disks are assumed to have room for the rebuilt copies.',
     'zh-cn': '假设磁盘有空间容纳重建的副本：未对磁盘用量进行推演。',
   },
   microservices: {

@@ -28,35 +28,34 @@ export interface Wound {
 const said = {
   none: { en: 'No copy is lost.', 'zh-cn': '没有副本丢失。' },
   full: {
-    en: 'From {after} on PD rebuilds the missing copies, each on its own machine and as far apart as \
+    en: 'After {after}, PD rebuilds the missing copies, each on its own machine and as far apart as \
 before.',
     'zh-cn': '{after}后 PD 开始重建缺失的副本，每个副本位于不同的机器，隔离程度与之前相同。',
   },
   fullUnlabelled: {
-    en: 'From {after} on PD rebuilds the missing copies; how far apart depends on the labels of the Kubernetes nodes, which are not known here.',
+    en: 'After {after}, PD rebuilds the missing copies; how far apart depends on the labels of the Kubernetes nodes, which are not known here.',
     'zh-cn': '{after}后 PD 开始重建缺失的副本；隔离程度取决于 Kubernetes 节点的标签，此处未知。',
   },
   lowered: {
-    en: 'From {after} on PD rebuilds the missing copies, each on its own machine but closer together than \
+    en: 'After {after}, PD rebuilds the missing copies, each on its own machine but closer together than \
 before: {left} × {level} are left for {replicas} copies.',
     'zh-cn':
       '{after}后 PD 开始重建缺失的副本，每个副本位于不同的机器，但比之前更集中：{replicas} 个副本只剩 {left} 个 {level}。',
   },
   noSpare: {
-    en: 'There is no spare machine. From {after} on PD rebuilds the missing copies on machines that \
+    en: 'There is no spare machine. After {after}, PD rebuilds the missing copies on machines that \
 already have a copy of the Region, so that the loss of one more machine takes two copies.',
     'zh-cn':
       '没有备用机器：{after}后 PD 会把缺失的副本重建在同一 Region 其他副本所在的机器上，此后再失去一台机器就会同时失去两个副本。',
   },
   untold: {
-    en: 'From {after} on PD rebuilds the missing copies. No location label tells it which stores share a \
+    en: 'After {after}, PD rebuilds the missing copies. No location label tells it which stores share a \
 machine, so two copies of a Region can end up on one.',
     'zh-cn':
       '{after}后 PD 开始重建缺失的副本，但没有位置标签说明哪些 store 在同一台机器上，同一 Region 的两个副本可能落在同一台机器。',
   },
   isolation: {
-    en: 'isolation-level {level} allows one copy in each {level}, and only {left} are left for {replicas} \
-copies. PD rebuilds nothing more, so {copies} of {replicas} copies remain.',
+    en: 'isolation-level {level} allows one copy in each {level}, and only {left} are left for {replicas} copies. PD cannot rebuild the rest, so {copies} of {replicas} copies remain.',
     'zh-cn':
       'isolation-level 为 {level}，每个 {level} 至多一个副本，而 {replicas} 个副本只剩 {left} 个 {level}：PD 不再重建，保留 {copies}/{replicas} 个副本。',
   },
@@ -77,7 +76,7 @@ copies. PD rebuilds nothing more, so {copies} of {replicas} copies remain.',
     'zh-cn': '前提是 PD 仍有多数派，而这一点未知。',
   },
   acrossRules: {
-    en: 'From {after} on PD rebuilds the missing copies. When it adds one, it looks only at copies of the \
+    en: 'After {after}, PD rebuilds the missing copies. When it adds one, it looks only at copies of the \
 same placement rule, so two copies of a Region can end up on one machine.',
     'zh-cn':
       '{after}后 PD 开始重建缺失的副本，但补副本时只与同一条放置规则的副本隔离：同一 Region 的两个副本可能落在同一台机器。',

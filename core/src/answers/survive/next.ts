@@ -1,7 +1,7 @@
 /** What to add to the files where `survive` does not know a location. */
 
 import { formatIn, type Language, type Template } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
+import { joinList } from '../../base/messages/punctuation';
 import { kinds } from '../../model/description/levels';
 import { levelWord } from '../../model/results/names';
 import type { NextStep } from '../../model/results/next-step';
@@ -33,7 +33,7 @@ export function locationSteps({ cluster, levels }: SurvivalModel, language: Lang
       const count = new Set(domains.flatMap(({ perhaps }) => perhaps[kind])).size;
       return count === 0 ? [] : format(messages.nodes, { count, name: names[kind] });
     });
-    const args = { level: levelWord(level), nodes: nodes.join(punctuation[language].comma) };
+    const args = { level: levelWord(level), nodes: joinList(nodes, language) };
     return nodes.length === 0 ? [] : { title: format(messages.hosts, args), commands: [] };
   });
   return steps.slice(0, 1);

@@ -26,7 +26,7 @@ above are for the other data.',
   },
   sample: {
     en: 'Shares are counted over {count} sample Regions, placed by PD’s rules and balanced by its region \
-scores: ± {spread} for a share of a half, less for others. The range covers all such placements.',
+scores: the error is at most ± {spread}. The range covers all such placements.',
     'zh-cn':
       '比例按 {count} 个样本 Region 统计，由 PD 的规则放置并按其 region score 均衡：比例为一半时误差约 {spread}，其余更小。范围为此类放置可能达到的上下界。',
   },
@@ -51,8 +51,7 @@ on it.',
     'zh-cn': '比例为精确统计：按转储中 {count} 个 Region 的 peer 与角色计算。',
   },
   sampled: {
-    en: 'There are more than {max} domains of {level}. Of pairs in equivalent places, one is counted for \
-all.',
+    en: 'There are more than {max} domains of {level}. One pair is counted for all pairs in equivalent places.',
     'zh-cn': '{level} 超过 {max} 个：位置相同的故障对只统计其中一个，代表其余。',
   },
   down: {

@@ -8,7 +8,7 @@ import {
   render,
   type Template,
 } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
+import { joinList, joinSentences } from '../../base/messages/punctuation';
 import { uncheckedLoad } from '../../model/capacity/load-assumptions';
 import type { FailureDomain } from '../../model/description/levels';
 import { levelWord } from '../../model/results/names';
@@ -20,33 +20,35 @@ import { Classes } from './classes';
 import { type Damage, damageOf, toldApart } from './judge';
 import type { SurvivalModel } from './model';
 import type { SafetyQuestion } from './question';
-import { nameOf } from './say';
 import { untoldPlace } from './untold-place';
 
 const said = {
-  safe: { en: 'Safe: any one {level} may fail.', 'zh-cn': '安全：可承受任意 1 个 {level} 故障。' },
+  safe: {
+    en: 'Safe: the cluster survives the loss of any one {level}.',
+    'zh-cn': '安全：可承受任意 1 个 {level} 故障。',
+  },
   unsafe: { en: 'Not safe: if {domain} fails, {why}.', 'zh-cn': '不安全：若 {domain} 故障，{why}。' },
   already: {
     en: 'Not safe: even if nothing else fails, {why}.',
     'zh-cn': '不安全：即使不再发生故障，{why}。',
   },
   unknown: {
-    en: 'Not known whether any one {level} may fail: {why}.',
-    'zh-cn': '无法确定能否承受任意 1 个 {level} 故障：{why}。',
+    en: 'It is not known whether the cluster survives the loss of one {level}: {why}.',
+    'zh-cn': '无法判断能否承受任意 1 个 {level} 故障：{why}。',
   },
   down: { en: 'Already down: {names}.', 'zh-cn': '已故障：{names}。' },
-  lost: { en: '{share} of Regions have no copy left', 'zh-cn': '{share} 的 Region 失去全部副本' },
-  unavailable: { en: '{share} of Regions are unavailable', 'zh-cn': '{share} 的 Region 不可用' },
+  lost: { en: '{share} of the Regions have no copy left', 'zh-cn': '{share} 的 Region 失去全部副本' },
+  unavailable: { en: '{share} of the Regions are unavailable', 'zh-cn': '{share} 的 Region 不可用' },
   pd: { en: 'PD has no majority', 'zh-cn': 'PD 失去多数派' },
   tidb: { en: 'no TiDB is left', 'zh-cn': '没有剩余的 TiDB' },
   upTo: {
-    en: 'up to {share} of Regions can be unavailable, depending on where their copies are',
+    en: 'up to {share} of the Regions can be unavailable, depending on where their copies are',
     'zh-cn': '至多 {share} 的 Region 可能不可用，取决于副本的位置',
   },
   ofClass: { en: '{why} (data under {names})', 'zh-cn': '{why}（{names} 下的数据）' },
   untold: {
-    en: 'no file says which stores share a {level}',
-    'zh-cn': '没有文件说明哪些 store 位于同一 {level}',
+    en: 'the {level} of the stores is unknown',
+    'zh-cn': '各 store 所在的 {level} 未知',
   },
   missing: { en: 'the files lack {missing}', 'zh-cn': '文件中缺少 {missing}' },
 } satisfies Record<string, Template>;
@@ -127,13 +129,14 @@ export function safetyOf(
   const domain = troubles[0]?.paths[0] ?? '';
   const template = answer === 'unsafe' && domain === '' ? said.already : said[answer];
   const parts = [message(template, { level: levelWord(level), domain, why: why ?? '' }), ...notes];
-  const sentence = parts.map((part) => render(part, language)).join(punctuation[language].sentence);
+  const sentence = joinSentences(parts, language);
   return { answer, sentence, level, down: down.map(({ path }) => path), unsafe, unknown };
 }
 
 function gapIn({ cluster, where }: SurvivalModel, { isUntold, level }: SafetyQuestion): Message | undefined {
   const missing = where.stores.length === 0 ? ['TiKV'] : cluster.missing;
-  if (missing.length > 0) return message(said.missing, { missing: missing.join(', ') });
+  if (missing.length > 0)
+    return message(said.missing, { missing: localized((language) => joinList(missing, language)) });
   return isUntold ? message(said.untold, { level: levelWord(level) }) : undefined;
 }
 
@@ -142,7 +145,9 @@ function downMessage({ where, down }: SurvivalModel, question: SafetyQuestion): 
   const given = new Set(question.down.flatMap(({ nodes }) => nodes));
   const dumped = where.stores.filter((node, at) => down.has(at) && !given.has(node));
   const names = [...question.down.map(({ path }) => path), ...dumped.map(({ id }) => `store=${id}`)];
-  return names.length === 0 ? [] : [message(said.down, { names: names.join(', ') })];
+  return names.length === 0
+    ? []
+    : [message(said.down, { names: localized((language) => joinList(names, language)) })];
 }
 
 function* findingTroubles(
@@ -209,13 +214,15 @@ function doubtOf(
 ): Message {
   const { cluster, where, gone } = model;
   if (range.high > 0) return ofRegions(model, said.upTo, range.high, language);
-  const names = (['pd', 'tidb', 'stores'] as const).flatMap((kind) =>
-    [gone, ...failed].flatMap(({ perhaps }) => perhaps[kind].flatMap((at) => nameOf(where[kind][at]))),
+  const nodes = (['pd', 'tidb', 'stores'] as const).flatMap((kind) =>
+    [gone, ...failed].flatMap(({ perhaps }) => perhaps[kind].flatMap((at) => where[kind][at] ?? [])),
   );
-  return untoldPlace(cluster, [...new Set(names)], language);
+  return untoldPlace(cluster, nodes, language);
 }
 
 function ofRegions({ data }: SurvivalModel, template: Template, share: number, language: Language): Message {
   const why = message(template, { share: percent(share, language) });
-  return data.names.length === 0 ? why : message(said.ofClass, { why, names: data.names.join(', ') });
+  return data.names.length === 0
+    ? why
+    : message(said.ofClass, { why, names: joinList(data.names, language) });
 }

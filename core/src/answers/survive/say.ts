@@ -1,6 +1,7 @@
 /** Names and sentences of the assumptions of an answer. */
 
 import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
+import { joinList, punctuation } from '../../base/messages/punctuation';
 import type { Node } from '../../model/description/nodes';
 
 export type Say = (template: Template, args?: Message['args']) => unknown;
@@ -14,8 +15,8 @@ export function nameOf(node: Node | undefined): string[] {
 }
 
 export function listed(names: readonly string[], language: Language): string {
-  const shown = names.slice(0, namesMax).join(', ');
-  if (names.length <= namesMax) return shown;
+  if (names.length <= namesMax) return joinList(names, language);
+  const shown = names.slice(0, namesMax).join(punctuation[language].comma);
   const args = { names: shown, count: names.length - namesMax, all: names.length };
   return render(message(andMore, args), language);
 }

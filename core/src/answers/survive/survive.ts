@@ -1,7 +1,7 @@
 import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
+import { joinSentences } from '../../base/messages/punctuation';
 import { toEnd } from '../../base/steps/steps';
 import type { Description } from '../../model/description/describe';
-import type { FailureLevel } from '../../model/description/levels';
 import type { DataClassResult, SurviveResult } from '../../model/results/results';
 import type { Safety } from '../../model/results/safety';
 import { judgingAlone } from './alone';
@@ -9,7 +9,7 @@ import { assumptionsOf } from './assumptions';
 import { cutsOf } from './cuts';
 import { type SurvivalClass, survivalClasses } from './data-classes';
 import { judge, toldApart } from './judge';
-import { type Judge, type JudgedClass, judgingLevel, levelResult, type MatrixOptions } from './matrix';
+import { type Judge, judgingLevel, levelResult, type MatrixOptions } from './matrix';
 import { levelsMax, replicasMax, type SurvivalModel, survivalModels } from './model';
 import { locationSteps } from './next';
 import { surviveOutcome } from './outcome';
@@ -18,7 +18,7 @@ import type { SafetyQuestion } from './question';
 import type { RulePart } from './rule-parts';
 import { ruleWords } from './rule-words';
 import { judgingSafety, type SafetyJudgement, safetyOf, unknownSafety } from './safety';
-import { type VerdictPart, verdictLine, verdictParts } from './verdict';
+import { type JudgedLevel, verdictMessages } from './verdict';
 
 export interface SurviveOptions extends MatrixOptions {
   readonly language: Language;
@@ -28,17 +28,17 @@ export interface SurviveOptions extends MatrixOptions {
 
 const said = {
   replicas: {
-    en: 'a Region has {count} copies: survival can be worked out only for 1 to {max}',
-    'zh-cn': '每个 Region 有 {count} 个副本：仅支持对 1 至 {max} 个副本进行推算',
+    en: 'A Region has {count} copies. Survival can be calculated only for 1 to {max}.',
+    'zh-cn': '每个 Region 有 {count} 个副本，仅支持对 1 至 {max} 个副本进行推算。',
   },
   levels: {
-    en: 'there are {count} location-labels: survival can be worked out only for up to {max}',
-    'zh-cn': 'location-labels 有 {count} 个：仅支持对至多 {max} 个进行推算',
+    en: 'There are {count} location-labels. Survival can be calculated only for up to {max}.',
+    'zh-cn': 'location-labels 有 {count} 个，仅支持对至多 {max} 个进行推算。',
   },
-  nowhere: { en: 'no store matches {rule}', 'zh-cn': '没有 store 满足“{rule}”' },
+  nowhere: { en: 'No store matches the rule “{rule}”.', 'zh-cn': '没有 store 满足规则“{rule}”。' },
   refused: {
-    en: 'no store matches {rule}: PD refuses such a rule, and the data stays where other rules put it',
-    'zh-cn': '没有 store 满足“{rule}”：PD 会拒绝该规则，数据仍按其他规则放置',
+    en: 'No store matches the rule “{rule}”. PD refuses such a rule, and the data stays where other rules put it.',
+    'zh-cn': '没有 store 满足规则“{rule}”。PD 会拒绝该规则，数据仍按其他规则放置。',
   },
 } satisfies Record<string, Template>;
 
@@ -156,27 +156,20 @@ function* answering(model: SurvivalModel, options: SurviveOptions): Generator<un
   yield settledShare;
   const tell = toldApart(model);
   const answer: Judge = (failed, alike) => judge(model, failed, language, alike);
-  const judged: { readonly level: FailureLevel; readonly classes: readonly JudgedClass[] }[] = [];
+  const judged: JudgedLevel[] = [];
   for (const level of model.levels) {
     judged.push({ level, classes: yield* judgingLevel(level, model.equivalence, answer, options, tell) });
     yield settledShare + ((judgedShare - settledShare) * judged.length) / model.levels.length;
   }
   const alone = options.alone === true ? yield* judgingAlone(model, answer, tell) : undefined;
+  const nowhere = model.nowhere.map((rule) => message(said.nowhere, { rule: ruleWords(rule) }));
   const cuts = yield* cutsOf(model, new Map(judged.map(({ level, classes }) => [level, classes])));
   return {
-    verdict: verdictLine([...verdictParts(model, judged, language), ...nowhereParts(model, language)]),
+    verdict: joinSentences([...verdictMessages(model, judged, language), ...nowhere], language),
     levels: judged.map(({ level, classes }) => levelResult(level, classes, options)),
     cuts: all === true ? cuts : cuts.slice(0, top ?? cutsMax),
     ...(alone === undefined ? {} : { alone }),
   };
-}
-
-/** A rule that does nothing belongs to the first that is said. */
-function nowhereParts({ nowhere }: SurvivalModel, language: Language): readonly VerdictPart[] {
-  return nowhere.map((rule) => ({
-    kind: 'unknown',
-    text: render(message(said.nowhere, { rule: ruleWords(rule) }), language),
-  }));
 }
 
 function* classResult(model: SurvivalModel, options: SurviveOptions): Generator<unknown, DataClassResult> {

@@ -1,7 +1,7 @@
 /** The answer in a few sentences where something is supposed to fail. */
 
 import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
+import { joinList, joinSentences, punctuation } from '../../base/messages/punctuation';
 import { deadMembers } from '../../model/description/nodes';
 import { ifIsolationAllows } from '../../model/description/untold-labels';
 import { percent } from '../../model/results/percent';
@@ -13,13 +13,12 @@ import type { Supposed } from './supposed';
 
 const said = {
   noPd: {
-    en: 'Without {members}, PD has no majority: it gives out no timestamps and makes no operators, however \
-much room there is.',
+    en: 'Without {members}, PD has no majority. It gives out no timestamps and makes no operators, however much room there is.',
     'zh-cn': '失去 {members} 后，PD 没有多数派：无法分配时间戳；无论空间是否充足，都不会产生 operator。',
   },
   perhapsPd: {
-    en: 'All of this takes PD, and whether it keeps its majority is not known: {why}.',
-    'zh-cn': '以上以 PD 仍有多数派为前提，而这一点未知：{why}。',
+    en: 'This needs PD, and whether PD keeps its majority is not known: {why}.',
+    'zh-cn': '以上以 PD 仍有多数派为前提，而这一点无法判断：{why}。',
   },
   noQuorum: {
     en: '{share} of the Regions have no quorum. {why}',
@@ -30,11 +29,11 @@ much room there is.',
     'zh-cn': '{share} 的 Region 仍缺少所需的副本。{why}',
   },
   helped: {
-    en: 'PD rebuilds all copies that are lost with {failed}: {share} of the Regions get one.',
+    en: 'PD rebuilds all copies that are lost with {failed}. This affects {share} of the Regions.',
     'zh-cn': 'PD 会补齐随 {failed} 丢失的全部副本，涉及 {share} 的 Region。',
   },
   nothing: {
-    en: 'No Region loses a copy with {failed}: PD has nothing to repair.',
+    en: 'No Region loses a copy with {failed}, so PD has nothing to repair.',
     'zh-cn': '失去 {failed} 不会使任何 Region 缺少副本：PD 无需修复。',
   },
 } satisfies Record<string, Template>;
@@ -60,9 +59,13 @@ export function verdictAfter(supposed: Supposed, outcome: Outcome, language: Lan
   const quorums = withReason(said.noQuorum, (reason) => reason === 'no-leader');
   const stays = withReason(said.stays, (reason) => reason !== 'no-leader');
   const parts = [...quorums, ...stays, ...repaired(supposed, outcome, stays.length > 0, language)];
-  const verdict = withPd(supposed, { ok: counts.stuck === 0, sentence: joined(parts, language) }, language);
+  const verdict = withPd(
+    supposed,
+    { ok: counts.stuck === 0, sentence: joinSentences(parts, language) },
+    language,
+  );
   if (supposed.service.pd !== 'lost') return verdict;
-  return { ok: false, sentence: inRow([verdict.sentence, joined(quorums, language)], language) };
+  return { ok: false, sentence: inRow([verdict.sentence, joinSentences(quorums, language)], language) };
 }
 
 /** Without a majority of PD nothing else counts; where that is not known, the answer says how to tell it. */
@@ -73,7 +76,7 @@ export function withPd({ service, domains, whole }: Supposed, verdict: Verdict, 
       ...deadMembers(whole.nodes),
       ...domains.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'pd')),
     ];
-    const members = [...new Set(lost.map(({ name }) => name))].join(punctuation[language].comma);
+    const members = joinList([...new Set(lost.map(({ name }) => name))], language);
     return { ok: false, sentence: render(message(said.noPd, { members }), language) };
   }
   const why = untoldPlace(whole, perhapsFailed(domains, 'pd'), language);
@@ -89,7 +92,10 @@ function repaired(
 ): readonly Message[] {
   const stores = new Set(domains.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'tikv')));
   const isReplaced = isShort && stores.size > 0 && stores.size <= whole.failoverPods;
-  const failed = domains.map(({ path }) => path).join(punctuation[language].comma);
+  const failed = joinList(
+    domains.map(({ path }) => path),
+    language,
+  );
   const share = percent(counts.helped / Math.max(1, counts.count), language);
   // Without a store that fails PD may still have other work.
   const isHelped = lost.size > 0 && counts.helped > 0;
@@ -101,13 +107,6 @@ function repaired(
     ...togetherMessage(together, language),
     ...(roomUpTo === undefined ? [] : [message(repairWords.room, { fill: percent(roomUpTo, language) })]),
   ];
-}
-
-function joined(parts: readonly Message[], language: Language): string {
-  return inRow(
-    parts.map((part) => render(part, language)),
-    language,
-  );
 }
 
 function inRow(sentences: readonly string[], language: Language): string {

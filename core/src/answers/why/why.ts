@@ -38,7 +38,7 @@ export type WhyAnswer =
   | { readonly ok: false; readonly problem: Message };
 
 const said = {
-  store: { en: 'Why does PD use store {store} as it does?', 'zh-cn': 'PD 为何这样使用 store {store}？' },
+  store: { en: 'How does PD use store {store}, and why?', 'zh-cn': 'PD 为何这样使用 store {store}？' },
   region: {
     en: 'What does PD do with Region {region}, and why?',
     'zh-cn': 'PD 对 Region {region} 做什么，为什么？',
@@ -47,7 +47,7 @@ const said = {
     en: 'Does PD choose store {store} for Region {region}, and why?',
     'zh-cn': 'PD 会为 Region {region} 选择 store {store} 吗，为什么？',
   },
-  overall: { en: 'Why does PD make operators, or none?', 'zh-cn': 'PD 为何产生或不产生 operator？' },
+  overall: { en: 'Which operators does PD make, and why?', 'zh-cn': 'PD 为何产生或不产生 operator？' },
   made: {
     en: 'No dump lists all Regions: they are assumed to be where PD’s rules and balancing put them.',
     'zh-cn': '没有列出全部 Region 的转储：假设其分布与 PD 按规则均衡后的结果一致。',

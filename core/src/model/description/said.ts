@@ -38,7 +38,7 @@ healthy one first.',
     'zh-cn': '多余 peer 的清理以最新版 PD 为准：{version} 可能保留已宕机的 peer，或先移除健康的 peer。',
   },
   limitsOpen: {
-    en: 'Store limits have room: what of them is used up at the moment is in no dump.',
+    en: 'Store limits are assumed to have room. No dump shows how much of them is in use.',
     'zh-cn': '假设 store limit 有余量：转储中没有其当前用量。',
   },
   schedulersDefault: {
@@ -60,7 +60,7 @@ healthy one first.',
     'zh-cn': '以下 PD 成员在转储中已宕机，且假设不会恢复：{names}。',
   },
   rulesDefault: {
-    en: 'PD’s own rule pd/default is what the replication settings say: no dump of placement rules was given.',
+    en: 'No dump of placement rules was given, so the rule pd/default is taken from the replication settings.',
     'zh-cn': '假设 PD 的默认规则 pd/default 与副本配置一致：未提供 Placement Rules 转储。',
   },
   rulesRefused: {
@@ -72,7 +72,7 @@ healthy one first.',
     'zh-cn': '假设 {path} 中的规则已载入 PD。',
   },
   rulesOff: {
-    en: 'Placement rules are switched off: rules and policies count for nothing, and PD repairs by max-replicas.',
+    en: 'Placement rules are switched off: rules and policies have no effect, and PD repairs by max-replicas.',
     'zh-cn': 'Placement Rules 已关闭：规则与策略均不生效，PD 按 max-replicas 补副本。',
   },
   policies: {

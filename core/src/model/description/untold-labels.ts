@@ -16,8 +16,7 @@ type Isolation = Pick<Rule, 'isolationLevel' | 'locationLabels'>;
 
 const said = {
   labels: {
-    en: 'The labels {labels} come from the Kubernetes Nodes, and no file has them: copies are assumed to \
-be placed without them. `kubectl get nodes --show-labels` shows them. List the zones under `sites` in the plan.',
+    en: 'The labels {labels} come from the Kubernetes Nodes and are unknown, so copies are assumed to be placed without them. `kubectl get nodes --show-labels` shows them. List the zones under `sites` in the plan.',
     'zh-cn':
       '标签 {labels} 来自 Kubernetes Node，文件中没有：假设副本按没有这些标签放置。可用 `kubectl get nodes --show-labels` 查看，并在规划文件的 `sites` 中列出可用区。',
   },
@@ -26,7 +25,7 @@ be placed without them. `kubectl get nodes --show-labels` shows them. List the z
     'zh-cn':
       'isolation-level 为 {level} 时是否有位置补齐副本未知：取决于 Kubernetes Node 的标签，可用 `kubectl get nodes --show-labels` 查看。',
   },
-  allowed: { en: 'If it does, {rebuilt}', 'zh-cn': '若有位置，{rebuilt}' },
+  allowed: { en: 'Suppose that it does. {rebuilt}', 'zh-cn': '以下假设仍有位置。{rebuilt}' },
 } satisfies Record<string, Template>;
 
 /** Those that some TiKV Pod lacks, coarse to fine; none where a dump has the stores. */

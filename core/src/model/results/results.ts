@@ -182,7 +182,7 @@ export interface SurviveResult extends Warned {
   readonly path: string;
   readonly replicas: number;
   readonly stores: number;
-  /** One sentence: what the cluster serves through and what heals. */
+  /** A few sentences: what the cluster survives, whether it repairs itself, and what it does not survive. */
   readonly verdict: string;
   readonly levels: readonly LevelResult[];
   readonly cuts: readonly CutResult[];
@@ -259,7 +259,10 @@ export interface SimulatedEvent {
 }
 
 export interface ExpectationResult {
+  /** As the scenario has it: `rto < 30 s`. */
   readonly text: string;
+  /** For people: `time without a leader < 30 s`. */
+  readonly title: string;
   /** The worst value, for people. */
   readonly got: string;
   readonly ok: boolean;
@@ -329,6 +332,8 @@ export interface TimeRange {
 }
 
 export interface SimulateVerdict {
+  /** The part of `sentence` that names a restart as the cause of an outage, if it is one. */
+  readonly cause?: string;
   /** Service returns and carries the load, every operation ends, and all objectives and expectations are met. */
   readonly ok: boolean;
   readonly sentence: string;

@@ -45,11 +45,11 @@ are not checked.',
     'zh-cn': '未给出读占比：取 80 %，范围 50 %–95 %。',
   },
   hotRegion: {
-    en: 'Inserts into {table} all go to its last Region, since its keys rise: more stores do not help there. AUTO_RANDOM spreads them.',
+    en: 'All inserts into {table} go to its last Region, because its keys increase. More stores do not help, but AUTO_RANDOM spreads them.',
     'zh-cn': '{table} 的主键递增，插入全部落在最后一个 Region：增加节点没有帮助。可用 AUTO_RANDOM 打散。',
   },
   noWrites: {
-    en: 'How much is written is not known: old versions of rows are counted as none.',
+    en: 'The write rate is unknown, so old versions of rows are not counted.',
     'zh-cn': '写入量未知：旧版本数据按零计算。',
   },
   headroom: { en: 'Headroom of 20 % is assumed.', 'zh-cn': '预留空间取 20 %。' },
@@ -71,13 +71,11 @@ others.',
     'zh-cn': '{all} 个 TiKV 节点中有 {unknown} 个未给出磁盘：按与其他节点相同计算。',
   },
   survive: {
-    en: 'objectives.survive: {level} is not a location label of the topology with two values or more. The \
-loss of one machine is planned for.',
+    en: 'objectives.survive: {level} is not a location label of the topology with two values or more. The counts allow for the loss of one machine.',
     'zh-cn': 'objectives.survive：{level} 不是拓扑中至少有两个取值的位置标签：按一台机器失效规划。',
   },
   tiflashTables: {
-    en: 'Which tables have TiFlash replicas is not given (workload.tables[].tiflash): TiFlash is counted \
-as the topology has it.',
+    en: 'The plan does not say which tables have TiFlash replicas (workload.tables[].tiflash). TiFlash is counted as in the topology.',
     'zh-cn': '未给出哪些表有 TiFlash 副本（workload.tables[].tiflash）：TiFlash 节点数取自拓扑。',
   },
   disaggregated: {
@@ -108,7 +106,7 @@ no waiting for disks. If placement rules keep leaders near, set leader_trip and 
     'zh-cn': 'textbook 模型不含延迟：请将 objectives.p99 与 latency.p99@physical 比较。',
   },
   slip: {
-    en: 'The capacity-planning text itself adds its example up to 66 cores and 312 GB. That is a slip: \
+    en: 'The capacity-planning text itself adds its example up to 66 cores and 312 GB. That is a mistake: \
 three TiDB of 16 cores and 32 GB, three TiKV of 16 cores and 64 GB and three PD of 4 cores and 16 GB are \
 108 cores and 336 GB.',
     'zh-cn':
@@ -127,8 +125,7 @@ their share of the whole machine. Set storage.block-cache.capacity.',
 storage.block-cache.capacity。',
   },
   beyond: {
-    en: '{count} Regions are more than any published cluster has: the figures are arithmetic, no \
-experience. Larger Regions, fewer small tables, or several clusters.',
+    en: 'No published cluster has {count} Regions, so the figures are extrapolated. Use larger Regions, fewer small tables, or several clusters.',
     'zh-cn':
       '{count} 个 Region 超出所有公开集群的规模：结果仅为推算，没有经验依据。请考虑增大 Region、减少小表或拆分集群。',
   },

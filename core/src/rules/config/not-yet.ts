@@ -39,7 +39,7 @@ export const notYet: Rule = {
   why: {
     en: 'The key came with a later release, or with a later patch of this line: to this version it is unknown. \
 TiKV (and TiDB before v6.2) refuses it when TiUP lets it check its file; the others ignore it, but for TiFlash, \
-which does not start with an unknown setting in its default profile. Where no file says the version, this is \
+which does not start with an unknown setting in its default profile. If the version is unknown, this is \
 information.',
     'zh-cn':
       '该配置项由更晚的版本（或同系列更晚的补丁版本）引入，对当前版本来说是未知的。TiUP 检查配置时 TiKV\

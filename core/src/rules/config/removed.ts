@@ -19,7 +19,7 @@ export const removed: Rule = {
   why: {
     en: 'A key that a release dropped is as unknown as a misspelt one: TiKV refuses it when TiUP lets it check \
 its file, TiFlash does not start with a vanished setting in its default profile, and the others ignore it. \
-TiDB knows the names that it dropped and only warns of them. Where no file says the version, this is \
+TiDB knows the names that it dropped and only warns of them. If the version is unknown, this is \
 information.',
     'zh-cn':
       '被移除的配置项与拼写错误的一样未知：TiUP 检查配置时 TiKV 会拒绝；默认 profile 中有已移除的设置时 \

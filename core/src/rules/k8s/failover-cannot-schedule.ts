@@ -18,7 +18,7 @@ export const failoverCannotSchedule: Rule = {
     en: 'When stores are down for long (35 minutes by default), TiDB Operator adds as many Pods, up to \
 `maxFailoverCount` (3 by default), with the constraints of the others. With a strict spread over zones the \
 failed zone still counts as long as its Nodes are known, and it is the only one with room, so the new Pods \
-stay Pending. Nothing is lost, but nothing is healed either, and TiKV is not scaled in again by itself.',
+stay Pending. Nothing is lost, but nothing is repaired either, and TiKV is not scaled in again by itself.',
     'zh-cn':
       'TiKV 长时间宕机（默认 35 分钟）后，TiDB Operator 会新增同样数量的 Pod，最多 `maxFailoverCount`（默认 3）个，其约\
 束与其他 Pod 相同。严格按可用区分布时，只要故障可用区的 Node 仍在，它就参与计算，而且是唯一可调度的区域：新 Pod 会一直\

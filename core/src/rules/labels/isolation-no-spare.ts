@@ -22,7 +22,7 @@ export const isolationNoSpare: Rule = {
   code: 'labels/isolation-no-spare',
   severity: 'information',
   title: {
-    en: 'As many places at the isolation level as replicas: no self-healing',
+    en: 'As many places at the isolation level as replicas: the cluster cannot repair itself',
     'zh-cn': '隔离级别上的位置数等于副本数：无法自愈',
   },
   why: {

@@ -41,7 +41,7 @@ export const machineSplit: Rule = {
   why: {
     en: 'For PD the stores are in different places, so two copies of a Region may share this machine. When \
 it fails, they fail together. Neither TiUP nor PD compares labels with addresses.\n\nWhere all stores of \
-the cluster share one machine (a trial that plays several machines) it is information; for TiFlash, whose \
+the cluster share one machine (a trial that imitates several machines) it is information; for TiFlash, whose \
 copies hold no votes, it is a warning.',
     'zh-cn':
       'PD 认为它们位于不同位置，因此同一个 Region 的两个副本可能落在这台机器上，并随其故障一起失效。TiUP 和\

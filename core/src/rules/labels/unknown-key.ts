@@ -34,7 +34,7 @@ export const unknownKey: Rule = {
   },
   why: {
     en: 'TiUP refuses to deploy a TiKV with a label key that `location-labels` does not list, since such a \
-label plays no part in the placement of copies. A label that serves placement rules only is legitimate: \
+label has no effect on the placement of copies. A label that serves placement rules only is legitimate: \
 `tiup cluster deploy --no-labels` skips the check. In a `meta.yaml`, of a cluster that is deployed already, \
 this is information.',
     'zh-cn':

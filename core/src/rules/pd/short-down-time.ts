@@ -19,12 +19,12 @@ export const shortDownTime: Rule = {
   severity: 'warning',
   title: { en: 'A store counts as lost after a few minutes', 'zh-cn': 'store 宕机几分钟后即被视为丢失' },
   why: {
-    en: 'After `max-store-down-time` PD gives up on a silent store and copies all of its Regions \
+    en: 'After `max-store-down-time` PD marks a silent store Down and copies all of its Regions \
 elsewhere. These terabytes load disks and network, and are thrown away when the machine is back from its \
 reboot. TiKV’s leaders report a peer as down only after 10 minutes, so a lower value gains little. The \
 default is 30 minutes. Raise it for planned work.',
     'zh-cn':
-      '超过 `max-store-down-time` 后，PD 会放弃没有心跳的 store，并在其他 store 上重建其全部 Region：大量数据迁移占用磁盘与网络，而机\
+      '超过 `max-store-down-time` 后，PD 会将没有心跳的 store 标记为 Down，并在其他 store 上重建其全部 Region：大量数据迁移占用磁盘与网络，而机\
 器重启回来后又全部作废。TiKV 的 leader 在 10 分钟后才会将 peer 上报为 down，因此设得更短收效甚微。默认为 30 分钟；计划内\
 维护时应调大。',
   },

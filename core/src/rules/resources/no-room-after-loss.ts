@@ -16,7 +16,7 @@ export const noRoomAfterLoss: Rule = {
   why: {
     en: 'After `max-store-down-time` PD rebuilds the copies of a lost machine on the remaining stores, as \
 long as they stay below `low-space-ratio`. If that is not enough, some Regions are missing a copy until you \
-add disks, and the remaining disks are as full as PD allows.\n\nPD’s own checkers are played for it, as in \
+add disks, and the remaining disks are as full as PD allows.\n\nPD’s own checkers are simulated for it, as in \
 `regionwise survive`, with up to 200 TiKV. It is information where the amount on the disks follows from an \
 assumed compression, and a better one would leave room.',
     'zh-cn':

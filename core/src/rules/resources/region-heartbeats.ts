@@ -42,7 +42,7 @@ answer for Regions (`pd_enable_follower_handle_region`), and its scheduling can 
     yield {
       at: sectionKey(cluster, 'pd'),
       template: {
-        en: '{regions} Regions send {rate} heartbeats a second to one PD leader: with more than a million, PD falls behind \
+        en: '{regions} Regions send {rate} heartbeats per second to one PD leader: with more than a million, PD falls behind \
 at times. Make Regions larger.',
         'zh-cn':
           '{regions} 个 Region 每秒向单个 PD leader 发送 {rate} 次心跳：超过一百万时 PD 可能处理不及。请调大 Region。',

@@ -26,8 +26,7 @@ export const unequalDisks: Rule = {
   title: { en: 'TiKV disks of very unequal size', 'zh-cn': 'TiKV 磁盘大小差异悬殊' },
   why: {
     en: 'While disks are far from full, PD balances by the amount of data and not by how full they are: \
-the small ones fill first. If copies must be apart, the smallest place decides how much the cluster can \
-hold. Equal disks, or a `region-weight` in proportion to them (`pd-ctl store weight`), use all of the room.',
+the small ones fill first. If copies must be apart, the capacity of the cluster is limited by the smallest place. Equal disks, or a `region-weight` in proportion to them (`pd-ctl store weight`), use all of the room.',
     'zh-cn':
       '磁盘还很空时，PD 按数据量而不是使用率均衡：小盘会先写满。当副本必须分散放置时，集群容量由最小的位置决定。使用大小相同的磁\
 盘，或按比例设置 `region-weight`（`pd-ctl store weight`），才能用满全部空间。',

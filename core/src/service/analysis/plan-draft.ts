@@ -31,7 +31,7 @@ const said = {
     'zh-cn': '含索引，单副本，压缩前',
   },
   growth: { en: 'or an amount, such as 5 GB/day', 'zh-cn': '也可写数据量，如 5 GB/day' },
-  qps: { en: 'queries a second at the peak', 'zh-cn': '峰值每秒查询数' },
+  qps: { en: 'peak QPS', 'zh-cn': '峰值每秒查询数' },
   survive: { en: 'any one {level} may fail', 'zh-cn': '任意 1 个 {level} 可以故障' },
   cannot: { en: 'not yet: the loss of one interrupts service', 'zh-cn': '目前做不到：1 台故障会中断服务' },
   rto: { en: 'longest interruption after a failure', 'zh-cn': '故障后最长中断时间' },

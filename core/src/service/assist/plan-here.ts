@@ -51,7 +51,7 @@ const parts: Readonly<Record<string, readonly Part[]>> = {
 const said = {
   here: { en: 'Here: {what}.', 'zh-cn': '在此集群中：{what}。' },
   host: { en: 'Runs {what}.', 'zh-cn': '运行 {what}。' },
-  assumed: { en: 'Assumed, since no file says it:', 'zh-cn': '以下内容文件中未说明，按假设处理：' },
+  assumed: { en: 'Unknown, and therefore assumed:', 'zh-cn': '以下内容文件中未说明，按假设处理：' },
 } satisfies Readonly<Record<string, Template>>;
 
 /** Paragraphs on a key of the plan of this cluster. `key`: `hosts.*`; `name`: the key as it stands there. */

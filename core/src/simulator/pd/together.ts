@@ -6,7 +6,7 @@ import type { Description } from '../../model/description/describe';
 import { percent } from '../../model/results/percent';
 
 const said: Template = {
-  en: 'Two copies are then on one machine, for {share} of the Regions.',
+  en: 'After that, {share} of the Regions have two copies on one machine.',
   'zh-cn': '此后 {share} 的 Region 有两个副本位于同一台机器。',
 };
 

@@ -32,8 +32,11 @@ const retry: TimeRange = { low: 0, mid: 0, high: 20 * second };
 /** Fewer failing requests than this are as before. */
 const asBefore = 0.01;
 
-/** Elections and retries that are under way at the end of the play are followed to their end. */
-export function clientOf(stage: Stage): ClientResult {
+/**
+ * Elections and retries that are under way at the end of the simulation are followed to their end. Requests that fail
+ * before `sinceMs` are left out.
+ */
+export function clientOf(stage: Stage, sinceMs = 0): ClientResult {
   const { scenes } = stage;
   const { isForwarded, drAutoSync } = stage.pd.cluster.requests;
   const heartbeatsMs = 2 * stage.pd.cluster.raftstore.storeHeartbeatMs;
@@ -47,7 +50,15 @@ export function clientOf(stage: Stage): ClientResult {
     whileLasting(scenes, ({ unsynced }) => unsynced, retry, (drAutoSync?.waitMs ?? 0) + heartbeatsMs),
   ];
   const curveOf = (end: keyof TimeRange) =>
-    shareCurve(causes.map((all) => all.map((one) => ({ ...one, toMs: one.toMs[end] }))));
+    shareCurve(
+      causes.map((all) =>
+        all.map(({ fromMs, toMs, share }) => ({
+          fromMs: Math.max(fromMs, sinceMs),
+          toMs: Math.max(toMs[end], sinceMs),
+          share,
+        })),
+      ),
+    );
   const errors = curveOf('mid');
   const remaining = errors.at(-1)?.share ?? 0;
   if (remaining > asBefore) return { recoveredMs: null, longestMs: null, errors: thinned(errors) };

@@ -59,7 +59,7 @@ function staysIn(entry: FailureResult | undefined): number {
 
 /** Share of the Regions that end with two copies on one machine, as a sentence has it. */
 function togetherIn(sentence: string): number {
-  return Number(/on one machine, for ([\d.]+) %/.exec(sentence)?.[1] ?? 0) / 100;
+  return Number(/([\d.]+) % of the Regions have two copies on one machine/.exec(sentence)?.[1] ?? 0) / 100;
 }
 
 /** Nothing where they tell one story. */

@@ -62,7 +62,7 @@ describe('simulate', () => {
     assert.equal(month.horizonMs, play(zoned(3, 3), 'host=z1h1').horizonMs);
     assert.throws(
       () => play(zoned(3, 3), 'host=z1h1', { untilMs: 30 * day + minute }),
-      /days are played at the most/,
+      /The limit is .* days/,
     );
   });
 
@@ -72,17 +72,17 @@ describe('simulate', () => {
     assert.equal(Math.floor((result.repair?.startsMs ?? 0) / 1000), 1800);
     assert.deepEqual(
       result.events.map(({ tMs, what }) => `${tMs} ${what}`).filter((line) => /Disconnected|Down/.test(line)),
-      ['20000 is Disconnected for PD', '1800000 is Down for PD'],
+      ['20000 is marked Disconnected by PD', '1800000 is marked Down by PD'],
     );
   });
 
   for (const [fail, what] of [
-    ['host=z1h2', 'have every copy again'],
-    ['host=z1h2,host=z2h2', 'have every copy again, except those without a quorum'],
+    ['host=z1h2', 'have all their copies again'],
+    ['host=z1h2,host=z2h2', 'have all their copies again, except those without a quorum'],
   ] as const) {
     it(`tells which Regions are whole after ${fail}`, () => {
       const { events } = play(zoned(3, 3), fail, { untilMs: 7 * 24 * 60 * minute }, tb);
-      const told = events.filter((event) => event.what.startsWith('have every copy'));
+      const told = events.filter((event) => event.what.startsWith('have all their copies'));
       assert.deepEqual(
         told.map((event) => event.what),
         [what],
@@ -159,18 +159,18 @@ describe('simulate', () => {
   for (const { role, says } of [
     {
       role: 'pd',
-      says: /Whether PD keeps a majority is not known: no file says where pd-10\.9\.9\.9-2379/,
+      says: /Whether PD keeps a majority is not known: the zone of pd-10\.9\.9\.9-2379/,
     },
     {
       role: 'tidb',
-      says: /Whether a TiDB server is left is not known: no file says where 10\.9\.9\.9/,
+      says: /Whether a TiDB server is left is not known: the zone of 10\.9\.9\.9/,
     },
   ]) {
     it(`takes no ${role} of unknown place for an outage, and says how to tell where it stands`, () => {
       const { verdict, client } = play(elsewhere(role), 'zone=z1');
       assert.equal(verdict.ok, true);
       assert.match(verdict.sentence, says);
-      assert.match(verdict.sentence, /add labels to its hosts in the plan\./);
+      assert.match(verdict.sentence, /Add labels to the hosts in the plan\./);
       // It may have failed: the range covers both.
       assert.ok(client.recoveredMs !== null && client.recoveredMs.high >= 30_000);
     });
@@ -184,7 +184,10 @@ describe('simulate', () => {
     const { repair, curve, stores, verdict } = answer.result;
     assert.deepEqual([repair?.blockedBy, curve.at(-1)?.underReplicated], [[], 0]);
     assert.ok(stores.every(({ fullAtMs }) => fullAtMs === null));
-    assert.match(verdict.sentence, /How full the disks are is not known: up to 5\d(?:\.\d)? % there is room/);
+    assert.match(
+      verdict.sentence,
+      /There is room for all copies if the disks are at most 5\d(?:\.\d)? % full/,
+    );
     assert.equal(repair?.range?.endsMs.high, null);
   });
 

@@ -86,7 +86,7 @@ describe('TiKV stores needed', () => {
     assert.equal(tikv?.because, 'disk-space');
     assert.match(
       result.answer,
-      /^Order 7 more TiKV, 12 in all, with 10 cores, 64 GiB, 1 TB: disk space decides, at its limit from month \d+ on if one fails$/,
+      /^Order 7 more TiKV with 10 cores, 64 GiB and 1 TB each, for a total of 12 TiKV\. After a failure, TiKV would be limited by disk space from month \d+\.$/,
     );
   });
 });

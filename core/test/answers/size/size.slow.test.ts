@@ -76,7 +76,7 @@ describe('Regions', () => {
 
   it('beyond anything that was published are said to be so', () => {
     const result = sized(topology(3), 'workload: { data: 18 PiB }\n');
-    assert.ok(result.assumptions.some((line) => /more than any published cluster/.test(line)));
+    assert.ok(result.assumptions.some((line) => /No published cluster has/.test(line)));
   });
 });
 
@@ -252,7 +252,7 @@ describe('TiFlash', () => {
   it('is counted as it stands where no table is named', () => {
     const result = sized(text, 'workload: { data: 1 TB }\n');
     assert.equal(value(result, 'tiflash.count'), 2);
-    assert.ok(result.assumptions.some((line) => /Which tables have TiFlash replicas/.test(line)));
+    assert.ok(result.assumptions.some((line) => /which tables have TiFlash replicas/.test(line)));
   });
 });
 
@@ -304,7 +304,7 @@ describe('growth', () => {
     );
     assert.match(result.growth[0]?.sentence ?? '', /reached already/);
     assert.ok((result.bottleneck?.share ?? 0) > 1);
-    assert.match(result.bottleneck?.sentence ?? '', /^Over its limit/);
+    assert.match(result.bottleneck?.sentence ?? '', /is already over its limit/);
   });
 
   it('is silent where nothing grows', () => assert.deepEqual(at('0 %/year').growth, []));

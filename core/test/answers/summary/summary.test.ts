@@ -65,7 +65,7 @@ describe('the summary of survive', () => {
         'one zone | ? unknown | ▲ blocked | ',
         'two hosts | ✕ outage: PD loses its majority | ✕ manual | 10.0.1.99 + 10.0.2.99',
       ],
-      'Add the zone of 3 PD, 3 TiDB to the plan, as labels of their hosts.',
+      'Add the zone of 3 PD and 3 TiDB to the plan, as labels of their hosts.',
     ],
   ];
   for (const [name, setup, rows, next] of cases) {

@@ -150,16 +150,11 @@ for the others.',
     assert.deepEqual(
       result.classes?.map(({ names, replicas, verdict }) => [names.join(), replicas, verdict]),
       [
-        [
-          'near',
-          2,
-          '6 stores · 3 zones · 100 % of Regions unavailable if z1 fails · 100 % of Regions unavailable if any of 2 hosts fails, such as h1 (z1)',
-        ],
+        ['near', 2, 'Losing host h1 (z1) makes 100 % of the Regions unavailable.'],
         [
           'nowhere',
           3,
-          'no store matches 3 voters on stores with zone=z9: PD refuses such a rule, and the data stays \
-where other rules put it',
+          'No store matches the rule “3 voters on stores with zone=z9”. PD refuses such a rule, and the data stays where other rules put it.',
         ],
       ],
     );
@@ -171,7 +166,10 @@ describe('survive: a rule that no store satisfies', () => {
 
   it('is left out of the answer, and said', () => {
     const [plain, result] = [survives(zones), survives(zones, { 'rules.json': learner })];
-    assert.equal(result.verdict, `${plain.verdict} · no store matches 1 learner on stores with zone=z9`);
+    assert.equal(
+      result.verdict,
+      `${plain.verdict} No store matches the rule “1 learner on stores with zone=z9”.`,
+    );
     assert.deepEqual([result.replicas, result.levels, result.cuts], [3, plain.levels, plain.cuts]);
     assert.ok(result.assumptions.some((line) => line.startsWith('Ignored, because no store matches it')));
   });
@@ -233,7 +231,7 @@ describe('survive: stores that are not alike', () => {
     const from = (pdTime: string, tikvTime: string) => {
       const tikv = `  tikv:\n    raftstore.max-peer-down-duration: ${tikvTime}\n`;
       const text = zones.replace('down-time: 30m\n', `down-time: ${pdTime}\n${tikv}`);
-      return /^From (.*?) on PD/.exec(failure(survives(text), 'zone=z1/host=h1').healing.reason)?.[1];
+      return /^After (.*?), PD/.exec(failure(survives(text), 'zone=z1/host=h1').healing.reason)?.[1];
     };
     assert.deepEqual(
       [from('30m', '10m'), from('5m', '10m'), from('15m', '20m')],

@@ -14,25 +14,31 @@ describe('survive: is it safe now?', () => {
     begins: string,
     unsafe: number,
   ])[] = [
-    [busy, [], 'ZONE', 'Safe: any one zone may fail.', 0],
-    ['', [], 'machine', 'Safe: any one machine may fail. Overload is not checked', 0],
-    ['', [], 'zone', 'Not known whether any one zone may fail: no file says where', 0],
+    [busy, [], 'ZONE', 'Safe: the cluster survives the loss of any one zone.', 0],
+    ['', [], 'machine', 'Safe: the cluster survives the loss of any one machine. Overload is not checked', 0],
+    ['', [], 'zone', 'It is not known whether the cluster survives the loss of one zone: the zone of', 0],
     [
       '',
       ['store=10.0.1.3:20160'],
       'host',
-      'Not safe: if zone=z2/host=h23 fails, 25 % of Regions are unavailable.',
+      'Not safe: if zone=z2/host=h23 fails, 25 % of the Regions are unavailable.',
       4,
     ],
     [
       '',
       ['zone=z1'],
       'store',
-      'Not safe: if store=10.0.2.3:20160 fails, 50 % of Regions are unavailable.',
+      'Not safe: if store=10.0.2.3:20160 fails, 50 % of the Regions are unavailable.',
       4,
     ],
     ['', ['machine=10.0.1.1'], 'host', 'Not safe: if machine=10.0.2.1 fails, PD has no majority.', 2],
-    ['', ['machine=10.0.1.1'], 'store', 'Safe: any one store may fail. Already down: machine=10.0.1.1.', 0],
+    [
+      '',
+      ['machine=10.0.1.1'],
+      'store',
+      'Safe: the cluster survives the loss of any one store. Already down: machine=10.0.1.1.',
+      0,
+    ],
     [
       busy,
       ['tidb=10.0.1.2:4000'],
@@ -40,7 +46,7 @@ describe('survive: is it safe now?', () => {
       'Not safe: if machine=10.0.2.2 fails, TiDB needs 120 % of its CPU.',
       2,
     ],
-    ['', ['host=h13', 'host=h23'], 'host', 'Not safe: even if nothing else fails, 25 % of Regions', 12],
+    ['', ['host=h13', 'host=h23'], 'host', 'Not safe: even if nothing else fails, 25 % of the Regions', 12],
   ];
   for (const [plan, down, level, begins, unsafe] of rows) {
     it(`without ${down.join(' and ') || 'a failure'}, for ${level}: ${begins}`, () => {
@@ -55,7 +61,7 @@ describe('survive: is it safe now?', () => {
     const { safety } = resultOf(survive(files, { language, require: 'zone' }));
     assert.equal(
       safety?.sentence,
-      'Not safe: if zone=z1 fails, 100 % of Regions are unavailable (data under near).',
+      'Not safe: if zone=z1 fails, 100 % of the Regions are unavailable (data under near).',
     );
   });
 

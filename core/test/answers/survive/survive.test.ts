@@ -20,7 +20,7 @@ describe('survive: what the issue of two stores on each of three machines is abo
     ]);
     assert.equal(
       result.verdict,
-      '6 stores · 3 machines · serves through any 1 store (heals, but two copies can end up on one machine) · 20 % of Regions unavailable if any of 3 machines fails, such as 10.0.0.1',
+      'Survives the loss of any one store, but the repair can put two copies on one machine. Losing machine 10.0.0.1 makes 20 % of the Regions unavailable.',
     );
   });
 
@@ -39,12 +39,12 @@ describe('survive: what the issue of two stores on each of three machines is abo
     ]);
     assert.equal(
       failure(result, 'host=m1').healing.reason,
-      'There is no spare machine. From 30 min on PD rebuilds the missing copies on machines that already \
+      'There is no spare machine. After 30 min, PD rebuilds the missing copies on machines that already \
 have a copy of the Region, so that the loss of one more machine takes two copies.',
     );
     assert.equal(
       result.verdict,
-      '6 stores · 3 hosts · serves through any 1 host (heals, but two copies can end up on one machine) · 100 % of Regions unavailable if m1 and m2 fail',
+      'Survives the loss of any one host, but the repair can put two copies on one machine. Losing host m1 and host m2 makes 100 % of the Regions unavailable.',
     );
   });
 
@@ -52,7 +52,7 @@ have a copy of the Region, so that the loss of one more machine takes two copies
     const { verdict } = surviveCluster(describedBy(labelled), { language: 'zh-cn' });
     assert.equal(
       verdict,
-      '6 个 store · 3 个 host · 可承受任意 1 个 host 故障（可自愈，但两个副本可能位于同一台机器） · 若 m1 和 m2 同时故障，100% 的 Region 不可用',
+      '可承受任意 1 个 host 故障，但补齐后两个副本可能位于同一台机器。若 host m1 和 host m2 故障，100% 的 Region 不可用。',
     );
   });
 
@@ -104,7 +104,7 @@ describe('survive: three zones', () => {
     assert.equal(failure(result, 'zone=z1/host=z1h2', 'zone=z2/host=z2h2').unavailable, 0.111111111111);
     assert.equal(
       result.verdict,
-      '9 stores · 3 zones · serves through any 1 zone (heals), any 1 host (heals) · 11.1 % of Regions unavailable if z1h1 (z1) and z2h1 (z2) fail',
+      'Survives the loss of any one zone or host and repairs itself. Losing host z1h1 (z1) and host z2h1 (z2) makes 11.1 % of the Regions unavailable.',
     );
   });
 
@@ -119,10 +119,10 @@ describe('survive: three zones', () => {
         copies: 2,
         reason:
           'isolation-level zone allows one copy in each zone, and only 2 are left for 3 copies. PD \
-rebuilds nothing more, so 2 of 3 copies remain.',
+cannot rebuild the rest, so 2 of 3 copies remain.',
       },
     );
-    assert.match(result.verdict, /serves through any 1 zone \(does not heal\), any 1 host \(heals\)/);
+    assert.match(result.verdict, /one zone, but cannot repair itself\. .* one host and repairs itself/);
   });
 
   it('an isolation level that is no location label, case included, is none', () => {
@@ -167,7 +167,7 @@ rebuilds nothing more, so 2 of 3 copies remain.',
       'zone=z2 | unavailable 0 % | lost 0 % | degraded 100 % | PD quorum, TiDB 66.7 % | serves | heals: isolation-lowered, 3 copies',
       'zone=z3 | unavailable 0 % | lost 0 % | degraded 100 % | PD quorum, TiDB 66.7 % | serves | heals: isolation-lowered, 3 copies',
     ]);
-    assert.match(result.verdict, /no service if z1 fails: PD loses its majority/);
+    assert.match(result.verdict, /Losing zone z1 stops the service, because PD loses its majority/);
     assert.deepEqual(result.cuts[0]?.domains, ['zone=z1']);
     assert.ok(result.cuts.slice(1).every(({ domains }) => !domains.includes('zone=z1')));
   });
@@ -242,15 +242,15 @@ describe('survive: what the file does not say', () => {
     assert.equal(failure(result, 'zone=z1').heals, false);
     assert.equal(failure(result, 'zone=z1/host=z1h2').service.ok, true);
     assert.deepEqual(
-      result.assumptions.filter((line) => line.startsWith('No file says')),
+      result.assumptions.filter((line) => line.startsWith('The zone of')),
       [
-        'No file says in which zone PD pd-10.9.9.9-2379 is, so it is not assumed to survive.',
-        'No file says in which zone TiDB 10.9.9.9:4000 is, so it is not assumed to survive.',
+        'The zone of PD pd-10.9.9.9-2379 is unknown, so it is not assumed to survive.',
+        'The zone of TiDB 10.9.9.9:4000 is unknown, so it is not assumed to survive.',
       ],
     );
     assert.match(
       result.verdict,
-      /if z1 fails, Regions keep a quorum, but it is not known whether PD and TiDB serve: no file says where pd-10\.9\.9\.9-2379, 10\.9\.9\.9:4000 is; add labels to its hosts in the plan/,
+      /Whether PD and TiDB survive is not known: the zone of pd-10\.9\.9\.9-2379 and 10\.9\.9\.9:4000 is unknown\. Add labels/,
     );
   });
 
@@ -263,7 +263,7 @@ describe('survive: what the file does not say', () => {
     const result = survive(topology({ pd, tidb, pdConfig, stores: [...stores, '10.0.0.7 host=h7'] }));
     assert.match(table(result, 'zone')[0] ?? '', /^zone=z1 ×2 \| unavailable 100 % \(0 % … 100 %\)/);
     assert.ok(result.assumptions.some((line) => /^10\.0\.0\.7:20164 has no label zone/.test(line)));
-    assert.match(result.verdict, /up to 100 % of Regions unavailable if z1 fails/);
+    assert.match(result.verdict, /Losing .*z1.* makes up to 100 % of the Regions unavailable/);
   });
 
   it('Pods stand on machines of their own, in zones that nobody knows', () => {
@@ -306,13 +306,13 @@ describe('survive: what the file does not say', () => {
 
   it('a cluster without TiKV has no Regions to lose', () => {
     const result = survive('pd_servers:\n  - host: 10.0.0.1\ntidb_servers:\n  - host: 10.0.0.1\n');
-    assert.equal(result.verdict, 'no TiKV store: no Regions to lose');
+    assert.equal(result.verdict, 'The cluster has no TiKV store.');
   });
 
   it('what is beyond all bounds is refused in a sentence', () => {
     const result = survive(zoned(3, 1, { 'replication.max-replicas': 1000 }));
     assert.deepEqual(result.levels, []);
-    assert.equal(result.verdict, 'a Region has 1000 copies: survival can be worked out only for 1 to 31');
+    assert.equal(result.verdict, 'A Region has 1000 copies. Survival can be calculated only for 1 to 31.');
   });
 });
 

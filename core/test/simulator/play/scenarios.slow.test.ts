@@ -84,7 +84,7 @@ describe('why an operation does not end', () => {
       zoned(3, 3, { 'replication.isolation-level': 'zone' }),
     ],
     [['0 s, do: scaleIn, store: "10.0.1.1:20160"'], /fewer TiKV than the 3 replicas/, '', zoned(3, 1)],
-    [[`0 s, ${scaleIn}`], /raise `until`/, 'until: 2 min'],
+    [[`0 s, ${scaleIn}`], /Raise `until`/, 'until: 2 min'],
     [['0 s, fail: "host=z1h1,host=z2h1"', `1 min, ${scaleIn}`], /no majority/],
     [
       ['0 s, do: set, config: { region-schedule-limit: 0 }', `0 s, ${scaleOut}`],
@@ -216,7 +216,7 @@ describe('expectations', () => {
 describe('a scenario that cannot be played', () => {
   const rows: readonly (readonly [readonly string[], RegExp])[] = [
     [['0 s, fail: host=new', `1 h, ${scaleOut}`], /line 4: .*no host “new”/],
-    [['1 h, fail: zone=z1', '0 s, heal: zone=z1'], /line 5: zone=z1 has not failed/],
+    [['1 h, fail: zone=z1', '0 s, heal: zone=z1'], /line 5: zone=z1 is not down/],
     [['0 s, do: apply, topology: other.yaml'], /other.yaml was not found/],
     [
       ['0 s, do: set, config: { schedule.max-store-downtime: 1h }'],
@@ -237,8 +237,8 @@ describe('a scenario that cannot be played', () => {
 
 describe('the sentence about two failures', () => {
   const rows = [
-    ['0 s', /host=z1h2 \+ host=z2h2 fails: .* no quorum/],
-    ['5 h', /host=z1h2 fails, and later host=z2h2 fails: every Region keeps/],
+    ['0 s', /host=z1h2 and host=z2h2 fail together\. .* no quorum/],
+    ['5 h', /host=z1h2 and host=z2h2 fail one after another\. Every Region keeps/],
   ] as const;
   for (const [at, expected] of rows) {
     it(`tells their order, with the second at ${at}`, () => {
@@ -292,7 +292,7 @@ describe('a disk', () => {
         `${at} min, fail: ${store}, how: slowDisk`,
         `${at + 10} min, heal: ${store}`,
       ]);
-      assert.deepEqual(minutesOf(play(events), 'may have leaders again'), back);
+      assert.deepEqual(minutesOf(play(events), 'can take leaders again'), back);
     });
   }
 });

@@ -27,8 +27,8 @@ export const change: Command = {
   name: 'change',
   operands: 'OLD NEW',
   about: {
-    en: 'plan the way from today’s cluster to the wanted one: steps, commands and times, or why it is not safe',
-    'zh-cn': '规划从当前集群到目标集群的变更：步骤、命令与耗时，或说明为何不安全',
+    en: 'plan the steps from one topology to another, with commands and times',
+    'zh-cn': '规划从现有拓扑到目标拓扑的步骤，给出命令与耗时',
   },
   examples: [
     {

@@ -33,7 +33,7 @@ export const check: Command = {
   name: 'check',
   operands: 'PATH…',
   about: {
-    en: 'find mistakes in topology files, manifests and folders of them',
+    en: 'find mistakes in topology files and Kubernetes manifests',
     'zh-cn': '检查拓扑文件、清单及其目录中的错误',
   },
   examples: [

@@ -41,7 +41,7 @@ export const collect: Command = {
     clusterVersionFlag,
   ],
   exits: {
-    clean: { en: 'the commands are there', 'zh-cn': '已输出命令' },
+    clean: { en: 'the commands were printed', 'zh-cn': '已输出命令' },
   },
   run,
 };

@@ -37,7 +37,7 @@ export const demo: Command = {
     },
   ],
   exits: {
-    clean: { en: 'worked out', 'zh-cn': '已得出结果' },
+    clean: { en: 'success', 'zh-cn': '已得出结果' },
   },
   run,
 };

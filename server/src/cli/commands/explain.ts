@@ -16,7 +16,7 @@ export const explain: Command = {
   name: 'explain',
   operands: '[CODE]',
   about: {
-    en: 'tell what a finding means, why it matters, and where that is written',
+    en: 'explain a finding: what it means, why it matters, and its sources',
     'zh-cn': '解释某类问题的含义、后果与出处',
   },
   examples: [
@@ -31,7 +31,7 @@ export const explain: Command = {
   ],
   flags: [formatFlag('text', 'json')],
   exits: {
-    clean: { en: 'the page is there', 'zh-cn': '有该说明' },
+    clean: { en: 'the page was printed', 'zh-cn': '有该说明' },
   },
   run,
 };

@@ -53,7 +53,7 @@ const answerFlags: readonly Flag[] = [
     values: survivals,
     placeholder: 'WHAT',
     about: {
-      en: 'what may fail while it keeps serving: zone, machine or nothing (default: the most that is possible)',
+      en: 'the loss that it must survive: zone, machine or nothing (default: the most that is possible)',
       'zh-cn': '发生哪种故障时仍须提供服务：zone、machine 或 nothing（默认：可实现的最高级别）',
     },
   },
@@ -73,7 +73,7 @@ export const newCluster: Command = {
   name: 'new',
   operands: '',
   about: {
-    en: 'write a topology to begin with, ready to deploy, and its plan',
+    en: 'create a topology that is ready to deploy, and its plan',
     'zh-cn': '生成可直接部署的初始拓扑文件及其规划文件',
   },
   examples: [
@@ -103,7 +103,7 @@ export const newCluster: Command = {
     },
     formatFlag('text', 'json'),
   ],
-  exits: { clean: { en: 'the topology is there', 'zh-cn': '已生成拓扑' } },
+  exits: { clean: { en: 'the topology was written', 'zh-cn': '已生成拓扑' } },
   run,
 };
 

@@ -34,7 +34,7 @@ const said = {
     'zh-cn': '--{flag} 不能与场景文件同用：请写入场景文件',
   },
   several: {
-    en: 'one scenario is played at a time: choose one of {names}',
+    en: 'only one scenario can be simulated at a time: choose one of {names}',
     'zh-cn': '一次只能模拟一个场景：请从 {names} 中选择',
   },
 } as const;
@@ -44,8 +44,8 @@ export const simulate: Command = {
   name: 'simulate',
   operands: 'PATH… --fail DOMAIN',
   about: {
-    en: 'play a failure or a scenario file: what is lost, when service returns, how long repairs and operations take',
-    'zh-cn': '模拟故障或场景文件：丢失什么、服务何时恢复、补副本与运维操作需要多久',
+    en: 'simulate a failure or a scenario: downtime, data loss, repair and load',
+    'zh-cn': '模拟故障或场景：中断时长、数据丢失、副本修复与负载',
   },
   examples: [
     {
@@ -67,7 +67,7 @@ export const simulate: Command = {
       type: 'text',
       placeholder: 'FILE',
       about: {
-        en: 'play this scenario, on the topology of PATH if one is given',
+        en: 'simulate this scenario, on the topology of PATH if one is given',
         'zh-cn': '模拟此场景；若给出 PATH，则使用其中的拓扑',
       },
     },
@@ -82,10 +82,10 @@ export const simulate: Command = {
           '故障对象，由粗到细：zone=z1/host=h2、machine=ADDR、store=ADDR:PORT、pd=NAME、tidb=ADDR:PORT；用逗号连接多个',
       },
     },
-    timeFlag('for', 'how long it lasts (default: for good)', '持续多久（默认：永久）'),
+    timeFlag('for', 'how long it lasts (default: forever)', '持续多久（默认：永久）'),
     timeFlag(
       'until',
-      'how far to play (default: 10 min after the last event, at most 30 days)',
+      'how long to simulate (default: 10 min after the last event, at most 30 days)',
       '模拟到何时（默认：最后事件后 10 分钟，最长 30 天）',
     ),
     timeFlag('at', 'when it begins, in the steady state (default: 0 s)', '何时开始，此前为稳态（默认：0 s）'),
@@ -105,7 +105,7 @@ export const simulate: Command = {
       type: 'number',
       placeholder: 'N',
       about: {
-        en: 'the same seed plays the same failure (default: 1)',
+        en: 'the same seed gives the same result (default: 1)',
         'zh-cn': '相同种子得到相同结果（默认：1）',
       },
     },
@@ -122,7 +122,7 @@ export const simulate: Command = {
       'zh-cn': '服务自行恢复，且满足 plan 中的全部目标',
     },
     findings: {
-      en: 'service does not return by itself, an operation does not end, or an objective or expectation is missed',
+      en: 'service does not return by itself, an operation does not finish, or an objective or expectation is missed',
       'zh-cn': '服务不能自行恢复、某项操作无法完成，或未达到某项目标或期望',
     },
   },

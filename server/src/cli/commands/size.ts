@@ -28,8 +28,8 @@ export const size: Command = {
   name: 'size',
   operands: 'PATH…',
   about: {
-    en: 'how many machines to order, and which resource decides, by the plan next to the topology',
-    'zh-cn': '由拓扑旁的 plan 计算需采购多少机器，以及取决于哪种资源',
+    en: 'calculate how many machines the plan needs, and what limits them',
+    'zh-cn': '计算规划所需的机器数量及其瓶颈',
   },
   examples: [
     {
@@ -42,7 +42,7 @@ export const size: Command = {
     },
     {
       line: 'regionwise size topology.yaml --explain storage.provisioned',
-      about: { en: 'how a figure comes about', 'zh-cn': '某个数值的推导过程' },
+      about: { en: 'how a figure is calculated', 'zh-cn': '某个数值的推导过程' },
     },
   ],
   flags: [
@@ -57,7 +57,7 @@ export const size: Command = {
       name: 'explain',
       type: 'text',
       placeholder: 'FIGURE',
-      about: { en: 'print how one figure comes about', 'zh-cn': '显示某个数值的推导过程' },
+      about: { en: 'show how one figure is calculated', 'zh-cn': '显示某个数值的推导过程' },
     },
     allFlag,
     clusterFlag,
@@ -65,7 +65,7 @@ export const size: Command = {
     clusterVersionFlag,
   ],
   exits: {
-    clean: { en: 'worked out', 'zh-cn': '已得出结果' },
+    clean: { en: 'success', 'zh-cn': '已得出结果' },
   },
   run,
 };

@@ -15,13 +15,13 @@ export const survive: Command = {
   name: 'survive',
   operands: 'PATH…',
   about: {
-    en: 'say which failures a cluster serves through, which it heals, and what the others take',
-    'zh-cn': '说明集群能承受哪些故障、能否自愈，以及其余故障的影响',
+    en: 'show which failures a cluster survives, and whether it repairs itself',
+    'zh-cn': '说明集群可承受哪些故障，以及能否自动补齐副本',
   },
   examples: [
     {
       line: 'regionwise survive topology.yaml',
-      about: { en: 'each level, the failures alike in one row', 'zh-cn': '逐级列出，同类故障合为一行' },
+      about: { en: 'one row for each level', 'zh-cn': '逐级列出，同类故障合为一行' },
     },
     {
       line: 'regionwise survive manifests/ --cluster orders --all',
@@ -64,7 +64,7 @@ export const survive: Command = {
       type: 'text',
       placeholder: 'LEVEL',
       about: {
-        en: 'exit with 1 unless any one domain of this level may fail, such as host or zone',
+        en: 'exit with 1 unless the cluster survives the loss of any one domain of this level, such as host or zone',
         'zh-cn': '若不能承受该级（如 host、zone）任意一个故障域的故障，则以 1 退出',
       },
     },
@@ -73,7 +73,7 @@ export const survive: Command = {
   ],
   exits: {
     clean: {
-      en: 'worked out; with --require, the answer is that it is safe',
+      en: 'success; with --require, the cluster is safe',
       'zh-cn': '已得出结果；指定 --require 时表示安全',
     },
     findings: {

@@ -14,8 +14,8 @@ export const why: Command = {
   name: 'why',
   operands: 'PATH…',
   about: {
-    en: 'explain PD: why it makes no operator, why a store is chosen or refused, what it does with a Region',
-    'zh-cn': '解释 PD：为何不产生 operator、为何选择或拒绝某个 store、如何处理某个 Region',
+    en: 'explain why PD does or does not move a Region or use a store',
+    'zh-cn': '解释 PD 为何调度或不调度某个 Region、使用或不使用某个 store',
   },
   examples: [
     {
@@ -57,7 +57,7 @@ export const why: Command = {
       type: 'text',
       placeholder: 'REGION',
       about: {
-        en: 'about this Region: its id in the dump, or its stores, a star behind the leader’s: "1*,2,3+down"; @GROUP chooses the range of a rule group',
+        en: 'about this Region: its id in the dump, or its stores, with a star after the leader’s: "1*,2,3+down"; @GROUP chooses the range of a rule group',
         'zh-cn':
           '询问该 Region：转储中的 id，或列出其 store 并在 leader 后加星号："1*,2,3+down"；@GROUP 选择某规则组的范围',
       },
@@ -82,7 +82,7 @@ export const why: Command = {
       en: 'PD can place every copy of the Regions in question',
       'zh-cn': '所询问的 Region 均可由 PD 满足',
     },
-    findings: { en: 'something waits in vain', 'zh-cn': '有需求无法满足' },
+    findings: { en: 'something is stuck', 'zh-cn': '有需求无法满足' },
   },
   run,
 };

@@ -19,7 +19,7 @@ const messages = {
   fragment: { en: 'This is only a part of a cluster', 'zh-cn': '这只是集群的一部分' },
   next: { en: 'Try next:', 'zh-cn': '接下来可以试试：' },
   check: { en: 'show the mistakes', 'zh-cn': '查看问题' },
-  survive: { en: 'what may fail', 'zh-cn': '可承受的故障' },
+  survive: { en: 'what it survives', 'zh-cn': '可承受的故障' },
   simulate: { en: 'downtime and repair', 'zh-cn': '中断时长与副本修复' },
   size: { en: 'what to buy', 'zh-cn': '需要多少节点' },
 } satisfies Record<string, Template>;

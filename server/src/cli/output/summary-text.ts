@@ -1,7 +1,7 @@
 /** Draws the summary of any answer in a terminal. */
 
 import { formatIn, type Template } from '#core/base/messages/message';
-import { punctuation } from '#core/base/messages/punctuation';
+import { joinList, punctuation } from '#core/base/messages/punctuation';
 import { sanitizeLine } from '#core/base/messages/sanitize';
 import type { NextStep } from '#core/model/results/next-step';
 import { type ListItem, type Section, type Summary, toValue } from '#core/model/results/summary';
@@ -18,7 +18,6 @@ const messages = {
   steps: { en: '{count} more steps', 'zh-cn': '另外 {count} 个步骤' },
   commands: { en: 'the commands', 'zh-cn': '具体命令' },
   rest: { en: 'the rest of this answer', 'zh-cn': '其余内容' },
-  and: { en: '{some} and {last}', 'zh-cn': '{some}和 {last}' },
   all: { en: '--all shows {contents}.', 'zh-cn': '--all 可显示：{contents}。' },
 } satisfies Record<string, Template>;
 
@@ -130,9 +129,7 @@ function footer(
     ...(count === 0 ? [] : [format(count === 1 ? messages.oneStep : messages.steps, { count })]),
     ...new Set(sections.flatMap(({ contents }) => contents ?? [])),
   ];
-  const [last = format(messages.rest)] = parts.splice(-1);
-  const some = parts.join(punctuation[language].comma);
-  const contents = some === '' ? last : format(messages.and, { some, last });
+  const contents = joinList(parts, language) || format(messages.rest);
   const paint = shown === undefined ? style.faint : style.strong;
   return paragraph(format(messages.all, { contents }), { lines: 1 }).map(paint);
 }

@@ -4,7 +4,7 @@ import type { FailureCode } from '../../../engines/placement/trace';
 
 export const failures: Readonly<Record<FailureCode, Template>> = {
   'no-store-to-add': {
-    en: 'no store would do for the missing peer',
+    en: 'no store is suitable for the missing peer',
     'zh-cn': '没有 store 可以放置缺少的副本',
   },
   'no-store-to-replace': {

@@ -21,16 +21,16 @@ const said = {
     'zh-cn': '{rule} 需要 {count} 个 store，而 {all} 个中只能使用 {found} 个：其余带有规则未指定的专属标签。',
   },
   fittingHaveOne: {
-    en: 'All stores that fit {rule} ({constraints}) have a peer of the Region already: it needs another such store.',
+    en: 'All stores that fit {rule} ({constraints}) already have a peer of the Region. It needs another such store.',
     'zh-cn': '符合 {rule}（{constraints}）的 store 均已有该 Region 的副本：需要增加这样的 store。',
   },
   everyStore: {
-    en: 'Every store has a peer of the Region already: a further copy needs a further store.',
+    en: 'Every store already has a peer of the Region. Another copy needs another store.',
     'zh-cn': '每个 store 都已有该 Region 的副本：需要增加 store 才能再放副本。',
   },
   noLeader: {
-    en: 'Without a quorum PD can do nothing for the Region: bring its stores back, or give up what they had if they are gone for good.',
-    'zh-cn': '失去多数派后 PD 无法处理该 Region：请恢复相关 store；若确定无法恢复，只能放弃其数据。',
+    en: 'PD cannot repair a Region without a quorum. Bring its stores back, or use unsafe recovery if they are gone for good.',
+    'zh-cn': 'PD 无法修复失去多数派的 Region。请恢复相关 store；若确定无法恢复，只能使用 unsafe recovery。',
   },
   halted: {
     en: 'Scheduling is halted (schedule.halt-scheduling): PD makes no operator at all.',
@@ -45,12 +45,12 @@ const said = {
     'zh-cn': 'PD 失去多数派：无论空间是否充足，都不会产生 operator。',
   },
   notYet: {
-    en: 'A peer is down, but its store not yet for max-store-down-time: PD waits for that before it replaces it.',
+    en: 'A peer is down. PD replaces it only after its store has been silent for max-store-down-time.',
     'zh-cn': '有 peer 已 down，但其 store 的失联时间尚未达到 max-store-down-time：届时 PD 才会替换。',
   },
-  failed: { en: 'PD’s operator cannot be made: {why}.', 'zh-cn': '无法生成 operator：{why}。' },
+  failed: { en: 'PD cannot create the operator: {why}.', 'zh-cn': '无法生成 operator：{why}。' },
   unexplained: {
-    en: 'PD’s checkers find nothing that they could do as long as its peers are pending or down.',
+    en: 'PD’s checkers can do nothing while the Region’s peers are pending or down.',
     'zh-cn': '在其副本 pending 或 down 期间，PD 的 checker 无法进行任何操作。',
   },
   likewise: { en: '{stores} (and {count} more)', 'zh-cn': '{stores}（另有 {count} 个同样如此）' },

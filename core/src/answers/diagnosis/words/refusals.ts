@@ -8,14 +8,14 @@ const templates: Readonly<Record<RefusalCode, Template>> = {
   removed: { en: 'it has left the cluster (Tombstone)', 'zh-cn': '已离开集群（Tombstone）' },
   removing: { en: 'it is being removed from the cluster (Offline)', 'zh-cn': '正在下线（Offline）' },
   down: {
-    en: 'down: silent for {downMs}, longer than max-store-down-time ({maxStoreDownMs})',
+    en: 'it is down (silent for {downMs}, and max-store-down-time is {maxStoreDownMs})',
     'zh-cn': '宕机：已失联 {downMs}，超过 max-store-down-time（{maxStoreDownMs}）',
   },
   disconnected: {
-    en: 'disconnected: silent for {downMs}, longer than {disconnectedAfterMs}; passes when it is heard of again',
+    en: 'it is disconnected until its next heartbeat (silent for {downMs}, longer than {disconnectedAfterMs})',
     'zh-cn': '失联：已 {downMs} 没有心跳，超过 {disconnectedAfterMs}；恢复心跳后解除',
   },
-  busy: { en: 'it says that it is busy; this passes', 'zh-cn': '上报为繁忙；属暂时状态' },
+  busy: { en: 'it is busy for now', 'zh-cn': '上报为繁忙；属暂时状态' },
   'leader-in-paused': {
     en: '{pausedBy} takes its leaders away, and none is sent there',
     'zh-cn': '{pausedBy} 正在驱逐其 leader，且不会向其调度',
@@ -41,25 +41,25 @@ const templates: Readonly<Record<RefusalCode, Template>> = {
     'zh-cn': '其标签被 label-property 的 reject-leader 排除',
   },
   'remove-limit': {
-    en: 'its store limit for removals is used up; this passes',
+    en: 'its store limit for removals is used up for now',
     'zh-cn': '移除副本的 store limit 已用尽；属暂时状态',
   },
   'add-limit': {
-    en: 'its store limit for additions is used up; this passes',
+    en: 'its store limit for additions is used up for now',
     'zh-cn': '添加副本的 store limit 已用尽；属暂时状态',
   },
   'too-many-snapshots': {
-    en: 'too many snapshots: sending {sendingSnapshots}, receiving {receivingSnapshots}, more than max-snapshot-count ({maxSnapshotCount}); this passes',
+    en: 'too many snapshots: sending {sendingSnapshots}, receiving {receivingSnapshots}, more than max-snapshot-count ({maxSnapshotCount}), for now',
     'zh-cn':
       '快照过多：发送 {sendingSnapshots}、接收 {receivingSnapshots}，超过 max-snapshot-count（{maxSnapshotCount}）；属暂时状态',
   },
   'too-many-pending-peers': {
-    en: '{pendingPeerCount} pending peers, more than max-pending-peer-count ({maxPendingPeerCount}); this passes',
+    en: '{pendingPeerCount} pending peers, more than max-pending-peer-count ({maxPendingPeerCount}), for now',
     'zh-cn':
       'pending peer 有 {pendingPeerCount} 个，超过 max-pending-peer-count（{maxPendingPeerCount}）；属暂时状态',
   },
   'low-space': {
-    en: 'low space: {usedShare} of {capacityBytes} used, {availableBytes} free; from {lowSpaceRatio} on (low-space-ratio) PD places no peer',
+    en: 'low space ({usedShare} of {capacityBytes} used, {availableBytes} free), and PD places no peer above {lowSpaceRatio} (low-space-ratio)',
     'zh-cn':
       '空间不足：{capacityBytes} 已用 {usedShare}，剩余 {availableBytes}；达到 {lowSpaceRatio}（low-space-ratio）后 PD 不再放置副本',
   },
@@ -102,7 +102,7 @@ const templates: Readonly<Record<RefusalCode, Template>> = {
   },
   'region-witness': { en: 'its peer there is a witness', 'zh-cn': '该处的副本是 witness' },
   'snapshot-sender': {
-    en: 'the leader’s store cannot send a snapshot now; this passes',
+    en: 'the leader’s store cannot send a snapshot for now',
     'zh-cn': 'leader 所在 store 暂时无法发送快照',
   },
 };

@@ -7,11 +7,11 @@ export const repairWords = {
     'zh-cn': '{share} 的 Region 缺少的副本不会补齐。{why}',
   },
   room: {
-    en: 'How full the disks are is not known: up to {fill} there is room for all copies.',
+    en: 'The disk usage is unknown. There is room for all copies if the disks are at most {fill} full.',
     'zh-cn': '磁盘使用率未知：不超过 {fill} 时有空间容纳所有副本。',
   },
   failover: {
-    en: 'TiDB Operator starts a further Pod for a store that stays Down for 5 minutes: where a Node has room for it, PD fills it.',
+    en: 'TiDB Operator starts another Pod for a store that stays Down for 5 minutes. If a Node has room for the Pod, PD fills it.',
     'zh-cn':
       'store 持续 Down 5 分钟后 TiDB Operator 会新建 Pod（故障转移）：若有 Node 可容纳，PD 会在其上补齐副本。',
   },

@@ -145,7 +145,7 @@ const special: Readonly<Record<string, Template>> = {
   ),
   additional_scrape_conf: say('Merged into every scrape job.', '合并到每个抓取任务的配置。'),
   scrape_interval: say('How often Prometheus scrapes.', 'Prometheus 的抓取间隔。'),
-  scrape_timeout: say('When a scrape is given up.', '单次抓取的超时时间。'),
+  scrape_timeout: say('The timeout of one scrape.', '单次抓取的超时时间。'),
   ng_monitoring_config: say('Configuration of ng-monitoring.', 'ng-monitoring 的配置。'),
   dashboard_dir: say(
     'A folder of dashboards on the control machine, as an absolute path.',

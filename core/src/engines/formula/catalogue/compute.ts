@@ -64,7 +64,7 @@ export const textbookCompute: readonly Formula[] = [
     name: 'tidb_qps_per_server',
     unit: '/s',
     expression: { low: '5000/1 s', mid: '7500/1 s', high: '10000/1 s' },
-    title: { en: 'Queries a second of one TiDB server', 'zh-cn': '单个 TiDB 节点的 QPS' },
+    title: { en: 'QPS of one TiDB server', 'zh-cn': '单个 TiDB 节点的 QPS' },
     explanation: {
       en: 'The text’s range; it depends on the statements.',
       'zh-cn': '教材给出的范围，取决于语句。',
@@ -150,7 +150,7 @@ export const physicalCompute: readonly Formula[] = [
     expression: { low: '14 us', mid: '25 us', high: '46 us' },
     title: { en: 'CPU time of PD’s leader for a query', 'zh-cn': '每查询的 PD leader CPU 时间' },
     explanation: {
-      en: 'With a million queries a second the leader used 46 cores, and 14 after tuning. The middle value \
+      en: 'With a million QPS the leader used 46 cores, and 14 after tuning. The middle value \
 is between them.',
       'zh-cn': '每秒一百万查询时 leader 占用 46 核，调优后为 14 核；中间值介于两者之间。',
     },

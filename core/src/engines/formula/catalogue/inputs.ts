@@ -40,7 +40,7 @@ const rows: readonly Input[] = [
     unit: 'count',
     title: { en: 'Regions that tables and indexes need at least', 'zh-cn': '表和索引至少需要的 Region 数' },
   },
-  { name: 'qps', unit: '/s', title: { en: 'Queries a second', 'zh-cn': '每秒查询数' } },
+  { name: 'qps', unit: '/s', title: { en: 'QPS', 'zh-cn': '每秒查询数（QPS）' } },
   { name: 'major_version', unit: 'count', title: { en: 'Major version of TiDB', 'zh-cn': 'TiDB 主版本号' } },
   { name: 'host_trip', unit: 'ms', title: { en: 'Round trip within a zone', 'zh-cn': '可用区内的往返延迟' } },
   {

@@ -171,8 +171,7 @@ export const physicalStorage: readonly Formula[] = [
     },
     title: { en: 'Size after compression', 'zh-cn': '压缩后大小的比例' },
     explanation: {
-      en: 'The last level decides, with Zstandard by default. It depends on the data: measure it and \
-write it over this.',
+      en: 'The compression of the last level, Zstandard by default. It depends on the data, so measure it and override this value.',
       'zh-cn': '由最底层的压缩算法决定，默认为 Zstandard。取决于数据本身：请实测并覆盖此值。',
     },
     source:

@@ -48,7 +48,7 @@ export const traffic: readonly Formula[] = [
     name: 'write_rate',
     unit: 'B/s',
     expression: 'qps * write_share * write_bytes',
-    title: { en: 'Bytes written a second', 'zh-cn': '每秒写入字节数' },
+    title: { en: 'Bytes written per second', 'zh-cn': '每秒写入字节数' },
     explanation: { en: 'One copy, before compression.', 'zh-cn': '单副本，压缩前。' },
     source: derived,
   },

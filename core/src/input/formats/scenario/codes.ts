@@ -11,7 +11,7 @@ ${event}${rest}`;
 const sources = ['Regionwise: schemas/scenario.schema.json'];
 
 const leftOut = {
-  en: 'Regionwise ignores what it cannot read, so it would play another scenario than the one you meant.',
+  en: 'Regionwise ignores what it cannot read, so it would simulate another scenario than the one you meant.',
   'zh-cn': 'Regionwise 会忽略无法读取的内容，所模拟的就不是本来的场景。',
 } as const;
 
@@ -26,7 +26,7 @@ export const scriptCodes = {
 } as const;
 
 const cannotPlay = {
-  en: 'The event cannot be played as it is written, so the result would not answer your question.',
+  en: 'The event cannot be simulated as it is written, so the result would not answer your question.',
   'zh-cn': '该事件无法按所写内容模拟，结果也就回答不了你的问题。',
 } as const;
 
@@ -68,7 +68,7 @@ const described: readonly Described[] = [
   ),
   unplayable(
     'notDown',
-    { en: 'Something heals that has not failed', 'zh-cn': '恢复了并未故障的对象' },
+    { en: '`heal` names something that has not failed', 'zh-cn': '恢复了并未故障的对象' },
     'heal: zone=z2',
     'heal: zone=z3',
   ),

@@ -21,11 +21,19 @@ export const metrics: readonly {
   readonly description: Template;
 }[] = [
   {
+    name: 'downtime',
+    dimension: 'duration',
+    description: {
+      en: 'The longest interruption that applications see. `objectives.rto` in the plan limits the same time.',
+      'zh-cn': '应用感知到的最长中断时间，即规划文件中 `objectives.rto` 所限制的时间。',
+    },
+  },
+  {
     name: 'rto',
     dimension: 'duration',
     description: {
-      en: 'Time until Regions that lost their leader serve again.',
-      'zh-cn': '失去 leader 的 Region 恢复服务的时间。',
+      en: 'The longest time that a Region is without a leader. Applications wait longer: see `downtime`.',
+      'zh-cn': 'Region 没有 leader 的最长时间。应用的等待时间更长，见 `downtime`。',
     },
   },
   {
@@ -78,7 +86,7 @@ const event: readonly KeySpec[] = [
     path: 'events[]',
     type: { kind: 'map' },
     description: {
-      en: 'One event: it fails something, heals it, or does something.',
+      en: 'One event: a failure, the end of a failure, or an operation.',
       'zh-cn': '一个事件：使某处失效、恢复，或执行操作。',
     },
   },
@@ -246,7 +254,7 @@ export const scenarioKeys: readonly KeySpec[] = [
     path: 'topology',
     type: { kind: 'text' },
     description: {
-      en: 'The topology that is played, from this file’s folder.',
+      en: 'The topology to simulate, relative to this file’s folder.',
       'zh-cn': '所模拟的拓扑文件（相对此文件所在目录）。',
     },
     example: 'topology.yaml',
@@ -287,7 +295,7 @@ export const scenarioKeys: readonly KeySpec[] = [
     path: 'until',
     type: { ...time, max: '30 days' },
     description: {
-      en: 'How long to play; default: 10 min after the last event.',
+      en: 'How long to simulate; default: 10 min after the last event.',
       'zh-cn': '模拟时长；缺省为最后一个事件后 10 分钟。',
     },
     example: '6 h',

@@ -26,7 +26,7 @@ export const scenarioCodes = codesOf('scenario');
 
 const said = {
   tooMany: {
-    en: 'The scenario has {count} events. Regionwise plays at most {limit}. Split it into several files',
+    en: 'The scenario has {count} events. Regionwise simulates at most {limit}. Split it into several files',
     'zh-cn': '场景包含 {count} 个事件，而 Regionwise 最多模拟 {limit} 个。请拆分为多个文件',
   },
   noTime: { en: 'An event needs `at`: when it happens', 'zh-cn': '事件需要 `at`：发生时间' },
@@ -39,13 +39,16 @@ const said = {
     en: '“{text}” is not a time; write `45 min` or `end`',
     'zh-cn': '“{text}”不是时间；请写 `45 min` 或 `end`',
   },
-  noMetric: { en: 'An expectation names one of {known}', 'zh-cn': '期望需要指定其一：{known}' },
+  noMetric: {
+    en: 'An expectation names downtime or one of {known}',
+    'zh-cn': '期望需要指定 downtime 或以下之一：{known}',
+  },
   domain: {
     en: '“{text}” is not a failure domain; write its path, such as zone=z3 or machine=10.0.1.5',
     'zh-cn': '“{text}”不是故障域；请写路径，例如 zone=z3 或 machine=10.0.1.5',
   },
   noTopology: {
-    en: 'A scenario names the topology that it plays: `topology: topology.yaml`',
+    en: 'A scenario names the topology to simulate: `topology: topology.yaml`',
     'zh-cn': '场景需要指定所模拟的拓扑：`topology: topology.yaml`',
   },
 } as const satisfies Readonly<Record<string, Template>>;
@@ -229,7 +232,8 @@ interface ReadExpectation {
 function readExpectations(map: MapNode): ReadExpectation[] {
   const asked = metrics.filter(({ name }) => find(map, name) !== undefined);
   if (asked.length > 0) return asked.map((metric) => readExpectation(map, metric));
-  const known = metrics.map(({ name }) => name).join(', ');
+  // The list is part of the finding's fingerprint in released baselines, so later metrics go into the sentence.
+  const known = metrics.flatMap(({ name }) => (name === 'downtime' ? [] : name)).join(', ');
   return [
     {
       expectation: undefined,

@@ -58,7 +58,7 @@ const rows: readonly KeySpec[] = [
     path: 'clusterVersion',
     type: { kind: 'text', pattern: /^(?:v?\d+\.\d+\.\d+(?:-[\w.-]+)?|nightly)$/ },
     description: {
-      en: 'The version of TiDB where no file says one.',
+      en: 'The version of TiDB to assume if the files name none.',
       'zh-cn': '文件中未说明时采用的 TiDB 版本。',
     },
     example: 'v8.5.0',

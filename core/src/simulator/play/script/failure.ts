@@ -29,7 +29,7 @@ const said = {
     'zh-cn': '{node} 同时位于网络分区的两侧。请指定互不重叠的两侧。',
   },
   noDisk: {
-    en: '{subject} has no TiKV or TiFlash, and only their disks are played. Let it hang or crash instead.',
+    en: '{subject} has no TiKV or TiFlash, and only their disks are simulated. Use hang or crash instead.',
     'zh-cn': '{subject} 中没有 TiKV 或 TiFlash，而磁盘故障只对二者建模。请改用 hang 或 crash。',
   },
 } satisfies Record<string, Template>;

@@ -16,15 +16,15 @@ import { nodesIn, type Operation, type Script, type ScriptExpectation, type Step
 
 const said = {
   notDown: {
-    en: '{subject} has not failed at this time, so it cannot heal. Check the name and the time.',
+    en: '{subject} is not down at this time, so `heal` has no effect. Check the name and the time.',
     'zh-cn': '{subject} 此时并未故障，无法恢复。请检查名称与时间。',
   },
   down: {
-    en: '{subject} is still down at this time. Heal it first.',
+    en: '{subject} is still down at this time. Bring it back with `heal` first.',
     'zh-cn': '{subject} 此时仍处于故障中。请先将其恢复。',
   },
   late: {
-    en: 'This comes after `until`, so it is not played. Raise `until`.',
+    en: 'This comes after `until`, so it is not simulated. Raise `until`.',
     'zh-cn': '该时间晚于 `until`，不会被模拟。请调大 `until`。',
   },
   needs: { en: '`do: {action}` needs `{key}`.', 'zh-cn': '`do: {action}` 需要 `{key}`。' },

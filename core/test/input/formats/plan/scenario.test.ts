@@ -84,7 +84,7 @@ describe('a scenario', () => {
     ],
     [
       'seed: 1',
-      ['scenario/bad-value: seed: A scenario names the topology that it plays: `topology: topology.yaml`'],
+      ['scenario/bad-value: seed: A scenario names the topology to simulate: `topology: topology.yaml`'],
     ],
     [
       'topology: t\nevents: [{fail: zone=z1}]',
@@ -115,7 +115,7 @@ machine=10.0.1.5',
       'topology: t\nexpect: [{rot: "< 3 s"}]',
       [
         'scenario/unknown-key: rot: “rot” is not a key of expect; did you mean “rto”?',
-        'scenario/bad-value: rot: An expectation names one of rto, unavailable, lost, degraded, usedShare, repair.startsMs, repair.endsMs, repair.bytes',
+        'scenario/bad-value: rot: An expectation names downtime or one of rto, unavailable, lost, degraded, usedShare, repair.startsMs, repair.endsMs, repair.bytes',
       ],
     ],
     [

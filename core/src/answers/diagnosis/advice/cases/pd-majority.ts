@@ -12,8 +12,8 @@ const said = {
     'zh-cn': '在此之前不要扩缩容，也不要调整 store 或 PD 成员：PD 会全部拒绝。',
   },
   look: {
-    en: 'See which members of PD are up. No file says whether PD still has its majority.',
-    'zh-cn': '查看哪些 PD 成员仍在运行：现有文件无法确定 PD 是否仍有多数派。',
+    en: 'Check which PD members are up. It is unknown whether PD still has a majority.',
+    'zh-cn': '检查哪些 PD 成员在线。目前无法确定 PD 是否仍有多数派。',
   },
 } satisfies Record<string, Template>;
 

@@ -21,7 +21,7 @@ const measuredCpu: readonly KeySpec[] = [
     path: 'observed.qps',
     type: { kind: 'quantity', dimension: 'rate', min: '0', max: '1000000000', interval: true },
     description: {
-      en: 'Queries a second while the CPU use was measured; `workload.qps` if left out.',
+      en: 'QPS while the CPU use was measured; `workload.qps` if left out.',
       'zh-cn': '测量 CPU 使用率时的每秒查询数；未给出时取 `workload.qps`。',
     },
     example: '8000',
@@ -124,7 +124,7 @@ export const objectives: readonly KeySpec[] = [
     path: 'objectives.survive',
     type: { kind: 'text', pattern: levelPattern },
     description: {
-      en: 'The level of which any one failure must be served through: a location label such as `zone`, or \
+      en: 'The level at which the cluster must survive any one failure: a location label such as `zone`, or \
 `host`.',
       'zh-cn': '需容忍任一失效的级别：某个位置标签（如 `zone`）或 `host`。',
     },
@@ -133,7 +133,10 @@ export const objectives: readonly KeySpec[] = [
   {
     path: 'objectives.rto',
     type: time('1 year'),
-    description: { en: 'Time to serve again after a failure.', 'zh-cn': '故障后恢复服务的时间。' },
+    description: {
+      en: 'The longest downtime that applications may see after a failure.',
+      'zh-cn': '故障后恢复服务的时间。',
+    },
     example: '30 s',
   },
   {

@@ -53,13 +53,13 @@ export function machine(path: string): KeySpec[] {
     {
       path: `${path}.disks[].iops`,
       type: { kind: 'quantity', dimension: 'rate', min: '0', max: '100000000', interval: false },
-      description: { en: 'Operations a second.', 'zh-cn': '每秒操作数。' },
+      description: { en: 'Operations per second.', 'zh-cn': '每秒操作数。' },
       example: '20000',
     },
     {
       path: `${path}.disks[].bandwidth`,
       type: { ...byteRate, interval: false },
-      description: { en: 'Bytes read or written a second.', 'zh-cn': '每秒读写字节数。' },
+      description: { en: 'Bytes read or written per second.', 'zh-cn': '每秒读写字节数。' },
       example: '500 MB/s',
     },
     {

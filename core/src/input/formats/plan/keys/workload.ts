@@ -39,7 +39,7 @@ const load: readonly KeySpec[] = [
   {
     path: 'workload.qps',
     type: { kind: 'quantity', dimension: 'rate', min: '0', max: '1000000000', interval: true },
-    description: { en: 'Queries a second at the peak.', 'zh-cn': '峰值每秒查询数。' },
+    description: { en: 'Peak QPS.', 'zh-cn': '峰值每秒查询数。' },
     example: '10000',
   },
   {
@@ -159,7 +159,7 @@ const tables: readonly KeySpec[] = [
     path: 'workload.tables[].primary',
     type: { kind: 'word', words: ['auto_random', 'auto_increment', 'random', 'sequential', 'shard_row_id'] },
     description: {
-      en: 'How primary keys are given out, which decides where inserts go.',
+      en: 'How primary keys are generated, which determines where inserts go.',
       'zh-cn': '主键的生成方式，决定插入落在何处。',
     },
     example: 'auto_random',

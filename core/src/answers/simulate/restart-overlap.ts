@@ -1,0 +1,48 @@
+/** Whether a rolling restart costs Regions their quorum. */
+
+import { type Language, type Message, message, type Template } from '../../base/messages/message';
+import { percent } from '../../model/results/percent';
+import type { Fault } from '../../simulator/play/faults';
+import { silences } from '../../simulator/play/script/script';
+import type { Scene, Stage } from '../../simulator/play/stage';
+
+const messages = {
+  overlap: {
+    en: 'The restart takes down another copy while a store is down. Up to {share} of the Regions have no quorum until the restarted store is back.',
+    'zh-cn':
+      '已有 store 故障时，滚动重启又停止了一个副本。在重启的 store 恢复前，最多 {share} 的 Region 失去多数派。',
+  },
+  alone: {
+    en: 'The restart leaves up to {share} of the Regions without a quorum until the restarted store is back.',
+    'zh-cn': '在重启的 store 恢复前，滚动重启使最多 {share} 的 Region 失去多数派。',
+  },
+} satisfies Record<string, Template>;
+
+function lastsAt({ fromMs, nodes, endedMs }: Fault, tMs: number): boolean {
+  return fromMs <= tMs && (nodes.size > 0 || [...endedMs.values()].some((toMs) => toMs > tMs));
+}
+
+/** The scenes in which more Regions have no quorum than just before the restart of a store, or just after it. */
+export function scenesHurtByRestart({ faults, scenes }: Stage): Scene[] {
+  if (scenes.every(({ noQuorum }) => noQuorum === 0)) return [];
+  return faults.all.flatMap((fault) => {
+    const isOfStore = fault.failure.named.some(({ role }) => role === 'tikv');
+    if (!fault.isPlanned || !isOfStore) return [];
+    const first = scenes.findIndex(({ tMs }) => lastsAt(fault, tMs));
+    const last = scenes.findLastIndex(({ tMs }) => lastsAt(fault, tMs));
+    const share = (at: number) => scenes[at]?.noQuorum ?? 0;
+    const isCause =
+      share(first) > share(first - 1) || (last + 1 < scenes.length && share(last) > share(last + 1));
+    return isCause ? scenes.slice(first, last + 1) : [];
+  });
+}
+
+/** Names the restart as the cause of an outage; nothing where it is none. */
+export function restartCause(stage: Stage, language: Language): Message | undefined {
+  const [worst] = scenesHurtByRestart(stage).sort((a, b) => b.noQuorum - a.noQuorum);
+  if (worst === undefined) return undefined;
+  const overlaps = stage.faults.all.some(
+    (fault) => !fault.isPlanned && silences(fault.failure) && lastsAt(fault, worst.tMs),
+  );
+  return message(overlaps ? messages.overlap : messages.alone, { share: percent(worst.noQuorum, language) });
+}
