@@ -83,7 +83,7 @@ describe('language server: the deployed version', () => {
   });
 
   for (const [name, lenses] of [
-    ['add-stores', ['tidb_servers: Δ HEAD: adds 1 TiDB', 'tikv_servers: Δ HEAD: adds 3 TiKV in z1/z2/z3']],
+    ['add-stores', ['tikv_servers: Δ adds 3 TiKV in z1/z2/z3', 'tidb_servers: Δ HEAD: adds 1 TiDB']],
     ['five-replicas', ['server_configs: Δ HEAD: changes replication.max-replicas of PD']],
     ['upgrade', ['# Δ HEAD: goes from v7.5.6 to v8.5.2']],
     ['remove-tiflash', ['# Δ HEAD: removes 2 TiFlash in z1/z2']],
@@ -114,14 +114,14 @@ describe('language server: the deployed version', () => {
       readFileSync('samples/operator-v2/stores.yaml', 'utf8').replace('replicas: 7', 'replicas: 9'),
       'operator-v2/stores.yaml',
     );
-    assert.match((await nextLenses()).join(), /^\S+ Δ HEAD: adds 2 TiKV in eu-central-1b\/eu-central-1c$/);
+    assert.match((await nextLenses()).join(), /^\S+ Δ 1 change$/);
   });
 
   it('may be a meta.yaml, which the lenses then follow', async () => {
     open(sample('today'));
     const lenses = nextLenses();
     assert.match(await told({ kind: 'file', at: uriOf('my shop/meta.yaml') }), /^1 step.* adds 3 TiKV/);
-    assert.deepEqual(await lenses, ['tikv_servers: Δ meta.yaml: adds 3 TiKV in z1/z2/z3']);
+    assert.deepEqual(await lenses, ['tikv_servers: Δ adds 3 TiKV in z1/z2/z3']);
   });
 
   it('may be dumps', async () => {

@@ -18,6 +18,7 @@ const commands = [
   'regionwise.playScenario',
   'regionwise.createPlan',
   'regionwise.newTopology',
+  'regionwise.newScenario',
   'regionwise.compareDeployed',
 ];
 
@@ -109,8 +110,15 @@ describe('language server: its commands', () => {
     await client.request('workspace/executeCommand', { ...lens?.command });
     answers = ['Rolling restart'];
     await run('playScenario', topology);
-    assert.match(told.join('\n'), /zone=z2.*\nThe rolling restart/);
+    assert.match(told.join('\n'), /^\? Cannot tell.* · Repair: .*\n.* · Operations: done after/);
     assert.equal(shown.length, 2);
+  });
+
+  it('lead from Simulate… to the scenarios', async () => {
+    await start(true);
+    answers = ['Scenarios', 'Rolling restart'];
+    await run('simulateFailure', client.open(healthy));
+    assert.match(told.join(), /Operations: done after/);
   });
 
   it('say where a page is that the client cannot open', async () => {
@@ -137,11 +145,11 @@ describe('language server: its commands', () => {
       },
     );
     await run('simulateFailure', uri);
-    assert.deepEqual(progress, ['Playing the failure of zone=z3', 'end']);
-    assert.match(told.join(), /^zone=z3 fails/);
+    assert.deepEqual(progress, ['Simulating the failure of zone=z3', 'end']);
+    assert.match(told.join(), /^\? Cannot tell.* · Downtime: unknown · Data lost: none/);
     assert.equal(asked.length, 2);
     await run('simulateFailure', uri, 'zone=z1');
-    assert.match(told.join(), /zone=z1 fails/);
+    assert.equal(told.length, 2);
     assert.equal(asked.length, 2);
     assert.equal(shown.length, 2);
   });

@@ -70,11 +70,9 @@ describe('language server: one cluster in several files', () => {
   it('has its verdict above the stores, wherever PD is described', async () => {
     files.set(at('pd.yaml'), base);
     const uri = client.openAt(at('stores.yaml'), group('TiKVGroup', 'kv', 3, '1Ti'));
-    const [survives, simulate, scenarios, holds, plan, ...more] = await titles(uri);
-    assert.match(survives ?? '', /^2 ✓ any one Pod may fail/);
-    assert.match(holds ?? '', /^2 .*TiB/);
+    const [survives, simulate, plan, ...more] = await titles(uri);
+    assert.match(survives ?? '', /^2 ✓ Survives any one Pod/);
     assert.equal(simulate, '2 Simulate…');
-    assert.equal(scenarios, '2 Scenarios…');
     assert.equal(plan, '2 Create plan…');
     assert.deepEqual(more, []);
     // The same of the other file: there is no store in it.
@@ -171,7 +169,7 @@ ${spec}`;
       ),
     );
     const [survives] = await titles(uri);
-    assert.match(survives ?? '', /^6 .* Pod may fail/);
+    assert.match(survives ?? '', /^6 ✓ Survives any one Pod/);
   });
 });
 

@@ -43,34 +43,38 @@ describe('language server: the lenses of a plan', () => {
 
   it('say what the cluster needs, and whether the objectives hold', async () => {
     const uri = open(sample('three-zones/topology.plan.yaml'), sample('three-zones/topology.yaml'));
-    const needs = 'workload: ✓ Nothing to order for 12 months: 3 of 9 TiKV and 2 of 3 TiDB are enough';
-    const survives = 'objectives: ✓ any one zone may fail';
-    assert.deepEqual(await lenses(uri), [needs, survives, 'objectives: ✓ recovers in 37 s']);
+    const needs = 'workload: ✓ The nodes are enough for 12 months';
+    const survives = '  survive: ✓ Survives the loss of any one zone';
+    assert.deepEqual(await lenses(uri), [needs, survives, '  rto: ✓ Recovers within 37 s']);
     client.edit(uri, 'rto: 1 min', 'rto: 5 s');
-    assert.deepEqual(await lenses(uri), [needs, survives, 'objectives: ✕ recovers in 37 s, wanted 5.0 s']);
+    assert.deepEqual(await lenses(uri), [needs, survives, '  rto: ✕ Recovery takes up to 37 s (goal 5.0 s)']);
   });
 
   it('say what is missing', async () => {
     const plan =
       'workload: { data: 90 TB, qps: 900000 }\nobjectives: { survive: zone, headroom: 20 %, rpo: 0, p99: 5 ms }\nhardware: { default: { disk: 1 TB } }\n';
     assert.deepEqual(await lenses(open(plan, healthy)), [
-      'workload: ✕ Order 153 more TiKV, 159 in all (129 to 225), with 16 cores, 64 GB, 1 TB: disk space decides, at its limit now; Order 48 more TiDB, 50 in all (35 to 62), with 16 cores, 48 GB: CPU decides, at its limit now',
-      'objectives: ? whether a zone may fail is not known',
-      'objectives: ✓ loses no writes',
-      'objectives: ✕ no p99 of 5 ms: the nodes cannot carry the load',
-      'objectives: ✕ less than 20 % of the disks stays free',
+      'workload: ✕ Add 153 TiKV, 48 TiDB now',
+      'objectives: ✕ survive',
+      'objectives: ✓ rpo',
+      'objectives: ✕ p99',
+      'objectives: ✕ headroom',
     ]);
     assert.deepEqual(await lenses(open('workload:\nobjectives: { survive: rack }\n', healthy)), [
-      'workload: ? Fill in data and qps in the plan to see how many machines are needed',
-      'objectives: ? no rack in this cluster',
+      'workload: ? Cannot tell what it needs: the workload is unknown',
+      'objectives: ? The rack of each store is unknown',
     ]);
   });
 
-  it('say it of the data that fares worst, by the name of its policy', async () => {
+  it('say it of the data that fares worst', async () => {
     files.set('file:///policies/topology.yaml', sample('policies/topology.yaml'));
     files.set('file:///policies/policies.sql', sample('policies/policies.sql'));
     const uri = client.openAt('file:///policies/topology.plan.yaml', 'objectives: { survive: zone }\n');
-    assert.deepEqual(await lenses(uri), ['objectives: ✕ z3 loses 100 % of the data (archive)']);
+    assert.deepEqual(await lenses(uri), ['objectives: ✕ One failure can stop the service']);
+    const hover = await client.ask<Hover>('textDocument/hover', uri, {
+      position: client.position(uri, 'survive'),
+    });
+    assert.match(JSON.stringify(hover.contents), /✕ If zone=z3 fails, .*archive/);
   });
 
   it('lead to the report of the topology, and to the failure that was played', async () => {
@@ -79,7 +83,7 @@ describe('language server: the lenses of a plan', () => {
     assert.deepEqual(
       (await commands(uri)).map(({ command }) => [command?.command, ...(command?.arguments ?? [])]),
       [
-        ['regionwise.showReport', topology],
+        ['regionwise.showReport', topology, 'capacity'],
         ['regionwise.simulateFailure', topology, 'zone=z1/host=h1'],
       ],
     );
@@ -131,7 +135,7 @@ describe('language server: the lenses of a plan', () => {
     const rows: readonly (readonly [what: string, said: RegExp])[] = [
       ['data:', /^Here: 1\.5 TB in all copies, 733 GB \(.*\) on the disks, 122 GB \(.*\) on each TiKV/],
       ['qps:', /^Here: needs 2 TiDB, 16\.3 % \(.*\) of what the TiDB servers carry/],
-      ['survive', /^✓ any one host may fail$/],
+      ['survive', /^✓ Survives the loss of any one host$/],
       ['p99', /^✕ p99 of about .*, wanted 5 ms$/],
       ['10.1.1.1', /^Runs pd 10\.1\.1\.1:2379\.$/],
       ['workload', /^Unknown, and therefore assumed:\n- (.*\n)*- Headroom of 20 % is assumed\./],

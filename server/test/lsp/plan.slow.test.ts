@@ -39,7 +39,11 @@ describe('language server: a plan for a topology', () => {
     assert.equal(write.textDocument.uri, create.uri);
     const [edit] = write.edits;
     const plan = client.openAt(create.uri, edit !== undefined && 'newText' in edit ? edit.newText : '');
-    assert.deepEqual(await client.diagnostics(plan), []);
+    // The plan makes up no amount of data, and says so.
+    assert.deepEqual(
+      (await client.diagnostics(plan)).map(({ code }) => code),
+      ['plan/objective-unknown'],
+    );
     assert.deepEqual(creating(await client.actionsAt(uri, 'tikv_servers')), []);
   });
 

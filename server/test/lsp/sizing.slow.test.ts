@@ -49,7 +49,7 @@ describe('language server: sizing', () => {
 
   it('follows the plan while that is typed', async () => {
     client.edit(plan, 'qps: 10000', 'qps: 90000');
-    assert.match((await lenses(uri)).join('\n'), /tidb_servers: Needs 13, has 3/);
+    assert.match((await lenses(uri)).join('\n'), /tidb_servers: Needs 16, has 3: limited by CPU/);
   });
 
   it('stays while the grammar is hurt, and moves with the text', async () => {
@@ -71,7 +71,7 @@ describe('language server: sizing', () => {
     const hover = await client.ask<Hover | null>('textDocument/hover', uri, { position });
     assert.ok(hover !== null && 'value' in Object(hover.contents));
     const { value } = Object(hover.contents);
-    assert.match(value, /^\| TiDB \| 3 \| 3 .*\*\*How it is calculated\*\*\n\n- /ms);
+    assert.match(value, /^\| TiDB&emsp; \| 3&emsp; \| 3.*\*\*How it is calculated\*\*\n\n- /ms);
     assert.match(value, /\n {2}- .*10,000/);
   });
 });

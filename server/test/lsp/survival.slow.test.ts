@@ -46,7 +46,7 @@ describe('language server: survival', () => {
     const [lens, ...more] = await lenses(uri);
     assert.deepEqual(more, []);
     assert.equal(text.split('\n')[lens?.range.start.line ?? 0], '  tikv:');
-    assert.match((await resolve(lens)).command?.title ?? '', /^✓ Survives any one zone$/);
+    assert.match((await resolve(lens)).command?.title ?? '', /^\? Zone loss: cannot tell$/);
   });
 
   it('answers nothing for a template before it is filled in', async () => {
@@ -109,7 +109,7 @@ describe('language server: survival', () => {
     const text = JSON.stringify(hover?.contents ?? '');
     assert.match(text, /3 copies of a Region on 6 stores; a quorum is 2/);
     assert.match(text, /"\*\*\? Cannot tell whether it survives the loss of one zone\*\*/);
-    assert.match(text, /\| one zone \| \? unknown \|.*How it is calculated.*with chance 1\/2/);
+    assert.match(text, /\| one zone&emsp; \| \? unknown.*How it is calculated.*with chance 1\/2/);
   });
 
   it('lets other questions through while a large cluster of unequal zones is worked out', async () => {

@@ -30,7 +30,8 @@ export function summaryMarkdown(
       'diff',
     ),
     figures.map((one) => `- ${inlineMarkdown(one.label)}${colon}${cellMarkdown(one, language)}`).join('\n'),
-    table === undefined ? '' : tableMarkdown(table, language),
+    // The tables of a hover have no padding.
+    table === undefined ? '' : tableMarkdown(table, language, all ? '' : '&emsp;'),
     ...notes.map((note) => cellMarkdown(note, language)),
     ...next.map((step, at) => stepMarkdown(step, at === 0 ? messages.next : messages.later, language)),
     ...(all ? sections.map((section) => sectionMarkdown(section, language)) : []),
@@ -60,14 +61,14 @@ function cellMarkdown(cell: Cell, language: Language): string {
   return inlineMarkdown(note === undefined ? text : text + punctuation[language].remark(note));
 }
 
-function tableMarkdown({ columns, rows }: Table, language: Language): string {
+function tableMarkdown({ columns, rows }: Table, language: Language, gap = ''): string {
+  const line = (cells: readonly Cell[]) =>
+    `| ${cells.map((cell) => cellMarkdown(cell, language)).join(`${gap} | `)} |`;
   return [
-    columns.map(({ title }) => inlineMarkdown(title)),
-    columns.map(({ align }) => (align === 'right' ? '--:' : ':--')),
-    ...rows.map((row) => row.map((cell) => cellMarkdown(cell, language))),
-  ]
-    .map((cells) => `| ${cells.join(' | ')} |`)
-    .join('\n');
+    line(columns.map(({ title }) => title)),
+    `| ${columns.map(({ align }) => (align === 'right' ? '--:' : ':--')).join(' | ')} |`,
+    ...rows.map(line),
+  ].join('\n');
 }
 
 function stepMarkdown(

@@ -19,9 +19,9 @@ const summary: Summary = {
 };
 
 describe('a summary as Markdown', () => {
-  const inView = [
+  const inView = (gap: string) => [
     '- Downtime: 18 s (at most 37 s)',
-    '| Role | Has |\n| :-- | --: |\n| TiKV | 6 |',
+    `| Role${gap} | Has |\n| :-- | --: |\n| TiKV${gap} | 6 |`,
     'The amount of data is assumed.',
     '**Next**: Bring back z3. Stop no other node.',
     '```sh\ntiup cluster start orders\n```',
@@ -30,14 +30,14 @@ describe('a summary as Markdown', () => {
   it('has the headline, the figures, the notes and the next step', () => {
     assert.deepEqual(summaryMarkdown(summary, { language: 'en' }).split('\n\n'), [
       '**✓ Survives the loss of zone z3**',
-      ...inView,
+      ...inView('&emsp;'),
     ]);
   });
 
   it('folds the rest', () => {
     assert.deepEqual(summaryMarkdown(summary, { language: 'en', all: true }).split('\n\n').slice(1), [
       'orders · orders.yaml',
-      ...inView,
+      ...inView(''),
       '<details><summary>Events &lt;8></summary>',
       '- z3 fails\n  - 3 stores',
       '</details>',

@@ -131,7 +131,8 @@ class Walk {
     const nodes: Node[] = [];
     for (const part of text.split(',').map((each) => each.trim())) {
       const node = places.nodes.find(({ id, name }) => part === id || part === name);
-      const found = resolveFailure(places, part.includes('=') ? part : `store=${part}`);
+      const named = resolveFailure(places, part);
+      const found = named.ok || part.includes('=') ? named : resolveFailure(places, `store=${part}`);
       if (node !== undefined) nodes.push(node);
       else if (found.ok) nodes.push(...nodesIn(found.domains));
       else return this.tell('unknownName', at, found.problem) ?? [];
