@@ -60,8 +60,8 @@ export class ReportPanels implements WebviewPanelSerializer {
     const existing = this.panels.get(uri.toString());
     if (existing !== undefined) {
       existing.reveal();
-      if (tab !== undefined) existing.turnTo(tab);
-      if (played !== undefined) await existing.play(played);
+      if (played !== undefined) await existing.play(played, tab ?? 'failures');
+      else if (tab !== undefined) existing.turnTo(tab);
       return;
     }
     const panel = window.createWebviewPanel(
@@ -186,7 +186,8 @@ class ReportPanel {
   }
 
   /** Plays a failure in the report, and again whenever the document changes. */
-  async play({ failure, answer }: Playing): Promise<void> {
+  async play({ failure, answer }: Playing, tab = this.tab): Promise<void> {
+    this.tab = tab;
     this.failure = failure;
     if (answer === undefined) return this.refresh();
     this.begin();
@@ -253,7 +254,7 @@ class ReportPanel {
 
   private show({ title, html, files }: ReportAnswer): void {
     this.files = files ?? {};
-    if (html === this.shown) return;
+    if (html === this.shown && this.tab === undefined) return;
     this.shown = html;
     this.panel.title = title;
     this.load();

@@ -41,6 +41,7 @@ export const palette = `
 /** The page's style sheet. Meaning never depends on colour alone. */
 export const pageStyle = `${palette}
 * { box-sizing: border-box; }
+html { scroll-padding-top: 80px; }
 [hidden] { display: none !important; }
 body { margin: 0; padding: 0; background: var(--bg); color: var(--fg); font: 14px/1.5 var(--sans); overflow-wrap: break-word; }
 main { max-width: 1120px; margin: 0 auto; padding: 0 28px 32px; }

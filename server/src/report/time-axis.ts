@@ -29,6 +29,8 @@ const [busySteps, quietSteps] = [6, 3];
 const sharedSteps = 24;
 /** With more events than this, the events alone are steps enough. */
 const dividedMost = 24;
+/** Every stop holds the state of every store, so of more events some are passed over. */
+const stopsMost = 200;
 const labelColumns = 24;
 
 /** The times at which the slider stops, in ms and ascending; at least two. They stand at equal distances on the axis. */
@@ -43,7 +45,9 @@ export function stopsOf(runs: readonly SimulateResult[]): number[] {
       Math.max(1, horizonMs),
     ];
   });
-  const knots = [...new Set([0, ...times])].sort((a, b) => a - b);
+  const all = [...new Set([0, ...times])].sort((a, b) => a - b);
+  const kept = [...runs.map(worstTime), all.at(-1)];
+  const knots = all.filter((tMs, at) => at % Math.ceil(all.length / stopsMost) === 0 || kept.includes(tMs));
   const curves = runs.flatMap((run) => allCurves.map(({ sharesOf }) => sharesOf(run)));
   const isBusy = knots.map((from, at) =>
     curves.some((shares) => changes(shares.filter(({ tMs }) => tMs >= from && tMs < (knots[at + 1] ?? 0)))),

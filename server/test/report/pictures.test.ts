@@ -84,6 +84,16 @@ describe('the timeline', () => {
     );
   });
 
+  it('has no more stops than a page can hold', () => {
+    const events = Array.from({ length: 5000 }, (_, at) => ({
+      tMs: at * 100,
+      subject: 'a',
+      what: 'restarts',
+    }));
+    const stops = stopsOf([{ ...run(hardware).result, events }]);
+    assert.ok(stops.length > 100 && stops.length < 210, String(stops.length));
+  });
+
   it('shows no fill where the data is assumed', () => {
     const { result, instances } = run(hardware);
     assert.match(momentAt(0, result, [], instances, 'en').fills, /^-+$/);
