@@ -46,7 +46,7 @@ export function reportData(text: string, { language = 'en', plan, fail }: Extras
   const madeBy = { version: '0.1.0', command: 'regionwise demo samples --html out/report.html' };
   const data = report(analyse(files, { language }), { title: 'Regionwise report', madeBy });
   if (fail === undefined) return data;
-  const answer = simulate(files, { fail, language });
+  const answer = simulate(files, { fail, seed: 1, language });
   assert.ok(answer.ok);
   return {
     ...data,
