@@ -86,7 +86,7 @@ export class TopologyStatus implements Disposable {
       this.verdict = undefined;
       return;
     }
-    this.verdict ??= newItem('regionwise.verdict', l10n.t('What the cluster survives'));
+    this.verdict ??= newItem('regionwise.answer', l10n.t('What the cluster survives'));
     this.verdict.text = status.headline;
   }
 

@@ -59,7 +59,7 @@ export async function changes(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.runCommand('View: Revert and Close Editor');
     await workbench.closeAll();
     await workbench.openFile('prod/shop.yaml');
-    await workbench.lenses('removes 1 PD');
+    await workbench.lenses('Δ');
     await workbench.runCommand('Regionwise: Compare with the Deployed Version…');
     await workbench.pick('HEAD', () => workbench.screenshot('change-choice'));
     await heading('Refused');

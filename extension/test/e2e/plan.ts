@@ -31,7 +31,7 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
 
   await tally.step('they follow a value that is typed at the cursor', async () => {
     await workbench.type('data: 90 TB ');
-    await workbench.lenses(/^✕\sAdd.*TiKV/);
+    await workbench.lenses(/^\?\sAdd\s\d+\sTiKV.*assumed/);
     await workbench.screenshot('plan-too-large');
   });
 

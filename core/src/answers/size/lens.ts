@@ -13,6 +13,7 @@ import { countersOf, usualHorizon } from './count-nodes';
 import { ordersOf } from './needs';
 import type { Order } from './order';
 import { outOfReach } from './out-of-reach';
+import { guessesOf } from './outcome';
 import { usableBytes } from './usable';
 
 export interface SizeLens {
@@ -25,6 +26,7 @@ export interface SizeLens {
 
 const messages = {
   needs: { en: 'Needs {count}, has {present}', 'zh-cn': '需 {count}，现有 {present}' },
+  guessed: { en: 'May need {count}, has {present}', 'zh-cn': '或需 {count}，现有 {present}' },
   later: {
     en: 'Needs {count} by month {month}, has {present}',
     'zh-cn': '第 {month} 个月需 {count}，现有 {present}',
@@ -53,6 +55,9 @@ export function sizeLenses(cluster: Cluster, plan: Plan | undefined, language: L
   const counters = plan === undefined ? [] : countersOf(described, demand);
   const isOutOfReach = outOfReach(counters, demand, { month: usualHorizon, end: 'mid' }) !== undefined;
   const needs = isOutOfReach || plan === undefined ? [] : ordersOf(described, usualHorizon, demand, counters);
+  const guesses = needs.some(({ short }) => short !== null) ? guessesOf(described) : [];
+  const isGuessed = ({ component, because, short }: Order) =>
+    short !== null && guesses.some((guess) => guess.component === component && guess.resource === because);
   return cluster.sections.flatMap((section): SizeLens[] => {
     const role = sizedRoles.find((sized) => sized === section.role);
     // What is needed is worth a lens only where somebody says what the load is.
@@ -65,7 +70,9 @@ export function sizeLenses(cluster: Cluster, plan: Plan | undefined, language: L
     if (needed.length > 0)
       return needed.map((need) => ({
         section,
-        titles: needTitles(need, language),
+        titles: isGuessed(need)
+          ? [format(messages.guessed, { count: need.count.mid, present: need.present })]
+          : needTitles(need, language),
         isShort: need.short !== null || need.larger !== null,
       }));
     if (role !== 'tikv') return [];

@@ -11,12 +11,14 @@ import {
 import { punctuation } from '../../base/messages/punctuation';
 import { placedFleetOf } from '../../model/capacity/assumed-places';
 import { usagesAllUp } from '../../model/capacity/judge';
+import type { Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import { type AnswerOutcome, type OutcomeStatus, outcomeOf } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
 import type { Need, SizeResult } from '../../model/results/size-result';
 import { componentNames, scopeName } from '../../model/sizing/components';
 import { guessBehind } from '../objectives/capacity';
+import type { Judgement } from '../objectives/judgement';
 import type { ObjectiveJudgement } from '../objectives/objectives';
 import { isEnough } from './order';
 
@@ -85,12 +87,7 @@ export function sizeOutcome(
 ): AnswerOutcome {
   const answer = (status: OutcomeStatus, template: Template, args: Arguments = {}) =>
     outcomeOf(status, language, message(template, args));
-  const guesses = usagesAllUp(placedFleetOf(cluster), cluster.demand, { month: 0, end: 'mid' }).flatMap(
-    (usage) => {
-      const guess = guessBehind(cluster, usage);
-      return guess === undefined ? [] : [{ ...usage, ...guess }];
-    },
-  );
+  const guesses = guessesOf(cluster);
   const short = needs.filter((need) => need.short !== null);
   if (short.length > 0) {
     const month = Math.min(...short.map((need) => need.short?.month ?? 0));
@@ -127,6 +124,14 @@ export function sizeOutcome(
   const open = guesses[0] ?? objectives.find(({ status }) => status === 'unknown');
   if (open !== undefined) return answer('unknown', messages[open.missing ?? 'places']);
   return answer('ok', messages.enough, { months: needs[0]?.byMonth.at(-1)?.month ?? 0 });
+}
+
+/** The resources whose use rests on a guess, such as disks of an assumed size. */
+export function guessesOf(cluster: Description): (Usage & Judgement)[] {
+  return usagesAllUp(placedFleetOf(cluster), cluster.demand, { month: 0, end: 'mid' }).flatMap((usage) => {
+    const guess = guessBehind(cluster, usage);
+    return guess === undefined ? [] : [{ ...usage, ...guess }];
+  });
 }
 
 function orderHeadline(short: readonly Need[], month: number, each: Template, language: Language): Message {

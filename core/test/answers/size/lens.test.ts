@@ -27,12 +27,12 @@ const workload =
 
 describe('the sizing lenses', () => {
   it('say what each section needs, in ever fewer words', () => {
-    assert.deepEqual(lenses(`${workload}hardware: { tikv: { disk: 1.5 TB } }\n`), {
+    assert.deepEqual(lenses(`${workload}hardware: { tikv: { disk: 1.5 TB }, tidb: { cpu: 16 } }\n`), {
       pd_servers: 'Needs 3, has 3',
       tidb_servers: 'Needs 3, has 2: limited by CPU / Needs 3, has 2',
       tikv_servers: 'Needs 3, has 3',
     });
-    assert.equal(lenses(workload, 'zh-cn').tidb_servers, '需 3，现有 2；瓶颈：CPU / 需 3，现有 2');
+    assert.equal(lenses(workload, 'zh-cn').tidb_servers, '或需 3，现有 2');
   });
 
   for (const [plan, section, titles] of [
@@ -46,6 +46,7 @@ describe('the sizing lenses', () => {
       'tikv_servers',
       'Needs 6 by month 7, has 3: limited by disk space / Needs 6 by month 7, has 3 / Needs 6, has 3',
     ],
+    ['workload: { data: 9 TB }', 'tikv_servers', 'May need 6, has 3'],
     ['hardware: { tikv: { disk: 1 TB } }\nprofile: textbook', 'tikv_servers', '463 GB usable'],
     [
       'workload: { tables: [{ name: a, rows: 1e9, row: 1 kB, tiflash: 1 }] }',
