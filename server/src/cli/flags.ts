@@ -59,7 +59,7 @@ export const failOnFlag: Flag = {
   values: [...severities, 'never'],
   placeholder: 'SEVERITY',
   about: {
-    en: 'exit with 1 from this severity on: error (default), warning, information, hint; or never',
+    en: 'exit with 1 at this severity or above: error (default), warning, information, hint; or never',
     'zh-cn': '从该级别起以 1 退出：error（默认）、warning、information、hint；或 never',
   },
 };
@@ -147,7 +147,7 @@ export const writeBaselineFlag: Flag = {
   name: 'write-baseline',
   type: 'switch',
   about: {
-    en: 'with --baseline: write all present findings to that file, and report none',
+    en: 'with --baseline: write all current findings to that file, and report none',
     'zh-cn': '与 --baseline 合用：将当前所有问题写入该文件，不再报告',
   },
 };

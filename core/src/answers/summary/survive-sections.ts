@@ -29,7 +29,7 @@ const messages = {
   policies: { en: 'the data under each policy or rule', 'zh-cn': '各策略或规则下的数据' },
   terms: { en: 'Terms', 'zh-cn': '术语' },
   meanings: {
-    en: 'Unavailable Regions have no quorum. Lost Regions have no copy left, and count as unavailable too. Degraded Regions have a quorum, but miss copies.',
+    en: 'Unavailable Regions have no quorum. Lost Regions have no copy left, and count as unavailable too. Degraded Regions have a quorum, but are missing copies.',
     'zh-cn':
       '不可用：Region 失去多数派。丢失：Region 已没有任何副本，同时计入不可用。副本不足：多数派尚在，但副本数少于期望。',
   },

@@ -13,12 +13,11 @@ const said = {
     'zh-cn': '集群不完整：缺少 {missing}。',
   },
   state: {
-    en: 'PD uses the settings of this file and has only its default placement rules: no state of a running \
-cluster was given.',
+    en: 'No state of a running cluster was given, so PD uses the settings of this file and its default placement rules.',
     'zh-cn': '假设 PD 使用此文件中的配置，且除默认规则外没有其他放置规则：未提供运行中集群的状态。',
   },
   stateBesideRules: {
-    en: 'PD uses the settings of this file: no state of a running cluster was given.',
+    en: 'No state of a running cluster was given, so PD uses the settings of this file.',
     'zh-cn': '假设 PD 使用此文件中的配置：未提供运行中集群的状态。',
   },
   running: {

@@ -23,7 +23,7 @@ If the Region belongs to no table, stop one TiKV that stays and run `tikv-ctl re
 若它不属于任何表，可停止一个要保留的 TiKV，并在其上执行 `tikv-ctl recreate-region`。',
   },
   dataLoss: {
-    en: 'Do not recreate a Region that has data: the new one is empty. If PD has just restarted, take the dump again first.',
+    en: 'Do not recreate a Region that has data, because the new one is empty. If PD has just restarted, take the dump again first.',
     'zh-cn': '不要重建仍有数据的 Region：重建后为空。若 PD 刚刚重启，请先重新获取转储。',
   },
 } satisfies Record<string, Template>;

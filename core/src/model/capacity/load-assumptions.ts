@@ -8,7 +8,7 @@ import { isHardLimit, usualLoad } from './serving-load';
 
 const messages = {
   shared: {
-    en: 'The load is the plan’s, with all nodes up. TiKV’s reads follow the leaders and its writes the copies. TiDB and TiFlash share queries by their size.',
+    en: 'The plan’s load applies with all nodes up. TiKV’s reads go to the leaders, and its writes to all copies. TiDB and TiFlash nodes share queries in proportion to their size.',
     'zh-cn':
       '负载取自规划文件，对应全部节点在线时。TiKV 的读负载随 leader 分布，写负载随副本分布；TiDB 和 TiFlash 按各自的规格分担查询。',
   },

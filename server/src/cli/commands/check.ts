@@ -57,12 +57,12 @@ export const check: Command = {
     },
     {
       line: 'regionwise check . --output sarif=out.sarif --output markdown=summary.md',
-      about: { en: 'text here, and two files in addition', 'zh-cn': '在此显示文本，并另写两个文件' },
+      about: { en: 'print text, and also write two files', 'zh-cn': '在此显示文本，并另写两个文件' },
     },
     {
       line: 'regionwise check . --baseline .regionwise-baseline.json --write-baseline',
       about: {
-        en: 'accept all present findings; without --write-baseline only new ones are reported',
+        en: 'accept all current findings; later runs without --write-baseline report only new ones',
         'zh-cn': '记录现有问题；不加 --write-baseline 时只报告新问题',
       },
     },

@@ -34,7 +34,7 @@ const answerFlags: readonly Flag[] = [
     type: 'text',
     placeholder: 'N',
     about: {
-      en: 'how many machines, or their addresses with commas between them (default: 3)',
+      en: 'how many machines, or their addresses, separated by commas (default: 3)',
       'zh-cn': '机器数量，或以逗号分隔的机器地址（默认：3）',
     },
   },
@@ -53,7 +53,7 @@ const answerFlags: readonly Flag[] = [
     values: survivals,
     placeholder: 'WHAT',
     about: {
-      en: 'the loss that it must survive: zone, machine or nothing (default: the most that is possible)',
+      en: 'the loss that it must survive: zone, machine or nothing (default: the largest possible)',
       'zh-cn': '发生哪种故障时仍须提供服务：zone、machine 或 nothing（默认：可实现的最高级别）',
     },
   },

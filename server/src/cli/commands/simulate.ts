@@ -58,7 +58,7 @@ export const simulate: Command = {
     },
     {
       line: 'regionwise simulate scale-in.scenario.yaml',
-      about: { en: 'several events, and what must hold', 'zh-cn': '多个事件及其必须满足的条件' },
+      about: { en: 'several events, with expectations', 'zh-cn': '多个事件及其必须满足的条件' },
     },
   ],
   flags: [
@@ -77,7 +77,7 @@ export const simulate: Command = {
       type: 'text',
       placeholder: 'DOMAIN',
       about: {
-        en: 'what fails, coarse to fine: zone=z1/host=h2, machine=ADDR, store=ADDR:PORT, pd=NAME, tidb=ADDR:PORT; a comma joins several',
+        en: 'what fails, coarse to fine: zone=z1/host=h2, machine=ADDR, store=ADDR:PORT, pd=NAME, tidb=ADDR:PORT; separate several with commas',
         'zh-cn':
           '故障对象，由粗到细：zone=z1/host=h2、machine=ADDR、store=ADDR:PORT、pd=NAME、tidb=ADDR:PORT；用逗号连接多个',
       },
@@ -88,7 +88,7 @@ export const simulate: Command = {
       'how long to simulate (default: 10 min after the last event, at most 30 days)',
       '模拟到何时（默认：最后事件后 10 分钟，最长 30 天）',
     ),
-    timeFlag('at', 'when it begins, in the steady state (default: 0 s)', '何时开始，此前为稳态（默认：0 s）'),
+    timeFlag('at', 'when the failure starts (default: 0 s)', '何时开始，此前为稳态（默认：0 s）'),
     {
       name: 'how',
       type: 'text',

@@ -38,7 +38,7 @@ export const size: Command = {
     },
     {
       line: 'regionwise size topology.yaml --horizon 3y',
-      about: { en: 'for the growth of three years', 'zh-cn': '按三年的增长计算' },
+      about: { en: 'for three years of growth', 'zh-cn': '按三年的增长计算' },
     },
     {
       line: 'regionwise size topology.yaml --explain storage.provisioned',

@@ -20,7 +20,7 @@ export const why: Command = {
   examples: [
     {
       line: 'regionwise why topology.yaml --state dumps/',
-      about: { en: 'what PD wants to do and cannot, by reason', 'zh-cn': 'PD 想做而做不到的事，按原因列出' },
+      about: { en: 'what is stuck, and why', 'zh-cn': 'PD 想做而做不到的事，按原因列出' },
     },
     {
       line: 'regionwise why topology.yaml --fail zone=z3',
@@ -28,7 +28,7 @@ export const why: Command = {
     },
     {
       line: 'regionwise why topology.yaml --store 10.0.1.1:20160',
-      about: { en: 'may it take peers and leaders?', 'zh-cn': '它能接收副本和 leader 吗？' },
+      about: { en: 'can it take peers and leaders?', 'zh-cn': '它能接收副本和 leader 吗？' },
     },
     {
       line: 'regionwise why topology.yaml --region "1*,2,3+down"',
@@ -48,7 +48,7 @@ export const why: Command = {
       type: 'text',
       placeholder: 'STORE',
       about: {
-        en: 'about this store: ADDR:PORT, or its id in PD',
+        en: 'explain this store: ADDR:PORT, or its id in PD',
         'zh-cn': '询问该 store：ADDR:PORT 或其 id',
       },
     },
@@ -57,7 +57,7 @@ export const why: Command = {
       type: 'text',
       placeholder: 'REGION',
       about: {
-        en: 'about this Region: its id in the dump, or its stores, with a star after the leader’s: "1*,2,3+down"; @GROUP chooses the range of a rule group',
+        en: 'explain this Region: its id in the dump, or its stores, with a star after the leader’s: "1*,2,3+down"; @GROUP chooses the range of a rule group',
         'zh-cn':
           '询问该 Region：转储中的 id，或列出其 store 并在 leader 后加星号："1*,2,3+down"；@GROUP 选择某规则组的范围',
       },
@@ -67,7 +67,7 @@ export const why: Command = {
       type: 'text',
       placeholder: 'DOMAIN',
       about: {
-        en: 'as if this had been gone for longer than max-store-down-time: zone=z1, machine=ADDR, store=ADDR:PORT',
+        en: 'assume that this has been down for longer than max-store-down-time: zone=z1, machine=ADDR, store=ADDR:PORT',
         'zh-cn': '假设其失联已超过 max-store-down-time：zone=z1、machine=ADDR、store=ADDR:PORT',
       },
     },

@@ -1,5 +1,5 @@
 import { type Language, type Message, message, type Template } from '../../../base/messages/message';
-import { punctuation } from '../../../base/messages/punctuation';
+import { joinList, punctuation } from '../../../base/messages/punctuation';
 import type { Action, Command } from '../../actions/action';
 import type { Trouble } from './trouble';
 
@@ -35,9 +35,10 @@ export function sceneOf(trouble: Trouble, language: Language): Scene {
     trouble,
     language,
     names: (addresses) => {
+      if (addresses.length <= namedMost) return joinList(addresses, language);
       const names = addresses.slice(0, namedMost).join(punctuation[language].comma);
       const count = addresses.length - namedMost;
-      return count > 0 ? message(andMore, { names, count, all: addresses.length }) : names;
+      return message(andMore, { names, count, all: addresses.length });
     },
   };
 }

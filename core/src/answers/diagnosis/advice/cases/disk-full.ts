@@ -4,14 +4,12 @@ import type { Case } from '../advice';
 
 const said = {
   drop: {
-    en: 'Drop or truncate tables that nobody needs. {stores} refuses all other writes, since only the \
-reserve of its disk is left.',
-    'zh-cn': '删除（DROP）或清空（TRUNCATE）不再需要的表：{stores} 只剩预留空间，会拒绝其他写入。',
+    en: 'Drop or truncate unused tables. {stores} refuses other writes, because only its reserve space is left.',
+    'zh-cn': 'DROP 或 TRUNCATE 不再使用的表。{stores} 只剩预留空间，会拒绝其他写入。',
   },
   later: {
-    en: 'Do not delete files in a data directory, space_placeholder_file included: TiKV needs them. The space is free once the garbage collection has run (tidb_gc_life_time).',
-    'zh-cn':
-      '不要删除数据目录中的文件（包括 space_placeholder_file）：TiKV 需要它们。空间在 GC（tidb_gc_life_time）之后释放。',
+    en: 'Do not delete data files or space_placeholder_file. GC frees the space after tidb_gc_life_time.',
+    'zh-cn': '不要删除数据文件或 space_placeholder_file。空间会在 tidb_gc_life_time 之后由 GC 释放。',
   },
 } satisfies Record<string, Template>;
 

@@ -4,8 +4,8 @@ import type { Case } from '../advice';
 
 const said = {
   node: {
-    en: 'Give Kubernetes a Node with room: the Pods that TiDB Operator adds for {stores} are pending.',
-    'zh-cn': '为 Kubernetes 增加有空闲资源的 Node：TiDB Operator 为替代 {stores} 新增的 Pod 处于 Pending。',
+    en: 'Add a Kubernetes Node with room. TiDB Operator’s failover Pods for {stores} are Pending.',
+    'zh-cn': '增加有空闲资源的 Kubernetes Node。TiDB Operator 为 {stores} 新建的故障转移 Pod 处于 Pending。',
   },
   volumes: {
     en: 'Do not delete the volumes of the failed Pods while their Nodes can return.',

@@ -4,11 +4,11 @@ import type { Case } from '../advice';
 
 const said = {
   apart: {
-    en: 'If this is planned work, take {stores} down one after the other: together they hold the majority of some Regions.',
-    'zh-cn': '若为计划内维护，请逐个停止 {stores}：它们合起来持有部分 Region 的多数派。',
+    en: 'For planned work, stop {stores} one at a time. Together they hold the majority of some Regions.',
+    'zh-cn': '若为计划内维护，请逐个停止 {stores}。它们合起来持有部分 Region 的多数派。',
   },
   wait: {
-    en: 'Go on only when the last one is Up again and has no pending peers.',
+    en: 'Wait until each is Up again and has no pending peers.',
     'zh-cn': '待上一个恢复为 Up 且没有 pending peer 之后，再继续下一个。',
   },
 } satisfies Record<string, Template>;

@@ -6,28 +6,28 @@ import type { Case } from '../advice';
 
 const said = {
   cut: {
-    en: 'Repair the line. Until then send applications only to TiDB servers that reach all stores and PD’s leader.',
+    en: 'Repair the network. Until then, use only TiDB servers that reach all stores and the PD leader.',
     'zh-cn': '修复网络。在此之前，只让应用连接能访问全部 store 与 PD leader 的 TiDB server。',
   },
   noStop: {
-    en: 'Do not stop stores on both sides: Regions would lose their quorum.',
-    'zh-cn': '不要同时停止两侧的 store：Region 会失去多数派。',
+    en: 'Do not stop stores on both sides, or Regions lose their quorum.',
+    'zh-cn': '不要同时停止两侧的 store，否则 Region 会失去多数派。',
   },
   hang: {
-    en: 'End the hanging process of {stores}, or switch its machine off. The broken connections wake the Regions that sleep.',
-    'zh-cn': '结束 {stores} 上卡住的进程，或关闭其机器。连接断开后，静默的 Region 会被唤醒。',
+    en: 'Kill the hanging process of {stores}, or power off its machine. That wakes the hibernating Regions.',
+    'zh-cn': '结束 {stores} 上卡住的进程，或关闭其机器，以唤醒静默的 Region。',
   },
   noEvict: {
-    en: 'Evicting its leaders does not work: a hanging leader cannot hand over.',
-    'zh-cn': '驱逐 leader 无效：卡住的 leader 无法完成交接。',
+    en: 'Evicting leaders does not work on a hanging store.',
+    'zh-cn': '对卡住的 store 驱逐 leader 无效。',
   },
   slow: {
-    en: 'Move the leaders off {stores} yourself, then replace the slow disks one by one.',
+    en: 'Evict the leaders from {stores}, then replace the slow disks one at a time.',
     'zh-cn': '手动驱逐 {stores} 上的 leader，然后逐个更换慢盘。',
   },
   oneByOne: {
-    en: 'Do not stop two of them at once: Regions can lose their quorum.',
-    'zh-cn': '不要同时停止其中两个：Region 可能失去多数派。',
+    en: 'Do not stop two of them at once.',
+    'zh-cn': '不要同时停止其中两个。',
   },
 } satisfies Record<string, Template>;
 

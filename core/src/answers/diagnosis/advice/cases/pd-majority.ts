@@ -4,12 +4,12 @@ import type { Case } from '../advice';
 
 const said = {
   start: {
-    en: 'Bring back PD on {members}. Without a majority of its members nothing else works.',
-    'zh-cn': '恢复 {members} 上的 PD：PD 失去多数派时，其他操作都无法进行。',
+    en: 'Bring back PD on {members}. Nothing else works without its majority.',
+    'zh-cn': '恢复 {members} 上的 PD。PD 失去多数派时，其他操作都无法进行。',
   },
   refused: {
-    en: 'Do not add, remove or move stores or members before that: PD refuses it.',
-    'zh-cn': '在此之前不要扩缩容，也不要调整 store 或 PD 成员：PD 会全部拒绝。',
+    en: 'Do not add, remove or move nodes before that.',
+    'zh-cn': '在此之前不要扩缩容或迁移节点。',
   },
   look: {
     en: 'Check which PD members are up. It is unknown whether PD still has a majority.',

@@ -14,20 +14,18 @@ import { isStore, type Trouble } from '../trouble';
 
 const messages = {
   rebuild: {
-    en: 'Only if {members} can never start again: make {survivor} the only member of PD, and start the other nodes again. \
-Table data is not touched. Changes to PD’s settings and rules that had not reached {survivor} are lost.',
+    en: 'Only if {members} can never start again, make {survivor} the only PD member and restart the other nodes. Table data is kept. Changes to PD’s settings and rules that had not reached {survivor} are lost.',
     'zh-cn':
-      '仅当 {members} 确定无法再启动时：将 {survivor} 重建为 PD 的唯一成员，再重新启动其他节点。表数据不受影响，但尚未同步到 {survivor} 的 PD 配置和规则变更会丢失。',
+      '仅当 {members} 确定无法再启动时，将 {survivor} 重建为 PD 的唯一成员，再重新启动其他节点。表数据不受影响，但尚未同步到 {survivor} 的 PD 配置和规则变更会丢失。',
   },
   canReturn: {
-    en: 'Not while a majority of the members can still start. Never start an old member again. The clock of {survivor} must not be behind.',
+    en: 'Do not do this while a majority of PD can still start. Never start an old member again. The clock of {survivor} must not be behind.',
     'zh-cn': '只要多数成员还能启动，就不要执行。之后不要再启动任何旧成员。{survivor} 的时钟不能落后。',
   },
   empty: {
-    en: 'Only if PD cannot get its majority back: start an empty PD under the old cluster ID, and start the other nodes again. \
-Table data is not touched. PD’s settings and placement rules are lost: set them again. ALLOC_ID must be far above every ID in use. {how}',
+    en: 'Only if PD cannot get its majority back, start an empty PD with the old cluster ID and restart the other nodes. Table data is kept. PD’s settings and placement rules are lost, so set them again. ALLOC_ID must be far above every ID in use. {how}',
     'zh-cn':
-      '仅当 PD 确定无法恢复多数派时：用原集群 ID 启动空的 PD，再重新启动其他节点。表数据不受影响，但 PD 的配置和放置规则会丢失，需要重新设置。ALLOC_ID 须远大于所有已分配的 ID。{how}',
+      '仅当 PD 确定无法恢复多数派时，用原集群 ID 启动空的 PD，再重新启动其他节点。表数据不受影响，但 PD 的配置和放置规则会丢失，需要重新设置。ALLOC_ID 须远大于所有已分配的 ID。{how}',
   },
   onMachines: {
     en: 'First deploy PD at the old addresses, or move its data directories away. CLUSTER_ID is in TiKV’s log, after “connect to PD cluster”.',
@@ -38,7 +36,7 @@ Table data is not touched. PD’s settings and placement rules are lost: set the
     'zh-cn': '所有 PD Pod 的存储卷都会被删除。',
   },
   hasData: {
-    en: 'Not while a majority of the members can still start.',
+    en: 'Do not do this while a majority of PD can still start.',
     'zh-cn': '只要多数成员还能启动，就不要执行。',
   },
   program: {

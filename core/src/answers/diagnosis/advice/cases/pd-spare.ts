@@ -4,12 +4,12 @@ import type { Case } from '../advice';
 
 const said = {
   start: {
-    en: 'Bring back PD on {members}. Until then PD can lose fewer members.',
-    'zh-cn': '恢复 {members} 上的 PD：在此之前，PD 可容忍的故障更少。',
+    en: 'Bring back PD on {members}.',
+    'zh-cn': '恢复 {members} 上的 PD。',
   },
   others: {
-    en: 'Do not restart or remove another member before that.',
-    'zh-cn': '在此之前不要重启或下线其他 PD 成员。',
+    en: 'Do not stop another PD before that.',
+    'zh-cn': '在此之前不要停止其他 PD。',
   },
 } satisfies Record<string, Template>;
 

@@ -5,13 +5,12 @@ import type { Case } from '../advice';
 
 const said = {
   wait: {
-    en: 'If this is planned work, raise max-store-down-time first, so that PD waits for the stores. \
-Otherwise it copies data that comes back later.',
-    'zh-cn': '若为计划内维护，请提前调大 max-store-down-time，让 PD 等待 store 恢复。否则会多余地复制数据。',
+    en: 'For planned work, raise max-store-down-time first, so that PD does not copy the data.',
+    'zh-cn': '若为计划内维护，请先调大 max-store-down-time，避免 PD 多余地复制数据。',
   },
   setBack: {
-    en: 'Set it back to {down} afterwards. Until then PD waits that long for a failed store too.',
-    'zh-cn': '完成后改回 {down}：在此之前，若有 store 故障，PD 也会等待同样长的时间。',
+    en: 'Set it back to {down} afterwards, because it also delays real repairs.',
+    'zh-cn': '完成后请改回 {down}，否则真正故障时的修复也会推迟。',
   },
 } satisfies Record<string, Template>;
 

@@ -6,16 +6,16 @@ import { forgottenStores, silentStores } from '../silent-stores';
 
 const said = {
   start: {
-    en: 'Bring back {stores}: Regions without a quorum serve again as soon as enough of their stores are up.',
-    'zh-cn': '恢复 {stores}：足够多的 store 恢复后，失去多数派的 Region 即可重新提供服务。',
+    en: 'Bring back {stores} to restore the quorum.',
+    'zh-cn': '恢复 {stores}，使 Region 重获多数派。',
   },
   keep: {
-    en: 'Do not remove or replace any store while Regions lack their quorum.',
-    'zh-cn': '仍有 Region 缺少多数派时，不要下线或替换任何 store。',
+    en: 'Do not remove or replace a store before that.',
+    'zh-cn': '在此之前不要下线或替换任何 store。',
   },
   look: {
-    en: 'See which peers of the Regions without a quorum are down: every store answers.',
-    'zh-cn': '查看失去多数派的 Region 中哪些 peer 已 down：所有 store 均有响应。',
+    en: 'Check which peers of the Regions without a quorum are down. All stores are up.',
+    'zh-cn': '检查失去多数派的 Region 中哪些 peer 已 down。所有 store 均在线。',
   },
 } satisfies Record<string, Template>;
 

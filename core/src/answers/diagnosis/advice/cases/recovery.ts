@@ -14,14 +14,13 @@ import { recoversOnline, unsafeRecovery } from './unsafe-recovery';
 
 const messages = {
   startAll: {
-    en: 'No TiKV store is left. If the disks are intact, start the machines and the cluster: no data is lost. Otherwise only a backup helps.',
+    en: 'No TiKV store is left. If the disks are intact, start the machines and the cluster, and no data is lost. Otherwise you need a backup.',
     'zh-cn': '已没有可用的 TiKV。若磁盘完好，请启动机器和集群，数据不会丢失；否则只能从备份恢复。',
   },
   restore: {
-    en: 'Only if the disks are lost: describe a new cluster in new-cluster.yaml, and restore a backup into it. \
-All writes after the backup are lost. {how}',
+    en: 'Only if the disks are lost, describe a new cluster in new-cluster.yaml and restore a backup into it. All writes after the backup are lost. {how}',
     'zh-cn':
-      '仅当磁盘已损坏时：在 new-cluster.yaml 中描述新集群，并将备份恢复到其中。备份之后的写入将全部丢失。{how}',
+      '仅当磁盘已损坏时，在 new-cluster.yaml 中描述新集群，并将备份恢复到其中。备份之后的写入将全部丢失。{how}',
   },
   byBr: {
     en: 'With a log backup, use `br restore point` to lose only the last minutes.',
@@ -37,18 +36,17 @@ All writes after the backup are lost. {how}',
     'zh-cn': '在核对恢复的数据之前，不要清空或复用旧磁盘。',
   },
   noProcedure: {
-    en: 'If the lost nodes can never start again: we know no procedure for this version on Kubernetes. Ask PingCAP, or restore a backup into a new cluster.',
+    en: 'If the lost nodes can never start again, ask PingCAP or restore a backup into a new cluster. Regionwise knows no recovery for this version on Kubernetes.',
     'zh-cn':
-      '若这些节点确定无法再启动：我们没有适用于 Kubernetes 上此版本的恢复步骤。请咨询 PingCAP，或将备份恢复到新集群。',
+      '若这些节点确定无法再启动，请咨询 PingCAP，或将备份恢复到新集群。Regionwise 没有适用于 Kubernetes 上此版本的恢复步骤。',
   },
   drState: {
-    en: 'Before any recovery, copy the file DR_STATE from the data directory of a PD member that is left. It tells whether the sites were in sync.',
-    'zh-cn':
-      '开始任何恢复之前，请先从剩余 PD 成员的数据目录中复制 DR_STATE 文件：它记录了两个站点是否处于同步状态。',
+    en: 'First copy the file DR_STATE from the data directory of a surviving PD. It tells whether the sites were in sync.',
+    'zh-cn': '请先从存活 PD 的数据目录中复制 DR_STATE 文件。它记录了两个站点是否处于同步状态。',
   },
   site: {
-    en: 'Only if {stores} can never start again: let the stores that are left hold all voters and commit on their own.',
-    'zh-cn': '仅当 {stores} 确定无法再启动时：让剩余的 store 承载全部 voter，并独立提交写入。',
+    en: 'Only if {stores} can never start again, move all voters to the surviving stores and let them commit on their own.',
+    'zh-cn': '仅当 {stores} 确定无法再启动时，让剩余的 store 承载全部 voter，并独立提交写入。',
   },
   policies: {
     en: 'Save the old placement rules first. Placement policies that name the lost site need ALTER PLACEMENT POLICY once TiDB serves.',
@@ -60,7 +58,7 @@ All writes after the backup are lost. {how}',
     'zh-cn': '完成上述恢复后，替换 {nodes}。请先将新机器写入 replacements.yaml。',
   },
   newPods: {
-    en: 'After that recovery, let Kubernetes make {nodes} anew, with empty volumes.',
+    en: 'After that recovery, let Kubernetes recreate {nodes} with empty volumes.',
     'zh-cn': '完成上述恢复后，让 Kubernetes 用空的存储卷重建 {nodes}。',
   },
   morePd: {
@@ -68,7 +66,7 @@ All writes after the backup are lost. {how}',
     'zh-cn': '完成上述恢复后，将 PD 的 replicas 调回原值。',
   },
   isBack: {
-    en: 'Leave out every node that can still start: its data would be deleted.',
+    en: 'Leave out nodes that can still start, or their data is deleted.',
     'zh-cn': '请排除仍能启动的节点，否则其数据会被删除。',
   },
 } satisfies Record<string, Template>;

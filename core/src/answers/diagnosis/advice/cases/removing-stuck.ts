@@ -7,29 +7,28 @@ import type { TroubledStore } from '../trouble';
 
 const said = {
   add: {
-    en: 'Add a store. {stores} cannot be emptied, because no other store may take the copies that are left \
-there.',
-    'zh-cn': '增加 store：{stores} 无法清空，因为没有其他 store 可以接收剩余副本。',
+    en: 'Add a store. No other store can take the copies that are left on {stores}.',
+    'zh-cn': '增加 store。目前没有其他 store 可以接收 {stores} 上的剩余副本。',
   },
   addTiflash: {
-    en: 'Or add a TiFlash node, which takes the copies that are left on {stores}.',
+    en: 'Or add a TiFlash node to take the copies that are left on {stores}.',
     'zh-cn': '或者增加 TiFlash 节点，以接收 {stores} 上的剩余副本。',
   },
   force: {
-    en: 'Do not stop it or scale it in with --force: it still has copies that are needed.',
-    'zh-cn': '不要停止它，也不要用 --force 缩容：其上仍有有效副本。',
+    en: 'Do not stop it or scale it in with --force. Its copies are still needed.',
+    'zh-cn': '不要停止它，也不要用 --force 缩容。其上的副本仍然有用。',
   },
   forceInVain: {
-    en: 'Do not scale it in with --force: PD would still wait for it.',
-    'zh-cn': '不要用 --force 缩容：PD 仍会一直等待它清空。',
+    en: 'Do not scale it in with --force. PD would still wait for it.',
+    'zh-cn': '不要用 --force 缩容，PD 仍会一直等待它清空。',
   },
   cancel: {
     en: 'Or keep {stores}, and cancel its removal.',
     'zh-cn': '或者保留 {stores}，取消下线。',
   },
   tooLate: {
-    en: 'Not for a store that is Tombstone: PD never lets it in again.',
-    'zh-cn': '不适用于已处于 Tombstone 状态的 store：PD 不会再接纳它。',
+    en: 'This does not work once the store is Tombstone.',
+    'zh-cn': 'store 变为 Tombstone 后无法取消。',
   },
 } satisfies Record<string, Template>;
 

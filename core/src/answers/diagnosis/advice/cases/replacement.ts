@@ -1,5 +1,5 @@
 import { message, type Template } from '../../../../base/messages/message';
-import { addNodes, drainStores, dropNodes, scaleOutEndsWithError } from '../../../actions/dead-nodes';
+import { addNodes, drainStores, dropNodes } from '../../../actions/dead-nodes';
 import { deleteStore } from '../../../actions/pd-scheduling';
 import { idsOf } from '../../../actions/processes';
 import { prune } from '../../../actions/tiup';
@@ -10,38 +10,41 @@ import { addsStore } from './room';
 
 const said = {
   replace: {
-    en: 'Only if {nodes} can never start again: write new machines into replacements.yaml, and deploy them.',
-    'zh-cn': '仅当 {nodes} 确定无法再启动时：将新机器写入 replacements.yaml 并部署。',
+    en: 'Only if {nodes} can never start again, list new machines in replacements.yaml and deploy them.',
+    'zh-cn': '仅当 {nodes} 确定无法再启动时，将新机器写入 replacements.yaml 并部署。',
   },
   takeOut: {
-    en: 'Once the new store is up, and only if {nodes} can never start again: remove the old one.',
-    'zh-cn': '新 store 就绪后，仅当 {nodes} 确定无法再启动时：下线旧节点。',
+    en: 'Only if {nodes} can never start again, scale in once the new stores are up.',
+    'zh-cn': '仅当 {nodes} 确定无法再启动时，待新 store 就绪后将其下线。',
   },
   forgotten: {
-    en: 'Remove {nodes} from PD too. TiUP has removed it by force, and PD still counts its copies.',
-    'zh-cn': '同时从 PD 中移除 {nodes}：TiUP 已将其强制缩容，而 PD 仍计入其副本。',
+    en: 'Remove {nodes} from PD too. TiUP removed it by force, but PD still counts its copies.',
+    'zh-cn': '同时从 PD 中移除 {nodes}。TiUP 已将其强制缩容，但 PD 仍计入其副本。',
   },
   emptied: {
-    en: 'Remove {nodes}: no copy is left there.',
-    'zh-cn': '下线 {nodes}：其上已没有副本。',
+    en: 'Remove {nodes}. No copy is left there.',
+    'zh-cn': '下线 {nodes}，其上已没有副本。',
   },
   orBack: {
-    en: 'Not if you want to use it again: start it instead, and PD fills it.',
-    'zh-cn': '若它还要继续提供服务，请改为启动它，PD 会向其补充数据。',
+    en: 'To keep using it, start it instead.',
+    'zh-cn': '若还要继续使用，请改为启动它。',
   },
   notInFile: {
-    en: 'Not if it belongs to the cluster and is only missing in this file.',
+    en: 'Skip this if it belongs to the cluster and is only missing from this file.',
     'zh-cn': '若它仍属于集群、只是此文件中没有，请勿执行。',
   },
   canReturn: {
-    en: 'Not while anything there can still start: its data is deleted.',
-    'zh-cn': '只要它们还能启动，就不要执行：其数据会被删除。',
+    en: 'Removing a node deletes its data.',
+    'zh-cn': '下线节点会删除其数据。',
   },
   prune: {
-    en: 'Once the state of {nodes} is Tombstone, let TiUP forget them. --force skips the dead machines.',
+    en: 'Wait for the state Tombstone, then prune {nodes}. --force skips the dead machines.',
     'zh-cn': '{nodes} 变为 Tombstone 后，将其从 TiUP 中清理。--force 会跳过已宕机的机器。',
   },
-  both: { en: '{first} {second}', 'zh-cn': '{first}{second}' },
+  endsWithError: {
+    en: 'Removing a node deletes its data. If scale-out fails on a dead machine, go on once the new nodes are Up.',
+    'zh-cn': '下线节点会删除其数据。若 scale-out 在已宕机的机器上报错，待新节点变为 Up 后即可继续。',
+  },
 } satisfies Record<string, Template>;
 
 /**
@@ -79,13 +82,7 @@ export const replacement: Case = ({ trouble, names }) => {
       nodes: names([...idsOf(servers), ...(isAdded ? [] : addresses(stores))]),
     }),
     commands: [...forAny(servers, dropNodes), addNodes('tikv', 'replacements.yaml')],
-    unless:
-      pruned.length === 0
-        ? message(said.canReturn)
-        : message(said.both, {
-            first: message(said.canReturn),
-            second: message(scaleOutEndsWithError, { id: names(pruned) }),
-          }),
+    unless: message(pruned.length === 0 ? said.canReturn : said.endsWithError),
   };
   return [
     ...removal(forgotten, said.forgotten, said.notInFile),

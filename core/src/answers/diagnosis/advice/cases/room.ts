@@ -15,33 +15,32 @@ interface Row {
 const rows: Readonly<Partial<Record<ObstacleReason, Row>>> = {
   'low-space': {
     title: {
-      en: 'Free or enlarge the disk of {stores}, or add {another}: PD places no copy on a disk that is so full.',
-      'zh-cn': '为 {stores} 释放或扩容磁盘，或增加{another}：磁盘过满时 PD 不再向其放置副本。',
+      en: 'Free or enlarge the disk of {stores}, or add {another}.',
+      'zh-cn': '为 {stores} 释放或扩容磁盘，或增加{another}。',
     },
     unless: {
-      en: 'Do not delete files in a data directory, and do not raise low-space-ratio instead: a store stops when its disk is full.',
-      'zh-cn': '不要删除数据目录中的文件，也不要以调高 low-space-ratio 代替：磁盘写满后 store 会停止服务。',
+      en: 'Do not delete data files or raise low-space-ratio. A store stops when its disk is full.',
+      'zh-cn': '不要删除数据文件，也不要调高 low-space-ratio。磁盘写满后 store 会停止服务。',
     },
   },
   'too-few-stores': {
     title: {
-      en: 'Add a store: there are fewer stores than copies.',
-      'zh-cn': '增加 store：现有数量少于所需副本数。',
+      en: 'Add a store. There are fewer stores than copies.',
+      'zh-cn': '增加 store，现有数量少于副本数。',
     },
     unless: {
-      en: 'Do not scale in a store before that: there would be no place for its copies.',
-      'zh-cn': '在此之前不要缩容 store：其副本将无处放置。',
+      en: 'Do not scale in a store before that.',
+      'zh-cn': '在此之前不要缩容 store。',
     },
   },
   'isolation-level': {
     title: {
-      en: 'Add a store in a {level} that has no other copy of these Regions: isolation-level allows one in each.',
-      'zh-cn':
-        '在没有这些 Region 其他副本的 {level} 中增加 store：isolation-level 只允许每个 {level} 存放一个副本。',
+      en: 'Add a store in a {level} that has no copy of these Regions.',
+      'zh-cn': '在没有这些 Region 副本的 {level} 中增加 store。',
     },
     unless: {
-      en: 'Do not turn isolation-level off instead: two copies would then fall with one {level}.',
-      'zh-cn': '不要以关闭 isolation-level 代替：否则一个 {level} 故障会同时丢失两个副本。',
+      en: 'Do not turn off isolation-level, or one {level} can hold two copies.',
+      'zh-cn': '不要关闭 isolation-level，否则一个 {level} 可能存放两个副本。',
     },
   },
   'label-constraint': {
@@ -50,8 +49,8 @@ const rows: Readonly<Partial<Record<ObstacleReason, Row>>> = {
       'zh-cn': '增加带有 {rule} 所需标签的 store。',
     },
     unless: {
-      en: 'Do not give these labels to a store in another place: PD would believe them.',
-      'zh-cn': '不要给实际位于别处的 store 添加这些标签：PD 会完全相信标签。',
+      en: 'Do not put these labels on a store that is somewhere else.',
+      'zh-cn': '不要给实际位于别处的 store 添加这些标签。',
     },
   },
 };

@@ -4,29 +4,28 @@ import type { Case } from '../advice';
 
 const said = {
   add: {
-    en: 'Start {name} again. It is one of PD’s default schedulers, and nothing else does its work.',
-    'zh-cn': '重新启用 {name}：它是 PD 的默认调度器，其工作没有其他调度器代替。',
+    en: 'Start {name} again. No other scheduler does its work.',
+    'zh-cn': '重新启用 {name}，没有其他调度器能代替它。',
   },
   onPurpose: {
-    en: 'Not while a backup, a restore or maintenance needs it off.',
+    en: 'Skip this while a backup, a restore or maintenance needs it off.',
     'zh-cn': '若备份、恢复或维护操作正需要停用它，请勿启用。',
   },
   weigh: {
-    en: 'Give {stores} a weight above 0 again. At 0 PD balances nothing to it.',
-    'zh-cn': '恢复 {stores} 的权重：为 0 时 PD 不会向其均衡。',
+    en: 'Give {stores} a weight above 0, so that PD balances to it.',
+    'zh-cn': '将 {stores} 的权重调到 0 以上，PD 才会向其均衡。',
   },
   emptied: {
-    en: 'Not if it is kept empty on purpose.',
+    en: 'Skip this if it is kept empty on purpose.',
     'zh-cn': '若是有意使其保持为空，请勿更改。',
   },
   remove: {
-    en: 'Remove {stores} from {name}. A restart or maintenance has left it there.',
-    'zh-cn': '将 {stores} 从 {name} 中移除：它是重启或维护操作遗留的。',
+    en: 'Remove {stores} from {name}. A restart or maintenance left it there.',
+    'zh-cn': '将 {stores} 从 {name} 中移除，它是重启或维护操作遗留的。',
   },
   underWay: {
-    en: 'Not while that store is being restarted, upgraded or emptied: the tool that does it removes the \
-scheduler afterwards.',
-    'zh-cn': '若该 store 正在重启、升级或腾空，请勿执行：操作完成后会自行移除该调度器。',
+    en: 'Skip this while the store is being restarted, upgraded or emptied.',
+    'zh-cn': '若该 store 正在重启、升级或腾空，请勿执行。',
   },
 } satisfies Record<string, Template>;
 

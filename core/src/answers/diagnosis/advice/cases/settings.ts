@@ -7,32 +7,31 @@ import type { Advice, Case } from '../advice';
 
 const said = {
   halted: {
-    en: 'Switch halt-scheduling off. While it is on, PD repairs nothing.',
-    'zh-cn': '恢复 PD 调度：halt-scheduling 已开启，PD 不做任何修复。',
+    en: 'Turn off halt-scheduling, so that PD can repair.',
+    'zh-cn': '关闭 halt-scheduling，让 PD 恢复调度与修复。',
   },
   limit: {
-    en: 'Set {setting} to its default: at 0 PD does none of this work.',
-    'zh-cn': '将 {setting} 恢复为默认值：为 0 时 PD 不会进行相应调度。',
+    en: 'Set {setting} back to its default. At 0, PD does none of this work.',
+    'zh-cn': '将 {setting} 恢复为默认值。为 0 时 PD 不会进行相应调度。',
   },
   rulesOff: {
-    en: 'Enable placement rules. Without them PD places nothing on TiFlash.',
-    'zh-cn': '开启 Placement Rules：否则 PD 不会向 TiFlash 放置任何副本。',
+    en: 'Enable placement rules, so that PD places copies on TiFlash.',
+    'zh-cn': '开启 Placement Rules，PD 才会向 TiFlash 放置副本。',
   },
   acrossTables: {
-    en: 'Let PD merge Regions of different tables, as it does by default. Otherwise the empty Regions of \
-dropped tables stay.',
-    'zh-cn': '允许 PD 跨表合并 Region（默认行为）：否则已删除的表留下的空 Region 会一直存在。',
+    en: 'Let PD merge Regions across tables, so that the empty Regions of dropped tables go away.',
+    'zh-cn': '允许 PD 跨表合并 Region，以清理已删除的表留下的空 Region。',
   },
   ratio: {
-    en: 'Set low-space-ratio back to its default, so that {stores} can take copies up to there.',
-    'zh-cn': '将 low-space-ratio 恢复为默认值：{stores} 的磁盘仍有空间。',
+    en: 'Set low-space-ratio back to its default, so that {stores} can take more copies.',
+    'zh-cn': '将 low-space-ratio 恢复为默认值，使 {stores} 能接收更多副本。',
   },
   keptEmpty: {
-    en: 'Not if the rest of the disk is needed for something else.',
+    en: 'Skip this if the rest of the disk is needed for something else.',
     'zh-cn': '若磁盘的其余空间另有用途，请勿更改。',
   },
   onPurpose: {
-    en: 'Not while a backup, a restore or maintenance needs this setting.',
+    en: 'Skip this while a backup, a restore or maintenance needs this setting.',
     'zh-cn': '若备份、恢复或维护操作正需要此设置，请勿更改。',
   },
 } satisfies Record<string, Template>;

@@ -4,14 +4,12 @@ import type { Case } from '../advice';
 
 const said = {
   look: {
-    en: 'Check the disk of {stores}: it has been slow. PD moves leaders back by itself once slow_score has \
-been 1 for a while.',
-    'zh-cn':
-      '检查 {stores} 的磁盘：该盘曾响应缓慢。slow_score 恢复为 1 并保持一段时间后，PD 会自动重新向其调度 leader。',
+    en: 'Check the slow disk of {stores}. PD moves the leaders back once slow_score has been 1 for a while.',
+    'zh-cn': '检查 {stores} 的慢盘。slow_score 恢复为 1 并保持一段时间后，PD 会自动迁回 leader。',
   },
   force: {
-    en: 'Do not remove evict-slow-store-scheduler instead: queries would wait for the slow disk.',
-    'zh-cn': '不要以移除 evict-slow-store-scheduler 代替：否则查询会受慢盘拖累。',
+    en: 'Do not remove evict-slow-store-scheduler, or queries wait for the slow disk.',
+    'zh-cn': '不要移除 evict-slow-store-scheduler，否则查询会受慢盘拖累。',
   },
 } satisfies Record<string, Template>;
 

@@ -5,16 +5,16 @@ import { failedStores } from '../silent-stores';
 
 const said = {
   missing: {
-    en: 'Bring back {stores}: Regions are missing their copies there.',
-    'zh-cn': '恢复 {stores}：部分 Region 缺少其上的副本。',
+    en: 'Bring back {stores}.',
+    'zh-cn': '恢复 {stores}。',
   },
   replaced: {
-    en: 'Bring back {stores}. Otherwise PD copies their data to the other stores, which fills these.',
-    'zh-cn': '恢复 {stores}：PD 会在其他 store 上重建其副本，占用这些 store 的空间。',
+    en: 'Bring back {stores}. Otherwise their data takes up space on the other stores.',
+    'zh-cn': '恢复 {stores}，否则其数据会占用其他 store 的空间。',
   },
   others: {
-    en: 'Do not stop or remove another store before that: Regions can lose their quorum.',
-    'zh-cn': '在此之前不要停止或下线其他 store，否则部分 Region 可能失去多数派。',
+    en: 'Do not stop or remove another store before that.',
+    'zh-cn': '在此之前不要停止或下线其他 store。',
   },
 } satisfies Record<string, Template>;
 

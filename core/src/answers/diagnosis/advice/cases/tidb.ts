@@ -3,7 +3,7 @@ import { bringBack, idsOf } from '../../../actions/processes';
 import { type Case, forAny } from '../advice';
 
 const said = {
-  start: { en: 'Bring back TiDB: no TiDB server is left.', 'zh-cn': '恢复 TiDB：已没有可用的 TiDB server。' },
+  start: { en: 'Bring back at least one TiDB server.', 'zh-cn': '至少恢复一个 TiDB server。' },
 } satisfies Record<string, Template>;
 
 export const tidb: Case = ({ trouble }) => {

@@ -6,21 +6,20 @@ import type { Case } from '../advice';
 
 const said = {
   fewer: {
-    en: 'Reduce the TiFlash replicas of tables to {nodes}, the number of TiFlash nodes that are up and \
-stay. There is no place for more.',
-    'zh-cn': '将表的 TiFlash 副本数降至不超过 {nodes}（正常且不下线的 TiFlash 节点数）：多出的副本无处放置。',
+    en: 'Reduce the TiFlash replicas of tables to {nodes}, the number of TiFlash nodes that remain.',
+    'zh-cn': '将表的 TiFlash 副本数降至不超过 {nodes}，即剩余的 TiFlash 节点数。',
   },
   none: {
-    en: 'Remove the TiFlash replicas of the tables: no TiFlash node is up and stays.',
-    'zh-cn': '取消表的 TiFlash 副本：没有正常且不下线的 TiFlash 节点。',
+    en: 'Remove the TiFlash replicas of the tables. No TiFlash node remains.',
+    'zh-cn': '取消表的 TiFlash 副本，因为已没有剩余的 TiFlash 节点。',
   },
   queries: {
-    en: 'Not where queries need these replicas: add a TiFlash node instead.',
+    en: 'If queries need these replicas, add a TiFlash node instead.',
     'zh-cn': '若查询依赖这些副本，请改为增加 TiFlash 节点。',
   },
   add: {
-    en: 'Or add a TiFlash node: there are fewer nodes than replicas.',
-    'zh-cn': '或者增加 TiFlash 节点：现有数量少于所需副本数。',
+    en: 'Or add a TiFlash node. There are fewer nodes than replicas.',
+    'zh-cn': '或者增加 TiFlash 节点，现有数量少于副本数。',
   },
 } satisfies Record<string, Template>;
 
