@@ -25,11 +25,21 @@ export const missingCopies: Curve = {
   sharesOf: ({ curve }) => curve.map(({ tMs, underReplicated }) => ({ tMs, share: underReplicated })),
 };
 
+/** How full the disk of each store is at a time, in the order of `stores`. The data of all stores on that disk counts. */
+export function diskShares({ curve, stores }: SimulateResult, tMs: number): number[] {
+  const { usedShare = [] } = curve.findLast((point) => point.tMs <= tMs) ?? curve[0] ?? {};
+  const disks = stores.map(({ sharedDisk, address }) => sharedDisk ?? address);
+  const sums = new Map<string, number>();
+  for (const [at, disk] of disks.entries()) sums.set(disk, (sums.get(disk) ?? 0) + (usedShare[at] ?? 0));
+  return disks.map((disk) => sums.get(disk) ?? 0);
+}
+
 /** Empty where the amount of data or the size of a disk is assumed. */
 export const fullestDisk: Curve = {
   name: { en: 'Fullest disk', 'zh-cn': '最满的磁盘' },
   look: 'information',
-  sharesOf: ({ curve, stores, absences, lowSpaceRatio }) => {
+  sharesOf: (result) => {
+    const { curve, stores, absences, lowSpaceRatio } = result;
     if (lowSpaceRatio === undefined || stores.some(({ isCapacityAssumed }) => isCapacityAssumed)) return [];
     // A disk that a scenario fills is full of other files, which the samples do not count.
     const filled = absences.filter(({ why }) => why === 'fullDisk');
@@ -43,7 +53,7 @@ export const fullestDisk: Curve = {
         tMs,
         share: filled.some(({ fromMs, toMs }) => fromMs <= tMs && (toMs === null || tMs < toMs))
           ? 1
-          : Math.max(0, ...(curve.findLast((point) => point.tMs <= tMs)?.usedShare ?? [])),
+          : Math.max(0, ...diskShares(result, tMs)),
       }));
   },
 };

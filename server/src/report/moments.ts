@@ -4,7 +4,7 @@ import { idsIn } from '#core/model/results/absences';
 import { percent } from '#core/model/results/percent';
 import type { SimulateResult } from '#core/model/results/results';
 import type { TopologyInstance } from '#core/model/results/topology';
-import type { Shares } from './curves';
+import { diskShares, type Shares } from './curves';
 import { fillStep, type NodeState } from './drawing';
 import { timeLabel } from './time-axis';
 
@@ -32,9 +32,9 @@ export function momentAt(
   instances: readonly TopologyInstance[],
   language: Language,
 ): Moment {
-  const { events, stores, curve, absences, lowSpaceRatio } = result;
+  const { events, stores, absences, lowSpaceRatio } = result;
   const signs = punctuation[language];
-  const point = curve.findLast((one) => one.tMs <= tMs) ?? curve[0];
+  const used = diskShares(result, tMs);
   const full = idsIn(
     absences.filter(({ why }) => why === 'fullDisk'),
     'impaired',
@@ -44,7 +44,7 @@ export function momentAt(
   const known = stores.flatMap(({ address, isCapacityAssumed }, at) =>
     lowSpaceRatio === undefined || isCapacityAssumed
       ? []
-      : [[address, full.has(address) ? 1 : (point?.usedShare[at] ?? 0)] as const],
+      : [[address, full.has(address) ? 1 : (used[at] ?? 0)] as const],
   );
   const shares = new Map(known);
   const conditions = (['failed', 'outside', 'impaired'] as const).map((state) => ({

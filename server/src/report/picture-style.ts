@@ -56,7 +56,7 @@ ${fills.join('\n')}
 .key { display: inline-block; margin-left: 10px; }
 .key .store { width: 14px; height: 14px; font-size: 9px; line-height: 12px; vertical-align: middle; }
 .key [data-state=low] { --fill: 100%; }
-.popup { position: absolute; z-index: 3; width: max-content; min-width: 220px; max-width: min(340px, 100%); padding: 10px 14px 12px; border: 1px solid var(--line); border-radius: 8px;
+.popup { position: absolute; z-index: 3; width: max-content; min-width: 220px; max-width: min(400px, 100%); padding: 10px 14px 12px; border: 1px solid var(--line); border-radius: 8px;
   background: var(--raised); box-shadow: 0 6px 24px rgb(0 0 0 / .22); font-size: 13px; }
 .popup dl { display: grid; grid-template-columns: auto 1fr; gap: 2px 12px; margin-top: 6px; align-items: baseline; }
 .popup .value { font-weight: 600; }

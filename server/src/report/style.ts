@@ -85,7 +85,7 @@ footer { margin-top: 28px; }
 .actions { float: right; margin: 3px 0 0 12px; }
 .comparison + .simulation, .simulation + * { margin-top: 48px; }
 
-.verdict { display: flex; gap: 10px; margin: 20px 0 2px; font-size: 21px; font-weight: 650; line-height: 30px; letter-spacing: -.01em; }
+.verdict { display: flex; gap: 10px; margin: 20px 0 2px; font-size: 21px; font-weight: 650; line-height: 30px; letter-spacing: -.01em; text-wrap: pretty; }
 .verdict .sign { font-size: 16px; margin-top: 1px; }
 .about { margin-left: 37px; }
 .tiles, .answers { display: grid; gap: 10px; margin-top: 14px; }
@@ -125,6 +125,7 @@ tbody tr { border-top: 1px solid var(--line); }
 :not(.comparison) > .answer td small::after { content: ")"; }
 .comparison td small, details td small, .clusters small { display: block; }
 .clusters { font-size: 13px; }
+.answer.clusters tbody > tr > * { padding-block: 5px; }
 .clusters a { display: flex; gap: 8px; align-items: baseline; min-height: 24px; text-decoration: none; }
 .clusters td a { color: inherit; }
 .clusters td a.unknown { color: var(--faint); }
@@ -156,6 +157,7 @@ ${pictureStyle}
   main { padding: 0 18px 24px; }
   .tiles > div { padding: 8px 10px; }
   .tiles .value { font-size: 17px; }
+  .verdict { font-size: 19px; }
 }
 @media (max-width: 540px) {
   main { padding: 0 14px 24px; }

@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { roundTicks } from '#server/report/chart';
+import { fullestDisk } from '#server/report/curves';
 import { drawing, fillStep, instancesIn } from '#server/report/drawing';
 import { momentAt } from '#server/report/moments';
 import { eventTicks, placeOf, stopsOf, worstTime } from '#server/report/time-axis';
@@ -82,6 +83,20 @@ describe('the timeline', () => {
       [first?.fills, last?.fills].map((fills) => fills?.replaceAll('-', '').slice(0, 5)),
       ['22222', '22225'],
     );
+  });
+
+  it('fills a disk with the data of all stores on it', () => {
+    const second = (store: string) =>
+      store + store.replace('    config:', '    port: 20161\n    status_port: 20181\n$&');
+    const text = topologyText(3, 1).replace(/ {2}- host: \S+\n {4}config:\n.*\n/g, second);
+    const [cluster] = reportData(text, {
+      plan: `workload: { data: 20 GB }\n${hardware}`,
+      fail: 'zone=z3',
+    }).clusters;
+    const [result] = cluster?.simulations ?? [];
+    assert.ok(result !== undefined && result.stores.length === 6);
+    const load = result.load.find(({ resource }) => resource === 'disk-space');
+    assert.equal(fullestDisk.sharesOf(result)[0]?.share.toFixed(2), load?.before.toFixed(2));
   });
 
   it('has no more stops than a page can hold', () => {

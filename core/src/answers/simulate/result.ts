@@ -1,5 +1,6 @@
 /** The end of a play as the JSON of `simulate`. */
 
+import { groupBy } from '../../base/collections/maps';
 import { roleName } from '../../base/facts/roles';
 import { render } from '../../base/messages/message';
 import { joinSentences } from '../../base/messages/punctuation';
@@ -110,7 +111,9 @@ const empty = { leaders: 0, peers: 0, usedBytes: 0 };
 /** In the order of their places; Compute Nodes, which hold no Regions, come last. */
 function storesOf({ script, cluster, stage, last }: Ending): SimulatedStore[] {
   const { world, ledger } = stage;
-  const holding = cluster.stores.map(({ node, state, store }, place): SimulatedStore => {
+  const disks = groupBy(cluster.stores, ({ disk }) => disk);
+  const holding = cluster.stores.map(({ node, state, store, disk }, place): SimulatedStore => {
+    const [first, second] = disks.get(disk) ?? [];
     const otherBytes = world.otherBytes[place] ?? 0;
     const fullAtMs = ledger.fullAtMs[place] ?? Number.NaN;
     return {
@@ -119,6 +122,7 @@ function storesOf({ script, cluster, stage, last }: Ending): SimulatedStore[] {
       capacityBytes: world.capacityOf(place),
       ...(store.capacityBytes === 0 ? { isCapacityAssumed: true } : {}),
       ...(otherBytes > 0 ? { otherBytes } : {}),
+      ...(first && second ? { sharedDisk: first.node.id } : {}),
       before: { state: script.cluster.stores[place]?.state ?? 'Up', ...(stage.before[place] ?? empty) },
       after: { state, ...world.momentOf(place), ...(state === 'Tombstone' ? empty : {}) },
       fullAtMs: Number.isFinite(fullAtMs) ? fullAtMs : null,

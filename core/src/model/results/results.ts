@@ -383,6 +383,8 @@ export interface SimulatedStore {
   readonly isCapacityAssumed?: true;
   /** What a dump shows on the disk besides the store's data. */
   readonly otherBytes?: number;
+  /** Where several stores are on one disk: the address of the first. Each then has the whole disk as its capacity. */
+  readonly sharedDisk?: string;
   readonly before: StoreMoment;
   readonly after: StoreMoment;
   /** When it crossed PD's low-space line, by default 80 %; null where it did not. */
