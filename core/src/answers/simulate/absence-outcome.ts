@@ -1,8 +1,8 @@
 /** What a node went through in a play, in a few words. */
 import { type Language, message, render, type Template } from '../../base/messages/message';
+import type { Absence } from '../../model/results/absences';
 import { conditions } from '../../model/results/absences';
 import { printDuration } from '../../model/results/amounts';
-import type { Absence } from '../../model/results/results';
 
 const said = {
   removed: { en: '✕ scaled in after {time}', 'zh-cn': '✕ {time}后完成缩容' },

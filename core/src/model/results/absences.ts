@@ -1,5 +1,24 @@
 /** How the absences of a play are read, by the drawing and by the lines of a file alike. */
-import type { Absence } from './results';
+
+/** A time in which a node is not a healthy member. With `slowDisk`, `fullDisk`, `clock`, `cut` and `leaving` it still runs. */
+export interface Absence {
+  readonly id: string;
+  readonly why:
+    | 'crash'
+    | 'power'
+    | 'hang'
+    | 'partition'
+    | 'restart'
+    | 'notJoined'
+    | 'removed'
+    | 'slowDisk'
+    | 'fullDisk'
+    | 'clock'
+    | 'cut'
+    | 'leaving';
+  readonly fromMs: number;
+  readonly toMs: number | null;
+}
 
 /** `failed`: it does not answer. `impaired`: it runs, but not as it should. `outside`: it is no member of the cluster. */
 export type Condition = 'failed' | 'impaired' | 'outside';

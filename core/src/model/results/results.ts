@@ -3,6 +3,7 @@
 import type { Severity } from '../../base/findings/finding';
 import type { Range } from '../../base/text/lines';
 import type { DocumentKind } from '../../input/cluster/cluster';
+import type { Absence } from './absences';
 import type { NextStep } from './next-step';
 import type { AnswerOutcome } from './outcome';
 import type { Resource } from './resource';
@@ -292,26 +293,6 @@ export interface LoadResult {
   readonly before: number;
   readonly peak: number;
   readonly atMs: number;
-}
-
-/** A time in which a node is not a healthy member. With `slowDisk`, `fullDisk`, `clock`, `cut` and `leaving` it still runs. */
-export interface Absence {
-  readonly id: string;
-  readonly why:
-    | 'crash'
-    | 'power'
-    | 'hang'
-    | 'partition'
-    | 'restart'
-    | 'notJoined'
-    | 'removed'
-    | 'slowDisk'
-    | 'fullDisk'
-    | 'clock'
-    | 'cut'
-    | 'leaving';
-  readonly fromMs: number;
-  readonly toMs: number | null;
 }
 
 /** What an application sees. */
