@@ -64,7 +64,9 @@ export class Workbench {
     const row = this.page.locator('.quick-input-list .monaco-list-row').filter({ hasText: title }).first();
     await this.untilDone(`the palette does not offer: ${title}`, async () => {
       await this.typeInto('F1', `>${title}`);
-      await row.click({ timeout: retryMs });
+      await row.waitFor({ timeout: retryMs });
+      // A click that is given up too soon may still arrive, in the list that the command opens.
+      await row.click({ timeout: answerMs });
     });
     // Away from the tabs, where a pointer at rest brings up their paths.
     await this.page.mouse.move(720, 899);
