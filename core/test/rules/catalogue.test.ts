@@ -51,7 +51,7 @@ describe('the catalogue of rules', () => {
 
       it('says everything in both languages, with every hole filled', () => {
         for (const template of [rule.title, rule.why]) {
-          for (const text of Object.values(template)) assert.notEqual(text.trim(), '');
+          for (const text of [template.en, template['zh-cn']]) assert.notEqual(text.trim(), '');
         }
         for (const { message, related, fixes } of found) {
           const said = [message, ...related.map((each) => each.message), ...fixes.map(({ title }) => title)];
