@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
@@ -63,7 +63,6 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
     await marked(workbench, 'unavailable', /✓ met/);
     await workbench.screenshot('scenario-marks');
     await workbench.closeAll();
-    rmSync(join(editor.workspace, 'three-zones/zone-outage.scenario.yaml'));
     await workbench.openFile('scenarios/second-failure.scenario.yaml');
     await workbench.runCommand('Regionwise: Simulate Scenario…');
     await marked(workbench, 'lost', /✓ met/);
@@ -82,6 +81,7 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
     );
     assert.ok(names.length >= 10);
     for (const name of names) await row(`${name} (Passed)`).waitFor();
+    await row('three-zones/zone-outage (Passed)').waitFor();
     await workbench.clickUntil(row('second-failure').locator('.monaco-tl-twistie'), row('lost'));
     await page.mouse.move(720, 899);
     await workbench.screenshot('scenarios');

@@ -20,8 +20,8 @@ export interface Outcome {
 
 const said = {
   down: {
-    en: '✕ {state} · had {peers} peers · {leaders} leaders',
-    'zh-cn': '✕ {state} · 原有 {peers} 个 peer · {leaders} 个 leader',
+    en: '✕ {state} · had {peers} peers',
+    'zh-cn': '✕ {state} · 原有 {peers} 个 peer',
   },
   full: {
     en: '▲ low space after {time} · {before} → {after}',
