@@ -97,7 +97,7 @@ const cases: readonly Case[] = [
   { args: 'why good.yaml', code: 0, says: /Nothing blocks PD\./ },
   { args: 'why good.yaml --fail zone=z1', code: 0, says: /good · without zone=z1/ },
   { args: 'why good.yaml --region 1*,2', code: 0, says: /PD makes an operator for Region/ },
-  { args: 'why good.yaml --region 1,2+down', code: 1, says: /cannot repair a Region without a\squorum/ },
+  { args: 'why good.yaml --region 1,2+down', code: 1, says: /without a\squorum(?!.*region 0)/s },
   { args: 'why good.yaml --store 1', code: 0, says: /can take peers and leaders/ },
   { args: 'why good.yaml --store 99', code: 2, says: /No store “99”/ },
   { args: 'why good.yaml --region 7', code: 2, says: /Region 7 is in none of the dumps/ },

@@ -46,7 +46,8 @@ export function dumpSteps(
     const store = cluster.storeById.get(id)?.store;
     return store !== undefined && !isDisconnected(store, cluster.view.nowMs);
   };
-  if (leaderless?.peers.every(({ storeId }) => answers(storeId))) {
+  // A Region that the user describes by its stores has the id 0, which no command takes.
+  if (leaderless?.id && leaderless.peers.every(({ storeId }) => answers(storeId))) {
     const id = String(leaderless.id);
     steps.unshift({
       title: render(message(messages.leaderless, { id }), language),
