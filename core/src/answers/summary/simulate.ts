@@ -106,7 +106,8 @@ function downtimeValue({ client, verdict, scenario, unplaced }: SimulateResult, 
     return { text: format(messages.endless), status: 'failed', note: failing(errors.at(-1)?.share ?? 1) };
   const goal = verdict.objectives.find(({ name }) => name === 'rto');
   // In a scenario, the recovery counts from the first of several events. Only the longest interruption is a downtime.
-  const isOne = scenario === undefined || recoveredMs.high === longestMs;
+  // A missed goal is about that too, and the headline names it.
+  const isOne = (scenario === undefined || recoveredMs.high === longestMs) && goal?.ok !== false;
   const text =
     longestMs === 0
       ? format(messages.none)

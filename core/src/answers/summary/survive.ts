@@ -4,7 +4,7 @@ import { groupBy } from '../../base/collections/maps';
 import { formatIn, type Language, type Template } from '../../base/messages/message';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { levelSummary, type WorstFailure } from '../../model/results/level-summary';
-import { levelWord, shortName } from '../../model/results/names';
+import { levelName, shortName } from '../../model/results/names';
 import type { NextStep } from '../../model/results/next-step';
 import { overloadOf } from '../../model/results/overload';
 import type { FailureResult, SurviveResult } from '../../model/results/results';
@@ -84,7 +84,7 @@ function levelsOf({ levels, classes = [], stores }: SurviveResult): Level[] {
       .flatMap((data) => data.levels)
       .filter(({ level }) => alike.some((one) => one.level === level))
       .flatMap((level) => level.failures);
-    const name = own.ofPods ? 'Pod' : alike.length > 1 ? 'machine' : levelWord(own.level);
+    const name = own.ofPods ? 'Pod' : alike.length > 1 ? 'machine' : levelName(own.level);
     return { name, failures, ...levelSummary({ ...own, failures }) };
   });
   const [finest, ...others] = all;

@@ -5,7 +5,7 @@ import { isMachineLevel } from '../../input/cluster/level-names';
 import { mayBeOverloaded, overfullDisks } from '../../model/capacity/serving-load';
 import type { Description } from '../../model/description/describe';
 import { levelSummary } from '../../model/results/level-summary';
-import { levelWord } from '../../model/results/names';
+import { levelName, levelWord } from '../../model/results/names';
 import { type AnswerOutcome, type OutcomeStatus, outcomeOf } from '../../model/results/outcome';
 import { overloadOf } from '../../model/results/overload';
 import { percent } from '../../model/results/percent';
@@ -77,7 +77,7 @@ export function surviveOutcome(
     );
     const failures = [...own.failures, ...others].filter(({ domains }) => domains.length === 1);
     return {
-      level: own.ofPods ? 'Pod' : levelWord(own.level),
+      level: own.ofPods ? 'Pod' : levelName(own.level),
       failures,
       worst: levelSummary({ ...own, failures }).one,
     };
@@ -108,6 +108,6 @@ export function surviveOutcome(
       : undefined;
   const isOpen = open !== undefined || safety?.answer === 'unknown' || mayBeOverloaded(cluster);
   return isOpen
-    ? answer('unknown', messages.unknown, { level: levelWord(open ?? level) })
+    ? answer('unknown', messages.unknown, { level: levelName(open ?? level) })
     : answer('ok', messages.survives, { level });
 }

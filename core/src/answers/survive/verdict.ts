@@ -4,7 +4,7 @@ import { groupBy } from '../../base/collections/maps';
 import { type Language, type Message, message, type Template } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import type { FailureLevel } from '../../model/description/levels';
-import { domainName, levelWord } from '../../model/results/names';
+import { domainName, levelName } from '../../model/results/names';
 import { overloadMessage, overloadOf } from '../../model/results/overload';
 import { percent } from '../../model/results/percent';
 import { recoveryOf, stopsService } from '../../model/results/state';
@@ -79,7 +79,7 @@ export function verdictMessages(
   const shown = levels.filter(({ level }) => level.level !== 'store' || !coversStores);
   const survived = shown.filter((level) => harmful(level) === undefined);
   const good = [...groupBy(survived, repairTemplate)].map(([template, alike]) => {
-    const words = alike.map(({ level }) => (level.ofPods === true ? 'Pod' : levelWord(level.level)));
+    const words = alike.map(({ level }) => (level.ofPods === true ? 'Pod' : levelName(level.level)));
     return message(template, { levels: joinList(words, language, 'or') });
   });
   const harms = shown.flatMap((level) => harmful(level) ?? []).map((one) => harmOf(model, one, language));

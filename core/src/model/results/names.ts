@@ -5,6 +5,11 @@ export function levelWord(level: string): string {
   return level.split('/').at(-1) ?? level;
 }
 
+/** The same for a sentence: Kubernetes's `hostname` is a host. */
+export function levelName(level: string): string {
+  return levelWord(level).replace(/^hostname$/, 'host');
+}
+
 /** Between two steps of a path. The keys of Kubernetes hold a slash, behind a prefix with a dot. */
 const betweenSteps = /(?<!(?:^|\/)[^/=]*\.[^/=]*)\/(?=(?:[^/=]*\.[^/=]*\/)?[^/=]+=)/;
 
@@ -18,5 +23,5 @@ export function shortName(path: string): string {
 /** `host h1 (z1)` for `zone=z1/host=h1`. */
 export function domainName(path: string): string {
   const [level = ''] = path.split(betweenSteps).at(-1)?.split('=') ?? [];
-  return path.includes('=') ? `${levelWord(level)} ${shortName(path)}` : path;
+  return path.includes('=') ? `${levelName(level)} ${shortName(path)}` : path;
 }

@@ -21,6 +21,6 @@ export const resourceNames: Readonly<Record<Resource, Template>> = {
   iops: { en: 'disk IOPS', 'zh-cn': '磁盘 IOPS' },
   connections: { en: 'connections', 'zh-cn': '连接数' },
   network: { en: 'network bandwidth', 'zh-cn': '网络带宽' },
-  regions: { en: 'the number of Regions', 'zh-cn': 'Region 数量' },
+  regions: { en: 'Region capacity', 'zh-cn': 'Region 数量' },
   timestamps: { en: 'timestamps', 'zh-cn': '时间戳' },
 };

@@ -115,6 +115,16 @@ describe('the summary of simulate', () => {
   }
 });
 
+describe('a missed goal for the recovery', () => {
+  it('has one time, in the headline and in the figure', () => {
+    const files = filesOf({ plan: 'workload: { data: 10 GB }\nobjectives: { rto: 5 s }' });
+    const { outcome, figures } = simulateSummary(resultOf(simulate(files, { fail: 'zone=z3' })), {
+      language,
+    });
+    assert.equal(outcome.headline, `Recovery takes ${figures[0]?.text} (goal 5.0 s)`);
+  });
+});
+
 describe('the summary of size', () => {
   // Three TiKV are enough. A month has 730 hours.
   const cases: readonly (readonly [name: string, isApart: boolean, prices: string, costs: string[]])[] = [
