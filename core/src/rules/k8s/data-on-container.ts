@@ -22,7 +22,7 @@ system, and the data is lost at the next restart of the Pod.',
     'https://docs.pingcap.com/tidb-in-kubernetes/dev/',
   ],
   example: {
-    bad: groups({ volumes: '- name: data\n  mounts:\n    - mountPath: /data\n  storage: 1Ti' }),
+    bad: groups({ volumes: '- name: data\n  mounts: []\n  storage: 1Ti' }),
     good: groups({}),
   },
   onFragments: true,

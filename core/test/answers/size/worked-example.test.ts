@@ -71,7 +71,7 @@ describe('the worked example', () => {
 
   it('says that the text’s own total is a slip, in both languages', () => {
     assert.ok(
-      result.assumptions.some((line) => /66 cores and 312 GB.*slip.*108 cores and 336 GB/.test(line)),
+      result.assumptions.some((line) => /66 cores and 312 GB.*mistake.*108 cores and 336 GB/.test(line)),
     );
     assert.ok(sized('zh-cn').assumptions.some((line) => /66 核、312 GB.*108 核、336 GB/.test(line)));
   });
