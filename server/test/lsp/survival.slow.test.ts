@@ -36,7 +36,7 @@ describe('language server: survival', () => {
     assert.deepEqual(command?.arguments, [uri, 'failures']);
     assert.match(
       client.status.findLast((status) => status.uri === uri)?.sentence ?? '',
-      /^6 stores · 3 zones/,
+      /^Survives the loss of any one host/,
     );
   });
 
