@@ -141,6 +141,10 @@ function violation(
 
 /** `az` for `zone`: a level of the same rank that these stores lack. Offered only, since the values may mean something else. */
 function synonymFixes(owned: readonly Owned[], levels: readonly Level[]): Fix[] {
+  // With a second unknown key, nothing says which key stands for which level.
+  const isOnly = ({ store, label }: Owned) =>
+    store.labels.every(({ key }) => key === label.key || levels.some(({ name }) => name === key));
+  if (!owned.every(isOnly)) return [];
   const fits = ({ store, label }: Owned, name: string) =>
     rankOf(name) !== undefined && rankOf(name) === rankOf(label.key) && labelOf(store, name) === undefined;
   return levels
