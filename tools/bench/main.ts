@@ -9,6 +9,7 @@ import { compareBuilds } from './builds';
 import { measureBusy } from './busy';
 import { measureChange } from './change';
 import { measureCheck } from './check';
+import { measureDesign } from './design';
 import { measureExactness } from './exactness';
 import { type Figure, print } from './figures';
 import { caseFiles, ownFiles } from './files';
@@ -55,6 +56,7 @@ async function main(words: readonly string[]): Promise<void> {
     { name: 'lenses', run: async () => measureLenses() },
     { name: 'placement', run: async () => measurePlacement() },
     { name: 'change', run: async () => measureChange() },
+    { name: 'design', run: async () => measureDesign() },
     {
       name: 'simulation',
       run: async () => [...measureZoneFailure(), ...measureScenarios(), ...(await measureFirstFrame())],

@@ -94,8 +94,10 @@ function typeOf(type: ValueType, node: KeyNode): { readonly [key: string]: Json 
       };
     case 'map':
       return objectOf(node);
-    case 'list':
-      return { type: 'array', ...(node.item === undefined ? {} : { items: nodeOf(node.item) }) };
+    case 'list': {
+      const list = { type: 'array', ...(node.item === undefined ? {} : { items: nodeOf(node.item) }) };
+      return type.words === undefined ? list : { anyOf: [{ enum: type.words }, list] };
+    }
     case 'formula':
       return { anyOf: [{ type: ['number', 'string'] }, interval({ type: ['number', 'string'] })] };
     case 'comparison':

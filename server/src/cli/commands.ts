@@ -3,6 +3,7 @@ import { change } from './commands/change';
 import { check } from './commands/check';
 import { collect } from './commands/collect';
 import { demo } from './commands/demo';
+import { design } from './commands/design';
 import { explain } from './commands/explain';
 import { lsp } from './commands/lsp';
 import { newCluster } from './commands/new';
@@ -13,6 +14,7 @@ import { why } from './commands/why';
 
 /** Every command, in the order of the help. */
 export const commands: readonly Command[] = [
+  design,
   newCluster,
   check,
   size,

@@ -1,6 +1,7 @@
 import { type Message, message, type Template } from '#core/base/messages/message';
 import { parseQuantity } from '#core/base/units/parse-quantity';
-import { type Call, type Refusal, refuse } from './command';
+import { maxHorizonMonths } from '#core/service/library/validate';
+import { type Call, type Flag, isRefusal, type Refusal, refuse } from './command';
 
 const said = {
   notATime: {
@@ -8,7 +9,26 @@ const said = {
     'zh-cn': '--{flag} 应为时间，例如 {example}，而不是“{value}”{near}',
   },
   near: { en: '. Did you mean {near}?', 'zh-cn': '。您是指 {near} 吗？' },
+  horizon: { en: '18 months or 3y', 'zh-cn': '18 months 或 3y' },
+  tooFar: { en: '--horizon is at most 20 years', 'zh-cn': '--horizon 最长为 20 年' },
 } as const;
+
+const monthMs = (365 * 86_400_000) / 12;
+
+export const horizonFlag: Flag = {
+  name: 'horizon',
+  type: 'text',
+  placeholder: 'TIME',
+  about: { en: 'how far to look ahead (default: 1 year)', 'zh-cn': '向前预测多久（默认：1 年）' },
+};
+
+/** Months, begun ones counted. */
+export function horizonOf(call: Call): number | Refusal | undefined {
+  const time = timeOf(call, 'horizon', said.horizon);
+  if (time === undefined || isRefusal(time)) return time;
+  const months = Math.ceil(time / monthMs - 1e-9);
+  return months > maxHorizonMonths ? refuse(message(said.tooFar)) : months;
+}
 
 /** The milliseconds that a flag gives; nothing where it is not there. */
 export function timeOf(

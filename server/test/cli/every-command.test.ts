@@ -27,6 +27,13 @@ describe('every command', () => {
   }
 
   const tests: Record<string, () => void | Promise<void>> = {
+    design() {
+      assert.match(
+        output('design --data 500GB --qps 5k --output cluster'),
+        /^✓ 3 TiKV, 2 TiDB and 3 PD survive the loss of any one host .* Relative cost .* Total 8 /,
+      );
+      assert.match(read('cluster/topology.yaml'), /^# TiDB on 8 machines/);
+    },
     new() {
       output('new --machines 9 --zones 3 --output topology.yaml');
       assert.match(read('topology.yaml'), /^# TiDB on 9 machines in 3 zones/);

@@ -1,6 +1,7 @@
 /** The modelled latency against `objectives.p99`, in the same words for `size` and the lens. */
 
 import { message, type Template } from '../../base/messages/message';
+import type { Interval } from '../../base/units/quantity';
 import { printFigure, printFigureInterval } from '../../engines/formula/derivation';
 import { cpuSkew, usesOf } from '../../model/capacity/uses';
 import type { Description } from '../../model/description/describe';
@@ -28,16 +29,24 @@ const messages = {
 /** What queries wait for. */
 const queued: readonly Resource[] = ['cpu', 'iops', 'disk-bandwidth', 'network', 'timestamps'];
 
+/** Today's p99 in ms, and the use of the busiest CPU behind it. The use is undefined where the QPS is. */
+export function modelledLatency(cluster: Description): Record<'p99' | 'use', Interval | undefined> {
+  const { subject } = cluster.demand;
+  // The textbook has no formula for latency.
+  const demand = subject.plan?.profile?.value === 'textbook' ? demandOf(subject, 'physical') : cluster.demand;
+  const sheet = demand.sheet.with([['cpu_skew', value(cpuSkew(cluster, demand), sources.topology)]]);
+  return {
+    p99: sheet.value('query_latency'),
+    use: subject.workload.knowsQueries ? sheet.value('busiest_cpu_use') : undefined,
+  };
+}
+
 /** Met or missed only if the whole range of the model is. Undefined where the plan has no such objective. */
 export function judgeLatency(cluster: Description): Judgement | undefined {
   const { subject } = cluster.demand;
   const wanted = subject.plan?.objectives.p99?.value;
   if (wanted === undefined) return undefined;
-  // The textbook has no formula for latency.
-  const demand = subject.plan?.profile?.value === 'textbook' ? demandOf(subject, 'physical') : cluster.demand;
-  const sheet = demand.sheet.with([['cpu_skew', value(cpuSkew(cluster, demand), sources.topology)]]);
-  const use = subject.workload.knowsQueries ? sheet.value('busiest_cpu_use') : undefined;
-  const p99 = sheet.value('query_latency');
+  const { use, p99 } = modelledLatency(cluster);
   const args = { wanted: printFigure(wanted.mid, 'ms') };
   const isFull = usesOf(cluster, 0).some((one) => one.use >= 1 && queued.includes(one.resource));
   if (isFull || (use?.mid ?? 0) >= 1)

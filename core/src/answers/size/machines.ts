@@ -69,7 +69,7 @@ export function machineInputs({ cluster, plan }: Subject, needs: readonly Order[
   ];
 }
 
-const hoursOfMonth = 730;
+export const hoursOfMonth = 730;
 
 /** USD a month for the machines of a component. A shared one counts for its most expensive. Null without prices. */
 export function costOf(

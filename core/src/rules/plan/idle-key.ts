@@ -111,6 +111,8 @@ function idleKeys({ plan, has, hasS3, hasLevel }: Facts): IdleKey[] {
   for (const role of Object.keys(names)) {
     for (const section of ['hardware', 'prices']) add(!has(role), section, role, reasons.role);
   }
+  idle.push({ path: ['catalogue'], reason: reasons.onlyDesign });
+  add(true, 'objectives', 'budget', reasons.onlyDesign);
   add(!hasS3, 'prices', 's3', reasons.s3);
   add(!hasS3, 'schedule', 'computeNodes', reasons.compute);
   add(!hasLevel('zone') && !hasLevel('region'), 'prices', 'traffic', reasons.traffic);

@@ -21,6 +21,10 @@ export const reasons = {
     en: '{key} changes no answer: it is overridden by {other}.',
     'zh-cn': '{key} 不影响任何结果：以 {other} 为准。',
   },
+  onlyDesign: {
+    en: '{key} changes no answer about this cluster: only `regionwise design` reads it.',
+    'zh-cn': '{key} 不影响此集群的任何结果：只有 `regionwise design` 会读取它。',
+  },
   notSized: {
     en: '{key} changes no answer: only the cores and memory of this component are counted.',
     'zh-cn': '{key} 不影响任何结果：该组件只统计 CPU 核数与内存。',

@@ -8,6 +8,7 @@ import type { Place } from '../../base/text/node';
 import { remembered } from '../../base/text/remembered';
 import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
+import { judgedObjectives } from '../../input/formats/plan/judged-objectives';
 import type { Plan } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { quorumOf } from '../majority';
@@ -47,7 +48,7 @@ const judged = remembered((cluster: Description): PlacedJudgement[] => {
 
 /** At most one for each line of `objectives`: those that are missed or unknown. */
 export function openObjectives(cluster: Cluster, plan: Plan | undefined): PlacedJudgement[] {
-  return plan === undefined || Object.keys(plan.objectives).length === 0
+  return plan === undefined || judgedObjectives.every((name) => plan.objectives[name] === undefined)
     ? []
     : judged(describeCluster(cluster, plan));
 }

@@ -15,7 +15,7 @@ import type { Cluster, Label } from '../../input/cluster/cluster';
 import { filesOf } from '../../input/cluster/described-in';
 import { fullLevelName } from '../../input/cluster/level-names';
 import type { Sourced } from '../../input/cluster/source';
-import { withSites } from '../../input/formats/operator/places';
+import { isRegionKey, withSites } from '../../input/formats/operator/places';
 import { planPath } from '../../input/formats/plan/edit';
 import type { Disk, Hardware, HostPlan, Plan, Planned } from '../../input/formats/plan/plan';
 
@@ -94,7 +94,9 @@ function withFullLevel(plan: Plan, { replication }: Cluster): Plan {
 
 function idleSites({ root, path }: Plan, users: readonly Cluster[]): Finding[] {
   const at = find(root, 'sites')?.key;
-  const isFromSite = ({ where, valueAt }: Label) => where === 'scheduling' && valueAt.block.path === path;
+  // A manifest may name the zones, but only the plan knows their regions.
+  const isFromSite = ({ key, where, valueAt }: Label) =>
+    where === 'scheduling' && (valueAt.block.path === path || isRegionKey(key));
   if (
     at === undefined ||
     users.some(({ instances }) => instances.some(({ labels }) => labels.some(isFromSite)))

@@ -5,7 +5,7 @@ import type { Language } from '../../base/messages/message';
 import { planPath } from '../analysis/plans';
 import { machinesMost } from './answers';
 import { diskFor } from './disks';
-import { kubernetesFile } from './kubernetes-file';
+import { kubernetesFile, usualPods } from './kubernetes-file';
 import { type Layout, layOut } from './layout';
 import { planFile } from './plan-file';
 import { tiupFile } from './tiup-file';
@@ -51,7 +51,7 @@ function write(
   const topology =
     wishes.platform === 'tiup'
       ? tiupFile(layout, wishes, name, language)
-      : kubernetesFile(layout, wishes, details, language);
+      : kubernetesFile(layout, wishes, { name, pods: usualPods(diskBytes) }, language);
   return [
     { name, text: topology },
     { name: planPath(name), text: planFile(layout, wishes, diskBytes, language) },

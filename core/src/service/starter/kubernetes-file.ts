@@ -1,31 +1,44 @@
 /** The TidbCluster for TiDB Operator, with the reason for each setting. */
 
 import { shellWord } from '../../answers/actions/shell';
-import { newestLts } from '../../base/facts/versions';
 import type { Language } from '../../base/messages/message';
 import { stringText } from '../../base/text/render';
 import type { Layout } from './layout';
-import { comment } from './said';
-import { replicas, type Wishes } from './wishes';
+import { comment, survivalWords } from './said';
+import { type Purpose, replicas } from './wishes';
 
+const regionKey = 'topology.kubernetes.io/region';
 const zoneKey = 'topology.kubernetes.io/zone';
 const hostKey = 'kubernetes.io/hostname';
 
-/** `diskBytes` is left out where it is still to be found. */
+/** What one Pod of each component gets. */
+export type Pods = Readonly<Record<'pd' | 'tikv' | 'tidb', Resources>>;
+
+/** The Pods of `new`. `diskBytes` is left out where it is still to be found. */
+export function usualPods(diskBytes: number | undefined): Pods {
+  return {
+    pd: { cpu: 2, memory: '8Gi', storage: '100Gi' },
+    tikv: { cpu: 8, memory: '32Gi', storage: volume(diskBytes) },
+    tidb: { cpu: 4, memory: '16Gi' },
+  };
+}
+
 export function kubernetesFile(
   layout: Layout,
-  wishes: Wishes,
-  { name, diskBytes }: { readonly name: string; readonly diskBytes: number | undefined },
+  wishes: Purpose,
+  { name, pods }: { readonly name: string; readonly pods: Pods },
   language: Language,
 ): string {
-  const { machines, zones, hasZones, stores } = layout;
+  const { machines, zones, hasZones, stores, copies, isolation, version } = layout;
   const say = (word: Parameters<typeof comment>[0], column: number, args = {}) =>
     comment(word, language, column, args);
-  const survives = { zone: 'survivesZone', machine: 'survivesMachine', nothing: 'survivesNothing' } as const;
   const count = (role: 'pd' | 'tidb') => machines.filter((machine) => machine[role]).length;
   const levels = hasZones ? [zoneKey, hostKey] : [hostKey];
+  const labels = machines[0]?.region === undefined ? levels : [regionKey, ...levels];
+  // A single zone is named only if the user chose it.
+  const namesZones = hasZones || layout.isPinned;
   return [
-    ...say(survives[wishes.survive], 0, { machines: machines.length, zones: zones.length }),
+    ...say(survivalWords[wishes.survive], 0, { machines: machines.length, zones: zones.length }),
     ...say('deploy', 0),
     '#   kubectl create namespace tidb',
     `#   kubectl apply -f ${shellWord(name)}`,
@@ -35,7 +48,7 @@ export function kubernetesFile(
     '  name: tidb',
     '  namespace: tidb',
     'spec:',
-    `  version: ${newestLts}`,
+    `  version: ${version}`,
     '  timezone: UTC',
     ...say('retain', 2),
     '  pvReclaimPolicy: Retain',
@@ -44,26 +57,32 @@ export function kubernetesFile(
     ...say('spread', 2),
     '  topologySpreadConstraints:',
     ...levels.map((key) => `    - topologyKey: ${key}`),
-    ...(hasZones ? zoneLines(zones, wishes.zones.given === undefined ? say('zoneNames', 16) : []) : []),
+    ...(namesZones ? zoneLines(zones, wishes.zones.given === undefined ? say('zoneNames', 16) : []) : []),
     '  pd:',
     '    baseImage: pingcap/pd',
-    ...(stores < replicas ? [] : say('members', 4)),
+    ...(stores < replicas ? [] : say(copies > replicas ? 'fiveMembers' : 'members', 4)),
     `    replicas: ${count('pd')}`,
     ...say('failover', 4),
     '    maxFailoverCount: 0',
-    ...resources({ cpu: 2, memory: '8Gi', storage: '100Gi' }),
+    ...resources(pods.pd),
     '    config: |',
     '      [replication]',
-    ...say(stores < replicas ? 'oneCopy' : 'copies', 6),
-    `      max-replicas = ${stores < replicas ? 1 : replicas}`,
+    ...say(stores < replicas ? 'oneCopy' : copies > replicas ? 'fiveCopies' : 'copies', 6),
+    `      max-replicas = ${stores < replicas ? 1 : copies}`,
     ...say(hasZones ? 'zoneLevels' : 'hostLevel', 6),
-    `      location-labels = [${levels.map((key) => JSON.stringify(key)).join(', ')}]`,
+    `      location-labels = [${labels.map((key) => JSON.stringify(key)).join(', ')}]`,
+    ...(isolation === 'host' || stores <= copies
+      ? []
+      : [
+          ...say('wideIsolation', 6, { level: isolation }),
+          `      isolation-level = "${isolation === 'zone' ? zoneKey : regionKey}"`,
+        ]),
     '  tikv:',
     '    baseImage: pingcap/tikv',
     `    replicas: ${stores}`,
     '    maxFailoverCount: 0',
     ...say('memoryLimit', 4),
-    ...resources({ cpu: 8, memory: '32Gi', storage: volume(diskBytes) }),
+    ...resources(pods.tikv),
     '    config: {}',
     '  tidb:',
     '    baseImage: pingcap/tidb',
@@ -71,7 +90,7 @@ export function kubernetesFile(
     '    maxFailoverCount: 0',
     '    service:',
     '      type: ClusterIP',
-    ...resources({ cpu: 4, memory: '16Gi' }),
+    ...resources(pods.tidb),
     '    config: {}',
     '',
   ].join('\n');

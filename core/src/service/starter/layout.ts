@@ -1,9 +1,12 @@
 /** Which machine of a new cluster runs what. */
+import { newestLts } from '../../base/facts/versions';
 import { replicas, type Wishes } from './wishes';
 
 export interface Machine {
   readonly address: string;
   readonly zone: string;
+  /** Given only where the machines stand in several. */
+  readonly region?: string | undefined;
   readonly pd: boolean;
   readonly tidb: boolean;
   readonly tikv: boolean;
@@ -19,9 +22,16 @@ export interface Layout {
    * holds a majority of the copies, and labels for zones would promise what is not there.
    */
   readonly hasZones: boolean;
+  /** The machines must stand in `zones`, even where the copies are not spread over them. */
+  readonly isPinned?: boolean;
   /** TiKV shares machines with TiDB. */
   readonly isShared: boolean;
   readonly stores: number;
+  /** Of all data, where there are enough stores. */
+  readonly copies: number;
+  /** The level at which PD never puts two copies together. */
+  readonly isolation: 'host' | 'zone' | 'region';
+  readonly version: string;
 }
 
 /** One machine in so many serves SQL, the others hold data. */
@@ -60,7 +70,7 @@ export function layOut({
   const monitoring = watcher >= 0 ? watcher : roles.findLastIndex(({ tidb }) => tidb);
   return {
     machines: places.map(({ zone, at }, index) => ({
-      address: machines.given?.[index] ?? `10.0.${zone + 1}.${at + 1}`,
+      address: machines.given?.[index] ?? exampleAddress(zone, at),
       zone: names[zone] ?? '',
       ...(roles[index] ?? { pd: false, tidb: false, tikv: false }),
       monitoring: index === monitoring,
@@ -69,14 +79,23 @@ export function layOut({
     hasZones,
     isShared,
     stores: roles.filter(({ tikv }) => tikv).length,
+    copies: replicas,
+    isolation: 'host',
+    version: newestLts,
   };
 }
 
-function exampleZone(platform: Wishes['platform'], at: number): string {
+/** Of the machine `at` in a zone, both from 0. */
+export function exampleAddress(zone: number, at: number): string {
+  return `10.${Math.floor(at / 254)}.${zone + 1}.${(at % 254) + 1}`;
+}
+
+/** The name of a zone, from 0. */
+export function exampleZone(platform: Wishes['platform'], at: number): string {
   return platform === 'tiup' ? `z${at + 1}` : `zone-${'abcdefghi'.charAt(at)}`;
 }
 
 /** Of `total` in `parts`, as even as can be, the larger ones first. */
-function share(total: number, parts: number, at: number): number {
+export function share(total: number, parts: number, at: number): number {
   return Math.floor(total / parts) + (at < total % parts ? 1 : 0);
 }

@@ -2,8 +2,9 @@
 import type { Language } from '../../base/messages/message';
 import { stringText } from '../../base/text/render';
 import { printBytes } from '../../base/units/print';
-import type { Layout } from './layout';
+import type { Layout, Machine } from './layout';
 import { comment } from './said';
+import { placeLabels } from './tiup-file';
 import type { Wishes } from './wishes';
 
 /** `diskBytes` is left out where it is still to be found. */
@@ -20,8 +21,6 @@ export function planFile(
     nothing: 'none',
   } as const;
   const disk = diskBytes === undefined ? '' : `, disk: ${printBytes(diskBytes)}`;
-  // The place of a store is in its labels; of a machine without one only the plan can tell.
-  const placed = isTiUP && hasZones ? machines.filter(({ tikv }) => !tikv) : [];
   return [
     ...comment('plan', language, 0),
     'workload:',
@@ -42,10 +41,15 @@ export function planFile(
               ]),
         ]
       : []),
-    ...(placed.length === 0 ? [] : [...comment('places', language, 0), 'hosts:']),
-    ...placed.map(
-      ({ address, zone }) => `  ${stringText(address)}: { labels: { zone: ${stringText(zone)} } }`,
-    ),
+    ...(isTiUP && hasZones ? hostLines(machines, language) : []),
     '',
   ].join('\n');
+}
+
+/** The section `hosts`. The place of a store is in its labels; of a machine without one only the plan can tell. */
+export function hostLines(machines: readonly Machine[], language: Language): readonly string[] {
+  const lines = machines
+    .filter(({ tikv }) => !tikv)
+    .map((machine) => `  ${stringText(machine.address)}: { labels: { ${placeLabels(machine)} } }`);
+  return lines.length === 0 ? [] : [...comment('places', language, 0), 'hosts:', ...lines];
 }

@@ -7,6 +7,10 @@ const words = {
     en: 'TiDB on {machines} machines in {zones} zones. It keeps serving when any one zone fails.',
     'zh-cn': '{machines} 台机器、{zones} 个可用区的 TiDB 集群。任意 1 个可用区故障时仍可提供服务。',
   },
+  survivesRegion: {
+    en: 'TiDB on {machines} machines in {zones} regions. It keeps serving when any one region fails.',
+    'zh-cn': '{machines} 台机器、{zones} 个地域的 TiDB 集群。任意 1 个地域故障时仍可提供服务。',
+  },
   survivesMachine: {
     en: 'TiDB on {machines} machines. It keeps serving when any one machine fails.',
     'zh-cn': '{machines} 台机器的 TiDB 集群。任意 1 台机器故障时仍可提供服务。',
@@ -28,6 +32,10 @@ const words = {
     en: 'Three copies of all data. When one is lost, two are still a majority.',
     'zh-cn': '全部数据保存三个副本。失去一个后，剩余两个仍为多数派。',
   },
+  fiveCopies: {
+    en: 'Five copies of all data. When two are lost, three are still a majority.',
+    'zh-cn': '全部数据保存五个副本。失去两个后，剩余三个仍为多数派。',
+  },
   zoneLevels: {
     en: 'PD puts the copies in different zones, and within a zone on different machines.',
     'zh-cn': 'PD 将副本放在不同的可用区；同一可用区内放在不同的机器上。',
@@ -44,6 +52,10 @@ const words = {
     en: 'Never two copies on one machine, even while others are down.',
     'zh-cn': '即使其他机器故障，也不会在同一台机器上放置两个副本。',
   },
+  wideIsolation: {
+    en: 'Never two copies in one {level}, even while others are down.',
+    'zh-cn': '即使其他 {level} 故障，也不会在同一个 {level} 放置两个副本。',
+  },
   sharedMemory: {
     en: 'TiKV takes 45 % of the memory by default. Here it shares the machine with TiDB and PD.',
     'zh-cn': 'TiKV 默认占用 45% 的内存。此处它与 TiDB、PD 共用机器。',
@@ -51,6 +63,10 @@ const words = {
   members: {
     en: 'Two of three PD are a majority, so one may fail.',
     'zh-cn': '三个 PD 中的两个即为多数派，失去一个没有影响。',
+  },
+  fiveMembers: {
+    en: 'Three of five PD are a majority, so two may fail.',
+    'zh-cn': '五个 PD 中的三个即为多数派，失去两个没有影响。',
   },
   tidb: {
     en: 'SQL. Put a load balancer in front of them.',
@@ -82,6 +98,10 @@ const words = {
     en: 'The machines. Replace these figures with yours: sizes are checked against them.',
     'zh-cn': '机器规格。请改为实际配置：容量与内存据此检查。',
   },
+  designed: {
+    en: 'The machines of the design. Sizes are checked against them.',
+    'zh-cn': '设计方案选用的机型。容量与内存据此检查。',
+  },
   places: {
     en: 'Where the machines without data are. The others have labels in the topology.',
     'zh-cn': '不含数据的机器所在的可用区。其余机器的位置见拓扑文件中的标签。',
@@ -107,6 +127,14 @@ const words = {
     'zh-cn': '故障时不新增 Pod：按上述分布约束，它们会一直处于 Pending。',
   },
 } as const satisfies Readonly<Record<string, Template>>;
+
+/** The first comment of a topology, by what it survives. */
+export const survivalWords = {
+  region: 'survivesRegion',
+  zone: 'survivesZone',
+  machine: 'survivesMachine',
+  nothing: 'survivesNothing',
+} as const;
 
 /** Columns of a line of comment at most. */
 const columnsMost = 100;

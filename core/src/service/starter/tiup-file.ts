@@ -1,15 +1,15 @@
 /** The topology for TiUP, with the reason for each setting. */
 
 import { shellWord } from '../../answers/actions/shell';
-import { newestLts } from '../../base/facts/versions';
-import type { Language } from '../../base/messages/message';
+import type { Arguments, Language } from '../../base/messages/message';
 import { stringText } from '../../base/text/render';
 import type { Layout, Machine } from './layout';
-import { comment } from './said';
-import { replicas, type Wishes } from './wishes';
+import { comment, survivalWords } from './said';
+import { type Purpose, replicas } from './wishes';
 
-export function tiupFile(layout: Layout, wishes: Wishes, name: string, language: Language): string {
-  const { machines, hasZones } = layout;
+export function tiupFile(layout: Layout, wishes: Purpose, name: string, language: Language): string {
+  const { machines, hasZones, copies, version } = layout;
+  const hasAllInEachZone = hasZones && layout.zones.length <= copies;
   const say = (word: Parameters<typeof comment>[0], column: number, args = {}) =>
     comment(word, language, column, args);
   const section = (key: string, role: 'pd' | 'tidb' | 'tikv' | 'monitoring', more: Lines = () => []) => [
@@ -18,14 +18,13 @@ export function tiupFile(layout: Layout, wishes: Wishes, name: string, language:
       .filter((machine) => machine[role])
       .flatMap((machine, index) => [`  - host: ${stringText(machine.address)}`, ...more(machine, index)]),
   ];
-  const survives = { zone: 'survivesZone', machine: 'survivesMachine', nothing: 'survivesNothing' } as const;
   return lines([
-    ...say(survives[wishes.survive], 0, { machines: machines.length, zones: layout.zones.length }),
+    ...say(survivalWords[wishes.survive], 0, { machines: machines.length, zones: layout.zones.length }),
     ...(wishes.machines.given === undefined ? say('exampleAddresses', 0) : []),
     ...say('deploy', 0),
     `#   tiup cluster check ${shellWord(name)} --user root`,
-    `#   tiup cluster deploy NAME ${newestLts} ${shellWord(name)} --user root`,
-    `# regionwise: version=${newestLts}`,
+    `#   tiup cluster deploy NAME ${version} ${shellWord(name)} --user root`,
+    `# regionwise: version=${version}`,
     '',
     'global:',
     '  user: tidb',
@@ -40,7 +39,7 @@ export function tiupFile(layout: Layout, wishes: Wishes, name: string, language:
       ? ['  tikv:', ...say('sharedMemory', 4), '    storage.block-cache.capacity: 20GiB']
       : []),
     '',
-    ...(layout.stores < replicas ? [] : say('members', 0)),
+    ...(layout.stores < replicas ? [] : say(copies > replicas ? 'fiveMembers' : 'members', 0)),
     ...section('pd_servers', 'pd'),
     '',
     ...say(layout.stores < replicas ? 'oneTidb' : 'tidb', 0),
@@ -48,13 +47,13 @@ export function tiupFile(layout: Layout, wishes: Wishes, name: string, language:
       tikv ? ['    resource_control:', '      memory_limit: 24G'] : [],
     ),
     '',
-    ...say(hasZones ? 'storesInZones' : layout.stores < replicas ? 'oneStore' : 'stores', 0),
-    ...section('tikv_servers', 'tikv', ({ zone }, index) =>
+    ...say(hasAllInEachZone ? 'storesInZones' : layout.stores < replicas ? 'oneStore' : 'stores', 0),
+    ...section('tikv_servers', 'tikv', (machine, index) =>
       layout.stores < replicas
         ? []
         : [
             '    config:',
-            `      server.labels: { ${hasZones ? `zone: ${stringText(zone)}, ` : ''}host: h${index + 1} }`,
+            `      server.labels: { ${hasZones ? `${placeLabels(machine)}, ` : ''}host: h${index + 1} }`,
           ],
     ),
     '',
@@ -64,20 +63,30 @@ export function tiupFile(layout: Layout, wishes: Wishes, name: string, language:
   ]);
 }
 
+/** `region: east, zone: z1`. */
+export function placeLabels({ region, zone }: Machine): string {
+  return `${region === undefined ? '' : `region: ${stringText(region)}, `}zone: ${stringText(zone)}`;
+}
+
 type Lines = (machine: Machine, index: number) => readonly string[];
 
 function replicationLines(
-  { hasZones, stores, zones }: Layout,
-  say: (word: Parameters<typeof comment>[0], column: number) => readonly string[],
+  { hasZones, stores, zones, copies, isolation, machines }: Layout,
+  say: (word: Parameters<typeof comment>[0], column: number, args?: Arguments) => readonly string[],
 ): readonly string[] {
   if (stores < replicas) return [...say('oneCopy', 4), '    replication.max-replicas: 1'];
+  const wide = machines[0]?.region === undefined ? 'zone, ' : 'region, zone, ';
+  const isolated = [
+    ...say(isolation === 'host' ? 'isolation' : 'wideIsolation', 4, { level: isolation }),
+    `    replication.isolation-level: ${isolation}`,
+  ];
   return [
-    ...say('copies', 4),
-    `    replication.max-replicas: ${replicas}`,
+    ...say(copies > replicas ? 'fiveCopies' : 'copies', 4),
+    `    replication.max-replicas: ${copies}`,
     ...say(hasZones ? 'zoneLevels' : zones.length > 1 ? 'twoZones' : 'hostLevel', 4),
-    `    replication.location-labels: [${hasZones ? 'zone, ' : ''}host]`,
+    `    replication.location-labels: [${hasZones ? wide : ''}host]`,
     // With as many machines as copies it would keep PD from nothing and be told as a risk.
-    ...(stores > replicas ? [...say('isolation', 4), '    replication.isolation-level: host'] : []),
+    ...(stores > copies ? isolated : []),
   ];
 }
 

@@ -16,6 +16,11 @@ export interface Wishes {
   readonly data: string;
 }
 
+/** What the comments in a topology tell of the wishes. */
+export interface Purpose extends Pick<Wishes, 'machines' | 'zones'> {
+  readonly survive: Survival | 'region';
+}
+
 /** Addresses of machines or names of zones; where only their number was given, they are made up. */
 export interface Names {
   readonly count: number;

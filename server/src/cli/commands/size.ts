@@ -2,7 +2,6 @@ import { sizeSummary } from '#core/answers/summary/size';
 import { nearest } from '#core/base/findings/nearest';
 import { message } from '#core/base/messages/message';
 import { size as sizeFiles } from '#core/index';
-import { maxHorizonMonths } from '#core/service/library/validate';
 import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
@@ -11,17 +10,13 @@ import { allFlag, clusterFlag, clusterVersionFlag, formatFlag, stateFlag } from 
 import { derivationText } from '../output/derivation-text';
 import { printAnswer } from '../output/print-answer';
 import { tellWarnings } from '../output/warnings';
-import { timeOf } from '../time-flag';
+import { horizonFlag, horizonOf } from '../time-flag';
 import { words } from '../words';
 
 const said = {
   noFigure: { en: 'no figure "{name}"{near}', 'zh-cn': '没有名为“{name}”的数值{near}' },
   near: { en: '. Did you mean {near}?', 'zh-cn': '。您是指 {near} 吗？' },
-  horizon: { en: '18 months or 3y', 'zh-cn': '18 months 或 3y' },
-  tooFar: { en: '--horizon is at most 20 years', 'zh-cn': '--horizon 最长为 20 年' },
 } as const;
-
-const monthMs = (365 * 86_400_000) / 12;
 
 /** `regionwise size`: what a workload needs of a cluster, and what the cluster has. */
 export const size: Command = {
@@ -47,12 +42,7 @@ export const size: Command = {
   ],
   flags: [
     formatFlag('text', 'json'),
-    {
-      name: 'horizon',
-      type: 'text',
-      placeholder: 'TIME',
-      about: { en: 'how far to look ahead (default: 1 year)', 'zh-cn': '向前预测多久（默认：1 年）' },
-    },
+    horizonFlag,
     {
       name: 'explain',
       type: 'text',
@@ -105,14 +95,6 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   }
   printAnswer(call, result, sizeSummary);
   return exitCode.clean;
-}
-
-/** Months, begun ones counted. */
-function horizonOf(call: Call): number | Refusal | undefined {
-  const time = timeOf(call, 'horizon', said.horizon);
-  if (time === undefined || isRefusal(time)) return time;
-  const months = Math.ceil(time / monthMs - 1e-9);
-  return months > maxHorizonMonths ? refuse(message(said.tooFar)) : months;
 }
 
 function noFigure(name: string, names: readonly string[], { language }: Call): Refusal {

@@ -1,5 +1,6 @@
 /** Every key of a plan file, in the order of the design. */
 import { type KeySpec, keyTree } from '../schema/key-spec';
+import { catalogue } from './keys/catalogue';
 import { methods, objectives, observed, version } from './keys/goals';
 import { failures, machines, network, prices, schedule } from './keys/surroundings';
 import { workload } from './keys/workload';
@@ -10,6 +11,7 @@ export const planKeys: readonly KeySpec[] = [
   ...observed,
   ...objectives,
   ...machines,
+  ...catalogue,
   ...network,
   ...failures,
   ...prices,

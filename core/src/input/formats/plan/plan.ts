@@ -23,6 +23,8 @@ export interface Plan {
   /** By address, as the topology writes it. */
   readonly hosts: ReadonlyMap<string, HostPlan>;
   readonly sites: readonly Site[];
+  /** Empty where the plan has none, or names a built-in one. */
+  readonly catalogue: readonly CatalogueMachine[];
   readonly network: Network;
   readonly failures: Failures;
   readonly prices: Prices;
@@ -87,6 +89,7 @@ export interface Objectives {
   readonly rpo?: Planned<'duration'>;
   readonly p99?: Planned<'duration'>;
   readonly headroom?: Planned<'share'>;
+  readonly budget?: Planned<'nodePrice'>;
 }
 
 export interface Hardware {
@@ -122,6 +125,20 @@ export interface Site {
   readonly zone: string;
   readonly region?: string;
   readonly at: Place;
+}
+
+/** A kind of machine that can be bought. */
+export interface CatalogueMachine {
+  readonly name: string;
+  readonly cpuCores: number;
+  readonly memoryBytes: number;
+  /** 0 without a data disk. */
+  readonly diskBytes: number;
+  /** USD an hour. */
+  readonly price?: number;
+  /** The components that it may run; any where absent. */
+  readonly for?: readonly string[];
+  readonly available?: number;
 }
 
 export interface Network {

@@ -12,9 +12,11 @@ import { readAmount } from '../schema/amount';
 import { childOf, type KeyNode } from '../schema/key-spec';
 import { codesOf } from '../schema/said';
 import { validate } from '../schema/validate';
+import { checkCatalogue } from './catalogue';
 import { checkFormulas, readFormulas } from './formulas';
 import { planTree } from './keys';
 import type {
+  CatalogueMachine,
   Disk,
   Hardware,
   HostPlan,
@@ -59,6 +61,7 @@ export function readPlan(parsed: ParsedFile): PlanFile {
     hardware: new Map(at.below('hardware').each((inner, key) => [key, readHardware(inner)] as const)),
     hosts: new Map(at.below('hosts').each((inner, key, pair) => [key, readHost(inner, pair)] as const)),
     sites: at.items('sites', readSite),
+    catalogue: at.items('catalogue', readCatalogueMachine),
     network: readNetwork(at.below('network')),
     failures: readFailures(at.below('failures')),
     prices: readPrices(at.below('prices')),
@@ -69,6 +72,7 @@ export function readPlan(parsed: ParsedFile): PlanFile {
   const findings = [
     ...validate(document?.root, planTree, planCodes, 'plan'),
     ...checkStatements(plan, planCodes),
+    ...checkCatalogue(root, planCodes),
     ...checkFormulas(formulas),
   ];
   return { plan, findings };
@@ -214,6 +218,7 @@ function readObjectives(at: Reader): Plan['objectives'] {
     rpo: at.quantity('rpo', 'duration'),
     p99: at.quantity('p99', 'duration'),
     headroom: at.quantity('headroom', 'share'),
+    budget: at.quantity('budget', 'nodePrice'),
   });
 }
 
@@ -251,6 +256,22 @@ function readHost(at: Reader, pair: MapNode['pairs'][number]): HostPlan {
 function readSite(at: Reader): Site | undefined {
   const zone = at.text('zone');
   return zone && present<Site>({ zone: zone.value, region: at.text('region')?.value, at: zone.at });
+}
+
+function readCatalogueMachine(at: Reader, map: MapNode): CatalogueMachine | undefined {
+  const name = at.text('name')?.value;
+  const cpuCores = at.quantity('cpu', 'cores')?.value.mid;
+  const memoryBytes = at.quantity('memory', 'bytes')?.value.mid;
+  if (name === undefined || cpuCores === undefined || memoryBytes === undefined) return undefined;
+  return present<CatalogueMachine>({
+    name,
+    cpuCores,
+    memoryBytes,
+    diskBytes: at.quantity('disk', 'bytes')?.value.mid ?? 0,
+    price: at.quantity('price', 'nodePrice')?.value.mid,
+    for: asSequence(find(map, 'for')?.value)?.items.flatMap((item) => asScalar(item)?.text ?? []),
+    available: at.integer('available')?.value,
+  });
 }
 
 function readNetwork(at: Reader): Plan['network'] {

@@ -14,7 +14,8 @@ export type ValueType =
   | { readonly kind: 'word-or-map'; readonly words: readonly string[] }
   | { readonly kind: 'text'; readonly pattern?: RegExp }
   | { readonly kind: 'map' }
-  | { readonly kind: 'list' }
+  /** One of the `words` may stand for the whole list. */
+  | { readonly kind: 'list'; readonly words?: readonly string[] }
   /** An expression, a number or an interval, judged by `formula`. */
   | { readonly kind: 'formula' }
   /** `< 30 s`: an operator and a quantity. */

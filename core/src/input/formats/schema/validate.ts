@@ -59,6 +59,8 @@ function validateValue(pair: Pair, value: YamlNode | undefined, node: KeyNode, c
       if (found.kind === 'map') return validateMap(found, node, codes, key);
       return [tell(codes.type, found, said.wantedMap, { where: key })];
     case 'list':
+      if (found.kind === 'scalar' && type.words !== undefined)
+        return type.words.includes(found.text) ? [] : [badWord(found, type.words, codes)];
       if (found.kind !== 'sequence') return [tell(codes.type, found, said.wantedList, { where: key })];
       return found.items.flatMap((item) => validateItem(pair, item, node, codes));
     case 'word-or-map':

@@ -104,6 +104,8 @@ const usual = {
 
 /** The keys without which one of this kind cannot be judged. */
 function besides(path: string): Record<string, string> {
+  if (path.startsWith('catalogue'))
+    return { 'catalogue[].name': 'small', 'catalogue[].cpu': '8', 'catalogue[].memory': '32 GiB' };
   if (/p99|rpo/.test(path)) return { 'network.host': '1 ms', 'objectives.survive': 'zone' };
   if (path.startsWith('workload.tables'))
     return {

@@ -1,7 +1,7 @@
 /** `version`, `profile` and `formulas`; `observed` and `objectives`. */
 import { profiles } from '../../../../engines/formula/catalogue';
 import type { KeySpec } from '../../schema/key-spec';
-import { byteRate, count, share, size, time } from './types';
+import { byteRate, count, price, share, size, time } from './types';
 
 export const version: readonly KeySpec[] = [
   {
@@ -157,6 +157,15 @@ export const objectives: readonly KeySpec[] = [
     description: { en: 'Space to keep free on the disks.', 'zh-cn': '磁盘需保留的余量。' },
     fallback: '20 %',
     example: '20 %',
+  },
+  {
+    path: 'objectives.budget',
+    type: { ...price, max: '1000000 USD/h', interval: false },
+    description: {
+      en: 'The most that a cluster from `regionwise design` may cost. It needs a `catalogue` with prices.',
+      'zh-cn': '`regionwise design` 所设计集群的费用上限。需要带价格的 `catalogue`。',
+    },
+    example: '20000 USD/month',
   },
 ];
 

@@ -58,8 +58,9 @@ export const machines: readonly KeySpec[] = [
     path: 'sites',
     type: { kind: 'list' },
     description: {
-      en: 'The zones of the Kubernetes Nodes. Pods that the manifest spreads evenly by zone are placed in them.',
-      'zh-cn': 'Kubernetes Node 所在的可用区。清单中按可用区均匀打散的 Pod 会分布到这些可用区。',
+      en: 'The zones in which machines may stand. `regionwise design` chooses among them. Pods that a manifest spreads evenly by zone are placed in them.',
+      'zh-cn':
+        '机器可位于的可用区。`regionwise design` 从中选择。清单中按可用区均匀打散的 Pod 会分布到这些可用区。',
     },
   },
   { path: 'sites[]', type: { kind: 'map' }, description: { en: 'One zone.', 'zh-cn': '一个可用区。' } },

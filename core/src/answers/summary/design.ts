@@ -1,0 +1,187 @@
+/** The summary of `design`: what to buy, where it stands and what it costs. */
+
+import { type Format, formatIn, type Language, type Template } from '../../base/messages/message';
+import { printBytes, printNumber, printShare } from '../../base/units/print';
+import { printDuration } from '../../model/results/amounts';
+import type { Design, DesignNodes, DesignResult } from '../../model/results/design-result';
+import type { NextStep } from '../../model/results/next-step';
+import type { Section, Summary, Table } from '../../model/results/summary';
+import { componentNames } from '../../model/sizing/components';
+import { sum } from '../../model/sizing/intervals';
+import { shellWord } from '../actions/shell';
+import { left, right, type SummaryOptions, summaryOf } from './parts';
+
+const messages = {
+  cheapest: { en: 'the cheapest design', 'zh-cn': '成本最低的方案' },
+  replicas: { en: '{replicas} replicas', 'zh-cn': '{replicas} 副本' },
+  horizon: { en: 'for {horizon} months', 'zh-cn': '满足未来 {horizon} 个月' },
+  role: { en: 'Role', 'zh-cn': '组件' },
+  count: { en: 'Count', 'zh-cn': '数量' },
+  zones: { en: 'By zone', 'zh-cn': '各可用区' },
+  machine: { en: 'Machine', 'zh-cn': '机型' },
+  USD: { en: 'USD a month', 'zh-cn': '美元/月' },
+  relative: { en: 'Relative cost', 'zh-cn': '相对成本' },
+  cores: { en: '{cores} cores', 'zh-cn': '{cores} 核' },
+  traffic: { en: 'Traffic', 'zh-cn': '流量' },
+  total: { en: 'Total', 'zh-cn': '合计' },
+  simulated: {
+    en: 'In a simulated failure of {failure}, service is back within {time}.',
+    'zh-cn': '模拟 {failure} 故障，服务在 {time}内恢复。',
+  },
+  wider: {
+    en: 'Surviving the loss of a {level} takes {machines} machines and costs {more} more.',
+    'zh-cn': '若要承受 {level} 故障，需要 {machines} 台机器，成本增加 {more}。',
+  },
+  five: {
+    en: 'Five replicas keep their majority if any two machines fail. That takes {machines} machines and costs {more} more.',
+    'zh-cn': '五副本在任意两台机器故障时仍保持多数派，需要 {machines} 台机器，成本增加 {more}。',
+  },
+  safer: { en: 'A safer design', 'zh-cn': '更安全的方案' },
+  saferContents: { en: 'a safer design', 'zh-cn': '更安全的方案' },
+  rejected: { en: 'Rejected', 'zh-cn': '未采用的方案' },
+  rejectedContents: { en: 'what was rejected', 'zh-cn': '未采用的方案' },
+  reason: { en: '{what}: {reason}.', 'zh-cn': '{what}：{reason}。' },
+  write: { en: 'Write the topology and its plan.', 'zh-cn': '生成拓扑文件及其规划文件。' },
+  check: {
+    en: 'Replace the example addresses and names in {folder} with yours, and check the files.',
+    'zh-cn': '将 {folder} 中的示例地址和名称改为实际值，然后检查文件。',
+  },
+  change: {
+    en: 'Give the new nodes in {folder} their real addresses, and plan the steps.',
+    'zh-cn': '为 {folder} 中的新节点填写实际地址，然后生成变更步骤。',
+  },
+  relax: { en: 'Change the plan as one of the lines above says.', 'zh-cn': '按上面任一条建议修改规划文件。' },
+} satisfies Record<string, Template>;
+
+export interface DesignSummaryOptions extends SummaryOptions {
+  /** The arguments that ask for the same design again. */
+  readonly input: readonly string[];
+  /** The folder that the files were written to. */
+  readonly output?: string | undefined;
+  /** The path of today's topology. */
+  readonly from?: string | undefined;
+}
+
+export function designSummary(result: DesignResult, options: DesignSummaryOptions): Summary {
+  const { language } = options;
+  const format = formatIn(language);
+  const [first, second] = result.designs;
+  const rejected: Section = {
+    id: 'rejected',
+    title: format(messages.rejected),
+    contents: format(messages.rejectedContents),
+    items: result.rejected.map((one) => format(messages.reason, one)),
+  };
+  const horizon = format(messages.horizon, { horizon: result.horizon });
+  const parts =
+    first === undefined
+      ? {
+          subject: [],
+          notes: [
+            ...(rejected.items ?? [])
+              .slice(0, 1)
+              .map((text) => ({ text: String(text), status: 'failed' as const })),
+            ...result.instead.map((text) => ({ text })),
+          ],
+          next: result.instead.length === 0 ? [] : [{ title: format(messages.relax), commands: [] }],
+          sections: [rejected],
+        }
+      : {
+          subject: [
+            options.from ?? format(messages.cheapest),
+            format(messages.replicas, { replicas: first.replicas }),
+          ],
+          table: tableOf(first, format),
+          notes: [...result.notes, ...remarks(first, second, language)].map((text) => ({ text })),
+          next: [nextStep(options, format)],
+          sections: [...(second === undefined ? [] : [saferSection(second, format)]), rejected],
+        };
+  // The last part of the subject is the path of other answers.
+  return summaryOf({ ...result, path: horizon }, options, parts);
+}
+
+function saferSection(design: Design, format: Format): Section {
+  return {
+    id: 'safer',
+    title: format(messages.safer),
+    contents: format(messages.saferContents),
+    table: tableOf(design, format),
+  };
+}
+
+function tableOf(design: Design, format: Format): Table {
+  const { nodes, costPerMonth, costUnit } = design;
+  const zones = [...new Set(nodes.flatMap(({ byZone }) => Object.keys(byZone)))];
+  const counts = (own: readonly DesignNodes[]) => {
+    const [count, added] = [sum(own.map((one) => one.count)), sum(own.map((one) => one.added))];
+    const byZone = zones.map((zone) => sum(own.map((one) => one.byZone[zone] ?? 0)));
+    return [added === count || added === 0 ? `${count}` : `${count} (+${added})`, byZone.join(' + ')];
+  };
+  const traffic = costPerMonth - sum(nodes.map((one) => one.costPerMonth));
+  const names = zones.join(' + ');
+  return {
+    columns: [
+      left(format(messages.role)),
+      right(format(messages.count)),
+      left(names.length > 0 && names.length <= 26 ? names : format(messages.zones)),
+      left(format(messages.machine)),
+      right(format(messages[costUnit])),
+    ],
+    rows: [
+      ...nodes.map((one) => [
+        componentNames[one.component],
+        ...counts([one]),
+        machineText(one, format),
+        printNumber(one.costPerMonth),
+      ]),
+      ...(traffic < 0.5 ? [] : [[format(messages.traffic), '', '', '', printNumber(traffic)]]),
+      [format(messages.total), ...counts(nodes), '', printNumber(costPerMonth)],
+    ],
+  };
+}
+
+function machineText(
+  { machine, each: { cores, memoryBytes, diskBytes } }: DesignNodes,
+  format: Format,
+): string {
+  const size = (bytes: number) => printBytes(bytes, bytes % 1024 ** 3 === 0 ? 'binary' : 'decimal');
+  const parts = [
+    format(messages.cores, { cores }),
+    size(memoryBytes),
+    ...(diskBytes > 0 ? [size(diskBytes)] : []),
+  ];
+  return `${machine}: ${parts.join(', ')}`;
+}
+
+function remarks(
+  { limit, simulated, survives, costPerMonth }: Design,
+  safer: Design | undefined,
+  language: Language,
+): string[] {
+  const format = formatIn(language);
+  const sentences = limit === null ? [] : [limit.sentence];
+  if (simulated !== null) {
+    const time = printDuration(simulated.downtimeMs, language);
+    sentences.push(format(messages.simulated, { failure: simulated.failure, time }));
+  }
+  if (safer !== undefined) {
+    const args = {
+      level: safer.survives,
+      machines: sum(safer.nodes.map(({ count }) => count)),
+      more: printShare(Math.max(0, Math.round(100 * (safer.costPerMonth / costPerMonth - 1) || 0) / 100)),
+    };
+    sentences.push(format(safer.survives === survives ? messages.five : messages.wider, args));
+  }
+  return sentences;
+}
+
+function nextStep({ input, output: folder, from }: DesignSummaryOptions, format: Format): NextStep {
+  const step = (title: Template, ...words: readonly string[]) => ({
+    title: format(title, { folder: folder ?? '' }),
+    commands: [['regionwise', ...words].map(shellWord).join(' ')],
+  });
+  if (folder === undefined) return step(messages.write, 'design', ...input, '--output', 'cluster');
+  return from === undefined
+    ? step(messages.check, 'check', folder)
+    : step(messages.change, 'change', from, folder);
+}

@@ -1,0 +1,44 @@
+/** What the rows of the keys cannot say of a catalogue: it has machines, each complete, and prices for all or for none. */
+import type { Finding } from '../../../base/findings/finding';
+import type { Template } from '../../../base/messages/message';
+import type { MapNode } from '../../../base/text/node';
+import { asMap, asScalar, asSequence, find, resolve } from '../../../base/text/walk';
+import { type Codes, tell } from '../schema/said';
+
+const messages = {
+  empty: {
+    en: 'The catalogue has no machine. List at least one, or write `catalogue: generic`',
+    'zh-cn': 'catalogue 中没有机型。请至少列出一种，或写为 `catalogue: generic`',
+  },
+  missing: {
+    en: 'This machine has no {key}. Each needs name, cpu and memory',
+    'zh-cn': '该机型缺少 {key}。每种机型都需要 name、cpu 和 memory',
+  },
+  twice: { en: 'Another machine is named “{name}” too', 'zh-cn': '已有其他机型名为“{name}”' },
+  noPrice: {
+    en: 'This machine has no price, but others have one. Give a price for all or for none',
+    'zh-cn': '该机型没有价格，而其他机型有。请为全部机型填写价格，或全部不填',
+  },
+} satisfies Record<string, Template>;
+
+/** The errors of the `catalogue` of a plan. */
+export function checkCatalogue(root: MapNode | undefined, codes: Codes): Finding[] {
+  const pair = find(root, 'catalogue');
+  if (pair === undefined) return [];
+  const value = resolve(pair.value);
+  if (value?.kind === 'map' || asScalar(value)?.text) return [];
+  const machines = (asSequence(value)?.items ?? []).flatMap((item) => asMap(item) ?? []);
+  if (machines.length === 0) return [tell(codes.value, pair.key, messages.empty)];
+  const isPriced = machines.some((machine) => find(machine, 'price') !== undefined);
+  const names = new Set<string>();
+  return machines.flatMap((machine): Finding[] => {
+    const name = asScalar(find(machine, 'name')?.value);
+    const at = name ?? machine.pairs[0]?.key ?? machine;
+    const key = ['name', 'cpu', 'memory'].find((one) => find(machine, one) === undefined);
+    if (key !== undefined) return [tell(codes.value, at, messages.missing, { key })];
+    if (name === undefined) return [];
+    if (names.has(name.text)) return [tell(codes.value, at, messages.twice, { name: name.text })];
+    names.add(name.text);
+    return isPriced && find(machine, 'price') === undefined ? [tell(codes.value, at, messages.noPrice)] : [];
+  });
+}

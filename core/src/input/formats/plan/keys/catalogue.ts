@@ -1,0 +1,74 @@
+/** `catalogue`: the machines from which `design` chooses. */
+import type { KeySpec } from '../../schema/key-spec';
+import { machine } from './machine';
+import { price } from './types';
+
+export const builtInCatalogues = ['generic'] as const;
+
+export const catalogue: readonly KeySpec[] = [
+  {
+    path: 'catalogue',
+    type: { kind: 'list', words: builtInCatalogues },
+    description: {
+      en: 'The machines from which `regionwise design` chooses: a list, or `generic` for built-in machines with relative costs.',
+      'zh-cn': '`regionwise design` 可选用的机型：列表，或 `generic`（内置机型，使用相对成本）。',
+    },
+    fallback: 'generic',
+  },
+  {
+    path: 'catalogue[]',
+    type: { kind: 'map' },
+    description: { en: 'One kind of machine.', 'zh-cn': '一种机型。' },
+  },
+  {
+    path: 'catalogue[].name',
+    type: { kind: 'text' },
+    description: { en: 'Name of the machine.', 'zh-cn': '机型名称。' },
+    example: 'large',
+  },
+  ...machine('catalogue[]')
+    .filter(({ path }) => /\.(?:cpu|memory|disk)$/.test(path))
+    .map((spec) =>
+      spec.path.endsWith('disk')
+        ? {
+            ...spec,
+            description: {
+              en: 'The data disk of the machine. Without one, it runs only TiDB.',
+              'zh-cn': '机器的数据盘。没有数据盘的机型只能运行 TiDB。',
+            },
+          }
+        : spec,
+    ),
+  {
+    path: 'catalogue[].price',
+    type: { ...price, interval: false },
+    description: {
+      en: 'Price of one machine. Give it for all machines or for none.',
+      'zh-cn': '单台价格。须为全部机型填写，或全部不填。',
+    },
+    example: '1.2 USD/h',
+  },
+  {
+    path: 'catalogue[].for',
+    type: { kind: 'list' },
+    description: {
+      en: 'The components that the machine may run: `pd`, `tidb`, `tikv` or `tiflash`. By default, any.',
+      'zh-cn': '该机型可运行的组件：`pd`、`tidb`、`tikv` 或 `tiflash`。默认不限。',
+    },
+  },
+  {
+    path: 'catalogue[].for[]',
+    type: { kind: 'word', words: ['pd', 'tidb', 'tikv', 'tiflash'] },
+    description: { en: 'A component.', 'zh-cn': '一个组件。' },
+    example: 'tikv',
+  },
+  {
+    path: 'catalogue[].available',
+    type: { kind: 'integer', min: 0, max: 1_000_000 },
+    description: {
+      en: 'How many such machines there are, for all components together. By default, any number.',
+      'zh-cn': '该机型的可用台数（各组件合计）。默认不限。',
+    },
+    example: '12',
+  },
+];

@@ -1,0 +1,50 @@
+/** The JSON of `design`: plain data, keys may be added and never renamed within a version. */
+
+import type { Warned } from './results';
+import type { Bottleneck, Component, NodeMachine } from './size-result';
+
+export interface DesignResult extends Warned {
+  readonly schema: 'regionwise/design/1';
+  /** There is a design. */
+  readonly ok: boolean;
+  readonly summary: string;
+  /** Months for which the designs are enough. */
+  readonly horizon: number;
+  /** The cheapest first. */
+  readonly designs: readonly Design[];
+  readonly rejected: readonly { readonly what: string; readonly reason: string }[];
+  /** Changes of the plan with which a design was found. Empty where there is one without them. */
+  readonly instead: readonly string[];
+  /** What qualifies the answer: keys of the plan that were not used, and what is not known. */
+  readonly notes: readonly string[];
+  readonly assumptions: readonly string[];
+}
+
+export interface Design {
+  readonly name: 'cheapest' | 'safer';
+  readonly replicas: number;
+  /** Of the machines, and of the traffic between zones where the plan has a price for it. */
+  readonly costPerMonth: number;
+  /** `relative`: points that only compare designs. They are not money. */
+  readonly costUnit: 'USD' | 'relative';
+  readonly nodes: readonly DesignNodes[];
+  /** The level of which any one domain may fail, or `none`. */
+  readonly survives: string;
+  /** What reaches its limit first, as `size` has it. */
+  readonly limit: Bottleneck | null;
+  /** The failure with the longest downtime of those that were simulated; null where none has to be survived. */
+  readonly simulated: { readonly failure: string; readonly downtimeMs: number } | null;
+}
+
+export interface DesignNodes {
+  readonly component: Component;
+  /** Its name in the catalogue. */
+  readonly machine: string;
+  readonly each: NodeMachine;
+  readonly count: number;
+  /** Those of `count` that the topology of `--from` does not have. */
+  readonly added: number;
+  /** Nodes whose zone is unknown are left out. */
+  readonly byZone: Readonly<Record<string, number>>;
+  readonly costPerMonth: number;
+}

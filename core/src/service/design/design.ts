@@ -1,0 +1,197 @@
+/** `design`: from a workload and objectives to the cluster to buy, and its files. */
+
+import { usualHorizon } from '../../answers/size/count-nodes';
+import { localized, type Message, message, render, type Template } from '../../base/messages/message';
+import { joinList } from '../../base/messages/punctuation';
+import type { Design, DesignResult } from '../../model/results/design-result';
+import { type OutcomeStatus, outcomeOf } from '../../model/results/outcome';
+import { componentNames } from '../../model/sizing/components';
+import type { Answer } from '../analysis/answer';
+import type { InputFile } from '../analysis/files';
+import { spreadLevel } from './arrangements';
+import { type Attempt, costMessage, type Found } from './attempt';
+import { relativeCosts } from './catalogue';
+import { designGrownCluster, readToday, wishFor } from './grown-cluster';
+import { insteadOf } from './instead';
+import { designNewCluster, newClusterProblem } from './new-cluster';
+import { changed, type DesignOptions, readWish, type Wish } from './wish';
+
+const messages = {
+  noData: {
+    en: 'The amount of data is unknown. Give it with --data 500GB, or as workload.data in a plan.',
+    'zh-cn': '数据量未知。请用 --data 500GB 给出，或在规划文件中填写 workload.data。',
+  },
+  measured: {
+    en: 'observed.storeUsed overrides --data. Remove one of them.',
+    'zh-cn': 'observed.storeUsed 会覆盖 --data，请去掉其中之一。',
+  },
+  nodes: { en: '{count} {name}', 'zh-cn': '{count} 个 {name}' },
+  survives: {
+    en: '{nodes} survive the loss of any one {level}',
+    'zh-cn': '{nodes} 可承受任意 1 个 {level} 故障',
+  },
+  carries: { en: '{nodes} carry the workload', 'zh-cn': '{nodes} 可承载该负载' },
+  add: { en: 'Add {nodes} to meet the plan', 'zh-cn': '增加 {nodes} 即可满足规划' },
+  enough: { en: 'Today’s nodes meet the plan', 'zh-cn': '现有节点已满足规划' },
+  priced: { en: '{headline}, for {cost}', 'zh-cn': '{headline}，{cost}' },
+  summary: { en: '{headline}. The cluster costs {cost}.', 'zh-cn': '{headline}。集群成本：{cost}。' },
+  nothing: { en: 'No design meets the plan', 'zh-cn': '没有满足规划的方案' },
+  because: {
+    en: 'No design meets the plan. {what}: {reason}.',
+    'zh-cn': '没有满足规划的方案。{what}：{reason}。',
+  },
+  noQps: {
+    en: 'The QPS is unknown, so only the data decides the counts. Give it with --qps or workload.qps.',
+    'zh-cn': 'QPS 未知，节点数仅由数据量决定。请用 --qps 或 workload.qps 给出。',
+  },
+  known: {
+    en: 'The topology had warnings before, and still has them. `regionwise check` lists them.',
+    'zh-cn': '拓扑文件原有的警告仍然存在，可用 `regionwise check` 查看。',
+  },
+} satisfies Record<string, Template>;
+
+export interface Designed {
+  readonly result: DesignResult;
+  /** Of the first design, by their names in one folder. Empty where there is none. */
+  readonly files: readonly InputFile[];
+}
+
+/** Without `plan`, that of `options.from` is used, or the flags alone. A wish that nothing meets is a result, not a problem. */
+export function design(plan: InputFile | undefined, options: DesignOptions): Answer<Designed> {
+  const today = options.from && readToday(options.from);
+  if (today?.ok === false) return today;
+  const read = readWish(plan ?? options.from?.find(({ path }) => path === today?.result.plan?.path), options);
+  if (!read.ok) return read;
+  const { workload } = read.result.plan;
+  if (workload.data === undefined && !workload.tables.some(({ rows, row }) => rows && row))
+    return { ok: false, problem: message(messages.noData) };
+  if (today !== undefined) {
+    if (options.flags?.data !== undefined && read.result.plan.observed.storeUsed !== undefined) {
+      const problem = read.result.problemAt(
+        ({ observed }) => observed.storeUsed?.at,
+        message(messages.measured),
+      );
+      return { ok: false, problem };
+    }
+    const search = (wish: Wish) => designGrownCluster(wish, today.result);
+    return { ok: true, result: answer(wishFor(read.result, today.result), search, () => undefined) };
+  }
+  const problem = newClusterProblem(read.result);
+  return problem === undefined
+    ? { ok: true, result: answer(read.result, designNewCluster, saferDesign) }
+    : { ok: false, problem };
+}
+
+/** The next level that the sites allow, else five replicas. It keeps to the other objectives, the budget too. */
+function saferDesign(wish: Wish, { design }: Found): Found | undefined {
+  const level = spreadLevel(wish);
+  // Regions that the plan does not name would look as cheap and as fast as zones.
+  const next =
+    level === 'host' ? 'zone' : level === 'zone' && wish.plan.sites.length > 0 ? 'region' : undefined;
+  const wider = next && designNewCluster(changed(wish, { 'objectives.survive': next }), [3]).found;
+  return wider ?? (design.replicas < 5 ? designNewCluster(wish, [5]).found : undefined);
+}
+
+function answer(
+  wish: Wish,
+  search: (wish: Wish) => Attempt,
+  safer: (wish: Wish, cheapest: Found) => Found | undefined,
+): Designed {
+  const { language, horizon = usualHorizon } = wish.options;
+  const text = (one: Message) => render(one, language);
+  const attempt = search(wish);
+  const { found } = attempt;
+  const rejected = attempt.rejected.map(({ what, reason }) => ({
+    what: text(what),
+    reason: text(reason).replace(/[.。]$/, ''),
+  }));
+  const schema = 'regionwise/design/1';
+  if (found === undefined) {
+    const result: DesignResult = {
+      schema,
+      outcome: outcomeOf('failed', language, message(messages.nothing)),
+      ok: false,
+      summary: text(message(messages.because, { ...rejected[0] })),
+      horizon,
+      designs: [],
+      rejected,
+      instead: insteadOf(wish, attempt, search).map(text),
+      notes: [],
+      assumptions: [],
+    };
+    return { result, files: [] };
+  }
+  const { design, size, findings, files } = found;
+  const second = safer(wish, found);
+  const { status, doubts } = doubtsOf(found);
+  const headline = headlineOf(design, wish.options.from !== undefined);
+  const cost = costMessage(design.costPerMonth, design.costUnit);
+  const isIdle = ({ code }: (typeof findings)[number]) => code === 'plan/idle-key';
+  const result: DesignResult = {
+    schema,
+    outcome: outcomeOf(
+      status,
+      language,
+      ...(design.costUnit === 'USD' && !wish.options.from
+        ? [message(messages.priced, { headline, cost })]
+        : []),
+      headline,
+    ),
+    ok: true,
+    summary: text(message(messages.summary, { headline, cost })),
+    horizon,
+    designs: [rounded('cheapest', design), ...(second ? [rounded('safer', second.design)] : [])],
+    rejected,
+    instead: [],
+    notes: [
+      ...doubts,
+      ...(design.costUnit === 'relative' ? [message(relativeCosts)] : []),
+      ...found.notes,
+      ...findings.filter(isIdle).map((finding) => finding.message),
+    ].map(text),
+    assumptions: [
+      ...size.assumptions,
+      ...new Set(findings.filter((one) => !isIdle(one)).map((finding) => text(finding.message))),
+    ],
+  };
+  return { result, files };
+}
+
+/** What keeps the answer from being `ok`. */
+function doubtsOf({ size: { outcome }, cluster, findings }: Found): {
+  status: OutcomeStatus;
+  doubts: Message[];
+} {
+  const doubts = [
+    ...(outcome.status === 'ok'
+      ? []
+      : [localized((language) => outcome.headline + (language === 'en' ? '.' : '。'))]),
+    ...(cluster.demand.subject.workload.knowsQueries ? [] : [message(messages.noQps)]),
+    ...(findings.some(({ severity }) => severity === 'warning') ? [message(messages.known)] : []),
+  ];
+  return { status: outcome.status === 'ok' && doubts.length > 0 ? 'warning' : outcome.status, doubts };
+}
+
+function headlineOf({ nodes: all, survives: level }: Found['design'], isGrown: boolean): Message {
+  const added = all.filter((one) => one.added > 0);
+  const nodes = localized((language) =>
+    joinList(
+      added.map(({ component, added: count }) =>
+        render(message(messages.nodes, { count, name: componentNames[component] }), language),
+      ),
+      language,
+    ),
+  );
+  if (isGrown) return message(added.length === 0 ? messages.enough : messages.add, { nodes });
+  return message(level === 'none' ? messages.carries : messages.survives, { nodes, level });
+}
+
+function rounded(name: Design['name'], design: Found['design']): Design {
+  const cents = (cost: number) => Math.round(cost * 100) / 100;
+  return {
+    name,
+    ...design,
+    costPerMonth: cents(design.costPerMonth),
+    nodes: design.nodes.map((one) => ({ ...one, costPerMonth: cents(one.costPerMonth) })),
+  };
+}

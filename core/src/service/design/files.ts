@@ -1,0 +1,144 @@
+/** The files of a candidate, and the cluster that they describe. */
+
+import { hoursOfMonth } from '../../answers/size/machines';
+import { newestLts } from '../../base/facts/versions';
+import { flowText } from '../../base/text/render';
+import type { CatalogueMachine } from '../../input/formats/plan/plan';
+import { type Description, describeCluster } from '../../model/description/describe';
+import type { InputFile } from '../analysis/files';
+import { openWorkspace } from '../analysis/workspace';
+import { kubernetesFile } from '../starter/kubernetes-file';
+import { exampleAddress, type Layout, share } from '../starter/layout';
+import { hostLines } from '../starter/plan-file';
+import { comment } from '../starter/said';
+import { tiupFile } from '../starter/tiup-file';
+import type { Arrangement } from './arrangements';
+import { type Role, roles } from './catalogue';
+import { planLines } from './plan-lines';
+import { levelOf, type Wish } from './wish';
+
+export const fileNames = { topology: 'topology.yaml', plan: 'topology.plan.yaml' } as const;
+
+export interface Choice {
+  readonly machine: CatalogueMachine;
+  /** Spread evenly over the places, the first ones taking what is left over. */
+  readonly count: number;
+}
+
+/** A new cluster in which each node has a machine of its own. */
+export interface Candidate extends Arrangement {
+  readonly nodes: Readonly<Record<Role, Choice>>;
+}
+
+/** The topology and its plan. */
+export function filesOf(wish: Wish, candidate: Candidate): InputFile[] {
+  const { language, platform = 'tiup' } = wish.options;
+  const { level, nodes } = candidate;
+  const layout = layoutOf(wish, candidate);
+  const { machines, zones, hasZones } = layout;
+  const purpose = {
+    survive: level === 'host' ? 'machine' : level,
+    machines: { count: machines.length },
+    zones: { count: zones.length, ...(wish.plan.sites.length > 0 && { given: zones }) },
+  } as const;
+  const isTiUP = platform === 'tiup';
+  const pods = { pd: podOf(nodes.pd), tikv: podOf(nodes.tikv), tidb: podOf(nodes.tidb, false) };
+  const topology = isTiUP
+    ? tiupFile(layout, purpose, fileNames.topology, language)
+    : kubernetesFile(layout, purpose, { name: fileNames.topology, pods }, language);
+  // A manifest names its zones, but not their regions.
+  const sites = candidate.places.map(({ zone, region = '' }) => ({ zone, region }));
+  const plan = [
+    ...comment('plan', language, 0),
+    ...planLines(wish.plan.root, {
+      'objectives.survive': levelOf(wish),
+      'objectives.budget': undefined,
+      catalogue: undefined,
+      hardware: undefined,
+      hosts: undefined,
+      sites: isTiUP || machines[0]?.region === undefined ? undefined : flowText(sites),
+      'prices.node': undefined,
+      ...Object.fromEntries(roles.map((role) => [`prices.${role}`, priceText(nodes[role].machine)])),
+    }),
+    ...(isTiUP
+      ? [
+          ...comment('designed', language, 0),
+          'hardware:',
+          ...roles.map((role) => `  ${role}: ${hardwareText(nodes[role].machine, role)}`),
+          ...(hasZones ? hostLines(machines, language) : []),
+        ]
+      : []),
+  ];
+  return [
+    { path: fileNames.topology, text: topology },
+    { path: fileNames.plan, text: `${plan.join('\n')}\n` },
+  ];
+}
+
+/** The candidate as every command sees its files. */
+export function describeCandidate(wish: Wish, candidate: Candidate): Description {
+  const { clusters, plans } = openWorkspace(filesOf(wish, candidate));
+  const [cluster] = clusters;
+  if (cluster === undefined) throw new Error('the files of a candidate hold a cluster');
+  wish.options.onStep?.();
+  return describeCluster(cluster, plans.get(cluster));
+}
+
+/** As a plan writes it, in the unit that has fewer digits. */
+export function priceText({ price }: Pick<CatalogueMachine, 'price'>): string | undefined {
+  if (price === undefined) return undefined;
+  const [hourly, monthly] = [price, price * hoursOfMonth].map((value) => `${Number(value.toPrecision(12))}`);
+  return (hourly?.length ?? 0) <= (monthly?.length ?? 0) + 3 ? `${hourly} USD/h` : `${monthly} USD/month`;
+}
+
+function layoutOf({ plan }: Wish, { level, places, replicas, nodes }: Candidate): Layout {
+  const regions = new Set(places.map(({ region }) => region));
+  const hasRegions = regions.size > 1 && !regions.has(undefined);
+  const machines = places.flatMap(({ zone, region }, place) =>
+    roles
+      .toReversed()
+      .flatMap((role) => Array<Role>(share(nodes[role].count, places.length, place)).fill(role))
+      .map((role, at) => ({
+        address: exampleAddress(place, at),
+        zone,
+        region: hasRegions ? region : undefined,
+        pd: role === 'pd',
+        tidb: role === 'tidb',
+        tikv: role === 'tikv',
+      })),
+  );
+  const monitor = machines.findLastIndex(({ tidb }) => tidb);
+  return {
+    machines: machines.map((machine, at) => ({ ...machine, monitoring: at === monitor })),
+    zones: places.map(({ zone }) => zone),
+    hasZones: level !== 'host',
+    isPinned: plan.sites.length > 0,
+    isShared: false,
+    stores: nodes.tikv.count,
+    copies: replicas,
+    // Without it PD rebuilds the copies of a lost zone in the others, and they would need room for that.
+    isolation: places.length >= replicas ? level : 'host',
+    version: plan.version?.value.replace(/^(?=\d)/, 'v') ?? newestLts,
+  };
+}
+
+function hardwareText({ cpuCores, memoryBytes, diskBytes }: CatalogueMachine, role: Role): string {
+  const disk = role === 'tidb' ? '' : `, disk: ${exactBytes(diskBytes, planUnits)}`;
+  return `{ cpu: ${cpuCores}, memory: ${exactBytes(memoryBytes, planUnits)}${disk} }`;
+}
+
+function podOf({ machine: { cpuCores, memoryBytes, diskBytes } }: Choice, hasVolume = true) {
+  const storage = exactBytes(diskBytes, podUnits);
+  return { cpu: cpuCores, memory: exactBytes(memoryBytes, podUnits), ...(hasVolume && { storage }) };
+}
+
+const sizes = [1024 ** 4, 1e12, 1024 ** 3, 1e9, 1024 ** 2, 1e6, 1];
+const planUnits = [' TiB', ' TB', ' GiB', ' GB', ' MiB', ' MB', ' B'];
+const podUnits = ['Ti', 'T', 'Gi', 'G', 'Mi', 'M', ''];
+
+/** In the largest unit that needs no rounding. */
+function exactBytes(bytes: number, units: readonly string[]): string {
+  const whole = Math.floor(bytes);
+  const at = sizes.findIndex((size) => whole % size === 0);
+  return `${whole / (sizes[at] ?? 1)}${units[at]}`;
+}

@@ -1,0 +1,162 @@
+/** The cheapest machine for one role. The counts come from the search of `size`. */
+
+import { countersOf, usualHorizon } from '../../answers/size/count-nodes';
+import { type Message, message, type Template } from '../../base/messages/message';
+import type { CatalogueMachine } from '../../input/formats/plan/plan';
+import { placedFleetOf } from '../../model/capacity/assumed-places';
+import { judgeCapacity, needsNodes } from '../../model/capacity/judge';
+import { resourceNames } from '../../model/results/resource';
+import { componentNames } from '../../model/sizing/components';
+import { type Arrangement, leastCount } from './arrangements';
+import { costMessage, type Rejection } from './attempt';
+import { costOf, covers, genericCatalogue, type Hardware, mayRun, type Role } from './catalogue';
+import { type Choice, describeCandidate } from './files';
+import { hasPrices, type Wish } from './wish';
+
+const messages = {
+  what: { en: '{role} on {machine}', 'zh-cn': '{role} 使用 {machine}' },
+  small: { en: 'The machine is limited by {resource}', 'zh-cn': '该机型的{resource}不足' },
+  many: { en: 'No number of these machines is enough', 'zh-cn': '该机型无论多少台都不够' },
+  stock: {
+    en: 'It takes at least {count} machines, and {available} are available',
+    'zh-cn': '至少需要 {count} 台，而可用的只有 {available} 台',
+  },
+  cost: {
+    en: 'It takes at least {count} machines, for {cost}',
+    'zh-cn': '至少需要 {count} 台，成本为 {cost}',
+  },
+} satisfies Record<string, Template>;
+
+interface Trial {
+  readonly hardware: Hardware;
+  /** Infinite where no number is enough. */
+  readonly count: number;
+  readonly reason?: Message;
+}
+
+/** With more machines than these, bounds save more trials than they take. */
+const probesFrom = 16;
+
+/**
+ * Tries machines in the order of the least that they can cost, and stops at the first that costs no more than that. A machine
+ * needs at least as many nodes as one that has more of everything.
+ */
+export class MachineSearch {
+  private readonly machines: readonly CatalogueMachine[];
+  private readonly trials = new Map<string, Trial>();
+
+  /** `cpuShare`: how much of the usual limit of the CPUs may be used, up to 1. */
+  constructor(
+    private readonly wish: Wish,
+    private readonly arrangement: Arrangement,
+    private readonly role: Role,
+    private readonly cpuShare: number,
+  ) {
+    this.machines = wish.machines.filter((machine) => mayRun(machine, role));
+  }
+
+  /** Undefined where no machine but the `banned` ones will do. */
+  cheapest(banned: readonly CatalogueMachine[]): Choice | undefined {
+    for (;;) {
+      const [best] = this.machines
+        .filter((machine) => !banned.includes(machine))
+        .map((machine) => ({ machine, count: this.bound(machine).count }))
+        .filter(({ machine, count }) => count <= (machine.available ?? Number.MAX_SAFE_INTEGER))
+        .sort((a, b) => a.count * costOf(a.machine) - b.count * costOf(b.machine) || a.count - b.count);
+      if (best === undefined) return undefined;
+      const untried = this.toTry(best.machine).find((hardware) => !this.trials.has(keyOf(hardware)));
+      if (untried === undefined) return best;
+      this.trials.set(keyOf(untried), { hardware: untried, ...this.count(untried) });
+    }
+  }
+
+  /** Takes note that the whole cluster needs more of a machine than its role alone did, or cannot use it. */
+  correct(machine: CatalogueMachine, count: number, reason: Message): void {
+    const hardware = this.hardwareOf(machine);
+    this.trials.set(keyOf(hardware), { hardware, count, reason });
+  }
+
+  /** Why each machine but the chosen one was passed over. */
+  rejections(chosen: Choice | undefined): Rejection[] {
+    return this.machines.flatMap((machine): Rejection[] => {
+      const what = message(messages.what, { role: componentNames[this.role], machine: machine.name });
+      const { count, reason = message(messages.many) } = this.bound(machine);
+      const { available = count } = machine;
+      if (!Number.isFinite(count)) return [{ cause: 'machine', what, reason }];
+      if (count > available)
+        return [{ cause: 'stock', what, reason: message(messages.stock, { count, available }) }];
+      const cost = count * costOf(machine);
+      if (chosen === undefined || cost <= chosen.count * costOf(chosen.machine)) return [];
+      const args = { count, cost: costMessage(cost, hasPrices(this.wish) ? 'USD' : 'relative') };
+      return [{ cause: 'cost', what, reason: message(messages.cost, args) }];
+    });
+  }
+
+  private hardwareOf({ cpuCores, memoryBytes, diskBytes }: Hardware): Hardware {
+    return { cpuCores, memoryBytes, diskBytes: this.role === 'tidb' ? 0 : diskBytes };
+  }
+
+  private bound(machine: CatalogueMachine): Omit<Trial, 'hardware'> {
+    const hardware = this.hardwareOf(machine);
+    const own = this.trials.get(keyOf(hardware));
+    if (own !== undefined) return own;
+    let most: Omit<Trial, 'hardware'> = { count: leastCount(this.arrangement, this.role) };
+    for (const trial of this.trials.values())
+      if (trial.count > most.count && covers(trial.hardware, hardware)) most = trial;
+    return most;
+  }
+
+  /** The machine, after two imagined ones that bound all machines with its cores or its disk. */
+  private toTry(machine: CatalogueMachine): Hardware[] {
+    if (this.machines.length <= probesFrom || this.role === 'pd') return [this.hardwareOf(machine)];
+    const most = (key: keyof Hardware) => Math.max(...this.machines.map((one) => one[key]));
+    const memoryBytes = most('memoryBytes');
+    return [
+      { cpuCores: most('cpuCores'), memoryBytes, diskBytes: machine.diskBytes },
+      { cpuCores: machine.cpuCores, memoryBytes, diskBytes: most('diskBytes') },
+      machine,
+    ].map((one) => this.hardwareOf(one));
+  }
+
+  /** Describes the smallest cluster with this hardware, and asks how many nodes it needs. */
+  private count(hardware: Hardware): Omit<Trial, 'hardware'> {
+    const { wish, arrangement, role, cpuShare } = this;
+    const cluster = seedCluster(wish, arrangement, role, hardware);
+    const works = cluster.demand.works.map((work) =>
+      work.resource === 'cpu' && role !== 'pd' ? { ...work, limit: work.limit * cpuShare } : work,
+    );
+    const demand = { ...cluster.demand, works };
+    const outlook = { month: wish.options.horizon ?? usualHorizon, end: 'mid' } as const;
+    const counter = countersOf(cluster, demand).find(({ component }) => component === role);
+    const smallest = counter?.smallest(outlook);
+    if (smallest?.isAccepted === false) return { count: Number.POSITIVE_INFINITY };
+    const lack = judgeCapacity(smallest?.fleet ?? placedFleetOf(cluster), demand, outlook).shortfalls.find(
+      (one) =>
+        one.component === role &&
+        (role === 'pd' ? ['cpu', 'memory'].includes(one.resource) : !needsNodes(one)),
+    );
+    if (lack === undefined)
+      return { count: Math.max(leastCount(arrangement, role), counter?.count(outlook) ?? 0) };
+    const reason = message(messages.small, { resource: message(resourceNames[lack.resource]) });
+    return { count: Number.POSITIVE_INFINITY, reason };
+  }
+}
+
+/** The fewest nodes, those of `role` on this hardware and the others on generic machines. */
+function seedCluster(wish: Wish, arrangement: Arrangement, role: Role, hardware: Hardware) {
+  const choice = (own: Role): Choice => ({
+    machine: {
+      ...(own === role ? hardware : (genericCatalogue().find((one) => one.for?.includes(own)) ?? hardware)),
+      name: own,
+    },
+    count: leastCount(arrangement, own),
+  });
+  return describeCandidate(wish, {
+    ...arrangement,
+    nodes: { tikv: choice('tikv'), tidb: choice('tidb'), pd: choice('pd') },
+  });
+}
+
+function keyOf({ cpuCores, memoryBytes, diskBytes }: Hardware): string {
+  return `${cpuCores} ${memoryBytes} ${diskBytes}`;
+}

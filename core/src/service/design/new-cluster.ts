@@ -1,0 +1,173 @@
+/** The cheapest new cluster for a wish: the proposers suggest, and the other commands accept. */
+
+import { groupBy } from '../../base/collections/maps';
+import { type Message, message, type Template } from '../../base/messages/message';
+import { asMap, find } from '../../base/text/walk';
+import { hasTiFlashTables } from '../../model/sizing/subject';
+import { share } from '../starter/layout';
+import { type Accepted, accept, type Refused } from './accept';
+import { arrangementsOf, placesOf, spreadLevel } from './arrangements';
+import { type Attempt, costMessage, type Found, overBudget, type Rejection } from './attempt';
+import { costOf, roles } from './catalogue';
+import { filesOf } from './files';
+import { type Proposal, Proposer } from './proposer';
+import { hasPrices, levelOf, type Wish } from './wish';
+
+const messages = {
+  level: {
+    en: '`design` lays out a new cluster that survives a host, a zone or a region, not “{level}”.',
+    'zh-cn': '`design` 设计的新集群可承受 host、zone 或 region 级别的故障，不支持“{level}”。',
+  },
+  tiflash: {
+    en: '`design` does not lay out TiFlash. Remove `tiflash` from the tables, or give a topology that has TiFlash with --from.',
+    'zh-cn': '`design` 不会设计 TiFlash。请删除各表的 `tiflash`，或用 --from 指定已含 TiFlash 的拓扑。',
+  },
+  observed: {
+    en: 'observed.{key} was measured on certain nodes. Give their topology with --from, or remove the key.',
+    'zh-cn': 'observed.{key} 是在特定节点上测得的。请用 --from 指定其拓扑，或删除此键。',
+  },
+  twice: {
+    en: 'The zone {zone} occurs twice. Give each site a zone of its own.',
+    'zh-cn': '可用区 {zone} 出现了两次。请为每个站点使用不同的可用区名称。',
+  },
+  zone: { en: 'A cluster in the zones of `sites`', 'zh-cn': '部署在 `sites` 的可用区中' },
+  region: { en: 'A cluster in the regions of `sites`', 'zh-cn': '部署在 `sites` 的地域中' },
+  few: {
+    en: 'A majority outlives any one {level} only with three of them, and `sites` has {count}',
+    'zh-cn': '至少需要三个 {level} 才能在任一故障后保持多数派，而 `sites` 中只有 {count} 个',
+  },
+  dearer: { en: 'It costs {cost}', 'zh-cn': '成本为 {cost}' },
+  unused: {
+    en: 'The design does not use {keys} of the plan: it takes machines and prices from `catalogue`.',
+    'zh-cn': '设计方案未使用规划文件中的 {keys}：机型和价格取自 `catalogue`。',
+  },
+  pods: {
+    en: 'Each Pod requests all of its machine. A Node needs a little more, for Kubernetes itself.',
+    'zh-cn': '每个 Pod 的 requests 等于所选机型的全部资源。Node 还需为 Kubernetes 自身多留一些。',
+  },
+} satisfies Record<string, Template>;
+
+/** Each refusal of a whole cluster corrects one machine. A wish that takes more has another cause. */
+const refusalsMost = 24;
+
+/** What a wish asks for that a new cluster cannot be designed for. */
+export function newClusterProblem(wish: Wish): Message | undefined {
+  const { plan, problemAt } = wish;
+  if (spreadLevel(wish) === undefined) {
+    const problem = message(messages.level, { level: levelOf(wish) });
+    return wish.options.flags?.survive
+      ? problem
+      : problemAt(({ objectives }) => objectives.survive?.at, problem);
+  }
+  if (hasTiFlashTables(plan))
+    return problemAt(
+      ({ workload }) => workload.tables.find(({ tiflash }) => tiflash?.value)?.tiflash?.at,
+      message(messages.tiflash),
+    );
+  const key = (['storeUsed', 'tidbCpu', 'tikvCpu'] as const).find((one) => plan.observed[one] !== undefined);
+  if (key !== undefined)
+    return problemAt(({ observed }) => observed[key]?.at, message(messages.observed, { key }));
+  const [, twice] =
+    [...groupBy(plan.sites, ({ zone }) => zone.toLowerCase()).values()].find((own) => own[1]) ?? [];
+  if (twice === undefined) return undefined;
+  const at = plan.sites.indexOf(twice);
+  return problemAt(({ sites }) => sites[at]?.at, message(messages.twice, { zone: twice.zone }));
+}
+
+/** `copies`: the numbers of replicas to try. */
+export function designNewCluster(wish: Wish, copies: readonly number[] = [3, 5]): Attempt {
+  const open = arrangementsOf(wish, copies).map((arrangement) => {
+    const proposer = new Proposer(wish, arrangement);
+    return { proposer, last: proposer.propose() };
+  });
+  if (open.length === 0) return { rejected: [tooFewSites(wish)] };
+  const unit = hasPrices(wish) ? 'USD' : 'relative';
+  const costAt = ({ last }: (typeof open)[number]) => ('cost' in last ? last.cost : Number.MAX_VALUE);
+  for (let refusals = 0; ; refusals++) {
+    const best = open.reduce((a, b) => (costAt(b) < costAt(a) - 1e-6 ? b : a));
+    const { proposer, last } = best;
+    const end = (found?: Found, first: readonly Rejection[] = []): Attempt => ({
+      ...(found && { found }),
+      rejected: [
+        ...first,
+        ...open.flatMap((one): Rejection[] => {
+          if (!('cost' in one.last)) return [one.last];
+          const reason = message(messages.dearer, { cost: costMessage(one.last.cost, unit) });
+          return one === best ? [] : [{ cause: 'cost', what: one.proposer.what, reason }];
+        }),
+        ...roles.flatMap((role) =>
+          proposer.searchOf(role).rejections('cost' in last ? last.candidate.nodes[role] : undefined),
+        ),
+      ],
+    });
+    if (!('cost' in last)) return end();
+    const over = overBudget(wish, last.cost);
+    if (over !== undefined) return end(undefined, [{ cause: 'budget', what: proposer.what, reason: over }]);
+    const verdict = accept(filesOf(wish, last.candidate), wish);
+    if (!('cause' in verdict)) return end(foundOf(wish, last, verdict));
+    const isCorrected = refusals < refusalsMost && correct(proposer, last, verdict);
+    best.last = isCorrected
+      ? proposer.propose()
+      : { cause: verdict.cause, what: proposer.what, reason: verdict.reason };
+  }
+}
+
+/** Tells the search what the whole cluster has shown. False where another machine or count would not help. */
+function correct(
+  proposer: Proposer,
+  { candidate: { nodes } }: Proposal,
+  { role, short = [], reason }: Refused,
+): boolean {
+  const counts = roles.flatMap((own) => {
+    const count =
+      own === role ? Number.POSITIVE_INFINITY : short.find(({ component }) => component === own)?.count.mid;
+    return count === undefined || (own === 'pd' && own !== role) ? [] : [{ own, count }];
+  });
+  for (const { own, count } of counts) proposer.searchOf(own).correct(nodes[own].machine, count, reason);
+  return counts.length > 0;
+}
+
+function tooFewSites(wish: Wish): Rejection {
+  const level = spreadLevel(wish) === 'region' ? 'region' : 'zone';
+  const reason = message(messages.few, { level, count: placesOf(wish, level).length });
+  return { cause: 'sites', what: message(messages[level]), reason };
+}
+
+function foundOf(wish: Wish, { candidate, cost }: Proposal, accepted: Accepted): Found {
+  const { places, nodes, replicas } = candidate;
+  const { root } = wish.plan;
+  const prices = asMap(find(root, 'prices')?.value);
+  const unused = [
+    ...['hardware', 'hosts'].filter((key) => find(root, key)),
+    ...['node', ...roles, ...(hasPrices(wish) ? [] : ['traffic'])].flatMap((key) =>
+      find(prices, key) ? `prices.${key}` : [],
+    ),
+  ];
+  return {
+    ...accepted,
+    notes: [
+      ...(unused.length === 0 ? [] : [message(messages.unused, { keys: unused.join(', ') })]),
+      ...(wish.options.platform === 'kubernetes' ? [message(messages.pods)] : []),
+    ],
+    design: {
+      replicas,
+      costPerMonth: cost,
+      costUnit: hasPrices(wish) ? 'USD' : 'relative',
+      nodes: roles.map((component) => {
+        const { machine, count } = nodes[component];
+        return {
+          component,
+          machine: machine.name,
+          each: { cores: machine.cpuCores, memoryBytes: machine.memoryBytes, diskBytes: machine.diskBytes },
+          count,
+          added: count,
+          byZone: Object.fromEntries(places.map(({ zone }, at) => [zone, share(count, places.length, at)])),
+          costPerMonth: count * costOf(machine),
+        };
+      }),
+      survives: levelOf(wish),
+      limit: accepted.size.bottleneck,
+      simulated: accepted.simulated,
+    },
+  };
+}

@@ -1,0 +1,127 @@
+/** The cheapest machines for all roles of one arrangement, within the stock and the latency. */
+
+import { fewest } from '../../base/collections/fewest';
+import { cached } from '../../base/collections/maps';
+import { localized, type Message, message, type Template } from '../../base/messages/message';
+import { joinList } from '../../base/messages/punctuation';
+import type { CatalogueMachine } from '../../input/formats/plan/plan';
+import type { Description } from '../../model/description/describe';
+import { componentNames } from '../../model/sizing/components';
+import { sum } from '../../model/sizing/intervals';
+import { tooSlow } from './accept';
+import type { Arrangement } from './arrangements';
+import type { Rejection } from './attempt';
+import { costOf, type Role, roles } from './catalogue';
+import { type Candidate, describeCandidate } from './files';
+import { MachineSearch } from './machine-search';
+import { hasPrices, type Wish } from './wish';
+
+const messages = {
+  host: { en: '{replicas} replicas', 'zh-cn': '{replicas} 副本' },
+  zone: { en: '{replicas} replicas in {places} zones', 'zh-cn': '{places} 个可用区、{replicas} 副本' },
+  region: { en: '{replicas} replicas in {places} regions', 'zh-cn': '{places} 个地域、{replicas} 副本' },
+  noMachine: {
+    en: 'No machine of the catalogue will do for {role}',
+    'zh-cn': 'catalogue 中没有适合 {role} 的机型',
+  },
+  stock: { en: 'Too few machines are available for {role}', 'zh-cn': '{role} 可用的机器数量不足' },
+} satisfies Record<string, Template>;
+
+export interface Proposal {
+  readonly candidate: Candidate;
+  /** A month, with the traffic between zones. */
+  readonly cost: number;
+}
+
+/** For a lower latency, the limit of the CPUs goes down by a twentieth at a time, to a tenth. */
+const [stepsInAll, stepsMost] = [20, 18];
+
+type Banned = Readonly<Record<Role, readonly CatalogueMachine[]>>;
+
+export class Proposer {
+  readonly what: Message;
+  private readonly searches = new Map<string, MachineSearch>();
+  private step = 0;
+
+  constructor(
+    private readonly wish: Wish,
+    private readonly arrangement: Arrangement,
+  ) {
+    const { level, replicas, places } = arrangement;
+    this.what = message(messages[level], { replicas, places: places.length });
+  }
+
+  /** The cheapest candidate that is not known to fail, or why there is none. */
+  propose(): Proposal | Rejection {
+    const { wish, what } = this;
+    const first = this.cheapest(0);
+    if (first === undefined) return this.shortage();
+    const slowness = (candidate: Candidate | undefined) =>
+      candidate && wish.plan.objectives.p99 && tooSlow(describeCandidate(wish, candidate));
+    const slow = slowness(first);
+    const step = slow === undefined ? 0 : fewest((tried) => !slowness(this.cheapest(tried)), 1, stepsMost);
+    const candidate = step === undefined ? undefined : this.cheapest(step);
+    if (step === undefined || candidate === undefined) return { cause: 'p99', what, reason: slow ?? what };
+    this.step = step;
+    const hasTraffic = wish.plan.prices.traffic !== undefined && hasPrices(wish);
+    const traffic = hasTraffic ? trafficCost(describeCandidate(wish, candidate)) : 0;
+    return { candidate, cost: machineCost(candidate) + traffic };
+  }
+
+  /** The search behind the last proposal. */
+  searchOf(role: Role, step = this.step): MachineSearch {
+    const share = role === 'pd' ? 1 : 1 - step / stepsInAll;
+    return cached(
+      this.searches,
+      `${role} ${share}`,
+      () => new MachineSearch(this.wish, this.arrangement, role, share),
+    );
+  }
+
+  /** Where roles together take more of a machine than there is, one of them must take another. */
+  private cheapest(step: number, banned: Banned = { tikv: [], tidb: [], pd: [] }): Candidate | undefined {
+    const [tikv, tidb, pd] = roles.map((role) => this.searchOf(role, step).cheapest(banned[role]));
+    if (tikv === undefined || tidb === undefined || pd === undefined) return undefined;
+    const nodes = { tikv, tidb, pd };
+    for (const { machine } of [tikv, tidb, pd]) {
+      const users = roles.filter((role) => nodes[role].machine === machine);
+      if (sum(users.map((role) => nodes[role].count)) <= (machine.available ?? Number.POSITIVE_INFINITY))
+        continue;
+      return users
+        .flatMap((role) => this.cheapest(step, { ...banned, [role]: [...banned[role], machine] }) ?? [])
+        .sort((a, b) => machineCost(a) - machineCost(b))[0];
+    }
+    return { ...this.arrangement, nodes };
+  }
+
+  private shortage(): Rejection {
+    const lacking = roles.filter((role) => this.searchOf(role, 0).cheapest([]) === undefined);
+    const unfit = lacking.filter(
+      (role) =>
+        !this.searchOf(role, 0)
+          .rejections(undefined)
+          .some(({ cause }) => cause === 'stock'),
+    );
+    const named = [unfit, lacking].find(({ length }) => length > 0) ?? roles;
+    const role = localized((language) =>
+      joinList(
+        named.map((one) => componentNames[one]),
+        language,
+      ),
+    );
+    return unfit.length > 0
+      ? { cause: 'machine', what: this.what, reason: message(messages.noMachine, { role }) }
+      : { cause: 'stock', what: this.what, reason: message(messages.stock, { role }) };
+  }
+}
+
+/** USD a month for the traffic between zones; 0 where the plan has no price for it. */
+export function trafficCost({ demand }: Description): number {
+  return demand.subject.plan?.prices.traffic === undefined
+    ? 0
+    : (demand.sheet.value('traffic_cost')?.mid ?? 0);
+}
+
+function machineCost({ nodes }: Candidate): number {
+  return sum(roles.map((role) => nodes[role].count * costOf(nodes[role].machine)));
+}

@@ -1,0 +1,121 @@
+/** What a design must do: a plan, with the flags that stand in for its keys. */
+
+import type { Finding } from '../../base/findings/finding';
+import { syntaxFindings } from '../../base/findings/syntax';
+import { type Language, type Message, message, type Template } from '../../base/messages/message';
+import { LineIndex } from '../../base/text/lines';
+import type { Place } from '../../base/text/node';
+import { parseFile } from '../../base/text/parse';
+import { absolute } from '../../base/text/place';
+import { doubleQuoted } from '../../base/text/render';
+import type { CatalogueMachine, Plan } from '../../input/formats/plan/plan';
+import { readPlan } from '../../input/formats/plan/read';
+import { readParsed } from '../../input/formats/read';
+import type { Answer } from '../analysis/answer';
+import type { InputFile } from '../analysis/files';
+import type { Platform } from '../starter/wishes';
+import { genericCatalogue } from './catalogue';
+import { type PlanChanges, planLines } from './plan-lines';
+
+/** The flags that override a key of the plan. */
+export const planFlags = {
+  data: 'workload.data',
+  qps: 'workload.qps',
+  survive: 'objectives.survive',
+  catalogue: 'catalogue',
+} as const;
+
+export interface DesignOptions {
+  readonly language: Language;
+  readonly flags?: Readonly<Partial<Record<keyof typeof planFlags, string | undefined>>>;
+  /** Default: `tiup`. */
+  readonly platform?: Platform | undefined;
+  /** Months. Default: 12. */
+  readonly horizon?: number | undefined;
+  /** The files of today's cluster, to which nodes are added. */
+  readonly from?: readonly InputFile[] | undefined;
+  /** Called after each cluster that was tried. */
+  readonly onStep?: () => void;
+}
+
+export interface Wish {
+  readonly plan: Plan;
+  readonly machines: readonly CatalogueMachine[];
+  readonly options: DesignOptions;
+  /** Where a key of the user's own file is wrong: the message with its line, or alone where a flag gave the key. */
+  readonly problemAt: (place: (plan: Plan) => Place | undefined, problem: Message) => Message;
+}
+
+const messages = {
+  located: { en: '{where}: {problem}', 'zh-cn': '{where}：{problem}' },
+  topology: {
+    en: '{path} is not a plan. To add nodes to this cluster: regionwise design PLAN --from {path}',
+    'zh-cn': '{path} 不是规划文件。如需为此集群扩容：regionwise design PLAN --from {path}',
+  },
+  budget: {
+    en: 'A budget needs prices. List your machines with their prices under `catalogue`.',
+    'zh-cn': '预算需要价格。请在 `catalogue` 中列出机型及其价格。',
+  },
+} satisfies Record<string, Template>;
+
+/** Refuses a plan or a flag with an error: a design for half of a plan would be for another cluster. */
+export function readWish(file: InputFile | undefined, options: DesignOptions): Answer<Wish> {
+  const parsed = parseFile(file?.path ?? 'topology.plan.yaml', file?.text ?? '');
+  if (readParsed(parsed).clusters.length > 0)
+    return { ok: false, problem: message(messages.topology, { path: parsed.path }) };
+  const own = readPlan(parsed);
+  const problemAt: Wish['problemAt'] = (place, problem) => {
+    const at = place(own.plan);
+    if (at === undefined) return problem;
+    const { line, character } = new LineIndex(parsed.text).position(absolute(at).from);
+    return message(messages.located, { where: `${parsed.path}:${line + 1}:${character + 1}`, problem });
+  };
+  const error = [...syntaxFindings(parsed, false), ...own.findings].find(isError);
+  if (error !== undefined) return { ok: false, problem: problemAt(() => error.at, error.message) };
+  const changes: Record<string, string> = {};
+  for (const [flag, text] of Object.entries(options.flags ?? {})) {
+    const key = Object.entries(planFlags).find(([name]) => name === flag)?.[1];
+    if (text === undefined || key === undefined) continue;
+    // `new` calls it so.
+    const value = flag === 'survive' && text === 'nothing' ? 'none' : text.trim();
+    changes[key] = /^\w[\w ./%]*$/.test(value) ? value : doubleQuoted(value);
+    const wrong = reread(own.plan, changes).findings.find(isError);
+    if (wrong !== undefined)
+      return {
+        ok: false,
+        problem: message(messages.located, { where: `--${flag}`, problem: wrong.message }),
+      };
+  }
+  const { plan } = reread(own.plan, changes);
+  const machines = plan.catalogue.length > 0 ? plan.catalogue : genericCatalogue();
+  const wish = { plan, machines, options, problemAt };
+  return plan.objectives.budget === undefined || hasPrices(wish) || options.from !== undefined
+    ? { ok: true, result: wish }
+    : { ok: false, problem: budgetProblem(wish) };
+}
+
+function budgetProblem({ problemAt }: Wish): Message {
+  return problemAt(({ objectives }) => objectives.budget?.at, message(messages.budget));
+}
+
+/** The wish with other keys in its plan. Its machines stay. */
+export function changed(wish: Wish, changes: PlanChanges): Wish {
+  return { ...wish, plan: reread(wish.plan, changes).plan };
+}
+
+export function hasPrices({ machines }: Pick<Wish, 'machines'>): boolean {
+  return machines.some(({ price }) => price !== undefined);
+}
+
+/** `objectives.survive` without the prefix that Kubernetes has. One machine where the plan says nothing. */
+export function levelOf({ plan }: Wish): string {
+  return (plan.objectives.survive?.value ?? 'host').replace(/^.*\//, '').toLowerCase();
+}
+
+function reread({ root, path }: Plan, changes: PlanChanges) {
+  return readPlan(parseFile(path, `${planLines(root, changes).join('\n')}\n`));
+}
+
+function isError({ severity }: Finding): boolean {
+  return severity === 'error';
+}

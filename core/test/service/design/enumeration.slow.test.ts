@@ -1,0 +1,115 @@
+import { strict as assert } from 'node:assert';
+import fc from 'fast-check';
+import { placedFleetOf } from '#core/model/capacity/assumed-places';
+import { judgeCapacity } from '#core/model/capacity/judge';
+import { arrangementsOf, leastCount } from '#core/service/design/arrangements';
+import { costOf, mayRun, type Role, roles } from '#core/service/design/catalogue';
+import { type Candidate, describeCandidate } from '#core/service/design/files';
+import { Proposer } from '#core/service/design/proposer';
+import { readWish, type Wish } from '#core/service/design/wish';
+
+const most = { tikv: 18, tidb: 6, pd: 3 };
+
+/** Every machine with every count for every role, the cheapest first. It uses neither the search of `size` nor a bound. */
+function cheapestByEnumeration(wish: Wish): number | undefined {
+  const all = arrangementsOf(wish, [3]).flatMap((arrangement) => {
+    const choices = (role: Role) =>
+      wish.machines
+        .filter((machine) => mayRun(machine, role))
+        .flatMap((machine) => Array.from({ length: most[role] + 1 }, (_, count) => ({ machine, count })))
+        .filter(({ count }) => count >= leastCount(arrangement, role))
+        // Each of three zones holds a whole copy.
+        .filter(({ count }) => role !== 'tikv' || arrangement.places.length !== 3 || count % 3 === 0);
+    return choices('tikv').flatMap((tikv) =>
+      choices('tidb').flatMap((tidb) =>
+        choices('pd').map((pd): Candidate => ({ ...arrangement, nodes: { tikv, tidb, pd } })),
+      ),
+    );
+  });
+  const total = ({ nodes }: Candidate, each: (machine: Wish['machines'][number]) => number) =>
+    roles.reduce((sum, role) => sum + nodes[role].count * each(nodes[role].machine), 0);
+  const found = all
+    .filter((one) =>
+      wish.machines.every((own) => total(one, (used) => Number(used === own)) <= (own.available ?? 99)),
+    )
+    .sort((a, b) => total(a, costOf) - total(b, costOf))
+    .find((candidate) => {
+      const cluster = describeCandidate(wish, candidate);
+      const { shortfalls, tooFew } = judgeCapacity(placedFleetOf(cluster), cluster.demand, {
+        month: 12,
+        end: 'mid',
+      });
+      return shortfalls.length + tooFew.length === 0;
+    });
+  return found && total(found, costOf);
+}
+
+function wishOf(text: string): Wish {
+  const wish = readWish({ path: 'shop.plan.yaml', text }, { language: 'en' });
+  assert.ok(wish.ok);
+  return wish.result;
+}
+
+function cheapestBySearch(wish: Wish): number | undefined {
+  const costs = arrangementsOf(wish, [3])
+    .map((arrangement) => new Proposer(wish, arrangement).propose())
+    .flatMap((one) => ('cost' in one ? one.cost : []));
+  return costs.length === 0 ? undefined : Math.min(...costs);
+}
+
+const machine = fc.record({
+  cpu: fc.constantFrom(16, 24, 32),
+  disk: fc.constantFrom(1.5, 2, 4),
+  price: fc.integer({ min: 5, max: 20 }),
+  rest: fc.constantFrom('', ', available: 4', ', available: 8', ', for: [tikv]', ', for: [tidb, pd]'),
+});
+
+const plan = fc
+  .record({
+    data: fc.integer({ min: 1, max: 5 }),
+    qps: fc.constantFrom(2, 20, 50),
+    survive: fc.constantFrom('host', 'zone'),
+    zones: fc.constantFrom('a b c', 'a b c d'),
+    machines: fc.tuple(machine, machine),
+  })
+  .map(
+    ({ data, qps, survive, zones, machines }) => `workload: { data: ${data} TB, qps: ${qps}k }
+objectives: { survive: ${survive} }
+sites: [${zones.split(' ').map((zone) => `{ zone: ${zone} }`)}]
+catalogue:
+  - { name: any, cpu: 16, memory: 64 GiB, disk: 2 TB, price: 15 USD/h }
+${machines.map((one, at) => `  - { name: m${at}, cpu: ${one.cpu}, memory: 64 GiB, disk: ${one.disk} TB, price: ${one.price} USD/h${one.rest} }`).join('\n')}
+`,
+  );
+
+describe('the search of design', function () {
+  this.timeout(120_000);
+
+  it('finds the cost that plain enumeration finds', () => {
+    for (const text of fc.sample(plan, { numRuns: 12, seed: Number(process.env.SEED ?? 1) })) {
+      const wish = wishOf(text);
+      assert.equal(cheapestBySearch(wish), cheapestByEnumeration(wish), text);
+    }
+  });
+
+  it('finds in a large catalogue, with its bounds, the best of its machines taken one by one', () => {
+    const stores = [8, 16, 32].flatMap((cpu) =>
+      [32, 64].flatMap((memory) => [0.5, 1, 2, 4].map((disk) => ({ cpu, memory, disk }))),
+    );
+    const lines = stores.map(
+      ({ cpu, memory, disk }, at) =>
+        `  - { name: m${at}, cpu: ${cpu}, memory: ${memory} GiB, disk: ${disk} TB, price: ${cpu + disk * 5 + ((at * 7) % 9)} USD/h, for: [tikv] }\n`,
+    );
+    for (const workload of ['data: 20 TB, qps: 5k', 'data: 1 TB, qps: 200k', 'data: 6 TB, qps: 90k']) {
+      const costWith = (own: readonly string[]) =>
+        cheapestBySearch(
+          wishOf(`workload: { ${workload} }
+objectives: { survive: zone }
+catalogue:
+  - { name: rest, cpu: 16, memory: 64 GiB, disk: 1 TB, price: 9 USD/h, for: [pd, tidb] }
+${own.join('')}`),
+        ) ?? Number.POSITIVE_INFINITY;
+      assert.equal(costWith(lines), Math.min(...lines.map((line) => costWith([line]))), workload);
+    }
+  });
+});

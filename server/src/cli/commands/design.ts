@@ -1,0 +1,178 @@
+import { stat } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { designSummary } from '#core/answers/summary/design';
+import { message, render } from '#core/base/messages/message';
+import { builtInCatalogues } from '#core/input/formats/plan/keys/catalogue';
+import { design as designCluster } from '#core/service/design/design';
+import { platforms } from '#core/service/starter/wishes';
+import { type Call, type Command, type Flag, isRefusal, type Refusal, refuse } from '../command';
+import { type ExitCode, exitCode } from '../exit';
+import { readInput } from '../files/read';
+import { writeNewFiles } from '../files/write-new';
+import { allFlag, formatFlag } from '../flags';
+import { printAnswer } from '../output/print-answer';
+import { Progress } from '../progress';
+import { horizonFlag, horizonOf } from '../time-flag';
+import { words } from '../words';
+
+const messages = {
+  onePlan: {
+    en: '`design` reads one plan file. Give today’s topology with --from.',
+    'zh-cn': '`design` 只读取一个规划文件。现有拓扑请用 --from 指定。',
+  },
+  platform: {
+    en: '--from keeps the platform of its topology. Leave out --platform.',
+    'zh-cn': '--from 会沿用其拓扑的部署平台，请去掉 --platform。',
+  },
+} as const;
+
+/** The flags that say what is wanted. */
+const wishFlags: readonly Flag[] = [
+  {
+    name: 'data',
+    type: 'text',
+    placeholder: 'SIZE',
+    about: {
+      en: 'how much data it will hold, one copy with indexes (workload.data)',
+      'zh-cn': '需要存储的数据量，单副本，含索引（workload.data）',
+    },
+  },
+  {
+    name: 'qps',
+    type: 'text',
+    placeholder: 'N',
+    about: { en: 'the peak QPS, such as 40k (workload.qps)', 'zh-cn': '峰值 QPS，例如 40k（workload.qps）' },
+  },
+  {
+    name: 'survive',
+    type: 'text',
+    placeholder: 'LEVEL',
+    about: {
+      en: 'the loss that it must survive: host, zone or region (default: host)',
+      'zh-cn': '须承受的故障级别：host、zone 或 region（默认：host）',
+    },
+  },
+  {
+    name: 'catalogue',
+    type: 'text',
+    values: builtInCatalogues,
+    placeholder: 'NAME',
+    about: {
+      en: 'generic: choose among the built-in machines, not those of the plan',
+      'zh-cn': 'generic：使用内置机型，而不是规划文件中的机型',
+    },
+  },
+  {
+    name: 'platform',
+    type: 'text',
+    values: platforms,
+    placeholder: 'PLATFORM',
+    about: {
+      en: 'tiup (machines, the default) or kubernetes (TiDB Operator)',
+      'zh-cn': 'tiup（物理机或虚拟机，默认）或 kubernetes（TiDB Operator）',
+    },
+  },
+  horizonFlag,
+  {
+    name: 'from',
+    type: 'text',
+    placeholder: 'TOPOLOGY',
+    about: {
+      en: 'keep this cluster, and add the nodes that it lacks',
+      'zh-cn': '保留此集群，只增加缺少的节点',
+    },
+  },
+];
+
+/** `regionwise design`: the cheapest cluster for a workload, and its files. */
+export const design: Command = {
+  name: 'design',
+  operands: '[PLAN]',
+  about: {
+    en: 'find the cheapest cluster for a workload, and write its files',
+    'zh-cn': '为给定负载找出成本最低的集群，并生成其文件',
+  },
+  examples: [
+    {
+      line: 'regionwise design --data 8TB --qps 40k --survive zone',
+      about: { en: 'on generic machines, without a file', 'zh-cn': '使用通用机型，无需任何文件' },
+    },
+    {
+      line: 'regionwise design shop.plan.yaml --output shop',
+      about: {
+        en: 'with the catalogue, sites and budget of a plan',
+        'zh-cn': '使用规划文件中的机型、站点和预算',
+      },
+    },
+    {
+      line: 'regionwise design shop.plan.yaml --from topology.yaml',
+      about: { en: 'what to add to today’s cluster', 'zh-cn': '现有集群需要增加哪些节点' },
+    },
+  ],
+  flags: [
+    ...wishFlags,
+    {
+      name: 'output',
+      short: 'o',
+      type: 'text',
+      placeholder: 'DIR',
+      about: {
+        en: 'write the topology and its plan into this folder; existing files are not overwritten',
+        'zh-cn': '将拓扑文件及其规划文件写入此目录；不会覆盖已有文件',
+      },
+    },
+    formatFlag('text', 'json'),
+    allFlag,
+  ],
+  exits: {
+    clean: { en: 'a design meets the plan', 'zh-cn': '已找到满足规划的方案' },
+    findings: { en: 'no design meets the plan', 'zh-cn': '没有满足规划的方案' },
+  },
+  run,
+};
+
+async function run(call: Call): Promise<ExitCode | Refusal> {
+  const { paths, flags, language, terminal } = call;
+  const [from, output] = [flags.text('from'), flags.text('output')];
+  const horizon = horizonOf(call);
+  if (isRefusal(horizon)) return horizon;
+  if (from !== undefined && flags.has('platform')) return refuse(message(messages.platform));
+  // Dumps describe the running cluster, and are not part of the files that are written.
+  const read = (own: readonly string[]) => readInput(own, terminal, undefined, false);
+  const [wish, today] = [await read(paths), from === undefined ? undefined : await read([from])];
+  const [unreadable] = [...wish.refusals, ...(today?.refusals ?? [])];
+  if (unreadable !== undefined) return refuse(unreadable);
+  if (paths.length > 1 || (await isFolder(paths[0], terminal.cwd))) return refuse(message(messages.onePlan));
+  const progress = new Progress('design', terminal);
+  const answer = designCluster(wish.files[0], {
+    language,
+    flags: {
+      data: flags.text('data'),
+      qps: flags.text('qps'),
+      survive: flags.text('survive'),
+      catalogue: flags.text('catalogue'),
+    },
+    platform: platforms.find((one) => one === flags.text('platform')),
+    horizon,
+    from: today?.files,
+    onStep: () => progress.reached(),
+  });
+  if (!answer.ok) return refuse(answer.problem);
+  const { result } = answer.result;
+  if (output !== undefined) {
+    const files = answer.result.files.map(({ path, text }) => ({ path: join(output, path), text }));
+    const problem = await writeNewFiles(files, terminal.cwd);
+    if (problem !== undefined) return refuse(problem);
+    for (const { path } of files) terminal.err(`${render(message(words.written, { path }), language)}\n`);
+  }
+  const input = [
+    ...paths,
+    ...wishFlags.flatMap(({ name }) => flags.all(name).flatMap((value) => [`--${name}`, value])),
+  ];
+  printAnswer(call, result, () => designSummary(result, { language, input, output, from }));
+  return result.ok ? exitCode.clean : exitCode.findings;
+}
+
+async function isFolder(path: string | undefined, cwd: string): Promise<boolean> {
+  return path !== undefined && path !== '-' && (await stat(resolve(cwd, path))).isDirectory();
+}
