@@ -32,6 +32,10 @@ const messages = {
     en: 'Surviving the loss of a {level} takes {machines} machines and costs {more} more.',
     'zh-cn': '若要承受 {level} 故障，需要 {machines} 台机器，成本增加 {more}。',
   },
+  free: {
+    en: 'A design that survives the loss of a {level} costs no more: use --survive {level}.',
+    'zh-cn': '可承受 {level} 故障的方案成本并不更高：请使用 --survive {level}。',
+  },
   five: {
     en: 'Five replicas keep their majority if any two machines fail. That takes {machines} machines and costs {more} more.',
     'zh-cn': '五副本在任意两台机器故障时仍保持多数派，需要 {machines} 台机器，成本增加 {more}。',
@@ -170,7 +174,8 @@ function remarks(
       machines: sum(safer.nodes.map(({ count }) => count)),
       more: printShare(Math.max(0, Math.round(100 * (safer.costPerMonth / costPerMonth - 1) || 0) / 100)),
     };
-    sentences.push(format(safer.survives === survives ? messages.five : messages.wider, args));
+    const wider = safer.costPerMonth > costPerMonth ? messages.wider : messages.free;
+    sentences.push(format(safer.survives === survives ? messages.five : wider, args));
   }
   return sentences;
 }

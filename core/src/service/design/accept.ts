@@ -39,7 +39,7 @@ export interface Refused extends Pick<Rejection, 'cause' | 'reason'> {
 }
 
 const messages = {
-  finding: { en: '{problem} ({code})', 'zh-cn': '{problem}（{code}）' },
+  finding: { en: '`check` reports {code}: {problem}', 'zh-cn': '`check` 报告 {code}：{problem}' },
   slow: {
     en: 'Its p99 is about {got}, and the goal is {wanted}',
     'zh-cn': 'p99 约为 {got}，而目标为 {wanted}',
@@ -49,6 +49,9 @@ const messages = {
     'zh-cn': '若 {failure} 故障，恢复最长需要 {got}，而目标为 {wanted}',
   },
 } satisfies Record<string, Template>;
+
+/** Service is back long before. The repair would take most of the work, and `size` has judged the room for it. */
+const untilMs = 5 * 60_000;
 
 /** `knownCodes`: of the warnings that the cluster had before. They refuse nothing. */
 export function accept(
@@ -130,7 +133,7 @@ function simulateWorst(
 ): Design['simulated'] | Refused {
   let worst: Design['simulated'] = null;
   for (const failure of failures) {
-    const run = toEnd(simulating(cluster, { fail: failure, how: 'crash', seed: 1, language }), onStep);
+    const run = toEnd(simulating(cluster, { fail: failure, how: 'crash', untilMs, seed: 1, language }), onStep);
     if (!run.ok) return { cause: 'other', reason: run.problem };
     const { verdict, client } = run.result;
     if (!verdict.ok || client.longestMs === null)

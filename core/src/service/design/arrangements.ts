@@ -11,7 +11,7 @@ import { levelOf, type Wish } from './wish';
 export type Place = Pick<Site, 'zone' | 'region'>;
 
 export interface Arrangement {
-  /** What may fail. The copies are spread over `places` unless it is a host. */
+  /** What the copies are spread over. For hosts there is one place. */
   readonly level: 'host' | 'zone' | 'region';
   readonly places: readonly Place[];
   readonly replicas: number;
@@ -24,7 +24,9 @@ const placesMost = 9;
 export function spreadLevel(wish: Wish): Arrangement['level'] | undefined {
   const level = levelOf(wish);
   if (level === 'zone' || level === 'region') return level;
-  return level === 'none' || level === 'store' || isMachineLevel(level) ? 'host' : undefined;
+  if (level !== 'none' && level !== 'store' && !isMachineLevel(level)) return undefined;
+  // `survive` can tell where Pods are only if they are spread over named zones.
+  return wish.options.platform === 'kubernetes' ? 'zone' : 'host';
 }
 
 /** One place for each domain of the level that may be used. Zones of one region are preferred: writes wait for another zone. */

@@ -8,13 +8,12 @@ import { type OutcomeStatus, outcomeOf } from '../../model/results/outcome';
 import { componentNames } from '../../model/sizing/components';
 import type { Answer } from '../analysis/answer';
 import type { InputFile } from '../analysis/files';
-import { spreadLevel } from './arrangements';
 import { type Attempt, costMessage, type Found } from './attempt';
 import { relativeCosts } from './catalogue';
 import { designGrownCluster, readToday, wishFor } from './grown-cluster';
 import { insteadOf } from './instead';
 import { designNewCluster, newClusterProblem } from './new-cluster';
-import { changed, type DesignOptions, readWish, type Wish } from './wish';
+import { changed, type DesignOptions, levelOf, readWish, type Wish } from './wish';
 
 const messages = {
   noData: {
@@ -84,7 +83,7 @@ export function design(plan: InputFile | undefined, options: DesignOptions): Ans
 
 /** The next level that the sites allow, else five replicas. It keeps to the other objectives, the budget too. */
 function saferDesign(wish: Wish, { design }: Found): Found | undefined {
-  const level = spreadLevel(wish);
+  const level = ['zone', 'region'].find((wide) => wide === levelOf(wish)) ?? 'host';
   // Regions that the plan does not name would look as cheap and as fast as zones.
   const next =
     level === 'host' ? 'zone' : level === 'zone' && wish.plan.sites.length > 0 ? 'region' : undefined;

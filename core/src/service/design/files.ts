@@ -37,7 +37,7 @@ export function filesOf(wish: Wish, candidate: Candidate): InputFile[] {
   const layout = layoutOf(wish, candidate);
   const { machines, zones, hasZones } = layout;
   const purpose = {
-    survive: level === 'host' ? 'machine' : level,
+    survive: level !== 'host' && level === levelOf(wish) ? level : 'machine',
     machines: { count: machines.length },
     zones: { count: zones.length, ...(wish.plan.sites.length > 0 && { given: zones }) },
   } as const;
@@ -112,7 +112,6 @@ function layoutOf({ plan }: Wish, { level, places, replicas, nodes }: Candidate)
     machines: machines.map((machine, at) => ({ ...machine, monitoring: at === monitor })),
     zones: places.map(({ zone }) => zone),
     hasZones: level !== 'host',
-    isPinned: plan.sites.length > 0,
     isShared: false,
     stores: nodes.tikv.count,
     copies: replicas,

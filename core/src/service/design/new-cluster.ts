@@ -36,6 +36,10 @@ const messages = {
     en: 'A majority outlives any one {level} only with three of them, and `sites` has {count}',
     'zh-cn': '至少需要三个 {level} 才能在任一故障后保持多数派，而 `sites` 中只有 {count} 个',
   },
+  fewForPods: {
+    en: 'On Kubernetes, `design` spreads the Pods over at least three zones, and `sites` has {count}',
+    'zh-cn': '在 Kubernetes 上，`design` 会将 Pod 分布到至少三个可用区，而 `sites` 中只有 {count} 个',
+  },
   dearer: { en: 'It costs {cost}', 'zh-cn': '成本为 {cost}' },
   unused: {
     en: 'The design does not use {keys} of the plan: it takes machines and prices from `catalogue`.',
@@ -129,7 +133,7 @@ function correct(
 
 function tooFewSites(wish: Wish): Rejection {
   const level = spreadLevel(wish) === 'region' ? 'region' : 'zone';
-  const reason = message(messages.few, { level, count: placesOf(wish, level).length });
+  const reason = message(level === levelOf(wish) ? messages.few : messages.fewForPods, { level, count: placesOf(wish, level).length });
   return { cause: 'sites', what: message(messages[level]), reason };
 }
 

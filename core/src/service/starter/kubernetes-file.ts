@@ -35,8 +35,6 @@ export function kubernetesFile(
   const count = (role: 'pd' | 'tidb') => machines.filter((machine) => machine[role]).length;
   const levels = hasZones ? [zoneKey, hostKey] : [hostKey];
   const labels = machines[0]?.region === undefined ? levels : [regionKey, ...levels];
-  // A single zone is named only if the user chose it.
-  const namesZones = hasZones || layout.isPinned;
   return [
     ...say(survivalWords[wishes.survive], 0, { machines: machines.length, zones: zones.length }),
     ...say('deploy', 0),
@@ -57,7 +55,7 @@ export function kubernetesFile(
     ...say('spread', 2),
     '  topologySpreadConstraints:',
     ...levels.map((key) => `    - topologyKey: ${key}`),
-    ...(namesZones ? zoneLines(zones, wishes.zones.given === undefined ? say('zoneNames', 16) : []) : []),
+    ...(hasZones ? zoneLines(zones, wishes.zones.given === undefined ? say('zoneNames', 16) : []) : []),
     '  pd:',
     '    baseImage: pingcap/pd',
     ...(stores < replicas ? [] : say(copies > replicas ? 'fiveMembers' : 'members', 4)),
@@ -71,7 +69,7 @@ export function kubernetesFile(
     `      max-replicas = ${stores < replicas ? 1 : copies}`,
     ...say(hasZones ? 'zoneLevels' : 'hostLevel', 6),
     `      location-labels = [${labels.map((key) => JSON.stringify(key)).join(', ')}]`,
-    ...(isolation === 'host' || stores <= copies
+    ...(isolation === 'host'
       ? []
       : [
           ...say('wideIsolation', 6, { level: isolation }),

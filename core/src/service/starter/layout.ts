@@ -22,8 +22,6 @@ export interface Layout {
    * holds a majority of the copies, and labels for zones would promise what is not there.
    */
   readonly hasZones: boolean;
-  /** The machines must stand in `zones`, even where the copies are not spread over them. */
-  readonly isPinned?: boolean;
   /** TiKV shares machines with TiDB. */
   readonly isShared: boolean;
   readonly stores: number;

@@ -86,7 +86,7 @@ function replicationLines(
     ...say(hasZones ? 'zoneLevels' : zones.length > 1 ? 'twoZones' : 'hostLevel', 4),
     `    replication.location-labels: [${hasZones ? wide : ''}host]`,
     // With as many machines as copies it would keep PD from nothing and be told as a risk.
-    ...(stores > copies ? isolated : []),
+    ...(stores > copies || isolation !== 'host' ? isolated : []),
   ];
 }
 

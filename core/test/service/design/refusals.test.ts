@@ -19,6 +19,7 @@ const rows: readonly (readonly [plan: string, problem: RegExp, options?: Options
   [`catalogue:\n${machine('name: a, for: [tikw]')}`, /:3:\d+: .*did you mean “tikv”/],
   ['objectives: { budget: 900 USD/month }', /:2:23: A budget needs prices/],
   ['objectives: { survive: rack }', /:2:24: .* not “rack”/],
+  ['formulas: { gc_lag: 5 GB }', /^shop.plan.yaml:2:\d+: /],
   ['observed: { tikvCpu: 50 % }', /:2:22: observed.tikvCpu was measured on certain nodes/],
   ['sites: [{ zone: a }, { zone: b }, { zone: A }]', /:2:43: The zone A occurs twice/],
   ['', /^--qps: “many” is not a quantity/, { flags: { qps: 'many' } }],
@@ -26,6 +27,11 @@ const rows: readonly (readonly [plan: string, problem: RegExp, options?: Options
 ];
 
 describe('design refuses what it cannot use, at its line', () => {
+  it('TiFlash, which it does not lay out', () => {
+    const answer = ask('workload: { tables: [{ rows: 1e9, row: 200 B, tiflash: 1 }] }');
+    assert.match(answer.ok ? '' : render(answer.problem, 'en'), /:1:56: `design` does not lay out TiFlash/);
+  });
+
   for (const [plan, problem, options] of rows) {
     it(problem.source, () => {
       const answer = ask(workload + plan, options);
