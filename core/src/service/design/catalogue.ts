@@ -23,11 +23,12 @@ export function costOf({ price, cpuCores, memoryBytes, diskBytes }: CatalogueMac
   return price === undefined ? cpuCores + memoryBytes / (8 * gib) + diskBytes / 250e9 : price * hoursOfMonth;
 }
 
-/** The machines that TiDB's documentation asks for in production, and twice as large. It advises at most 4 TB for a store. */
+/** The machines that TiDB's documentation asks for in production, and larger ones. It advises at most 4 TB for a store. */
 export function genericCatalogue(): CatalogueMachine[] {
   const disks = { pd: [200], tidb: [0], tikv: [500, 1000, 1500, 2000, 3000, 4000] };
   return roles.flatMap((role) =>
-    [1, 2].flatMap((times) =>
+    // One PD leads, so a larger load needs a larger machine.
+    (role === 'pd' ? [1, 2, 4, 8] : [1, 2]).flatMap((times) =>
       disks[role].map((gigabytes) => {
         const { cpuCores, memoryBytes } = advisedShapes.physical[role];
         return {
