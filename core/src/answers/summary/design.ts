@@ -97,7 +97,7 @@ export function designSummary(result: DesignResult, options: DesignSummaryOption
           ],
           table: tableOf(first, format),
           notes: [...result.notes, ...remarks(first, second, language)].map((text) => ({ text })),
-          next: [nextStep(options, format)],
+          next: first.nodes.some(({ added }) => added > 0) ? [nextStep(options, format)] : [],
           sections: [...(second === undefined ? [] : [saferSection(second, format)]), rejected],
         };
   // The last part of the subject is the path of other answers.

@@ -133,7 +133,10 @@ function simulateWorst(
 ): Design['simulated'] | Refused {
   let worst: Design['simulated'] = null;
   for (const failure of failures) {
-    const run = toEnd(simulating(cluster, { fail: failure, how: 'crash', untilMs, seed: 1, language }), onStep);
+    const run = toEnd(
+      simulating(cluster, { fail: failure, how: 'crash', untilMs, seed: 1, language }),
+      onStep,
+    );
     if (!run.ok) return { cause: 'other', reason: run.problem };
     const { verdict, client } = run.result;
     if (!verdict.ok || client.longestMs === null)

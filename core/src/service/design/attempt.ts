@@ -12,6 +12,8 @@ export interface Rejection {
   readonly cause: 'sites' | 'stock' | 'machine' | 'p99' | 'rto' | 'budget' | 'cost' | 'other';
   readonly what: Message;
   readonly reason: Message;
+  /** Of `p99`: the lowest that more nodes gave, in ms. */
+  readonly lowestMs?: number;
 }
 
 export interface Found extends Accepted {

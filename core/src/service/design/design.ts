@@ -114,7 +114,7 @@ function answer(
       horizon,
       designs: [],
       rejected,
-      instead: insteadOf(wish, attempt, search).map(text),
+      instead: [...new Set(insteadOf(wish, attempt, search).map(text))],
       notes: [],
       assumptions: [],
     };

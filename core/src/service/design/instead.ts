@@ -43,7 +43,20 @@ type Search = (wish: Wish) => Attempt;
 export function insteadOf(wish: Wish, attempt: Attempt, search: Search): Message[] {
   const lower = lowerLevel(wish);
   const found = lower && search(lower.wish).found;
-  return [...loosen(wish, attempt, search, []), ...(lower && found ? [sentence(found, [lower])] : [])];
+  return [
+    ...withLowestLatency(wish, attempt, search),
+    ...loosen(wish, attempt, search, []),
+    ...(lower && found ? [sentence(found, [lower])] : []),
+  ];
+}
+
+/** The least change of `objectives.p99`. It may take many more nodes than the latency of the cheapest design. */
+function withLowestLatency(wish: Wish, { rejected: [first] }: Attempt, search: Search): Message[] {
+  const ms = Math.ceil(first?.lowestMs ?? Number.POSITIVE_INFINITY);
+  if (!Number.isFinite(ms)) return [];
+  const slower = changed(wish, { 'objectives.p99': `${ms} ms` });
+  const { found } = search(slower);
+  return found ? [sentence(found, [{ wish: slower, changes: () => [message(messages.p99, { ms })] }])] : [];
 }
 
 function loosen(

@@ -133,7 +133,10 @@ function correct(
 
 function tooFewSites(wish: Wish): Rejection {
   const level = spreadLevel(wish) === 'region' ? 'region' : 'zone';
-  const reason = message(level === levelOf(wish) ? messages.few : messages.fewForPods, { level, count: placesOf(wish, level).length });
+  const reason = message(level === levelOf(wish) ? messages.few : messages.fewForPods, {
+    level,
+    count: placesOf(wish, level).length,
+  });
   return { cause: 'sites', what: message(messages[level]), reason };
 }
 

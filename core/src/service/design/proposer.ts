@@ -1,5 +1,6 @@
 /** The cheapest machines for all roles of one arrangement, within the stock and the latency. */
 
+import { modelledLatency } from '../../answers/objectives/latency';
 import { fewest } from '../../base/collections/fewest';
 import { cached } from '../../base/collections/maps';
 import { localized, type Message, message, type Template } from '../../base/messages/message';
@@ -56,12 +57,18 @@ export class Proposer {
     const { wish, what } = this;
     const first = this.cheapest(0);
     if (first === undefined) return this.shortage();
-    const slowness = (candidate: Candidate | undefined) =>
-      candidate && wish.plan.objectives.p99 && tooSlow(describeCandidate(wish, candidate));
+    let lowestMs = Number.POSITIVE_INFINITY;
+    const slowness = (candidate: Candidate | undefined) => {
+      if (candidate === undefined || wish.plan.objectives.p99 === undefined) return undefined;
+      const cluster = describeCandidate(wish, candidate);
+      lowestMs = Math.min(lowestMs, modelledLatency(cluster).p99?.mid ?? lowestMs);
+      return tooSlow(cluster);
+    };
     const slow = slowness(first);
     const step = slow === undefined ? 0 : fewest((tried) => !slowness(this.cheapest(tried)), 1, stepsMost);
     const candidate = step === undefined ? undefined : this.cheapest(step);
-    if (step === undefined || candidate === undefined) return { cause: 'p99', what, reason: slow ?? what };
+    if (step === undefined || candidate === undefined)
+      return { cause: 'p99', what, reason: slow ?? what, lowestMs };
     this.step = step;
     const hasTraffic = wish.plan.prices.traffic !== undefined && hasPrices(wish);
     const traffic = hasTraffic ? trafficCost(describeCandidate(wish, candidate)) : 0;
