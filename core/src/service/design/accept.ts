@@ -14,26 +14,19 @@ import { type Description, describeCluster } from '../../model/description/descr
 import type { FailureDomain } from '../../model/description/levels';
 import type { Design } from '../../model/results/design-result';
 import { levelWord } from '../../model/results/names';
-import type { Need, SizeResult } from '../../model/results/size-result';
+import type { Need } from '../../model/results/size-result';
 import { analyse } from '../analysis/analyse';
 import { chooseCluster } from '../analysis/choose-cluster';
 import type { InputFile } from '../analysis/files';
-import type { Rejection } from './attempt';
+import type { Accepted, Rejection } from './attempt';
 import type { Role } from './catalogue';
 import type { Wish } from './wish';
-
-export interface Accepted {
-  readonly files: readonly InputFile[];
-  readonly cluster: Description;
-  readonly size: SizeResult;
-  readonly simulated: Design['simulated'];
-  /** What `check` still says of the files. */
-  readonly findings: readonly Finding[];
-}
 
 export interface Refused extends Pick<Rejection, 'cause' | 'reason'> {
   /** The role for which another machine may help. */
   readonly role?: Role;
+  /** More stores of the same machine would help. */
+  readonly needsStores?: boolean;
   /** What `size` orders. */
   readonly short?: readonly Need[];
 }
@@ -77,12 +70,14 @@ export function accept(
     return { cause: 'machine', reason: ordered, role: 'pd' };
   const slow = tooSlow(cluster);
   if (slow !== undefined) return { cause: 'p99', reason: slow };
-  const failures = failuresToSimulate(cluster, wish);
-  if ('cause' in failures) return failures;
   const findings = [...analysis.byFile.values()].flat();
   const finding = findings.find(
     ({ severity, code }) => severity === 'error' || (severity === 'warning' && !knownCodes.has(code)),
   );
+  // `survive` gives the better reason for a cluster that does not survive, but it takes longer.
+  if (finding?.code.startsWith('resources/')) return refusalOf(finding);
+  const failures = failuresToSimulate(cluster, wish);
+  if ('cause' in failures) return failures;
   if (finding !== undefined) return refusalOf(finding);
   if (size.outcome.status === 'failed') return { cause: 'other', reason: ordered };
   const simulated = simulateWorst(cluster, failures, wish);
@@ -105,6 +100,7 @@ export function tooSlow(cluster: Description): Message | undefined {
 function refusalOf({ code, message: problem }: Finding): Refused {
   const reason = message(messages.finding, { problem, code });
   if (code === 'plan/p99-too-low') return { cause: 'p99', reason };
+  if (code === 'resources/regions-per-store') return { cause: 'other', reason, needsStores: true };
   if (code.startsWith('resources/')) return { cause: 'machine', reason, role: 'tikv' };
   return { cause: 'other', reason };
 }

@@ -1,10 +1,13 @@
 /** What a search ends with. */
 
 import { hoursOfMonth } from '../../answers/size/machines';
+import type { Finding } from '../../base/findings/finding';
 import { type Message, message, type Template } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
+import type { Description } from '../../model/description/describe';
 import type { Design } from '../../model/results/design-result';
-import type { Accepted } from './accept';
+import type { SizeResult } from '../../model/results/size-result';
+import type { InputFile } from '../analysis/files';
 import type { Wish } from './wish';
 
 export interface Rejection {
@@ -14,6 +17,16 @@ export interface Rejection {
   readonly reason: Message;
   /** Of `p99`: the lowest that more nodes gave, in ms. */
   readonly lowestMs?: number;
+}
+
+/** Files that all commands accept. */
+export interface Accepted {
+  readonly files: readonly InputFile[];
+  readonly cluster: Description;
+  readonly size: SizeResult;
+  readonly simulated: Design['simulated'];
+  /** What `check` still says of the files. */
+  readonly findings: readonly Finding[];
 }
 
 export interface Found extends Accepted {

@@ -32,6 +32,8 @@ interface Trial {
   /** Infinite where no number is enough. */
   readonly count: number;
   readonly reason?: Message;
+  /** The count bounds no other machine. */
+  readonly isAlone?: boolean;
 }
 
 /** With more machines than these, bounds save more trials than they take. */
@@ -73,7 +75,8 @@ export class MachineSearch {
   /** Takes note that the whole cluster needs more of a machine than its role alone did, or cannot use it. */
   correct(machine: CatalogueMachine, count: number, reason: Message): void {
     const hardware = this.hardwareOf(machine);
-    this.trials.set(keyOf(hardware), { hardware, count, reason });
+    // A store may be refused for being too large, which says nothing of smaller ones.
+    this.trials.set(keyOf(hardware), { hardware, count, reason, isAlone: this.role !== 'pd' });
   }
 
   /** Why each machine but the chosen one was passed over. */
@@ -102,7 +105,7 @@ export class MachineSearch {
     if (own !== undefined) return own;
     let most: Omit<Trial, 'hardware'> = { count: leastCount(this.arrangement, this.role) };
     for (const trial of this.trials.values())
-      if (trial.count > most.count && covers(trial.hardware, hardware)) most = trial;
+      if (!trial.isAlone && trial.count > most.count && covers(trial.hardware, hardware)) most = trial;
     return most;
   }
 

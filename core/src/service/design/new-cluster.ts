@@ -5,10 +5,10 @@ import { type Message, message, type Template } from '../../base/messages/messag
 import { asMap, find } from '../../base/text/walk';
 import { hasTiFlashTables } from '../../model/sizing/subject';
 import { share } from '../starter/layout';
-import { type Accepted, accept, type Refused } from './accept';
+import { accept, type Refused } from './accept';
 import { arrangementsOf, placesOf, spreadLevel } from './arrangements';
-import { type Attempt, costMessage, type Found, overBudget, type Rejection } from './attempt';
-import { costOf, roles } from './catalogue';
+import { type Accepted, type Attempt, costMessage, type Found, overBudget, type Rejection } from './attempt';
+import { costOf, type Role, roles } from './catalogue';
 import { filesOf } from './files';
 import { type Proposal, Proposer } from './proposer';
 import { hasPrices, levelOf, type Wish } from './wish';
@@ -117,18 +117,19 @@ export function designNewCluster(wish: Wish, copies: readonly number[] = [3, 5])
 }
 
 /** Tells the search what the whole cluster has shown. False where another machine or count would not help. */
-function correct(
-  proposer: Proposer,
-  { candidate: { nodes } }: Proposal,
-  { role, short = [], reason }: Refused,
-): boolean {
-  const counts = roles.flatMap((own) => {
-    const count =
-      own === role ? Number.POSITIVE_INFINITY : short.find(({ component }) => component === own)?.count.mid;
-    return count === undefined || (own === 'pd' && own !== role) ? [] : [{ own, count }];
-  });
-  for (const { own, count } of counts) proposer.searchOf(own).correct(nodes[own].machine, count, reason);
-  return counts.length > 0;
+function correct(proposer: Proposer, { candidate: { nodes, places } }: Proposal, refused: Refused): boolean {
+  const { role, needsStores, short = [], reason } = refused;
+  const counts = new Map<Role, number>();
+  for (const { component, count } of short)
+    if (component === 'tikv' || component === 'tidb') counts.set(component, count.mid);
+  if (role !== undefined) counts.set(role, Number.POSITIVE_INFINITY);
+  if (needsStores) {
+    // One more in each place; in a large cluster, 5 %.
+    const each = Math.ceil(nodes.tikv.count / places.length);
+    counts.set('tikv', places.length * (each + Math.ceil(each / 20)));
+  }
+  for (const [own, count] of counts) proposer.searchOf(own).correct(nodes[own].machine, count, reason);
+  return counts.size > 0;
 }
 
 function tooFewSites(wish: Wish): Rejection {

@@ -46,7 +46,11 @@ describe('design', function () {
       'region',
       kubernetes,
     ],
-    ['an older version', `version: v7.5.0\n${workload}${zone}`, 'zone'],
+    [
+      'more stores than the disks need, because an older version has smaller Regions',
+      `version: v6.5.0\nworkload: { data: 19 TB, qps: 1k }\n${zone}${catalogue.replace('1500 GB', '8 TB')}`,
+      'zone',
+    ],
   ];
   for (const [name, plan, level, options] of rows) {
     it(`writes files that hold in the other commands: ${name}`, () => {
