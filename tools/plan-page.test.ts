@@ -8,7 +8,7 @@ const page = readFileSync('docs/plan.md', 'utf8');
 
 describe('the page about plans', () => {
   it('has every key', () => {
-    const names = planKeys.map(({ path }) => path.replace('[]', '').split('.').at(-1) ?? '');
+    const names = planKeys.map(({ path }) => path.replaceAll('[]', '').split('.').at(-1) ?? '');
     const missing = [...new Set(names)].filter(
       (name) => name !== '*' && !new RegExp(`[.\`]${name}(\\[\\])?\``).test(page),
     );

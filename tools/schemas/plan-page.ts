@@ -25,11 +25,11 @@ const names: Readonly<Record<string, string>> = {
 
 function section(name: string, node: KeyNode): string {
   const examples = new Map(descendants(node).map((one) => [one.spec, exampleOf(one)]));
+  const start = node.item === undefined ? `${name}.` : `${name}[].`;
   const rows = planKeys
-    .filter(({ path }) => path.startsWith(`${name}.`) && !path.endsWith('[]') && !repeated.test(path))
+    .filter(({ path }) => path.startsWith(start) && !path.endsWith('[]') && !repeated.test(path))
     .map(
-      (spec) =>
-        `| \`${spec.path.slice(name.length + 1)}\` | ${meaningOf(spec)} | \`${examples.get(spec)}\` |`,
+      (spec) => `| \`${spec.path.slice(start.length)}\` | ${meaningOf(spec)} | \`${examples.get(spec)}\` |`,
     );
   const table =
     rows.length === 0 ? [] : [['| key | meaning | example |', '|---|---|---|', ...rows].join('\n')];

@@ -77,7 +77,7 @@ const plan = fc
 objectives: { survive: ${survive} }
 sites: [${zones.split(' ').map((zone) => `{ zone: ${zone} }`)}]
 catalogue:
-  - { name: any, cpu: 16, memory: 64 GiB, disk: 2 TB, price: 15 USD/h }
+  - { name: plain, cpu: 16, memory: 64 GiB, disk: 2 TB, price: 15 USD/h }
 ${machines.map((one, at) => `  - { name: m${at}, cpu: ${one.cpu}, memory: 64 GiB, disk: ${one.disk} TB, price: ${one.price} USD/h${one.rest} }`).join('\n')}
 `,
   );
