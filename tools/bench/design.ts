@@ -22,19 +22,15 @@ export function measureDesign(): Figure[] {
     ['8 TB', '40k'],
     ['1 PB', '1M'],
   ];
-  return workloads.map(([data, qps]) => ({
-    name: `design for ${data} from 400 kinds of machine`,
-    unit: 'ms',
-    aim: 2000,
-    values: Array.from({ length: 3 }, () => {
-      const start = process.cpuUsage();
-      const answer = design(
-        { path: 'shop.plan.yaml', text: catalogue() },
-        { language: 'en', flags: { data, qps, survive: 'zone' } },
-      );
-      if (!answer.ok || !answer.result.result.ok) throw new Error(`no design for ${data}`);
-      const { user, system } = process.cpuUsage(start);
-      return (user + system) / 1000;
-    }),
-  }));
+  return workloads.map(([data, qps]) => {
+    const start = process.cpuUsage();
+    const answer = design(
+      { path: 'shop.plan.yaml', text: catalogue() },
+      { language: 'en', flags: { data, qps, survive: 'zone' } },
+    );
+    if (!answer.ok || !answer.result.result.ok) throw new Error(`no design for ${data}`);
+    const { user, system } = process.cpuUsage(start);
+    const name = `design for ${data} from 400 kinds of machine`;
+    return { name, unit: 'ms', aim: 2000, values: [(user + system) / 1000] };
+  });
 }

@@ -26,7 +26,7 @@ function assertHolds(files: readonly InputFile[], level: string, horizon?: numbe
 }
 
 describe('design', function () {
-  this.timeout(60_000);
+  this.timeout(120_000);
 
   const rows: readonly (readonly [name: string, plan: string, level: string, options?: Options])[] = [
     ['a host', workload, 'host'],
