@@ -17,8 +17,8 @@ import { words } from '../words';
 
 const messages = {
   onePlan: {
-    en: '`design` reads one plan file. Give today’s topology with --from.',
-    'zh-cn': '`design` 只读取一个规划文件。现有拓扑请用 --from 指定。',
+    en: '`design` reads one plan file, not {paths}. Give today’s topology with --from.',
+    'zh-cn': '`design` 只读取一个规划文件，不能是 {paths}。现有拓扑请用 --from 指定。',
   },
   platform: {
     en: '--from keeps the platform of its topology. Leave out --platform.',
@@ -142,7 +142,8 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const [wish, today] = [await read(paths), from === undefined ? undefined : await read([from])];
   const [unreadable] = [...wish.refusals, ...(today?.refusals ?? [])];
   if (unreadable !== undefined) return refuse(unreadable);
-  if (paths.length > 1 || (await isFolder(paths[0], terminal.cwd))) return refuse(message(messages.onePlan));
+  if (paths.length > 1 || (await isFolder(paths[0], terminal.cwd)))
+    return refuse(message(messages.onePlan, { paths: paths.join(', ') }));
   const progress = new Progress('design', terminal);
   const answer = designCluster(wish.files[0], {
     language,
