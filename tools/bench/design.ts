@@ -1,4 +1,5 @@
-import { design } from '#core/service/design/design';
+import { toEnd } from '#core/base/steps/steps';
+import { designing } from '#core/service/design/design';
 import type { Figure } from './figures';
 
 /** 400 kinds. The prices are made up: they grow with the hardware, and no two are in proportion. */
@@ -24,9 +25,11 @@ export function measureDesign(): Figure[] {
   ];
   return workloads.map(([data, qps]) => {
     const start = process.cpuUsage();
-    const answer = design(
-      { path: 'shop.plan.yaml', text: catalogue() },
-      { language: 'en', flags: { data, qps, survive: 'zone' } },
+    const answer = toEnd(
+      designing(
+        { path: 'shop.plan.yaml', text: catalogue() },
+        { language: 'en', flags: { data, qps, survive: 'zone' } },
+      ),
     );
     if (!answer.ok || !answer.result.result.ok) throw new Error(`no design for ${data}`);
     const { user, system } = process.cpuUsage(start);

@@ -7,11 +7,30 @@ export function fewest(
   guess: number,
   most: number,
 ): number | undefined {
+  const guesses = guessing(guess, most);
+  let step = guesses.next();
+  while (step.done !== true) step = guesses.next(isEnough(step.value));
+  return step.value;
+}
+
+/** The same where a try is long work. */
+export function* fewestInSteps(
+  isEnough: (count: number) => Generator<unknown, boolean>,
+  guess: number,
+  most: number,
+): Generator<unknown, number | undefined> {
+  const guesses = guessing(guess, most);
+  let step = guesses.next();
+  while (step.done !== true) step = guesses.next(yield* isEnough(step.value));
+  return step.value;
+}
+
+function* guessing(guess: number, most: number): Generator<number, number | undefined, boolean> {
   let low = -1;
   let high = most + 1;
   let next = Math.max(0, Math.min(most, guess));
   for (let stride = 1; high - low > 1; stride *= 2) {
-    if (isEnough(next)) high = next;
+    if (yield next) high = next;
     else low = next;
     if (high > most) next = Math.min(most, low + stride);
     else next = low < 0 ? Math.max(0, high - stride) : (low + high) >> 1;

@@ -12,6 +12,8 @@ export interface DesignResult extends Warned {
   readonly horizon: number;
   /** The cheapest first. */
   readonly designs: readonly Design[];
+  /** What the objectives of the plan add to the cheapest design. */
+  readonly objectiveCosts: readonly ObjectiveCost[];
   readonly rejected: readonly { readonly what: string; readonly reason: string }[];
   /** Changes of the plan with which a design was found. Empty where there is one without them. */
   readonly instead: readonly string[];
@@ -21,7 +23,7 @@ export interface DesignResult extends Warned {
 }
 
 export interface Design {
-  readonly name: 'cheapest' | 'safer';
+  readonly name: 'cheapest' | 'least-regret' | 'safer';
   readonly replicas: number;
   /** Of the machines, and of the traffic between zones where the plan has a price for it. */
   readonly costPerMonth: number;
@@ -30,10 +32,26 @@ export interface Design {
   readonly nodes: readonly DesignNodes[];
   /** The level of which any one domain may fail, or `none`. */
   readonly survives: string;
+  /** The share of sampled futures in which its nodes are enough until the horizon, from 0 to 1. */
+  readonly holds: number | null;
   /** What reaches its limit first, as `size` has it. */
   readonly limit: Bottleneck | null;
   /** The failure with the longest downtime of those that were simulated; null where none has to be survived. */
   readonly simulated: { readonly failure: string; readonly downtimeMs: number } | null;
+}
+
+/** The cheapest design against the cheapest without one objective. */
+export interface ObjectiveCost {
+  /** Its key in `objectives`. */
+  readonly objective: 'survive' | 'p99' | 'rto';
+  /** How many more nodes it takes. Negative where it takes fewer, larger ones. */
+  readonly nodes: readonly { readonly component: Component; readonly count: number }[];
+  /** How much more, in the `costUnit` of the designs. */
+  readonly costPerMonth: number;
+  /** The same as a share of the cost without it: 0.38 for 38 % more. */
+  readonly share: number;
+  /** “Surviving a zone: +3 TiKV, +38 %”. */
+  readonly text: string;
 }
 
 export interface DesignNodes {

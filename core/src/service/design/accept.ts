@@ -8,7 +8,7 @@ import { safetyQuestion } from '../../answers/survive/question';
 import { examiningSafety } from '../../answers/survive/survive';
 import type { Finding } from '../../base/findings/finding';
 import { localized, type Message, message, type Template } from '../../base/messages/message';
-import { toEnd } from '../../base/steps/steps';
+import { retelling, type Steps } from '../../base/steps/steps';
 import { printDuration } from '../../base/units/print';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { FailureDomain } from '../../model/description/levels';
@@ -47,17 +47,19 @@ const messages = {
 const untilMs = 5 * 60_000;
 
 /** `knownCodes`: of the warnings that the cluster had before. They refuse nothing. */
-export function accept(
+export function* accept(
   files: readonly InputFile[],
   wish: Wish,
   knownCodes: ReadonlySet<string> = new Set(),
-): Accepted | Refused {
+): Steps<Accepted | Refused> {
   const { language, horizon } = wish.options;
   const analysis = analyse(files, { language });
+  yield;
   const chosen = chooseCluster(analysis, undefined);
   if (!chosen.ok) return { cause: 'other', reason: chosen.problem };
   const cluster = describeCluster(chosen.cluster, analysis.plans.get(chosen.cluster));
   const sized = sizeCluster(cluster, { language, ...(horizon !== undefined && { horizon }) });
+  yield;
   if (!sized.ok) return { cause: 'other', reason: sized.problem };
   const size = sized.result;
   const ordered = localized(() => size.outcome.headline);
@@ -76,11 +78,11 @@ export function accept(
   );
   // `survive` gives the better reason for a cluster that does not survive, but it takes longer.
   if (finding?.code.startsWith('resources/')) return refusalOf(finding);
-  const failures = failuresToSimulate(cluster, wish);
+  const failures = yield* failuresToSimulate(cluster);
   if ('cause' in failures) return failures;
   if (finding !== undefined) return refusalOf(finding);
   if (size.outcome.status === 'failed') return { cause: 'other', reason: ordered };
-  const simulated = simulateWorst(cluster, failures, wish);
+  const simulated = yield* simulateWorst(cluster, failures, wish);
   return simulated !== null && 'cause' in simulated
     ? simulated
     : { files, cluster, size, simulated, findings };
@@ -106,13 +108,13 @@ function refusalOf({ code, message: problem }: Finding): Refused {
 }
 
 /** Where any one domain may fail: the one with the most nodes, and with `objectives.rto` one of each kind. */
-function failuresToSimulate(cluster: Description, { options }: Wish): readonly string[] | Refused {
+function* failuresToSimulate(cluster: Description): Steps<readonly string[] | Refused> {
   const { survive, rto } = cluster.demand.subject.plan?.objectives ?? {};
   const level = survive?.value ?? 'host';
   if (level.toLowerCase() === 'none') return [];
   const asked = safetyQuestion(cluster, { require: level });
   if (!asked.ok) return { cause: 'other', reason: asked.problem };
-  const safety = toEnd(examiningSafety(cluster, asked.question), options.onStep);
+  const safety = yield* withoutShares(examiningSafety(cluster, asked.question));
   const judged = judgeSurvival(safety, levelWord(level));
   if (judged.status !== 'met') return { cause: 'other', reason: judged.message };
   const rest = ({ pd, tidb }: FailureDomain) => pd.length + tidb.length;
@@ -122,16 +124,20 @@ function failuresToSimulate(cluster: Description, { options }: Wish): readonly s
   return [...new Set([...(largest ? [largest.path] : []), ...(rto === undefined ? [] : safety.examples)])];
 }
 
-function simulateWorst(
+/** How far a part is says nothing of the whole search. */
+function withoutShares<T>(steps: Steps<T>): Steps<T> {
+  return retelling(steps, () => undefined);
+}
+
+function* simulateWorst(
   cluster: Description,
   failures: readonly string[],
-  { plan, options: { language, onStep } }: Wish,
-): Design['simulated'] | Refused {
+  { plan, options: { language } }: Wish,
+): Steps<Design['simulated'] | Refused> {
   let worst: Design['simulated'] = null;
   for (const failure of failures) {
-    const run = toEnd(
+    const run = yield* withoutShares(
       simulating(cluster, { fail: failure, how: 'crash', untilMs, seed: 1, language }),
-      onStep,
     );
     if (!run.ok) return { cause: 'other', reason: run.problem };
     const { verdict, client } = run.result;

@@ -3,6 +3,7 @@
 import { hoursOfMonth } from '../../answers/size/machines';
 import type { Finding } from '../../base/findings/finding';
 import { type Message, message, type Template } from '../../base/messages/message';
+import type { Steps } from '../../base/steps/steps';
 import { printNumber } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
 import type { Design } from '../../model/results/design-result';
@@ -30,7 +31,7 @@ export interface Accepted {
 }
 
 export interface Found extends Accepted {
-  readonly design: Omit<Design, 'name'>;
+  readonly design: Omit<Design, 'name' | 'holds'>;
   /** Of the search: the keys that it did not use. */
   readonly notes: readonly Message[];
 }
@@ -40,6 +41,8 @@ export interface Attempt {
   /** Without a design, the first says why. */
   readonly rejected: readonly Rejection[];
 }
+
+export type Search = (wish: Wish) => Steps<Attempt>;
 
 const messages = {
   USD: { en: '{cost} USD a month', 'zh-cn': '每月 {cost} 美元' },

@@ -3,16 +3,18 @@
 import { usualHorizon } from '../../answers/size/count-nodes';
 import { localized, type Message, message, render, type Template } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
-import type { Design, DesignResult } from '../../model/results/design-result';
+import type { Steps } from '../../base/steps/steps';
+import type { Design, DesignResult, ObjectiveCost } from '../../model/results/design-result';
 import { type OutcomeStatus, outcomeOf } from '../../model/results/outcome';
 import { componentNames } from '../../model/sizing/components';
 import type { Answer } from '../analysis/answer';
 import type { InputFile } from '../analysis/files';
-import { type Attempt, costMessage, type Found } from './attempt';
+import { costMessage, type Found, type Search } from './attempt';
 import { relativeCosts } from './catalogue';
 import { designGrownCluster, readToday, wishFor } from './grown-cluster';
 import { insteadOf } from './instead';
 import { designNewCluster, newClusterProblem } from './new-cluster';
+import { objectiveCosts } from './objective-costs';
 import { changed, type DesignOptions, levelOf, readWish, type Wish } from './wish';
 
 const messages = {
@@ -51,12 +53,37 @@ const messages = {
 
 export interface Designed {
   readonly result: DesignResult;
-  /** Of the first design, by their names in one folder. Empty where there is none. */
-  readonly files: readonly InputFile[];
+  /** For each of `result.designs`, its files by their names in one folder. The topology is the first. */
+  readonly files: readonly (readonly InputFile[])[];
 }
 
-/** Without `plan`, that of `options.from` is used, or the flags alone. A wish that nothing meets is a result, not a problem. */
-export function design(plan: InputFile | undefined, options: DesignOptions): Answer<Designed> {
+/**
+ * Without `plan`, that of `options.from` is used, or the flags alone. A wish that nothing meets is a result, not a problem.
+ * A step that is a number tells the share that is done.
+ */
+export function* designing(plan: InputFile | undefined, options: DesignOptions): Steps<Answer<Designed>> {
+  const task = readTask(plan, options);
+  return task.ok ? { ok: true, result: yield* answer(task.result) } : task;
+}
+
+/** Only the `objectiveCosts` of `designing`. Empty where no design meets the plan. */
+export function* costingObjectives(
+  plan: InputFile | undefined,
+  options: DesignOptions,
+): Steps<Answer<ObjectiveCost[]>> {
+  const task = readTask(plan, options);
+  if (!task.ok) return task;
+  const { wish, search } = task.result;
+  const { found } = yield* search(wish);
+  return { ok: true, result: found === undefined ? [] : yield* objectiveCosts(wish, found, search) };
+}
+
+interface Task {
+  readonly wish: Wish;
+  readonly search: Search;
+}
+
+function readTask(plan: InputFile | undefined, options: DesignOptions): Answer<Task> {
   const today = options.from && readToday(options.from);
   if (today?.ok === false) return today;
   const read = readWish(plan ?? options.from?.find(({ path }) => path === today?.result.plan?.path), options);
@@ -73,32 +100,28 @@ export function design(plan: InputFile | undefined, options: DesignOptions): Ans
       return { ok: false, problem };
     }
     const search = (wish: Wish) => designGrownCluster(wish, today.result);
-    return { ok: true, result: answer(wishFor(read.result, today.result), search, () => undefined) };
+    return { ok: true, result: { wish: wishFor(read.result, today.result), search } };
   }
   const problem = newClusterProblem(read.result);
   return problem === undefined
-    ? { ok: true, result: answer(read.result, designNewCluster, saferDesign) }
+    ? { ok: true, result: { wish: read.result, search: designNewCluster } }
     : { ok: false, problem };
 }
 
 /** The next level that the sites allow, else five replicas. It keeps to the other objectives, the budget too. */
-function saferDesign(wish: Wish, { design }: Found): Found | undefined {
+function* saferDesign(wish: Wish, { design }: Found): Steps<Found | undefined> {
   const level = ['zone', 'region'].find((wide) => wide === levelOf(wish)) ?? 'host';
   // Regions that the plan does not name would look as cheap and as fast as zones.
   const next =
     level === 'host' ? 'zone' : level === 'zone' && wish.plan.sites.length > 0 ? 'region' : undefined;
-  const wider = next && designNewCluster(changed(wish, { 'objectives.survive': next }), [3]).found;
-  return wider ?? (design.replicas < 5 ? designNewCluster(wish, [5]).found : undefined);
+  const wider = next && (yield* designNewCluster(changed(wish, { 'objectives.survive': next }), [3])).found;
+  return wider ?? (design.replicas < 5 ? (yield* designNewCluster(wish, [5])).found : undefined);
 }
 
-function answer(
-  wish: Wish,
-  search: (wish: Wish) => Attempt,
-  safer: (wish: Wish, cheapest: Found) => Found | undefined,
-): Designed {
+function* answer({ wish, search }: Task): Steps<Designed> {
   const { language, horizon = usualHorizon } = wish.options;
   const text = (one: Message) => render(one, language);
-  const attempt = search(wish);
+  const attempt = yield* search(wish);
   const { found } = attempt;
   const rejected = attempt.rejected.map(({ what, reason }) => ({
     what: text(what),
@@ -113,15 +136,18 @@ function answer(
       summary: text(message(messages.because, { ...rejected[0] })),
       horizon,
       designs: [],
+      objectiveCosts: [],
       rejected,
-      instead: [...new Set(insteadOf(wish, attempt, search).map(text))],
+      instead: [...new Set((yield* insteadOf(wish, attempt, search)).map(text))],
       notes: [],
       assumptions: [],
     };
     return { result, files: [] };
   }
   const { design, size, findings, files } = found;
-  const second = safer(wish, found);
+  yield 0.4;
+  const second = wish.options.from ? undefined : yield* saferDesign(wish, found);
+  yield 0.7;
   const { status, doubts } = doubtsOf(found);
   const headline = headlineOf(design, wish.options.from !== undefined);
   const cost = costMessage(design.costPerMonth, design.costUnit);
@@ -140,6 +166,7 @@ function answer(
     summary: text(message(messages.summary, { headline, cost })),
     horizon,
     designs: [rounded('cheapest', design), ...(second ? [rounded('safer', second.design)] : [])],
+    objectiveCosts: yield* objectiveCosts(wish, found, search),
     rejected,
     instead: [],
     notes: [
@@ -153,7 +180,7 @@ function answer(
       ...new Set(findings.filter((one) => !isIdle(one)).map((finding) => text(finding.message))),
     ],
   };
-  return { result, files };
+  return { result, files: [files, ...(second ? [second.files] : [])] };
 }
 
 /** What keeps the answer from being `ok`. */
@@ -190,6 +217,7 @@ function rounded(name: Design['name'], design: Found['design']): Design {
   return {
     name,
     ...design,
+    holds: null,
     costPerMonth: cents(design.costPerMonth),
     nodes: design.nodes.map((one) => ({ ...one, costPerMonth: cents(one.costPerMonth) })),
   };

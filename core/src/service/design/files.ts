@@ -80,7 +80,6 @@ export function describeCandidate(wish: Wish, candidate: Candidate): Description
   const { clusters, plans } = openWorkspace(filesOf(wish, candidate));
   const [cluster] = clusters;
   if (cluster === undefined) throw new Error('the files of a candidate hold a cluster');
-  wish.options.onStep?.();
   return describeCluster(cluster, plans.get(cluster));
 }
 

@@ -4,6 +4,7 @@ import { addNodes } from '../../answers/size/add-nodes';
 import { ordersOf } from '../../answers/size/needs';
 import { groupBy } from '../../base/collections/maps';
 import { type Message, message, type Template } from '../../base/messages/message';
+import type { Steps } from '../../base/steps/steps';
 import { copyInFlow } from '../../base/text/copy-yaml';
 import { applyEdits } from '../../base/text/edit';
 import { asMap, entries, find } from '../../base/text/walk';
@@ -109,7 +110,7 @@ export function wishFor(wish: Wish, { plan }: Today): Wish {
   return changed(wish, { ...Object.fromEntries(taken), 'objectives.survive': survive?.value ?? 'host' });
 }
 
-export function designGrownCluster(wish: Wish, today: Today): Attempt {
+export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
   const what = message(messages.what, { path: today.cluster.path });
   const reject = (cause: Rejection['cause'], reason: Message): Attempt => ({
     rejected: [{ cause, what, reason }],
@@ -126,6 +127,7 @@ export function designGrownCluster(wish: Wish, today: Today): Attempt {
   const before = describeFiles(filesWith({}));
   if (before === undefined) return reject('other', message(messages.cannotAdd));
   const orders = ordersOf(before, wish.options.horizon);
+  yield;
   const machines = new Map(orders.map((order) => [order.component, machineLike(wish, order)]));
   const prices = [...machines].flatMap(([component, machine]) =>
     machine.price === undefined ? [] : [[`prices.${roleOf(component)}`, priceText(machine)] as const],
@@ -141,7 +143,7 @@ export function designGrownCluster(wish: Wish, today: Today): Attempt {
       edits.filter(({ at }) => at.block.path === path),
     ),
   }));
-  const verdict = accept(files, wish, today.knownCodes);
+  const verdict = yield* accept(files, wish, today.knownCodes);
   if ('cause' in verdict)
     return reject(verdict.cause === 'machine' ? 'other' : verdict.cause, verdict.reason);
   const unpriced = [...machines].find(([, { price }]) => price === undefined)?.[0];

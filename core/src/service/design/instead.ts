@@ -4,11 +4,12 @@ import { modelledLatency } from '../../answers/objectives/latency';
 import { groupBy } from '../../base/collections/maps';
 import { localized, type Message, message, render, type Template } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
+import type { Steps } from '../../base/steps/steps';
 import { flowText } from '../../base/text/render';
 import { sum } from '../../model/sizing/intervals';
 import { replicas } from '../starter/wishes';
 import { placesOf } from './arrangements';
-import { type Attempt, costMessage, type Found, type Rejection } from './attempt';
+import { type Attempt, costMessage, type Found, type Rejection, type Search } from './attempt';
 import { genericCatalogue } from './catalogue';
 import type { PlanChanges } from './plan-lines';
 import { changed, levelOf, type Wish } from './wish';
@@ -37,44 +38,43 @@ interface Loosened {
   readonly keys?: (found: Found) => PlanChanges;
 }
 
-type Search = (wish: Wish) => Attempt;
-
 /** Removes what stood in the way, then what stands in the way after that. Besides, tries the next lower level alone. */
-export function insteadOf(wish: Wish, attempt: Attempt, search: Search): Message[] {
+export function* insteadOf(wish: Wish, attempt: Attempt, search: Search): Steps<Message[]> {
   const lower = lowerLevel(wish);
-  const found = lower && search(lower.wish).found;
+  const found = lower && (yield* search(lower.wish)).found;
   return [
-    ...withLowestLatency(wish, attempt, search),
-    ...loosen(wish, attempt, search, []),
+    ...(yield* withLowestLatency(wish, attempt, search)),
+    ...(yield* loosen(wish, attempt, search, [])),
     ...(lower && found ? [sentence(found, [lower])] : []),
   ];
 }
 
 /** The least change of `objectives.p99`. It may take many more nodes than the latency of the cheapest design. */
-function withLowestLatency(wish: Wish, { rejected: [first] }: Attempt, search: Search): Message[] {
+function* withLowestLatency(wish: Wish, { rejected: [first] }: Attempt, search: Search): Steps<Message[]> {
   const ms = Math.ceil(first?.lowestMs ?? Number.POSITIVE_INFINITY);
   if (!Number.isFinite(ms)) return [];
   const slower = changed(wish, { 'objectives.p99': `${ms} ms` });
-  const { found } = search(slower);
+  const { found } = yield* search(slower);
   return found ? [sentence(found, [{ wish: slower, changes: () => [message(messages.p99, { ms })] }])] : [];
 }
 
-function loosen(
+function* loosen(
   wish: Wish,
   { found, rejected: [first] }: Attempt,
   search: Search,
   done: readonly (Loosened & Pick<Rejection, 'cause'>)[],
-): Message[] {
+): Steps<Message[]> {
   if (found !== undefined) {
     const keys = done.flatMap((one) => Object.entries(one.keys?.(found) ?? {}));
-    const holds = keys.length === 0 || search(changed(wish, Object.fromEntries(keys))).found !== undefined;
+    const holds =
+      keys.length === 0 || (yield* search(changed(wish, Object.fromEntries(keys)))).found !== undefined;
     return holds ? [sentence(found, done)] : [];
   }
   if (first === undefined || done.some(({ cause }) => cause === first.cause)) return [];
   const next = without(wish, first.cause);
   return next === undefined
     ? []
-    : loosen(next.wish, search(next.wish), search, [...done, { ...next, cause: first.cause }]);
+    : yield* loosen(next.wish, yield* search(next.wish), search, [...done, { ...next, cause: first.cause }]);
 }
 
 function sentence(found: Found, done: readonly Loosened[]): Message {

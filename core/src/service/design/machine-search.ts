@@ -2,6 +2,7 @@
 
 import { countersOf, usualHorizon } from '../../answers/size/count-nodes';
 import { type Message, message, type Template } from '../../base/messages/message';
+import type { Steps } from '../../base/steps/steps';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 import { placedFleetOf } from '../../model/capacity/assumed-places';
 import { judgeCapacity, needsNodes } from '../../model/capacity/judge';
@@ -58,7 +59,7 @@ export class MachineSearch {
   }
 
   /** Undefined where no machine but the `banned` ones will do. */
-  cheapest(banned: readonly CatalogueMachine[]): Choice | undefined {
+  *cheapest(banned: readonly CatalogueMachine[]): Steps<Choice | undefined> {
     for (;;) {
       const [best] = this.machines
         .filter((machine) => !banned.includes(machine))
@@ -69,6 +70,7 @@ export class MachineSearch {
       const untried = this.toTry(best.machine).find((hardware) => !this.trials.has(keyOf(hardware)));
       if (untried === undefined) return best;
       this.trials.set(keyOf(untried), { hardware: untried, ...this.count(untried) });
+      yield;
     }
   }
 

@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { type Message, message, type Template } from '../../base/messages/message';
+import type { Steps } from '../../base/steps/steps';
 import { asMap, find } from '../../base/text/walk';
 import { hasTiFlashTables } from '../../model/sizing/subject';
 import { share } from '../starter/layout';
@@ -79,11 +80,12 @@ export function newClusterProblem(wish: Wish): Message | undefined {
 }
 
 /** `copies`: the numbers of replicas to try. */
-export function designNewCluster(wish: Wish, copies: readonly number[] = [3, 5]): Attempt {
-  const open = arrangementsOf(wish, copies).map((arrangement) => {
+export function* designNewCluster(wish: Wish, copies: readonly number[] = [3, 5]): Steps<Attempt> {
+  const open: { readonly proposer: Proposer; last: Proposal | Rejection }[] = [];
+  for (const arrangement of arrangementsOf(wish, copies)) {
     const proposer = new Proposer(wish, arrangement);
-    return { proposer, last: proposer.propose() };
-  });
+    open.push({ proposer, last: yield* proposer.propose() });
+  }
   if (open.length === 0) return { rejected: [tooFewSites(wish)] };
   const unit = hasPrices(wish) ? 'USD' : 'relative';
   const costAt = ({ last }: (typeof open)[number]) => ('cost' in last ? last.cost : Number.MAX_VALUE);
@@ -107,11 +109,11 @@ export function designNewCluster(wish: Wish, copies: readonly number[] = [3, 5])
     if (!('cost' in last)) return end();
     const over = overBudget(wish, last.cost);
     if (over !== undefined) return end(undefined, [{ cause: 'budget', what: proposer.what, reason: over }]);
-    const verdict = accept(filesOf(wish, last.candidate), wish);
+    const verdict = yield* accept(filesOf(wish, last.candidate), wish);
     if (!('cause' in verdict)) return end(foundOf(wish, last, verdict));
     const isCorrected = refusals < refusalsMost && correct(proposer, last, verdict);
     best.last = isCorrected
-      ? proposer.propose()
+      ? yield* proposer.propose()
       : { cause: verdict.cause, what: proposer.what, reason: verdict.reason };
   }
 }

@@ -1,10 +1,11 @@
 /** The cheapest machines for all roles of one arrangement, within the stock and the latency. */
 
 import { modelledLatency } from '../../answers/objectives/latency';
-import { fewest } from '../../base/collections/fewest';
+import { fewestInSteps } from '../../base/collections/fewest';
 import { cached } from '../../base/collections/maps';
 import { localized, type Message, message, type Template } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
+import { mapInSteps, type Steps } from '../../base/steps/steps';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 import type { Description } from '../../model/description/describe';
 import { componentNames } from '../../model/sizing/components';
@@ -53,10 +54,10 @@ export class Proposer {
   }
 
   /** The cheapest candidate that is not known to fail, or why there is none. */
-  propose(): Proposal | Rejection {
+  *propose(): Steps<Proposal | Rejection> {
     const { wish, what } = this;
-    const first = this.cheapest(0);
-    if (first === undefined) return this.shortage();
+    const first = yield* this.cheapest(0);
+    if (first === undefined) return yield* this.shortage();
     let lowestMs = Number.POSITIVE_INFINITY;
     const slowness = (candidate: Candidate | undefined) => {
       if (candidate === undefined || wish.plan.objectives.p99 === undefined) return undefined;
@@ -65,8 +66,12 @@ export class Proposer {
       return tooSlow(cluster);
     };
     const slow = slowness(first);
-    const step = slow === undefined ? 0 : fewest((tried) => !slowness(this.cheapest(tried)), 1, stepsMost);
-    const candidate = step === undefined ? undefined : this.cheapest(step);
+    const cheapest = (tried: number) => this.cheapest(tried);
+    function* isFast(tried: number): Steps<boolean> {
+      return !slowness(yield* cheapest(tried));
+    }
+    const step = slow === undefined ? 0 : yield* fewestInSteps(isFast, 1, stepsMost);
+    const candidate = step === undefined ? undefined : yield* this.cheapest(step);
     if (step === undefined || candidate === undefined)
       return { cause: 'p99', what, reason: slow ?? what, lowestMs };
     this.step = step;
@@ -86,23 +91,30 @@ export class Proposer {
   }
 
   /** Where roles together take more of a machine than there is, one of them must take another. */
-  private cheapest(step: number, banned: Banned = { tikv: [], tidb: [], pd: [] }): Candidate | undefined {
-    const [tikv, tidb, pd] = roles.map((role) => this.searchOf(role, step).cheapest(banned[role]));
+  private *cheapest(
+    step: number,
+    banned: Banned = { tikv: [], tidb: [], pd: [] },
+  ): Steps<Candidate | undefined> {
+    const [tikv, tidb, pd] = yield* mapInSteps(roles, (role) =>
+      this.searchOf(role, step).cheapest(banned[role]),
+    );
     if (tikv === undefined || tidb === undefined || pd === undefined) return undefined;
     const nodes = { tikv, tidb, pd };
     for (const { machine } of [tikv, tidb, pd]) {
       const users = roles.filter((role) => nodes[role].machine === machine);
       if (sum(users.map((role) => nodes[role].count)) <= (machine.available ?? Number.POSITIVE_INFINITY))
         continue;
-      return users
-        .flatMap((role) => this.cheapest(step, { ...banned, [role]: [...banned[role], machine] }) ?? [])
-        .sort((a, b) => machineCost(a) - machineCost(b))[0];
+      const others = yield* mapInSteps(users, (role) =>
+        this.cheapest(step, { ...banned, [role]: [...banned[role], machine] }),
+      );
+      return others.flatMap((one) => one ?? []).sort((a, b) => machineCost(a) - machineCost(b))[0];
     }
     return { ...this.arrangement, nodes };
   }
 
-  private shortage(): Rejection {
-    const lacking = roles.filter((role) => this.searchOf(role, 0).cheapest([]) === undefined);
+  private *shortage(): Steps<Rejection> {
+    const choices = yield* mapInSteps(roles, (role) => this.searchOf(role, 0).cheapest([]));
+    const lacking = roles.filter((_, at) => choices[at] === undefined);
     const unfit = lacking.filter(
       (role) =>
         !this.searchOf(role, 0)

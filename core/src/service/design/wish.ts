@@ -34,8 +34,6 @@ export interface DesignOptions {
   readonly horizon?: number | undefined;
   /** The files of today's cluster, to which nodes are added. */
   readonly from?: readonly InputFile[] | undefined;
-  /** Called after each cluster that was tried. */
-  readonly onStep?: () => void;
 }
 
 export interface Wish {

@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
+import { toEnd } from '#core/base/steps/steps';
 import { placedFleetOf } from '#core/model/capacity/assumed-places';
 import { judgeCapacity } from '#core/model/capacity/judge';
 import { arrangementsOf, leastCount } from '#core/service/design/arrangements';
@@ -52,7 +53,7 @@ function wishOf(text: string): Wish {
 
 function cheapestBySearch(wish: Wish): number | undefined {
   const costs = arrangementsOf(wish, [3])
-    .map((arrangement) => new Proposer(wish, arrangement).propose())
+    .map((arrangement) => toEnd(new Proposer(wish, arrangement).propose()))
     .flatMap((one) => ('cost' in one ? one.cost : []));
   return costs.length === 0 ? undefined : Math.min(...costs);
 }

@@ -2,7 +2,8 @@
 
 import { strict as assert } from 'node:assert';
 import { render } from '#core/base/messages/message';
-import { type Designed, design } from '#core/service/design/design';
+import { toEnd } from '#core/base/steps/steps';
+import { designing } from '#core/service/design/design';
 import type { DesignOptions } from '#core/service/design/wish';
 
 export type Options = Omit<DesignOptions, 'language'>;
@@ -14,11 +15,13 @@ export const catalogue = `catalogue:
 `;
 
 export function ask(text: string, options: Options = {}) {
-  return design({ path: 'shop.plan.yaml', text }, { language: 'en', ...options });
+  return toEnd(designing({ path: 'shop.plan.yaml', text }, { language: 'en', ...options }));
 }
 
-export function designed(text: string, options: Options = {}): Designed {
+/** `files` are those of the cheapest design. */
+export function designed(text: string, options: Options = {}) {
   const answer = ask(text, options);
   if (!answer.ok) assert.fail(render(answer.problem, 'en'));
-  return answer.result;
+  const { result, files } = answer.result;
+  return { result, files: files[0] ?? [], allFiles: files };
 }

@@ -2,8 +2,9 @@ import { stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { designSummary } from '#core/answers/summary/design';
 import { message, render } from '#core/base/messages/message';
+import { toEnd } from '#core/base/steps/steps';
 import { builtInCatalogues } from '#core/input/formats/plan/keys/catalogue';
-import { design as designCluster } from '#core/service/design/design';
+import { designing } from '#core/service/design/design';
 import { platforms } from '#core/service/starter/wishes';
 import { type Call, type Command, type Flag, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
@@ -145,7 +146,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (paths.length > 1 || (await isFolder(paths[0], terminal.cwd)))
     return refuse(message(messages.onePlan, { paths: paths.join(', ') }));
   const progress = new Progress('design', terminal);
-  const answer = designCluster(wish.files[0], {
+  const steps = designing(wish.files[0], {
     language,
     flags: {
       data: flags.text('data'),
@@ -156,12 +157,15 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     platform: platforms.find((one) => one === flags.text('platform')),
     horizon,
     from: today?.files,
-    onStep: () => progress.reached(),
   });
+  const answer = toEnd(steps, (share) => progress.reached(share));
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer.result;
   if (output !== undefined) {
-    const files = answer.result.files.map(({ path, text }) => ({ path: join(output, path), text }));
+    const files = (answer.result.files[0] ?? []).map(({ path, text }) => ({
+      path: join(output, path),
+      text,
+    }));
     const problem = await writeNewFiles(files, terminal.cwd);
     if (problem !== undefined) return refuse(problem);
     for (const { path } of files) terminal.err(`${render(message(words.written, { path }), language)}\n`);
