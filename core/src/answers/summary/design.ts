@@ -24,6 +24,10 @@ const messages = {
   cores: { en: '{cores} cores', 'zh-cn': '{cores} 核' },
   traffic: { en: 'Traffic', 'zh-cn': '流量' },
   total: { en: 'Total', 'zh-cn': '合计' },
+  source: {
+    en: '{what} prices: {terms}, {date}, from {source}',
+    'zh-cn': '{what} 价格：{terms}，{date}，来源 {source}',
+  },
   simulated: {
     en: 'In a simulated failure of {failure}, service is back within {time}.',
     'zh-cn': '模拟 {failure} 故障，服务在 {time}内恢复。',
@@ -96,7 +100,11 @@ export function designSummary(result: DesignResult, options: DesignSummaryOption
             format(messages.replicas, { replicas: first.replicas }),
           ],
           table: tableOf(first, format),
-          notes: [...result.notes, ...remarks(first, second, language)].map((text) => ({ text })),
+          notes: [
+            ...result.priceSources.map((one) => format(messages.source, { ...one })),
+            ...result.notes,
+            ...remarks(first, second, language),
+          ].map((text) => ({ text })),
           next: first.nodes.some(({ added }) => added > 0) ? [nextStep(options, format)] : [],
           sections: [...(second === undefined ? [] : [saferSection(second, format)]), rejected],
         };

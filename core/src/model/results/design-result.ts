@@ -14,6 +14,8 @@ export interface DesignResult extends Warned {
   readonly designs: readonly Design[];
   /** What the objectives of the plan add to the cheapest design. */
   readonly objectiveCosts: readonly ObjectiveCost[];
+  /** Where the prices of a built-in catalogue come from. Empty for relative costs and for the user's own prices. */
+  readonly priceSources: readonly PriceSource[];
   readonly rejected: readonly { readonly what: string; readonly reason: string }[];
   /** Changes of the plan with which a design was found. Empty where there is one without them. */
   readonly instead: readonly string[];
@@ -52,6 +54,16 @@ export interface ObjectiveCost {
   readonly share: number;
   /** “Surviving a zone: +3 TiKV, +38 %”. */
   readonly text: string;
+}
+
+export interface PriceSource {
+  /** What the prices are for. */
+  readonly what: string;
+  /** The region, and on demand or reserved. */
+  readonly terms: string;
+  readonly source: string;
+  /** `YYYY-MM-DD`. */
+  readonly date: string;
 }
 
 export interface DesignNodes {

@@ -8,14 +8,17 @@ import type { CatalogueMachine } from '../../input/formats/plan/plan';
 export const roles = ['tikv', 'tidb', 'pd'] as const;
 export type Role = (typeof roles)[number];
 
-export type Hardware = Pick<CatalogueMachine, 'cpuCores' | 'memoryBytes' | 'diskBytes'>;
+export type Hardware = Pick<
+  CatalogueMachine,
+  'cpuCores' | 'memoryBytes' | 'diskBytes' | 'diskIops' | 'diskBytesPerSecond'
+>;
 
 const gib = 1024 ** 3;
 
 export const relativeCosts: Template = {
-  en: 'Costs are relative, not prices: a core, 8 GiB of memory and 250 GB of disk count 1 point each. For prices, list your machines under `catalogue` in a plan.',
+  en: 'Costs are relative, not prices: a core, 8 GiB of memory and 250 GB of disk count 1 point each. For prices, use --catalogue aws or list your machines in a plan.',
   'zh-cn':
-    '成本为相对值，不是价格：1 核、8 GiB 内存、250 GB 磁盘各计 1 点。如需价格，请在规划文件的 `catalogue` 中列出机型。',
+    '成本为相对值，不是价格：1 核、8 GiB 内存、250 GB 磁盘各计 1 点。如需价格，请使用 --catalogue aws，或在规划文件中列出机型。',
 };
 
 /** USD a month, or the points of `relativeCosts` for a machine without a price. */
@@ -50,5 +53,7 @@ export function mayRun(machine: CatalogueMachine, role: string): boolean {
 
 /** Whether `a` has at least as much of everything as `b`. */
 export function covers(a: Hardware, b: Hardware): boolean {
-  return a.cpuCores >= b.cpuCores && a.memoryBytes >= b.memoryBytes && a.diskBytes >= b.diskBytes;
+  return (['cpuCores', 'memoryBytes', 'diskBytes', 'diskIops', 'diskBytesPerSecond'] as const).every(
+    (key) => (a[key] ?? Number.POSITIVE_INFINITY) >= (b[key] ?? Number.POSITIVE_INFINITY),
+  );
 }

@@ -15,6 +15,7 @@ import { designGrownCluster, readToday, wishFor } from './grown-cluster';
 import { insteadOf } from './instead';
 import { designNewCluster, newClusterProblem } from './new-cluster';
 import { objectiveCosts } from './objective-costs';
+import { catalogueNotes, priceSourcesOf } from './price-notes';
 import { changed, type DesignOptions, levelOf, readWish, type Wish } from './wish';
 
 const messages = {
@@ -137,6 +138,7 @@ function* answer({ wish, search }: Task): Steps<Designed> {
       horizon,
       designs: [],
       objectiveCosts: [],
+      priceSources: priceSourcesOf(wish),
       rejected,
       instead: [...new Set((yield* insteadOf(wish, attempt, search)).map(text))],
       notes: [],
@@ -167,12 +169,14 @@ function* answer({ wish, search }: Task): Steps<Designed> {
     horizon,
     designs: [rounded('cheapest', design), ...(second ? [rounded('safer', second.design)] : [])],
     objectiveCosts: yield* objectiveCosts(wish, found, search),
+    priceSources: priceSourcesOf(wish),
     rejected,
     instead: [],
     notes: [
       ...doubts,
       ...(design.costUnit === 'relative' ? [message(relativeCosts)] : []),
       ...found.notes,
+      ...catalogueNotes(wish, design),
       ...findings.filter(isIdle).map((finding) => finding.message),
     ].map(text),
     assumptions: [

@@ -67,7 +67,9 @@ export function filesOf(wish: Wish, candidate: Candidate): InputFile[] {
           ...roles.map((role) => `  ${role}: ${hardwareText(nodes[role].machine, role)}`),
           ...(hasZones ? hostLines(machines, language) : []),
         ]
-      : []),
+      : nodes.tikv.machine.diskIops === undefined
+        ? []
+        : ['hardware:', `  tikv: { ${diskText(nodes.tikv.machine)} }`]),
   ];
   return [
     { path: fileNames.topology, text: topology },
@@ -120,8 +122,15 @@ function layoutOf({ plan }: Wish, { level, places, replicas, nodes }: Candidate)
   };
 }
 
-function hardwareText({ cpuCores, memoryBytes, diskBytes }: CatalogueMachine, role: Role): string {
-  const disk = role === 'tidb' ? '' : `, disk: ${exactBytes(diskBytes, planUnits)}`;
+function diskText({ diskBytes, diskIops, diskBytesPerSecond }: CatalogueMachine): string {
+  const size = exactBytes(diskBytes, planUnits);
+  if (diskIops === undefined || diskBytesPerSecond === undefined) return `disk: ${size}`;
+  return `disks: [{ size: ${size}, iops: ${diskIops}, bandwidth: ${exactBytes(diskBytesPerSecond, planUnits)}/s }]`;
+}
+
+function hardwareText(machine: CatalogueMachine, role: Role): string {
+  const { cpuCores, memoryBytes } = machine;
+  const disk = role === 'tidb' ? '' : `, ${diskText(machine)}`;
   return `{ cpu: ${cpuCores}, memory: ${exactBytes(memoryBytes, planUnits)}${disk} }`;
 }
 

@@ -29,7 +29,7 @@ import { costOf, mayRun } from './catalogue';
 import { fileNames, priceText } from './files';
 import { planLines } from './plan-lines';
 import { trafficCost } from './proposer';
-import { changed, levelOf, type Wish } from './wish';
+import { changed, hasPrices, levelOf, type Wish } from './wish';
 
 const messages = {
   what: { en: 'More nodes for {path}', 'zh-cn': '为 {path} 扩容' },
@@ -196,7 +196,7 @@ function machineLike(
   const role = roleOf(component);
   // Sizes are written in decimal or binary units, and rounded.
   const isNear = (a: number, b: number) => Math.abs(a - b) <= 0.1 * b;
-  const [listed] = (plan.catalogue.length === 0 ? [] : machines)
+  const [listed] = (plan.catalogue.length > 0 || hasPrices({ machines }) ? machines : [])
     .filter(
       (one) =>
         mayRun(one, role) &&

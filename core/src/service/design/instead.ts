@@ -12,7 +12,7 @@ import { placesOf } from './arrangements';
 import { type Attempt, costMessage, type Found, type Rejection, type Search } from './attempt';
 import { genericCatalogue } from './catalogue';
 import type { PlanChanges } from './plan-lines';
-import { changed, levelOf, type Wish } from './wish';
+import { changed, hasPrices, levelOf, type Wish } from './wish';
 
 const messages = {
   works: {
@@ -116,7 +116,7 @@ function without(wish: Wish, cause: Rejection['cause']): Loosened | undefined {
     case 'stock':
       return withoutStock(wish);
     case 'machine':
-      if (wish.plan.catalogue.length === 0) return undefined;
+      if (wish.plan.catalogue.length === 0 && !hasPrices(wish)) return undefined;
       return {
         wish: { ...changed(wish, { 'objectives.budget': undefined }), machines: genericCatalogue() },
         changes: () => [message(wish.plan.objectives.budget ? messages.generic : messages.genericAlone)],

@@ -97,8 +97,9 @@ export class MachineSearch {
     });
   }
 
-  private hardwareOf({ cpuCores, memoryBytes, diskBytes }: Hardware): Hardware {
-    return { cpuCores, memoryBytes, diskBytes: this.role === 'tidb' ? 0 : diskBytes };
+  private hardwareOf({ cpuCores, memoryBytes, diskBytes, diskIops, diskBytesPerSecond }: Hardware): Hardware {
+    const disk = this.role === 'tidb' ? { diskBytes: 0 } : { diskBytes, diskIops, diskBytesPerSecond };
+    return { cpuCores, memoryBytes, ...disk };
   }
 
   private bound(machine: CatalogueMachine): Omit<Trial, 'hardware'> {
@@ -114,7 +115,8 @@ export class MachineSearch {
   /** The machine, after two imagined ones that bound all machines with its cores or its disk. */
   private toTry(machine: CatalogueMachine): Hardware[] {
     if (this.machines.length <= probesFrom || this.role === 'pd') return [this.hardwareOf(machine)];
-    const most = (key: keyof Hardware) => Math.max(...this.machines.map((one) => one[key]));
+    const most = (key: 'cpuCores' | 'memoryBytes' | 'diskBytes') =>
+      Math.max(...this.machines.map((one) => one[key]));
     const memoryBytes = most('memoryBytes');
     return [
       { cpuCores: most('cpuCores'), memoryBytes, diskBytes: machine.diskBytes },
@@ -162,6 +164,6 @@ function seedCluster(wish: Wish, arrangement: Arrangement, role: Role, hardware:
   });
 }
 
-function keyOf({ cpuCores, memoryBytes, diskBytes }: Hardware): string {
-  return `${cpuCores} ${memoryBytes} ${diskBytes}`;
+function keyOf({ cpuCores, memoryBytes, diskBytes, diskIops, diskBytesPerSecond }: Hardware): string {
+  return `${cpuCores} ${memoryBytes} ${diskBytes} ${diskIops} ${diskBytesPerSecond}`;
 }

@@ -14,6 +14,7 @@ import { readParsed } from '../../input/formats/read';
 import type { Answer } from '../analysis/answer';
 import type { InputFile } from '../analysis/files';
 import type { Platform } from '../starter/wishes';
+import { awsCatalogue, awsTraffic } from './aws-catalogue';
 import { genericCatalogue } from './catalogue';
 import { type PlanChanges, planLines } from './plan-lines';
 
@@ -40,6 +41,8 @@ export interface Wish {
   readonly plan: Plan;
   readonly machines: readonly CatalogueMachine[];
   readonly options: DesignOptions;
+  /** `prices.traffic` of the plan is that of its built-in catalogue, and not the user's. */
+  readonly hasListTraffic?: boolean;
   /** Where a key of the user's own file is wrong: the message with its line, or alone where a flag gave the key. */
   readonly problemAt: (place: (plan: Plan) => Place | undefined, problem: Message) => Message;
 }
@@ -51,8 +54,8 @@ const messages = {
     'zh-cn': '{path} 不是规划文件。如需为此集群扩容：regionwise design PLAN --from {path}',
   },
   budget: {
-    en: 'A budget needs prices. List your machines with their prices under `catalogue`.',
-    'zh-cn': '预算需要价格。请在 `catalogue` 中列出机型及其价格。',
+    en: 'A budget needs prices. Write `catalogue: aws`, or list your machines with their prices there.',
+    'zh-cn': '预算需要价格。请写为 `catalogue: aws`，或在其中列出机型及其价格。',
   },
 } satisfies Record<string, Template>;
 
@@ -85,8 +88,10 @@ export function readWish(file: InputFile | undefined, options: DesignOptions): A
       };
   }
   const { plan } = reread(own.plan, changes);
-  const machines = plan.catalogue.length > 0 ? plan.catalogue : genericCatalogue();
-  const wish = { plan, machines, options, problemAt };
+  const builtIn = isOnAws({ plan }) ? awsCatalogue : genericCatalogue;
+  const machines = plan.catalogue.length > 0 ? plan.catalogue : builtIn();
+  const asked = { plan, machines, options, problemAt };
+  const wish = options.from === undefined ? withListTraffic(asked) : asked;
   return plan.objectives.budget === undefined || hasPrices(wish) || options.from !== undefined
     ? { ok: true, result: wish }
     : { ok: false, problem: budgetProblem(wish) };
@@ -98,7 +103,19 @@ function budgetProblem({ problemAt }: Wish): Message {
 
 /** The wish with other keys in its plan. Its machines stay. */
 export function changed(wish: Wish, changes: PlanChanges): Wish {
-  return { ...wish, plan: reread(wish.plan, changes).plan };
+  const own = { ...(wish.hasListTraffic && { 'prices.traffic': undefined }), ...changes };
+  return withListTraffic({ ...wish, plan: reread(wish.plan, own).plan, hasListTraffic: false });
+}
+
+export function isOnAws({ plan }: Pick<Wish, 'plan'>): boolean {
+  return plan.catalogueName?.value === 'aws';
+}
+
+/** Adds the catalogue's price of traffic where the cluster spans zones. With `--from`, `wishFor` first adds today's prices. */
+function withListTraffic(wish: Wish): Wish {
+  const hasZones = ['zone', 'region'].includes(levelOf(wish)) || wish.options.platform === 'kubernetes';
+  if (!isOnAws(wish) || !hasZones || wish.plan.prices.traffic !== undefined) return wish;
+  return { ...wish, plan: reread(wish.plan, { 'prices.traffic': awsTraffic }).plan, hasListTraffic: true };
 }
 
 export function hasPrices({ machines }: Pick<Wish, 'machines'>): boolean {

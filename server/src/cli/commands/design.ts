@@ -59,8 +59,8 @@ const wishFlags: readonly Flag[] = [
     values: builtInCatalogues,
     placeholder: 'NAME',
     about: {
-      en: 'generic: choose among the built-in machines, not those of the plan',
-      'zh-cn': 'generic：使用内置机型，而不是规划文件中的机型',
+      en: 'built-in machines in place of the plan’s: generic (relative costs) or aws (list prices)',
+      'zh-cn': '改用内置机型：generic（相对成本）或 aws（目录价）',
     },
   },
   {

@@ -25,6 +25,8 @@ export interface Plan {
   readonly sites: readonly Site[];
   /** Empty where the plan has none, or names a built-in one. */
   readonly catalogue: readonly CatalogueMachine[];
+  /** The built-in catalogue that the plan names. */
+  readonly catalogueName?: Sourced<string>;
   readonly network: Network;
   readonly failures: Failures;
   readonly prices: Prices;
@@ -134,6 +136,9 @@ export interface CatalogueMachine {
   readonly memoryBytes: number;
   /** 0 without a data disk. */
   readonly diskBytes: number;
+  /** The limits of the data disk, a second. Where absent, they are not judged. */
+  readonly diskIops?: number | undefined;
+  readonly diskBytesPerSecond?: number | undefined;
   /** USD an hour. */
   readonly price?: number;
   /** The components that it may run; any where absent. */

@@ -49,6 +49,7 @@ export function readPlan(parsed: ParsedFile): PlanFile {
   const at = new Reader(root, planTree);
   const formulas = readFormulas(at.below('formulas').map);
   const version = at.text('version');
+  const catalogueName = at.text('catalogue');
   const profile = readProfile(at.text('profile'));
   const plan: Plan = {
     path: parsed.path,
@@ -62,6 +63,7 @@ export function readPlan(parsed: ParsedFile): PlanFile {
     hosts: new Map(at.below('hosts').each((inner, key, pair) => [key, readHost(inner, pair)] as const)),
     sites: at.items('sites', readSite),
     catalogue: at.items('catalogue', readCatalogueMachine),
+    ...(catalogueName === undefined ? {} : { catalogueName }),
     network: readNetwork(at.below('network')),
     failures: readFailures(at.below('failures')),
     prices: readPrices(at.below('prices')),

@@ -3,15 +3,16 @@ import type { KeySpec } from '../../schema/key-spec';
 import { machine } from './machine';
 import { price } from './types';
 
-export const builtInCatalogues = ['generic'] as const;
+export const builtInCatalogues = ['generic', 'aws'] as const;
 
 export const catalogue: readonly KeySpec[] = [
   {
     path: 'catalogue',
     type: { kind: 'list', words: builtInCatalogues },
     description: {
-      en: 'The machines from which `regionwise design` chooses: a list, or `generic` for built-in machines with relative costs.',
-      'zh-cn': '`regionwise design` 可选用的机型：列表，或 `generic`（内置机型，使用相对成本）。',
+      en: 'The machines from which `regionwise design` chooses: a list, `generic` for built-in machines with relative costs, or `aws` for EC2 with list prices.',
+      'zh-cn':
+        '`regionwise design` 可选用的机型：列表、`generic`（内置机型，使用相对成本）或 `aws`（EC2 机型及目录价）。',
     },
     fallback: 'generic',
   },

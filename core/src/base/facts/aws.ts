@@ -1,0 +1,40 @@
+/** List prices of AWS in USD, each with its source, and the instances that suit TiDB. `docs/design.md` credits the sources. */
+
+/** Where a price was read, and when it held. */
+export interface PriceOrigin {
+  readonly source: string;
+  /** `YYYY-MM-DD`. */
+  readonly date: string;
+}
+
+export const awsRegion = 'us-east-1';
+
+export const awsOrigins = {
+  /** `pkg/providers/pricing/zz_generated.pricing_aws.go` at 031e72b, which is generated from AWS's Price List. */
+  instances: { source: 'aws/karpenter-provider-aws', date: '2026-01-19' },
+  /** Second-hand: from a public extract of the offer AmazonEC2. Infracost's test of EBS volumes has the same figures. */
+  volumes: { source: 'AWS Price List (extract)', date: '2026-09-25' },
+  /** `net.intra.region` and `net.inter.region` in `hardware/profiles/pricing/aws`, last changed in b544f7c. */
+  traffic: { source: 'Netflix-Skunkworks/service-capacity-modeling', date: '2025-01-30' },
+} satisfies Record<string, PriceOrigin>;
+
+/** Intel only: the model counts cores, and knows no difference between processors. Local disks are those of Netflix's profiles. */
+export const awsInstances = {
+  'c6i.2xlarge': { cores: 8, memoryGib: 16, localGib: 0, hourly: 0.34 },
+  'c6i.4xlarge': { cores: 16, memoryGib: 32, localGib: 0, hourly: 0.68 },
+  'c6i.8xlarge': { cores: 32, memoryGib: 64, localGib: 0, hourly: 1.36 },
+  'c6i.16xlarge': { cores: 64, memoryGib: 128, localGib: 0, hourly: 2.72 },
+  'm6i.4xlarge': { cores: 16, memoryGib: 64, localGib: 0, hourly: 0.768 },
+  'm6i.8xlarge': { cores: 32, memoryGib: 128, localGib: 0, hourly: 1.536 },
+  'm6i.12xlarge': { cores: 48, memoryGib: 192, localGib: 0, hourly: 2.304 },
+  'r6i.4xlarge': { cores: 16, memoryGib: 128, localGib: 0, hourly: 1.008 },
+  'm6id.4xlarge': { cores: 16, memoryGib: 64, localGib: 885, hourly: 0.9492 },
+  'm6id.8xlarge': { cores: 32, memoryGib: 128, localGib: 1770, hourly: 1.8984 },
+  'i4i.4xlarge': { cores: 16, memoryGib: 128, localGib: 3492, hourly: 1.373 },
+} as const;
+
+/** A month. IOPS and MiB/s are paid for above the free amounts. */
+export const gp3 = { perGib: 0.08, perIops: 0.005, freeIops: 3000, perMibps: 0.04, freeMibps: 125 } as const;
+
+/** For a GiB between two zones or regions, sender and receiver together. */
+export const awsTrafficPerGib = 0.02;
