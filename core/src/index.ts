@@ -3,6 +3,9 @@
  * arguments. Input that cannot be used gives `{ ok: false, problem }`. See docs/library.md.
  */
 import type { ChangeResult } from './model/results/change-result';
+import { toEnd } from './base/steps/steps';
+import type { DesignResult } from './model/results/design-result';
+import { designing } from './service/design/design';
 import type { CheckResult, SimulateResult, SurviveResult } from './model/results/results';
 import type { SizeResult } from './model/results/size-result';
 import type { WhyResult } from './model/results/why-result';
@@ -18,6 +21,7 @@ import { linkFiles } from './service/library/link-files';
 import type {
   ChangeOptions,
   CheckOptions,
+  DesignOptions,
   Outcome,
   SimulateOptions,
   SizeOptions,
@@ -26,7 +30,7 @@ import type {
 } from './service/library/types';
 
 export type * from './service/library/types';
-export type { ChangeResult, CheckResult, InputFile, SimulateResult, SizeResult, SurviveResult, WhyResult };
+export type { ChangeResult, CheckResult, DesignResult, InputFile, SimulateResult, SizeResult, SurviveResult, WhyResult };
 
 /** Finds mistakes in the files. A broken file is a finding, not a problem. */
 export function check(files: readonly InputFile[], options: CheckOptions = {}): Outcome<CheckResult> {
@@ -58,6 +62,21 @@ export function size(files: readonly InputFile[], options: SizeOptions = {}): Ou
 /** Explains what PD does with a cluster, a store or a Region. */
 export function why(files: readonly InputFile[], options: WhyOptions = {}): Outcome<WhyResult> {
   return call('why', [files], options, (given) => explain(linkFiles(files), given));
+}
+
+/**
+ * Finds the cheapest cluster for a plan, and up to two others. `files` has the plan, or nothing where the options say what is
+ * wanted. The result's `files` has those of each design. A plan that nothing meets is a result, not a problem.
+ */
+export function design(
+  files: readonly InputFile[],
+  options: DesignOptions = {},
+): Outcome<DesignResult & { readonly files: readonly (readonly InputFile[])[] }> {
+  return call('design', [files], options, ({ data, qps, survive, catalogue, from, onStep, ...given }) => {
+    const flags = { data, qps, survive, catalogue };
+    const answer = toEnd(designing(files[0], { ...given, flags, from: from && linkFiles(from) }), onStep);
+    return answer.ok ? { ok: true, result: { ...answer.result.result, files: answer.result.files } } : answer;
+  });
 }
 
 /** Plans the steps from today's cluster to the wanted one. A refused change is a result, not a problem. */

@@ -74,12 +74,12 @@ const messages = {
 } as const satisfies Readonly<Record<string, Template>>;
 
 /** Whether nothing is to be ordered; undefined where nobody says what the load is. */
-export function isEnough(needs: readonly Need[]): boolean | undefined {
+export function isEnough(needs: readonly Order[]): boolean | undefined {
   if (needs.some(({ short, larger }) => short !== null || larger !== null)) return false;
   return loaded(needs).length > 0 ? true : undefined;
 }
 
-function loaded(needs: readonly Need[]): Need[] {
+function loaded<One extends Order>(needs: readonly One[]): One[] {
   return needs.filter(({ because, component }) => because !== null && component !== 'pd');
 }
 

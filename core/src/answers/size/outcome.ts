@@ -15,12 +15,12 @@ import type { Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import { type AnswerOutcome, type OutcomeStatus, outcomeOf } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
-import type { Need, SizeResult } from '../../model/results/size-result';
+import type { SizeResult } from '../../model/results/size-result';
 import { componentNames, scopeName } from '../../model/sizing/components';
 import { guessBehind } from '../objectives/capacity';
 import type { Judgement } from '../objectives/judgement';
 import type { ObjectiveJudgement } from '../objectives/objectives';
-import { isEnough } from './order';
+import { isEnough, type Order } from './order';
 
 const messages = {
   now: {
@@ -81,7 +81,11 @@ const messages = {
 /** `objectives`: those of the plan, judged on the nodes that are there. */
 export function sizeOutcome(
   cluster: Description,
-  { needs, uses: [first] }: Pick<SizeResult, 'needs' | 'uses'>,
+  {
+    needs,
+    uses: [first],
+    horizon,
+  }: Pick<SizeResult, 'uses'> & { readonly needs: readonly Order[]; readonly horizon: number },
   objectives: readonly ObjectiveJudgement[],
   language: Language,
 ): AnswerOutcome {
@@ -123,7 +127,7 @@ export function sizeOutcome(
     });
   const open = guesses[0] ?? objectives.find(({ status }) => status === 'unknown');
   if (open !== undefined) return answer('unknown', messages[open.missing ?? 'places']);
-  return answer('ok', messages.enough, { months: needs[0]?.byMonth.at(-1)?.month ?? 0 });
+  return answer('ok', messages.enough, { months: horizon });
 }
 
 /** The resources whose use rests on a guess, such as disks of an assumed size. */
@@ -134,7 +138,7 @@ export function guessesOf(cluster: Description): (Usage & Judgement)[] {
   });
 }
 
-function orderHeadline(short: readonly Need[], month: number, each: Template, language: Language): Message {
+function orderHeadline(short: readonly Order[], month: number, each: Template, language: Language): Message {
   const { comma } = punctuation[language];
   const nodes = short.map(({ component, count, present }) =>
     render(

@@ -26,7 +26,7 @@ import { forecastOf, growthOf, toGrowthLimit } from './growth';
 import { costOf } from './machines';
 import { measureNext } from './measure-next';
 import { needOf } from './needs';
-import { isEnough, orderSentence } from './order';
+import { isEnough, type Order, orderSentence } from './order';
 import { outOfReach } from './out-of-reach';
 import { sizeOutcome } from './outcome';
 import { tableFigures } from './table-figures';
@@ -72,23 +72,16 @@ export function sizeCluster(
   ];
   const figures = [...own, ...figuresOf(teller, second.sheet, `@${other}`)];
   const assumptions = [
-    ...assumptionsOf(described, profile, sheet),
-    ...demand.assumptions,
+    ...sizeAssumptions(described, horizon, language, sheet),
     ...(capped === undefined ? [] : [capped]),
-    ...overcommits(teller, caches),
   ];
   const growth = growthOf(described);
-  const uses = usesOf(described, horizon);
   const latency = judgeLatency(described);
-  // An order makes the headline whatever else is missed.
-  const only = (['survive', 'rpo', 'p99'] as const).filter(
-    (name) => plan?.objectives[name] && isEnough(needs) !== false,
-  );
-  const objectives = toEnd(judgingObjectives(described, horizon, { only, depth: 'quorums' }));
+  const { outcome, uses, objectives } = judgeOrders(described, needs, horizon, language);
   const missed = objectives.find(({ status, objective }) => status === 'missed' && objective !== 'p99');
   const result: SizeResult = {
     schema: 'regionwise/size/1',
-    outcome: sizeOutcome(described, { needs, uses }, objectives, language),
+    outcome,
     cluster: cluster.name,
     path: cluster.path,
     profile,
@@ -105,6 +98,42 @@ export function sizeCluster(
     assumptions: [...new Set(assumptions.map((said) => render(said, language)))],
   };
   return { ok: true, result };
+}
+
+/** What the figures of `size` assume. */
+export function sizeAssumptions(
+  described: Description,
+  horizon: number,
+  language: Language,
+  sheet = countedSheet(described, described.demand, horizon).sheet,
+): Message[] {
+  const { subject, assumptions } = described.demand;
+  return [
+    ...assumptionsOf(described, subject.plan?.profile?.value ?? 'physical', sheet),
+    ...assumptions,
+    ...overcommits(tellerOf(described, language), machineCaches(subject.cluster)),
+  ];
+}
+
+/** The headline of `size` for these orders, and what it rests on. It reads no range and derives no figure. */
+export function judgeOrders(
+  described: Description,
+  needs: readonly Order[],
+  horizon: number,
+  language: Language,
+) {
+  const { plan } = described.demand.subject;
+  const uses = usesOf(described, horizon);
+  // An order makes the headline whatever else is missed.
+  const only = (['survive', 'rpo', 'p99'] as const).filter(
+    (name) => plan?.objectives[name] && isEnough(needs) !== false,
+  );
+  const objectives = toEnd(judgingObjectives(described, horizon, { only, depth: 'quorums' }));
+  return {
+    outcome: sizeOutcome(described, { needs, uses, horizon }, objectives, language),
+    uses,
+    objectives,
+  };
 }
 
 /** The figures of one profile; `suffix` is put behind their names. */

@@ -1,7 +1,7 @@
 /** The summary of `design`: what to buy, where it stands and what it costs. */
 
 import { type Format, formatIn, type Language, type Template } from '../../base/messages/message';
-import { printBytes, printNumber, printShare } from '../../base/units/print';
+import { printBytes, printNumber } from '../../base/units/print';
 import { printDuration } from '../../model/results/amounts';
 import type { Design, DesignNodes, DesignResult } from '../../model/results/design-result';
 import type { NextStep } from '../../model/results/next-step';
@@ -9,6 +9,7 @@ import type { Section, Summary, Table } from '../../model/results/summary';
 import { componentNames } from '../../model/sizing/components';
 import { sum } from '../../model/sizing/intervals';
 import { shellWord } from '../actions/shell';
+import { comparisonOf, designNames } from './design-comparison';
 import { left, right, type SummaryOptions, summaryOf } from './parts';
 
 const messages = {
@@ -32,24 +33,23 @@ const messages = {
     en: 'In a simulated failure of {failure}, service is back within {time}.',
     'zh-cn': '模拟 {failure} 故障，服务在 {time}内恢复。',
   },
-  wider: {
-    en: 'Surviving the loss of a {level} takes {machines} machines and costs {more} more.',
-    'zh-cn': '若要承受 {level} 故障，需要 {machines} 台机器，成本增加 {more}。',
-  },
-  free: {
-    en: 'A design that survives the loss of a {level} costs no more: use --survive {level}.',
-    'zh-cn': '可承受 {level} 故障的方案成本并不更高：请使用 --survive {level}。',
+  futures: {
+    en: 'A future is one sample of what is uncertain, such as compression and the cost of a query.',
+    'zh-cn': '够用的概率来自对压缩率、查询开销等不确定因素的抽样。',
   },
   five: {
-    en: 'Five replicas keep their majority if any two machines fail. That takes {machines} machines and costs {more} more.',
-    'zh-cn': '五副本在任意两台机器故障时仍保持多数派，需要 {machines} 台机器，成本增加 {more}。',
+    en: 'Five replicas keep their majority if any two machines fail.',
+    'zh-cn': '五副本在任意两台机器故障时仍保持多数派。',
   },
-  safer: { en: 'A safer design', 'zh-cn': '更安全的方案' },
-  saferContents: { en: 'a safer design', 'zh-cn': '更安全的方案' },
+  others: { en: 'the other designs', 'zh-cn': '其他方案' },
   rejected: { en: 'Rejected', 'zh-cn': '未采用的方案' },
   rejectedContents: { en: 'what was rejected', 'zh-cn': '未采用的方案' },
   reason: { en: '{what}: {reason}.', 'zh-cn': '{what}：{reason}。' },
   write: { en: 'Write the topology and its plan.', 'zh-cn': '生成拓扑文件及其规划文件。' },
+  choose: {
+    en: 'Write the files of the cheapest design. For another, add --choose {names}.',
+    'zh-cn': '生成成本最低方案的文件。如需其他方案，请加上 --choose {names}。',
+  },
   check: {
     en: 'Replace the example addresses and names in {folder} with yours, and check the files.',
     'zh-cn': '将 {folder} 中的示例地址和名称改为实际值，然后检查文件。',
@@ -73,7 +73,7 @@ export interface DesignSummaryOptions extends SummaryOptions {
 export function designSummary(result: DesignResult, options: DesignSummaryOptions): Summary {
   const { language } = options;
   const format = formatIn(language);
-  const [first, second] = result.designs;
+  const [first, ...others] = result.designs;
   const rejected: Section = {
     id: 'rejected',
     title: format(messages.rejected),
@@ -100,23 +100,30 @@ export function designSummary(result: DesignResult, options: DesignSummaryOption
             format(messages.replicas, { replicas: first.replicas }),
           ],
           table: tableOf(first, format),
+          comparison: comparisonOf(result.designs, format),
           notes: [
             ...result.priceSources.map((one) => format(messages.source, { ...one })),
             ...result.notes,
-            ...remarks(first, second, language),
+            ...simulatedRemark(first, language),
+            ...result.objectiveCosts.map(({ text }) => text + (language === 'en' ? '.' : '。')),
+            format(messages.futures),
           ].map((text) => ({ text })),
-          next: first.nodes.some(({ added }) => added > 0) ? [nextStep(options, format)] : [],
-          sections: [...(second === undefined ? [] : [saferSection(second, format)]), rejected],
+          next: result.designs.some(({ nodes }) => nodes.some(({ added }) => added > 0))
+            ? [nextStep(result, options, format)]
+            : [],
+          sections: [...others.map((one) => otherSection(one, language)), rejected],
         };
   // The last part of the subject is the path of other answers.
   return summaryOf({ ...result, path: horizon }, options, parts);
 }
 
-function saferSection(design: Design, format: Format): Section {
+function otherSection(design: Design, language: Language): Section {
+  const format = formatIn(language);
   return {
-    id: 'safer',
-    title: format(messages.safer),
-    contents: format(messages.saferContents),
+    id: design.name,
+    title: format(designNames[design.name]),
+    contents: format(messages.others),
+    items: [...simulatedRemark(design, language), ...(design.replicas === 5 ? [format(messages.five)] : [])],
     table: tableOf(design, format),
   };
 }
@@ -165,35 +172,35 @@ function machineText(
   return `${machine}: ${parts.join(', ')}`;
 }
 
-function remarks(
-  { limit, simulated, survives, costPerMonth }: Design,
-  safer: Design | undefined,
-  language: Language,
-): string[] {
-  const format = formatIn(language);
-  const sentences = limit === null ? [] : [limit.sentence];
-  if (simulated !== null) {
-    const time = printDuration(simulated.downtimeMs, language);
-    sentences.push(format(messages.simulated, { failure: simulated.failure, time }));
-  }
-  if (safer !== undefined) {
-    const args = {
-      level: safer.survives,
-      machines: sum(safer.nodes.map(({ count }) => count)),
-      more: printShare(Math.max(0, Math.round(100 * (safer.costPerMonth / costPerMonth - 1) || 0) / 100)),
-    };
-    const wider = safer.costPerMonth > costPerMonth ? messages.wider : messages.free;
-    sentences.push(format(safer.survives === survives ? messages.five : wider, args));
-  }
-  return sentences;
+function simulatedRemark({ simulated }: Design, language: Language): string[] {
+  if (simulated === null) return [];
+  const time = printDuration(simulated.downtimeMs, language);
+  return [formatIn(language)(messages.simulated, { failure: simulated.failure, time })];
 }
 
-function nextStep({ input, output: folder, from }: DesignSummaryOptions, format: Format): NextStep {
+function nextStep(
+  { designs }: DesignResult,
+  { input, output: folder, from }: DesignSummaryOptions,
+  format: Format,
+): NextStep {
   const step = (title: Template, ...words: readonly string[]) => ({
-    title: format(title, { folder: folder ?? '' }),
+    title: format(title, {
+      folder: folder ?? '',
+      names: designs
+        .slice(1)
+        .map(({ name }) => name)
+        .join('|'),
+    }),
     commands: [['regionwise', ...words].map(shellWord).join(' ')],
   });
-  if (folder === undefined) return step(messages.write, 'design', ...input, '--output', 'cluster');
+  if (folder === undefined)
+    return step(
+      designs.length > 1 ? messages.choose : messages.write,
+      'design',
+      ...input,
+      '--output',
+      'cluster',
+    );
   return from === undefined
     ? step(messages.check, 'check', folder)
     : step(messages.change, 'change', from, folder);

@@ -5,7 +5,7 @@ import { exactly, type Interval } from '../../base/units/quantity';
 import { type Column, sampleOf } from './columns';
 
 export interface Sampling {
-  /** A multiple of ten, so that the percentiles fall on samples. */
+  /** One less than there are. With a multiple of ten, the percentiles fall on samples. */
   readonly samples: number;
   readonly seed: number;
   /** Names that keep their middle value, as if they had been measured. */

@@ -1,7 +1,7 @@
 /** Formulas and inputs put together: what a name stands for, evaluated once, and how it came about. */
 import { type Language, render, type Template } from '../../base/messages/message';
 import { exactly, type Interval } from '../../base/units/quantity';
-import { type Column, operators } from './columns';
+import { type Column, operators, sampleOf } from './columns';
 import type { Derivation } from './derivation';
 import { namesIn, readExpression } from './expression';
 import { type Formula, type Input, type UncertainConstant, unitOf } from './formula';
@@ -40,6 +40,8 @@ interface Entry {
 export interface Value extends Interval {
   readonly unit: string;
 }
+
+export type Values = Pick<Sheet, 'value'>;
 
 /** Ours have at most a few dozen. */
 const derivationMax = 300;
@@ -82,6 +84,20 @@ export class Sheet {
   value(name: string): Value | undefined {
     if (!this.values.has(name)) this.values.set(name, this.workOut(name));
     return this.values.get(name);
+  }
+
+  /** The values in each of `count` samples. They are certain, and the same name is drawn alike in every sheet. */
+  samples(count: number): Values[] {
+    const { formulas, inputs, given, overrides, sampling } = this;
+    const sampled = new Sheet(formulas, inputs, given, overrides, { ...sampling, samples: count - 1 });
+    return Array.from({ length: count }, (_, index) => ({
+      value: (name) => {
+        const middle = this.value(name);
+        if (middle === undefined) return undefined;
+        const own = sampleOf(sampled.column(name, 'samples'), index) / unitOf(middle.unit).factor;
+        return { ...exactly(Number.isFinite(own) ? own : middle.mid), unit: middle.unit };
+      },
+    }));
   }
 
   /** The inputs and constants that are given as ranges and that `name` depends on. */

@@ -1,5 +1,6 @@
 /** The JSON of `design`: plain data, keys may be added and never renamed within a version. */
 
+import type { Resource } from './resource';
 import type { Warned } from './results';
 import type { Bottleneck, Component, NodeMachine } from './size-result';
 
@@ -10,7 +11,7 @@ export interface DesignResult extends Warned {
   readonly summary: string;
   /** Months for which the designs are enough. */
   readonly horizon: number;
-  /** The cheapest first. */
+  /** The cheapest first. `least-regret` is left out where that is the cheapest. */
   readonly designs: readonly Design[];
   /** What the objectives of the plan add to the cheapest design. */
   readonly objectiveCosts: readonly ObjectiveCost[];
@@ -35,7 +36,16 @@ export interface Design {
   /** The level of which any one domain may fail, or `none`. */
   readonly survives: string;
   /** The share of sampled futures in which its nodes are enough until the horizon, from 0 to 1. */
-  readonly holds: number | null;
+  readonly holds: number;
+  /** What is not enough first, by the middle figures and after any failure of the plan. Null where ten years bring no such month. */
+  readonly runsOut: {
+    readonly component: Component;
+    readonly resource: Resource;
+    /** From now. */
+    readonly month: number;
+    /** The failure after which it is not enough; null where that is so with all nodes up. */
+    readonly failure: string | null;
+  } | null;
   /** What reaches its limit first, as `size` has it. */
   readonly limit: Bottleneck | null;
   /** The failure with the longest downtime of those that were simulated; null where none has to be survived. */

@@ -12,6 +12,8 @@ export interface Summary {
   /** Up to four. An answer has figures or a table. */
   readonly figures: readonly SummaryFigure[];
   readonly table?: Table;
+  /** The answer beside its alternatives, one a column. */
+  readonly comparison?: Table;
   /** Sentences that stay in view, because they explain the headline or could reverse it. The most important first. */
   readonly notes: readonly Value[];
   readonly next: readonly NextStep[];

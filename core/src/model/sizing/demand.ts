@@ -2,10 +2,11 @@
 
 import { cached } from '../../base/collections/maps';
 import type { SizedRole } from '../../base/facts/hardware';
+import { remembered } from '../../base/text/remembered';
 import { exactly, type Interval } from '../../base/units/quantity';
 import type { Profile } from '../../engines/formula/catalogue';
-import { type Sampling, usualSampling } from '../../engines/formula/sampling';
-import type { Sheet } from '../../engines/formula/sheet';
+import { drawn, type Sampling, usualSampling } from '../../engines/formula/sampling';
+import type { Sheet, Values } from '../../engines/formula/sheet';
 import type { Planned } from '../../input/formats/plan/plan';
 import { busyShare } from '../results/overload';
 import type { Resource } from '../results/resource';
@@ -14,6 +15,7 @@ import { instancesOf } from './components';
 import { coresOf } from './core-pools';
 import { type End, type Grower, type Growing, growingOf, grown } from './growing';
 import { sum } from './intervals';
+import type { Growth } from './months';
 import { type FilledSheet, fillSheet } from './sheet';
 import { storageInputs } from './storage-inputs';
 import { isDisaggregated, type Subject } from './subject';
@@ -52,29 +54,57 @@ export interface Demand extends FilledSheet {
   readonly works: readonly Work[];
 }
 
-type Source = Omit<Demand, 'works'>;
+interface Source extends Pick<Demand, 'subject' | 'growing'> {
+  readonly sheet: Values;
+  /** The sheet whose middle or sample `sheet` is. */
+  readonly whole: Sheet;
+}
 
 /** The demand by the formulas of `profile`. Ranges are sampled only when they are read. */
 export function demandOf(subject: Subject, profile: Profile, sampling: Sampling = usualSampling): Demand {
   const { plan } = subject;
   const { sheet, assumptions } = fillSheet(subject, profile, sampling);
-  const source = { subject, sheet, assumptions, growing: growingOf(subject, sheet) };
-  // The textbook has no formulas for measurements, and they count more than the plan's profile.
+  const growing = growingOf(plan?.workload ?? {}, sheet);
+  const cpuSheet = measuredSheet(subject, profile, sampling) ?? sheet;
+  const works = worksOf({ subject, sheet, whole: sheet, growing }, cpuSheet);
+  return { subject, sheet, assumptions, growing, works };
+}
+
+/** The demand of a cluster in each of `count` seeded samples of its ranges, the growth included. Only the works differ. */
+export function futuresOf(demand: Demand, count: number): Demand[] {
+  const { subject, sheet: whole } = demand;
+  const { plan } = subject;
+  const ofCpu = measuredSheet(subject, plan?.profile?.value ?? 'physical', usualSampling)?.samples(count);
+  const [growth, qpsGrowth] = (['growth', 'qpsGrowth'] as const).map((name) => {
+    const rate = plan?.workload[name];
+    if (rate === undefined) return [];
+    const samples = drawn({ ...rate.value, name, unit: undefined }, { ...usualSampling, samples: count - 1 });
+    return [...samples].map((own) => ({ ...rate, value: { ...rate.value, ...exactly(own) } }) as Growth);
+  });
+  return whole.samples(count).map((sheet, at) => {
+    const growing = growingOf({ growth: growth?.[at], qpsGrowth: qpsGrowth?.[at] }, sheet);
+    return { ...demand, works: worksOf({ subject, sheet, whole, growing }, ofCpu?.[at] ?? sheet) };
+  });
+}
+
+/** The textbook has no formulas for measurements of the CPUs, and they count more than the plan's profile. */
+function measuredSheet(subject: Subject, profile: Profile, sampling: Sampling): Sheet | undefined {
+  const { plan } = subject;
   const isMeasured = (plan?.observed.tidbCpu ?? plan?.observed.tikvCpu) !== undefined;
-  const cpuSheet =
-    isMeasured && profile === 'textbook' && plan?.profile?.value === profile
-      ? fillSheet(subject, 'physical', sampling).sheet
-      : sheet;
-  return {
-    ...source,
-    works: [
-      ...(subject.workload.knowsData ? dataWorks(source) : []),
-      ...reservedMemory(subject),
-      ...(plan === undefined
-        ? []
-        : [...cpuWorks({ ...source, sheet: cpuSheet }), ...trafficWorks(source), ...tiflashWorks(source)]),
-    ],
-  };
+  return isMeasured && profile === 'textbook' && plan?.profile?.value === profile
+    ? fillSheet(subject, 'physical', sampling).sheet
+    : undefined;
+}
+
+function worksOf(source: Source, cpuSheet: Values): Work[] {
+  const { subject } = source;
+  return [
+    ...(subject.workload.knowsData ? dataWorks(source) : []),
+    ...reservedMemory(subject),
+    ...(subject.plan === undefined
+      ? []
+      : [...cpuWorks({ ...source, sheet: cpuSheet }), ...trafficWorks(source), ...tiflashWorks(source)]),
+  ];
 }
 
 /** By default a work follows the queries, and may take 80 %. Nothing where there is none or it is not known. */
@@ -138,7 +168,7 @@ function dataWorks(source: Source): Work[] {
   ];
 }
 
-function diskSpace(sheet: Sheet, disk: string) {
+function diskSpace(sheet: Values, disk: string) {
   const limit = sheet.value('usable_share')?.mid ?? busyShare;
   return { grows: 'data', copied: 1, limit, usual: sheet.value(disk)?.mid, isUsualAssumed: true } as const;
 }
@@ -194,14 +224,18 @@ function trafficWorks(source: Source): Work[] {
 
 const blockBytes = 32 * 1024;
 
+/** By formula and number of stores. The samples of a sheet share those of its middle. */
+const diskFactorsOf = remembered((_: Sheet) => new Map<string, Map<number, number>>());
+
 /** More stores have more block cache and fewer LSM levels each, so the work of the disks depends on their number. */
-function diskWork({ subject, sheet }: Source, today: Work, formula: string, perRead: number): Work {
+function diskWork({ subject, sheet, whole }: Source, today: Work, formula: string, perRead: number): Work {
   const total = sheet.value(formula)?.mid ?? 1;
-  const factors = new Map([[subject.stores, 1]]);
+  const factors = cached(diskFactorsOf(whole), formula, () => new Map([[subject.stores, 1]]));
   const factorFor = (stores: number) => {
+    const middle = whole.value(formula)?.mid ?? 1;
     const blockCacheBytes = (subject.blockCacheBytes * stores) / subject.stores;
     const { given } = storageInputs({ ...subject, stores, blockCacheBytes });
-    return (sheet.with(given).value(formula)?.mid ?? total) / total;
+    return (whole.with(given).value(formula)?.mid ?? middle) / middle;
   };
   return {
     ...today,

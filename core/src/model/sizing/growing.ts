@@ -1,9 +1,8 @@
 /** How much more there is after some months than today. */
 
 import type { Interval } from '../../base/units/quantity';
-import type { Sheet } from '../../engines/formula/sheet';
-import { dataAfter } from './months';
-import type { Subject } from './subject';
+import type { Values } from '../../engines/formula/sheet';
+import { dataAfter, type Growth } from './months';
 
 export type End = keyof Interval;
 
@@ -13,9 +12,13 @@ export type Grower = 'data' | 'queries';
 /** Factors from 1 on, by month and end of the range. */
 export type Growing = Readonly<Record<Grower, (month: number, end: End) => number>>;
 
+interface Rates {
+  readonly growth?: Growth | undefined;
+  readonly qpsGrowth?: Growth | undefined;
+}
+
 /** By the plan's `workload.growth` and `workload.qpsGrowth`. */
-export function growingOf({ plan }: Pick<Subject, 'plan'>, sheet: Sheet): Growing {
-  const { growth, qpsGrowth } = plan?.workload ?? {};
+export function growingOf({ growth, qpsGrowth }: Rates, sheet: Values): Growing {
   const data = sheet.value('data');
   return {
     data: (month, end) => {

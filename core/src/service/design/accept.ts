@@ -3,7 +3,12 @@
 import { judgeSurvival } from '../../answers/objectives/failures';
 import { judgeLatency, modelledLatency } from '../../answers/objectives/latency';
 import { simulating } from '../../answers/simulate/simulate';
-import { sizeCluster } from '../../answers/size/size';
+import { bottleneckOf } from '../../answers/size/bottleneck';
+import { countersOf, usualHorizon } from '../../answers/size/count-nodes';
+import { ordersOf } from '../../answers/size/needs';
+import type { Order } from '../../answers/size/order';
+import { outOfReach } from '../../answers/size/out-of-reach';
+import { judgeOrders } from '../../answers/size/size';
 import { safetyQuestion } from '../../answers/survive/question';
 import { examiningSafety } from '../../answers/survive/survive';
 import type { Finding } from '../../base/findings/finding';
@@ -14,11 +19,10 @@ import { type Description, describeCluster } from '../../model/description/descr
 import type { FailureDomain } from '../../model/description/levels';
 import type { Design } from '../../model/results/design-result';
 import { levelWord } from '../../model/results/names';
-import type { Need } from '../../model/results/size-result';
 import { analyse } from '../analysis/analyse';
 import { chooseCluster } from '../analysis/choose-cluster';
 import type { InputFile } from '../analysis/files';
-import type { Accepted, Rejection } from './attempt';
+import type { Accepted, Found, Rejection } from './attempt';
 import type { Role } from './catalogue';
 import type { Wish } from './wish';
 
@@ -28,7 +32,7 @@ export interface Refused extends Pick<Rejection, 'cause' | 'reason'> {
   /** More stores of the same machine would help. */
   readonly needsStores?: boolean;
   /** What `size` orders. */
-  readonly short?: readonly Need[];
+  readonly short?: readonly Order[];
 }
 
 const messages = {
@@ -52,16 +56,19 @@ export function* accept(
   wish: Wish,
   knownCodes: ReadonlySet<string> = new Set(),
 ): Steps<Accepted | Refused> {
-  const { language, horizon } = wish.options;
+  const { language, horizon = usualHorizon } = wish.options;
   const analysis = analyse(files, { language });
   yield;
   const chosen = chooseCluster(analysis, undefined);
   if (!chosen.ok) return { cause: 'other', reason: chosen.problem };
   const cluster = describeCluster(chosen.cluster, analysis.plans.get(chosen.cluster));
-  const sized = sizeCluster(cluster, { language, ...(horizon !== undefined && { horizon }) });
+  const counters = countersOf(cluster, cluster.demand);
+  const problem = outOfReach(counters, cluster.demand, { month: horizon, end: 'mid' });
+  if (problem !== undefined) return { cause: 'other', reason: problem };
+  const needs = ordersOf(cluster, horizon, cluster.demand, counters);
+  const { outcome, uses } = judgeOrders(cluster, needs, horizon, language);
+  const size = { outcome, needs, uses, bottleneck: bottleneckOf(uses, language) };
   yield;
-  if (!sized.ok) return { cause: 'other', reason: sized.problem };
-  const size = sized.result;
   const ordered = localized(() => size.outcome.headline);
   const short = size.needs.filter((need) => need.short !== null);
   if (short.length > 0) return { cause: 'other', reason: ordered, short };
@@ -78,7 +85,7 @@ export function* accept(
   );
   // `survive` gives the better reason for a cluster that does not survive, but it takes longer.
   if (finding?.code.startsWith('resources/')) return refusalOf(finding);
-  const failures = yield* failuresToSimulate(cluster);
+  const failures = wish.isTrial ? [] : yield* failuresToSimulate(cluster);
   if ('cause' in failures) return failures;
   if (finding !== undefined) return refusalOf(finding);
   if (size.outcome.status === 'failed') return { cause: 'other', reason: ordered };
@@ -86,6 +93,14 @@ export function* accept(
   return simulated !== null && 'cause' in simulated
     ? simulated
     : { files, cluster, size, simulated, findings };
+}
+
+/** Does for the design of a trial what `accept` left out. Undefined where it does not survive. */
+export function* confirm(found: Found, wish: Wish): Steps<Found | undefined> {
+  const failures = yield* failuresToSimulate(found.cluster);
+  const simulated = 'cause' in failures ? failures : yield* simulateWorst(found.cluster, failures, wish);
+  if (simulated !== null && 'cause' in simulated) return undefined;
+  return { ...found, simulated, design: { ...found.design, simulated } };
 }
 
 /** Why the middle figure of the latency misses `objectives.p99`. Undefined where it does not, or is not known. */

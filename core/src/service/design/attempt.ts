@@ -1,6 +1,7 @@
 /** What a search ends with. */
 
 import { hoursOfMonth } from '../../answers/size/machines';
+import type { Order } from '../../answers/size/order';
 import type { Finding } from '../../base/findings/finding';
 import { type Message, message, type Template } from '../../base/messages/message';
 import type { Steps } from '../../base/steps/steps';
@@ -24,14 +25,14 @@ export interface Rejection {
 export interface Accepted {
   readonly files: readonly InputFile[];
   readonly cluster: Description;
-  readonly size: SizeResult;
+  readonly size: Pick<SizeResult, 'outcome' | 'uses' | 'bottleneck'> & { readonly needs: readonly Order[] };
   readonly simulated: Design['simulated'];
   /** What `check` still says of the files. */
   readonly findings: readonly Finding[];
 }
 
 export interface Found extends Accepted {
-  readonly design: Omit<Design, 'name' | 'holds'>;
+  readonly design: Omit<Design, 'name' | 'holds' | 'runsOut'>;
   /** Of the search: the keys that it did not use. */
   readonly notes: readonly Message[];
 }

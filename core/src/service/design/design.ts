@@ -1,6 +1,7 @@
 /** `design`: from a workload and objectives to the cluster to buy, and its files. */
 
 import { usualHorizon } from '../../answers/size/count-nodes';
+import { sizeAssumptions } from '../../answers/size/size';
 import { localized, type Message, message, render, type Template } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import type { Steps } from '../../base/steps/steps';
@@ -11,8 +12,10 @@ import type { Answer } from '../analysis/answer';
 import type { InputFile } from '../analysis/files';
 import { costMessage, type Found, type Search } from './attempt';
 import { relativeCosts } from './catalogue';
+import { futureCount, holdsOf, runsOutOf } from './futures';
 import { designGrownCluster, readToday, wishFor } from './grown-cluster';
 import { insteadOf } from './instead';
+import { leastRegret, missingWeight, regretAssumption } from './least-regret';
 import { designNewCluster, newClusterProblem } from './new-cluster';
 import { objectiveCosts } from './objective-costs';
 import { catalogueNotes, priceSourcesOf } from './price-notes';
@@ -146,10 +149,19 @@ function* answer({ wish, search }: Task): Steps<Designed> {
     };
     return { result, files: [] };
   }
-  const { design, size, findings, files } = found;
-  yield 0.4;
-  const second = wish.options.from ? undefined : yield* saferDesign(wish, found);
-  yield 0.7;
+  const { design, cluster, findings } = found;
+  yield 0.3;
+  const roomier = yield* leastRegret(wish, found, search);
+  yield 0.6;
+  const safer = wish.options.from ? undefined : yield* saferDesign(wish, found);
+  yield 0.85;
+  const all = (
+    [
+      ['cheapest', found],
+      ['least-regret', roomier],
+      ['safer', safer],
+    ] as const
+  ).flatMap(([name, one]) => (one === undefined ? [] : [{ name, ...one }]));
   const { status, doubts } = doubtsOf(found);
   const headline = headlineOf(design, wish.options.from !== undefined);
   const cost = costMessage(design.costPerMonth, design.costUnit);
@@ -167,7 +179,7 @@ function* answer({ wish, search }: Task): Steps<Designed> {
     ok: true,
     summary: text(message(messages.summary, { headline, cost })),
     horizon,
-    designs: [rounded('cheapest', design), ...(second ? [rounded('safer', second.design)] : [])],
+    designs: all.map((one) => designOf(one.name, one, horizon)),
     objectiveCosts: yield* objectiveCosts(wish, found, search),
     priceSources: priceSourcesOf(wish),
     rejected,
@@ -180,11 +192,12 @@ function* answer({ wish, search }: Task): Steps<Designed> {
       ...findings.filter(isIdle).map((finding) => finding.message),
     ].map(text),
     assumptions: [
-      ...size.assumptions,
+      ...new Set(sizeAssumptions(cluster, horizon, language).map(text)),
+      text(message(regretAssumption, { count: futureCount, weight: missingWeight })),
       ...new Set(findings.filter((one) => !isIdle(one)).map((finding) => text(finding.message))),
     ],
   };
-  return { result, files: [files, ...(second ? [second.files] : [])] };
+  return { result, files: all.map(({ files }) => files) };
 }
 
 /** What keeps the answer from being `ok`. */
@@ -216,12 +229,13 @@ function headlineOf({ nodes: all, survives: level }: Found['design'], isGrown: b
   return message(level === 'none' ? messages.carries : messages.survives, { nodes, level });
 }
 
-function rounded(name: Design['name'], design: Found['design']): Design {
+function designOf(name: Design['name'], { design, cluster }: Found, horizon: number): Design {
   const cents = (cost: number) => Math.round(cost * 100) / 100;
   return {
     name,
     ...design,
-    holds: null,
+    holds: holdsOf(cluster, horizon),
+    runsOut: runsOutOf(cluster, horizon),
     costPerMonth: cents(design.costPerMonth),
     nodes: design.nodes.map((one) => ({ ...one, costPerMonth: cents(one.costPerMonth) })),
   };

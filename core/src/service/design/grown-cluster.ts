@@ -126,7 +126,7 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
   };
   const before = describeFiles(filesWith({}));
   if (before === undefined) return reject('other', message(messages.cannotAdd));
-  const orders = ordersOf(before, wish.options.horizon);
+  const orders = ordersOf(before, wish.options.horizon, wish.reserve?.(before.demand));
   yield;
   const machines = new Map(orders.map((order) => [order.component, machineLike(wish, order)]));
   const prices = [...machines].flatMap(([component, machine]) =>

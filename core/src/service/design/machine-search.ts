@@ -129,7 +129,7 @@ export class MachineSearch {
   private count(hardware: Hardware): Omit<Trial, 'hardware'> {
     const { wish, arrangement, role, cpuShare } = this;
     const cluster = seedCluster(wish, arrangement, role, hardware);
-    const works = cluster.demand.works.map((work) =>
+    const works = (wish.reserve?.(cluster.demand) ?? cluster.demand).works.map((work) =>
       work.resource === 'cpu' && role !== 'pd' ? { ...work, limit: work.limit * cpuShare } : work,
     );
     const demand = { ...cluster.demand, works };

@@ -26,7 +26,9 @@ export function* objectiveCosts(wish: Wish, found: Found, search: Search): Steps
       continue;
     // A plan that names no level survives a host.
     const rest = objective === 'survive' ? (level === 'host' ? 'none' : 'host') : undefined;
-    const without = (yield* search(changed(wish, { [`objectives.${objective}`]: rest }))).found;
+    const other = changed(wish, { [`objectives.${objective}`]: rest });
+    // Only a simulation tells whether an rto is met.
+    const without = (yield* search({ ...other, isTrial: other.plan.objectives.rto === undefined })).found;
     if (without !== undefined) costs.push(costOf(wish, objective, found.design, without.design));
   }
   return costs;

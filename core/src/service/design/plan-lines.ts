@@ -12,6 +12,11 @@ export type PlanChanges = Readonly<Record<string, string | undefined>>;
 export function planLines(root: MapNode | undefined, changes: PlanChanges): string[] {
   const sections = new Map<string, string | Map<string, string>>();
   for (const { key, value } of filled(root)) {
+    if (Object.hasOwn(changes, key.text)) {
+      // It keeps its place. A catalogue is long, and not worth copying first.
+      sections.set(key.text, '');
+      continue;
+    }
     const inner = asMap(value);
     const keys = new Map(filled(inner).map((pair) => [pair.key.text, copyInFlow(pair.value)]));
     sections.set(key.text, inner === undefined ? copyInFlow(value) : keys);

@@ -11,6 +11,7 @@ import { doubleQuoted } from '../../base/text/render';
 import type { CatalogueMachine, Plan } from '../../input/formats/plan/plan';
 import { readPlan } from '../../input/formats/plan/read';
 import { readParsed } from '../../input/formats/read';
+import type { Demand } from '../../model/sizing/demand';
 import type { Answer } from '../analysis/answer';
 import type { InputFile } from '../analysis/files';
 import type { Platform } from '../starter/wishes';
@@ -41,6 +42,10 @@ export interface Wish {
   readonly plan: Plan;
   readonly machines: readonly CatalogueMachine[];
   readonly options: DesignOptions;
+  /** Changes the demand that nodes are counted for. Default: its middle figures. */
+  readonly reserve?: (demand: Demand) => Demand;
+  /** The design is only compared with others, so no failure is simulated. */
+  readonly isTrial?: boolean;
   /** `prices.traffic` of the plan is that of its built-in catalogue, and not the user's. */
   readonly hasListTraffic?: boolean;
   /** Where a key of the user's own file is wrong: the message with its line, or alone where a flag gave the key. */

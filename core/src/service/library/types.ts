@@ -1,5 +1,6 @@
 /** The public options of the library. They are written out here, so that the engines' own options can change freely. */
 import type { Language } from '../../base/messages/message';
+import type { InputFile } from '../analysis/files';
 
 /** The result, or a sentence that says why the files or options cannot be used. */
 export type Outcome<Result> =
@@ -80,6 +81,23 @@ export interface WhyOptions extends ClusterOptions {
   readonly region?: string | undefined;
   /** Domains that have been gone for longer than `max-store-down-time`. */
   readonly fail?: string | undefined;
+}
+
+export interface DesignOptions extends Pick<CommonOptions, 'language'>, ProgressOptions {
+  /** Such as `8 TB`. It overrides `workload.data`. */
+  readonly data?: string | undefined;
+  /** Such as `40k`. It overrides `workload.qps`. */
+  readonly qps?: string | undefined;
+  /** `host`, `zone` or `region`. It overrides `objectives.survive`. */
+  readonly survive?: string | undefined;
+  /** The name of a built-in catalogue. It overrides that of the plan. */
+  readonly catalogue?: string | undefined;
+  /** Default: `tiup`. Not with `from`. */
+  readonly platform?: 'tiup' | 'kubernetes' | undefined;
+  /** Whole months to look ahead, at most 240. Default: 12. */
+  readonly horizon?: number | undefined;
+  /** The files of today's cluster, to which nodes are added. */
+  readonly from?: readonly InputFile[] | undefined;
 }
 
 export interface ChangeOptions extends ClusterOptions, ProgressOptions {}

@@ -2,6 +2,7 @@
 import { parseVersion } from '../../base/facts/versions';
 import { type Message, message, type Template } from '../../base/messages/message';
 import { failureWords } from '../../simulator/play/script/failure';
+import { platforms } from '../starter/wishes';
 
 const messages = {
   files: {
@@ -16,6 +17,14 @@ const messages = {
   noFailure: {
     en: 'Nothing fails. Set "fail" to a domain such as zone=z1, or "scenario" to the path of a scenario.',
     'zh-cn': '未指定故障。请将“fail”设为故障域（如 zone=z1），或将“scenario”设为场景文件的路径。',
+  },
+  onePlan: {
+    en: '`design` reads one plan. Pass the files of today’s cluster as "from".',
+    'zh-cn': '`design` 只读取一个规划文件。现有集群的文件请通过“from”传入。',
+  },
+  platform: {
+    en: '"from" keeps the platform of its topology. Leave out "platform".',
+    'zh-cn': '“from”会沿用其拓扑的部署平台，请去掉“platform”。',
   },
 } satisfies Record<string, Template>;
 
@@ -86,6 +95,17 @@ const calls = {
   scenario: { ...play, scenario: text },
   size: { ...cluster, horizon, today },
   why: { ...cluster, store: text, region: text, fail: text },
+  design: {
+    language: common.language,
+    onStep: callback,
+    data: text,
+    qps: text,
+    survive: text,
+    catalogue: text,
+    platform: oneOf(platforms),
+    horizon,
+    from: kind('an array of { path, text }', '由 { path, text } 组成的数组', isFileList),
+  },
   change: { ...cluster, onStep: callback },
 };
 
@@ -105,9 +125,11 @@ export function validate(
     if (wanted === undefined) return message(messages.unknown, { name, known: [...kinds.keys()].join(', ') });
     if (!wanted.accepts(value)) return message(messages.value, { name, expected: message(wanted.expected) });
   }
+  if (call === 'design' && fileLists.some((files) => files.length > 1)) return message(messages.onePlan);
+  if (given.has('from') && given.has('platform')) return message(messages.platform);
   return call === 'failure' && !given.has('fail') ? message(messages.noFailure) : undefined;
 }
 
-function isFileList(files: unknown): boolean {
+function isFileList(files: unknown): files is readonly unknown[] {
   return Array.isArray(files) && files.every((file) => isText(file?.path) && isText(file?.text));
 }

@@ -1,8 +1,10 @@
 import { stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { designSummary } from '#core/answers/summary/design';
+import { designNames } from '#core/answers/summary/design-comparison';
 import { message, render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps/steps';
+import { limits } from '#core/base/text/limits';
 import { builtInCatalogues } from '#core/input/formats/plan/keys/catalogue';
 import { designing } from '#core/service/design/design';
 import { platforms } from '#core/service/starter/wishes';
@@ -24,6 +26,14 @@ const messages = {
   platform: {
     en: '--from keeps the platform of its topology. Leave out --platform.',
     'zh-cn': '--from 会沿用其拓扑的部署平台，请去掉 --platform。',
+  },
+  chooseAlone: {
+    en: '--choose says which design to write. Add --output DIR.',
+    'zh-cn': '--choose 用于指定要生成文件的方案，请同时给出 --output DIR。',
+  },
+  noSafer: {
+    en: 'No safer design was found, so nothing was written. Leave out --choose.',
+    'zh-cn': '未找到更安全的方案，因此没有生成文件。请去掉 --choose。',
   },
 } as const;
 
@@ -122,6 +132,16 @@ export const design: Command = {
         'zh-cn': '将拓扑文件及其规划文件写入此目录；不会覆盖已有文件',
       },
     },
+    {
+      name: 'choose',
+      type: 'text',
+      values: Object.keys(designNames),
+      placeholder: 'DESIGN',
+      about: {
+        en: 'the design that --output writes: cheapest (default), least-regret or safer',
+        'zh-cn': '--output 生成的方案：cheapest（默认）、least-regret 或 safer',
+      },
+    },
     formatFlag('text', 'json'),
     allFlag,
   ],
@@ -138,13 +158,22 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const horizon = horizonOf(call);
   if (isRefusal(horizon)) return horizon;
   if (from !== undefined && flags.has('platform')) return refuse(message(messages.platform));
+  const chosen = flags.text('choose');
+  if (chosen !== undefined && output === undefined) return refuse(message(messages.chooseAlone));
   // Dumps describe the running cluster, and are not part of the files that are written.
   const read = (own: readonly string[]) => readInput(own, terminal, undefined, false);
   const [wish, today] = [await read(paths), from === undefined ? undefined : await read([from])];
   const [unreadable] = [...wish.refusals, ...(today?.refusals ?? [])];
   if (unreadable !== undefined) return refuse(unreadable);
-  if (paths.length > 1 || (await isFolder(paths[0], terminal.cwd)))
+  const [path = '-'] = paths;
+  const info = path === '-' ? undefined : await stat(resolve(terminal.cwd, path));
+  if (paths.length > 1 || info?.isDirectory())
     return refuse(message(messages.onePlan, { paths: paths.join(', ') }));
+  // Of a long file that does not look like ours, only the beginning was read.
+  if (info !== undefined && info.size > limits.fileLength) {
+    const [size, limit] = [Math.ceil(info.size / 2 ** 20), limits.fileLength / 2 ** 20];
+    return refuse(message(words.tooLarge, { path, size, limit }));
+  }
   const progress = new Progress('design', terminal);
   const steps = designing(wish.files[0], {
     language,
@@ -162,7 +191,10 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer.result;
   if (output !== undefined) {
-    const files = (answer.result.files[0] ?? []).map(({ path, text }) => ({
+    const at = result.designs.findIndex(({ name }) => name === chosen);
+    if (result.ok && at < 0 && chosen === 'safer') return refuse(message(messages.noSafer));
+    // Where no design has less regret than the cheapest, that one is meant.
+    const files = (answer.result.files[Math.max(0, at)] ?? []).map(({ path, text }) => ({
       path: join(output, path),
       text,
     }));
@@ -176,8 +208,4 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   ];
   printAnswer(call, result, () => designSummary(result, { language, input, output, from }));
   return result.ok ? exitCode.clean : exitCode.findings;
-}
-
-async function isFolder(path: string | undefined, cwd: string): Promise<boolean> {
-  return path !== undefined && path !== '-' && (await stat(resolve(cwd, path))).isDirectory();
 }

@@ -62,7 +62,7 @@ function oneScreen(summary: Summary, print: Print): Block[] {
 }
 
 function top(
-  { outcome, subject, diff = [], figures, table }: Summary,
+  { outcome, subject, diff = [], figures, table, comparison }: Summary,
   print: Print,
   figureLines: number,
   rowsMost: number,
@@ -87,7 +87,7 @@ function top(
     [outcomeLine(outcome, style), ...about],
     changes,
     lines,
-    table ? fittedTable(table, print, rowsMost) : [],
+    ...[table, comparison].map((one) => (one ? fittedTable(one, print, rowsMost) : [])),
   ];
 }
 
