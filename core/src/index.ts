@@ -2,10 +2,10 @@
  * The library: files in, the results of `--format json` out. Every function is synchronous and reads nothing but its
  * arguments. Input that cannot be used gives `{ ok: false, problem }`. See docs/library.md.
  */
-import type { ChangeResult } from './model/results/change-result';
+
 import { toEnd } from './base/steps/steps';
+import type { ChangeResult } from './model/results/change-result';
 import type { DesignResult } from './model/results/design-result';
-import { designing } from './service/design/design';
 import type { CheckResult, SimulateResult, SurviveResult } from './model/results/results';
 import type { SizeResult } from './model/results/size-result';
 import type { WhyResult } from './model/results/why-result';
@@ -16,6 +16,7 @@ import { simulate as simulateFailure, simulateScenario } from './service/analysi
 import { size as sizeFiles } from './service/analysis/size';
 import { survive as surviveFiles } from './service/analysis/survive';
 import { why as explain } from './service/analysis/why';
+import { designing } from './service/design/design';
 import { call } from './service/library/call';
 import { linkFiles } from './service/library/link-files';
 import type {
@@ -30,7 +31,16 @@ import type {
 } from './service/library/types';
 
 export type * from './service/library/types';
-export type { ChangeResult, CheckResult, DesignResult, InputFile, SimulateResult, SizeResult, SurviveResult, WhyResult };
+export type {
+  ChangeResult,
+  CheckResult,
+  DesignResult,
+  InputFile,
+  SimulateResult,
+  SizeResult,
+  SurviveResult,
+  WhyResult,
+};
 
 /** Finds mistakes in the files. A broken file is a finding, not a problem. */
 export function check(files: readonly InputFile[], options: CheckOptions = {}): Outcome<CheckResult> {

@@ -7,8 +7,16 @@ import * as library from '#core/index';
 const readSample = (path: string) => readFileSync(`samples/three-zones/${path}`, 'utf8');
 
 describe('the library', () => {
-  it('exports six functions', () => {
-    assert.deepEqual(Object.keys(library).sort(), ['change', 'check', 'simulate', 'size', 'survive', 'why']);
+  it('exports seven functions', () => {
+    assert.deepEqual(Object.keys(library).sort(), [
+      'change',
+      'check',
+      'design',
+      'simulate',
+      'size',
+      'survive',
+      'why',
+    ]);
   });
 
   it('prints what the example of its page says', () => {
