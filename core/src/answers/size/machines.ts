@@ -182,11 +182,16 @@ const hoursOfDay = 24;
 function dutyOf(plan: Plan | undefined, needs: readonly Order[]): number {
   const nodes = needs.find(({ component }) => component === 'tiflash-compute')?.count.mid ?? 0;
   if (plan === undefined || plan.computeNodes.length === 0 || nodes === 0) return 1;
-  const nodeHours = plan.computeNodes.reduce((sum, { from, to, replicas }) => {
+  return scheduledNodes(plan) / nodes;
+}
+
+/** The Compute Nodes that the plan's schedule runs, the mean over the day. */
+export function scheduledNodes({ computeNodes }: Plan): number {
+  const nodeHours = computeNodes.reduce((sum, { from, to, replicas }) => {
     const hours = to > from ? to - from : to - from + hoursOfDay;
     return sum + hours * replicas;
   }, 0);
-  return nodeHours / hoursOfDay / nodes;
+  return nodeHours / hoursOfDay;
 }
 
 function machineOf({ host, id }: Instance): string {

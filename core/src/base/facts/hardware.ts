@@ -31,6 +31,9 @@ const physical: Readonly<Record<SizedRole, NodeShape>> = {
   tiflash: { cpuCores: 48, memoryBytes: 128 * gb, diskBytes: 2000 * gb },
 };
 
+/** The most for one store: 4 TB as the documentation writes it; what is sold as 4 TiB is still meant. */
+export const advisedStoreBytes = 4 * 1024 ** 4;
+
 export const advisedShapes = { textbook, physical } as const;
 
 export const shapeSource: Readonly<Record<keyof typeof advisedShapes, Template>> = {

@@ -32,6 +32,8 @@ export interface Design {
   readonly costPerMonth: number;
   /** `relative`: points that only compare designs. They are not money. */
   readonly costUnit: 'USD' | 'relative';
+  /** The part of `costPerMonth` for TiFlash's data in S3 at the horizon. Absent without S3. */
+  readonly s3CostPerMonth?: number;
   readonly nodes: readonly DesignNodes[];
   /** The level of which any one domain may fail, or `none`. */
   readonly survives: string;
@@ -82,6 +84,8 @@ export interface DesignNodes {
   readonly machine: string;
   readonly each: NodeMachine;
   readonly count: number;
+  /** How many to buy, where that is not `count`: 0 for PD beside TiDB, fewer for stores that share. `each` is a machine. */
+  readonly machines?: number;
   /** Those of `count` that the topology of `--from` does not have. */
   readonly added: number;
   /** Nodes whose zone is unknown are left out. */

@@ -112,6 +112,7 @@ function idleKeys({ plan, has, hasS3, hasLevel }: Facts): IdleKey[] {
     for (const section of ['hardware', 'prices']) add(!has(role), section, role, reasons.role);
   }
   idle.push({ path: ['catalogue'], reason: reasons.onlyDesign });
+  idle.push({ path: ['sharing'], reason: reasons.onlyDesign });
   add(true, 'objectives', 'budget', reasons.onlyDesign);
   add(!hasS3, 'prices', 's3', reasons.s3);
   add(!hasS3, 'schedule', 'computeNodes', reasons.compute);

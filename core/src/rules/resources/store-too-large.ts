@@ -1,10 +1,9 @@
+import { advisedStoreBytes } from '../../base/facts/hardware';
 import { printBytes } from '../../base/units/print';
 import { regionSplitBytes } from '../../input/config/region-size';
 import type { Rule } from '../rule';
 import { storesIn } from './example';
 
-/** 4 TB as the documentation writes it; what is sold as 4 TiB is still meant. */
-const advisedBytes = 4 * 1024 ** 4;
 /** What one store takes in by PD's default limit, 15 a minute. */
 const regionsAnHour = 15 * 60;
 
@@ -30,7 +29,9 @@ takes more with it when it fails. Two TiKV on the machine, each with its own dis
     beside: { 'topology.plan.yaml': 'hardware:\n  tikv: { disk: 8 TB }\n' },
   },
   check: function* (cluster, context) {
-    const large = context.tikv.filter(({ resources }) => (resources.diskBytes?.value ?? 0) > advisedBytes);
+    const large = context.tikv.filter(
+      ({ resources }) => (resources.diskBytes?.value ?? 0) > advisedStoreBytes,
+    );
     const [first] = large;
     const disk = first?.resources.diskBytes;
     if (first === undefined || disk === undefined) return;

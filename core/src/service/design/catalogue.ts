@@ -5,7 +5,7 @@ import { advisedShapes } from '../../base/facts/hardware';
 import type { Template } from '../../base/messages/message';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 
-export const roles = ['tikv', 'tidb', 'pd'] as const;
+export const roles = ['tikv', 'tidb', 'pd', 'tiflash'] as const;
 export type Role = (typeof roles)[number];
 
 export type Hardware = Pick<
@@ -28,14 +28,19 @@ export function costOf({ price, cpuCores, memoryBytes, diskBytes }: CatalogueMac
 
 /** The machines that TiDB's documentation asks for in production, and larger ones. It advises at most 4 TB for a store. */
 export function genericCatalogue(): CatalogueMachine[] {
-  const disks = { pd: [200], tidb: [0], tikv: [500, 1000, 1500, 2000, 3000, 4000] };
+  const disks = {
+    pd: [200],
+    tidb: [0],
+    tikv: [500, 1000, 1500, 2000, 3000, 4000],
+    tiflash: [1000, 2000, 4000],
+  };
   return roles.flatMap((role) =>
     // One PD leads, so a larger load needs a larger machine.
-    (role === 'pd' ? [1, 2, 4, 8] : [1, 2]).flatMap((times) =>
+    (role === 'pd' ? [1, 2, 4, 8] : role === 'tiflash' ? [1] : [1, 2]).flatMap((times) =>
       disks[role].map((gigabytes) => {
         const { cpuCores, memoryBytes } = advisedShapes.physical[role];
         return {
-          name: `${role}-${times * cpuCores}c${role === 'tikv' ? `-${gigabytes / 1000}t` : ''}`,
+          name: `${role}-${times * cpuCores}c${role === 'tikv' || role === 'tiflash' ? `-${gigabytes / 1000}t` : ''}`,
           cpuCores: times * cpuCores,
           memoryBytes: times * (memoryBytes / 1e9) * gib,
           diskBytes: gigabytes * 1e9,

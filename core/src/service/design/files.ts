@@ -1,36 +1,29 @@
 /** The files of a candidate, and the cluster that they describe. */
 
 import { hoursOfMonth } from '../../answers/size/machines';
-import { newestLts } from '../../base/facts/versions';
 import { flowText } from '../../base/text/render';
+import type { TiFlashMode } from '../../input/cluster/cluster';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
+import type { Component } from '../../model/results/size-result';
 import type { InputFile } from '../analysis/files';
 import { openWorkspace } from '../analysis/workspace';
 import { kubernetesFile } from '../starter/kubernetes-file';
 import { exampleAddress, type Layout, share } from '../starter/layout';
 import { hostLines } from '../starter/plan-file';
 import { comment } from '../starter/said';
+import { bucketPolicy, isOnS3, policyFileName } from '../starter/tiflash-s3';
 import { tiupFile } from '../starter/tiup-file';
-import type { Arrangement } from './arrangements';
-import { type Role, roles } from './catalogue';
+import { versionOf } from './arrangements';
+import { type Candidate, type Choice, choicesOf, groupsOf } from './candidate';
+import type { Role } from './catalogue';
 import { planLines } from './plan-lines';
+import { nodesOn, tidbMemoryBesidePd } from './sharing';
 import { levelOf, type Wish } from './wish';
 
 export const fileNames = { topology: 'topology.yaml', plan: 'topology.plan.yaml' } as const;
 
-export interface Choice {
-  readonly machine: CatalogueMachine;
-  /** Spread evenly over the places, the first ones taking what is left over. */
-  readonly count: number;
-}
-
-/** A new cluster in which each node has a machine of its own. */
-export interface Candidate extends Arrangement {
-  readonly nodes: Readonly<Record<Role, Choice>>;
-}
-
-/** The topology and its plan. */
+/** The topology and its plan, and the policy for the bucket of TiFlash on S3. */
 export function filesOf(wish: Wish, candidate: Candidate): InputFile[] {
   const { language, platform = 'tiup' } = wish.options;
   const { level, nodes } = candidate;
@@ -42,7 +35,13 @@ export function filesOf(wish: Wish, candidate: Candidate): InputFile[] {
     zones: { count: zones.length, ...(wish.plan.sites.length > 0 && { given: zones }) },
   } as const;
   const isTiUP = platform === 'tiup';
-  const pods = { pd: podOf(nodes.pd), tikv: podOf(nodes.tikv), tidb: podOf(nodes.tidb, false) };
+  const pods = {
+    pd: podOf(nodes.pd),
+    tikv: podOf(nodes.tikv),
+    tidb: podOf(nodes.tidb, false),
+    ...(nodes.tiflash && { tiflash: podOf(nodes.tiflash) }),
+  };
+  const choices = choicesOf(candidate);
   const topology = isTiUP
     ? tiupFile(layout, purpose, fileNames.topology, language)
     : kubernetesFile(layout, purpose, { name: fileNames.topology, pods }, language);
@@ -54,17 +53,19 @@ export function filesOf(wish: Wish, candidate: Candidate): InputFile[] {
       'objectives.survive': levelOf(wish),
       'objectives.budget': undefined,
       catalogue: undefined,
+      sharing: undefined,
       hardware: undefined,
       hosts: undefined,
       sites: isTiUP || machines[0]?.region === undefined ? undefined : flowText(sites),
       'prices.node': undefined,
-      ...Object.fromEntries(roles.map((role) => [`prices.${role}`, priceText(nodes[role].machine)])),
+      ...Object.fromEntries(choices.map(({ role, machine }) => [`prices.${role}`, priceText(machine)])),
+      ...(candidate.tiflash && !isOnS3(layout) && { 'prices.s3': undefined }),
     }),
     ...(isTiUP
       ? [
           ...comment('designed', language, 0),
           'hardware:',
-          ...roles.map((role) => `  ${role}: ${hardwareText(nodes[role].machine, role)}`),
+          ...choices.map(({ role, machine }) => `  ${role}: ${hardwareText(machine, role)}`),
           ...(hasZones ? hostLines(machines, language) : []),
         ]
       : nodes.tikv.machine.diskIops === undefined
@@ -74,6 +75,7 @@ export function filesOf(wish: Wish, candidate: Candidate): InputFile[] {
   return [
     { path: fileNames.topology, text: topology },
     { path: fileNames.plan, text: `${plan.join('\n')}\n` },
+    ...(isOnS3(layout) ? [{ path: policyFileName, text: bucketPolicy() }] : []),
   ];
 }
 
@@ -92,22 +94,36 @@ export function priceText({ price }: Pick<CatalogueMachine, 'price'>): string | 
   return (hourly?.length ?? 0) <= (monthly?.length ?? 0) + 3 ? `${hourly} USD/h` : `${monthly} USD/month`;
 }
 
-function layoutOf({ plan }: Wish, { level, places, replicas, nodes }: Candidate): Layout {
+const tiflashModes: Readonly<Partial<Record<Component, TiFlashMode>>> = {
+  tiflash: 'coupled',
+  'tiflash-write': 'write',
+  'tiflash-compute': 'compute',
+};
+
+function layoutOf(wish: Wish, candidate: Candidate): Layout {
+  const { level, places, replicas, nodes, isPdShared, isIsolatedByHost } = candidate;
   const regions = new Set(places.map(({ region }) => region));
   const hasRegions = regions.size > 1 && !regions.has(undefined);
+  const groups = groupsOf(wish, candidate);
+  const order = (['pd', 'tidb', 'tikv', 'tiflash'] as const).flatMap((own) =>
+    groups.filter(({ role }) => role === own),
+  );
   const machines = places.flatMap(({ zone, region }, place) =>
-    roles
-      .toReversed()
-      .flatMap((role) => Array<Role>(share(nodes[role].count, places.length, place)).fill(role))
-      .map((role, at) => ({
+    order
+      .flatMap(({ component, machines: count }) =>
+        Array<Component>(share(count, places.length, place)).fill(component),
+      )
+      .map((component, at) => ({
         address: exampleAddress(place, at),
         zone,
         region: hasRegions ? region : undefined,
-        pd: role === 'pd',
-        tidb: role === 'tidb',
-        tikv: role === 'tikv',
+        pd: at < share(replicas, places.length, place),
+        tidb: component === 'tidb',
+        tikv: component === 'tikv',
+        tiflash: tiflashModes[component],
       })),
   );
+  const stores = nodesOn(wish, 'tikv', nodes.tikv.machine);
   const monitor = machines.findLastIndex(({ tidb }) => tidb);
   return {
     machines: machines.map((machine, at) => ({ ...machine, monitoring: at === monitor })),
@@ -117,8 +133,11 @@ function layoutOf({ plan }: Wish, { level, places, replicas, nodes }: Candidate)
     stores: nodes.tikv.count,
     copies: replicas,
     // Without it PD rebuilds the copies of a lost zone in the others, and they would need room for that.
-    isolation: places.length >= replicas ? level : 'host',
-    version: plan.version?.value.replace(/^(?=\d)/, 'v') ?? newestLts,
+    isolation: places.length >= replicas && !isIsolatedByHost ? level : 'host',
+    version: versionOf(wish),
+    split: stores > 1 ? { ...nodes.tikv.machine, stores } : undefined,
+    tidbMemoryBytes: isPdShared ? tidbMemoryBesidePd(nodes.tidb.machine) : undefined,
+    tiflashDiskBytes: nodes.tiflash?.machine.diskBytes,
   };
 }
 

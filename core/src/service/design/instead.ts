@@ -148,7 +148,7 @@ function withoutStock(wish: Wish): Loosened {
     wish: { ...wish, machines: wish.machines.map(({ available: _, ...machine }) => machine) },
     changes: ({ design }) =>
       [...groupBy(design.nodes, ({ machine }) => machine)].flatMap(([machine, own]) => {
-        const count = sum(own.map((one) => one.count));
+        const count = sum(own.map((one) => one.machines ?? one.count));
         const available = wish.machines.find(({ name }) => name === machine)?.available ?? count;
         return count > available ? [message(messages.stock, { count, machine })] : [];
       }),

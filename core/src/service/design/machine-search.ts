@@ -10,8 +10,10 @@ import { resourceNames } from '../../model/results/resource';
 import { componentNames } from '../../model/sizing/components';
 import { type Arrangement, leastCount } from './arrangements';
 import { costMessage, type Rejection } from './attempt';
+import { type Choice, candidateOf } from './candidate';
 import { costOf, covers, genericCatalogue, type Hardware, mayRun, type Role } from './catalogue';
-import { type Choice, describeCandidate } from './files';
+import { describeCandidate } from './files';
+import { nodesOn } from './sharing';
 import { hasPrices, type Wish } from './wish';
 
 const messages = {
@@ -40,6 +42,9 @@ interface Trial {
 /** With more machines than these, bounds save more trials than they take. */
 const probesFrom = 16;
 
+/** Source: TiDB documentation, tiflash-disaggregated-and-s3. */
+const writeNodeDiskBytes = 200e9;
+
 /**
  * Tries machines in the order of the least that they can cost, and stops at the first that costs no more than that. A machine
  * needs at least as many nodes as one that has more of everything.
@@ -55,7 +60,13 @@ export class MachineSearch {
     private readonly role: Role,
     private readonly cpuShare: number,
   ) {
-    this.machines = wish.machines.filter((machine) => mayRun(machine, role));
+    this.machines = wish.machines.filter(
+      (machine) => mayRun(machine, role) && (!this.runsPd || mayRun(machine, 'pd')),
+    );
+  }
+
+  private get runsPd(): boolean {
+    return this.role === (this.arrangement.isPdShared ? 'tidb' : 'pd');
   }
 
   /** Undefined where no machine but the `banned` ones will do. */
@@ -98,7 +109,7 @@ export class MachineSearch {
   }
 
   private hardwareOf({ cpuCores, memoryBytes, diskBytes, diskIops, diskBytesPerSecond }: Hardware): Hardware {
-    const disk = this.role === 'tidb' ? { diskBytes: 0 } : { diskBytes, diskIops, diskBytesPerSecond };
+    const disk = this.role === 'tidb' && !this.runsPd ? { diskBytes: 0 } : { diskBytes, diskIops, diskBytesPerSecond };
     return { cpuCores, memoryBytes, ...disk };
   }
 
@@ -107,8 +118,12 @@ export class MachineSearch {
     const own = this.trials.get(keyOf(hardware));
     if (own !== undefined) return own;
     let most: Omit<Trial, 'hardware'> = { count: leastCount(this.arrangement, this.role) };
-    for (const trial of this.trials.values())
-      if (!trial.isAlone && trial.count > most.count && covers(trial.hardware, hardware)) most = trial;
+    const nodes = (one: Hardware) => nodesOn(this.wish, this.role, one);
+    for (const trial of this.trials.values()) {
+      if (trial.isAlone || trial.count <= most.count || !covers(trial.hardware, hardware)) continue;
+      // Several stores take more CPU than one, so their machine says nothing of one with fewer.
+      if (nodes(trial.hardware) === nodes(hardware)) most = trial;
+    }
     return most;
   }
 
@@ -128,6 +143,10 @@ export class MachineSearch {
   /** Describes the smallest cluster with this hardware, and asks how many nodes it needs. */
   private count(hardware: Hardware): Omit<Trial, 'hardware'> {
     const { wish, arrangement, role, cpuShare } = this;
+    const least = leastCount(arrangement, role);
+    // No model sizes Write and Compute Nodes, so the documentation's least disk decides.
+    if (role === 'tiflash' && arrangement.tiflash?.computeNodes)
+      return hardware.diskBytes >= writeNodeDiskBytes ? { count: least } : tooSmall('disk-space');
     const cluster = seedCluster(wish, arrangement, role, hardware);
     const works = (wish.reserve?.(cluster.demand) ?? cluster.demand).works.map((work) =>
       work.resource === 'cpu' && role !== 'pd' ? { ...work, limit: work.limit * cpuShare } : work,
@@ -139,14 +158,20 @@ export class MachineSearch {
     if (smallest?.isAccepted === false) return { count: Number.POSITIVE_INFINITY };
     const lack = judgeCapacity(smallest?.fleet ?? placedFleetOf(cluster), demand, outlook).shortfalls.find(
       (one) =>
-        one.component === role &&
-        (role === 'pd' ? ['cpu', 'memory'].includes(one.resource) : !needsNodes(one)),
+        one.component === 'pd'
+          ? this.runsPd && ['cpu', 'memory'].includes(one.resource)
+          : one.component === role && !needsNodes(one),
     );
-    if (lack === undefined)
-      return { count: Math.max(leastCount(arrangement, role), counter?.count(outlook) ?? 0) };
-    const reason = message(messages.small, { resource: message(resourceNames[lack.resource]) });
-    return { count: Number.POSITIVE_INFINITY, reason };
+    if (lack !== undefined) return tooSmall(lack.resource);
+    return {
+      count: Math.max(least, Math.ceil((counter?.count(outlook) ?? 0) / nodesOn(wish, role, hardware))),
+    };
   }
+}
+
+function tooSmall(resource: keyof typeof resourceNames): Omit<Trial, 'hardware'> {
+  const reason = message(messages.small, { resource: message(resourceNames[resource]) });
+  return { count: Number.POSITIVE_INFINITY, reason };
 }
 
 /** The fewest nodes, those of `role` on this hardware and the others on generic machines. */
@@ -158,10 +183,9 @@ function seedCluster(wish: Wish, arrangement: Arrangement, role: Role, hardware:
     },
     count: leastCount(arrangement, own),
   });
-  return describeCandidate(wish, {
-    ...arrangement,
-    nodes: { tikv: choice('tikv'), tidb: choice('tidb'), pd: choice('pd') },
-  });
+  const candidate = candidateOf(arrangement, choice);
+  if (candidate === undefined) throw new Error('each role has a choice');
+  return describeCandidate(wish, candidate);
 }
 
 function keyOf({ cpuCores, memoryBytes, diskBytes, diskIops, diskBytesPerSecond }: Hardware): string {

@@ -4,24 +4,21 @@ import { groupBy } from '../../base/collections/maps';
 import { type Message, message, type Template } from '../../base/messages/message';
 import type { Steps } from '../../base/steps/steps';
 import { asMap, find } from '../../base/text/walk';
-import { hasTiFlashTables } from '../../model/sizing/subject';
 import { share } from '../starter/layout';
 import { accept, type Refused } from './accept';
 import { arrangementsOf, placesOf, spreadLevel } from './arrangements';
 import { type Accepted, type Attempt, costMessage, type Found, overBudget, type Rejection } from './attempt';
-import { costOf, type Role, roles } from './catalogue';
+import { choicesOf, groupsOf } from './candidate';
+import { type Role, roles } from './catalogue';
 import { filesOf } from './files';
 import { type Proposal, Proposer } from './proposer';
+import { nodesOn } from './sharing';
 import { hasPrices, levelOf, type Wish } from './wish';
 
 const messages = {
   level: {
     en: '`design` lays out a new cluster that survives a host, a zone or a region, not “{level}”.',
     'zh-cn': '`design` 设计的新集群可承受 host、zone 或 region 级别的故障，不支持“{level}”。',
-  },
-  tiflash: {
-    en: '`design` does not lay out TiFlash. Remove `tiflash` from the tables, or give a topology that has TiFlash with --from.',
-    'zh-cn': '`design` 不会设计 TiFlash。请删除各表的 `tiflash`，或用 --from 指定已含 TiFlash 的拓扑。',
   },
   observed: {
     en: 'observed.{key} was measured on certain nodes. Give their topology with --from, or remove the key.',
@@ -46,11 +43,33 @@ const messages = {
     en: 'The design does not use {keys} of the plan: it takes machines and prices from `catalogue`.',
     'zh-cn': '设计方案未使用规划文件中的 {keys}：机型和价格取自 `catalogue`。',
   },
+  tiflash: {
+    en: 'The load of analytic queries is unknown, so it does not decide the cores or the number of TiFlash nodes.',
+    'zh-cn': '分析查询的负载未知，因此 TiFlash 的核数和节点数未按其计算。',
+  },
+  computePods: {
+    en: 'TiDB Operator 1 has no settings for Compute Nodes, so they are a second TidbCluster. Try it before you rely on it.',
+    'zh-cn':
+      'TiDB Operator 1 没有 Compute Node 专用配置，因此它们位于第二个 TidbCluster 中。请先验证再使用。',
+  },
+  notShared: {
+    en: 'On Kubernetes, the design does not use `sharing`: the scheduler decides which Pods share a Node.',
+    'zh-cn': '在 Kubernetes 上不使用 `sharing`：哪些 Pod 共用 Node 由调度器决定。',
+  },
   pods: {
     en: 'Each Pod requests all of its machine. A Node needs a little more, for Kubernetes itself.',
     'zh-cn': '每个 Pod 的 requests 等于所选机型的全部资源。Node 还需为 Kubernetes 自身多留一些。',
   },
 } satisfies Record<string, Template>;
+
+const measuredKeys = [
+  'storeUsed',
+  'tidbCpu',
+  'tikvCpu',
+  'tiflashCpu',
+  'tiflashDiskBandwidth',
+  'tiflashNetwork',
+] as const;
 
 /** Each refusal of a whole cluster corrects one machine. A wish that takes more has another cause. */
 const refusalsMost = 24;
@@ -64,12 +83,7 @@ export function newClusterProblem(wish: Wish): Message | undefined {
       ? problem
       : problemAt(({ objectives }) => objectives.survive?.at, problem);
   }
-  if (hasTiFlashTables(plan))
-    return problemAt(
-      ({ workload }) => workload.tables.find(({ tiflash }) => tiflash?.value)?.tiflash?.at,
-      message(messages.tiflash),
-    );
-  const key = (['storeUsed', 'tidbCpu', 'tikvCpu'] as const).find((one) => plan.observed[one] !== undefined);
+  const key = measuredKeys.find((one) => plan.observed[one] !== undefined);
   if (key !== undefined)
     return problemAt(({ observed }) => observed[key]?.at, message(messages.observed, { key }));
   const [, twice] =
@@ -101,7 +115,7 @@ export function* designNewCluster(wish: Wish, copies: readonly number[] = [3, 5]
           const reason = message(messages.dearer, { cost: costMessage(one.last.cost, unit) });
           return one === best ? [] : [{ cause: 'cost', what: one.proposer.what, reason }];
         }),
-        ...roles.flatMap((role) =>
+        ...proposer.roles.flatMap((role) =>
           proposer.searchOf(role).rejections('cost' in last ? last.candidate.nodes[role] : undefined),
         ),
       ],
@@ -111,7 +125,7 @@ export function* designNewCluster(wish: Wish, copies: readonly number[] = [3, 5]
     if (over !== undefined) return end(undefined, [{ cause: 'budget', what: proposer.what, reason: over }]);
     const verdict = yield* accept(filesOf(wish, last.candidate), wish);
     if (!('cause' in verdict)) return end(foundOf(wish, last, verdict));
-    const isCorrected = refusals < refusalsMost && correct(proposer, last, verdict);
+    const isCorrected = refusals < refusalsMost && correct(wish, proposer, last, verdict);
     best.last = isCorrected
       ? yield* proposer.propose()
       : { cause: verdict.cause, what: proposer.what, reason: verdict.reason };
@@ -119,18 +133,23 @@ export function* designNewCluster(wish: Wish, copies: readonly number[] = [3, 5]
 }
 
 /** Tells the search what the whole cluster has shown. False where another machine or count would not help. */
-function correct(proposer: Proposer, { candidate: { nodes, places } }: Proposal, refused: Refused): boolean {
+function correct(wish: Wish, proposer: Proposer, { candidate }: Proposal, refused: Refused): boolean {
+  const { nodes, places, isPdShared } = candidate;
   const { role, needsStores, short = [], reason } = refused;
   const counts = new Map<Role, number>();
   for (const { component, count } of short)
-    if (component === 'tikv' || component === 'tidb') counts.set(component, count.mid);
-  if (role !== undefined) counts.set(role, Number.POSITIVE_INFINITY);
+    if (component === 'tikv' || component === 'tidb' || component === 'tiflash')
+      counts.set(component, Math.ceil(count.mid / nodesOn(wish, component, nodes.tikv.machine)));
+  if (role !== undefined) counts.set(role === 'pd' && isPdShared ? 'tidb' : role, Number.POSITIVE_INFINITY);
   if (needsStores) {
     // One more in each place; in a large cluster, 5 %.
     const each = Math.ceil(nodes.tikv.count / places.length);
     counts.set('tikv', places.length * (each + Math.ceil(each / 20)));
   }
-  for (const [own, count] of counts) proposer.searchOf(own).correct(nodes[own].machine, count, reason);
+  for (const { role: own, machine } of choicesOf(candidate)) {
+    const count = counts.get(own);
+    if (count !== undefined) proposer.searchOf(own).correct(machine, count, reason);
+  }
   return counts.size > 0;
 }
 
@@ -143,13 +162,14 @@ function tooFewSites(wish: Wish): Rejection {
   return { cause: 'sites', what: message(messages[level]), reason };
 }
 
-function foundOf(wish: Wish, { candidate, cost }: Proposal, accepted: Accepted): Found {
-  const { places, nodes, replicas } = candidate;
+function foundOf(wish: Wish, { candidate, cost, s3Cost }: Proposal, accepted: Accepted): Found {
+  const { places, replicas, tiflash } = candidate;
+  const hasPods = wish.options.platform === 'kubernetes';
   const { root } = wish.plan;
   const prices = asMap(find(root, 'prices')?.value);
   const unused = [
     ...['hardware', 'hosts'].filter((key) => find(root, key)),
-    ...['node', ...roles, ...(hasPrices(wish) ? [] : ['traffic'])].flatMap((key) =>
+    ...['node', ...roles, ...(hasPrices(wish) ? [] : ['traffic', 's3'])].flatMap((key) =>
       find(prices, key) ? `prices.${key}` : [],
     ),
   ];
@@ -157,22 +177,29 @@ function foundOf(wish: Wish, { candidate, cost }: Proposal, accepted: Accepted):
     ...accepted,
     notes: [
       ...(unused.length === 0 ? [] : [message(messages.unused, { keys: unused.join(', ') })]),
-      ...(wish.options.platform === 'kubernetes' ? [message(messages.pods)] : []),
+      ...(tiflash ? [message(messages.tiflash)] : []),
+      ...(hasPods ? [message(messages.pods)] : []),
+      ...(hasPods && tiflash?.computeNodes ? [message(messages.computePods)] : []),
+      ...(hasPods && wish.plan.sharing.length > 0 ? [message(messages.notShared)] : []),
     ],
     design: {
       replicas,
       costPerMonth: cost,
       costUnit: hasPrices(wish) ? 'USD' : 'relative',
-      nodes: roles.map((component) => {
-        const { machine, count } = nodes[component];
+      ...(s3Cost !== undefined && { s3CostPerMonth: Math.round(s3Cost * 100) / 100 }),
+      nodes: groupsOf(wish, candidate).map(({ component, machine, nodes: count, machines, cost: own }) => {
+        const spread = machines || count;
         return {
           component,
           machine: machine.name,
           each: { cores: machine.cpuCores, memoryBytes: machine.memoryBytes, diskBytes: machine.diskBytes },
           count,
+          ...(machines !== count && { machines }),
           added: count,
-          byZone: Object.fromEntries(places.map(({ zone }, at) => [zone, share(count, places.length, at)])),
-          costPerMonth: count * costOf(machine),
+          byZone: Object.fromEntries(
+            places.map(({ zone }, at) => [zone, (count / spread) * share(spread, places.length, at)]),
+          ),
+          costPerMonth: own,
         };
       }),
       survives: levelOf(wish),

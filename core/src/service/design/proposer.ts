@@ -1,6 +1,8 @@
 /** The cheapest machines for all roles of one arrangement, within the stock and the latency. */
 
 import { modelledLatency } from '../../answers/objectives/latency';
+import { usualHorizon } from '../../answers/size/count-nodes';
+import { countedSheet } from '../../answers/size/counted-sheet';
 import { fewestInSteps } from '../../base/collections/fewest';
 import { cached } from '../../base/collections/maps';
 import { localized, type Message, message, type Template } from '../../base/messages/message';
@@ -11,10 +13,11 @@ import type { Description } from '../../model/description/describe';
 import { componentNames } from '../../model/sizing/components';
 import { sum } from '../../model/sizing/intervals';
 import { tooSlow } from './accept';
-import type { Arrangement } from './arrangements';
+import { type Arrangement, rolesOf } from './arrangements';
 import type { Rejection } from './attempt';
-import { costOf, type Role, roles } from './catalogue';
-import { type Candidate, describeCandidate } from './files';
+import { type Candidate, candidateOf, choicesOf, machineCost } from './candidate';
+import type { Role } from './catalogue';
+import { describeCandidate } from './files';
 import { MachineSearch } from './machine-search';
 import { hasPrices, type Wish } from './wish';
 
@@ -22,6 +25,9 @@ const messages = {
   host: { en: '{replicas} replicas', 'zh-cn': '{replicas} 副本' },
   zone: { en: '{replicas} replicas in {places} zones', 'zh-cn': '{places} 个可用区、{replicas} 副本' },
   region: { en: '{replicas} replicas in {places} regions', 'zh-cn': '{places} 个地域、{replicas} 副本' },
+  pdShared: { en: '{what}, PD beside TiDB', 'zh-cn': '{what}，PD 与 TiDB 混部' },
+  s3: { en: '{what}, TiFlash on S3', 'zh-cn': '{what}，TiFlash 存算分离' },
+  coupled: { en: '{what}, TiFlash on its own disks', 'zh-cn': '{what}，TiFlash 存算一体' },
   noMachine: {
     en: 'No machine of the catalogue will do for {role}',
     'zh-cn': 'catalogue 中没有适合 {role} 的机型',
@@ -31,17 +37,19 @@ const messages = {
 
 export interface Proposal {
   readonly candidate: Candidate;
-  /** A month, with the traffic between zones. */
+  /** A month, with the traffic between zones and the data in S3. */
   readonly cost: number;
+  readonly s3Cost?: number;
 }
 
 /** For a lower latency, the limit of the CPUs goes down by a twentieth at a time, to a tenth. */
 const [stepsInAll, stepsMost] = [20, 18];
 
-type Banned = Readonly<Record<Role, readonly CatalogueMachine[]>>;
+type Banned = Readonly<Partial<Record<Role, readonly CatalogueMachine[]>>>;
 
 export class Proposer {
   readonly what: Message;
+  readonly roles: readonly Role[];
   private readonly searches = new Map<string, MachineSearch>();
   private step = 0;
 
@@ -49,8 +57,12 @@ export class Proposer {
     private readonly wish: Wish,
     private readonly arrangement: Arrangement,
   ) {
-    const { level, replicas, places } = arrangement;
-    this.what = message(messages[level], { replicas, places: places.length });
+    const { level, replicas, places, isPdShared, tiflash } = arrangement;
+    let what = message(messages[level], { replicas, places: places.length });
+    if (isPdShared) what = message(messages.pdShared, { what });
+    if (tiflash) what = message(tiflash.computeNodes > 0 ? messages.s3 : messages.coupled, { what });
+    this.what = what;
+    this.roles = rolesOf(arrangement);
   }
 
   /** The cheapest candidate that is not known to fail, or why there is none. */
@@ -77,12 +89,17 @@ export class Proposer {
     this.step = step;
     const hasTraffic = wish.plan.prices.traffic !== undefined && hasPrices(wish);
     const traffic = hasTraffic ? trafficCost(describeCandidate(wish, candidate)) : 0;
-    return { candidate, cost: machineCost(candidate) + traffic };
+    const cost = machineCost(wish, candidate) + traffic;
+    if (!candidate.tiflash?.computeNodes) return { candidate, cost };
+    const cluster = describeCandidate(wish, candidate);
+    const { sheet } = countedSheet(cluster, cluster.demand, wish.options.horizon ?? usualHorizon);
+    const s3Cost = sheet.value('object_cost')?.mid ?? 0;
+    return { candidate, cost: cost + s3Cost, s3Cost };
   }
 
   /** The search behind the last proposal. */
   searchOf(role: Role, step = this.step): MachineSearch {
-    const share = role === 'pd' ? 1 : 1 - step / stepsInAll;
+    const share = role === 'pd' || role === 'tiflash' ? 1 : 1 - step / stepsInAll;
     return cached(
       this.searches,
       `${role} ${share}`,
@@ -91,28 +108,27 @@ export class Proposer {
   }
 
   /** Where roles together take more of a machine than there is, one of them must take another. */
-  private *cheapest(
-    step: number,
-    banned: Banned = { tikv: [], tidb: [], pd: [] },
-  ): Steps<Candidate | undefined> {
-    const [tikv, tidb, pd] = yield* mapInSteps(roles, (role) =>
-      this.searchOf(role, step).cheapest(banned[role]),
-    );
-    if (tikv === undefined || tidb === undefined || pd === undefined) return undefined;
-    const nodes = { tikv, tidb, pd };
-    for (const { machine } of [tikv, tidb, pd]) {
-      const users = roles.filter((role) => nodes[role].machine === machine);
-      if (sum(users.map((role) => nodes[role].count)) <= (machine.available ?? Number.POSITIVE_INFINITY))
-        continue;
-      const others = yield* mapInSteps(users, (role) =>
-        this.cheapest(step, { ...banned, [role]: [...banned[role], machine] }),
+  private *cheapest(step: number, banned: Banned = {}): Steps<Candidate | undefined> {
+    const { wish, roles } = this;
+    const found = yield* mapInSteps(roles, (role) => this.searchOf(role, step).cheapest(banned[role] ?? []));
+    const candidate = candidateOf(this.arrangement, (role) => found[roles.indexOf(role)]);
+    if (candidate === undefined) return undefined;
+    const choices = choicesOf(candidate).filter(({ count }) => count > 0);
+    for (const { machine } of choices) {
+      const users = choices.filter((one) => one.machine === machine);
+      if (sum(users.map(({ count }) => count)) <= (machine.available ?? Number.POSITIVE_INFINITY)) continue;
+      const others = yield* mapInSteps(users, ({ role }) =>
+        this.cheapest(step, { ...banned, [role]: [...(banned[role] ?? []), machine] }),
       );
-      return others.flatMap((one) => one ?? []).sort((a, b) => machineCost(a) - machineCost(b))[0];
+      return others
+        .flatMap((one) => one ?? [])
+        .sort((a, b) => machineCost(wish, a) - machineCost(wish, b))[0];
     }
-    return { ...this.arrangement, nodes };
+    return candidate;
   }
 
   private *shortage(): Steps<Rejection> {
+    const { roles } = this;
     const choices = yield* mapInSteps(roles, (role) => this.searchOf(role, 0).cheapest([]));
     const lacking = roles.filter((_, at) => choices[at] === undefined);
     const unfit = lacking.filter(
@@ -139,8 +155,4 @@ export function trafficCost({ demand }: Description): number {
   return demand.subject.plan?.prices.traffic === undefined
     ? 0
     : (demand.sheet.value('traffic_cost')?.mid ?? 0);
-}
-
-function machineCost({ nodes }: Candidate): number {
-  return sum(roles.map((role) => nodes[role].count * costOf(nodes[role].machine)));
 }

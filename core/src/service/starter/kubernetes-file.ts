@@ -3,8 +3,10 @@
 import { shellWord } from '../../answers/actions/shell';
 import type { Language } from '../../base/messages/message';
 import { stringText } from '../../base/text/render';
+import type { TiFlashMode } from '../../input/cluster/cluster';
 import type { Layout } from './layout';
 import { comment, survivalWords } from './said';
+import { cacheCapacity, isOnS3, policyFileName, s3Settings } from './tiflash-s3';
 import { type Purpose, replicas } from './wishes';
 
 const regionKey = 'topology.kubernetes.io/region';
@@ -12,7 +14,7 @@ const zoneKey = 'topology.kubernetes.io/zone';
 const hostKey = 'kubernetes.io/hostname';
 
 /** What one Pod of each component gets. */
-export type Pods = Readonly<Record<'pd' | 'tikv' | 'tidb', Resources>>;
+export type Pods = Readonly<Record<'pd' | 'tikv' | 'tidb', Resources>> & { readonly tiflash?: Resources };
 
 /** The Pods of `new`. `diskBytes` is left out where it is still to be found. */
 export function usualPods(diskBytes: number | undefined): Pods {
@@ -35,15 +37,11 @@ export function kubernetesFile(
   const count = (role: 'pd' | 'tidb') => machines.filter((machine) => machine[role]).length;
   const levels = hasZones ? [zoneKey, hostKey] : [hostKey];
   const labels = machines[0]?.region === undefined ? levels : [regionKey, ...levels];
-  return [
-    ...say(survivalWords[wishes.survive], 0, { machines: machines.length, zones: zones.length }),
-    ...say('deploy', 0),
-    '#   kubectl create namespace tidb',
-    `#   kubectl apply -f ${shellWord(name)}`,
+  const header = (clusterName: string) => [
     'apiVersion: pingcap.com/v1alpha1',
     'kind: TidbCluster',
     'metadata:',
-    '  name: tidb',
+    `  name: ${clusterName}`,
     '  namespace: tidb',
     'spec:',
     `  version: ${version}`,
@@ -56,6 +54,22 @@ export function kubernetesFile(
     '  topologySpreadConstraints:',
     ...levels.map((key) => `    - topologyKey: ${key}`),
     ...(hasZones ? zoneLines(zones, wishes.zones.given === undefined ? say('zoneNames', 16) : []) : []),
+  ];
+  const hint = say('tiflash', 4, { labels: labels.map((key) => JSON.stringify(key)).join(', ') });
+  const tiflash = (mode: TiFlashMode) =>
+    tiflashLines(
+      layout,
+      mode,
+      pods.tiflash,
+      mode === 'compute' ? [] : hint,
+      say('bucket', 8, { policy: policyFileName }),
+    );
+  return [
+    ...say(survivalWords[wishes.survive], 0, { machines: machines.length, zones: zones.length }),
+    ...say('deploy', 0),
+    '#   kubectl create namespace tidb',
+    `#   kubectl apply -f ${shellWord(name)}`,
+    ...header('tidb'),
     '  pd:',
     '    baseImage: pingcap/pd',
     ...(stores < replicas ? [] : say(copies > replicas ? 'fiveMembers' : 'members', 4)),
@@ -89,9 +103,60 @@ export function kubernetesFile(
     '    service:',
     '      type: ClusterIP',
     ...resources(pods.tidb),
-    '    config: {}',
+    ...(isOnS3(layout)
+      ? [
+          '    config: |',
+          '      disaggregated-tiflash = true',
+          ...tiflash('write'),
+          '---',
+          ...say('computePart', 0),
+          ...header('tidb-compute'),
+          '  cluster:',
+          '    name: tidb',
+          ...tiflash('compute'),
+        ]
+      : ['    config: {}', ...tiflash('coupled')]),
     '',
   ].join('\n');
+}
+
+/** `spec.tiflash` with the nodes of one mode. The operator gives them the labels of their Nodes. */
+function tiflashLines(
+  layout: Layout,
+  mode: TiFlashMode,
+  pod: Resources | undefined,
+  about: readonly string[],
+  aboutBucket: readonly string[],
+): readonly string[] {
+  if (pod === undefined) return [];
+  const settings = {
+    ...s3Settings,
+    'flash.disaggregated_mode': `tiflash_${mode}`,
+    ...(mode === 'compute' && {
+      'storage.remote.cache.dir': '/data0/cache',
+      'storage.remote.cache.capacity': cacheCapacity(layout),
+    }),
+  };
+  return [
+    '  tiflash:',
+    '    baseImage: pingcap/tiflash',
+    ...about,
+    `    replicas: ${layout.machines.filter(({ tiflash }) => tiflash === mode).length}`,
+    '    maxFailoverCount: 0',
+    ...resources({ cpu: pod.cpu, memory: pod.memory }),
+    '    storageClaims:',
+    '      - resources:',
+    '          requests:',
+    `            storage: ${pod.storage}`,
+    ...(mode === 'coupled'
+      ? ['    config: {}']
+      : [
+          '    config:',
+          '      config: |',
+          ...aboutBucket,
+          ...Object.entries(settings).map(([key, value]) => `        ${key} = ${JSON.stringify(value)}`),
+        ]),
+  ];
 }
 
 function zoneLines(zones: readonly string[], about: readonly string[]): readonly string[] {

@@ -1,5 +1,7 @@
 /** Which machine of a new cluster runs what. */
 import { newestLts } from '../../base/facts/versions';
+import type { TiFlashMode } from '../../input/cluster/cluster';
+import type { CatalogueMachine } from '../../input/formats/plan/plan';
 import { replicas, type Wishes } from './wishes';
 
 export interface Machine {
@@ -10,6 +12,7 @@ export interface Machine {
   readonly pd: boolean;
   readonly tidb: boolean;
   readonly tikv: boolean;
+  readonly tiflash?: TiFlashMode | undefined;
   readonly monitoring: boolean;
 }
 
@@ -24,12 +27,19 @@ export interface Layout {
   readonly hasZones: boolean;
   /** TiKV shares machines with TiDB. */
   readonly isShared: boolean;
+  /** Machines with TiKV. */
   readonly stores: number;
   /** Of all data, where there are enough stores. */
   readonly copies: number;
   /** The level at which PD never puts two copies together. */
   readonly isolation: 'host' | 'zone' | 'region';
   readonly version: string;
+  /** Given where each machine of TiKV runs several stores. */
+  readonly split?: (Omit<CatalogueMachine, 'name'> & { readonly stores: number }) | undefined;
+  /** What a TiDB server may take of a machine that also runs PD. */
+  readonly tidbMemoryBytes?: number | undefined;
+  /** Of each TiFlash node. */
+  readonly tiflashDiskBytes?: number | undefined;
 }
 
 /** One machine in so many serves SQL, the others hold data. */

@@ -49,7 +49,7 @@ export function planFile(
 /** The section `hosts`. The place of a store is in its labels; of a machine without one only the plan can tell. */
 export function hostLines(machines: readonly Machine[], language: Language): readonly string[] {
   const lines = machines
-    .filter(({ tikv }) => !tikv)
+    .filter(({ tikv, tiflash }) => !tikv && !tiflash)
     .map((machine) => `  ${stringText(machine.address)}: { labels: { ${placeLabels(machine)} } }`);
   return lines.length === 0 ? [] : [...comment('places', language, 0), 'hosts:', ...lines];
 }

@@ -82,6 +82,28 @@ const words = {
     en: 'The data. All zones have the same number of stores, since each holds a copy of everything.',
     'zh-cn': '数据节点。每个可用区的 store 数量相同，因为每个可用区都保存一份完整数据。',
   },
+  severalStores: {
+    en: 'Each machine runs {stores} stores. A store knows nothing of the others, so each gets its share of the memory, the cores and the disk.',
+    'zh-cn': '每台机器运行 {stores} 个 TiKV。各实例互不感知，因此需分别限定其内存、CPU 和磁盘份额。',
+  },
+  besidePd: {
+    en: 'A TiDB server beside PD has a memory limit, so that a large query leaves memory for PD.',
+    'zh-cn': '与 PD 混部的 TiDB 设有内存上限，避免大查询占用 PD 的内存。',
+  },
+  tiflash: {
+    en: 'Columns for analytics. To keep the replicas of a table apart: ALTER TABLE … SET TIFLASH REPLICA 2 LOCATION LABELS {labels};',
+    'zh-cn':
+      '用于分析的列存。如需分散某张表的副本：ALTER TABLE … SET TIFLASH REPLICA 2 LOCATION LABELS {labels};',
+  },
+  bucket: {
+    en: 'Example endpoint and bucket. This file has no keys: give TiFlash a role with the policy in {policy}.',
+    'zh-cn': 'endpoint 和 bucket 均为示例。本文件不含密钥：请为 TiFlash 绑定具有 {policy} 所列权限的角色。',
+  },
+  computePart: {
+    en: 'The Compute Nodes of TiFlash. A TidbCluster has one configuration for TiFlash, so a second one joins the first.',
+    'zh-cn':
+      'TiFlash 的 Compute Node。一个 TidbCluster 只有一份 TiFlash 配置，因此用第二个 TidbCluster 加入第一个。',
+  },
   plan: {
     en: 'What the cluster has to hold and to survive. Regionwise reads it together with the topology.',
     'zh-cn': '集群需要存储的数据和需要承受的故障。Regionwise 会与拓扑文件一起读取。',

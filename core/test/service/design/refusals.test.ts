@@ -27,11 +27,6 @@ const rows: readonly (readonly [plan: string, problem: RegExp, options?: Options
 ];
 
 describe('design refuses what it cannot use, at its line', () => {
-  it('TiFlash, which it does not lay out', () => {
-    const answer = ask('workload: { tables: [{ rows: 1e9, row: 200 B, tiflash: 1 }] }');
-    assert.match(answer.ok ? '' : render(answer.problem, 'en'), /:1:56: `design` does not lay out TiFlash/);
-  });
-
   for (const [plan, problem, options] of rows) {
     it(problem.source, () => {
       const answer = ask(workload + plan, options);

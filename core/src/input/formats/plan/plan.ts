@@ -27,6 +27,8 @@ export interface Plan {
   readonly catalogue: readonly CatalogueMachine[];
   /** The built-in catalogue that the plan names. */
   readonly catalogueName?: Sourced<string>;
+  /** The components that may share a machine in a design. */
+  readonly sharing: readonly string[];
   readonly network: Network;
   readonly failures: Failures;
   readonly prices: Prices;

@@ -64,6 +64,8 @@ export function readPlan(parsed: ParsedFile): PlanFile {
     sites: at.items('sites', readSite),
     catalogue: at.items('catalogue', readCatalogueMachine),
     ...(catalogueName === undefined ? {} : { catalogueName }),
+    sharing:
+      asSequence(find(root, 'sharing')?.value)?.items.flatMap((item) => asScalar(item)?.text ?? []) ?? [],
     network: readNetwork(at.below('network')),
     failures: readFailures(at.below('failures')),
     prices: readPrices(at.below('prices')),

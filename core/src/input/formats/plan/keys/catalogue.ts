@@ -72,4 +72,19 @@ export const catalogue: readonly KeySpec[] = [
     },
     example: '12',
   },
+  {
+    path: 'sharing',
+    type: { kind: 'list' },
+    description: {
+      en: 'What may share a machine in a TiUP cluster from `regionwise design`: `pd` for PD beside TiDB, `tikv` for several stores on a machine with more than 4 TB. By default, each node has its own machine.',
+      'zh-cn':
+        '`regionwise design` 设计 TiUP 集群时允许的混部方式：`pd` 表示 PD 与 TiDB 混部，`tikv` 表示磁盘超过 4 TB 的机器运行多个 TiKV。默认每个节点独占一台机器。',
+    },
+  },
+  {
+    path: 'sharing[]',
+    type: { kind: 'word', words: ['pd', 'tikv'] },
+    description: { en: 'A component.', 'zh-cn': '一个组件。' },
+    example: 'pd',
+  },
 ];

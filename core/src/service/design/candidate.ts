@@ -1,0 +1,73 @@
+/** A new cluster that may be proposed: its machines, the nodes on them, and what they cost. */
+
+import { scheduledNodes } from '../../answers/size/machines';
+import type { CatalogueMachine } from '../../input/formats/plan/plan';
+import type { Component } from '../../model/results/size-result';
+import { sum } from '../../model/sizing/intervals';
+import type { Arrangement } from './arrangements';
+import { costOf, type Role, roles } from './catalogue';
+import { nodesOn } from './sharing';
+import type { Wish } from './wish';
+
+export interface Choice {
+  readonly machine: CatalogueMachine;
+  /** Machines. They are spread evenly over the places, the first ones taking what is left over. */
+  readonly count: number;
+}
+
+export interface Candidate extends Arrangement {
+  /** PD beside TiDB has TiDB's machine, and none of its own. Write and Compute Nodes have the same machine. */
+  readonly nodes: Readonly<Record<Exclude<Role, 'tiflash'>, Choice>> & { readonly tiflash?: Choice };
+}
+
+/** Undefined where a role of the arrangement has no choice. */
+export function candidateOf(
+  arrangement: Arrangement,
+  choiceOf: (role: Role) => Choice | undefined,
+): Candidate | undefined {
+  const [tikv, tidb] = [choiceOf('tikv'), choiceOf('tidb')];
+  const pd = arrangement.isPdShared ? tidb && { ...tidb, count: 0 } : choiceOf('pd');
+  const tiflash = arrangement.tiflash && choiceOf('tiflash');
+  if (!tikv || !tidb || !pd || (arrangement.tiflash && !tiflash)) return undefined;
+  return { ...arrangement, nodes: { tikv, tidb, pd, ...(tiflash && { tiflash }) } };
+}
+
+export function choicesOf({ nodes }: Candidate): (Choice & { readonly role: Role })[] {
+  return roles.flatMap((role) => {
+    const choice = nodes[role];
+    return choice === undefined ? [] : [{ ...choice, role }];
+  });
+}
+
+/** The nodes of one component of `size`. */
+export interface NodeGroup {
+  readonly role: Role;
+  readonly component: Component;
+  readonly machine: CatalogueMachine;
+  readonly nodes: number;
+  readonly machines: number;
+  /** A month. Compute Nodes cost only for the hours of the plan's schedule. */
+  readonly cost: number;
+}
+
+export function groupsOf(wish: Wish, candidate: Candidate): NodeGroup[] {
+  return choicesOf(candidate).flatMap(({ role, machine, count }) => {
+    const group = (component: Component, machines: number, running = machines): NodeGroup => ({
+      role,
+      component,
+      machine,
+      nodes: role === 'pd' ? candidate.replicas : machines * nodesOn(wish, role, machine),
+      machines,
+      cost: running * costOf(machine),
+    });
+    const computing = role === 'tiflash' ? (candidate.tiflash?.computeNodes ?? 0) : 0;
+    if (computing === 0) return [group(role, count)];
+    const running = wish.plan.computeNodes.length === 0 ? computing : scheduledNodes(wish.plan);
+    return [group('tiflash-write', count - computing), group('tiflash-compute', computing, running)];
+  });
+}
+
+/** A month. */
+export function machineCost(wish: Wish, candidate: Candidate): number {
+  return sum(groupsOf(wish, candidate).map(({ cost }) => cost));
+}
