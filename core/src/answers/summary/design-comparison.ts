@@ -40,7 +40,11 @@ export function comparisonOf(designs: readonly Design[], format: Format): Table 
   const components = [...new Set(designs.flatMap(({ nodes }) => nodes.map(({ component }) => component)))];
   const nodeRows = components.map((component) =>
     row(componentNames[component], ({ nodes }) =>
-      nodes.flatMap((one) => (one.component === component ? `${one.count} × ${one.machine}` : [])).join(', '),
+      nodes
+        .flatMap((one) =>
+          one.component === component ? `${one.machines ?? one.count} × ${one.machine}` : [],
+        )
+        .join(', '),
     ),
   );
   return {

@@ -24,6 +24,8 @@ const messages = {
   relative: { en: 'Relative cost', 'zh-cn': '相对成本' },
   cores: { en: '{cores} cores', 'zh-cn': '{cores} 核' },
   traffic: { en: 'Traffic', 'zh-cn': '流量' },
+  machines: { en: '{machines} machines', 'zh-cn': '{machines} 台机器' },
+  besideTidb: { en: 'on the machines of TiDB', 'zh-cn': '与 TiDB 混部' },
   total: { en: 'Total', 'zh-cn': '合计' },
   source: {
     en: '{what} prices: {terms}, {date}, from {source}',
@@ -129,14 +131,15 @@ function otherSection(design: Design, language: Language): Section {
 }
 
 function tableOf(design: Design, format: Format): Table {
-  const { nodes, costPerMonth, costUnit } = design;
+  const { nodes, costPerMonth, s3CostPerMonth, costUnit } = design;
+  const isShared = nodes.some(({ machines }) => machines !== undefined);
   const zones = [...new Set(nodes.flatMap(({ byZone }) => Object.keys(byZone)))];
   const counts = (own: readonly DesignNodes[]) => {
     const [count, added] = [sum(own.map((one) => one.count)), sum(own.map((one) => one.added))];
     const byZone = zones.map((zone) => sum(own.map((one) => one.byZone[zone] ?? 0)));
     return [added === count || added === 0 ? `${count}` : `${count} (+${added})`, byZone.join(' + ')];
   };
-  const traffic = costPerMonth - sum(nodes.map((one) => one.costPerMonth));
+  const traffic = costPerMonth - (s3CostPerMonth ?? 0) - sum(nodes.map((one) => one.costPerMonth));
   const names = zones.join(' + ');
   return {
     columns: [
@@ -153,23 +156,34 @@ function tableOf(design: Design, format: Format): Table {
         machineText(one, format),
         printNumber(one.costPerMonth),
       ]),
+      ...(s3CostPerMonth === undefined ? [] : [['S3', '', '', '', printNumber(s3CostPerMonth)]]),
       ...(traffic < 0.5 ? [] : [[format(messages.traffic), '', '', '', printNumber(traffic)]]),
-      [format(messages.total), ...counts(nodes), '', printNumber(costPerMonth)],
+      [
+        format(messages.total),
+        ...counts(nodes),
+        isShared ? format(messages.machines, { machines: machineCount(design) }) : '',
+        printNumber(costPerMonth),
+      ],
     ],
   };
 }
 
+function machineCount({ nodes }: Design): number {
+  return sum(nodes.map(({ count, machines = count }) => machines));
+}
+
 function machineText(
-  { machine, each: { cores, memoryBytes, diskBytes } }: DesignNodes,
+  { machine, machines, each: { cores, memoryBytes, diskBytes } }: DesignNodes,
   format: Format,
 ): string {
+  if (machines === 0) return format(messages.besideTidb);
   const size = (bytes: number) => printBytes(bytes, bytes % 1024 ** 3 === 0 ? 'binary' : 'decimal');
   const parts = [
     format(messages.cores, { cores }),
     size(memoryBytes),
     ...(diskBytes > 0 ? [size(diskBytes)] : []),
   ];
-  return `${machine}: ${parts.join(', ')}`;
+  return `${machines === undefined ? '' : `${machines} × `}${machine}: ${parts.join(', ')}`;
 }
 
 function simulatedRemark({ simulated }: Design, language: Language): string[] {

@@ -2,12 +2,14 @@
 
 import { usualHorizon } from '../../answers/size/count-nodes';
 import { sizeAssumptions } from '../../answers/size/size';
+import { groupBy } from '../../base/collections/maps';
 import { localized, type Message, message, render, type Template } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import type { Steps } from '../../base/steps/steps';
 import type { Design, DesignResult, ObjectiveCost } from '../../model/results/design-result';
 import { type OutcomeStatus, outcomeOf } from '../../model/results/outcome';
-import { componentNames } from '../../model/sizing/components';
+import { componentNames, roleOf } from '../../model/sizing/components';
+import { sum } from '../../model/sizing/intervals';
 import type { Answer } from '../analysis/answer';
 import type { InputFile } from '../analysis/files';
 import { costMessage, type Found, type Search } from './attempt';
@@ -219,8 +221,15 @@ function headlineOf({ nodes: all, survives: level }: Found['design'], isGrown: b
   const added = all.filter((one) => one.added > 0);
   const nodes = localized((language) =>
     joinList(
-      added.map(({ component, added: count }) =>
-        render(message(messages.nodes, { count, name: componentNames[component] }), language),
+      [...groupBy(added, ({ component }) => (isGrown ? component : roleOf(component)))].map(
+        ([component, own]) =>
+          render(
+            message(messages.nodes, {
+              count: sum(own.map((one) => one.added)),
+              name: componentNames[component],
+            }),
+            language,
+          ),
       ),
       language,
     ),

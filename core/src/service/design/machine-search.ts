@@ -109,7 +109,8 @@ export class MachineSearch {
   }
 
   private hardwareOf({ cpuCores, memoryBytes, diskBytes, diskIops, diskBytesPerSecond }: Hardware): Hardware {
-    const disk = this.role === 'tidb' && !this.runsPd ? { diskBytes: 0 } : { diskBytes, diskIops, diskBytesPerSecond };
+    const disk =
+      this.role === 'tidb' && !this.runsPd ? { diskBytes: 0 } : { diskBytes, diskIops, diskBytesPerSecond };
     return { cpuCores, memoryBytes, ...disk };
   }
 

@@ -129,14 +129,12 @@ function tiflashLines(
   aboutBucket: readonly string[],
 ): readonly string[] {
   if (pod === undefined) return [];
-  const settings = {
-    ...s3Settings,
-    'flash.disaggregated_mode': `tiflash_${mode}`,
-    ...(mode === 'compute' && {
-      'storage.remote.cache.dir': '/data0/cache',
-      'storage.remote.cache.capacity': cacheCapacity(layout),
-    }),
-  };
+  // TiDB Operator 1 reads no dotted keys.
+  const table = (name: string, settings: Readonly<Record<string, string | number>>) => [
+    `        [${name}]`,
+    ...Object.entries(settings).map(([key, value]) => `        ${key} = ${JSON.stringify(value)}`),
+  ];
+  const cache = { dir: '/data0/cache', capacity: cacheCapacity(layout) };
   return [
     '  tiflash:',
     '    baseImage: pingcap/tiflash',
@@ -153,8 +151,10 @@ function tiflashLines(
       : [
           '    config:',
           '      config: |',
+          ...table('flash', { disaggregated_mode: `tiflash_${mode}` }),
           ...aboutBucket,
-          ...Object.entries(settings).map(([key, value]) => `        ${key} = ${JSON.stringify(value)}`),
+          ...table('storage.s3', s3Settings),
+          ...(mode === 'compute' ? table('storage.remote.cache', cache) : []),
         ]),
   ];
 }

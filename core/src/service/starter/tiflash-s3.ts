@@ -7,11 +7,11 @@ export const policyFileName = 'tiflash-s3-policy.json';
 const bucket = 'example-tiflash';
 const root = 'tidb';
 
-/** Of Write and Compute Nodes alike. All are examples. */
+/** `storage.s3` of Write and Compute Nodes alike. All are examples. */
 export const s3Settings = {
-  'storage.s3.endpoint': 'https://s3.example.com',
-  'storage.s3.bucket': bucket,
-  'storage.s3.root': `/${root}`,
+  endpoint: 'https://s3.example.com',
+  bucket,
+  root: `/${root}`,
 } as const;
 
 export function isOnS3({ machines }: Layout): boolean {

@@ -57,7 +57,7 @@ export function tiupFile(layout: Layout, wishes: Purpose, name: string, language
           '    disaggregated-tiflash: true',
           '  tiflash:',
           ...say('bucket', 4, { policy: policyFileName }),
-          ...Object.entries(s3Settings).map(([key, value]) => `    ${key}: ${value}`),
+          ...Object.entries(s3Settings).map(([key, value]) => `    storage.s3.${key}: ${value}`),
         ]
       : []),
     '',
@@ -158,8 +158,8 @@ function replicationLines(
     `    replication.max-replicas: ${copies}`,
     ...say(hasZones ? 'zoneLevels' : zones.length > 1 ? 'twoZones' : 'hostLevel', 4),
     `    replication.location-labels: [${levelsOf(layout).join(', ')}]`,
-    // With as many machines as copies it would keep PD from nothing and be told as a risk.
-    ...(stores > copies || isolation !== 'host' ? isolated : []),
+    // With as many machines as copies it would keep PD from nothing and be told as a risk, unless they have several stores.
+    ...(stores > copies || layout.split || isolation !== 'host' ? isolated : []),
   ];
 }
 
