@@ -58,6 +58,10 @@ describe('the library', () => {
     ['simulate', [[]], /Nothing fails/],
     ['simulate', [[], { scenario: 'a', fail: 'b' }], /no option "fail"/],
     ['simulate', [[], { fail: 'a', healsMs: -1 }], /from 0/],
+    ['design', [[], { data: 8 }], /"data" must be a string/],
+    ['design', [[], { from: [], platform: 'tiup' }], /Leave out "platform"/],
+    ['design', [['a', 'b'].map((path) => ({ path, text: '' }))], /reads one plan/],
+    ['design', [[]], /amount of data is unknown/],
     ['size', [[], { horizon: 241 }], /0 to 240/],
     ['size', [[], { today: '2027-13-01' }], /a date/],
   ];

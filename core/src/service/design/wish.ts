@@ -132,8 +132,12 @@ export function levelOf({ plan }: Wish): string {
   return (plan.objectives.survive?.value ?? 'host').replace(/^.*\//, '').toLowerCase();
 }
 
-function reread({ root, path }: Plan, changes: PlanChanges) {
-  return readPlan(parseFile(path, `${planLines(root, changes).join('\n')}\n`));
+function reread({ root, path, catalogue }: Plan, changes: PlanChanges) {
+  // A list of machines is long, and no other key depends on it.
+  const keepsList = catalogue.length > 0 && !('catalogue' in changes);
+  const lines = planLines(root, keepsList ? { ...changes, catalogue: undefined } : changes);
+  const read = readPlan(parseFile(path, `${lines.join('\n')}\n`));
+  return keepsList ? { ...read, plan: { ...read.plan, catalogue } } : read;
 }
 
 function isError({ severity }: Finding): boolean {

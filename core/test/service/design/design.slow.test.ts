@@ -74,9 +74,11 @@ describe('design', function () {
     );
   });
 
-  it('offers the next level of safety as a second design', () => {
+  it('offers the next level of safety as the last design', () => {
     const levels = (plan: string) =>
-      designed(plan).result.designs.map(({ survives, replicas }) => `${survives} ${replicas}`);
+      designed(plan)
+        .result.designs.filter(({ name }) => name !== 'least-regret')
+        .map(({ survives, replicas }) => `${survives} ${replicas}`);
     assert.deepEqual(levels(workload), ['host 3', 'zone 3']);
     assert.deepEqual(levels(workload + zone), ['zone 3', 'zone 5']);
   });
