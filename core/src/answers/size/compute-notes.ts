@@ -18,7 +18,8 @@ export function computeNotes(subject: Subject, sheet: Sheet): Message[] {
     notes.push(message(assumed.statements));
   if (tidbCpu !== undefined) notes.push(...correction(sheet, 'TiDB'));
   if (tikvCpu !== undefined) notes.push(...correction(sheet, 'TiKV'));
-  return wanted === undefined || !workload.knowsQueries ? notes : [...notes, message(assumed.latency)];
+  const latency = subject.application?.areLeadersNear ? assumed.nearLatency : assumed.latency;
+  return wanted === undefined || !workload.knowsQueries ? notes : [...notes, message(latency)];
 }
 
 function correction(sheet: Sheet, role: 'TiDB' | 'TiKV'): Message[] {

@@ -14,6 +14,8 @@ export const awsOrigins = {
   instances: { source: 'aws/karpenter-provider-aws', date: '2026-01-19' },
   /** Second-hand: from a public extract of the offer AmazonEC2. Infracost's test of EBS volumes has the same figures. */
   volumes: { source: 'AWS Price List (extract)', date: '2026-09-25' },
+  /** From the same extract, of the offer AmazonS3. */
+  s3: { source: 'AWS Price List (extract)', date: '2026-09-26' },
   /** `net.intra.region` and `net.inter.region` in `hardware/profiles/pricing/aws`, last changed in b544f7c. */
   traffic: { source: 'Netflix-Skunkworks/service-capacity-modeling', date: '2025-01-30' },
 } satisfies Record<string, PriceOrigin>;
@@ -35,6 +37,9 @@ export const awsInstances = {
 
 /** A month. IOPS and MiB/s are paid for above the free amounts. */
 export const gp3 = { perGib: 0.08, perIops: 0.005, freeIops: 3000, perMibps: 0.04, freeMibps: 125 } as const;
+
+/** A month in S3 Standard, for the first 50 TB. More costs a little less. */
+export const s3PerGib = 0.023;
 
 /** For a GiB between two zones or regions, sender and receiver together. */
 export const awsTrafficPerGib = 0.02;

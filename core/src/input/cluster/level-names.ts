@@ -23,6 +23,11 @@ export function isMachineLevel(level: string): boolean {
   return rankOf(level) === ranks.length - 1;
 }
 
+/** The level is that of a zone or a data centre, to go by its name. */
+export function isZoneLevel(level: string): boolean {
+  return rankOf(level) === 1;
+}
+
 /** The level is finer than a zone, to go by its name. */
 export function isWithinZone(level: string): boolean {
   return (rankOf(level) ?? 0) > 1;

@@ -15,7 +15,7 @@ export const coarsened = remembered((fleet: Fleet): Fleet => {
   const key = [
     ...(groups.find(({ processes }) => processes[0]?.component === 'tikv')?.place.keys() ?? []),
   ].at(-1);
-  if (key === undefined || tolerance.keys.includes(key)) return fleet;
+  if (key === undefined || tolerance.application?.has(key) || tolerance.keys.includes(key)) return fleet;
   const without = (labels: Labels) => new Map([...labels].filter(([other]) => other !== key));
   const parents = [...groupBy(groups, ({ place }) => pathOf(without(place))).values()];
   const matters = (rule: CopyRule, index: number) =>

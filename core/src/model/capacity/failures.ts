@@ -4,7 +4,7 @@ import { cached, groupBy } from '../../base/collections/maps';
 import { processDomain } from '../../input/cluster/location';
 import { isAssumedValue } from './assumed-places';
 import { type Fleet, type Group, partOf, pathOf } from './fleet';
-import { domainOf } from './tolerance';
+import { domainOf, isAt } from './tolerance';
 
 export interface SingleFailure {
   /** As `--fail` takes it. Empty for a machine that is still to be bought, or a domain without a name. */
@@ -13,9 +13,11 @@ export interface SingleFailure {
 }
 
 /** Two failures are of one kind if they take alike machines out of alike places. The widest come first. */
-export function singleFailures({ groups, tolerance: { unit, keys } }: Fleet): SingleFailure[] {
+export function singleFailures({ groups, tolerance: { unit, keys, application } }: Fleet): SingleFailure[] {
   if (unit === 'nothing') return [];
-  const kindOf = kindsInPlace(groups);
+  const kindInPlace = kindsInPlace(groups);
+  const kindOf = (group: Group) =>
+    kindInPlace(group) + (application && isAt(group.place, application) ? ' near' : '');
   const domains = [...groupBy(groups, ({ place }) => domainOf(place, keys))].flatMap(([domain, lost]) =>
     domain === undefined ? [] : [lost],
   );

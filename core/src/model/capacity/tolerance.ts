@@ -13,10 +13,17 @@ export interface Tolerance {
   readonly keys: readonly string[];
   /** The level of `objectives.survive`, if the cluster does not have two such domains. */
   readonly missingLevel?: string;
+  /** Where the application runs. A failure there is of another kind than the same failure elsewhere. */
+  readonly application?: ReadonlyMap<string, string>;
 }
 
 /** By `objectives.survive`. Without it, one process may fail. */
-export function toleranceOf({ demand, nodes, levels, untoldLabels }: Description): Tolerance {
+export function toleranceOf(cluster: Description): Tolerance {
+  const application = cluster.demand.subject.application?.place;
+  return { ...wantedTolerance(cluster), ...(application && { application }) };
+}
+
+function wantedTolerance({ demand, nodes, levels, untoldLabels }: Description): Tolerance {
   const wanted = demand.subject.plan?.objectives.survive?.value.toLowerCase() ?? 'store';
   if (wanted === 'none') return { unit: 'nothing', keys: [] };
   if (wanted === 'store') return { unit: 'process', keys: [] };
@@ -31,6 +38,14 @@ export function toleranceOf({ demand, nodes, levels, untoldLabels }: Description
   return domains.size >= 2 || isMachineLevel(wanted)
     ? { unit: 'machine', keys }
     : { unit: 'machine', keys: [], missingLevel: wanted };
+}
+
+/** By the labels that both have: a machine that is still to be bought may have only a region. */
+export function isAt(place: ReadonlyMap<string, string>, wanted: ReadonlyMap<string, string>): boolean {
+  const shared = [...wanted].filter(([key]) => place.has(key));
+  return (
+    shared.length > 0 && shared.every(([key, value]) => place.get(key)?.toLowerCase() === value.toLowerCase())
+  );
 }
 
 /** `zone=z1`, in lower case as PD compares it. Undefined where one of the labels is not known. */

@@ -10,6 +10,7 @@ import { isAssumedValue } from './assumed-places';
 import { type Group, nodeCount, pathOf } from './fleet';
 import type { Pool } from './pools';
 import type { Share, Situation } from './shares';
+import { isAt } from './tolerance';
 
 /** The use of one resource by one component. Uses are shares of a capacity, and may exceed 1. */
 export interface Usage {
@@ -89,7 +90,7 @@ interface Drawer {
 }
 
 function drawerOf({ work, amount, perNode }: Load, all: readonly Row[], fullness: number): Drawer {
-  const { component, resource, copied, copies, usual } = work;
+  const { component, resource, copied, copies, usual, place } = work;
   const rows: Row[] = [];
   const sizes = new Map<Share, { readonly count: number; readonly size: number }>();
   for (const row of all) {
@@ -102,10 +103,18 @@ function drawerOf({ work, amount, perNode }: Load, all: readonly Row[], fullness
   }
   let capacity = 0;
   for (const { count, size } of sizes.values()) capacity += count * size;
+  const near = place === undefined ? [] : rows.filter(({ group }) => isAt(group.place, place));
+  const asked =
+    near.length === 0
+      ? sizes
+      : new Map([...sizes].filter(([share]) => near.some(({ users }) => users.includes(share))));
+  let askedCapacity = 0;
+  for (const { count, size } of asked.values()) askedCapacity += count * size;
   const drawn = (share: Share) => {
     // Any member of PD may be the one that leads. Servers without Regions get queries by their size.
     if (component === 'pd') return amount;
-    const queries = component === 'tikv' ? share.leaders : (sizes.get(share)?.size ?? 0) / (capacity || 1);
+    const queries =
+      component === 'tikv' ? share.leaders : (asked.get(share)?.size ?? 0) / (askedCapacity || 1);
     const held =
       resource === 'disk-space'
         ? share.room

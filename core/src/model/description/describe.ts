@@ -21,6 +21,7 @@ import { type Demand, demandOf } from '../sizing/demand';
 import { isWholeDump } from '../sizing/measured';
 import { subjectOf } from '../sizing/subject';
 import { tableBytes } from '../sizing/table-bytes';
+import { applicationOf } from './application';
 import { classesOf, type DataClass } from './classes';
 import { copiesOf, type Data, dataOf, tiflashCopiesOf } from './data';
 import { type DiskReserve, diskReserveOf } from './disk-reserve';
@@ -132,11 +133,16 @@ function make(cluster: Cluster, plan: Plan | undefined): Description {
   const splitBytes = config.regionLimits.splitSizeMib * 1024 ** 2;
 
   const copies = copiesOf(classes, nodes.filter(({ role }) => role === 'tikv').length);
-  const subject = subjectOf(cluster, plan, {
-    wanted: copiesOf(classes),
-    held: copies,
-    tiflash: tiflashCopiesOf(classes),
-  });
+  const subject = subjectOf(
+    cluster,
+    plan,
+    {
+      wanted: copiesOf(classes),
+      held: copies,
+      tiflash: tiflashCopiesOf(classes),
+    },
+    applicationOf(plan, nodes, classes),
+  );
   const demand = demandOf(subject, plan?.profile?.value ?? 'physical');
   const data = dataOf(demand, classes, splitBytes);
   const at = storesOf(cluster, {

@@ -50,6 +50,12 @@ export interface Design {
   } | null;
   /** What reaches its limit first, as `size` has it. */
   readonly limit: Bottleneck | null;
+  /** Where the files keep the leaders, and the middle p99 in ms with and without that; null without a QPS. */
+  readonly leaders?: {
+    readonly zone: string;
+    readonly p99Ms: number | null;
+    readonly spreadP99Ms: number | null;
+  } | null;
   /** The failure with the longest downtime of those that were simulated; null where none has to be survived. */
   readonly simulated: { readonly failure: string; readonly downtimeMs: number } | null;
 }

@@ -97,9 +97,15 @@ and complex queries may cost several times that: observed.qps, tidbCpu and tikvC
   },
   latency: {
     en: 'The p99 is that of one statement on the nodes present, with leaders in every place, no lock conflicts and \
-no waiting for disks. If placement rules keep leaders near, set leader_trip and majority_trip under formulas.',
+no waiting for disks. If placement rules keep the leaders near the application, name its zone in workload.zone.',
     'zh-cn':
-      'p99 指现有节点上单条语句的延迟，假定 leader 分布在各处、无锁冲突、磁盘无排队。若放置规则使 leader 就近，请在 formulas 中设置 leader_trip 与 majority_trip。',
+      'p99 指现有节点上单条语句的延迟，假定 leader 分布在各处、无锁冲突、磁盘无排队。若放置规则使 leader 靠近应用，请在 workload.zone 中填写应用所在的可用区。',
+  },
+  nearLatency: {
+    en: 'The p99 is that of one statement on the nodes present, with no lock conflicts and no waiting for disks. \
+PD’s leader is taken to be in the application’s zone: give that member the highest leader_priority.',
+    'zh-cn':
+      'p99 指现有节点上单条语句的延迟，假定无锁冲突、磁盘无排队，且 PD leader 位于应用所在的可用区：请为该成员设置最高的 leader_priority。',
   },
   noLatency: {
     en: 'The textbook profile has no latency: compare objectives.p99 with latency.p99@physical.',

@@ -43,6 +43,8 @@ export interface Work {
   readonly limit: number;
   /** The capacity of a node whose own is not given. Without it, such a node has no limit. */
   readonly usual: number | undefined;
+  /** Only the nodes in this place get queries, while any of them serves. */
+  readonly place?: ReadonlyMap<string, string> | undefined;
   /** `usual` is a guess about hardware, and the use depends on it. */
   readonly isUsualAssumed?: boolean;
 }
@@ -109,7 +111,7 @@ function worksOf(source: Source, cpuSheet: Values): Work[] {
 
 /** By default a work follows the queries, and may take 80 %. Nothing where there is none or it is not known. */
 function work(
-  { growing }: Source,
+  { growing, subject }: Source,
   component: Component,
   resource: Resource,
   today: Interval | undefined,
@@ -121,7 +123,10 @@ function work(
 ): Work[] {
   if (today === undefined || !(today.mid * factor > 0)) return [];
   const amount = ({ month, end }: Outlook) => factor * grown(today, growing[grows], month, end);
-  return [{ component, resource, amount, copied: 0, copies: 1, limit: busyShare, usual: undefined, ...rest }];
+  const place = component === 'tidb' ? subject.application?.place : undefined;
+  return [
+    { component, resource, amount, place, copied: 0, copies: 1, limit: busyShare, usual: undefined, ...rest },
+  ];
 }
 
 function dataWorks(source: Source): Work[] {

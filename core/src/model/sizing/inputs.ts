@@ -123,12 +123,13 @@ function survivalInputs({ plan, wanted }: Subject): Inputs {
 }
 
 /** What the plan has no price for costs nothing; without the price of a node there is no total. */
-function priceInputs({ plan, wanted }: Subject): [string, GivenValue][] {
+function priceInputs({ plan, wanted, application }: Subject): [string, GivenValue][] {
   const { prices, workload } = plan ?? {};
   const { level, domains } = wanted.domains;
   // Clouds charge for what leaves a zone, not for what leaves a rack.
   const zones = level !== undefined && !isWithinZone(level) ? domains.length : 1;
-  const isLocal = workload?.replicaRead?.value.startsWith('closest') === true;
+  const isLocal =
+    workload?.replicaRead?.value.startsWith('closest') === true || application?.areLeadersNear === true;
   const priced = (price: Interval | undefined) =>
     value(price ?? 0, price === undefined ? sources.assumption : sources.plan);
   return [

@@ -1,4 +1,4 @@
-/** The round trips of a query, with leaders and copies spread evenly over the stores' places. */
+/** The round trips of a query, with copies spread evenly over the stores' places. */
 
 import { usualRoundTripMs } from '../../base/facts/round-trips';
 import type { GivenValue } from '../../engines/formula/sheet';
@@ -20,6 +20,10 @@ export function roundTripInputs(subject: Subject): [string, GivenValue][] {
   };
   return [
     ['host_trip', trip()],
+    [
+      'leaders_near',
+      subject.application?.areLeadersNear ? value(1, sources.topology) : value(0, sources.assumption),
+    ],
     ['widest_trip', trip(widestLevel(subject))],
   ];
 }

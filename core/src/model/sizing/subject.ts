@@ -35,6 +35,15 @@ export interface Subject {
   /** The topology sets the Region size, and does not leave it to the version. */
   readonly statesRegionSize: boolean;
   readonly workload: WorkloadInputs;
+  readonly application: Application | undefined;
+}
+
+/** An application that uses the TiDB servers of its own zone. */
+export interface Application {
+  /** The labels of its zone and of the levels above. Keys are in lower case. */
+  readonly place: ReadonlyMap<string, string>;
+  /** The rules keep all leaders of TiKV in its zone, and PD has a member there. */
+  readonly areLeadersNear: boolean;
 }
 
 /** Copies of a Region by the placement rules, the mean over all data. */
@@ -45,7 +54,12 @@ export interface Copies {
   readonly tiflash: number;
 }
 
-export function subjectOf(cluster: Cluster, plan: Plan | undefined, copies: Copies): Subject {
+export function subjectOf(
+  cluster: Cluster,
+  plan: Plan | undefined,
+  copies: Copies,
+  application?: Application,
+): Subject {
   const shapes = statedShapes(cluster, plan);
   const replicas = Math.max(1, copies.wanted);
   const stores = shapes.tikv.count || Math.ceil(replicas);
@@ -56,6 +70,7 @@ export function subjectOf(cluster: Cluster, plan: Plan | undefined, copies: Copi
   return {
     cluster,
     plan,
+    application,
     shapes,
     domains,
     wanted: wantedDomains(cluster, plan, domains),

@@ -4,6 +4,7 @@ import { asMap, asScalar, asSequence, find } from '../../base/text/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Plan } from '../../input/formats/plan/plan';
+import { describeCluster } from '../../model/description/describe';
 import { tiflashMeasures } from '../../model/sizing/tiflash-queries';
 import type { RuleContext } from '../context';
 import type { Rule } from '../rule';
@@ -37,6 +38,7 @@ that it belongs to is missing. It is a warning for `objectives.survive`, since e
     const told = new Set<Pair>();
     const idle = [
       ...idleKeys(facts),
+      ...idleZone(cluster, context.plan),
       ...idlePairs(cluster, context.plan),
       ...idleHardware(cluster, context.plan),
     ];
@@ -93,6 +95,12 @@ function factsOf(cluster: Cluster, plan: Plan, { ofRole }: RuleContext): Facts {
     hasS3: ofRole('tiflash').some(({ tiflashMode }) => tiflashMode === 'write' || tiflashMode === 'compute'),
     hasLevel: (name) => isMachineLevel(name) || levelNamed(levels, name) !== undefined,
   };
+}
+
+function idleZone(cluster: Cluster, plan: Plan): IdleKey[] {
+  const isIdle =
+    plan.workload.zone && describeCluster(cluster, plan).demand.subject.application === undefined;
+  return isIdle ? [{ path: ['workload', 'zone'], reason: reasons.noServer }] : [];
 }
 
 function mapAt(root: YamlNode | undefined, path: IdleKey['path']): MapNode | undefined {

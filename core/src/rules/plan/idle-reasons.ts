@@ -65,6 +65,10 @@ export const reasons = {
     en: '{key} changes no answer: no store has a label {name}.',
     'zh-cn': '{key} 不影响任何结果：没有 store 带有标签 {name}。',
   },
+  noServer: {
+    en: '{key} changes no answer: no TiDB server is known to be in the zone {level}.',
+    'zh-cn': '{key} 不影响任何结果：没有已知位于可用区 {level} 的 TiDB 节点。',
+  },
   noQps: {
     en: '{key} changes no answer: the plan gives no queries (workload.qps).',
     'zh-cn': '{key} 不影响任何结果：规划没有给出查询量（workload.qps）。',

@@ -5,8 +5,8 @@ import { atLeast, newestLts } from '../../base/facts/versions';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Site } from '../../input/formats/plan/plan';
 import { hasTiFlashTables } from '../../model/sizing/subject';
-import { exampleZone } from '../starter/layout';
 import { replicas } from '../starter/wishes';
+import { exampleZones, sitesInOrder } from './application-zone';
 import { type Role, roles } from './catalogue';
 import { mayShare } from './sharing';
 import { hasPrices, levelOf, type Wish } from './wish';
@@ -47,10 +47,11 @@ export function spreadLevel(wish: Wish): Arrangement['level'] | undefined {
 }
 
 /** One place for each domain of the level that may be used. Zones of one region are preferred: writes wait for another zone. */
-export function placesOf({ plan: { sites }, options }: Wish, level: Arrangement['level']): readonly Place[] {
+export function placesOf(wish: Wish, level: Arrangement['level']): readonly Place[] {
+  const sites = sitesInOrder(wish);
   if (sites.length === 0)
-    return Array.from({ length: level === 'host' ? 1 : replicas }, (_, at) => ({
-      zone: exampleZone(options.platform ?? 'tiup', at),
+    return exampleZones(wish, level === 'host' ? 1 : replicas).map((zone, at) => ({
+      zone,
       ...(level === 'region' && { region: `r${at + 1}` }),
     }));
   if (level === 'host') return sites.slice(0, 1);
@@ -58,7 +59,8 @@ export function placesOf({ plan: { sites }, options }: Wish, level: Arrangement[
     name === undefined ? [] : [own],
   );
   if (level === 'region') return regions.map(([first]) => first);
-  return regions.toSorted((a, b) => b.length - a.length).find((own) => own.length >= replicas) ?? sites;
+  const usable = wish.plan.workload.zone ? regions.filter(([first]) => first === sites[0]) : regions;
+  return usable.toSorted((a, b) => b.length - a.length).find((own) => own.length >= replicas) ?? sites;
 }
 
 /** The simplest first. Empty where there are too few places for a majority to outlive one of them. */

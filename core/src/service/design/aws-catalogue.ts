@@ -1,7 +1,7 @@
 /** `catalogue: aws`: EC2 instances with gp3 volumes or local disks. */
 
 import { hoursOfMonth } from '../../answers/size/machines';
-import { awsInstances, awsTrafficPerGib, gp3 } from '../../base/facts/aws';
+import { awsInstances, awsTrafficPerGib, gp3, s3PerGib } from '../../base/facts/aws';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 
 type InstanceName = keyof typeof awsInstances;
@@ -17,8 +17,8 @@ const [mib, gib] = [1024 ** 2, 1024 ** 3];
 /** "Deploy TiDB on AWS EKS" advises 400 MiB/s and 4,000 IOPS for TiKV, and 625 MiB/s and 6,000 IOPS for TiFlash. */
 export const tikvMibps = 400;
 
-/** The price of traffic, as a plan writes it. */
-export const awsTraffic = `${awsTrafficPerGib} USD/GiB`;
+/** As a plan writes them under `prices`. */
+export const awsPlanPrices = { traffic: `${awsTrafficPerGib} USD/GiB`, s3: `${s3PerGib} USD/GiB/month` };
 
 /** Each machine has at least what TiDB's documentation asks for in production, and a store has at most 4 TB. */
 export function awsCatalogue(): CatalogueMachine[] {

@@ -17,6 +17,7 @@ import { relativeCosts } from './catalogue';
 import { futureCount, holdsOf, runsOutOf } from './futures';
 import { designGrownCluster, readToday, wishFor } from './grown-cluster';
 import { insteadOf } from './instead';
+import { leaderNotes } from './leaders';
 import { leastRegret, missingWeight, regretAssumption } from './least-regret';
 import { designNewCluster, newClusterProblem } from './new-cluster';
 import { objectiveCosts } from './objective-costs';
@@ -190,6 +191,7 @@ function* answer({ wish, search }: Task): Steps<Designed> {
       ...doubts,
       ...(design.costUnit === 'relative' ? [message(relativeCosts)] : []),
       ...found.notes,
+      ...leaderNotes(design),
       ...catalogueNotes(wish, design),
       ...findings.filter(isIdle).map((finding) => finding.message),
     ].map(text),

@@ -17,6 +17,7 @@ import { tiupFile } from '../starter/tiup-file';
 import { versionOf } from './arrangements';
 import { type Candidate, type Choice, choicesOf, groupsOf } from './candidate';
 import type { Role } from './catalogue';
+import { leaderFiles } from './leaders';
 import { planLines } from './plan-lines';
 import { nodesOn, tidbMemoryBesidePd } from './sharing';
 import { levelOf, type Wish } from './wish';
@@ -52,6 +53,7 @@ export function filesOf(wish: Wish, candidate: Candidate): InputFile[] {
     ...planLines(wish.plan.root, {
       'objectives.survive': levelOf(wish),
       'objectives.budget': undefined,
+      ...(!layout.hasZones && { 'workload.zone': undefined }),
       catalogue: undefined,
       sharing: undefined,
       hardware: undefined,
@@ -76,6 +78,7 @@ export function filesOf(wish: Wish, candidate: Candidate): InputFile[] {
     { path: fileNames.topology, text: topology },
     { path: fileNames.plan, text: `${plan.join('\n')}\n` },
     ...(isOnS3(layout) ? [{ path: policyFileName, text: bucketPolicy() }] : []),
+    ...leaderFiles(wish, layout),
   ];
 }
 

@@ -8,6 +8,7 @@ import { placedFleetOf } from '../../model/capacity/assumed-places';
 import { judgeCapacity, needsNodes } from '../../model/capacity/judge';
 import { resourceNames } from '../../model/results/resource';
 import { componentNames } from '../../model/sizing/components';
+import { evenCount } from './application-zone';
 import { type Arrangement, leastCount } from './arrangements';
 import { costMessage, type Rejection } from './attempt';
 import { type Choice, candidateOf } from './candidate';
@@ -164,8 +165,9 @@ export class MachineSearch {
           : one.component === role && !needsNodes(one),
     );
     if (lack !== undefined) return tooSmall(lack.resource);
+    const nodes = evenCount(wish, arrangement.places.length, role, smallest) ?? counter?.count(outlook) ?? 0;
     return {
-      count: Math.max(least, Math.ceil((counter?.count(outlook) ?? 0) / nodesOn(wish, role, hardware))),
+      count: Math.max(least, Math.ceil(nodes / nodesOn(wish, role, hardware))),
     };
   }
 }

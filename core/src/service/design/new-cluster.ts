@@ -11,6 +11,7 @@ import { type Accepted, type Attempt, costMessage, type Found, overBudget, type 
 import { choicesOf, groupsOf } from './candidate';
 import { type Role, roles } from './catalogue';
 import { filesOf } from './files';
+import { leadersOf } from './leaders';
 import { type Proposal, Proposer } from './proposer';
 import { nodesOn } from './sharing';
 import { hasPrices, levelOf, type Wish } from './wish';
@@ -205,6 +206,7 @@ function foundOf(wish: Wish, { candidate, cost, s3Cost }: Proposal, accepted: Ac
       survives: levelOf(wish),
       limit: accepted.size.bottleneck,
       simulated: accepted.simulated,
+      leaders: leadersOf(accepted.files, accepted.cluster),
     },
   };
 }

@@ -10,6 +10,7 @@ const messages = {
   instances: { en: 'Instance', 'zh-cn': '实例' },
   volumes: { en: 'Volume', 'zh-cn': '云盘' },
   traffic: { en: 'Traffic', 'zh-cn': '流量' },
+  s3: { en: 'S3', 'zh-cn': 'S3' },
   terms: { en: '{region}, on demand', 'zh-cn': '{region}，按需付费' },
   left: {
     en: 'The cost leaves out boot disks, load balancers, backups, EKS, taxes and discounts.',
@@ -29,13 +30,11 @@ const messages = {
 export function priceSourcesOf(wish: Wish): PriceSource[] {
   if (!isOnAws(wish)) return [];
   const format = formatIn(wish.options.language);
-  return (['instances', 'volumes', ...(wish.hasListTraffic ? (['traffic'] as const) : [])] as const).map(
-    (kind) => ({
-      what: format(messages[kind]),
-      terms: format(messages.terms, { region: awsRegion }),
-      ...awsOrigins[kind],
-    }),
-  );
+  return (['instances', 'volumes', ...(wish.listPrices ?? [])] as const).map((kind) => ({
+    what: format(messages[kind]),
+    terms: format(messages.terms, { region: awsRegion }),
+    ...awsOrigins[kind],
+  }));
 }
 
 /** What a buyer of these machines must know. */

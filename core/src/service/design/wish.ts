@@ -12,10 +12,11 @@ import type { CatalogueMachine, Plan } from '../../input/formats/plan/plan';
 import { readPlan } from '../../input/formats/plan/read';
 import { readParsed } from '../../input/formats/read';
 import type { Demand } from '../../model/sizing/demand';
+import { hasTiFlashTables } from '../../model/sizing/subject';
 import type { Answer } from '../analysis/answer';
 import type { InputFile } from '../analysis/files';
 import type { Platform } from '../starter/wishes';
-import { awsCatalogue, awsTraffic } from './aws-catalogue';
+import { awsCatalogue, awsPlanPrices } from './aws-catalogue';
 import { genericCatalogue } from './catalogue';
 import { type PlanChanges, planLines } from './plan-lines';
 
@@ -46,8 +47,8 @@ export interface Wish {
   readonly reserve?: (demand: Demand) => Demand;
   /** The design is only compared with others, so no failure is simulated. */
   readonly isTrial?: boolean;
-  /** `prices.traffic` of the plan is that of its built-in catalogue, and not the user's. */
-  readonly hasListTraffic?: boolean;
+  /** The keys of `prices` that come from the built-in catalogue, and not from the user. */
+  readonly listPrices?: readonly (keyof typeof awsPlanPrices)[];
   /** Where a key of the user's own file is wrong: the message with its line, or alone where a flag gave the key. */
   readonly problemAt: (place: (plan: Plan) => Place | undefined, problem: Message) => Message;
 }
@@ -57,6 +58,10 @@ const messages = {
   topology: {
     en: '{path} is not a plan. To add nodes to this cluster: regionwise design PLAN --from {path}',
     'zh-cn': '{path} 不是规划文件。如需为此集群扩容：regionwise design PLAN --from {path}',
+  },
+  rto: {
+    en: 'A cluster that survives no failure cannot recover in time. Remove objectives.rto, or survive a host.',
+    'zh-cn': '不承受任何故障的集群无法按时恢复。请删除 objectives.rto，或改为承受 host 故障。',
   },
   budget: {
     en: 'A budget needs prices. Write `catalogue: aws`, or list your machines with their prices there.',
@@ -96,7 +101,9 @@ export function readWish(file: InputFile | undefined, options: DesignOptions): A
   const builtIn = isOnAws({ plan }) ? awsCatalogue : genericCatalogue;
   const machines = plan.catalogue.length > 0 ? plan.catalogue : builtIn();
   const asked = { plan, machines, options, problemAt };
-  const wish = options.from === undefined ? withListTraffic(asked) : asked;
+  const wish = options.from === undefined ? withListPrices(asked) : asked;
+  if (levelOf(wish) === 'none' && plan.objectives.rto !== undefined)
+    return { ok: false, problem: problemAt(({ objectives }) => objectives.rto?.at, message(messages.rto)) };
   return plan.objectives.budget === undefined || hasPrices(wish) || options.from !== undefined
     ? { ok: true, result: wish }
     : { ok: false, problem: budgetProblem(wish) };
@@ -108,19 +115,25 @@ function budgetProblem({ problemAt }: Wish): Message {
 
 /** The wish with other keys in its plan. Its machines stay. */
 export function changed(wish: Wish, changes: PlanChanges): Wish {
-  const own = { ...(wish.hasListTraffic && { 'prices.traffic': undefined }), ...changes };
-  return withListTraffic({ ...wish, plan: reread(wish.plan, own).plan, hasListTraffic: false });
+  const listed = Object.fromEntries((wish.listPrices ?? []).map((key) => [`prices.${key}`, undefined]));
+  return withListPrices({ ...wish, plan: reread(wish.plan, { ...listed, ...changes }).plan });
 }
 
 export function isOnAws({ plan }: Pick<Wish, 'plan'>): boolean {
   return plan.catalogueName?.value === 'aws';
 }
 
-/** Adds the catalogue's price of traffic where the cluster spans zones. With `--from`, `wishFor` first adds today's prices. */
-function withListTraffic(wish: Wish): Wish {
-  const hasZones = ['zone', 'region'].includes(levelOf(wish)) || wish.options.platform === 'kubernetes';
-  if (!isOnAws(wish) || !hasZones || wish.plan.prices.traffic !== undefined) return wish;
-  return { ...wish, plan: reread(wish.plan, { 'prices.traffic': awsTraffic }).plan, hasListTraffic: true };
+/** Adds the catalogue's prices that the cluster needs and the plan lacks. With `--from`, `wishFor` first adds today's. */
+function withListPrices(wish: Wish): Wish {
+  if (!isOnAws(wish)) return wish;
+  const { plan, options } = wish;
+  const isNeeded = {
+    traffic: ['zone', 'region'].includes(levelOf(wish)) || options.platform === 'kubernetes',
+    s3: hasTiFlashTables(plan) && options.from === undefined,
+  };
+  const listPrices = (['traffic', 's3'] as const).filter((key) => isNeeded[key] && !plan.prices[key]);
+  const changes = Object.fromEntries(listPrices.map((key) => [`prices.${key}`, awsPlanPrices[key]]));
+  return { ...wish, plan: reread(plan, changes).plan, listPrices };
 }
 
 export function hasPrices({ machines }: Pick<Wish, 'machines'>): boolean {

@@ -18,6 +18,11 @@ const rows: readonly (readonly [plan: string, problem: RegExp, options?: Options
   [`catalogue:\n${machine('name: a')}${machine('name: a')}`, /:4:\d+: Another machine is named “a”/],
   [`catalogue:\n${machine('name: a, for: [tikw]')}`, /:3:\d+: .*did you mean “tikv”/],
   ['objectives: { budget: 900 USD/month }', /:2:23: A budget needs prices/],
+  [
+    'objectives: { budget: 900 USD/month }\ncatalogue: generic',
+    /:2:23: A budget needs prices, and this catalogue has none/,
+  ],
+  ['objectives: { survive: none, rto: 30 s }', /:2:35: A cluster that survives no failure cannot recover/],
   ['objectives: { survive: rack }', /:2:24: .* not “rack”/],
   ['formulas: { gc_lag: 5 GB }', /^shop.plan.yaml:2:\d+: /],
   ['observed: { tikvCpu: 50 % }', /:2:22: observed.tikvCpu was measured on certain nodes/],
@@ -27,6 +32,14 @@ const rows: readonly (readonly [plan: string, problem: RegExp, options?: Options
 ];
 
 describe('design refuses what it cannot use, at its line', () => {
+  it('an application outside of the sites', () => {
+    const answer = ask('workload: { data: 1 TB, zone: d }\nsites: [{ zone: a }, { zone: b }]');
+    assert.match(
+      answer.ok ? '' : render(answer.problem, 'en'),
+      /:1:31: The application’s zone “d” is not in `sites`/,
+    );
+  });
+
   for (const [plan, problem, options] of rows) {
     it(problem.source, () => {
       const answer = ask(workload + plan, options);

@@ -48,6 +48,14 @@ const rows: readonly Input[] = [
     unit: 'ms',
     title: { en: 'Longest round trip between stores', 'zh-cn': 'TiKV 节点间最长的往返延迟' },
   },
+  {
+    name: 'leaders_near',
+    unit: 'count',
+    title: {
+      en: 'Whether all leaders are in the application’s zone',
+      'zh-cn': 'leader 是否都在应用所在的可用区',
+    },
+  },
   { name: 'point_share', unit: 'share', title: { en: 'Share of point gets', 'zh-cn': '点查占比' } },
   { name: 'range_share', unit: 'share', title: { en: 'Share of range scans', 'zh-cn': '范围扫描占比' } },
   {

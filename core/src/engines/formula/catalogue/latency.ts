@@ -55,11 +55,11 @@ export const latency: readonly Formula[] = [
   {
     name: 'leader_trip',
     unit: 'ms',
-    expression: 'widest_trip',
+    expression: 'leaders_near > 0 ? host_trip : widest_trip',
     title: { en: 'Round trip to a leader of TiKV or PD', 'zh-cn': '到 TiKV 或 PD leader 的往返延迟' },
     explanation: {
-      en: 'The slowest queries find their leader in another place.',
-      'zh-cn': '最慢的查询需要访问位于其他位置的 leader。',
+      en: 'The slowest queries find their leader in another place, unless rules keep the leaders in the application’s zone.',
+      'zh-cn': '除非放置规则将 leader 固定在应用所在的可用区，否则最慢的查询需要访问位于其他位置的 leader。',
     },
     source: assumed,
   },

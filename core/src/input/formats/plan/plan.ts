@@ -48,6 +48,8 @@ export interface Workload {
   readonly reads?: Planned<'share'>;
   readonly statements?: Statements;
   readonly replicaRead?: Sourced<string>;
+  /** Where the application runs. */
+  readonly zone?: Sourced<string>;
   readonly tables: readonly Table[];
 }
 

@@ -13,6 +13,7 @@ import { childOf, type KeyNode } from '../schema/key-spec';
 import { codesOf } from '../schema/said';
 import { validate } from '../schema/validate';
 import { checkCatalogue } from './catalogue';
+import { checkContradictions } from './contradictions';
 import { checkFormulas, readFormulas } from './formulas';
 import { planTree } from './keys';
 import type {
@@ -77,6 +78,7 @@ export function readPlan(parsed: ParsedFile): PlanFile {
     ...validate(document?.root, planTree, planCodes, 'plan'),
     ...checkStatements(plan, planCodes),
     ...checkCatalogue(root, planCodes),
+    ...checkContradictions(plan, planCodes),
     ...checkFormulas(formulas),
   ];
   return { plan, findings };
@@ -174,6 +176,7 @@ function readWorkload(at: Reader): Workload {
     reads: at.quantity('reads', 'share'),
     statements: readStatements(at.below('statements')),
     replicaRead: at.text('replicaRead'),
+    zone: at.text('zone'),
     tables: at.items('tables', readTable),
   });
 }

@@ -121,6 +121,16 @@ const load: readonly KeySpec[] = [
     fallback: 'leader',
     example: 'closest-replicas',
   },
+  {
+    path: 'workload.zone',
+    type: { kind: 'text', pattern: /^[A-Za-z0-9][-A-Za-z0-9_.]*$/ },
+    description: {
+      en: 'The zone in which the application runs. It uses the TiDB servers there while any is up, and `regionwise design` keeps the leaders there.',
+      'zh-cn':
+        '应用所在的可用区。只要该可用区还有可用的 TiDB，应用就只连接它们；`regionwise design` 会将 leader 固定在此。',
+    },
+    example: 'z1',
+  },
 ];
 
 const tables: readonly KeySpec[] = [

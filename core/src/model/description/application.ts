@@ -1,0 +1,39 @@
+/** Where the application runs, and what of the cluster is beside it. */
+
+import { matchesConstraints } from '../../engines/placement/label-constraint';
+import { blankStore } from '../../engines/placement/model/store';
+import { isWithinZone, isZoneLevel, rankOf } from '../../input/cluster/level-names';
+import type { Plan } from '../../input/formats/plan/plan';
+import type { Application } from '../sizing/subject';
+import { type DataClass, isForTiflash } from './classes';
+import type { Node } from './nodes';
+
+/** Undefined without `workload.zone`, or where no TiDB server is known to be in that zone. */
+export function applicationOf(
+  plan: Plan | undefined,
+  nodes: readonly Node[],
+  classes: readonly DataClass[],
+): Application | undefined {
+  const zone = plan?.workload.zone?.value.toLowerCase();
+  if (zone === undefined) return undefined;
+  const isNear = ({ places }: Node) =>
+    [...places].some(([key, value]) => isZoneLevel(key) && value.toLowerCase() === zone);
+  const server = nodes.find((node) => node.role === 'tidb' && isNear(node));
+  if (server === undefined) return undefined;
+  const stores = nodes.filter(({ role }) => role === 'tikv');
+  const isLedNear = ({ rules }: DataClass) => {
+    const own = rules.filter((rule) => !isForTiflash(rule));
+    const role = own.some((rule) => rule.role === 'leader') ? 'leader' : 'voter';
+    const leading = stores.filter(({ places }) => {
+      const store = { ...blankStore, labels: [...places].map(([key, value]) => ({ key, value })) };
+      return own.some((rule) => rule.role === role && matchesConstraints(store, rule.labelConstraints));
+    });
+    return leading.length > 0 && leading.every(isNear);
+  };
+  return {
+    place: new Map([...server.places].filter(([key]) => rankOf(key) !== undefined && !isWithinZone(key))),
+    areLeadersNear:
+      nodes.some((node) => node.role === 'pd' && isNear(node)) &&
+      classes.every((one) => one.share === 0 || isLedNear(one)),
+  };
+}
