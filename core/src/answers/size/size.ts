@@ -115,19 +115,18 @@ export function sizeAssumptions(
   ];
 }
 
-/** The headline of `size` for these orders, and what it rests on. It reads no range and derives no figure. */
+/** The headline of `size` for these orders, with the objectives of these `names`. It reads no range and derives no figure. */
 export function judgeOrders(
   described: Description,
   needs: readonly Order[],
   horizon: number,
   language: Language,
+  names: readonly ('survive' | 'rpo' | 'p99')[] = ['survive', 'rpo', 'p99'],
 ) {
   const { plan } = described.demand.subject;
   const uses = usesOf(described, horizon);
   // An order makes the headline whatever else is missed.
-  const only = (['survive', 'rpo', 'p99'] as const).filter(
-    (name) => plan?.objectives[name] && isEnough(needs) !== false,
-  );
+  const only = names.filter((name) => plan?.objectives[name] && isEnough(needs) !== false);
   const objectives = toEnd(judgingObjectives(described, horizon, { only, depth: 'quorums' }));
   return {
     outcome: sizeOutcome(described, { needs, uses, horizon }, objectives, language),

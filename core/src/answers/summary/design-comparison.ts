@@ -73,7 +73,9 @@ export function comparisonOf(designs: readonly Design[], format: Format): Table 
 }
 
 function limitText({ runsOut, limit }: Design, format: Format): string {
-  const first = runsOut ?? limit;
+  // `limit` also knows of a hot Region, which no number of nodes relieves.
+  const isSooner = runsOut !== null && runsOut.month <= (limit?.month ?? runsOut.month);
+  const first = isSooner ? runsOut : limit;
   if (first === null) return '';
   const { component, resource, month } = first;
   return format(month === null ? messages.never : month === 0 ? messages.now : messages.later, {

@@ -66,7 +66,7 @@ export function* accept(
   const problem = outOfReach(counters, cluster.demand, { month: horizon, end: 'mid' });
   if (problem !== undefined) return { cause: 'other', reason: problem };
   const needs = ordersOf(cluster, horizon, cluster.demand, counters);
-  const { outcome, uses } = judgeOrders(cluster, needs, horizon, language);
+  const { outcome, uses } = judgeOrders(cluster, needs, horizon, language, wish.isTrial ? [] : undefined);
   const size = { outcome, needs, uses, bottleneck: bottleneckOf(uses, language) };
   yield;
   const ordered = localized(() => size.outcome.headline);
@@ -95,12 +95,11 @@ export function* accept(
     : { files, cluster, size, simulated, findings };
 }
 
-/** Does for the design of a trial what `accept` left out. Undefined where it does not survive. */
+/** Accepts the design of a trial in full. Undefined where it is refused then. */
 export function* confirm(found: Found, wish: Wish): Steps<Found | undefined> {
-  const failures = yield* failuresToSimulate(found.cluster);
-  const simulated = 'cause' in failures ? failures : yield* simulateWorst(found.cluster, failures, wish);
-  if (simulated !== null && 'cause' in simulated) return undefined;
-  return { ...found, simulated, design: { ...found.design, simulated } };
+  const verdict = yield* accept(found.files, wish, new Set(found.findings.map(({ code }) => code)));
+  if ('cause' in verdict) return undefined;
+  return { ...found, ...verdict, design: { ...found.design, simulated: verdict.simulated } };
 }
 
 /** Why the middle figure of the latency misses `objectives.p99`. Undefined where it does not, or is not known. */

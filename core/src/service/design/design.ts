@@ -12,7 +12,7 @@ import { componentNames, roleOf } from '../../model/sizing/components';
 import { sum } from '../../model/sizing/intervals';
 import type { Answer } from '../analysis/answer';
 import type { InputFile } from '../analysis/files';
-import { costMessage, type Found, type Search } from './attempt';
+import { type Attempt, costMessage, type Found, type Search } from './attempt';
 import { relativeCosts } from './catalogue';
 import { futureCount, holdsOf, runsOutOf } from './futures';
 import { designGrownCluster, readToday, wishFor } from './grown-cluster';
@@ -111,8 +111,17 @@ function readTask(plan: InputFile | undefined, options: DesignOptions): Answer<T
   }
   const problem = newClusterProblem(read.result);
   return problem === undefined
-    ? { ok: true, result: { wish: read.result, search: designNewCluster } }
+    ? { ok: true, result: { wish: read.result, search: searchNewCluster } }
     : { ok: false, problem };
+}
+
+/** Five replicas cost more than three, so a trial, which lists no rejections, takes them only if it must. */
+function* searchNewCluster(wish: Wish): Steps<Attempt> {
+  if (!wish.isTrial) return yield* designNewCluster(wish);
+  const attempt = yield* designNewCluster(wish, [3]);
+  return attempt.found || attempt.rejected[0]?.cause === 'budget'
+    ? attempt
+    : yield* designNewCluster(wish, [5]);
 }
 
 /** The next level that the sites allow, else five replicas. It keeps to the other objectives, the budget too. */

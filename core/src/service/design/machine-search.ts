@@ -1,11 +1,14 @@
 /** The cheapest machine for one role. The counts come from the search of `size`. */
 
 import { countersOf, usualHorizon } from '../../answers/size/count-nodes';
+import { cached } from '../../base/collections/maps';
 import { type Message, message, type Template } from '../../base/messages/message';
 import type { Steps } from '../../base/steps/steps';
+import { remembered } from '../../base/text/remembered';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 import { placedFleetOf } from '../../model/capacity/assumed-places';
 import { judgeCapacity, needsNodes } from '../../model/capacity/judge';
+import type { Description } from '../../model/description/describe';
 import { resourceNames } from '../../model/results/resource';
 import { componentNames } from '../../model/sizing/components';
 import { evenCount } from './application-zone';
@@ -40,6 +43,17 @@ interface Trial {
   readonly isAlone?: boolean;
 }
 
+/** A machine, with the most that the trials say of its count. */
+interface Kind {
+  readonly machine: CatalogueMachine;
+  readonly hardware: Hardware;
+  readonly key: string;
+  readonly cost: number;
+  /** On one machine. */
+  readonly nodes: number;
+  bound: Omit<Trial, 'hardware'>;
+}
+
 /** With more machines than these, bounds save more trials than they take. */
 const probesFrom = 16;
 
@@ -53,6 +67,7 @@ const writeNodeDiskBytes = 200e9;
 export class MachineSearch {
   private readonly machines: readonly CatalogueMachine[];
   private readonly trials = new Map<string, Trial>();
+  private readonly kinds: readonly Kind[];
 
   /** `cpuShare`: how much of the usual limit of the CPUs may be used, up to 1. */
   constructor(
@@ -64,6 +79,12 @@ export class MachineSearch {
     this.machines = wish.machines.filter(
       (machine) => mayRun(machine, role) && (!this.runsPd || mayRun(machine, 'pd')),
     );
+    const bound = { count: leastCount(arrangement, role) };
+    this.kinds = this.machines.map((machine) => {
+      const hardware = this.hardwareOf(machine);
+      const nodes = nodesOn(wish, role, hardware);
+      return { machine, hardware, key: keyOf(hardware), cost: costOf(machine), nodes, bound };
+    });
   }
 
   private get runsPd(): boolean {
@@ -73,15 +94,27 @@ export class MachineSearch {
   /** Undefined where no machine but the `banned` ones will do. */
   *cheapest(banned: readonly CatalogueMachine[]): Steps<Choice | undefined> {
     for (;;) {
-      const [best] = this.machines
-        .filter((machine) => !banned.includes(machine))
-        .map((machine) => ({ machine, count: this.bound(machine).count }))
-        .filter(({ machine, count }) => count <= (machine.available ?? Number.MAX_SAFE_INTEGER))
-        .sort((a, b) => a.count * costOf(a.machine) - b.count * costOf(b.machine) || a.count - b.count);
+      let best: Kind | undefined;
+      for (const kind of this.kinds) {
+        const {
+          machine,
+          bound: { count },
+          cost,
+        } = kind;
+        if (banned.includes(machine) || count > (machine.available ?? Number.MAX_SAFE_INTEGER)) continue;
+        if (
+          best === undefined ||
+          (count * cost - best.bound.count * best.cost || count - best.bound.count) < 0
+        )
+          best = kind;
+      }
       if (best === undefined) return undefined;
-      const untried = this.toTry(best.machine).find((hardware) => !this.trials.has(keyOf(hardware)));
-      if (untried === undefined) return best;
-      this.trials.set(keyOf(untried), { hardware: untried, ...this.count(untried) });
+      const { machine, key, bound } = best;
+      const untried = this.trials.has(key)
+        ? undefined
+        : this.toTry(machine).find((one) => !this.trials.has(keyOf(one)));
+      if (untried === undefined) return { machine, count: bound.count };
+      this.record({ hardware: untried, ...this.count(untried) });
       yield;
     }
   }
@@ -90,14 +123,14 @@ export class MachineSearch {
   correct(machine: CatalogueMachine, count: number, reason: Message): void {
     const hardware = this.hardwareOf(machine);
     // A store may be refused for being too large, which says nothing of smaller ones.
-    this.trials.set(keyOf(hardware), { hardware, count, reason, isAlone: this.role !== 'pd' });
+    this.record({ hardware, count, reason, isAlone: this.role !== 'pd' });
   }
 
   /** Why each machine but the chosen one was passed over. */
   rejections(chosen: Choice | undefined): Rejection[] {
-    return this.machines.flatMap((machine): Rejection[] => {
+    return this.kinds.flatMap(({ machine, bound }): Rejection[] => {
       const what = message(messages.what, { role: componentNames[this.role], machine: machine.name });
-      const { count, reason = message(messages.many) } = this.bound(machine);
+      const { count, reason = message(messages.many) } = bound;
       const { available = count } = machine;
       if (!Number.isFinite(count)) return [{ cause: 'machine', what, reason }];
       if (count > available)
@@ -115,29 +148,32 @@ export class MachineSearch {
     return { cpuCores, memoryBytes, ...disk };
   }
 
-  private bound(machine: CatalogueMachine): Omit<Trial, 'hardware'> {
-    const hardware = this.hardwareOf(machine);
-    const own = this.trials.get(keyOf(hardware));
-    if (own !== undefined) return own;
-    let most: Omit<Trial, 'hardware'> = { count: leastCount(this.arrangement, this.role) };
-    const nodes = (one: Hardware) => nodesOn(this.wish, this.role, one);
-    for (const trial of this.trials.values()) {
-      if (trial.isAlone || trial.count <= most.count || !covers(trial.hardware, hardware)) continue;
+  private record(trial: Trial): void {
+    const key = keyOf(trial.hardware);
+    const nodes = nodesOn(this.wish, this.role, trial.hardware);
+    this.trials.set(key, trial);
+    for (const kind of this.kinds) {
       // Several stores take more CPU than one, so their machine says nothing of one with fewer.
-      if (nodes(trial.hardware) === nodes(hardware)) most = trial;
+      const isBound =
+        !trial.isAlone &&
+        trial.count > kind.bound.count &&
+        kind.nodes === nodes &&
+        !this.trials.has(kind.key) &&
+        covers(trial.hardware, kind.hardware);
+      if (isBound || kind.key === key) kind.bound = trial;
     }
-    return most;
   }
 
-  /** The machine, after two imagined ones that bound all machines with its cores or its disk. */
+  /** The machine, after imagined ones that bound all machines with its disk, its cores or its memory. */
   private toTry(machine: CatalogueMachine): Hardware[] {
-    if (this.machines.length <= probesFrom || this.role === 'pd') return [this.hardwareOf(machine)];
+    if (this.machines.length <= probesFrom) return [this.hardwareOf(machine)];
     const most = (key: 'cpuCores' | 'memoryBytes' | 'diskBytes') =>
       Math.max(...this.machines.map((one) => one[key]));
     const memoryBytes = most('memoryBytes');
     return [
       { cpuCores: most('cpuCores'), memoryBytes, diskBytes: machine.diskBytes },
       { cpuCores: machine.cpuCores, memoryBytes, diskBytes: most('diskBytes') },
+      { cpuCores: most('cpuCores'), memoryBytes: machine.memoryBytes, diskBytes: most('diskBytes') },
       machine,
     ].map((one) => this.hardwareOf(one));
   }
@@ -149,7 +185,8 @@ export class MachineSearch {
     // No model sizes Write and Compute Nodes, so the documentation's least disk decides.
     if (role === 'tiflash' && arrangement.tiflash?.computeNodes)
       return hardware.diskBytes >= writeNodeDiskBytes ? { count: least } : tooSmall('disk-space');
-    const cluster = seedCluster(wish, arrangement, role, hardware);
+    const key = `${JSON.stringify(arrangement)} ${role} ${keyOf(hardware)}`;
+    const cluster = cached(seedsOf(wish.plan), key, () => seedCluster(wish, arrangement, role, hardware));
     const works = (wish.reserve?.(cluster.demand) ?? cluster.demand).works.map((work) =>
       work.resource === 'cpu' && role !== 'pd' ? { ...work, limit: work.limit * cpuShare } : work,
     );
@@ -176,6 +213,9 @@ function tooSmall(resource: keyof typeof resourceNames): Omit<Trial, 'hardware'>
   const reason = message(messages.small, { resource: message(resourceNames[resource]) });
   return { count: Number.POSITIVE_INFINITY, reason };
 }
+
+/** Searches for a lower latency, for more reserve and for the safer design try the same hardware again. */
+const seedsOf = remembered((_: Wish['plan']) => new Map<string, Description>());
 
 /** The fewest nodes, those of `role` on this hardware and the others on generic machines. */
 function seedCluster(wish: Wish, arrangement: Arrangement, role: Role, hardware: Hardware) {

@@ -50,11 +50,11 @@ function costOf(
     const count = countIn(design) - countIn(without);
     return count === 0 || costPerMonth === 0 ? [] : [{ component, count }];
   });
+  const added = nodes.flatMap(({ component, count }) =>
+    count > 0 ? `+${count} ${componentNames[component]}` : [],
+  );
   const parts = [
-    ...nodes.map(
-      ({ component, count }) => `${count < 0 ? '−' : '+'}${Math.abs(count)} ${componentNames[component]}`,
-    ),
-    ...(nodes.some(({ count }) => count > 0) ? [] : [format(messages.larger)]),
+    ...(added.length > 0 ? added : [format(messages.larger)]),
     `+${printShare(Math.max(0.01, Math.round(100 * share) / 100))}`,
   ];
   const text = format(messages[objective], {

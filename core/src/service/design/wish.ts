@@ -45,7 +45,7 @@ export interface Wish {
   readonly options: DesignOptions;
   /** Changes the demand that nodes are counted for. Default: its middle figures. */
   readonly reserve?: (demand: Demand) => Demand;
-  /** The design is only compared with others, so no failure is simulated. */
+  /** The design is only compared with others, so its failures are neither examined nor simulated. */
   readonly isTrial?: boolean;
   /** The keys of `prices` that come from the built-in catalogue, and not from the user. */
   readonly listPrices?: readonly (keyof typeof awsPlanPrices)[];
