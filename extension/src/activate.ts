@@ -7,7 +7,7 @@ import { compareDeployed } from './commands/compareDeployed';
 import { createPlan } from './commands/createPlan';
 import { explainRule, registerRulePages } from './commands/explainRule';
 import { newScenario } from './commands/newScenario';
-import { newTopology } from './commands/newTopology';
+import { design, newTopology } from './commands/newTopology';
 import { openSample } from './commands/openSample';
 import { playScenario } from './commands/playScenario';
 import { restartServer } from './commands/restartServer';
@@ -62,6 +62,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
       newScenario(session, status.atHand(uri)),
     ),
     editorCommands.registerCommand(commands.newTopology, (uri: unknown) => newTopology(session, uri)),
+    editorCommands.registerCommand(commands.design, (uri: unknown) => design(session, uri)),
     editorCommands.registerCommand(commands.explainRule, (code: unknown) => explainRule(code)),
     editorCommands.registerCommand('regionwise.openSample', () => openSample(context.extensionUri)),
     editorCommands.registerCommand(showLogCommand, () => session.output.show()),

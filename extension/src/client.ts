@@ -79,7 +79,7 @@ export class Session implements Disposable {
   }
 
   /** Sends a request that may take long, with a notification that says how far it is and can cancel it: then the answer is null. */
-  async requestWithProgress<Answer>(title: string, method: string, params: WorkDone): Promise<Answer> {
+  async requestWithProgress<Answer>(title: string, method: string, params: WorkDone): Promise<Answer | null> {
     const client = await this.start();
     const location = ProgressLocation.Notification;
     return window.withProgress({ location, title, cancellable: true }, async (progress, token) => {
@@ -91,6 +91,9 @@ export class Session implements Disposable {
       });
       try {
         return await client.sendRequest<Answer>(method, { ...params, workDoneToken }, token);
+      } catch (error) {
+        if (token.isCancellationRequested) return null;
+        throw error;
       } finally {
         listener.dispose();
       }

@@ -46,13 +46,13 @@ keep();
 for (const type of ['scrollend', 'toggle', 'tabchange'])
   window.addEventListener(type, keep, { capture: true });
 
-for (const button of document.querySelectorAll<HTMLElement>('[data-simulate], [data-ask]'))
+for (const button of document.querySelectorAll<HTMLElement>('[data-simulate], [data-ask], [data-design]'))
   button.hidden = false;
 
 document.addEventListener('click', (event) => {
   const target =
     event.target instanceof Element
-      ? event.target.closest<HTMLElement>('[data-line], [data-simulate], [data-ask]')
+      ? event.target.closest<HTMLElement>('[data-line], [data-simulate], [data-ask], [data-design]')
       : null;
   const message = target === null ? undefined : messageOf(target.dataset);
   if (message === undefined) return;
@@ -66,9 +66,16 @@ for (const box of boxes)
     api.postMessage({ type: 'ticks', ticks: boxes.map(({ checked }) => checked) }),
   );
 
-function messageOf({ ask, simulate, cluster: name, ...place }: DOMStringMap): PageMessage | undefined {
+function messageOf({
+  ask,
+  design,
+  simulate,
+  cluster: name,
+  ...place
+}: DOMStringMap): PageMessage | undefined {
   const type = asks.find((known) => known === ask);
   if (type !== undefined) return { type };
+  if (design !== undefined) return { type: 'design', index: Number(design) };
   if (simulate !== undefined) {
     // Empty until something is chosen in the drawing.
     if (simulate === '') return undefined;

@@ -29,7 +29,14 @@ export interface TicksMessage {
   readonly ticks: readonly boolean[];
 }
 
-export type PageMessage = TicksMessage | RevealMessage | SimulateMessage | AskMessage;
+/** A click on the button that writes a design. */
+export interface DesignMessage {
+  readonly type: 'design';
+  /** From 0. */
+  readonly index: number;
+}
+
+export type PageMessage = DesignMessage | TicksMessage | RevealMessage | SimulateMessage | AskMessage;
 
 /** What a page leaves behind, so that it can be shown again after a restart. */
 export interface PageState {
@@ -54,6 +61,7 @@ export function readMessage(value: unknown): PageMessage | undefined {
   }
   if (value.type === 'ticks' && Array.isArray(value.ticks))
     return { type: 'ticks', ticks: value.ticks.map((tick) => tick === true) };
+  if (value.type === 'design' && isPosition(value.index)) return { type: 'design', index: value.index };
   const ask = asks.find((type) => type === value.type);
   if (ask !== undefined) return { type: ask };
   if (value.type !== 'reveal') return undefined;

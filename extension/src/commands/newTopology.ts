@@ -1,50 +1,69 @@
-import { Range, type TextDocument, Uri, ViewColumn, WorkspaceEdit, window, workspace } from 'vscode';
+import { l10n, Range, type TextDocument, Uri, ViewColumn, WorkspaceEdit, window, workspace } from 'vscode';
 import {
-  type NewTopologyAnswer,
+  type DesignAnswer,
+  type DesignParams,
+  designRequest,
+  type WizardAnswer,
+  withFreePaths,
+} from '../../../server/src/protocol/design';
+import {
+  type NewFile,
   type NewTopologyParams,
   newTopologyRequest,
 } from '../../../server/src/protocol/requests';
+import { chooseDesign } from '../../webview/design-panel';
 import { askQuestion, goBack } from '../ask-question';
 import type { Session } from '../client';
 import { detect } from '../detect';
 import { uriArgument } from '../documents';
 
-type NewFile = Extract<NewTopologyAnswer, { files: unknown }>['files'][number];
-
 /** Where the files go: into the folder, the topology perhaps into a document that is there and empty. */
 interface Place {
   readonly folder: Uri | undefined;
   readonly empty: TextDocument | undefined;
-  readonly taken: readonly string[];
 }
 
-/** *New Topology…*: asks a few questions, then makes a topology and its plan. Never writes over a file. */
+/** *New Topology…*: asks a few questions, shows the designs, and writes the chosen one. Never writes over a file. */
 export async function newTopology(session: Session, argument: unknown): Promise<void> {
-  const place = await placeFor(uriArgument(argument));
-  const files = await askAll(session, place);
-  if (files === undefined) return;
-  const [topology, plan] = files;
-  if (topology === undefined || plan === undefined) return;
-  // The plan first: the topology is read with it, and is what the reader wants to see.
-  const planAt = await make(plan, place);
-  await window.showTextDocument(planAt, { preview: false, viewColumn: ViewColumn.Active });
-  const topologyAt =
-    place.empty === undefined ? await make(topology, place) : await fill(place.empty, topology);
-  await window.showTextDocument(topologyAt, { preview: false, viewColumn: ViewColumn.Active });
+  const open = await documentOf(argument);
+  const empty =
+    open?.languageId === 'yaml' && detect(open.getText(), nameOf(open.uri)) === 'empty' ? open : undefined;
+  const folder = folderOf(open);
+  const entries = folder === undefined ? [] : await workspace.fs.readDirectory(folder);
+  const name = savedName(empty);
+  const params = { taken: entries.map(([entry]) => entry), ...(name === undefined ? {} : { name }) };
+  await begin(session, params, { folder, empty });
 }
 
-/** Asks until there are files; nothing where the reader gives up. */
-async function askAll(session: Session, { empty, taken }: Place): Promise<readonly NewFile[] | undefined> {
+/** *Design…*: the same for a plan, which has the answers. */
+export async function design(session: Session, argument: unknown): Promise<void> {
+  const plan = await documentOf(argument);
+  if (plan !== undefined)
+    await begin(session, { plan: plan.uri.toString() }, { folder: folderOf(plan), empty: undefined });
+}
+
+async function begin(session: Session, params: Partial<NewTopologyParams>, place: Place): Promise<void> {
+  const last = await askAll(session, params);
+  const files = last && ('files' in last ? last.files : await designFiles(session, last.wish, place));
+  const [topology, ...others] = files ?? [];
+  if (topology === undefined) return;
+  const show = (document: TextDocument) =>
+    window.showTextDocument(document, { preview: false, viewColumn: ViewColumn.Active });
+  // The topology last: it is read with the others, and is what the reader wants to see.
+  for (const file of others) await show(await make(file, place));
+  const { empty } = place;
+  const fills =
+    empty !== undefined && isEmpty(empty) && (empty.isUntitled || topology.name === savedName(empty));
+  await show(fills ? await fill(empty, topology) : await make(topology, place));
+}
+
+/** Asks until there are files or a wish; nothing where the reader gives up. */
+async function askAll(session: Session, params: Partial<NewTopologyParams>) {
   const given: [id: string, value: string][] = [];
-  const name = empty === undefined || empty.isUntitled ? undefined : nameOf(empty.uri);
   for (;;) {
-    const params: NewTopologyParams = {
-      answers: Object.fromEntries(given),
-      taken,
-      ...(name === undefined ? {} : { name }),
-    };
-    const next = await session.request<NewTopologyAnswer>(newTopologyRequest, params);
-    if ('files' in next) return next.files;
+    const asked: NewTopologyParams = { ...params, design: true, answers: Object.fromEntries(given) };
+    const next = await session.request<WizardAnswer>(newTopologyRequest, asked);
+    if (!('question' in next)) return next;
     const { question } = next;
     // An answer that cannot be taken is asked for again.
     const at = given.findIndex(([id]) => id === question.id);
@@ -57,14 +76,33 @@ async function askAll(session: Session, { empty, taken }: Place): Promise<readon
   }
 }
 
-async function placeFor(uri: Uri | undefined): Promise<Place> {
-  const open = uri === undefined ? window.activeTextEditor?.document : await workspace.openTextDocument(uri);
-  const empty =
-    open !== undefined && open.languageId === 'yaml' && detect(open.getText()) === 'empty' ? open : undefined;
+async function designFiles(session: Session, wish: DesignParams, { folder, empty }: Place) {
+  const title = l10n.t('Searching for designs');
+  const answer = await session.requestWithProgress<DesignAnswer | null>(title, designRequest, wish);
+  if (answer === null) return undefined;
+  if ('problem' in answer) {
+    void window.showErrorMessage(answer.problem);
+    return undefined;
+  }
+  const files = await chooseDesign(answer);
+  if (files === undefined || folder === undefined) return files;
+  const exists = async (path: string) =>
+    workspace.fs.stat(Uri.joinPath(folder, path)).then(
+      () => true,
+      () => false,
+    );
+  // The page may have been open for long, and the reader may have typed meanwhile.
+  return withFreePaths(files, exists, empty && isEmpty(empty) ? savedName(empty) : undefined);
+}
+
+async function documentOf(argument: unknown): Promise<TextDocument | undefined> {
+  const uri = uriArgument(argument);
+  return uri === undefined ? window.activeTextEditor?.document : workspace.openTextDocument(uri);
+}
+
+function folderOf(open: TextDocument | undefined): Uri | undefined {
   const inFolder = open !== undefined && workspace.getWorkspaceFolder(open.uri) !== undefined;
-  const folder = inFolder ? Uri.joinPath(open.uri, '..') : workspace.workspaceFolders?.[0]?.uri;
-  const entries = folder === undefined ? [] : await workspace.fs.readDirectory(folder);
-  return { folder, empty, taken: entries.map(([name]) => name) };
+  return inFolder ? Uri.joinPath(open.uri, '..') : workspace.workspaceFolders?.[0]?.uri;
 }
 
 /** A new file in the folder; without one, or where its name was taken meanwhile, a document without a name. */
@@ -75,7 +113,7 @@ async function make({ name, text }: NewFile, { folder }: Place): Promise<TextDoc
     edit.createFile(uri, { overwrite: false, contents: new TextEncoder().encode(text) });
     if (await workspace.applyEdit(edit)) return workspace.openTextDocument(uri);
   }
-  return workspace.openTextDocument({ language: 'yaml', content: text });
+  return workspace.openTextDocument({ language: name.slice(name.lastIndexOf('.') + 1), content: text });
 }
 
 async function fill(document: TextDocument, { text }: NewFile): Promise<TextDocument> {
@@ -84,6 +122,14 @@ async function fill(document: TextDocument, { text }: NewFile): Promise<TextDocu
   edit.replace(document.uri, all, text);
   await workspace.applyEdit(edit);
   return document;
+}
+
+function isEmpty(document: TextDocument): boolean {
+  return !document.isClosed && detect(document.getText()) === 'empty';
+}
+
+function savedName(document: TextDocument | undefined): string | undefined {
+  return document === undefined || document.isUntitled ? undefined : nameOf(document.uri);
 }
 
 function nameOf({ path }: Uri): string {

@@ -27,9 +27,10 @@ export async function firstHour(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.closeAll();
   });
 
-  await tally.step('a few answers make a topology and its plan', async () => {
+  await tally.step('who knows the number of machines gets a topology and its plan', async () => {
     await workbench.runCommand('Regionwise: New Topology…');
     await workbench.pick('Machines, with TiUP', () => workbench.screenshot('begin-where'));
+    await workbench.pick('I know the number of machines');
     await workbench.pick('9', () => workbench.screenshot('begin-machines'));
     await workbench.pick('3', () => workbench.screenshot('begin-zones'));
     await workbench.pick('Any one zone', () => workbench.screenshot('begin-survive'));

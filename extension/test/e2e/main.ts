@@ -3,6 +3,7 @@ import { mkdirSync, rmSync } from 'node:fs';
 import { launchChromium } from '../../../tools/ci/chromium';
 import { Tally } from '../../../tools/ci/tally';
 import { changes } from './changes';
+import { design } from './design';
 import { startEditor } from './editor';
 import { journey } from './journey';
 import { outcomes } from './outcomes';
@@ -28,6 +29,7 @@ async function main(): Promise<void> {
     await outcomes(workbench, editor, tally);
     await scenarios(workbench, editor, tally);
     await changes(workbench, editor, tally);
+    await design(workbench, editor, tally);
     tally.close();
   } finally {
     await browser.close();

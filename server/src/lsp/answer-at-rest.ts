@@ -7,7 +7,7 @@ import type { AnswerOf, AskedOf } from './work/works';
 const pauseMs = 150;
 
 /** What editors ask for by themselves. */
-type Unasked = 'survival' | 'plan';
+type Unasked = 'survival' | 'plan' | 'costs';
 
 /** What a question says besides what all say. */
 type Own<W extends Unasked> = Omit<AskedOf<W>, 'path' | 'language'>;

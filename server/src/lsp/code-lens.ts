@@ -7,6 +7,7 @@ import { commands } from '../protocol/requests';
 import { carry } from './carry';
 import { changeLenses, compareSoon } from './change-lens';
 import { toRange } from './convert';
+import { designLenses } from './design-lens';
 import type { LastGood, OpenDocument, Reading } from './document';
 import { fitLenses, fitTitle, type LensDraft } from './lens-line';
 import { withoutPlan } from './new-plan';
@@ -17,6 +18,7 @@ import { tellStatus } from './status';
 import { survivalOf } from './survival';
 import { texts } from './texts';
 import type { PlanQuestion } from './work/plan';
+import { subjectsOf } from './work/subjects';
 
 /** What a lens carries until its text is asked for. */
 interface LensData {
@@ -101,8 +103,11 @@ export function lensesNow(document: OpenDocument, reading: Reading): readonly Co
 }
 
 function readingLenses(session: Session, document: OpenDocument, reading: Reading): LensDraft[] {
-  if (reading.kind === 'plan') return planLenses(document, reading);
   const { uri, path } = document;
+  if (reading.kind === 'plan') {
+    const hasTopology = subjectsOf(reading.analysis, path).length > 0;
+    return hasTopology ? planLenses(document, reading) : designLenses(session, document, reading);
+  }
   const language = languageOf(session, uri);
   return reading.clusters.flatMap((cluster, index): LensDraft[] => {
     const sizings = sizeSections(reading.analysis, cluster, path, language).map(

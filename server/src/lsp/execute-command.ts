@@ -4,7 +4,7 @@ import { compareDeployed } from './commands/compare-deployed';
 import { createPlan } from './commands/create-plan';
 import { explainRule } from './commands/explain-rule';
 import { newScenario } from './commands/new-scenario';
-import { newTopology } from './commands/new-topology';
+import { design, newTopology } from './commands/new-topology';
 import { playScenario } from './commands/play-scenario';
 import { showReport } from './commands/show-report';
 import { simulateFailure } from './commands/simulate-failure';
@@ -19,6 +19,7 @@ const runs: Readonly<Record<(typeof commands)[keyof typeof commands], Run>> = {
   [commands.explainRule]: explainRule,
   [commands.createPlan]: createPlan,
   [commands.newTopology]: newTopology,
+  [commands.design]: design,
   [commands.newScenario]: newScenario,
   [commands.compareDeployed]: compareDeployed,
 };

@@ -1,6 +1,7 @@
 import type { CancellationToken, Position } from 'vscode-languageserver';
-import { render } from '#core/base/messages/message';
+import { formatIn, render } from '#core/base/messages/message';
 import { type JudgedObjective, judgedObjectives } from '#core/input/formats/plan/judged-objectives';
+import type { ObjectiveCost } from '#core/model/results/design-result';
 import { sizeDescribed } from '#core/service/analysis/size';
 import { planHere } from '#core/service/assist/plan-here';
 import type { Hover } from '#core/service/assist/schema-hover';
@@ -9,7 +10,13 @@ import type { OpenDocument } from './document';
 import { plain } from './markdown';
 import { ownFileOf } from './own-file';
 import { languageOf, type Session } from './session';
+import { texts } from './texts';
 import { subjectsOf } from './work/subjects';
+
+/** A hover does not wait longer for a search. That goes on, and the next hover has its answer. */
+const costPatienceMs = 1000;
+
+const costedObjectives: readonly ObjectiveCost['objective'][] = ['survive', 'p99', 'rto'];
 
 /** What a key of a plan or a scenario means, with its value in every unit; and what it comes to in the cluster of a plan. */
 export async function ownFileHover(
@@ -25,7 +32,26 @@ export async function ownFileHover(
   const hover = ownFileOf(document)?.hover(file.parsed, document.offsetAt(position), language);
   if (hover === undefined) return [];
   const [title = '', ...meaning] = hover.lines;
-  return [[title, ...(await inCluster(session, document, hover, token)), ...meaning].join('\n\n')];
+  const answers = await Promise.all([inCluster, costOf].map((ask) => ask(session, document, hover, token)));
+  return [[title, ...answers.flat(), ...meaning].join('\n\n')];
+}
+
+/** What an objective adds to the cheapest design. */
+async function costOf(
+  session: Session,
+  document: OpenDocument,
+  { of }: Hover,
+  token: CancellationToken,
+): Promise<string[]> {
+  const objective = costedObjectives.find((name) => of?.key === `objectives.${name}`);
+  if (objective === undefined) return [];
+  const costs = await Promise.race([
+    answerAtRest(session, document, 'costs', {}, token),
+    new Promise<undefined>((resume) => session.host.after(costPatienceMs, () => resume(undefined))),
+  ]);
+  const cost = costs?.find((one) => one.objective === objective)?.text;
+  const format = formatIn(languageOf(session, document.uri));
+  return cost === undefined ? [] : [plain(format(texts.costInDesign, { cost }))];
 }
 
 async function inCluster(

@@ -8,6 +8,7 @@ import type {
   RenameParams,
   WorkspaceEdit,
 } from 'vscode-languageserver';
+import { type DesignAnswer, designRequest, type WizardAnswer } from '../protocol/design';
 import {
   type ChangeAnswer,
   changeRequest,
@@ -18,7 +19,6 @@ import {
   expectationsRequest,
   explainRequest,
   type NewScenarioAnswer,
-  type NewTopologyAnswer,
   newPlanRequest,
   newScenarioRequest,
   newTopologyRequest,
@@ -40,6 +40,7 @@ import { completions } from './completion';
 import { resolveCompletion } from './completion-resolve';
 import { definition } from './definition';
 import { deployedChoices } from './deployed';
+import { design } from './design';
 import { documentHighlights } from './document-highlight';
 import { documentLinks } from './document-link';
 import { documentSymbols } from './document-symbol';
@@ -203,7 +204,8 @@ function answer(session: Session): void {
     simulateRequest,
     by(simulateRequest, nothing, simulateFailure),
   );
-  connection.onRequest<NewTopologyAnswer | null, void>(
+  connection.onRequest<DesignAnswer | null, void>(designRequest, by(designRequest, nothing, design));
+  connection.onRequest<WizardAnswer | null, void>(
     newTopologyRequest,
     by(newTopologyRequest, nothing, newTopology),
   );

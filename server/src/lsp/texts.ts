@@ -60,6 +60,13 @@ Until then, rules that need the whole cluster are skipped.',
     en: 'New Topology… (a few questions make a cluster)',
     'zh-cn': '新建拓扑…（回答几个问题即可生成集群）',
   },
+  design: { en: 'Design…', 'zh-cn': '设计集群…' },
+  whichDesign: { en: 'Which design should be written?', 'zh-cn': '生成哪个方案的文件？' },
+  openPlan: { en: 'Open a plan first.', 'zh-cn': '请先打开一个规划文件。' },
+  costInDesign: {
+    en: '{cost} (in the cheapest new cluster for this plan)',
+    'zh-cn': '{cost}（按满足此规划的最低成本新集群计算）',
+  },
   report: { en: 'Regionwise report', 'zh-cn': 'Regionwise 报告' },
   more: { en: 'More…', 'zh-cn': '更多…' },
   whatFails: { en: 'What fails?', 'zh-cn': '哪个部分发生故障？' },
@@ -91,6 +98,7 @@ Until then, rules that need the whole cluster are skipped.',
 export const progressTexts = {
   report: { en: 'Making the report', 'zh-cn': '正在生成报告' },
   change: { en: 'Planning the change', 'zh-cn': '正在生成变更计划' },
+  design: { en: 'Searching for designs', 'zh-cn': '正在搜索设计方案' },
   run: { en: 'Simulating {name}', 'zh-cn': '正在模拟 {name}' },
   failure: { en: 'Simulating the failure of {fail}', 'zh-cn': '正在模拟 {fail} 的故障' },
 } satisfies Readonly<Record<string, Template>>;
@@ -102,6 +110,8 @@ export const workTexts = {
   report: { en: 'the report', 'zh-cn': '报告' },
   plan: { en: 'the objectives of the plan', 'zh-cn': '规划目标的评估' },
   change: { en: 'the change plan', 'zh-cn': '变更计划' },
+  design: { en: 'the search for designs', 'zh-cn': '方案搜索' },
+  costs: { en: 'the costs of the objectives', 'zh-cn': '规划目标的成本计算' },
   difference: { en: 'the comparison with the deployed version', 'zh-cn': '与已部署版本的比较' },
 } satisfies Readonly<Record<string, Template>>;
 

@@ -269,12 +269,21 @@ export interface NewTopologyParams {
   readonly name?: string;
   /** The names of the files in the folder. */
   readonly taken?: readonly string[];
+  /** Asks for the workload and not for the machines. The answer is then a `WizardAnswer`. */
+  readonly design?: boolean;
+  /** With `design`: the URI of a plan that has the workload already. */
+  readonly plan?: string;
+}
+
+export interface NewFile {
+  readonly name: string;
+  readonly text: string;
 }
 
 export type NewTopologyAnswer =
   | { readonly question: TopologyQuestion }
   /** The topology, then its plan. */
-  | { readonly files: readonly { readonly name: string; readonly text: string }[] };
+  | { readonly files: readonly NewFile[] };
 
 export interface TopologyQuestion {
   readonly id: string;
@@ -336,6 +345,8 @@ export const commands = {
   createPlan: 'regionwise.createPlan',
   /** `[uri: string]` of an empty document to be filled; without it, new files are made. */
   newTopology: 'regionwise.newTopology',
+  /** `[uri: string]` of a plan; without it, the document of the active editor. */
+  design: 'regionwise.design',
   /** `[uri: string]` of a topology, beside which the scenario is made; or of an empty scenario file, which is filled. */
   newScenario: 'regionwise.newScenario',
   /** `[uri: string, deployed: Deployed]`; without the second, the reader chooses. */

@@ -21,8 +21,8 @@ const messages = {
   line: { en: 'line {line}', 'zh-cn': '第 {line} 行' },
 } satisfies Record<string, Template>;
 
-/** Headline, figures or table, notes, `picture`, the next step, and the rest folded. */
-export function summaryBlock(summary: Summary, view: View, picture?: Markup): Markup {
+/** Headline, figures or table, `lead`, notes, `picture`, the next step, and the rest folded. */
+export function summaryBlock(summary: Summary, view: View, picture?: Markup, lead?: Markup): Markup {
   const { outcome, subject, figures, table, comparison, notes, next, sections } = summary;
   // The page names the cluster and its file itself.
   const about = subject.slice(1, -1).join(' · ');
@@ -31,7 +31,7 @@ export function summaryBlock(summary: Summary, view: View, picture?: Markup): Ma
     return sectionFold(section, { ...view, id: `${view.id}-${section.id}-${before}` });
   });
   return html`${headline(outcome)}${about && html`<p class="about">${prose(about)}</p>`}
-${tiles(figures)}${[table, comparison].map((one) => one && tableBlock(one, view, 'answer'))}${list(notes, view, 'notes')}
+${tiles(figures)}${[table, comparison].map((one) => one && tableBlock(one, view, 'answer'))}${lead}${list(notes, view, 'notes')}
 ${picture}${nextSteps(next, view)}${folds}`;
 }
 

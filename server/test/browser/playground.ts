@@ -1,6 +1,6 @@
 /** The playground, opened from the disk: it answers as one types, and reaches for nothing. */
 import { strict as assert } from 'node:assert';
-import { statSync } from 'node:fs';
+import { mkdirSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, FrameLocator, Page } from 'playwright-core';
@@ -11,6 +11,7 @@ import { samples } from './samples';
 
 const bytesMost = 3_000_000;
 const patienceMs = 30_000;
+const screenshots = 'out/screenshots';
 
 export async function playground(browser: Browser, tally: Tally): Promise<void> {
   const path = await buildPlayground();
@@ -106,7 +107,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
   });
   await tally.step('a few answers make a new cluster, and the way back leads to the old one', async () => {
     await page.getByRole('button', { name: 'New cluster…' }).click();
-    for (const answer of [/TiUP/, /^9/, /^3/, /one zone/]) {
+    for (const answer of [/TiUP/, /number of machines/, /^9/, /^3/, /one zone/]) {
       await page.getByRole('dialog').getByRole('button', { name: answer }).first().click();
     }
     await page.getByRole('dialog').getByRole('textbox').fill('750 GB');
@@ -114,6 +115,27 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await verdict(page, /any one zone 6 stores/);
     await page.goBack();
     await verdict(page, /9 stores/);
+  });
+  await tally.step('a workload leads to designs, and the chosen one opens', async () => {
+    mkdirSync(screenshots, { recursive: true });
+    const screenshot = (name: string) => page.screenshot({ path: `${screenshots}/playground-${name}.png` });
+    const dialog = page.getByRole('dialog');
+    const designs = page.frameLocator('#designs iframe:not(.coming)');
+    await page.getByRole('button', { name: 'New cluster…' }).click();
+    await dialog.getByRole('button', { name: /TiUP/ }).click();
+    await dialog.getByRole('button', { name: '2 TB' }).waitFor();
+    await screenshot('design-data');
+    for (const name of ['2 TB', '40k', '20 % a year', 'Any one zone'])
+      await dialog.getByRole('button', { name }).click();
+    await designs.getByRole('heading', { name: 'Cost against safety' }).waitFor();
+    await screenshot('design-page');
+    await designs.getByRole('region', { name: 'Safer' }).getByRole('button', { name: 'Write' }).click();
+    await verdict(page, /Survives the loss of any one zone.*5 replicas/);
+    await screenshot('design-written');
+    await page.getByRole('button', { name: 'Design…' }).click();
+    await dialog.getByRole('button', { name: /Kubernetes/ }).click();
+    await designs.getByRole('button', { name: 'Write' }).first().click();
+    await page.locator('.editor:visible', { hasText: 'TidbCluster' }).waitFor();
   });
   await tally.step('a scenario of a sample is played from the menu', async () => {
     await page.locator('#samples').selectOption('scenarios');
@@ -139,7 +161,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
 
 /** The report on show; the next one waits behind it until it is drawn. */
 function report(page: Page): FrameLocator {
-  return page.frameLocator('iframe:not(.coming)');
+  return page.frameLocator('#frames iframe:not(.coming)');
 }
 
 /** Waits until the open tab shows this. */

@@ -18,6 +18,7 @@ const commands = [
   'regionwise.playScenario',
   'regionwise.createPlan',
   'regionwise.newTopology',
+  'regionwise.design',
   'regionwise.newScenario',
   'regionwise.compareDeployed',
 ];
@@ -177,7 +178,7 @@ describe('language server: its commands', () => {
       edits.push(edit);
       return { applied: true };
     });
-    answers = ['Machines', '9', '3', 'Any one zone', '500 GB'];
+    answers = ['Machines', 'I know', '9', '3', 'Any one zone', '500 GB'];
     const uri = client.open('# ours\n');
     await run('newTopology', uri);
     const [filled, plan] = edits;

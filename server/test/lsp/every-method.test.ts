@@ -3,6 +3,7 @@ import { readFileSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type * as lsp from 'vscode-languageserver';
+import type { DesignAnswer } from '#server/protocol/design';
 import type * as custom from '#server/protocol/requests';
 import { commands } from '#server/protocol/requests';
 import { Desk } from '../cli/command';
@@ -233,6 +234,10 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
       answers[answer.question.id] = answer.question.suggested;
     }
   },
+  async 'regionwise/design'(method) {
+    const answer = await client.request<DesignAnswer>(method, { plan: 'workload: { data: 10 GB }\n' });
+    assert.match('html' in answer ? answer.html : answer.problem, /data-design="0"/);
+  },
   async 'regionwise/trust'(method) {
     const desk = new Desk().write({ 'topology.yaml': healthy });
     const document = client.openAt(pathToFileURL(`${desk.folder}/topology.yaml`).href, healthy);
@@ -260,6 +265,7 @@ const commandTests: Record<keyof typeof commands, [args: () => unknown[], expect
   playScenario: [() => [client.openAt(scenario, files.get(scenario) ?? '')], /Scenario outage/],
   createPlan: [() => [client.open(healthy)], /topology\.plan\.yaml.*workload:/],
   newTopology: [() => [client.open('')], /tikv_servers:/],
+  design: [() => [client.open('workload: { data: 10 GB }\n', 'shop.plan.yaml')], /tikv_servers:/],
   newScenario: [
     () => [client.openAt('file:///shop/empty.scenario.yaml', '')],
     /empty\.scenario\.yaml.*fail: zone=z1/,

@@ -111,9 +111,7 @@ describe('language server: the lenses of a plan', () => {
     assert.equal(await editor.stop(), 0);
   });
 
-  it('are not there without a topology, and stay while the grammar is hurt', async () => {
-    const alone = client.open('workload: { data: 1 TB }\n', 'topology.plan.yaml');
-    assert.deepEqual(await client.ask('textDocument/codeLens', alone), []);
+  it('stay while the grammar is hurt', async () => {
     const uri = open('workload:\n  data: 1 TB\n', healthy);
     const before = await lenses(uri);
     assert.equal(before.length, 1);

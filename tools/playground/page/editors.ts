@@ -61,6 +61,10 @@ export class Editors {
     return this.open[0]?.uri ?? '';
   }
 
+  get planUri(): string | undefined {
+    return this.open.find(({ name }) => name.endsWith('.plan.yaml'))?.uri;
+  }
+
   opened(): Opened {
     const files = this.open.map(({ name, view }) => ({ name, text: view.state.doc.toString() }));
     return { name: this.folder, files };

@@ -11,12 +11,13 @@ import {
 } from '../../../server/src/protocol/requests';
 import { keep, keepSoon, type Opened, readAddress } from './address';
 import { Answers } from './answers';
+import { Designs } from './designs';
 import { byId, dataOf } from './document';
 import { Editors } from './editors';
 import { FailureMenu } from './failure-menu';
 import { findings } from './findings';
 import { NewCluster } from './new-cluster';
-import type { Sample } from './sample';
+import type { Sample, TextFile } from './sample';
 import { startServer } from './server';
 import { translate, type Word, words } from './words';
 
@@ -29,6 +30,7 @@ const samples: readonly Sample[] = JSON.parse(dataOf('samples-data'));
 const menu = byId<HTMLSelectElement>('samples');
 const share = byId('share');
 const addPlan = byId('add-plan');
+const design = byId('design');
 
 const initializationOptions: InitializationOptions = { language, listsFolders: true, runsCommands: true };
 const client = new LSPClient({
@@ -37,6 +39,10 @@ const client = new LSPClient({
   initializationOptions,
   sanitizeHTML: (html) => html.replaceAll('<a href', '<a target="_blank" rel="noreferrer" href'),
   notificationHandlers: {
+    '$/progress': (_, { token, value }: { token: unknown; value: { percentage?: number } }) => {
+      designs.reached(token, value.percentage);
+      return true;
+    },
     [statusNotification]: (_, { uri }: StatusParams) => {
       if (uri === editors.mainUri) answers.learned();
       return true;
@@ -66,7 +72,11 @@ const answers = new Answers(
   dataOf('frame-script'),
 );
 
-const newCluster = new NewCluster(client, (files) => turnTo({ name: 'new-cluster', files }));
+const openNew = (files: readonly TextFile[]) => turnTo({ name: 'new-cluster', files });
+const designs = new Designs(client, say, dataOf('frame-script'), openNew);
+const newCluster = new NewCluster(client, (last) =>
+  'files' in last ? openNew(last.files) : designs.show(last.wish),
+);
 
 /** Where there is room for one pane only, the other is hidden. */
 function showPane(pane: 'source' | 'answers'): void {
@@ -79,6 +89,7 @@ function open(opened: Opened): void {
   menu.value = samples.some(({ name }) => name === opened.name) ? opened.name : '';
   describe();
   addPlan.hidden = opened.files.some(({ name }) => name.endsWith('.plan.yaml'));
+  design.hidden = !addPlan.hidden;
   showPane('answers');
 }
 
@@ -145,7 +156,9 @@ addPlan.addEventListener('click', async () => {
   if (plan?.text === undefined) return;
   editors.add({ name: plan.uri.slice(plan.uri.lastIndexOf('/') + 1), text: plan.text });
   addPlan.hidden = true;
+  design.hidden = false;
 });
+design.addEventListener('click', () => void newCluster.begin(editors.planUri));
 
 async function start(): Promise<void> {
   speak();

@@ -1,14 +1,13 @@
 import type { LSPClient } from '@codemirror/lsp-client';
+import type { WizardAnswer } from '../../../server/src/protocol/design';
 import {
-  type NewTopologyAnswer,
   type NewTopologyParams,
   newTopologyRequest,
   type TopologyQuestion,
 } from '../../../server/src/protocol/requests';
 import { byId } from './document';
-import type { TextFile } from './sample';
 
-/** The dialog that asks what a new cluster is to be like. The server has the questions, and makes the files. */
+/** The dialog that asks what a new cluster is to be like. The server has the questions. */
 export class NewCluster {
   private readonly dialog = byId<HTMLDialogElement>('new-cluster');
   private readonly choices = byId('choices');
@@ -17,10 +16,12 @@ export class NewCluster {
   /** In the order of the questions. */
   private given: (readonly [id: string, value: string])[] = [];
   private asked = '';
+  /** The URI of the plan that has the workload. */
+  private plan: string | undefined;
 
   constructor(
     private readonly client: LSPClient,
-    private readonly onMade: (files: readonly TextFile[]) => void,
+    private readonly onAnswered: (last: Exclude<WizardAnswer, { question: unknown }>) => void,
   ) {
     this.own.addEventListener('keydown', ({ key }) => {
       if (key === 'Enter' && this.own.value.trim() !== '') this.answer(this.own.value.trim());
@@ -32,7 +33,8 @@ export class NewCluster {
     byId('cancel').addEventListener('click', () => this.dialog.close());
   }
 
-  async begin(): Promise<void> {
+  async begin(plan?: string): Promise<void> {
+    this.plan = plan;
     this.given = [];
     await this.ask();
     this.dialog.showModal();
@@ -44,12 +46,14 @@ export class NewCluster {
   }
 
   private async ask(): Promise<void> {
-    const next = await this.client.request<NewTopologyParams, NewTopologyAnswer>(newTopologyRequest, {
+    const next = await this.client.request<NewTopologyParams, WizardAnswer>(newTopologyRequest, {
       answers: Object.fromEntries(this.given),
+      design: true,
+      ...(this.plan === undefined ? {} : { plan: this.plan }),
     });
     if ('question' in next) return this.show(next.question);
     this.dialog.close();
-    this.onMade(next.files);
+    this.onAnswered(next);
   }
 
   private show(question: TopologyQuestion): void {

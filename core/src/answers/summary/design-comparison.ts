@@ -4,7 +4,7 @@ import type { Format, Template } from '../../base/messages/message';
 import { printNumber, printShare } from '../../base/units/print';
 import type { Design } from '../../model/results/design-result';
 import { resourceNames } from '../../model/results/resource';
-import type { Table } from '../../model/results/summary';
+import type { SummaryFigure, Table } from '../../model/results/summary';
 import { componentNames } from '../../model/sizing/components';
 import { left } from './parts';
 
@@ -61,14 +61,25 @@ export function comparisonOf(designs: readonly Design[], format: Format): Table 
         const cost = printNumber(design.costPerMonth);
         return design === first ? cost : `${cost} (${more < 0 ? '−' : '+'}${printShare(Math.abs(more))})`;
       }),
-      row(format(messages.survives), ({ survives: level, replicas }) =>
-        format(level === 'none' ? messages.none : replicas === 5 ? messages.five : messages.level, { level }),
-      ),
-      row(format(messages.limit), (design) => limitText(design, format)),
-      row(format(messages.holds), ({ holds }) =>
-        format(messages.futures, { share: printShare(Math.floor(100 * holds) / 100) }),
+      ...(['survives', 'limit', 'holds'] as const).map((fact) =>
+        row(format(messages[fact]), (design) => factsOf(design, format)[fact].text),
       ),
     ],
+  };
+}
+
+/** What designs are compared by, besides their cost. */
+export function factsOf(
+  design: Design,
+  format: Format,
+): Record<'survives' | 'limit' | 'holds', SummaryFigure> {
+  const { survives: level, replicas, holds } = design;
+  const survives = level === 'none' ? messages.none : replicas === 5 ? messages.five : messages.level;
+  const share = printShare(Math.floor(100 * holds) / 100);
+  return {
+    survives: { label: format(messages.survives), text: format(survives, { level }) },
+    limit: { label: format(messages.limit), text: limitText(design, format) },
+    holds: { label: format(messages.holds), text: format(messages.futures, { share }) },
   };
 }
 

@@ -172,7 +172,8 @@ function machineCount({ nodes }: Design): number {
   return sum(nodes.map(({ count, machines = count }) => machines));
 }
 
-function machineText(
+/** `tikv-16c: 16 cores, 64 GiB, 2 TB`. */
+export function machineText(
   { machine, machines, each: { cores, memoryBytes, diskBytes } }: DesignNodes,
   format: Format,
 ): string {

@@ -8,11 +8,13 @@ import { limits } from '#core/base/text/limits';
 import { builtInCatalogues } from '#core/input/formats/plan/keys/catalogue';
 import { designing } from '#core/service/design/design';
 import { platforms } from '#core/service/starter/wishes';
+import { designPage } from '../../report/design-page';
 import { type Call, type Command, type Flag, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readInput } from '../files/read';
 import { writeNewFiles } from '../files/write-new';
-import { allFlag, formatFlag } from '../flags';
+import { writePage } from '../files/write-report';
+import { allFlag, formatFlag, htmlFlag } from '../flags';
 import { printAnswer } from '../output/print-answer';
 import { Progress } from '../progress';
 import { horizonFlag, horizonOf } from '../time-flag';
@@ -143,6 +145,7 @@ export const design: Command = {
       },
     },
     formatFlag('text', 'json'),
+    htmlFlag,
     allFlag,
   ],
   exits: {
@@ -206,6 +209,13 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     ...paths,
     ...wishFlags.flatMap(({ name }) => flags.all(name).flatMap((value) => [`--${name}`, value])),
   ];
+  const page = flags.text('html');
+  if (page !== undefined) {
+    const html = designPage(answer.result, { language, input, output, from });
+    const problem = await writePage(html, page, terminal.cwd);
+    if (problem !== undefined) return refuse(problem);
+    terminal.err(`${render(message(words.written, { path: page }), language)}\n`);
+  }
   printAnswer(call, result, () => designSummary(result, { language, input, output, from }));
   return result.ok ? exitCode.clean : exitCode.findings;
 }

@@ -9,6 +9,11 @@ import { writeText } from './write-text';
 export async function writeReport(data: ReportData, file: string, cwd: string): Promise<Message | undefined> {
   const target = resolve(cwd, file);
   const page = reportPage(data, { hrefOf: (path) => hrefOf(resolve(cwd, path), dirname(target)) });
+  return writePage(page, file, cwd);
+}
+
+/** The same for any page whose nonce is still to be filled in. */
+export async function writePage(page: string, file: string, cwd: string): Promise<Message | undefined> {
   // From the content: the same input gives the same bytes. The page holds no secret that a nonce would guard.
   const nonce = createHash('sha256').update(page).digest('base64url').slice(0, 22);
   return writeText(withNonce(page, nonce), file, cwd);

@@ -1,5 +1,10 @@
+import type { CancellationToken } from 'vscode-languageserver';
+import { formatIn } from '#core/base/messages/message';
 import { invitesTopology } from '#core/service/assist/whole-topologies';
-import type { TopologyQuestion } from '../../protocol/requests';
+import { type DesignParams, withFreePaths } from '../../protocol/design';
+import type { NewFile, NewTopologyParams, TopologyQuestion } from '../../protocol/requests';
+import { withNonce } from '../../report/page';
+import { design as search } from '../design';
 import type { OpenDocument } from '../document';
 import { toWorkspaceEdit } from '../fixes';
 import { resolveUri } from '../neighbours';
@@ -7,30 +12,61 @@ import { createFile } from '../new-plan';
 import { newTopology as next } from '../new-topology';
 import { languageOfAll, type Session } from '../session';
 import { texts } from '../texts';
-import { choose } from './choose';
+import { choose, pick } from './choose';
+import { fileStem, openFile, showPage } from './show-page';
 import { tell } from './tell';
 
 /** `regionwise.newTopology [uri]`: asks a few questions, fills the empty document, and creates the plan beside it. */
-export async function newTopology(session: Session, [uri]: readonly unknown[]): Promise<void> {
-  const named = typeof uri === 'string' ? session.documents.get(uri) : undefined;
-  const candidates = named === undefined ? session.documents.all() : [named];
-  const document = candidates.find((open) => invitesTopology(open.path, open.getText()));
-  if (document === undefined) {
-    tell(session, 'warning', texts.openEmpty[languageOfAll(session)]);
-    return;
-  }
-  const answers: Record<string, string> = {};
+export async function newTopology(
+  session: Session,
+  [uri]: readonly unknown[],
+  token: CancellationToken,
+): Promise<void> {
+  const document = candidates(session, uri).find((open) => invitesTopology(open.path, open.getText()));
+  if (document === undefined) return tell(session, 'warning', texts.openEmpty[languageOfAll(session)]);
   const name = document.path.split('/').at(-1) ?? document.path;
+  const files = await askForFiles(session, document, { name }, token);
+  if (files !== undefined) await write(session, document, files, name);
+}
+
+/** `regionwise.design [uri]`: shows the designs for a plan, and writes the chosen one. */
+export async function design(
+  session: Session,
+  [uri]: readonly unknown[],
+  token: CancellationToken,
+): Promise<void> {
+  const document = candidates(session, uri).find((open) => session.documents.read(open).kind === 'plan');
+  if (document === undefined) return tell(session, 'warning', texts.openPlan[languageOfAll(session)]);
+  const files = await askForFiles(session, document, { plan: document.uri }, token);
+  if (files !== undefined) await write(session, document, await freePaths(session, document, files));
+}
+
+function candidates({ documents }: Session, uri: unknown): OpenDocument[] {
+  const named = typeof uri === 'string' ? documents.get(uri) : undefined;
+  return named === undefined ? documents.all() : [named];
+}
+
+async function askForFiles(
+  session: Session,
+  document: OpenDocument,
+  params: Pick<NewTopologyParams, 'name' | 'plan'>,
+  token: CancellationToken,
+): Promise<readonly NewFile[] | undefined> {
+  const answers: Record<string, string> = {};
   for (;;) {
-    const step = next(session, { answers, name });
-    if ('files' in step) return fill(session, document, step.files);
+    const step = next(session, { ...params, answers, design: true });
+    if ('files' in step) return step.files;
+    if ('wish' in step) {
+      const files = await chooseDesign(session, document, step.wish, token);
+      return files && params.name !== undefined ? freePaths(session, document, files, params.name) : files;
+    }
     const { question } = step;
     if (question.problem !== undefined) {
       tell(session, 'warning', question.problem);
-      return;
+      return undefined;
     }
     const answer = await ask(session, question);
-    if (answer === undefined) return;
+    if (answer === undefined) return undefined;
     answers[question.id] = answer;
   }
 }
@@ -47,18 +83,54 @@ async function ask(session: Session, { title, choices, suggested }: TopologyQues
   return picked === undefined ? undefined : titles.get(picked);
 }
 
-async function fill(
+/** The page opens in the browser, where no button reaches the editor: the editor asks. */
+async function chooseDesign(
   session: Session,
-  document: OpenDocument,
-  [topology, plan]: readonly { readonly name: string; readonly text: string }[],
-): Promise<void> {
-  const { uri } = document;
-  const all = { start: { line: 0, character: 0 }, end: document.positionAt(document.getText().length) };
-  const edits = new Map([[uri, [{ range: all, newText: topology?.text ?? '' }]]]);
-  await session.connection.workspace.applyEdit(toWorkspaceEdit(session, edits));
-  const planUri = uri.startsWith('untitled:') ? undefined : resolveUri(uri, plan?.name ?? '');
-  // A plan that is there stays: the client refuses the edit.
-  if (session.client.createsFiles && plan !== undefined && planUri !== undefined) {
-    await session.connection.workspace.applyEdit(createFile(planUri, plan.text));
+  { path }: OpenDocument,
+  wish: DesignParams,
+  token: CancellationToken,
+) {
+  const answer = await search(session, wish, token);
+  if (answer === null) return undefined;
+  if ('problem' in answer) {
+    tell(session, 'error', answer.problem);
+    return undefined;
   }
+  const text = withNonce(answer.html, crypto.randomUUID());
+  await showPage(session, { name: `${fileStem(path)}-designs.html`, text, external: true });
+  if (answer.designs.length === 0) tell(session, 'warning', answer.summary);
+  return (await pick(session, texts.whichDesign[languageOfAll(session)], answer.designs))?.files;
+}
+
+function freePaths({ documents }: Session, { uri }: OpenDocument, files: readonly NewFile[], empty?: string) {
+  const exists = async (path: string) => {
+    const beside = resolveUri(uri, path);
+    return beside !== undefined && (await documents.textOf(beside)) !== undefined;
+  };
+  return withFreePaths(files, exists, empty);
+}
+
+/** The file called `empty` is the document itself. */
+async function write(session: Session, document: OpenDocument, files: readonly NewFile[], empty?: string) {
+  const { connection, client } = session;
+  const language = languageOfAll(session);
+  for (const { name, text } of files) {
+    if (name === empty) {
+      const all = { start: { line: 0, character: 0 }, end: document.positionAt(document.getText().length) };
+      const edits = new Map([[document.uri, [{ range: all, newText: text }]]]);
+      await connection.workspace.applyEdit(toWorkspaceEdit(session, edits));
+      continue;
+    }
+    const uri = document.uri.startsWith('untitled:') ? undefined : resolveUri(document.uri, name);
+    // A file that is there stays: the client refuses the edit.
+    const isCreated =
+      client.createsFiles &&
+      uri !== undefined &&
+      (await connection.workspace.applyEdit(createFile(uri, text))).applied;
+    if (!isCreated) return tell(session, 'error', formatIn(language)(texts.notCreated, { path: name }));
+  }
+  const [topology] = files;
+  const uri = topology && resolveUri(document.uri, topology.name);
+  if (topology !== undefined && uri !== undefined && topology.name !== empty)
+    await openFile(session, { uri, path: topology.name, external: false });
 }

@@ -21,5 +21,5 @@ export function tellLoss(session: Session, why: string, lost: readonly Order<Wor
 
 /** Asked for by the editor, and not by the user. */
 function isForLens(work: Work): boolean {
-  return work === 'survival' || work === 'plan' || work === 'difference';
+  return work === 'survival' || work === 'plan' || work === 'difference' || work === 'costs';
 }

@@ -1,4 +1,5 @@
 import { change, difference } from './change';
+import { costs, design } from './design';
 import { failure } from './failure';
 import { plan } from './plan';
 import { report } from './report';
@@ -9,7 +10,7 @@ import { survival } from './survival';
  * there is one. Each is a generator, so that it can be given up between two steps; a number that it yields is the share
  * that is done, and a promise is waited for. What it is asked and what it answers is plain data: paths, names, texts.
  */
-export const works = { survival, failure, report, plan, change, difference };
+export const works = { survival, failure, report, plan, change, difference, design, costs };
 
 export type Work = keyof typeof works;
 export type AskedOf<W extends Work> = Parameters<(typeof works)[W]>[1];

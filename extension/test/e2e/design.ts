@@ -1,0 +1,65 @@
+import { strict as assert } from 'node:assert';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Tally } from '../../../tools/ci/tally';
+import type { Editor } from './editor';
+import type { Workbench } from './workbench';
+
+/** What somebody does who has a workload and an empty folder. */
+export async function design(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+  const folder = join(editor.workspace, '../shop');
+  const read = (path: string) => readFileSync(join(folder, path), 'utf8');
+  const button = (name: string) =>
+    workbench.webview().getByRole('region', { name }).getByRole('button', { name: 'Write this design' });
+
+  await tally.step('five answers in an empty folder lead to designs', async () => {
+    mkdirSync(folder);
+    await workbench.page.goto(editor.url.replace(editor.workspace, folder));
+    await workbench.page.locator('.explorer-folders-view').waitFor();
+    await workbench.runCommand('Regionwise: New Topology…');
+    await workbench.pick('Machines, with TiUP');
+    await workbench.pick('2 TB', () => workbench.screenshot('design-1-data'));
+    await workbench.pick('40k', () => workbench.screenshot('design-2-qps'));
+    await workbench.pick('20 % a year', () => workbench.screenshot('design-3-growth'));
+    await workbench.pick('Any one zone', () => workbench.screenshot('design-4-survive'));
+    await workbench.webview().getByRole('heading', { name: 'Cost against safety' }).waitFor();
+    await workbench.screenshot('design-5-page');
+    assert.deepEqual(readdirSync(folder), []);
+  });
+
+  await tally.step('the chosen design is written and opened', async () => {
+    await workbench.clickUntil(button('Cheapest'), workbench.tab('topology.yaml'));
+    await workbench.lenses('Survives any one zone');
+    await workbench.screenshot('design-6-written');
+    assert.match(read('topology.plan.yaml'), /data: 2 TB.*qps: 40k.*growth: 20 %\/year.*survive: zone/s);
+  });
+
+  await tally.step(
+    'a plan without a topology has the cost of its objective, and overwrites nothing',
+    async () => {
+      const before = read('topology.yaml');
+      writeFileSync(
+        join(folder, 'big.plan.yaml'),
+        'workload:\n  data: 8 TB\n  qps: 40k\nobjectives:\n  survive: zone\n',
+      );
+      await workbench.openFile('big.plan.yaml');
+      await workbench.lenses('Surviving a zone');
+      await workbench.screenshot('design-7-lenses');
+      await workbench.clickUntil(
+        workbench.page.locator('.codelens-decoration a', { hasText: 'Design…' }),
+        workbench.page.locator('.quick-input-title', { hasText: 'Where will TiDB run?' }),
+      );
+      await workbench.pick('Kubernetes');
+      await button('Safer').waitFor();
+      await workbench.screenshot('design-8-kubernetes');
+      await workbench.clickUntil(
+        button('Safer'),
+        workbench.page.locator('.view-lines', { hasText: 'TidbCluster' }),
+      );
+      await workbench.screenshot('design-9-folder');
+      assert.match(read('cluster/topology.yaml'), /max-replicas = 5/);
+      assert.equal(read('topology.yaml'), before);
+      assert.deepEqual(workbench.policyViolations, []);
+    },
+  );
+}

@@ -1,0 +1,19 @@
+/** A design in a few words, the same in the plot, on its card and in a list to choose from. */
+
+import { designNames, factsOf } from '#core/answers/summary/design-comparison';
+import { formatIn, type Language, render } from '#core/base/messages/message';
+import type { Design } from '#core/model/results/design-result';
+import { costMessage } from '#core/service/design/attempt';
+
+export function designWords(
+  design: Design,
+  language: Language,
+): Record<'name' | 'cost' | 'survives' | 'holds', string> {
+  const { survives, holds } = factsOf(design, formatIn(language));
+  return {
+    name: designNames[design.name][language],
+    cost: render(costMessage(design.costPerMonth, design.costUnit), language),
+    survives: `${survives.label} ${survives.text}`,
+    holds: `${holds.label} ${holds.text}`,
+  };
+}

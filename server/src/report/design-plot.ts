@@ -1,0 +1,56 @@
+/** Cost against safety. Safety is an order and no number, so each design has a row: the safest at the top. */
+
+import type { Language, Template } from '#core/base/messages/message';
+import { printNumber } from '#core/base/units/print';
+import type { Design } from '#core/model/results/design-result';
+import { roundTicks } from './chart';
+import { designWords } from './design-names';
+import { html, type Markup } from './markup';
+
+const messages = {
+  title: { en: 'Cost against safety', 'zh-cn': '成本与安全性' },
+  safer: { en: '↑ safer', 'zh-cn': '↑ 更安全' },
+  USD: { en: 'USD a month →', 'zh-cn': '美元/月 →' },
+  relative: { en: 'relative cost →', 'zh-cn': '相对成本 →' },
+} satisfies Record<string, Template>;
+
+const levels = ['none', 'store', 'host', 'zone', 'region'];
+
+export const plotStyle = `
+.plot { display: grid; grid-template-columns: fit-content(42%) minmax(0, 1fr); column-gap: 14px; margin-right: 20px; font-size: 12.5px; }
+.plot p { align-self: center; text-align: right; line-height: 1.3; }
+.plot p small { display: block; font-size: 12px; }
+.plot svg { display: block; overflow: visible; }
+.plot .dot { height: 100%; min-height: 44px; border-left: 1px solid var(--faint); }
+.plot .axis { border-top: 1px solid var(--faint); }
+.plot line { stroke: var(--line); }
+.plot .stem { stroke: var(--design); stroke-dasharray: 2 4; }
+.plot circle { fill: var(--design); }
+.plot text { fill: var(--faint); font-size: 11.5px; }
+.plot .dot text { fill: var(--fg); font-size: 12.5px; font-weight: 600; stroke: var(--bg); stroke-width: 6; paint-order: stroke; }
+`;
+
+export function designPlot(designs: readonly Design[], language: Language): Markup | undefined {
+  const [first, second] = designs;
+  if (first === undefined || second === undefined) return undefined;
+  const ticks = roundTicks(Math.max(...designs.map(({ costPerMonth }) => costPerMonth)));
+  const share = (cost: number) => cost / (ticks.at(-1) || 1);
+  const x = (cost: number) => `${(100 * share(cost)).toFixed(1)}%`;
+  const grid = ticks.slice(1).map((tick) => html`<line x1="${x(tick)}" x2="${x(tick)}" y2="100%"/>`);
+  const row = (design: Design) => {
+    const { name, cost, survives, holds } = designWords(design, language);
+    const at = x(design.costPerMonth);
+    const side = share(design.costPerMonth) > 0.45 ? html`dx="-12" text-anchor="end"` : html`dx="12"`;
+    return html`<p>${survives}<small>${holds}</small></p><svg class="dot ${design.name}" width="100%" height="44" role="img" aria-label="${name} · ${cost}">${grid}<line class="stem" x2="${at}" y1="50%" y2="50%"/><circle cx="${at}" cy="50%" r="6"/><text x="${at}" y="50%" dy="4" ${side}>${name} · ${cost}</text></svg>`;
+  };
+  const labels = ticks.map(
+    (tick) => html`<text x="${x(tick)}" y="16" text-anchor="middle">${printNumber(tick)}</text>`,
+  );
+  return html`<h3>${messages.title[language]}</h3><figure class="plot"><p><small>${messages.safer[language]}</small></p><span></span>${designs.toSorted(saferFirst).map(row)}<span></span><svg class="axis" width="100%" height="38" aria-hidden="true">${labels}<text x="100%" y="33" text-anchor="end">${messages[first.costUnit][language]}</text></svg></figure>`;
+}
+
+/** By the failure that it survives, then by its replicas, then by the futures in which it holds. */
+function saferFirst(a: Design, b: Design): number {
+  const level = ({ survives }: Design) => levels.indexOf(levels.includes(survives) ? survives : 'host');
+  return level(b) - level(a) || b.replicas - a.replicas || b.holds - a.holds;
+}
