@@ -11,11 +11,11 @@ import { type Role, roles } from './catalogue';
 import { mayShare } from './sharing';
 import { hasPrices, levelOf, type Wish } from './wish';
 
-export type Place = Pick<Site, 'zone' | 'region'>;
+export type Place = Pick<Site, 'zone' | 'region'> & { readonly rack?: string };
 
 export interface Arrangement {
   /** What the copies are spread over. For hosts there is one place. */
-  readonly level: 'host' | 'zone' | 'region';
+  readonly level: 'host' | 'rack' | 'zone' | 'region';
   readonly places: readonly Place[];
   readonly replicas: number;
   /** PD runs on machines of TiDB. */
@@ -37,10 +37,11 @@ const placesMost = 9;
 /** TiDB's documentation asks for two in production. One Compute Node alone would not survive a failure either. */
 const tiflashLeast = 2;
 
-/** Undefined for a level that `sites` cannot name, such as a rack. */
+/** Undefined for any other level, and for racks on Kubernetes, which has no standard label for them. */
 export function spreadLevel(wish: Wish): Arrangement['level'] | undefined {
   const level = levelOf(wish);
   if (level === 'zone' || level === 'region') return level;
+  if (level === 'rack' && wish.options.platform !== 'kubernetes') return level;
   if (level !== 'none' && level !== 'store' && !isMachineLevel(level)) return undefined;
   // `survive` can tell where Pods are only if they are spread over named zones.
   return wish.options.platform === 'kubernetes' ? 'zone' : 'host';
@@ -66,7 +67,7 @@ export function placesOf(wish: Wish, level: Arrangement['level']): readonly Plac
 /** The simplest first. Empty where there are too few places for a majority to outlive one of them. */
 export function arrangementsOf(wish: Wish, copies: readonly number[]): Arrangement[] {
   const level = spreadLevel(wish) ?? 'host';
-  const places = placesOf(wish, level).slice(0, placesMost);
+  const places = level === 'rack' ? racksOf(wish) : placesOf(wish, level).slice(0, placesMost);
   const counts = places.map((_, at) => at + 1).filter((count) => level === 'host' || count >= replicas);
   const analytics = tiflashOf(wish).map((tiflash) => ({ tiflash }));
   const kinds = [{}, ...(mayShare(wish, 'pd') ? [{ isPdShared: true }] : [])].flatMap((kind) =>
@@ -76,6 +77,13 @@ export function arrangementsOf(wish: Wish, copies: readonly number[]): Arrangeme
     counts.flatMap((count) =>
       kinds.map((kind) => ({ level, places: places.slice(0, count), replicas: own, ...kind })),
     ),
+  );
+}
+
+/** Three racks in the first site. */
+function racksOf(wish: Wish): Place[] {
+  return placesOf(wish, 'host').flatMap((site) =>
+    Array.from({ length: replicas }, (_, at) => ({ ...site, rack: `rack${at + 1}` })),
   );
 }
 

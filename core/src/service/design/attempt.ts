@@ -10,6 +10,7 @@ import type { Description } from '../../model/description/describe';
 import type { Design } from '../../model/results/design-result';
 import type { SizeResult } from '../../model/results/size-result';
 import type { InputFile } from '../analysis/files';
+import type { Candidate } from './candidate';
 import type { Wish } from './wish';
 
 export interface Rejection {
@@ -33,6 +34,8 @@ export interface Accepted {
 
 export interface Found extends Accepted {
   readonly design: Omit<Design, 'name' | 'holds' | 'runsOut'>;
+  /** Of a new cluster. */
+  readonly candidate?: Candidate;
   /** Of the search: the keys that it did not use. */
   readonly notes: readonly Message[];
 }

@@ -12,6 +12,7 @@ import { componentNames, roleOf } from '../../model/sizing/components';
 import { sum } from '../../model/sizing/intervals';
 import type { Answer } from '../analysis/answer';
 import type { InputFile } from '../analysis/files';
+import { alternativesOf } from './alternatives';
 import { type Attempt, costMessage, type Found, type Search } from './attempt';
 import { relativeCosts } from './catalogue';
 import { futureCount, holdsOf, runsOutOf } from './futures';
@@ -139,10 +140,12 @@ function* answer({ wish, search }: Task): Steps<Designed> {
   const text = (one: Message) => render(one, language);
   const attempt = yield* search(wish);
   const { found } = attempt;
-  const rejected = attempt.rejected.map(({ what, reason }) => ({
-    what: text(what),
-    reason: text(reason).replace(/[.。]$/, ''),
-  }));
+  const rejected = [...attempt.rejected, ...(yield* alternativesOf(wish, found?.candidate))].map(
+    ({ what, reason }) => ({
+      what: text(what),
+      reason: text(reason).replace(/[.。]$/, ''),
+    }),
+  );
   const schema = 'regionwise/design/1';
   if (found === undefined) {
     const result: DesignResult = {

@@ -29,7 +29,7 @@ export function filesOf(wish: Wish, candidate: Candidate): InputFile[] {
   const { language, platform = 'tiup' } = wish.options;
   const { level, nodes } = candidate;
   const layout = layoutOf(wish, candidate);
-  const { machines, zones, hasZones } = layout;
+  const { machines, zones } = layout;
   const purpose = {
     survive: level !== 'host' && level === levelOf(wish) ? level : 'machine',
     machines: { count: machines.length },
@@ -68,7 +68,7 @@ export function filesOf(wish: Wish, candidate: Candidate): InputFile[] {
           ...comment('designed', language, 0),
           'hardware:',
           ...choices.map(({ role, machine }) => `  ${role}: ${hardwareText(machine, role)}`),
-          ...(hasZones ? hostLines(machines, language) : []),
+          ...(level !== 'host' ? hostLines(machines, language) : []),
         ]
       : nodes.tikv.machine.diskIops === undefined
         ? []
@@ -111,7 +111,7 @@ function layoutOf(wish: Wish, candidate: Candidate): Layout {
   const order = (['pd', 'tidb', 'tikv', 'tiflash'] as const).flatMap((own) =>
     groups.filter(({ role }) => role === own),
   );
-  const machines = places.flatMap(({ zone, region }, place) =>
+  const machines = places.flatMap(({ zone, region, rack }, place) =>
     order
       .flatMap(({ component, machines: count }) =>
         Array<Component>(share(count, places.length, place)).fill(component),
@@ -119,6 +119,7 @@ function layoutOf(wish: Wish, candidate: Candidate): Layout {
       .map((component, at) => ({
         address: exampleAddress(place, at),
         zone,
+        rack,
         region: hasRegions ? region : undefined,
         pd: at < share(replicas, places.length, place),
         tidb: component === 'tidb',
@@ -130,8 +131,8 @@ function layoutOf(wish: Wish, candidate: Candidate): Layout {
   const monitor = machines.findLastIndex(({ tidb }) => tidb);
   return {
     machines: machines.map((machine, at) => ({ ...machine, monitoring: at === monitor })),
-    zones: places.map(({ zone }) => zone),
-    hasZones: level !== 'host',
+    zones: [...new Set(places.map(({ zone }) => zone))],
+    hasZones: level === 'zone' || level === 'region',
     isShared: false,
     stores: nodes.tikv.count,
     copies: replicas,

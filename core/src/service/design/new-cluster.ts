@@ -4,6 +4,7 @@ import { groupBy } from '../../base/collections/maps';
 import { type Message, message, type Template } from '../../base/messages/message';
 import type { Steps } from '../../base/steps/steps';
 import { asMap, find } from '../../base/text/walk';
+import { sum } from '../../model/sizing/intervals';
 import { share } from '../starter/layout';
 import { accept, type Refused } from './accept';
 import { arrangementsOf, placesOf, spreadLevel } from './arrangements';
@@ -18,8 +19,8 @@ import { hasPrices, levelOf, type Wish } from './wish';
 
 const messages = {
   level: {
-    en: '`design` lays out a new cluster that survives a host, a zone or a region, not “{level}”.',
-    'zh-cn': '`design` 设计的新集群可承受 host、zone 或 region 级别的故障，不支持“{level}”。',
+    en: '`design` lays out a new cluster that survives a host, a zone, a region or, with TiUP, a rack. It cannot for “{level}”.',
+    'zh-cn': '`design` 设计的新集群可承受 host、zone、region 或 rack（仅 TiUP）级别的故障，不支持“{level}”。',
   },
   observed: {
     en: 'observed.{key} was measured on certain nodes. Give their topology with --from, or remove the key.',
@@ -47,6 +48,10 @@ const messages = {
   tiflash: {
     en: 'The load of analytic queries is unknown, so it does not decide the cores or the number of TiFlash nodes.',
     'zh-cn': '分析查询的负载未知，因此 TiFlash 的核数和节点数未按其计算。',
+  },
+  oneReplica: {
+    en: 'A table with one TiFlash replica loses its columns when a node fails. Its queries then go to TiKV, or fail.',
+    'zh-cn': '只有一个 TiFlash 副本的表在节点故障时列存不可用，其查询将改用 TiKV 或直接失败。',
   },
   computePods: {
     en: 'TiDB Operator 1 has no settings for Compute Nodes, so they are a second TidbCluster. Try it before you rely on it.',
@@ -166,6 +171,7 @@ function tooFewSites(wish: Wish): Rejection {
 function foundOf(wish: Wish, { candidate, cost, s3Cost }: Proposal, accepted: Accepted): Found {
   const { places, replicas, tiflash } = candidate;
   const hasPods = wish.options.platform === 'kubernetes';
+  const zones = [...groupBy([...places.entries()], ([, { zone }]) => zone)];
   const { root } = wish.plan;
   const prices = asMap(find(root, 'prices')?.value);
   const unused = [
@@ -176,9 +182,13 @@ function foundOf(wish: Wish, { candidate, cost, s3Cost }: Proposal, accepted: Ac
   ];
   return {
     ...accepted,
+    candidate,
     notes: [
       ...(unused.length === 0 ? [] : [message(messages.unused, { keys: unused.join(', ') })]),
       ...(tiflash ? [message(messages.tiflash)] : []),
+      ...(wish.plan.workload.tables.some((table) => table.tiflash?.value === 1)
+        ? [message(messages.oneReplica)]
+        : []),
       ...(hasPods ? [message(messages.pods)] : []),
       ...(hasPods && tiflash?.computeNodes ? [message(messages.computePods)] : []),
       ...(hasPods && wish.plan.sharing.length > 0 ? [message(messages.notShared)] : []),
@@ -198,7 +208,10 @@ function foundOf(wish: Wish, { candidate, cost, s3Cost }: Proposal, accepted: Ac
           ...(machines !== count && { machines }),
           added: count,
           byZone: Object.fromEntries(
-            places.map(({ zone }, at) => [zone, (count / spread) * share(spread, places.length, at)]),
+            zones.map(([zone, own]) => [
+              zone,
+              (count / spread) * sum(own.map(([at]) => share(spread, places.length, at))),
+            ]),
           ),
           costPerMonth: own,
         };

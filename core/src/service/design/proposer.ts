@@ -23,6 +23,7 @@ import { hasPrices, type Wish } from './wish';
 
 const messages = {
   host: { en: '{replicas} replicas', 'zh-cn': '{replicas} 副本' },
+  rack: { en: '{replicas} replicas in {places} racks', 'zh-cn': '{places} 个机架、{replicas} 副本' },
   zone: { en: '{replicas} replicas in {places} zones', 'zh-cn': '{places} 个可用区、{replicas} 副本' },
   region: { en: '{replicas} replicas in {places} regions', 'zh-cn': '{places} 个地域、{replicas} 副本' },
   pdShared: { en: '{what}, PD beside TiDB', 'zh-cn': '{what}，PD 与 TiDB 混部' },

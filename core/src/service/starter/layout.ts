@@ -9,6 +9,8 @@ export interface Machine {
   readonly zone: string;
   /** Given only where the machines stand in several. */
   readonly region?: string | undefined;
+  /** Given only where the copies are spread over the racks of one zone. */
+  readonly rack?: string | undefined;
   readonly pd: boolean;
   readonly tidb: boolean;
   readonly tikv: boolean;
@@ -32,7 +34,7 @@ export interface Layout {
   /** Of all data, where there are enough stores. */
   readonly copies: number;
   /** The level at which PD never puts two copies together. */
-  readonly isolation: 'host' | 'zone' | 'region';
+  readonly isolation: 'host' | 'rack' | 'zone' | 'region';
   readonly version: string;
   /** Given where each machine of TiKV runs several stores. */
   readonly split?: (Omit<CatalogueMachine, 'name'> & { readonly stores: number }) | undefined;

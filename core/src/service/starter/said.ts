@@ -11,6 +11,10 @@ const words = {
     en: 'TiDB on {machines} machines in {zones} regions. It keeps serving when any one region fails.',
     'zh-cn': '{machines} 台机器、{zones} 个地域的 TiDB 集群。任意 1 个地域故障时仍可提供服务。',
   },
+  survivesRack: {
+    en: 'TiDB on {machines} machines in three racks. It keeps serving when any one rack fails.',
+    'zh-cn': '{machines} 台机器、三个机架的 TiDB 集群。任意 1 个机架故障时仍可提供服务。',
+  },
   survivesMachine: {
     en: 'TiDB on {machines} machines. It keeps serving when any one machine fails.',
     'zh-cn': '{machines} 台机器的 TiDB 集群。任意 1 台机器故障时仍可提供服务。',
@@ -39,6 +43,10 @@ const words = {
   zoneLevels: {
     en: 'PD puts the copies in different zones, and within a zone on different machines.',
     'zh-cn': 'PD 将副本放在不同的可用区；同一可用区内放在不同的机器上。',
+  },
+  rackLevels: {
+    en: 'PD puts the copies in different racks, and within a rack on different machines.',
+    'zh-cn': 'PD 将副本放在不同的机架；同一机架内放在不同的机器上。',
   },
   hostLevel: {
     en: 'PD puts the copies on different machines.',
@@ -126,7 +134,7 @@ const words = {
   },
   places: {
     en: 'Where the machines without data are. The others have labels in the topology.',
-    'zh-cn': '不含数据的机器所在的可用区。其余机器的位置见拓扑文件中的标签。',
+    'zh-cn': '不含数据的机器所在的位置。其余机器的位置见拓扑文件中的标签。',
   },
   zoneNames: {
     en: 'Example names. `kubectl get nodes -L topology.kubernetes.io/zone` prints yours.',
@@ -154,6 +162,7 @@ const words = {
 export const survivalWords = {
   region: 'survivesRegion',
   zone: 'survivesZone',
+  rack: 'survivesRack',
   machine: 'survivesMachine',
   nothing: 'survivesNothing',
 } as const;

@@ -25,7 +25,7 @@ export function tiupFile(layout: Layout, wishes: Purpose, name: string, language
       .flatMap((machine, index) => [`  - host: ${stringText(machine.address)}`, ...more(machine, index)]),
   ];
   const labels = (machine: Machine, host: string) =>
-    `      server.labels: { ${hasZones ? `${placeLabels(machine)}, ` : ''}host: ${host} }`;
+    `      server.labels: { ${hasZones || machine.rack ? `${placeLabels(machine)}, ` : ''}host: ${host} }`;
   const tidbLimit = ({ tikv, pd }: Machine) =>
     tikv ? '24G' : pd && tidbMemoryBytes !== undefined && `${Math.floor(tidbMemoryBytes / mib)}M`;
   return lines([
@@ -104,8 +104,9 @@ export function tiupFile(layout: Layout, wishes: Purpose, name: string, language
   ]);
 }
 
-/** `region: east, zone: z1`. */
-export function placeLabels({ region, zone }: Machine): string {
+/** `region: east, zone: z1`, or `rack: rack1`. */
+export function placeLabels({ region, zone, rack }: Machine): string {
+  if (rack !== undefined) return `rack: ${rack}`;
   return `${region === undefined ? '' : `region: ${stringText(region)}, `}zone: ${stringText(zone)}`;
 }
 
@@ -137,7 +138,7 @@ function modeLines({ tiflash }: Machine, layout: Layout): string[] {
 }
 
 function levelsOf({ hasZones, machines }: Layout): string[] {
-  if (!hasZones) return ['host'];
+  if (!hasZones) return machines[0]?.rack === undefined ? ['host'] : ['rack', 'host'];
   return [...(machines[0]?.region === undefined ? [] : ['region']), 'zone', 'host'];
 }
 
@@ -147,7 +148,7 @@ function replicationLines(
   layout: Layout,
   say: (word: Parameters<typeof comment>[0], column: number, args?: Arguments) => readonly string[],
 ): readonly string[] {
-  const { hasZones, stores, zones, copies, isolation } = layout;
+  const { hasZones, stores, zones, copies, isolation, machines } = layout;
   if (stores < replicas) return [...say('oneCopy', 4), '    replication.max-replicas: 1'];
   const isolated = [
     ...say(isolation === 'host' ? 'isolation' : 'wideIsolation', 4, { level: isolation }),
@@ -156,7 +157,16 @@ function replicationLines(
   return [
     ...say(copies > replicas ? 'fiveCopies' : 'copies', 4),
     `    replication.max-replicas: ${copies}`,
-    ...say(hasZones ? 'zoneLevels' : zones.length > 1 ? 'twoZones' : 'hostLevel', 4),
+    ...say(
+      hasZones
+        ? 'zoneLevels'
+        : zones.length > 1
+          ? 'twoZones'
+          : machines[0]?.rack
+            ? 'rackLevels'
+            : 'hostLevel',
+      4,
+    ),
     `    replication.location-labels: [${levelsOf(layout).join(', ')}]`,
     // With as many machines as copies it would keep PD from nothing and be told as a risk, unless they have several stores.
     ...(stores > copies || layout.split || isolation !== 'host' ? isolated : []),

@@ -18,7 +18,7 @@ export interface Wishes {
 
 /** What the comments in a topology tell of the wishes. */
 export interface Purpose extends Pick<Wishes, 'machines' | 'zones'> {
-  readonly survive: Survival | 'region';
+  readonly survive: Survival | 'rack' | 'region';
 }
 
 /** Addresses of machines or names of zones; where only their number was given, they are made up. */

@@ -23,7 +23,7 @@ const rows: readonly (readonly [plan: string, problem: RegExp, options?: Options
     /:2:23: A budget needs prices, and this catalogue has none/,
   ],
   ['objectives: { survive: none, rto: 30 s }', /:2:35: A cluster that survives no failure cannot recover/],
-  ['objectives: { survive: rack }', /:2:24: .* not “rack”/],
+  ['objectives: { survive: row }', /:2:24: .* for “row”/],
   ['formulas: { gc_lag: 5 GB }', /^shop.plan.yaml:2:\d+: /],
   ['observed: { tikvCpu: 50 % }', /:2:22: observed.tikvCpu was measured on certain nodes/],
   ['sites: [{ zone: a }, { zone: b }, { zone: A }]', /:2:43: The zone A occurs twice/],

@@ -61,8 +61,8 @@ const wishFlags: readonly Flag[] = [
     type: 'text',
     placeholder: 'LEVEL',
     about: {
-      en: 'the loss that it must survive: host, zone or region (default: host)',
-      'zh-cn': '须承受的故障级别：host、zone 或 region（默认：host）',
+      en: 'the loss that it must survive: host, rack, zone or region (default: host)',
+      'zh-cn': '须承受的故障级别：host、rack、zone 或 region（默认：host）',
     },
   },
   {
