@@ -3,13 +3,14 @@ import fc from 'fast-check';
 import { toEnd } from '#core/base/steps/steps';
 import { placedFleetOf } from '#core/model/capacity/assumed-places';
 import { judgeCapacity } from '#core/model/capacity/judge';
-import { arrangementsOf, leastCount } from '#core/service/design/arrangements';
-import { costOf, mayRun, type Role, roles } from '#core/service/design/catalogue';
-import { type Candidate, describeCandidate } from '#core/service/design/files';
+import { arrangementsOf, leastCount, rolesOf } from '#core/service/design/arrangements';
+import { type Candidate, type Choice, candidateOf } from '#core/service/design/candidate';
+import { costOf, mayRun, type Role } from '#core/service/design/catalogue';
+import { describeCandidate } from '#core/service/design/files';
 import { Proposer } from '#core/service/design/proposer';
 import { readWish, type Wish } from '#core/service/design/wish';
 
-const most = { tikv: 18, tidb: 6, pd: 3 };
+const most = { tikv: 18, tidb: 6, pd: 3, tiflash: 6 };
 
 /** Every machine with every count for every role, the cheapest first. It uses neither the search of `size` nor a bound. */
 function cheapestByEnumeration(wish: Wish): number | undefined {
@@ -17,18 +18,18 @@ function cheapestByEnumeration(wish: Wish): number | undefined {
     const choices = (role: Role) =>
       wish.machines
         .filter((machine) => mayRun(machine, role))
+        .filter((machine) => role !== 'tidb' || !arrangement.isPdShared || mayRun(machine, 'pd'))
         .flatMap((machine) => Array.from({ length: most[role] + 1 }, (_, count) => ({ machine, count })))
         .filter(({ count }) => count >= leastCount(arrangement, role))
         // Each of three zones holds a whole copy.
         .filter(({ count }) => role !== 'tikv' || arrangement.places.length !== 3 || count % 3 === 0);
-    return choices('tikv').flatMap((tikv) =>
-      choices('tidb').flatMap((tidb) =>
-        choices('pd').map((pd): Candidate => ({ ...arrangement, nodes: { tikv, tidb, pd } })),
-      ),
-    );
+    let picks: Partial<Record<Role, Choice>>[] = [{}];
+    for (const role of rolesOf(arrangement))
+      picks = picks.flatMap((pick) => choices(role).map((choice) => ({ ...pick, [role]: choice })));
+    return picks.flatMap((pick) => candidateOf(arrangement, (role) => pick[role]) ?? []);
   });
   const total = ({ nodes }: Candidate, each: (machine: Wish['machines'][number]) => number) =>
-    roles.reduce((sum, role) => sum + nodes[role].count * each(nodes[role].machine), 0);
+    Object.values(nodes).reduce((sum, { count, machine }) => sum + count * each(machine), 0);
   const found = all
     .filter((one) =>
       wish.machines.every((own) => total(one, (used) => Number(used === own)) <= (own.available ?? 99)),
@@ -83,11 +84,47 @@ ${machines.map((one, at) => `  - { name: m${at}, cpu: ${one.cpu}, memory: 64 GiB
 `,
   );
 
+/** With TiFlash, shared machines and racks. S3 is free, so that only machines cost. */
+const shapes = fc
+  .record({
+    rows: fc.integer({ min: 2, max: 12 }),
+    tiflash: fc.constantFrom(0, 1, 2),
+    qps: fc.constantFrom(2, 60),
+    survive: fc.constantFrom('host', 'rack', 'zone'),
+    sharing: fc.subarray(['pd', 'tikv']),
+    s3: fc.constantFrom('', 'prices: { s3: 0 USD/GB/month }'),
+    prices: fc.tuple(fc.integer({ min: 4, max: 14 }), fc.integer({ min: 11, max: 30 })),
+  })
+  .map(
+    (
+      one,
+    ) => `workload: { qps: ${one.qps}k, tables: [{ rows: ${one.rows}e9, row: 300 B, tiflash: ${one.tiflash} }] }
+objectives: { survive: ${one.survive} }
+sharing: [${one.sharing}]
+${one.s3}
+catalogue:
+  - { name: small, cpu: 8, memory: 16 GiB, disk: 200 GB, price: 3 USD/h, for: [pd] }
+  - { name: sql, cpu: 24, memory: 64 GiB, disk: 200 GB, price: ${one.prices[0]} USD/h, for: [pd, tidb] }
+  - { name: plain, cpu: 16, memory: 64 GiB, disk: 1.5 TB, price: 10 USD/h, for: [tikv, tiflash] }
+  - { name: big, cpu: 32, memory: 128 GiB, disk: 6 TB, price: ${one.prices[1]} USD/h, for: [tikv] }
+`,
+  );
+
 describe('the search of design', function () {
   this.timeout(120_000);
 
   it('finds the cost that plain enumeration finds', () => {
     for (const text of fc.sample(plan, { numRuns: 12, seed: Number(process.env.SEED ?? 1) })) {
+      const wish = wishOf(text);
+      assert.equal(cheapestBySearch(wish), cheapestByEnumeration(wish), text);
+    }
+  });
+
+  it('finds it with TiFlash, shared machines and racks too', () => {
+    for (const text of fc.sample(shapes, {
+      numRuns: Number(process.env.RUNS ?? 8),
+      seed: Number(process.env.SEED ?? 1),
+    })) {
       const wish = wishOf(text);
       assert.equal(cheapestBySearch(wish), cheapestByEnumeration(wish), text);
     }

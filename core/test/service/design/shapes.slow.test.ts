@@ -13,7 +13,8 @@ const catalogue = `catalogue:
   - { name: col, cpu: 32, memory: 128 GiB, disk: 1 TB, price: 1500 USD/month, for: [tiflash] }
 `;
 
-const table = (rows: string) => `workload: { qps: 5k, tables: [{ rows: ${rows}, row: 300 B, tiflash: 2 }] }\n`;
+const table = (rows: string) =>
+  `workload: { qps: 5k, tables: [{ rows: ${rows}, row: 300 B, tiflash: 2 }] }\n`;
 const data = 'workload: { data: 2 TB, qps: 5k }\n';
 const s3 = 'prices: { s3: 0.023 USD/GB/month }\n';
 
@@ -25,7 +26,8 @@ function cheapest(text: string, survive = 'zone', platform: Platform = 'tiup') {
   const { found, rejected } = toEnd(designNewCluster(wish.result, [3]));
   assert.ok(found, rejected[0] && render(rejected[0].reason, 'en'));
   const nodes = found.design.nodes.map(
-    ({ component, count, machines }) => `${count} ${component}${machines === undefined ? '' : ` on ${machines}`}`,
+    ({ component, count, machines }) =>
+      `${count} ${component}${machines === undefined ? '' : ` on ${machines}`}`,
   );
   const alternatives = () =>
     toEnd(alternativesOf(wish.result, found.candidate)).map(
@@ -40,17 +42,24 @@ describe('the shapes of a design', function () {
   const usual = '3 tikv, 2 tidb, 3 pd';
   const onS3 = `${usual}, 2 tiflash-write, 2 tiflash-compute`;
   const schedule = 'schedule: { computeNodes: [{ hours: 6-12, replicas: 4 }] }\n';
-  const rows: readonly (readonly [about: string, plan: string, survive: string, Platform, nodes: string])[] = [
-    ['TiFlash without a price for S3', table('1e9'), 'zone', 'kubernetes', `${usual}, 2 tiflash`],
-    ['little data in TiFlash', table('1e9') + s3, 'host', 'tiup', `${usual}, 2 tiflash`],
-    ['much data in TiFlash', table('20e9') + s3, 'zone', 'tiup', onS3],
-    ['much data in TiFlash', table('20e9') + s3, 'zone', 'kubernetes', onS3],
-    ['a schedule', table('20e9') + s3 + schedule, 'host', 'tiup', `${usual}, 2 tiflash-write, 4 tiflash-compute`],
-    ['PD that may share', `${data}sharing: [pd]\n`, 'zone', 'tiup', '3 tikv, 3 tidb, 3 pd on 0'],
-    ['stores that may share', `${data}sharing: [tikv]\n`, 'host', 'tiup', '6 tikv on 3, 2 tidb, 3 pd'],
-    ['Pods that may share', `${data}sharing: [pd, tikv]\n`, 'zone', 'kubernetes', usual],
-    ['racks', `${data}sharing: [pd, tikv]\n`, 'rack', 'tiup', '6 tikv on 3, 3 tidb, 3 pd on 0'],
-  ];
+  const rows: readonly (readonly [about: string, plan: string, survive: string, Platform, nodes: string])[] =
+    [
+      ['TiFlash without a price for S3', table('1e9'), 'zone', 'kubernetes', `${usual}, 2 tiflash`],
+      ['little data in TiFlash', table('1e9') + s3, 'host', 'tiup', `${usual}, 2 tiflash`],
+      ['much data in TiFlash', table('20e9') + s3, 'zone', 'tiup', onS3],
+      ['much data in TiFlash', table('20e9') + s3, 'zone', 'kubernetes', onS3],
+      [
+        'a schedule',
+        table('20e9') + s3 + schedule,
+        'host',
+        'tiup',
+        `${usual}, 2 tiflash-write, 4 tiflash-compute`,
+      ],
+      ['PD that may share', `${data}sharing: [pd]\n`, 'zone', 'tiup', '3 tikv, 3 tidb, 3 pd on 0'],
+      ['stores that may share', `${data}sharing: [tikv]\n`, 'host', 'tiup', '6 tikv on 3, 2 tidb, 3 pd'],
+      ['Pods that may share', `${data}sharing: [pd, tikv]\n`, 'zone', 'kubernetes', usual],
+      ['racks', `${data}sharing: [pd, tikv]\n`, 'rack', 'tiup', '6 tikv on 3, 3 tidb, 3 pd on 0'],
+    ];
   for (const [about, plan, survive, platform, nodes] of rows) {
     it(`${about}, ${survive}, ${platform}: ${nodes}, at the cost that \`size\` gives`, () => {
       const found = cheapest(plan, survive, platform);
@@ -59,7 +68,11 @@ describe('the shapes of a design', function () {
         const need = found.size.needs.find((one) => one.component === component);
         assert.equal(need?.present, count, component);
         assert.equal(need?.costPerMonth?.toFixed(2), costPerMonth.toFixed(2), component);
-        assert.equal(Object.values(byZone).reduce((a, b) => a + b), count, component);
+        assert.equal(
+          Object.values(byZone).reduce((a, b) => a + b),
+          count,
+          component,
+        );
       }
     });
   }
