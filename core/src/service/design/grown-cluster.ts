@@ -58,6 +58,7 @@ const messages = {
     en: 'The space on disk follows observed.storeUsed and the growth, not workload.data.',
     'zh-cn': '磁盘占用按 observed.storeUsed 和增长率计算，而不是按 workload.data。',
   },
+  notShared: { en: '--from does not use `sharing`.', 'zh-cn': '--from 不使用 `sharing`。' },
   notTaken: {
     en: 'The new plan does not have {keys} of {path}.',
     'zh-cn': '新的规划文件未沿用 {path} 中的 {keys}。',
@@ -119,6 +120,7 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
     const lines = planLines(wish.plan.root, {
       ...prices,
       catalogue: undefined,
+      sharing: undefined,
       'objectives.budget': undefined,
       ...(today.cluster.kubernetes === undefined && { sites: undefined }),
     });
@@ -177,6 +179,7 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
   const notes = [
     ...(wish.plan.observed.storeUsed === undefined ? [] : [message(messages.measured)]),
     message(messages.alike),
+    ...(wish.plan.sharing.length === 0 ? [] : [message(messages.notShared)]),
     ...notTaken(wish, today),
   ];
   return { found: { ...verdict, design, notes }, rejected: [] };

@@ -1,6 +1,8 @@
 import { strict as assert } from 'node:assert';
+import { sizeCluster } from '#core/answers/size/size';
 import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps/steps';
+import type { Need } from '#core/model/results/size-result';
 import { alternativesOf } from '#core/service/design/alternatives';
 import { designNewCluster } from '#core/service/design/new-cluster';
 import { storesFor } from '#core/service/design/sharing';
@@ -64,8 +66,10 @@ describe('the shapes of a design', function () {
     it(`${about}, ${survive}, ${platform}: ${nodes}, at the cost that \`size\` gives`, () => {
       const found = cheapest(plan, survive, platform);
       assert.equal(found.nodes, nodes);
+      const sized = sizeCluster(found.cluster, { language: 'en' });
+      assert.ok(sized.ok);
       for (const { component, count, byZone, costPerMonth } of found.design.nodes) {
-        const need = found.size.needs.find((one) => one.component === component);
+        const need: Need | undefined = sized.result.needs.find((one) => one.component === component);
         assert.equal(need?.present, count, component);
         assert.equal(need?.costPerMonth?.toFixed(2), costPerMonth.toFixed(2), component);
         assert.equal(
