@@ -34,9 +34,28 @@ describe('regionwise new', () => {
     assert.equal(desk.run(['check', '-', '--fail-on', 'hint'], { stdin: out }).code, 0);
   });
 
+  for (const [args, stores, zones] of [
+    ['--data 8TB --qps 40k --zones 3', 9, 'z1 z2 z3'],
+    ['--data 8TB --zones a,b,c', 9, 'a b c'],
+    ['--qps 2000', 3, ''],
+  ] as const)
+    it(`counts the machines for ${args}`, () => {
+      const folder = `counted-${args.length}`;
+      assert.equal(desk.run(['new', ...args.split(' '), '-o', `${folder}/shop.yaml`]).code, 0);
+      const text = readFileSync(join(desk.folder, folder, 'shop.yaml'), 'utf8');
+      assert.match(text, /tiup cluster check shop\.yaml/);
+      assert.equal(text.match(/server\.labels/g)?.length, stores);
+      assert.equal([...new Set(text.match(/(?<=zone: )\w+/g))].join(' '), zones);
+      assert.match(desk.run(['size', folder]).out, /are enough/);
+    });
+
   const refused: readonly (readonly [readonly string[], RegExp])[] = [
     [['--survive', 'zone'], /^regionwise: --survive: .*three zones/],
     [['--data', 'much'], /^regionwise: --data: .*like 500 GB/],
+    [['--qps', 'many'], /^regionwise: --qps: “many” is not a quantity/],
+    [['--qps', '40k', '--machines', '9'], /^regionwise: --qps: .*Leave out --machines/],
+    [['--qps', '40k', '--platform', 'kubernetes'], /^regionwise: --qps: .*--zones 3/],
+    [['--data', '1TB', '--survive', 'zone'], /^regionwise: --survive: .*three zones/],
     [['--platform', 'docker'], /--platform is one of tiup, kubernetes/],
     [['topology.yaml'], /new --output topology\.yaml/],
   ];

@@ -3,8 +3,10 @@ import { strict as assert } from 'node:assert';
 import { restartAnnotation } from '#core/answers/actions/kubectl';
 import type { Json } from '#core/base/facts/operator/schema';
 import { render } from '#core/base/messages/message';
+import { toEnd } from '#core/base/steps/steps';
 import type { ChangeResult } from '#core/model/results/change-result';
 import { change } from '#core/service/analysis/change';
+import { designing } from '#core/service/design/design';
 import { beginCluster } from '#core/service/starter/begin';
 import {
   filesOf,
@@ -29,6 +31,20 @@ const added = [
 
 /** Edits that are also tried from NEW to OLD, because that takes other commands than their rollback. */
 const reversed = ['second TidbCluster', 'monitor', 'other group of TiDB'];
+
+const tiflash = 'workload: { qps: 2000, tables: [{ rows: 1e9, row: 200 B, tiflash: 2 }] }';
+
+/** Plans whose designs have every kind of manifest between them. */
+const wishes = {
+  'three zones on AWS': 'workload: { data: 1 TB, qps: 5000 }\nobjectives: { survive: zone }\ncatalogue: aws',
+  'leaders in one of three regions': `workload: { data: 1 TB, zone: w }
+objectives: { survive: region }
+sites: [{ zone: e, region: east }, { zone: w, region: west }, { zone: n, region: north }]`,
+  'TiFlash on its own disks': tiflash,
+  'TiFlash on S3': `workload: { qps: 2000, tables: [{ rows: 5e10, row: 200 B, tiflash: 2 }] }
+prices: { s3: 0.001 USD/GB/month }
+catalogue: [{ name: any, cpu: 48, memory: 192 GiB, disk: 1 TB, price: 1 USD/h }] # example prices`,
+};
 
 /** Without a namespace, so that one plan serves both shells. */
 function manifests(base: Manifests, edits: readonly Manifests[]): string {
@@ -125,6 +141,26 @@ export function checks(server: ApiServer): Check[] {
   };
 
   let hasNamespace = false;
+  /** Runs the commands in the comment of a manifest. */
+  const tryManifest = async (name: string, text: string) => {
+    server.write(name, text);
+    const commands = text.match(/(?<=^# +)kubectl .*/gm) ?? [];
+    assert.ok(commands.includes(`kubectl apply -f ${name}`));
+    // A namespace does not go away without a controller, so only the first file creates it.
+    await server.run([...commands.slice(hasNamespace ? 1 : 0), `kubectl delete -f ${name}`].join('\n'));
+    hasNamespace = true;
+  };
+
+  const tryDesigns = async (text: string) => {
+    const answer = toEnd(
+      designing({ path: 'shop.plan.yaml', text }, { language: 'en', platform: 'kubernetes' }),
+    );
+    if (!answer.ok) assert.fail(render(answer.problem, 'en'));
+    assert.ok(answer.result.files.length > 0, answer.result.result.summary);
+    for (const [topology] of answer.result.files)
+      await tryManifest(topology?.path ?? '', topology?.text ?? '');
+  };
+
   const tryNew = async (machines: string, zones: string, survive: string) => {
     const made = beginCluster(
       { platform: 'kubernetes', machines, zones, survive, data: '100 GB' },
@@ -132,11 +168,7 @@ export function checks(server: ApiServer): Check[] {
     );
     if (!('files' in made)) assert.fail(made.question.problem ?? made.question.title);
     const [{ name, text }] = made.files;
-    server.write(name, text);
-    const commands = text.match(/(?<=^# +)kubectl .*/gm) ?? [];
-    // A namespace does not go away without a controller, so only the first file creates it.
-    await server.run([...commands.slice(hasNamespace ? 1 : 0), `kubectl delete -f ${name}`].join('\n'));
-    hasNamespace = true;
+    await tryManifest(name, text);
   };
 
   return [
@@ -163,5 +195,6 @@ export function checks(server: ApiServer): Check[] {
     ['new: one machine', () => tryNew('1', '1', 'nothing')],
     ['new: three machines', () => tryNew('3', '1', 'machine')],
     ['new: three zones', () => tryNew('9', 'a,b,c', 'zone')],
+    ...Object.entries(wishes).map(([name, text]): Check => [`design: ${name}`, () => tryDesigns(text)]),
   ];
 }

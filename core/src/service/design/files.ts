@@ -8,12 +8,10 @@ import { type Description, describeCluster } from '../../model/description/descr
 import type { Component } from '../../model/results/size-result';
 import type { InputFile } from '../analysis/files';
 import { openWorkspace } from '../analysis/workspace';
-import { kubernetesFile } from '../starter/kubernetes-file';
+import { clusterFiles } from '../starter/cluster-files';
 import { exampleAddress, type Layout, share } from '../starter/layout';
-import { hostLines } from '../starter/plan-file';
 import { comment } from '../starter/said';
 import { bucketPolicy, isOnS3, policyFileName } from '../starter/tiflash-s3';
-import { tiupFile } from '../starter/tiup-file';
 import { versionOf } from './arrangements';
 import { type Candidate, type Choice, choicesOf, groupsOf } from './candidate';
 import type { Role } from './catalogue';
@@ -26,7 +24,7 @@ export const fileNames = { topology: 'topology.yaml', plan: 'topology.plan.yaml'
 
 /** The topology and its plan, and the policy for the bucket of TiFlash on S3. */
 export function filesOf(wish: Wish, candidate: Candidate): InputFile[] {
-  const { language, platform = 'tiup' } = wish.options;
+  const { language, platform = 'tiup', name = fileNames.topology } = wish.options;
   const { level, nodes } = candidate;
   const layout = layoutOf(wish, candidate);
   const { machines, zones } = layout;
@@ -43,13 +41,9 @@ export function filesOf(wish: Wish, candidate: Candidate): InputFile[] {
     ...(nodes.tiflash && { tiflash: podOf(nodes.tiflash) }),
   };
   const choices = choicesOf(candidate);
-  const topology = isTiUP
-    ? tiupFile(layout, purpose, fileNames.topology, language)
-    : kubernetesFile(layout, purpose, { name: fileNames.topology, pods }, language);
   // A manifest names its zones, but not their regions.
   const sites = candidate.places.map(({ zone, region = '' }) => ({ zone, region }));
   const plan = [
-    ...comment('plan', language, 0),
     ...planLines(wish.plan.root, {
       'objectives.survive': levelOf(wish),
       'objectives.budget': undefined,
@@ -68,15 +62,13 @@ export function filesOf(wish: Wish, candidate: Candidate): InputFile[] {
           ...comment('designed', language, 0),
           'hardware:',
           ...choices.map(({ role, machine }) => `  ${role}: ${hardwareText(machine, role)}`),
-          ...(level !== 'host' ? hostLines(machines, language) : []),
         ]
       : nodes.tikv.machine.diskIops === undefined
         ? []
         : ['hardware:', `  tikv: { ${diskText(nodes.tikv.machine)} }`]),
   ];
   return [
-    { path: fileNames.topology, text: topology },
-    { path: fileNames.plan, text: `${plan.join('\n')}\n` },
+    ...clusterFiles(layout, { platform, name, purpose, pods, planLines: plan }, language),
     ...(isOnS3(layout) ? [{ path: policyFileName, text: bucketPolicy() }] : []),
     ...leaderFiles(wish, layout),
   ];

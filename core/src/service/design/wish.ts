@@ -33,6 +33,8 @@ export interface DesignOptions {
   readonly flags?: Readonly<Partial<Record<keyof typeof planFlags, string | undefined>>>;
   /** Default: `tiup`. */
   readonly platform?: Platform | undefined;
+  /** Of the topology of a new cluster. Default: `topology.yaml`. */
+  readonly name?: string;
   /** Months. Default: 12. */
   readonly horizon?: number | undefined;
   /** The files of today's cluster, to which nodes are added. */

@@ -10,7 +10,7 @@ import {
   readSurvival,
   readZones,
 } from './answers';
-import { type StarterFile, starterFiles } from './files';
+import { type StarterFile, starterFiles, usualNames } from './files';
 import { freeName } from './free-name';
 import { type QuestionRow, questions } from './questions';
 import type { Wishes } from './wishes';
@@ -78,8 +78,7 @@ export function beginCluster(answers: Answers, options: StarterOptions): Beginni
   const data = read(answers.data, readData);
   if (!data.ok) return ask('data', data);
 
-  const usual = platform.value === 'tiup' ? 'topology.yaml' : 'tidb-cluster.yaml';
-  const name = options.name ?? freeName(usual, options.taken ?? []);
+  const name = options.name ?? freeName(usualNames[platform.value], options.taken ?? []);
   const wishes = { platform: platform.value, ...places, survive: survive.value, data: data.value };
   const made = starterFiles(wishes, name, language);
   if (made.ok) return { files: [made.topology, made.plan] };

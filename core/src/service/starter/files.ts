@@ -2,14 +2,18 @@
 
 import { fewest } from '../../base/collections/fewest';
 import type { Language } from '../../base/messages/message';
-import { planPath } from '../analysis/plans';
+import { printBytes } from '../../base/units/print';
+import type { InputFile } from '../analysis/files';
 import { machinesMost } from './answers';
+import { clusterFiles } from './cluster-files';
 import { diskFor } from './disks';
-import { kubernetesFile, usualPods } from './kubernetes-file';
+import { usualPods } from './kubernetes-file';
 import { type Layout, layOut } from './layout';
-import { planFile } from './plan-file';
-import { tiupFile } from './tiup-file';
+import { comment } from './said';
 import type { Wishes } from './wishes';
+
+/** Of the topology, where the user gives none. */
+export const usualNames = { tiup: 'topology.yaml', kubernetes: 'tidb-cluster.yaml' } as const;
 
 export interface StarterFile {
   readonly name: string;
@@ -23,16 +27,15 @@ export type StarterFiles =
 
 /** `name`: of the topology; that of its plan follows from it. */
 export function starterFiles(wishes: Wishes, name: string, language: Language): StarterFiles {
-  const layout = layOut(wishes);
   const diskBytes = diskOf(wishes);
   if (diskBytes === undefined) return { ok: false, machines: machinesFor(wishes) };
-  const [topology, plan] = write(layout, wishes, { name, diskBytes }, language);
-  return { ok: true, topology, plan };
+  const [topology, plan] = write(wishes, { name, diskBytes }, language);
+  return { ok: true, topology: { name, text: topology.text }, plan: { name: plan.path, text: plan.text } };
 }
 
 /** The topology alone, its volumes of a usual size: made at once. */
 export function starterTopology(wishes: Wishes, name: string, language: Language): string {
-  const [topology] = write(layOut(wishes), wishes, { name, diskBytes: undefined }, language);
+  const [topology] = write(wishes, { name, diskBytes: undefined }, language);
   return topology.text;
 }
 
@@ -41,30 +44,50 @@ interface Details {
   readonly diskBytes: number | undefined;
 }
 
-function write(
-  layout: Layout,
-  wishes: Wishes,
-  details: Details,
+function write(wishes: Wishes, { name, diskBytes }: Details, language: Language): [InputFile, InputFile] {
+  const layout = layOut(wishes);
+  const planLines = planLinesOf(layout, wishes, diskBytes, language);
+  const text = { platform: wishes.platform, name, purpose: wishes, pods: usualPods(diskBytes), planLines };
+  return clusterFiles(layout, text, language);
+}
+
+function planLinesOf(
+  { isShared }: Layout,
+  { platform, survive, data }: Wishes,
+  diskBytes: number | undefined,
   language: Language,
-): readonly [StarterFile, StarterFile] {
-  const { name, diskBytes } = details;
-  const topology =
-    wishes.platform === 'tiup'
-      ? tiupFile(layout, wishes, name, language)
-      : kubernetesFile(layout, wishes, { name, pods: usualPods(diskBytes) }, language);
+): string[] {
+  const isTiUP = platform === 'tiup';
+  const levels = {
+    zone: isTiUP ? 'zone' : 'topology.kubernetes.io/zone',
+    machine: 'host',
+    nothing: 'none',
+  } as const;
+  const disk = diskBytes === undefined ? '' : `, disk: ${printBytes(diskBytes)}`;
   return [
-    { name, text: topology },
-    { name: planPath(name), text: planFile(layout, wishes, diskBytes, language) },
+    'workload:',
+    ...comment('data', language, 2),
+    `  data: ${data}`,
+    'objectives:',
+    ...comment('objective', language, 2),
+    `  survive: ${levels[survive]}`,
+    ...(isTiUP
+      ? [
+          ...comment('hardware', language, 0),
+          'hardware:',
+          ...(isShared
+            ? [`  default: { cpu: 16, memory: 64 GB${disk} }`]
+            : [
+                '  default: { cpu: 16, memory: 64 GB, disk: 500 GB }',
+                `  tikv: { cpu: 16, memory: 64 GB${disk} }`,
+              ]),
+        ]
+      : []),
   ];
 }
 
 function diskOf(wishes: Wishes): number | undefined {
-  return diskFor((diskBytes) =>
-    write(layOut(wishes), wishes, { name: 'topology.yaml', diskBytes }, 'en').map(({ name, text }) => ({
-      path: name,
-      text,
-    })),
-  );
+  return diskFor((diskBytes) => write(wishes, { name: usualNames.tiup, diskBytes }, 'en'));
 }
 
 /** The fewest machines whose files the judge accepts. */

@@ -1,6 +1,7 @@
 import { basename, dirname, join } from 'node:path';
 import { message, render } from '#core/base/messages/message';
 import { toJson } from '#core/model/results/json';
+import { countedStart } from '#core/service/design/counted-start';
 import { beginCluster, type NewFiles, type StarterOptions } from '#core/service/starter/begin';
 import { platforms, survivals } from '#core/service/starter/wishes';
 import {
@@ -34,8 +35,8 @@ const answerFlags: readonly Flag[] = [
     type: 'text',
     placeholder: 'N',
     about: {
-      en: 'how many machines, or their addresses, separated by commas (default: 3)',
-      'zh-cn': '机器数量，或以逗号分隔的机器地址（默认：3）',
+      en: 'how many machines, or their addresses, separated by commas (default: enough for --data and --qps, else 3)',
+      'zh-cn': '机器数量，或以逗号分隔的机器地址（默认：按 --data 和 --qps 计算，否则为 3）',
     },
   },
   {
@@ -64,6 +65,15 @@ const answerFlags: readonly Flag[] = [
     about: {
       en: 'how much data it will hold, one copy with indexes (default: 500 GB)',
       'zh-cn': '需要存储的数据量，单副本，含索引（默认：500 GB）',
+    },
+  },
+  {
+    name: 'qps',
+    type: 'text',
+    placeholder: 'N',
+    about: {
+      en: 'the peak QPS, such as 40k, in place of --machines',
+      'zh-cn': '峰值 QPS，例如 40k；不能与 --machines 同时使用',
     },
   },
 ];
@@ -126,8 +136,15 @@ async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode
   return exitCode.clean;
 }
 
-/** Answers every question by its flag, or as is suggested. */
+/** Answers every question by its flag, or as is suggested. A workload without --machines goes to the search of `design`. */
 function filesFrom(flags: FlagValues, options: StarterOptions): NewFiles | Refusal {
+  const given = answerFlags.map(({ name }) => [name, flags.text(name)]);
+  const counted = countedStart(Object.fromEntries(given), options);
+  if (counted !== undefined && 'files' in counted) return counted.files;
+  if (counted !== undefined) {
+    const { flag, problem } = counted;
+    return refuse(flag === undefined ? problem : message(words.wrongAnswer, { flag: `--${flag}`, problem }));
+  }
   const answers: Record<string, string> = {};
   for (;;) {
     const next = beginCluster(answers, options);
