@@ -12,6 +12,12 @@ import { shellWord } from '../actions/shell';
 import { comparisonOf, designNames } from './design-comparison';
 import { left, right, type SummaryOptions, summaryOf } from './parts';
 
+/** A `PriceSource` in one line. */
+export const priceSourceText: Template = {
+  en: '{what} prices: {terms}, {date}, from {source}',
+  'zh-cn': '{what} 价格：{terms}，{date}，来源 {source}',
+};
+
 const messages = {
   cheapest: { en: 'the cheapest design', 'zh-cn': '成本最低的方案' },
   replicas: { en: '{replicas} replicas', 'zh-cn': '{replicas} 副本' },
@@ -27,10 +33,6 @@ const messages = {
   machines: { en: '{machines} machines', 'zh-cn': '{machines} 台机器' },
   besideTidb: { en: 'on the machines of TiDB', 'zh-cn': '与 TiDB 混部' },
   total: { en: 'Total', 'zh-cn': '合计' },
-  source: {
-    en: '{what} prices: {terms}, {date}, from {source}',
-    'zh-cn': '{what} 价格：{terms}，{date}，来源 {source}',
-  },
   simulated: {
     en: 'In a simulated failure of {failure}, service is back within {time}.',
     'zh-cn': '模拟 {failure} 故障，服务在 {time}内恢复。',
@@ -104,7 +106,7 @@ export function designSummary(result: DesignResult, options: DesignSummaryOption
           table: tableOf(first, format),
           comparison: comparisonOf(result.designs, format),
           notes: [
-            ...result.priceSources.map((one) => format(messages.source, { ...one })),
+            ...result.priceSources.map((one) => format(priceSourceText, { ...one })),
             ...result.notes,
             ...simulatedRemark(first, language),
             ...result.objectiveCosts.map(({ text }) => text + (language === 'en' ? '.' : '。')),

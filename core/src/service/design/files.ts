@@ -17,6 +17,7 @@ import { type Candidate, type Choice, choicesOf, groupsOf } from './candidate';
 import type { Role } from './catalogue';
 import { leaderFiles } from './leaders';
 import { planLines } from './plan-lines';
+import { priceComments } from './price-notes';
 import { nodesOn, tidbMemoryBesidePd } from './sharing';
 import { levelOf, type Wish } from './wish';
 
@@ -44,6 +45,7 @@ export function filesOf(wish: Wish, candidate: Candidate): InputFile[] {
   // A manifest names its zones, but not their regions.
   const sites = candidate.places.map(({ zone, region = '' }) => ({ zone, region }));
   const plan = [
+    ...priceComments(wish),
     ...planLines(wish.plan.root, {
       'objectives.survive': levelOf(wish),
       'objectives.budget': undefined,

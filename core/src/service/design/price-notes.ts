@@ -1,5 +1,6 @@
 /** What an answer says about the prices of a built-in catalogue. */
 
+import { priceSourceText } from '../../answers/summary/design';
 import { awsInstances, awsOrigins, awsRegion } from '../../base/facts/aws';
 import { formatIn, type Message, message, type Template } from '../../base/messages/message';
 import type { Design, PriceSource } from '../../model/results/design-result';
@@ -35,6 +36,12 @@ export function priceSourcesOf(wish: Wish): PriceSource[] {
     terms: format(messages.terms, { region: awsRegion }),
     ...awsOrigins[kind],
   }));
+}
+
+/** The same as comments for the written plan, whose prices outlive the answer. */
+export function priceComments(wish: Wish): string[] {
+  const format = formatIn(wish.options.language);
+  return priceSourcesOf(wish).map((one) => `# ${format(priceSourceText, { ...one })}`);
 }
 
 /** What a buyer of these machines must know. */

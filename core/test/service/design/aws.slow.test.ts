@@ -54,6 +54,7 @@ describe('catalogue: aws', () => {
         assert.match(`${terms} ${date} ${source}`, /^us-east-1, on demand \d{4}-\d\d-\d\d \w/);
       const plan = files[1]?.text ?? '';
       assert.equal(/traffic: (.*)/.exec(plan)?.[1], traffic);
+      assert.equal(plan.match(/^# \w+ prices: us-east-1/gm)?.length, sources.length);
       assert.match(plan, /iops: 4000, bandwidth: 400 MiB\/s/);
     });
 });
