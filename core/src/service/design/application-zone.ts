@@ -20,7 +20,7 @@ export function exampleZones({ plan, options }: Wish, count: number): string[] {
 }
 
 /**
- * The fewest nodes that give the application's zone enough, if they are spread evenly and it takes the first that is left
+ * The fewest machines that give the application's zone enough, if they are spread evenly and it takes the first that is left
  * over. Stores are the same in all zones. Undefined without `workload.zone`.
  */
 export function evenCount(

@@ -202,10 +202,11 @@ export class MachineSearch {
           : one.component === role && !needsNodes(one),
     );
     if (lack !== undefined) return tooSmall(lack.resource);
-    const nodes = evenCount(wish, arrangement.places.length, role, smallest) ?? counter?.count(outlook) ?? 0;
-    return {
-      count: Math.max(least, Math.ceil(nodes / nodesOn(wish, role, hardware))),
-    };
+    const zones = new Set(arrangement.places.map(({ zone }) => zone)).size;
+    const machines =
+      evenCount(wish, zones, role, smallest) ??
+      Math.ceil((counter?.count(outlook) ?? 0) / nodesOn(wish, role, hardware));
+    return { count: Math.max(least, machines) };
   }
 }
 

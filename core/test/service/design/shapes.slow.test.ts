@@ -102,6 +102,13 @@ describe('the shapes of a design', function () {
     assert.match(cheapest(`${data}sharing: [tikv]\n`, 'host').topology, /isolation-level: host/);
   });
 
+  for (const survive of ['zone', 'rack']) {
+    it(`has as many machines with several stores in each ${survive} when the application has a zone`, () => {
+      const plan = (zone: string) => `workload: { data: 20 TB, qps: 5k${zone} }\nsharing: [tikv]\n`;
+      assert.equal(cheapest(plan(', zone: app'), survive).nodes, cheapest(plan(''), survive).nodes);
+    });
+  }
+
   it('says what sharing and a lower isolation level would change', () => {
     const [loose, pd, stores] = cheapest('workload: { data: 30 TB, qps: 5k }\n').alternatives();
     assert.match(loose ?? '', /^Without `isolation-level: zone`: It takes \d+ machines for TiKV/);
