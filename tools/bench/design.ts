@@ -16,7 +16,7 @@ function catalogue(): string {
   return `catalogue:\n${lines.join('\n')}\n`;
 }
 
-/** Processor time of `design`, with the checks and simulations of both designs. */
+/** Processor time of `design`, with the futures, checks and simulations of all designs. */
 export function measureDesign(): Figure[] {
   const workloads = [
     ['100 GB', '5k'],

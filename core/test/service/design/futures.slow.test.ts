@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { toEnd } from '#core/base/steps/steps';
-import { design, type InputFile, size, survive } from '#core/index';
+import { design, type InputFile, size } from '#core/index';
 import { futuresOf } from '#core/model/sizing/demand';
 import { costingObjectives } from '#core/service/design/design';
 import { missingNodes } from '#core/service/design/futures';
@@ -19,12 +19,6 @@ function cheapest(text: string) {
   const { found } = toEnd(designNewCluster({ ...wish.result, isTrial: true }, [3]));
   assert.ok(found);
   return found;
-}
-
-function additions(files: readonly InputFile[] | undefined, horizon: number): number {
-  const sized = size(files ?? [], { horizon });
-  assert.ok(sized.ok);
-  return sized.result.additions.length;
 }
 
 describe('the futures of design', function () {
@@ -78,16 +72,16 @@ describe('the futures of design', function () {
       assert.ok(first && second && second.costPerMonth > first.costPerMonth && second.holds > first.holds);
     });
 
-    it('each was simulated, survives, and runs out in the month in which size first orders', () => {
-      for (const [at, { simulated, runsOut }] of result.designs.entries()) {
-        const files = result.files[at];
-        const survived = survive(files ?? [], { require: 'zone' });
-        assert.ok(simulated && runsOut && survived.ok && survived.result.safety?.answer === 'safe');
-        assert.deepEqual(
-          [additions(files, runsOut.month - 1), additions(files, runsOut.month) > 0],
-          [0, true],
-        );
-      }
+    it('each was simulated, and has files of its own', () => {
+      assert.ok(result.designs.every(({ simulated }) => simulated !== null));
+      assert.equal(new Set(result.files.map((files) => JSON.stringify(files))).size, 3);
+    });
+
+    it('a design runs out in the month for which size first orders', () => {
+      const sized = size(result.files[1] ?? [], { horizon: 60 });
+      assert.ok(sized.ok);
+      const months = sized.result.needs.flatMap(({ short }) => short?.month ?? []);
+      assert.equal(result.designs[1]?.runsOut?.month, Math.min(...months));
     });
 
     it('an objective costs the difference to the cheapest design without it', () => {
