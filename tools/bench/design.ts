@@ -23,17 +23,23 @@ export function measureDesign(): Figure[] {
     ['8 TB', '40k'],
     ['1 PB', '1M'],
   ];
-  return workloads.map(([data, qps]) => {
+  let most = 0;
+  const times = workloads.map(([data, qps]): Figure => {
     const start = process.cpuUsage();
-    const answer = toEnd(
-      designing(
-        { path: 'shop.plan.yaml', text: catalogue() },
-        { language: 'en', flags: { data, qps, survive: 'zone' } },
-      ),
+    const steps = designing(
+      { path: 'shop.plan.yaml', text: catalogue() },
+      { language: 'en', flags: { data, qps, survive: 'zone' } },
     );
+    const answer = toEnd(steps, () => {
+      most = Math.max(most, process.memoryUsage.rss());
+    });
     if (!answer.ok || !answer.result.result.ok) throw new Error(`no design for ${data}`);
     const { user, system } = process.cpuUsage(start);
     const name = `design for ${data} from 400 kinds of machine`;
     return { name, unit: 'ms', aim: 2000, values: [(user + system) / 1000] };
   });
+  return [
+    ...times,
+    { name: 'memory of the process at the most in them', unit: 'MiB', aim: 286, values: [most / 2 ** 20] },
+  ];
 }

@@ -27,7 +27,7 @@ const messages = {
   limit: { en: 'First limit', 'zh-cn': '最先达到上限' },
   later: { en: '{name} {resource}, month {month}', 'zh-cn': '{name} {resource}，第 {month} 个月' },
   now: { en: '{name} {resource}, now', 'zh-cn': '{name} {resource}，现已达到' },
-  never: { en: '{name} {resource}, not reached', 'zh-cn': '{name} {resource}，不会达到' },
+  never: { en: '{name} {resource}, not reached', 'zh-cn': '{name} {resource}，未达到' },
   holds: { en: 'Holds in', 'zh-cn': '够用的概率' },
   futures: { en: '{share} of futures', 'zh-cn': '{share}' },
 } satisfies Record<string, Template>;

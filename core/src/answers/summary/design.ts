@@ -1,6 +1,7 @@
 /** The summary of `design`: what to buy, where it stands and what it costs. */
 
 import { type Format, formatIn, type Language, type Template } from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printNumber } from '../../base/units/print';
 import { printDuration } from '../../model/results/amounts';
 import type { Design, DesignNodes, DesignResult } from '../../model/results/design-result';
@@ -45,6 +46,8 @@ const messages = {
     en: 'Five replicas keep their majority if any two machines fail.',
     'zh-cn': '五副本在任意两台机器故障时仍保持多数派。',
   },
+  sentence: { en: '{text}.', 'zh-cn': '{text}。' },
+  written: { en: '{folder} has the design “{name}”.', 'zh-cn': '{folder} 中是“{name}”方案。' },
   others: { en: 'the other designs', 'zh-cn': '其他方案' },
   rejected: { en: 'Rejected', 'zh-cn': '未采用的方案' },
   rejectedContents: { en: 'what was rejected', 'zh-cn': '未采用的方案' },
@@ -70,12 +73,14 @@ export interface DesignSummaryOptions extends SummaryOptions {
   readonly input: readonly string[];
   /** The folder that the files were written to. */
   readonly output?: string | undefined;
+  /** The design that was written. Default: the cheapest. */
+  readonly chosen?: Design['name'] | undefined;
   /** The path of today's topology. */
   readonly from?: string | undefined;
 }
 
 export function designSummary(result: DesignResult, options: DesignSummaryOptions): Summary {
-  const { language } = options;
+  const { language, output, chosen = 'cheapest' } = options;
   const format = formatIn(language);
   const [first, ...others] = result.designs;
   const rejected: Section = {
@@ -85,6 +90,7 @@ export function designSummary(result: DesignResult, options: DesignSummaryOption
     items: result.rejected.map((one) => format(messages.reason, one)),
   };
   const horizon = format(messages.horizon, { horizon: result.horizon });
+  const costs = result.objectiveCosts.map(({ text }) => format(messages.sentence, { text }));
   const parts =
     first === undefined
       ? {
@@ -106,10 +112,13 @@ export function designSummary(result: DesignResult, options: DesignSummaryOption
           table: tableOf(first, format),
           comparison: comparisonOf(result.designs, format),
           notes: [
+            ...(output === undefined || chosen === 'cheapest'
+              ? []
+              : [format(messages.written, { folder: output, name: format(designNames[chosen]) })]),
             ...result.priceSources.map((one) => format(priceSourceText, { ...one })),
             ...result.notes,
             ...simulatedRemark(first, language),
-            ...result.objectiveCosts.map(({ text }) => text + (language === 'en' ? '.' : '。')),
+            ...(costs.length === 0 ? [] : [costs.join(punctuation[language].sentence)]),
             format(messages.futures),
           ].map((text) => ({ text })),
           next: result.designs.some(({ nodes }) => nodes.some(({ added }) => added > 0))

@@ -14,6 +14,7 @@ const messages = {
   p99: { en: 'A p99 of {time}: {price}', 'zh-cn': 'p99 不超过 {time}：{price}' },
   rto: { en: 'Recovery within {time}: {price}', 'zh-cn': '在 {time} 内恢复：{price}' },
   free: { en: 'no extra cost', 'zh-cn': '无额外成本' },
+  traffic: { en: 'traffic between zones', 'zh-cn': '跨可用区流量' },
   larger: { en: 'other machines', 'zh-cn': '更换机型' },
 } satisfies Record<string, Template>;
 
@@ -32,6 +33,10 @@ export function* objectiveCosts(wish: Wish, found: Found, search: Search): Steps
     if (without !== undefined) costs.push(costOf(wish, objective, found.design, without.design));
   }
   return costs;
+}
+
+function trafficOf({ costPerMonth, s3CostPerMonth = 0, nodes }: Found['design']): number {
+  return costPerMonth - s3CostPerMonth - sum(nodes.map((one) => one.costPerMonth));
 }
 
 function costOf(
@@ -53,8 +58,10 @@ function costOf(
   const added = nodes.flatMap(({ component, count }) =>
     count > 0 ? `+${count} ${componentNames[component]}` : [],
   );
+  const machinesOf = (own: Found['design']) => own.nodes.map(({ machine }) => machine).join();
   const parts = [
-    ...(added.length > 0 ? added : [format(messages.larger)]),
+    ...(added.length > 0 || machinesOf(design) === machinesOf(without) ? added : [format(messages.larger)]),
+    ...(trafficOf(design) > trafficOf(without) + 0.5 ? [format(messages.traffic)] : []),
     `+${printShare(Math.max(0.01, Math.round(100 * share) / 100))}`,
   ];
   const text = format(messages[objective], {

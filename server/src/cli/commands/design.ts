@@ -193,8 +193,8 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const answer = toEnd(steps, (share) => progress.reached(share));
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer.result;
+  const at = result.designs.findIndex(({ name }) => name === chosen);
   if (output !== undefined) {
-    const at = result.designs.findIndex(({ name }) => name === chosen);
     if (result.ok && at < 0 && chosen === 'safer') return refuse(message(messages.noSafer));
     // Where no design has less regret than the cheapest, that one is meant.
     const files = (answer.result.files[Math.max(0, at)] ?? []).map(({ path, text }) => ({
@@ -211,11 +211,19 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   ];
   const page = flags.text('html');
   if (page !== undefined) {
-    const html = designPage(answer.result, { language, input, output, from });
+    const html = designPage(answer.result, {
+      language,
+      input,
+      output,
+      from,
+      chosen: result.designs[at]?.name,
+    });
     const problem = await writePage(html, page, terminal.cwd);
     if (problem !== undefined) return refuse(problem);
     terminal.err(`${render(message(words.written, { path: page }), language)}\n`);
   }
-  printAnswer(call, result, () => designSummary(result, { language, input, output, from }));
+  printAnswer(call, result, () =>
+    designSummary(result, { language, input, output, from, chosen: result.designs[at]?.name }),
+  );
   return result.ok ? exitCode.clean : exitCode.findings;
 }
