@@ -29,15 +29,10 @@ describe('every command', () => {
   const tests: Record<string, () => void | Promise<void>> = {
     design() {
       assert.match(
-        output('design --data 500GB --qps 5k --output cluster'),
-        /^✓ 3 TiKV, 2 TiDB and 3 PD survive the loss of any one host .* Relative cost .* Total 8 /,
+        output('design --data 500GB --qps 5k --output cluster --choose safer'),
+        /^✓ 3 TiKV, 2 TiDB and 3 PD survive the loss of any one host .* Total 8 .* Holds in .* cluster has the design “Safer”/,
       );
-      assert.match(read('cluster/topology.yaml'), /^# TiDB on 8 machines/);
-      assert.match(
-        output('design --data 500GB --qps 5k --output safer --choose safer'),
-        /safer has the design “Safer”/,
-      );
-      assert.match(read('safer/topology.yaml'), /^# TiDB on 8 machines in 3 zones/);
+      assert.match(read('cluster/topology.yaml'), /^# TiDB on 8 machines in 3 zones/);
     },
     new() {
       output('new --machines 9 --zones 3 --output topology.yaml');
