@@ -43,7 +43,7 @@ sites: [{ zone: e, region: east }, { zone: w, region: west }, { zone: n, region:
   'TiFlash on its own disks': tiflash,
   'TiFlash on S3': `workload: { qps: 2000, tables: [{ rows: 5e10, row: 200 B, tiflash: 2 }] }
 prices: { s3: 0.001 USD/GB/month }
-catalogue: [{ name: any, cpu: 48, memory: 192 GiB, disk: 1 TB, price: 1 USD/h }] # example prices`,
+catalogue: [{ name: big, cpu: 48, memory: 192 GiB, disk: 1 TB, price: 1 USD/h }] # example prices`,
 };
 
 /** Without a namespace, so that one plan serves both shells. */

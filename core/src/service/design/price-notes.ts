@@ -11,7 +11,7 @@ const messages = {
   instances: { en: 'Instance', 'zh-cn': '实例' },
   volumes: { en: 'Volume', 'zh-cn': '云盘' },
   traffic: { en: 'Traffic', 'zh-cn': '流量' },
-  s3: { en: 'S3', 'zh-cn': 'S3' },
+  s3: { en: 'S3', 'zh-cn': 'S3 存储' },
   terms: { en: '{region}, on demand', 'zh-cn': '{region}，按需付费' },
   left: {
     en: 'The cost leaves out boot disks, load balancers, backups, EKS, taxes and discounts.',

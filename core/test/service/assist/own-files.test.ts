@@ -64,6 +64,7 @@ describe('completion', () => {
       'reads',
       'statements',
       'replicaRead',
+      'zone',
       'tables',
     ]);
     assert.ok(labels('|').includes('objectives'));
