@@ -25,7 +25,7 @@ export type DesignAnswer = { readonly problem: string } | DesignPage;
 /** A button of the page with `data-design` chooses the design with that index. */
 export interface DesignPage extends ReportAnswer {
   readonly summary: string;
-  /** Empty where no design meets the plan. The first file of each is its topology, the second its plan. */
+  /** Empty where no design meets the plan. The first file of each is its topology. */
   readonly designs: readonly {
     readonly label: string;
     readonly detail: string;

@@ -1,7 +1,7 @@
 /** The designs for a plan side by side, each with its drawing and a button that an editor answers. */
 
 import { type DesignSummaryOptions, designSummary, machineText } from '#core/answers/summary/design';
-import { factsOf } from '#core/answers/summary/design-comparison';
+import { designNames, factsOf } from '#core/answers/summary/design-comparison';
 import { formatIn, type Template } from '#core/base/messages/message';
 import type { Design, DesignResult } from '#core/model/results/design-result';
 import { topologyOf } from '#core/model/results/topology';
@@ -22,7 +22,6 @@ export const designTitle: Template = { en: 'Designs', 'zh-cn': '设计方案' };
 
 const messages = {
   write: { en: 'Write this design', 'zh-cn': '生成此方案的文件' },
-  horizon: { en: 'for {horizon} months', 'zh-cn': '满足未来 {horizon} 个月' },
 } satisfies Record<string, Template>;
 
 const style = `
@@ -61,17 +60,27 @@ export function designPage(
 ): string {
   const { language, input } = options;
   const view = { id: 'design', language };
-  // The cards stand in for both tables.
+  // The cards stand in for both tables. That of the first design is folded, as those of the others are.
   const { table, comparison, ...summary } = designSummary(result, { ...options, input: input ?? [] });
-  const next = summary.next.filter(({ commands }) => input !== undefined || commands.length === 0);
+  const first = table === undefined ? [] : [{ id: 'cheapest', title: designNames.cheapest[language], table }];
+  const shown = {
+    ...summary,
+    // A page leaves out the first and the last part.
+    subject: ['', ...summary.subject, ''],
+    next: summary.next.filter(({ commands }) => input !== undefined || commands.length === 0),
+    sections: [...first, ...summary.sections],
+  };
   const cards = result.designs.map((design, at) => card(design, at, result, files[at] ?? [], view));
-  const lead =
+  const designs =
     cards.length === 0
       ? undefined
       : html`<div class="designs">${cards}</div>${designPlot(result.designs, language)}`;
-  const horizon = formatIn(language)(messages.horizon, { horizon: result.horizon });
-  const body = html`<main><h1 class="unseen">${designTitle[language]}</h1><h2 class="unseen">${result.summary}</h2>
-${summaryBlock({ ...summary, subject: ['', horizon, ''], next }, view, undefined, lead)}</main>`;
+  // Where the answer is in doubt, the notes say why, and come before the buttons.
+  const block =
+    result.outcome.status === 'ok'
+      ? summaryBlock(shown, view, undefined, designs)
+      : summaryBlock(shown, view, designs);
+  const body = html`<main><h1 class="unseen">${designTitle[language]}</h1><h2 class="unseen">${result.summary}</h2>${block}</main>`;
   return wholePage(designTitle[language], language, pageStyle + style, body);
 }
 

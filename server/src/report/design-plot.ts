@@ -28,6 +28,11 @@ export const plotStyle = `
 .plot circle { fill: var(--design); }
 .plot text { fill: var(--faint); font-size: 11.5px; }
 .plot .dot text { fill: var(--fg); font-size: 12.5px; font-weight: 600; stroke: var(--bg); stroke-width: 6; paint-order: stroke; }
+@media (max-width: 640px) {
+  .plot { grid-template-columns: minmax(0, 1fr); }
+  .plot p { text-align: left; }
+  .plot .dot { height: 32px; min-height: 0; }
+}
 `;
 
 export function designPlot(designs: readonly Design[], language: Language): Markup | undefined {
@@ -40,7 +45,7 @@ export function designPlot(designs: readonly Design[], language: Language): Mark
   const row = (design: Design) => {
     const { name, cost, survives, holds } = designWords(design, language);
     const at = x(design.costPerMonth);
-    const side = share(design.costPerMonth) > 0.45 ? html`dx="-12" text-anchor="end"` : html`dx="12"`;
+    const side = share(design.costPerMonth) > 0.5 ? html`dx="-12" text-anchor="end"` : html`dx="12"`;
     return html`<p>${survives}<small>${holds}</small></p><svg class="dot ${design.name}" width="100%" height="44" role="img" aria-label="${name} · ${cost}">${grid}<line class="stem" x2="${at}" y1="50%" y2="50%"/><circle cx="${at}" cy="50%" r="6"/><text x="${at}" y="50%" dy="4" ${side}>${name} · ${cost}</text></svg>`;
   };
   const labels = ticks.map(

@@ -132,10 +132,17 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await designs.getByRole('region', { name: 'Safer' }).getByRole('button', { name: 'Write' }).click();
     await verdict(page, /Survives the loss of any one zone.*5 replicas/);
     await screenshot('design-written');
+    await page.getByRole('tab', { name: 'topology.plan.yaml' }).click();
+    await page
+      .locator('.editor:visible .cm-content')
+      .fill(
+        'workload: { data: 1 TB, zone: a }\nobjectives: { survive: zone }\nsites: [{ zone: a }, { zone: b }, { zone: c }]\n',
+      );
     await page.getByRole('button', { name: 'Design…' }).click();
     await dialog.getByRole('button', { name: /Kubernetes/ }).click();
     await designs.getByRole('button', { name: 'Write' }).first().click();
     await page.locator('.editor:visible', { hasText: 'TidbCluster' }).waitFor();
+    await page.getByRole('tab', { name: 'leaders.sh' }).waitFor();
   });
   await tally.step('a scenario of a sample is played from the menu', async () => {
     await page.locator('#samples').selectOption('scenarios');

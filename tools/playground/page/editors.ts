@@ -17,7 +17,12 @@ interface Editor {
   readonly view: EditorView;
 }
 
-const languages = { yaml: () => yaml(), json: () => json(), sql: () => sql({ dialect: MySQL }) };
+const languages = {
+  yaml: () => yaml(),
+  json: () => json(),
+  sql: () => sql({ dialect: MySQL }),
+  sh: () => [],
+};
 
 /** An address is one word: to select, and to rename. */
 const wholeAddresses = EditorState.languageData.of(() => [{ wordChars: '.-' }]);
