@@ -29,10 +29,11 @@ describe('every command', () => {
   const tests: Record<string, () => void | Promise<void>> = {
     design() {
       assert.match(
-        output('design --data 500GB --qps 5k --output cluster --choose safer'),
+        output('design --data 500GB --qps 5k --output cluster --choose safer --html designs.html'),
         /^✓ 3 TiKV, 2 TiDB and 3 PD survive the loss of any one host .* Total 8 .* Holds in .* cluster has the design “Safer”/,
       );
       assert.match(read('cluster/topology.yaml'), /^# TiDB on 8 machines in 3 zones/);
+      assert.match(read('designs.html'), /<h3>Cheapest<.*class="topology".*Cost against safety/s);
     },
     new() {
       output('new --machines 9 --zones 3 --output topology.yaml');
