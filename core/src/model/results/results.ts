@@ -8,6 +8,7 @@ import type { NextStep } from './next-step';
 import type { AnswerOutcome } from './outcome';
 import type { Resource } from './resource';
 import type { Safety } from './safety';
+import type { CatchUp, WrittenResult } from './writes-result';
 
 export interface CheckResult {
   readonly schema: 'regionwise/check/1';
@@ -210,7 +211,7 @@ export interface DataClassResult {
   readonly assumptions: readonly string[];
 }
 
-export interface SimulateResult extends Warned {
+export interface SimulateResult extends Warned, Partial<WrittenResult> {
   readonly schema: 'regionwise/simulate/1';
   readonly cluster: string;
   readonly path: string;
@@ -370,6 +371,10 @@ export interface SimulatedStore {
   readonly after: StoreMoment;
   /** When it crossed PD's low-space line, by default 80 %; null where it did not. */
   readonly fullAtMs: number | null;
+  /** When it reached `storage.reserve-space`, where data is written and it does. */
+  readonly refusesAtMs?: number;
+  /** Where data is written and the store has returned; of all its returns together. */
+  readonly catchUp?: CatchUp;
 }
 
 export interface CurvePoint {
