@@ -3,6 +3,7 @@
 import type { Language } from '../../base/messages/message';
 import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';
+import { sum } from '../../model/sizing/intervals';
 import type { World } from '../../simulator/pd/world';
 import { Teller } from './teller';
 import { type Blocked, type Reason, wantOf } from './want';
@@ -55,7 +56,7 @@ export function obstaclesOf(
     .sort(([, a], [, b]) => b.count - a.count)
     .map(([reason, { want, count }]) => ({
       reason,
-      regions: Math.round((count / all) * lacking.length * world.weight),
+      regions: Math.round((count / all) * sum(lacking.map(({ id }) => world.weightOf(id))) * world.weight),
       sentence: teller.tell(reasonMessage(want, teller)),
       want,
     }));

@@ -69,6 +69,11 @@ export function endingOf(played: Played, layout: Layout, language: Language): En
   };
 }
 
+/** The Regions of the cluster, after all splits and merges. */
+export function regionsAtEnd({ stage: { world } }: Played): number {
+  return Math.round(world.totalWeight * world.weight);
+}
+
 function worstFirst(a: Scene, b: Scene): number {
   const stops = ({ service }: Scene) => Number(stopsService(service));
   return (

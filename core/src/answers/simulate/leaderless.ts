@@ -7,8 +7,7 @@ import { type SharePoint, shareCurve } from '../../simulator/play/shares';
 
 /** The share of the Regions without a quorum or a leader. Elections under way at the end are followed to theirs. */
 export function unavailableOf({ stage }: Played): SharePoint[] {
-  const share = 1 / stage.world.regions.length;
-  return shareCurve([stage.gaps.all.map(({ fromMs, toMs }) => ({ fromMs, toMs, share }))]);
+  return shareCurve([stage.gaps.all]);
 }
 
 /** The length in ms that `share` of the gaps stay within; 0 without gaps. */

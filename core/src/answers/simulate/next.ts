@@ -6,7 +6,7 @@ import { nodesIn } from '../../simulator/play/script/script';
 import { lowSpace, obstacleOf } from '../diagnosis/advice/obstacle';
 import { stepsFrom } from '../diagnosis/advice/reached';
 import type { Trouble, TroubleObstacle } from '../diagnosis/advice/trouble';
-import type { Ending } from './ending';
+import { type Ending, regionsAtEnd } from './ending';
 
 export function nextStepsOf(ending: Ending): readonly NextStep[] {
   const { cluster, script, last, obstacles, stuck, language } = ending;
@@ -25,7 +25,7 @@ export function nextStepsOf(ending: Ending): readonly NextStep[] {
       service: last.service,
       noQuorum: last.noQuorum,
       lost: last.lost,
-      missing: obstacles.reduce((sum, { regions }) => sum + regions, 0) / cluster.data.regions,
+      missing: obstacles.reduce((sum, { regions }) => sum + regions, 0) / regionsAtEnd(ending),
       obstacles: [...blocked.flatMap(({ want }) => obstacleOf(cluster, want)), ...lastingFaults(ending)],
       hindsight: hindsightOf(ending),
     },

@@ -124,7 +124,7 @@ export function operationName({ operation: { what, subject } }: Progress): Messa
 }
 
 export function operationResults(ending: Ending): OperationResult[] {
-  const { weight } = ending.stage.world;
+  const { world } = ending.stage;
   return ending.operations.map((progress) => {
     const { operation, startsMs, endsMs, moves, leaders } = progress;
     const bottleneck = bottleneckOf(ending, progress);
@@ -133,9 +133,9 @@ export function operationResults(ending: Ending): OperationResult[] {
       subject: operation.subject,
       startsMs: startsMs ?? null,
       endsMs: endsMs === undefined ? null : Math.round(endsMs),
-      regions: Math.round(moves.length * weight),
-      bytes: ending.stage.world.bytesOf(moves),
-      leaders: Math.round(leaders * weight),
+      regions: Math.round(world.regionsOf(moves)),
+      bytes: world.bytesOf(moves),
+      leaders: Math.round(leaders * world.meanWeight),
       bottleneck: bottleneck === undefined ? null : render(bottleneck, ending.language).trim(),
       blockedBy: endsMs === undefined ? whyOpen(ending, progress) : null,
     };

@@ -31,7 +31,6 @@ import { lossMessages } from './sentence';
 /** `rtoMs`: the plan's objective. */
 export function resultOf(ending: Ending, rtoMs: number | undefined): SimulateResult {
   const { script, cluster, stage, failures, healsMs, language, last } = ending;
-  const { world } = stage;
   const stores = storesOf(ending);
   const client = clientOf(stage);
   const unavailable = unavailableOf(ending);
@@ -94,7 +93,7 @@ export function resultOf(ending: Ending, rtoMs: number | undefined): SimulateRes
     events: timeline(ending, stores, client.recoveredMs),
     curve: ending.curve.map(({ tMs, underReplicated, usedBytes }) => ({
       tMs,
-      underReplicated: underReplicated / (world.regions.length * world.weight),
+      underReplicated,
       usedShare: stores.map(({ capacityBytes }, place) => (usedBytes[place] ?? 0) / capacityBytes),
     })),
     ...(!knowsFill(ending) ? {} : { lowSpaceRatio: cluster.view.config.schedule.lowSpaceRatio }),

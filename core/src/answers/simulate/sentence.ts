@@ -7,11 +7,12 @@ import { ifIsolationAllows } from '../../model/description/untold-labels';
 import { printBytes, printDuration } from '../../model/results/amounts';
 import { percent } from '../../model/results/percent';
 import type { SimulatedStore } from '../../model/results/results';
+import { sum } from '../../model/sizing/intervals';
 import { togetherMessage, togetherShare } from '../../simulator/pd/together';
 import { nodesIn, silences } from '../../simulator/play/script/script';
 import { repairWords } from '../diagnosis/words/repair';
 import { perhapsFailed, untoldPlace } from '../survive/untold-place';
-import type { Ending } from './ending';
+import { type Ending, regionsAtEnd } from './ending';
 import { electionsOf, rtoOf } from './leaderless';
 import { limitMessage } from './operations';
 import { repairSoFar } from './repair-result';
@@ -163,7 +164,7 @@ function quorums(ending: Ending): Message[] {
   const rto = rtoOf(ending);
   if (rto === null) return parts;
   const share = percent(
-    new Set(electionsOf(ending).map(({ region }) => region)).size / stage.world.regions.length,
+    Math.min(1, sum([...new Map(electionsOf(ending).map((gap) => [gap.region, gap.share])).values()])),
     language,
   );
 
@@ -207,7 +208,7 @@ function healing(ending: Ending): Message[] {
     ...rebuilding(ending),
     ...(wasAway ? [message(wasGivenUp ? said.backLater : said.back, { time })] : []),
     ...obstacles.map(({ regions, sentence }) =>
-      message(repairWords.stays, { share: percent(regions / cluster.data.regions, language), why: sentence }),
+      message(repairWords.stays, { share: percent(regions / regionsAtEnd(ending), language), why: sentence }),
     ),
     ...(hasFailover ? [message(repairWords.failover)] : []),
     ...togetherMessage(togetherShare(cluster, layout.regions, stage.world.regions), language),

@@ -47,11 +47,11 @@ export function balanceRegions(
 }
 
 /** PD tolerates a difference of so many Regions; a played Region stands for several of them. */
-function withPlayedTolerance({ now, weight }: World): ClusterView {
+function withPlayedTolerance({ now, weight, grain }: World): ClusterView {
   const most = now.stores.reduce((count, { regionCount }) => Math.max(count, regionCount), 0);
   const tolerantSizeRatio = Math.max(
     1,
-    tolerantRatio(now.config, { resource: 'region', policy: 'size' }, most) / weight,
+    tolerantRatio(now.config, { resource: 'region', policy: 'size' }, most) / (weight * grain),
   );
   return { ...now, config: { ...now.config, schedule: { ...now.config.schedule, tolerantSizeRatio } } };
 }
@@ -65,7 +65,7 @@ export function* balancingLeaders(world: World, choose: Choose, most: number): G
   const { schedule } = world.now.config;
   // Where a played leader stands for several, five of them are too many to tolerate.
   const tolerantSizeRatio =
-    schedule.tolerantSizeRatio === 0 && world.weight > 1 ? 1 : schedule.tolerantSizeRatio;
+    schedule.tolerantSizeRatio === 0 && world.meanWeight > 1 ? 1 : schedule.tolerantSizeRatio;
   const config = { ...world.now.config, schedule: { ...schedule, tolerantSizeRatio } };
   const tooMany = leadersTooMany(world);
   let moved = 0;
@@ -127,7 +127,7 @@ function roundOf(world: World, view: ClusterView, choose: Choose, influence: Inf
     choose,
     search: searchSome,
     influence,
-    averageRegionSizeMib: world.regions[0]?.approximateSizeMib ?? 1,
+    averageRegionSizeMib: world.sizeMib * world.grain,
     ranges: allKeys,
   };
 }

@@ -7,6 +7,8 @@ import type { World } from './world';
 /** A Region whose leader has changed, or is missing. */
 export interface Election {
   readonly before: Region;
+  /** Of all Regions, 0..1. */
+  readonly share: number;
   readonly hasQuorum: boolean;
   readonly voters: number;
   /** Voters that are up. */
@@ -33,7 +35,8 @@ export function elect(world: World, random: RandomStream, reaches?: Reaches): El
     if (candidates.some(({ storeId }) => storeId === leader?.storeId)) continue;
     const next = candidates[random.below(Math.max(1, candidates.length))] ?? null;
     if (next !== leader) world.put({ ...before, leader: next });
-    elections.push({ before, hasQuorum: next !== null, voters: voters.length, up: up.length });
+    const share = world.weightOf(before.id) / world.totalWeight;
+    elections.push({ before, share, hasQuorum: next !== null, voters: voters.length, up: up.length });
   }
   return elections;
 }
@@ -51,13 +54,17 @@ export interface Outage {
 export function outageOf(world: World, isGone: (storeId: number) => boolean): Outage {
   let [noQuorum, lost, degraded] = [0, 0, 0];
   for (const region of world.regions) {
+    const weight = world.weightOf(region.id);
     if (region.leader === null) {
-      noQuorum++;
-      if (region.peers.every((peer) => isLearner(peer) || peer.isWitness || isGone(peer.storeId))) lost++;
-    } else if (world.copiesOf(region) < region.peers.length) degraded++;
+      noQuorum += weight;
+      if (region.peers.every((peer) => isLearner(peer) || peer.isWitness || isGone(peer.storeId)))
+        lost += weight;
+    } else if (world.copiesOf(region) < region.peers.length) degraded += weight;
   }
-  const all = Math.max(1, world.regions.length);
-  return { noQuorum: noQuorum / all, lost: lost / all, degraded: degraded / all };
+  const all = world.totalWeight || 1;
+  // Sums of fractions are not exact.
+  const share = (part: number) => (part > all * (1 - 1e-9) ? 1 : part / all);
+  return { noQuorum: share(noQuorum), lost: share(lost), degraded: share(degraded) };
 }
 
 /** Leaders tell PD of the peers that have been silent for `afterMs`, and of no others. Returns the Regions concerned. */

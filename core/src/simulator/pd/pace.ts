@@ -11,6 +11,7 @@ import {
 } from '../../engines/placement/controller/store-limit';
 import type { Description } from '../../model/description/describe';
 import type { LimitKind } from '../../model/description/store-limits';
+import { type Size, usualSize } from './holdings';
 
 /** Heartbeats between the steps of an operator. Ours, from PD's push intervals. */
 const operatorMs = 1000;
@@ -34,6 +35,7 @@ export interface Move {
   /** The store that gets a copy, and the one that gives one up. */
   readonly target: number;
   readonly source: number;
+  readonly size: Size;
 }
 
 /** What moves wait for: a setting with its value, and on how many stores it counts. */
@@ -105,6 +107,8 @@ export class Pace implements Timing {
   sliceMs = 1;
   /** Moves that began although a store's limit was used up; an invariant of every play says that there are none. */
   overruns = 0;
+  /** By place: the bytes a second that writes leave of a disk for snapshots. */
+  readonly spareBytesPerSecond: Float64Array;
   private readonly down: Set<number>;
   /** When each store can take the next copy, give one up, and send one. */
   private readonly takes: Float64Array;
@@ -126,6 +130,7 @@ export class Pace implements Timing {
       new Set(stores.flatMap(({ state }, place) => (states.includes(state) ? [place] : [])));
     this.drained = placesIn('Offline');
     this.down = placesIn('Down', 'Disconnected');
+    this.spareBytesPerSecond = new Float64Array(stores.length).fill(Number.POSITIVE_INFINITY);
     this.takes = new Float64Array(stores.length);
     this.gives = new Float64Array(stores.length);
     this.sends = new Float64Array(stores.length);
@@ -145,7 +150,7 @@ export class Pace implements Timing {
       return { 'add-peer': rateOf('add-peer'), 'remove-peer': rateOf('remove-peer') };
     });
     const held = (data.regions * 3) / Math.max(1, stores.length * this.weight);
-    const quickestMs = Math.min(...stores.map((_, place) => this.takeMs(place)));
+    const quickestMs = Math.min(...stores.map((_, place) => this.takeMs(place, usualSize)));
     this.sliceMs = Math.ceil(Math.max(operatorMs, quickestMs * Math.max(1, Math.floor(held / slicesMost))));
   }
 
@@ -182,16 +187,16 @@ export class Pace implements Timing {
   }
 
   /** When an operator begins, and when it is done. Each limit has its own clock: waiting for one does not use up the others. */
-  move({ kind, sender, target, source }: Move): Trip {
+  move({ kind, sender, target, source, size }: Move): Trip {
     if (!this.hasRoom(target) || !this.canGive(source)) this.overruns++;
     const givenMs = this.gives[source] ?? this.nowMs;
-    if (source >= 0) this.gives[source] = givenMs + this.limitMs(source, 'remove-peer');
+    if (source >= 0) this.gives[source] = givenMs + this.limitMs(source, 'remove-peer') * size.regions;
     if (target < 0) return { fromMs: givenMs, toMs: givenMs };
     const fromMs = Math.max(givenMs, this.runs[kind], this.takes[target] ?? 0, this.sends[sender] ?? 0);
-    this.runs[kind] += this.runMs(kind);
-    this.takes[target] = (this.takes[target] ?? 0) + this.takeMs(target);
-    if (sender >= 0) this.sends[sender] = (this.sends[sender] ?? 0) + this.copyMs;
-    return { fromMs, toMs: fromMs + this.copyMs + operatorMs };
+    this.runs[kind] += this.runMs(kind, size);
+    this.takes[target] = (this.takes[target] ?? 0) + this.takeMs(target, size);
+    if (sender >= 0) this.sends[sender] = (this.sends[sender] ?? 0) + this.copyMsAt(sender) * size.bytes;
+    return { fromMs, toMs: fromMs + this.copyMsAt(target) * size.bytes + operatorMs };
   }
 
   /** Whether a limit is used up for now: what waits for it will be helped later. */
@@ -205,24 +210,24 @@ export class Pace implements Timing {
     const copies = moves.filter(({ target }) => target >= 0);
     const byStore = (name: Limit['name'], end: 'target' | 'source' | 'sender') => {
       const counts = new Map<number, number>();
-      for (const { [end]: place } of name === 'remove-peer' ? moves : copies)
-        if (place >= 0) counts.set(place, (counts.get(place) ?? 0) + 1);
       const isRate = name === 'add-peer' || name === 'remove-peer';
+      for (const { [end]: place, size } of name === 'remove-peer' ? moves : copies)
+        if (place >= 0) counts.set(place, (counts.get(place) ?? 0) + (isRate ? size.regions : size.bytes));
       const most = Math.max(...counts.values());
       // Balancing touches other stores too, a little.
       const stores = [...counts.values()].filter((count) => count > most / 4).length;
       return [...counts].map(([place, count]) => ({
         limit: {
           name,
-          value: isRate ? this.rateOf(place, name) : this.cluster.snapshotBytesPerSecond,
+          value: isRate ? this.rateOf(place, name) : this.snapshotRateAt(place),
           stores,
         },
-        busyMs: count * (isRate ? this.limitMs(place, name) : this.copyMs),
+        busyMs: count * (isRate ? this.limitMs(place, name) : this.copyMsAt(place)),
       }));
     };
     const ofPd = (['replica', 'region'] as const).map((kind) => ({
       limit: { name: `${kind}-schedule-limit` as const, value: this.operatorsOf(kind), stores: 0 },
-      busyMs: copies.filter((move) => move.kind === kind).length * this.runMs(kind),
+      busyMs: copies.reduce((sum, move) => (move.kind === kind ? sum + this.runMs(kind, move.size) : sum), 0),
     }));
     const all = [
       ...byStore('add-peer', 'target'),
@@ -234,8 +239,15 @@ export class Pace implements Timing {
     return all.sort((a, b) => b.busyMs - a.busyMs).find(({ busyMs }) => busyMs > 0)?.limit;
   }
 
-  private get copyMs(): number {
-    return (this.cluster.data.copyBytes * this.weight * 1000) / this.cluster.snapshotBytesPerSecond;
+  private snapshotRateAt(place: number): number {
+    return Math.min(
+      this.cluster.snapshotBytesPerSecond,
+      this.spareBytesPerSecond[place] ?? Number.POSITIVE_INFINITY,
+    );
+  }
+
+  private copyMsAt(place: number): number {
+    return (this.cluster.data.copyBytes * this.weight * 1000) / this.snapshotRateAt(place);
   }
 
   private rateOf(place: number, kind: LimitKind): number {
@@ -249,15 +261,17 @@ export class Pace implements Timing {
     return (60_000 / this.rateOf(place, kind)) * this.weight;
   }
 
-  private takeMs(place: number): number {
-    return Math.max(this.copyMs, this.limitMs(place, 'add-peer'));
+  private takeMs(place: number, { regions, bytes }: Size): number {
+    return Math.max(this.copyMsAt(place) * bytes, this.limitMs(place, 'add-peer') * regions);
   }
 
   private operatorsOf(kind: Kind): number {
     return this.cluster.view.config.schedule[`${kind}ScheduleLimit`];
   }
 
-  private runMs(kind: Kind): number {
-    return (operatorMs * this.weight + this.copyMs) / Math.max(1, this.operatorsOf(kind));
+  private runMs(kind: Kind, { regions, bytes }: Size): number {
+    return (
+      (operatorMs * this.weight * regions + this.copyMsAt(-1) * bytes) / Math.max(1, this.operatorsOf(kind))
+    );
   }
 }

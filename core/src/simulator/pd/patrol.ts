@@ -159,6 +159,7 @@ export function run(
     kind,
     target,
     source,
+    size: world.sizeOf(region.id),
     sender: region.leader === null ? -1 : world.place(region.leader.storeId),
   };
   const after = applyOperator(region, operator);

@@ -3,15 +3,16 @@
 import { assumedFill } from '../../base/facts/assumed-fill';
 import type { Choose } from '../../engines/placement/choice';
 import type { ClusterView } from '../../engines/placement/model/cluster-view';
-import { isLearner, type Region } from '../../engines/placement/model/region';
+import type { Region } from '../../engines/placement/model/region';
 import type { Store } from '../../engines/placement/model/store';
 import { DrawnRegions } from '../../engines/placement/settle/drawn-regions';
 import { isLowSpace, isUp } from '../../engines/placement/store/state';
 import { assumedDiskBytes, copyBytesOn } from '../../model/description/data';
 import type { Description } from '../../model/description/describe';
 import { otherBytesOf } from '../../model/description/fill';
-import type { Layout } from './layout/regions';
-import type { Timing } from './pace';
+import { type Held, hold, nothingHeld, type Size, usualSize } from './holdings';
+import { type Layout, regionMib } from './layout/regions';
+import type { Move, Timing } from './pace';
 
 /** A store at one moment, in figures of the whole cluster. */
 export interface Moment {
@@ -19,16 +20,6 @@ export interface Moment {
   readonly peers: number;
   readonly usedBytes: number;
 }
-
-/** Played copies on a store, by what PD counts them as. */
-interface Held {
-  peers: number;
-  leaders: number;
-  learners: number;
-  witnesses: number;
-}
-
-const mib = 1024 ** 2;
 
 /** Stores go by their places in the description. A played Region stands for several: it is as large as all of them. */
 export class World {
@@ -38,9 +29,19 @@ export class World {
   readonly weight: number;
   /** 1 for each store that is up. */
   readonly alive: Uint8Array;
-  private readonly sizeMib: number;
+  /** The sum of `weightOf` over all Regions. */
+  totalWeight: number;
+  /** The size of the Regions by which PD balances, as `Size.bytes`. */
+  grain = 1;
+  /** Ids of the Regions that the balancers leave to the hot-region scheduler. */
+  hotRegions: ReadonlySet<number> = new Set();
+  /** By place: bytes that a store has besides its copies, or has not yet of them. PD sees a change with `renewStores`. */
+  readonly extraBytes: Float64Array;
+  readonly sizeMib: number;
+  private readonly sizes: Size[];
   private readonly held: readonly Held[];
-  private readonly atStart: readonly Held[];
+  private readonly heldBy = (storeId: number) => this.held[this.place(storeId)];
+  private atStart: readonly Held[];
   /** By the id of a store. */
   private readonly placeOf: number[] = [];
   /** The stores on the disk of each. */
@@ -73,7 +74,10 @@ export class World {
     this.alive = Uint8Array.from(stores, ({ state }) =>
       state === 'Down' || state === 'Disconnected' ? 0 : 1,
     );
-    this.held = stores.map(() => ({ peers: 0, leaders: 0, learners: 0, witnesses: 0 }));
+    this.held = stores.map(nothingHeld);
+    this.extraBytes = new Float64Array(stores.length);
+    this.sizes = regions.map(() => usualSize);
+    this.totalWeight = regions.length;
     const size = { approximateSizeMib: this.sizeMib, approximateKeys: this.sizeMib * 10_000 };
     this.regions = regions.map((region) => ({ ...region, ...size }));
     for (const region of this.regions) this.count(region, 1);
@@ -187,12 +191,33 @@ export class World {
   }
 
   /** Bytes that these moves bring to their targets. */
-  bytesOf(moves: readonly { readonly target: number }[]): number {
-    return Math.round(moves.reduce((sum, { target }) => sum + this.copyBytesAt(target), 0));
+  bytesOf(moves: readonly Pick<Move, 'target' | 'size'>[]): number {
+    return Math.round(
+      moves.reduce((sum, { target, size }) => sum + this.copyBytesAt(target) * size.bytes, 0),
+    );
   }
 
-  /** Of a played copy. */
-  private copyBytesAt(place: number): number {
+  /** Copies of the cluster's Regions that these moves stand for. */
+  regionsOf(moves: readonly Pick<Move, 'size'>[]): number {
+    return moves.reduce((sum, { size }) => sum + size.regions, 0) * this.weight;
+  }
+
+  sizeOf(id: number): Size {
+    return this.sizes[id - 1] ?? usualSize;
+  }
+
+  /** How much a Region counts in shares of `totalWeight`. */
+  weightOf(id: number): number {
+    return this.sizeOf(id).regions;
+  }
+
+  /** Regions of the cluster that a simulated one stands for, the mean. */
+  get meanWeight(): number {
+    return this.weight * (this.totalWeight / this.regions.length || 1);
+  }
+
+  /** Of a simulated copy of the usual size. */
+  copyBytesAt(place: number): number {
     return copyBytesOn(this.cluster.data, this.cluster.stores[place]?.node.role ?? 'tikv') * this.weight;
   }
 
@@ -230,6 +255,53 @@ export class World {
     this.index?.replace(before, region);
   }
 
+  /** A Region has grown, shrunk, split or merged. PD sees it in the stores with `renewStores`. */
+  resize(id: number, size: Size): void {
+    const [region, before] = [this.regions[id - 1], this.sizeOf(id)];
+    if (region === undefined) return;
+    hold(this.heldBy, region, 0, size.regions - before.regions, size.bytes - before.bytes);
+    this.totalWeight += size.regions - before.regions;
+    this.sizes[id - 1] = size;
+    const sizeMib = Math.max(1, size.bytes * this.sizeMib);
+    // PD's sizes are estimates too, and a new record of a Region is costly.
+    if (Math.abs(sizeMib - region.approximateSizeMib) > region.approximateSizeMib / 5)
+      this.put({ ...region, approximateSizeMib: sizeMib });
+  }
+
+  /** A Region of no size on the stores of another. Returns its id. */
+  splitOff(parent: Region): number {
+    const region = { ...parent, id: this.regions.length + 1, approximateSizeMib: 1 };
+    this.regions.push(region);
+    this.sizes.push({ regions: 0, bytes: 0 });
+    this.count(region, 1);
+    this.index?.add(region);
+    return region.id;
+  }
+
+  /** PD hears of every store anew. */
+  renewStores(): void {
+    for (const place of this.stores.keys()) this.changed.add(place);
+    this.hear();
+  }
+
+  /** What the stores hold now is what a dump has counted. */
+  countFromNow(): void {
+    this.atStart = this.held.map((held) => ({ ...held }));
+  }
+
+  /** Bytes that are free on the store's disk now; below 0 where its data does not fit. */
+  freeBytes(place: number): number {
+    const store = this.cluster.stores[place]?.store;
+    const isCounted = this.cluster.dumps.includes('store');
+    let free = (isCounted ? store?.availableBytes : store?.capacityBytes) ?? 0;
+    // Other stores may share the disk.
+    for (const neighbour of this.onDisk[place] ?? []) {
+      const usedBefore = isCounted ? (this.cluster.stores[neighbour]?.store.usedBytes ?? 0) : 0;
+      free -= this.momentOf(neighbour).usedBytes - usedBefore;
+    }
+    return free - (this.foreignBytes.get(place) ?? 0);
+  }
+
   /** Copies on stores that are up. */
   copiesOf({ peers }: Region): number {
     return peers.reduce((copies, { storeId }) => copies + (this.isUp(storeId) ? 1 : 0), 0);
@@ -245,13 +317,16 @@ export class World {
     const { weight } = this;
     const copyBytes = this.copyBytesAt(place);
     const isCounted = this.cluster.dumps.includes('store');
-    const leaders = isCounted ? store.leaderCount : before.leaders * weight;
-    const peers = isCounted ? store.regionCount : before.peers * weight;
-    const usedBytes = isCounted ? store.usedBytes : copiesIn(before) * copyBytes;
+    const leaders = isCounted ? store.leaderCount : before.leaderRegions * weight;
+    const peers = isCounted ? store.regionCount : before.peerRegions * weight;
+    const usedBytes = isCounted ? store.usedBytes : before.bytes * copyBytes;
     return {
-      leaders: Math.max(0, Math.round(leaders + (held.leaders - before.leaders) * weight)),
-      peers: Math.max(0, Math.round(peers + (held.peers - before.peers) * weight)),
-      usedBytes: Math.max(0, usedBytes + (copiesIn(held) - copiesIn(before)) * copyBytes),
+      leaders: Math.max(0, Math.round(leaders + (held.leaderRegions - before.leaderRegions) * weight)),
+      peers: Math.max(0, Math.round(peers + (held.peerRegions - before.peerRegions) * weight)),
+      usedBytes: Math.max(
+        0,
+        usedBytes + (held.bytes - before.bytes) * copyBytes + (this.extraBytes[place] ?? 0),
+      ),
     };
   }
 
@@ -271,17 +346,11 @@ export class World {
     return isLowSpace({ ...store, ...this.figuresOf(place, store) }, this.view.config.schedule.lowSpaceRatio);
   }
 
-  private count({ peers, leader }: Region, by: 1 | -1): void {
-    for (const peer of peers) {
-      const place = this.place(peer.storeId);
-      const held = this.held[place];
-      if (held === undefined) continue;
-      held.peers += by;
-      if (leader?.id === peer.id) held.leaders += by;
-      if (isLearner(peer)) held.learners += by;
-      if (peer.isWitness) held.witnesses += by;
-      for (const neighbour of this.onDisk[place] ?? []) this.changed.add(neighbour);
-    }
+  private count(region: Region, by: 1 | -1): void {
+    const { regions, bytes } = this.sizeOf(region.id);
+    hold(this.heldBy, region, by, by * regions, by * bytes);
+    for (const { storeId } of region.peers)
+      for (const neighbour of this.onDisk[this.place(storeId)] ?? []) this.changed.add(neighbour);
   }
 
   private viewNow(): ClusterView {
@@ -292,7 +361,12 @@ export class World {
     this.changed.clear();
     const { placeOf } = this;
     const stores = [...this.stores];
-    return { ...this.cluster.view, stores, store: (id) => stores[placeOf[id] ?? -1] };
+    return {
+      ...this.cluster.view,
+      stores,
+      store: (id) => stores[placeOf[id] ?? -1],
+      isHot: ({ id }) => this.hotRegions.has(id),
+    };
   }
 
   private figuresOf(place: number, { capacityBytes }: Store): Partial<Store> {
@@ -302,7 +376,7 @@ export class World {
     const { nowMs } = this.cluster.view;
     const silentSinceMs = this.silentSinceMs.get(place);
     const { peers, usedBytes } = this.momentOf(place);
-    const availableBytes = capacityBytes === 0 ? 0 : this.availableBytes(place, described.store);
+    const availableBytes = capacityBytes === 0 ? 0 : Math.max(0, this.freeBytes(place));
     return {
       lastHeartbeatMs: nowMs - (this.timeMs - (silentSinceMs ?? this.timeMs)),
       // Leaders are balanced by number: a played one counts as one.
@@ -311,7 +385,7 @@ export class World {
       regionCount: peers,
       learnerCount: held.learners,
       witnessCount: held.witnesses,
-      regionSizeMib: copiesIn(held) * this.sizeMib,
+      regionSizeMib: held.bytes * this.sizeMib,
       usedBytes,
       availableBytes,
       averageAvailableBytes: availableBytes,
@@ -322,28 +396,4 @@ export class World {
       receivingSnapshots: 0,
     };
   }
-
-  /** What is free on the disk, which other stores may share. */
-  private availableBytes(place: number, store: Store): number {
-    const isCounted = this.cluster.dumps.includes('store');
-    let free = isCounted ? store.availableBytes : store.capacityBytes;
-    for (const neighbour of this.onDisk[place] ?? []) {
-      const usedBefore = isCounted ? (this.cluster.stores[neighbour]?.store.usedBytes ?? 0) : 0;
-      free -= this.momentOf(neighbour).usedBytes - usedBefore;
-    }
-    return Math.max(0, free - (this.foreignBytes.get(place) ?? 0));
-  }
-}
-
-/** A witness holds no data. */
-function copiesIn({ peers, witnesses }: Held): number {
-  return peers - witnesses;
-}
-
-/** The size of a Region to PD: before compression, the mean. */
-function regionMib({ stores, data, dumps }: Description): number {
-  const sum = (figure: (store: Store) => number) =>
-    stores.reduce((total, { store }) => total + figure(store), 0);
-  const counted = dumps.includes('store') ? sum(({ regionSizeMib }) => regionSizeMib) : 0;
-  return counted > 0 ? counted / sum(({ regionCount }) => regionCount) : data.copyBytes / mib;
 }

@@ -93,14 +93,13 @@ function after(tMs: number, range: TimeRange): TimeRange {
   return { low: tMs + range.low, mid: tMs + range.mid, high: tMs + range.high };
 }
 
-function withoutLeader({ gaps, world, script }: Stage): Disturbance[] {
+function withoutLeader({ gaps, script }: Stage): Disturbance[] {
   const random = randomStream(script.seed, 'clients');
   const { staleCheckMs } = script.cluster.raftstore;
-  const share = 1 / world.regions.length;
   return gaps.all.map((gap) => ({
     fromMs: gap.fromMs,
     toMs: servedMs(gap, staleCheckMs, random),
-    share,
+    share: gap.share,
   }));
 }
 

@@ -1,9 +1,11 @@
-/** The world at one moment. Bytes a store, in the order of the stores; Regions of the cluster. */
+/** The world at one moment. Bytes a store, in the order of the stores; a share of the Regions. */
 export interface Sample {
   readonly tMs: number;
   readonly underReplicated: number;
   readonly usedBytes: readonly number[];
 }
+
+type Timed<Figures> = Figures & { readonly tMs: number };
 
 const samplesMax = 160;
 
@@ -11,20 +13,20 @@ const samplesMax = 160;
  * Keeps samples at even distances without knowing beforehand how long it will take: when there are too many, every other one goes
  * and the distance doubles.
  */
-export class Curve {
-  private samples: Sample[] = [];
-  private readonly pinned: Sample[] = [];
+export class Curve<Figures> {
+  private samples: Timed<Figures>[] = [];
+  private readonly pinned: Timed<Figures>[] = [];
   private distanceMs = 1000;
   private nextMs = 0;
 
   /** A moment that every picture of it must have. */
-  pin(sample: Sample): void {
+  pin(sample: Timed<Figures>): void {
     if (this.pinned.at(-1)?.tMs === sample.tMs) this.pinned.pop();
     this.pinned.push(sample);
   }
 
   /** Asks for a sample only when one is due. */
-  offer(tMs: number, take: () => Omit<Sample, 'tMs'>): void {
+  offer(tMs: number, take: () => Figures): void {
     if (tMs < this.nextMs) return;
     this.samples.push({ tMs, ...take() });
     if (this.samples.length >= samplesMax) {
@@ -35,7 +37,7 @@ export class Curve {
   }
 
   /** The samples, with a last one at the end whether due or not: what is there then, and not what was when it was sent. */
-  finish(tMs: number, take: () => Omit<Sample, 'tMs'>): readonly Sample[] {
+  finish(tMs: number, take: () => Figures): readonly Timed<Figures>[] {
     const last = this.samples.at(-1)?.tMs ?? 0;
     if (last >= tMs) this.samples.pop();
     this.samples.push({ tMs: Math.max(tMs, last), ...take() });

@@ -8,6 +8,8 @@ import type { Election } from '../pd/outage';
 export interface Gap {
   /** The id of the played Region. */
   readonly region: number;
+  /** Of all Regions, when the gap began. */
+  readonly share: number;
   readonly fromMs: number;
   /** Infinite while the Region has no quorum. */
   toMs: number;
@@ -39,11 +41,12 @@ export class Gaps {
   note(elections: readonly Election[], loss: Loss, nowMs: number): void {
     const { raftstore: settings, requests } = this.cluster;
     const asked = { settings, seed: this.seed };
-    for (const { before, hasQuorum, voters, up } of elections) {
+    for (const { before, share, hasQuorum, voters, up } of elections) {
       const last = this.last.get(before.id);
       const open = last !== undefined && last.gap.toMs > nowMs ? last : undefined;
       const gap = open?.gap ?? {
         region: before.id,
+        share,
         fromMs: nowMs,
         toMs: never,
         isElection: true,

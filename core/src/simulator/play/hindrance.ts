@@ -34,18 +34,21 @@ export function hindranceOf({ world, cluster }: Pd, faults: Faults, serving: rea
     new Set(nodes.map((node) => placeOf(node, drAutoSync?.label ?? ''))).size;
   const isUp = new Set(serving);
   let [refused, unsynced] = [0, 0];
-  for (const { leader, peers } of bad.size > 0 || drAutoSync !== undefined ? world.regions : []) {
+  for (const { id, leader, peers } of bad.size > 0 || drAutoSync !== undefined ? world.regions : []) {
     const leads = cluster.storeById.get(leader?.storeId ?? 0)?.node;
     if (leads === undefined) continue;
     const voters = peers.flatMap((peer) =>
       isLearner(peer) ? [] : (cluster.storeById.get(peer.storeId)?.node ?? []),
     );
     const writing = voters.filter((node) => isUp.has(node) && !bad.has(node));
-    if (bad.has(leads) || writing.length * 2 <= voters.length) refused++;
-    else if (sitesOf(writing) < Math.min(2, sitesOf(voters))) unsynced++;
+    if (bad.has(leads) || writing.length * 2 <= voters.length) refused += world.weightOf(id);
+    else if (sitesOf(writing) < Math.min(2, sitesOf(voters))) unsynced += world.weightOf(id);
   }
-  const all = Math.max(1, world.regions.length);
-  const leaders = cluster.stores.map(({ node }, place) => ({ node, share: world.leadersOn(place) / all }));
+  const all = world.totalWeight || 1;
+  const leaders = cluster.stores.map(({ node }, place) => ({
+    node,
+    share: world.leadersOn(place) / Math.max(1, world.regions.length),
+  }));
   return {
     cutOff: cutOffShare(faults, serving, leaders),
     refused: (writeShare * refused) / all,

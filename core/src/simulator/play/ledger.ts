@@ -18,11 +18,13 @@ export class Ledger {
   readonly fullAtMs: Float64Array;
   /** The copies that replaced missing ones. */
   readonly made: Done[] = [];
-  private readonly curve = new Curve();
-  private readonly wanted: Uint8Array;
+  private readonly curve = new Curve<Omit<Sample, 'tMs'>>();
+  private readonly wanted: number[];
   private startsMs: number | undefined;
   private endsMs: number | undefined;
+  /** Simulated Regions that lack a copy, and their weight. */
   private missing = 0;
+  private missingWeight = 0;
 
   constructor(private readonly world: World) {
     this.fullAtMs = new Float64Array(world.alive.length).fill(Number.NaN);
@@ -30,13 +32,29 @@ export class Ledger {
       // What was full before did not fill up.
       if (world.isFull(place)) this.fullAtMs[place] = Number.POSITIVE_INFINITY;
     }
-    this.wanted = Uint8Array.from(world.regions, (region) => world.copiesOf(region));
+    this.wanted = world.regions.map((region) => world.copiesOf(region));
   }
 
   /** Stores failed or came back: missing copies are counted anew. */
   recount(): void {
-    this.missing = this.world.regions.reduce((sum, region) => sum + this.lacks(region), 0);
+    this.countMissing();
     this.curve.pin({ tMs: this.world.nowMs, ...this.sample() });
+  }
+
+  /** A new Region wants as many copies as the one that it was split off. Returns whether it lacks one. */
+  inherit(id: number, parentId: number): boolean {
+    this.wanted[id - 1] = this.wanted[parentId - 1] ?? 0;
+    const region = this.world.regions[id - 1];
+    return region !== undefined && this.lacks(region) === 1;
+  }
+
+  /** Writes have changed the sizes of Regions, and the fill of the disks. */
+  followWrites(): void {
+    const { world } = this;
+    if (this.missing > 0) this.countMissing();
+    for (const place of world.alive.keys())
+      if (Number.isNaN(this.fullAtMs[place]) && world.isFull(place)) this.fullAtMs[place] = world.nowMs;
+    this.curve.offer(world.nowMs, () => this.sample());
   }
 
   /** Rules have changed since `before`: a Region wants as many copies as they ask for now. */
@@ -49,14 +67,16 @@ export class Ledger {
 
   /** Share of the Regions that have fewer copies than they want. */
   get missingShare(): number {
-    return this.missing / Math.max(1, this.wanted.length);
+    return this.missing === 0 ? 0 : Math.min(1, this.missingWeight / this.world.totalWeight);
   }
 
   /** An operator is done. What schedulers move is no repair, though it may bring a copy back. */
   note(before: Region, done: Done, isRepair: boolean): void {
     const { after, target, fromMs, toMs } = done;
     const { world } = this;
-    this.missing += this.lacks(after) - this.lacks(before);
+    const more = this.lacks(after) - this.lacks(before);
+    this.missing += more;
+    this.missingWeight += more * done.size.regions;
     if (isRepair && target >= 0 && world.copiesOf(after) > world.copiesOf(before)) {
       this.made.push(done);
       this.startsMs = Math.min(this.startsMs ?? fromMs, fromMs);
@@ -70,7 +90,7 @@ export class Ledger {
 
   outcome(): RepairOutcome {
     const { startsMs, endsMs, made, world } = this;
-    return { startsMs, endsMs, regions: made.length * world.weight, bytes: world.bytesOf(made) };
+    return { startsMs, endsMs, regions: world.regionsOf(made), bytes: world.bytesOf(made) };
   }
 
   /** Regions with a leader that have fewer copies than at the start. */
@@ -82,14 +102,23 @@ export class Ledger {
     return this.curve.finish(this.world.nowMs, () => this.sample());
   }
 
+  private countMissing(): void {
+    [this.missing, this.missingWeight] = [0, 0];
+    for (const region of this.world.regions) {
+      if (this.lacks(region) === 0) continue;
+      this.missing++;
+      this.missingWeight += this.world.weightOf(region.id);
+    }
+  }
+
   private lacks(region: Region): 0 | 1 {
     return this.world.copiesOf(region) < (this.wanted[region.id - 1] ?? 0) ? 1 : 0;
   }
 
   private sample(): Omit<Sample, 'tMs'> {
-    const { world, missing } = this;
+    const { world } = this;
     return {
-      underReplicated: missing * world.weight,
+      underReplicated: this.missingShare,
       usedBytes: Array.from(world.alive, (_, place) => world.takenBytes(place)),
     };
   }

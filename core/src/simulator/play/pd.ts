@@ -34,7 +34,7 @@ export class Pd {
   hasNewStores = false;
   /** Rolling restarts of TiKV that TiUP is running. */
   reloads = 0;
-  private readonly choose: Choose;
+  readonly choose: Choose;
   private areRegionsEven: boolean;
   /** From when on there was time to move leaders; undefined while they are even. */
   private leadersSinceMs: number | undefined = 0;
@@ -78,7 +78,7 @@ export class Pd {
   get leaderMs(): number {
     const limit = this.cluster.view.config.schedule.leaderScheduleLimit;
     const raised = this.reloads > 0 ? Math.min(limit + reloadLimit.more, reloadLimit.most) : 0;
-    return (transferMs * this.world.weight) / Math.max(limit, raised);
+    return (transferMs * this.world.meanWeight) / Math.max(limit, raised);
   }
 
   runs(scheduler: string): boolean {
@@ -100,6 +100,11 @@ export class Pd {
     this.reconsiderLeaders();
   }
 
+  /** Stores have grown or shrunk. */
+  rebalance(): void {
+    this.areRegionsEven = false;
+  }
+
   reconsiderLeaders(): void {
     this.leadersSinceMs ??= this.world.nowMs;
   }
@@ -113,7 +118,7 @@ export class Pd {
   /** Works for one slice of time that ends at `toMs` at the latest. Each step tells the share of the waiting Regions that is done. */
   *working(toMs: number): Generator<number, void> {
     const { world, pace, patrol } = this;
-    const endMs = Math.min(toMs, world.nowMs + pace.sliceMs);
+    const endMs = Math.min(toMs, world.nowMs + Math.ceil(pace.sliceMs * Math.max(1, world.grain)));
     pace.open(world.nowMs, endMs);
     world.renewLimits();
     this.enlisted = Math.max(this.enlisted, patrol.left);
@@ -141,7 +146,8 @@ export class Pd {
     this.leadersSinceMs = moved < most ? undefined : toMs;
   }
 
-  private tell(before: Region, done: Done, isRepair: boolean): void {
+  /** Tells the listeners of an operator that has run. */
+  tell(before: Region, done: Done, isRepair: boolean): void {
     for (const listener of this.listeners) listener(before, done, isRepair);
   }
 }

@@ -33,12 +33,12 @@ export class RegionIndex {
   }
 
   get count(): number {
-    return this.whole?.count ?? this.given.length;
+    return this.whole?.count ?? this.regions.length;
   }
 
   /** MiB, truncated as PD does; 0 without a Region. */
   get averageSizeMib(): number {
-    return this.given.length === 0 ? 0 : Math.trunc(this.sizeMib / this.given.length);
+    return this.regions.length === 0 ? 0 : Math.trunc(this.sizeMib / this.regions.length);
   }
 
   get isOfRange(): boolean {
@@ -64,6 +64,15 @@ export class RegionIndex {
     this.places?.delete(before.id);
     this.places?.set(after.id, place);
     for (const list of this.listsOf(after, 1)) list.splice(this.firstFrom(list, place), 0, after);
+  }
+
+  /** Puts a new Region after all others. */
+  add(region: Region): void {
+    this.list ??= [...this.given];
+    this.places?.set(region.id, this.list.length);
+    this.list.push(region);
+    this.sizeMib += region.approximateSizeMib;
+    for (const list of this.listsOf(region, 1)) list.push(region);
   }
 
   /** Those that lie within one of the ranges. PD looks for pending peers and learners in the whole cluster. */

@@ -1,6 +1,7 @@
 /** The Regions of a cluster one by one, as PD's engine takes them: those of a dump, else a sample of each class of data. */
 
 import type { Peer, Region } from '../../../engines/placement/model/region';
+import type { Store } from '../../../engines/placement/model/store';
 import { noPlace } from '../../../engines/placement/settle/rows';
 import type { Sample } from '../../../engines/placement/settle/sample';
 import type { DataClass } from '../../../model/description/classes';
@@ -17,8 +18,8 @@ export interface Layout {
   readonly isDumped: boolean;
 }
 
-/** At most `most` Regions, numbered from 1; `sizeMib` is theirs to PD. In steps of some milliseconds. */
-export function* layingOut(cluster: Description, most: number): Generator<void, Layout> {
+/** At most `most` Regions, numbered from 1; at least `least` of each class. In steps of some milliseconds. */
+export function* layingOut(cluster: Description, most: number, least = 0): Generator<void, Layout> {
   const { regions, data } = cluster;
   const count = Math.min(most, data.regions);
   const weight = data.regions / count;
@@ -39,7 +40,7 @@ export function* layingOut(cluster: Description, most: number): Generator<void, 
     // Rounded along the way, so that the parts add up.
     const before = Math.round(share * count);
     share += own.share;
-    const part = Math.round(share * count) - before;
+    const part = Math.max(least, Math.round(share * count) - before);
     if (part === 0) continue;
     const sample = yield* samplingOf(cluster, stores, own.rules, part);
     for (let row = 0; row < part; row++) {
@@ -85,4 +86,12 @@ function regionOf(
     approximateSizeMib: 0,
     approximateKeys: 0,
   };
+}
+
+/** The size of a Region to PD: before compression, the mean. */
+export function regionMib({ stores, data, dumps }: Description): number {
+  const sum = (figure: (store: Store) => number) =>
+    stores.reduce((total, { store }) => total + figure(store), 0);
+  const counted = dumps.includes('store') ? sum(({ regionSizeMib }) => regionSizeMib) : 0;
+  return counted > 0 ? counted / sum(({ regionCount }) => regionCount) : data.copyBytes / 1024 ** 2;
 }
