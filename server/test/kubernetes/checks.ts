@@ -144,7 +144,7 @@ export function checks(server: ApiServer): Check[] {
   /** Runs the commands in the comment of a manifest. */
   const tryManifest = async (name: string, text: string) => {
     server.write(name, text);
-    const commands = text.match(/(?<=^# +)kubectl .*/gm) ?? [];
+    const commands: readonly string[] = text.match(/(?<=^# +)kubectl .*/gm) ?? [];
     assert.ok(commands.includes(`kubectl apply -f ${name}`));
     // A namespace does not go away without a controller, so only the first file creates it.
     await server.run([...commands.slice(hasNamespace ? 1 : 0), `kubectl delete -f ${name}`].join('\n'));
