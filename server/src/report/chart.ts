@@ -80,8 +80,8 @@ export function lineChart({ label, series, ticks, yMost, yLabel, limits = [], ov
   return html`<div class="chart"><svg width="100%" height="${height}" role="img" aria-label="${label}">${grid}<svg viewBox="0 0 1000 ${height}" preserveAspectRatio="none">${lines}</svg>${marks}${axis(ticks)}</svg>${overlay}</div>`;
 }
 
-/** The labels that fit, for each width of the chart. */
-function axis(ticks: readonly Tick[]): Markup[] {
+/** The labels that fit below a plot of that height, for each width of the chart. */
+export function axis(ticks: readonly Tick[], heightPx = height): Markup[] {
   return rooms.map((roomPx, room) => {
     const taken: (readonly [number, number])[] = [];
     const labels = new Set<string>();
@@ -95,7 +95,7 @@ function axis(ticks: readonly Tick[]): Markup[] {
       labels.add(label);
       taken.push([from, from + px]);
       const at = `${round(x * 100)}%`;
-      return html`<line class="tick" x1="${at}" x2="${at}" y1="${event === '' ? height : 0}" y2="${height + 8}"/><text class="${anchor}" x="${at}" y="${height + 23}">${label}</text>${event && html`<text class="${anchor} event" x="${at}" y="${height + 38}">${event}</text>`}`;
+      return html`<line class="tick" x1="${at}" x2="${at}" y1="${event === '' ? heightPx : 0}" y2="${heightPx + 8}"/><text class="${anchor}" x="${at}" y="${heightPx + 23}">${label}</text>${event && html`<text class="${anchor} event" x="${at}" y="${heightPx + 38}">${event}</text>`}`;
     });
     return html`<g class="room-${room}">${shown}</g>`;
   });

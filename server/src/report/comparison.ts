@@ -6,11 +6,12 @@ import type { Template } from '#core/base/messages/message';
 import { percent } from '#core/model/results/percent';
 import type { SimulateResult } from '#core/model/results/results';
 import { lineChart } from './chart';
-import { failedRequests, missingCopies } from './curves';
+import { failedRequests, fullestDisk, missingCopies } from './curves';
 import type { View } from './links';
 import { html, type Markup } from './markup';
 import { tableBlock } from './summary';
-import { placeOf, pointsOf, printTime, stopsOf } from './time-axis';
+import { eventTicks, placeOf, pointsOf, printTime, stopsOf } from './time-axis';
+import { peakRate, writeCharts } from './write-charts';
 
 const messages = {
   title: { en: 'Two runs side by side', 'zh-cn': '两次模拟对比' },
@@ -36,11 +37,19 @@ export function comparisonSection(runs: readonly SimulateResult[], view: View): 
     ],
   };
   const stops = stopsOf(runs);
-  const ticks = runs
-    .flatMap(({ events }) => events)
-    .map(({ tMs }) => ({ x: placeOf(stops, tMs), label: printTime(tMs, language) }));
+  const ticks = runs.flatMap((run) =>
+    run.writes === undefined
+      ? run.events.map(({ tMs }) => ({ x: placeOf(stops, tMs), label: printTime(tMs, language) }))
+      : eventTicks(run, stops, language).map(({ x, label }) => ({ x, label })),
+  );
+  const written = runs.filter((run) => peakRate(run) > 0);
+  const sides = written.map(
+    (run) =>
+      html`<div><h3>${nameOf(run)}</h3>${writeCharts(run, stops, language, Math.max(...written.map(peakRate)))}</div>`,
+  );
+  const disks = runs.some(({ writes }) => writes !== undefined) ? [fullestDisk] : [];
   const legend = runs.map((run, at) => html`<li><i class="${looks[at]}"></i>${nameOf(run)}</li>`);
-  const charts = [failedRequests, missingCopies].map(({ name, sharesOf }) => {
+  const charts = [failedRequests, missingCopies, ...disks].map(({ name, sharesOf }) => {
     const yMost = runs.flatMap(sharesOf).reduce((most, { share }) => Math.max(most, share), 0);
     if (yMost === 0) return undefined;
     const series = runs.map((run, at) => ({
@@ -57,7 +66,7 @@ export function comparisonSection(runs: readonly SimulateResult[], view: View): 
     });
     return html`<h4>${name[language]}</h4><ul class="legend">${legend}</ul>${chart}`;
   });
-  return html`<div class="comparison"><h3 class="verdict">${messages.title[language]}</h3>${tableBlock(table, view, 'answer')}${charts}</div>`;
+  return html`<div class="comparison"><h3 class="verdict">${messages.title[language]}</h3>${tableBlock(table, view, 'answer')}${sides.length === 0 ? undefined : html`<div class="written sides">${sides}</div>`}${charts}</div>`;
 }
 
 /** Without a file, its first event tells one run from another. */

@@ -1,6 +1,7 @@
 /** What a simulation measures over time. */
 
 import type { Template } from '#core/base/messages/message';
+import { hasKnownDisks } from '#core/model/results/disk-fill';
 import type { SimulateResult } from '#core/model/results/results';
 
 /** A share over time, in ms from the first event. It stays at a value until the next one. */
@@ -39,12 +40,14 @@ export const fullestDisk: Curve = {
   name: { en: 'Fullest disk', 'zh-cn': '最满的磁盘' },
   look: 'information',
   sharesOf: (result) => {
-    const { curve, stores, absences, lowSpaceRatio } = result;
-    if (lowSpaceRatio === undefined || stores.some(({ isCapacityAssumed }) => isCapacityAssumed)) return [];
+    if (!hasKnownDisks(result)) return [];
+    const { curve, series, absences } = result;
+    const fullestAt = (tMs: number) =>
+      series?.findLast((point) => point.tMs <= tMs)?.fullest ?? Math.max(0, ...diskShares(result, tMs));
     // A disk that a scenario fills is full of other files, which the samples do not count.
     const filled = absences.filter(({ why }) => why === 'fullDisk');
     const times = [
-      ...curve.map(({ tMs }) => tMs),
+      ...(series ?? curve).map(({ tMs }) => tMs),
       ...filled.flatMap(({ fromMs, toMs }) => [fromMs, toMs ?? fromMs]),
     ];
     return times
@@ -53,7 +56,7 @@ export const fullestDisk: Curve = {
         tMs,
         share: filled.some(({ fromMs, toMs }) => fromMs <= tMs && (toMs === null || tMs < toMs))
           ? 1
-          : Math.max(0, ...diskShares(result, tMs)),
+          : fullestAt(tMs),
       }));
   },
 };

@@ -87,6 +87,11 @@ ${roomRules.join('\n')}
   --thumb: radial-gradient(circle at 12px ${height + 6}px, var(--link) 6.5px, transparent 7.5px), linear-gradient(var(--link), var(--link)) 11px 0 / 2px ${height + 6}px no-repeat; }
 .chart input::-webkit-slider-thumb { appearance: none; width: 24px; height: ${height + 14}px; border: 0; background: var(--thumb); box-shadow: none; }
 .chart input::-moz-range-thumb { width: 24px; height: ${height + 14}px; border: 0; border-radius: 0; background: var(--thumb); }
+.written .chart { margin-left: 100px; }
+.sides { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(400px, 100%), 1fr)); gap: 0 24px; }
+.heat rect { fill: var(--red); shape-rendering: crispEdges; }
+.heat .legend { gap: 2px 12px; }
+.heat .chart { margin-top: 10px; margin-bottom: 40px; }
 .moment { display: flex; gap: 10px; align-items: baseline; min-height: 40px; font-size: 13px; }
 .moment b { color: var(--link); white-space: nowrap; }
 .moment .again { min-width: 58px; }
@@ -100,7 +105,7 @@ ${roomRules.join('\n')}
 :is(.vscode-high-contrast, .vscode-high-contrast-light) :is(.store, .chip) { border-color: var(--role); }
 @media (forced-colors: active) {
   :root { --fg: CanvasText; --bg: Canvas; --faint: CanvasText; --line: GrayText; --link: LinkText; }
-  .store, .bar, .chart, .legend i { forced-color-adjust: none; }
+  .store, .bar, .chart, .legend :is(i, svg) { forced-color-adjust: none; }
   .store { border-color: CanvasText; }
   [role=tab][aria-selected=false] { margin-bottom: 0; border-color: Canvas; }
 }`;

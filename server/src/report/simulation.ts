@@ -1,20 +1,24 @@
 import { simulateSummary } from '#core/answers/summary/simulate';
 import { formatIn, type Template } from '#core/base/messages/message';
+import { printLongDuration } from '#core/model/results/amounts';
+import { hasKnownDisks } from '#core/model/results/disk-fill';
 import { percent } from '#core/model/results/percent';
 import type { ClusterReport } from '#core/model/results/report';
 import type { SimulateResult } from '#core/model/results/results';
 import { lineChart } from './chart';
-import { allCurves, changes, fullestDisk } from './curves';
+import { allCurves, type Curve, changes, failedRequests, fullestDisk } from './curves';
 import { drawing, instancesIn, type Look, nodeStates } from './drawing';
 import { askButton, type View } from './links';
 import { html, type Markup } from './markup';
 import { momentAt } from './moments';
 import { summaryBlock } from './summary';
 import { eventTicks, pointsOf, stopsOf, worstTime } from './time-axis';
+import { writeCharts } from './write-charts';
 
 const messages = {
   failure: { en: 'Failure of {failure}', 'zh-cn': '{failure} 的故障' },
   scenario: { en: 'Scenario {name}', 'zh-cn': '场景 {name}' },
+  writes: { en: '{time} of writes', 'zh-cn': '持续写入 {time}' },
   slider: { en: 'Time since the first event', 'zh-cn': '首个事件后的时间' },
   lowSpace: { en: 'low space', 'zh-cn': '空间不足' },
   play: { en: 'Play', 'zh-cn': '播放' },
@@ -32,32 +36,53 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
     name !== undefined
       ? format(messages.scenario, { name })
       : failure === ''
-        ? events[0]?.subject
+        ? result.writes === undefined
+          ? events[0]?.subject
+          : format(messages.writes, { time: printLongDuration(result.horizonMs, language) })
         : format(messages.failure, { failure });
   const buttons = (['another', 'compare', 'clear'] as const).map((ask) => askButton(ask, language));
   // The title says what was simulated.
   const summary = { ...simulateSummary(result, { language, input: cluster.input }), subject: [] };
+  const stops = stopsOf([result]);
+  const pictures = [timeline(result, stops, cluster, view), writeCharts(result, stops, language)];
+  // What limits the writes comes first, unless a failure or the disks are the story.
+  const isAboutWrites = failure === '' && result.writes?.lowSpaceMs === null && result.operations.length > 0;
+  const picture = html`<div${result.writes && html` class="written"`}>${isAboutWrites ? pictures.toReversed() : pictures}</div>`;
   return html`<div class="simulation" data-failure="${failure}" data-cluster="${cluster.id}">
 <div class="toolbar"><h3>${title}</h3>${buttons}</div>
-${summaryBlock(summary, view, timeline(result, cluster, view))}</div>`;
+${summaryBlock(summary, view, picture)}</div>`;
 }
 
 /** It opens at the worst moment, also where no script runs. */
-function timeline(result: SimulateResult, cluster: ClusterReport, view: View): Markup {
+function timeline(
+  result: SimulateResult,
+  stops: readonly number[],
+  cluster: ClusterReport,
+  view: View,
+): Markup {
   const { language } = view;
   const format = formatIn(language);
   const topology = cluster.scaledOut?.[result.scenario ?? ''] ?? cluster.topology;
   const instances = instancesIn(topology);
-  const stops = stopsOf([result]);
+  // With writes and no failure the disk is the main curve, where its fill is known.
+  const isWritten = result.writes !== undefined && hasKnownDisks(result);
+  const isMain = ({ name }: Curve) =>
+    name === fullestDisk.name
+      ? isWritten
+      : name === failedRequests.name && (!isWritten || result.failure !== '');
   const curves = allCurves
     .map((curve) => ({ ...curve, shares: curve.sharesOf(result) }))
-    .filter(({ shares }, at) => at === 0 || shares.some(({ share }) => share > 0));
+    .filter((curve) => isMain(curve) || curve.shares.some(({ share }) => share > 0));
   const shares = curves.map((curve) => curve.shares);
   const moments = stops.map((tMs) => momentAt(tMs, result, shares, instances, language));
-  const worst = stops.indexOf(worstTime(result));
+  const worstMs = worstTime(result);
+  const worst = Math.max(
+    0,
+    stops.findIndex((stop) => stop >= worstMs),
+  );
   const now = moments[worst];
   // A line that never changes would only flatten the others. The legend has its figure.
-  const drawn = curves.filter(({ shares }, at) => at === 0 || changes(shares));
+  const drawn = curves.filter((curve) => isMain(curve) || changes(curve.shares));
   const { lowSpaceRatio = 1 } = result;
   const isFilling = drawn.some(({ name }) => name === fullestDisk.name);
   const chart = lineChart({

@@ -1,7 +1,10 @@
-/** The time axis of a simulation. It is stretched between events, so that 18 seconds and 30 minutes both can be seen. */
+/**
+ * The time axis of a simulation. It is stretched between events, so that 18 seconds and 30 minutes both can be seen.
+ * Where data is written and nothing fails it is linear, so that a slope is a rate.
+ */
 
 import { formatIn, type Language, type Template } from '#core/base/messages/message';
-import { printDuration } from '#core/model/results/amounts';
+import { monthMs, printLongDuration } from '#core/model/results/amounts';
 import { shortName } from '#core/model/results/names';
 import type { SimulatedEvent, SimulateResult } from '#core/model/results/results';
 import { width as columnsOf } from '#core/model/results/width';
@@ -13,6 +16,7 @@ const messages = {
   repairs: { en: 'repair starts', 'zh-cn': '开始补副本' },
   repaired: { en: 'repair is done', 'zh-cn': '副本补齐' },
   low: { en: 'low on space', 'zh-cn': '空间不足' },
+  full: { en: 'full', 'zh-cn': '写满' },
   starts: { en: '{operation} starts', 'zh-cn': '{operation}开始' },
   ends: { en: '{operation} is done', 'zh-cn': '{operation}完成' },
   scaleIn: { en: 'scale-in', 'zh-cn': '缩容' },
@@ -20,6 +24,10 @@ const messages = {
   evictLeader: { en: 'eviction', 'zh-cn': 'leader 驱逐' },
   restart: { en: 'restart', 'zh-cn': '重启' },
   apply: { en: 'change', 'zh-cn': '变更' },
+  write: { en: 'writing', 'zh-cn': '写入' },
+  delete: { en: 'delete', 'zh-cn': '删除数据' },
+  drop: { en: 'drop', 'zh-cn': '删表' },
+  split: { en: 'split', 'zh-cn': '预切分' },
   set: { en: 'setting changes', 'zh-cn': '修改配置' },
 } satisfies Record<string, Template>;
 
@@ -32,9 +40,26 @@ const dividedMost = 24;
 /** Every stop holds the state of every store, so of more events some are passed over. */
 const stopsMost = 200;
 const labelColumns = 24;
+const linearSteps = 48;
+
+/** Round distances between the ticks of a linear axis, in ms. */
+const tickSteps = [
+  ...[1, 2, 5, 10, 30, 60, 120, 300, 600, 1200, 1800].map((seconds) => seconds * 1000),
+  ...[1, 2, 4, 6, 12, 24, 48, 120, 240, 360].map((hours) => hours * 3_600_000),
+  ...[1, 2, 3, 6, 12, 24].map((months) => months * monthMs),
+];
+const ticksMost = 6;
+
+function isLinear({ series, failure, absences }: SimulateResult): boolean {
+  return series !== undefined && failure === '' && absences.length === 0;
+}
 
 /** The times at which the slider stops, in ms and ascending; at least two. They stand at equal distances on the axis. */
 export function stopsOf(runs: readonly SimulateResult[]): number[] {
+  if (runs.every(isLinear)) {
+    const endMs = Math.max(linearSteps, ...runs.map(({ horizonMs }) => horizonMs));
+    return Array.from({ length: linearSteps + 1 }, (_, step) => (endMs * step) / linearSteps);
+  }
   const times = runs.flatMap((run) => {
     const { events, absences, client, horizonMs } = run;
     const onsets = client.errors.filter(({ share }, at) => share > 0 && !client.errors[at - 1]?.share);
@@ -87,13 +112,13 @@ export function pointsOf(stops: readonly number[], shares: Shares): Point[] {
 
 /** `0 s`, not `0.0 s`. */
 export function printTime(tMs: number, language: Language): string {
-  return printDuration(tMs, language).replace('.0 ', ' ');
+  return printLongDuration(tMs, language).replace('.0 ', ' ');
 }
 
 /** Late in a scenario the seconds after an event would be rounded away: `5 h + 18 s`. */
 export function timeLabel(tMs: number, result: SimulateResult, language: Language): string {
   const fromMs = beginnings(result).findLast((event) => event.tMs <= tMs)?.tMs ?? 0;
-  const isClose = tMs > fromMs && tMs - fromMs < fromMs / 20;
+  const isClose = !isLinear(result) && tMs > fromMs && tMs - fromMs < fromMs / 20;
   return isClose
     ? `${printTime(fromMs, language)} + ${printTime(tMs - fromMs, language)}`
     : printTime(tMs, language);
@@ -127,23 +152,35 @@ export function eventTicks(result: SimulateResult, stops: readonly number[], lan
   const begins = beginnings(result).map(
     (event) => starts.find(({ tMs }) => tMs === event.tMs) ?? named(event),
   );
-  return [
-    ...begins.slice(0, 1),
-    ...milestone(unplaced.length === 0 ? client.recoveredMs?.mid : undefined, messages.back),
-    ...begins.slice(1),
-    ...phases('endsMs', messages.ends),
-    ...milestone(
-      repair?.bytes && repair.blockedBy.length === 0 ? repair.endsMs : undefined,
-      messages.repaired,
-    ),
-    ...milestone(repair?.bytes ? repair.startsMs : undefined, messages.repairs),
-    ...milestone(firstLow, messages.low),
-    ...events
-      .toReversed()
-      .map(named)
-      .filter(({ name }) => !name.endsWith('…')),
-    ...events.map(({ tMs }) => ({ tMs, name: undefined })),
-  ].map(({ tMs, name }) => ({
+  const endMs = stops.at(-1) ?? 0;
+  const stepMs = tickSteps.find((step) => step * ticksMost >= endMs) ?? endMs;
+  const roundTimes = Array.from({ length: Math.floor(endMs / stepMs) + 1 }, (_, at) => at * stepMs);
+  const unnamed = (tMs: number) => ({ tMs, name: undefined });
+  const space =
+    result.writes === undefined
+      ? []
+      : [...milestone(result.writes.fullMs, messages.full), ...milestone(firstLow, messages.low)];
+  const marks = isLinear(result)
+    ? [...space, ...begins.filter(({ tMs }) => tMs > 0), ...[endMs, ...roundTimes].map(unnamed)]
+    : [
+        ...begins.slice(0, 1),
+        ...space,
+        ...milestone(unplaced.length === 0 ? client.recoveredMs?.mid : undefined, messages.back),
+        ...begins.slice(1),
+        ...phases('endsMs', messages.ends),
+        ...milestone(
+          repair?.bytes && repair.blockedBy.length === 0 ? repair.endsMs : undefined,
+          messages.repaired,
+        ),
+        ...milestone(repair?.bytes ? repair.startsMs : undefined, messages.repairs),
+        ...milestone(firstLow, messages.low),
+        ...events
+          .toReversed()
+          .map(named)
+          .filter(({ name }) => !name.endsWith('…')),
+        ...events.map(({ tMs }) => unnamed(tMs)),
+      ];
+  return marks.map(({ tMs, name }) => ({
     x: placeOf(stops, tMs),
     label: timeLabel(tMs, result, language),
     event: name,

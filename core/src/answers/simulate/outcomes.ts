@@ -6,6 +6,7 @@ import { diskFill } from '../../model/results/disk-fill';
 import { percent } from '../../model/results/percent';
 import type { SimulatedStore, SimulateResult } from '../../model/results/results';
 import { absenceOutcome } from './absence-outcome';
+import { writeMark } from './write-marks';
 
 export type OutcomeState = 'failed' | 'filling' | 'full' | 'grows' | 'same';
 
@@ -113,6 +114,17 @@ export function outcomesOf(
     }
     // The play ended before PD missed it.
     if (failed.has(id) && state !== 'failed') return { id, state: 'failed', text: say(said.gone), detail };
+    const written = state === 'failed' ? undefined : writeMark(result, store, language);
+    if (written !== undefined) {
+      const isFirst = written.state === 'full' || written.state === 'filling';
+      const parts = isFirst ? [written.text, past?.text] : [past?.text, written.text];
+      return {
+        id,
+        state: (isFirst ? written : (past ?? written)).state,
+        text: parts.filter(Boolean).join(' · '),
+        detail,
+      };
+    }
     const change = say(isKnown ? templateOf(store, state) : templateWithoutDisks(store, state), args);
     const text = [past?.text ?? '', change].filter((part) => part !== '').join(' · ');
     return { id, state: past?.state === 'filling' && state !== 'full' ? 'filling' : state, text, detail };

@@ -2,7 +2,7 @@
 
 import { formatIn, type Language, type Template } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
-import { printBytes, printDuration } from '../../model/results/amounts';
+import { printBytes, printDuration, printLongDuration } from '../../model/results/amounts';
 import { diskFill } from '../../model/results/disk-fill';
 import { percent } from '../../model/results/percent';
 import { resourceNames } from '../../model/results/resource';
@@ -57,6 +57,9 @@ const messages = {
   },
 } satisfies Record<string, Template>;
 
+/** A later time is easier to read in days than in hours. */
+const clockMostMs = 72 * 3_600_000;
+
 /** `✓ downtime < 1 min: got 39 s`, in the order of the scenario. */
 export function expectationValues({ expect, scenario }: SimulateResult, language: Language): Value[] {
   const format = formatIn(language);
@@ -81,7 +84,12 @@ export function simulateSections(result: SimulateResult, language: Language): Se
   const objectives = verdict.objectives.map(({ ok, ...args }) =>
     marked(ok ? 'ok' : 'failed', format(messages.objective, args)),
   );
-  const time = (ms: number) => (scenario === undefined ? printDuration(ms, language) : clockTime(ms));
+  const time = (ms: number) =>
+    result.writes !== undefined && ms >= clockMostMs
+      ? printLongDuration(ms, language)
+      : scenario === undefined
+        ? printDuration(ms, language)
+        : clockTime(ms);
   const storeHeads = [messages.leaders, messages.peers, messages.used, messages.fill, messages.low];
   return [
     detailSection(
@@ -184,7 +192,7 @@ function storeRow(store: SimulatedStore, language: Language): Cell[] {
     change((moment) => String(Math.round(store[moment].peers))),
     change((moment) => printBytes(store[moment].usedBytes)),
     store.isCapacityAssumed ? '?' : change((moment) => percent(diskFill(store, moment), language)),
-    store.fullAtMs === null ? '' : { text: printDuration(store.fullAtMs, language), status: 'warning' },
+    store.fullAtMs === null ? '' : { text: printLongDuration(store.fullAtMs, language), status: 'warning' },
   ];
 }
 

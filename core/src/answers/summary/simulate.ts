@@ -2,20 +2,23 @@
 
 import { formatIn, type Language, message, type Template } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
-import { printBytes, printDuration } from '../../model/results/amounts';
+import { printBytes, printDuration, printLongDuration } from '../../model/results/amounts';
 import { busyShare } from '../../model/results/overload';
 import { percent } from '../../model/results/percent';
 import { resourceNames } from '../../model/results/resource';
 import type { SimulateResult } from '../../model/results/results';
 import type { Summary, SummaryFigure, Value } from '../../model/results/summary';
+import type { WritesResult } from '../../model/results/writes-result';
 import { scopeName } from '../../model/sizing/components';
 import { blockReason } from './block-reasons';
 import { type SummaryOptions, summaryOf } from './parts';
 import { expectationValues, simulateSections } from './simulate-sections';
+import { writeFigures } from './simulate-writes';
 
 const messages = {
   fails: { en: '{failure} fails', 'zh-cn': '{failure} 故障' },
   failsFor: { en: '{failure} fails for {time}', 'zh-cn': '{failure} 故障 {time}' },
+  writesFor: { en: '{time} of writes', 'zh-cn': '持续写入 {time}' },
   downtime: { en: 'Downtime', 'zh-cn': '中断时长' },
   none: { en: 'none', 'zh-cn': '无' },
   unknown: { en: 'unknown', 'zh-cn': '未知' },
@@ -66,34 +69,81 @@ const messages = {
 
 /** Expectations that stay in view. */
 const expectationsMost = 4;
+const figuresMost = 4;
+
+/** The figures of the writes tell what became of these. */
+const dataOperations: readonly string[] = ['write', 'delete', 'drop', 'split'];
 
 /** Four figures of a simulated failure or scenario. All times count from its first event. */
 export function simulateSummary(result: SimulateResult, options: SummaryOptions): Summary {
   const { language } = options;
   const format = formatIn(language);
-  const { cluster, scenario, failure, healsMs, verdict } = result;
+  const { cluster, scenario, failure, healsMs, horizonMs, verdict, writes } = result;
   const figure = (label: Template, value: Value): SummaryFigure => ({ label: format(label), ...value });
   const repair = repairValue(result, language);
   const showsOperations = result.operations.length > 0 && (repair === undefined || failure === '');
   const time = printDuration(healsMs ?? 0, language);
+  const title =
+    writes !== undefined && failure === ''
+      ? format(messages.writesFor, { time: printLongDuration(horizonMs, language) })
+      : format(healsMs === undefined ? messages.fails : messages.failsFor, { failure, time });
+  const all =
+    writes !== undefined
+      ? figuresWithWrites(result, writes, language)
+      : [
+          figure(messages.downtime, downtimeValue(result, language)),
+          figure(messages.dataLost, lossValue(result, language)),
+          showsOperations
+            ? figure(messages.operations, operationsValue(result, language))
+            : figure(messages.repair, repair ?? { text: format(messages.notNeeded) }),
+          figure(messages.load, loadValue(result, language)),
+        ];
+  // Of more than four, those with a status stay figures.
+  const rest = [...all.filter(({ status }) => status), ...all.filter(({ status }) => !status)].slice(
+    figuresMost,
+  );
+  const { colon } = punctuation[language];
   return summaryOf(result, options, {
-    subject: [
-      cluster,
-      scenario ?? format(healsMs === undefined ? messages.fails : messages.failsFor, { failure, time }),
+    subject: [cluster, scenario ?? title],
+    figures: all.filter((one) => !rest.includes(one)),
+    notes: [
+      ...notesOf(result, language),
+      ...rest.map(({ label, ...value }) => ({ ...value, text: label + colon + value.text })),
     ],
-    figures: [
-      figure(messages.downtime, downtimeValue(result, language)),
-      figure(messages.dataLost, lossValue(result, language)),
-      showsOperations
-        ? figure(messages.operations, operationsValue(result, language))
-        : figure(messages.repair, repair ?? { text: format(messages.notNeeded) }),
-      figure(messages.load, loadValue(result, language)),
-    ],
-    notes: notesOf(result, language),
     next: verdict.next,
     isUrgent: true,
     sections: simulateSections(result, language),
   });
+}
+
+/** The most important first, without those that say nothing. */
+function figuresWithWrites(
+  result: SimulateResult,
+  writes: WritesResult,
+  language: Language,
+): SummaryFigure[] {
+  const { accepted, hottest, disk, regions, catchUp } = writeFigures(result, writes, language);
+  const figure = (label: Template, value: Value | undefined) => value && { label: label[language], ...value };
+  const operations = result.operations.filter(({ what }) => !dataOperations.includes(what));
+  const hasFailure = result.failure !== '';
+  const loss = lossValue(result, language);
+  const load = result.load.length === 0 ? undefined : loadValue(result, language);
+  const isDisturbed = hasFailure || operations.length > 0;
+  return [
+    figure(messages.downtime, isDisturbed ? downtimeValue(result, language) : undefined),
+    figure(messages.dataLost, loss.status && loss),
+    accepted,
+    figure(messages.repair, hasFailure ? repairValue(result, language) : undefined),
+    figure(
+      messages.operations,
+      operations.length > 0 ? operationsValue({ ...result, operations }, language) : undefined,
+    ),
+    catchUp,
+    figure(messages.load, isDisturbed || load?.status ? load : undefined),
+    hottest,
+    disk,
+    regions,
+  ].filter((one) => one !== undefined);
 }
 
 /** The application's view, which is the one that `objectives.rto` limits. */

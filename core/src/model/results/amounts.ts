@@ -24,6 +24,21 @@ export function printDuration(ms: number, language: Language = 'en'): string {
   return `${(ms / step.divisor).toFixed(step.digits)} ${step.unit[language]}`;
 }
 
+const dayMs = 86_400_000;
+
+/** A twelfth of a year of 365 days, as in a plan. */
+export const monthMs = (365 * dayMs) / 12;
+
+/** The same for times that may be long: `41 days`, `14.5 months`. */
+export function printLongDuration(ms: number, language: Language = 'en'): string {
+  if (ms < 10 * dayMs) return printDuration(ms, language);
+  const [amount, unit] =
+    ms < 91 * dayMs
+      ? [Math.round(ms / dayMs), { en: 'days', 'zh-cn': '天' }]
+      : [Math.round((10 * ms) / monthMs) / 10, { en: 'months', 'zh-cn': '个月' }];
+  return `${amount} ${unit[language]}`;
+}
+
 /** The same for whole minutes: `1 min`, not `60 s`. */
 export function printMinutes(minutes: number, language: Language): string {
   return minutes < 2 ? `${minutes} ${minute[language]}` : printDuration(minutes * 60_000, language);

@@ -1,0 +1,107 @@
+/** Which store leads how much of the writes, over time. */
+
+import { formatIn, type Language, type Template } from '#core/base/messages/message';
+import { percent } from '#core/model/results/percent';
+import type { SimulateResult } from '#core/model/results/results';
+import { axis, type Tick } from './chart';
+import { html, type Markup } from './markup';
+import { placeOf } from './time-axis';
+
+const messages = {
+  title: { en: 'Share of the writes that each store leads', 'zh-cn': '各 store 作为 leader 承担的写入占比' },
+  others: { en: '{count} others', 'zh-cn': '其余 {count} 个' },
+  peak: { en: '{store}: up to {share}', 'zh-cn': '{store}：最高 {share}' },
+} satisfies Record<string, Template>;
+
+/** Each shade is for the shares above its own. */
+const shades = [
+  { above: 0, opacity: 0.08 },
+  { above: 0.05, opacity: 0.16 },
+  { above: 0.1, opacity: 0.26 },
+  { above: 0.25, opacity: 0.45 },
+  { above: 0.5, opacity: 0.7 },
+  { above: 0.75, opacity: 1 },
+];
+const columns = 100;
+const rowsMost = 16;
+const rowPx = 15;
+const labelLetters = 15;
+
+export interface HeatRow {
+  readonly name: string;
+  /** For each column the highest share in its time, so that no hot moment is lost. */
+  readonly shares: readonly number[];
+}
+
+/** A row for each TiKV store. Of many stores the hottest have a row, and one row has the highest shares of the others. */
+export function heatRows(
+  { series = [], stores }: SimulateResult,
+  stops: readonly number[],
+  language: Language,
+): HeatRow[] {
+  const places = series.map(({ tMs }) => placeOf(stops, tMs) * columns);
+  const rows = stores.flatMap(({ role, address }, index) => {
+    if (role !== 'tikv') return [];
+    const shares = new Array<number>(columns).fill(0);
+    for (const [at, { leads }] of series.entries()) {
+      const [from = 0, to = from] = [places[at], places[at + 1]];
+      for (let column = Math.floor(from + 1e-6); column < to - 1e-6; column++)
+        shares[column] = Math.max(shares[column] ?? 0, leads[index] ?? 0);
+    }
+    return [{ name: address, shares }];
+  });
+  if (rows.length <= rowsMost) return rows;
+  const others = rows.toSorted((a, b) => peakOf(b) - peakOf(a)).slice(rowsMost - 1);
+  const shares = Array.from({ length: columns }, (_, at) =>
+    Math.max(...others.map((row) => row.shares[at] ?? 0)),
+  );
+  const name = formatIn(language)(messages.others, { count: others.length });
+  return [...rows.filter((row) => !others.includes(row)), { name, shares }];
+}
+
+/** With its title and its key, on the same axis as the curves. */
+export function heatMap(
+  result: SimulateResult,
+  stops: readonly number[],
+  ticks: readonly Tick[],
+  language: Language,
+): Markup {
+  const format = formatIn(language);
+  const rows = heatRows(result, stops, language);
+  const heightPx = rows.length * rowPx;
+  const peaks = rows.map((row) =>
+    format(messages.peak, { store: row.name, share: percent(peakOf(row), language) }),
+  );
+  const labels = labelsOf(rows.map(({ name }) => name)).map(
+    (label, at) => html`<text class="end" x="-8" y="${at * rowPx + 11}">${label}</text>`,
+  );
+  const cells = rows.map((row, at) => html`<g><title>${peaks[at]}</title>${stripes(row, at * rowPx)}</g>`);
+  const key = shades.map(
+    ({ above, opacity }) =>
+      html`<li><svg width="14" height="10" aria-hidden="true"><rect width="14" height="10" fill-opacity="${opacity}"/></svg> &gt; ${percent(above, language)}</li>`,
+  );
+  return html`<div class="heat"><h4>${format(messages.title)}</h4><ul class="legend">${key}</ul>
+<div class="chart"><svg width="100%" height="${heightPx}" role="img" aria-label="${[format(messages.title), ...peaks].join(' · ')}">${labels}<svg viewBox="0 0 ${columns} ${heightPx}" preserveAspectRatio="none">${cells}</svg>${axis(ticks, heightPx)}</svg></div></div>`;
+}
+
+function peakOf({ shares }: HeatRow): number {
+  return Math.max(...shares);
+}
+
+/** Neighbouring columns of one shade are one rectangle. */
+function stripes({ shares }: HeatRow, topPx: number): Markup[] {
+  const opacities = shares.map((share) => shades.findLast(({ above }) => share > above)?.opacity ?? 0);
+  const starts = opacities.flatMap((opacity, at) => (opacity === opacities[at - 1] ? [] : [at]));
+  return starts.map(
+    (from, at) =>
+      html`<rect x="${from}" y="${topPx}" width="${(starts[at + 1] ?? columns) - from}" height="${rowPx - 1}" fill-opacity="${opacities[from]}"/>`,
+  );
+}
+
+/** Without the port and the domain, where that tells the stores apart. */
+function labelsOf(names: readonly string[]): string[] {
+  const hosts = names.map((name) => name.replace(/:\d+$/, '').replace(/^([a-z][^.]*)\..*/i, '$1'));
+  return (new Set(hosts).size === names.length ? hosts : names).map((name) =>
+    name.length > labelLetters ? `…${name.slice(1 - labelLetters)}` : name,
+  );
+}

@@ -1,0 +1,54 @@
+/** The writes of a simulation over time: how much the cluster accepts, and which stores take it. */
+
+import { formatIn, type Language, type Template } from '#core/base/messages/message';
+import { printBytes } from '#core/model/results/amounts';
+import type { SimulateResult } from '#core/model/results/results';
+import { lineChart } from './chart';
+import { heatMap } from './heat-map';
+import { html, type Markup } from './markup';
+import { eventTicks, placeOf } from './time-axis';
+
+const messages = {
+  title: { en: 'Writes', 'zh-cn': '写入流量' },
+  offered: { en: 'Offered', 'zh-cn': '应用发出' },
+  written: { en: 'Accepted', 'zh-cn': '写入成功' },
+} satisfies Record<string, Template>;
+
+const curves = [
+  { key: 'written', look: 'ok area' },
+  { key: 'offered', look: 'hint dashed' },
+] as const;
+
+/** The highest rate that is offered, in bytes a second; 0 without writes. */
+export function peakRate({ series = [] }: SimulateResult): number {
+  return Math.max(0, ...series.map(({ offered }) => offered));
+}
+
+/** Nothing where nothing is written. `yMost`, in bytes a second, gives several runs one scale. */
+export function writeCharts(
+  result: SimulateResult,
+  stops: readonly number[],
+  language: Language,
+  yMost = peakRate(result),
+): Markup | undefined {
+  if (peakRate(result) === 0) return undefined;
+  const format = formatIn(language);
+  const { series = [] } = result;
+  const ticks = eventTicks(result, stops, language);
+  const chart = lineChart({
+    label: curves.map(({ key }) => format(messages[key])).join(' · '),
+    series: curves.map(({ key, look }) => ({
+      look,
+      points: series.map((point) => ({ x: placeOf(stops, point.tMs), y: point[key] })),
+      steps: true,
+    })),
+    ticks,
+    yMost,
+    yLabel: (rate) => `${printBytes(rate).replace(/\.0+ |(\.\d)0 /, '$1 ')}/s`,
+  });
+  const legend = curves.map(
+    ({ key, look }) => html`<li><i class="${look}"></i>${format(messages[key])}</li>`,
+  );
+  const times = ticks.map(({ x, label }) => ({ x, label }));
+  return html`<h4>${format(messages.title)}</h4><ul class="legend">${legend}</ul>${chart}${heatMap(result, stops, times, language)}`;
+}
