@@ -4,17 +4,9 @@ import { build, transform } from 'esbuild';
 
 /** Files and folders of `core/src` that are tested, but that no command runs yet. Remove a line when you connect it. */
 const notConnected = [
-  'engines/placement/dr-auto-sync/recovery.ts',
-  'engines/placement/dr-auto-sync/sites.ts',
-  'engines/placement/dr-auto-sync/step.ts',
   'engines/placement/schedulers/hot-region/',
   'engines/placement/schedulers/scatter-counts.ts',
   'engines/placement/schedulers/scatter.ts',
-  'engines/raft/tikv/force-leader.ts',
-  'engines/raft/tikv/replication-mode.ts',
-  'engines/raft/tikv/snapshot-limits.ts',
-  'engines/raft/tikv/unsafe-recovery.ts',
-  'model/sizing/lsm/filling.ts',
 ];
 
 const root = 'core/src/';

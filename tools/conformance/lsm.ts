@@ -1,7 +1,8 @@
 /** The model of RocksDB against runs of db_bench, one run a line: a fill with random keys, then overwrites. */
-import { fillLsm } from '#core/model/sizing/lsm/filling';
+
 import type { LsmSettings } from '#core/model/sizing/lsm/levels';
 import { steadyLsm } from '#core/model/sizing/lsm/steady';
+import { fillLsm } from './lsm-filling';
 import type { Aim, Suite } from './suite';
 
 interface RunInputs extends LsmSettings {

@@ -23,6 +23,7 @@ const messages = {
   scaleOut: { en: 'scale-out', 'zh-cn': '扩容' },
   evictLeader: { en: 'eviction', 'zh-cn': 'leader 驱逐' },
   restart: { en: 'restart', 'zh-cn': '重启' },
+  recover: { en: 'unsafe recovery', 'zh-cn': '有损恢复' },
   apply: { en: 'change', 'zh-cn': '变更' },
   write: { en: 'writing', 'zh-cn': '写入' },
   delete: { en: 'delete', 'zh-cn': '删除数据' },

@@ -22,8 +22,6 @@ const messages = {
   running: { en: '{store} is still running.', 'zh-cn': '{store} 仍在运行。' },
 } satisfies Record<string, Template>;
 
-/** Before it, the command was an experiment, and the schedulers had to be stopped by hand. */
-export const onlineRecoverySince = 'v6.1.0';
 export const autoDetectSince = 'v6.3.0';
 
 /** Sets `$stores` to the ids of all these stores, or to nothing if PD lacks one of them. */

@@ -9,6 +9,7 @@ import { printDuration } from '../../model/results/amounts';
 import { healthyWriteMs } from '../../simulator/play/hindrance';
 import { restartMs } from '../../simulator/play/operations';
 import type { Ending } from './ending';
+import { replicationAssumptions } from './replication';
 
 const said = {
   fill: {
@@ -85,6 +86,7 @@ export function assumptionsOf(ending: Ending): string[] {
     ...(healsMs !== undefined && cluster.regions === undefined ? surplusAssumption(version) : []),
     ...(stage.gaps.all.length > 0 ? [message(said.idle)] : []),
     ...ofSteps(ending),
+    ...replicationAssumptions(ending),
     ...loadAssumptions(cluster),
   ];
   return [...assumptions, ...more].map((each) => render(each, language));

@@ -9,7 +9,9 @@ import { nodesIn, type Step, silences } from '../../simulator/play/script/script
 import type { Ending } from './ending';
 import { electionsOf, gapMs } from './leaderless';
 import { operationName } from './operations';
+import { recoveryEvents } from './recovery';
 import { repairSoFar } from './repair-result';
+import { replicationEvents } from './replication';
 
 type Add = (tMs: number, what: Template | Message, subject: string, step?: Step) => void;
 
@@ -70,6 +72,10 @@ const said = {
     'zh-cn': '的所有副本均已恢复，失去多数派的 Region 除外',
   },
   stopped: { en: 'cannot rebuild more copies', 'zh-cn': '无法继续重建' },
+  buried: {
+    en: 'starts, but PD refuses the Tombstone stores',
+    'zh-cn': '启动，但 PD 拒绝已是 Tombstone 的 store',
+  },
   heals: { en: 'is back', 'zh-cn': '恢复' },
   served: { en: 'work as before (after {high} at the latest)', 'zh-cn': '恢复正常（最迟 {high}）' },
   elections: { en: 'Leader elections', 'zh-cn': 'leader 选举' },
@@ -100,6 +106,8 @@ export function timeline(
     add(fromMs + gapMs(together, 1), said.all, said.elections[language]);
   }
   for (const { tMs, what, subject, step } of stage.happenings) add(tMs, said[what], subject, step);
+  for (const { tMs, what, step } of recoveryEvents(ending)) add(tMs, what, 'PD', step);
+  for (const { tMs, what } of replicationEvents(ending)) add(tMs, what, 'DR auto-sync');
   for (const progress of ending.operations) {
     const { startsMs, endsMs, operation } = progress;
     if (endsMs !== undefined && endsMs !== startsMs)
@@ -120,7 +128,13 @@ export function timeline(
 }
 
 function stepEvents({ operations, stage, language }: Ending, step: Step, tMs: number, add: Add): void {
-  if (step.kind === 'heal') add(tMs, said.heals, step.subject, step);
+  if (step.kind === 'heal') {
+    const isBuried = step.nodes.some(
+      (node) =>
+        stage.faults.buried.has(node) && !stage.faults.all.some(({ endedMs }) => endedMs.get(node) === tMs),
+    );
+    add(tMs, isBuried ? said.buried : said.heals, step.subject, step);
+  }
   const progress = operations.find(({ operation }) => operation === step);
   if (progress !== undefined) {
     const what =

@@ -7,9 +7,11 @@ import { lowSpace, obstacleOf } from '../diagnosis/advice/obstacle';
 import { stepsFrom } from '../diagnosis/advice/reached';
 import type { Trouble, TroubleObstacle } from '../diagnosis/advice/trouble';
 import { type Ending, regionsAtEnd } from './ending';
+import { recoveredOf } from './recovery';
 
 export function nextStepsOf(ending: Ending): readonly NextStep[] {
   const { cluster, script, last, obstacles, stuck, language } = ending;
+  const { forced = 0, emptied = 0 } = recoveredOf(ending) ?? {};
   const blocked = [...obstacles, ...[...stuck.values()].flat()];
   // The advice tells stores that fail in the play from those that a dump shows down.
   const stores = cluster.stores.map((one, place) =>
@@ -27,7 +29,7 @@ export function nextStepsOf(ending: Ending): readonly NextStep[] {
       lost: last.lost,
       missing: obstacles.reduce((sum, { regions }) => sum + regions, 0) / regionsAtEnd(ending),
       obstacles: [...blocked.flatMap(({ want }) => obstacleOf(cluster, want)), ...lastingFaults(ending)],
-      hindsight: hindsightOf(ending),
+      hindsight: { ...hindsightOf(ending), isRecovered: forced + emptied > 0 },
     },
     language,
   );

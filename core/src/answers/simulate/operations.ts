@@ -9,6 +9,7 @@ import type { Limit } from '../../simulator/pd/pace';
 import type { Progress } from '../../simulator/play/operations';
 import { listed } from '../survive/say';
 import type { Ending } from './ending';
+import { recoveryReasons } from './recovery';
 
 const names: Readonly<Record<Action, Template>> = {
   set: { en: 'Setting {subject}', 'zh-cn': '设置 {subject}' },
@@ -16,6 +17,7 @@ const names: Readonly<Record<Action, Template>> = {
   scaleOut: { en: 'The scale-out with {subject}', 'zh-cn': '按 {subject} 扩容' },
   apply: { en: 'The change to {subject}', 'zh-cn': '变更为 {subject}' },
   evictLeader: { en: 'Evicting the leaders of {subject}', 'zh-cn': '驱逐 {subject} 的 leader' },
+  recover: { en: 'The unsafe recovery without {subject}', 'zh-cn': '移除 {subject} 的有损恢复' },
   restart: { en: 'The rolling restart of {subject}', 'zh-cn': '滚动重启 {subject}' },
 };
 
@@ -37,6 +39,7 @@ const said = {
     en: 'leader-schedule-limit ({value} transfers at once)',
     'zh-cn': ' leader-schedule-limit（同时迁移 {value} 个）',
   },
+  heartbeats: { en: 'the heartbeats of the stores', 'zh-cn': 'store 的心跳间隔' },
   inTurn: { en: 'one restart after another', 'zh-cn': '逐个重启' },
   restarts: {
     en: 'one restart after another, each after its leaders have left',
@@ -45,6 +48,11 @@ const said = {
 } satisfies Record<string, Template>;
 
 const reasons = {
+  ...recoveryReasons,
+  'address-buried': {
+    en: 'A new store at the address of a recovered one is not simulated. Give it another address.',
+    'zh-cn': '不支持模拟复用已被有损恢复移除的 store 的地址。请为新 store 换一个地址。',
+  },
   'too-few-stores': {
     en: 'PD refuses it, because fewer TiKV than the {replicas} replicas would be left. Scale out first.',
     'zh-cn': 'PD 会拒绝：剩余 TiKV 将少于副本数 {replicas}。请先扩容。',
@@ -188,6 +196,8 @@ export function bottleneckOf(
   { operation, moves, leaders, limit = stage.pd.pace.limitOf(moves) }: Progress,
 ): Message | undefined {
   if (limit !== undefined) return limitMessage(limit);
+  if (operation.what === 'recover')
+    return stage.recoveries.has(operation) ? message(said.heartbeats) : undefined;
   if (operation.what !== 'evictLeader' && operation.nodes.length > 0)
     return message(leaders === 0 ? said.inTurn : said.restarts);
   return leaders === 0
@@ -199,7 +209,7 @@ function whyOpen(ending: Ending, progress: Progress): string {
   const [obstacle] = ending.stuck.get(progress) ?? [];
   const args = {
     replicas: ending.cluster.view.config.replication.maxReplicas,
-    node: progress.waitsFor?.id ?? '',
+    node: progress.waitsFor?.id ?? 'TiKV',
   };
   return obstacle?.sentence ?? render(message(reasons[reasonOf(ending, progress)], args), ending.language);
 }

@@ -14,6 +14,7 @@ import { resourceNames } from '../../model/results/resource';
 import type { SimulateResult } from '../../model/results/results';
 import { roleOf, scopeName } from '../../model/sizing/components';
 import type { Ending } from './ending';
+import { recoveryHeadline } from './recovery';
 
 const messages = {
   stands: { en: 'Service does not return by itself', 'zh-cn': '服务无法自行恢复' },
@@ -88,6 +89,8 @@ export function simulateOutcome(
   if (missed !== undefined)
     return answer('failed', messages.late, { got: missed.got, wanted: missed.wanted });
   if (!verdict.ok) return answer('failed', messages.stands);
+  const recovered = recoveryHeadline(ending);
+  if (recovered !== undefined) return outcomeOf('warning', language, recovered);
   const roles = joinList(unplaced, language);
   if (roles !== '') return answer('unknown', messages.places, { roles });
   if (mayBeOverloaded(script.start)) return answer('unknown', messages.cores);

@@ -43,10 +43,6 @@ const said = {
     en: 'Writes fail for a while. They are {share} of all requests.',
     'zh-cn': '写入会暂时失败，占全部请求的 {share}。',
   },
-  unsynced: {
-    en: 'With DR auto-sync, writes wait {time} until PD switches to async.',
-    'zh-cn': '在 DR auto-sync 模式下，写入需等待 {time}，直到 PD 切换为 async。',
-  },
   clock: {
     en: 'The clock of {subject} jumps by {by}. No leader changes: Raft and its leases use a monotonic clock.',
     'zh-cn': '{subject} 的时钟跳变 {by}。leader 不变：Raft 及其租约使用单调时钟。',
@@ -64,17 +60,15 @@ const said = {
 
 export function partialFailureMessages(ending: Ending): Message[] {
   const { stage, last, language, cluster } = ending;
-  const { isForwarded, drAutoSync } = cluster.requests;
+  const { isForwarded } = cluster.requests;
   const atPeak = (kind: keyof Hindrance, template: Template) => {
     const peak = stage.scenes.reduce((most, scene) => Math.max(most, scene[kind]), 0);
-    const time = printDuration(drAutoSync?.waitMs ?? 0, language);
-    return peak === 0 ? [] : [message(template, { share: percent(last[kind] || peak, language), time })];
+    return peak === 0 ? [] : [message(template, { share: percent(last[kind] || peak, language) })];
   };
   return [
     ...ending.failures.flatMap((failure) => messagesOf(ending, failure)),
     ...atPeak('cutOff', isForwarded ? said.forwarded : said.cutOff),
     ...atPeak('refused', last.refused > 0 ? said.refused : said.refusedFirst),
-    ...atPeak('unsynced', said.unsynced),
   ];
 }
 

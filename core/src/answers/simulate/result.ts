@@ -24,7 +24,9 @@ import { nextStepsOf } from './next';
 import { operationMessages, operationResults } from './operations';
 import { simulateOutcome, undecidedRoles } from './outcome';
 import { partialFailureMessages } from './partial-failures';
+import { recoveryMessages } from './recovery';
 import { repairOf } from './repair-result';
+import { drAutoSyncOf, replicationMessages } from './replication';
 import { restartCause } from './restart-overlap';
 import { lossMessages } from './sentence';
 
@@ -54,11 +56,14 @@ export function resultOf(ending: Ending, rtoMs: number | undefined): SimulateRes
     operations.every(({ endsMs }) => endsMs !== null);
   const sentences = [
     ...operationMessages(ending),
+    ...recoveryMessages(ending),
     ...partialFailureMessages(ending),
     ...lossMessages(ending, stores, fill),
+    ...replicationMessages(ending),
     ...loadMessages(load, language),
     ...unmetMessages(expect),
   ];
+  const drAutoSync = drAutoSyncOf(ending);
   const cause = restartCause(stage, language);
   const lost = failures.filter(silences).flatMap(({ domains }) => domains);
   const result: Omit<SimulateResult, 'outcome'> = {
@@ -91,6 +96,7 @@ export function resultOf(ending: Ending, rtoMs: number | undefined): SimulateRes
     stores,
     absences: absencesOf(ending),
     events: timeline(ending, stores, client.recoveredMs),
+    ...(drAutoSync && { drAutoSync }),
     curve: ending.curve.map(({ tMs, underReplicated, usedBytes }) => ({
       tMs,
       underReplicated,

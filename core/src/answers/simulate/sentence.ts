@@ -15,6 +15,7 @@ import { perhapsFailed, untoldPlace } from '../survive/untold-place';
 import { type Ending, regionsAtEnd } from './ending';
 import { electionsOf, rtoOf } from './leaderless';
 import { limitMessage } from './operations';
+import { recoveredOf } from './recovery';
 import { repairSoFar } from './repair-result';
 import { restartCause, scenesHurtByRestart } from './restart-overlap';
 
@@ -156,7 +157,11 @@ function quorums(ending: Ending): Message[] {
   );
   const parts = failure === undefined ? [] : [failure];
   if (noQuorum > 0)
-    parts.push(message(failure ? said.outage : said.meanwhile, { share: percent(noQuorum, language) }));
+    parts.push(
+      message(failure && recoveredOf(ending) === undefined ? said.outage : said.meanwhile, {
+        share: percent(noQuorum, language),
+      }),
+    );
   else if (failure !== undefined && restart === undefined)
     parts.push(message(stage.scenes.some(({ degraded }) => degraded > 0) ? said.serves : said.nothing));
   if (restart !== undefined) parts.push(restart);

@@ -4,7 +4,7 @@ import { configKey } from '../../base/facts/config/catalogue';
 import { booleanOf } from '../../base/text/scalar';
 import { parseGoDuration } from '../../base/units/duration';
 import type { PdTimers } from '../../engines/elections/pd-leader';
-import { defaultDrAutoSync } from '../../engines/placement/dr-auto-sync/status';
+import { type DrAutoSyncConfig, defaultDrAutoSync } from '../../engines/placement/dr-auto-sync/status';
 import type { Cluster } from '../../input/cluster/cluster';
 import { componentMaps } from '../../input/config/component-maps';
 import type { Plan } from '../../input/formats/plan/plan';
@@ -20,8 +20,8 @@ export interface Requests {
   /** TiKV's `raftstore.inspect-interval`: a write that takes longer counts as slow. */
   readonly inspectMs: number;
   readonly pdTimers: PdTimers;
-  /** With DR auto-sync a write needs both values of this label, until PD has waited so long for one. */
-  readonly drAutoSync: { readonly label: string; readonly waitMs: number } | undefined;
+  /** Undefined in the replication mode `majority`. */
+  readonly drAutoSync: DrAutoSyncConfig | undefined;
 }
 
 /** As the sizing assumes where the plan does not say. */
@@ -33,9 +33,6 @@ export function requestsOf(cluster: Cluster, plan: Plan | undefined): Requests {
   const interval =
     settingOf(componentMaps(cluster, 'tikv'), inspect) ??
     configKey('tikv', inspect)?.fallback(cluster.version.value);
-  const mode = (key: string) => pdSetting(cluster, `replication-mode.${key}`) ?? '';
-  const waitMs =
-    parseGoDuration(mode('dr-auto-sync.wait-store-timeout')) ?? defaultDrAutoSync.waitStoreTimeoutMs;
   const trips = (['host', 'zone', 'region'] as const).flatMap(
     (level) => plan?.network[level]?.value.mid ?? [],
   );
@@ -46,9 +43,23 @@ export function requestsOf(cluster: Cluster, plan: Plan | undefined): Requests {
     isForwarded: booleanOf(settingOf(componentMaps(cluster, 'tidb'), 'enable-forwarding')) === true,
     inspectMs: parseGoDuration(String(interval)) ?? 500,
     pdTimers: pdTimersOf(cluster),
-    drAutoSync: /^dr[-_]auto[-_]sync$/i.test(mode('replication-mode'))
-      ? { label: mode('dr-auto-sync.label-key'), waitMs }
-      : undefined,
+    drAutoSync: drAutoSyncOf(cluster),
+  };
+}
+
+function drAutoSyncOf(cluster: Cluster): DrAutoSyncConfig | undefined {
+  if (!/^dr[-_]auto[-_]sync$/i.test(pdSetting(cluster, 'replication-mode.replication-mode') ?? ''))
+    return undefined;
+  const text = (key: string) => pdSetting(cluster, `replication-mode.dr-auto-sync.${key}`) ?? '';
+  return {
+    labelKey: text('label-key'),
+    primary: text('primary'),
+    dr: text('dr'),
+    waitStoreTimeoutMs: parseGoDuration(text('wait-store-timeout')) ?? defaultDrAutoSync.waitStoreTimeoutMs,
+    waitRecoverTimeoutMs:
+      parseGoDuration(text('wait-recover-timeout')) ?? defaultDrAutoSync.waitRecoverTimeoutMs,
+    primaryReplicas: Number(text('primary-replicas')) || 0,
+    drReplicas: Number(text('dr-replicas')) || 0,
   };
 }
 

@@ -6,6 +6,7 @@ import type { DocumentKind } from '../../input/cluster/cluster';
 import type { Absence } from './absences';
 import type { NextStep } from './next-step';
 import type { AnswerOutcome } from './outcome';
+import type { DrAutoSyncResult } from './replication-result';
 import type { Resource } from './resource';
 import type { Safety } from './safety';
 import type { CatchUp, WrittenResult } from './writes-result';
@@ -245,6 +246,7 @@ export interface SimulateResult extends Warned, Partial<WrittenResult> {
   readonly stores: readonly SimulatedStore[];
   readonly absences: readonly Absence[];
   readonly events: readonly SimulatedEvent[];
+  readonly drAutoSync?: DrAutoSyncResult;
   /** Fill and missing copies over time, for the curves of the report. */
   readonly curve: readonly CurvePoint[];
   /** The share of a disk from which on PD puts nothing more there; absent where the amount of data is assumed, and so its fill. */
@@ -273,7 +275,7 @@ export interface ExpectationResult {
 }
 
 export interface OperationResult {
-  readonly what: 'set' | 'scaleIn' | 'scaleOut' | 'evictLeader' | 'restart' | 'apply';
+  readonly what: 'set' | 'scaleIn' | 'scaleOut' | 'evictLeader' | 'restart' | 'apply' | 'recover';
   readonly subject: string;
   /** Null where it is refused, and where it does not end within the horizon. */
   readonly startsMs: number | null;

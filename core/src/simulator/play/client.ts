@@ -38,8 +38,7 @@ const asBefore = 0.01;
  */
 export function clientOf(stage: Stage, sinceMs = 0): ClientResult {
   const { scenes } = stage;
-  const { isForwarded, drAutoSync } = stage.pd.cluster.requests;
-  const heartbeatsMs = 2 * stage.pd.cluster.raftstore.storeHeartbeatMs;
+  const { isForwarded } = stage.pd.cluster.requests;
   const causes = [
     withoutLeader(stage),
     lostServers(stage, 'tidb', tidbLost),
@@ -47,7 +46,7 @@ export function clientOf(stage: Stage, sinceMs = 0): ClientResult {
     whileLasting(scenes, ({ service }) => Number(stopsService(service)), restart),
     whileLasting(scenes, ({ cutOff }) => cutOff, retry, isForwarded ? reconnect.mid : never),
     whileLasting(scenes, ({ refused }) => refused, retry),
-    whileLasting(scenes, ({ unsynced }) => unsynced, retry, (drAutoSync?.waitMs ?? 0) + heartbeatsMs),
+    whileLasting(scenes, ({ unsynced }) => unsynced, retry),
   ];
   const curveOf = (end: keyof TimeRange) =>
     shareCurve(

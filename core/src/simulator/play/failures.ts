@@ -21,7 +21,7 @@ export function fail(stage: Stage, failure: Failure): void {
   if (silences(failure) && stores.length > 0) {
     agenda.start(noticing(stage, fault, 'disconnected', disconnectedAfterMs));
     agenda.start(noticing(stage, fault, 'reported', pd.cluster.raftstore.maxPeerDownMs));
-    agenda.start(givingUp(stage, fault.fromMs, () => fault.nodes.size === 0, failure));
+    agenda.start(givingUp(stage, fault.fromMs, () => isSettled(stage, fault), failure));
   }
   if (how.kind === 'clock') agenda.start(wrongClock(stage, fault, how.byMs));
   for (const { node, place } of stores) {
@@ -38,6 +38,13 @@ export function heal(stage: Stage, { nodes }: Heal): void {
   stage.pd.reconsider();
 }
 
+/** The nodes are back, or a recovery has given up the stores among them. */
+function isSettled(stage: Stage, { nodes }: Fault): boolean {
+  const { buried } = stage.faults;
+  if (nodes.size === 0 || buried.size === 0) return nodes.size === 0;
+  return stage.storesOf(nodes).every(({ node }) => buried.has(node));
+}
+
 function lossOf({ how, isDeaf }: Failure): Loss {
   if (how.kind === 'crash' || how.kind === 'hang' || how.kind === 'power') return how.kind;
   return isDeaf === true ? 'deaf' : 'silence';
@@ -45,7 +52,8 @@ function lossOf({ how, isDeaf }: Failure): Loss {
 
 function* noticing(stage: Stage, fault: Fault, what: Happening['what'], afterMs: number): Process {
   yield { atMs: fault.fromMs + afterMs, until: () => fault.nodes.size === 0 };
-  if (fault.nodes.size > 0 && (what === 'reported' || stage.pd.hasMajority)) stage.note(what, fault.failure);
+  if (!isSettled(stage, fault) && (what === 'reported' || stage.pd.hasMajority))
+    stage.note(what, fault.failure);
 }
 
 /** PD waits for stores that have been silent since `fromMs`, by the setting in force at each moment, then replaces their copies. */

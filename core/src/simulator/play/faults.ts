@@ -16,6 +16,8 @@ export interface Fault {
 
 export class Faults {
   readonly all: Fault[] = [];
+  /** Stores that an unsafe recovery has given up. PD never accepts them again, so their faults do not end. */
+  readonly buried = new Set<Node>();
 
   get lasting(): Fault[] {
     return this.all.filter(({ nodes }) => nodes.size > 0);
@@ -44,7 +46,8 @@ export class Faults {
   }
 
   end(fault: Fault, nodes: Iterable<Node>, nowMs: number): void {
-    for (const node of [...nodes]) if (fault.nodes.delete(node)) fault.endedMs.set(node, nowMs);
+    for (const node of [...nodes])
+      if (!this.buried.has(node) && fault.nodes.delete(node)) fault.endedMs.set(node, nowMs);
   }
 
   /** A partition whose far side was not named ends as a whole. */

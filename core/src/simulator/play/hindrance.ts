@@ -1,9 +1,10 @@
 /** Requests that fail although their Region has a leader: behind a cut line, on bad disks, or for a lost site. */
 
 import { isLearner } from '../../engines/placement/model/region';
-import { type Node, placeOf } from '../../model/description/nodes';
+import type { Node } from '../../model/description/nodes';
 import type { Faults } from './faults';
 import type { Pd } from './pd';
+import type { Replication } from './replication';
 import type { Failure } from './script/script';
 
 /** Shares of all requests, 0..1. */
@@ -27,22 +28,32 @@ function spoilsWrites({ how }: Failure): boolean {
 }
 
 /** Requests are spread evenly over the Regions and over the TiDB servers among `serving`. */
-export function hindranceOf({ world, cluster }: Pd, faults: Faults, serving: readonly Node[]): Hindrance {
-  const { writeShare, drAutoSync } = cluster.requests;
+export function hindranceOf(
+  { world, cluster }: Pd,
+  faults: Faults,
+  serving: readonly Node[],
+  replication: Replication | undefined,
+): Hindrance {
+  const { writeShare } = cluster.requests;
   const bad = faults.nodesWith(spoilsWrites);
-  const sitesOf = (nodes: readonly Node[]) =>
-    new Set(nodes.map((node) => placeOf(node, drAutoSync?.label ?? ''))).size;
   const isUp = new Set(serving);
   let [refused, unsynced] = [0, 0];
-  for (const { id, leader, peers } of bad.size > 0 || drAutoSync !== undefined ? world.regions : []) {
+  for (const region of bad.size > 0 || replication !== undefined ? world.regions : []) {
+    const { id, leader, peers } = region;
     const leads = cluster.storeById.get(leader?.storeId ?? 0)?.node;
     if (leads === undefined) continue;
     const voters = peers.flatMap((peer) =>
-      isLearner(peer) ? [] : (cluster.storeById.get(peer.storeId)?.node ?? []),
+      isLearner(peer) ? [] : (cluster.storeById.get(peer.storeId) ?? []),
     );
-    const writing = voters.filter((node) => isUp.has(node) && !bad.has(node));
+    const writing = voters.filter(({ node }) => isUp.has(node) && !bad.has(node));
     if (bad.has(leads) || writing.length * 2 <= voters.length) refused += world.weightOf(id);
-    else if (sitesOf(writing) < Math.min(2, sitesOf(voters))) unsynced += world.weightOf(id);
+    else if (
+      replication?.blocks(
+        region,
+        writing.map(({ store }) => store.id),
+      )
+    )
+      unsynced += world.weightOf(id);
   }
   const all = world.totalWeight || 1;
   const leaders = cluster.stores.map(({ node }, place) => ({

@@ -15,7 +15,7 @@ export function brokenInvariants({ stage }: Played): string[] {
     ),
     'leader-is-up': world.regions.every(({ leader }) => leader === null || world.isUp(leader.storeId)),
     'only-members-hold-copies': stage.script.cluster.stores.every(
-      ({ node }, place) => stage.members.has(node) || counted[place] === 0,
+      ({ node }, place) => stage.members.has(node) || stage.faults.buried.has(node) || counted[place] === 0,
     ),
     'limits-kept': stage.pd.pace.overruns === 0,
     'time-runs-forward': stage.gaps.all.every(({ fromMs, toMs }) => fromMs <= toMs),

@@ -8,6 +8,7 @@ import type { Done } from '../pd/patrol';
 import type { Process } from './agenda';
 import { evicting } from './eviction';
 import type { Listener } from './pd';
+import { type RecoveryRefusal, recovering } from './recovery';
 import { type Failure, nodesIn, type Operation, silences } from './script/script';
 import type { Stage } from './stage';
 
@@ -16,7 +17,14 @@ export interface Progress {
   readonly operation: Operation;
   startsMs: number | undefined;
   endsMs: number | undefined;
-  refusal: RemovalRefusal | 'no-pd' | 'address-in-use' | 'last-pd' | 'unreachable' | undefined;
+  refusal:
+    | RemovalRefusal
+    | RecoveryRefusal
+    | 'address-in-use'
+    | 'address-buried'
+    | 'last-pd'
+    | 'unreachable'
+    | undefined;
   /** Played copies that were moved for it, and played leaders. */
   readonly moves: Done[];
   leaders: number;
@@ -24,7 +32,7 @@ export interface Progress {
   limit: Limit | undefined;
   /** Stores that were restarted with leaders on them. */
   readonly timedOut: Node[];
-  /** A node that is down, and that a restart waits for or cannot reach. */
+  /** A node that is down, and that a restart waits for or cannot reach. Of a recovery: the store that stops it. */
   waitsFor: Node | undefined;
   /** The largest share of a TiKV disk in use at its end. */
   fill: number | undefined;
@@ -51,6 +59,7 @@ export function progressOf(operation: Operation): Progress {
 /** Plays the operation from now on, and keeps `progress` up to date. */
 export function* operating(stage: Stage, progress: Progress): Process {
   const { what, nodes } = progress.operation;
+  if (what === 'recover') return yield* recovering(stage, progress);
   const restarted = what === 'evictLeader' ? [] : nodes;
   const isReload = restarted.length > 0 && !stage.pd.cluster.isKubernetes;
   progress.waitsFor = isReload ? onDeadMachine(stage) : undefined;
@@ -97,6 +106,7 @@ function namesProcess(path: string): boolean {
 function refusalOf(stage: Stage, { joins, leaves, settings }: Operation): Progress['refusal'] {
   if (!stage.pd.hasMajority) return 'no-pd';
   if (joins.some((node) => stage.members.has(node))) return 'address-in-use';
+  if (joins.some((node) => stage.faults.buried.has(node))) return 'address-buried';
   const members = [...stage.members, ...joins].filter(({ role }) => role === 'pd');
   if (members.length > 0 && members.every((member) => leaves.includes(member))) return 'last-pd';
   const { config, profile } = (settings ?? stage.pd.cluster).view;

@@ -35,6 +35,7 @@ export function* playing(script: Script, layout: Layout, untilMs: number): Gener
   const meter = new Meter(script.steps.length);
   agenda.start(directing(stage, operations, () => meter.begin()));
   resumeDumped(stage, layout);
+  if (stage.replication !== undefined) agenda.start(stage.replication.running(stage));
   for (;;) {
     while (agenda.resumeOne(world.nowMs)) yield meter.share;
     probes.read();

@@ -17,6 +17,8 @@ import { Gaps } from './gaps';
 import { type Hindrance, hindranceOf, noColumnsShare } from './hindrance';
 import { Ledger } from './ledger';
 import { Pd } from './pd';
+import type { Recovery } from './recovery';
+import { Replication } from './replication';
 import { nodesIn, type Script, type Step, silences } from './script/script';
 
 /** The cluster from one change to the next. Answers are made from these records, after the play. */
@@ -62,6 +64,10 @@ export class Stage {
   readonly faults = new Faults();
   readonly scenes: Scene[] = [];
   readonly happenings: Happening[] = [];
+  /** The unsafe recoveries that PD has accepted. */
+  readonly recoveries = new Map<Step, Recovery>();
+  /** Only with DR auto-sync. */
+  readonly replication: Replication | undefined;
   /** Nodes that have joined and not left. */
   readonly members: Set<Node>;
   /** By place. */
@@ -96,6 +102,7 @@ export class Stage {
     this.pd.listeners.add((region, done, isRepair) => this.ledger.note(region, done, isRepair));
     this.gaps = new Gaps(cluster, seed);
     this.random = randomStream(seed, 'election');
+    this.replication = cluster.requests.drAutoSync && new Replication(this.pd, cluster.requests.drAutoSync);
   }
 
   get nowMs(): number {
@@ -155,7 +162,11 @@ export class Stage {
       service,
       noColumns: noColumnsShare(pd),
       ...outage,
-      ...hindranceOf(pd, faults, serving),
+      lost: [...this.recoveries.values()].reduce(
+        (sum, { emptied }) => Math.min(1, sum + emptied),
+        outage.lost,
+      ),
+      ...hindranceOf(pd, faults, serving, this.replication),
     });
   }
 
@@ -189,6 +200,6 @@ export class Stage {
       );
       return [...nodes].filter((node) => !back.has(node));
     });
-    return new Set([...this.downBefore, ...crashed]);
+    return new Set([...this.downBefore, ...this.faults.buried, ...crashed]);
   }
 }

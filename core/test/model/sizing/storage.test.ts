@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert';
 import type { SizeResult } from '#core/model/results/size-result';
-import { fillLsm } from '#core/model/sizing/lsm/filling';
 import { steadyLsm } from '#core/model/sizing/lsm/steady';
 import { size } from '#core/service/analysis/size';
+import { fillLsm } from '../../../../tools/conformance/lsm-filling';
 
 const [mib, gib] = [2 ** 20, 2 ** 30];
 

@@ -155,7 +155,8 @@ describe('when applications are served again, at the latest', () => {
     'server_configs:\n  tidb: { enable-forwarding: true }',
   );
   const twoSites = zoned(3, 3, {
-    'replication-mode': '{ replication-mode: dr-auto-sync, dr-auto-sync: { label-key: dc } }',
+    'replication-mode':
+      '{ replication-mode: dr-auto-sync, dr-auto-sync: { label-key: dc, primary: east, dr: west } }',
   }).replace(/zone: z(\d),/g, (all, zone) => `${all} dc: ${zone === '3' ? 'west' : 'east'},`);
   const rows: readonly (readonly [string, readonly [number, number] | null, string?])[] = [
     ['host=z1h2', [30, 40]],

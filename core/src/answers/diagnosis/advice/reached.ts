@@ -20,8 +20,8 @@ export interface Reached extends Pick<Trouble, 'noQuorum' | 'lost' | 'missing' |
   /** What failed. */
   readonly domains: readonly FailedDomain[];
   readonly service: Pick<Service, 'pd' | 'tidb' | 'tidbUnknown'>;
-  /** What could have been spared, where all that failed is back. */
-  readonly hindsight?: Pick<Trouble, 'away' | 'together'>;
+  /** What could have been spared, where all that failed is back; and whether a recovery has run. */
+  readonly hindsight?: Pick<Trouble, 'away' | 'together' | 'isRecovered'>;
   /** PD's ids of the stores that matter; all where it is absent. */
   readonly about?: ReadonlySet<number>;
 }
@@ -67,7 +67,7 @@ function whatIsLeft({
   const tikv = cluster.stores.flatMap(({ node, store }) =>
     node.role === 'tikv' && !gone.has(node.id) && !left.has(node) ? store : [],
   );
-  const label = cluster.requests.drAutoSync?.label;
+  const label = cluster.requests.drAutoSync?.labelKey;
   return {
     liveNodes: nodes.filter(({ id }) => !gone.has(id)),
     deadNodes: nodes.filter(({ id }) => gone.has(id)),

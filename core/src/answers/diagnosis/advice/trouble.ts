@@ -19,6 +19,8 @@ export interface Trouble extends Access {
   readonly siteRules?: SiteRules | undefined;
   /** Under DR auto-sync, the stores that are left are all at one site. */
   readonly isDrSiteLost?: boolean;
+  /** An unsafe recovery has rebuilt Regions. */
+  readonly isRecovered?: boolean;
   /** Share of Regions without a quorum. */
   readonly noQuorum: number;
   /** Share of Regions without any copy left. */

@@ -21,6 +21,9 @@ export interface RecoveryNeeds {
   readonly emptyRanges: number;
 }
 
+/** Before it, the command was an experiment, and the schedulers had to be stopped by hand. */
+export const onlineRecoverySince = 'v6.1.0';
+
 /** A store is not removed while PD has heard of it within this time. */
 export const failedStoreSilenceMs = 20_000;
 

@@ -12,7 +12,7 @@ const time: QuantityType = {
 };
 
 export const failureKinds = ['crash', 'hang', 'power', 'partition', 'slowDisk', 'fullDisk', 'clock'] as const;
-export const actions = ['set', 'scaleIn', 'scaleOut', 'evictLeader', 'restart', 'apply'] as const;
+export const actions = ['set', 'scaleIn', 'scaleOut', 'evictLeader', 'restart', 'apply', 'recover'] as const;
 
 /** What `expect` may name: keys of the result of `simulate`, and short names of the usual ones. */
 export const metrics: readonly {
@@ -181,8 +181,8 @@ const event: readonly KeySpec[] = [
     path: 'events[].store',
     type: { kind: 'text' },
     description: {
-      en: 'The store that is scaled in or restarted, or whose leaders are evicted.',
-      'zh-cn': '被缩容、重启或驱逐 leader 的节点。',
+      en: 'The store that is scaled in or restarted, or whose leaders are evicted. For `recover`: all lost stores, with commas.',
+      'zh-cn': '被缩容、重启或驱逐 leader 的节点。用于 `recover` 时为全部已损坏的 store，用逗号分隔。',
     },
     example: '10.0.1.1:20160',
   },

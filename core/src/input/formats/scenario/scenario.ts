@@ -48,7 +48,7 @@ export type FailureMode =
 /** How many times slower a slow disk is where no factor is given: enough for every version of TiKV to notice. */
 export const usualSlowness = 1000;
 
-export type Action = 'set' | 'scaleIn' | 'scaleOut' | 'evictLeader' | 'restart' | 'apply';
+export type Action = 'set' | 'scaleIn' | 'scaleOut' | 'evictLeader' | 'restart' | 'apply' | 'recover';
 
 /** `schedule.max-store-down-time: 2h`, the value as written. */
 export interface Setting {

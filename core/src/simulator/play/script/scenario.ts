@@ -28,6 +28,10 @@ const said = {
     'zh-cn': '该时间晚于 `until`，不会被模拟。请调大 `until`。',
   },
   needs: { en: '`do: {action}` needs `{key}`.', 'zh-cn': '`do: {action}` 需要 `{key}`。' },
+  noStore: {
+    en: '{subject} is no store. `do: recover` takes the TiKV and TiFlash stores that are lost.',
+    'zh-cn': '{subject} 不是 store。`do: recover` 需要已损坏的 TiKV 或 TiFlash store。',
+  },
   nothingNew: { en: '{file} has no node that the cluster lacks.', 'zh-cn': '{file} 中没有可新增的节点。' },
 } satisfies Record<string, Template>;
 
@@ -185,9 +189,19 @@ class Walk {
     }
     const nodes = this.nodesOf(store.value, store.at ?? place);
     if (action === 'restart') this.checkUp(nodes, store.value, store.at ?? place);
+    if (action === 'recover') return this.recover(plain, nodes, store.at ?? place);
     if (action !== 'scaleIn') return { ...plain, nodes };
     for (const node of nodes) this.scaledIn.add(node);
     return { ...plain, leaves: nodes };
+  }
+
+  /** Of a domain, only the stores count. */
+  private recover(plain: Operation, named: readonly Node[], at: Place): Operation {
+    const nodes = this.settings.stores.flatMap(({ node }) => (named.includes(node) ? node : []));
+    if (named.length > 0 && nodes.length === 0)
+      this.tell('unknownName', at, message(said.noStore, { subject: plain.subject }));
+    if (nodes.every((node) => this.failed.has(node))) for (const node of nodes) this.scaledIn.add(node);
+    return { ...plain, nodes };
   }
 
   private set(plain: Operation, { config }: DoEvent): Operation {

@@ -54,7 +54,7 @@ export interface Operation extends Timed {
   readonly what: Action;
   readonly joins: readonly Node[];
   readonly leaves: readonly Node[];
-  /** Those that are restarted, also by an upgrade, or whose leaders are evicted. */
+  /** Those that are restarted, also by an upgrade, whose leaders are evicted, or that a recovery gives up. */
   readonly nodes: readonly Node[];
   /** PD's settings and rules, and the labels and disks of the stores, from now on. */
   readonly settings?: Description;

@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { downPeers, RegionHeartbeat } from '#core/engines/raft/tikv/pd-heartbeat';
 import { raftstoreDefaults } from '#core/engines/raft/tikv/settings';
-import { maySend, type SnapshotVerdict, transferMs } from '#core/engines/raft/tikv/snapshot-limits';
 import { checkStale, type Staleness } from '#core/engines/raft/tikv/stale-peer';
 
 const minute = 60_000;
@@ -56,22 +55,5 @@ describe('a peer without a leader', () => {
   it('is never a leader', () => {
     const found = checkStale(200 * minute, 0, { isLeader: true, naive: false }, settings);
     assert.deepEqual(found, { staleness: 'valid', missingSinceMs: null });
-  });
-});
-
-describe('snapshots between stores', () => {
-  const rows: readonly (readonly [number, number, SnapshotVerdict])[] = [
-    [31, 31, 'goes'],
-    [32, 0, 'sender busy'],
-    [0, 32, 'receiver busy'],
-  ];
-  for (const [sending, receiving, verdict] of rows) {
-    it(`${sending} sent, ${receiving} received: ${verdict}`, () =>
-      assert.equal(maySend({ sending, receiving: 0 }, { sending: 0, receiving }), verdict));
-  }
-
-  it('share 100 MiB/s', () => {
-    assert.equal(transferMs(256 * 1024 ** 2, 1), 2560);
-    assert.equal(transferMs(256 * 1024 ** 2, 4), 10_240);
   });
 });

@@ -10,7 +10,7 @@ import { type Advice, type Case, forAny, type Scene } from '../advice';
 import { silentStores } from '../silent-stores';
 import type { Trouble } from '../trouble';
 import { droppedMembers, pdRebuild, survivorOf } from './pd-rebuild';
-import { recoversOnline, unsafeRecovery } from './unsafe-recovery';
+import { checkTables, recoversOnline, unsafeRecovery } from './unsafe-recovery';
 
 const messages = {
   startAll: {
@@ -95,7 +95,7 @@ export const recovery: Case = (scene) => {
   const { trouble } = scene;
   const needsPd = trouble.pd === 'lost' && trouble.pdFailed.length > 0;
   const needsRegions = trouble.noQuorum > 0 && silentStores(trouble).length > 0;
-  if (!needsPd && !needsRegions) return [];
+  if (!needsPd && !needsRegions) return trouble.isRecovered ? [checkTables(trouble)] : [];
   const isUnknown =
     trouble.platform === 'kubernetes' &&
     ((needsPd && trouble.operator === 'v2') || (needsRegions && !recoversOnline(trouble)));

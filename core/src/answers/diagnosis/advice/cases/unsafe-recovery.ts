@@ -1,12 +1,12 @@
 import { atLeast } from '../../../../base/facts/versions';
 import { type Message, message, type Template } from '../../../../base/messages/message';
+import { onlineRecoverySince } from '../../../../engines/raft/tikv/unsafe-recovery';
 import type { Command } from '../../../actions/action';
 import { mysql } from '../../../actions/mysql';
 import type { StoreName } from '../../../actions/pd-ctl';
 import { startNodes, stopNodes } from '../../../actions/processes';
 import {
   autoDetectSince,
-  onlineRecoverySince,
   removeFailedStores,
   removeFailedStoresOffline,
   removeUnknownStores,
@@ -76,13 +76,17 @@ export function recoversOnline({ version, pd }: Trouble): boolean {
 /** The last resort for Regions without a quorum. */
 export const unsafeRecovery: Case = (scene) => {
   const { trouble } = scene;
-  const check = mysql(trouble.tidbAddress, `ADMIN CHECK TABLE \${DATABASE}.\${TABLE}`);
   const clients = trouble.pd === 'lost' ? forAny(clientsOf(trouble), startNodes) : [];
   return [
     ...(recoversOnline(trouble) ? online(scene, clients) : offline(scene, clients)),
-    { title: message(messages.check), commands: [check] },
+    checkTables(trouble),
   ];
 };
+
+export function checkTables({ tidbAddress }: Trouble): Advice {
+  const check = mysql(tidbAddress, `ADMIN CHECK TABLE \${DATABASE}.\${TABLE}`);
+  return { title: message(messages.check), commands: [check] };
+}
 
 /** PD knows TiFlash by its `flash_service_port`. Where that is not the default, the command finds no ID and stops. */
 function lostStores(trouble: Trouble): StoreName[] {

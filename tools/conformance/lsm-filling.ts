@@ -1,5 +1,5 @@
 /** A RocksDB that starts empty and takes writes to random keys, one compaction of level 0 after the other. */
-import { type LsmSettings, levelBytes, lotOut, merged, rewrites } from './levels';
+import { type LsmSettings, levelBytes, lotOut, merged, rewrites } from '#core/model/sizing/lsm/levels';
 
 export interface Entries {
   /** Different keys that a write may have. */

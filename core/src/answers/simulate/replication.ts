@@ -1,0 +1,123 @@
+/** The states of DR auto-sync, and what the loss of the primary site costs in each. */
+
+import { type Message, message, render, type Template } from '../../base/messages/message';
+import { printDuration } from '../../model/results/amounts';
+import { percent } from '../../model/results/percent';
+import type { DrAutoSyncResult, DrMoment } from '../../model/results/replication-result';
+import type { Exposure } from '../../simulator/play/replication';
+import type { Ending } from './ending';
+
+const messages = {
+  nothing: { en: 'no confirmed write is lost', 'zh-cn': '已确认的写入不会丢失' },
+  since: {
+    en: 'writes confirmed from {since} on may be lost',
+    'zh-cn': '第 {since}起确认的写入可能丢失',
+  },
+  sinceBefore: {
+    en: 'writes confirmed since DR auto-sync left sync may be lost',
+    'zh-cn': 'DR auto-sync 退出 sync 之后确认的写入可能丢失',
+  },
+  noVoters: {
+    en: 'confirmed writes may be lost, because the DR site lacks voters of some Regions',
+    'zh-cn': '灾备站点缺少部分 Region 的 voter，已确认的写入可能丢失',
+  },
+  switches: {
+    en: 'switches to {state}: if the primary site is lost now, {loss}',
+    'zh-cn': '切换为 {state}：若此时主站点损毁，{loss}',
+  },
+  switchesAlone: { en: 'switches to {state}', 'zh-cn': '切换为 {state}' },
+  waits: {
+    en: 'With DR auto-sync, writes wait {time} until PD has switched to async.',
+    'zh-cn': '在 DR auto-sync 模式下，写入需等待 {time}，直到 PD 切换为 async。',
+  },
+  waitsForCopies: {
+    en: 'With DR auto-sync, writes wait until their Region has a voter at both sites again. They are {share} of all requests.',
+    'zh-cn': '在 DR auto-sync 模式下，写入需等到其 Region 在两个站点都重新有 voter，占全部请求的 {share}。',
+  },
+  back: { en: 'DR auto-sync is back in sync after {time}.', 'zh-cn': 'DR auto-sync 在 {time}后回到 sync。' },
+  stays: {
+    en: 'DR auto-sync ends in {state}: if the primary site is lost then, {loss}.',
+    'zh-cn': 'DR auto-sync 最终处于 {state}：若此时主站点损毁，{loss}。',
+  },
+  primaryLost: {
+    en: 'The primary site fails in the state {state}: if the DR site takes over, {loss}.',
+    'zh-cn': '主站点在 {state} 状态下故障：若由灾备站点接管，{loss}。',
+  },
+  catchUp: {
+    en: 'DR auto-sync is assumed to need one heartbeat of each Region to return to sync. A DR site that is far behind takes longer.',
+    'zh-cn': '假设 DR auto-sync 只需每个 Region 上报一次心跳即可回到 sync。灾备站点落后较多时耗时更长。',
+  },
+} satisfies Record<string, Template>;
+
+function lossOf({ language }: Ending, { unsyncedSinceMs, lacksDrVoters }: Exposure): Message {
+  if (lacksDrVoters) return message(messages.noVoters);
+  if (unsyncedSinceMs === null) return message(messages.nothing);
+  if (unsyncedSinceMs === 0) return message(messages.sinceBefore);
+  return message(messages.since, { since: printDuration(unsyncedSinceMs, language) });
+}
+
+/** Where the primary site is still down at the end. A DR store that is down then takes its voters along. */
+function primaryLossOf({ stage: { replication, world, faults }, cluster }: Ending): Exposure | undefined {
+  const loss = replication?.primaryLoss;
+  const isDrHurt = cluster.stores.some(
+    ({ node, store: { id }, state }) =>
+      replication?.isInDr(id) && !world.isUp(id) && (state !== 'Tombstone' || faults.buried.has(node)),
+  );
+  return loss && { ...loss, lacksDrVoters: loss.lacksDrVoters || isDrHurt };
+}
+
+/** Undefined without DR auto-sync. */
+export function drAutoSyncOf(ending: Ending): DrAutoSyncResult | undefined {
+  const momentOf = (exposure: Exposure): DrMoment => ({
+    tMs: exposure.tMs,
+    state: exposure.state,
+    mayLoseWrites: exposure.unsyncedSinceMs !== null || exposure.lacksDrVoters,
+    unsyncedSinceMs: exposure.unsyncedSinceMs,
+    loss: render(lossOf(ending, exposure), ending.language),
+  });
+  const states = ending.stage.replication?.states.map(momentOf);
+  const lost = primaryLossOf(ending);
+  return states && { states, primaryLost: lost === undefined ? null : momentOf(lost) };
+}
+
+/** For the timeline; the subject is DR auto-sync. */
+export function replicationEvents(ending: Ending): { readonly tMs: number; readonly what: Message }[] {
+  const lostMs = primaryLossOf(ending)?.tMs ?? Number.POSITIVE_INFINITY;
+  return (ending.stage.replication?.states.slice(1) ?? []).map((exposure) => ({
+    tMs: exposure.tMs,
+    what: message(exposure.tMs > lostMs ? messages.switchesAlone : messages.switches, {
+      state: exposure.state,
+      loss: lossOf(ending, exposure),
+    }),
+  }));
+}
+
+export function replicationMessages(ending: Ending): Message[] {
+  const { stage, language } = ending;
+  const states = stage.replication?.states ?? [];
+  const [last, lost] = [states.at(-1), primaryLossOf(ending)];
+  if (last === undefined) return [];
+  const about = (template: Template, exposure: Exposure) =>
+    message(template, { state: exposure.state, loss: lossOf(ending, exposure) });
+  const waits = waitMessages(ending, states);
+  if (lost !== undefined) return [...waits, about(messages.primaryLost, lost)];
+  if (last.state !== 'sync') return [...waits, about(messages.stays, last)];
+  const time = printDuration(last.tMs, language);
+  return states.length === 1 ? waits : [...waits, message(messages.back, { time })];
+}
+
+/** Of the first time that writes wait. */
+function waitMessages({ stage: { scenes }, language }: Ending, states: readonly Exposure[]): Message[] {
+  const at = scenes.findIndex(({ unsynced }) => unsynced > 0);
+  const first = scenes[at];
+  if (first === undefined) return [];
+  const endMs = scenes.slice(at).find(({ unsynced }) => unsynced === 0)?.tMs;
+  return endMs !== undefined && states.findLast(({ tMs }) => tMs <= endMs)?.state === 'async'
+    ? [message(messages.waits, { time: printDuration(endMs - first.tMs, language) })]
+    : [message(messages.waitsForCopies, { share: percent(first.unsynced, language) })];
+}
+
+export function replicationAssumptions({ stage }: Ending): Message[] {
+  const recovers = stage.replication?.states.some(({ state }) => state === 'sync_recover');
+  return recovers ? [message(messages.catchUp)] : [];
+}

@@ -1,0 +1,225 @@
+/** DR auto-sync: PD switches its state, the stores learn of it by their heartbeats, and Regions commit by it. */
+
+import type { RegionInSync } from '../../engines/placement/dr-auto-sync/recovery';
+import {
+  type DrAutoSyncConfig,
+  type DrState,
+  type DrStatus,
+  drTimes,
+  firstDrStatus,
+} from '../../engines/placement/dr-auto-sync/status';
+import { stepDrAutoSync } from '../../engines/placement/dr-auto-sync/step';
+import { isLearner, type Region } from '../../engines/placement/model/region';
+import { labelValue } from '../../engines/placement/store/label';
+import {
+  chooseGroupCommit,
+  commitGroups,
+  type ReplicationState,
+} from '../../engines/raft/tikv/replication-mode';
+import type { Process } from './agenda';
+import type { Pd } from './pd';
+import type { Stage } from './stage';
+
+/** The state at a moment, and what the DR site lacks then. */
+export interface Exposure {
+  readonly tMs: number;
+  readonly state: DrState;
+  /** Writes from this moment on may be at the primary site alone; null where all wait for both sites. */
+  readonly unsyncedSinceMs: number | null;
+  /** Some Regions have no voter at the DR site, so no state protects them. */
+  readonly lacksDrVoters: boolean;
+}
+
+const inTikv: Readonly<Record<DrState, ReplicationState>> = {
+  sync: 'sync',
+  async_wait: 'async-wait',
+  async: 'async',
+  sync_recover: 'sync-recover',
+};
+
+const never = Number.POSITIVE_INFINITY;
+
+/** While PD repairs, the writes that wait for a site are counted anew this often. */
+const recountMs = 5 * 60_000;
+
+export class Replication {
+  /** Each state from its start. */
+  readonly states: Exposure[] = [];
+  /** When the last TiKV of the primary site fell silent; undefined while one is up. */
+  primaryLoss: Exposure | undefined;
+  private status: DrStatus = firstDrStatus;
+  private switchedMs = Number.NEGATIVE_INFINITY;
+  /** What the stores work by, and confirm. */
+  private inStores: DrStatus = firstDrStatus;
+  private unsyncedSinceMs: number | null = null;
+  private looksFromMs = 0;
+  private wasPrimaryUp: boolean;
+  private readonly groups: ReadonlyMap<number, number>;
+
+  constructor(
+    private readonly pd: Pd,
+    private readonly config: DrAutoSyncConfig,
+  ) {
+    this.groups = commitGroups(
+      new Map(pd.cluster.stores.map(({ store }) => [store.id, this.siteOf(store.id) || undefined])),
+    );
+    // Where a site is down before the first event, PD has passed async_wait long ago.
+    for (let steps = 0; steps < 2; steps++) this.inStores = this.status = this.next();
+    this.record();
+    this.wasPrimaryUp = this.isPrimaryUp;
+  }
+
+  /** Whether writes to a Region wait for a site. `writing`: the ids of the stores whose voters can take them. */
+  blocks({ peers }: Region, writing: readonly number[]): boolean {
+    const voters = peers.flatMap((peer) => (isLearner(peer) ? [] : peer.storeId));
+    // Of the Regions in sync_recover, those that have caught up wait: we take all to be among them.
+    const { enabled } = chooseGroupCommit(inTikv[this.inStores.state], true);
+    return enabled && this.groupsOf(writing) < Math.min(2, this.groupsOf(voters));
+  }
+
+  /** Whether a store, by its id, is a TiKV of the DR site. */
+  isInDr(storeId: number): boolean {
+    return this.isTikvIn(storeId, this.config.dr);
+  }
+
+  /** Follows the play. It sleeps until a timer of PD runs out, or the cluster changes. */
+  *running(stage: Stage): Process {
+    const { scenes, ledger } = stage;
+    let counted = { copies: 0, atMs: 0 };
+    const hasRepaired = () =>
+      ledger.made.length > counted.copies &&
+      (this.pd.patrol.isIdle || stage.nowMs >= counted.atMs + recountMs);
+    for (;;) {
+      const before = this.inStores.state;
+      this.look();
+      const isRepaired = hasRepaired();
+      if (isRepaired) counted = { copies: ledger.made.length, atMs: stage.nowMs };
+      const isWaiting = (scenes.at(-1)?.unsynced ?? 0) > 0;
+      if (before !== this.inStores.state || (isRepaired && isWaiting)) stage.update();
+      const last = scenes.at(-1);
+      yield { atMs: this.dueMs, until: () => scenes.at(-1) !== last || hasRepaired() };
+    }
+  }
+
+  private look(): void {
+    const { world, hasMajority, cluster } = this.pd;
+    const { isPrimaryUp } = this;
+    if (isPrimaryUp) this.primaryLoss = undefined;
+    else if (this.wasPrimaryUp) this.primaryLoss = this.exposure;
+    this.wasPrimaryUp = isPrimaryUp;
+    if (!hasMajority) this.looksFromMs = never;
+    else if (this.looksFromMs === never) this.looksFromMs = world.nowMs + drTimes.firstLookMs;
+    if (hasMajority && world.nowMs >= this.switchedMs + cluster.raftstore.storeHeartbeatMs)
+      this.inStores = this.status;
+    if (world.nowMs < this.looksFromMs) return;
+    const before = this.status;
+    this.status = this.next();
+    if (this.status.stateId === before.stateId) return;
+    this.switchedMs = world.nowMs;
+    if (this.status.state !== before.state) this.record();
+  }
+
+  private next(): DrStatus {
+    const { world, cluster } = this.pd;
+    const { stores, nowMs, profile } = world.now;
+    const { status, config, inStores } = this;
+    // In a simulation PD's clock stands still, so what it remembers moves back.
+    const asyncStartMs = status.asyncStartMs === null ? null : nowMs - (world.nowMs - this.asyncSinceMs);
+    return stepDrAutoSync(
+      { ...status, asyncStartMs, recovery: firstDrStatus.recovery },
+      {
+        config,
+        profile,
+        nowMs,
+        stores,
+        rules: cluster.rules?.rules ?? [],
+        confirmed: new Map(stores.flatMap(({ id }) => (world.isUp(id) ? [[id, inStores] as const] : []))),
+        regions: status.state === 'sync_recover' ? this.reports() : [],
+      },
+    ).status;
+  }
+
+  private get asyncSinceMs(): number {
+    return Math.max(0, this.switchedMs);
+  }
+
+  /** Every leader has sent a heartbeat under the new state by then. */
+  private get reportedMs(): number {
+    const { storeHeartbeatMs, regionHeartbeatMs } = this.pd.cluster.raftstore;
+    return this.switchedMs + storeHeartbeatMs + regionHeartbeatMs;
+  }
+
+  /** PD only needs the Regions in some order without gaps, and simulated ones have no keys of their own. */
+  private reports(): RegionInSync[] {
+    const { regions, nowMs } = this.pd.world;
+    const keyAt = (index: number) => (index % regions.length === 0 ? '' : String(index).padStart(8, '0'));
+    return regions.map(({ leader, peers }, index) => {
+      const up = peers.filter((peer) => !isLearner(peer) && this.pd.world.isUp(peer.storeId));
+      const isKnown = leader !== null && nowMs >= this.reportedMs;
+      const agree = isKnown ? this.groupsOf(up.map(({ storeId }) => storeId)) >= 2 : undefined;
+      return {
+        startKey: keyAt(index),
+        endKey: keyAt(index + 1),
+        stateId: this.inStores.stateId,
+        isInSync: chooseGroupCommit('sync-recover', agree).tells === 'integrity over label',
+      };
+    });
+  }
+
+  /** The next moment at which PD or the stores may switch although nothing else happens. */
+  private get dueMs(): number {
+    const { world, cluster, hasMajority } = this.pd;
+    const { waitStoreTimeoutMs, waitRecoverTimeoutMs } = this.config;
+    const { state, stateId } = this.status;
+    const times = [
+      this.looksFromMs,
+      ...cluster.stores.flatMap(({ store: { id } }) =>
+        world.isUp(id) ? [] : world.nowMs - world.silentMs(id) + waitStoreTimeoutMs,
+      ),
+      stateId === this.inStores.stateId ? never : this.switchedMs + cluster.raftstore.storeHeartbeatMs,
+      state === 'async' ? this.asyncSinceMs + waitRecoverTimeoutMs + drTimes.lookMs : never,
+      state === 'sync_recover' ? this.reportedMs : never,
+    ];
+    return Math.min(...times.filter((ms) => hasMajority && ms > world.nowMs));
+  }
+
+  private record(): void {
+    const { enabled } = chooseGroupCommit(inTikv[this.status.state], undefined);
+    this.unsyncedSinceMs = enabled ? null : (this.unsyncedSinceMs ?? this.pd.world.nowMs);
+    this.states.push(this.exposure);
+  }
+
+  private get exposure(): Exposure {
+    const { nowMs, regions } = this.pd.world;
+    const inDr = new Set(this.pd.cluster.stores.map(({ store }) => store.id).filter((id) => this.isInDr(id)));
+    return {
+      tMs: nowMs,
+      state: this.status.state,
+      unsyncedSinceMs: this.unsyncedSinceMs,
+      lacksDrVoters: regions.some(({ peers }) =>
+        peers.every((peer) => isLearner(peer) || peer.isWitness || !inDr.has(peer.storeId)),
+      ),
+    };
+  }
+
+  private get isPrimaryUp(): boolean {
+    const { world } = this.pd;
+    return world.now.stores.some(
+      ({ id, nodeState }) =>
+        nodeState !== 'Removed' && world.isUp(id) && this.isTikvIn(id, this.config.primary),
+    );
+  }
+
+  private isTikvIn(storeId: number, site: string): boolean {
+    return this.pd.cluster.storeById.get(storeId)?.node.role === 'tikv' && this.siteOf(storeId) === site;
+  }
+
+  private siteOf(storeId: number): string {
+    const store = this.pd.cluster.storeById.get(storeId)?.store;
+    return store === undefined ? '' : labelValue(store, this.config.labelKey);
+  }
+
+  private groupsOf(storeIds: readonly number[]): number {
+    return new Set(storeIds.flatMap((id) => this.groups.get(id) || [])).size;
+  }
+}
