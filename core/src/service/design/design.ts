@@ -136,7 +136,7 @@ function* saferDesign(wish: Wish, { design }: Found): Steps<Found | undefined> {
 }
 
 function* answer({ wish, search }: Task): Steps<Designed> {
-  const { language, horizon = usualHorizon } = wish.options;
+  const { language, horizon = usualHorizon, onlyCheapest } = wish.options;
   const text = (one: Message) => render(one, language);
   const attempt = yield* search(wish);
   const { found } = attempt;
@@ -166,9 +166,9 @@ function* answer({ wish, search }: Task): Steps<Designed> {
   }
   const { design, cluster, findings } = found;
   yield 0.3;
-  const roomier = yield* leastRegret(wish, found, search);
+  const roomier = onlyCheapest ? undefined : yield* leastRegret(wish, found, search);
   yield 0.6;
-  const safer = wish.options.from ? undefined : yield* saferDesign(wish, found);
+  const safer = onlyCheapest || wish.options.from ? undefined : yield* saferDesign(wish, found);
   yield 0.85;
   const all = (
     [
@@ -195,7 +195,7 @@ function* answer({ wish, search }: Task): Steps<Designed> {
     summary: text(message(messages.summary, { headline, cost })),
     horizon,
     designs: all.map((one) => designOf(one.name, one, horizon)),
-    objectiveCosts: yield* objectiveCosts(wish, found, search),
+    objectiveCosts: onlyCheapest ? [] : yield* objectiveCosts(wish, found, search),
     priceSources: priceSourcesOf(wish),
     rejected,
     instead: [],

@@ -39,6 +39,8 @@ export interface DesignOptions {
   readonly horizon?: number | undefined;
   /** The files of today's cluster, to which nodes are added. */
   readonly from?: readonly InputFile[] | undefined;
+  /** Leaves out the other designs and what the objectives cost, which take most of the time. */
+  readonly onlyCheapest?: boolean;
 }
 
 export interface Wish {

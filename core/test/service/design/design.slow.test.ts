@@ -76,11 +76,16 @@ describe('design', function () {
 
   it('offers the next level of safety as the last design', () => {
     const levels = (plan: string) =>
-      designed(plan)
+      designed(plan, { onlyCheapest: false })
         .result.designs.filter(({ name }) => name !== 'least-regret')
         .map(({ survives, replicas }) => `${survives} ${replicas}`);
     assert.deepEqual(levels(workload), ['host 3', 'zone 3']);
     assert.deepEqual(levels(workload + zone), ['zone 3', 'zone 5']);
+  });
+
+  it('finds the same cheapest design with and without the others', () => {
+    const [alone, all] = [designed(workload), designed(workload, { onlyCheapest: false })];
+    assert.deepEqual([alone.result.designs, alone.files], [all.result.designs.slice(0, 1), all.files]);
   });
 
   it('names what it did not use, and what it does not know', () => {

@@ -1,6 +1,7 @@
 /** Plans for the tests of `design`, and ways to ask. */
 
 import { strict as assert } from 'node:assert';
+import { cached } from '#core/base/collections/maps';
 import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps/steps';
 import { designing } from '#core/service/design/design';
@@ -18,10 +19,14 @@ export function ask(text: string, options: Options = {}) {
   return toEnd(designing({ path: 'shop.plan.yaml', text }, { language: 'en', ...options }));
 }
 
-/** `files` are those of the cheapest design. */
+const answers = new Map<string, ReturnType<typeof ask>>();
+
+/** Only the cheapest design, unless the options say otherwise. Tests that ask the same share one search. */
 export function designed(text: string, options: Options = {}) {
-  const answer = ask(text, options);
+  const answer = cached(answers, JSON.stringify([text, options]), () =>
+    ask(text, { onlyCheapest: true, ...options }),
+  );
   if (!answer.ok) assert.fail(render(answer.problem, 'en'));
   const { result, files } = answer.result;
-  return { result, files: files[0] ?? [], allFiles: files };
+  return { result, files: files[0] ?? [] };
 }
