@@ -20,7 +20,7 @@ import { measureAnswers, measureKeys, measureOpen, measureStart } from './langua
 import { measurePlacement } from './placement';
 import { measureRaft } from './raft';
 import { measureRival } from './rival';
-import { measureScenarios, measureZoneFailure } from './simulation';
+import { measureReturns, measureScenarios, measureZoneFailure } from './simulation';
 import { measureLenses } from './sizing';
 import { measureSteady } from './steady';
 import { measureMatrix } from './survival';
@@ -57,10 +57,9 @@ async function main(words: readonly string[]): Promise<void> {
     { name: 'placement', run: async () => measurePlacement() },
     { name: 'change', run: async () => measureChange() },
     { name: 'design', run: async () => measureDesign() },
-    {
-      name: 'simulation',
-      run: async () => [...measureZoneFailure(), ...measureScenarios(), ...(await measureFirstFrame())],
-    },
+    { name: 'simulation zone', run: async () => measureZoneFailure() },
+    { name: 'simulation returns', run: async () => measureReturns() },
+    { name: 'simulation', run: async () => [...measureScenarios(), ...(await measureFirstFrame())] },
     { name: 'exactness', run: async () => measureExactness() },
     { name: 'inputs', run: async () => measureInputs() },
     { name: 'raft', run: async () => measureRaft() },

@@ -13,7 +13,7 @@ const zones = 3;
 /** One of three zones is lost for good: every copy that it had is rebuilt in the other two. */
 export function measureZoneFailure(): Figure[] {
   const rows = [
-    { stores: 150, regions: 1_000_000, aim: 1000 },
+    { stores: 150, regions: 1_000_000, aim: 500 },
     { stores: 150, regions: 10_000_000, aim: 2000 },
     { stores: 1000, regions: 10_000_000, aim: 3000 },
   ];
@@ -89,6 +89,31 @@ export function measureScenarios(): Figure[] {
       unit: 'ms',
       aim: 5000,
       values: days,
+    },
+  ];
+}
+
+/** A host of a small cluster fails and returns in turn, every two minutes. */
+export function measureReturns(): Figure[] {
+  const events = Array.from(
+    { length: 100 },
+    (_, at) => `  - { at: ${2 * at} min, ${at % 2 === 0 ? 'fail' : 'heal'}: host=h0-1 }\n`,
+  );
+  const scenario = 'returns.scenario.yaml';
+  const files = [
+    ...clusterOf(6, 60_000),
+    { path: scenario, text: `topology: topology.yaml\nevents:\n${events.join('')}` },
+  ];
+  const values = processorMs((run) => {
+    const answer = simulateScenario(files, { scenario, seed: run + 1, language: 'en' });
+    if (!answer.ok) throw new Error(answer.problem.template.en);
+  });
+  return [
+    {
+      name: '100 events on 6 stores, 50 failures and 50 returns, processor time',
+      unit: 'ms',
+      aim: 2000,
+      values,
     },
   ];
 }
