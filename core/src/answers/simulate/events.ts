@@ -1,5 +1,6 @@
 /** What happens when, in the order of time. The subject and `what` of an event read as one sentence. */
 
+import { groupBy } from '../../base/collections/maps';
 import { type Message, message, render, type Template } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import type { FailureMode } from '../../input/formats/scenario/scenario';
@@ -99,9 +100,7 @@ export function timeline(
       events.push({ tMs, what, subject, ...(step?.line === undefined ? {} : { line: step.line }) });
   };
   for (const step of script.steps) if (step.atMs !== 'next') stepEvents(ending, step, step.atMs, add);
-  const elections = electionsOf(ending);
-  for (const fromMs of new Set(elections.map((gap) => gap.fromMs))) {
-    const together = elections.filter((gap) => gap.fromMs === fromMs);
+  for (const [fromMs, together] of groupBy(electionsOf(ending), (gap) => gap.fromMs)) {
     add(fromMs + gapMs(together, 0.5), said.half, said.elections[language]);
     add(fromMs + gapMs(together, 1), said.all, said.elections[language]);
   }

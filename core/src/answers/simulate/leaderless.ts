@@ -12,7 +12,7 @@ export function unavailableOf({ stage }: Played): SharePoint[] {
 
 /** The length in ms that `share` of the gaps stay within; 0 without gaps. */
 export function gapMs(gaps: readonly Gap[], share: number): number {
-  const lengths = Float64Array.from(gaps, ({ fromMs, toMs }) => Math.round(toMs - fromMs)).sort();
+  const lengths = new Float64Array(gaps.map(({ fromMs, toMs }) => Math.round(toMs - fromMs))).sort();
   return lengths[Math.min(lengths.length - 1, Math.floor(share * lengths.length))] ?? 0;
 }
 

@@ -3,7 +3,7 @@
 import type { Choose } from '../../engines/placement/choice';
 import type { ClusterView } from '../../engines/placement/model/cluster-view';
 import type { Operator } from '../../engines/placement/model/operator';
-import type { Region } from '../../engines/placement/model/region';
+import { peerOnStore, type Region, withLeader } from '../../engines/placement/model/region';
 import { Influence } from '../../engines/placement/operator/influence';
 import { balanceLeader } from '../../engines/placement/schedulers/balance-leader';
 import { balanceRegion } from '../../engines/placement/schedulers/balance-region';
@@ -103,10 +103,7 @@ function transfer(world: World, operators: readonly Operator[]): number {
     const region = world.regions[regionId - 1];
     const [step] = steps;
     if (region === undefined || step?.type !== 'TransferLeader' || !world.isUp(step.toStore)) continue;
-    world.put({
-      ...region,
-      leader: region.peers.find(({ storeId }) => storeId === step.toStore) ?? region.leader,
-    });
+    world.put(withLeader(region, peerOnStore(region, step.toStore) ?? region.leader));
     moved++;
   }
   return moved;

@@ -1,7 +1,7 @@
 /** What failures do to the Regions at once: which elect another leader, and which cannot. */
 
 import type { RandomStream } from '../../base/random/random';
-import { isLearner, type Peer, type Region } from '../../engines/placement/model/region';
+import { isLearner, type Peer, type Region, withLeader } from '../../engines/placement/model/region';
 import type { World } from './world';
 
 /** A Region whose leader has changed, or is missing. */
@@ -34,7 +34,7 @@ export function elect(world: World, random: RandomStream, reaches?: Reaches): El
     const candidates = up.filter((peer) => !peer.isWitness && heardBy(peer).length * 2 > voters.length);
     if (candidates.some(({ storeId }) => storeId === leader?.storeId)) continue;
     const next = candidates[random.below(Math.max(1, candidates.length))] ?? null;
-    if (next !== leader) world.put({ ...before, leader: next });
+    if (next !== leader) world.put(withLeader(before, next));
     const share = world.weightOf(before.id) / world.totalWeight;
     elections.push({ before, share, hasQuorum: next !== null, voters: voters.length, up: up.length });
   }

@@ -266,7 +266,8 @@ export class Pace implements Timing {
   }
 
   private operatorsOf(kind: Kind): number {
-    return this.cluster.view.config.schedule[`${kind}ScheduleLimit`];
+    const { replicaScheduleLimit, regionScheduleLimit } = this.cluster.view.config.schedule;
+    return kind === 'replica' ? replicaScheduleLimit : regionScheduleLimit;
   }
 
   private runMs(kind: Kind, { regions, bytes }: Size): number {

@@ -8,6 +8,7 @@ import { type ClusterView, clusterView } from '../../engines/placement/model/clu
 import type { Operator } from '../../engines/placement/model/operator';
 import type { Region } from '../../engines/placement/model/region';
 import { applyOperator } from '../../engines/placement/operator/apply';
+import { AlikeRegions } from './alike-regions';
 import type { Kind, Move, Timing, Trip } from './pace';
 import type { World } from './world';
 
@@ -30,6 +31,10 @@ export class Patrol {
   private stuck: number[] = [];
   private readonly operators = new Map<number, number>();
   private isSurveying = false;
+  /** Regions that wanted nothing, since the stores or their limits last changed. */
+  private readonly well = new AlikeRegions();
+  /** How often chance has decided. */
+  private draws = 0;
 
   constructor(
     private readonly world: World,
@@ -71,6 +76,7 @@ export class Patrol {
   *running(): Generator<number, boolean> {
     const { missesMost } = this.pace;
     const later: number[] = [];
+    this.well.clear();
     let [at, misses, ran, hasTaker] = [0, 0, false, true];
     for (; at < this.waiting.length && misses < missesMost && hasTaker && this.pace.canRun('replica'); at++) {
       if (at % looksAtOnce === looksAtOnce - 1) yield this.waiting.length - at;
@@ -106,20 +112,23 @@ export class Patrol {
 
   private look(id: number): 'well' | 'moved' | 'later' | 'stuck' {
     const region = this.world.regions[id - 1];
-    if (region === undefined) return 'well';
+    if (region === undefined || this.well.has(region)) return 'well';
+    const { draws } = this;
     const { operators, waiting } = this.check(region, this.world.now);
     const [operator] = operators;
     if (operator === undefined) {
       if (waiting !== undefined) return waiting === 'temporary' ? 'later' : 'stuck';
       // PD says nothing of a better place whose store is at its limit: its next patrol finds it.
-      return this.isSurveying && this.check(region, withoutLimits(this.world.now)).operators.length > 0
-        ? 'later'
-        : 'well';
+      if (this.isSurveying && this.check(region, withoutLimits(this.world.now)).operators.length > 0)
+        return 'later';
+      if (this.draws === draws) this.well.add(region);
+      return 'well';
     }
     const count = (this.operators.get(id) ?? 0) + 1;
     if (count > operatorsMost || operator.steps.some(({ type }) => type === 'SplitRegion')) return 'stuck';
     const done = run(this.world, this.pace, region, operator, 'replica');
     if (done === undefined) return 'later';
+    this.well.clear();
     this.operators.set(id, count);
     this.note(region, done);
     return 'moved';
@@ -130,7 +139,10 @@ export class Patrol {
       view,
       region,
       neighbours: { previous: undefined, next: undefined },
-      choose: this.choose,
+      choose: (equals) => {
+        if (equals.length > 1) this.draws++;
+        return this.choose(equals);
+      },
       running: (kind) => (kind === 'merge' ? noMerges : 0),
       memory: { merge: { recentlySplit: new Set(), runningMs: 0 } },
     });

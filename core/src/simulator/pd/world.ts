@@ -12,6 +12,7 @@ import type { Description } from '../../model/description/describe';
 import { otherBytesOf } from '../../model/description/fill';
 import { type Held, hold, nothingHeld, type Size, usualSize } from './holdings';
 import { type Layout, regionMib } from './layout/regions';
+import { LimitRoom } from './limit-room';
 import type { Move, Timing } from './pace';
 
 /** A store at one moment, in figures of the whole cluster. */
@@ -82,18 +83,7 @@ export class World {
     this.regions = regions.map((region) => ({ ...region, ...size }));
     for (const region of this.regions) this.count(region, 1);
     this.atStart = this.held.map((held) => ({ ...held }));
-    this.stores = stores.map(({ store }, place) => ({
-      ...store,
-      limit: {
-        get addPeer() {
-          return limits?.hasRoom(place) ?? true;
-        },
-        get removePeer() {
-          return limits?.canGive(place) ?? true;
-        },
-        sendSnapshot: true,
-      },
-    }));
+    this.stores = stores.map(({ store }, place) => ({ ...store, limit: new LimitRoom(place, limits) }));
     for (const [place, { store }] of stores.entries()) {
       this.changed.add(place);
       if (this.alive[place] === 0)
@@ -304,7 +294,9 @@ export class World {
 
   /** Copies on stores that are up. */
   copiesOf({ peers }: Region): number {
-    return peers.reduce((copies, { storeId }) => copies + (this.isUp(storeId) ? 1 : 0), 0);
+    let copies = 0;
+    for (const { storeId } of peers) if (this.isUp(storeId)) copies++;
+    return copies;
   }
 
   /** What PD counted in a dump, else what was placed, and what has changed since. */
@@ -343,7 +335,7 @@ export class World {
   isFull(place: number): boolean {
     const store = this.stores[place];
     if (store === undefined) return false;
-    return isLowSpace({ ...store, ...this.figuresOf(place, store) }, this.view.config.schedule.lowSpaceRatio);
+    return isLowSpace(this.withFigures(place, store), this.view.config.schedule.lowSpaceRatio);
   }
 
   private count(region: Region, by: 1 | -1): void {
@@ -356,7 +348,7 @@ export class World {
   private viewNow(): ClusterView {
     for (const place of this.changed) {
       const store = this.stores[place];
-      if (store !== undefined) this.stores[place] = { ...store, ...this.figuresOf(place, store) };
+      if (store !== undefined) this.stores[place] = this.withFigures(place, store);
     }
     this.changed.clear();
     const { placeOf } = this;
@@ -369,15 +361,16 @@ export class World {
     };
   }
 
-  private figuresOf(place: number, { capacityBytes }: Store): Partial<Store> {
+  private withFigures(place: number, store: Store): Store {
     const held = this.held[place];
     const described = this.cluster.stores[place];
-    if (held === undefined || described === undefined) return {};
+    if (held === undefined || described === undefined) return store;
     const { nowMs } = this.cluster.view;
     const silentSinceMs = this.silentSinceMs.get(place);
     const { peers, usedBytes } = this.momentOf(place);
-    const availableBytes = capacityBytes === 0 ? 0 : Math.max(0, this.freeBytes(place));
+    const availableBytes = store.capacityBytes === 0 ? 0 : Math.max(0, this.freeBytes(place));
     return {
+      ...store,
       lastHeartbeatMs: nowMs - (this.timeMs - (silentSinceMs ?? this.timeMs)),
       // Leaders are balanced by number: a played one counts as one.
       leaderCount: held.leaders,

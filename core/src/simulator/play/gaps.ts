@@ -1,7 +1,13 @@
 /** When each played Region is without a leader. The times are drawn from Raft groups that play the same loss. */
 
+import { cached } from '../../base/collections/maps';
 import { type RandomStream, randomStream } from '../../base/random/random';
-import { electionTimes, type Loss, servingAgain } from '../../engines/elections/election-times';
+import {
+  type ElectionTimes,
+  electionTimes,
+  type Loss,
+  servingAgain,
+} from '../../engines/elections/election-times';
 import type { Description } from '../../model/description/describe';
 import type { Election } from '../pd/outage';
 
@@ -41,6 +47,8 @@ export class Gaps {
   note(elections: readonly Election[], loss: Loss, nowMs: number): void {
     const { raftstore: settings, requests } = this.cluster;
     const asked = { settings, seed: this.seed };
+    // Thousands of Regions ask the same few questions.
+    const known = new Map<string, ElectionTimes>();
     for (const { before, share, hasQuorum, voters, up } of elections) {
       const last = this.last.get(before.id);
       const open = last !== undefined && last.gap.toMs > nowMs ? last : undefined;
@@ -63,8 +71,9 @@ export class Gaps {
       }
       // Behind a cut line all voters are up, and still the old leader is out of reach.
       const waited = Math.min(open?.up ?? 0, Math.floor(voters / 2));
-      const times =
-        before.leader === null || voters < 3
+      const isReturn = before.leader === null || voters < 3;
+      const times = cached(known, `${isReturn} ${voters} ${up} ${waited} ${gap.loss}`, () =>
+        isReturn
           ? servingAgain({
               ...asked,
               voters,
@@ -78,7 +87,8 @@ export class Gaps {
               survivors: Math.min(up, voters - 1),
               how: loss,
               latencyMs: requests.latencyMs,
-            });
+            }),
+      );
       gap.toMs = nowMs + times.at(this.random.unit());
     }
   }

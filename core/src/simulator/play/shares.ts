@@ -1,5 +1,7 @@
 /** Shares that change in steps over time. */
 
+import { cached } from '../../base/collections/maps';
+
 /** From `tMs` on, until the next point. */
 export interface SharePoint {
   readonly tMs: number;
@@ -18,19 +20,21 @@ export interface Span {
  * cause add up; different causes hit independently.
  */
 export function shareCurve(causes: readonly (readonly Span[])[]): SharePoint[] {
-  const changes = causes
-    .flatMap((spans, cause) =>
-      spans.flatMap(({ fromMs, toMs, share }) => [
-        { tMs: Math.round(fromMs), cause, by: share },
-        { tMs: Math.round(toMs), cause, by: -share },
-      ]),
-    )
-    .filter(({ tMs }) => Number.isFinite(tMs))
-    .sort((a, b) => a.tMs - b.tMs);
+  // Many spans begin and end at the same moments: only the moments are sorted.
+  const changes = new Map<number, { readonly cause: number; readonly by: number }[]>();
+  const change = (tMs: number, cause: number, by: number) => {
+    if (Number.isFinite(tMs)) cached(changes, Math.round(tMs), () => []).push({ cause, by });
+  };
+  for (const [cause, spans] of causes.entries()) {
+    for (const { fromMs, toMs, share } of spans) {
+      change(fromMs, cause, share);
+      change(toMs, cause, -share);
+    }
+  }
   const sums = causes.map(() => 0);
   const points: SharePoint[] = [{ tMs: 0, share: 0 }];
-  for (const { tMs, cause, by } of changes) {
-    sums[cause] = (sums[cause] ?? 0) + by;
+  for (const tMs of new Float64Array([...changes.keys()]).sort()) {
+    for (const { cause, by } of changes.get(tMs) ?? []) sums[cause] = (sums[cause] ?? 0) + by;
     const spared = sums.reduce((rest, sum) => rest * (1 - Math.min(1, sum)), 1);
     // Thousands of small shares do not add up to exactly 0 or 1.
     const share = Math.max(0, Math.round((1 - spared) * 1e9) / 1e9);

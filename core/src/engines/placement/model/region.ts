@@ -53,6 +53,22 @@ export function isDown(region: Region, peer: Peer): boolean {
   return region.downPeers.some(({ peerId }) => peerId === peer.id);
 }
 
+/** The Region with another leader, and other peers if given. Written out, because V8 gives copies of copies ever new shapes, and then reads all Regions slowly. */
+export function withLeader(region: Region, leader: Peer | null, peers = region.peers): Region {
+  const { id, startKey, endKey, pendingPeers, downPeers, approximateSizeMib, approximateKeys } = region;
+  return {
+    id,
+    startKey,
+    endKey,
+    peers,
+    leader,
+    pendingPeers,
+    downPeers,
+    approximateSizeMib,
+    approximateKeys,
+  };
+}
+
 export function peerOnStore(region: Region, storeId: number): Peer | undefined {
   return region.peers.find((peer) => peer.storeId === storeId);
 }

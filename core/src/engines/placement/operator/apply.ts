@@ -1,6 +1,6 @@
 /** What an operator makes of its Region once all of its steps are done. */
 import type { Operator } from '../model/operator';
-import type { Peer, PeerRole, Region } from '../model/region';
+import { type Peer, type PeerRole, peerOnStore, type Region, withLeader } from '../model/region';
 import type { Step } from '../model/step';
 
 /** `newId` numbers the peers that are added, one above the Region's own by default. Merges and splits change more than one Region and are left out. */
@@ -21,12 +21,13 @@ function afterStep(region: Region, step: Step, newId: () => number): Region {
     case 'ChangePeerV2Enter':
       return changed(changed(region, step.promote, { role: 'voter' }), step.demote, { role: 'learner' });
     case 'RemovePeer':
-      return { ...region, peers: region.peers.filter(({ storeId }) => storeId !== step.fromStore) };
+      return withLeader(
+        region,
+        region.leader,
+        region.peers.filter(({ storeId }) => storeId !== step.fromStore),
+      );
     case 'TransferLeader':
-      return {
-        ...region,
-        leader: region.peers.find(({ storeId }) => storeId === step.toStore) ?? region.leader,
-      };
+      return withLeader(region, peerOnStore(region, step.toStore) ?? region.leader);
     case 'BecomeWitness':
       return changed(region, [step.store], { isWitness: true });
     case 'BecomeNonWitness':
@@ -51,7 +52,7 @@ function peer(id: number, storeId: number, role: PeerRole, isWitness: boolean): 
 }
 
 function withPeer(region: Region, added: Peer): Region {
-  return { ...region, peers: [...region.peers, added] };
+  return withLeader(region, region.leader, [...region.peers, added]);
 }
 
 /** The leader is one of the peers, and changes with it. */
@@ -60,7 +61,11 @@ function changed(
   stores: readonly number[],
   change: Partial<Pick<Peer, 'role' | 'isWitness'>>,
 ): Region {
-  const peers = region.peers.map((each) => (stores.includes(each.storeId) ? { ...each, ...change } : each));
+  const peers = region.peers.map((each) =>
+    stores.includes(each.storeId)
+      ? peer(each.id, each.storeId, change.role ?? each.role, change.isWitness ?? each.isWitness)
+      : each,
+  );
   const leader = peers.find(({ id }) => id === region.leader?.id) ?? null;
-  return { ...region, peers, leader };
+  return withLeader(region, leader, peers);
 }

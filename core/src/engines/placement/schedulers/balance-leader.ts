@@ -68,10 +68,10 @@ interface Round {
 /** What the operator will do counts from now on. */
 function note({ scheduling, used, lists }: Round, operator: Operator): void {
   const region = scheduling.regions.region(operator.regionId);
-  const moved = operator.steps.flatMap((step) =>
-    step.type === 'TransferLeader' ? [step.fromStore, step.toStore] : [],
-  );
-  const stores = moved.flatMap((id) => scheduling.view.store(id) ?? []);
+  const moved: number[] = [];
+  for (const step of operator.steps)
+    if (step.type === 'TransferLeader') moved.push(step.fromStore, step.toStore);
+  const stores = moved.map((id) => scheduling.view.store(id)).filter((store) => store !== undefined);
   const positions = lists.map((list) => list.positionsOf(stores));
   if (region !== undefined) scheduling.influence.add(operator, region);
   used.add(operator.regionId);
@@ -89,7 +89,8 @@ function transferOut(round: Round, source: Store): Operator | undefined {
     const filters = [...storeFilters, ...leaderSafeguard(view, region, source, false)];
     const targets = selectStores(view, followerStores(view, region), filters, 'target', name);
     for (const tier of tiers(targets, (store) => orderScore(scheduling, balance, store), 'ascending')) {
-      const operators = tier.flatMap((target) => transfer(round, region, source, target));
+      const operators: Operator[] = [];
+      for (const target of tier) operators.push(...transfer(round, region, source, target));
       if (operators.length > 0) return operators;
     }
     return [];

@@ -6,7 +6,8 @@ import type { KeyRange } from '../ranges';
 /** What a store has of a Region. A pending peer counts as that besides being what it is. */
 export type PeerClass = 'leader' | 'follower' | 'learner' | 'witness' | 'pending';
 
-type Classes = Record<PeerClass, Region[]>;
+/** Places in the list of all Regions, ascending. Numbers are much quicker to insert and to search than objects. */
+type Classes = Record<PeerClass, number[]>;
 
 export class RegionIndex {
   private list: Region[] | undefined;
@@ -22,9 +23,9 @@ export class RegionIndex {
     private readonly given: readonly Region[],
     private readonly whole?: RegionIndex,
   ) {
-    for (const region of given) {
+    for (const [place, region] of given.entries()) {
       this.sizeMib += region.approximateSizeMib;
-      for (const list of this.listsOf(region, 1)) list.push(region);
+      for (const list of this.listsOf(region, 1)) list.push(place);
     }
   }
 
@@ -50,8 +51,8 @@ export class RegionIndex {
   }
 
   /**
-   * Puts a Region in the place of its former self; all is then as if the index were made anew. What `on` gave before is
-   * not to be used any more. A Region that is not there is an error of the caller.
+   * Puts a Region in the place of its former self; all is then as if the index were made anew.
+   * A Region that is not there is an error of the caller.
    */
   replace(before: Region, after: Region): void {
     const place = this.placeOf(before.id);
@@ -60,10 +61,23 @@ export class RegionIndex {
     this.list ??= [...this.given];
     this.list[place] = after;
     this.sizeMib += after.approximateSizeMib - known.approximateSizeMib;
-    for (const list of this.listsOf(known, -1)) list.splice(list.indexOf(known), 1);
-    this.places?.delete(before.id);
-    this.places?.set(after.id, place);
-    for (const list of this.listsOf(after, 1)) list.splice(this.firstFrom(list, place), 0, after);
+    if (after.id !== before.id) {
+      this.places?.delete(before.id);
+      this.places?.set(after.id, place);
+    }
+    if (
+      after.peers === known.peers &&
+      after.leader === known.leader &&
+      after.pendingPeers === known.pendingPeers
+    )
+      return;
+    const left = this.listsOf(known, -1);
+    for (const list of this.listsOf(after, 1)) {
+      const kept = left.indexOf(list);
+      if (kept < 0) list.splice(firstFrom(list, place), 0, place);
+      else left.splice(kept, 1);
+    }
+    for (const list of left) list.splice(firstFrom(list, place), 1);
   }
 
   /** Puts a new Region after all others. */
@@ -72,16 +86,28 @@ export class RegionIndex {
     this.places?.set(region.id, this.list.length);
     this.list.push(region);
     this.sizeMib += region.approximateSizeMib;
-    for (const list of this.listsOf(region, 1)) list.push(region);
+    for (const list of this.listsOf(region, 1)) list.push(this.list.length - 1);
   }
 
   /** Those that lie within one of the ranges. PD looks for pending peers and learners in the whole cluster. */
   on(storeId: number, peerClass: PeerClass, ranges: readonly KeyRange[]): readonly Region[] {
     if (this.whole !== undefined && (peerClass === 'pending' || peerClass === 'learner'))
       return this.whole.on(storeId, peerClass, ranges);
+    return this.regionsAt(this.placesOn(storeId, peerClass, ranges));
+  }
+
+  protected placesOn(storeId: number, peerClass: PeerClass, ranges: readonly KeyRange[]): readonly number[] {
     const found = this.stores.get(storeId)?.[peerClass] ?? [];
     if (ranges.some(({ startKey, endKey }) => startKey === '' && endKey === '')) return found;
-    return found.filter((region) => ranges.some((range) => isWithin(region, range)));
+    return found.filter((place) => {
+      const region = this.regions[place];
+      return region !== undefined && ranges.some((range) => isWithin(region, range));
+    });
+  }
+
+  protected regionsAt(places: readonly number[]): readonly Region[] {
+    const { regions } = this;
+    return places.map((place) => regions[place]).filter((region) => region !== undefined);
   }
 
   /** The most peers that any store has, which widens PD's tolerance. */
@@ -91,8 +117,8 @@ export class RegionIndex {
   }
 
   /** Where the Region belongs, once for each; its peers are counted in or out on the way. */
-  private listsOf(region: Region, sign: 1 | -1): readonly Region[][] {
-    const lists: Region[][] = [];
+  private listsOf(region: Region, sign: 1 | -1): number[][] {
+    const lists: number[][] = [];
     for (const peer of region.peers) {
       const { storeId } = peer;
       this.peerCounts.set(storeId, (this.peerCounts.get(storeId) ?? 0) + sign);
@@ -112,18 +138,6 @@ export class RegionIndex {
     return this.places.get(id) ?? -1;
   }
 
-  /** The index of the first of a list that stands at the place or after it. */
-  private firstFrom(list: readonly Region[], place: number): number {
-    let low = 0;
-    let high = list.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (this.placeOf(list[middle]?.id ?? 0) < place) low = middle + 1;
-      else high = middle;
-    }
-    return low;
-  }
-
   private classesOf(storeId: number): Classes {
     const known = this.stores.get(storeId);
     if (known !== undefined) return known;
@@ -131,6 +145,18 @@ export class RegionIndex {
     this.stores.set(storeId, made);
     return made;
   }
+}
+
+/** The index of the first of a list that stands at the place or after it. */
+function firstFrom(list: readonly number[], place: number): number {
+  let low = 0;
+  let high = list.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((list[middle] ?? 0) < place) low = middle + 1;
+    else high = middle;
+  }
+  return low;
 }
 
 /** Whether the whole Region lies in the range. */

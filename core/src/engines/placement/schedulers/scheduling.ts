@@ -64,10 +64,10 @@ export function regionsOn(
 
 /** The stores of the voters that do not lead. */
 export function followerStores(view: ClusterView, region: Region): readonly Store[] {
-  return region.peers.flatMap((peer) => {
-    const isFollower = !isLearner(peer) && peer.id !== region.leader?.id;
-    return isFollower ? (view.store(peer.storeId) ?? []) : [];
-  });
+  return region.peers
+    .filter((peer) => !isLearner(peer) && peer.id !== region.leader?.id)
+    .map((peer) => view.store(peer.storeId))
+    .filter((store) => store !== undefined);
 }
 
 /** The stores whose peer is pending or down. */

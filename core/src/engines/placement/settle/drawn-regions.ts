@@ -17,12 +17,12 @@ export class DrawnRegions extends RegionIndex {
   }
 
   override on(storeId: number, peerClass: PeerClass, ranges: readonly KeyRange[]): readonly Region[] {
-    const all = super.on(storeId, peerClass, ranges);
-    const drawn = new Set<Region>();
+    const all = this.placesOn(storeId, peerClass, ranges);
+    const drawn: number[] = [];
     for (let tries = 0; tries < maxTries; tries++) {
-      const region = this.choose(all);
-      if (region !== undefined) drawn.add(region);
+      const place = this.choose(all);
+      if (place !== undefined && !drawn.includes(place)) drawn.push(place);
     }
-    return [...drawn];
+    return this.regionsAt(drawn);
   }
 }

@@ -1,0 +1,49 @@
+/** A set of Regions that also has every Region which PD's checkers cannot tell from one of them. */
+
+import type { Region } from '../../engines/placement/model/region';
+
+/** Sizes are not compared: they matter only to merges. */
+export class AlikeRegions {
+  /** One Region for each hash. Another with the same hash takes its place. */
+  private readonly known = new Map<number, Region>();
+
+  add(region: Region): void {
+    if (isPlain(region)) this.known.set(hashOf(region), region);
+  }
+
+  has(region: Region): boolean {
+    const other = this.known.size === 0 ? undefined : this.known.get(hashOf(region));
+    return other !== undefined && isPlain(region) && areAlike(region, other);
+  }
+
+  clear(): void {
+    if (this.known.size > 0) this.known.clear();
+  }
+}
+
+/** The checkers break ties by the ids of the peers, so those must be in order. */
+function isPlain({ peers, downPeers, pendingPeers }: Region): boolean {
+  return (
+    downPeers.length + pendingPeers.length === 0 &&
+    peers.every(({ id }, at) => id > (peers[at - 1]?.id ?? -1))
+  );
+}
+
+function hashOf({ peers, leader }: Region): number {
+  let hash = leader?.storeId ?? 0;
+  for (const { storeId } of peers) hash = (Math.imul(hash, 1021) + storeId) & 0x3fffffff;
+  return hash;
+}
+
+function areAlike(one: Region, other: Region): boolean {
+  return (
+    one.startKey === other.startKey &&
+    one.endKey === other.endKey &&
+    one.leader?.storeId === other.leader?.storeId &&
+    one.peers.length === other.peers.length &&
+    one.peers.every(({ storeId, role, isWitness }, at) => {
+      const peer = other.peers[at];
+      return peer?.storeId === storeId && peer.role === role && peer.isWitness === isWitness;
+    })
+  );
+}
