@@ -89,9 +89,9 @@ export function simulateOutcome(
   if (missed !== undefined)
     return answer('failed', messages.late, { got: missed.got, wanted: missed.wanted });
   if (!verdict.ok) return answer('failed', messages.stands);
-  const recovered = recoveryHeadline(ending);
-  if (recovered !== undefined) return outcomeOf('warning', language, recovered);
   const roles = joinList(unplaced, language);
+  const recovered = recoveryHeadline(ending);
+  if (recovered !== undefined) return outcomeOf(roles === '' ? 'warning' : 'unknown', language, recovered);
   if (roles !== '') return answer('unknown', messages.places, { roles });
   if (mayBeOverloaded(script.start)) return answer('unknown', messages.cores);
   if (!knowsFill(ending) && operations.some(({ what, bytes }) => what === 'scaleIn' && bytes > 0))

@@ -75,13 +75,13 @@ const messages = {
     'zh-cn': '没有 Region 需要恢复，而 PD 不会再接纳这些 store。用缩容下线 store 没有丢失写入的风险。',
   },
   emptiedHeadline: {
-    en: 'Service returns, but {share} of the Regions come back empty',
-    'zh-cn': '服务恢复，但 {share} 的 Region 被重建为空',
+    en: 'After the recovery, {share} of the Regions are empty: restore a backup',
+    'zh-cn': '有损恢复后 {share} 的 Region 为空：请从备份恢复',
     short: { en: '{share} of the Regions come back empty', 'zh-cn': '{share} 的 Region 被重建为空' },
   },
   forcedHeadline: {
-    en: 'Service returns, but confirmed writes may be lost: check the tables',
-    'zh-cn': '服务恢复，但已确认的写入可能丢失：请检查相关表',
+    en: 'After the recovery, confirmed writes may be lost: check the tables',
+    'zh-cn': '有损恢复后，已确认的写入可能丢失：请检查相关表',
     short: { en: 'Confirmed writes may be lost', 'zh-cn': '已确认的写入可能丢失' },
   },
   inSyncHeadline: {

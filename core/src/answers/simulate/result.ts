@@ -24,7 +24,7 @@ import { nextStepsOf } from './next';
 import { operationMessages, operationResults } from './operations';
 import { simulateOutcome, undecidedRoles } from './outcome';
 import { partialFailureMessages } from './partial-failures';
-import { recoveryMessages } from './recovery';
+import { recoveredOf, recoveryMessages } from './recovery';
 import { repairOf } from './repair-result';
 import { drAutoSyncOf, replicationMessages } from './replication';
 import { restartCause } from './restart-overlap';
@@ -64,6 +64,7 @@ export function resultOf(ending: Ending, rtoMs: number | undefined): SimulateRes
     ...unmetMessages(expect),
   ];
   const drAutoSync = drAutoSyncOf(ending);
+  const recovery = recoveredOf(ending);
   const cause = restartCause(stage, language);
   const lost = failures.filter(silences).flatMap(({ domains }) => domains);
   const result: Omit<SimulateResult, 'outcome'> = {
@@ -97,6 +98,7 @@ export function resultOf(ending: Ending, rtoMs: number | undefined): SimulateRes
     absences: absencesOf(ending),
     events: timeline(ending, stores, client.recoveredMs),
     ...(drAutoSync && { drAutoSync }),
+    ...(recovery && { recovery }),
     curve: ending.curve.map(({ tMs, underReplicated, usedBytes }) => ({
       tMs,
       underReplicated,

@@ -36,6 +36,13 @@ const messages = {
     en: '{share} of the Regions may lose recent writes if the stores do not return',
     'zh-cn': '若 store 无法恢复，{share} 的 Region 可能丢失最近的写入',
   },
+  possible: { en: 'possible', 'zh-cn': '可能丢失' },
+  forced: {
+    en: '{share} of the Regions may lack confirmed writes',
+    'zh-cn': '{share} 的 Region 可能缺少已确认的写入',
+  },
+  noneExpected: { en: 'none expected', 'zh-cn': '预计无' },
+  inSync: { en: 'the sites were in sync; check DR_STATE', 'zh-cn': '两个站点此前保持同步，请核对 DR_STATE' },
   repair: { en: 'Repair', 'zh-cn': '副本修复' },
   manual: { en: 'manual', 'zh-cn': '需人工处理' },
   noPd: { en: 'PD has no majority', 'zh-cn': 'PD 失去多数派' },
@@ -197,6 +204,15 @@ function lossValue(result: SimulateResult, language: Language): Value {
       note: format(messages.noCopy),
     };
   const atRisk = withoutQuorum(result);
+  const forced = result.recovery?.forced ?? 0;
+  if (atRisk + forced > 0 && result.drAutoSync?.primaryLost?.mayLoseWrites === false)
+    return { text: format(messages.noneExpected), status: 'warning', note: format(messages.inSync) };
+  if (forced > 0)
+    return {
+      text: format(messages.possible),
+      status: 'warning',
+      note: format(messages.forced, share(forced)),
+    };
   return atRisk > 0
     ? { text: format(messages.atRisk), status: 'warning', note: format(messages.noQuorum, share(atRisk)) }
     : { text: format(messages.none) };

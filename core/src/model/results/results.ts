@@ -247,6 +247,8 @@ export interface SimulateResult extends Warned, Partial<WrittenResult> {
   readonly absences: readonly Absence[];
   readonly events: readonly SimulatedEvent[];
   readonly drAutoSync?: DrAutoSyncResult;
+  /** After `do: recover`: the shares of the Regions that may lack confirmed writes, and that came back empty. */
+  readonly recovery?: { readonly forced: number; readonly emptied: number };
   /** Fill and missing copies over time, for the curves of the report. */
   readonly curve: readonly CurvePoint[];
   /** The share of a disk from which on PD puts nothing more there; absent where the amount of data is assumed, and so its fill. */

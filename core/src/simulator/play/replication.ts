@@ -131,7 +131,8 @@ export class Replication {
         config,
         profile,
         nowMs,
-        stores,
+        // Older versions compare these with the learners, of which a store has only the simulated ones.
+        stores: stores.map((store, place) => ({ ...store, regionCount: world.peersOn(place) })),
         rules: cluster.rules?.rules ?? [],
         confirmed: new Map(stores.flatMap(({ id }) => (world.isUp(id) ? [[id, inStores] as const] : []))),
         regions: status.state === 'sync_recover' ? this.reports() : [],

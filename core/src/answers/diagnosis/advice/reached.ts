@@ -52,6 +52,7 @@ function whatIsLeft({
   cluster,
   domains,
   noQuorum,
+  hindsight,
 }: Reached): Pick<Trouble, 'liveNodes' | 'deadNodes' | 'siteRules' | 'isDrSiteLost'> {
   const silent = silentStores({ stores: unwell({ cluster, domains }) });
   const gone = new Set([
@@ -71,7 +72,7 @@ function whatIsLeft({
   return {
     liveNodes: nodes.filter(({ id }) => !gone.has(id)),
     deadNodes: nodes.filter(({ id }) => gone.has(id)),
-    siteRules: noQuorum > 0 ? siteRules(cluster.rules, tikv) : undefined,
+    siteRules: noQuorum > 0 || hindsight?.isRecovered ? siteRules(cluster.rules, tikv) : undefined,
     isDrSiteLost: label !== undefined && new Set(tikv.map((store) => labelValue(store, label))).size === 1,
   };
 }

@@ -48,6 +48,10 @@ const messages = {
     en: 'Only if {stores} can never start again, move all voters to the surviving stores and let them commit on their own.',
     'zh-cn': '仅当 {stores} 确定无法再启动时，让剩余的 store 承载全部 voter，并独立提交写入。',
   },
+  siteLeft: {
+    en: 'Move all voters to the surviving stores, so that PD can rebuild the missing copies.',
+    'zh-cn': '让剩余的 store 承载全部 voter，以便 PD 补齐缺失的副本。',
+  },
   policies: {
     en: 'Save the old placement rules first. Placement policies that name the lost site need ALTER PLACEMENT POLICY once TiDB serves.',
     'zh-cn':
@@ -95,7 +99,8 @@ export const recovery: Case = (scene) => {
   const { trouble } = scene;
   const needsPd = trouble.pd === 'lost' && trouble.pdFailed.length > 0;
   const needsRegions = trouble.noQuorum > 0 && silentStores(trouble).length > 0;
-  if (!needsPd && !needsRegions) return trouble.isRecovered ? [checkTables(trouble)] : [];
+  if (!needsPd && !needsRegions)
+    return trouble.isRecovered ? [...lostSite(scene, messages.siteLeft), checkTables(trouble)] : [];
   const isUnknown =
     trouble.platform === 'kubernetes' &&
     ((needsPd && trouble.operator === 'v2') || (needsRegions && !recoversOnline(trouble)));
@@ -112,7 +117,7 @@ export const recovery: Case = (scene) => {
 };
 
 /** Under DR auto-sync a write waits for both sites, and PD leaves that state only while most voters are up. */
-function lostSite({ trouble, names }: Scene): Advice[] {
+function lostSite({ trouble, names }: Scene, title: Template = messages.site): Advice[] {
   const { siteRules, isDrSiteLost } = trouble;
   const commands = [
     ...(siteRules === undefined ? [] : [saveBundles(siteRules.groups, siteRules.set)]),
@@ -121,7 +126,7 @@ function lostSite({ trouble, names }: Scene): Advice[] {
   const stores = names(silentStores(trouble).map(({ address }) => address));
   return commands.length === 0
     ? []
-    : [{ title: message(messages.site, { stores }), commands, unless: message(messages.policies) }];
+    : [{ title: message(title, { stores }), commands, unless: message(messages.policies) }];
 }
 
 /** PD has given up or forgotten the dead stores, so they leave by force, and scale-out meets no dead machine. */
