@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { cached } from '#core/base/collections/maps';
 
 /** The pages that people read show real output and lead to what exists. */
 const pages = execFileSync('git', ['ls-files', '*.md'], { encoding: 'utf8' })
@@ -33,6 +34,9 @@ const anchors = (text: string) =>
       .replaceAll(' ', '-'),
   );
 
+/** Several pages show the same command. */
+const outputs = new Map<string, string>();
+
 describe('the documentation', () => {
   before(() => assert.ok(existsSync('dist/cli.cjs'), 'run `npm run build` first'));
 
@@ -42,7 +46,11 @@ describe('the documentation', () => {
 
   for (const { path, command, output } of shown) {
     it(`shows in ${path} what \`regionwise ${command}\` prints`, () => {
-      const { stdout } = spawnSync('node', ['dist/cli.cjs', ...command.split(' ')], { encoding: 'utf8' });
+      const stdout = cached(
+        outputs,
+        command,
+        () => spawnSync('node', ['dist/cli.cjs', ...command.split(' ')], { encoding: 'utf8' }).stdout,
+      );
       const printed = flat(stdout);
       for (const part of output.split('…\n').map(flat)) {
         assert.ok(printed.includes(part), `not printed: ${part}\n\nprinted:\n${stdout}`);

@@ -1,5 +1,6 @@
 /** The cluster as PD sees it while a failure is played: its Regions, and what its stores hold. */
 
+import { groupBy } from '../../base/collections/maps';
 import { assumedFill } from '../../base/facts/assumed-fill';
 import type { Choose } from '../../engines/placement/choice';
 import type { ClusterView } from '../../engines/placement/model/cluster-view';
@@ -69,9 +70,8 @@ export class World {
     this.sizeMib = Math.max(2, regionMib(cluster) * weight);
     for (const [place, { store }] of stores.entries()) this.placeOf[store.id] = place;
     this.otherBytes = cluster.stores.map((store) => otherBytesOf(cluster, store));
-    this.onDisk = stores.map(({ disk }) =>
-      [...stores.keys()].filter((place) => stores[place]?.disk === disk),
-    );
+    const byDisk = groupBy(stores.keys(), (place) => stores[place]?.disk);
+    this.onDisk = stores.map(({ disk }) => byDisk.get(disk) ?? []);
     this.alive = Uint8Array.from(stores, ({ state }) =>
       state === 'Down' || state === 'Disconnected' ? 0 : 1,
     );

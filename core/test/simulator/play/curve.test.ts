@@ -3,7 +3,7 @@ import { Curve } from '#core/simulator/play/curve';
 
 describe('the curve of a play', () => {
   it('ends with what is there at the end, also where the last copy arrives later than it was sent', () => {
-    const curve = new Curve();
+    const curve = new Curve<{ underReplicated: number }>();
     const at = (underReplicated: number) => () => ({ underReplicated, usedBytes: [] });
     curve.offer(5000, at(3));
     curve.offer(9000, at(2));

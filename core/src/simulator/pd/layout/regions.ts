@@ -1,5 +1,6 @@
 /** The Regions of a cluster one by one, as PD's engine takes them: those of a dump, else a sample of each class of data. */
 
+import { remembered } from '../../../base/text/remembered';
 import type { Peer, Region } from '../../../engines/placement/model/region';
 import type { Store } from '../../../engines/placement/model/store';
 import { noPlace } from '../../../engines/placement/settle/rows';
@@ -18,10 +19,20 @@ export interface Layout {
   readonly isDumped: boolean;
 }
 
+/** `size`, `survive` and `simulate` ask for the same layout of a cluster. */
+const layoutsOf = remembered((_: Description) => new Map<string, Layout>());
+
 /** At most `most` Regions, numbered from 1; at least `least` of each class. In steps of some milliseconds. */
 export function* layingOut(cluster: Description, most: number, least = 0): Generator<void, Layout> {
+  const count = Math.min(most, cluster.data.regions);
+  const key = `${count} ${least}`;
+  const layout = layoutsOf(cluster).get(key) ?? (yield* newLayout(cluster, count, least));
+  layoutsOf(cluster).set(key, layout);
+  return layout;
+}
+
+function* newLayout(cluster: Description, count: number, least: number): Generator<void, Layout> {
   const { regions, data } = cluster;
-  const count = Math.min(most, data.regions);
   const weight = data.regions / count;
   if (regions?.isWhole === true) {
     const picked: Region[] = [];
