@@ -9,26 +9,25 @@ import {
   chooseForcedLeader,
   failedStoreSilenceMs,
   onlineRecoverySince,
-  type RecoveryStage,
   recoveryStages,
   recoveryTimeoutMs,
 } from '../../engines/raft/tikv/unsafe-recovery';
 import type { Node } from '../../model/description/nodes';
 import type { Process } from './agenda';
-import type { Progress } from './operations';
-import type { Stage } from './stage';
+import type { Operation } from './script/script';
+import type { Recovery, Stage } from './stage';
 
 /** `recovery-timeout` and `no-pd` can also end a recovery that has started. */
 export type RecoveryRefusal = 'no-pd' | 'store-up' | 'recovery-running' | 'recovery-timeout' | 'no-recovery';
 
-/** A recovery that PD has accepted. Shares are of all Regions, 0..1, and stay 0 unless it finishes. */
-export interface Recovery {
-  readonly stages: { readonly tMs: number; readonly stage: RecoveryStage }[];
-  isRunning: boolean;
-  /** Regions that go on from a copy that may lack confirmed writes. */
-  forced: number;
-  /** Regions without any copy, which are created anew. */
-  emptied: number;
+/** The part of an operation's progress that a recovery keeps up to date. */
+interface RecoveryProgress {
+  readonly operation: Operation;
+  startsMs: number | undefined;
+  endsMs: number | undefined;
+  refusal: string | undefined;
+  waitsFor: Node | undefined;
+  leaders: number;
 }
 
 /** A Region without a quorum. */
@@ -42,7 +41,7 @@ interface Broken {
 }
 
 /** Runs the recovery from now on. The Regions change at its end: they refuse requests until then. */
-export function* recovering(stage: Stage, progress: Progress): Process {
+export function* recovering(stage: Stage, progress: RecoveryProgress): Process {
   const { pd, world, faults, members } = stage;
   const stores = stage.storesOf(progress.operation.nodes);
   progress.waitsFor = stores.find(({ node, place }) => {

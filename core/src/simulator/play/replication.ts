@@ -17,8 +17,8 @@ import {
   type ReplicationState,
 } from '../../engines/raft/tikv/replication-mode';
 import type { Process } from './agenda';
+import type { Ledger } from './ledger';
 import type { Pd } from './pd';
-import type { Stage } from './stage';
 
 /** The state at a moment, and what the DR site lacks then. */
 export interface Exposure {
@@ -28,6 +28,14 @@ export interface Exposure {
   readonly unsyncedSinceMs: number | null;
   /** Some Regions have no voter at the DR site, so no state protects them. */
   readonly lacksDrVoters: boolean;
+}
+
+/** What DR auto-sync needs of the stage that owns it. */
+interface Surroundings {
+  readonly scenes: readonly { readonly unsynced: number }[];
+  readonly ledger: Ledger;
+  readonly nowMs: number;
+  update(): void;
 }
 
 const inTikv: Readonly<Record<DrState, ReplicationState>> = {
@@ -83,7 +91,7 @@ export class Replication {
   }
 
   /** Follows the play. It sleeps until a timer of PD runs out, or the cluster changes. */
-  *running(stage: Stage): Process {
+  *running(stage: Surroundings): Process {
     const { scenes, ledger } = stage;
     let counted = { copies: 0, atMs: 0 };
     const hasRepaired = () =>

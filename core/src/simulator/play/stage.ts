@@ -4,6 +4,7 @@ import { type RandomStream, randomStream } from '../../base/random/random';
 import type { Loss } from '../../engines/elections/election-times';
 import { prepareTimeoutMs } from '../../engines/placement/member/prepared';
 import { disconnectedAfterMs } from '../../engines/placement/store/state';
+import type { RecoveryStage } from '../../engines/raft/tikv/unsafe-recovery';
 import type { FailedDomain } from '../../model/description/failure-domain';
 import type { Node } from '../../model/description/nodes';
 import { serviceWithout } from '../../model/description/service-without';
@@ -17,7 +18,6 @@ import { Gaps } from './gaps';
 import { type Hindrance, hindranceOf, noColumnsShare } from './hindrance';
 import { Ledger } from './ledger';
 import { Pd } from './pd';
-import type { Recovery } from './recovery';
 import { Replication } from './replication';
 import { nodesIn, type Script, type Step, silences } from './script/script';
 
@@ -53,6 +53,16 @@ export interface Happening {
   readonly subject: string;
   /** The step that led to it. */
   readonly step: Step;
+}
+
+/** A recovery that PD has accepted. Shares are of all Regions, 0..1, and stay 0 unless it finishes. */
+export interface Recovery {
+  readonly stages: { readonly tMs: number; readonly stage: RecoveryStage }[];
+  isRunning: boolean;
+  /** Regions that go on from a copy that may lack confirmed writes. */
+  forced: number;
+  /** Regions without any copy, which are created anew. */
+  emptied: number;
 }
 
 export class Stage {
