@@ -3,11 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { build, transform } from 'esbuild';
 
 /** Files and folders of `core/src` that are tested, but that no command runs yet. Remove a line when you connect it. */
-const notConnected = [
-  'engines/placement/schedulers/hot-region/',
-  'engines/placement/schedulers/scatter-counts.ts',
-  'engines/placement/schedulers/scatter.ts',
-];
+const notConnected = [];
 
 const root = 'core/src/';
 

@@ -59,7 +59,7 @@ export function survive(files: readonly InputFile[], options: SurviveOptions = {
 export function simulate(files: readonly InputFile[], options: SimulateOptions): Outcome<SimulateResult> {
   return options?.scenario === undefined
     ? call('failure', [files], options, (given) =>
-        simulateFailure(linkFiles(files), { seed: 1, how: 'crash', ...given }),
+        simulateFailure(linkFiles(files), { seed: 1, how: 'crash', fail: '', ...given }),
       )
     : call('scenario', [files], options, (given) => simulateScenario(linkFiles(files), given));
 }

@@ -1,10 +1,12 @@
 /** The `expect` of a scenario against what was played. */
 
 import { type Message, message, type Template } from '../../base/messages/message';
+import { printNumber } from '../../base/units/print';
 import type { Comparison } from '../../input/formats/scenario/scenario';
 import { printBytes, printDuration } from '../../model/results/amounts';
 import { percent } from '../../model/results/percent';
 import type { ExpectationResult } from '../../model/results/results';
+import type { WrittenResult } from '../../model/results/writes-result';
 import { clientOf } from '../../simulator/play/client';
 import type { ScriptExpectation } from '../../simulator/play/script/script';
 import { type SharePoint, shareAt } from '../../simulator/play/shares';
@@ -28,9 +30,19 @@ const holdsFor: Readonly<Record<Comparison, readonly number[]>> = {
   '!=': [-1, 1],
 };
 
+const printers: Readonly<Record<string, (value: number) => string>> = {
+  'repair.bytes': printBytes,
+  written: (bytes) => `${printBytes(bytes)}/s`,
+  regions: printNumber,
+};
+
 const never = Number.POSITIVE_INFINITY;
 
-export function expectationResults(ending: Ending, unavailable: readonly SharePoint[]): ExpectationResult[] {
+export function expectationResults(
+  ending: Ending,
+  unavailable: readonly SharePoint[],
+  written?: WrittenResult,
+): ExpectationResult[] {
   const { script, language } = ending;
   return script.expectations.map((expectation) => {
     const { text, line, metric, comparison, value, at, fromMs = 0 } = expectation;
@@ -40,16 +52,13 @@ export function expectationResults(ending: Ending, unavailable: readonly SharePo
       return { text, title, got: said.notPlayed[language], ok: false, line };
     const holds = (got: number) =>
       holdsFor[comparison].includes(Math.abs(got - value) < 1e-9 ? 0 : Math.sign(got - value));
-    const values = valuesOf(ending, expectation, unavailable).sort((a, b) =>
+    const values = valuesOf(ending, expectation, unavailable, written).sort((a, b) =>
       comparison.startsWith('>') ? a - b : b - a,
     );
     const worst = values.find((got) => !holds(got)) ?? values[0] ?? 0;
     const print =
-      metric === 'repair.bytes'
-        ? printBytes
-        : metric === 'rto' || metric === 'downtime' || metric.endsWith('Ms')
-          ? printDuration
-          : percent;
+      printers[metric] ??
+      (metric === 'rto' || metric === 'downtime' || metric.endsWith('Ms') ? printDuration : percent);
     return {
       text,
       title,
@@ -69,6 +78,7 @@ function valuesOf(
   { stage, probes, horizonMs }: Ending,
   expectation: ScriptExpectation,
   unavailable: readonly SharePoint[],
+  written: WrittenResult | undefined,
 ): number[] {
   const { metric, percentile = 100, at, fromMs } = expectation;
   const repair = stage.ledger.outcome();
@@ -83,7 +93,16 @@ function valuesOf(
   if (metric === 'repair.bytes') return [repair.bytes];
   if (metric === 'repair.startsMs') return [repair.startsMs ?? never];
   if (metric === 'repair.endsMs') return [stage.ledger.missingShare > 0 ? never : (repair.endsMs ?? 0)];
-  const points = metric === 'unavailable' ? unavailable : probes.of(expectation);
+  const { writes, series = [] } = written ?? {};
+  if (metric === 'accepted') return [writes?.offeredBytes ? writes.acceptedBytes / writes.offeredBytes : 1];
+  if (metric === 'writes.lowSpaceMs') return [writes?.lowSpaceMs ?? never];
+  if (metric === 'writes.fullMs') return [writes?.fullMs ?? never];
+  const points =
+    metric === 'written' || metric === 'hottest' || metric === 'regions'
+      ? series.map((point) => ({ tMs: point.tMs, share: point[metric] }))
+      : metric === 'unavailable'
+        ? unavailable
+        : probes.of(expectation);
   if (at !== undefined) return [shareAt(points, at === 'end' ? horizonMs : at)];
   if (fromMs === undefined) return [points.reduce((peak, { share }) => Math.max(peak, share), 0)];
   return [

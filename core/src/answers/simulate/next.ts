@@ -28,7 +28,11 @@ export function nextStepsOf(ending: Ending): readonly NextStep[] {
       noQuorum: last.noQuorum,
       lost: last.lost,
       missing: obstacles.reduce((sum, { regions }) => sum + regions, 0) / regionsAtEnd(ending),
-      obstacles: [...blocked.flatMap(({ want }) => obstacleOf(cluster, want)), ...lastingFaults(ending)],
+      obstacles: [
+        ...blocked.flatMap(({ want }) => obstacleOf(cluster, want)),
+        ...lastingFaults(ending),
+        ...filledDisks(ending),
+      ],
       hindsight: { ...hindsightOf(ending), isRecovered: forced + emptied > 0 },
     },
     language,
@@ -50,6 +54,20 @@ function lastingFaults({ stage, cluster }: Ending): TroubleObstacle[] {
       },
     ];
   });
+}
+
+/** The stores that the writes have filled, or have brought past the low-space line. */
+function filledDisks({ stage, cluster }: Ending): TroubleObstacle[] {
+  const { writing, world } = stage;
+  if (writing === undefined || writing.writes.record.inserted === 0) return [];
+  const full = [...writing.full].map(({ id }) => id);
+  const low = cluster.stores.flatMap(({ node }, place) =>
+    world.isFull(place) && world.alive[place] ? node.id : [],
+  );
+  return [
+    ...(full.length > 0 ? [{ reason: 'disk-full', stores: full } as const] : []),
+    ...(low.length > 0 ? lowSpace(cluster, low) : []),
+  ];
 }
 
 /** Where all is back by itself, only the time without a quorum and the copies that PD made could have been spared. */

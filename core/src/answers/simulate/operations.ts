@@ -18,6 +18,10 @@ const names: Readonly<Record<Action, Template>> = {
   apply: { en: 'The change to {subject}', 'zh-cn': '变更为 {subject}' },
   evictLeader: { en: 'Evicting the leaders of {subject}', 'zh-cn': '驱逐 {subject} 的 leader' },
   recover: { en: 'The unsafe recovery without {subject}', 'zh-cn': '移除 {subject} 的有损恢复' },
+  write: { en: 'The writing to {subject}', 'zh-cn': '写入 {subject}' },
+  delete: { en: 'The DELETE from {subject}', 'zh-cn': '删除 {subject} 的行' },
+  drop: { en: 'The DROP of {subject}', 'zh-cn': '删除表 {subject}' },
+  split: { en: 'The split of {subject}', 'zh-cn': '切分 {subject}' },
   restart: { en: 'The rolling restart of {subject}', 'zh-cn': '滚动重启 {subject}' },
 };
 
@@ -162,6 +166,8 @@ export function operationMessages(ending: Ending): Message[] {
         message(startsMs === undefined ? said.refused : said.open, { name, why: whyOpen(ending, progress) }),
       ];
     }
+    // The sentences on writes say what came of these.
+    if (operation.data !== undefined && operation.what !== 'split') return [];
     if (endsMs === startsMs)
       return operation.what !== 'set' || isAllSettings ? [message(said.instant, { name })] : [];
     const args = {

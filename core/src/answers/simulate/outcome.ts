@@ -12,9 +12,11 @@ import { busyShare } from '../../model/results/overload';
 import { percent } from '../../model/results/percent';
 import { resourceNames } from '../../model/results/resource';
 import type { SimulateResult } from '../../model/results/results';
+import { stopsService } from '../../model/results/state';
 import { roleOf, scopeName } from '../../model/sizing/components';
 import type { Ending } from './ending';
 import { recoveryHeadline } from './recovery';
+import { writesHeadline } from './writes';
 
 const messages = {
   stands: { en: 'Service does not return by itself', 'zh-cn': '服务无法自行恢复' },
@@ -75,11 +77,16 @@ export function simulateOutcome(
     verdict,
     healsMs,
     unplaced,
+    ...written
   }: Omit<SimulateResult, 'outcome'>,
 ): AnswerOutcome {
   const { language, script } = ending;
   const answer = (status: OutcomeStatus, template: Template, args: Arguments = {}) =>
     outcomeOf(status, language, message(template, args));
+  const writes = writesHeadline(ending, written);
+  const hasOutage = (unavailable.at(-1)?.share ?? 0) > 0 || stopsService(ending.last.service);
+  if (writes?.status === 'failed' && !hasOutage)
+    return outcomeOf(writes.status, language, ...writes.headlines);
   if (client.recoveredMs === null || (unavailable.at(-1)?.share ?? 0) > 0)
     return answer('failed', messages.stands);
   if (load.some(({ peak }) => peak > 1)) return answer('failed', messages.overloaded);
@@ -98,6 +105,9 @@ export function simulateOutcome(
     return answer('unknown', messages.room);
   if (healsMs !== undefined && client.recoveredMs.high > 0 && client.recoveredMs.low >= healsMs)
     return answer('warning', messages.returns);
+  const isBusy = load.some(({ peak }) => peak > busyShare);
+  if (writes !== undefined && (writes.status !== 'ok' || (ending.failures.length === 0 && !isBusy)))
+    return outcomeOf(writes.status, language, ...writes.headlines);
   const headlines = [
     ...lossOf(ending).map((failure) => message(messages.survives, { failure })),
     client.recoveredMs.high === 0

@@ -29,6 +29,7 @@ import { repairOf } from './repair-result';
 import { drAutoSyncOf, replicationMessages } from './replication';
 import { restartCause } from './restart-overlap';
 import { lossMessages } from './sentence';
+import { losesWrites, storeWrites, writeMessages, writtenOf } from './writes';
 
 /** `rtoMs`: the plan's objective. */
 export function resultOf(ending: Ending, rtoMs: number | undefined): SimulateResult {
@@ -37,7 +38,9 @@ export function resultOf(ending: Ending, rtoMs: number | undefined): SimulateRes
   const client = clientOf(stage);
   const unavailable = unavailableOf(ending);
   const fill =
-    healsMs === undefined
+    healsMs === undefined &&
+    !script.steps.some((step) => step.kind === 'do' && step.data) &&
+    !script.writing?.isPlanned
       ? roomUpTo(
           cluster,
           stage.before,
@@ -46,12 +49,14 @@ export function resultOf(ending: Ending, rtoMs: number | undefined): SimulateRes
       : undefined;
   const objectives = objectivesOf(ending, rtoMs, client.longestMs ?? Number.POSITIVE_INFINITY);
   const operations = operationResults(ending);
-  const expect = expectationResults(ending, unavailable);
+  const written = writtenOf(ending);
+  const expect = expectationResults(ending, unavailable, written);
   const load = loadOf(ending);
   // What is not known is no outage: the sentence names it.
   const isServed = client.recoveredMs !== null && last.noQuorum === 0 && load.every(({ peak }) => peak <= 1);
   const ok =
     isServed &&
+    !(written && losesWrites(written.writes)) &&
     [...objectives, ...expect].every((one) => one.ok) &&
     operations.every(({ endsMs }) => endsMs !== null);
   const sentences = [
@@ -60,6 +65,7 @@ export function resultOf(ending: Ending, rtoMs: number | undefined): SimulateRes
     ...partialFailureMessages(ending),
     ...lossMessages(ending, stores, fill),
     ...replicationMessages(ending),
+    ...writeMessages(ending, written, stores),
     ...loadMessages(load, language),
     ...unmetMessages(expect),
   ];
@@ -105,6 +111,7 @@ export function resultOf(ending: Ending, rtoMs: number | undefined): SimulateRes
       usedShare: stores.map(({ capacityBytes }, place) => (usedBytes[place] ?? 0) / capacityBytes),
     })),
     ...(!knowsFill(ending) ? {} : { lowSpaceRatio: cluster.view.config.schedule.lowSpaceRatio }),
+    ...written,
     assumptions: assumptionsOf(ending),
   };
   return { ...result, outcome: simulateOutcome(ending, result) };
@@ -117,7 +124,8 @@ function idsOf(nodes: readonly Node[]): string[] {
 const empty = { leaders: 0, peers: 0, usedBytes: 0 };
 
 /** In the order of their places; Compute Nodes, which hold no Regions, come last. */
-function storesOf({ script, cluster, stage, last }: Ending): SimulatedStore[] {
+function storesOf(ending: Ending): SimulatedStore[] {
+  const { script, cluster, stage, last } = ending;
   const { world, ledger } = stage;
   const disks = groupBy(cluster.stores, ({ disk }) => disk);
   const holding = cluster.stores.map(({ node, state, store, disk }, place): SimulatedStore => {
@@ -134,6 +142,7 @@ function storesOf({ script, cluster, stage, last }: Ending): SimulatedStore[] {
       before: { state: script.cluster.stores[place]?.state ?? 'Up', ...(stage.before[place] ?? empty) },
       after: { state, ...world.momentOf(place), ...(state === 'Tombstone' ? empty : {}) },
       fullAtMs: Number.isFinite(fullAtMs) ? fullAtMs : null,
+      ...storeWrites(ending, place),
     };
   });
   const computing = script.cluster.nodes

@@ -7,9 +7,9 @@ import { printDuration } from '../../model/results/amounts';
 import type { SimulateResult } from '../../model/results/results';
 import { layingOut } from '../../simulator/pd/layout/regions';
 import { brokenInvariants } from '../../simulator/play/invariants';
-import { playedMost, playing } from '../../simulator/play/play';
+import { playedMost, playedWithWrites, playing } from '../../simulator/play/play';
 import { failureScript, type OneFailure, type Resolved } from '../../simulator/play/script/failure';
-import type { Script } from '../../simulator/play/script/script';
+import { daysMost, type Script } from '../../simulator/play/script/script';
 import { type Ending, endingOf } from './ending';
 import { resultOf } from './result';
 
@@ -24,9 +24,6 @@ export interface FailureRequest extends PlayRequest, OneFailure {}
 export type Simulated =
   | { readonly ok: true; readonly result: SimulateResult }
   | { readonly ok: false; readonly problem: Message };
-
-const horizonMaxDays = 30;
-const horizonMaxMs = horizonMaxDays * 86_400_000;
 
 const said = {
   noStores: {
@@ -71,6 +68,8 @@ export function* simulatingScript(
   most = playedMost,
 ): Generator<unknown, Simulated> {
   const { language, objectives } = request;
+  const horizonMaxDays = daysMost(script);
+  const horizonMaxMs = horizonMaxDays * 86_400_000;
   const { untilMs = horizonMaxMs } = script;
   if (untilMs > horizonMaxMs) {
     return {
@@ -91,7 +90,9 @@ export function* playingOut(
 ): Generator<unknown, Resolved<Ending>> {
   if (!script.start.nodes.some(({ role }) => role === 'tikv'))
     return { ok: false, problem: message(said.noStores) };
-  const layout = yield* layingOut(script.start, most);
+  const layout = yield* script.writing === undefined
+    ? layingOut(script.start, most)
+    : layingOut(script.start, Math.min(most, playedWithWrites(script.start.stores.length)), 1);
   yield doneAfter.layout;
   const played = yield* retelling(
     playing(script, layout, untilMs),

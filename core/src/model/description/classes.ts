@@ -1,5 +1,6 @@
 /** Data that one list of placement rules governs: the cluster's own, and that of each policy or range beside it. */
 
+import type { RuleView } from '../../engines/placement/model/cluster-view';
 import type { Config } from '../../engines/placement/model/config';
 import type { Rule } from '../../engines/placement/model/rule';
 import type { KeyRange } from '../../engines/placement/ranges';
@@ -8,7 +9,7 @@ import type { RuleSet } from '../../engines/placement/rules/rule-set';
 import type { Placement } from '../../input/cluster/placement';
 import { policyPrefix } from './rules';
 import { tableRange } from './table-range';
-import type { TableAtHand } from './tables';
+import { firstTableId, type TableAtHand } from './tables';
 
 export interface DataClass {
   /** Policies, or groups of rules, that set it apart; none for the data that has none. */
@@ -86,6 +87,17 @@ function sharesOf(
   // The data that the tables leave over is in the main class.
   const rest = Math.max(0, dataBytes - listed);
   return listed === 0 ? undefined : bytes.map((part, at) => (part + (at === 0 ? rest : 0)) / (listed + rest));
+}
+
+/** The class of the plan's table at an index. */
+export function classOfTable(classes: readonly DataClass[], view: RuleView, index: number): number {
+  const { startKey, endKey } = tableRange(firstTableId + index);
+  const keyOf = (rules: readonly Rule[]) => JSON.stringify(rules.map(contentOf));
+  const key = keyOf(view.rulesFor(startKey, endKey));
+  return Math.max(
+    0,
+    classes.findIndex(({ rules }) => keyOf(rules) === key),
+  );
 }
 
 /** What of a rule decides where copies go. */

@@ -91,6 +91,8 @@ export interface Description {
   readonly raftstore: RaftstoreSettings;
   readonly requests: Requests;
   readonly snapshotBytesPerSecond: number;
+  /** `tidb_gc_life_time`, where a scenario has set it. */
+  readonly gcLifeMs?: number;
   /** Which dumps were given, by the commands of pd-ctl. */
   readonly dumps: readonly string[];
   /** An isolation level that is none of the location labels: PD refuses it. */

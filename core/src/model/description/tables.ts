@@ -16,7 +16,8 @@ export interface TableAtHand {
   readonly isAssumed: boolean;
 }
 
-const firstTableId = 1_000_000;
+/** The plan's tables come first, in their order. */
+export const firstTableId = 1_000_000;
 
 /** All tables of the plan, and those that policies name besides. `bytesOf` tells what a table of the plan holds. */
 export function tablesOf(

@@ -5,6 +5,7 @@ import { type Message, message, type Template } from '../../base/messages/messag
 import { nearestWords } from '../../base/messages/nearest';
 import { booleanOf } from '../../base/text/scalar';
 import { parseReadableSize } from '../../base/units/bytes';
+import { parseGoDuration } from '../../base/units/duration';
 import type { ReplicationConfig } from '../../engines/placement/model/config';
 import { defaultRules } from '../../engines/placement/rules/default-rules';
 import { changeReplication } from '../../engines/placement/rules/replication-change';
@@ -23,6 +24,10 @@ const said = {
   value: {
     en: '“{text}” is not a value of {key}. Write it as pd-ctl takes it.',
     'zh-cn': '“{text}”不是 {key} 的有效值。请按 pd-ctl 的写法填写。',
+  },
+  gcLife: {
+    en: '“{text}” is not a value of tidb_gc_life_time. Write a duration of at least 10m, such as 72h.',
+    'zh-cn': '“{text}”不是 tidb_gc_life_time 的有效值。请填写不小于 10m 的时长，例如 72h。',
   },
   level: {
     en: 'PD refuses an isolation-level that is not one of the location-labels. Set location-labels first.',
@@ -49,6 +54,9 @@ type Changed =
 /** Not a path of PD's configuration: it stands for `pd-ctl store limit all N`. */
 export const storeLimitKey = /^(?:schedule\.)?store-limit$/;
 
+/** A variable of TiDB, not a setting of PD. */
+export const gcLifeKey = 'tidb_gc_life_time';
+
 const replicationRows = new Map<string, (text: string) => Partial<ReplicationConfig> | undefined>([
   ['replication.max-replicas', (text) => (/^[1-9]$/.test(text) ? { maxReplicas: Number(text) } : undefined)],
   [
@@ -66,6 +74,12 @@ export function withSetting(cluster: Description, key: string, text: string): Ch
   const changed = (part: Partial<Description>): Changed => ({ ok: true, cluster: { ...cluster, ...part } });
   if (storeLimitKey.test(key))
     return Number(text) > 0 ? changed({ storeLimits: () => Number(text) }) : badValue;
+  if (key === gcLifeKey) {
+    const gcLifeMs = parseGoDuration(text.replaceAll(' ', '').replace(/min$/, 'm')) ?? 0;
+    return gcLifeMs >= 10 * 60_000
+      ? changed({ gcLifeMs })
+      : { ok: false, problem: message(said.gcLife, { text }) };
+  }
   if (snapshotKeys.includes(key)) {
     const bytes = parseReadableSize(text);
     return bytes === undefined
@@ -108,7 +122,7 @@ function isKnown(path: string, version: string): boolean {
 }
 
 function unknownSetting(key: string, version: string): Message {
-  const known = [...configKeys('pd').keys(), 'store-limit'].filter((other) => other !== key);
+  const known = [...configKeys('pd').keys(), 'store-limit', gcLifeKey].filter((other) => other !== key);
   const [near] = nearestWords(key, known);
   return near === undefined
     ? message(said.unknown, { key, version })

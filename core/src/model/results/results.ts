@@ -277,7 +277,18 @@ export interface ExpectationResult {
 }
 
 export interface OperationResult {
-  readonly what: 'set' | 'scaleIn' | 'scaleOut' | 'evictLeader' | 'restart' | 'apply' | 'recover';
+  readonly what:
+    | 'set'
+    | 'scaleIn'
+    | 'scaleOut'
+    | 'evictLeader'
+    | 'restart'
+    | 'apply'
+    | 'recover'
+    | 'write'
+    | 'delete'
+    | 'drop'
+    | 'split';
   readonly subject: string;
   /** Null where it is refused, and where it does not end within the horizon. */
   readonly startsMs: number | null;

@@ -16,15 +16,19 @@ export function hotTables(tables: readonly SizedTable[]): HotTable[] {
   const shareOf = (one: SizedTable) =>
     (all > 0 ? bytesOf(one) / all : 1 / tables.length) / (one.table.partitions?.value ?? 1);
   return tables
-    .filter(({ table }) => hasRisingKeys(table))
+    .filter(({ table }) => shardsOf(table) === 1)
     .map((one) => ({ ...one, share: shareOf(one) }))
     .sort((a, b) => b.share - a.share);
 }
 
-/** Without a clustered primary key, rows are stored by _tidb_rowid, which rises whatever the primary key is. */
-function hasRisingKeys(table: Table): boolean {
+/**
+ * The places in a partition where its rows arrive with rising keys; undefined where keys are random. Without a clustered
+ * primary key, rows are stored by _tidb_rowid, which rises whatever the primary key is. AUTO_RANDOM has 5 shard bits by
+ * default; for SHARD_ROW_ID_BITS, 4 are assumed.
+ */
+export function shardsOf(table: Table): number | undefined {
   const primary = table.primary?.value;
-  return isClustered(table)
-    ? primary === 'auto_increment' || primary === 'sequential'
-    : primary !== 'shard_row_id';
+  if (!isClustered(table)) return primary === 'shard_row_id' ? 16 : 1;
+  if (primary === 'auto_random') return 32;
+  return primary === 'auto_increment' || primary === 'sequential' ? 1 : undefined;
 }

@@ -32,7 +32,7 @@ export interface SizedTable {
  * What PD merges grows beyond the size up to which it merges, and seldom to three times that. Source: tikv/pd
  * pkg/schedule/checker/merge_checker.go, played over partitions of one size.
  */
-const grownTo = 1.6;
+export const grownTo = 1.6;
 
 /** `dataBytes` is of the whole cluster: tables without a size share what the others leave, and together they have no more. */
 export function sizedTables(

@@ -46,7 +46,7 @@ export interface Playable {
 /** The scenario that a file holds. Other files are not parsed for it. */
 export function scenarioIn({ path, text, state }: InputFile): Scenario | undefined {
   const mayBe =
-    state !== true && /\btopology["']?\s*[:：]/.test(text) && /\b(?:events|expect|until)\b/.test(text);
+    state !== true && /\btopology["']?\s*[:：]/.test(text) && /\b(?:events|expect|until|writes)\b/.test(text);
   return mayBe ? analyseFile(path, text).read.scenario : undefined;
 }
 
@@ -55,12 +55,17 @@ export function scenarioFindings(file: AnalysedFile, workspace: Workspace): read
   return opened(file, workspace, undefined).findings;
 }
 
-/** The scenario at `path`, played on `cluster` or else on the one that it names; or its first error with the line. */
-export function playable(workspace: Workspace, path: string, cluster?: Cluster): Resolved<Playable> {
+/** The scenario at `path`, played on `cluster` or else on the one that it names; or its first error with the line. `writes`: as if it had `writes: plan`. */
+export function playable(
+  workspace: Workspace,
+  path: string,
+  cluster?: Cluster,
+  writes = false,
+): Resolved<Playable> {
   const none = { ok: false, problem: message(said.noScenario, { path }) } as const;
   const file = workspace.files.find((each) => each.path === path);
   if (file === undefined) return none;
-  const { value, findings } = opened(file, workspace, cluster);
+  const { value, findings } = opened(file, workspace, cluster, writes);
   const error = [...file.parsed.problems.map(syntaxFinding), ...file.read.findings, ...findings].find(
     ({ severity, code }) => severity === 'error' || code === scriptCodes.noFile.code,
   );
@@ -70,7 +75,8 @@ export function playable(workspace: Workspace, path: string, cluster?: Cluster):
       problem: message(said.atLine, { path, line: linesOf(file)(error.at) + 1, problem: error.message }),
     };
   }
-  if (value === undefined || value.script.steps.length === 0) return none;
+  if (value === undefined || (value.script.steps.length === 0 && !value.script.writing?.isPlanned))
+    return none;
   const problem = unanswerable(value.cluster, workspace);
   return problem === undefined ? { ok: true, value } : { ok: false, problem };
 }
@@ -84,6 +90,7 @@ function opened(
   file: AnalysedFile,
   workspace: Workspace,
   given: Cluster | undefined,
+  writes = false,
 ): { readonly value?: Playable; readonly findings: readonly Finding[] } {
   const { scenario } = file.read;
   if (scenario?.topology === undefined) return { findings: [] };
@@ -107,7 +114,11 @@ function opened(
     targets.set(event.topology.value, target);
   }
   const described = describeCluster(cluster, workspace.plans.get(cluster));
-  const { script, findings } = scenarioScript(scenario, described, { targets, lineOf: linesOf(file) });
+  const { script, findings } = scenarioScript(scenario, described, {
+    targets,
+    lineOf: linesOf(file),
+    writes,
+  });
   return { value: { script, cluster }, findings };
 }
 

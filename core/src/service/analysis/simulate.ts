@@ -30,6 +30,8 @@ export interface ScenarioRequest extends AnswerOptions {
   /** Both outrank the scenario's own. */
   readonly seed?: number;
   readonly untilMs?: number;
+  /** As `writes: plan` in the scenario. */
+  readonly writes?: boolean;
 }
 
 /** Plays a scenario on the topology that it names, or on the only other one that was asked about. */
@@ -44,7 +46,7 @@ export function simulateScenario(
     chosen.ok &&
     (request.cluster !== undefined ||
       files.some(({ path, companion }) => path === chosen.cluster.path && companion !== true));
-  const found = playable(workspace, request.scenario, isGiven ? chosen.cluster : undefined);
+  const found = playable(workspace, request.scenario, isGiven ? chosen.cluster : undefined, request.writes);
   if (!found.ok) return found;
   const { script, cluster } = found.value;
   const { seed = script.seed, untilMs = script.untilMs } = request;

@@ -47,11 +47,13 @@ export interface PlayOptions extends ClusterOptions, ProgressOptions {
   readonly seed?: number | undefined;
   /** How far to play. Default: 10 minutes after the last event. */
   readonly untilMs?: number | undefined;
+  /** The plan's writes and growth go on during the simulation. */
+  readonly writes?: boolean | undefined;
 }
 
 export interface FailureOptions extends PlayOptions {
-  /** What fails, such as `zone=z1` or `machine=10.0.0.1`. A comma joins several. */
-  readonly fail: string;
+  /** What fails, such as `zone=z1` or `machine=10.0.0.1`. A comma joins several. With `writes` it may be left out. */
+  readonly fail?: string | undefined;
   /** Default: `crash`. */
   readonly how?: 'crash' | 'power' | 'hang' | 'partition' | 'slow-disk' | 'full-disk' | undefined;
   /** How long the failure lasts. Default: forever. */

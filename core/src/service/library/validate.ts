@@ -79,7 +79,7 @@ const clusterVersion = kind(
 
 const common = { language: oneOf(['en', 'zh-cn']), clusterVersion };
 const cluster = { ...common, cluster: text };
-const play = { ...cluster, onStep: callback, seed: count, untilMs: time };
+const play = { ...cluster, onStep: callback, seed: count, untilMs: time, writes: oneOf([true, false]) };
 
 const calls = {
   check: { ...common, today, nowMs: callback },
@@ -127,7 +127,9 @@ export function validate(
   }
   if (call === 'design' && fileLists.some((files) => files.length > 1)) return message(messages.onePlan);
   if (given.has('from') && given.has('platform')) return message(messages.platform);
-  return call === 'failure' && !given.has('fail') ? message(messages.noFailure) : undefined;
+  return call === 'failure' && !given.has('fail') && given.get('writes') !== true
+    ? message(messages.noFailure)
+    : undefined;
 }
 
 function isFileList(files: unknown): files is readonly unknown[] {

@@ -206,6 +206,11 @@ export class World {
     return this.weight * (this.totalWeight / this.regions.length || 1);
   }
 
+  /** Bytes that the simulated copies on a store take. */
+  copiesBytesOn(place: number): number {
+    return (this.held[place]?.bytes ?? 0) * this.copyBytesAt(place);
+  }
+
   /** Of a simulated copy of the usual size. */
   copyBytesAt(place: number): number {
     return copyBytesOn(this.cluster.data, this.cluster.stores[place]?.node.role ?? 'tikv') * this.weight;
@@ -259,7 +264,9 @@ export class World {
   }
 
   /** A Region of no size on the stores of another. Returns its id. */
-  splitOff(parent: Region): number {
+  splitOff(parentId: number): number {
+    const parent = this.regions[parentId - 1];
+    if (parent === undefined) throw new RangeError(`no Region ${parentId}`);
     const region = { ...parent, id: this.regions.length + 1, approximateSizeMib: 1 };
     this.regions.push(region);
     this.sizes.push({ regions: 0, bytes: 0 });

@@ -23,7 +23,8 @@ export const healthyWriteMs = 5;
 /** A request without an answer for so long counts as failed. */
 const patienceMs = 1000;
 
-function spoilsWrites({ how }: Failure): boolean {
+/** Whether the stores of a failure are up and cannot write. */
+export function spoilsWrites({ how }: Failure): boolean {
   return how.kind === 'fullDisk' || (how.kind === 'slowDisk' && how.factor * healthyWriteMs >= patienceMs);
 }
 
@@ -33,9 +34,10 @@ export function hindranceOf(
   faults: Faults,
   serving: readonly Node[],
   replication: Replication | undefined,
+  full: Iterable<Node> = [],
 ): Hindrance {
   const { writeShare } = cluster.requests;
-  const bad = faults.nodesWith(spoilsWrites);
+  const bad = new Set([...faults.nodesWith(spoilsWrites), ...full]);
   const isUp = new Set(serving);
   let [refused, unsynced] = [0, 0];
   for (const region of bad.size > 0 || replication !== undefined ? world.regions : []) {

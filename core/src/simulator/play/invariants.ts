@@ -17,6 +17,7 @@ export function brokenInvariants({ stage }: Played): string[] {
     'only-members-hold-copies': stage.script.cluster.stores.every(
       ({ node }, place) => stage.members.has(node) || stage.faults.buried.has(node) || counted[place] === 0,
     ),
+    'bytes-conserved': stage.writing?.writes.isConserved ?? true,
     'limits-kept': stage.pd.pace.overruns === 0,
     'time-runs-forward': stage.gaps.all.every(({ fromMs, toMs }) => fromMs <= toMs),
   };

@@ -6,6 +6,7 @@ import type { Node } from '../../model/description/nodes';
 import type { Limit } from '../pd/pace';
 import type { Done } from '../pd/patrol';
 import type { Process } from './agenda';
+import { changeData } from './data-operations';
 import { evicting } from './eviction';
 import type { Listener } from './pd';
 import { type RecoveryRefusal, recovering } from './recovery';
@@ -59,6 +60,7 @@ export function progressOf(operation: Operation): Progress {
 /** Plays the operation from now on, and keeps `progress` up to date. */
 export function* operating(stage: Stage, progress: Progress): Process {
   const { what, nodes } = progress.operation;
+  if (progress.operation.data !== undefined) return changeData(stage, progress, progress.operation.data);
   if (what === 'recover') return yield* recovering(stage, progress);
   const restarted = what === 'evictLeader' ? [] : nodes;
   const isReload = restarted.length > 0 && !stage.pd.cluster.isKubernetes;

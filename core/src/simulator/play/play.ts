@@ -3,6 +3,7 @@ import type { Layout } from '../pd/layout/regions';
 import type { Process } from './agenda';
 import type { Sample } from './curve';
 import { fail, givingUp, heal } from './failures';
+import { levellingHotSpots } from './hot-spots';
 import { operating, type Progress, progressOf } from './operations';
 import { Probes } from './probes';
 import type { Script } from './script/script';
@@ -23,21 +24,35 @@ export interface Played {
 /** Regions that are played one by one; beyond it each stands for several. */
 export const playedMost = 8192;
 
+/** Where data is written, each step goes over all simulated Regions: fewer are laid out, and more split off. */
+export function playedWithWrites(stores: number): number {
+  return Math.max(2048, 20 * stores);
+}
+
 /** After the last event nothing happens any more: this much is still shown. */
 const quietMs = 10 * 60_000;
 
-/** Plays up to `untilMs` at most, in steps of some milliseconds; each tells the share of the play that is done. */
-export function* playing(script: Script, layout: Layout, untilMs: number): Generator<number, Played> {
+/** Plays up to `mostMs` at most, in steps of some milliseconds; each tells the share of the play that is done. */
+export function* playing(script: Script, layout: Layout, mostMs: number): Generator<number, Played> {
   const stage = new Stage(script, layout);
-  const { agenda, pd, world } = stage;
+  const { agenda, pd, world, writing } = stage;
   const operations = script.steps.flatMap((step) => (step.kind === 'do' ? [progressOf(step)] : []));
   const probes = new Probes(stage);
   const meter = new Meter(script.steps.length);
   agenda.start(directing(stage, operations, () => meter.begin()));
   resumeDumped(stage, layout);
   if (stage.replication !== undefined) agenda.start(stage.replication.running(stage));
+  if (writing !== undefined) agenda.start(levellingHotSpots(stage, writing));
+  if (writing !== undefined && script.steps[0]?.atMs !== 0) stage.update();
+  let untilMs = mostMs;
+  // Writes may go on after all else is over. Without `until`, the end is known only then.
+  let endMs = script.untilMs;
+  let isQuiet = false;
   for (;;) {
     while (agenda.resumeOne(world.nowMs)) yield meter.share;
+    writing?.step(endMs);
+    while (writing !== undefined && agenda.resumeOne(world.nowMs)) writing.step(endMs);
+    if (writing !== undefined) yield meter.pass(world.nowMs / untilMs);
     probes.read();
     if (world.nowMs >= untilMs) break;
     const dueMs = Math.min(
@@ -45,24 +60,33 @@ export function* playing(script: Script, layout: Layout, untilMs: number): Gener
       probes.nextMs,
       pd.resumesMs > world.nowMs ? pd.resumesMs : Number.POSITIVE_INFINITY,
     );
-    const nextMs = Math.min(dueMs, untilMs);
+    const nextMs = Math.min(dueMs, untilMs, writing?.writes.nextMs ?? untilMs);
     const isBusy = pd.isWorking && !pd.isSettled;
     if (isBusy) for (const part of pd.working(nextMs)) yield meter.reach(part / 2);
     if (isBusy && world.nowMs < nextMs) continue;
     for (const part of pd.balancingLeaders(nextMs)) yield meter.reach(nextMs < untilMs ? 0 : 0.5 + part / 2);
-    if (!isBusy && !Number.isFinite(dueMs)) break;
-    world.hear(nextMs);
+    isQuiet = !isBusy && !Number.isFinite(dueMs);
+    if (isQuiet && writing === undefined) break;
+    if (isQuiet && endMs === undefined && (writing?.writes.busyUntilMs(pd.cluster) ?? 0) <= world.nowMs) {
+      untilMs = Math.min(untilMs, settledMs(stage) + quietMs);
+      endMs = untilMs;
+    }
+    world.hear(Math.min(nextMs, untilMs));
   }
-  const isCutShort = world.nowMs >= untilMs;
+  const isCutShort = world.nowMs >= untilMs && !isQuiet;
   stage.update();
   pd.pace.lift();
   world.renewLimits();
-  const lastMs = stage.gaps.all.reduce(
-    (last, { toMs }) => (Number.isFinite(toMs) ? Math.max(last, toMs) : last),
-    world.nowMs,
-  );
-  const horizonMs = Math.min(untilMs, Math.max(lastMs, stage.ledger.outcome().endsMs ?? 0) + quietMs);
+  const horizonMs = Math.min(untilMs, settledMs(stage) + quietMs);
   return { stage, operations, probes, curve: stage.ledger.finish(), horizonMs, isCutShort };
+}
+
+/** When the last election and the last copy that are under way will be done. */
+function settledMs({ gaps, ledger, nowMs }: Stage): number {
+  return gaps.all.reduce(
+    (last, { toMs }) => (Number.isFinite(toMs) ? Math.max(last, toMs) : last),
+    Math.max(nowMs, ledger.outcome().endsMs ?? 0),
+  );
 }
 
 /** Begins each step at its time. */
@@ -73,6 +97,7 @@ function* directing(stage: Stage, operations: readonly Progress[], onBegin: () =
       ? { until: () => last === undefined || last.endsMs !== undefined }
       : { atMs: step.atMs };
     onBegin();
+    stage.writing?.beforeEvent();
     if (step.kind === 'fail') fail(stage, step);
     else if (step.kind === 'heal') heal(stage, step);
     else {
@@ -103,6 +128,12 @@ class Meter {
   begin(): void {
     this.begun++;
     this.reach(0);
+  }
+
+  /** With writes, the share of the time that has passed. */
+  pass(part: number): number {
+    this.share = Math.max(this.share, part);
+    return this.share;
   }
 
   /** `part` of PD's work after the last step. The elections before it take a third, measured on 1,000 stores. */

@@ -15,7 +15,8 @@ export class Probes {
 
   /** The next moment that an expectation names. */
   get nextMs(): number {
-    const times = [...this.readings.keys()]
+    const { script, writing } = this.stage;
+    const times = [...(writing === undefined ? this.readings.keys() : script.expectations)]
       .flatMap(({ at, fromMs }) => [at, fromMs])
       .filter((ms) => typeof ms === 'number');
     return Math.min(...times.filter((ms) => ms > this.stage.nowMs));

@@ -181,7 +181,7 @@ function restore(stage: Stage, recovery: Recovery): number {
       const storeId = tikv[region.id % tikv.length]?.store.id ?? 0;
       const first: Peer = { id, storeId, role: 'voter', isWitness: false };
       world.put({ ...region, peers: [first], leader: first, downPeers: [], pendingPeers: [] });
-      world.resize(region.id, { ...world.sizeOf(region.id), bytes: 0 });
+      stage.writing?.writes.garbage.lose(region.id);
       recovery.emptied += share;
       continue;
     }

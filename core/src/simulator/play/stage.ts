@@ -12,6 +12,7 @@ import type { Service } from '../../model/results/results';
 import type { Layout } from '../pd/layout/regions';
 import { elect, type Outage, outageOf } from '../pd/outage';
 import type { Moment, World } from '../pd/world';
+import { Writes } from '../writes/writes';
 import { Agenda, type Wait } from './agenda';
 import { Faults } from './faults';
 import { Gaps } from './gaps';
@@ -20,6 +21,7 @@ import { Ledger } from './ledger';
 import { Pd } from './pd';
 import { Replication } from './replication';
 import { nodesIn, type Script, type Step, silences } from './script/script';
+import { WriteSteps } from './writing';
 
 /** The cluster from one change to the next. Answers are made from these records, after the play. */
 export interface Scene extends Outage, Hindrance {
@@ -76,6 +78,8 @@ export class Stage {
   readonly happenings: Happening[] = [];
   /** The unsafe recoveries that PD has accepted. */
   readonly recoveries = new Map<Step, Recovery>();
+  /** Only where data is written. */
+  readonly writing: WriteSteps | undefined;
   /** Only with DR auto-sync. */
   readonly replication: Replication | undefined;
   /** Nodes that have joined and not left. */
@@ -96,6 +100,7 @@ export class Stage {
     this.world = this.pd.world;
     this.members = new Set(start.nodes);
     this.places = new Map(cluster.stores.map(({ node }, place) => [node, place]));
+    const writes = script.writing && new Writes(this.world, this.pd.pace, layout, script.writing, script);
     this.before = cluster.stores.map((_, place) => this.world.momentOf(place));
     const failing = new Set(
       steps.flatMap((step) => (step.kind === 'fail' && silences(step) ? nodesIn(step.domains) : [])),
@@ -110,6 +115,7 @@ export class Stage {
     );
     this.ledger = new Ledger(this.world);
     this.pd.listeners.add((region, done, isRepair) => this.ledger.note(region, done, isRepair));
+    this.writing = writes && new WriteSteps(this, writes);
     this.gaps = new Gaps(cluster, seed);
     this.random = randomStream(seed, 'election');
     this.replication = cluster.requests.drAutoSync && new Replication(this.pd, cluster.requests.drAutoSync);
@@ -147,6 +153,7 @@ export class Stage {
   /** Faults, members or leaders have changed: Regions elect, and a new scene begins. `loss`: how leaders were lost. */
   update(loss: Loss = 'silence'): void {
     const { world, pd, faults, nowMs } = this;
+    this.writing?.beforeEvent();
     const domains = faults.silentDomains;
     const silent = new Set([...this.downBefore, ...nodesIn(domains)]);
     const members = [...this.members];
@@ -176,7 +183,7 @@ export class Stage {
         (sum, { emptied }) => Math.min(1, sum + emptied),
         outage.lost,
       ),
-      ...hindranceOf(pd, faults, serving, this.replication),
+      ...hindranceOf(pd, faults, serving, this.replication, this.writing?.full),
     });
   }
 

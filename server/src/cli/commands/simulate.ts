@@ -85,8 +85,8 @@ export const simulate: Command = {
     timeFlag('for', 'how long it lasts (default: forever)', '持续多久（默认：永久）'),
     timeFlag(
       'until',
-      'how long to simulate (default: 10 min after the last event, at most 30 days)',
-      '模拟到何时（默认：最后事件后 10 分钟，最长 30 天）',
+      'how long to simulate (default: 10 min after the last event, at most 30 days, or 10 years with writes)',
+      '模拟到何时（默认：最后事件后 10 分钟，最长 30 天，有写入时 10 年）',
     ),
     timeFlag('at', 'when the failure starts (default: 0 s)', '何时开始，此前为稳态（默认：0 s）'),
     {
@@ -109,6 +109,14 @@ export const simulate: Command = {
         'zh-cn': '相同种子得到相同结果（默认：1）',
       },
     },
+    {
+      name: 'writes',
+      type: 'switch',
+      about: {
+        en: 'the plan’s writes and growth go on; without a failure, a year is simulated',
+        'zh-cn': '规划文件中的写入与数据增长持续进行；未指定故障时模拟一年',
+      },
+    },
     allFlag,
     clusterFlag,
     stateFlag,
@@ -122,8 +130,8 @@ export const simulate: Command = {
       'zh-cn': '服务自行恢复，且满足 plan 中的全部目标',
     },
     findings: {
-      en: 'service does not return by itself, an operation does not finish, or an objective or expectation is missed',
-      'zh-cn': '服务不能自行恢复、某项操作无法完成，或未达到某项目标或期望',
+      en: 'service does not return by itself, writes are refused, an operation does not finish, or an objective or expectation is missed',
+      'zh-cn': '服务不能自行恢复、写入被拒绝、某项操作无法完成，或未达到某项目标或期望',
     },
   },
   run,
@@ -164,6 +172,7 @@ function answerOf(call: Call, input: InputSet, times: Times): Outcome<SimulateRe
     seed: flags.number('seed'),
     untilMs: times.until === undefined ? undefined : Math.max(0, times.until - (times.at ?? 0)),
     cluster: flags.text('cluster'),
+    writes: flags.has('writes'),
     ...versions,
   };
   if (fail !== undefined && flags.text('scenario') === undefined) {
@@ -172,6 +181,7 @@ function answerOf(call: Call, input: InputSet, times: Times): Outcome<SimulateRe
   }
   const [scenario, ...more] = scenariosOf(call, input);
   const flag = ['fail', 'how', 'for', 'at'].find((name) => flags.text(name) !== undefined);
+  if (scenario === undefined && flag === undefined && options.writes) return play(input.files, options);
   if (scenario === undefined) return refuse(message(said.noFailure));
   if (more.length > 0) return refuse(message(said.several, { names: [scenario, ...more].join(', ') }));
   if (flag !== undefined) return refuse(message(said.notWithScenario, { flag }));
@@ -208,6 +218,7 @@ async function writePage(
     ...['scenario', 'fail', 'how', 'for', 'until', 'state'].flatMap((flag) =>
       flags.text(flag) === undefined ? [] : [`--${flag}`, flags.text(flag) ?? ''],
     ),
+    ...(flags.has('writes') ? ['--writes'] : []),
     '--seed',
     String(result.seed),
   ]);

@@ -180,6 +180,28 @@ export const traffic: readonly Formula[] = [
     source: 'TiDB documentation: troubleshoot-hot-spot-issues',
   },
   {
+    name: 'hot_region_rows',
+    unit: '/s',
+    expression: { low: '10000/1 s', mid: '25000/1 s', high: '200000/1 s' },
+    title: { en: 'Rows that one Region takes', 'zh-cn': '单个 Region 可写入的行数' },
+    explanation: {
+      en: 'No ceiling is published. The middle value is the highest rate that a public test reached with a rising key. Measure yours and override it.',
+      'zh-cn': '官方没有公布上限。中间值是公开测试中递增 key 达到的最高速率。请实测并覆盖此值。',
+    },
+    source: 'tikv/tikv#13594 (25,404 rows/s); the upper bound is an assumption of Regionwise',
+  },
+  {
+    name: 'hot_region_bytes',
+    unit: 'B/s',
+    expression: { low: '10 MB/s', mid: '50 MB/s', high: '200 MB/s' },
+    title: { en: 'Bytes that one Region takes', 'zh-cn': '单个 Region 可写入的字节数' },
+    explanation: {
+      en: 'One thread applies the log of a Region. No ceiling is published: measure yours and override it.',
+      'zh-cn': '一个 Region 的日志由单个线程 apply。官方没有公布上限：请实测并覆盖此值。',
+    },
+    source: assumed,
+  },
+  {
     name: 'disk_traffic',
     unit: 'B/s',
     expression: 'write_rate * replicas * disk_work + disk_reads * 32 KiB',

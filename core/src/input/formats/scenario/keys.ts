@@ -2,17 +2,30 @@
 import type { Template } from '../../../base/messages/message';
 import type { DimensionName } from '../../../base/units/dimension';
 import { type KeySpec, keyTree, type QuantityType } from '../schema/key-spec';
+import { writeKeys, writeMetrics } from './write-keys';
 
 const time: QuantityType = {
   kind: 'quantity',
   dimension: 'duration',
   min: '0',
-  max: '1 year',
+  max: '10 years',
   interval: false,
 };
 
 export const failureKinds = ['crash', 'hang', 'power', 'partition', 'slowDisk', 'fullDisk', 'clock'] as const;
-export const actions = ['set', 'scaleIn', 'scaleOut', 'evictLeader', 'restart', 'apply', 'recover'] as const;
+export const actions = [
+  'set',
+  'scaleIn',
+  'scaleOut',
+  'evictLeader',
+  'restart',
+  'apply',
+  'recover',
+  'write',
+  'delete',
+  'drop',
+  'split',
+] as const;
 
 /** What `expect` may name: keys of the result of `simulate`, and short names of the usual ones. */
 export const metrics: readonly {
@@ -74,6 +87,7 @@ export const metrics: readonly {
     dimension: 'bytes',
     description: { en: 'Bytes that repair copies.', 'zh-cn': '补副本复制的字节数。' },
   },
+  ...writeMetrics,
 ];
 
 const event: readonly KeySpec[] = [
@@ -150,7 +164,7 @@ const event: readonly KeySpec[] = [
   },
   {
     path: 'events[].how.clock.by',
-    type: { ...time, min: '-1 year' },
+    type: { ...time, min: '-1 year', max: '1 year' },
     description: { en: 'How far the clock jumps.', 'zh-cn': '时钟跳变的幅度。' },
     example: '5 s',
   },
@@ -169,7 +183,10 @@ const event: readonly KeySpec[] = [
   {
     path: 'events[].config',
     type: { kind: 'map' },
-    description: { en: 'Settings of PD for `do: set`.', 'zh-cn': '`do: set` 所改的 PD 配置。' },
+    description: {
+      en: 'Settings of PD, or `tidb_gc_life_time`, for `do: set`.',
+      'zh-cn': '`do: set` 所改的 PD 配置或 `tidb_gc_life_time`。',
+    },
   },
   {
     path: 'events[].config.*',
@@ -194,6 +211,13 @@ const event: readonly KeySpec[] = [
   },
 ];
 
+const examples: Partial<Record<DimensionName, string>> = {
+  share: '= 0',
+  bytes: '< 1 TB',
+  byteRate: '> 10 MB/s',
+  count: '< 100000',
+};
+
 const expectation: readonly KeySpec[] = [
   {
     path: 'expect',
@@ -217,7 +241,7 @@ const expectation: readonly KeySpec[] = [
       path: `expect[].${name.replaceAll('.', '\\.')}`,
       type: { kind: 'comparison', dimension },
       description,
-      example: dimension === 'share' ? '= 0' : dimension === 'bytes' ? '< 1 TB' : '< 30 s',
+      example: examples[dimension] ?? '< 30 s',
     }),
   ),
   {
@@ -291,12 +315,13 @@ export const scenarioKeys: readonly KeySpec[] = [
     example: '20000',
   },
   ...event,
+  ...writeKeys,
   {
     path: 'until',
-    type: { ...time, max: '30 days' },
+    type: time,
     description: {
-      en: 'How long to simulate; default: 10 min after the last event.',
-      'zh-cn': '模拟时长；缺省为最后一个事件后 10 分钟。',
+      en: 'How long to simulate: at most 30 days, or 10 years with writes. Default: 10 min after the last event.',
+      'zh-cn': '模拟时长：最长 30 天，有写入时最长 10 年。缺省为最后一个事件后 10 分钟。',
     },
     example: '6 h',
   },

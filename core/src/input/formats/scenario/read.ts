@@ -21,6 +21,7 @@ import {
   type Setting,
   usualSlowness,
 } from './scenario';
+import { writeMetrics } from './write-keys';
 
 export const scenarioCodes = codesOf('scenario');
 
@@ -80,6 +81,7 @@ export function readScenario(parsed: ParsedFile): ScenarioFile {
     seed: seed !== undefined && /^[0-9]{1,10}$/.test(seed) ? Number(seed) : 1,
     ...named('fill', quantityAt(state, 'fill', 'share')),
     ...named('regions', quantityAt(state, 'regions', 'count')),
+    ...named('writes', textAt(root, 'writes')),
     events: events
       .flatMap(({ event }) => (event === undefined ? [] : [event]))
       .sort((a, b) => a.atMs - b.atMs),
@@ -108,9 +110,12 @@ export function isScenario(parsed: ParsedFile): boolean {
   const events = itemsOf(root, 'events');
   const named = /\.scenario\.ya?ml$/i.test(parsed.path);
   const ours = (map: MapNode) => ['fail', 'heal', 'do'].some((key) => find(map, key) !== undefined);
-  if (named) return ['events', 'topology', 'expect', 'until'].some((key) => find(root, key) !== undefined);
+  if (named)
+    return ['events', 'topology', 'expect', 'until', 'writes'].some((key) => find(root, key) !== undefined);
   return (
-    find(root, 'topology') !== undefined && events.some((map) => find(map, 'at') !== undefined && ours(map))
+    find(root, 'topology') !== undefined &&
+    (textAt(root, 'writes')?.value === 'plan' ||
+      events.some((map) => find(map, 'at') !== undefined && ours(map)))
   );
 }
 
@@ -186,6 +191,11 @@ function eventOf(map: MapNode, atMs: number): ScenarioEvent | undefined {
     config: settingsOf(config),
     ...named('store', textAt(map, 'store')),
     ...named('topology', textAt(map, 'topology')),
+    ...named('table', textAt(map, 'table')),
+    ...named('rate', quantityAt(map, 'rate', 'byteRate')),
+    ...named('forMs', quantityAt(map, 'for', 'duration')),
+    ...named('share', quantityAt(map, 'share', 'share')),
+    ...named('regions', quantityAt(map, 'regions', 'count')),
   };
 }
 
@@ -233,7 +243,9 @@ function readExpectations(map: MapNode): ReadExpectation[] {
   const asked = metrics.filter(({ name }) => find(map, name) !== undefined);
   if (asked.length > 0) return asked.map((metric) => readExpectation(map, metric));
   // The list is part of the finding's fingerprint in released baselines, so later metrics go into the sentence.
-  const known = metrics.flatMap(({ name }) => (name === 'downtime' ? [] : name)).join(', ');
+  const known = metrics
+    .flatMap(({ name }) => (name === 'downtime' || writeMetrics.some((one) => one.name === name) ? [] : name))
+    .join(', ');
   return [
     {
       expectation: undefined,

@@ -13,6 +13,8 @@ export interface Scenario {
   /** Share of the disks that is taken, 0..1. */
   readonly fill?: Sourced<number>;
   readonly regions?: Sourced<number>;
+  /** `plan`: its writes and growth go on all the time. */
+  readonly writes?: Sourced<string>;
   /** In the order of their times. */
   readonly events: readonly ScenarioEvent[];
   readonly untilMs?: Sourced<number>;
@@ -29,15 +31,23 @@ export type ScenarioEvent =
       readonly how: FailureMode;
     }
   | { readonly kind: 'heal'; readonly atMs: number; readonly place: Place; readonly domains: Sourced<string> }
-  | {
-      readonly kind: 'do';
-      readonly atMs: number;
-      readonly place: Place;
-      readonly action: Action;
-      readonly config: readonly Setting[];
-      readonly store?: Sourced<string>;
-      readonly topology?: Sourced<string>;
-    };
+  | DoEvent;
+
+export interface DoEvent {
+  readonly kind: 'do';
+  readonly atMs: number;
+  readonly place: Place;
+  readonly action: Action;
+  readonly config: readonly Setting[];
+  readonly store?: Sourced<string>;
+  readonly topology?: Sourced<string>;
+  readonly table?: Sourced<string>;
+  /** Bytes a second. */
+  readonly rate?: Sourced<number>;
+  readonly forMs?: Sourced<number>;
+  readonly share?: Sourced<number>;
+  readonly regions?: Sourced<number>;
+}
 
 export type FailureMode =
   | { readonly kind: 'crash' | 'hang' | 'power' | 'fullDisk' }
@@ -48,7 +58,18 @@ export type FailureMode =
 /** How many times slower a slow disk is where no factor is given: enough for every version of TiKV to notice. */
 export const usualSlowness = 1000;
 
-export type Action = 'set' | 'scaleIn' | 'scaleOut' | 'evictLeader' | 'restart' | 'apply' | 'recover';
+export type Action =
+  | 'set'
+  | 'scaleIn'
+  | 'scaleOut'
+  | 'evictLeader'
+  | 'restart'
+  | 'apply'
+  | 'recover'
+  | 'write'
+  | 'delete'
+  | 'drop'
+  | 'split';
 
 /** `schedule.max-store-down-time: 2h`, the value as written. */
 export interface Setting {

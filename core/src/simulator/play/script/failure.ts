@@ -5,7 +5,8 @@ import { type FailureMode, usualSlowness } from '../../../input/formats/scenario
 import type { Description } from '../../../model/description/describe';
 import { type FailedDomain, type Places, resolveFailure } from '../../../model/description/failure-domain';
 import type { Node } from '../../../model/description/nodes';
-import { type Failure, nodesIn, type Script } from './script';
+import { noPlannedWrites } from './data-change';
+import { type Failure, nodesIn, type Script, usualGrowthMs } from './script';
 
 export type Resolved<T> =
   | { readonly ok: true; readonly value: T }
@@ -42,19 +43,27 @@ export interface OneFailure {
   readonly how?: (typeof failureWords)[number];
   readonly healsMs?: number;
   readonly untilMs?: number;
+  /** The plan's writes and growth go on. `fail` may then be empty. */
+  readonly writes?: boolean;
   readonly seed: number;
 }
 
 /** The short form of a scenario with one failure, and perhaps its end. */
 export function failureScript(cluster: Description, asked: OneFailure): Resolved<Script> {
   const { fail, how = 'crash', healsMs, untilMs, seed } = asked;
+  const problem = asked.writes === true ? noPlannedWrites(cluster) : undefined;
+  if (problem !== undefined) return { ok: false, problem };
+  const writing = asked.writes === true ? { writing: { isPlanned: true, tables: new Set<string>() } } : {};
+  const script = { start: cluster, cluster, untilMs, expectations: [], seed, ...writing };
+  if (fail === '' && asked.writes === true)
+    return { ok: true, value: { ...script, steps: [], untilMs: untilMs ?? usualGrowthMs } };
   const failure = failureStep(cluster, fail, modes[how]);
   if (!failure.ok) return failure;
   const nodes = failure.value.named;
   const heals = healsMs === undefined ? [] : [{ kind: 'heal', atMs: healsMs, subject: fail, nodes } as const];
   return {
     ok: true,
-    value: { start: cluster, cluster, steps: [failure.value, ...heals], untilMs, expectations: [], seed },
+    value: { ...script, steps: [failure.value, ...heals] },
   };
 }
 

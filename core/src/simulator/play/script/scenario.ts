@@ -5,14 +5,27 @@ import { type Message, message, type Template } from '../../../base/messages/mes
 import type { Place } from '../../../base/text/node';
 import type { Sourced } from '../../../input/cluster/source';
 import { scriptCodes } from '../../../input/formats/scenario/codes';
-import type { Expectation, Scenario, ScenarioEvent } from '../../../input/formats/scenario/scenario';
+import { scenarioCodes } from '../../../input/formats/scenario/read';
+import type { DoEvent, Expectation, Scenario, ScenarioEvent } from '../../../input/formats/scenario/scenario';
+import { writeMetrics } from '../../../input/formats/scenario/write-keys';
+import { tell } from '../../../input/formats/schema/said';
 import type { Description } from '../../../model/description/describe';
 import { type Places, resolveFailure } from '../../../model/description/failure-domain';
 import type { Node } from '../../../model/description/nodes';
-import { storeLimitKey, withSetting } from '../../../model/description/with-setting';
+import { gcLifeKey, storeLimitKey, withSetting } from '../../../model/description/with-setting';
 import { withAmount, withNodesOf } from '../../../model/description/with-stores';
+import { dataChangeOf, noPlannedWrites } from './data-change';
 import { failureStep } from './failure';
-import { nodesIn, type Operation, type Script, type ScriptExpectation, type Step, silences } from './script';
+import {
+  daysMost,
+  nodesIn,
+  type Operation,
+  type Script,
+  type ScriptExpectation,
+  type Step,
+  silences,
+  usualGrowthMs,
+} from './script';
 
 const said = {
   notDown: {
@@ -26,6 +39,10 @@ const said = {
   late: {
     en: 'This comes after `until`, so it is not simulated. Raise `until`.',
     'zh-cn': '该时间晚于 `until`，不会被模拟。请调大 `until`。',
+  },
+  tooFar: {
+    en: 'Without writes, at most {days} days are simulated. Lower `until`, or add `writes: plan`.',
+    'zh-cn': '没有写入时最多模拟 {days} 天。请调小 `until`，或添加 `writes: plan`。',
   },
   needs: { en: '`do: {action}` needs `{key}`.', 'zh-cn': '`do: {action}` 需要 `{key}`。' },
   noStore: {
@@ -48,19 +65,26 @@ export interface Surroundings {
   readonly targets: ReadonlyMap<string, Target>;
   /** From 0. */
   readonly lineOf: (place: Place) => number;
+  /** As if the scenario had `writes: plan`. */
+  readonly writes?: boolean;
 }
 
 /** The script is not to be played where a finding is an error. */
 export function scenarioScript(
   scenario: Scenario,
   described: Description,
-  { targets, lineOf }: Surroundings,
+  { targets, lineOf, writes = false }: Surroundings,
 ): { readonly script: Script; readonly findings: readonly Finding[] } {
   const start = withAmount(described, scenario.fill?.value, scenario.regions?.value);
   const cluster = [...targets.values()].reduce((all, target) => withNodesOf(all, target.cluster), start);
   const walk = new Walk(start, cluster, targets);
-  const firstMs = scenario.events[0]?.atMs ?? 0;
-  const untilMs = scenario.untilMs?.value;
+  const isPlanned = writes || scenario.writes?.value === 'plan';
+  const noWrites = isPlanned ? noPlannedWrites(described) : undefined;
+  if (noWrites !== undefined) walk.tell('incomplete', scenario.writes?.at ?? scenario.place, noWrites);
+  // The plan's writes begin with the scenario, so their start is its first event.
+  const firstMs = isPlanned ? 0 : (scenario.events[0]?.atMs ?? 0);
+  const untilMs =
+    scenario.untilMs?.value ?? (isPlanned && scenario.events.length === 0 ? usualGrowthMs : undefined);
   const shifted = (ms: number, place: Place) => {
     if (untilMs !== undefined && ms > untilMs) walk.tell('overlap', place, message(said.late));
     return ms - firstMs;
@@ -87,11 +111,31 @@ export function scenarioScript(
     expectations: scenario.expectations.map(expected),
     seed: scenario.seed,
     file: { path: scenario.path, firstMs },
+    ...((isPlanned || isAboutData(scenario)) && {
+      writing: {
+        isPlanned,
+        tables: new Set(steps.flatMap((step) => (step.kind === 'do' && step.data?.table) || [])),
+      },
+    }),
   };
+  const days = daysMost(script);
+  if ((untilMs ?? 0) > days * 86_400_000)
+    walk.findings.push(
+      tell(scenarioCodes.value, scenario.untilMs?.at ?? scenario.place, said.tooFar, { days }),
+    );
   return { script, findings: walk.findings };
 }
 
-type DoEvent = Extract<ScenarioEvent, { kind: 'do' }>;
+/** Whether the events or the expectations need the data to be simulated, and not only the Regions. */
+function isAboutData({ events, expectations }: Scenario): boolean {
+  const isOfData = ({ action, config }: DoEvent) =>
+    ['write', 'delete', 'drop', 'split', 'recover'].includes(action) ||
+    config.some(({ key }) => key === gcLifeKey);
+  return (
+    events.some((event) => event.kind === 'do' && isOfData(event)) ||
+    expectations.some(({ metric }) => writeMetrics.some(({ name }) => name === metric))
+  );
+}
 
 /** Goes through the events in order, and keeps track of which nodes are there and which have failed. */
 class Walk {
@@ -101,6 +145,7 @@ class Walk {
   private readonly scaledIn = new Set<Node>();
   private readonly failed = new Set<Node>();
   private readonly down = new Set<Node>();
+  private readonly dropped = new Set<string>();
 
   constructor(
     start: Description,
@@ -178,6 +223,13 @@ class Walk {
       nodes: [],
     };
     const lacks = (key: string) => this.tell('incomplete', place, message(said.needs, { action, key }));
+    const data = dataChangeOf(event, this.settings, this.dropped);
+    if (data !== undefined) {
+      if ('lacks' in data) return lacks(data.lacks);
+      return 'problem' in data
+        ? this.tell('unknownName', data.at, data.problem)
+        : { ...plain, subject: event.table?.value ?? 'tikv', data };
+    }
     if (action === 'set') return event.config.length === 0 ? lacks('config') : this.set(plain, event);
     if (action === 'scaleOut' || action === 'apply') {
       return topology === undefined ? lacks('topology') : this.scale(plain, topology, place);

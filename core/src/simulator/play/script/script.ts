@@ -4,6 +4,7 @@ import type { Action, Expectation, FailureMode } from '../../../input/formats/sc
 import type { Description } from '../../../model/description/describe';
 import type { FailedDomain } from '../../../model/description/failure-domain';
 import type { Node } from '../../../model/description/nodes';
+import type { Writing } from '../../writes/writes';
 
 export interface Script {
   /** The cluster before the first step. */
@@ -16,6 +17,8 @@ export interface Script {
   readonly untilMs: number | undefined;
   readonly expectations: readonly ScriptExpectation[];
   readonly seed: number;
+  /** Present where data is written, deleted or recovered. */
+  readonly writing?: Writing;
   /** The scenario file, and the time that it gives to the first step. */
   readonly file?: { readonly path: string; readonly firstMs: number };
 }
@@ -58,11 +61,24 @@ export interface Operation extends Timed {
   readonly nodes: readonly Node[];
   /** PD's settings and rules, and the labels and disks of the stores, from now on. */
   readonly settings?: Description;
+  readonly data?: DataChange;
   /** The next step does not wait until new stores are filled. */
   readonly endsAtOnce?: boolean;
   /** `store limit all` also limits the stores that are leaving. */
   readonly limitsAll?: boolean;
 }
+
+/** Tables go by the plan's names. */
+export type DataChange =
+  | {
+      readonly kind: 'write';
+      readonly table: string | undefined;
+      readonly bytesPerSecond: number;
+      readonly forMs: number;
+    }
+  | { readonly kind: 'delete'; readonly table: string; readonly share: number }
+  | { readonly kind: 'drop'; readonly table: string }
+  | { readonly kind: 'split'; readonly table: string; readonly regions: number };
 
 export interface ScriptExpectation extends Omit<Expectation, 'place' | 'store'> {
   readonly line: number;
@@ -79,3 +95,11 @@ export function nodesIn(domains: readonly FailedDomain[]): Node[] {
 export function silences({ how, cut }: Failure): boolean {
   return cut === undefined && ['crash', 'power', 'hang', 'partition'].includes(how.kind);
 }
+
+/** How far a script can be simulated, in days. */
+export function daysMost({ writing }: Pick<Script, 'writing'>): number {
+  return writing === undefined ? 30 : 3653;
+}
+
+/** Where the plan's writes go on and nothing else happens, a year is simulated unless the user says otherwise. */
+export const usualGrowthMs = 365 * 86_400_000;

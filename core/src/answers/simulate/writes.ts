@@ -1,0 +1,222 @@
+/** What came of the writes: the keys of the result, and its sentences. */
+
+import { type Message, message, type Template } from '../../base/messages/message';
+import { knowsFill } from '../../model/description/fill';
+import { printBytes, printDuration } from '../../model/results/amounts';
+import type { OutcomeStatus } from '../../model/results/outcome';
+import { percent } from '../../model/results/percent';
+import type { SimulatedStore } from '../../model/results/results';
+import type { WriteLimit, WritesResult, WrittenResult } from '../../model/results/writes-result';
+import type { Ending } from './ending';
+
+const limits: Readonly<Record<WriteLimit, Template>> = {
+  'hot-region': { en: 'one hot Region', 'zh-cn': '单个热点 Region' },
+  'disk-bandwidth': { en: 'disk bandwidth', 'zh-cn': '磁盘带宽' },
+  cpu: { en: 'TiKV’s CPU', 'zh-cn': 'TiKV 的 CPU' },
+  'disk-space': { en: 'full disks', 'zh-cn': '磁盘空间' },
+  unavailable: { en: 'the outage', 'zh-cn': '服务中断' },
+};
+
+const messages = {
+  all: { en: 'All {offered} of writes are accepted.', 'zh-cn': '{offered} 的写入全部被接受。' },
+  some: {
+    en: '{accepted} of {offered} of writes are accepted, limited by {limit}.',
+    'zh-cn': '{offered} 的写入中有 {accepted} 被接受，瓶颈是{limit}。',
+  },
+  rising: {
+    en: 'The keys of {table} rise, so its last Region takes their inserts. PD can move that Region, but more stores do not share it.',
+    'zh-cn':
+      '{table} 的 key 递增，插入都落在最后一个 Region。PD 可以迁移该 Region，但增加 store 无法分担它的写入。',
+  },
+  few: {
+    en: '{table} has too few Regions to spread its writes over the stores.',
+    'zh-cn': '{table} 的 Region 太少，写入无法分散到各 store。',
+  },
+  full: {
+    en: '{address} reaches storage.reserve-space after {time}, and refuses writes.',
+    'zh-cn': '{address} 在 {time}后达到 storage.reserve-space，开始拒绝写入。',
+  },
+  catchUp: {
+    en: '{address} has caught up after {time}: {byLog} Regions by log, and {bySnapshot} by snapshot.',
+    'zh-cn': '{address} 在 {time}后追平：{byLog} 个 Region 通过日志，{bySnapshot} 个通过快照。',
+  },
+  freed: { en: 'The space of {table} is free after {time}.', 'zh-cn': '{table} 的空间在 {time}后释放。' },
+  held: {
+    en: '{bytes} of deleted or dropped data are still on the disks at the end.',
+    'zh-cn': '模拟结束时，磁盘上仍有 {bytes} 已删除的数据。',
+  },
+} satisfies Record<string, Template>;
+
+const headlines = {
+  full: {
+    en: 'A disk is full and refuses writes after {time}',
+    'zh-cn': '{time}后磁盘写满，拒绝写入',
+    short: { en: 'A disk is full after {time}', 'zh-cn': '{time}后磁盘写满' },
+  },
+  limited: {
+    en: 'Only {share} of the writes are accepted, limited by {limit}',
+    'zh-cn': '仅 {share} 的写入被接受，瓶颈是{limit}',
+    short: { en: 'Only {share} of the writes are accepted', 'zh-cn': '仅 {share} 的写入被接受' },
+  },
+  room: {
+    en: 'Cannot tell whether the writes fit: the data or the disks are unknown',
+    'zh-cn': '无法判断写入能否容纳：数据量或磁盘容量未知',
+    short: { en: 'Cannot tell whether the writes fit', 'zh-cn': '无法判断写入能否容纳' },
+  },
+  low: { en: 'A disk is low on space after {time}', 'zh-cn': '{time}后磁盘空间不足' },
+  lowNow: { en: 'A disk is low on space from the start', 'zh-cn': '磁盘空间从一开始就不足' },
+  backlog: {
+    en: 'The writes outrun the disks: compaction falls behind',
+    'zh-cn': '写入超过磁盘能力：compaction 持续积压',
+    short: { en: 'Compaction falls behind', 'zh-cn': 'compaction 持续积压' },
+  },
+  hot: {
+    en: 'All writes are accepted, but one Region of {table} is hot',
+    'zh-cn': '写入全部被接受，但 {table} 存在热点 Region',
+    short: { en: 'One Region is hot', 'zh-cn': '存在热点 Region' },
+  },
+  hotShort: {
+    en: 'All writes are accepted, but one Region is hot',
+    'zh-cn': '写入全部被接受，但存在热点 Region',
+  },
+  speed: {
+    en: 'Cannot tell whether the stores keep up with the writes',
+    'zh-cn': '无法判断 store 能否承载这些写入',
+    short: { en: 'Cannot tell whether the stores keep up', 'zh-cn': '无法判断 store 能否承载写入' },
+  },
+  all: { en: 'All writes are accepted', 'zh-cn': '写入全部被接受' },
+  freed: { en: 'The space is free after {time}', 'zh-cn': '空间在 {time}后释放' },
+  held: { en: 'The space is not free yet after {time}', 'zh-cn': '{time}后空间仍未释放' },
+} satisfies Record<string, Template>;
+
+/** Undefined where nothing is written. */
+export function writtenOf(ending: Ending): WrittenResult | undefined {
+  const { stage, cluster } = ending;
+  if (stage.writing === undefined) return undefined;
+  const { record, pieces, merges, disks } = stage.writing.writes;
+  const { hot } = record;
+  const tikv = knowsFill(ending) ? disks.filter(({ isTikv }) => isTikv) : [];
+  const first = (times: readonly (number | undefined)[]) => {
+    const least = Math.min(...times.flatMap((ms) => (ms === undefined || Number.isNaN(ms) ? [] : ms)));
+    return Number.isFinite(least) ? Math.round(least) : null;
+  };
+  // The ledger marks a store that was low on space before with an infinite time.
+  const lowMs = tikv
+    .map(({ place }) => stage.ledger.fullAtMs[place])
+    .map((ms) => (ms === Number.POSITIVE_INFINITY ? 0 : ms));
+  return {
+    series: stage.writing.series(),
+    writes: {
+      offeredBytes: Math.round(record.offered),
+      acceptedBytes: Math.round(record.accepted),
+      limit: record.limit,
+      lowSpaceMs: first(lowMs),
+      fullMs: first(tikv.map(({ refusesAtMs }) => refusesAtMs)),
+      hot:
+        hot?.range.part.table === undefined
+          ? null
+          : { table: hot.range.part.table, store: cluster.stores[hot.place]?.node.id ?? '' },
+    },
+    splits: Math.round(pieces.splits),
+    merges: Math.round(merges.count),
+  };
+}
+
+/** What the writes add to the store at `place`. */
+export function storeWrites(
+  { stage }: Ending,
+  place: number,
+): Pick<SimulatedStore, 'refusesAtMs' | 'catchUp'> {
+  const { disks, absences } = stage.writing?.writes ?? {};
+  const [refusesAtMs, catchUp] = [disks?.[place]?.refusesAtMs, absences?.caughtUp.get(place)];
+  return { ...(refusesAtMs !== undefined && { refusesAtMs }), ...(catchUp && { catchUp }) };
+}
+
+/** Bytes of one copy on a disk that wait for garbage collection or compaction. */
+function heldBytes({ stage }: Ending): number {
+  const { pieces } = stage.writing?.writes ?? {};
+  const held =
+    pieces?.ranges.reduce(
+      (all, { isDropped, bytes, deadBytes }) => all + (isDropped ? bytes : deadBytes),
+      0,
+    ) ?? 0;
+  return held < 1000 ? 0 : (pieces?.onDisk(held) ?? 0) * stage.script.start.demand.subject.copies;
+}
+
+export function writeMessages(
+  ending: Ending,
+  written: WrittenResult | undefined,
+  stores: readonly SimulatedStore[],
+): Message[] {
+  const { language, stage } = ending;
+  if (written === undefined || stage.writing === undefined) return [];
+  const { offeredBytes, acceptedBytes, limit, fullMs, hot } = written.writes;
+  const time = (ms: number) => printDuration(ms, language);
+  const bytes = { offered: printBytes(offeredBytes), accepted: printBytes(acceptedBytes) };
+  const { record, garbage } = stage.writing.writes;
+  const full = stores.find(({ refusesAtMs }) => refusesAtMs === fullMs);
+  const [last] = stores
+    .flatMap(({ address, catchUp }) =>
+      catchUp && catchUp.byLog + catchUp.bySnapshot > 0 ? { address, ...catchUp } : [],
+    )
+    .sort((a, b) => b.endsMs - a.endsMs);
+  const held = heldBytes(ending);
+  return [
+    ...(offeredBytes === 0
+      ? []
+      : [
+          limit === null
+            ? message(messages.all, bytes)
+            : message(messages.some, { ...bytes, limit: message(limits[limit]) }),
+        ]),
+    ...(hot === null
+      ? []
+      : [message(record.hot?.range.part.tails === 1 ? messages.rising : messages.few, hot)]),
+    ...(full === undefined
+      ? []
+      : [message(messages.full, { address: full.address, time: time(fullMs ?? 0) })]),
+    ...(last === undefined ? [] : [message(messages.catchUp, { ...last, time: time(last.endsMs) })]),
+    ...garbage.freed.slice(-3).map(({ table, tMs }) => message(messages.freed, { table, time: time(tMs) })),
+    ...(held === 0 ? [] : [message(messages.held, { bytes: printBytes(held) })]),
+  ];
+}
+
+/** Writes that an outage refuses are judged with the outage. A trace of refused writes is no failure. */
+export function losesWrites({ limit, fullMs, offeredBytes, acceptedBytes }: WritesResult): boolean {
+  return (
+    fullMs !== null || (limit !== null && limit !== 'unavailable' && acceptedBytes < 0.99 * offeredBytes)
+  );
+}
+
+/** The worst that is true of the writes, the fullest wording first. Undefined where there is nothing to say of them. */
+export function writesHeadline(
+  ending: Ending,
+  { writes, series = [] }: Partial<WrittenResult>,
+): { readonly status: OutcomeStatus; readonly headlines: readonly Message[] } | undefined {
+  const { language, stage } = ending;
+  if (writes === undefined || stage.writing === undefined) return undefined;
+  const { disks, garbage } = stage.writing.writes;
+  const { fullMs, lowSpaceMs, limit, hot, offeredBytes, acceptedBytes } = writes;
+  const answer = (status: OutcomeStatus, ...all: Message[]) => ({ status, headlines: all });
+  const after = (template: Template, ms: number) => message(template, { time: printDuration(ms, language) });
+  if (fullMs !== null) return answer('failed', after(headlines.full, fullMs));
+  if (limit !== null && losesWrites(writes))
+    return answer(
+      'failed',
+      message(headlines.limited, {
+        share: percent(acceptedBytes / offeredBytes, language),
+        limit: message(limits[limit]),
+      }),
+    );
+  if (offeredBytes > 0 && !knowsFill(ending)) return answer('unknown', message(headlines.room));
+  if (lowSpaceMs !== null && offeredBytes > 0)
+    return answer('warning', lowSpaceMs === 0 ? message(headlines.lowNow) : after(headlines.low, lowSpaceMs));
+  if ((series.at(-1)?.backlogBytes ?? 0) > 1024 ** 3) return answer('warning', message(headlines.backlog));
+  if (hot !== null && limit === null)
+    return answer('warning', message(headlines.hot, hot), message(headlines.hotShort));
+  if (disks.some(({ mayBeTooSlow }) => mayBeTooSlow)) return answer('unknown', message(headlines.speed));
+  if (heldBytes(ending) > 0) return answer('warning', after(headlines.held, ending.horizonMs));
+  const freed = garbage.freed.at(-1);
+  if (freed !== undefined) return answer('ok', after(headlines.freed, freed.tMs));
+  return offeredBytes > 0 && limit === null ? answer('ok', message(headlines.all)) : undefined;
+}

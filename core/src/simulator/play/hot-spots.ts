@@ -1,0 +1,133 @@
+/** PD's hot-region scheduler on the Regions that take a large part of the writes. */
+
+import { type ClusterView, clusterView } from '../../engines/placement/model/cluster-view';
+import { noLoads, reportSeconds } from '../../engines/placement/schedulers/hot-region/dimension';
+import { HotPeerCache, steadyFlow } from '../../engines/placement/schedulers/hot-region/hot-peer-cache';
+import { firstHotRegionState, hotRegionFor } from '../../engines/placement/schedulers/hot-region/hot-region';
+import type { StoreFlows } from '../../engines/placement/schedulers/hot-region/load';
+import { withEnd } from '../../engines/placement/schedulers/hot-region/pending';
+import { run } from '../pd/patrol';
+import type { Flows } from '../writes/flows';
+import type { Piece } from '../writes/pieces';
+import type { Process } from './agenda';
+import type { Stage } from './stage';
+import type { WriteSteps } from './writing';
+
+const reportMs = reportSeconds.write * 1000;
+
+/** PD wants three hot reports and five minutes of history. After that, a few more without a move mean that it is done. */
+const quiet = { atFirst: 9, later: 4 };
+
+/** Reports after which it is left at that: a scheduler that finds moves for so long only swaps them. */
+const reportsMost = 60;
+
+const hotMost = 64;
+
+/** Runs whenever the writes or the stores have changed, until it finds no move. */
+export function* levellingHotSpots(stage: Stage, steps: WriteSteps): Process {
+  for (let seen = -1; ; ) {
+    yield { until: () => steps.changes !== seen };
+    yield stage.after(1);
+    seen = steps.changes;
+    stage.world.hotRegions = new Set();
+    if (hotPieces(stage, steps.writes.flows).length > 0) yield* levelling(stage, steps);
+  }
+}
+
+function* levelling(stage: Stage, steps: WriteSteps): Process {
+  const { world, pd } = stage;
+  const cache = new HotPeerCache('write');
+  let state = firstHotRegionState;
+  for (let reports = 0, left = quiet.atFirst; left > 0 && reports < reportsMost; reports++, left--) {
+    const { flows } = steps.writes;
+    const hot = hotPieces(stage, flows);
+    if (flows === undefined || hot.length === 0) return;
+    const { hotRegionCacheHitsThreshold, hotRegionScheduleLimit } = pd.cluster.view.config.schedule;
+    for (const piece of hot) {
+      const region = world.regions[piece.id - 1];
+      const flow = steadyFlow(loadsOf(rateOf(piece), piece.range.part.entryBytes), reportSeconds.write);
+      if (region?.leader)
+        cache.report(
+          region,
+          region.peers.map(({ storeId }) => storeId),
+          flow,
+          stage.nowMs,
+        );
+    }
+    world.hotRegions = cache.hotRegions(hotRegionCacheHitsThreshold);
+    const hotPeers = { read: [], write: cache.hotPeers(hotRegionCacheHitsThreshold) };
+    const entryBytes = hot[0]?.range.part.entryBytes ?? 1;
+    const moves = pd.isWorking && pd.runs('hot-region') ? hotRegionScheduleLimit : 0;
+    // Its history has a sample for every half minute.
+    for (let half = 0; half < 2; half++) {
+      pd.pace.open(stage.nowMs, stage.nowMs + reportMs / 2);
+      world.renewLimits();
+      const input = {
+        view: atTime(world.now, stage.nowMs),
+        choose: pd.choose,
+        regionOf: (id: number) => world.regions[id - 1],
+        flows: storeFlows(stage, flows, entryBytes),
+        hotPeers,
+      };
+      for (const resource of ['write-leader', 'write-peer'] as const) {
+        for (let move = 0; move < moves; move++) {
+          const round = hotRegionFor(state, input, resource);
+          state = round.state;
+          if (round.operators.length === 0) break;
+          for (const operator of round.operators) {
+            const region = world.regions[operator.regionId - 1];
+            const done = region && run(world, pd.pace, region, operator, 'region');
+            const pendings = withEnd(
+              state.pendings,
+              operator.regionId,
+              done?.toMs ?? stage.nowMs,
+              done !== undefined,
+            );
+            state = { ...state, pendings };
+            if (region !== undefined && done !== undefined) pd.tell(region, done, false);
+          }
+          steps.advance();
+          left = Math.max(left, quiet.later);
+        }
+      }
+      yield stage.after(reportMs / 2);
+    }
+  }
+}
+
+/** Single Regions with at least a tenth of a store's share, the busiest first. */
+function hotPieces({ world }: Stage, flows: Flows | undefined): Piece[] {
+  const least = (flows?.accepted ?? 0) / (10 * world.alive.length);
+  return (flows?.pieces ?? [])
+    .filter((piece) => piece.regions < 2 && rateOf(piece) > least)
+    .sort((a, b) => rateOf(b) - rateOf(a))
+    .slice(0, hotMost);
+}
+
+function rateOf({ inserts, updates }: Piece): number {
+  return inserts + updates;
+}
+
+/** Each row is taken to be one request. */
+function loadsOf(bytes: number, entryBytes: number) {
+  return { ...noLoads, byte: bytes, key: bytes / entryBytes, query: bytes / entryBytes };
+}
+
+/** A store counts the bytes and keys of all its peers, and the requests of its leaders. */
+function storeFlows({ world }: Stage, { copies, leads }: Flows, entryBytes: number): Map<number, StoreFlows> {
+  return new Map(
+    world.now.stores.flatMap(({ id, nodeState }, place) => {
+      const write = { ...loadsOf(copies[place] ?? 0, entryBytes), query: (leads[place] ?? 0) / entryBytes };
+      return world.isUp(id) && nodeState !== 'Removed' ? [[id, { read: noLoads, write }] as const] : [];
+    }),
+  );
+}
+
+/** The world's clock stands still for PD, and this scheduler needs one that runs. */
+function atTime(view: ClusterView, nowMs: number): ClusterView {
+  const stores = view.stores.map((store) => ({
+    ...store,
+    lastHeartbeatMs: (store.lastHeartbeatMs ?? 0) - view.nowMs + nowMs,
+  }));
+  return { ...clusterView({ ...view, stores, nowMs }), isHot: view.isHot };
+}

@@ -1,0 +1,136 @@
+/** Writes on the stage: they follow its failures, and PD and the record follow them. */
+
+import type { Node } from '../../model/description/nodes';
+import { stopsService } from '../../model/results/state';
+import type { SeriesPoint } from '../../model/results/writes-result';
+import type { Refusal } from '../writes/spread';
+import type { Conditions, Writes } from '../writes/writes';
+import { Curve } from './curve';
+import { spoilsWrites } from './hindrance';
+import type { Stage } from './stage';
+
+/** Points of a series. Every event has one, and a scenario has at most 200. */
+const pointsMost = 500;
+
+export class WriteSteps {
+  /** The nodes whose disks the writes have filled. */
+  readonly full = new Set<Node>();
+  /** Counts the changes after which other Regions may be hot. */
+  changes = 0;
+  private readonly curve = new Curve<Omit<SeriesPoint, 'tMs'>>();
+  /** The times that expectations name. */
+  private readonly asked: ReadonlySet<unknown>;
+  private isStale = true;
+  private isEvent = true;
+
+  constructor(
+    private readonly stage: Stage,
+    readonly writes: Writes,
+  ) {
+    const { pd, ledger } = stage;
+    this.asked = new Set(stage.script.expectations.flatMap(({ at, fromMs }) => [at, fromMs]));
+    pd.listeners.add((_, done) => writes.noteMove(done));
+    writes.pieces.listeners.push((parent, child) => {
+      const lacks = ledger.inherit(child.id, parent.id);
+      // Whatever PD has yet to do for a Region, it has to do for both parts.
+      if (lacks || !pd.patrol.isIdle) pd.patrol.enlist([child.id]);
+      if (child.share > 0 && child.regions < 2) this.changes++;
+    });
+  }
+
+  /** Lets the writes land up to now. To be called before anything changes that they depend on. */
+  advance(): void {
+    const { pd, ledger } = this.stage;
+    this.isStale = true;
+    if (!this.writes.advance(this.conditions())) return;
+    ledger.followWrites();
+    pd.rebalance();
+  }
+
+  /** The same before an event, which gets a point in the series. */
+  beforeEvent(): void {
+    this.advance();
+    this.isEvent = true;
+    this.changes++;
+  }
+
+  /** Works out the flows where a step is due or something has changed. `untilMs`: the end, where it is known. */
+  step(untilMs: number | undefined): void {
+    const { stage, writes } = this;
+    const { nowMs } = stage;
+    this.isEvent ||= this.asked.has(nowMs);
+    if (
+      !this.isStale &&
+      !this.isEvent &&
+      nowMs < writes.nextMs &&
+      nowMs < (untilMs ?? Number.POSITIVE_INFINITY)
+    )
+      return;
+    this.advance();
+    writes.followStores(stage.pd.cluster);
+    this.followDisks();
+    const offered = writes.flows?.offered ?? 0;
+    const flows = writes.solve(this.conditions(), untilMs);
+    const take = () => writes.record.point(flows);
+    const startsOrEnds = Math.abs(flows.offered - offered) > 0.05 * offered;
+    if (startsOrEnds) this.changes++;
+    if (this.isEvent || startsOrEnds || nowMs === untilMs) this.curve.pin({ tMs: nowMs, ...take() });
+    else this.curve.offer(nowMs, take);
+    [this.isStale, this.isEvent] = [false, false];
+    stage.world.hear();
+  }
+
+  /** At the end of the simulation. Where there are too many points, those at the script's events stay. */
+  series(): SeriesPoint[] {
+    const { stage, writes } = this;
+    const { flows } = writes;
+    const all = flows === undefined ? [] : this.curve.finish(stage.nowMs, () => writes.record.point(flows));
+    const kept = new Set([0, stage.nowMs, ...this.asked, ...stage.script.steps.map(({ atMs }) => atMs)]);
+    const every = Math.ceil(all.length / Math.max(1, pointsMost - kept.size - 1));
+    return all.filter(({ tMs }, at) => kept.has(tMs) || at % every === 0);
+  }
+
+  /** TiKV hands the leaders of a full store to stores that can write. */
+  private followDisks(): void {
+    const { stage, full } = this;
+    const { world, pd } = stage;
+    let hasChanged = false;
+    for (const { place, isFull } of this.writes.disks) {
+      const node = pd.cluster.stores[place]?.node;
+      if (node === undefined || isFull === full.has(node)) continue;
+      hasChanged = true;
+      if (isFull) full.add(node);
+      else full.delete(node);
+      world.keepLeadersOff(place, isFull);
+    }
+    if (!hasChanged) return;
+    for (const { place } of stage.storesOf(full)) pd.evict(place, world.leadersOn(place));
+    pd.reconsiderLeaders();
+    stage.update();
+  }
+
+  private conditions(): Conditions {
+    const { stage } = this;
+    const { pd, faults } = stage;
+    const scene = stage.scenes.at(-1);
+    const hindered = new Map<number, Refusal>();
+    const slowness = new Map<number, number>();
+    for (const { failure, nodes } of faults.lasting) {
+      const { how } = failure;
+      for (const { place } of stage.storesOf(nodes)) {
+        if (spoilsWrites(failure))
+          hindered.set(place, how.kind === 'fullDisk' ? 'disk-space' : 'unavailable');
+        else if (how.kind === 'slowDisk') slowness.set(place, how.factor);
+      }
+    }
+    const { writeShare } = pd.cluster.requests;
+    const waiting = writeShare > 0 ? (scene?.unsynced ?? 0) / writeShare : 0;
+    return {
+      cluster: pd.cluster,
+      served: scene === undefined ? 1 : stopsService(scene.service) ? 0 : (1 - scene.cutOff) * (1 - waiting),
+      isPdWorking: pd.hasMajority && !pd.cluster.view.config.schedule.haltScheduling,
+      hindered,
+      slowness,
+    };
+  }
+}

@@ -1,0 +1,134 @@
+/** The disk of one store under writes: its Raft log, its reserve, and its bandwidth. */
+
+import type { Description } from '../../model/description/describe';
+import { knowsFill } from '../../model/description/fill';
+import type { Node } from '../../model/description/nodes';
+import type { World } from '../pd/world';
+import { Compaction, type DiskTraffic } from './compaction';
+import type { Costs } from './costs';
+
+/** A full store counts as writing again with this share of its disk free beyond the reserve, so that it does not flap. */
+const roomToResume = 0.005;
+
+/** A fifth of the reserve is a file. Source: tikv/tikv components/server/src/common.rs. */
+const placeholderShare = 0.2;
+
+/** Half the cores that TiDB's documentation asks of a test machine, and the bandwidth of a cloud's basic SSD. */
+const smallMachine = { cores: 4, bandwidth: 125e6 };
+
+export class Disk {
+  readonly compaction: Compaction;
+  readonly isTikv: boolean;
+  /** It has reached `storage.reserve-space`; and when it first did. */
+  isFull = false;
+  refusesAtMs: number | undefined;
+  /** Bytes that snapshots have read and written since the last step. */
+  snapshotBytes = 0;
+  /** The same for each second of the step before. */
+  snapshotRate = 0;
+  /** No file gives its cores or its bandwidth, and the writes were too many for a small machine. */
+  mayBeTooSlow = false;
+  /** Its part of the machine's; infinite where no file tells. */
+  readonly cores: number;
+  traffic: DiskTraffic = { capacity: Number.POSITIVE_INFINITY, work: 1, promptWork: 1 };
+  /** Bytes a second; infinite where no file tells. */
+  private readonly bandwidth: number;
+  /** Undefined where the fill is not known. */
+  private readonly reserveBytes: number | undefined;
+  /** Bytes of its Regions that the store had no room for: it lags behind the others. */
+  private refusedBytes = 0;
+  private wantedBytes = Number.POSITIVE_INFINITY;
+
+  constructor(
+    private readonly world: World,
+    readonly place: number,
+    cluster: Description,
+    private readonly costs: Costs,
+  ) {
+    const node = cluster.stores[place]?.node;
+    const { diskBytesPerSecond, iops = Number.POSITIVE_INFINITY } =
+      cluster.hardware.get(node?.id ?? '') ?? {};
+    const { disk } = cluster.stores[place] ?? {};
+    this.isTikv = node?.role === 'tikv';
+    this.cores = (node?.role === 'tikv' ? coresOf(cluster, node) : undefined) ?? Number.POSITIVE_INFINITY;
+    this.compaction = new Compaction(costs.backlog);
+    // Clouds count 256 KiB of a long write as one operation.
+    const speed = Math.min(diskBytesPerSecond ?? Number.POSITIVE_INFINITY, iops * 256 * 1024);
+    this.bandwidth = this.isTikv
+      ? speed / cluster.stores.filter((other) => other.disk === disk).length
+      : Number.POSITIVE_INFINITY;
+    const full = cluster.diskReserve({ capacityBytes: world.capacityOf(place), availableBytes: 0 });
+    this.reserveBytes = this.isTikv && knowsFill({ cluster }) ? (full?.reserveBytes ?? 0) : undefined;
+  }
+
+  /** Bytes that the store can still take; infinite where that is not known. */
+  get roomBytes(): number {
+    return this.reserveBytes === undefined
+      ? Number.POSITIVE_INFINITY
+      : this.world.freeBytes(this.place) - this.reserveBytes;
+  }
+
+  /** The share of the disk that is in use, by this store and by all else. */
+  get fill(): number {
+    const { world, place } = this;
+    return this.reserveBytes === undefined
+      ? world.usedShare(place)
+      : 1 - world.freeBytes(place) / world.capacityOf(place);
+  }
+
+  /** Counts what is on the disk besides the copies. `missedBytes`: of these, what the store has missed while away. */
+  measure(missedBytes: number): void {
+    const { world, place, costs, reserveBytes = 0 } = this;
+    const files =
+      this.isTikv && costs.countsLog && world.peersOn(place) > 0
+        ? costs.raftLogBytes(world.momentOf(place).peers) + reserveBytes * placeholderShare
+        : 0;
+    world.extraBytes[place] = files - missedBytes;
+    const wanted = world.momentOf(place).usedBytes;
+    const room = this.roomBytes;
+    // What was there stays, also where something else has filled the disk.
+    this.refusedBytes = Math.max(0, Math.min(-room, this.refusedBytes + wanted - this.wantedBytes));
+    this.wantedBytes = wanted;
+    world.extraBytes[place] = files - missedBytes - this.refusedBytes;
+    this.isFull =
+      world.peersOn(place) > 0 && room <= (this.isFull ? roomToResume * world.capacityOf(place) : 0);
+  }
+
+  /** `slowness`: how many times slower it is than usual. `reads`: bytes a second. */
+  load(slowness: number, reads: number): void {
+    const { costs, world, place } = this;
+    const bandwidth = this.bandwidth / slowness;
+    if (!Number.isFinite(bandwidth)) return;
+    const work = costs.diskWork(world.momentOf(place).usedBytes);
+    this.traffic = {
+      capacity: Math.max(bandwidth / 10, bandwidth - reads - this.snapshotRate),
+      work,
+      promptWork: Math.min(work, costs.figure('log_work') + costs.figure('flush_work')),
+    };
+  }
+
+  /** The store writes `rate` bytes a second, which takes so many cores. */
+  carry(rate: number, cores: number): void {
+    const lacksCores = !Number.isFinite(this.cores) && cores > smallMachine.cores;
+    const lacksBandwidth =
+      !Number.isFinite(this.bandwidth) && rate * this.costs.figure('disk_work') > smallMachine.bandwidth;
+    this.mayBeTooSlow ||= this.isTikv && (lacksCores || lacksBandwidth);
+  }
+
+  /** Bytes a second that snapshots get beside these writes: what is left, and half of the disk where both want more. */
+  spareBeside(rate: number): number {
+    return Math.max(this.bandwidth / 2, this.bandwidth - rate * this.traffic.work);
+  }
+}
+
+/** Stores on one machine, or on one NUMA node, share its cores equally. */
+function coresOf({ hardware, stores }: Description, node: Node): number | undefined {
+  const neighbours = stores.filter((other) => other.node.machineName === node.machineName);
+  const parts = (hardware.get(node.id)?.cores ?? []).map(({ key, cores }) => {
+    const users = neighbours.filter((other) =>
+      hardware.get(other.node.id)?.cores.some((pool) => pool.key === key),
+    );
+    return key === undefined ? cores : cores / Math.max(1, users.length);
+  });
+  return parts.length === 0 ? undefined : Math.min(...parts);
+}

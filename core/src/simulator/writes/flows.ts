@@ -1,0 +1,168 @@
+/**
+ * How much of the offered writes the cluster accepts now. Each limit slows the streams that meet it as a whole, as it
+ * slows clients that wait for their answers.
+ */
+
+import { cached } from '../../base/collections/maps';
+import type { WriteLimit } from '../../model/results/writes-result';
+import { sum } from '../../model/sizing/intervals';
+import type { World } from '../pd/world';
+import type { Costs } from './costs';
+import type { Piece, Range } from './pieces';
+import { type Hindered, type Spread, spreadOf } from './spread';
+import type { Stream } from './streams';
+
+/** All in bytes a second, one copy before compression. */
+export interface Flows {
+  readonly offered: number;
+  readonly accepted: number;
+  readonly refused: ReadonlyMap<WriteLimit, number>;
+  /** By place: what a store leads, and what it writes as leader or follower. */
+  readonly leads: Float64Array;
+  readonly copies: Float64Array;
+  /** By place: the cores that the writes asked for. */
+  readonly cores: Float64Array;
+  /** The pieces that take writes. Each has its own rates. */
+  readonly pieces: readonly Piece[];
+  /** The Region that takes most. */
+  readonly top: { readonly piece: Piece; readonly rate: number } | undefined;
+  /** The place of its leader. */
+  readonly topPlace: number;
+}
+
+export interface Limits {
+  /** The share of the requests that reach TiKV at all. */
+  readonly served: number;
+  readonly hindered: Hindered;
+  /** By place: the cores that are left for writes. */
+  readonly cores: (place: number) => number;
+  /** The share of so many bytes a second that a store's flow control lets through. */
+  readonly admitted: (place: number, bytesPerSecond: number) => number;
+}
+
+interface Flow {
+  readonly stream: Stream;
+  readonly targets: readonly { readonly range: Range; readonly share: number; readonly spread: Spread }[];
+  rate: number;
+}
+
+/** Sets `inserts` and `updates` of the pieces that it returns. Those of the last flows must be 0 again. */
+export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, limits: Limits): Flows {
+  const spreads = [new Map<Range, Spread>(), new Map<Range, Spread>()] as const;
+  const flows = streams.flatMap((stream): Flow[] => {
+    if (!(stream.offered > 0)) return [];
+    const byKeys = stream.kind === 'insert';
+    const targets = stream.targets.map(({ range, share }) => ({
+      range,
+      share,
+      spread: cached(spreads[byKeys ? 0 : 1], range, () => spreadOf(world, range, byKeys, limits.hindered)),
+    }));
+    return [{ stream, targets, rate: stream.offered }];
+  });
+  const refused = new Map<WriteLimit, number>();
+  const slow = (limit: WriteLimit, shareOf: (flow: Flow) => number) => {
+    for (const flow of flows) {
+      const share = Math.max(0, shareOf(flow));
+      if (share > 1 - 1e-9) continue;
+      refused.set(limit, (refused.get(limit) ?? 0) + flow.rate * (1 - share));
+      flow.rate *= share;
+    }
+  };
+  const perStore = (of: (spread: Spread, place: number, flow: Flow) => number) => {
+    const rates = new Float64Array(world.alive.length);
+    for (const flow of flows)
+      for (const { spread, share } of flow.targets)
+        for (let place = 0; place < rates.length; place++)
+          rates[place] = (rates[place] ?? 0) + flow.rate * share * of(spread, place, flow);
+    return rates;
+  };
+  const slowAtLeaders = (limit: WriteLimit, shares: Float64Array) => {
+    const short = [...shares.keys()].filter((place) => (shares[place] ?? 1) < 1);
+    slow(limit, ({ targets }) =>
+      Math.min(
+        1,
+        ...short.flatMap((place) =>
+          targets.some(({ spread }) => spread.leads[place]) ? (shares[place] ?? 1) : [],
+        ),
+      ),
+    );
+  };
+
+  slow('unavailable', ({ targets }) => limits.served * allOf(targets, ({ open, full }) => open + full));
+  slow('disk-space', ({ targets }) => allOf(targets, ({ open, full }) => open / (open + full || 1)));
+  const hottest = hottestOf(flows);
+  slow('hot-region', ({ targets }) =>
+    Math.min(
+      ...targets.map(
+        ({ range }) => costs.regionCeiling(range.part.entryBytes) / (hottest.get(range)?.rate || 1e-9),
+      ),
+    ),
+  );
+  // The leader does half of the work, as in the formula `tikv_hot_cores`.
+  const followers = new Map<Spread, number>();
+  const cores = perStore((spread, place, { stream }) => {
+    const [leads = 0, copies = 0] = [spread.leads[place], spread.copies[place]];
+    const others = cached(followers, spread, () => Math.max(1, sum([...spread.copies]) - 1));
+    return (stream.cpuPerByte * (leads + (copies - leads) / others)) / 2;
+  });
+  slowAtLeaders(
+    'cpu',
+    cores.map((needed, place) => (needed > 0 ? limits.cores(place) / needed : 1)),
+  );
+  const copiesOf = () => perStore(({ copies }, place) => copies[place] ?? 0);
+  slowAtLeaders(
+    'disk-bandwidth',
+    copiesOf().map((rate, place) => limits.admitted(place, rate)),
+  );
+
+  const [top] = [...hottestOf(flows).values()].sort((a, b) => b.rate - a.rate);
+  return {
+    offered: sum(flows.map(({ stream }) => stream.offered)),
+    accepted: sum(flows.map(({ rate }) => rate)),
+    refused,
+    leads: perStore(({ leads }, place) => leads[place] ?? 0),
+    copies: copiesOf(),
+    cores,
+    pieces: pour(flows),
+    top,
+    topPlace: world.place(world.regions[(top?.piece.id ?? 0) - 1]?.leader?.storeId ?? 0),
+  };
+}
+
+/** The share of the rows of which every entry has this luck. */
+function allOf(targets: Flow['targets'], shareOf: (spread: Spread) => number): number {
+  let all = 1;
+  for (const { range, spread } of targets)
+    for (let entry = targets.length === 1 ? 1 : range.part.entries; entry > 0; entry--)
+      all *= shareOf(spread);
+  return all;
+}
+
+/** The busiest Region of each key range. */
+function hottestOf(flows: readonly Flow[]): Map<Range, NonNullable<Flows['top']>> {
+  const hottest = new Map<Range, NonNullable<Flows['top']>>();
+  for (const { targets, rate, stream } of flows) {
+    for (const { range, share, spread } of targets) {
+      const known = hottest.get(range);
+      const piece = stream.kind === 'insert' ? spread.topPiece : (known?.piece ?? spread.topPiece);
+      if (piece !== undefined)
+        hottest.set(range, { piece, rate: (known?.rate ?? 0) + rate * share * spread.top });
+    }
+  }
+  return hottest;
+}
+
+function pour(flows: readonly Flow[]): Piece[] {
+  const written: Piece[] = [];
+  for (const { targets, rate, stream } of flows) {
+    for (const { share, spread } of rate > 0 ? targets : []) {
+      for (const [at, piece] of spread.pieces.entries()) {
+        const own = rate * share * (spread.shares[at] ?? 0);
+        if (own > 0 && piece.inserts + piece.updates === 0) written.push(piece);
+        if (stream.kind === 'update') piece.updates += own;
+        else piece.inserts += own;
+      }
+    }
+  }
+  return written;
+}

@@ -1,0 +1,33 @@
+/**
+ * How a Region splits that grows evenly over its keys. TiKV cuts at `region-max-size`, after `region-split-size` and not
+ * in the middle, so Regions that began equal split in waves. Source: tikv/tikv split_check/size.rs.
+ */
+
+export interface Waves {
+  readonly regions: number;
+  /** By how much the data must grow until the next one splits. */
+  readonly untilNext: number;
+}
+
+/** What has become of one Region that would have `size` without splits. Sizes are multiples of the split size. */
+export function wavesOf(size: number, maxSize: number): Waves {
+  const [left, right] = [1 / maxSize, 1 - 1 / maxSize];
+  let [regions, largest] = [0, 0];
+  // Regions with as many left and right cuts are equal, whatever their order.
+  for (let alike = [{ size, count: 1 }]; alike.length > 0; ) {
+    const next: typeof alike = [];
+    for (const { size: own, count } of alike) {
+      if (own < maxSize) {
+        regions += count;
+        largest = Math.max(largest, own);
+        continue;
+      }
+      const last = next.at(-1);
+      if (last === undefined) next.push({ size: own * left, count });
+      else last.count += count;
+      next.push({ size: own * right, count });
+    }
+    alike = next;
+  }
+  return { regions, untilNext: maxSize / largest };
+}

@@ -1,0 +1,77 @@
+/** Which stores the writes into a key range reach. */
+
+import { isLearner } from '../../engines/placement/model/region';
+import type { World } from '../pd/world';
+import { everywhere } from './parts';
+import type { Piece, Range } from './pieces';
+
+/** What keeps a store that is up from writing; by place. */
+export type Hindered = ReadonlyMap<number, Refusal>;
+
+export type Refusal = 'disk-space' | 'unavailable';
+
+export interface Spread {
+  /** The pieces that take writes, and the share of each. The shares add up to 1. */
+  readonly pieces: Piece[];
+  readonly shares: number[];
+  /** By place: the share of the writes that a store leads, and that it holds a voter's copy of. */
+  readonly leads: Float64Array;
+  readonly copies: Float64Array;
+  /** The shares of the writes whose Region takes them, and whose Region refuses them for lack of space. */
+  readonly open: number;
+  readonly full: number;
+  /** The largest share of one Region, and its piece. */
+  readonly top: number;
+  readonly topPiece: Piece | undefined;
+}
+
+/** `byKeys`: the writes go where new keys go, and not evenly over the data. */
+export function spreadOf(world: World, range: Range, byKeys: boolean, hindered: Hindered): Spread {
+  const [leads, copies] = [new Float64Array(world.alive.length), new Float64Array(world.alive.length)];
+  const pieces: Piece[] = [];
+  const shares: number[] = [];
+  const isWhole = hindered.size === 0;
+  let [all, open, full, top] = [0, 0, 0, 0];
+  let topPiece: Piece | undefined;
+  for (const piece of range.pieces) {
+    const share = byKeys || range.bytes <= 0 ? piece.share : piece.bytes;
+    const region = world.regions[piece.id - 1];
+    if (!(share > 0) || region === undefined) continue;
+    all += share;
+    const refusal =
+      region.leader === null ? 'unavailable' : isWhole ? undefined : refusalOf(world, piece, hindered);
+    if (refusal === 'disk-space') full += share;
+    if (refusal !== undefined) continue;
+    open += share;
+    pieces.push(piece);
+    shares.push(share);
+    for (const peer of region.peers) {
+      const place = world.place(peer.storeId);
+      if (world.alive[place] === 1) copies[place] = (copies[place] ?? 0) + share;
+      if (peer.id === region.leader?.id) leads[place] = (leads[place] ?? 0) + share;
+    }
+    const each = share / (piece.tails > 0 && piece.tails < everywhere ? 1 : Math.max(1, piece.regions));
+    if (each > top) [top, topPiece] = [each, piece];
+  }
+  const scale = (share: number) => share / (open || 1);
+  return {
+    pieces,
+    shares: shares.map(scale),
+    leads: leads.map(scale),
+    copies: copies.map(scale),
+    open: open / (all || 1),
+    full: full / (all || 1),
+    top: scale(top),
+    topPiece,
+  };
+}
+
+/** A write needs a majority of the voters. A leader that cannot write hands over to one of them. */
+function refusalOf(world: World, { id }: Piece, hindered: Hindered) {
+  const voters = (world.regions[id - 1]?.peers ?? []).filter((peer) => !isLearner(peer));
+  const up = voters
+    .filter(({ storeId }) => world.isUp(storeId))
+    .map(({ storeId }) => hindered.get(world.place(storeId)));
+  if (up.filter((cause) => cause === undefined).length * 2 > voters.length) return undefined;
+  return up.includes('disk-space') ? 'disk-space' : 'unavailable';
+}

@@ -1,0 +1,103 @@
+/** What applications send: the writes of the plan, and those of the scenario. */
+
+import { groupBy } from '../../base/collections/maps';
+import type { Description } from '../../model/description/describe';
+import { sum } from '../../model/sizing/intervals';
+import type { Costs } from './costs';
+import type { Pieces, Range } from './pieces';
+
+/** Rows that are written together with their index entries: if one Region refuses them, none is written. */
+export interface Stream {
+  /** Bytes a second, one copy before compression. */
+  readonly offered: number;
+  readonly targets: readonly { readonly range: Range; readonly share: number }[];
+  /** `insert`: new rows, where their keys go. `even`: new rows, all over the data. `update`: the same, in place of old ones. */
+  readonly kind: 'insert' | 'even' | 'update';
+  /** Seconds of CPU for each byte, on all stores together. */
+  readonly cpuPerByte: number;
+}
+
+/** A `do: write`. */
+export interface Load {
+  readonly table: string | undefined;
+  readonly bytesPerSecond: number;
+  readonly toMs: number;
+}
+
+/** What the plan's reads take of all TiKV stores together. */
+export interface Reads {
+  readonly cores: number;
+  readonly diskBytesPerSecond: number;
+}
+
+export const noReads: Reads = { cores: 0, diskBytesPerSecond: 0 };
+
+const monthMs = (365 * 86_400_000) / 12;
+
+export function loadStreams({ table, bytesPerSecond }: Load, pieces: Pieces, costs: Costs): Stream[] {
+  if (table === undefined) return evenStreams(bytesPerSecond, 'even', pieces, costs);
+  const ranges = pieces.rangesOf(table).filter(({ isDropped }) => !isDropped);
+  return ranges.length === 0 ? [] : [insertStream(bytesPerSecond, ranges, costs)];
+}
+
+/**
+ * The plan between two times. Its growth is inserted, each table getting as much as it has of the data at the start.
+ * What it writes beyond that overwrites rows.
+ */
+export function planStreams(
+  { demand }: Description,
+  [fromMs, toMs]: readonly [number, number],
+  pieces: Pieces,
+  costs: Costs,
+): { readonly streams: Stream[]; readonly reads: Reads } {
+  const { growing, works, subject } = demand;
+  const [from, to] = [fromMs / monthMs, toMs / monthMs];
+  const grown =
+    (growing.data(to, 'mid') - growing.data(from, 'mid')) * (costs.figure('data') || costs.dataBytes);
+  const inserts = Math.max(0, grown / ((toMs - fromMs) / 1000));
+  const busier = growing.queries(from, 'mid');
+  const written = Math.max(inserts, costs.figure('write_rate') * busier);
+  const cpu = works.find(({ component, resource }) => component === 'tikv' && resource === 'cpu');
+  const cores = cpu?.amount({ month: from, end: 'mid' }, subject.stores) ?? 0;
+  const live = pieces.ranges.filter(({ isDropped }) => !isDropped);
+  const all = sum(pieces.ranges.map(({ part }) => part.bytes));
+  const tables = [...groupBy(live, ({ part }) => part.table ?? part.dataClass).values()];
+  const streams = [
+    ...tables.map((own) =>
+      insertStream((inserts * sum(own.map(({ part }) => part.bytes))) / (all || 1), own, costs),
+    ),
+    ...evenStreams(written - inserts, 'update', pieces, costs),
+  ];
+  return {
+    // Where the plan has queries, they take the CPU that `size` counts for them.
+    streams: streams.map((one) =>
+      cpu === undefined ? one : { ...one, cpuPerByte: (cores * cpu.copied) / (written || 1) },
+    ),
+    reads: {
+      cores: cores * (1 - (cpu?.copied ?? 0)),
+      diskBytesPerSecond: costs.figure('disk_reads') * 32 * 1024 * busier,
+    },
+  };
+}
+
+function insertStream(offered: number, ranges: readonly Range[], costs: Costs): Stream {
+  const bytesOf = ({ part }: Range) => part.entryBytes * part.entries;
+  const rowBytes = sum(ranges.map(bytesOf));
+  return {
+    offered,
+    targets: ranges.map((range) => ({ range, share: bytesOf(range) / rowBytes })),
+    kind: 'insert',
+    cpuPerByte: (costs.keySeconds * sum(ranges.map(({ part }) => part.entries))) / rowBytes,
+  };
+}
+
+function evenStreams(offered: number, kind: Stream['kind'], pieces: Pieces, costs: Costs): Stream[] {
+  const live = pieces.ranges.filter(({ isDropped }) => !isDropped);
+  const all = sum(live.map(({ bytes }) => bytes));
+  return live.map((range) => ({
+    offered: offered * (all > 0 ? range.bytes / all : 1 / live.length),
+    targets: [{ range, share: 1 }],
+    kind,
+    cpuPerByte: costs.keySeconds / range.part.entryBytes,
+  }));
+}

@@ -1,0 +1,279 @@
+/** The writes of a simulation. They flow at constant rates from one step to the next, and no single row is simulated. */
+
+import { randomStream } from '../../base/random/random';
+import type { Description } from '../../model/description/describe';
+import { sum } from '../../model/sizing/intervals';
+import type { Layout } from '../pd/layout/regions';
+import type { Move, Pace } from '../pd/pace';
+import type { World } from '../pd/world';
+import { Absences } from './catch-up';
+import { Costs } from './costs';
+import { dealRegions } from './deal';
+import { Disk } from './disk';
+import { type Flows, flowsOf } from './flows';
+import { Garbage } from './garbage';
+import { Merges } from './merges';
+import { partsOf } from './parts';
+import { Pieces } from './pieces';
+import { WriteRecord } from './record';
+import type { Hindered } from './spread';
+import { type Load, loadStreams, noReads, planStreams } from './streams';
+
+export interface Writing {
+  /** The plan's writes and growth go on all the time. */
+  readonly isPlanned: boolean;
+  /** The tables that the scenario names. */
+  readonly tables: ReadonlySet<string>;
+  /** A table whose rising keys get so many shards from the start: advice that is being tried. */
+  readonly sharded?: { readonly table: string; readonly shards: number };
+}
+
+/** The state of the cluster, as far as writes depend on it. */
+export interface Conditions {
+  /** With the settings in force. */
+  readonly cluster: Description;
+  /** The share of the requests that reach TiKV. */
+  readonly served: number;
+  /** PD hands out IDs for splits, and merges. */
+  readonly isPdWorking: boolean;
+  /** By place: stores that a failure keeps from writing, and how many times slower the disks of others are. */
+  readonly hindered: Hindered;
+  readonly slowness: ReadonlyMap<number, number>;
+}
+
+/** A step is at most this part of the whole time, and brings a disk that nears a limit at least this share of its size. */
+const steps = { least: 200, diskShare: 0.001 };
+
+export class Writes {
+  readonly costs: Costs;
+  readonly pieces: Pieces;
+  readonly merges: Merges;
+  readonly garbage: Garbage;
+  readonly absences: Absences;
+  readonly record: WriteRecord;
+  /** By place. */
+  readonly disks: readonly Disk[];
+  readonly loads: Load[] = [];
+  flows: Flows | undefined;
+  /** When the rates have to be worked out again. */
+  nextMs = 0;
+  private lastMs = 0;
+  private stepSeconds = 1;
+  private readonly tiflashScale: number;
+
+  constructor(
+    private readonly world: World,
+    private readonly pace: Pace,
+    layout: Layout,
+    readonly writing: Writing,
+    {
+      start,
+      cluster,
+      seed,
+    }: { readonly start: Description; readonly cluster: Description; readonly seed: number },
+  ) {
+    const costs = new Costs(start);
+    const copyBytes = start.data.copyBytes * world.weight;
+    const parts = partsOf(start, costs, writing.tables, !layout.isDumped);
+    this.costs = costs;
+    this.pieces = new Pieces(world, parts, start.view.config.regionLimits, {
+      diskPerByte: costs.diskPerByte,
+      copyBytes,
+    });
+    dealRegions(world, layout, this.pieces, randomStream(seed, 'tables'));
+    const [rows] = writing.sharded ? this.pieces.rangesOf(writing.sharded.table) : [];
+    for (const piece of rows?.pieces ?? []) piece.tails *= writing.sharded?.shards ?? 1;
+    this.pieces.publish();
+    world.countFromNow();
+    // The description counts TiKV's Raft log among the bytes of a copy; here it is counted apart, and TiFlash has none of it.
+    this.tiflashScale =
+      (start.data.regions * start.data.copyBytes) / (costs.dataBytes * costs.diskPerByte) || 1;
+    this.merges = new Merges(world, this.pieces);
+    this.garbage = new Garbage(this.pieces, this.merges, costs);
+    this.absences = new Absences(world, this.pieces, cluster.raftstore);
+    this.disks = cluster.stores.map((_, place) => new Disk(world, place, cluster, costs));
+    this.record = new WriteRecord(world, this.disks);
+    this.measure();
+  }
+
+  /** Until when something is under way that ends by itself: a load, garbage collection, merges, or a store that catches up. */
+  busyUntilMs(cluster: Description): number {
+    const ends = [
+      this.garbage.nextMs(this.world.nowMs, this.lifeMs(cluster)),
+      this.merges.nextMs,
+      ...this.loads.map(({ toMs }) => toMs),
+      ...[...this.absences.caughtUp.values()].map(({ endsMs }) => endsMs),
+    ];
+    return Math.max(0, ...ends.filter(Number.isFinite));
+  }
+
+  /** Whether the pieces hold what was there, plus what was inserted, less what was freed; and the stores hold the pieces. */
+  get isConserved(): boolean {
+    const { world, pieces } = this;
+    const all = pieces.ranges.flatMap((range) => range.pieces);
+    const expected = this.costs.dataBytes + this.record.inserted + this.garbage.addedBytes;
+    const copies = (id: number) =>
+      world.regions[id - 1]?.peers.filter(({ isWitness }) => !isWitness).length ?? 0;
+    const isNear = (a: number, b: number) =>
+      Math.abs(a - b) <= 1e-6 * Math.max(a, b, this.costs.dataBytes) + 1;
+    const held = sum(
+      this.disks.map(({ place }) => world.copiesBytesOn(place) / (world.copyBytesAt(place) || 1)),
+    );
+    return (
+      isNear(sum(all.map(({ bytes }) => bytes)), expected) &&
+      isNear(held * pieces.usualBytes, sum(all.map(({ id, bytes }) => copies(id) * bytes)))
+    );
+  }
+
+  /** A copy has been sent: one disk has read it, and another has written it. */
+  noteMove({ sender, target, size }: Move): void {
+    for (const disk of target < 0 ? [] : [this.disks[sender], this.disks[target]])
+      if (disk !== undefined) disk.snapshotBytes += this.world.copyBytesAt(disk.place) * size.bytes;
+  }
+
+  /** Lets the writes since the last step land. Returns whether the data has changed. */
+  advance({ cluster, isPdWorking }: Conditions): boolean {
+    const { flows, pieces, lastMs } = this;
+    const { nowMs } = this.world;
+    if (flows === undefined || nowMs <= lastMs) return false;
+    const seconds = (nowMs - lastMs) / 1000;
+    let overwritten = 0;
+    for (const piece of flows.pieces) {
+      this.record.inserted += piece.inserts * seconds;
+      if (piece.inserts > 0) pieces.add(piece, piece.inserts * seconds);
+      overwritten += piece.updates * seconds;
+      this.absences.note(piece, seconds);
+    }
+    for (const { compaction, place, traffic } of this.disks)
+      compaction.advance(flows.copies[place] ?? 0, traffic, seconds);
+    this.record.add(flows, seconds, this.costs);
+    this.garbage.collect(lastMs, nowMs, this.lifeMs(cluster), overwritten);
+    if (isPdWorking) pieces.split();
+    this.merges.run(cluster, lastMs, isPdWorking);
+    for (const disk of this.disks)
+      [disk.snapshotRate, disk.snapshotBytes] = [disk.snapshotBytes / seconds, 0];
+    [this.lastMs, this.stepSeconds] = [nowMs, seconds];
+    return this.measure();
+  }
+
+  /** Tells the world what is on the disks. Returns whether the data has changed. */
+  measure(): boolean {
+    const { world } = this;
+    const hasChanged = this.pieces.publish();
+    for (const disk of this.disks) {
+      const { place } = disk;
+      disk.measure(
+        this.absences.missedBytes(place) -
+          (disk.isTikv ? 0 : (this.tiflashScale - 1) * world.copiesBytesOn(place)),
+      );
+    }
+    world.renewStores();
+    return hasChanged;
+  }
+
+  /** Lets the stores catch up that have returned, and returns their places. */
+  followStores({ snapshotBytesPerSecond }: Description): number[] {
+    const returned = this.absences.follow((place) => {
+      const spare = this.pace.spareBytesPerSecond[place] ?? Number.POSITIVE_INFINITY;
+      // A store applies the logs of its Regions with two threads, as it does a hot Region with one.
+      const log = Math.min(
+        2 * this.costs.figure('hot_region_bytes'),
+        spare / (this.disks[place]?.traffic.work ?? 1),
+      );
+      return { log, snapshots: Math.min(snapshotBytesPerSecond, spare) };
+    });
+    if (returned.length > 0) this.measure();
+    return returned;
+  }
+
+  /** Works out what flows from now on, and for how long. `untilMs`: the end of the simulation, where it is known. */
+  solve(conditions: Conditions, untilMs: number | undefined): Flows {
+    const { world, pieces, costs, disks } = this;
+    const { cluster, served, slowness } = conditions;
+    const { nowMs } = world;
+    const longestMs = Math.max(1000, (untilMs ?? 4 * nowMs) / steps.least);
+    const span = [nowMs, nowMs + Math.min(longestMs, Math.max(1000, 1000 * this.stepSeconds))] as const;
+    const plan = this.writing.isPlanned
+      ? planStreams(cluster, span, pieces, costs)
+      : { streams: [], reads: noReads };
+    const loads = this.loads.filter(({ toMs }) => toMs > nowMs);
+    const streams = [...plan.streams, ...loads.flatMap((load) => loadStreams(load, pieces, costs))];
+    const leaders = sum(disks.map(({ place }) => world.leadersOn(place)));
+    const readsOf = (place: number) => world.leadersOn(place) / (leaders || 1);
+    const hindered = new Map(conditions.hindered);
+    for (const disk of disks) {
+      disk.load(slowness.get(disk.place) ?? 1, plan.reads.diskBytesPerSecond * readsOf(disk.place));
+      if (disk.isFull) hindered.set(disk.place, 'disk-space');
+    }
+    for (const piece of this.flows?.pieces ?? []) [piece.inserts, piece.updates] = [0, 0];
+    const flows = flowsOf(world, streams, costs, {
+      served,
+      hindered,
+      cores: (place) => {
+        const cores = disks[place]?.cores ?? Number.POSITIVE_INFINITY;
+        // Where reads alone take all cores, writes still get their turn.
+        return Math.max(cores / 10, cores - plan.reads.cores * readsOf(place));
+      },
+      admitted: (place, rate) => disks[place]?.compaction.admitted(rate, disks[place].traffic) ?? 1,
+    });
+    for (const disk of disks) {
+      this.pace.spareBytesPerSecond[disk.place] = disk.spareBeside(flows.copies[disk.place] ?? 0);
+      disk.carry(flows.copies[disk.place] ?? 0, flows.cores[disk.place] ?? 0);
+      if (disk.isFull && flows.offered > 0) disk.refusesAtMs ??= nowMs;
+    }
+    this.flows = flows;
+    this.lastMs = nowMs;
+    const isChanging = streams.length > 0;
+    this.nextMs = Math.min(
+      nowMs +
+        Math.ceil(
+          Math.max(
+            100,
+            Math.min(longestMs, isChanging ? 1000 * this.secondsToChange(flows, cluster) : longestMs),
+          ),
+        ),
+      ...loads.map(({ toMs }) => toMs),
+      this.garbage.nextMs(nowMs, this.lifeMs(cluster)),
+      Math.max(nowMs + 1000, this.merges.nextMs),
+    );
+    return flows;
+  }
+
+  /** Until a piece has to be split, a disk reaches a limit, or flow control sets in. */
+  private secondsToChange(flows: Flows, { view }: Description): number {
+    const { world, pieces } = this;
+    const { quantumBytes } = pieces;
+    let [seconds, inserts, all] = [Number.POSITIVE_INFINITY, 0, 0];
+    for (const piece of flows.pieces) {
+      inserts += piece.inserts;
+      all += piece.inserts + piece.updates;
+      const { splitBytes } = piece.range;
+      // Few Regions with many inserts have to be followed split by split.
+      const step =
+        piece.tails === 1 ? Math.max(quantumBytes, splitBytes) : Math.max(piece.bytes, splitBytes) / 2;
+      seconds = Math.min(seconds, step / piece.inserts);
+    }
+    for (const disk of this.disks) {
+      const { place } = disk;
+      const rate = flows.copies[place] ?? 0;
+      if (rate === 0) continue;
+      seconds = Math.min(seconds, disk.compaction.secondsToChange(rate, disk.traffic));
+      if (disk.isFull) continue;
+      const capacity = world.capacityOf(place);
+      const toLowSpace =
+        disk.roomBytes < Number.POSITIVE_INFINITY
+          ? world.freeBytes(place) - (1 - view.config.schedule.lowSpaceRatio) * capacity
+          : -1;
+      const room = Math.min(disk.roomBytes, toLowSpace < 0 ? disk.roomBytes : toLowSpace);
+      seconds = Math.min(
+        seconds,
+        Math.max(room, steps.diskShare * capacity) / pieces.onDisk((rate * inserts) / all),
+      );
+    }
+    return seconds;
+  }
+
+  private lifeMs({ gcLifeMs }: Description): number {
+    return gcLifeMs ?? 1000 * this.costs.figure('gc_life_time');
+  }
+}
