@@ -1,5 +1,5 @@
 /** What the page of the report and the extension tell each other, checked on receipt: a page is not trusted. */
-import type { Run, Shown } from '../../server/src/protocol/requests';
+import { type Run, runOperations, type Shown } from '../../server/src/protocol/requests';
 
 /** A click on something that has a place in the source. */
 export interface RevealMessage {
@@ -95,13 +95,14 @@ export function readShown(value: unknown): Shown | undefined {
 
 function readRun(value: unknown): Run | undefined {
   if (!isRecord(value)) return undefined;
-  const { operation } = value;
-  const texts = ['fail', 'how', 'store', 'scenario', 'cluster'].filter(
+  const operation = runOperations.find((known) => known === value.operation);
+  const texts = ['fail', 'how', 'store', 'table', 'rate', 'duration', 'scenario', 'cluster'].filter(
     (key) => typeof value[key] === 'string' && value[key] !== '',
   );
   const run: Run = {
     ...Object.fromEntries(texts.map((key) => [key, value[key]])),
-    ...(operation === 'restart' || operation === 'scaleIn' ? { operation } : {}),
+    ...(operation && { operation }),
+    ...(value.writes === true && { writes: true }),
   };
   return (run.fail ?? run.operation ?? run.scenario) === undefined ? undefined : run;
 }

@@ -13,6 +13,7 @@ export const inChinese: Readonly<Record<string, string>> = {
   isolation: '为什么什么都不补：可用区故障期间，isolation-level 不允许补副本',
   'rule-nowhere': '没有任何 TiKV 满足的放置规则',
   scenarios: '十个常见问题的场景：故障、维护、扩缩容与滚动重启',
+  writes: 'AUTO_INCREMENT 与 AUTO_RANDOM 的对比、批量导入、删表，以及一年的数据增长',
   kubernetes: '带 TiFlash 的 TidbCluster',
   'operator-v2': 'TiDB Operator v2 的各个 Group，分在两个文件里：三个可用区七个 TiKV，block cache 偏大',
   'worked-example': '容量规划：逐项算出示例中的每个数字',

@@ -1,4 +1,5 @@
 import { l10n, window, workspace } from 'vscode';
+import { completeRun } from '../../../server/src/protocol/complete-run';
 import { type ScenariosAnswer, scenariosRequest } from '../../../server/src/protocol/requests';
 import { readShown } from '../../webview/messages';
 import { uriArgument } from '../documents';
@@ -20,8 +21,11 @@ export async function playScenario(desk: SimulationDesk, argument: unknown, besi
     answer.scenarios,
   );
   const picked = scenario && (await pick(scenario.label, scenario.runs));
-  if (picked !== undefined)
-    await play(desk, uri, shown === undefined ? picked.run : { ...shown, compared: picked.run });
+  if (scenario === undefined || picked === undefined) return;
+  const run = await completeRun(picked.run, scenario, ({ title, choices: [value = ''] }) =>
+    window.showInputBox({ title: scenario.label, prompt: title, value }),
+  );
+  if (run !== undefined) await play(desk, uri, shown === undefined ? run : { ...shown, compared: run });
 }
 
 /** The only choice is taken unasked. */

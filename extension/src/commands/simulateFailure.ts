@@ -43,7 +43,11 @@ async function pickDomain(session: Session, uri: Uri): Promise<Run | 'scenarios'
     { label: level, kind: QuickPickItemKind.Separator },
     ...domains.filter((domain) => domain.level === level).map(item),
   ]);
-  const scenarios = { label: l10n.t('Scenarios and other kinds of failure…'), failure: 'scenarios' as const };
+  const scenarios = {
+    label: l10n.t('Scenarios and other kinds of failure…'),
+    description: l10n.t('also a year of growth, a bulk load, peak load'),
+    failure: 'scenarios' as const,
+  };
   const picked = await window.showQuickPick([scenarios, ...items], {
     placeHolder: l10n.t('What fails?'),
     matchOnDescription: true,

@@ -33,10 +33,12 @@ async function draftsOf(session: Session, document: OpenDocument): Promise<Draft
   if (cluster === undefined || kind === 'tiup-scale-out' || unanswerable(cluster, analysis) !== undefined)
     return [];
   const file = document.path.slice(document.path.lastIndexOf('/') + 1);
-  return scenarioDrafts(cluster, file, languageOf(session, document.uri)).map((draft) => ({
-    ...draft,
-    file,
-  }));
+  return scenarioDrafts(cluster, file, languageOf(session, document.uri), analysis.plans.get(cluster)).map(
+    (draft) => ({
+      ...draft,
+      file,
+    }),
+  );
 }
 
 async function draftsBeside(session: Session, uri: string, names: readonly string[]): Promise<Draft[]> {

@@ -13,8 +13,9 @@ import type { OpenDocument } from './document';
 import { domainsOf } from './failure-choices';
 import { resolveUri } from './neighbours';
 import { languageOf, type Session } from './session';
+import { writeChoices } from './write-choices';
 
-const labels: Readonly<Record<(typeof failureWords)[number] | NonNullable<Run['operation']>, Template>> = {
+const labels: Readonly<Record<(typeof failureWords)[number] | 'restart' | 'scaleIn', Template>> = {
   crash: { en: 'Crash…', 'zh-cn': '进程崩溃…' },
   power: { en: 'Power cut…', 'zh-cn': '断电…' },
   hang: { en: 'Hang…', 'zh-cn': '进程卡住…' },
@@ -29,13 +30,14 @@ const labels: Readonly<Record<(typeof failureWords)[number] | NonNullable<Run['o
 export async function scenarioChoices(session: Session, { uri }: ScenariosParams): Promise<ScenariosAnswer> {
   const document = session.documents.get(uri);
   if (document === undefined) return { scenarios: [] };
-  const { kind, clusters } = session.documents.read(document);
+  const { kind, clusters, analysis } = session.documents.read(document);
   if (kind === 'scenario') return { scenarios: [fileChoice(uri, document.path, document.getText())] };
   const whole = clusters.filter(({ fragment }) => !fragment);
   if (whole.length === 0) return { scenarios: [] };
-  return {
-    scenarios: [...(await filesBeside(session, document, whole)), ...usual(whole, languageOf(session, uri))],
-  };
+  const language = languageOf(session, uri);
+  const written = writeChoices(whole, (cluster) => analysis.plans.get(cluster), language);
+  const scenarios = [...(await filesBeside(session, document, whole)), ...written, ...usual(whole, language)];
+  return { scenarios: scenarios.filter(({ runs }) => runs.length > 0) };
 }
 
 async function filesBeside(
@@ -98,7 +100,5 @@ function usual(clusters: readonly Cluster[], language: Language): ScenarioChoice
       .filter(({ role }) => role === 'tikv' || role === 'tiflash')
       .map(({ id, role }) => offer(id, roleName(role), { operation: 'scaleIn', store: id }, idOf(cluster))),
   );
-  return [...failures, choice('restart', restarts), choice('scaleIn', stores)].filter(
-    ({ runs }) => runs.length > 0,
-  );
+  return [...failures, choice('restart', restarts), choice('scaleIn', stores)];
 }

@@ -52,6 +52,10 @@ Until then, rules that need the whole cluster are skipped.',
   playScenario: { en: 'Simulate this scenario', 'zh-cn': '模拟此场景' },
   whichScenario: { en: 'Which scenario?', 'zh-cn': '模拟哪个场景？' },
   notFound: { en: '{name} was not found.', 'zh-cn': '未找到 {name}。' },
+  needsKey: {
+    en: 'This simulation needs {key}. Set it in the plan.',
+    'zh-cn': '此模拟需要 {key}，请在规划文件中填写。',
+  },
   unknownHow: {
     en: '“{how}” is no kind of failure. Use one of {known}.',
     'zh-cn': '“{how}”不是有效的故障类型。可选值：{known}。',

@@ -129,6 +129,15 @@ export interface ScenarioChoice {
   readonly detail: string;
   /** Where there are several, the reader chooses again: which zone, which store. */
   readonly runs: readonly { readonly label: string; readonly detail: string; readonly run: Run }[];
+  /** What the reader is asked after that. A client that does not ask gets the first choice of each. */
+  readonly asks?: readonly RunQuestion[];
+}
+
+export interface RunQuestion {
+  readonly key: 'rate' | 'duration';
+  readonly title: string;
+  /** The first is suggested. Any other value may be typed. */
+  readonly choices: readonly string[];
 }
 
 /** Asks for scenarios to start from, with `ScenariosParams`: of a topology, or of an empty scenario file. Nothing is written. */
@@ -172,14 +181,22 @@ export interface Shown extends Run {
   readonly compared?: Run;
 }
 
+export const runOperations = ['restart', 'scaleIn', 'growth', 'write'] as const;
+
 /** What is played: it has one of `fail`, `operation` and `scenario`. */
 export interface Run {
   /** As `--fail` and `--how` take them. */
   readonly fail?: string;
   readonly how?: string;
-  /** Of the store with the address in `store`; without one, of all TiKV. */
-  readonly operation?: 'restart' | 'scaleIn';
+  /** With `fail`: the plan's writes go on meanwhile. */
+  readonly writes?: boolean;
+  /** `restart` and `scaleIn`: of the store with the address in `store`; without one, of all TiKV. `growth`: a year of the plan's. */
+  readonly operation?: (typeof runOperations)[number];
   readonly store?: string;
+  /** With `write`: as `table`, `rate` and `for` of `do: write` in a scenario. */
+  readonly table?: string;
+  readonly rate?: string;
+  readonly duration?: string;
   /** The URI of a scenario file, which need not be open. It is played on the topology that it names. */
   readonly scenario?: string;
   /** Which one, by its name or as `FailureChoice` has it, where the document has several clusters; without it, the first that has the domain. */

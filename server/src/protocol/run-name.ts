@@ -1,7 +1,9 @@
 import type { Run } from './requests';
 
 /** A run as a scenario file or the command line would spell it: the same in every language. */
-export function runName({ fail, how, operation, store, scenario }: Run): string {
+export function runName({ fail, how, operation, store, table, writes, scenario }: Run): string {
   if (scenario !== undefined) return decodeURIComponent(scenario.slice(scenario.lastIndexOf('/') + 1));
-  return [operation, store, how, fail].filter((part) => part !== undefined).join(' ');
+  return [operation, store, table, how, fail, writes ? '--writes' : undefined]
+    .filter((part) => part !== undefined)
+    .join(' ');
 }

@@ -20,12 +20,12 @@ const walks = [
 ] as const;
 
 export async function scenarioReports(browser: Browser, tally: Tally): Promise<void> {
-  const files = filesIn('samples/scenarios');
   const page = await browser.newPage({ viewport: { width: 1400, height: 1000 }, reducedMotion: 'reduce' });
-  const show = async (language: Language, ...names: string[]) => {
+  const show = async (language: Language, sample: string, ...names: string[]) => {
+    const files = filesIn(`samples/${sample}`);
     const [first, compared] = names.map((name) => {
       const answer = simulateScenario(files, {
-        scenario: `samples/scenarios/${name}.scenario.yaml`,
+        scenario: `samples/${sample}/${name}.scenario.yaml`,
         language,
       });
       assert.ok(answer.ok);
@@ -39,7 +39,7 @@ export async function scenarioReports(browser: Browser, tally: Tally): Promise<v
   };
   for (const [name, state, counts] of walks) {
     await tally.step(`${name}: the drawing follows the slider`, async () => {
-      await show('en', name);
+      await show('en', 'scenarios', name);
       const slider = page.getByRole('slider');
       const last = Number(await slider.getAttribute('max'));
       const seen: number[] = [];
@@ -56,12 +56,27 @@ export async function scenarioReports(browser: Browser, tally: Tally): Promise<v
   await tally.step(
     'two scenarios side by side can be read by everybody, and events lead to their lines',
     async () => {
-      await show('en', 'maintenance', 'host-fails');
+      await show('en', 'scenarios', 'maintenance', 'host-fails');
       const lines = await page.locator('details[id*="-events-"] [data-line]').allTextContents();
       assert.equal(new Set(lines).size, 5);
       await unfold(page);
       assert.deepEqual(await problemsOf(page, true), []);
     },
   );
+  await tally.step('a rising key beside a random one: only the first makes a store hot', async () => {
+    await show('en', 'writes', 'auto-increment', 'auto-random');
+    const hotCells = await page
+      .locator('.sides .heat .chart')
+      .evaluateAll((maps) => maps.map((map) => map.querySelector('[fill-opacity="1"]') !== null));
+    assert.deepEqual(hotCells, [true, false]);
+    await page.locator('.comparison').screenshot({ path: 'out/screenshots/keys.png' });
+    assert.deepEqual(await problemsOf(page, true), []);
+  });
+  await tally.step('a year of growth has an axis in months, and everybody can read it', async () => {
+    await show('zh-cn', 'writes', 'growth');
+    const labels = await page.locator('.timeline .chart text:visible').allTextContents();
+    assert.ok(labels.includes('12 个月') && labels.includes('空间不足'), labels.join());
+    assert.deepEqual(await problemsOf(page, false), []);
+  });
   await page.close();
 }

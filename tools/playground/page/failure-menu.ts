@@ -1,9 +1,12 @@
+import { completeRun } from '../../../server/src/protocol/complete-run';
 import type { Run, ScenarioChoice } from '../../../server/src/protocol/requests';
 import { runName } from '../../../server/src/protocol/run-name';
 
 /** The menu of what can be played. Its first entry is that nothing is. */
 export class FailureMenu {
-  private runs: Run[] = [];
+  private runs: { readonly run: Run; readonly choice: ScenarioChoice }[] = [];
+  /** The entry of what is played. */
+  private value = '';
   /** Gets the next choice instead, until the menu is left. */
   private asker: ((run: Run) => void) | undefined;
 
@@ -11,11 +14,18 @@ export class FailureMenu {
     private readonly select: HTMLSelectElement,
     onChoose: (run: Run | undefined) => void,
   ) {
-    select.addEventListener('change', () => {
-      const run = this.runs[Number(select.value || -1)];
-      if (run !== undefined && this.asker !== undefined) this.asker(run);
-      else onChoose(run);
+    select.addEventListener('change', async () => {
+      const { asker = onChoose } = this;
       this.asker = undefined;
+      const entry = this.runs[Number(select.value || -1)];
+      if (entry === undefined) return onChoose(undefined);
+      const run = await completeRun(
+        entry.run,
+        entry.choice,
+        ({ title, choices: [first] }) => window.prompt(title, first) ?? undefined,
+      );
+      if (run === undefined) select.value = this.value;
+      else asker(run);
     });
     select.addEventListener('blur', () => {
       this.asker = undefined;
@@ -29,18 +39,20 @@ export class FailureMenu {
 
   offer(choices: readonly ScenarioChoice[], played: Run | undefined): void {
     this.runs = [];
-    const option = (text: string, run: Run) => {
+    const option = (text: string, run: Run, choice: ScenarioChoice) => {
       const isPlayed = played !== undefined && isSame(run, played);
-      return new Option(text, String(this.runs.push(run) - 1), isPlayed, isPlayed);
+      return new Option(text, String(this.runs.push({ run, choice }) - 1), isPlayed, isPlayed);
     };
-    const entries = choices.map(({ label, runs }) => {
+    const entries = choices.map((choice) => {
+      const { label, runs } = choice;
       const [only, second] = runs;
-      if (only !== undefined && second === undefined) return option(label, only.run);
+      if (only !== undefined && second === undefined) return option(label, only.run, choice);
       const group = Object.assign(document.createElement('optgroup'), { label });
-      group.append(...runs.map((one) => option(`${one.label} · ${one.detail}`, one.run)));
+      group.append(...runs.map((one) => option(`${one.label} · ${one.detail}`, one.run, choice)));
       return group;
     });
     this.select.replaceChildren(...[...this.select.children].slice(0, 1), ...entries);
+    this.value = this.select.value;
   }
 }
 

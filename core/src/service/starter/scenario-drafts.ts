@@ -3,9 +3,19 @@
 import { type Arguments, formatIn, type Language, type Template } from '../../base/messages/message';
 import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
+import type { Plan } from '../../input/formats/plan/plan';
 import { listDomains } from '../../model/description/failure-domain';
 import { nodesOf } from '../../model/description/nodes';
 import { domainName, levelWord } from '../../model/results/names';
+import {
+  bulkLoad,
+  bulkLoadLines,
+  growthLines,
+  missingKey,
+  scalar,
+  tableNames,
+  writeTitles,
+} from './write-drafts';
 
 export interface ScenarioDraft {
   /** For the name of its file: `zone-outage`. */
@@ -24,10 +34,16 @@ const messages = {
 
 const isBack = '{ unavailable: "= 0", from: 1 min }';
 const neverDown = '{ unavailable: "= 0", from: 0 s }';
+const allAccepted = '{ accepted: "> 99 %" }';
 const isRepaired = '{ degraded: "= 0", at: end }';
 
-/** `file`: the path of the topology from the scenario's folder. None for a cluster without stores. */
-export function scenarioDrafts(cluster: Cluster, file: string, language: Language): ScenarioDraft[] {
+/** `file`: the path of the topology from the scenario's folder. None for a cluster without stores, and none that the plan lacks a key for. */
+export function scenarioDrafts(
+  cluster: Cluster,
+  file: string,
+  language: Language,
+  plan?: Plan,
+): ScenarioDraft[] {
   const domains = listDomains({
     nodes: nodesOf(cluster),
     levels: cluster.replication.locationLabels.value,
@@ -37,19 +53,21 @@ export function scenarioDrafts(cluster: Cluster, file: string, language: Languag
   const machine = domains.find(({ level }) => isMachineLevel(level)) ?? store;
   const [largest = store] = domains;
   const id = store.path.slice('store='.length);
-  const draft = (name: string, title: Template, args: Arguments, events: string[], expect: string[]) => {
+  const list = (items: string[]) => items.map((item) => `  - ${item}`);
+  const fromLines = (
+    name: string,
+    title: Template,
+    args: Arguments,
+    body: readonly string[],
+    expect: string[],
+  ) => {
     const words = formatIn(language)(title, args);
-    const list = (items: string[]) => items.map((item) => `  - ${item}`);
-    const lines = [
-      `# ${words}`,
-      `topology: ${scalar(file)}`,
-      'events:',
-      ...list(events),
-      'expect:',
-      ...list(expect),
-    ];
+    const lines = [`# ${words}`, `topology: ${scalar(file)}`, ...body, 'expect:', ...list(expect)];
     return { name, title: words, text: `${lines.join('\n')}\n` };
   };
+  const draft = (name: string, title: Template, args: Arguments, events: string[], expect: string[]) =>
+    fromLines(name, title, args, ['events:', ...list(events)], expect);
+  const [table] = tableNames(plan);
   const about = ({ path }: { readonly path: string }) => ({ domain: domainName(path) });
   return [
     draft(
@@ -84,10 +102,15 @@ export function scenarioDrafts(cluster: Cluster, file: string, language: Languag
       [`{ at: 0 s, do: scaleIn, store: ${scalar(id)} }`],
       [neverDown, isRepaired],
     ),
+    ...(missingKey(plan, 'growth') === undefined
+      ? [fromLines('growth', writeTitles.growth, {}, growthLines, [allAccepted])]
+      : []),
+    ...(table === undefined
+      ? []
+      : [
+          fromLines('bulk-load', writeTitles.bulkLoad, {}, bulkLoadLines({ ...bulkLoad, table }), [
+            allAccepted,
+          ]),
+        ]),
   ];
-}
-
-/** Quoted where YAML could take it for something else. */
-function scalar(text: string): string {
-  return /^[a-z][\w./=-]*$/i.test(text) ? text : JSON.stringify(text);
 }

@@ -1,4 +1,5 @@
 import type { CancellationToken } from 'vscode-languageserver';
+import { completeRun } from '../../protocol/complete-run';
 import type { FailureChoice, Run } from '../../protocol/requests';
 import type { OpenDocument } from '../document';
 import { failureChoices } from '../failure-choices';
@@ -46,7 +47,8 @@ export async function playAndShow(
 export async function chooseScenario(session: Session, document: OpenDocument): Promise<Run | undefined> {
   const { scenarios } = await scenarioChoices(session, document);
   const scenario = await pick(session, texts.whichScenario[languageOf(session, document.uri)], scenarios);
-  return scenario && (await pick(session, scenario.label, scenario.runs))?.run;
+  const picked = scenario && (await pick(session, scenario.label, scenario.runs));
+  return picked && completeRun(picked.run, scenario, ({ title, choices }) => choose(session, title, choices));
 }
 
 /** The first list also leads to the scenarios. */

@@ -2,6 +2,7 @@ import { type Simulated, simulatingScript } from '#core/answers/simulate/simulat
 import { type Language, message, render } from '#core/base/messages/message';
 import type { Cluster } from '#core/input/cluster/cluster';
 import { clusterId } from '#core/input/cluster/cluster-id';
+import type { Plan } from '#core/input/formats/plan/plan';
 import type { Description } from '#core/model/description/describe';
 import { describeCluster } from '#core/model/description/describe';
 import { toJson } from '#core/model/results/json';
@@ -10,6 +11,7 @@ import { answerOn } from '#core/service/analysis/answer';
 import { playable } from '#core/service/analysis/scenarios';
 import { withObjectives } from '#core/service/analysis/simulate';
 import { unanswerable } from '#core/service/analysis/unanswerable';
+import { missingKey } from '#core/service/starter/write-drafts';
 import { failureScript, failureWords, type Resolved } from '#core/simulator/play/script/failure';
 import { operationScript } from '#core/simulator/play/script/operation';
 import type { Script } from '#core/simulator/play/script/script';
@@ -19,6 +21,7 @@ import type { Asked } from './asked';
 import { basisOf } from './basis';
 import { Lately } from './lately';
 import { subjectsOf } from './subjects';
+import { writesScript } from './writes-script';
 
 /** With `scenario`, the document is that file. */
 export interface FailureAsked extends Asked, Run {}
@@ -50,7 +53,7 @@ export function* failure(
     }
     const plan = analysis.plans.get(cluster);
     const answer = yield* answers.answer(basisOf(cluster, plan, request), function* () {
-      const script = scriptOf(describeCluster(cluster, plan), request);
+      const script = scriptOf(describeCluster(cluster, plan), plan, request);
       const simulated = script.ok
         ? yield* simulatingScript(script.value, withObjectives(request, plan))
         : script;
@@ -91,10 +94,11 @@ function* scenario(
   return 'played' in answer ? { ...answer, cluster: clusterId(cluster) } : answer;
 }
 
-function scriptOf(
-  cluster: Description,
-  { operation, fail = '', how: word = 'crash', seed = 1, ...rest }: Run,
-): Resolved<Script> {
+function scriptOf(cluster: Description, plan: Plan | undefined, run: Run): Resolved<Script> {
+  const { operation, fail = '', how: word = 'crash', seed = 1, ...rest } = run;
+  const key = operation === 'growth' ? missingKey(plan, 'growth') : run.writes && missingKey(plan, 'load');
+  if (key) return { ok: false, problem: message(texts.needsKey, { key }) };
+  if (operation === 'growth' || operation === 'write') return writesScript(cluster, run);
   if (operation === 'restart' || operation === 'scaleIn')
     return operationScript(cluster, { ...rest, operation, seed });
   const how = failureWords.find((known) => known === word);

@@ -1,0 +1,48 @@
+/** The usual scenarios with writes, as lines of a scenario file, and what they need of the plan. */
+
+import type { Template } from '../../base/messages/message';
+import type { Plan } from '../../input/formats/plan/plan';
+
+export const writeTitles = {
+  growth: { en: 'A year of growth', 'zh-cn': '一年的数据增长' },
+  bulkLoad: { en: 'A bulk load', 'zh-cn': '批量导入' },
+} satisfies Record<string, Template>;
+
+export interface BulkLoad {
+  /** Without it, the rows spread evenly over all data. */
+  readonly table?: string | undefined;
+  /** Both with their units, as a scenario has them. */
+  readonly rate: string;
+  readonly duration: string;
+}
+
+/** What is suggested. */
+export const bulkLoad: BulkLoad = { rate: '20 MB/s', duration: '1 h' };
+
+export const growthLines: readonly string[] = ['writes: plan', 'until: 1 year'];
+
+export function bulkLoadLines({ table, rate, duration }: BulkLoad): string[] {
+  const into = table === undefined ? '' : ` table: ${scalar(table)},`;
+  const [speed, time] = [rate, duration].map((text) =>
+    /^\d[\w ./]*$/.test(text) ? text : JSON.stringify(text),
+  );
+  return ['events:', `  - { at: 0 s, do: write,${into} rate: ${speed}, for: ${time} }`, `until: ${time}`];
+}
+
+/** Quoted where YAML could take it for something else. */
+export function scalar(text: string): string {
+  return /^[a-z][\w./=-]*$/i.test(text) ? text : JSON.stringify(text);
+}
+
+/** The names of the plan's tables. */
+export function tableNames(plan: Plan | undefined): string[] {
+  return plan?.workload.tables.flatMap(({ name }) => name?.value ?? []) ?? [];
+}
+
+/** The key that the plan lacks for its growth, or its load, to be simulated. */
+export function missingKey(plan: Plan | undefined, subject: 'growth' | 'load'): string | undefined {
+  const { data, tables = [], growth, qps } = plan?.workload ?? {};
+  if (subject === 'load') return (qps ?? plan?.observed.ingest) === undefined ? 'workload.qps' : undefined;
+  if (growth === undefined) return 'workload.growth';
+  return (data ?? tables[0] ?? plan?.observed.storeUsed) === undefined ? 'workload.data' : undefined;
+}

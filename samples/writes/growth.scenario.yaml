@@ -1,0 +1,6 @@
+# The data grows as the plan says. Do the disks last nine months?
+topology: topology.yaml
+writes: plan
+until: 1 year
+expect:
+  - { writes.lowSpaceMs: "> 6 months" }
