@@ -4,7 +4,7 @@
  */
 
 import { formatIn, type Language, type Template } from '#core/base/messages/message';
-import { monthMs, printLongDuration } from '#core/model/results/amounts';
+import { monthMs, printLongDuration, printMonths } from '#core/model/results/amounts';
 import { shortName } from '#core/model/results/names';
 import type { SimulatedEvent, SimulateResult } from '#core/model/results/results';
 import { width as columnsOf } from '#core/model/results/width';
@@ -181,9 +181,14 @@ export function eventTicks(result: SimulateResult, stops: readonly number[], lan
           .filter(({ name }) => !name.endsWith('…')),
         ...events.map(({ tMs }) => unnamed(tMs)),
       ];
+  // One axis has one unit: `2 months`, not `61 days`, before `4 months`.
+  const isInMonths = isLinear(result) && stepMs >= monthMs;
   return marks.map(({ tMs, name }) => ({
     x: placeOf(stops, tMs),
-    label: timeLabel(tMs, result, language),
+    label:
+      isInMonths && tMs > 0 && name === undefined
+        ? printMonths(tMs, language)
+        : timeLabel(tMs, result, language),
     event: name,
   }));
 }

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert';
 import { mkdirSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Browser, FrameLocator, Page } from 'playwright-core';
+import type { Browser, Dialog, FrameLocator, Page } from 'playwright-core';
 import type { Tally } from '../../../tools/ci/tally';
 import { buildPlayground } from '../../../tools/playground/build';
 import { audit, everyRule } from './audit';
@@ -148,6 +148,15 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await page.locator('#samples').selectOption('scenarios');
     await page.locator('#failures').selectOption({ label: 'maintenance.scenario.yaml' });
     await report(page).getByRole('heading', { name: 'Scenario maintenance' }).waitFor();
+  });
+  await tally.step('a bulk load asks for its rate and its duration', async () => {
+    const answers = ['10 MB/s', '10 min'];
+    const answer = (dialog: Dialog) => void dialog.accept(answers.shift());
+    page.on('dialog', answer);
+    await page.locator('#samples').selectOption('writes');
+    await page.locator('#failures').selectOption({ label: 'orders_random · table' });
+    await verdict(page, /10 min of writes.*6\.00 GB, at up to 10\.0 MB\/s/s);
+    page.off('dialog', answer);
   });
   await tally.step('the playground keeps the rules of accessibility, and fits every width', async () => {
     assert.deepEqual(await audit(page, everyRule), []);

@@ -65,6 +65,19 @@ describe('an answer in the terminal', () => {
     });
   }
 
+  const written = readdirSync('samples/writes').filter((file) => file.endsWith('.yaml'));
+  const scenarios = written.filter((file) => file.includes('.scenario.'));
+  for (const [at, scenario] of scenarios.slice(0, runs(scenarios.length).numRuns).entries()) {
+    it(`fits, and meets its expectations: samples/writes/${scenario}`, () => {
+      const files = written.map((path) => ({ path, text: readFileSync(`samples/writes/${path}`, 'utf8') }));
+      const language = at % 2 === 0 ? 'en' : 'zh-cn';
+      const answer = simulate(files, { scenario, language });
+      assert.ok(answer.ok, answer.ok ? '' : answer.problem);
+      assertFits(simulateSummary(answer.result, { language }), language);
+      assert.deepEqual([...new Set(answer.result.expect.map(({ ok }) => ok))], [true]);
+    });
+  }
+
   it('fits for drawn clusters', () => {
     fc.assert(
       fc.property(questions, fc.constantFrom('en', 'zh-cn'), ({ files, fail }, language) =>

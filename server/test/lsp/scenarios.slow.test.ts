@@ -142,6 +142,57 @@ describe('language server: scenarios', () => {
     assert.match((await play({ operation: 'scaleIn', store: 'x:1' })).problem ?? '', /x:1/);
   });
 
+  describe('with writes', () => {
+    const open = (sample: string) =>
+      client.openAt(
+        uriOf(`${sample}/topology.yaml`),
+        readFileSync(`samples/${sample}/topology.yaml`, 'utf8'),
+      );
+    const offered = async (uri: string) => {
+      const { scenarios } = await client.request<ScenariosAnswer>('regionwise/scenarios', { uri });
+      return scenarios.filter(({ label }) => /^A |peak/.test(label));
+    };
+
+    it('simulates a year of growth, a bulk load and a failure at peak load without a file', async () => {
+      const uri = open('writes');
+      const choices = await offered(uri);
+      const wanted = [/^✕ full in [\d.]+ months/, /^▲ hot/, /^✕/];
+      assert.deepEqual(
+        choices.map(({ label, detail }) => label + detail),
+        ['A year of growth', 'A bulk load…', 'This failure at peak load…'],
+      );
+      for (const [at, { runs }] of choices.entries()) {
+        const { problem, summary, lines, html } = await play({ uri, ...runs[0]?.run });
+        assert.match(problem ?? summary ?? '', /Writes accepted/);
+        assert.ok(
+          lines.some(({ text }) => wanted[at]?.test(text)),
+          lines.map(({ text }) => text).join('\n'),
+        );
+        assert.ok(html.includes('class="heat"'));
+      }
+      assert.match((await play({ uri, operation: 'write', rate: '20' })).problem ?? '', /unit/);
+      assert.match((await play({ uri, operation: 'write', table: 'a, b: }' })).problem ?? '', /a, b: }/);
+      const { drafts } = await client.request<NewScenarioAnswer>('regionwise/newScenario', { uri });
+      assert.equal(drafts.length, 7);
+      for (const draft of drafts.slice(5)) {
+        const scenario = client.openAt(draft.uri, draft.text);
+        assert.equal((await play({ scenario, withoutReport: true })).expect?.length, 1);
+        client.close(scenario);
+      }
+      client.close(uri);
+    });
+
+    it('says which key the plan lacks', async () => {
+      const uri = open('six-stores');
+      assert.deepEqual(
+        (await offered(uri)).map(({ detail }) => /workload\.\w+/.exec(detail)?.[0]),
+        ['workload.growth', 'workload.tables', 'workload.qps'],
+      );
+      assert.match((await play({ uri, operation: 'growth' })).problem ?? '', /needs workload\.growth/);
+      client.close(uri);
+    });
+  });
+
   it('tells how far it is, and stops when it is cancelled', async () => {
     const source = new CancellationTokenSource();
     client.connection.onUnhandledProgress(({ value }) => {

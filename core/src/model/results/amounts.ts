@@ -8,13 +8,14 @@ interface Step {
 }
 
 const minute = { en: 'min', 'zh-cn': '分钟' };
+const day = { en: 'days', 'zh-cn': '天' };
 
 const steps: readonly Step[] = [
   { below: 9_950, divisor: 1000, unit: { en: 's', 'zh-cn': '秒' }, digits: 1 },
   { below: 90_000, divisor: 1000, unit: { en: 's', 'zh-cn': '秒' }, digits: 0 },
   { below: 120 * 60_000, divisor: 60_000, unit: minute, digits: 0 },
   { below: 72 * 3_600_000, divisor: 3_600_000, unit: { en: 'h', 'zh-cn': '小时' }, digits: 1 },
-  { below: Number.POSITIVE_INFINITY, divisor: 86_400_000, unit: { en: 'days', 'zh-cn': '天' }, digits: 1 },
+  { below: Number.POSITIVE_INFINITY, divisor: 86_400_000, unit: day, digits: 1 },
 ];
 
 /** A time as a person reads it, in the unit that suits it: `11 s`, `42 min`, `11.0 h`, `3.5 days`. */
@@ -32,11 +33,14 @@ export const monthMs = (365 * dayMs) / 12;
 /** The same for times that may be long: `41 days`, `14.5 months`. */
 export function printLongDuration(ms: number, language: Language = 'en'): string {
   if (ms < 10 * dayMs) return printDuration(ms, language);
-  const [amount, unit] =
-    ms < 91 * dayMs
-      ? [Math.round(ms / dayMs), { en: 'days', 'zh-cn': '天' }]
-      : [Math.round((10 * ms) / monthMs) / 10, { en: 'months', 'zh-cn': '个月' }];
-  return `${amount} ${unit[language]}`;
+  if (ms >= 91 * dayMs) return printMonths(ms, language);
+  return `${Math.round(ms / dayMs)} ${day[language]}`;
+}
+
+/** `1 month`, `14.5 months`. */
+export function printMonths(ms: number, language: Language): string {
+  const months = Math.round((10 * ms) / monthMs) / 10;
+  return `${months} ${{ en: months === 1 ? 'month' : 'months', 'zh-cn': '个月' }[language]}`;
 }
 
 /** The same for whole minutes: `1 min`, not `60 s`. */

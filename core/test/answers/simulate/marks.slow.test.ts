@@ -60,9 +60,11 @@ describe('a mark on a line has at most 40 columns', () => {
     });
   }
 
-  const scenarios = filesOf('scenarios');
-  for (const [at, { path }] of scenarios.filter(({ path }) => path.includes('.scenario.')).entries())
-    it(`samples/scenarios/${path}`, () => assertMarksFit(scenarios, { scenario: path }, languageAt(at)));
+  for (const sample of ['scenarios', 'writes']) {
+    const files = filesOf(sample);
+    for (const [at, { path }] of files.filter(({ path }) => path.includes('.scenario.')).entries())
+      it(`samples/${sample}/${path}`, () => assertMarksFit(files, { scenario: path }, languageAt(at)));
+  }
 
   it('drawn clusters', () => {
     fc.assert(
