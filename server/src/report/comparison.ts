@@ -6,7 +6,7 @@ import type { Template } from '#core/base/messages/message';
 import { percent } from '#core/model/results/percent';
 import type { SimulateResult } from '#core/model/results/results';
 import { lineChart } from './chart';
-import { failedRequests, fullestDisk, missingCopies } from './curves';
+import { changes, failedRequests, fullestDisk, missingCopies } from './curves';
 import type { View } from './links';
 import { html, type Markup } from './markup';
 import { tableBlock } from './summary';
@@ -18,6 +18,9 @@ const messages = {
   figure: { en: 'Figure', 'zh-cn': '指标' },
   verdict: { en: 'Verdict', 'zh-cn': '结论' },
 } satisfies Record<string, Template>;
+
+/** Disks whose fill changes by less than this need no curve beside their figures. */
+const fillLeast = 0.1;
 
 const looks = ['information', 'failed dashed'];
 
@@ -47,7 +50,9 @@ export function comparisonSection(runs: readonly SimulateResult[], view: View): 
     (run) =>
       html`<div><h3>${nameOf(run)}</h3>${writeCharts(run, stops, language, Math.max(...written.map(peakRate)))}</div>`,
   );
-  const disks = runs.some(({ writes }) => writes !== undefined) ? [fullestDisk] : [];
+  const disks = runs.some((run) => run.writes && changes(fullestDisk.sharesOf(run), fillLeast))
+    ? [fullestDisk]
+    : [];
   const legend = runs.map((run, at) => html`<li><i class="${looks[at]}"></i>${nameOf(run)}</li>`);
   const charts = [failedRequests, missingCopies, ...disks].map(({ name, sharesOf }) => {
     const yMost = runs.flatMap(sharesOf).reduce((most, { share }) => Math.max(most, share), 0);

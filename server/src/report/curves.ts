@@ -66,6 +66,6 @@ export const allCurves = [failedRequests, missingCopies, fullestDisk];
 /** A share that changes by less than this looks like a straight line. */
 const flatBelow = 0.002;
 
-export function changes(shares: Shares): boolean {
-  return shares.some(({ share }) => Math.abs(share - (shares[0]?.share ?? 0)) > flatBelow);
+export function changes(shares: Shares, least = flatBelow): boolean {
+  return shares.some(({ share }) => Math.abs(share - (shares[0]?.share ?? 0)) > least);
 }

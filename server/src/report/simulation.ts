@@ -88,7 +88,11 @@ function timeline(
   const chart = lineChart({
     label: drawn.map(({ name }) => format(name)).join(' · '),
     series: drawn
-      .map(({ look, shares }) => ({ look, points: pointsOf(stops, shares), steps: true }))
+      .map(({ look, shares }) => ({
+        look,
+        points: pointsOf(stops, shares),
+        steps: !isWritten || look !== fullestDisk.look,
+      }))
       .reverse(),
     ticks: eventTicks(result, stops, language),
     yMost: drawn
