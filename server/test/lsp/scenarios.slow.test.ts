@@ -124,7 +124,7 @@ describe('language server: scenarios', () => {
     const { drafts } = await client.request<NewScenarioAnswer>('regionwise/newScenario', { uri });
     assert.deepEqual(
       [drafts.length, drafts[0]?.uri, drafts[0]?.label],
-      [5, uri, 'Power is cut in zone z1 for two hours'],
+      [6, uri, 'Power is cut in zone z1 for two hours'],
     );
     client.edit(uri, '# to do\n', drafts[0]?.text ?? '');
     assert.equal((await play({ uri, scenario: uri, withoutReport: true })).ok, true);
