@@ -156,7 +156,7 @@ describe('language server: scenarios', () => {
     it('simulates a year of growth, a bulk load and a failure at peak load without a file', async () => {
       const uri = open('writes');
       const choices = await offered(uri);
-      const wanted = [/^✕ full in [\d.]+ months/, /^▲ hot/, /^✕/];
+      const wanted = [/^▲ low space in [\d.]+ months/, /^▲ hot/, /^✕/];
       assert.deepEqual(
         choices.map(({ label, detail }) => label + detail),
         ['A year of growth', 'A bulk load…', 'This failure at peak load…'],

@@ -134,7 +134,9 @@ function figuresWithWrites(
   const operations = result.operations.filter(({ what }) => !dataOperations.includes(what));
   const hasFailure = result.failure !== '';
   const loss = lossValue(result, language);
-  const load = result.load.length === 0 ? undefined : loadValue(result, language);
+  // The disks have a figure of their own.
+  const loads = result.load.filter(({ scope, resource }) => scope !== 'tikv' || resource !== 'disk-space');
+  const load = loads.length === 0 ? undefined : loadValue({ ...result, load: loads }, language);
   const isDisturbed = hasFailure || operations.length > 0;
   return [
     figure(messages.downtime, isDisturbed ? downtimeValue(result, language) : undefined),
