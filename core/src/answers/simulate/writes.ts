@@ -63,7 +63,11 @@ const headlines = {
     'zh-cn': '无法判断写入能否容纳：数据量或磁盘容量未知',
     short: { en: 'Cannot tell whether the writes fit', 'zh-cn': '无法判断写入能否容纳' },
   },
-  low: { en: 'A disk is low on space after {time}', 'zh-cn': '{time}后磁盘空间不足' },
+  low: {
+    en: 'A disk is low on space after {time}',
+    'zh-cn': '{time}后磁盘空间不足',
+    short: { en: 'Low on space after {time}', 'zh-cn': '{time}后空间不足' },
+  },
   lowNow: { en: 'A disk is low on space from the start', 'zh-cn': '磁盘空间从一开始就不足' },
   backlog: {
     en: 'The writes outrun the disks: compaction falls behind',
