@@ -2,9 +2,6 @@ import { strict as assert } from 'node:assert';
 import { readdirSync, readFileSync } from 'node:fs';
 import { build, transform } from 'esbuild';
 
-/** Files and folders of `core/src` that are tested, but that no command runs yet. Remove a line when you connect it. */
-const notConnected = [];
-
 const root = 'core/src/';
 
 /** The files that leave at least one byte in the library, the command line or the language server. */
@@ -42,17 +39,9 @@ describe('the core', () => {
   it('ships every file that has runtime code', async () => {
     const unreachable: string[] = [];
     for (const file of files) {
-      if (shipped.has(root + file) || notConnected.some((listed) => file.startsWith(listed))) continue;
+      if (shipped.has(root + file)) continue;
       if (await hasRuntimeCode(root + file)) unreachable.push(file);
     }
     assert.deepEqual(unreachable, [], 'Use these files, move them to the tests, or delete them.');
-  });
-
-  it('lists as not connected only what exists and does not ship', () => {
-    const outdated = notConnected.filter((listed) => {
-      const matches = files.filter((file) => file.startsWith(listed));
-      return matches.length === 0 || matches.some((file) => shipped.has(root + file));
-    });
-    assert.deepEqual(outdated, []);
   });
 });

@@ -10,6 +10,7 @@ import { healthyWriteMs } from '../../simulator/play/hindrance';
 import { restartMs } from '../../simulator/play/operations';
 import type { Ending } from './ending';
 import { replicationAssumptions } from './replication';
+import { writeAssumptions } from './write-assumptions';
 
 const said = {
   fill: {
@@ -86,6 +87,7 @@ export function assumptionsOf(ending: Ending): string[] {
     ...(healsMs !== undefined && cluster.regions === undefined ? surplusAssumption(version) : []),
     ...(stage.gaps.all.length > 0 ? [message(said.idle)] : []),
     ...ofSteps(ending),
+    ...writeAssumptions(ending),
     ...replicationAssumptions(ending),
     ...loadAssumptions(cluster),
   ];

@@ -56,18 +56,11 @@ function lastingFaults({ stage, cluster }: Ending): TroubleObstacle[] {
   });
 }
 
-/** The stores that the writes have filled, or have brought past the low-space line. */
-function filledDisks({ stage, cluster }: Ending): TroubleObstacle[] {
-  const { writing, world } = stage;
-  if (writing === undefined || writing.writes.record.inserted === 0) return [];
-  const full = [...writing.full].map(({ id }) => id);
-  const low = cluster.stores.flatMap(({ node }, place) =>
-    world.isFull(place) && world.alive[place] ? node.id : [],
-  );
-  return [
-    ...(full.length > 0 ? [{ reason: 'disk-full', stores: full } as const] : []),
-    ...(low.length > 0 ? lowSpace(cluster, low) : []),
-  ];
+/** The stores that the writes bring past the low-space line. That day is still to come, so there is time to add room. */
+function filledDisks({ stage: { writing, world }, cluster }: Ending): readonly TroubleObstacle[] {
+  if (writing === undefined || writing.writes.record.offered === 0) return [];
+  const low = cluster.stores.flatMap(({ node }, place) => (world.isFull(place) && world.alive[place] ? node.id : []));
+  return low.length > 0 ? lowSpace(cluster, low) : [];
 }
 
 /** Where all is back by itself, only the time without a quorum and the copies that PD made could have been spared. */

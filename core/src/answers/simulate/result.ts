@@ -30,9 +30,11 @@ import { drAutoSyncOf, replicationMessages } from './replication';
 import { restartCause } from './restart-overlap';
 import { lossMessages } from './sentence';
 import { losesWrites, storeWrites, writeMessages, writtenOf } from './writes';
+import type { NextStep } from '../../model/results/next-step';
+import { withSetup } from '../diagnosis/advice/next-steps';
 
-/** `rtoMs`: the plan's objective. */
-export function resultOf(ending: Ending, rtoMs: number | undefined): SimulateResult {
+/** `rtoMs`: the plan's objective. `tried`: further steps, each simulated with its gain. */
+export function resultOf(ending: Ending, rtoMs: number | undefined, tried: readonly NextStep[] = []): SimulateResult {
   const { script, cluster, stage, failures, healsMs, language, last } = ending;
   const stores = storesOf(ending);
   const client = clientOf(stage);
@@ -91,7 +93,7 @@ export function resultOf(ending: Ending, rtoMs: number | undefined): SimulateRes
       sentence: joinSentences(sentences, language),
       ...(cause && { cause: render(cause, language) }),
       objectives,
-      next: nextStepsOf(ending),
+      next: withSetup([...nextStepsOf(ending), ...tried]),
     },
     expect,
     operations,

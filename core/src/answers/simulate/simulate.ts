@@ -12,6 +12,7 @@ import { failureScript, type OneFailure, type Resolved } from '../../simulator/p
 import { daysMost, type Script } from '../../simulator/play/script/script';
 import { type Ending, endingOf } from './ending';
 import { resultOf } from './result';
+import { cureOf, cureStep } from './hot-cure';
 
 export interface PlayRequest {
   readonly language: Language;
@@ -78,7 +79,12 @@ export function* simulatingScript(
     };
   }
   const ending = yield* playingOut(script, untilMs, language, most);
-  return ending.ok ? { ok: true, result: resultOf(ending.value, objectives?.rtoMs) } : ending;
+  if (!ending.ok) return ending;
+  const cure = cureOf(ending.value);
+  const { horizonMs } = ending.value;
+  const cured = cure && (yield* retelling(playingOut({ ...cure.script, untilMs: horizonMs }, horizonMs, language, most), () => undefined));
+  const tried = cure && cured?.ok ? cureStep(cure, ending.value, cured.value) : [];
+  return { ok: true, result: resultOf(ending.value, objectives?.rtoMs, tried) };
 }
 
 /** Lays the Regions out and plays the script up to `untilMs` at most. */

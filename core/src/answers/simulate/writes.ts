@@ -2,7 +2,7 @@
 
 import { type Message, message, type Template } from '../../base/messages/message';
 import { knowsFill } from '../../model/description/fill';
-import { printBytes, printDuration } from '../../model/results/amounts';
+import { printBytes, printLongDuration } from '../../model/results/amounts';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import { percent } from '../../model/results/percent';
 import type { SimulatedStore } from '../../model/results/results';
@@ -155,7 +155,7 @@ export function writeMessages(
   const { language, stage } = ending;
   if (written === undefined || stage.writing === undefined) return [];
   const { offeredBytes, acceptedBytes, limit, fullMs, hot } = written.writes;
-  const time = (ms: number) => printDuration(ms, language);
+  const time = (ms: number) => printLongDuration(ms, language);
   const bytes = { offered: printBytes(offeredBytes), accepted: printBytes(acceptedBytes) };
   const { record, garbage } = stage.writing.writes;
   const full = stores.find(({ refusesAtMs }) => refusesAtMs === fullMs);
@@ -202,7 +202,7 @@ export function writesHeadline(
   const { disks, garbage } = stage.writing.writes;
   const { fullMs, lowSpaceMs, limit, hot, offeredBytes, acceptedBytes } = writes;
   const answer = (status: OutcomeStatus, ...all: Message[]) => ({ status, headlines: all });
-  const after = (template: Template, ms: number) => message(template, { time: printDuration(ms, language) });
+  const after = (template: Template, ms: number) => message(template, { time: printLongDuration(ms, language) });
   if (fullMs !== null) return answer('failed', after(headlines.full, fullMs));
   if (limit !== null && losesWrites(writes))
     return answer(

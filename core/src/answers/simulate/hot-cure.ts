@@ -1,0 +1,116 @@
+/** The SQL that spreads the writes of a hot table. It is simulated before it is shown. */
+
+import { type Message, message, render, type Template } from '../../base/messages/message';
+import { atLeast } from '../../base/facts/versions';
+import { printBytes } from '../../model/results/amounts';
+import type { NextStep } from '../../model/results/next-step';
+import { percent } from '../../model/results/percent';
+import { isClustered } from '../../model/sizing/table-bytes';
+import type { Operation, Script } from '../../simulator/play/script/script';
+import { mysql } from '../actions/mysql';
+import type { Ending } from './ending';
+
+const messages = {
+  autoRandom: { en: 'Change the key of {table} to AUTO_RANDOM.', 'zh-cn': '将 {table} 的主键改为 AUTO_RANDOM。' },
+  autoRandomUnless: {
+    en: 'The key must be a BIGINT that TiDB fills in, and its values no longer rise. Write UNSIGNED too if it has that. This cannot be undone.',
+    'zh-cn': '主键须为由 TiDB 自动生成的 BIGINT，修改后其值不再递增。若为 UNSIGNED，请一并写出。此操作不可撤销。',
+  },
+  shard: { en: 'Shard the row IDs of {table}.', 'zh-cn': '打散 {table} 的隐式行 ID。' },
+  shardUnless: {
+    en: 'An index on a rising column stays hot.',
+    'zh-cn': '建在递增列上的索引仍会是热点。',
+  },
+  partition: { en: 'Partition {table} by the hash of its key.', 'zh-cn': '按主键的哈希对 {table} 分区。' },
+  partitionUnless: {
+    en: 'This copies the table. Every unique key must include the column, and range scans then read all partitions.',
+    'zh-cn': '此操作会复制整张表。每个唯一键都必须包含该列，范围扫描将读取所有分区。',
+  },
+  split: { en: 'Split {table} before the writes begin.', 'zh-cn': '在写入开始前预切分 {table}。' },
+  splitUnless: {
+    en: 'Do it at most an hour before: PD merges Regions that stay empty.',
+    'zh-cn': '请勿提前超过 1 小时：PD 会合并一直为空的 Region。',
+  },
+  spreads: {
+    en: '{step} Simulated, the busiest store then leads {after} of the writes instead of {before}.',
+    'zh-cn': '{step}模拟结果：最忙的 store 承担的写入从 {before} 降至 {after}。',
+  },
+  takesMore: {
+    en: '{step} Simulated, the cluster then accepts {after} instead of {before}.',
+    'zh-cn': '{step}模拟结果：集群接受的写入从 {before} 增至 {after}。',
+  },
+} satisfies Record<string, Template>;
+
+/** A change of a table, and the script in which it has been made. */
+export interface Cure {
+  readonly step: Message;
+  readonly unless: Template;
+  readonly statement: string;
+  readonly script: Script;
+}
+
+/** `ALTER TABLE … PARTITION BY` is generally available from this version on. Source: TiDB 7.5.0 release notes. */
+const repartitionsSince = 'v7.5.0';
+
+/** Undefined where no table is hot, or no statement would spread it. Source: TiDB documentation, troubleshoot-hot-spot-issues. */
+export function cureOf({ stage, script }: Ending): Cure | undefined {
+  const { part } = stage.writing?.writes.record.hot?.range ?? {};
+  const { tables } = script.start.demand.subject.workload;
+  const hot = tables.find(({ name }) => name === part?.table);
+  const { writing } = script;
+  if (hot === undefined || writing === undefined || part?.isRows !== true) return undefined;
+  const { table, name } = hot;
+  // The statement stands in double quotes, so that the shell fills in the column.
+  const quoted = /^[a-z_]\w*(?:\.[a-z_]\w*)?$/i.test(name) ? name : '${TABLE}';
+  const cure = (kind: 'autoRandom' | 'shard' | 'partition' | 'split', statement: string, changed: Partial<Script>) => ({
+    step: message(messages[kind], { table: name }),
+    unless: messages[`${kind}Unless`],
+    statement,
+    script: { ...script, expectations: [], ...changed },
+  });
+  const sharded = (shards: number) => ({ writing: { ...writing, sharded: { table: name, shards } } });
+  if (part.tails > part.partitions) {
+    const regions = Math.min(1000, 8 * script.start.stores.length);
+    const statement = `SPLIT TABLE ${quoted} BETWEEN (\${LOWEST_KEY}) AND (\${HIGHEST_KEY}) REGIONS ${regions}`;
+    return cure('split', statement, { steps: withSplit(script, name, regions) });
+  }
+  if (!isClustered(table)) return cure('shard', `ALTER TABLE ${quoted} SHARD_ROW_ID_BITS = 4`, sharded(16));
+  if (table.primary?.value === 'auto_increment') {
+    const statement = `SET tidb_allow_remove_auto_inc = 1; ALTER TABLE ${quoted} MODIFY COLUMN \${KEY_COLUMN} BIGINT AUTO_RANDOM(5)`;
+    return cure('autoRandom', statement, sharded(32));
+  }
+  if (part.partitions > 1 || !atLeast(script.start.version, repartitionsSince)) return undefined;
+  return cure('partition', `ALTER TABLE ${quoted} PARTITION BY KEY (\${KEY_COLUMN}) PARTITIONS 16`, sharded(16));
+}
+
+/** Just before the first write to the table. */
+function withSplit({ steps }: Script, table: string, regions: number): Script['steps'] {
+  const first = Math.max(0, steps.findIndex((step) => step.kind === 'do' && step.what === 'write' && step.data?.table === table));
+  const atMs = steps[first]?.kind === 'do' ? steps[first].atMs : 0;
+  const split: Operation = {
+    kind: 'do',
+    atMs,
+    what: 'split',
+    subject: table,
+    joins: [],
+    leaves: [],
+    nodes: [],
+    data: { kind: 'split', table, regions },
+  };
+  return steps.toSpliced(first, 0, split);
+}
+
+/** The step with its gain; nothing where the simulation with the cure is no better. */
+export function cureStep(cure: Cure, before: Ending, after: Ending): NextStep[] {
+  const [was, now] = [before, after].map(({ stage }) => stage.writing?.writes.record);
+  if (was === undefined || now === undefined || now.accepted < 0.99 * was.accepted) return [];
+  const { language, cluster } = before;
+  const { step } = cure;
+  const takesMore = now.accepted > 1.1 * was.accepted;
+  if (!takesMore && now.meanHottest > 0.9 * was.meanHottest) return [];
+  const title = takesMore
+    ? message(messages.takesMore, { step, before: printBytes(was.accepted), after: printBytes(now.accepted) })
+    : message(messages.spreads, { step, before: percent(was.meanHottest, language), after: percent(now.meanHottest, language) });
+  const tidb = cluster.nodes.find(({ role }) => role === 'tidb')?.id;
+  return [{ title: render(title, language), commands: [mysql(tidb, cure.statement)], unless: cure.unless[language] }];
+}
