@@ -1,9 +1,9 @@
 /** The `expect` of a scenario against what was played. */
 
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Language, type Message, message, type Template } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
 import type { Comparison } from '../../input/formats/scenario/scenario';
-import { printBytes, printDuration } from '../../model/results/amounts';
+import { printBytes, printDuration, printLongDuration } from '../../model/results/amounts';
 import { percent } from '../../model/results/percent';
 import type { ExpectationResult } from '../../model/results/results';
 import type { WrittenResult } from '../../model/results/writes-result';
@@ -30,10 +30,12 @@ const holdsFor: Readonly<Record<Comparison, readonly number[]>> = {
   '!=': [-1, 1],
 };
 
-const printers: Readonly<Record<string, (value: number) => string>> = {
+const printers: Readonly<Record<string, (value: number, language: Language) => string>> = {
   'repair.bytes': printBytes,
   written: (bytes) => `${printBytes(bytes)}/s`,
   regions: printNumber,
+  'writes.lowSpaceMs': printLongDuration,
+  'writes.fullMs': printLongDuration,
 };
 
 const never = Number.POSITIVE_INFINITY;

@@ -1,7 +1,7 @@
 /** The SQL that spreads the writes of a hot table. It is simulated before it is shown. */
 
-import { type Message, message, render, type Template } from '../../base/messages/message';
 import { atLeast } from '../../base/facts/versions';
+import { type Message, message, render, type Template } from '../../base/messages/message';
 import { printBytes } from '../../model/results/amounts';
 import type { NextStep } from '../../model/results/next-step';
 import { percent } from '../../model/results/percent';
@@ -11,10 +11,14 @@ import { mysql } from '../actions/mysql';
 import type { Ending } from './ending';
 
 const messages = {
-  autoRandom: { en: 'Change the key of {table} to AUTO_RANDOM.', 'zh-cn': '将 {table} 的主键改为 AUTO_RANDOM。' },
+  autoRandom: {
+    en: 'Change the key of {table} to AUTO_RANDOM.',
+    'zh-cn': '将 {table} 的主键改为 AUTO_RANDOM。',
+  },
   autoRandomUnless: {
     en: 'The key must be a BIGINT that TiDB fills in, and its values no longer rise. Write UNSIGNED too if it has that. This cannot be undone.',
-    'zh-cn': '主键须为由 TiDB 自动生成的 BIGINT，修改后其值不再递增。若为 UNSIGNED，请一并写出。此操作不可撤销。',
+    'zh-cn':
+      '主键须为由 TiDB 自动生成的 BIGINT，修改后其值不再递增。若为 UNSIGNED，请一并写出。此操作不可撤销。',
   },
   shard: { en: 'Shard the row IDs of {table}.', 'zh-cn': '打散 {table} 的隐式行 ID。' },
   shardUnless: {
@@ -61,8 +65,12 @@ export function cureOf({ stage, script }: Ending): Cure | undefined {
   if (hot === undefined || writing === undefined || part?.isRows !== true) return undefined;
   const { table, name } = hot;
   // The statement stands in double quotes, so that the shell fills in the column.
-  const quoted = /^[a-z_]\w*(?:\.[a-z_]\w*)?$/i.test(name) ? name : '${TABLE}';
-  const cure = (kind: 'autoRandom' | 'shard' | 'partition' | 'split', statement: string, changed: Partial<Script>) => ({
+  const quoted = /^[a-z_]\w*(?:\.[a-z_]\w*)?$/i.test(name) ? name : `\${TABLE}`;
+  const cure = (
+    kind: 'autoRandom' | 'shard' | 'partition' | 'split',
+    statement: string,
+    changed: Partial<Script>,
+  ) => ({
     step: message(messages[kind], { table: name }),
     unless: messages[`${kind}Unless`],
     statement,
@@ -80,12 +88,19 @@ export function cureOf({ stage, script }: Ending): Cure | undefined {
     return cure('autoRandom', statement, sharded(32));
   }
   if (part.partitions > 1 || !atLeast(script.start.version, repartitionsSince)) return undefined;
-  return cure('partition', `ALTER TABLE ${quoted} PARTITION BY KEY (\${KEY_COLUMN}) PARTITIONS 16`, sharded(16));
+  return cure(
+    'partition',
+    `ALTER TABLE ${quoted} PARTITION BY KEY (\${KEY_COLUMN}) PARTITIONS 16`,
+    sharded(16),
+  );
 }
 
 /** Just before the first write to the table. */
 function withSplit({ steps }: Script, table: string, regions: number): Script['steps'] {
-  const first = Math.max(0, steps.findIndex((step) => step.kind === 'do' && step.what === 'write' && step.data?.table === table));
+  const first = Math.max(
+    0,
+    steps.findIndex((step) => step.kind === 'do' && step.what === 'write' && step.data?.table === table),
+  );
   const atMs = steps[first]?.kind === 'do' ? steps[first].atMs : 0;
   const split: Operation = {
     kind: 'do',
@@ -110,7 +125,17 @@ export function cureStep(cure: Cure, before: Ending, after: Ending): NextStep[] 
   if (!takesMore && now.meanHottest > 0.9 * was.meanHottest) return [];
   const title = takesMore
     ? message(messages.takesMore, { step, before: printBytes(was.accepted), after: printBytes(now.accepted) })
-    : message(messages.spreads, { step, before: percent(was.meanHottest, language), after: percent(now.meanHottest, language) });
+    : message(messages.spreads, {
+        step,
+        before: percent(was.meanHottest, language),
+        after: percent(now.meanHottest, language),
+      });
   const tidb = cluster.nodes.find(({ role }) => role === 'tidb')?.id;
-  return [{ title: render(title, language), commands: [mysql(tidb, cure.statement)], unless: cure.unless[language] }];
+  return [
+    {
+      title: render(title, language),
+      commands: [mysql(tidb, cure.statement)],
+      unless: cure.unless[language],
+    },
+  ];
 }

@@ -59,7 +59,9 @@ function lastingFaults({ stage, cluster }: Ending): TroubleObstacle[] {
 /** The stores that the writes bring past the low-space line. That day is still to come, so there is time to add room. */
 function filledDisks({ stage: { writing, world }, cluster }: Ending): readonly TroubleObstacle[] {
   if (writing === undefined || writing.writes.record.offered === 0) return [];
-  const low = cluster.stores.flatMap(({ node }, place) => (world.isFull(place) && world.alive[place] ? node.id : []));
+  const low = cluster.stores.flatMap(({ node }, place) =>
+    world.isFull(place) && world.alive[place] ? node.id : [],
+  );
   return low.length > 0 ? lowSpace(cluster, low) : [];
 }
 

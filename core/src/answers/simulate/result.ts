@@ -9,11 +9,13 @@ import { knowsFill } from '../../model/description/fill';
 import type { Node } from '../../model/description/nodes';
 import type { Absence } from '../../model/results/absences';
 import { printDuration } from '../../model/results/amounts';
+import type { NextStep } from '../../model/results/next-step';
 import type { SimulatedStore, SimulateResult } from '../../model/results/results';
 import { roomUpTo } from '../../simulator/pd/any-room';
 import { clientOf } from '../../simulator/play/client';
 import { nodesIn, silences } from '../../simulator/play/script/script';
 import { thinned } from '../../simulator/play/shares';
+import { withSetup } from '../diagnosis/advice/next-steps';
 import { assumptionsOf } from './assumptions';
 import type { Ending } from './ending';
 import { timeline } from './events';
@@ -30,11 +32,13 @@ import { drAutoSyncOf, replicationMessages } from './replication';
 import { restartCause } from './restart-overlap';
 import { lossMessages } from './sentence';
 import { losesWrites, storeWrites, writeMessages, writtenOf } from './writes';
-import type { NextStep } from '../../model/results/next-step';
-import { withSetup } from '../diagnosis/advice/next-steps';
 
 /** `rtoMs`: the plan's objective. `tried`: further steps, each simulated with its gain. */
-export function resultOf(ending: Ending, rtoMs: number | undefined, tried: readonly NextStep[] = []): SimulateResult {
+export function resultOf(
+  ending: Ending,
+  rtoMs: number | undefined,
+  tried: readonly NextStep[] = [],
+): SimulateResult {
   const { script, cluster, stage, failures, healsMs, language, last } = ending;
   const stores = storesOf(ending);
   const client = clientOf(stage);

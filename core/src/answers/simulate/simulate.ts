@@ -11,8 +11,8 @@ import { playedMost, playedWithWrites, playing } from '../../simulator/play/play
 import { failureScript, type OneFailure, type Resolved } from '../../simulator/play/script/failure';
 import { daysMost, type Script } from '../../simulator/play/script/script';
 import { type Ending, endingOf } from './ending';
-import { resultOf } from './result';
 import { cureOf, cureStep } from './hot-cure';
+import { resultOf } from './result';
 
 export interface PlayRequest {
   readonly language: Language;
@@ -82,7 +82,12 @@ export function* simulatingScript(
   if (!ending.ok) return ending;
   const cure = cureOf(ending.value);
   const { horizonMs } = ending.value;
-  const cured = cure && (yield* retelling(playingOut({ ...cure.script, untilMs: horizonMs }, horizonMs, language, most), () => undefined));
+  const cured =
+    cure &&
+    (yield* retelling(
+      playingOut({ ...cure.script, untilMs: horizonMs }, horizonMs, language, most),
+      () => undefined,
+    ));
   const tried = cure && cured?.ok ? cureStep(cure, ending.value, cured.value) : [];
   return { ok: true, result: resultOf(ending.value, objectives?.rtoMs, tried) };
 }

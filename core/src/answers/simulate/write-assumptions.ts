@@ -8,11 +8,13 @@ import type { Ending } from './ending';
 const messages = {
   costs: {
     en: 'Each byte takes {disk} bytes on the disk of each copy, and causes {work} bytes of traffic there. The plan can replace compression_ratio, space_amplification and disk_work.',
-    'zh-cn': '每写入 1 字节，每个副本占用 {disk} 字节磁盘空间，并产生 {work} 字节磁盘流量。可在规划文件中覆盖 compression_ratio、space_amplification 和 disk_work。',
+    'zh-cn':
+      '每写入 1 字节，每个副本占用 {disk} 字节磁盘空间，并产生 {work} 字节磁盘流量。可在规划文件中覆盖 compression_ratio、space_amplification 和 disk_work。',
   },
   ceiling: {
     en: 'One Region is assumed to take {rows} rows (from {low} to {high}) or {bytes} a second. No ceiling is published: the plan can replace hot_region_rows and hot_region_bytes.',
-    'zh-cn': '假设单个 Region 每秒可写入 {rows} 行（{low} 到 {high}）或 {bytes}。官方没有公布上限：可在规划文件中覆盖 hot_region_rows 和 hot_region_bytes。',
+    'zh-cn':
+      '假设单个 Region 每秒可写入 {rows} 行（{low} 到 {high}）或 {bytes}。官方没有公布上限：可在规划文件中覆盖 hot_region_rows 和 hot_region_bytes。',
   },
   indexes: {
     en: 'Secondary indexes are assumed to have random values. An index on a rising column, such as a time, has a hot Region.',
@@ -32,7 +34,8 @@ const messages = {
   },
   delete: {
     en: 'Deleted rows are assumed to go within one round of TiKV’s compaction check, if they are 20 % of the table. TiKV promises no time: it can take weeks.',
-    'zh-cn': '假设已删除的行占表的 20 % 以上时，会在 TiKV 的一轮 compaction 检查内清除。TiKV 不保证时间，实际可能需要数周。',
+    'zh-cn':
+      '假设已删除的行占表的 20 % 以上时，会在 TiKV 的一轮 compaction 检查内清除。TiKV 不保证时间，实际可能需要数周。',
   },
   collection: {
     en: 'No long transaction, backup or changefeed is assumed to hold garbage collection back.',
@@ -53,7 +56,10 @@ export function writeAssumptions({ stage, script }: Ending): Message[] {
   const isWritten = record.offered > 0;
   const parts = pieces.ranges
     .map(({ part }) => part)
-    .filter(({ table }) => writing.isPlanned || changes.some((change) => change.kind === 'write' && change.table === table));
+    .filter(
+      ({ table }) =>
+        writing.isPlanned || changes.some((change) => change.kind === 'write' && change.table === table),
+    );
   const rows = costs.sheet.value('hot_region_rows');
   const applies: Record<keyof typeof messages, boolean> = {
     costs: isWritten,
@@ -75,5 +81,7 @@ export function writeAssumptions({ stage, script }: Ending): Message[] {
     bytes: printBytes(costs.figure('hot_region_bytes')),
   };
   const kinds = new Set(Object.entries(applies).flatMap(([kind, does]) => (does ? kind : [])));
-  return Object.entries(messages).flatMap(([kind, template]) => (kinds.has(kind) ? message(template, args) : []));
+  return Object.entries(messages).flatMap(([kind, template]) =>
+    kinds.has(kind) ? message(template, args) : [],
+  );
 }

@@ -202,7 +202,8 @@ export function writesHeadline(
   const { disks, garbage } = stage.writing.writes;
   const { fullMs, lowSpaceMs, limit, hot, offeredBytes, acceptedBytes } = writes;
   const answer = (status: OutcomeStatus, ...all: Message[]) => ({ status, headlines: all });
-  const after = (template: Template, ms: number) => message(template, { time: printLongDuration(ms, language) });
+  const after = (template: Template, ms: number) =>
+    message(template, { time: printLongDuration(ms, language) });
   if (fullMs !== null) return answer('failed', after(headlines.full, fullMs));
   if (limit !== null && losesWrites(writes))
     return answer(

@@ -12,6 +12,8 @@ interface Missed {
   bytes: number;
   /** What went through the log of each Region, and of the Region that it was split off. */
   logBytes: number;
+  /** Of the Region that it was split off meanwhile. If that log is cut, the split is gone with it. */
+  readonly parent?: Missed;
 }
 
 /** Bytes a second at which a returning store can take each. */
@@ -41,7 +43,7 @@ export class Absences {
           bytes * (child.tails === 0 ? 1 : before.bytes / (parent.bytes + bytes || 1)),
         );
         before.bytes -= moved;
-        own.set(child, { bytes: (own.get(child)?.bytes ?? 0) + moved, logBytes: before.logBytes });
+        own.set(child, { bytes: (own.get(child)?.bytes ?? 0) + moved, logBytes: before.logBytes, parent: before });
       }
     });
   }
@@ -87,8 +89,8 @@ export class Absences {
     const { logGcBytesLimit, logGcCountLimit } = this.settings;
     let { byLog, bySnapshot } = this.caughtUp.get(place) ?? { byLog: 0, bySnapshot: 0 };
     let seconds = 0;
-    for (const [piece, { logBytes }] of this.stillOn(place)) {
-      if (logBytes >= Math.min(logGcBytesLimit, logGcCountLimit * piece.range.part.entryBytes)) {
+    for (const [piece, { logBytes, parent }] of this.stillOn(place)) {
+      if (Math.max(logBytes, parent?.logBytes ?? 0) >= Math.min(logGcBytesLimit, logGcCountLimit * piece.range.part.entryBytes)) {
         bySnapshot += piece.regions;
         seconds += this.pieces.onDisk(piece.bytes) / rates.snapshots;
       } else {

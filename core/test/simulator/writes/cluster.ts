@@ -14,7 +14,14 @@ export interface Setup {
 }
 
 /** Equal stores of v8.5.0, on which a byte takes half a byte. */
-function filesOf({ workload, scenario, stores = 4, disk = 'size: 1 TB, bandwidth: 2 GB/s', tikv = '', formulas = '' }: Setup) {
+function filesOf({
+  workload,
+  scenario,
+  stores = 4,
+  disk = 'size: 1 TB, bandwidth: 2 GB/s',
+  tikv = '',
+  formulas = '',
+}: Setup) {
   const hosts = Array.from({ length: stores }, (_, at) => `{ host: 10.0.0.${at + 1} }`);
   const topology = `server_configs: { tikv: { ${tikv} } }
 pd_servers: [{ host: 10.0.5.1 }, { host: 10.0.5.2 }, { host: 10.0.5.3 }]
@@ -33,7 +40,9 @@ formulas: { compression_ratio: 0.5, space_amplification: 1, ${formulas} }
   ];
 }
 
-export function simulated(setup: Setup): Required<Pick<SimulateResult, 'series' | 'writes' | 'splits' | 'merges'>> & SimulateResult {
+export function simulated(
+  setup: Setup,
+): Required<Pick<SimulateResult, 'series' | 'writes' | 'splits' | 'merges'>> & SimulateResult {
   const answer = simulate(filesOf(setup), { scenario: 'a.scenario.yaml' });
   assert.ok(answer.ok, answer.ok ? '' : answer.problem);
   const { series, writes, splits = Number.NaN, merges = Number.NaN } = answer.result;
@@ -45,10 +54,18 @@ export function simulated(setup: Setup): Required<Pick<SimulateResult, 'series' 
 export function refused(setup: Setup): { readonly problem: string; readonly isChecked: boolean } {
   const answer = simulate(filesOf(setup), { scenario: 'a.scenario.yaml' });
   const checked = check(filesOf(setup));
-  const findings = checked.ok ? checked.result.files.find(({ path }) => path === 'a.scenario.yaml')?.findings : [];
-  return { problem: answer.ok ? '' : answer.problem, isChecked: findings?.some(({ severity }) => severity === 'error') === true };
+  const findings = checked.ok
+    ? checked.result.files.find(({ path }) => path === 'a.scenario.yaml')?.findings
+    : [];
+  return {
+    problem: answer.ok ? '' : answer.problem,
+    isChecked: findings?.some(({ severity }) => severity === 'error') === true,
+  };
 }
 
 export function assertNear(got: number | null | undefined, wanted: number, share: number): void {
-  assert.ok(typeof got === 'number' && Math.abs(got - wanted) <= share * wanted, `${got} is not within ${share} of ${wanted}`);
+  assert.ok(
+    typeof got === 'number' && Math.abs(got - wanted) <= share * wanted,
+    `${got} is not within ${share} of ${wanted}`,
+  );
 }

@@ -14,7 +14,8 @@ describe('a Region that grows evenly', () => {
     [2.26, 3],
     [3.4, 4],
   ] as const)
-    it(`is ${regions} at ${size} times the split size`, () => assert.equal(wavesOf(size, 1.5).regions, regions));
+    it(`is ${regions} at ${size} times the split size`, () =>
+      assert.equal(wavesOf(size, 1.5).regions, regions));
 
   it('splits as one that is followed Region by Region', () => {
     for (let size = 0.9; size < 3000; size *= 1.37) {

@@ -4,7 +4,8 @@ import { assertNear, simulated } from './cluster';
 const [minute, hour, day] = [60_000, 3_600_000, 86_400_000];
 const splitBytes = 256 * 1024 ** 2;
 
-const table = (keys: string, rows = '50000000') => `{ tables: [{ name: t, rows: ${rows}, row: 1 kB, ${keys} }] }`;
+const table = (keys: string, rows = '50000000') =>
+  `{ tables: [{ name: t, rows: ${rows}, row: 1 kB, ${keys} }] }`;
 const load = (rate: string, time = '1 h', before = '') =>
   `events: [${before}{ at: 0 s, do: write, table: t, rate: ${rate}, for: 1 year }]\nuntil: ${time}`;
 
@@ -19,9 +20,17 @@ describe('where inserts go on 8 stores', () => {
     { keys: 'primary: shard_row_id', hottest: [0.12, 3 / 16] },
     { keys: 'primary: auto_increment, partitions: 16', hottest: [2 / 16, 3 / 16 + 0.001] },
   ];
-  for (const { keys, hottest: [least = 0, most = 0], cure } of rows) {
+  for (const {
+    keys,
+    hottest: [least = 0, most = 0],
+    cure,
+  } of rows) {
     it(`${keys}: the busiest leads ${least} to ${most}`, () => {
-      const { series, writes, verdict } = simulated({ stores: 8, workload: table(keys), scenario: load('10 MB/s') });
+      const { series, writes, verdict } = simulated({
+        stores: 8,
+        workload: table(keys),
+        scenario: load('10 MB/s'),
+      });
       const hottest = series.at(-1)?.hottest ?? 0;
       assert.ok(hottest >= least && hottest <= most, `${hottest}`);
       assert.equal(writes.hot?.table, cure && 't');
@@ -34,15 +43,38 @@ describe('what limits writes', () => {
   const rows = [
     { limit: null, keys: 'random', rate: '20 MB/s', written: 20e6 },
     { limit: 'hot-region', keys: 'auto_increment', rate: '60 MB/s', written: 25e6 },
-    { limit: 'hot-region', keys: 'auto_increment', rate: '60 MB/s', written: 5e6, formulas: 'hot_region_rows: 5000/1 s' },
+    {
+      limit: 'hot-region',
+      keys: 'auto_increment',
+      rate: '60 MB/s',
+      written: 5e6,
+      formulas: 'hot_region_rows: 5000/1 s',
+    },
     // 4 stores of 32 cores, and 4 ms for each row.
-    { limit: 'cpu', keys: 'random', rate: '60 MB/s', written: 32e6, formulas: 'tikv_key_cost: 4 ms, tikv_cpu_error: 1' },
+    {
+      limit: 'cpu',
+      keys: 'random',
+      rate: '60 MB/s',
+      written: 32e6,
+      formulas: 'tikv_key_cost: 4 ms, tikv_cpu_error: 1',
+    },
     // 4 disks of 300 MB/s take 3 copies, and 40 bytes for each.
-    { limit: 'disk-bandwidth', keys: 'random', rate: '20 MB/s', written: 10e6, formulas: 'disk_work: 40', disk: 'size: 4 TB, bandwidth: 300 MB/s' },
+    {
+      limit: 'disk-bandwidth',
+      keys: 'random',
+      rate: '20 MB/s',
+      written: 10e6,
+      formulas: 'disk_work: 40',
+      disk: 'size: 4 TB, bandwidth: 300 MB/s',
+    },
   ];
   for (const { limit, keys, rate, written, ...setup } of rows) {
     it(`${limit}: ${written / 1e6} MB/s of ${rate}`, () => {
-      const result = simulated({ ...setup, workload: table(`primary: ${keys}`), scenario: load(rate, '5 h') });
+      const result = simulated({
+        ...setup,
+        workload: table(`primary: ${keys}`),
+        scenario: load(rate, '5 h'),
+      });
       assert.equal(result.writes.limit, limit);
       assertNear(result.series.at(-1)?.written, written, 0.06);
       assert.equal(result.verdict.ok, limit === null);
@@ -57,25 +89,38 @@ describe('what limits writes', () => {
 
 describe('Regions', () => {
   it('are left behind a rising key, one for each split size', () => {
-    const { splits, series } = simulated({ workload: table('primary: sequential'), scenario: load('2 MB/s', '10 h') });
+    const { splits, series } = simulated({
+      workload: table('primary: sequential'),
+      scenario: load('2 MB/s', '10 h'),
+    });
     assertNear(splits, 72e9 / splitBytes, 0.01);
     assert.equal((series.at(-1)?.regions ?? 0) - (series[0]?.regions ?? 0), splits);
   });
 
   it('spread a new table with random keys as they split', () => {
-    const { series } = simulated({ stores: 6, workload: table('primary: random', '10'), scenario: load('10 MB/s', '3 h') });
+    const { series } = simulated({
+      stores: 6,
+      workload: table('primary: random', '10'),
+      scenario: load('10 MB/s', '3 h'),
+    });
     assert.equal(series[0]?.hottest, 1);
     assert.ok((series.at(-1)?.hottest ?? 1) < 0.3);
   });
 
-  for (const [after, hottest] of [['10 min', 0.25], ['5 h', 1]] as const) {
+  for (const [after, hottest] of [
+    ['10 min', 0.25],
+    ['5 h', 1],
+  ] as const) {
     it(`of a split table take ${hottest} of the writes on one store after ${after}`, () => {
       const scenario = `events:
   - { at: 0 s, do: split, table: t, regions: 40 }
   - { at: ${after}, do: write, table: t, rate: 1 MB/s, for: 1 min }
 expect: [{ hottest: "<= ${100 * hottest} %" }, { hottest: ">= ${100 * hottest} %" }]`;
       const { expect } = simulated({ workload: table('primary: random', '10'), scenario });
-      assert.deepEqual(expect.map(({ got }) => got), [`${100 * hottest} %`, `${100 * hottest} %`]);
+      assert.deepEqual(
+        expect.map(({ got }) => got),
+        [`${100 * hottest} %`, `${100 * hottest} %`],
+      );
     });
   }
 });
@@ -90,7 +135,11 @@ describe('disks that grow by 3.75 GB a day from 386 GB', () => {
   ];
   for (const { reserve, placeholder, stops } of rows) {
     it(`refuse writes at ${stops / 1e9} GB with a reserve-space of ${reserve}`, () => {
-      const { writes, outcome } = simulated({ workload, tikv: `storage.reserve-space: ${reserve}`, scenario: 'writes: plan' });
+      const { writes, outcome } = simulated({
+        workload,
+        tikv: `storage.reserve-space: ${reserve}`,
+        scenario: 'writes: plan',
+      });
       assertNear(writes.fullMs, ((stops - 385.7e9 - placeholder) / 3.75e9) * day, 0.02);
       assert.equal(outcome.status, 'failed');
     });
@@ -98,7 +147,8 @@ describe('disks that grow by 3.75 GB a day from 386 GB', () => {
 });
 
 describe('space', () => {
-  const workload = '{ tables: [{ name: t, rows: 100000000, row: 1 kB }, { name: u, rows: 100000000, row: 1 kB }] }';
+  const workload =
+    '{ tables: [{ name: t, rows: 100000000, row: 1 kB }, { name: u, rows: 100000000, row: 1 kB }] }';
   const longLife = '{ at: 0 s, do: set, config: { tidb_gc_life_time: 24h } }, ';
   const rows = [
     { events: '{ at: 0 s, do: drop, table: t }', until: '15 min', freed: 0 },
@@ -125,8 +175,13 @@ describe('a store that returns after 20 minutes', () => {
   ];
   for (const { keys, byLog, bySnapshot } of rows) {
     it(`catches up ${byLog} Regions by log and ${bySnapshot} by snapshot with keys that are ${keys}`, () => {
-      const away = '{ at: 0 s, fail: machine=10.0.0.1, how: power }, { at: 20 min, heal: machine=10.0.0.1 }, ';
-      const { stores } = simulated({ stores: 3, workload: table(`primary: ${keys}`), scenario: load('5 MB/s', '1 h', away) });
+      const away =
+        '{ at: 0 s, fail: machine=10.0.0.1, how: power }, { at: 20 min, heal: machine=10.0.0.1 }, ';
+      const { stores } = simulated({
+        stores: 3,
+        workload: table(`primary: ${keys}`),
+        scenario: load('5 MB/s', '1 h', away),
+      });
       const { endsMs = 0, ...counts } = stores[0]?.catchUp ?? {};
       assert.deepEqual(counts, { byLog, bySnapshot });
       assert.ok(endsMs > 20 * minute && endsMs < hour);
