@@ -4,7 +4,7 @@ import { type Message, message, render, type Template } from '../../base/message
 import { printNumber } from '../../base/units/print';
 import type { Action } from '../../input/formats/scenario/scenario';
 import { printBytes, printDuration } from '../../model/results/amounts';
-import type { OperationResult } from '../../model/results/results';
+import type { OperationResult } from '../../model/results/operation-result';
 import type { Limit } from '../../simulator/pd/pace';
 import type { Progress } from '../../simulator/play/operations';
 import { listed } from '../survive/say';

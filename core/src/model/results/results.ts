@@ -5,6 +5,7 @@ import type { Range } from '../../base/text/lines';
 import type { DocumentKind } from '../../input/cluster/cluster';
 import type { Absence } from './absences';
 import type { NextStep } from './next-step';
+import type { OperationResult } from './operation-result';
 import type { AnswerOutcome } from './outcome';
 import type { DrAutoSyncResult } from './replication-result';
 import type { Resource } from './resource';
@@ -274,32 +275,6 @@ export interface ExpectationResult {
   readonly ok: boolean;
   /** In the scenario file, from 0. */
   readonly line: number;
-}
-
-export interface OperationResult {
-  readonly what:
-    | 'set'
-    | 'scaleIn'
-    | 'scaleOut'
-    | 'evictLeader'
-    | 'restart'
-    | 'apply'
-    | 'recover'
-    | 'write'
-    | 'delete'
-    | 'drop'
-    | 'split';
-  readonly subject: string;
-  /** Null where it is refused, and where it does not end within the horizon. */
-  readonly startsMs: number | null;
-  readonly endsMs: number | null;
-  /** Copies that were moved for it, their size, and leaders that were. */
-  readonly regions: number;
-  readonly bytes: number;
-  readonly leaders: number;
-  /** What decides how long it takes, and why it does not start or end. */
-  readonly bottleneck: string | null;
-  readonly blockedBy: string | null;
 }
 
 /** Shares of what the nodes of a component that serve have together. */

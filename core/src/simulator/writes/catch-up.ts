@@ -43,7 +43,11 @@ export class Absences {
           bytes * (child.tails === 0 ? 1 : before.bytes / (parent.bytes + bytes || 1)),
         );
         before.bytes -= moved;
-        own.set(child, { bytes: (own.get(child)?.bytes ?? 0) + moved, logBytes: before.logBytes, parent: before });
+        own.set(child, {
+          bytes: (own.get(child)?.bytes ?? 0) + moved,
+          logBytes: before.logBytes,
+          parent: before,
+        });
       }
     });
   }
@@ -90,7 +94,10 @@ export class Absences {
     let { byLog, bySnapshot } = this.caughtUp.get(place) ?? { byLog: 0, bySnapshot: 0 };
     let seconds = 0;
     for (const [piece, { logBytes, parent }] of this.stillOn(place)) {
-      if (Math.max(logBytes, parent?.logBytes ?? 0) >= Math.min(logGcBytesLimit, logGcCountLimit * piece.range.part.entryBytes)) {
+      if (
+        Math.max(logBytes, parent?.logBytes ?? 0) >=
+        Math.min(logGcBytesLimit, logGcCountLimit * piece.range.part.entryBytes)
+      ) {
         bySnapshot += piece.regions;
         seconds += this.pieces.onDisk(piece.bytes) / rates.snapshots;
       } else {

@@ -235,7 +235,7 @@ export class Pieces {
       const own = isOne ? wavesIn({ ...piece, bytes }).regions * origin : piece.regions * part;
       const regions = Math.min(own, piece.regions - 1);
       const child = this.cut(piece, { bytes, regions, share: piece.share * part, tails: piece.tails });
-      [child.origin, child.inserts] = [origin, piece.inserts * part];
+      child.origin = origin;
       piece.regions -= regions;
       piece.origin -= isOne ? 0 : origin;
       piece.splitsAtBytes = 0;

@@ -139,13 +139,13 @@ export class Writes {
     const seconds = (nowMs - lastMs) / 1000;
     let overwritten = 0;
     for (const piece of flows.pieces) {
-      this.record.inserted += piece.inserts * seconds;
       if (piece.inserts > 0) pieces.add(piece, piece.inserts * seconds);
       overwritten += piece.updates * seconds;
       this.absences.note(piece, seconds);
     }
     for (const { compaction, place, traffic } of this.disks)
       compaction.advance(flows.copies[place] ?? 0, traffic, seconds);
+    this.record.inserted += flows.accepted * seconds - overwritten;
     this.record.add(flows, seconds, this.costs);
     this.garbage.collect(lastMs, nowMs, this.lifeMs(cluster), overwritten);
     if (isPdWorking) pieces.split();
