@@ -9,7 +9,6 @@ import { printDuration } from '../../model/results/amounts';
 import { healthyWriteMs } from '../../simulator/play/hindrance';
 import { restartMs } from '../../simulator/play/operations';
 import type { Ending } from './ending';
-import { replicationAssumptions } from './replication';
 import { writeAssumptions } from './write-assumptions';
 
 const said = {
@@ -88,7 +87,6 @@ export function assumptionsOf(ending: Ending): string[] {
     ...(stage.gaps.all.length > 0 ? [message(said.idle)] : []),
     ...ofSteps(ending),
     ...writeAssumptions(ending),
-    ...replicationAssumptions(ending),
     ...loadAssumptions(cluster),
   ];
   return [...assumptions, ...more].map((each) => render(each, language));

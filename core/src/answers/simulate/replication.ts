@@ -43,10 +43,6 @@ const messages = {
     en: 'The primary site fails in the state {state}: if the DR site takes over, {loss}.',
     'zh-cn': '主站点在 {state} 状态下故障：若由灾备站点接管，{loss}。',
   },
-  catchUp: {
-    en: 'DR auto-sync is assumed to need one heartbeat of each Region to return to sync. A DR site that is far behind takes longer.',
-    'zh-cn': '假设 DR auto-sync 只需每个 Region 上报一次心跳即可回到 sync。灾备站点落后较多时耗时更长。',
-  },
 } satisfies Record<string, Template>;
 
 function lossOf({ language }: Ending, { unsyncedSinceMs, lacksDrVoters }: Exposure): Message {
@@ -115,9 +111,4 @@ function waitMessages({ stage: { scenes }, language }: Ending, states: readonly 
   return endMs !== undefined && states.findLast(({ tMs }) => tMs <= endMs)?.state === 'async'
     ? [message(messages.waits, { time: printDuration(endMs - first.tMs, language) })]
     : [message(messages.waitsForCopies, { share: percent(first.unsynced, language) })];
-}
-
-export function replicationAssumptions({ stage }: Ending): Message[] {
-  const recovers = stage.replication?.states.some(({ state }) => state === 'sync_recover');
-  return recovers ? [message(messages.catchUp)] : [];
 }

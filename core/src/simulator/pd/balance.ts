@@ -17,25 +17,30 @@ import type { World } from './world';
 /** Rounds without an operator after which a scheduler is done: it draws Regions, and may miss the one that would do. */
 const quietRounds = 3;
 
-/** Moves copies until the slice of time is used up, and tells `note` of each. Whether one was moved. */
+/**
+ * Moves copies until the slice of time is used up, and tells `note` of each. Whether one was moved. `settled`: the ids of
+ * stores that have nothing to give; with them, each other store gets one try.
+ */
 export function balanceRegions(
   world: World,
   pace: Timing,
   choose: Choose,
   note: (before: Region, done: Done) => void = () => {},
+  settled?: Iterable<number>,
 ): boolean {
   let moved = false;
   const influence = new Influence();
-  const fruitless = new Set<number>();
+  const fruitless = new Set<number>(settled);
   const view = withPlayedTolerance(world);
   for (let quiet = 0; quiet < quietRounds && pace.canRun('region'); ) {
     const [operator] = balanceRegion({ ...roundOf(world, view, choose, influence), fruitless });
     const region = world.regions[(operator?.regionId ?? 0) - 1];
     const done = operator && region && run(world, pace, region, operator, 'region');
     if (operator === undefined || region === undefined || done === undefined) {
+      if (settled !== undefined && operator === undefined) break;
       quiet++;
       // Before it counts as done, every store gets all its tries.
-      if (!moved) fruitless.clear();
+      if (!moved && settled === undefined) fruitless.clear();
       continue;
     }
     influence.add(operator, region);

@@ -11,6 +11,7 @@ import { isLowSpace, isUp } from '../../engines/placement/store/state';
 import { assumedDiskBytes, copyBytesOn } from '../../model/description/data';
 import type { Description } from '../../model/description/describe';
 import { otherBytesOf } from '../../model/description/fill';
+import { heardStore } from './heard-store';
 import { type Held, hold, nothingHeld, type Size, usualSize } from './holdings';
 import { type Layout, regionMib } from './layout/regions';
 import { LimitRoom } from './limit-room';
@@ -141,11 +142,6 @@ export class World {
     if (store !== undefined) this.stores[place] = { ...store, ...part };
     this.changed.add(place);
     this.hear();
-  }
-
-  /** evict-leader-scheduler lists a store once, whoever has added it. */
-  keepLeadersOff(place: number, isPaused: boolean): void {
-    this.change(place, { pauseLeaderIn: isPaused });
   }
 
   /** Something else takes all free space of the store's disk, or gives it back. */
@@ -376,24 +372,7 @@ export class World {
     const silentSinceMs = this.silentSinceMs.get(place);
     const { peers, usedBytes } = this.momentOf(place);
     const availableBytes = store.capacityBytes === 0 ? 0 : Math.max(0, this.freeBytes(place));
-    return {
-      ...store,
-      lastHeartbeatMs: nowMs - (this.timeMs - (silentSinceMs ?? this.timeMs)),
-      // Leaders are balanced by number: a played one counts as one.
-      leaderCount: held.leaders,
-      leaderSizeMib: held.leaders * this.sizeMib,
-      regionCount: peers,
-      learnerCount: held.learners,
-      witnessCount: held.witnesses,
-      regionSizeMib: held.bytes * this.sizeMib,
-      usedBytes,
-      availableBytes,
-      averageAvailableBytes: availableBytes,
-      // What held the store up when the dump was made has passed.
-      isBusy: false,
-      pendingPeerCount: 0,
-      sendingSnapshots: 0,
-      receivingSnapshots: 0,
-    };
+    const lastHeartbeatMs = nowMs - (this.timeMs - (silentSinceMs ?? this.timeMs));
+    return heardStore(store, held, this.sizeMib, { lastHeartbeatMs, peers, usedBytes, availableBytes });
   }
 }

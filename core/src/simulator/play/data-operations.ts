@@ -32,7 +32,9 @@ export function changeData(stage: Stage, progress: Progress, change: DataChange)
     writes.merges.allow(pieces, nowMs + pd.cluster.view.config.schedule.splitMergeIntervalMs);
     progress.moves.push(...scatter(world, pd.pace, pd.choose, pieces));
     progress.endsMs = Math.max(nowMs, ...progress.moves.map(({ toMs }) => toMs));
-    progress.limit = pd.pace.limitOf(progress.moves);
+    // Empty Regions meet no limit.
+    if (pieces.some(({ bytes, regions }) => bytes > regions * 1024 ** 2))
+      progress.limit = pd.pace.limitOf(progress.moves);
     stage.ledger.recount();
     pd.reconsiderLeaders();
   }

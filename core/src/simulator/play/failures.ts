@@ -84,7 +84,7 @@ function* fullDisk(stage: Stage, fault: Fault, node: Node, place: number): Proce
   const isOver = () => !fault.nodes.has(node);
   world.fillDisk(place, true);
   stage.ledger.recount();
-  world.keepLeadersOff(place, true);
+  pd.keepLeadersOff(place, true, 'filled');
   pd.reconsider();
   yield { ...stage.after(pd.cluster.raftstore.storeHeartbeatMs), until: isOver };
   if (!isOver() && pd.evict(place, world.leadersOn(place)) > 0)
@@ -95,7 +95,7 @@ function* fullDisk(stage: Stage, fault: Fault, node: Node, place: number): Proce
     return disk.availableBytes > 0 && pd.cluster.diskReserve(disk) === undefined;
   };
   yield { until: () => isOver() || hasSpace() };
-  world.keepLeadersOff(place, false);
+  pd.keepLeadersOff(place, false, 'filled');
   pd.reconsiderLeaders();
   if (!isOver()) {
     faults.end(fault, [node], stage.nowMs);

@@ -74,7 +74,7 @@ export function* operating(stage: Stage, progress: Progress): Process {
   stage.pd.reloads -= raises;
   if (what === 'evictLeader') {
     const stores = stage.storesOf(nodes);
-    for (const { place } of stores) stage.world.keepLeadersOff(place, true);
+    for (const { place } of stores) stage.pd.keepLeadersOff(place, true);
     for (const { place } of stores) progress.leaders += yield* evicting(stage, place);
   }
   configure(stage, progress.operation);
@@ -208,7 +208,7 @@ function* restarting(stage: Stage, progress: Progress, node: Node): Process {
   if (!stage.members.has(node)) return;
   const place = stage.placeOf(node);
   if (place !== undefined) {
-    world.keepLeadersOff(place, true);
+    pd.keepLeadersOff(place, true);
     progress.leaders += yield* evicting(
       stage,
       place,
@@ -234,7 +234,7 @@ function* restarting(stage: Stage, progress: Progress, node: Node): Process {
     restartMs.process + (place === undefined ? 0 : world.momentOf(place).peers * restartMs.peer),
   );
   faults.end(fault, [node], stage.nowMs);
-  if (place !== undefined) world.keepLeadersOff(place, false);
+  if (place !== undefined) pd.keepLeadersOff(place, false);
   pd.reconsiderLeaders();
   stage.update();
   stage.note('restarted', operation, node.id);

@@ -1,5 +1,6 @@
 /** PD at work on virtual time: its checkers first, then its schedulers, as fast as the limits allow. */
 
+import { cached } from '../../base/collections/maps';
 import { randomStream } from '../../base/random/random';
 import { retelling } from '../../base/steps/steps';
 import type { Choose } from '../../engines/placement/choice';
@@ -36,8 +37,12 @@ export class Pd {
   reloads = 0;
   readonly choose: Choose;
   private areRegionsEven: boolean;
+  /** While only writes have made the stores uneven: the ids of those that have hardly changed. */
+  private settled: Set<number> | undefined;
   /** From when on there was time to move leaders; undefined while they are even. */
   private leadersSinceMs: number | undefined = 0;
+  /** By place: why a store takes no leaders. */
+  private readonly leadersOff = new Map<number, Set<string>>();
   private enlisted = 1;
 
   /** `cluster` has the settings in force. */
@@ -96,17 +101,36 @@ export class Pd {
   /** Stores or settings have changed, so that any Region may belong elsewhere. */
   reconsider(): void {
     this.patrol.survey();
-    this.areRegionsEven = false;
+    [this.areRegionsEven, this.settled] = [false, undefined];
     this.reconsiderLeaders();
   }
 
-  /** Stores have grown or shrunk. */
-  rebalance(): void {
+  /** The stores with these ids may have too much now. */
+  rebalance(storeIds: readonly number[]): void {
+    if (storeIds.length === 0) return;
+    if (this.areRegionsEven) this.settled = new Set(this.world.now.stores.map(({ id }) => id));
+    for (const id of storeIds) this.settled?.delete(id);
     this.areRegionsEven = false;
   }
 
   reconsiderLeaders(): void {
     this.leadersSinceMs ??= this.world.nowMs;
+  }
+
+  /** Each cause ends by itself. evict-leader-scheduler lists a store once, whoever has added it. */
+  keepLeadersOff(
+    place: number,
+    isPaused: boolean,
+    cause: 'evicted' | 'filled' | 'written' = 'evicted',
+  ): void {
+    const causes = cached(
+      this.leadersOff,
+      place,
+      () => new Set(this.world.now.stores[place]?.pauseLeaderIn ? ['evicted'] : []),
+    );
+    if (isPaused) causes.add(cause);
+    else causes.delete(cause);
+    this.world.change(place, { pauseLeaderIn: causes.size > 0 });
   }
 
   /** Moves up to `most` played leaders off a store; returns how many could go. */
@@ -123,11 +147,17 @@ export class Pd {
     world.renewLimits();
     this.enlisted = Math.max(this.enlisted, patrol.left);
     const isRepairing = yield* retelling(patrol.running(), (left) => 1 - left / this.enlisted);
-    if (isRepairing) this.areRegionsEven = false;
+    if (isRepairing) [this.areRegionsEven, this.settled] = [false, undefined];
     const mayBalance = (patrol.isIdle || this.hasNewStores) && !this.areRegionsEven && this.balancesRegions;
     const isBalancing =
       mayBalance &&
-      balanceRegions(world, pace, this.choose, (region, done) => this.tell(region, done, false));
+      balanceRegions(
+        world,
+        pace,
+        this.choose,
+        (region, done) => this.tell(region, done, false),
+        this.settled,
+      );
     if (isBalancing) patrol.retry();
     yield 1 - patrol.left / this.enlisted;
     if (isRepairing || isBalancing) this.reconsiderLeaders();

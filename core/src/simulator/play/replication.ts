@@ -16,6 +16,7 @@ import {
   commitGroups,
   type ReplicationState,
 } from '../../engines/raft/tikv/replication-mode';
+import type { Absences } from '../writes/catch-up';
 import type { Process } from './agenda';
 import type { Ledger } from './ledger';
 import type { Pd } from './pd';
@@ -67,6 +68,8 @@ export class Replication {
   constructor(
     private readonly pd: Pd,
     private readonly config: DrAutoSyncConfig,
+    /** Only where data is written. */
+    private readonly absences: Absences | undefined,
   ) {
     this.groups = commitGroups(
       new Map(pd.cluster.stores.map(({ store }) => [store.id, this.siteOf(store.id) || undefined])),
@@ -105,7 +108,11 @@ export class Replication {
       const isWaiting = (scenes.at(-1)?.unsynced ?? 0) > 0;
       if (before !== this.inStores.state || (isRepaired && isWaiting)) stage.update();
       const last = scenes.at(-1);
-      yield { atMs: this.dueMs, until: () => scenes.at(-1) !== last || hasRepaired() };
+      const returns = this.absences?.returns;
+      yield {
+        atMs: this.dueMs,
+        until: () => scenes.at(-1) !== last || hasRepaired() || this.absences?.returns !== returns,
+      };
     }
   }
 
@@ -158,12 +165,23 @@ export class Replication {
     return this.switchedMs + storeHeartbeatMs + regionHeartbeatMs;
   }
 
+  /** When the next store will have caught up; infinite where none is at it. */
+  private get caughtUpMs(): number {
+    const ends = [...(this.absences?.caughtUp.values() ?? [])].map(({ endsMs }) => endsMs);
+    return Math.min(...ends.filter((ms) => ms > this.pd.world.nowMs));
+  }
+
+  private hasCaughtUp(storeId: number): boolean {
+    const { world } = this.pd;
+    return world.isUp(storeId) && (this.absences?.behindUntilMs(world.place(storeId)) ?? 0) <= world.nowMs;
+  }
+
   /** PD only needs the Regions in some order without gaps, and simulated ones have no keys of their own. */
   private reports(): RegionInSync[] {
     const { regions, nowMs } = this.pd.world;
     const keyAt = (index: number) => (index % regions.length === 0 ? '' : String(index).padStart(8, '0'));
     return regions.map(({ leader, peers }, index) => {
-      const up = peers.filter((peer) => !isLearner(peer) && this.pd.world.isUp(peer.storeId));
+      const up = peers.filter((peer) => !isLearner(peer) && this.hasCaughtUp(peer.storeId));
       const isKnown = leader !== null && nowMs >= this.reportedMs;
       const agree = isKnown ? this.groupsOf(up.map(({ storeId }) => storeId)) >= 2 : undefined;
       return {
@@ -187,7 +205,7 @@ export class Replication {
       ),
       stateId === this.inStores.stateId ? never : this.switchedMs + cluster.raftstore.storeHeartbeatMs,
       state === 'async' ? this.asyncSinceMs + waitRecoverTimeoutMs + drTimes.lookMs : never,
-      state === 'sync_recover' ? this.reportedMs : never,
+      ...(state === 'sync_recover' ? [this.reportedMs, this.caughtUpMs] : []),
     ];
     return Math.min(...times.filter((ms) => hasMajority && ms > world.nowMs));
   }

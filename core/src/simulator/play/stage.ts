@@ -118,7 +118,8 @@ export class Stage {
     this.writing = writes && new WriteSteps(this, writes);
     this.gaps = new Gaps(cluster, seed);
     this.random = randomStream(seed, 'election');
-    this.replication = cluster.requests.drAutoSync && new Replication(this.pd, cluster.requests.drAutoSync);
+    this.replication =
+      cluster.requests.drAutoSync && new Replication(this.pd, cluster.requests.drAutoSync, writes?.absences);
   }
 
   get nowMs(): number {

@@ -12,6 +12,9 @@ import type { Stage } from './stage';
 /** Points of a series. Every event has one, and a scenario has at most 200. */
 const pointsMost = 500;
 
+/** A search for moves is costly, so a store is tried again once it has changed by one of these shares of its bytes. */
+const noticeable = { ofUsed: 0.1, ofFree: 0.02 };
+
 export class WriteSteps {
   /** The nodes whose disks the writes have filled. */
   readonly full = new Set<Node>();
@@ -20,6 +23,9 @@ export class WriteSteps {
   private readonly curve = new Curve<Omit<SeriesPoint, 'tMs'>>();
   /** The times that expectations name. */
   private readonly asked: ReadonlySet<unknown>;
+  /** By place: the bytes with which PD last tried a store. */
+  private readonly balancedBytes: number[];
+  private addedBytes = 0;
   private isStale = true;
   private isEvent = true;
 
@@ -29,6 +35,7 @@ export class WriteSteps {
   ) {
     const { pd, ledger } = stage;
     this.asked = new Set(stage.script.expectations.flatMap(({ at, fromMs }) => [at, fromMs]));
+    this.balancedBytes = stage.before.map(({ usedBytes }) => usedBytes);
     pd.listeners.add((_, done) => writes.noteMove(done));
     writes.pieces.listeners.push((parent, child) => {
       const lacks = ledger.inherit(child.id, parent.id);
@@ -44,7 +51,24 @@ export class WriteSteps {
     this.isStale = true;
     if (!this.writes.advance(this.conditions())) return;
     ledger.followWrites();
-    pd.rebalance();
+    pd.rebalance(this.unevenStores());
+  }
+
+  /** The ids of the stores that have grown noticeably since PD last tried them, and of all where space has returned. */
+  private unevenStores(): number[] {
+    const { world } = this.stage;
+    const isFreed = this.writes.garbage.addedBytes < this.addedBytes;
+    let hasShrunk = false;
+    const grown = world.now.stores.filter(({ usedBytes, availableBytes, capacityBytes }, place) => {
+      const free = capacityBytes > 0 ? availableBytes : Number.POSITIVE_INFINITY;
+      const change = usedBytes - (this.balancedBytes[place] ?? 0);
+      if (Math.abs(change) <= Math.min(noticeable.ofUsed * usedBytes, noticeable.ofFree * free)) return false;
+      this.balancedBytes[place] = usedBytes;
+      hasShrunk ||= change < 0 && isFreed;
+      return change > 0;
+    });
+    this.addedBytes = this.writes.garbage.addedBytes;
+    return (hasShrunk ? world.now.stores : grown).map(({ id }) => id);
   }
 
   /** The same before an event, which gets a point in the series. */
@@ -101,7 +125,7 @@ export class WriteSteps {
       hasChanged = true;
       if (isFull) full.add(node);
       else full.delete(node);
-      world.keepLeadersOff(place, isFull);
+      pd.keepLeadersOff(place, isFull, 'written');
     }
     if (!hasChanged) return;
     for (const { place } of stage.storesOf(full)) pd.evict(place, world.leadersOn(place));
@@ -111,7 +135,7 @@ export class WriteSteps {
 
   private conditions(): Conditions {
     const { stage } = this;
-    const { pd, faults } = stage;
+    const { pd, faults, replication } = stage;
     const scene = stage.scenes.at(-1);
     const hindered = new Map<number, Refusal>();
     const slowness = new Map<number, number>();
@@ -123,13 +147,12 @@ export class WriteSteps {
         else if (how.kind === 'slowDisk') slowness.set(place, how.factor);
       }
     }
-    const { writeShare } = pd.cluster.requests;
-    const waiting = writeShare > 0 ? (scene?.unsynced ?? 0) / writeShare : 0;
     return {
       cluster: pd.cluster,
-      served: scene === undefined ? 1 : stopsService(scene.service) ? 0 : (1 - scene.cutOff) * (1 - waiting),
+      served: scene === undefined ? 1 : stopsService(scene.service) ? 0 : 1 - scene.cutOff,
       isPdWorking: pd.hasMajority && !pd.cluster.view.config.schedule.haltScheduling,
       hindered,
+      blocks: replication && ((region, writing) => replication.blocks(region, writing)),
       slowness,
     };
   }

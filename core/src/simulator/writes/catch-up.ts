@@ -27,6 +27,8 @@ export interface CatchUpRates {
 export class Absences {
   /** By place. */
   readonly caughtUp = new Map<number, CatchUp>();
+  /** How often a store has returned. */
+  returns = 0;
   private readonly missed = new Map<number, Map<Piece, Missed>>();
 
   constructor(
@@ -71,6 +73,11 @@ export class Absences {
     );
   }
 
+  /** When a store has all that it missed; infinite while it is away. */
+  behindUntilMs(place: number): number {
+    return this.missed.has(place) ? Number.POSITIVE_INFINITY : (this.caughtUp.get(place)?.endsMs ?? 0);
+  }
+
   /** Notes which stores have gone, and lets those catch up that are back. Returns the latter by place. */
   follow(ratesOf: (place: number) => CatchUpRates): number[] {
     const returned: number[] = [];
@@ -83,6 +90,7 @@ export class Absences {
         this.catchUp(place, ratesOf(place));
         this.missed.delete(place);
         returned.push(place);
+        this.returns++;
       }
     }
     return returned;

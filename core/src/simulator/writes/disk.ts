@@ -37,6 +37,7 @@ export class Disk {
   private readonly reserveBytes: number | undefined;
   /** Bytes of its Regions that the store had no room for: it lags behind the others. */
   private refusedBytes = 0;
+  private readonly atStart: { readonly bytes: number; readonly logBytes: number };
   private wantedBytes = Number.POSITIVE_INFINITY;
 
   constructor(
@@ -49,6 +50,10 @@ export class Disk {
     const { diskBytesPerSecond, iops = Number.POSITIVE_INFINITY } =
       cluster.hardware.get(node?.id ?? '') ?? {};
     const { disk } = cluster.stores[place] ?? {};
+    this.atStart = {
+      bytes: world.copiesBytesOn(place),
+      logBytes: costs.raftLogBytes(world.momentOf(place).peers),
+    };
     this.isTikv = node?.role === 'tikv';
     this.cores = (node?.role === 'tikv' ? coresOf(cluster, node) : undefined) ?? Number.POSITIVE_INFINITY;
     this.compaction = new Compaction(costs.backlog);
@@ -76,12 +81,19 @@ export class Disk {
       : 1 - world.freeBytes(place) / world.capacityOf(place);
   }
 
+  /** Empty Regions have no log, so it grows by no more than the data. */
+  private get logBytes(): number {
+    const { world, place, costs, atStart } = this;
+    const grown = Math.max(0, world.copiesBytesOn(place) - atStart.bytes) / costs.diskPerByte;
+    return Math.min(costs.raftLogBytes(world.momentOf(place).peers), atStart.logBytes + grown);
+  }
+
   /** Counts what is on the disk besides the copies. `missedBytes`: of these, what the store has missed while away. */
   measure(missedBytes: number): void {
     const { world, place, costs, reserveBytes = 0 } = this;
     const files =
       this.isTikv && costs.countsLog && world.peersOn(place) > 0
-        ? costs.raftLogBytes(world.momentOf(place).peers) + reserveBytes * placeholderShare
+        ? this.logBytes + reserveBytes * placeholderShare
         : 0;
     world.extraBytes[place] = files - missedBytes;
     const wanted = world.momentOf(place).usedBytes;

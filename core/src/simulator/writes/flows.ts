@@ -9,7 +9,7 @@ import { sum } from '../../model/sizing/intervals';
 import type { World } from '../pd/world';
 import type { Costs } from './costs';
 import type { Piece, Range } from './pieces';
-import { type Hindered, type Spread, spreadOf } from './spread';
+import { type Obstacles, type Spread, spreadOf } from './spread';
 import type { Stream } from './streams';
 
 /** All in bytes a second, one copy before compression. */
@@ -30,10 +30,9 @@ export interface Flows {
   readonly topPlace: number;
 }
 
-export interface Limits {
+export interface Limits extends Obstacles {
   /** The share of the requests that reach TiKV at all. */
   readonly served: number;
-  readonly hindered: Hindered;
   /** By place: the cores that are left for writes. */
   readonly cores: (place: number) => number;
   /** The share of so many bytes a second that a store's flow control lets through. */
@@ -55,7 +54,7 @@ export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, 
     const targets = stream.targets.map(({ range, share }) => ({
       range,
       share,
-      spread: cached(spreads[byKeys ? 0 : 1], range, () => spreadOf(world, range, byKeys, limits.hindered)),
+      spread: cached(spreads[byKeys ? 0 : 1], range, () => spreadOf(world, range, byKeys, limits)),
     }));
     return [{ stream, targets, rate: stream.offered }];
   });

@@ -94,7 +94,8 @@ export class Garbage {
       this.resize(range, -freed);
       range.deadBytes = Math.max(0, range.deadBytes - freed);
       removal.bytes = range.bytes < 1 ? 0 : removal.bytes - freed;
-      this.merges.allow(range.pieces, nowMs);
+      // Deleted rows go bit by bit, and PD merges meanwhile.
+      this.merges.allow(range.pieces, perMs === Number.POSITIVE_INFINITY ? nowMs : sinceMs);
       if (removal.bytes < 1 && range.part.isRows)
         this.freed.push({ table: range.part.table ?? '', tMs: nowMs });
     }

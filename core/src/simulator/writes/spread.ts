@@ -1,6 +1,6 @@
 /** Which stores the writes into a key range reach. */
 
-import { isLearner } from '../../engines/placement/model/region';
+import { isLearner, type Region } from '../../engines/placement/model/region';
 import type { World } from '../pd/world';
 import { everywhere } from './parts';
 import type { Piece, Range } from './pieces';
@@ -9,6 +9,14 @@ import type { Piece, Range } from './pieces';
 export type Hindered = ReadonlyMap<number, Refusal>;
 
 export type Refusal = 'disk-space' | 'unavailable';
+
+/** With DR auto-sync: whether a Region waits for a site. `writing`: the ids of the stores whose voters can write. */
+export type Blocks = ((region: Region, writing: readonly number[]) => boolean) | undefined;
+
+export interface Obstacles {
+  readonly hindered: Hindered;
+  readonly blocks: Blocks;
+}
 
 export interface Spread {
   /** The pieces that take writes, and the share of each. The shares add up to 1. */
@@ -26,11 +34,12 @@ export interface Spread {
 }
 
 /** `byKeys`: the writes go where new keys go, and not evenly over the data. */
-export function spreadOf(world: World, range: Range, byKeys: boolean, hindered: Hindered): Spread {
+export function spreadOf(world: World, range: Range, byKeys: boolean, obstacles: Obstacles): Spread {
   const [leads, copies] = [new Float64Array(world.alive.length), new Float64Array(world.alive.length)];
   const pieces: Piece[] = [];
   const shares: number[] = [];
-  const isWhole = hindered.size === 0;
+  const isWhole =
+    obstacles.hindered.size === 0 && (obstacles.blocks === undefined || !world.alive.includes(0));
   let [all, open, full, top] = [0, 0, 0, 0];
   let topPiece: Piece | undefined;
   for (const piece of range.pieces) {
@@ -39,7 +48,7 @@ export function spreadOf(world: World, range: Range, byKeys: boolean, hindered: 
     if (!(share > 0) || region === undefined) continue;
     all += share;
     const refusal =
-      region.leader === null ? 'unavailable' : isWhole ? undefined : refusalOf(world, piece, hindered);
+      region.leader === null ? 'unavailable' : isWhole ? undefined : refusalOf(world, region, obstacles);
     if (refusal === 'disk-space') full += share;
     if (refusal !== undefined) continue;
     open += share;
@@ -53,10 +62,11 @@ export function spreadOf(world: World, range: Range, byKeys: boolean, hindered: 
     const each = share / (piece.tails > 0 && piece.tails < everywhere ? 1 : Math.max(1, piece.regions));
     if (each > top) [top, topPiece] = [each, piece];
   }
+  for (let at = 0; at < shares.length; at++) shares[at] = (shares[at] ?? 0) / open;
   const scale = (share: number) => share / (open || 1);
   return {
     pieces,
-    shares: shares.map(scale),
+    shares,
     leads: leads.map(scale),
     copies: copies.map(scale),
     open: open / (all || 1),
@@ -67,11 +77,17 @@ export function spreadOf(world: World, range: Range, byKeys: boolean, hindered: 
 }
 
 /** A write needs a majority of the voters. A leader that cannot write hands over to one of them. */
-function refusalOf(world: World, { id }: Piece, hindered: Hindered) {
-  const voters = (world.regions[id - 1]?.peers ?? []).filter((peer) => !isLearner(peer));
-  const up = voters
-    .filter(({ storeId }) => world.isUp(storeId))
-    .map(({ storeId }) => hindered.get(world.place(storeId)));
-  if (up.filter((cause) => cause === undefined).length * 2 > voters.length) return undefined;
-  return up.includes('disk-space') ? 'disk-space' : 'unavailable';
+function refusalOf(world: World, region: Region, { hindered, blocks }: Obstacles): Refusal | undefined {
+  const writing: number[] = [];
+  let [voters, hasFull] = [0, false];
+  for (const peer of region.peers) {
+    if (isLearner(peer)) continue;
+    voters++;
+    if (!world.isUp(peer.storeId)) continue;
+    const cause = hindered.get(world.place(peer.storeId));
+    if (cause === undefined) writing.push(peer.storeId);
+    hasFull ||= cause === 'disk-space';
+  }
+  if (writing.length * 2 > voters && !blocks?.(region, writing)) return undefined;
+  return hasFull ? 'disk-space' : 'unavailable';
 }

@@ -16,7 +16,7 @@ import { Merges } from './merges';
 import { partsOf } from './parts';
 import { Pieces } from './pieces';
 import { WriteRecord } from './record';
-import type { Hindered } from './spread';
+import type { Blocks, Hindered } from './spread';
 import { type Load, loadStreams, noReads, planStreams } from './streams';
 
 export interface Writing {
@@ -39,10 +39,12 @@ export interface Conditions {
   /** By place: stores that a failure keeps from writing, and how many times slower the disks of others are. */
   readonly hindered: Hindered;
   readonly slowness: ReadonlyMap<number, number>;
+  readonly blocks: Blocks;
 }
 
-/** A step is at most this part of the whole time, and brings a disk that nears a limit at least this share of its size. */
-const steps = { least: 200, diskShare: 0.001 };
+/** A step is at most this part of the whole time, and brings a disk that nears a limit at least this share of its size.
+ * Rising keys add at most this share to a store's data. */
+const steps = { least: 200, diskShare: 0.001, storeShare: 0.05 };
 
 export class Writes {
   readonly costs: Costs;
@@ -107,7 +109,7 @@ export class Writes {
     return Math.max(0, ...ends.filter(Number.isFinite));
   }
 
-  /** Whether the pieces hold what was there, plus what was inserted, less what was freed; and the stores hold the pieces. */
+  /** Whether all that was accepted has landed; the pieces hold what was there, plus what was inserted, less what was freed; and the stores hold the pieces. */
   get isConserved(): boolean {
     const { world, pieces } = this;
     const all = pieces.ranges.flatMap((range) => range.pieces);
@@ -205,10 +207,14 @@ export class Writes {
       disk.load(slowness.get(disk.place) ?? 1, plan.reads.diskBytesPerSecond * readsOf(disk.place));
       if (disk.isFull) hindered.set(disk.place, 'disk-space');
     }
-    for (const piece of this.flows?.pieces ?? []) [piece.inserts, piece.updates] = [0, 0];
+    for (const piece of this.flows?.pieces ?? []) {
+      piece.inserts = 0;
+      piece.updates = 0;
+    }
     const flows = flowsOf(world, streams, costs, {
       served,
       hindered,
+      blocks: conditions.blocks,
       cores: (place) => {
         const cores = disks[place]?.cores ?? Number.POSITIVE_INFINITY;
         // Where reads alone take all cores, writes still get their turn.
@@ -223,13 +229,17 @@ export class Writes {
     }
     this.flows = flows;
     this.lastMs = nowMs;
+    const leftSeconds = ((untilMs ?? nowMs) - nowMs) / 1000;
     const isChanging = streams.length > 0;
     this.nextMs = Math.min(
       nowMs +
         Math.ceil(
           Math.max(
             100,
-            Math.min(longestMs, isChanging ? 1000 * this.secondsToChange(flows, cluster) : longestMs),
+            Math.min(
+              longestMs,
+              isChanging ? 1000 * this.secondsToChange(flows, cluster, leftSeconds) : longestMs,
+            ),
           ),
         ),
       ...loads.map(({ toMs }) => toMs),
@@ -240,9 +250,9 @@ export class Writes {
   }
 
   /** Until a piece has to be split, a disk reaches a limit, or flow control sets in. */
-  private secondsToChange(flows: Flows, { view }: Description): number {
+  private secondsToChange(flows: Flows, { view }: Description, leftSeconds: number): number {
     const { world, pieces } = this;
-    const { quantumBytes } = pieces;
+    const tailBytes = this.tailBytes(flows, view.config.schedule.lowSpaceRatio, leftSeconds);
     let [seconds, inserts, all] = [Number.POSITIVE_INFINITY, 0, 0];
     for (const piece of flows.pieces) {
       inserts += piece.inserts;
@@ -250,7 +260,7 @@ export class Writes {
       const { splitBytes } = piece.range;
       // Few Regions with many inserts have to be followed split by split.
       const step =
-        piece.tails === 1 ? Math.max(quantumBytes, splitBytes) : Math.max(piece.bytes, splitBytes) / 2;
+        piece.tails === 1 ? Math.max(tailBytes, splitBytes) : Math.max(piece.bytes, splitBytes) / 2;
       seconds = Math.min(seconds, step / piece.inserts);
     }
     for (const disk of this.disks) {
@@ -271,6 +281,21 @@ export class Writes {
       );
     }
     return seconds;
+  }
+
+  /**
+   * What rising keys may leave on their stores in one step, before PD spreads it. It is less near a limit and near the
+   * end, where it would show as a store that is too full.
+   */
+  private tailBytes({ copies, accepted }: Flows, lowSpaceRatio: number, leftSeconds: number): number {
+    const { world, pieces } = this;
+    let most = Number.POSITIVE_INFINITY;
+    for (const { place, roomBytes } of this.disks) {
+      if (!copies[place]) continue;
+      const room = Math.min(roomBytes, (lowSpaceRatio - world.usedShare(place)) * world.capacityOf(place));
+      most = Math.min(most, steps.storeShare * world.momentOf(place).usedBytes, room / 4);
+    }
+    return Math.max(pieces.quantumBytes, Math.min(most / pieces.onDisk(1), (accepted * leftSeconds) / 2));
   }
 
   private lifeMs({ gcLifeMs }: Description): number {
