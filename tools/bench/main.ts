@@ -24,6 +24,7 @@ import { measureReturns, measureScenarios, measureZoneFailure } from './simulati
 import { measureLenses } from './sizing';
 import { measureSteady } from './steady';
 import { measureMatrix } from './survival';
+import { measureWrites } from './writes';
 
 interface Measurement {
   readonly name: string;
@@ -60,6 +61,7 @@ async function main(words: readonly string[]): Promise<void> {
     { name: 'simulation zone', run: async () => measureZoneFailure() },
     { name: 'simulation returns', run: async () => measureReturns() },
     { name: 'simulation', run: async () => [...measureScenarios(), ...(await measureFirstFrame())] },
+    { name: 'writes', run: async () => measureWrites() },
     { name: 'exactness', run: async () => measureExactness() },
     { name: 'inputs', run: async () => measureInputs() },
     { name: 'raft', run: async () => measureRaft() },

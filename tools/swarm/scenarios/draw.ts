@@ -2,9 +2,13 @@
 
 import { type RandomStream, randomStream } from '#core/base/random/random';
 import type { InputFile } from '#core/service/analysis/files';
+import { drawWrites } from './draw-writes';
 
 export interface Drawn {
   readonly files: readonly InputFile[];
+  readonly replicas: number;
+  /** Only where data is written: when the events are, and the bytes on a disk for each byte of a copy. */
+  readonly writes: { readonly eventsMs: readonly number[]; readonly diskPerByte: number } | undefined;
   /** Of all Regions together, at the start. */
   readonly peers: number;
   /** The highest store limit that is ever in force. */
@@ -33,6 +37,7 @@ const settings = [
   'leader-schedule-limit: 0',
 ];
 
+/** Every fourth seed writes data. */
 export function drawScenario(seed: number): Drawn {
   const random = randomStream(seed, 'scenario');
   const zones = Array.from({ length: 3 + random.below(2) }, (_, at) => at + 1);
@@ -45,30 +50,37 @@ export function drawScenario(seed: number): Drawn {
     `  - { host: 10.0.${host}, config: { server.labels: { zone: z${host[0]}, host: h${host} } } }`;
   const servers = [1, 2, 3].map((zone) => `  - host: 10.0.${zone}.1`);
   const regions = 100 + random.below(300);
-  const events = drawEvents(random, hosts);
+  const writes = seed % 4 === 0 ? drawWrites(random, regions) : undefined;
+  const events = drawEvents(random, hosts, writes?.event);
   const texts = {
     'topology.yaml': [
-      `server_configs: { pd: { replication: { location-labels: [zone, host], max-replicas: ${replicas}, isolation-level: ${isolation} } } }`,
+      `server_configs: { ${writes?.config ?? ''}pd: { replication: { location-labels: [zone, host], max-replicas: ${replicas}, isolation-level: ${isolation} } } }`,
       ...['pd_servers:', ...servers, 'tidb_servers:', ...servers, 'tikv_servers:', ...hosts.map(store)],
+      ...(writes?.servers ?? []),
     ],
-    'topology.plan.yaml': ['hardware: { tikv: { disk: 50 GB } }'],
+    'topology.plan.yaml': writes?.plan ?? ['hardware: { tikv: { disk: 50 GB } }'],
     'more.yaml': ['tikv_servers:', store(`${1 + random.below(5)}.9`)],
     [scenarioPath]: [
       'topology: topology.yaml',
       `seed: ${seed}`,
-      `state: { fill: ${10 + random.below(35)} %, regions: ${regions} }`,
+      ...(writes?.script ?? [`state: { fill: ${10 + random.below(35)} %, regions: ${regions} }`]),
       'events:',
       ...events,
     ],
   };
   return {
     files: Object.entries(texts).map(([path, lines]) => ({ path, text: `${lines.join('\n')}\n` })),
+    replicas,
+    writes: writes && {
+      eventsMs: events.map((event) => 1000 * Number(/\d+/.exec(event)?.[0])),
+      diskPerByte: writes.diskPerByte,
+    },
     peers: regions * replicas,
     peersPerMinute: events.some((event) => event.includes('store-limit: 60')) ? 60 : 15,
   };
 }
 
-function drawEvents(random: RandomStream, hosts: readonly string[]): string[] {
+function drawEvents(random: RandomStream, hosts: readonly string[], dataEvent?: () => string): string[] {
   const pick = <T>(all: readonly T[]) => all[random.below(all.length)];
   let failed: string[] = [];
   let hasGrown = false;
@@ -90,10 +102,17 @@ function drawEvents(random: RandomStream, hosts: readonly string[]): string[] {
       return event;
     },
   ];
+  const recover = () => {
+    const lost = hosts.filter(
+      (host) => failed.includes(`host=h${host}`) || failed.includes(`zone=z${host[0]}`),
+    );
+    return `do: recover, store: "${(lost.length > 0 ? lost : [pick(hosts)]).map((host) => `10.0.${host}:20160`).join()}"`;
+  };
+  const all = dataEvent === undefined ? draws : [...draws, recover, ...draws.map(() => dataEvent)];
   let seconds = 0;
-  return Array.from({ length: 1 + random.below(6) }, () => {
+  return Array.from({ length: 1 + random.below(dataEvent === undefined ? 6 : 10) }, () => {
     const heals = failed.length > 0 && random.below(3) === 0;
-    const event = heals ? `heal: "${failed.join()}"` : (pick(draws)?.() ?? 'do: restart');
+    const event = heals ? `heal: "${failed.join()}"` : (pick(all)?.() ?? 'do: restart');
     if (heals) failed = [];
     const line = `  - { at: ${seconds} s, ${event} }`;
     seconds += pick([0, 5, 60, 400, 1900, 20_000]) ?? 0;

@@ -3,12 +3,14 @@
 import type { SimulateResult } from '#core/model/results/results';
 import { simulateScenario } from '#core/service/analysis/simulate';
 import { type Drawn, drawScenario, scenarioPath } from './draw';
+import { writtenInvariants } from './written';
 
 type Invariant = (result: SimulateResult, drawn: Drawn) => boolean;
 
 const sum = (values: readonly number[]) => values.reduce((all, value) => all + value, 0);
 
-const invariants: Readonly<Record<string, Invariant>> = {
+/** Where the data stays as it is. */
+const unwrittenInvariants: Readonly<Record<string, Invariant>> = {
   'peers are conserved': ({ stores }, { peers }) => sum(stores.map(({ after }) => after.peers)) === peers,
   'bytes are conserved': ({ stores }) =>
     Math.abs(sum(stores.map(({ before, after }) => after.usedBytes - before.usedBytes))) < 1,
@@ -33,14 +35,17 @@ const invariants: Readonly<Record<string, Invariant>> = {
       ),
     );
   },
+  'service is back once all has healed': ({ healsMs, client }) =>
+    healsMs === undefined || client.errors.at(-1)?.share === 0,
+};
+
+const invariants: Readonly<Record<string, Invariant>> = {
   'curves run forward, between 0 and 1': ({ unavailable, client }) =>
     [unavailable, client.errors].every((points) =>
       points.every(({ tMs, share }, at) => tMs > (points[at - 1]?.tMs ?? -1) && share >= 0 && share <= 1),
     ),
   'ranges are in order': ({ client: { recoveredMs: range } }) =>
     range === null || (range.low <= range.mid && range.mid <= range.high),
-  'service is back once all has healed': ({ healsMs, client }) =>
-    healsMs === undefined || client.errors.at(-1)?.share === 0,
   'the play comes to rest': ({ horizonMs }) => horizonMs < 7 * 86_400_000,
   'the verdict has words': ({ verdict }) =>
     verdict.sentence !== '' && !/NaN|undefined|∞|\{/.test(verdict.sentence),
@@ -52,9 +57,15 @@ export function violationsOf(seed: number): string[] {
   const play = () => simulateScenario(drawn.files, { scenario: scenarioPath, language: 'en' });
   const answer = play();
   if (!answer.ok) return [`it can be played: ${JSON.stringify(answer.problem.args)}`];
-  const broken = Object.entries(invariants).flatMap(([name, holds]) =>
-    holds(answer.result, drawn) ? [] : [name],
-  );
+  const { result } = answer;
+  const brokenOf = <T>(all: Readonly<Record<string, (result: T, drawn: Drawn) => boolean>>, judged: T) =>
+    Object.entries(all).flatMap(([name, holds]) => (holds(judged, drawn) ? [] : [name]));
+  const { series, writes, splits = 0, merges = 0 } = result;
+  const broken = [
+    ...brokenOf(invariants, result),
+    ...(drawn.writes === undefined ? brokenOf(unwrittenInvariants, result) : []),
+    ...(series && writes ? brokenOf(writtenInvariants, { ...result, series, writes, splits, merges }) : []),
+  ];
   return JSON.stringify(play()) === JSON.stringify(answer)
     ? broken
     : [...broken, 'the same seed gives the same bytes'];
