@@ -1,0 +1,89 @@
+/** What pasted output, a schema or a running cluster says. Each source gives a part; what it does not say is absent. */
+
+import type { Message } from '../../base/messages/message';
+import type { Role } from '../cluster/cluster';
+import type { DumpKind } from '../formats/pd/kind';
+
+export interface Inventory {
+  /** As TiUP or Kubernetes knows the cluster. */
+  readonly name?: string;
+  /** Present where the nodes are Pods; empty where their namespace is not known. */
+  readonly namespace?: string;
+  /** Of TiDB, with its `v`. */
+  readonly version?: string;
+  readonly hasTls?: boolean;
+  readonly nodes?: readonly ImportedNode[];
+  /** The labels of Kubernetes Nodes, by their names. */
+  readonly machines?: ReadonlyMap<string, Labels>;
+  readonly tables?: readonly ImportedTable[];
+  /** Files for `state/`, as pd-ctl prints them. */
+  readonly dumps?: readonly ImportedDump[];
+  readonly measured?: readonly Measurement[];
+  readonly warnings?: readonly Message[];
+}
+
+export type Labels = Readonly<Record<string, string>>;
+
+export interface ImportedNode {
+  readonly component: Role;
+  /** `HOST:PORT` as the source has it, or the name of a Pod. TiFlash may go by its port 9000 or 3930. */
+  readonly address: string;
+  /** Its other ports, by TiUP's keys, such as `status_port`. */
+  readonly ports?: Readonly<Record<string, number>>;
+  /** Of a PD member. */
+  readonly name?: string;
+  readonly tiflashMode?: 'write' | 'compute';
+  /** The Kubernetes Node of a Pod. */
+  readonly machine?: string;
+  readonly labels?: Labels;
+  /** In the source's own word: `Up`, `Pending Offline`, `CrashLoopBackOff`. */
+  readonly state?: string;
+  readonly dataDir?: string;
+  readonly deployDir?: string;
+  /** Logical cores, and bytes. */
+  readonly cores?: number;
+  readonly memoryBytes?: number;
+  /** The size of its data disk. */
+  readonly diskBytes?: number;
+  /** All disks of its machine, where nothing marks the data disk. */
+  readonly disks?: readonly { readonly path: string; readonly bytes: number }[];
+}
+
+export interface ImportedTable {
+  /** `database.table` where the source names the database. */
+  readonly name: string;
+  readonly rows?: number;
+  readonly rowBytes?: number;
+  /** Data and indexes, as the source reports them. */
+  readonly dataBytes?: number;
+  /** Secondary indexes. */
+  readonly indexes?: number;
+  /** A word of the plan's `workload.tables[].primary`. */
+  readonly primary?: string;
+  readonly clustered?: boolean;
+  readonly partitions?: number;
+  /** Who counted the bytes: InnoDB counts pages, and TiDB's statistics count values. */
+  readonly countedBy?: 'innodb' | 'tidb';
+}
+
+export interface ImportedDump {
+  readonly kind: DumpKind;
+  /** JSON. A list of Regions comes in parts, to be written one after another. */
+  readonly text: string | Iterable<string>;
+}
+
+/** A value for the plan. */
+export interface Measurement {
+  /** Its path in the plan, such as `workload.qps`. */
+  readonly key: string;
+  /** As the plan writes it, with its unit. */
+  readonly value: string;
+  /** Where it is from and when, for the comment beside it. */
+  readonly source: Message;
+}
+
+/** Undefined where the text is not of this kind. A text that is of it and breaks off is a problem; `line` is from 1. */
+export type Read =
+  | { readonly ok: true; readonly parts: readonly Inventory[] }
+  | { readonly ok: false; readonly problem: Message; readonly line?: number }
+  | undefined;
