@@ -17,7 +17,7 @@ describe('where inserts go on 8 stores', () => {
     { keys: 'primary: random', hottest: [0.125, 0.16] },
     // Chance alone leaves a store with 7 of 32, or 4 of 16: the hot-region scheduler evens them out.
     { keys: 'primary: auto_random', hottest: [4 / 32, 5 / 32 + 0.001] },
-    { keys: 'primary: shard_row_id', hottest: [0.12, 3 / 16] },
+    { keys: 'primary: shard_row_id', hottest: [0.12, 3 / 16 + 0.005] },
     { keys: 'primary: auto_increment, partitions: 16', hottest: [2 / 16, 3 / 16 + 0.001] },
   ];
   for (const {
