@@ -140,7 +140,7 @@ function figuresWithWrites(
   const isDisturbed = hasFailure || operations.length > 0;
   return [
     figure(messages.downtime, isDisturbed ? downtimeValue(result, language) : undefined),
-    figure(messages.dataLost, loss.status && loss),
+    figure(messages.dataLost, loss.status || result.recovery ? loss : undefined),
     accepted,
     figure(messages.repair, hasFailure ? repairValue(result, language) : undefined),
     figure(

@@ -1,13 +1,34 @@
 /** Writes on the stage: they follow its failures, and PD and the record follow them. */
 
 import type { Node } from '../../model/description/nodes';
+import type { Service } from '../../model/results/results';
 import { stopsService } from '../../model/results/state';
 import type { SeriesPoint } from '../../model/results/writes-result';
+import type { Moment, World } from '../pd/world';
 import type { Refusal } from '../writes/spread';
 import type { Conditions, Writes } from '../writes/writes';
 import { Curve } from './curve';
+import type { Faults } from './faults';
 import { spoilsWrites } from './hindrance';
-import type { Stage } from './stage';
+import type { Ledger } from './ledger';
+import type { Pd } from './pd';
+import type { Replication } from './replication';
+import type { Script } from './script/script';
+
+/** What writes need of the stage that owns them. */
+interface Surroundings {
+  readonly script: Script;
+  readonly pd: Pd;
+  readonly world: World;
+  readonly ledger: Ledger;
+  readonly faults: Faults;
+  readonly replication: Replication | undefined;
+  readonly before: readonly Moment[];
+  readonly scenes: readonly { readonly service: Service; readonly cutOff: number }[];
+  readonly nowMs: number;
+  storesOf(nodes: Iterable<Node>): { readonly place: number }[];
+  update(): void;
+}
 
 /** Points of a series. Every event has one, and a scenario has at most 200. */
 const pointsMost = 500;
@@ -30,7 +51,7 @@ export class WriteSteps {
   private isEvent = true;
 
   constructor(
-    private readonly stage: Stage,
+    private readonly stage: Surroundings,
     readonly writes: Writes,
   ) {
     const { pd, ledger } = stage;
