@@ -1,6 +1,5 @@
-import type { Table } from '../../input/formats/plan/plan';
 import { sum } from './intervals';
-import { isClustered } from './table-bytes';
+import { isClustered, type TableKey } from './table-bytes';
 import type { SizedTable } from './table-regions';
 
 export interface HotTable extends SizedTable {
@@ -26,7 +25,7 @@ export function hotTables(tables: readonly SizedTable[]): HotTable[] {
  * primary key, rows are stored by _tidb_rowid, which rises whatever the primary key is. AUTO_RANDOM has 5 shard bits by
  * default; for SHARD_ROW_ID_BITS, 4 are assumed.
  */
-export function shardsOf(table: Table): number | undefined {
+export function shardsOf(table: TableKey): number | undefined {
   const primary = table.primary?.value;
   if (!isClustered(table)) return primary === 'shard_row_id' ? 16 : 1;
   if (primary === 'auto_random') return 32;

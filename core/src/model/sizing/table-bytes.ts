@@ -5,8 +5,14 @@ import { add, times } from './intervals';
 /** An entry of an index: a key of 19 bytes, a column, the handle, the version. Bounds are of the column. */
 export const indexEntryBytes: Interval = { low: 28, mid: 45, high: 80 };
 
+/** What decides where the rows of a table go. */
+export interface TableKey {
+  readonly primary?: { readonly value: string };
+  readonly clustered?: { readonly value: boolean };
+}
+
 /** AUTO_RANDOM needs a clustered primary key, SHARD_ROW_ID_BITS one that is not. Source: TiDB documentation, clustered-indexes. */
-export function isClustered({ primary, clustered }: Table): boolean {
+export function isClustered({ primary, clustered }: TableKey): boolean {
   if (primary?.value === 'shard_row_id') return false;
   return primary?.value === 'auto_random' || (clustered?.value ?? true);
 }
