@@ -160,6 +160,7 @@ storage.block-cache.capacity。',
 /** Where a value comes from, as a derivation says it. */
 export const sources = {
   plan: { en: 'plan', 'zh-cn': '规划文件' },
+  converted: { en: 'plan, with an assumed factor', 'zh-cn': '规划文件，按假设的系数换算' },
   topology: { en: 'topology', 'zh-cn': '拓扑' },
   counted: { en: 'counted by PD', 'zh-cn': 'PD 统计' },
   measured: { en: 'measured (plan: observed)', 'zh-cn': '实测（规划文件 observed）' },

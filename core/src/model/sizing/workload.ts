@@ -3,6 +3,7 @@
 import { type Message, message, type Template } from '../../base/messages/message';
 import { exactly, type Interval } from '../../base/units/quantity';
 import type { GivenValue } from '../../engines/formula/sheet';
+import { dataPerDiskByte, otherSizes } from '../../input/formats/plan/other-sizes';
 import type { Plan, Planned } from '../../input/formats/plan/plan';
 import { assumed, sources } from './assumptions';
 import { add, times } from './intervals';
@@ -80,7 +81,10 @@ function dataOf(
     return { value: exactly(dataBytes), source: sources.counted, said: assumed.dataCounted };
   }
   if (plan?.workload.data !== undefined) {
-    return { value: plan.workload.data.value, source: sources.plan, said: assumed.indexesIncluded };
+    const { data, dataFrom } = plan.workload;
+    return dataFrom === undefined
+      ? { value: data.value, source: sources.plan, said: assumed.indexesIncluded }
+      : { value: data.value, source: sources.converted, said: otherSizes[dataFrom].assumption };
   }
   const sizes = plan?.workload.tables.map(tableBytes) ?? [];
   if (sizes.length > 0 && sizes.every((size) => size !== undefined)) {
@@ -91,9 +95,7 @@ function dataOf(
     return { value, source: sourceOf(regions), said: assumed.dataFromRegions };
   }
   if (usedBytes === undefined) return undefined;
-  // Compression and amplification of the physical profile; only the wide bounds are honest here.
-  const perByte = { low: 1 / (0.52 * 1.4), mid: 1 / (0.4 * 1.11), high: 1 / 0.33 };
-  const value = times(times(usedBytes.value, exactly(1 / copies)), perByte);
+  const value = times(times(usedBytes.value, exactly(1 / copies)), dataPerDiskByte);
   return { value, source: sourceOf(usedBytes), said: assumed.dataFromUse };
 }
 

@@ -2,6 +2,7 @@
 
 import { sizedRoles } from '../../base/facts/hardware';
 import type { Cluster } from '../../input/cluster/cluster';
+import { otherSizeKeys } from '../../input/formats/plan/other-sizes';
 import type { Plan, Table } from '../../input/formats/plan/plan';
 import { meanConnectionLimit } from '../../model/sizing/connections';
 import { isClustered } from '../../model/sizing/table-bytes';
@@ -15,7 +16,13 @@ export function idlePairs(cluster: Cluster, plan: Plan): IdleKey[] {
     (role) => role !== 'tiflash' || cluster.instances.some((one) => one.role === role),
   );
   const unpriced = roles.find((role) => !prices.nodes.has(role));
+  const dataKey = workload.dataFrom ?? 'data';
   const outranked: readonly Row[] = [
+    [
+      workload.data !== undefined,
+      otherSizeKeys.filter((key) => key !== dataKey).map((key) => `workload.${key}`),
+      `workload.${dataKey}`,
+    ],
     [workload.statements !== undefined, ['workload.reads'], 'workload.statements'],
     [
       sizedRoles.every((role) => prices.nodes.has(role)),

@@ -34,6 +34,9 @@ const cost: Part = ['total.cost', { en: '{text} for all nodes', 'zh-cn': '全部
 /** By key as the rows of a plan have it; a section speaks for the keys below it that are not here. */
 const parts: Readonly<Record<string, readonly Part[]>> = {
   'workload.data': [copies, onDisk, eachStore, regions],
+  'workload.innodbSize': [copies, onDisk, eachStore, regions],
+  'workload.exportSize': [copies, onDisk, eachStore, regions],
+  'workload.sizeOnDisk': [copies, onDisk, eachStore, regions],
   'workload.qps': [tidbCount, tidbUse, tikvUse, timestamps],
   'workload.reads': [tidbUse, tikvUse],
   'workload.statements': [tidbUse, tikvUse],

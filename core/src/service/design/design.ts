@@ -23,16 +23,17 @@ import { leastRegret, missingWeight, regretAssumption } from './least-regret';
 import { designNewCluster, newClusterProblem } from './new-cluster';
 import { objectiveCosts } from './objective-costs';
 import { catalogueNotes, priceSourcesOf } from './price-notes';
-import { changed, type DesignOptions, levelOf, readWish, type Wish } from './wish';
+import { changed, type DesignOptions, levelOf, readWish, sizeFlags, type Wish } from './wish';
 
 const messages = {
   noData: {
-    en: 'The amount of data is unknown. Give it with --data 500GB, or as workload.data in a plan.',
-    'zh-cn': '数据量未知。请用 --data 500GB 给出，或在规划文件中填写 workload.data。',
+    en: 'The amount of data is unknown. Give it with --data 500GB, or as workload.data in a plan. For a size in MySQL, use --innodb-size.',
+    'zh-cn':
+      '数据量未知。请用 --data 500GB 给出，或在规划文件中填写 workload.data。MySQL 中的大小请用 --innodb-size 给出。',
   },
   measured: {
-    en: 'observed.storeUsed overrides --data. Remove one of them.',
-    'zh-cn': 'observed.storeUsed 会覆盖 --data，请去掉其中之一。',
+    en: 'observed.storeUsed overrides --{flag}. Remove one of them.',
+    'zh-cn': 'observed.storeUsed 会覆盖 --{flag}，请去掉其中之一。',
   },
   nodes: { en: '{count} {name}', 'zh-cn': '{count} 个 {name}' },
   survives: {
@@ -100,10 +101,11 @@ function readTask(plan: InputFile | undefined, options: DesignOptions): Answer<T
   if (workload.data === undefined && !workload.tables.some(({ rows, row }) => rows && row))
     return { ok: false, problem: message(messages.noData) };
   if (today !== undefined) {
-    if (options.flags?.data !== undefined && read.result.plan.observed.storeUsed !== undefined) {
+    const flag = sizeFlags.find((one) => options.flags?.[one] !== undefined);
+    if (flag !== undefined && read.result.plan.observed.storeUsed !== undefined) {
       const problem = read.result.problemAt(
         ({ observed }) => observed.storeUsed?.at,
-        message(messages.measured),
+        message(messages.measured, { flag }),
       );
       return { ok: false, problem };
     }

@@ -23,10 +23,16 @@ import { type PlanChanges, planLines } from './plan-lines';
 /** The flags that override a key of the plan. */
 export const planFlags = {
   data: 'workload.data',
+  'innodb-size': 'workload.innodbSize',
+  'export-size': 'workload.exportSize',
+  'size-on-disk': 'workload.sizeOnDisk',
   qps: 'workload.qps',
   survive: 'objectives.survive',
   catalogue: 'catalogue',
 } as const;
+
+/** The flags that give the amount of data. */
+export const sizeFlags = ['data', 'innodb-size', 'export-size', 'size-on-disk'] as const;
 
 export interface DesignOptions {
   readonly language: Language;
@@ -63,6 +69,10 @@ const messages = {
     en: '{path} is not a plan. To add nodes to this cluster: regionwise design PLAN --from {path}',
     'zh-cn': '{path} 不是规划文件。如需为此集群扩容：regionwise design PLAN --from {path}',
   },
+  twoSizes: {
+    en: '--{size} and --{second} both give the amount of data. Leave out one of them.',
+    'zh-cn': '--{size} 和 --{second} 都用于给出数据量，请去掉其中之一。',
+  },
   rto: {
     en: 'A cluster that survives no failure cannot recover in time. Remove objectives.rto, or survive a host.',
     'zh-cn': '不承受任何故障的集群无法按时恢复。请删除 objectives.rto，或改为承受 host 故障。',
@@ -87,7 +97,12 @@ export function readWish(file: InputFile | undefined, options: DesignOptions): A
   };
   const error = [...syntaxFindings(parsed, false), ...own.findings].find(isError);
   if (error !== undefined) return { ok: false, problem: problemAt(() => error.at, error.message) };
-  const changes: Record<string, string> = {};
+  const [size, second] = sizeFlags.filter((flag) => options.flags?.[flag] !== undefined);
+  if (size !== undefined && second !== undefined)
+    return { ok: false, problem: message(messages.twoSizes, { size, second }) };
+  const changes: Record<string, string | undefined> = {};
+  // A flag replaces the plan's size, whichever key has it.
+  for (const flag of sizeFlags) if (size !== undefined && flag !== size) changes[planFlags[flag]] = undefined;
   for (const [flag, text] of Object.entries(options.flags ?? {})) {
     const key = Object.entries(planFlags).find(([name]) => name === flag)?.[1];
     if (text === undefined || key === undefined) continue;

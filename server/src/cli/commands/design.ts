@@ -7,6 +7,7 @@ import { toEnd } from '#core/base/steps/steps';
 import { limits } from '#core/base/text/limits';
 import { builtInCatalogues } from '#core/input/formats/plan/keys/catalogue';
 import { designing } from '#core/service/design/design';
+import { sizeFlags } from '#core/service/design/wish';
 import { platforms } from '#core/service/starter/wishes';
 import { designPage } from '../../report/design-page';
 import { type Call, type Command, type Flag, isRefusal, type Refusal, refuse } from '../command';
@@ -48,6 +49,33 @@ const wishFlags: readonly Flag[] = [
     about: {
       en: 'how much data it will hold, one copy with indexes (workload.data)',
       'zh-cn': '需要存储的数据量，单副本，含索引（workload.data）',
+    },
+  },
+  {
+    name: 'innodb-size',
+    type: 'text',
+    placeholder: 'SIZE',
+    about: {
+      en: 'in place of --data: data and indexes in MySQL (workload.innodbSize)',
+      'zh-cn': '代替 --data：MySQL 中数据和索引的大小（workload.innodbSize）',
+    },
+  },
+  {
+    name: 'export-size',
+    type: 'text',
+    placeholder: 'SIZE',
+    about: {
+      en: 'in place of --data: an uncompressed export (workload.exportSize)',
+      'zh-cn': '代替 --data：未压缩的导出文件大小（workload.exportSize）',
+    },
+  },
+  {
+    name: 'size-on-disk',
+    type: 'text',
+    placeholder: 'SIZE',
+    about: {
+      en: 'in place of --data: what three replicas use on all TiKV stores (workload.sizeOnDisk)',
+      'zh-cn': '代替 --data：三副本在所有 TiKV 上的磁盘占用（workload.sizeOnDisk）',
     },
   },
   {
@@ -181,7 +209,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const steps = designing(wish.files[0], {
     language,
     flags: {
-      data: flags.text('data'),
+      ...Object.fromEntries(sizeFlags.map((flag) => [flag, flags.text(flag)])),
       qps: flags.text('qps'),
       survive: flags.text('survive'),
       catalogue: flags.text('catalogue'),

@@ -6,7 +6,8 @@ import type { Quantity } from '../../../base/units/quantity';
 import type { Profile } from '../../../engines/formula/catalogue';
 import type { Sourced } from '../../cluster/source';
 
-/** A quantity of the plan. Its origin is always `plan`. */
+/** A quantity of the plan. Its origin is always `plan`. */ import type { OtherSizeKey } from './other-sizes';
+
 export type Planned<D extends DimensionName> = Sourced<Quantity<D>>;
 
 export interface Plan {
@@ -38,7 +39,10 @@ export interface Plan {
 }
 
 export interface Workload {
+  /** Logical: one copy with indexes, before compression. */
   readonly data?: Planned<'bytes'>;
+  /** The key that `data` is estimated from, where the plan gives another size. */
+  readonly dataFrom?: OtherSizeKey;
   readonly growth?: Planned<'growth'> | Planned<'byteRate'>;
   /** A second. */
   readonly qps?: Planned<'rate'>;

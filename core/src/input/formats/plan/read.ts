@@ -16,6 +16,7 @@ import { checkCatalogue } from './catalogue';
 import { checkContradictions } from './contradictions';
 import { checkFormulas, readFormulas } from './formulas';
 import { planTree } from './keys';
+import { otherSizeKeys, otherSizes } from './other-sizes';
 import type {
   CatalogueMachine,
   Disk,
@@ -168,7 +169,7 @@ function readProfile(text: Sourced<string> | undefined): Sourced<Profile> | unde
 
 function readWorkload(at: Reader): Workload {
   return present<Workload>({
-    data: at.quantity('data', 'bytes'),
+    ...readData(at),
     growth: at.quantity('growth', 'growth') ?? at.quantity('growth', 'byteRate'),
     qps: at.quantity('qps', 'rate'),
     qpsGrowth: at.quantity('qpsGrowth', 'growth'),
@@ -179,6 +180,20 @@ function readWorkload(at: Reader): Workload {
     zone: at.text('zone'),
     tables: at.items('tables', readTable),
   });
+}
+
+function readData(at: Reader): Pick<Workload, 'data' | 'dataFrom'> {
+  const data = at.quantity('data', 'bytes');
+  if (data !== undefined) return { data };
+  for (const key of otherSizeKeys) {
+    const size = at.quantity(key, 'bytes');
+    if (size === undefined) continue;
+    const { low, mid, high } = size.value;
+    const { factor } = otherSizes[key];
+    const value = { ...size.value, low: low * factor.low, mid: mid * factor.mid, high: high * factor.high };
+    return { data: { ...size, value }, dataFrom: key };
+  }
+  return {};
 }
 
 function readStatements(at: Reader): Statements | undefined {

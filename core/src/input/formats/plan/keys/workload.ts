@@ -21,6 +21,33 @@ const load: readonly KeySpec[] = [
     example: '500 GB',
   },
   {
+    path: 'workload.innodbSize',
+    type: size(),
+    description: {
+      en: 'In place of `data`: the size in MySQL, DATA_LENGTH + INDEX_LENGTH of uncompressed tables. The data is assumed to be 0.5–1.3 times that.',
+      'zh-cn': '可代替 `data`：MySQL 中未压缩表的 DATA_LENGTH + INDEX_LENGTH。假定数据量为其 0.5–1.3 倍。',
+    },
+    example: '600 GB',
+  },
+  {
+    path: 'workload.exportSize',
+    type: size(),
+    description: {
+      en: 'In place of `data`: the size of an export as uncompressed SQL or CSV. The data is assumed to be 0.8–2 times that.',
+      'zh-cn': '可代替 `data`：未压缩的 SQL 或 CSV 导出文件的大小。假定数据量为其 0.8–2 倍。',
+    },
+    example: '400 GB',
+  },
+  {
+    path: 'workload.sizeOnDisk',
+    type: size(),
+    description: {
+      en: 'In place of `data`: what all TiKV stores of a cluster with three replicas use together. The data is assumed to be 0.46–1 times that.',
+      'zh-cn': '可代替 `data`：三副本集群中所有 TiKV 节点的磁盘占用合计。假定数据量为其 0.46–1 倍。',
+    },
+    example: '700 GB',
+  },
+  {
     path: 'workload.growth',
     type: {
       kind: 'quantity',
