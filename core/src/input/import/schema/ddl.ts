@@ -45,6 +45,7 @@ export function readDdl(source: string): Read {
   // The client's prompt for the next line of a statement.
   const text = source.replace(/^\ufeff|^ +-> /gm, '');
   const isDump = /^-- (?:MySQL|MariaDB) dump /m.test(text);
+  const lacksEnd = isDump && !/^-- Dump completed/m.test(text);
   const schema: Schema = { tables: new Map() };
   let isSchema = isDump;
   const pattern = new RegExp(starts);
@@ -59,8 +60,9 @@ export function readDdl(source: string): Read {
     if (start === undefined) continue;
     const rest = text.slice(match.index);
     const [line = ''] = rest.split('\n', 1);
-    // The heading of a column.
-    if (/^Create (?:Table|Database)(?:\s*$|["\t])/.test(line)) continue;
+    // The heading of a column, or a sentence.
+    if (/^Create (?:Table|Database)(?:\s*$|["\t])|^Create [a-z]+ [\w ]+\./.test(line) && !line.includes('('))
+      continue;
     if (/^USE/i.test(start)) {
       const [, name, ...more] = readStatement(line)?.terms ?? [];
       if (name !== undefined && more.length === 0) schema.database = nameOf(name);
@@ -69,7 +71,8 @@ export function readDdl(source: string): Read {
     // `mysql -B` prints a statement in one line, with its line breaks escaped.
     const isEscaped = /^[^(']*\(\\n/.test(line);
     const statement = readStatement(isEscaped ? unescaped(line) : rest);
-    const isCut = isDump && statement?.hasSemicolon === false && rest.slice(statement.length).trim() === '';
+    const isCut =
+      lacksEnd && statement?.hasSemicolon === false && /^\s*\S*$/.test(rest.slice(statement.length));
     if (statement === undefined || isCut || !apply(schema, statement)) {
       const problem = message(messages.notClosed, {
         start: line
@@ -84,7 +87,7 @@ export function readDdl(source: string): Read {
   }
   if (!isSchema) return undefined;
   const tables = [...schema.tables].map(([name, one]) => (one === undefined ? { name } : tableOf(name, one)));
-  const warnings = isDump && !/^-- Dump completed/m.test(text) ? [message(messages.noEnd)] : [];
+  const warnings = lacksEnd ? [message(messages.noEnd)] : [];
   return { ok: true, parts: [{ tables, warnings }] };
 }
 

@@ -75,7 +75,7 @@ function holdsData(row: Row): boolean {
   if (!row.get('table_name') || isSystemSchema(cell(row, 'table_schema'))) return false;
   const type = cell(row, 'table_type');
   if (type !== undefined) return /^(?:BASE TABLE|SYSTEM VERSIONED)$/i.test(type);
-  return [...countColumns, 'tidb_row_id_sharding_info'].some((column) => cell(row, column) !== undefined);
+  return [...countColumns, ...keyColumns].some((column) => cell(row, column) !== undefined);
 }
 
 /** Also as spreadsheets write it: `3,3471E+11`, `1.234.567`, `412,00`. NaN for anything else. */
