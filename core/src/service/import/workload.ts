@@ -53,7 +53,7 @@ const messages = {
   },
 } satisfies Record<string, Template>;
 
-/** `design` reads the plan again for each cluster that it tries, and small tables change no answer. */
+/** `design` reads the plan again for each cluster that it tries, and small tables change little. */
 const mostListed = 500;
 const mostNamed = 5;
 

@@ -74,8 +74,8 @@ const wishFlags: readonly Flag[] = [
     type: 'text',
     placeholder: 'SIZE',
     about: {
-      en: 'in place of --data: what three replicas use on all TiKV stores (workload.sizeOnDisk)',
-      'zh-cn': '代替 --data：三副本在所有 TiKV 上的磁盘占用（workload.sizeOnDisk）',
+      en: 'in place of --data: TiKV’s total, with 3 replicas (workload.sizeOnDisk)',
+      'zh-cn': '代替 --data：三副本的 TiKV 磁盘总占用（workload.sizeOnDisk）',
     },
   },
   {

@@ -36,7 +36,7 @@ export function* tokensOf(text: string): Generator<Token> {
     }
     const length = matchLength(word, text, at);
     const to = at + Math.max(1, length);
-    const kind = /^\d+$/.test(text.slice(at, to)) ? 'number' : 'word';
+    const kind = letter <= '9' && /^\d+$/.test(text.slice(at, to)) ? 'number' : 'word';
     yield { kind: length === 0 ? 'symbol' : kind, from: at, to };
     at = to;
   }
@@ -44,6 +44,9 @@ export function* tokensOf(text: string): Generator<Token> {
 
 /** The end of white space, of a comment, or of the marks around code in a comment; `at` where there is none. */
 function endOfNothing(text: string, at: number): number {
+  // Most tokens start with a letter or a sign that no comment starts with; a large schema has millions.
+  const first = text[at] ?? '';
+  if (first > '/' && first <= '~') return at;
   const short =
     matchLength(space, text, at) || matchLength(lineComment, text, at) || matchLength(codeHead, text, at);
   if (short > 0) return at + short;
@@ -67,5 +70,5 @@ function endOfQuoted(text: string, from: number, quote: string): number {
 
 function matchLength(pattern: RegExp, text: string, at: number): number {
   pattern.lastIndex = at;
-  return pattern.exec(text)?.[0].length ?? 0;
+  return pattern.test(text) ? pattern.lastIndex - at : 0;
 }
