@@ -1,0 +1,85 @@
+/** What `tiup cluster display` says, as text or as JSON. Keys are those of the JSON. */
+
+import { message } from '../../../base/messages/message';
+import { parseReadableSize } from '../../../base/units/bytes';
+import type { Role } from '../../cluster/cluster';
+import type { ImportedNode, Inventory, Read } from '../inventory';
+import type { Table } from '../tables/table';
+import { found, type Row, refused } from '../terminal/block';
+import { messages } from '../terminal/messages';
+import { componentOf, isAddress, labelsOf, storeNode, versionOf } from './node';
+
+/** The keys of the ports after the first, in TiUP's order (pkg/cluster/spec). */
+const otherPorts: Partial<Record<Role, readonly string[]>> = {
+  pd: ['peer_port'],
+  tidb: ['status_port'],
+  tikv: ['status_port'],
+  tiproxy: ['status_port'],
+  tiflash: ['flash_service_port', 'flash_proxy_port', 'flash_proxy_status_port', 'metrics_port'],
+  monitoring: ['ng_port'],
+  alertmanager: ['cluster_port'],
+};
+
+/** Undefined for a cluster of DM. */
+export function readDisplayRows(head: Row, { columns, rows }: Table, command: string): Read {
+  if ((head.get('cluster_type') ?? 'tidb') !== 'tidb') return undefined;
+  const name = head.get('cluster_name');
+  const hasTls = head.get('tls_encryption') === 'enabled' || head.get('tls_enabled') === 'true';
+  const cluster: Inventory = {
+    ...(name === undefined ? {} : { name, hasTls }),
+    ...versionOf(head.get('cluster_version')),
+  };
+  if (columns.includes('machine')) return found({ ...cluster, ...readLabelled(head, rows) });
+  const bad = rows.find(({ cells }) => !isAddress(cells.get('id') ?? ''));
+  if (bad !== undefined) {
+    return refused(message(messages.badValue, { column: 'ID', value: bad.cells.get('id') ?? '' }), bad.line);
+  }
+  const isFiltered = /\sdisplay\s(?:.*\s)?(?:-[RN]|--role|--node)/.test(command);
+  const nodes = rows.map(({ cells }) => nodeOf(cells));
+  return found({ ...cluster, nodes, ...(isFiltered ? { warnings: [message(messages.filtered)] } : {}) });
+}
+
+function nodeOf(cells: Row): ImportedNode {
+  const value = (key: string) => (/^-?$/.test(cells.get(key) ?? '') ? undefined : cells.get(key));
+  const role = cells.get('role') ?? '';
+  const component = componentOf(role.split(' ')[0] ?? '');
+  const mode = (['write', 'compute'] as const).find((word) => role.includes(`(${word})`));
+  const numbers = (value('ports') ?? '').split('/').slice(1).map(Number);
+  const known = otherPorts[component] ?? [];
+  const keys = component === 'tiflash' && numbers.length > known.length ? ['http_port', ...known] : known;
+  const ports = keys.flatMap((key, index) => (numbers[index] ? [[key, numbers[index]] as const] : []));
+  // PD adds `|L` for its leader and `|UI` for the dashboard.
+  const state = value('status')?.split('|')[0];
+  const [dataDir, deployDir] = [value('data_dir'), value('deploy_dir')];
+  return {
+    component,
+    address: cells.get('id') ?? '',
+    ...(ports.length === 0 ? {} : { ports: Object.fromEntries(ports) }),
+    ...(mode === undefined ? {} : { tiflashMode: mode }),
+    ...(state === undefined ? {} : { state }),
+    ...(dataDir === undefined ? {} : { dataDir }),
+    ...(deployDir === undefined ? {} : { deployDir }),
+  };
+}
+
+/** `--labels` says `Up` of dead stores too (TiUP, api/pdapi.go), so its status is not taken. */
+function readLabelled(head: Row, rows: Table['rows']): Inventory {
+  const nodes: ImportedNode[] = [];
+  let machine = '';
+  for (const { cells } of rows) {
+    machine = cells.get('machine') || machine;
+    const port = cells.get('port');
+    if (!port) continue;
+    const address = `${/^[^[].*:/.test(machine) ? `[${machine}]` : machine}:${port}`;
+    const diskBytes = parseReadableSize(cells.get('capacity') ?? '');
+    const labels = labelsOf((cells.get('labels') ?? '').slice(1, -1), ':');
+    nodes.push({ ...storeNode(address, labels), ...(diskBytes ? { diskBytes } : {}) });
+  }
+  const levels = head.get('location_labels') ?? head.get('location_label');
+  const text = JSON.stringify({ replication: { 'location-labels': levels } }, undefined, 2);
+  return {
+    nodes,
+    warnings: [message(messages.labelsOnly)],
+    ...(levels ? { dumps: [{ kind: 'config', text }] } : {}),
+  };
+}

@@ -1,0 +1,74 @@
+/** `kubectl get pods` and `kubectl get nodes`. */
+
+import { message } from '../../../base/messages/message';
+import type { Labels } from '../inventory';
+import { type Block, broken, found, type Position, type Row, rowOf, withOpenEnd } from '../terminal/block';
+import { cellsBelow, isBlank, isPrompt, nextFilled } from '../terminal/lines';
+import { messages } from '../terminal/messages';
+import { labelsOf } from './node';
+import { readPods } from './pods';
+
+const podsHeader =
+  /^(?:NAMESPACE\s+)?NAME\s+READY\s+STATUS\s+RESTARTS\s+AGE(?:\s+IP\s+NODE(?:\s+NOMINATED NODE\s+READINESS GATES)?)?/;
+const nodesHeader = /^NAME\s+STATUS\s+ROLES\s+AGE\s+VERSION/;
+const podRow = /^(?:\S+\s+){1,2}\d+\/\d+(?:\s|$)/;
+const nodeRow = /^\S+\s+(?:Ready|NotReady|Unknown)/;
+const wideColumns = /^(?:(?:in|ex)ternal-ip|os-image|kernel-version|container-runtime|labels)$/;
+const usualKeys = ['topology.kubernetes.io/zone', 'topology.kubernetes.io/region', 'kubernetes.io/hostname'];
+
+export function readKubectl({ lines, at, command }: Position): Block | undefined {
+  const header = lines[at]?.text.trimEnd() ?? '';
+  const fixed = (podsHeader.exec(header) ?? nodesHeader.exec(header))?.[0];
+  if (fixed === undefined) return undefined;
+  const isPods = podsHeader.test(header);
+  const columns = namesIn(fixed);
+  const rows: { cells: Row; line: number }[] = [];
+  let index = nextFilled(lines, at + 1);
+  for (; index < lines.length; index = nextFilled(lines, index + 1)) {
+    const { text = '', number = 0 } = lines[index] ?? {};
+    if (!(isPods ? podRow : nodeRow).test(text) || isPrompt(text)) {
+      // The start of a row, which only its place below another row shows.
+      const isStart =
+        /^[a-z\d][a-z\d.-]*(?:\s{2,}\S+){0,2}\s*$/.test(text) && !isBlank(lines[index - 1]?.text ?? '');
+      if (isStart) return broken(lines, index, message(messages.badRow));
+      break;
+    }
+    // RESTARTS may read `3 (2d ago)`.
+    const words = text.match(/\S+(?: \([^)]*\))?/g) ?? [];
+    const labels = header.endsWith(' LABELS') ? words[columns.length] && words.at(-1) : '';
+    const isCut =
+      labels === undefined || !/^$|^<none>$|=[^,]*$/.test(labels) || /^<[a-z]*$/.test(words.at(-1) ?? '');
+    if (words.length < columns.length || isCut) return broken(lines, index, message(messages.badRow));
+    const below = rowOf(namesIn(header), cellsBelow(header, text));
+    rows.push({ cells: new Map([...below, ...rowOf(columns, words), ['labels', labels]]), line: number });
+  }
+  if (rows.length === 0) return broken(lines, at, message(messages.badRow));
+  if (isPods) return withOpenEnd(lines, { end: index, read: readPods({ columns, rows }, command) });
+  // Columns of `-L` may be blank, so only their place tells them apart.
+  const added = /\S \S/.test(header)
+    ? []
+    : namesIn(header)
+        .slice(columns.length)
+        .filter((name) => !wideColumns.test(name));
+  const machines = new Map(
+    rows.map(({ cells }) => [cells.get('name') ?? '', machineLabels(cells, added, command)]),
+  );
+  return withOpenEnd(lines, { end: index, read: found({ machines }) });
+}
+
+function namesIn(header: string): string[] {
+  return header.toLowerCase().match(/nominated node|readiness gates|\S+/g) ?? [];
+}
+
+/** `-L` names a column after the last part of the label's key. The command has the whole key. */
+function machineLabels(cells: Row, added: readonly string[], command: string): Labels {
+  const asked = [...command.matchAll(/\s(?:-L|--label-columns)[= ]?['"]?([\w./,-]+)/g)].flatMap(
+    ([, list = '']) => list.split(','),
+  );
+  const pairs = added.flatMap((column) => {
+    const key = [...asked, ...usualKeys].find((one) => one.split('/').at(-1)?.toLowerCase() === column);
+    const value = cells.get(column);
+    return value ? [[key ?? column, value] as const] : [];
+  });
+  return { ...Object.fromEntries(pairs), ...labelsOf(cells.get('labels') ?? '', '=') };
+}

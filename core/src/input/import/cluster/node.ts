@@ -1,0 +1,57 @@
+/** The words that the sources have for a node. */
+
+import type { Role } from '../../cluster/cluster';
+import type { ImportedNode, Labels } from '../inventory';
+
+const sameName: readonly Role[] = [
+  'pd',
+  'tidb',
+  'tikv',
+  'tiflash',
+  'tiproxy',
+  'ticdc',
+  'pump',
+  'drainer',
+  'tso',
+  'scheduling',
+  'grafana',
+  'alertmanager',
+];
+const roles = new Map<string, Role>([
+  ...sameName.map((role) => [role, role] as const),
+  ['cdc', 'ticdc'],
+  ['prometheus', 'monitoring'],
+]);
+
+/** By the name that TiUP, SQL or a Pod has for it. */
+export function componentOf(name: string): Role {
+  return roles.get(name.toLowerCase()) ?? 'other';
+}
+
+export function isAddress(text: string): boolean {
+  return /^\S+:\d{1,5}$/.test(text);
+}
+
+/** `v8.5.1` of `8.5.1`, and of the `8.0.11-TiDB-v8.5.1` that TiDB tells its clients. */
+export function versionOf(text: string | undefined): { version?: string } {
+  const version = /^(?:.*-TiDB-)?v?(\d+\.\d+\.\d+\S*)$/.exec(text ?? '')?.[1];
+  return version === undefined ? {} : { version: `v${version}` };
+}
+
+/** A store is TiFlash by its label `engine`, which is no place. */
+export function storeNode(address: string, all: Labels): ImportedNode {
+  const { engine, engine_role: engineRole, ...labels } = all;
+  if (!engine?.startsWith('tiflash')) return { component: 'tikv', address, labels: all };
+  const mode = engine === 'tiflash_compute' ? 'compute' : engineRole === 'write' ? 'write' : undefined;
+  return { component: 'tiflash', address, labels, ...(mode === undefined ? {} : { tiflashMode: mode }) };
+}
+
+/** Labels from a list such as `a=1,b=2`. */
+export function labelsOf(list: string, separator: string): Labels {
+  return Object.fromEntries(
+    list.split(',').flatMap((pair) => {
+      const at = pair.indexOf(separator);
+      return at < 1 ? [] : [[pair.slice(0, at).trim(), pair.slice(at + 1).trim()]];
+    }),
+  );
+}

@@ -1,0 +1,59 @@
+/** The Pods of a TiDB cluster among those that kubectl lists. */
+
+import { message } from '../../../base/messages/message';
+import type { ImportedNode, Read } from '../inventory';
+import type { Table } from '../tables/table';
+import { found, type Row, refused } from '../terminal/block';
+import { messages } from '../terminal/messages';
+import { componentOf, labelsOf } from './node';
+
+/** TiDB Operator v1 has `CLUSTER-tikv-0`. v2 has `GROUP-tikv-` and six letters or digits, and no cluster in the name. */
+const podName = /^(.+)-(pd|tidb|tikv|tiflash|tiproxy|ticdc|pump|tso|scheduling)-(?:(\d{1,4})|[a-z\d]{6})$/;
+
+interface Pod {
+  readonly node: ImportedNode;
+  readonly namespace: string;
+  readonly cluster: string | undefined;
+  readonly prefix: string;
+}
+
+/** Undefined where no Pod is of a TiDB cluster. */
+export function readPods({ rows }: Table, command: string): Read {
+  const asked = /\s(?:-n|--namespace)[= ]*([a-z\d][a-z\d-]*)(?:\s|$)/.exec(command)?.[1] ?? '';
+  const pods = rows.flatMap(({ cells }) => podOf(cells, asked) ?? []);
+  const [first] = pods;
+  if (first === undefined) return undefined;
+  const line = rows[0]?.line;
+  const clusters = new Set(
+    pods.map(({ namespace, cluster }) => [namespace, cluster ?? '*'].filter(Boolean).join('/')),
+  );
+  if (clusters.size > 1)
+    return refused(message(messages.severalClusters, { names: [...clusters].join(', ') }), line);
+  const groups = new Set(pods.filter(({ node }) => node.component === 'pd').map(({ prefix }) => prefix));
+  if (first.cluster === undefined && groups.size > 1) {
+    return refused(message(messages.severalGroups, { names: [...groups].join(', ') }), line);
+  }
+  return found({
+    ...(first.cluster === undefined ? {} : { name: first.cluster }),
+    namespace: first.namespace,
+    nodes: pods.map(({ node }) => node),
+  });
+}
+
+function podOf(cells: Row, namespace: string): Pod | undefined {
+  const [address, prefix = '', component = '', ordinal] = podName.exec(cells.get('name') ?? '') ?? [];
+  if (address === undefined) return undefined;
+  const [ready, containers] = (cells.get('ready') ?? '').split('/');
+  const status = cells.get('status') ?? '';
+  const machine = cells.get('node') ?? '<none>';
+  const node: ImportedNode = {
+    component: componentOf(component),
+    address,
+    // A Pod that runs but is not ready serves nobody.
+    state: status === 'Running' && ready !== containers ? 'NotReady' : status,
+    ...(machine === '<none>' ? {} : { machine }),
+  };
+  const labelled = labelsOf(cells.get('labels') ?? '', '=')['pingcap.com/cluster'];
+  const cluster = labelled ?? (ordinal === undefined ? undefined : prefix);
+  return { node, namespace: cells.get('namespace') ?? namespace, cluster, prefix };
+}

@@ -1,0 +1,106 @@
+/** information_schema.TIKV_STORE_STATUS, which is PD's list of stores. */
+
+import { message } from '../../../base/messages/message';
+import { parseReadableSize } from '../../../base/units/bytes';
+import type { ImportedNode, Labels, Read } from '../inventory';
+import { cellOf, numberOf, type Table } from '../tables/table';
+import { found, type Row, refused } from '../terminal/block';
+import { messages } from '../terminal/messages';
+import { isAddress, storeNode, versionOf } from './node';
+
+const figures = ['leader', 'region'].flatMap((of) =>
+  ['count', 'weight', 'score', 'size'].map((what) => `${of}_${what}`),
+);
+const isSize = (text: string) => /B$/i.test(text) && parseReadableSize(text) !== undefined;
+const checks: Readonly<Record<string, (text: string) => boolean>> = {
+  store_id: (text) => /^\d+$/.test(text),
+  address: isAddress,
+  store_state_name: (text) => /^(?:up|offline|tombstone|disconnected|down)$/i.test(text),
+  label: (text) => labelsIn(text) !== undefined,
+  capacity: isSize,
+  available: isSize,
+};
+
+export function isStoreStatus(columns: readonly string[]): boolean {
+  const own = ['store_id', 'store_state', 'store_state_name', 'leader_count', 'region_count'];
+  const has = (column: string) => columns.includes(column);
+  return (
+    has('address') &&
+    !has('region_id') &&
+    (own.some(has) || has('label') || (has('capacity') && has('available')))
+  );
+}
+
+/** The stores as nodes, and as a dump where they have their ids. Times are left out: SQL gives them without a zone. */
+export function readStoreStatus({ columns, rows }: Table): Read {
+  for (const { cells, line } of rows) {
+    for (const [column, isValid] of Object.entries(checks)) {
+      const value = cells.get(column);
+      if (value === undefined || isValid(value)) continue;
+      return refused(message(messages.badValue, { column: column.toUpperCase(), value }), line);
+    }
+  }
+  const stores = rows.map(({ cells }) => storeOf(cells));
+  const living = stores.filter(({ node }) => node.state?.toLowerCase() !== 'tombstone');
+  const lacking = [
+    ['store_state_name', messages.noStateColumn],
+    ['label', messages.noLabelColumn],
+    ['store_id', messages.noIdColumn],
+  ] as const;
+  const dump = { count: stores.length, stores: stores.map(({ entry }) => entry) };
+  const text = `${JSON.stringify(dump, undefined, 2)}\n`;
+  return found({
+    ...versionOf(living.find(({ node }) => node.component === 'tikv')?.entry.store.version),
+    nodes: living.map(({ node }) => node),
+    ...(columns.includes('store_id') ? { dumps: [{ kind: 'stores', text }] } : {}),
+    warnings: lacking
+      .filter(([column]) => !columns.includes(column))
+      .map(([, template]) => message(template)),
+  });
+}
+
+function storeOf(cells: Row) {
+  const address = cells.get('address') ?? '';
+  const byPort: Labels = address.endsWith(':3930') ? { engine: 'tiflash' } : {};
+  const labels = cells.has('label') ? (labelsIn(cells.get('label') ?? '') ?? {}) : byPort;
+  // The number is 0 for Down and Disconnected too.
+  const state =
+    cellOf(cells, 'store_state_name') ??
+    [undefined, 'Offline', 'Tombstone'][numberOf(cells, 'store_state') ?? 0];
+  const [capacity, available] = [cellOf(cells, 'capacity'), cellOf(cells, 'available')];
+  const [diskBytes, freeBytes] = [parseReadableSize(capacity ?? ''), parseReadableSize(available ?? '')];
+  const usedBytes = diskBytes && freeBytes !== undefined ? Math.max(diskBytes - freeBytes, 0) : undefined;
+  const node: ImportedNode = {
+    ...storeNode(address, labels),
+    ...(state === undefined ? {} : { state }),
+    ...(diskBytes ? { diskBytes } : {}),
+  };
+  const store = {
+    id: numberOf(cells, 'store_id'),
+    address,
+    labels: Object.entries(labels).map(([key, value]) => ({ key, value })),
+    version: cellOf(cells, 'version'),
+    state: numberOf(cells, 'store_state'),
+    state_name: state,
+  };
+  const status = {
+    capacity,
+    available,
+    used_size: usedBytes === undefined ? undefined : `${Number((usedBytes / 2 ** 30).toFixed(3))}GiB`,
+    ...Object.fromEntries(figures.map((column) => [column, numberOf(cells, column)])),
+    uptime: cellOf(cells, 'uptime'),
+  };
+  return { node, entry: { store, status } };
+}
+
+/** `[{"key": "zone", "value": "a"}]` or `null`; undefined for anything else. */
+function labelsIn(text: string): Labels | undefined {
+  if (/^(?:null)?$/i.test(text)) return {};
+  try {
+    const list: { key?: unknown; value?: unknown }[] = JSON.parse(text);
+    const pairs = list.map(({ key, value = '' }) => [key, value]);
+    return pairs.flat().every((word) => typeof word === 'string') ? Object.fromEntries(pairs) : undefined;
+  } catch {
+    return undefined;
+  }
+}

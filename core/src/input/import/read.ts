@@ -1,0 +1,116 @@
+/** The one entry for a file or a paste: finds the output of each command in it, by content. */
+
+import { message } from '../../base/messages/message';
+import { readDisplay } from './cluster/display';
+import { isClusterInfo, isHardware, readClusterInfo, readHardware } from './cluster/instances';
+import { readJson } from './cluster/json';
+import { readKubectl } from './cluster/kubectl';
+import { isStoreStatus, readStoreStatus } from './cluster/store-status';
+import type { Inventory, Read } from './inventory';
+import { readDdl } from './schema/ddl';
+import { readTableSizes } from './schema/sizes';
+import { readBox } from './tables/box';
+import { readDelimited } from './tables/delimited';
+import type { ReaderFor, Table } from './tables/table';
+import { readVertical } from './tables/vertical';
+import { type Block, found, type Position, refused } from './terminal/block';
+import { continuedPrompt, isPrompt, type Line, linesOf } from './terminal/lines';
+import { messages } from './terminal/messages';
+
+/** Enough for a banner and a few commands before the first output that is known. */
+const headLength = 16_384;
+const sizeColumns = ['table_rows', 'avg_row_length', 'data_length', 'index_length', 'tidb_pk_type'];
+
+/** Whether a text that begins with `head` has output that `readPasted` knows. It reads 16 KiB at most. */
+export function looksPasted(head: string): boolean {
+  return readPasted(head.slice(0, headLength)) !== undefined;
+}
+
+/**
+ * Reads the output of TiUP, pd-ctl, kubectl and a SQL client, and schemas. Undefined where the text has none of
+ * them. Output that breaks off is a problem, and then nothing of the text is used.
+ */
+export function readPasted(text: string): Read {
+  const lines = linesOf(text);
+  const parts: Inventory[] = [];
+  const unknown: number[] = [];
+  const rest: Line[] = [];
+  let [command, used] = ['', ''];
+  for (let at = 0; at < lines.length; ) {
+    const line = lines[at] ?? { text: '', number: 0 };
+    const block = readBlock({ lines, at, command }, used);
+    if (block?.read?.ok === false) return block.read;
+    if (block !== undefined) {
+      if (block.read === undefined) unknown.push(line.number);
+      else for (const part of block.read.parts) parts.push(part);
+      command = '';
+    } else if (isPrompt(line.text)) {
+      command = line.text;
+      used = /> use `?([^\s`;]+)/i.exec(command)?.[1] ?? used;
+    } else if (command !== '' && continuedPrompt.test(line.text)) command += line.text.replace('->', '');
+    else rest.push(line);
+    at = Math.max(block?.end ?? 0, at + 1);
+  }
+  const schema = readRest(rest);
+  if (schema?.ok === false) return schema;
+  const all = [...parts, ...(schema?.parts ?? [])];
+  if (all.length === 0) return schema;
+  const warnings = unknown.map((line) => message(messages.leftOut, { line }));
+  return { ok: true, parts: warnings.length === 0 ? all : [...all, { warnings }] };
+}
+
+function readBlock(position: Position, usedDatabase: string): Block | undefined {
+  // No output begins with an indented line, and most lines of YAML and of a schema are indented.
+  if (!/^\S/.test(position.lines[position.at]?.text ?? '')) return undefined;
+  const readerFor: ReaderFor = (columns) => {
+    if (columns.includes('create table'))
+      return (table) => readStatements(table, position.command, usedDatabase);
+    if (columns.includes('create view')) return () => found();
+    if (isTables(columns)) return readSizes;
+    if (isStoreStatus(columns)) return readStoreStatus;
+    if (isHardware(columns)) return readHardware;
+    return isClusterInfo(columns) ? readClusterInfo : undefined;
+  };
+  return (
+    readJson(position) ??
+    readDisplay(position) ??
+    readKubectl(position) ??
+    readBox(position, readerFor) ??
+    readVertical(position, readerFor) ??
+    readDelimited(position, readerFor)
+  );
+}
+
+/** PARTITIONS has the same columns, with a row for each partition. */
+function isTables(columns: readonly string[]): boolean {
+  const has = (column: string) => columns.includes(column);
+  return has('table_name') && !has('partition_name') && sizeColumns.some(has);
+}
+
+function readSizes({ rows }: Table): Read {
+  const read = readTableSizes(rows.map(({ cells }) => cells));
+  return read?.ok === false ? refused(read.problem, rows[(read.line ?? 1) - 1]?.line) : read;
+}
+
+/** `SHOW CREATE TABLE` does not name the database. The command or the prompt may. */
+function readStatements({ rows }: Table, command: string, usedDatabase: string): Read {
+  const named =
+    /create\s+table\s+`?([^\s`.]+)`?\./i.exec(command) ?? /^(?:mysql|mariadb) \[([^\]()]+)\]>/i.exec(command);
+  const database = named?.[1] ?? usedDatabase;
+  const use = database === '' ? '' : `USE \`${database.replaceAll('`', '``')}\`; `;
+  const parts: Inventory[] = [];
+  for (const { cells, line } of rows) {
+    const read = readDdl(`${use}${cells.get('create table')};`);
+    if (read === undefined) return refused(message(messages.badRow), line);
+    if (!read.ok) return refused(read.problem, line);
+    parts.push(...read.parts);
+  }
+  return { ok: true, parts };
+}
+
+/** What is neither a prompt nor other output may be a schema. */
+function readRest(rest: readonly Line[]): Read {
+  if (!rest.some(({ text }) => /create\s/i.test(text))) return undefined;
+  const read = readDdl(rest.map(({ text }) => text).join('\n'));
+  return read?.ok === false ? refused(read.problem, read.line && rest[read.line - 1]?.number) : read;
+}

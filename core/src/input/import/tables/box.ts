@@ -1,0 +1,80 @@
+/** The table that `mysql` draws with `+`, `-` and `|`. */
+
+import { message } from '../../../base/messages/message';
+import { type Block, broken, type Position, rowOf } from '../terminal/block';
+import { isPrompt, type Line, nextFilled } from '../terminal/lines';
+import { messages } from '../terminal/messages';
+import { isBorder, isFreeText, type ReaderFor, rowsInSet, type Table } from './table';
+
+/** Reads from the top border, or from the header where a selection began there. */
+export function readBox({ lines, at }: Position, readerFor: ReaderFor): Block | undefined {
+  const text = (index: number) => lines[index]?.text.trimEnd() ?? '';
+  const hasTop = text(at).startsWith('+--');
+  if (!hasTop && !text(at).startsWith('| ')) return undefined;
+  const header = hasTop ? nextFilled(lines, at + 1) : at;
+  const rule = nextFilled(lines, header + 1);
+  const columns = piecesOf(text(header)).map((name) => name.trim().toLowerCase());
+  const reader = readerFor(columns);
+  if (reader === undefined && !hasTop) return undefined;
+  if (reader === undefined) return { end: endOfOther(lines, header), read: undefined };
+  if (!isBorder(text(rule))) return broken(lines, rule, message(messages.cutBox));
+
+  const rows: Table['rows'][number][] = [];
+  let index = nextFilled(lines, rule + 1);
+  while (!isBorder(text(index))) {
+    if (!text(index).startsWith('|')) return broken(lines, index - 1, message(messages.cutBox));
+    const end = columns.some(isFreeText) ? endOfRow(lines, index) : index + 1;
+    const row = lines.slice(index, end).map((line) => line.text);
+    const cells = cellsOf(row.join('\n').trimEnd(), columns, text(rule));
+    if (cells === undefined) return broken(lines, end - 1, message(messages.badRow));
+    rows.push({ cells: rowOf(columns, cells), line: lines[index]?.number ?? 0 });
+    index = nextFilled(lines, end);
+  }
+  const footer = nextFilled(lines, index + 1);
+  const count = rowsInSet(text(footer));
+  if (count !== undefined && count !== rows.length) {
+    return broken(lines, footer, message(messages.rowCount, { count, found: rows.length }));
+  }
+  return { end: count === undefined ? index + 1 : footer + 1, read: reader({ columns, rows }) };
+}
+
+function endOfOther(lines: readonly Line[], from: number): number {
+  let borders = 0;
+  for (let index = from; index < lines.length; index++) {
+    const text = lines[index]?.text ?? '';
+    if (isPrompt(text) || (borders === 0 && !/^[|+]/.test(text))) return index;
+    if (isBorder(text) && ++borders === 2) return index + 1;
+  }
+  return lines.length;
+}
+
+/** A cell may hold line breaks: its row goes on until a line ends in `|` and another row or the border follows. */
+function endOfRow(lines: readonly Line[], from: number): number {
+  for (let index = from; index < lines.length; index++) {
+    const next = lines[nextFilled(lines, index + 1)]?.text ?? '';
+    const isClosed = lines[index]?.text.trimEnd().endsWith('|');
+    if (next === '' || isBorder(next) || isPrompt(next) || (isClosed && next.startsWith('| ')))
+      return index + 1;
+  }
+  return lines.length;
+}
+
+function piecesOf(row: string): string[] {
+  return row.slice(1, -1).split(/(?<= )\|(?= )/);
+}
+
+function cellsOf(row: string, columns: readonly string[], border: string): string[] | undefined {
+  const pieces = piecesOf(row);
+  const extra = pieces.length - columns.length;
+  if (!row.endsWith(' |') || extra < 0) return undefined;
+  if (extra === 0) return pieces.map((piece) => piece.trim());
+  const corners = [...border.matchAll(/\+/g)].map(({ index }) => index);
+  if (corners.every((corner) => row[corner] === '|')) {
+    return columns.map((_, column) => row.slice((corners[column] ?? 0) + 1, corners[column + 1]).trim());
+  }
+  // Wide characters shift the bars. Then the bars that are too many belong to the free text.
+  const free = columns.findIndex(isFreeText);
+  if (free < 0) return undefined;
+  const joined = pieces.slice(free, free + extra + 1).join('|');
+  return pieces.toSpliced(free, extra + 1, joined).map((piece) => piece.trim());
+}

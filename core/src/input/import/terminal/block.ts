@@ -1,0 +1,56 @@
+/** The output of one command within a pasted text. */
+
+import { type Message, message } from '../../../base/messages/message';
+import type { Inventory, Read } from '../inventory';
+import type { Line } from './lines';
+import { messages } from './messages';
+
+export interface Position {
+  readonly lines: readonly Line[];
+  /** The index of the line to read. */
+  readonly at: number;
+  /** The prompt and the command above it; empty where the paste has none. */
+  readonly command: string;
+}
+
+export interface Block {
+  /** The index of the first line after it. */
+  readonly end: number;
+  /** Undefined for output of another kind. */
+  readonly read: Read;
+}
+
+/** Undefined where no such output begins at the position. */
+export type BlockReader = (position: Position) => Block | undefined;
+
+export type Row = ReadonlyMap<string, string>;
+
+export function found(...parts: Inventory[]): Read {
+  return { ok: true, parts };
+}
+
+export function refused(problem: Message, line: number | undefined): Read {
+  return { ok: false, problem, ...(line === undefined ? {} : { line }) };
+}
+
+/** A block with a problem at the line `at`, or at the last line with text before it. */
+export function broken(lines: readonly Line[], at: number, problem: Message): Block {
+  const line = lines.findLast(({ text }, index) => index <= at && text.trim() !== '');
+  return { end: Math.max(at, 1), read: refused(problem, line?.number) };
+}
+
+/** Output without a closing line can break off within its last value. Only the missing line break shows it. */
+export function withOpenEnd(lines: readonly Line[], block: Block): Block {
+  const { end, read } = block;
+  const last = lines.at(-1);
+  if (!read?.ok || end < lines.length || last === undefined || last.text.trim() === '') return block;
+  return {
+    end,
+    read: found(...read.parts, { warnings: [message(messages.openEnd, { line: last.number })] }),
+  };
+}
+
+/** The cells by the names of their columns. */
+export function rowOf(columns: readonly string[], cells: readonly string[]): Row {
+  return new Map(columns.map((column, index) => [column, cells[index] ?? '']));
+}
