@@ -5,6 +5,7 @@ import { collect } from './commands/collect';
 import { demo } from './commands/demo';
 import { design } from './commands/design';
 import { explain } from './commands/explain';
+import { importCluster } from './commands/import';
 import { lsp } from './commands/lsp';
 import { newCluster } from './commands/new';
 import { simulate } from './commands/simulate';
@@ -15,6 +16,7 @@ import { why } from './commands/why';
 /** Every command, in the order of the help. */
 export const commands: readonly Command[] = [
   design,
+  importCluster,
   newCluster,
   check,
   size,

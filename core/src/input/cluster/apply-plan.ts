@@ -64,7 +64,7 @@ export function withPlan(cluster: Cluster, plan: PlannedHardware): Cluster {
 
 /** What is said of the machine itself, then of its component, then of all: value by value. */
 function hardwareFor(instance: Instance, plan: PlannedHardware): PlannedHost | undefined {
-  const own = instance.host === undefined ? undefined : plan.hosts.get(instance.host.value);
+  const own = plan.hosts.get(instance.host?.value ?? instance.id);
   const all = [own, plan.byRole?.get(instance.role), plan.otherHosts].filter((host) => host !== undefined);
   if (all.length === 0) return undefined;
   const cpuCores = all.find((host) => host.cpuCores !== undefined)?.cpuCores;

@@ -100,5 +100,6 @@ function machineOf(instance: Instance, { replication }: Cluster): string {
     const values = levels.map((level) => places.get(level.toLowerCase())?.toLowerCase() ?? '');
     return `labels ${JSON.stringify(values)}`;
   }
-  return `pod ${instance.id}`;
+  const node = places.get('kubernetes.io/hostname');
+  return node === undefined ? `pod ${instance.id}` : `node ${node}`;
 }

@@ -77,7 +77,9 @@ export function applyPlans(clusters: readonly Cluster[], plans: readonly PlanAtH
 export function plannedBy(cluster: Cluster, plan: Plan): Cluster {
   const planned = withPlan(withSites(cluster, plan.sites), hardwareOf(withFullLevel(plan, cluster)));
   const instances = planned.instances.map((instance) => {
-    const host = instance.role === 'tiflash' ? plan.hosts.get(instance.host?.value ?? '') : undefined;
+    // A Pod stands in the plan under its name.
+    const isPlaced = instance.role === 'tiflash' || instance.host === undefined;
+    const host = isPlaced ? plan.hosts.get(instance.host?.value ?? instance.id) : undefined;
     return host === undefined ? instance : { ...instance, plannedPlaces: labelsOf(host) };
   });
   return { ...planned, instances };

@@ -6,7 +6,7 @@ import { reasonOf } from './reason';
 
 /** Writes files that are not there yet, all or none. Gives what went wrong, if anything. */
 export async function writeNewFiles(
-  files: readonly { readonly path: string; readonly text: string }[],
+  files: readonly { readonly path: string; readonly text: string | Iterable<string> }[],
   cwd: string,
 ): Promise<Message | undefined> {
   const written: string[] = [];

@@ -1,0 +1,77 @@
+import { join } from 'node:path';
+import { importSummary } from '#core/answers/summary/import';
+import { message, render, type Template } from '#core/base/messages/message';
+import { importFiles } from '#core/service/import/import';
+import { today } from '../../today';
+import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
+import { type ExitCode, exitCode } from '../exit';
+import { readNamed } from '../files/read-named';
+import { writeNewFiles } from '../files/write-new';
+import { allFlag, formatFlag } from '../flags';
+import { printAnswer } from '../output/print-answer';
+import { words } from '../words';
+
+const messages = {
+  noFiles: {
+    en: 'nothing to import: name a file with the output of `tiup cluster display`, `pd-ctl store` or `mysqldump --no-data`, or - for standard input',
+    'zh-cn':
+      '没有可导入的内容：请指定包含 `tiup cluster display`、`pd-ctl store` 或 `mysqldump --no-data` 输出的文件，或用 - 表示标准输入',
+  },
+} satisfies Record<string, Template>;
+
+/** `regionwise import`: a topology, its plan and its state from what people have. */
+export const importCluster: Command = {
+  name: 'import',
+  operands: '[FILE…]',
+  about: {
+    en: 'write a topology and its plan from pasted output, a schema or a running cluster',
+    'zh-cn': '根据粘贴的命令输出、表结构或运行中的集群生成拓扑与规划文件',
+  },
+  examples: [
+    {
+      line: 'tiup cluster display prod | regionwise import - --output prod',
+      about: { en: 'the nodes of a cluster', 'zh-cn': '导入集群的节点' },
+    },
+    {
+      line: 'regionwise import schema.sql sizes.tsv --output shop',
+      about: { en: 'the tables of a MySQL, for design', 'zh-cn': '导入 MySQL 的表，供 design 使用' },
+    },
+  ],
+  flags: [
+    {
+      name: 'output',
+      type: 'text',
+      placeholder: 'DIR',
+      about: {
+        en: 'write the files into this folder; nothing is overwritten',
+        'zh-cn': '将文件写入此目录，不会覆盖已有文件',
+      },
+    },
+    allFlag,
+    formatFlag('text', 'json'),
+  ],
+  exits: {
+    clean: { en: 'all was understood', 'zh-cn': '所有内容均已识别' },
+  },
+  run,
+};
+
+async function run(call: Call): Promise<ExitCode | Refusal> {
+  const { paths, flags, language, terminal } = call;
+  if (paths.length === 0) return refuse(message(messages.noFiles));
+  const files = await readNamed(paths, terminal);
+  if (isRefusal(files)) return files;
+  const answer = importFiles(files, { language, today: today() });
+  if (!answer.ok) return refuse(answer.problem);
+  const output = flags.text('output');
+  const written =
+    output === undefined
+      ? []
+      : answer.result.files.map(({ path, text }) => ({ path: join(output, path), text }));
+  const problem = await writeNewFiles(written, terminal.cwd);
+  if (problem !== undefined) return refuse(problem);
+  for (const { path } of written) terminal.err(`${render(message(words.written, { path }), language)}\n`);
+  const result = { ...answer.result.result, files: written.map(({ path }) => path) };
+  printAnswer(call, result, () => importSummary(result, language, output !== undefined));
+  return exitCode.clean;
+}
