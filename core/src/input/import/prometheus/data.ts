@@ -1,0 +1,64 @@
+/** How much data a cluster holds, and how fast that grows. */
+
+import { printBytes, printDuration } from '../../../base/units/print';
+import { fitLine } from './fit';
+import { messages } from './messages';
+import { type Asking, lastValue, type Sample } from './query';
+import { dateOf, daySeconds, type Survey } from './survey';
+
+const mib = 1024 ** 2;
+const pointsMost = 240;
+const storeStatus = 'pd_scheduler_store_status';
+const storeSize = 'tikv_store_size_bytes';
+
+/** Measures `workload.data`, `workload.growth`, `observed.regions` and `observed.storeUsed`. */
+export function* measureData(survey: Survey): Asking<void> {
+  // PD's sizes of leaders are one copy before compression, in MiB. A former leader of PD may still report them.
+  const logical = `sum(max by (store) (${survey.select(storeStatus, { type: 'leader_size' })})) * ${mib} > 0`;
+  const used = survey.select(storeSize, { type: 'used' });
+  const regions = `max(${survey.select('pd_cluster_status', { type: 'leader_count' })})`;
+  const values = [
+    ['workload.data', logical, storeStatus, printBytes],
+    ['observed.regions', regions, 'pd_cluster_status', String],
+    ['observed.storeUsed', `avg(${used})`, storeSize, printBytes],
+  ] as const;
+  for (const [key, query, metric, print] of values) {
+    const value = lastValue((yield { query, time: survey.now })[0]) ?? 0;
+    if (value > 0) survey.add(key, print(value), messages.metric, { metric });
+    else survey.warn(messages.noMetric, { metric, key });
+  }
+  const step = Math.ceil((survey.now - survey.start) / pointsMost);
+  const range = { start: survey.now - step * pointsMost, end: survey.now, step };
+  const [ofLeaders] = yield { query: logical, range };
+  const [history] = ofLeaders === undefined ? yield { query: `sum(${used}) > 0`, range } : [ofLeaders];
+  if (history === undefined) survey.warn(messages.noMetric, { metric: storeSize, key: 'workload.growth' });
+  else addGrowth(survey, history.samples, step, ofLeaders !== undefined);
+}
+
+/** Bytes on disk are not the plan's bytes, so their growth is given as a share. */
+function addGrowth(survey: Survey, samples: readonly Sample[], step: number, isLogical: boolean): void {
+  const covered = samples.length * step;
+  if (covered < 7 * daySeconds) {
+    survey.warn(messages.shortGrowth, { duration: printDuration(covered * 1000) });
+    return;
+  }
+  const { slope, last } = fitLine(samples);
+  const since = dateOf(samples[0]?.[0] ?? survey.start);
+  if (slope < 0) {
+    survey.warn(messages.shrinks, { since });
+    return;
+  }
+  const value =
+    isLogical && slope > 0
+      ? `${printBytes(slope * daySeconds)}/day`
+      : `${Number(((slope * 365 * daySeconds * 100) / last).toPrecision(3))} %/year`;
+  survey.add('workload.growth', value, messages.fitted, { metric: isLogical ? storeStatus : storeSize, since });
+  // A step in the history shows as a slope that its halves do not have.
+  const middle = samples.length >> 1;
+  const halves = [samples.slice(0, middle), samples.slice(middle)];
+  const noise = (0.01 * last) / covered;
+  const apart = halves.map((half) => Math.abs(fitLine(half).slope - slope));
+  const [first = [0, 0], latest = first] = [samples[0], samples.at(-1)];
+  const overall = (latest[1] - first[1]) / (latest[0] - first[0]);
+  if (Math.max(...apart, Math.abs(overall - slope)) > slope / 2 + noise) survey.warn(messages.uneven, { since });
+}

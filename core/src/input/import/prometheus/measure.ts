@@ -1,0 +1,46 @@
+/** What a Prometheus knows of a cluster, as values for the plan. */
+
+import { message } from '../../../base/messages/message';
+import type { Read } from '../inventory';
+import { chooseCluster } from './clusters';
+import { measureData } from './data';
+import { measureLoad } from './load';
+import { measureMachines, tidbNodes } from './machines';
+import { messages } from './messages';
+import { type Asking, lastValue, valuesBy } from './query';
+import { daySeconds, Survey } from './survey';
+
+export interface MeasureOptions {
+  readonly cluster: string | undefined;
+  /** How far back to look. */
+  readonly days: number;
+  /** The addresses of the stores, where PD was read. The TiDB servers, which PD does not list, then become nodes. */
+  readonly stores: readonly string[] | undefined;
+}
+
+/** No current data, or no single cluster, is a problem. A metric that is missing is a warning, and its value is left out. */
+export function* measureCluster({ cluster: name, days, stores }: MeasureOptions): Asking<NonNullable<Read>> {
+  const cluster = yield* chooseCluster(name);
+  if ('template' in cluster) return { ok: false, problem: cluster };
+  const now = Math.floor(lastValue((yield { query: 'vector(time())' })[0]) ?? 0);
+  if (now === 0) return { ok: false, problem: message(messages.noData) };
+  const survey = new Survey(cluster.labels, now - days * daySeconds, now);
+  if (stores !== undefined) {
+    const query = `count by (address) (${survey.select('pd_scheduler_store_status')})`;
+    const known = [...valuesBy('address', yield { query, time: now }).keys()];
+    const [address] = known;
+    if (address !== undefined && !known.some((one) => stores.includes(one)))
+      return { ok: false, problem: message(messages.otherCluster, { address }) };
+  }
+  const machines = yield* measureMachines(survey);
+  yield* measureData(survey);
+  yield* measureLoad(survey, machines);
+  const nodes = stores === undefined ? [] : tidbNodes(survey, machines.tidbInstances);
+  const { measured, warnings } = survey;
+  const { namespace } = cluster;
+  const names = {
+    ...(cluster.name === undefined ? {} : { name: cluster.name }),
+    ...(namespace === undefined ? {} : { namespace }),
+  };
+  return { ok: true, parts: [{ measured, warnings, ...(nodes.length === 0 ? {} : { nodes, ...names }) }] };
+}

@@ -1,0 +1,89 @@
+/** All Regions of a PD, page by page. */
+
+import type { Client } from './client';
+import { messages } from './messages';
+import { pdApi, pdJson } from './pd-api';
+
+/** PD allows 10,240. Smaller pages hold its lock for less time, and need less memory here. */
+const pageSize = 2048;
+
+/** Keys are hexadecimal, in capitals. */
+interface Region {
+  readonly start_key: string;
+  readonly end_key: string;
+  readonly [other: string]: unknown;
+}
+
+export interface RegionList {
+  readonly count: number;
+  /** Whether the Regions cover all keys. */
+  readonly isComplete: boolean;
+  /** As `pd-ctl region` prints it, less the traffic. It can be read more than once. */
+  readonly text: Iterable<string>;
+}
+
+/** Pages are kept compressed: a million Regions take tens of MB, and leave no temporary file. Throws `LiveError`. */
+export async function readRegions(client: Client, onPage: (count: number) => void): Promise<RegionList> {
+  const { deflateRawSync, inflateRawSync } = await import('node:zlib');
+  const packed: Buffer[] = [];
+  let count = 0;
+  let isComplete = true;
+  let packedEnd = '';
+  const pack = (regions: readonly Region[]) => {
+    if (regions.length === 0) return;
+    for (const { start_key, end_key } of regions) {
+      isComplete &&= start_key <= packedEnd;
+      packedEnd = end_key;
+    }
+    const text = (count === 0 ? '' : ',\n') + regions.map(regionText).join(',\n');
+    packed.push(Buffer.from(deflateRawSync(text, { level: 1 })));
+    count += regions.length;
+    onPage(count);
+  };
+  let previous: readonly Region[] = [];
+  let key = '';
+  do {
+    const page = await readPage(client, key);
+    const [first, last] = [page[0], page.at(-1)];
+    if (first === undefined || last === undefined) break;
+    const isBehind = first.end_key !== '' && first.end_key <= key;
+    if (isBehind || (last.end_key !== '' && last.end_key <= key)) throw client.error(messages.stuckPages);
+    // Pages are no snapshot. A Region that merged since the last page replaces those that it now covers.
+    pack(previous.filter(({ start_key }) => start_key < first.start_key));
+    previous = page;
+    key = last.end_key;
+  } while (key !== '');
+  pack(previous);
+  function* parts(): Generator<string> {
+    yield `{"count":${count},"regions":[\n`;
+    for (const page of packed) yield inflateRawSync(page).toString();
+    yield '\n]}\n';
+  }
+  return { count, isComplete: isComplete && count > 0 && key === '', text: { [Symbol.iterator]: parts } };
+}
+
+async function readPage(client: Client, hexKey: string): Promise<readonly Region[]> {
+  // The key goes as raw bytes, because PD before v8.5 ignores `format=hex`.
+  const reply = await client.get(`${pdApi}/regions/key?key=${hexKey.replace(/../g, '%$&')}&limit=${pageSize}`);
+  const isHex = (key: unknown) => typeof key === 'string' && key.length % 2 === 0 && /^[0-9A-F]*$/.test(key);
+  const page = pdJson<{ count: number; regions: readonly Region[] | null }>(client, reply, ({ count, regions }) =>
+    count === 0 ? true : regions?.every(({ start_key, end_key }) => isHex(start_key) && isHex(end_key)) === true,
+  );
+  return page.regions ?? [];
+}
+
+function regionText(region: Region): string {
+  const { id, start_key, end_key, peers, leader, pending_peers, down_peers } = region;
+  const { approximate_size, approximate_keys } = region;
+  return JSON.stringify({
+    id,
+    start_key,
+    end_key,
+    peers,
+    leader,
+    pending_peers,
+    down_peers,
+    approximate_size,
+    approximate_keys,
+  });
+}

@@ -1,0 +1,66 @@
+/** A running cluster as its PD describes it. */
+
+import { message } from '#core/base/messages/message';
+import type { DumpKind } from '#core/input/formats/pd/kind';
+import type { ImportedDump, Inventory } from '#core/input/import/inventory';
+import type { Progress } from '../progress';
+import type { Client } from './client';
+import { messages } from './messages';
+import { pdApi, pdJson } from './pd-api';
+import { readRegions } from './pd-regions';
+
+export interface PdInventory {
+  readonly inventory: Inventory;
+  readonly storeAddresses: readonly string[];
+}
+
+/** Reads the dumps that `--state` takes. Throws `LiveError`. */
+export async function readPd(client: Client, progress: Progress): Promise<PdInventory> {
+  const dumps: ImportedDump[] = [];
+  // A dump keeps PD's text, because its ids are too large for numbers.
+  async function read<Json>(path: string, isExpected: (json: Json) => boolean, kind?: DumpKind): Promise<Json> {
+    const reply = await client.get(pdApi + path);
+    const json = pdJson(client, reply, isExpected);
+    if (kind !== undefined) dumps.push({ kind, text: reply.text });
+    progress.reached();
+    return json;
+  }
+  const isList = (json: string[] | null) => json === null || Array.isArray(json);
+  const { version } = await read<{ version: string }>('/version', (json) => typeof json.version === 'string');
+  const { stores } = await read<{ stores: { store: { address: string } }[] }>(
+    '/stores?state=0&state=1&state=2',
+    (json) => json.stores.every(({ store }) => typeof store.address === 'string'),
+    'stores',
+  );
+  const { members } = await read<{ members: { client_urls?: string[] }[] }>(
+    '/members',
+    (json) => Array.isArray(json.members),
+    'members',
+  );
+  await read('/health', isList, 'health');
+  await read<object>('/config', (json) => 'replication' in json, 'config');
+  const rules = await client.get(`${pdApi}/config/placement-rule`);
+  // With 412 the text says that placement rules are off, which `--state` understands.
+  if (rules.status !== 412) pdJson(client, rules, isList);
+  dumps.push({ kind: 'rules', text: rules.text });
+  const running = (await read('/schedulers', isList)) ?? [];
+  await read('/schedulers?status=paused', isList, 'paused');
+  for (const kind of ['evict-leader', 'grant-leader'] as const) {
+    const name = `${kind}-scheduler`;
+    if (running.includes(name))
+      await read<object>(`/scheduler-config/${name}/list`, (json) => 'store-id-ranges' in json, kind);
+    else dumps.push({ kind, text: '{"store-id-ranges": {}}\n' });
+  }
+  const { count } = await read<{ count: number }>('/regions/count', (json) => json.count >= 0);
+  const regions = await readRegions(client, (done) => progress.reached(Math.min(1, done / count)));
+  if (regions.count > 0) dumps.push({ kind: 'regions', text: regions.text });
+  return {
+    storeAddresses: stores.map(({ store }) => store.address),
+    inventory: {
+      dumps,
+      ...(/^v\d+\.\d+\.\d+/.test(version) ? { version: version.replace(/^(v\d+\.\d+\.\d+).*/s, '$1') } : {}),
+      hasTls: members.some(({ client_urls }) => String(client_urls).startsWith('https:')),
+      warnings: regions.isComplete ? [] : [message(messages.missingRegions)],
+    },
+  };
+}

@@ -1,0 +1,109 @@
+/** `import --pd URL --prometheus URL`. */
+
+import { readFile } from 'node:fs/promises';
+import { resolve } from 'node:path';
+import { message, render } from '#core/base/messages/message';
+import type { Inventory, Read } from '#core/input/import/inventory';
+import { type MeasureOptions, measureCluster } from '#core/input/import/prometheus/measure';
+import { queryPath, readSeries } from '#core/input/import/prometheus/query';
+import type { Call, FlagValues } from '../command';
+import { reasonOf } from '../files/reason';
+import { Progress } from '../progress';
+import { Client, type ClientOptions, LiveError } from './client';
+import { type Endpoint, readEndpoint } from './endpoint';
+import { defaultDays, defaultTimeoutSeconds } from './flags';
+import { messages } from './messages';
+import { readPd } from './pd';
+
+type LiveCall = Pick<Call, 'flags' | 'language' | 'terminal'>;
+
+/** Ten years: a longer history would only be many empty queries. */
+const daysMost = 3650;
+
+/** Reads the servers that the flags name. Without such a flag it gives no parts, and touches no network. */
+export async function readLive(call: LiveCall): Promise<NonNullable<Read>> {
+  const { flags, language, terminal } = call;
+  try {
+    checkFlags(flags);
+    const [pd, prometheus] = (['pd', 'prometheus'] as const).map((flag) => {
+      const text = flags.text(flag);
+      const endpoint = text === undefined ? undefined : readEndpoint(flag, text, terminal.env);
+      if (endpoint !== undefined && 'template' in endpoint) throw new LiveError(endpoint);
+      return endpoint;
+    });
+    const tls = await readCertificates(call, [pd, prometheus]);
+    const options = { tls, timeoutSeconds: flags.number('timeout') ?? defaultTimeoutSeconds };
+    const visit = async <Result>(
+      endpoint: Endpoint,
+      read: (client: Client, progress: Progress) => Promise<Result>,
+    ) => {
+      const client = new Client(endpoint, options);
+      const what = render(message(messages.reading, { address: endpoint.address }), language);
+      return read(client, new Progress(what, terminal)).finally(() => client.close());
+    };
+    const fromPd = pd && (await visit(pd, readPd));
+    const parts = fromPd === undefined ? [] : [fromPd.inventory];
+    if (prometheus !== undefined) {
+      const days = Math.min(flags.number('days') ?? defaultDays, daysMost);
+      const wanted = { cluster: flags.text('cluster'), days, stores: fromPd?.storeAddresses };
+      parts.push(...(await visit(prometheus, (client, progress) => readPrometheus(client, progress, wanted))));
+    }
+    return { ok: true, parts };
+  } catch (error) {
+    if (error instanceof LiveError) return { ok: false, problem: error.problem };
+    throw error;
+  }
+}
+
+/** A flag, and those of which it needs one. */
+const needs = [
+  ['cluster', ['prometheus']],
+  ['days', ['prometheus']],
+  ['timeout', ['pd', 'prometheus']],
+  ['update', ['pd', 'prometheus']],
+  ['cert', ['key']],
+  ['key', ['cert']],
+] as const;
+
+function checkFlags(flags: FlagValues): void {
+  for (const [flag, others] of needs) {
+    if (!flags.has(flag) || others.some((other) => flags.has(other))) continue;
+    const other = others.map((name) => `--${name}`).join(' / ');
+    throw new LiveError(message(messages.needsFlag, { flag, other }));
+  }
+}
+
+async function readCertificates(
+  { flags, terminal }: LiveCall,
+  endpoints: readonly (Endpoint | undefined)[],
+): Promise<ClientOptions['tls']> {
+  const tls: Record<string, Buffer> = {};
+  for (const [name, flag] of Object.entries({ ca: 'cacert', cert: 'cert', key: 'key' })) {
+    const path = flags.text(flag);
+    if (path === undefined) continue;
+    if (!endpoints.some((endpoint) => endpoint?.address.startsWith('https:')))
+      throw new LiveError(message(messages.needsHttps));
+    tls[name] = await readFile(resolve(terminal.cwd, path)).catch((error: unknown) => {
+      throw new LiveError(message(messages.unreadableFile, { flag, reason: reasonOf(error) }));
+    });
+  }
+  return tls;
+}
+
+async function readPrometheus(
+  client: Client,
+  progress: Progress,
+  options: MeasureOptions,
+): Promise<readonly Inventory[]> {
+  const work = measureCluster(options);
+  let step = work.next();
+  while (step.done !== true) {
+    const reply = await client.get(queryPath(step.value));
+    const series = reply.status === 200 ? readSeries(reply.text) : undefined;
+    if (series === undefined) throw client.unexpected(reply, 'Prometheus');
+    progress.reached();
+    step = work.next(series);
+  }
+  if (!step.value.ok) throw new LiveError(step.value.problem);
+  return step.value.parts;
+}
