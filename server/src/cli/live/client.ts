@@ -53,7 +53,9 @@ export class Client {
         if (error instanceof LiveError) throw error;
         const reason = reasonOf(error);
         if (delayMs === undefined || !passingReasons.includes(reason))
-          throw this.error(/CERT|SSL|TLS|SIGNATURE/.test(reason) ? messages.tls : messages.unreachable, { reason });
+          throw this.error(/CERT|SSL|TLS|SIGNATURE/.test(reason) ? messages.tls : messages.unreachable, {
+            reason,
+          });
       }
       await new Promise((resolve) => setTimeout(resolve, delayMs));
     }
@@ -87,7 +89,11 @@ export class Client {
     // Node's global agent may obey proxy variables, and a variable may turn its check of certificates off.
     this.agent ??= new http.Agent({ keepAlive: true, maxSockets: 1, rejectUnauthorized: true, ...tls });
     const signal = AbortSignal.timeout(Math.min(seconds * 1000, timeoutMsMost));
-    const options = { agent: this.agent, signal, headers: authorization === undefined ? {} : { authorization } };
+    const options = {
+      agent: this.agent,
+      signal,
+      headers: authorization === undefined ? {} : { authorization },
+    };
     try {
       const response = await new Promise<IncomingMessage>((resolve, reject) => {
         http.get(address + path, options, resolve).on('error', reject);

@@ -37,7 +37,12 @@ export function readEndpoint(
   if (url.username !== '') {
     const user = new URLSearchParams(`user=${url.username.replace(/[+&]/g, encodeURIComponent)}`).get('user');
     const encoded = Buffer.from(`${user}:${password}`).toString('base64');
-    return { address, prefix, authorization: `Basic ${encoded}`, secrets: [encoded, password].filter(Boolean) };
+    return {
+      address,
+      prefix,
+      authorization: `Basic ${encoded}`,
+      secrets: [encoded, password].filter(Boolean),
+    };
   }
   if (token) return { address, prefix, authorization: `Bearer ${token}`, secrets: [token] };
   if (password !== '') return message(messages.needsUser, { flag, variable });

@@ -29,7 +29,8 @@ export const messages = {
   },
   tls: {
     en: 'The TLS connection to {address} failed ({reason}). Check --cacert, --cert and --key, and that the server’s certificate names this host.',
-    'zh-cn': '与 {address} 的 TLS 连接失败（{reason}）。请检查 --cacert、--cert 和 --key，并确认服务端证书包含此主机名。',
+    'zh-cn':
+      '与 {address} 的 TLS 连接失败（{reason}）。请检查 --cacert、--cert 和 --key，并确认服务端证书包含此主机名。',
   },
   timeout: {
     en: '{address} did not answer within {seconds} s. Allow more with --timeout.',
@@ -45,7 +46,8 @@ export const messages = {
   },
   denied: {
     en: '{address} refused access ({status}). Set {prefix}_TOKEN, or put a user in the address and set {prefix}_PASSWORD.',
-    'zh-cn': '{address} 拒绝访问（{status}）。请设置 {prefix}_TOKEN，或在地址中写明用户名并设置 {prefix}_PASSWORD。',
+    'zh-cn':
+      '{address} 拒绝访问（{status}）。请设置 {prefix}_TOKEN，或在地址中写明用户名并设置 {prefix}_PASSWORD。',
   },
   status: {
     en: '{address} answered {path} with {status}: {text}',
@@ -57,7 +59,8 @@ export const messages = {
   },
   noQuorum: {
     en: 'PD at {address} has no leader: most of its members are down or cannot reach one another. Bring them back, or name another member.',
-    'zh-cn': '{address} 的 PD 没有 leader：多数成员已宕机或彼此不通。请先恢复这些成员，或改用其他成员的地址。',
+    'zh-cn':
+      '{address} 的 PD 没有 leader：多数成员已宕机或彼此不通。请先恢复这些成员，或改用其他成员的地址。',
   },
   notBootstrapped: {
     en: 'The cluster at {address} is not bootstrapped: no TiKV has joined it yet. Start TiKV first.',
@@ -69,6 +72,7 @@ export const messages = {
   },
   missingRegions: {
     en: 'PD knows no Region for some keys, as just after its start. The list of Regions is incomplete; read it again later.',
-    'zh-cn': 'PD 中部分 key 没有对应的 Region，PD 刚启动时会出现这种情况。Region 列表不完整，请稍后重新读取。',
+    'zh-cn':
+      'PD 中部分 key 没有对应的 Region，PD 刚启动时会出现这种情况。Region 列表不完整，请稍后重新读取。',
   },
 } as const satisfies Record<string, Template>;

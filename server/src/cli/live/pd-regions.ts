@@ -64,10 +64,17 @@ export async function readRegions(client: Client, onPage: (count: number) => voi
 
 async function readPage(client: Client, hexKey: string): Promise<readonly Region[]> {
   // The key goes as raw bytes, because PD before v8.5 ignores `format=hex`.
-  const reply = await client.get(`${pdApi}/regions/key?key=${hexKey.replace(/../g, '%$&')}&limit=${pageSize}`);
+  const reply = await client.get(
+    `${pdApi}/regions/key?key=${hexKey.replace(/../g, '%$&')}&limit=${pageSize}`,
+  );
   const isHex = (key: unknown) => typeof key === 'string' && key.length % 2 === 0 && /^[0-9A-F]*$/.test(key);
-  const page = pdJson<{ count: number; regions: readonly Region[] | null }>(client, reply, ({ count, regions }) =>
-    count === 0 ? true : regions?.every(({ start_key, end_key }) => isHex(start_key) && isHex(end_key)) === true,
+  const page = pdJson<{ count: number; regions: readonly Region[] | null }>(
+    client,
+    reply,
+    ({ count, regions }) =>
+      count === 0
+        ? true
+        : regions?.every(({ start_key, end_key }) => isHex(start_key) && isHex(end_key)) === true,
   );
   return page.regions ?? [];
 }

@@ -18,7 +18,11 @@ export interface PdInventory {
 export async function readPd(client: Client, progress: Progress): Promise<PdInventory> {
   const dumps: ImportedDump[] = [];
   // A dump keeps PD's text, because its ids are too large for numbers.
-  async function read<Json>(path: string, isExpected: (json: Json) => boolean, kind?: DumpKind): Promise<Json> {
+  async function read<Json>(
+    path: string,
+    isExpected: (json: Json) => boolean,
+    kind?: DumpKind,
+  ): Promise<Json> {
     const reply = await client.get(pdApi + path);
     const json = pdJson(client, reply, isExpected);
     if (kind !== undefined) dumps.push({ kind, text: reply.text });

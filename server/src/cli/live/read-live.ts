@@ -46,7 +46,9 @@ export async function readLive(call: LiveCall): Promise<NonNullable<Read>> {
     if (prometheus !== undefined) {
       const days = Math.min(flags.number('days') ?? defaultDays, daysMost);
       const wanted = { cluster: flags.text('cluster'), days, stores: fromPd?.storeAddresses };
-      parts.push(...(await visit(prometheus, (client, progress) => readPrometheus(client, progress, wanted))));
+      parts.push(
+        ...(await visit(prometheus, (client, progress) => readPrometheus(client, progress, wanted))),
+      );
     }
     return { ok: true, parts };
   } catch (error) {

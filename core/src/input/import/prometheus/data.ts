@@ -52,7 +52,10 @@ function addGrowth(survey: Survey, samples: readonly Sample[], step: number, isL
     isLogical && slope > 0
       ? `${printBytes(slope * daySeconds)}/day`
       : `${Number(((slope * 365 * daySeconds * 100) / last).toPrecision(3))} %/year`;
-  survey.add('workload.growth', value, messages.fitted, { metric: isLogical ? storeStatus : storeSize, since });
+  survey.add('workload.growth', value, messages.fitted, {
+    metric: isLogical ? storeStatus : storeSize,
+    since,
+  });
   // A step in the history shows as a slope that its halves do not have.
   const middle = samples.length >> 1;
   const halves = [samples.slice(0, middle), samples.slice(middle)];
@@ -60,5 +63,6 @@ function addGrowth(survey: Survey, samples: readonly Sample[], step: number, isL
   const apart = halves.map((half) => Math.abs(fitLine(half).slope - slope));
   const [first = [0, 0], latest = first] = [samples[0], samples.at(-1)];
   const overall = (latest[1] - first[1]) / (latest[0] - first[0]);
-  if (Math.max(...apart, Math.abs(overall - slope)) > slope / 2 + noise) survey.warn(messages.uneven, { since });
+  if (Math.max(...apart, Math.abs(overall - slope)) > slope / 2 + noise)
+    survey.warn(messages.uneven, { since });
 }

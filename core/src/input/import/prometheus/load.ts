@@ -67,7 +67,10 @@ function warnOfGaps(survey: Survey, history: readonly Sample[]): void {
     .filter(({ seconds }) => seconds > 0);
   const missing = gaps.reduce((all, { seconds }) => all + seconds, 0);
   if (gaps[0] !== undefined)
-    survey.warn(messages.gaps, { duration: printDuration(missing * 1000), time: timeOf(gaps[0].time + step) });
+    survey.warn(messages.gaps, {
+      duration: printDuration(missing * 1000),
+      time: timeOf(gaps[0].time + step),
+    });
   const covered = history.length * step;
   if (covered + missing < 7 * daySeconds - step)
     survey.warn(messages.shortPeak, { duration: printDuration(covered * 1000) });
