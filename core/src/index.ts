@@ -19,6 +19,8 @@ import { why as explain } from './service/analysis/why';
 import { designing } from './service/design/design';
 import { call } from './service/library/call';
 import { linkFiles } from './service/library/link-files';
+import { bySource } from './service/library/origins';
+import { withPasted } from './service/library/pasted';
 import type {
   ChangeOptions,
   CheckOptions,
@@ -42,36 +44,46 @@ export type {
   WhyResult,
 };
 
-/** Finds mistakes in the files. A broken file is a finding, not a problem. */
+/** Finds mistakes in the files. A broken file is a finding; only pasted output that breaks off is a problem. */
 export function check(files: readonly InputFile[], options: CheckOptions = {}): Outcome<CheckResult> {
-  return call('check', [files], options, (given) => ({
-    ok: true,
-    result: checkFiles(linkFiles(files), given),
-  }));
+  return call('check', [files], options, (given) =>
+    withPasted(
+      files,
+      { ...given, isCheck: true },
+      (all) => ({ ok: true, result: checkFiles(all, given) }),
+      bySource,
+    ),
+  );
 }
 
 /** Says which failures a cluster serves through, and what the others cost. */
 export function survive(files: readonly InputFile[], options: SurviveOptions = {}): Outcome<SurviveResult> {
-  return call('survive', [files], options, (given) => surviveFiles(linkFiles(files), given));
+  return call('survive', [files], options, (given) =>
+    withPasted(files, given, (all) => surviveFiles(all, given)),
+  );
 }
 
 /** Plays one failure or a scenario file on virtual time. The same seed gives the same result. */
 export function simulate(files: readonly InputFile[], options: SimulateOptions): Outcome<SimulateResult> {
   return options?.scenario === undefined
     ? call('failure', [files], options, (given) =>
-        simulateFailure(linkFiles(files), { seed: 1, how: 'crash', fail: '', ...given }),
+        withPasted(files, given, (all) =>
+          simulateFailure(all, { seed: 1, how: 'crash', fail: '', ...given }),
+        ),
       )
-    : call('scenario', [files], options, (given) => simulateScenario(linkFiles(files), given));
+    : call('scenario', [files], options, (given) =>
+        withPasted(files, given, (all) => simulateScenario(all, given)),
+      );
 }
 
 /** Says how many machines the workload in the cluster's plan needs. */
 export function size(files: readonly InputFile[], options: SizeOptions = {}): Outcome<SizeResult> {
-  return call('size', [files], options, (given) => sizeFiles(linkFiles(files), given));
+  return call('size', [files], options, (given) => withPasted(files, given, (all) => sizeFiles(all, given)));
 }
 
 /** Explains what PD does with a cluster, a store or a Region. */
 export function why(files: readonly InputFile[], options: WhyOptions = {}): Outcome<WhyResult> {
-  return call('why', [files], options, (given) => explain(linkFiles(files), given));
+  return call('why', [files], options, (given) => withPasted(files, given, (all) => explain(all, given)));
 }
 
 /**

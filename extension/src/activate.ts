@@ -6,6 +6,7 @@ import { type CreateClient, Session } from './client';
 import { compareDeployed } from './commands/compareDeployed';
 import { createPlan } from './commands/createPlan';
 import { explainRule, registerRulePages } from './commands/explainRule';
+import { importClipboard } from './commands/importClipboard';
 import { newScenario } from './commands/newScenario';
 import { design, newTopology } from './commands/newTopology';
 import { openSample } from './commands/openSample';
@@ -64,6 +65,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     editorCommands.registerCommand(commands.newTopology, (uri: unknown) => newTopology(session, uri)),
     editorCommands.registerCommand(commands.design, (uri: unknown) => design(session, uri)),
     editorCommands.registerCommand(commands.explainRule, (code: unknown) => explainRule(code)),
+    editorCommands.registerCommand('regionwise.importClipboard', () => importClipboard(session)),
     editorCommands.registerCommand('regionwise.openSample', () => openSample(context.extensionUri)),
     editorCommands.registerCommand(showLogCommand, () => session.output.show()),
     editorCommands.registerCommand('regionwise.restartServer', () => restartServer(session)),

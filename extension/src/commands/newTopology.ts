@@ -1,4 +1,13 @@
-import { l10n, Range, type TextDocument, Uri, ViewColumn, WorkspaceEdit, window, workspace } from 'vscode';
+import {
+  l10n,
+  Range,
+  type TextDocument,
+  type Uri,
+  ViewColumn,
+  WorkspaceEdit,
+  window,
+  workspace,
+} from 'vscode';
 import {
   type DesignAnswer,
   type DesignParams,
@@ -16,6 +25,7 @@ import { askQuestion, goBack } from '../ask-question';
 import type { Session } from '../client';
 import { detect } from '../detect';
 import { uriArgument } from '../documents';
+import { createFile, exists, folderOf } from '../new-files';
 
 /** Where the files go: into the folder, the topology perhaps into a document that is there and empty. */
 interface Place {
@@ -50,11 +60,11 @@ async function begin(session: Session, params: Partial<NewTopologyParams>, place
   const show = (document: TextDocument) =>
     window.showTextDocument(document, { preview: false, viewColumn: ViewColumn.Active });
   // The topology last: it is read with the others, and is what the reader wants to see.
-  for (const file of others) await show(await make(file, place));
+  for (const file of others) await show(await createFile(file, place.folder));
   const { empty } = place;
   const fills =
     empty !== undefined && isEmpty(empty) && (empty.isUntitled || topology.name === savedName(empty));
-  await show(fills ? await fill(empty, topology) : await make(topology, place));
+  await show(fills ? await fill(empty, topology) : await createFile(topology, place.folder));
 }
 
 /** Asks until there are files or a wish; nothing where the reader gives up. */
@@ -86,34 +96,17 @@ async function designFiles(session: Session, wish: DesignParams, { folder, empty
   }
   const files = await chooseDesign(answer);
   if (files === undefined || folder === undefined) return files;
-  const exists = async (path: string) =>
-    workspace.fs.stat(Uri.joinPath(folder, path)).then(
-      () => true,
-      () => false,
-    );
   // The page may have been open for long, and the reader may have typed meanwhile.
-  return withFreePaths(files, exists, empty && isEmpty(empty) ? savedName(empty) : undefined);
+  return withFreePaths(
+    files,
+    (path) => exists(folder, path),
+    empty && isEmpty(empty) ? savedName(empty) : undefined,
+  );
 }
 
 async function documentOf(argument: unknown): Promise<TextDocument | undefined> {
   const uri = uriArgument(argument);
   return uri === undefined ? window.activeTextEditor?.document : workspace.openTextDocument(uri);
-}
-
-function folderOf(open: TextDocument | undefined): Uri | undefined {
-  const inFolder = open !== undefined && workspace.getWorkspaceFolder(open.uri) !== undefined;
-  return inFolder ? Uri.joinPath(open.uri, '..') : workspace.workspaceFolders?.[0]?.uri;
-}
-
-/** A new file in the folder; without one, or where its name was taken meanwhile, a document without a name. */
-async function make({ name, text }: NewFile, { folder }: Place): Promise<TextDocument> {
-  if (folder !== undefined) {
-    const uri = Uri.joinPath(folder, name);
-    const edit = new WorkspaceEdit();
-    edit.createFile(uri, { overwrite: false, contents: new TextEncoder().encode(text) });
-    if (await workspace.applyEdit(edit)) return workspace.openTextDocument(uri);
-  }
-  return workspace.openTextDocument({ language: name.slice(name.lastIndexOf('.') + 1), content: text });
 }
 
 async function fill(document: TextDocument, { text }: NewFile): Promise<TextDocument> {

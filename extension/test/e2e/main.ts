@@ -5,6 +5,7 @@ import { Tally } from '../../../tools/ci/tally';
 import { changes } from './changes';
 import { design } from './design';
 import { startEditor } from './editor';
+import { importClipboard } from './import';
 import { journey } from './journey';
 import { outcomes } from './outcomes';
 import { scenarios } from './scenarios';
@@ -30,6 +31,7 @@ async function main(): Promise<void> {
     await scenarios(workbench, editor, tally);
     await changes(workbench, editor, tally);
     await design(workbench, editor, tally);
+    await importClipboard(workbench, editor, tally);
     tally.close();
   } finally {
     await browser.close();

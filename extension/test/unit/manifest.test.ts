@@ -34,10 +34,15 @@ describe('the manifest of the extension', () => {
     const { contributes } = JSON.parse(manifest);
     const contributed = contributes.commands.map(({ command }: { command: string }) => command).sort();
     const gated = contributes.menus.commandPalette.map(({ command }: { command: string }) => command).sort();
-    const ofExtension = ['regionwise.openSample', 'regionwise.restartServer', 'regionwise.showLog'];
+    const ofExtension = [
+      'regionwise.importClipboard',
+      'regionwise.openSample',
+      'regionwise.restartServer',
+      'regionwise.showLog',
+    ];
     const registered = [...Object.values(commands), ...ofExtension].sort();
     assert.deepEqual(contributed, registered);
-    const always = [commands.newTopology, 'regionwise.openSample'];
+    const always = [commands.newTopology, 'regionwise.importClipboard', 'regionwise.openSample'];
     assert.deepEqual([...gated, ...always].sort(), contributed);
     assert.ok(contributes.menus.commandPalette.every(({ when }: { when?: string }) => when !== undefined));
   });

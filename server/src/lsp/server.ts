@@ -9,6 +9,7 @@ import type {
   WorkspaceEdit,
 } from 'vscode-languageserver';
 import { type DesignAnswer, designRequest, type WizardAnswer } from '../protocol/design';
+import { type ImportAnswer, importRequest } from '../protocol/import';
 import {
   type ChangeAnswer,
   changeRequest,
@@ -54,6 +55,7 @@ import { Folders } from './folders';
 import { FailureLog, guarded } from './guard';
 import type { Host } from './host';
 import { hover } from './hover';
+import { importText } from './import';
 import { answerRefused } from './life-cycle';
 import { newPlan } from './new-plan';
 import { newScenario } from './new-scenario';
@@ -205,6 +207,7 @@ function answer(session: Session): void {
     by(simulateRequest, nothing, simulateFailure),
   );
   connection.onRequest<DesignAnswer | null, void>(designRequest, by(designRequest, nothing, design));
+  connection.onRequest<ImportAnswer | null, void>(importRequest, by(importRequest, nothing, importText));
   connection.onRequest<WizardAnswer | null, void>(
     newTopologyRequest,
     by(newTopologyRequest, nothing, newTopology),

@@ -6,6 +6,7 @@ import { pathToFileURL } from 'node:url';
 import type { Browser, Dialog, FrameLocator, Page } from 'playwright-core';
 import type { Tally } from '../../../tools/ci/tally';
 import { buildPlayground } from '../../../tools/playground/build';
+import { brokenDisplay, display } from '../pasted';
 import { audit, everyRule } from './audit';
 import { samples } from './samples';
 
@@ -144,6 +145,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await page.locator('.editor:visible', { hasText: 'TidbCluster' }).waitFor();
     await page.getByRole('tab', { name: 'leaders.sh' }).waitFor();
   });
+  await tally.step('pasted output becomes a cluster, or says why not', () => pasteOutput(page));
   await tally.step('a scenario of a sample is played from the menu', async () => {
     await page.locator('#samples').selectOption('scenarios');
     await page.locator('#failures').selectOption({ label: 'maintenance.scenario.yaml' });
@@ -173,6 +175,24 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     assert.deepEqual(complaints, []);
   });
   await page.close();
+}
+
+export async function pasteOutput(page: Page): Promise<void> {
+  const paste = async (text: string) => {
+    await page.keyboard.press('Control+A');
+    await page.locator('.editor:visible .cm-content').evaluate((editor, pasted) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', pasted);
+      editor.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+    }, text);
+  };
+  await page.getByRole('button', { name: 'Paste your own' }).click();
+  await page.locator('#message', { hasText: 'Paste a TiUP topology' }).waitFor();
+  await paste(brokenDisplay);
+  await page.locator('#import', { hasText: /The pasted text/ }).waitFor();
+  await paste(display);
+  await page.getByRole('tab', { name: 'topology.plan.yaml' }).waitFor();
+  await report(page).locator('body', { hasText: '10.8.2.3' }).waitFor();
 }
 
 /** The report on show; the next one waits behind it until it is drawn. */

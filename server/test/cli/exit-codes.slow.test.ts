@@ -17,7 +17,7 @@ const cases: readonly Case[] = [
   { args: 'check bad.yaml', code: 1, says: /error {2}pd\/single-member/ },
   { args: 'check bad.yaml --fail-on never', code: 0, says: /1 error/ },
   { args: 'check bad.yaml --fail-on=warning', code: 1, says: /1 error/ },
-  { args: 'check foreign.yaml', code: 0, says: /1 file not of a TiDB cluster/ },
+  { args: 'check foreign.yaml', code: 0, says: /^Nothing was checked.\n.*foreign.yaml was not understood/ },
   { args: 'check good.yaml bad.yaml', code: 1, says: /in 2 files/ },
   { args: 'check missing.yaml', code: 2, says: /^regionwise: missing\.yaml: no such file or folder/ },
   { args: 'check god.yaml', code: 2, says: /Did you mean good\.yaml\?/ },
@@ -92,7 +92,11 @@ const cases: readonly Case[] = [
   { args: 'check deep.json', code: 1, says: /error {2}yaml\/too-deep/ },
   { args: 'check utf-16.yaml', code: 1, says: /error {2}yaml\/binary/ },
   { args: 'check large.yaml --lang zh-cn', code: 2, says: /大小为 9 MiB/ },
-  { args: 'check large-foreign.yaml', code: 0, says: /1 file not of a TiDB cluster/ },
+  {
+    args: 'check large-foreign.yaml',
+    code: 0,
+    says: /^Nothing was checked.\n.*foreign.yaml was not understood/,
+  },
   { args: 'check deep.plan.yaml', code: 0, says: /warning {2}yaml\/too-deep/ },
   { args: 'size deep.yaml', code: 2, says: /deep\.yaml cannot be read\. Nested more than/ },
   {

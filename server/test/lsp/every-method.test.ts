@@ -4,9 +4,11 @@ import { dirname } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type * as lsp from 'vscode-languageserver';
 import type { DesignAnswer } from '#server/protocol/design';
+import type { ImportAnswer } from '#server/protocol/import';
 import type * as custom from '#server/protocol/requests';
 import { commands } from '#server/protocol/requests';
 import { Desk } from '../cli/command';
+import { brokenDisplay, display } from '../pasted';
 import { LanguageClient, mistakes } from './language-client';
 import { servedMethods } from './served-methods';
 import { healthy, misspelt, scaleOut } from './topologies';
@@ -233,6 +235,21 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
       assert.equal(answer.question.problem, undefined);
       answers[answer.question.id] = answer.question.suggested;
     }
+  },
+  async 'regionwise/import'(method) {
+    const ask = (text: string, quiet = false) => client.request<ImportAnswer | null>(method, { text, quiet });
+    for (const quiet of [false, true]) {
+      const answer = await ask(display, quiet);
+      assert.ok(answer !== null && 'files' in answer);
+      assert.deepEqual(
+        answer.files.slice(0, 2).map(({ name }) => name),
+        ['topology.yaml', 'topology.plan.yaml'],
+      );
+      assert.match(answer.files[0]?.text ?? '', /^tikv_servers:.*10\.8\.2\.3/ms);
+      assert.match(JSON.stringify(await ask(brokenDisplay, quiet)), /^{"problem":".*The pasted text/);
+    }
+    assert.match(JSON.stringify(await ask('Dear all,')), /^{"problem":/);
+    assert.deepEqual([await ask('Dear all,', true), await ask(healthy, true)], [null, null]);
   },
   async 'regionwise/design'(method) {
     const answer = await client.request<DesignAnswer>(method, { plan: 'workload: { data: 10 GB }\n' });

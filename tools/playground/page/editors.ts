@@ -37,7 +37,11 @@ export class Editors {
     private readonly client: LSPClient,
     private readonly tabs: HTMLElement,
     private readonly panels: HTMLElement,
-    private readonly events: { readonly onEdit: () => void; readonly onShow: () => void },
+    private readonly events: {
+      readonly onEdit: () => void;
+      readonly onShow: () => void;
+      readonly onPaste: (text: string) => void;
+    },
   ) {
     tabs.addEventListener('keydown', (event) => this.walk(event));
   }
@@ -113,8 +117,14 @@ export class Editors {
         wholeAddresses,
         this.client.plugin(uri, kind),
         EditorView.contentAttributes.of({ 'aria-label': name, tabindex: '0' }),
-        EditorView.updateListener.of(({ docChanged }) => {
+        EditorView.updateListener.of(({ docChanged, transactions, state }) => {
           if (docChanged) this.events.onEdit();
+          const pasted = transactions.find((transaction) => transaction.isUserEvent('input.paste'));
+          // Only a paste that is the whole text: a part belongs to the file that is being written.
+          pasted?.changes.iterChanges((_from, _to, from, to) => {
+            if (`${state.sliceDoc(0, from)}${state.sliceDoc(to)}`.trim() === '')
+              this.events.onPaste(state.doc.toString());
+          });
         }),
       ],
     });

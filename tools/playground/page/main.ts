@@ -1,6 +1,7 @@
 import { hoverTooltips, LSPClient, renameKeymap, serverCompletion } from '@codemirror/lsp-client';
 import { keymap } from '@codemirror/view';
 import type { Language } from '#core/base/messages/message';
+import { type ImportAnswer, type ImportParams, importRequest } from '../../../server/src/protocol/import';
 import {
   type InitializationOptions,
   type NewPlanAnswer,
@@ -58,10 +59,12 @@ const client = new LSPClient({
 });
 const editors = new Editors(client, byId('tabs'), byId('editors'), {
   onEdit: () => {
+    if (byId('import-notes').childElementCount === 0) showImport('', []);
     answers.refreshSoon();
     keepSoon(() => editors.opened());
   },
   onShow: () => showPane('source'),
+  onPaste: (text) => void importPasted(text),
 });
 const answers = new Answers(
   client,
@@ -86,6 +89,7 @@ function showPane(pane: 'source' | 'answers'): void {
 
 function open(opened: Opened): void {
   editors.replace(opened);
+  showImport('', []);
   menu.value = samples.some(({ name }) => name === opened.name) ? opened.name : '';
   describe();
   addPlan.hidden = opened.files.some(({ name }) => name.endsWith('.plan.yaml'));
@@ -112,6 +116,26 @@ async function turnTo(opened: Opened): Promise<void> {
   await keep(opened);
   open(opened);
   answers.play(undefined);
+}
+
+/** Pasted output of a cluster becomes its files. Any other text stays as it is. */
+async function importPasted(text: string): Promise<void> {
+  const answer = await client.request<ImportParams, ImportAnswer | null>(importRequest, {
+    text,
+    quiet: true,
+  });
+  if (answer === null) return;
+  if ('problem' in answer) return showImport(answer.problem, []);
+  await turnTo({ name: 'my-cluster', files: answer.files });
+  showImport(say(answer.warnings.length === 0 ? 'imported' : 'importedInPart'), answer.warnings);
+}
+
+function showImport(title: string, notes: readonly string[]): void {
+  byId('import').hidden = title === '';
+  byId('import-title').textContent = title;
+  byId('import-notes').replaceChildren(
+    ...notes.map((textContent) => Object.assign(document.createElement('li'), { textContent })),
+  );
 }
 
 async function openAddress(): Promise<void> {

@@ -5,8 +5,14 @@ export const words = {
   sample: { en: 'Sample', 'zh-cn': '示例' },
   paste: { en: 'Paste your own', 'zh-cn': '粘贴自己的拓扑' },
   empty: {
-    en: 'Paste a TiUP topology or a TidbCluster into the editor. The answers appear here.',
-    'zh-cn': '请将 TiUP 拓扑或 TidbCluster 清单粘贴到编辑器中，结果会显示在这里。',
+    en: 'Paste a TiUP topology, a TidbCluster, or the output of tiup cluster display or pd-ctl store into the editor. The answers appear here.',
+    'zh-cn':
+      '请将 TiUP 拓扑、TidbCluster 清单，或 tiup cluster display、pd-ctl store 的输出粘贴到编辑器中，结果会显示在这里。',
+  },
+  imported: { en: 'Imported from the pasted text.', 'zh-cn': '已从粘贴的文本导入。' },
+  importedInPart: {
+    en: 'Imported from the pasted text. See what it leaves open.',
+    'zh-cn': '已从粘贴的文本导入。展开查看缺少的信息。',
   },
   newCluster: { en: 'New cluster…', 'zh-cn': '新建集群…' },
   design: { en: 'Design…', 'zh-cn': '设计集群…' },

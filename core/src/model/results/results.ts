@@ -16,6 +16,10 @@ export interface CheckResult {
   readonly schema: 'regionwise/check/1';
   readonly files: readonly CheckedFile[];
   readonly summary: CheckSummary;
+  /** Of pasted output: what it does not say. Absent without any. */
+  readonly warnings?: readonly string[];
+  /** The files that the command line named and that are of no known kind: nothing in them was checked. */
+  readonly notUnderstood?: readonly string[];
   /** Of `check --fix`: what was fixed; `files` has what is left. */
   readonly fixed?: readonly FixedResult[];
   /** Of `check --baseline`: how many findings it knew, and its entries that are no longer met. */

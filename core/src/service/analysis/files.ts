@@ -9,6 +9,8 @@ export interface InputFile {
   readonly whole?: LongText;
   /** Read only for what another file needs of it (a scale-out file's base): nothing is reported for it. */
   readonly companion?: true;
+  /** Found in a folder, not named: it is never imported, and nothing is said if it is none of ours. */
+  readonly inFolder?: true;
   /** A file of the folder of dumps that `--state` names. */
   readonly state?: true;
   /** What the bytes were read as, where they are not in UTF-8. */

@@ -24,6 +24,7 @@ import {
 } from '../flags';
 import { checkFormats } from '../output/check';
 import { deliver, destinations } from '../output/deliver';
+import { tellWarnings } from '../output/warnings';
 import { words } from '../words';
 import { heldAgainst, openBaseline, refuseBaseline, staleEntries, writeBaseline } from './check-baseline';
 import { type Fixing, fix, refuseFix } from './check-fix';
@@ -110,7 +111,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const before = terminal.nowMs();
   const answer = checkFiles(input.files, options);
   if (!answer.ok) return refuse(answer.problem);
-  const found = answer.result;
+  const found = withNotUnderstood(answer.result, input);
   const ms = Math.round(terminal.nowMs() - before);
   const whole = withFixed({ ...found, summary: { ...found.summary, ms } }, fixing);
   const complain = (said: Message) => terminal.err(`regionwise: ${render(said, language)}\n`);
@@ -122,6 +123,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     return exitCode.clean;
   }
   const result = heldAgainst(baseline, whole, input, call);
+  tellWarnings(result, { ...call, language });
   const problems = await deliver(result, targets, {
     texts: new Map(input.files.map(({ path, text }) => [path, text])),
     print: { style: call.style, language },
@@ -163,6 +165,14 @@ function languageOf(files: readonly InputFile[], settings: SettingsByPath): Lang
     if (found !== undefined) return found;
   }
   return undefined;
+}
+
+function withNotUnderstood(result: CheckResult, { files }: InputSet): CheckResult {
+  const named = new Set(files.filter(({ inFolder, state }) => !inFolder && !state).map(({ path }) => path));
+  const notUnderstood = result.files
+    .filter(({ path, kind, findings }) => kind === 'none' && findings.length === 0 && named.has(path))
+    .map(({ path }) => path);
+  return notUnderstood.length === 0 ? result : { ...result, notUnderstood };
 }
 
 function withFixed(result: CheckResult, fixing: Fixing | undefined): CheckResult {

@@ -8,6 +8,7 @@ import { analyse } from '#core/service/analysis/analyse';
 import type { InputFile } from '#core/service/analysis/files';
 import { report } from '#core/service/analysis/report';
 import { scenarioIn } from '#core/service/analysis/scenarios';
+import { withPasted } from '#core/service/library/pasted';
 import { failureWords } from '#core/simulator/play/script/failure';
 import { version } from '../../version';
 import { clusterVersion } from '../cluster-version';
@@ -222,8 +223,13 @@ async function writePage(
     '--seed',
     String(result.seed),
   ]);
-  const analysis = analyse(files, { language });
-  const data = report(analysis, { title: reportTitle[language], madeBy: { version, command } });
+  const options = { title: reportTitle[language], madeBy: { version, command } };
+  const answer = withPasted(files, { language }, (all) => ({
+    ok: true,
+    result: report(analyse(all, { language }), options),
+  }));
+  if (!answer.ok) return refuse(answer.problem);
+  const data = answer.result;
   const clusters = data.clusters
     .filter(({ name, path }) => name === result.cluster && path === result.path)
     .map((cluster) => ({ ...cluster, simulations: [result] }));

@@ -3,6 +3,7 @@ import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:pat
 import { nearest } from '#core/base/findings/nearest';
 import { type Message, message } from '#core/base/messages/message';
 import { limits } from '#core/base/text/limits';
+import { looksPasted } from '#core/input/import/read';
 import type { Governed, InputFile } from '#core/service/analysis/files';
 import { isDumpName } from '#core/service/analysis/neighbours';
 import { planPath } from '#core/service/analysis/plans';
@@ -21,6 +22,9 @@ const mebibyte = 1024 * 1024;
 
 /** Of a file that is too long: enough to tell whether it is ours. */
 const headBytes = 64 * 1024;
+
+/** Longer output is for `import`, or for `--state`. */
+const pastedBytes = 64 * mebibyte;
 
 export interface InputSet {
   readonly files: readonly InputFile[];
@@ -53,6 +57,7 @@ export async function readInput(
   const unread: Message[] = [];
   /** Of every file read, where it is. */
   const seen = new Map<string, InputFile | undefined>();
+  const operands = new Set(paths.map((path) => resolve(terminal.cwd, path)));
   let stdin: string | undefined;
   for (const path of paths) {
     if (path === '-') {
@@ -75,9 +80,9 @@ export async function readInput(
     const shown = (file: string) => displayPath(file, terminal.cwd, isAbsolute(path));
     for (const file of found.files) {
       if (seen.has(file)) continue;
-      const read = await readOne(file, shown(file));
+      const read = await readOne(file, shown(file), operands.has(file));
       seen.set(file, 'text' in read ? read : undefined);
-      if ('text' in read) files.push(read);
+      if ('text' in read) files.push(operands.has(file) ? read : { ...read, inFolder: true });
       else (found.isFolder ? unread : refusals).push(read);
     }
     unread.push(...found.locked.map(({ folder, error }) => unreadable(shown(folder), error)));
@@ -201,15 +206,18 @@ async function walk(folder: string, entries: readonly Entry[], found: Named): Pr
   }
 }
 
-async function readOne(absolute: string, path: string): Promise<InputFile | Message> {
+async function readOne(absolute: string, path: string, isNamed = false): Promise<InputFile | Message> {
   try {
     const { size } = await stat(absolute);
     if (size > limits.fileLength) {
       // What is none of ours may be as long as it likes.
       const head = decode(await headOf(absolute, headBytes));
-      if (analyseFile(path, head).read.kind === 'none') return { path, text: head };
-      const args = { path, size: Math.ceil(size / mebibyte), limit: limits.fileLength / mebibyte };
-      return message(words.tooLarge, args);
+      const isForeign = analyseFile(path, head).read.kind === 'none';
+      // The beginning of pasted output would be a part of its cluster.
+      if (isForeign && !(isNamed && looksPasted(head))) return { path, text: head };
+      const limit = isForeign ? pastedBytes : limits.fileLength;
+      if (size > limit)
+        return message(words.tooLarge, { path, size: Math.ceil(size / mebibyte), limit: limit / mebibyte });
     }
     return { path, ...decodeText(await readFile(absolute)) };
   } catch (error) {

@@ -3,7 +3,7 @@ import type { Language } from '#core/base/messages/message';
 import type { CheckResult } from '#core/model/results/results';
 import { severities } from '#core/model/results/severity';
 import { alike, elsewhere } from './alike';
-import { countOf } from './check-text';
+import { checkedCount, countOf, notUnderstoodLines } from './check-text';
 import { countFiles, countSeverity, words } from './words';
 
 /** A summary and one table a file, for a comment below a pull request. */
@@ -13,7 +13,14 @@ export function checkMarkdown(result: CheckResult, language: Language): string {
     .filter(([, count]) => count > 0)
     .map(([severity, count]) => countSeverity(count, severity, language));
   const head = counts.length === 0 ? words.clean[language] : counts.join(' · ');
-  const lines = [`**Regionwise**: ${head} · ${countFiles(result.summary.files, language)}`];
+  const notes = notUnderstoodLines(result, language);
+  const count = checkedCount(result);
+  const summary =
+    notes.length > 0 && count === 0
+      ? words.nothingChecked[language]
+      : `${head} · ${countFiles(count, language)}`;
+  const lines = [`**Regionwise**: ${summary}`];
+  if (notes.length > 0) lines.push('', ...notes.map((note) => escapeMarkdown(note)));
   for (const { path, findings } of result.files) {
     if (findings.length === 0) continue;
     lines.push('', `### ${escapeMarkdown(path)}`, '', '| | | |', '|---|---|---|');

@@ -30,8 +30,31 @@ export function checkText(result: CheckResult, texts: ReadonlyMap<string, string
       blocks.push(block.join('\n'));
     }
   }
-  const summary = [...summaryLines(result, print), ...emptyFiles(result, texts, print.language)];
+  const summary = [
+    ...summaryLines(result, print),
+    ...notUnderstoodLines(result, print.language),
+    ...emptyFiles(result, texts, print.language),
+  ];
   return `${[...blocks, summary.join('\n')].join('\n\n')}\n`;
+}
+
+/** Names the files that were not understood, and says what is read. */
+export function notUnderstoodLines({ notUnderstood = [] }: CheckResult, language: Language): string[] {
+  if (notUnderstood.length === 0) return [];
+  const count = notUnderstood.length - relatedShown;
+  return [
+    ...notUnderstood
+      .slice(0, relatedShown)
+      .map((path) => message(words.notUnderstood, { path: sanitizeLine(path) })),
+    ...(count > 0 ? [message(words.moreNotUnderstood, { count })] : []),
+  ]
+    .map((line) => render(line, language))
+    .concat(words.whatIsRead[language].split('\n'));
+}
+
+/** How many files a summary speaks for. */
+export function checkedCount({ summary, notUnderstood = [] }: CheckResult): number {
+  return summary.files - notUnderstood.length;
 }
 
 /** Of files with nothing in them, “no findings” would hide that an export failed. */
@@ -99,15 +122,17 @@ export function findingLines(
 
 /** How many of each severity, in how many files. */
 export function summaryLines(result: CheckResult, { style, language }: Print): string[] {
+  const { notUnderstood = [] } = result;
+  if (notUnderstood.length > 0 && checkedCount(result) === 0) return [words.nothingChecked[language]];
   const counts = severities.flatMap((severity) => {
     const count = countOf(result.summary, severity);
     return count === 0 ? [] : [style.severity[severity](countSeverity(count, severity, language))];
   });
-  const foreign = result.files.filter(
-    ({ kind, findings }) => kind === 'none' && findings.length === 0,
-  ).length;
+  const foreign =
+    result.files.filter(({ kind, findings }) => kind === 'none' && findings.length === 0).length -
+    notUnderstood.length;
   const comma = language === 'zh-cn' ? '，' : ', ';
-  const files = render(message(words.files, { files: countFiles(result.summary.files, language) }), language);
+  const files = render(message(words.files, { files: countFiles(checkedCount(result), language) }), language);
   const aside = render(message(words.foreign, { files: countFiles(foreign, language) }), language);
   const head = counts.length === 0 ? style.good(words.clean[language]) : counts.join(comma);
   const gap = language === 'zh-cn' ? '，' : ' ';

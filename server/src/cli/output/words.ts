@@ -22,6 +22,17 @@ export const words = {
   nothingFixed: { en: 'Nothing to fix safely.', 'zh-cn': '没有可安全修复的问题。' },
   silenced: { en: '{count} silenced', 'zh-cn': '已忽略 {count} 个' },
   clean: { en: 'No findings', 'zh-cn': '没有发现问题' },
+  nothingChecked: { en: 'Nothing was checked.', 'zh-cn': '未检查任何内容。' },
+  notUnderstood: { en: '{path} was not understood.', 'zh-cn': '无法识别 {path}。' },
+  moreNotUnderstood: {
+    en: 'Other files that were not understood: {count}.',
+    'zh-cn': '另有 {count} 个文件无法识别。',
+  },
+  whatIsRead: {
+    en: 'Regionwise reads TiUP topologies, TiDB Operator manifests, plans, scenarios and placement rules.\nWithout a topology, it also reads schemas and the output of tiup cluster display, pd-ctl,\nkubectl get and information_schema.',
+    'zh-cn':
+      'Regionwise 可读取 TiUP 拓扑、TiDB Operator 清单、规划、场景和放置规则。\n未给出拓扑时，还可读取表结构，\n以及 tiup cluster display、pd-ctl、kubectl get 和 information_schema 的输出。',
+  },
   files: { en: 'in {files}', 'zh-cn': '共检查 {files}' },
   foreign: { en: '{files} not of a TiDB cluster', 'zh-cn': '其中 {files}与 TiDB 集群无关' },
   explain: {
