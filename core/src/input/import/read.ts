@@ -19,6 +19,8 @@ import { messages } from './terminal/messages';
 
 /** Enough for a banner and a few commands before the first output that is known. */
 const headLength = 16_384;
+/** The result of this query has known columns, unless it breaks off among them. */
+const wholeTable = /select\s+\*\s+from\s+(?:\S+\.)?`?(?:tikv_store_status|cluster_info)\b/i;
 const sizeColumns = ['table_rows', 'avg_row_length', 'data_length', 'index_length', 'tidb_pk_type'];
 
 /** Whether a text that begins with `head` has output that `readPasted` knows. It reads 16 KiB at most. */
@@ -40,6 +42,9 @@ export function readPasted(text: string): Read {
     const line = lines[at] ?? { text: '', number: 0 };
     const block = readBlock({ lines, at, command }, used);
     if (block?.read?.ok === false) return block.read;
+    if (block !== undefined && block.read === undefined && wholeTable.test(command)) {
+      return refused(message(messages.cutResult), line.number);
+    }
     if (block !== undefined) {
       if (block.read === undefined) unknown.push(line.number);
       else for (const part of block.read.parts) parts.push(part);

@@ -12,6 +12,7 @@ const columnName = /(?:Manage|Data|Deploy|Numa|CPU) \w+|Memory Limit|\S+/g;
 /** Reads from the head lines, or from the table where a selection began there. */
 export function readDisplay({ lines, at, command }: Position): Block | undefined {
   const text = (index: number) => lines[index]?.text.trimEnd() ?? '';
+  if (/^Total nodes: \d+$/.test(text(at))) return broken(lines, at, message(messages.cutDisplay));
   const hasHead =
     /^Cluster (?:type|name): +\S+$/.test(text(at)) && /^Cluster /.test(text(nextFilled(lines, at + 1)));
   if (!hasHead && !tableHeader.test(text(at))) return undefined;

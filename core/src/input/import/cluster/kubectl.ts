@@ -21,16 +21,18 @@ export function readKubectl({ lines, at, command }: Position): Block | undefined
   const fixed = (podsHeader.exec(header) ?? nodesHeader.exec(header))?.[0];
   if (fixed === undefined) return undefined;
   const isPods = podsHeader.test(header);
+  const row = isPods ? podRow : nodeRow;
   const columns = namesIn(fixed);
   const rows: { cells: Row; line: number }[] = [];
   let index = nextFilled(lines, at + 1);
   for (; index < lines.length; index = nextFilled(lines, index + 1)) {
     const { text = '', number = 0 } = lines[index] ?? {};
-    if (!(isPods ? podRow : nodeRow).test(text) || isPrompt(text)) {
+    if (!row.test(text) || isPrompt(text)) {
       // The start of a row, which only its place below another row shows.
       const isStart =
         /^[a-z\d][a-z\d.-]*(?:\s{2,}\S+){0,2}\s*$/.test(text) && !isBlank(lines[index - 1]?.text ?? '');
-      if (isStart) return broken(lines, index, message(messages.badRow));
+      const isBetweenRows = !isPrompt(text) && !/^NAME/.test(text) && row.test(lines[index + 1]?.text ?? '');
+      if (isStart || isBetweenRows) return broken(lines, index, message(messages.badRow));
       break;
     }
     // RESTARTS may read `3 (2d ago)`.

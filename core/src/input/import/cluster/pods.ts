@@ -20,7 +20,13 @@ interface Pod {
 /** Undefined where no Pod is of a TiDB cluster. */
 export function readPods({ rows }: Table, command: string): Read {
   const asked = /\s(?:-n|--namespace)[= ]*([a-z\d][a-z\d-]*)(?:\s|$)/.exec(command)?.[1] ?? '';
-  const pods = rows.flatMap(({ cells }) => podOf(cells, asked) ?? []);
+  const named = rows.flatMap(({ cells }) => podOf(cells, asked) ?? []);
+  // `my-tidb-client` looks like a Pod of v2. It is one only beside a PD or a TiKV of v2.
+  const storing = named.filter(
+    ({ cluster, node }) => cluster === undefined && /^(?:pd|tikv)$/.test(node.component),
+  );
+  const ofV2 = new Set(storing.map(({ namespace }) => namespace));
+  const pods = named.filter(({ cluster, namespace }) => cluster !== undefined || ofV2.has(namespace));
   const [first] = pods;
   if (first === undefined) return undefined;
   const line = rows[0]?.line;
@@ -41,7 +47,8 @@ export function readPods({ rows }: Table, command: string): Read {
 }
 
 function podOf(cells: Row, namespace: string): Pod | undefined {
-  const [address, prefix = '', component = '', ordinal] = podName.exec(cells.get('name') ?? '') ?? [];
+  const [address, prefix = '', component = '', ordinal] =
+    podName.exec(cells.get('name')?.replace(/^pod\//, '') ?? '') ?? [];
   if (address === undefined) return undefined;
   const [ready, containers] = (cells.get('ready') ?? '').split('/');
   const status = cells.get('status') ?? '';

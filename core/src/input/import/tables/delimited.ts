@@ -29,6 +29,7 @@ export function readDelimited({ lines, at }: Position, readerFor: ReaderFor): Bl
     }
     // One word may be what is left of a row. Other text without a delimiter is other output.
     if (!text.includes(delimiter) && !/^"?[\w.:-]+"?$/.test(text)) break;
+    if (beginsOther(text, lines[index + 1]?.text ?? '', columns.length)) break;
     const end = endOfRecord(lines, index, delimiter);
     if (end === undefined) return broken(lines, index, message(messages.badRow));
     const record = lines.slice(index, end).map((line) => line.text);
@@ -51,6 +52,18 @@ function headerOf(text: string): { columns: string[]; delimiter: string } | unde
   if (delimiter === undefined || (delimiter === ',' && /^\w+, |,$/.test(text) && !/,,$/.test(text)))
     return undefined;
   return { delimiter, columns: split(text, delimiter).map((name) => name.toLowerCase()) };
+}
+
+/** Whether the line is the header of another result: names alone, as many as the next line has cells. */
+function beginsOther(text: string, next: string, width: number): boolean {
+  const count = text.split('\t').length;
+  return (
+    count !== width &&
+    /^[a-z_@()*\t ]+$/i.test(text) &&
+    !isBlank(next) &&
+    !isPrompt(next) &&
+    next.split('\t').length === count
+  );
 }
 
 function split(record: string, delimiter: string): string[] {

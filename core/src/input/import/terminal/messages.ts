@@ -2,8 +2,8 @@
 
 export const messages = {
   cutDisplay: {
-    en: 'The output of `tiup cluster display` breaks off. Copy it again, down to the line `Total nodes`.',
-    'zh-cn': '`tiup cluster display` 的输出不完整。请重新复制，直到 `Total nodes` 这一行。',
+    en: 'The output of `tiup cluster display` is not complete. Copy it again, from its head down to the line `Total nodes`.',
+    'zh-cn': '`tiup cluster display` 的输出不完整。请重新复制，从开头直到 `Total nodes` 这一行。',
   },
   rowCount: {
     en: 'The output counts {count} rows, but {found} are here. Copy all of it again, or redirect the command to a file.',

@@ -1,0 +1,394 @@
+import { strict as assert } from 'node:assert';
+import fc from 'fast-check';
+import { render } from '../../../src/base/messages/message';
+import type { Inventory } from '../../../src/input/import/inventory';
+import { looksPasted, readPasted } from '../../../src/input/import/read';
+import {
+  aligned,
+  box,
+  display,
+  instances,
+  pods,
+  type Rows,
+  stores,
+  tsv,
+  vertical,
+  wrappings,
+} from './pasted-texts';
+
+function partsOf(text: string): readonly Inventory[] {
+  const read = readPasted(text);
+  assert.ok(read?.ok, read?.ok === false ? `${read.line}: ${render(read.problem, 'en')}` : 'not recognised');
+  assert.ok(looksPasted(text));
+  return read.parts;
+}
+const nodesOf = (text: string) => partsOf(text).flatMap(({ nodes = [] }) => nodes);
+const dumpsOf = (text: string) => partsOf(text).flatMap(({ dumps = [] }) => dumps);
+const tablesOf = (text: string) => partsOf(text).flatMap(({ tables = [] }) => tables);
+const warningsOf = (text: string) =>
+  partsOf(text).flatMap(({ warnings = [] }) => warnings.map((one) => render(one, 'en')));
+const briefly = (text: string) =>
+  nodesOf(text).map(({ component, address, state, machine }) =>
+    [component, address, state, machine].filter(Boolean).join(' '),
+  );
+const upTo = (text: string, end: string) => text.slice(0, text.indexOf(end));
+const without = (rows: Rows, name: string) =>
+  rows.map((row) => row.filter((_, column) => rows[0]?.[column] !== name));
+
+const shown = display(instances);
+const shownNodes = ['pd a:2379 Up', 'tidb a:4000 Down', 'tikv b:20160 Pending Offline', 'tiflash c:9000 Up'];
+const shownJson = JSON.stringify(
+  {
+    cluster_meta: {
+      cluster_type: 'tidb',
+      cluster_name: 'shop',
+      cluster_version: 'v8.5.2',
+      tls_enabled: false,
+    },
+    instances: instances
+      .slice(1)
+      .map(([id, role, host, ports, , status, data_dir, deploy_dir]) => ({
+        id,
+        role,
+        host,
+        ports,
+        status,
+        data_dir,
+        deploy_dir,
+      })),
+  },
+  undefined,
+  2,
+);
+
+describe('pasted tiup cluster display', () => {
+  const optional = ['Memory', 'Memory Limit', 'CPU Quota', 'Since', 'Numa Node', 'Numa Cores', 'Version'];
+  const values = ['1.2G', '-', '', '3d4h', '0,1', '-', 'v8.5.2'];
+  const wide = instances.map((row, index) =>
+    row
+      .toSpliced(6, 0, ...(index === 0 ? optional : values))
+      .toSpliced(3, 0, index === 0 ? 'Manage Host' : 'm'),
+  );
+  const forms = {
+    'all optional columns': display(wide),
+    'JSON after a line of TiUP': `Starting component \`cluster\`: /home/t/tiup-cluster display shop\n${shownJson}`,
+    'prompts and notes': `t@ctl:~$ tiup cluster display shop\ntiup is checking updates...\n${shown}\nWARN: labels\nt@ctl:~$ `,
+    colours: shown.replace(/shop|Down|a:\d+/g, '\x1b[36;1m$&\x1b[0m'),
+    'colours as less shows them': shown.replace(/Down/g, 'ESC[31m$&ESC[0m'),
+    'a byte order mark and CRLF': `\uFEFF${shown.replaceAll('\n', '\r\n')}`,
+    'a pager': shown.replace('b:20160', '--More--(50%)\n--More--\r        \r$&'),
+    'an indent': shown.replace(/^/gm, '    '),
+    'empty lines': shown.replaceAll('\n', '\n\n'),
+    'collapsed spaces': shown.replace(/ +/g, ' '),
+  };
+  for (const [form, text] of Object.entries(forms)) {
+    it(`reads the same with ${form}`, () => assert.deepEqual(partsOf(text), partsOf(shown)));
+  }
+
+  it('has the cluster, the ports and the directories', () => {
+    const [{ name, version, hasTls, nodes = [] } = {}] = partsOf(
+      display(instances, 'TLS encryption:     enabled\n'),
+    );
+    assert.deepEqual([name, version, hasTls, briefly(shown)], ['shop', 'v8.5.2', true, shownNodes]);
+    assert.deepEqual(nodes[1], {
+      component: 'tidb',
+      address: 'a:4000',
+      ports: { status_port: 10080 },
+      state: 'Down',
+      deployDir: '/o/db',
+    });
+    assert.deepEqual([nodes[3]?.tiflashMode, nodes[3]?.ports?.flash_service_port], ['write', 3930]);
+  });
+
+  it('takes labels from --labels, but not its status', () => {
+    const text = display(
+      [
+        ['Machine', 'Port', 'Store', 'Status', 'Leaders', 'Regions', 'Capacity', 'Available', 'Labels'],
+        ['b', '', '', '', '', '', '', '', ''],
+        ['', '20160', '1', 'Up', '5', '9', '1TiB', '1GiB', '{zone: x,host: b}'],
+        ['', '3930', '2', 'Up', '0', '0', '1TiB', '1GiB', '{engine: tiflash}'],
+      ],
+      'Location labels:    zone,host\n',
+    );
+    assert.deepEqual(nodesOf(text), [
+      { component: 'tikv', address: 'b:20160', labels: { zone: 'x', host: 'b' }, diskBytes: 2 ** 40 },
+      { component: 'tiflash', address: 'b:3930', labels: {}, diskBytes: 2 ** 40 },
+    ]);
+    assert.match(String(dumpsOf(text)[0]?.text), /"location-labels": "zone,host"/);
+  });
+});
+
+describe('pasted pd-ctl', () => {
+  const answers = {
+    stores: { count: 1, stores: [{ store: { id: 1, address: 'a:20160' } }] },
+    config: { replication: { 'max-replicas': 5 } },
+    members: { header: { cluster_id: 1 }, members: [] },
+    health: [{ name: 'pd-1', health: true }],
+    rules: [{ group_id: 'pd', rules: [] }],
+    regions: { count: 0, regions: [] },
+  };
+  for (const prompt of ['', '» ', '» command\n', '$ tiup ctl:v8.5.2 pd x\nStarting component ctl: /x\n']) {
+    it(`gives each answer as a dump after ${JSON.stringify(prompt)}`, () => {
+      const text = Object.values(answers).map(
+        (answer, index) => `${prompt}${JSON.stringify(answer, undefined, index % 2)}\n`,
+      );
+      const dumps = dumpsOf(text.join('')).map(({ kind, text }) => [kind, JSON.parse(String(text))]);
+      assert.deepEqual(dumps, Object.entries(answers));
+    });
+  }
+});
+
+const statement =
+  'CREATE TABLE `t` (\n  `id` bigint NOT NULL AUTO_INCREMENT COMMENT \'甲 | b; "c"\',\n  PRIMARY KEY (`id`),\n  KEY `k` (`id`)\n) ENGINE=InnoDB';
+const created = [
+  ['Table', 'Create Table'],
+  ['t', statement],
+];
+const info = [
+  ['instance', 'Type', 'version', 'status_address'],
+  ['a:4000', 'tidb', '5.7.99', 'a:10081'],
+  ['a:2379', 'pd', '8.5.2', 'a:2379'],
+];
+
+for (const [name, wrap] of Object.entries(wrappings)) {
+  describe(`pasted query results: ${name}`, () => {
+    it('reads TIKV_STORE_STATUS, in any order of columns', () => {
+      const text = wrap(stores);
+      assert.deepEqual(briefly(text), [
+        'tikv a:20160 Down',
+        'tikv b:20160 Disconnected',
+        'tiflash c:3931 Up',
+      ]);
+      const [first, second] = JSON.parse(String(dumpsOf(text)[0]?.text)).stores;
+      assert.deepEqual(first, {
+        store: {
+          id: 1,
+          address: 'a:20160',
+          labels: [{ key: 'zone', value: 'x' }],
+          version: '8.5.2',
+          state: 0,
+          state_name: 'Down',
+        },
+        status: { capacity: '1TiB', available: '24GiB', used_size: '1000GiB', leader_size: 700 },
+      });
+      assert.equal(second.status.used_size, undefined);
+      assert.deepEqual(partsOf(wrap(stores.map((row) => row.toReversed()))), partsOf(text));
+    });
+
+    it('reads CLUSTER_INFO, with the version of PD', () => {
+      const nodes = [
+        { component: 'tidb', address: 'a:4000', ports: { status_port: 10081 } },
+        { component: 'pd', address: 'a:2379' },
+      ];
+      assert.deepEqual(partsOf(wrap(info)), [{ version: 'v8.5.2', nodes }]);
+    });
+
+    it('reads CLUSTER_HARDWARE', () => {
+      const rows = [
+        ['cpu', 'cpu', 'cpu-logical-cores', '7.5'],
+        ['cpu', 'cpu', 'cpu-physical-cores', '4'],
+        ['memory', 'memory', 'capacity', '6,4E+10'],
+        ['disk', 'sdb', 'total', '900'],
+        ['disk', 'sdb', 'path', '/data'],
+      ].map((row) => ['tikv', 'b:20160', ...row]);
+      assert.deepEqual(
+        nodesOf(wrap([['TYPE', 'INSTANCE', 'DEVICE_TYPE', 'DEVICE_NAME', 'NAME', 'VALUE'], ...rows])),
+        [
+          {
+            component: 'tikv',
+            address: 'b:20160',
+            cores: 7.5,
+            memoryBytes: 64e9,
+            disks: [{ path: '/data', bytes: 900 }],
+          },
+        ],
+      );
+    });
+
+    it('reads TABLES with delimiters and line breaks in a comment', () => {
+      const text = wrap([
+        ['TABLE_NAME', 'TABLE_COMMENT', 'TABLE_ROWS'],
+        ['a', 'x | y; "z",\nmore', '10'],
+        ['b', '', '20'],
+      ]);
+      assert.deepEqual(
+        tablesOf(text).map(({ name, rows }) => [name, rows]),
+        [
+          ['a', 10],
+          ['b', 20],
+        ],
+      );
+    });
+
+    it('reads SHOW CREATE TABLE, in the database of the prompt', () => {
+      const [table] = tablesOf(`MySQL [shop]> show create table t;\n${wrap(created)}`);
+      assert.deepEqual([table?.name, table?.primary, table?.indexes], ['shop.t', 'auto_increment', 1]);
+    });
+
+    it('reads the output of several commands in one text', () => {
+      const text = [shown, wrap(info), wrap(created), wrap(stores), pods(['c-pd-0'])].join('$ next\n');
+      assert.deepEqual([nodesOf(text).length, tablesOf(text).length, warningsOf(text)], [10, 1, []]);
+    });
+  });
+}
+
+describe('pasted kubectl', () => {
+  const cases: readonly (readonly [string, string, readonly string[]])[] = [
+    [
+      'Pods of Operator v1',
+      pods(
+        ['a-b-pd-0'],
+        ['a-b-tikv-1', '0/1', 'Running', '3 (2d ago)', 'n2'],
+        ['a-b-tidb-0', '0/2', 'Pending', '0', '<none>'],
+      ),
+      ['pd a-b-pd-0 Running n1', 'tikv a-b-tikv-1 NotReady n2', 'tidb a-b-tidb-0 Pending'],
+    ],
+    [
+      'Pods of Operator v2',
+      pods(['pd-pd-x7k2mq'], ['hot-tikv-123456']),
+      ['pd pd-pd-x7k2mq Running n1', 'tikv hot-tikv-123456 Running n1'],
+    ],
+    [
+      'other Pods',
+      pods(['c-pd-0'], ['my-tidb-client'], ['c-tidb-initializer-w7n4d'], ['c-monitor-0']),
+      ['pd c-pd-0 Running n1'],
+    ],
+    [
+      'a list that is not wide',
+      'NAME READY STATUS RESTARTS AGE\npod/c-ticdc-0 1/1 Running 0 1d\n',
+      ['ticdc c-ticdc-0 Running'],
+    ],
+  ];
+  for (const [name, text, nodes] of cases) it(`reads ${name}`, () => assert.deepEqual(briefly(text), nodes));
+
+  it('takes the namespace from the command or from its column', () => {
+    const all =
+      'NAMESPACE NAME READY STATUS RESTARTS AGE\ndb c-pd-0 1/1 Running 0 1d\nweb nginx 1/1 Running 0 1d\n';
+    for (const text of [`$ kubectl -n db get po\n${pods(['c-pd-0'])}`, all]) {
+      assert.deepEqual(
+        partsOf(text).map(({ name, namespace }) => [name, namespace]),
+        [['c', 'db']],
+      );
+    }
+  });
+
+  it('reads the labels of Nodes', () => {
+    const text = aligned([
+      ['NAME', 'STATUS', 'ROLES', 'AGE', 'VERSION', 'ZONE', 'RACK', 'LABELS'],
+      ['n1', 'Ready', '<none>', '9d', 'v1.30.1', 'x', '', 'ssd=,a=b'],
+      ['n2', 'NotReady', '<none>', '9d', 'v1.30.1', '', 'r2', '<none>'],
+    ]);
+    assert.deepEqual(
+      [
+        ...(partsOf(`$ kubectl get no -L topology.kubernetes.io/zone,my.io/rack --show-labels\n${text}`)[0]
+          ?.machines ?? []),
+      ],
+      [
+        ['n1', { 'topology.kubernetes.io/zone': 'x', ssd: '', a: 'b' }],
+        ['n2', { 'my.io/rack': 'r2' }],
+      ],
+    );
+  });
+});
+
+describe('pasted output with a fault', () => {
+  const query = 'mysql> select * from information_schema.tikv_store_status;\n';
+  const problems: readonly (readonly [string, string, number, RegExp])[] = [
+    ['a display without its last line', upTo(shown, 'Total'), 9, /Total nodes/],
+    ['a display that ends in a row', upTo(shown, '/20180'), 8, /Total nodes/],
+    ['a display that ends in its head', upTo(shown, 'ID'), 3, /Total nodes/],
+    ['a display without its top', shown.slice(shown.indexOf('c:9000')), 2, /from its head/],
+    ['a display that lost a row', shown.replace(/^b:.*\n/m, ''), 9, /4 rows, but 3/],
+    ['cut JSON of TiUP', upTo(shownJson, '"role"'), 10, /JSON/],
+    ['cut JSON of pd-ctl', '» store\n{\n  "count": 3,\n  "sto', 4, /JSON/],
+    ['a box without its closing line', upTo(box(stores), '| 3'), 5, /closing line/],
+    ['a box that ends in a row', upTo(box(stores), 'Disc'), 5, /row breaks off/],
+    ['a box that ends in its header', query + upTo(box(stores), 'ADDRESS'), 2, /not complete/],
+    ['a box that lost a row', box(stores).replace(/^\| 2.*\n/m, ''), 7, /3 rows, but 2/],
+    ['a short last row of \\G', upTo(vertical(stores), 'Disc'), 15, /row breaks off/],
+    ['\\G at a prompt without its count', query + upTo(vertical(stores), '3 rows'), 31, /rows in set/],
+    ['a short last row with tabs', upTo(tsv(stores), '\tDisc'), 3, /row breaks off/],
+    ['a cut last value', 'ADDRESS,STORE_STATE_NAME\na:20160,Disc', 2, /“Disc”/],
+    ['a quote that never closes', 'TABLE_NAME;TABLE_ROWS;TABLE_COMMENT\na;1;"x\n', 2, /row breaks off/],
+    ['a cut statement', upTo(vertical(created), '  KEY'), 2, /never closed/],
+    [
+      'a cut schema after other output',
+      `${shown}$ cat a.sql\n${upTo(statement, '  KEY')}`,
+      12,
+      /never closed/,
+    ],
+    ['a short row of Pods', upTo(pods(['c-pd-0'], ['c-pd-1', '1/1', 'Error']), 'Error'), 3, /row breaks off/],
+    [
+      'Pods that are left out',
+      pods(['c-pd-0'], ['c-pd-1']).replace('c-pd-1', '...\n$&'),
+      3,
+      /row breaks off/,
+    ],
+    ['Pods of two clusters', pods(['a-pd-0'], ['b-pd-0']), 2, /several clusters: a, b/],
+    ['two PD groups of Operator v2', pods(['a-pd-x7k2mq'], ['b-pd-x7k2mq']), 2, /PD groups a, b/],
+  ];
+  for (const [name, text, line, pattern] of problems) {
+    it(`refuses ${name}`, () => {
+      const read = readPasted(text);
+      assert.ok(read?.ok === false);
+      assert.match(render(read.problem, 'en'), pattern);
+      assert.equal(read.line, line);
+    });
+  }
+
+  const warnings: readonly (readonly [string, string, RegExp])[] = [
+    ['a filter', `$ tiup cluster display shop -R tikv\n${shown}`, /filter/],
+    ['stores without their state', tsv(without(stores, 'STORE_STATE_NAME')), /STORE_STATE_NAME/],
+    ['stores without their labels', tsv(without(stores, 'LABEL')), /LABEL/],
+    ['stores without their ids', tsv(without(stores, 'STORE_ID')), /STORE_ID/],
+    ['a last value that may be cut', tsv(stores).trimEnd(), /line 4 without a line break/],
+    ['a table of another kind', shown + box([['a'], ['1']]), /line 11 is of no known kind/],
+  ];
+  for (const [name, text, pattern] of warnings)
+    it(`warns of ${name}`, () => assert.match(warningsOf(text).join(), pattern));
+
+  const others = {
+    nothing: '',
+    'a topology': 'global:\n  user: tidb\ntikv_servers:\n  - host: a\n',
+    'a manifest': 'kind: TidbCluster\nmetadata:\n  annotations:\n    a: |\n      {"rules": []}\n',
+    'placement policies': 'CREATE PLACEMENT POLICY p FOLLOWERS=4;\nALTER TABLE t PLACEMENT POLICY=p;\n',
+    'a query': 'SELECT\ntable_name, table_rows\nFROM information_schema.tables;\n',
+    'other JSON': '{"name": "x"}',
+    CLUSTER_CONFIG: box([
+      ['TYPE', 'INSTANCE', 'KEY', 'VALUE'],
+      ['pd', 'a:2379', 'k', 'v'],
+    ]),
+    'a cluster of DM': shown.replace('tidb', 'dm'),
+    'Pods of no TiDB': pods(['nginx-0']),
+  };
+  for (const [name, text] of Object.entries(others)) {
+    it(`does not know ${name}`, () =>
+      assert.deepEqual([readPasted(text), looksPasted(text)], [undefined, false]));
+  }
+
+  it('never throws where a piece is cut out, and places its problem in the text', () => {
+    const wrapped = Object.values(wrappings).flatMap((wrap) => [stores, info, created].map(wrap));
+    const texts = fc.array(fc.constantFrom(shown, shownJson, pods(['c-pd-0']), ...wrapped), {
+      minLength: 1,
+      maxLength: 3,
+    });
+    fc.assert(
+      fc.property(texts, fc.nat(), fc.nat(3000), (list, from, length) => {
+        const whole = list.join('\n');
+        const text = whole.slice(0, from % whole.length) + whole.slice((from % whole.length) + length);
+        const read = readPasted(text);
+        if (read?.ok === false) assert.ok(read.line && read.line <= text.split('\n').length);
+      }),
+      { numRuns: 500 },
+    );
+  });
+
+  it('gives all nodes or none, wherever output with a closing line breaks off', () => {
+    for (const whole of [shown, shownJson, box(stores), query + vertical(stores)]) {
+      for (let length = 0; length < whole.length; length++) {
+        const text = whole.slice(0, length);
+        if (readPasted(text)?.ok) assert.deepEqual(nodesOf(text), nodesOf(whole), text);
+      }
+    }
+  });
+});
