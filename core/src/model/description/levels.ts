@@ -107,7 +107,10 @@ function standsIn(inner: string, outer: string, { stores }: Whereabouts): boolea
 /** Labels of places that every store has and that are no location labels, coarse to fine. */
 export function untoldLabels(levels: readonly string[], { stores }: Whereabouts): string[] {
   const told = new Set(levels.map((key) => key.toLowerCase()));
-  const keys = stores[0]?.labels.map(({ key }) => key) ?? [];
+  const [first] = stores;
+  // A plan may say where Pods run, although their stores have no labels.
+  const isBarePod = first?.address === undefined && first?.labels.length === 0;
+  const keys = isBarePod ? [...first.places.keys()] : (first?.labels.map(({ key }) => key) ?? []);
   return keys
     .filter((key, index) => keys.indexOf(key) === index && !told.has(key.toLowerCase()) && rankOf(key) >= 0)
     .filter((key) => stores.every((store) => placeOf(store, key) !== undefined))

@@ -11,6 +11,7 @@ import { dumpCode } from '../../input/formats/pd/said';
 import { isMisnamedPlan } from './misnamed-plans';
 import { isSameObject } from './overlays';
 import { planPath } from './plans';
+import { readSuppressions } from './suppress';
 import type { AnalysedFile, Workspace } from './workspace';
 
 const said = {
@@ -93,9 +94,13 @@ export function unreadParts(cluster: Cluster, { files, findings, clusters }: Wor
 }
 
 function errorsOf({ path, parsed, read }: AnalysedFile, others: readonly Finding[]): Message[] {
+  const lines = () => new LineIndex(parsed.text, parsed.whole);
+  // A manifest that was imported has no volumes, and says so. Nothing of it is left unread.
+  const isExcused = (finding: Finding) =>
+    finding.code === 'operator/storage-request' && readSuppressions(parsed, lines())(finding);
   const errors = [
     ...parsed.problems.map(syntaxFinding),
-    ...read.findings,
+    ...read.findings.filter((finding) => !isExcused(finding)),
     ...others.filter(({ at }) => isIn(at, path)),
   ].filter(({ severity }) => severity === 'error');
   const [first] = errors.map(({ at }) => absolute(at).from).sort((a, b) => a - b);
@@ -103,7 +108,7 @@ function errorsOf({ path, parsed, read }: AnalysedFile, others: readonly Finding
   const args = {
     path,
     count: errors.length,
-    line: new LineIndex(parsed.text, parsed.whole).position(first).line + 1,
+    line: lines().position(first).line + 1,
   };
   return [message(errors.length === 1 ? said.one : said.several, args)];
 }

@@ -6,6 +6,7 @@ import type { ImportedNode } from '../../input/import/inventory';
 import { commentLine } from './comment';
 import { type Found, isGone } from './merge';
 import { replicationOf } from './replication';
+import { silencingLines } from './silenced';
 
 const about: Template = {
   en: 'Imported by Regionwise, to ask about the cluster. It lacks most settings: do not apply it.',
@@ -61,6 +62,7 @@ export function kubernetesFile(found: Found, language: Language): string {
   });
   return [
     commentLine(about[language]),
+    ...silencingLines(found, language),
     'apiVersion: pingcap.com/v1alpha1',
     'kind: TidbCluster',
     'metadata:',

@@ -129,7 +129,10 @@ export function isUp(state: string | undefined): boolean {
 function onMachine(node: ImportedNode, machines: ReadonlyMap<string, Labels>): ImportedNode {
   if (node.machine === undefined) return node;
   const own = machines.get(node.machine) ?? {};
-  const places = placeKeys.flatMap((key) => (own[key] ? [[key, own[key]] as const] : []));
+  // One region for all is no failure domain.
+  const isShared = (key: string) =>
+    key.endsWith('region') && [...machines.values()].every((other) => other[key] === own[key]);
+  const places = placeKeys.flatMap((key) => (own[key] && !isShared(key) ? [[key, own[key]] as const] : []));
   const hasLabels = Object.keys(node.labels ?? {}).length > 0;
   return hasLabels ? node : { ...node, labels: { ...Object.fromEntries(places), [nodeKey]: node.machine } };
 }

@@ -9,6 +9,7 @@ import type { ImportedNode } from '../../input/import/inventory';
 import { commentLine } from './comment';
 import { type Found, hostAndPort, isGone, isUp, tiflashPorts } from './merge';
 import { replicationOf } from './replication';
+import { silencingLines } from './silenced';
 
 const about: Template = {
   en: 'Imported by Regionwise, to ask about the cluster. It lacks most settings, and some ports may be guessed: do not deploy it.',
@@ -47,6 +48,7 @@ export function tiupFile(found: Found, language: Language): string {
   });
   return [
     commentLine(about[language]),
+    ...silencingLines(found, language),
     'global:',
     '  user: tidb',
     ...(found.hasTls === true ? ['  enable_tls: true'] : []),
@@ -97,7 +99,7 @@ function portsOf({ component, address, ports = {} }: ImportedNode, section: stri
   const offset = (port ?? usual(key)) - usual(key);
   return Object.fromEntries(
     [...new Set([mainPort, ...keys])].flatMap((name) => {
-      const value = known[name] ?? (name === 'http_port' ? usual(name) : usual(name) + offset);
+      const value = known[name] ?? usual(name) + offset;
       return value > 0 && value < 65_536 && value !== usual(name) ? [[name, value]] : [];
     }),
   );

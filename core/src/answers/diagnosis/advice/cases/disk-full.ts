@@ -4,7 +4,7 @@ import type { Case } from '../advice';
 
 const said = {
   drop: {
-    en: 'Drop or truncate unused tables. {stores} refuses other writes, because only its reserve space is left.',
+    en: 'Drop or truncate unused tables. Only the reserve space is left on {stores}, so other writes are refused.',
     'zh-cn': 'DROP 或 TRUNCATE 不再使用的表。{stores} 只剩预留空间，会拒绝其他写入。',
   },
   later: {
