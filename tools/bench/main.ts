@@ -15,6 +15,7 @@ import { type Figure, print } from './figures';
 import { caseFiles, ownFiles } from './files';
 import { measureFirstFrame } from './first-frame';
 import { measureFolder } from './folder';
+import { measureSchemaImport } from './import';
 import { measureInputs } from './inputs';
 import { measureAnswers, measureKeys, measureOpen, measureStart } from './language-server';
 import { measurePlacement } from './placement';
@@ -58,6 +59,7 @@ async function main(words: readonly string[]): Promise<void> {
     { name: 'placement', run: async () => measurePlacement() },
     { name: 'change', run: async () => measureChange() },
     { name: 'design', run: async () => measureDesign() },
+    { name: 'import schema', run: async () => measureSchemaImport() },
     { name: 'simulation zone', run: async () => measureZoneFailure() },
     { name: 'simulation returns', run: async () => measureReturns() },
     { name: 'simulation', run: async () => [...measureScenarios(), ...(await measureFirstFrame())] },

@@ -57,6 +57,9 @@ describe('completion', () => {
 
   it('offers keys that are not there yet', () => {
     assert.deepEqual(labels('workload:\n  data: 5 GB\n  |'), [
+      'innodbSize',
+      'exportSize',
+      'sizeOnDisk',
       'growth',
       'qps',
       'qpsGrowth',

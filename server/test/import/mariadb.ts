@@ -1,0 +1,147 @@
+/** What a real MariaDB and its clients print, through `import`. The server has only a socket, in a temporary folder. */
+
+import { strict as assert } from 'node:assert';
+import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir, userInfo } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { render } from '#core/base/messages/message';
+import { importFiles } from '#core/service/import/import';
+
+const schema = `
+CREATE DATABASE shop CHARACTER SET utf8mb4; USE shop;
+CREATE TABLE customers (id char(36) PRIMARY KEY COMMENT 'was AUTO_INCREMENT | it''s (a UUID', doc json);
+CREATE TABLE orders (
+  id bigint AUTO_INCREMENT PRIMARY KEY, \`key\` int UNIQUE, customer char(36), note varchar(200),
+  FOREIGN KEY (customer) REFERENCES customers (id)
+) COMMENT 'a; b | c';
+CREATE TABLE events (day date, id int, PRIMARY KEY (day, id)) PARTITION BY RANGE COLUMNS (day) (
+  PARTITION old VALUES LESS THAN ('2020-01-01'), PARTITION new VALUES LESS THAN (MAXVALUE));
+CREATE TABLE \`日志: #1\` (line int) PARTITION BY HASH (line) PARTITIONS 3;
+CREATE VIEW open_orders AS SELECT id FROM orders;
+CREATE TRIGGER trim_note BEFORE INSERT ON orders FOR EACH ROW SET NEW.note = trim(NEW.note);
+CREATE PROCEDURE archive() CREATE TABLE archived (id int);
+INSERT INTO orders (note) SELECT repeat('x', 200) FROM seq_1_to_2000;
+ANALYZE TABLE orders;`;
+
+/** Name, primary, indexes, partitions. */
+const expected = [
+  ['customers', undefined, 0, undefined],
+  ['events', 'sequential', 0, 2],
+  ['orders', 'auto_increment', 2, undefined],
+  ['日志: #1', undefined, 0, 3],
+] as const;
+
+const formats = { box: ['--table'], batch: ['--batch'], vertical: ['--vertical'] };
+
+function imported(...texts: string[]) {
+  const files = texts.map((text, at) => ({ path: `${at}.txt`, text }));
+  const answer = importFiles(files, { language: 'en' });
+  if (!answer.ok) assert.fail(render(answer.problem, 'en'));
+  return answer.result;
+}
+
+function assertKeys(texts: string[], prefix: string): void {
+  const { tables } = imported(...texts).result;
+  assert.deepEqual(
+    tables.map(({ name, primary, indexes, partitions }) => [name, primary, indexes, partitions]).sort(),
+    expected.map(([name, ...rest]) => [prefix + name, ...rest]),
+  );
+}
+
+describe('import from a real MariaDB', () => {
+  let folder = '';
+  let server: ChildProcess | undefined;
+  // Debian has the server in /usr/sbin.
+  const env = { PATH: `${process.env.PATH}:/usr/sbin` };
+  const connection = () => [
+    '--no-defaults',
+    `--socket=${join(folder, 'socket')}`,
+    '--protocol=socket',
+    '--user=root',
+  ];
+  const client = (program: string, ...args: string[]) =>
+    execFileSync(program, [...connection(), '--default-character-set=utf8mb4', ...args], {
+      encoding: 'utf8',
+      env,
+    });
+  const dump = (...args: string[]) => client('mysqldump', ...args);
+
+  before(async () => {
+    folder = mkdtempSync(join(tmpdir(), 'regionwise-mariadb-'));
+    const options = [
+      '--no-defaults',
+      `--datadir=${join(folder, 'data')}`,
+      `--user=${userInfo().username}`,
+      '--innodb-log-file-size=4M',
+    ];
+    execFileSync(
+      'mariadb-install-db',
+      [...options, '--auth-root-authentication-method=normal', '--skip-test-db', '--skip-name-resolve'],
+      { env, stdio: 'pipe' },
+    );
+    server = spawn('mariadbd', [...options, '--skip-networking', `--socket=${join(folder, 'socket')}`], {
+      env,
+      stdio: 'ignore',
+    });
+    for (
+      let tries = 0;
+      spawnSync('mariadb-admin', [...connection(), 'ping'], { env }).status !== 0;
+      tries++
+    ) {
+      assert.ok(tries < 300 && server.exitCode === null, 'MariaDB did not start');
+      await setTimeout(100);
+    }
+    client('mariadb', '--execute', schema);
+  });
+
+  after(async () => {
+    if (server?.kill('SIGKILL')) await once(server, 'exit');
+    rmSync(folder, { recursive: true, force: true });
+  });
+
+  for (const [args, prefix] of [
+    ['--no-data --routines shop', 'shop.'],
+    ['--no-data --all-databases', 'shop.'],
+    ['--no-data --compact shop', ''],
+    ['--no-data --skip-quote-names --databases shop', 'shop.'],
+    ['--databases shop', 'shop.'],
+  ] as const)
+    it(`reads mysqldump ${args}`, () => assertKeys([dump(...args.split(' '))], prefix));
+
+  for (const [format, flags] of Object.entries(formats)) {
+    const query = (sql: string) => client('mariadb', ...flags, '--database=shop', '--execute', sql);
+
+    it(`reads SHOW CREATE TABLE as ${format}`, () => {
+      const names = [...expected.map(([name]) => name), 'open_orders'];
+      assertKeys([query(names.map((name) => `SHOW CREATE TABLE \`${name}\`;`).join(''))], '');
+    });
+
+    it(`joins information_schema.TABLES as ${format} to a dump`, () => {
+      const texts = [
+        dump('--no-data', '--compact', 'shop'),
+        query('SELECT * FROM information_schema.TABLES'),
+      ];
+      assertKeys(texts, 'shop.');
+      const sql = `SELECT table_rows, data_length + index_length FROM information_schema.TABLES WHERE table_name = 'orders'`;
+      const counts = client('mariadb', '--skip-column-names', '--execute', sql).split('\t').map(Number);
+      const { result, files } = imported(...texts);
+      const orders = result.tables.find(({ name }) => name === 'shop.orders');
+      assert.deepEqual([orders?.rows, orders?.dataBytes], counts);
+      assert.match(
+        files.find(({ path }) => path === 'topology.plan.yaml')?.text ?? '',
+        /^ {2}innodbSize: \d/m,
+      );
+    });
+  }
+
+  it('refuses a dump that breaks off', () => {
+    const text = dump('--no-data', 'shop');
+    const answer = importFiles([{ path: 'cut.sql', text: text.slice(0, text.indexOf('FOREIGN KEY (')) }], {
+      language: 'en',
+    });
+    assert.match(answer.ok ? '' : render(answer.problem, 'en'), /cut\.sql.*\d.*orders.*never closed/);
+  });
+});
