@@ -1,13 +1,20 @@
 /** What to do in the state that a play ends in. */
 
+import type { Template } from '../../base/messages/message';
 import { patienceMs } from '../../model/description/patience';
 import type { NextStep } from '../../model/results/next-step';
 import { nodesIn } from '../../simulator/play/script/script';
+import { shellWord } from '../actions/shell';
 import { lowSpace, obstacleOf } from '../diagnosis/advice/obstacle';
 import { stepsFrom } from '../diagnosis/advice/reached';
 import type { Trouble, TroubleObstacle } from '../diagnosis/advice/trouble';
 import { type Ending, regionsAtEnd } from './ending';
 import { recoveredOf } from './recovery';
+
+const growth: Template = {
+  en: 'Find out how many stores the growth needs, and when.',
+  'zh-cn': '查看数据增长需要多少 store，以及何时扩容。',
+};
 
 export function nextStepsOf(ending: Ending): readonly NextStep[] {
   const { cluster, script, last, obstacles, stuck, language } = ending;
@@ -17,7 +24,10 @@ export function nextStepsOf(ending: Ending): readonly NextStep[] {
   const stores = cluster.stores.map((one, place) =>
     one.state === 'Down' || one.state === 'Disconnected' ? (script.cluster.stores[place] ?? one) : one,
   );
-  return stepsFrom(
+  const low = lowOnSpace(ending);
+  // With all stores up, the plan's growth is a matter of sizing, and no incident.
+  const isGrowth = low.length > 0 && script.writing?.isPlanned === true && last.domains.length === 0;
+  const steps = stepsFrom(
     {
       cluster: { ...cluster, stores },
       domains: last.domains.map((domain) => ({
@@ -31,12 +41,13 @@ export function nextStepsOf(ending: Ending): readonly NextStep[] {
       obstacles: [
         ...blocked.flatMap(({ want }) => obstacleOf(cluster, want)),
         ...lastingFaults(ending),
-        ...filledDisks(ending),
+        ...(isGrowth || low.length === 0 ? [] : lowSpace(cluster, low)),
       ],
       hindsight: { ...hindsightOf(ending), isRecovered: forced + emptied > 0 },
     },
     language,
   );
+  return isGrowth ? [...steps, sizeStep(ending)] : steps;
 }
 
 function lastingFaults({ stage, cluster }: Ending): TroubleObstacle[] {
@@ -56,13 +67,20 @@ function lastingFaults({ stage, cluster }: Ending): TroubleObstacle[] {
   });
 }
 
-/** The stores that the writes bring past the low-space line. That day is still to come, so there is time to add room. */
-function filledDisks({ stage: { writing, world }, cluster }: Ending): readonly TroubleObstacle[] {
+/** The stores that the writes bring past the low-space line, or to their reserve. */
+function lowOnSpace({ stage: { writing, world }, cluster }: Ending): string[] {
   if (writing === undefined || writing.writes.record.offered === 0) return [];
-  const low = cluster.stores.flatMap(({ node }, place) =>
+  return cluster.stores.flatMap(({ node }, place) =>
     world.isFull(place) && world.alive[place] ? node.id : [],
   );
-  return low.length > 0 ? lowSpace(cluster, low) : [];
+}
+
+function sizeStep({ cluster, horizonMs, language }: Ending): NextStep {
+  const days = Math.ceil(horizonMs / 86_400_000);
+  return {
+    title: growth[language],
+    commands: [`regionwise size ${shellWord(cluster.path)} --horizon ${days}d`],
+  };
 }
 
 /** Where all is back by itself, only the time without a quorum and the copies that PD made could have been spared. */

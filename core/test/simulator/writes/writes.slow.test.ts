@@ -135,13 +135,17 @@ describe('disks that grow by 3.75 GB a day from 386 GB', () => {
   ];
   for (const { reserve, placeholder, stops } of rows) {
     it(`refuse writes at ${stops / 1e9} GB with a reserve-space of ${reserve}`, () => {
-      const { writes, outcome } = simulated({
+      const { writes, outcome, verdict } = simulated({
         workload,
         tikv: `storage.reserve-space: ${reserve}`,
         scenario: 'writes: plan',
       });
       assertNear(writes.fullMs, ((stops - 385.7e9 - placeholder) / 3.75e9) * day, 0.02);
       assert.equal(outcome.status, 'failed');
+      assert.deepEqual(
+        verdict.next.flatMap(({ commands }) => commands),
+        ['regionwise size topology.yaml --horizon 365d'],
+      );
     });
   }
 });
