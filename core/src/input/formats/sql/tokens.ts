@@ -17,6 +17,10 @@ const lineComment = /--(?=\s|$)[^\n]*|#[^\n]*/y;
 /** The head of code in a comment; its end is stepped over as it comes. */
 const codeHead = /\/\*(?:T!(?:\[[\w,]*\])?|M?!\d*)/y;
 const word = /[\w$\u0080-\uffff]+/y;
+/** By ASCII code: no white space, comment or mark starts with it. */
+const isNeverNothing = Uint8Array.from({ length: 128 }, (_, code) =>
+  /[\s#*/-]/.test(String.fromCharCode(code)) ? 0 : 1,
+);
 
 /** Never throws and takes time linear in the text; what is not closed ends with the text. */
 export function* tokensOf(text: string): Generator<Token> {
@@ -36,7 +40,7 @@ export function* tokensOf(text: string): Generator<Token> {
     }
     const length = matchLength(word, text, at);
     const to = at + Math.max(1, length);
-    const kind = letter <= '9' && /^\d+$/.test(text.slice(at, to)) ? 'number' : 'word';
+    const kind = length > 0 && letter <= '9' && /^\d+$/.test(text.slice(at, to)) ? 'number' : 'word';
     yield { kind: length === 0 ? 'symbol' : kind, from: at, to };
     at = to;
   }
@@ -44,9 +48,10 @@ export function* tokensOf(text: string): Generator<Token> {
 
 /** The end of white space, of a comment, or of the marks around code in a comment; `at` where there is none. */
 function endOfNothing(text: string, at: number): number {
-  // Most tokens start with a letter or a sign that no comment starts with; a large schema has millions.
-  const first = text[at] ?? '';
-  if (first > '/' && first <= '~') return at;
+  // A large schema has millions of tokens, so the patterns are tried only where one of them can match.
+  const first = text.charCodeAt(at);
+  if (first === 32) return at + 1;
+  if (isNeverNothing[first] === 1) return at;
   const short =
     matchLength(space, text, at) || matchLength(lineComment, text, at) || matchLength(codeHead, text, at);
   if (short > 0) return at + short;

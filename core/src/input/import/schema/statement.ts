@@ -26,13 +26,13 @@ const continuing =
 export function readStatement(text: string): Statement | undefined {
   const top: Term[] = [];
   const open: Term[][] = [];
+  let terms = top;
+  let before = '';
   let length = 0;
   for (const { kind, from, to } of tokensOf(text)) {
     const source = text.slice(from, to);
     const isQuoted = kind === 'name' || kind === 'string';
-    const word = isQuoted ? '' : source.toUpperCase();
-    const terms = open.at(-1) ?? top;
-    const before = terms.at(-1)?.word;
+    const word = isQuoted ? '' : kind === 'word' ? source.toUpperCase() : source;
     if (open.length > 0) {
       if (word === ';' || (word === 'TABLE' && before === 'CREATE')) return undefined;
     } else {
@@ -42,13 +42,15 @@ export function readStatement(text: string): Statement | undefined {
         word === '|' || (source[0] === '"' && before !== '=' && top.some(({ inner }) => inner));
       if (endsCell || (isNewLine && !continuing.test(word))) break;
     }
-    if (isQuoted && (source.length < 2 || source.at(-1) !== source[0])) return undefined;
+    if (isQuoted && (source.length < 2 || text[to - 1] !== text[from])) return undefined;
     length = to;
+    before = word;
     if (word === '(') {
       const inner: Term[] = [];
       terms.push({ word, text: source, inner });
-      open.push(inner);
-    } else if (word === ')') open.pop();
+      open.push(terms);
+      terms = inner;
+    } else if (word === ')') terms = open.pop() ?? top;
     else terms.push({ word, text: source });
   }
   return open.length > 0 ? undefined : { terms: top, length, hasSemicolon: false };
