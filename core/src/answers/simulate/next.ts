@@ -71,7 +71,7 @@ function lastingFaults({ stage, cluster }: Ending): TroubleObstacle[] {
 function lowOnSpace({ stage: { writing, world }, cluster }: Ending): string[] {
   if (writing === undefined || writing.writes.record.offered === 0) return [];
   return cluster.stores.flatMap(({ node }, place) =>
-    world.isFull(place) && world.alive[place] ? node.id : [],
+    (world.isFull(place) || writing.full.has(node)) && world.alive[place] ? node.id : [],
   );
 }
 
