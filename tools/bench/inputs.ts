@@ -33,15 +33,20 @@ export function measureInputs(): Figure[] {
   }
 }
 
-/** Runs the built command in a process of its own, which tells at its end what it took. */
-function measure(name: string, cwd: string, args: readonly string[]): Figure[] {
-  const argv = JSON.stringify(['node', 'regionwise', ...args, 'topology.yaml']);
-  const script = `process.on('exit', () => {
+/** A script that runs the built command, and writes its processor time in ms and its memory in MiB to descriptor 3. */
+export function measuringScript(args: readonly string[]): string {
+  const argv = JSON.stringify(['node', 'regionwise', ...args]);
+  return `process.on('exit', () => {
     const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
     require('node:fs').writeSync(3, JSON.stringify([(userCPUTime + systemCPUTime) / 1000, maxRSS / 1024]));
   });
   process.argv = ${argv};
   require(${JSON.stringify(resolve('dist/cli.cjs'))});`;
+}
+
+/** Runs the built command in a process of its own. */
+function measure(name: string, cwd: string, args: readonly string[]): Figure[] {
+  const script = measuringScript([...args, 'topology.yaml']);
   const stdio = ['ignore', 'ignore', 'ignore', 'pipe'] as const;
   const { output } = spawnSync(process.execPath, ['-e', script], { cwd, stdio: [...stdio] });
   const [ms = Number.NaN, mib = Number.NaN] = JSON.parse(String(output[3])) as number[];

@@ -18,6 +18,7 @@ import { measureFolder } from './folder';
 import { measureSchemaImport } from './import';
 import { measureInputs } from './inputs';
 import { measureAnswers, measureKeys, measureOpen, measureStart } from './language-server';
+import { measureLiveImport } from './live-import';
 import { measurePlacement } from './placement';
 import { measureRaft } from './raft';
 import { measureRival } from './rival';
@@ -66,6 +67,7 @@ async function main(words: readonly string[]): Promise<void> {
     { name: 'writes', run: async () => measureWrites() },
     { name: 'exactness', run: async () => measureExactness() },
     { name: 'inputs', run: async () => measureInputs() },
+    { name: 'import pd', run: measureLiveImport },
     { name: 'raft', run: async () => measureRaft() },
   ];
   const wanted = measurements.filter(

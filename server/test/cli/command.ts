@@ -51,7 +51,7 @@ function built(entry: string): string {
   return outfile;
 }
 
-const builtCommand = () => built('server/src/cli/main.ts');
+export const builtCommand = () => built('server/src/cli/main.ts');
 
 let thread: MessagePort | undefined;
 

@@ -1,12 +1,11 @@
 /** `import --update`: new measurements in a plan that exists. */
 
-import { type Language, type Message, message, render } from '../../base/messages/message';
+import { type Message, message } from '../../base/messages/message';
 import { applyEdits, setPath } from '../../base/text/edit';
-import type { Pair } from '../../base/text/node';
+import type { Pair, YamlNode } from '../../base/text/node';
 import { parseFile } from '../../base/text/parse';
 import { absolute } from '../../base/text/place';
 import { asMap } from '../../base/text/walk';
-import type { Measurement } from '../../input/import/inventory';
 
 export interface PlanUpdate {
   readonly text: string;
@@ -21,13 +20,13 @@ const messages = {
     'zh-cn': '{path} 不是合法的 YAML 规划文件，因此未更新。请先对它运行 regionwise check。',
   },
   kept: {
-    en: '{key} was not set to {value}: {own} in the plan is not from an import. Delete it to use the measured value.',
-    'zh-cn': '未将 {key} 设为 {value}：规划文件中的 {own} 不是导入的值。删除它即可改用实测值。',
+    en: '{key} was not set to {value}, because the plan has its own {own}. Delete that to use the measured value.',
+    'zh-cn': '未将 {key} 设为 {value}，因为规划文件中已有自行填写的 {own}。删除它即可改用实测值。',
   },
 };
 
 /** The comment by which a measured value is known, in either language. */
-const sourceComment = /^([ \t]+)# Prometheus[,，] ?\d{4}-\d\d-\d\d[^\r\n]*/;
+const sourceComment = /^([ \t]+)(# (?:From |来源：)?(?:PD|Prometheus)[,，][^\r\n]*\d{4}-\d\d-\d\d[^\r\n]*)/;
 
 /** A key is not written while the plan has its own value for one of these: they replace it, or were measured with it. */
 const cpuKeys = ['observed.qps', 'observed.tidbCpu', 'observed.tikvCpu'];
@@ -38,26 +37,23 @@ const tiedKeys: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Replaces the values that have the comment of a measurement, and adds those that the plan lacks. Every other byte
- * stays. A value without that comment is the user's own: it is kept, with a warning. Gives a message if the text is not
- * a map in valid YAML.
+ * Takes the measured values of a new import's plan. It replaces those that have the comment of a measurement, and adds
+ * those that the old plan lacks. Every other byte stays. A value without that comment is the user's own: it is kept,
+ * with a warning. Gives a message if the old text is not a map in valid YAML.
  */
-export function updatePlan(
-  path: string,
-  oldText: string,
-  measured: readonly Measurement[],
-  language: Language,
-): PlanUpdate | Message {
+export function updatePlan(path: string, oldText: string, newText: string): PlanUpdate | Message {
   const { documents, problems } = parseFile(path, oldText);
   if (problems.length > 0 || documents.length !== 1 || asMap(documents[0]?.root) === undefined)
     return message(messages.notYaml, { path });
   const changes: PlanUpdate['changes'][number][] = [];
   const warnings: Message[] = [];
   let text = oldText;
-  for (const { key, value, source } of measured) {
+  for (const key of keysOf(parseFile(path, newText).documents[0]?.root)) {
+    const measured = measuredAt(newText, key);
+    if (measured === undefined) continue;
+    const { value, comment } = measured;
     const own = [key, ...(tiedKeys[key] ?? [])].map((one) => ownKey(text, one)).find(Boolean);
     const old = measuredAt(text, key);
-    const comment = `# ${render(source, language)}`;
     const changed =
       own !== undefined
         ? undefined
@@ -69,6 +65,14 @@ export function updatePlan(
     text = changed ?? text;
   }
   return { text, changes, warnings };
+}
+
+/** The keys of the scalars in maps, such as `workload.qps`. */
+function keysOf(node: YamlNode | undefined): string[] {
+  if (node?.kind !== 'map' || node.flow) return [];
+  return node.pairs.flatMap(({ key, value }) =>
+    value?.kind === 'scalar' ? key.text : keysOf(value).map((below) => `${key.text}.${below}`),
+  );
 }
 
 /** The pairs on the way to a key, as far as the plan has them. Aliases and merges are not followed. */
@@ -89,8 +93,9 @@ function measuredAt(text: string, key: string) {
   const node = pairsTo(text, key)[key.split('.').length - 1]?.value;
   if (node?.kind !== 'scalar') return undefined;
   const { from, to } = absolute(node);
-  const [comment, space = ' '] = sourceComment.exec(text.slice(to)) ?? [];
-  return comment === undefined ? undefined : { from, to: to + comment.length, space, value: node.text };
+  const [, space = '', comment] = sourceComment.exec(text.slice(to)) ?? [];
+  if (comment === undefined) return undefined;
+  return { from, to: to + space.length + comment.length, value: text.slice(from, to), space, comment };
 }
 
 /** The key, or the one above it, whose value the user wrote in such a way that a line cannot be set below it. */

@@ -8,6 +8,9 @@ import { type ExitCode, exitCode } from '../exit';
 import { readNamed } from '../files/read-named';
 import { writeNewFiles } from '../files/write-new';
 import { allFlag, formatFlag } from '../flags';
+import { liveFlags } from '../live/flags';
+import { readLive } from '../live/read-live';
+import { updateFolder } from '../live/update';
 import { printAnswer } from '../output/print-answer';
 import { words } from '../words';
 
@@ -36,6 +39,10 @@ export const importCluster: Command = {
       line: 'regionwise import schema.sql sizes.tsv --output shop',
       about: { en: 'the tables of a MySQL, for design', 'zh-cn': '导入 MySQL 的表，供 design 使用' },
     },
+    {
+      line: 'regionwise import --pd http://pd:2379 --prometheus http://monitor:9090 --output prod',
+      about: { en: 'a running cluster and its load', 'zh-cn': '导入运行中的集群及其负载' },
+    },
   ],
   flags: [
     {
@@ -47,6 +54,7 @@ export const importCluster: Command = {
         'zh-cn': '将文件写入此目录，不会覆盖已有文件',
       },
     },
+    ...liveFlags,
     allFlag,
     formatFlag('text', 'json'),
   ],
@@ -58,12 +66,17 @@ export const importCluster: Command = {
 
 async function run(call: Call): Promise<ExitCode | Refusal> {
   const { paths, flags, language, terminal } = call;
-  if (paths.length === 0) return refuse(message(messages.noFiles));
   const files = await readNamed(paths, terminal);
   if (isRefusal(files)) return files;
-  const answer = importFiles(files, { language, today: today() });
+  const live = await readLive(call, files);
+  if (!live.ok) return refuse(live.problem);
+  const sources = ['PD', 'Prometheus'].filter((name) => flags.has(name.toLowerCase()));
+  if (paths.length + sources.length === 0) return refuse(message(messages.noFiles));
+  const running = sources.length > 0 && { parts: live.parts, sources };
+  const answer = importFiles(files, { language, today: today(), ...running });
   if (!answer.ok) return refuse(answer.problem);
   const output = flags.text('output');
+  if (output !== undefined && flags.has('update')) return updateFolder(call, output, answer.result);
   const written =
     output === undefined
       ? []

@@ -13,12 +13,15 @@ export async function writeNewFiles(
   for (const { path, text } of files) {
     const file = resolve(cwd, path);
     try {
-      await mkdir(dirname(file), { recursive: true });
+      const made = await mkdir(dirname(file), { recursive: true });
+      if (made !== undefined) written.push(made);
       await writeFile(file, text, { flag: 'wx' });
       written.push(file);
     } catch (error) {
-      for (const own of written) await rm(own, { force: true });
       const reason = reasonOf(error);
+      // A full disk leaves a part of the file.
+      if (reason === 'ENOSPC' || reason === 'EDQUOT' || reason === 'EFBIG') written.push(file);
+      for (const own of written) await rm(own, { force: true, recursive: true });
       return reason === 'EEXIST'
         ? message(words.isThere, { path })
         : message(words.cannotWrite, { path, reason });

@@ -30,6 +30,14 @@ export const liveFlags: readonly Flag[] = [
     },
     'number',
   ),
+  {
+    name: 'update',
+    type: 'switch',
+    about: {
+      en: 'refresh the measured values and the state in the folder of --output, and keep all else',
+      'zh-cn': '刷新 --output 目录中的实测值与集群状态，其余内容保持不变',
+    },
+  },
   flag('cacert', 'FILE', { en: 'trust only the CAs in this file', 'zh-cn': '只信任此文件中的 CA' }),
   flag('cert', 'FILE', { en: 'the client certificate', 'zh-cn': '客户端证书' }),
   flag('key', 'FILE', { en: 'the key of the client certificate', 'zh-cn': '客户端证书的私钥' }),

@@ -66,6 +66,15 @@ export const messages = {
     en: 'The cluster at {address} is not bootstrapped: no TiKV has joined it yet. Start TiKV first.',
     'zh-cn': '{address} 的集群尚未初始化：还没有 TiKV 加入。请先启动 TiKV。',
   },
+  noPlan: {
+    en: 'Cannot read {path} ({reason}). --update needs the plan of an earlier import.',
+    'zh-cn': '无法读取 {path}（{reason}）。--update 需要先前导入的规划文件。',
+  },
+  otherCluster: {
+    en: '{path} is of another cluster than this PD. Import into a new folder.',
+    'zh-cn': '{path} 与此 PD 不属于同一个集群。请导入到新的目录。',
+  },
+  updated: { en: 'Updated {path}', 'zh-cn': '已更新 {path}' },
   stuckPages: {
     en: '{address} sent the same Regions again. A proxy before PD may have changed the key in the request.',
     'zh-cn': '{address} 重复返回了相同的 Region。PD 前面的代理可能改动了请求中的 key。',

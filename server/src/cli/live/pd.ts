@@ -30,7 +30,6 @@ export async function readPd(client: Client, progress: Progress): Promise<PdInve
     return json;
   }
   const isList = (json: string[] | null) => json === null || Array.isArray(json);
-  const { version } = await read<{ version: string }>('/version', (json) => typeof json.version === 'string');
   const { stores } = await read<{ stores: { store: { address: string } }[] }>(
     '/stores?state=0&state=1&state=2',
     (json) => json.stores.every(({ store }) => typeof store.address === 'string'),
@@ -62,7 +61,6 @@ export async function readPd(client: Client, progress: Progress): Promise<PdInve
     storeAddresses: stores.map(({ store }) => store.address),
     inventory: {
       dumps,
-      ...(/^v\d+\.\d+\.\d+/.test(version) ? { version: version.replace(/^(v\d+\.\d+\.\d+).*/s, '$1') } : {}),
       hasTls: members.some(({ client_urls }) => String(client_urls).startsWith('https:')),
       warnings: regions.isComplete ? [] : [message(messages.missingRegions)],
     },

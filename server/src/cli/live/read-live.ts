@@ -6,6 +6,8 @@ import { message, render } from '#core/base/messages/message';
 import type { Inventory, Read } from '#core/input/import/inventory';
 import { type MeasureOptions, measureCluster } from '#core/input/import/prometheus/measure';
 import { queryPath, readSeries } from '#core/input/import/prometheus/query';
+import { readPasted } from '#core/input/import/read';
+import type { InputFile } from '#core/service/analysis/files';
 import type { Call, FlagValues } from '../command';
 import { reasonOf } from '../files/reason';
 import { Progress } from '../progress';
@@ -21,7 +23,7 @@ type LiveCall = Pick<Call, 'flags' | 'language' | 'terminal'>;
 const daysMost = 3650;
 
 /** Reads the servers that the flags name. Without such a flag it gives no parts, and touches no network. */
-export async function readLive(call: LiveCall): Promise<NonNullable<Read>> {
+export async function readLive(call: LiveCall, files: readonly InputFile[]): Promise<NonNullable<Read>> {
   const { flags, language, terminal } = call;
   try {
     checkFlags(flags);
@@ -45,7 +47,8 @@ export async function readLive(call: LiveCall): Promise<NonNullable<Read>> {
     const parts = fromPd === undefined ? [] : [fromPd.inventory];
     if (prometheus !== undefined) {
       const days = Math.min(flags.number('days') ?? defaultDays, daysMost);
-      const wanted = { cluster: flags.text('cluster'), days, stores: fromPd?.storeAddresses };
+      const listsTidb = fromPd !== undefined && !files.some(hasTidb);
+      const wanted = { cluster: flags.text('cluster'), days, stores: fromPd?.storeAddresses, listsTidb };
       parts.push(
         ...(await visit(prometheus, (client, progress) => readPrometheus(client, progress, wanted))),
       );
@@ -57,12 +60,21 @@ export async function readLive(call: LiveCall): Promise<NonNullable<Read>> {
   }
 }
 
+/** Pasted output has the SQL ports of the TiDB servers, which Prometheus lacks. */
+function hasTidb({ text }: InputFile): boolean {
+  const read = readPasted(text);
+  return (
+    read?.ok === true && read.parts.some(({ nodes }) => nodes?.some((node) => node.component === 'tidb'))
+  );
+}
+
 /** A flag, and those of which it needs one. */
 const needs = [
   ['cluster', ['prometheus']],
   ['days', ['prometheus']],
   ['timeout', ['pd', 'prometheus']],
   ['update', ['pd', 'prometheus']],
+  ['update', ['output']],
   ['cert', ['key']],
   ['key', ['cert']],
 ] as const;

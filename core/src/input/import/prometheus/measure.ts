@@ -14,12 +14,19 @@ export interface MeasureOptions {
   readonly cluster: string | undefined;
   /** How far back to look. */
   readonly days: number;
-  /** The addresses of the stores, where PD was read. The TiDB servers, which PD does not list, then become nodes. */
+  /** The addresses of the stores, where PD was read. */
   readonly stores: readonly string[] | undefined;
+  /** Whether the TiDB servers become nodes. PD does not list them. */
+  readonly listsTidb: boolean;
 }
 
 /** No current data, or no single cluster, is a problem. A metric that is missing is a warning, and its value is left out. */
-export function* measureCluster({ cluster: name, days, stores }: MeasureOptions): Asking<NonNullable<Read>> {
+export function* measureCluster({
+  cluster: name,
+  days,
+  stores,
+  listsTidb,
+}: MeasureOptions): Asking<NonNullable<Read>> {
   const cluster = yield* chooseCluster(name);
   if ('template' in cluster) return { ok: false, problem: cluster };
   const now = Math.floor(lastValue((yield { query: 'vector(time())' })[0]) ?? 0);
@@ -35,7 +42,7 @@ export function* measureCluster({ cluster: name, days, stores }: MeasureOptions)
   const machines = yield* measureMachines(survey);
   yield* measureData(survey);
   yield* measureLoad(survey, machines);
-  const nodes = stores === undefined ? [] : tidbNodes(survey, machines.tidbInstances);
+  const nodes = listsTidb ? tidbNodes(survey, machines.tidbInstances) : [];
   const { measured, warnings } = survey;
   const { namespace } = cluster;
   const names = {

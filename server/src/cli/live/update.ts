@@ -1,0 +1,78 @@
+/** `import --update`: a new reading goes into the folder of an earlier one. The topology is left alone. */
+
+import { randomUUID } from 'node:crypto';
+import { readFile, rename, rm } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { message, render } from '#core/base/messages/message';
+import { toJson } from '#core/model/results/json';
+import { dumpPath } from '#core/service/import/from-dumps';
+import type { Imported } from '#core/service/import/import';
+import { updatePlan } from '#core/service/import/update';
+import { type Call, type Refusal, refuse } from '../command';
+import { type ExitCode, exitCode } from '../exit';
+import { decode } from '../files/decode';
+import { reasonOf } from '../files/reason';
+import { replaceFile } from '../files/replace';
+import { writeNewFiles } from '../files/write-new';
+import { tellWarnings } from '../output/warnings';
+import { words } from '../words';
+import { messages } from './messages';
+
+const planName = 'topology.plan.yaml';
+
+/** Nothing is replaced until all new dumps are on the disk. */
+export async function updateFolder(
+  call: Call,
+  folder: string,
+  imported: Imported,
+): Promise<ExitCode | Refusal> {
+  const { flags, language, terminal } = call;
+  const absoluteOf = (name: string) => resolve(terminal.cwd, folder, name);
+  const newTextOf = (name: string) => String(imported.files.find((file) => file.path === name)?.text ?? '');
+  const path = join(folder, planName);
+  const oldText = await readFile(absoluteOf(planName)).then(decode, (error: unknown) =>
+    message(messages.noPlan, { path, reason: reasonOf(error) }),
+  );
+  if (typeof oldText !== 'string') return refuse(oldText);
+  const update = updatePlan(path, oldText, newTextOf(planName));
+  if ('template' in update) return refuse(update);
+  const members = dumpPath('members');
+  const oldMembers = await readFile(absoluteOf(members), 'utf8').catch(() => '');
+  const ids = [oldMembers, newTextOf(members)].flatMap(
+    (text) => /"cluster_id":\s*(\d+)/.exec(text)?.[1] ?? [],
+  );
+  if (new Set(ids).size > 1) return refuse(message(messages.otherCluster, { path: join(folder, members) }));
+
+  const dumps = imported.files.filter((file) => file.path.startsWith('state/'));
+  const suffix = `.${randomUUID()}`;
+  const staged = dumps.map((dump) => ({ path: join(folder, dump.path + suffix), text: dump.text }));
+  try {
+    const problem =
+      (await writeNewFiles(staged, terminal.cwd)) ??
+      (await replaceFile({ path, absolute: absoluteOf(planName), oldText, newText: update.text }));
+    if (problem !== undefined) return refuse(problem);
+    // Old Regions must not stay beside new stores, even if PD lists none now.
+    if (flags.has('pd')) await rm(absoluteOf(dumpPath('regions')), { force: true });
+    for (const dump of dumps) await rename(absoluteOf(dump.path + suffix), absoluteOf(dump.path));
+  } catch (error) {
+    return refuse(message(words.cannotWrite, { path: join(folder, 'state'), reason: reasonOf(error) }));
+  } finally {
+    for (const dump of dumps)
+      await rm(absoluteOf(dump.path + suffix), { force: true }).catch(() => undefined);
+  }
+
+  const files = [path, ...dumps.map((dump) => join(folder, dump.path))];
+  const warnings = [...imported.result.warnings, ...update.warnings.map((one) => render(one, language))];
+  const result = { ...imported.result, files, warnings };
+  tellWarnings(result, call);
+  const updated = (name: string) => render(message(messages.updated, { path: name }), language);
+  const lines = [
+    updated(path),
+    ...update.changes
+      .filter(({ before, after }) => before !== after)
+      .map(({ key, before, after }) => `  ${key}: ${before === undefined ? '' : `${before} → `}${after}`),
+    ...(dumps.length > 0 ? [updated(join(folder, 'state'))] : []),
+  ];
+  terminal.out(flags.text('format') === 'json' ? toJson(result) : `${lines.join('\n')}\n`);
+  return exitCode.clean;
+}
