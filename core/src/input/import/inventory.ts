@@ -70,6 +70,8 @@ export interface ImportedDump {
   readonly kind: DumpKind;
   /** JSON. A list of Regions comes in parts, to be written one after another. */
   readonly text: string | Iterable<string>;
+  /** Made from other output, which tells less. PD's own dump of the kind outranks it. */
+  readonly isDerived?: true;
 }
 
 /** A value for the plan. */

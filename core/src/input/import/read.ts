@@ -14,7 +14,7 @@ import { readDelimited } from './tables/delimited';
 import type { ReaderFor, Table } from './tables/table';
 import { readVertical } from './tables/vertical';
 import { type Block, found, type Position, refused } from './terminal/block';
-import { continuedPrompt, isPrompt, type Line, linesOf } from './terminal/lines';
+import { continuedPrompt, isPrompt, type Line, linesOf, sqlPrompt } from './terminal/lines';
 import { messages } from './terminal/messages';
 
 /** Enough for a banner and a few commands before the first output that is known. */
@@ -53,7 +53,8 @@ export function readPasted(text: string): Read {
       command = line.text;
       used = /> use `?([^\s`;]+)/i.exec(command)?.[1] ?? used;
     } else if (command !== '' && continuedPrompt.test(line.text)) command += line.text.replace('->', '');
-    else rest.push(line);
+    // A statement typed at the prompt may define a table.
+    if (block === undefined && (!isPrompt(line.text) || sqlPrompt.test(line.text))) rest.push(line);
     at = Math.max(block?.end ?? 0, at + 1);
   }
   const schema = readRest(rest);
@@ -113,7 +114,7 @@ function readStatements({ rows }: Table, command: string, usedDatabase: string):
   return { ok: true, parts };
 }
 
-/** What is neither a prompt nor other output may be a schema. */
+/** What is not other output may be a schema. */
 function readRest(rest: readonly Line[]): Read {
   if (!rest.some(({ text }) => /create\s/i.test(text))) return undefined;
   const read = readDdl(rest.map(({ text }) => text).join('\n'));

@@ -83,6 +83,11 @@ export function importFiles(files: readonly InputFile[], options: ImportOptions)
       : [{ path: options.sources?.join(', ') ?? 'PD', read: { ok: true, parts: options.parts } as const }]),
     ...files.map(({ path, text }) => ({ path, read: readPasted(text) })),
   ];
+  const allDumps = sources.flatMap(({ read }) =>
+    read?.ok ? read.parts.flatMap(({ dumps = [] }) => dumps) : [],
+  );
+  const isBest = ({ kind, isDerived }: ImportedDump) =>
+    !isDerived || allDumps.every((other) => other.kind !== kind || other.isDerived);
   for (const { path, read } of sources) {
     const refuse = (problem: Message, line?: number) =>
       ({
@@ -91,10 +96,11 @@ export function importFiles(files: readonly InputFile[], options: ImportOptions)
       }) as const;
     if (read === undefined) return { ok: false, problem: message(messages.unknown, { path }) };
     if (!read.ok) return refuse(read.problem, read.line);
-    const dumped = read.parts.flatMap(({ dumps = [] }) => dumps.map(fromDump));
+    const own = read.parts.map((part) => ({ ...part, dumps: (part.dumps ?? []).filter(isBest) }));
+    const dumped = own.flatMap(({ dumps = [] }) => dumps.map(fromDump));
     const problem = dumped.find((one) => one.problem !== undefined)?.problem;
     if (problem !== undefined) return refuse(problem);
-    parts.push(...read.parts, ...dumped);
+    parts.push(...own, ...dumped);
   }
   const names = new Set(parts.flatMap(({ name }) => name ?? []));
   if (names.size > 1)

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { render } from '../../../src/base/messages/message';
 import type { Inventory } from '../../../src/input/import/inventory';
 import { looksPasted, readPasted } from '../../../src/input/import/read';
+import { importFiles } from '../../../src/service/import/import';
 import {
   aligned,
   box,
@@ -45,17 +46,15 @@ const shownJson = JSON.stringify(
       cluster_version: 'v8.5.2',
       tls_enabled: false,
     },
-    instances: instances
-      .slice(1)
-      .map(([id, role, host, ports, , status, data_dir, deploy_dir]) => ({
-        id,
-        role,
-        host,
-        ports,
-        status,
-        data_dir,
-        deploy_dir,
-      })),
+    instances: instances.slice(1).map(([id, role, host, ports, , status, data_dir, deploy_dir]) => ({
+      id,
+      role,
+      host,
+      ports,
+      status,
+      data_dir,
+      deploy_dir,
+    })),
   },
   undefined,
   2,
@@ -231,6 +230,25 @@ for (const [name, wrap] of Object.entries(wrappings)) {
     });
   });
 }
+
+describe('pasted SQL', () => {
+  it('reads a statement that was typed at the prompt', () => {
+    const text = 'mysql> use shop\nmysql> create table t (\n    -> id int primary key\n    -> );\nQuery OK\n';
+    assert.deepEqual(
+      tablesOf(text).map(({ name }) => name),
+      ['shop.t'],
+    );
+  });
+
+  it("gives way to PD's own dump, in either order", () => {
+    const own = `${JSON.stringify({ count: 1, stores: [{ store: { id: 1, address: 'a:20160' } }] })}\n`;
+    for (const text of [box(stores) + own, own + box(stores)]) {
+      const answer = importFiles([{ path: 'paste.txt', text }], { language: 'en' });
+      assert.ok(answer.ok);
+      assert.equal(answer.result.files.find(({ path }) => path === 'state/store.json')?.text, own);
+    }
+  });
+});
 
 describe('pasted kubectl', () => {
   const cases: readonly (readonly [string, string, readonly string[]])[] = [

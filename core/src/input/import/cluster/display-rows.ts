@@ -34,7 +34,7 @@ export function readDisplayRows(head: Row, { columns, rows }: Table, command: st
   if (bad !== undefined) {
     return refused(message(messages.badValue, { column: 'ID', value: bad.cells.get('id') ?? '' }), bad.line);
   }
-  const isFiltered = /\sdisplay\s(?:.*\s)?(?:-[RN]|--role|--node)/.test(command);
+  const isFiltered = /\sdisplay\s/.test(command) && /\s(?:-[RN]|--role|--node)/.test(command);
   const nodes = rows.map(({ cells }) => nodeOf(cells));
   return found({ ...cluster, nodes, ...(isFiltered ? { warnings: [message(messages.filtered)] } : {}) });
 }
@@ -80,6 +80,6 @@ function readLabelled(head: Row, rows: Table['rows']): Inventory {
   return {
     nodes,
     warnings: [message(messages.labelsOnly)],
-    ...(levels ? { dumps: [{ kind: 'config', text }] } : {}),
+    ...(levels ? { dumps: [{ kind: 'config', text, isDerived: true }] } : {}),
   };
 }

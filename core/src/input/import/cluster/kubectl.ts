@@ -36,7 +36,7 @@ export function readKubectl({ lines, at, command }: Position): Block | undefined
       break;
     }
     // RESTARTS may read `3 (2d ago)`.
-    const words = text.match(/\S+(?: \([^)]*\))?/g) ?? [];
+    const words = text.match(/\S+(?: \(\w+ ago\))?/g) ?? [];
     const labels = header.endsWith(' LABELS') ? words[columns.length] && words.at(-1) : '';
     const isCut =
       labels === undefined || !/^$|^<none>$|=[^,]*$/.test(labels) || /^<[a-z]*$/.test(words.at(-1) ?? '');

@@ -52,7 +52,7 @@ export function readStoreStatus({ columns, rows }: Table): Read {
   return found({
     ...versionOf(living.find(({ node }) => node.component === 'tikv')?.entry.store.version),
     nodes: living.map(({ node }) => node),
-    ...(columns.includes('store_id') ? { dumps: [{ kind: 'stores', text }] } : {}),
+    ...(columns.includes('store_id') ? { dumps: [{ kind: 'stores', text, isDerived: true }] } : {}),
     warnings: lacking
       .filter(([column]) => !columns.includes(column))
       .map(([, template]) => message(template)),

@@ -52,9 +52,9 @@ export const messages = {
     'zh-cn': '`tiup cluster display` 使用了过滤条件，可能缺少节点。请去掉 `-R` 和 `-N` 后重新执行。',
   },
   labelsOnly: {
-    en: '`tiup cluster display --labels` leaves out stores that are being removed, and does not show which are down. `pd-ctl store` shows both.',
+    en: '`tiup cluster display --labels` leaves out stores that are being removed, and tells neither which are down nor the number of replicas. `pd-ctl store` and `pd-ctl config show all` do.',
     'zh-cn':
-      '`tiup cluster display --labels` 不会列出正在下线的 store，也不显示哪些已宕机。`pd-ctl store` 可以显示这两项。',
+      '`tiup cluster display --labels` 不会列出正在下线的 store，也不显示宕机状态和副本数。`pd-ctl store` 和 `pd-ctl config show all` 可以提供这些信息。',
   },
   noStateColumn: {
     en: 'TIKV_STORE_STATUS lacks the column STORE_STATE_NAME, so stores that are down count as up. Select all columns.',
