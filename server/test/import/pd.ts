@@ -66,7 +66,7 @@ describe('import --pd', () => {
         '--format',
         'json',
       ]);
-      assert.doesNotMatch(check.out, /"code": "dump\//);
+      assert.doesNotMatch(check.out, /"code": "state\/(?:\w+-dump|duplicate-id)/);
       assert.notEqual(check.code, 2, check.err);
     });
 

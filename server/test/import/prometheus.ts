@@ -70,7 +70,8 @@ describe('import --prometheus', () => {
     );
     assert.equal(plan().match(/ # Prometheus, \d{4}-\d\d-\d\d: /g)?.length, 15);
     const check = await run(desk, ['check', 'prod/topology.yaml', '--format', 'json']);
-    assert.doesNotMatch(check.out, /"code": "(?:plan|yaml)\//);
+    const { summary } = JSON.parse(check.out);
+    assert.deepEqual([summary.files, summary.errors, summary.warnings], [2, 0, 0]);
     const size = await run(desk, ['size', 'prod/topology.yaml']);
     assert.notEqual(size.code, 2, size.err);
   });

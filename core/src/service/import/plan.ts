@@ -33,7 +33,13 @@ export function planFile(found: Found, sources: string, language: Language): str
   const tree = [...groupBy(rows, ({ path }) => path.join('.')).values()].map(([first]) => first);
   const tables = found.tables.length === 0 ? [] : workloadLines(found.tables, language);
   const isOfWorkload = ({ path }: Row) => path[0] === 'workload';
-  const workload = nested(tree.filter(isOfWorkload), 0);
+  // A plan has one size, and the tables may give it already.
+  const hasSize = tables.some((line) => /^ {2}(?:data|innodbSize):/.test(line));
+  const isSecondSize = ({ path }: Row) => hasSize && path[1] === 'data';
+  const workload = nested(
+    tree.filter((row) => isOfWorkload(row) && !isSecondSize(row)),
+    0,
+  );
   return [
     commentLine(messages.about[language]),
     ...(found.version === undefined ? [] : [`version: ${stringText(found.version)} ${from}`]),

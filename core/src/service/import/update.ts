@@ -31,6 +31,7 @@ const sourceComment = /^([ \t]+)(# (?:From |来源：)?(?:PD|Prometheus)[,，][^
 /** A key is not written while the plan has its own value for one of these: they replace it, or were measured with it. */
 const cpuKeys = ['observed.qps', 'observed.tidbCpu', 'observed.tikvCpu'];
 const tiedKeys: Readonly<Record<string, readonly string[]>> = {
+  'workload.data': ['workload.innodbSize', 'workload.exportSize', 'workload.sizeOnDisk'],
   'workload.reads': ['workload.statements'],
   'hardware.tikv.disk': ['hardware.tikv.disks'],
   ...Object.fromEntries(cpuKeys.map((key) => [key, cpuKeys])),
@@ -52,7 +53,10 @@ export function updatePlan(path: string, oldText: string, newText: string): Plan
     const measured = measuredAt(newText, key);
     if (measured === undefined) continue;
     const { value, comment } = measured;
-    const own = [key, ...(tiedKeys[key] ?? [])].map((one) => ownKey(text, one)).find(Boolean);
+    const tied = [key, ...(tiedKeys[key] ?? [])];
+    const isStale = (one: string) =>
+      measuredAt(text, one) !== undefined && measuredAt(newText, one) === undefined;
+    const own = tied.map((one) => ownKey(text, one)).find(Boolean) ?? tied.find(isStale);
     const old = measuredAt(text, key);
     const changed =
       own !== undefined

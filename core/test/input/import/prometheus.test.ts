@@ -1,0 +1,92 @@
+import { strict as assert } from 'node:assert';
+import { render } from '#core/base/messages/message';
+import { measureData } from '#core/input/import/prometheus/data';
+import { readShare } from '#core/input/import/prometheus/load';
+import { measureMachines } from '#core/input/import/prometheus/machines';
+import {
+  type Asking,
+  type Query,
+  readSeries,
+  type Sample,
+  type Series,
+} from '#core/input/import/prometheus/query';
+import { daySeconds, Survey } from '#core/input/import/prometheus/survey';
+
+function surveyWith(work: (survey: Survey) => Asking<unknown>, answer: (query: Query) => Series[]) {
+  const survey = new Survey({}, 0, 30 * daySeconds);
+  const asking = work(survey);
+  for (let step = asking.next(); step.done !== true; ) step = asking.next(answer(step.value));
+  return {
+    values: Object.fromEntries(survey.measured.map(({ key, value }) => [key, value])),
+    warnings: survey.warnings.map((warning) => render(warning, 'en')).join('\n'),
+  };
+}
+
+describe('measuring with Prometheus', () => {
+  for (const [name, gigabytesOn, growth, warning] of [
+    ['a straight line', (day: number) => 1000 + 10 * day, '10 GB/day'],
+    ['a spike of a day', (day: number) => 1000 + 10 * day + (day > 20 && day < 21 ? 900 : 0), '10 GB/day'],
+    ['no change', () => 1000, '0 %/year'],
+    ['a late bulk load', (day: number) => 1000 + 10 * day + (day > 28 ? 900 : 0), '10 GB/day', /unevenly/],
+    ['a cleanup', (day: number) => 1000 - day, undefined, /has shrunk/],
+  ] as const) {
+    it(`fits the growth of ${name}`, () => {
+      const samples = Array.from(
+        { length: 241 },
+        (_, at): Sample => [(at * daySeconds) / 8, gigabytesOn(at / 8) * 1e9],
+      );
+      const { values, warnings } = surveyWith(measureData, () => [{ labels: {}, samples }]);
+      assert.equal(values['workload.growth'], growth);
+      assert.match(warnings, warning ?? /^$/);
+    });
+  }
+
+  for (const [name, quotas, machine, cpu] of [
+    ['two stores that see the whole machine', { 'a:1': 32, 'a:2': 32 }, { 'a:9': 32 }, '32'],
+    ['two stores with a NUMA node each', { 'a:1': 16, 'a:2': 16 }, { 'a:9': 32 }, '32'],
+    ['a store with a limit', { 'a:1': 8 }, { 'a:9': 32 }, '8'],
+    ['Pods of different sizes', { 'db-tikv-0': 8, 'db-tikv-1': 4 }, {}, '4'],
+  ] as const) {
+    it(`counts the cores of ${name}`, () => {
+      const { values } = surveyWith(measureMachines, ({ query }) =>
+        Object.entries<number>(
+          query.includes('cores_quota') ? quotas : query.includes('node_cpu') ? machine : {},
+        ).map(([instance, value]) => ({ labels: { instance }, samples: [[0, value]] })),
+      );
+      assert.equal(values['hardware.tikv.cpu'], cpu);
+    });
+  }
+
+  for (const [rates, share] of [
+    [{ Select: 14, Update: 2, Insert: 1, Delete: 1, Begin: 1, Commit: 1 }, 0.7],
+    [{ Select: 14, Begin: 1, Commit: 1 }, 1],
+    [{ Insert: 5 }, 0],
+  ] as const) {
+    it(`takes ${share} of ${JSON.stringify(rates)} as reads`, () => {
+      assert.equal(readShare(new Map(Object.entries(rates))), share);
+    });
+  }
+
+  it('drops samples that are not numbers, and takes nothing else for a reply', () => {
+    const result = [
+      {
+        metric: {},
+        values: [
+          [1, 'NaN'],
+          [2, '+Inf'],
+          [3, '7'],
+        ],
+      },
+    ];
+    assert.deepEqual(readSeries(JSON.stringify({ status: 'success', data: { result } })), [
+      { labels: {}, samples: [[3, 7]] },
+    ]);
+    for (const text of [
+      '<html>',
+      'null',
+      '{"status":"error"}',
+      '{"status":"success","data":{"result":[null]}}',
+    ])
+      assert.equal(readSeries(text), undefined);
+  });
+});
