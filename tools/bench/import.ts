@@ -45,7 +45,9 @@ export function measureSchemaImport(): Figure[] {
   const [answer, importMs] = timed(() => importFiles(files, { language: 'en' }));
   if (!answer.ok || answer.result.result.tables.length !== count) throw new Error('the schema was not read');
   const plan = answer.result.files.find(({ path }) => path === 'topology.plan.yaml');
-  const [design, designMs] = timed(() => toEnd(designing(plan, { language: 'en' })));
+  if (typeof plan?.text !== 'string') throw new Error('no plan was written');
+  const file = { path: plan.path, text: plan.text };
+  const [design, designMs] = timed(() => toEnd(designing(file, { language: 'en' })));
   if (!design.ok || !design.result.result.ok) throw new Error('no design for the imported plan');
   return [
     { name: 'import of 10,000 tables with their sizes', unit: 'ms', aim: 3000, values: [importMs] },

@@ -131,7 +131,7 @@ describe('import from a real MariaDB', () => {
       const orders = result.tables.find(({ name }) => name === 'shop.orders');
       assert.deepEqual([orders?.rows, orders?.dataBytes], counts);
       assert.match(
-        files.find(({ path }) => path === 'topology.plan.yaml')?.text ?? '',
+        String(files.find(({ path }) => path === 'topology.plan.yaml')?.text),
         /^ {2}innodbSize: \d/m,
       );
     });
