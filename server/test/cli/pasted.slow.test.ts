@@ -63,6 +63,7 @@ describe('commands on pasted output', () => {
   });
 
   const cases: readonly [line: string, code: number, says: RegExp][] = [
+    ['check display.txt', 0, /display\.txt:7:1 .*pd\/machine-majority.*also display\.txt:6:1/s],
     ['why store.json', 1, /cancel-delete|scale-out/],
     ['why long.json', 1, /cancel-delete|scale-out/],
     ['survive display.txt', 0, /warning: .*pd-ctl/],

@@ -72,17 +72,16 @@ function locator({ file, source }: Origin): (range: Range) => Range {
   const lastShared = file.text.startsWith(source.text) ? index.position(source.text.length).line : -1;
   return (range) => {
     if (range.end.line <= lastShared) return range;
-    const address = /\b(?:host|address)"?: *"?([\w.:-]+)/.exec(lines[range.start.line] ?? '')?.[1];
-    // A machine with several servers has several lines, and the first would be a guess.
-    const found =
-      address === undefined
-        ? []
-        : [...source.text.matchAll(new RegExp(`(?<![\\w.-])${escaped(address)}(?![\\w.-])`, 'g'))];
-    const ranges = found.map((match) => index.range(match.index, match.index + match[0].length));
-    const [first] = ranges;
-    return first !== undefined && first.start.line === ranges.at(-1)?.start.line
-      ? first
-      : { start, end: start };
+    const at = range.start.line;
+    const address = /\b(?:host|address)"?: *"?([\w.:-]+)/.exec(lines[at] ?? '')?.[1];
+    if (address === undefined) return { start, end: start };
+    // A machine may have several servers: the port and the role tell them apart.
+    const port = /^ +(?:client_|tcp_)?port: (\d+)/.exec(lines[at + 1] ?? '')?.[1];
+    const role = /^(\w+)_servers:/.exec(lines.slice(0, at).reverse().find((line) => /^\w/.test(line)) ?? '')?.[1];
+    const exact = `(?<![\\w.-])${escaped(address)}(?![\\w.-])`;
+    const patterns = [...(port === undefined ? [] : [`${exact}(?=:${port}\\b)`]), ...(role === undefined ? [] : [`${exact}(?=.*\\b${role}\\b)`]), exact];
+    const found = patterns.map((pattern) => source.text.search(new RegExp(pattern))).find((offset) => offset >= 0);
+    return found === undefined ? { start, end: start } : index.range(found, found + address.length);
   };
 }
 
