@@ -77,10 +77,21 @@ function locator({ file, source }: Origin): (range: Range) => Range {
     if (address === undefined) return { start, end: start };
     // A machine may have several servers: the port and the role tell them apart.
     const port = /^ +(?:client_|tcp_)?port: (\d+)/.exec(lines[at + 1] ?? '')?.[1];
-    const role = /^(\w+)_servers:/.exec(lines.slice(0, at).reverse().find((line) => /^\w/.test(line)) ?? '')?.[1];
+    const role = /^(\w+)_servers:/.exec(
+      lines
+        .slice(0, at)
+        .reverse()
+        .find((line) => /^\w/.test(line)) ?? '',
+    )?.[1];
     const exact = `(?<![\\w.-])${escaped(address)}(?![\\w.-])`;
-    const patterns = [...(port === undefined ? [] : [`${exact}(?=:${port}\\b)`]), ...(role === undefined ? [] : [`${exact}(?=.*\\b${role}\\b)`]), exact];
-    const found = patterns.map((pattern) => source.text.search(new RegExp(pattern))).find((offset) => offset >= 0);
+    const patterns = [
+      ...(port === undefined ? [] : [`${exact}(?=:${port}\\b)`]),
+      ...(role === undefined ? [] : [`${exact}(?=.*\\b${role}\\b)`]),
+      exact,
+    ];
+    const found = patterns
+      .map((pattern) => source.text.search(new RegExp(pattern)))
+      .find((offset) => offset >= 0);
     return found === undefined ? { start, end: start } : index.range(found, found + address.length);
   };
 }

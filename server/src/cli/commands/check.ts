@@ -123,7 +123,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     return exitCode.clean;
   }
   const result = heldAgainst(baseline, whole, input, call);
-  tellWarnings(result, { ...call, language });
+  if (flags.text('format') !== 'json') tellWarnings(result, { ...call, language });
   const problems = await deliver(result, targets, {
     texts: new Map(input.files.map(({ path, text }) => [path, text])),
     print: { style: call.style, language },
