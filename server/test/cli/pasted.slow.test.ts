@@ -11,6 +11,8 @@ const files = {
   'store.json': stores,
   'long.json': stores.replace('"stores":', `"stores":${' '.repeat(limits.fileLength)}`),
   'cut.txt': brokenDisplay,
+  'job.yaml': 'sql: |\n  CREATE TABLE a (id int\n',
+  'cron.json': '{ "schedule": "daily" }',
   'notes.txt': 'Dear all,\n',
   'my.plan.yaml': 'workload:\n  data: 500 GB\n  qps: 9k\n',
   'braces.plan.yaml': '{ workload: { data: 500 GB } }\n',
@@ -80,6 +82,7 @@ describe('commands on pasted output', () => {
     ['check notes.txt --format markdown', 0, /^\*\*Regionwise\*\*: Nothing was checked/],
     ['check notes.txt --format json', 0, /"notUnderstood": \[\s*"notes\.txt"/],
     ['check own/topology.yaml cut.txt --fail-on never', 0, /in 1 file\n.*cut\.txt was not understood/s],
+    ['check job.yaml cron.json', 0, /job\.yaml was not understood.\ncron\.json was not/],
     ['check folder', 0, /^No findings in 1 file, 1 file not of a TiDB cluster/],
   ];
   for (const [line, code, says] of cases) {

@@ -97,7 +97,8 @@ export function withPasted<Result extends object>(
   const named = files.filter((_, index) => isNamed(given[index]));
   if (files.some(isPlainTopology) || !named.some(({ text }) => looksPasted(text))) return ask(files);
   if (files.some((file) => !file.state && holdsClusters(kindOf(file)))) return ask(files);
-  const pasted = named.flatMap((file) => pastedIn(file) ?? []);
+  const found = named.flatMap((file) => pastedIn(file) ?? []);
+  const pasted = options.isCheck ? worthChecking(found) : found;
   const [first] = pasted;
   const sources = pasted.map(({ file }) => file);
   if (first === undefined || sources.every((file) => kindOf(file) === 'sql')) return ask(files);
@@ -138,6 +139,22 @@ export function withPasted<Result extends object>(
 /** Most runs have one, and are decided without a look for pasted output. */
 function isPlainTopology({ path, text }: InputFile): boolean {
   return /\.ya?ml$/i.test(path) && /^(?:(?:pd|tikv)_servers:|kind: TidbCluster$)/m.test(text);
+}
+
+/**
+ * Hooks pass `check` every file of a repository. YAML with SQL in it is no schema, and JSON with a key of PD's settings is
+ * no cluster: neither may change the exit code.
+ */
+function worthChecking(found: readonly Pasted[]): readonly Pasted[] {
+  const hasNodes = ({ nodes = [], dumps = [] }: Inventory) =>
+    nodes.length > 0 || dumps.some(({ kind }) => kind === 'stores');
+  const kept = found.filter(
+    ({ file, parts }) =>
+      !/\.ya?ml$/i.test(file.path) || parts.some((part) => hasNodes(part) || part.machines),
+  );
+  const saysMuch = ({ parts }: Pasted) =>
+    parts.length === 0 || parts.some((part) => hasNodes(part) || part.tables?.length);
+  return kept.some(saysMuch) ? kept : [];
 }
 
 function isNamed(file: InputFile | undefined): boolean {
