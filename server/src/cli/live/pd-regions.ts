@@ -11,14 +11,19 @@ const pageSize = 2048;
 interface Region {
   readonly start_key: string;
   readonly end_key: string;
-  readonly [other: string]: unknown;
+}
+
+interface Page {
+  readonly regions: readonly Region[];
+  /** The items of the list, without its brackets. */
+  readonly text: string;
 }
 
 export interface RegionList {
   readonly count: number;
   /** Whether the Regions cover all keys. */
   readonly isComplete: boolean;
-  /** As `pd-ctl region` prints it, less the traffic. It can be read more than once. */
+  /** As `pd-ctl region` prints it. It can be read more than once. */
   readonly text: Iterable<string>;
 }
 
@@ -29,27 +34,28 @@ export async function readRegions(client: Client, onPage: (count: number) => voi
   let count = 0;
   let isComplete = true;
   let packedEnd = '';
-  const pack = (regions: readonly Region[]) => {
+  const pack = ({ regions, text }: Page) => {
     if (regions.length === 0) return;
     for (const { start_key, end_key } of regions) {
       isComplete &&= start_key <= packedEnd;
       packedEnd = end_key;
     }
-    const text = (count === 0 ? '' : ',\n') + regions.map(regionText).join(',\n');
-    packed.push(Buffer.from(deflateRawSync(text, { level: 1 })));
+    // The copy frees the rest of zlib's buffer.
+    packed.push(Buffer.from(deflateRawSync((count === 0 ? '' : ',\n') + text, { level: 1 })));
     count += regions.length;
     onPage(count);
   };
-  let previous: readonly Region[] = [];
+  let previous = pageOf([]);
   let key = '';
   do {
     const page = await readPage(client, key);
-    const [first, last] = [page[0], page.at(-1)];
+    const [first, last] = [page.regions[0], page.regions.at(-1)];
     if (first === undefined || last === undefined) break;
     const isBehind = first.end_key !== '' && first.end_key <= key;
     if (isBehind || (last.end_key !== '' && last.end_key <= key)) throw client.error(messages.stuckPages);
     // Pages are no snapshot. A Region that merged since the last page replaces those that it now covers.
-    pack(previous.filter(({ start_key }) => start_key < first.start_key));
+    const kept = previous.regions.filter(({ start_key }) => start_key < first.start_key);
+    pack(kept.length === previous.regions.length ? previous : pageOf(kept));
     previous = page;
     key = last.end_key;
   } while (key !== '');
@@ -62,7 +68,7 @@ export async function readRegions(client: Client, onPage: (count: number) => voi
   return { count, isComplete: isComplete && count > 0 && key === '', text: { [Symbol.iterator]: parts } };
 }
 
-async function readPage(client: Client, hexKey: string): Promise<readonly Region[]> {
+async function readPage(client: Client, hexKey: string): Promise<Page> {
   // The key goes as raw bytes, because PD before v8.5 ignores `format=hex`.
   const reply = await client.get(
     `${pdApi}/regions/key?key=${hexKey.replace(/../g, '%$&')}&limit=${pageSize}`,
@@ -76,21 +82,15 @@ async function readPage(client: Client, hexKey: string): Promise<readonly Region
         ? true
         : regions?.every(({ start_key, end_key }) => isHex(start_key) && isHex(end_key)) === true,
   );
-  return page.regions ?? [];
+  const regions = page.regions ?? [];
+  // Writing the Regions again would take as long as reading them. PD's own text serves where the list is all it has.
+  const { text } = reply;
+  return Object.keys(page).join() === 'count,regions' && regions.length > 0
+    ? { regions, text: text.slice(text.indexOf('[') + 1, text.lastIndexOf(']')) }
+    : pageOf(regions);
 }
 
-function regionText(region: Region): string {
-  const { id, start_key, end_key, peers, leader, pending_peers, down_peers } = region;
-  const { approximate_size, approximate_keys } = region;
-  return JSON.stringify({
-    id,
-    start_key,
-    end_key,
-    peers,
-    leader,
-    pending_peers,
-    down_peers,
-    approximate_size,
-    approximate_keys,
-  });
+/** A page of some of the Regions, written anew. */
+function pageOf(regions: readonly Region[]): Page {
+  return { regions, text: JSON.stringify(regions).slice(1, -1) };
 }

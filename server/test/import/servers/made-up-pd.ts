@@ -33,31 +33,30 @@ const replies: Readonly<Record<string, unknown>> = {
   schedulers: [],
 };
 
-const hex = (value: number) => value.toString(16).toUpperCase().padStart(8, '0');
+const hexBytes = Array.from({ length: 256 }, (_, byte) => byte.toString(16).toUpperCase().padStart(2, '0'));
+const hex = (value: number) =>
+  `${hexBytes[value >>> 24]}${hexBytes[(value >>> 16) & 255]}${hexBytes[(value >>> 8) & 255]}${hexBytes[value & 255]}`;
 const tablePrefix = '7480000000000000FF645F72';
 
 /** As long as a row's key, and with a part that does not compress. */
-export function keyOf(index: number): string {
+function keyOf(index: number): string {
   return `${tablePrefix}${hex(index)}${hex(Math.imul(index, 0x9e3779b1) >>> 0)}${hex(Math.imul(index, 0x85ebca6b) >>> 0)}0000FA`;
 }
 
-export function regionOf(index: number, count: number) {
-  const peers = ids.map((id) => ({ role_name: 'Voter', id: 10 + index * 4 + id, store_id: id }));
-  return {
-    id: 10 + index * 4,
-    start_key: index === 0 ? '' : keyOf(index),
-    end_key: index === count - 1 ? '' : keyOf(index + 1),
-    epoch: { conf_ver: 5, version: 2 },
-    peers,
-    leader: peers[index % 3],
-    cpu_usage: 0,
-    written_bytes: 0,
-    read_bytes: 0,
-    written_keys: 0,
-    read_keys: 0,
-    approximate_size: 60 + (index % 37),
-    approximate_keys: 600_000 + ((index * 7919) % 360_000),
-  };
+/** Put together as text, so that a benchmark does not wait for its server. */
+function regionText(index: number, count: number): string {
+  const peers = ids.map((id) => `{"role_name":"Voter","id":${10 + index * 4 + id},"store_id":${id}}`);
+  const [start, end] = [index === 0 ? '' : keyOf(index), index === count - 1 ? '' : keyOf(index + 1)];
+  return (
+    `{"id":${10 + index * 4},"start_key":"${start}","end_key":"${end}","epoch":{"conf_ver":5,"version":2},` +
+    `"peers":[${peers.join()}],"leader":${peers[index % 3]},` +
+    '"cpu_usage":0,"written_bytes":0,"read_bytes":0,"written_keys":0,"read_keys":0,' +
+    `"approximate_size":${60 + (index % 37)},"approximate_keys":${600_000 + ((index * 7919) % 360_000)}}`
+  );
+}
+
+export function regionOf(index: number, count: number): { readonly start_key: string } {
+  return JSON.parse(regionText(index, count));
 }
 
 export function madeUpPd(count: number): Handler {
@@ -66,8 +65,8 @@ export function madeUpPd(count: number): Handler {
     if (key !== undefined) {
       const first = Number.parseInt(key.replaceAll('%', '').substr(tablePrefix.length, 8) || '0', 16);
       const length = Math.min(Number(limit), 10_240, count - first);
-      const regions = Array.from({ length }, (_, index) => regionOf(first + index, count));
-      return { body: JSON.stringify({ count: length, regions }) };
+      const regions = Array.from({ length }, (_, index) => regionText(first + index, count));
+      return { body: `{"count":${length},"regions":[${regions.join()}]}` };
     }
     const name = url.replace('/pd/api/v1/', '').replace(/\?.*/, '');
     const json = name === 'regions/count' ? { count } : replies[name];
