@@ -32,6 +32,12 @@ module.exports = {
       to: { dependencyTypes: ['core'] },
     },
     {
+      name: 'network-in-one-file',
+      severity: 'error',
+      from: { path: '^(server|extension)/src/', pathNot: '^server/src/cli/live/client\\.ts$' },
+      to: { dependencyTypes: ['core'], path: '^(node:)?(https?|http2|net|tls|dgram|dns)(/|$)' },
+    },
+    {
       name: 'server-knows-no-extension',
       severity: 'error',
       from: { path: '^server/src' },

@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { render } from '#core/base/messages/message';
+import { chooseCluster } from '#core/input/import/prometheus/clusters';
 import { measureData } from '#core/input/import/prometheus/data';
 import { readShare } from '#core/input/import/prometheus/load';
 import { measureMachines } from '#core/input/import/prometheus/machines';
@@ -64,6 +65,23 @@ describe('measuring with Prometheus', () => {
   ] as const) {
     it(`takes ${share} of ${JSON.stringify(rates)} as reads`, () => {
       assert.equal(readShare(new Map(Object.entries(rates))), share);
+    });
+  }
+
+  for (const [wanted, chosen] of [
+    ['eu-db', 'eu-db'],
+    ['logs', 'us-logs'],
+    ['db', undefined],
+  ] as const) {
+    it(`takes ${chosen ?? 'none'} of TiDB Operator’s clusters for ${wanted}`, () => {
+      const all = ['eu-db', 'us-db', 'us-logs'].map((name): Series => {
+        const [kubernetes_namespace, cluster] = name.split('-');
+        return { labels: { tidb_cluster: name, kubernetes_namespace, cluster }, samples: [[0, 1]] };
+      });
+      const asking = chooseCluster(wanted);
+      asking.next();
+      const { value } = asking.next(all);
+      assert.equal('labels' in value ? value.labels.tidb_cluster : undefined, chosen);
     });
   }
 
