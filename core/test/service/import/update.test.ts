@@ -3,7 +3,7 @@ import { render } from '#core/base/messages/message';
 import { updatePlan } from '#core/service/import/update';
 
 const old = '# Prometheus, 2026-01-01: old';
-const now = '# Prometheus，2027-02-02：新';
+const now = '# 来源：Prometheus，2027-02-02，新';
 const qps = `workload:\n  qps: 900 ${now}\n`;
 const cpu = `observed:\n  qps: 900 ${now}\n  tikvCpu: 40 % ${now}\n`;
 

@@ -1,7 +1,7 @@
 import type { Template } from '../../../base/messages/message';
 
 export const messages = {
-  source: { en: 'Prometheus, {date}: {what}', 'zh-cn': 'Prometheus，{date}：{what}' },
+  source: { en: 'Prometheus, {date}: {what}', 'zh-cn': '来源：Prometheus，{date}，{what}' },
   peak: {
     en: 'the busiest 5 minutes since {since}, at {time}',
     'zh-cn': '自 {since} 以来最繁忙的 5 分钟，出现在 {time}',
