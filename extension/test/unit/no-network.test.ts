@@ -10,7 +10,7 @@ const ways =
   /(?<![.\w$]|async )fetch\s*\(|\b(?:globalThis|self|window)\.fetch\b|\bXMLHttpRequest\b|\bWebSocket\s*\(|\bEventSource\s*\(|\bsendBeacon\b|\bimportScripts\s*\(|(?:require\(|from\s+)["'](?:node:)?(?:https?|http2|tls|dgram|dns)["']/;
 
 describe('no network', () => {
-  it('has no request in any source', () => {
+  it('has no request in any source but the client of `import --pd` and `--prometheus`', () => {
     const sources = execFileSync(
       'git',
       ['ls-files', 'core/src', 'server/src', 'extension/src', 'extension/webview'],
@@ -21,7 +21,7 @@ describe('no network', () => {
     const found = sources
       .split('\n')
       .filter((path) => path.endsWith('.ts') && existsSync(path) && ways.test(readFileSync(path, 'utf8')));
-    assert.deepEqual(found, []);
+    assert.deepEqual(found, ['server/src/cli/live/client.ts']);
   });
 
   for (const bundle of ['dist/extension.js', 'dist/server.js', 'dist/index.js']) {

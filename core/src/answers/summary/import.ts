@@ -85,9 +85,13 @@ export function importSummary(result: ImportResult, language: Language, isWritte
   };
   const [first = ''] = files;
   const hasTopology = !first.endsWith('.plan.yaml');
+  // Without the sizes of the tables, `design` needs one for all.
+  const hasSize =
+    measured.length > 0 || tables.some(({ rows, dataBytes }) => (rows ?? dataBytes) !== undefined);
+  const size = hasTopology || hasSize ? '' : ' --innodb-size SIZE';
   const next = {
     title: format(hasTopology ? messages.survive : messages.design),
-    commands: [`regionwise ${hasTopology ? 'survive' : 'design'} ${shellWord(first)}`],
+    commands: [`regionwise ${hasTopology ? 'survive' : 'design'} ${shellWord(first)}${size}`],
   };
   return {
     outcome,

@@ -47,6 +47,7 @@ export const importCluster: Command = {
   flags: [
     {
       name: 'output',
+      short: 'o',
       type: 'text',
       placeholder: 'DIR',
       about: {
