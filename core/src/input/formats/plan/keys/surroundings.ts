@@ -37,7 +37,10 @@ export const machines: readonly KeySpec[] = [
   {
     path: 'hosts.*',
     type: { kind: 'map' },
-    description: { en: 'A machine of the topology, or a Pod by its name.', 'zh-cn': '拓扑中的一台机器，或以名称指定的 Pod。' },
+    description: {
+      en: 'A machine of the topology, or a Pod by its name.',
+      'zh-cn': '拓扑中的一台机器，或以名称指定的 Pod。',
+    },
   },
   {
     path: 'hosts.*.labels',
