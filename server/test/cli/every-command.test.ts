@@ -35,6 +35,18 @@ describe('every command', () => {
       assert.match(read('cluster/topology.yaml'), /^# TiDB on 8 machines in 3 zones/);
       assert.match(read('designs.html'), /<h3>Cheapest<.*class="topology".*Cost against safety/s);
     },
+    import() {
+      const rows = ['pd', 'tidb', 'tikv'].flatMap((type, at) =>
+        [1, 2, 3].map((host) => `${type}\t10.0.0.${host}:${[2379, 4000, 20160][at]}\t8.5.0\n`),
+      );
+      desk.write({ 'info.tsv': `TYPE\tINSTANCE\tVERSION\n${rows.join('')}` });
+      assert.match(
+        output('import info.tsv -o prod'),
+        /^✓ Imported 3 TiKV, 3 TiDB and 3 PD .* regionwise survive prod\/topology\.yaml/,
+      );
+      assert.match(read('prod/topology.plan.yaml'), /^version: v8\.5\.0 # From info\.tsv/m);
+      output('import info.tsv -o prod', 2);
+    },
     new() {
       output('new --machines 9 --zones 3 --output topology.yaml');
       assert.match(read('topology.yaml'), /^# TiDB on 9 machines in 3 zones/);

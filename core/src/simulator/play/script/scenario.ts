@@ -121,7 +121,7 @@ export function scenarioScript(
   const days = daysMost(script);
   if ((untilMs ?? 0) > days * 86_400_000)
     walk.findings.push(
-      tell(scenarioCodes.value, scenario.untilMs?.at ?? scenario.place, said.tooFar, { days }),
+      tell(scenarioCodes.quantity, scenario.untilMs?.at ?? scenario.place, said.tooFar, { days }),
     );
   return { script, findings: walk.findings };
 }

@@ -126,10 +126,10 @@ as "< 30 s"',
       ],
     ],
     [
-      'topology: t\nuntil: 90 days',
+      'topology: t\nuntil: 90 years',
       [
-        'scenario/bad-quantity: 90 days: “90 days” is larger than anything that exists; the limit is 30 \
-days. Is the unit correct?',
+        'scenario/bad-quantity: 90 years: “90 years” is larger than anything that exists; the limit is 10 \
+years. Is the unit correct?',
       ],
     ],
   ];
