@@ -42,6 +42,7 @@ const further: Readonly<Record<string, readonly string[]>> = {
 describe('what a file hides in its names', () => {
   const desk = new Desk().write({
     [`one/${name}.yaml`]: topology,
+    'schema.sql': `CREATE TABLE \`${name}\` (id bigint AUTO_INCREMENT PRIMARY KEY);\n`,
     'before/topology.yaml': topologyText(3, 1),
     'many/topology.yaml': topology,
     'many/manifest.yaml': manifest,
@@ -62,6 +63,7 @@ describe('what a file hides in its names', () => {
       ];
     });
     rows.push(['one', '--color', 'always'], ['one', `--${name}`], ['one', '--lang', 'zh-cn']);
+    if (command.name === 'import') rows.push(['schema.sql', '--all'], ['schema.sql', '--format', 'json']);
     if (command.flags.some((flag) => flag.name === 'html')) rows.push(['one', '--html', 'written']);
     if (command.flags.some((flag) => flag.name === 'output'))
       for (const format of formats) rows.push(['one', '--output', `${format}=written`]);

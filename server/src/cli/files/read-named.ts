@@ -1,12 +1,17 @@
 import { readFile, stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { message } from '#core/base/messages/message';
+import { message, type Template } from '#core/base/messages/message';
 import type { InputFile } from '#core/service/analysis/files';
 import { type Refusal, refuse } from '../command';
 import type { Terminal } from '../terminal';
 import { words } from '../words';
 import { decodeText } from './decode';
 import { reasonOf } from './reason';
+
+const folder: Template = {
+  en: '{path} is a folder. Name its files one by one, or as {path}/*',
+  'zh-cn': '{path} 是目录。请逐个指定其中的文件，或使用 {path}/*',
+};
 
 /** A schema of 100,000 tables is smaller. A larger file is a dump with its data. */
 const mebibytesMost = 256;
@@ -24,7 +29,7 @@ export async function readNamed(
     }
     try {
       const info = await stat(resolve(terminal.cwd, path));
-      if (info.isDirectory()) return refuse(message(words.notAFile, { path }));
+      if (info.isDirectory()) return refuse(message(folder, { path }));
       const size = Math.ceil(info.size / 2 ** 20);
       if (size > mebibytesMost) return refuse(message(words.tooLarge, { path, size, limit: mebibytesMost }));
       files.push({ path, ...decodeText(await readFile(resolve(terminal.cwd, path))) });
