@@ -52,8 +52,8 @@ export interface PlayOptions extends ClusterOptions, ProgressOptions {
 }
 
 export interface FailureOptions extends PlayOptions {
-  /** What fails, such as `zone=z1` or `machine=10.0.0.1`. A comma joins several. With `writes` it may be left out. */
-  readonly fail?: string | undefined;
+  /** What fails, such as `zone=z1` or `machine=10.0.0.1`. A comma joins several. */
+  readonly fail: string;
   /** Default: `crash`. */
   readonly how?: 'crash' | 'power' | 'hang' | 'partition' | 'slow-disk' | 'full-disk' | undefined;
   /** How long the failure lasts. Default: forever. */
@@ -67,7 +67,14 @@ export interface ScenarioOptions extends PlayOptions {
   readonly fail?: undefined;
 }
 
-export type SimulateOptions = FailureOptions | ScenarioOptions;
+/** The plan's writes and growth alone, for a year unless `untilMs` is given. */
+export interface GrowthOptions extends PlayOptions {
+  readonly writes: true;
+  readonly fail?: undefined;
+  readonly scenario?: undefined;
+}
+
+export type SimulateOptions = FailureOptions | ScenarioOptions | GrowthOptions;
 
 export interface SizeOptions extends ClusterOptions {
   /** Whole months to look ahead, at most 240. Default: 12. */

@@ -182,7 +182,8 @@ function answerOf(call: Call, input: InputSet, times: Times): Outcome<SimulateRe
   }
   const [scenario, ...more] = scenariosOf(call, input);
   const flag = ['fail', 'how', 'for', 'at'].find((name) => flags.text(name) !== undefined);
-  if (scenario === undefined && flag === undefined && options.writes) return play(input.files, options);
+  if (scenario === undefined && flag === undefined && options.writes)
+    return play(input.files, { ...options, writes: true });
   if (scenario === undefined) return refuse(message(said.noFailure));
   if (more.length > 0) return refuse(message(said.several, { names: [scenario, ...more].join(', ') }));
   if (flag !== undefined) return refuse(message(said.notWithScenario, { flag }));
