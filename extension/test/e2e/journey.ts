@@ -28,6 +28,7 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
     writeFileSync(join(editor.workspace, 'workflow.yaml'), 'on: push\njobs:\n  build:\n    runs-on: linux\n');
     await workbench.openFile('workflow.yaml');
     assert.deepEqual(await workbench.offeredCommands('Regionwise'), [
+      'Regionwise: Import from Clipboard',
       'Regionwise: New Topology…',
       'Regionwise: Open a Sample with a Mistake',
     ]);
