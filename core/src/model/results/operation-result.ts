@@ -1,17 +1,8 @@
+import type { Action } from '../../input/formats/scenario/scenario';
+
 /** One `do` event of a scenario in the JSON of `simulate`. */
 export interface OperationResult {
-  readonly what:
-    | 'set'
-    | 'scaleIn'
-    | 'scaleOut'
-    | 'evictLeader'
-    | 'restart'
-    | 'apply'
-    | 'recover'
-    | 'write'
-    | 'delete'
-    | 'drop'
-    | 'split';
+  readonly what: Action;
   readonly subject: string;
   /** Null where it is refused, and where it does not end within the horizon. */
   readonly startsMs: number | null;
