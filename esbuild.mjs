@@ -21,8 +21,12 @@ const shared = {
     REGIONWISE_VERSION: JSON.stringify(version),
     REGIONWISE_REPORT_SCRIPT: JSON.stringify(await buildReportScript()),
   },
-  // V8 checks a regex literal when it loads the file, even if it never runs. The emoji set of `string-width` is slow to check.
-  supported: { 'regexp-set-notation': false },
+  supported: {
+    // V8 checks a regex literal when it loads the file, even if it never runs. The emoji set of `string-width` is slow to check.
+    'regexp-set-notation': false,
+    // `server/bin/load.cjs` runs a bundle as a `vm.Script`, which has `require` but no `import()`.
+    'dynamic-import': false,
+  },
   tsconfig: 'tsconfig.base.json',
   mainFields: ['module', 'main'],
 };

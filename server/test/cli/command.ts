@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads';
@@ -51,7 +51,18 @@ function built(entry: string): string {
   return outfile;
 }
 
-export const builtCommand = () => built('server/src/cli/main.ts');
+let command: string | undefined;
+
+/** A copy of the command as it ships, in a folder that any user may be given. */
+export function builtCommand(): string {
+  if (command !== undefined) return command;
+  const folder = mkdtempSync(join(tmpdir(), 'regionwise-cli-'));
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+  chmodSync(folder, 0o755);
+  for (const path of ['server/bin', 'dist/cli.cjs']) cpSync(path, join(folder, path), { recursive: true });
+  command = join(folder, 'server/bin/regionwise.mjs');
+  return command;
+}
 
 let thread: MessagePort | undefined;
 
@@ -98,7 +109,7 @@ export class Desk {
     }
     const command = builtCommand();
     const isRoot = process.getuid?.() === 0;
-    if (humbly && isRoot) for (const folder of [this.folder, dirname(command)]) chmodSync(folder, 0o755);
+    if (humbly && isRoot) chmodSync(this.folder, 0o755);
     const done = spawnSync(process.execPath, [command, ...args], {
       cwd: this.folder,
       input: stdin,

@@ -179,6 +179,7 @@ describe('import --pd', () => {
     const pd = await start(({ headers }) => ({ status: 400, body: `bad header ${headers.authorization}` }));
     const printed = [
       await assertRefused(pd.url.replace('//', '//ann:hunter2@'), /set REGIONWISE_PD_PASSWORD/),
+      await assertRefused(pd.url, /TOKEN has a line break/, [], { REGIONWISE_PD_TOKEN: 'a\nhunter2' }),
       await assertRefused(`${pd.url}?token=hunter2`, /without a query/),
       await assertRefused(pd.url, /400: bad header Bearer \*\*\*/, [], { REGIONWISE_PD_TOKEN: 'hunter2' }),
     ];

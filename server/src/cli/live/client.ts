@@ -34,6 +34,15 @@ const replyBytesMost = 64e6;
 /** The longest delay of a timer. */
 const timeoutMsMost = 2 ** 31 - 1;
 
+/** The message for an error code of the system, of TLS or of HTTP. Any other error is the program's own, and has none. */
+export function connectionProblem(code: string): Template | undefined {
+  if (!/^[A-Z][A-Z\d_]+$/.test(code)) return undefined;
+  if (/CERT|SSL|TLS|SIGNATURE|_CA$|_PURPOSE$/.test(code)) return messages.tls;
+  return /^(?:E(?!RR_)|HPE_|ERR_SOCKET_|ERR_STREAM_PREMATURE_CLOSE)/.test(code)
+    ? messages.unreachable
+    : undefined;
+}
+
 export class Client {
   private agent: Agent | undefined;
 
@@ -50,12 +59,10 @@ export class Client {
         const reply = await this.send(path);
         if (delayMs === undefined || !passingStatuses.includes(reply.status)) return reply;
       } catch (error) {
-        if (error instanceof LiveError) throw error;
         const reason = reasonOf(error);
-        if (delayMs === undefined || !passingReasons.includes(reason))
-          throw this.error(/CERT|SSL|TLS|SIGNATURE/.test(reason) ? messages.tls : messages.unreachable, {
-            reason,
-          });
+        const template = error instanceof LiveError ? undefined : connectionProblem(reason);
+        if (template === undefined) throw error;
+        if (delayMs === undefined || !passingReasons.includes(reason)) throw this.error(template, { reason });
       }
       await new Promise((resolve) => setTimeout(resolve, delayMs));
     }

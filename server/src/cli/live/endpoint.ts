@@ -44,6 +44,7 @@ export function readEndpoint(
       secrets: [encoded, password].filter(Boolean),
     };
   }
+  if (token && /[^ -~]/.test(token)) return message(messages.badToken, { variable: `${prefix}_TOKEN` });
   if (token) return { address, prefix, authorization: `Bearer ${token}`, secrets: [token] };
   if (password !== '') return message(messages.needsUser, { flag, variable });
   return { address, prefix, authorization: undefined, secrets: [] };

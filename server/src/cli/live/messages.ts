@@ -23,6 +23,10 @@ export const messages = {
     en: 'Cannot read the file of --{flag} ({reason}).',
     'zh-cn': '无法读取 --{flag} 指定的文件（{reason}）。',
   },
+  badToken: {
+    en: '{variable} has a line break or another character that no token has. Set it to the token alone.',
+    'zh-cn': '{variable} 含有换行符或其他不应出现在令牌中的字符。请只填写令牌本身。',
+  },
   unreachable: {
     en: 'Cannot read {address} ({reason}). Check the address, and whether it needs http or https.',
     'zh-cn': '无法读取 {address}（{reason}）。请检查地址，并确认应使用 http 还是 https。',
