@@ -12,8 +12,9 @@ if (existsSync(bundle)) {
   const { limitHeapGrowth, load } = require('./load.cjs');
   const command = process.argv[2];
   if (command === 'lsp') limitHeapGrowth();
-  // A cache fits the run that wrote it, so the commands that hooks and editors start have their own.
-  load(bundle, command === 'check' || command === 'lsp' ? command : 'cli');
+  // A cache fits the run that wrote it, so each command that runs much code has its own.
+  const withCache = ['check', 'lsp', 'simulate', 'survive', 'size', 'why', 'change', 'design', 'import'];
+  load(bundle, withCache.includes(command) ? command : 'cli');
 } else {
   process.stderr.write(
     'regionwise: dist/cli.cjs is missing. Run `npm ci` (or `npm run build`) in the checkout first.\n',

@@ -2,8 +2,8 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { newestLts } from '#core/base/facts/versions';
 import { randomStream } from '#core/base/random/random';
-import { electionTimes } from '#core/engines/elections/election-times';
 import { playFailover } from '#core/engines/elections/failover';
+import { simulateElections } from '#core/engines/elections/questions';
 import { propose } from '#core/engines/raft/commands';
 import { type Configuration, configurationOf } from '#core/engines/raft/configuration';
 import { createNode } from '#core/engines/raft/create';
@@ -180,16 +180,16 @@ function measureFailover(): Figure[] {
   });
 }
 
-/** What a simulation waits for where it has not asked before: new seeds are new questions. */
+/** What a simulation waits for where the settings are not the defaults. */
 function measureElectionTimes(): Figure[] {
   const settings = raftstoreDefaults(newestLts);
   return [3, 5].map((voters) => ({
     name: `how long Regions of ${voters} voters are without a leader, a new question`,
     unit: 'ms',
     aim: 100,
-    values: Array.from({ length: 20 }, (_, seed) => {
+    values: Array.from({ length: 20 }, () => {
       const before = process.cpuUsage();
-      electionTimes({ settings, voters, survivors: voters - 1, how: 'crash', seed });
+      simulateElections({ settings, voters, survivors: voters - 1, how: 'crash' });
       const { user, system } = process.cpuUsage(before);
       return (user + system) / 1000;
     }),

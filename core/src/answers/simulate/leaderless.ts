@@ -7,7 +7,7 @@ import { type SharePoint, shareCurve } from '../../simulator/play/shares';
 
 /** The share of the Regions without a quorum or a leader. Elections under way at the end are followed to theirs. */
 export function unavailableOf({ stage }: Played): SharePoint[] {
-  return shareCurve([stage.gaps.all]);
+  return shareCurve([[...stage.gaps.all, ...stage.gaps.corrections]]);
 }
 
 /** The length in ms that `share` of the gaps stay within; 0 without gaps. */

@@ -7,9 +7,10 @@ import { printDuration } from '../../model/results/amounts';
 import type { SimulateResult } from '../../model/results/results';
 import { layingOut } from '../../simulator/pd/layout/regions';
 import { brokenInvariants } from '../../simulator/play/invariants';
-import { playedMost, playedWithWrites, playing } from '../../simulator/play/play';
+import { playing, simulatedRegions } from '../../simulator/play/play';
 import { failureScript, type OneFailure, type Resolved } from '../../simulator/play/script/failure';
-import { daysMost, type Script } from '../../simulator/play/script/script';
+import { daysMost, nodesIn, type Script, silences } from '../../simulator/play/script/script';
+import { expectedOutage, preparingOutages } from '../survive/outage';
 import { type Ending, endingOf } from './ending';
 import { cureOf, cureStep } from './hot-cure';
 import { resultOf } from './result';
@@ -45,7 +46,7 @@ const said = {
 const doneAfter = { layout: 0.2, play: 0.85 };
 
 /** Plays a failure from beginning to end. `most`: Regions that are played one by one. */
-export function simulateCluster(cluster: Description, request: FailureRequest, most = playedMost): Simulated {
+export function simulateCluster(cluster: Description, request: FailureRequest, most?: number): Simulated {
   return toEnd(simulating(cluster, request, most));
 }
 
@@ -56,7 +57,7 @@ export function simulateCluster(cluster: Description, request: FailureRequest, m
 export function* simulating(
   cluster: Description,
   request: FailureRequest,
-  most = playedMost,
+  most?: number,
 ): Generator<unknown, Simulated> {
   const script = failureScript(cluster, request);
   return script.ok ? yield* simulatingScript(script.value, request, most) : script;
@@ -66,7 +67,7 @@ export function* simulating(
 export function* simulatingScript(
   script: Script,
   request: PlayRequest,
-  most = playedMost,
+  most?: number,
 ): Generator<unknown, Simulated> {
   const { language, objectives } = request;
   const horizonMaxDays = daysMost(script);
@@ -97,16 +98,15 @@ export function* playingOut(
   script: Script,
   untilMs: number,
   language: Language,
-  most = playedMost,
+  most = simulatedRegions(script),
 ): Generator<unknown, Resolved<Ending>> {
   if (!script.start.nodes.some(({ role }) => role === 'tikv'))
     return { ok: false, problem: message(said.noStores) };
-  const layout = yield* script.writing === undefined
-    ? layingOut(script.start, most)
-    : layingOut(script.start, Math.min(most, playedWithWrites(script.start.stores.length)), 1);
+  const layout = yield* layingOut(script.start, most);
+  if (silencesSeveral(script)) yield* preparingOutages(script.start);
   yield doneAfter.layout;
   const played = yield* retelling(
-    playing(script, layout, untilMs),
+    playing(script, layout, untilMs, expectedOutage),
     (share) => doneAfter.layout + (doneAfter.play - doneAfter.layout) * share,
   );
   const broken = brokenInvariants(played);
@@ -114,4 +114,11 @@ export function* playingOut(
   const ending = endingOf(played, layout, language);
   yield doneAfter.play;
   return { ok: true, value: ending };
+}
+
+function silencesSeveral({ steps }: Script): boolean {
+  const nodes = steps.flatMap((step) =>
+    step.kind === 'fail' && silences(step) ? nodesIn(step.domains) : [],
+  );
+  return new Set(nodes.filter(({ role }) => role === 'tikv')).size > 1;
 }

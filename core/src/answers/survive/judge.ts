@@ -54,6 +54,11 @@ export function damageOf(model: SurvivalModel, failed: Failed, alike: readonly F
   return { ...loss, service: { ...loss.service, ok }, overloaded: busiestOf(load) };
 }
 
+/** What one failure does to the Regions. */
+export function sharesWithout(model: SurvivalModel, failed: FailureDomain): Shares {
+  return lossOf(model, [failed, model.gone], [[failed]]).shares;
+}
+
 function busiestOf(load: readonly Overload[]): Overload[] {
   return load.filter(({ at }) => at >= busyShare).sort((a, b) => b.at - a.at);
 }
@@ -84,12 +89,10 @@ function sumOfParts(parts: readonly RulePart[], failed: ReadonlySet<number>): re
 
 /** Where a formula tells the chances: rules that share no store are independent of one another. */
 function expectedDamage(model: SurvivalModel, failed: Failed): Loss {
-  const { placed, replicas, where, tree } = model;
+  const { placed, where, tree } = model;
   const { certain, worst } = fallenOf(model, failed);
   const parts = votingParts(model);
-  const chances = sumOfParts(parts, worst);
-  const lost = parts.reduce((chance, part) => chance * goneChance(part, worst), 1);
-  const shares = { ...sharesOf(chances, { placed, replicas }), ...(placed > 0 ? { lost: tidy(lost) } : {}) };
+  const { chances, shares } = byFormula(model, worst);
   const bounds = (found: readonly number[], stores: ReadonlySet<number>) => {
     if (model.labelsUnknown || parts.some((part) => !part.tree.exact)) {
       return anyPlacement(stores.size, where.stores.length, placed);
@@ -107,6 +110,16 @@ function expectedDamage(model: SurvivalModel, failed: Failed): Loss {
   return { hit: hitOf(tree, worst), chances, most, shares, range: { low, high: range.high }, service };
 }
 
+function byFormula(model: SurvivalModel, failed: ReadonlySet<number>): Pick<Loss, 'chances' | 'shares'> {
+  const parts = votingParts(model);
+  const chances = sumOfParts(parts, failed);
+  const lost = parts.reduce((chance, part) => chance * goneChance(part, failed), 1);
+  return {
+    chances,
+    shares: { ...sharesOf(chances, model), ...(model.placed > 0 ? { lost: tidy(lost) } : {}) },
+  };
+}
+
 /** No copy with data is left of a rule: of one without a copy that is true at once. */
 function goneChance(part: RulePart, failed: ReadonlySet<number>): number {
   return part.hasData && part.placed > 0 ? (chancesOf(part, failed)[part.placed] ?? 0) : 1;
@@ -115,6 +128,9 @@ function goneChance(part: RulePart, failed: ReadonlySet<number>): number {
 /** Small failures touch few Regions of a sample: of those that are alike so many are counted that they touch enough. */
 const regionsToCount = 16_000;
 const alikeMin = 3;
+
+/** A share of fewer Regions of the sample may be missed by chance. */
+const regionsToSee = 10;
 
 /** Voters of a Region on these stores, in the mean. */
 function gone({ voterShares }: Steady, stores: readonly number[]): number {
@@ -133,7 +149,16 @@ function sampledDamage(model: SurvivalModel, steady: Steady, failed: Failed, ali
   const counts = alike.slice(0, enough).map((each) => steady.copysets.count(worstOf([...each, model.gone])));
   const share = (what: keyof Shares) =>
     tidy(counts.reduce((sum, counted) => sum + counted[what], 0) / Math.max(1, counts.length));
-  const shares = { unavailable: share('unavailable'), lost: share('lost'), degraded: share('degraded') };
+  const { certain, worst } = fallenOf(model, failed);
+  const visible = regionsToSee / (steady.count * counts.length);
+  const formula = share('lost') < visible && worst.size > 1 ? byFormula(model, worst).shares : undefined;
+  // The formula takes the stores for equal, which is nearer to the truth than a count of none.
+  const rare = (what: keyof Shares) => {
+    const expected = formula?.[what] ?? 0;
+    return share(what) < visible && expected > 0 && expected < visible ? expected : share(what);
+  };
+  const unavailable = rare('unavailable');
+  const shares = { unavailable, lost: Math.min(unavailable, rare('lost')), degraded: share('degraded') };
   // Regions that PD leaves where they are can stand anywhere.
   const freely = steady.stuckShare > 0;
   const seen = Math.max(0, ...counts.map(({ most }) => most));
@@ -151,7 +176,6 @@ function sampledDamage(model: SurvivalModel, steady: Steady, failed: Failed, ali
     const mean = gone(steady, [...stores]);
     return { most, range: rangeWithin({ least: Math.min(least, mean), mean, most }, placed) };
   };
-  const { certain, worst } = fallenOf(model, failed);
   const { most, range } = within(worst);
   const low = worst.size === certain.size ? range.low : within(certain).range.low;
   return {

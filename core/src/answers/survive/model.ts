@@ -61,6 +61,8 @@ export interface SurvivalModel extends StoresByState {
   readonly steady: () => Steady | undefined;
   /** Makes the sample in steps of some milliseconds, so that it is there when it is asked for. */
   readonly settling: () => Generator<void>;
+  /** The same for `refill`. */
+  readonly refilling: () => Generator<void>;
   /** Whether missing copies find room; nothing where it is not known how much there is. */
   readonly refill: () => Refill | undefined;
   /** What of the disks the sample is made with. */
@@ -195,8 +197,8 @@ function modelOf(ground: Ground, data: SurvivalClass): SurvivalModel {
     steady: once(() => (canSample ? steadyOf(sample) : undefined)),
     *settling() {
       if (canSample) yield* settling(sample);
-      yield* ground.refilling();
     },
+    refilling: ground.refilling,
     refill: ground.refill,
     disks: engine.disks,
     tornMachines: torn,

@@ -132,6 +132,7 @@ function* judgingModels(
   // Data under a rule that PD refuses stays under the others.
   const models = [main, ...others.filter((model) => refusedPart(model) === undefined)] as const;
   for (const model of models) yield* model.settling();
+  yield* main.refilling();
   return yield* judgingSafety(models, question);
 }
 
@@ -141,7 +142,7 @@ const [settledShare, judgedShare] = [0.4, 0.9];
 type Answer = Pick<SurviveResult, 'verdict' | 'levels' | 'cuts' | 'alone'>;
 
 /** A rule without any store that it may use. */
-function refusedPart({ where, parts }: SurvivalModel): RulePart | undefined {
+export function refusedPart({ where, parts }: SurvivalModel): RulePart | undefined {
   return where.stores.length === 0 ? undefined : parts.find(({ members }) => members.size === 0);
 }
 
@@ -153,6 +154,7 @@ function* answering(model: SurvivalModel, options: SurviveOptions): Generator<un
     return { verdict, levels: [], cuts: [] };
   }
   yield* model.settling();
+  yield* model.refilling();
   yield settledShare;
   const tell = toldApart(model);
   const answer: Judge = (failed, alike) => judge(model, failed, language, alike);
@@ -188,7 +190,7 @@ function votersOf(data: SurvivalClass | undefined): number {
 }
 
 /** Why an answer is not worked out. */
-function beyondReach(classes: readonly SurvivalClass[]): Message | undefined {
+export function beyondReach(classes: readonly SurvivalClass[]): Message | undefined {
   const copies = Math.max(...classes.map(({ rules }) => rules.reduce((sum, { count }) => sum + count, 0)));
   const levels = Math.max(
     ...classes.flatMap(({ rules }) => rules.map(({ locationLabels }) => locationLabels.length)),

@@ -38,7 +38,11 @@ export function distributionOf(seed: number, kinds: readonly Kind[]): ElectionTi
     if (ms === Number.POSITIVE_INFINITY) return Array.from({ length: plays }, () => ms);
     return evenStreams(seed, `kind ${at}`, plays).map((random) => play(random).ms);
   });
-  samples.sort((one, other) => one - other);
+  return timesOf(samples.sort((one, other) => one - other));
+}
+
+/** The distribution of these times, which are in ascending order. */
+export function timesOf(samples: readonly number[]): ElectionTimes {
   const last = samples.length - 1;
   return {
     samples,

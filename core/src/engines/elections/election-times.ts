@@ -1,98 +1,40 @@
-import type { RaftstoreSettings } from '../raft/tikv/settings';
-import { answered } from './answered';
-import { playComeback } from './comeback';
-import { distributionOf, type ElectionTimes } from './distribution';
-import { playFailover } from './failover';
+/** How long Regions are without a leader: from a table for default settings, else from the Raft engine. */
 
-export type { ElectionTimes };
+import { type RaftstoreSettings, raftstoreDefaults } from '../raft/tikv/settings';
+import { type ElectionTimes, timesOf } from './distribution';
+import { defaultTimes } from './generated/default-times';
+import { type Question, simulateElections } from './questions';
 
-/**
- * How stores are lost:
- * - `crash`: the processes end and their connections break at once.
- * - `silence`: hosts lose the network: only unanswered pings tell.
- * - `power`: the same, and the stores lose what they have not synced.
- * - `hang`: the connections stay open and answer pings, so nothing wakes a Region that sleeps.
- * - `deaf`: the stores still send and hear nothing: a leader keeps its followers quiet until it steps down.
- */
-export type Loss = 'crash' | 'silence' | 'power' | 'hang' | 'deaf';
+const defaults = raftstoreDefaults('');
 
-/** Regions lose the store of their leader. */
-export interface ElectionQuestion {
-  readonly settings: RaftstoreSettings;
-  readonly voters: number;
-  /** How many voters keep running; other stores than the leader's may be lost with it. */
-  readonly survivors: number;
-  readonly how: Loss;
-  /**
-   * The share of Regions, from 0 to 1, that nobody reads or writes when it happens: they hibernate where the settings
-   * let them. No file tells it; half is assumed.
-   */
-  readonly quietShare?: number;
-  /** One way between two stores. */
-  readonly latencyMs?: number;
-  readonly seed: number;
+/** Settings that no election depends on. */
+const unrelated = /^log|^(?:maxApplyUnpersisted|maxPeerDownMs|storeHeartbeatMs)$/;
+
+const known = new Map<string, ElectionTimes>();
+const knownMost = 64;
+
+/** The times in ms until Regions serve again, after a loss or after the return of stores. */
+export function electionTimes(question: Question): ElectionTimes {
+  const key = keyOf(question);
+  const before = known.get(key);
+  if (before !== undefined) return before;
+  const row = defaultTimes[key];
+  const times = row === undefined ? simulateElections(question) : timesOf(row.split(' ').map(Number));
+  const [oldest] = known.keys();
+  if (known.size >= knownMost && oldest !== undefined) known.delete(oldest);
+  known.set(key, times);
+  return times;
 }
 
-/** Regions without a quorum get stores back. */
-export interface ReturnQuestion {
-  readonly settings: RaftstoreSettings;
-  readonly voters: number;
-  /** How many voters kept running. */
-  readonly survivors: number;
-  /** How many come back together; 1 is assumed. */
-  readonly returning?: number;
-  /** The stores lose power, and what they have not synced. */
-  readonly isPowerCut?: boolean;
-  readonly seed: number;
+/** Questions with equal keys have equal answers. A key names only the settings that differ from the defaults. */
+export function keyOf(question: Question): string {
+  const { settings, voters, survivors } = question;
+  const event =
+    'how' in question
+      ? `${question.how}, ${question.quietShare ?? 0.5} quiet, ${question.latencyMs ?? 1} ms`
+      : `${question.returning ?? 1} return${question.isPowerCut === true ? ' after a power cut' : ''}`;
+  const changed = (Object.keys(defaults) as (keyof RaftstoreSettings)[])
+    .filter((name) => settings[name] !== defaults[name] && !unrelated.test(name))
+    .map((name) => `${name} ${settings[name]}`);
+  return [`${survivors} of ${voters} left`, event, ...changed].join(', ');
 }
-
-/**
- * When the others see that their connection is broken, in milliseconds from the first on and before the second. Of a
- * process that ended they hear at once, but a store tells its Regions one after another: half a second is assumed. A
- * silent host is pinged within 10 s, and has 3 s to answer. Source: tikv/tikv src/server/config.rs,
- * `grpc-keepalive-time` and `grpc-keepalive-timeout`.
- */
-export const noticedMs: Readonly<Record<Loss, readonly [number, number]>> = {
-  crash: [1, 500],
-  silence: [3000, 13_000],
-  power: [3000, 13_000],
-  deaf: [3000, 13_000],
-  hang: [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY],
-};
-
-/**
- * How long Regions are without a leader, from the loss of its store until another serves, in milliseconds: two hundred
- * of them, played message by message. Infinite where the survivors are no quorum. Against a hundred times as many, the
- * time of half of them is off by 0.2 s, that of nine tenths by 0.5 s, that of 99 in a hundred by 1 s.
- */
-export const electionTimes: (question: ElectionQuestion) => ElectionTimes = answered(
-  ({ settings, voters, survivors, how, quietShare = 0.5, latencyMs = 1, seed }) => {
-    const failover = {
-      settings,
-      voters,
-      survivors,
-      noticedMs: noticedMs[how],
-      latencyMs,
-      isDeaf: how === 'deaf',
-      isPowerCut: how === 'power',
-    };
-    return distributionOf(seed, [
-      { share: 1 - quietShare, play: (random) => playFailover({ ...failover, written: true }, random) },
-      { share: quietShare, play: (random) => playFailover({ ...failover, written: false }, random) },
-    ]);
-  },
-);
-
-/**
- * How long after stores are back Regions serve again that had no quorum. A store that starts refuses its vote for one
- * election timeout. 0 where there was a quorum all along, infinite where there is none yet.
- */
-export const servingAgain: (question: ReturnQuestion) => ElectionTimes = answered(
-  ({ settings, voters, survivors, returning = 1, isPowerCut = false, seed }) =>
-    distributionOf(seed, [
-      {
-        share: 1,
-        play: (random) => playComeback({ settings, voters, survivors, returning, isPowerCut }, random),
-      },
-    ]),
-);

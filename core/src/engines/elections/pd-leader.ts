@@ -3,6 +3,7 @@
 import type { Interval } from '../../base/units/quantity';
 import { raftstoreDefaults } from '../raft/tikv/settings';
 import { electionTimes } from './election-times';
+import type { ElectionQuestion } from './questions';
 
 /** PD's `tick-interval`, `election-interval` and `lease`. */
 export interface PdTimers {
@@ -11,15 +12,8 @@ export interface PdTimers {
   readonly leaseMs: number;
 }
 
-/**
- * In ms. The members are played as a Raft group that never sleeps, with a bare majority left. With a lease of 3 s the middle is
- * near the 7 s of tikv/pd#5122.
- */
-export function pdLeaderless(
-  { tickMs, electionMs, leaseMs }: PdTimers,
-  members: number,
-  seed: number,
-): Interval {
+/** PD's members as a Raft group that never sleeps, with a bare majority left. */
+export function pdElection({ tickMs, electionMs }: PdTimers, members: number): ElectionQuestion {
   const voters = Math.max(3, members);
   // Finer ticks would cost more to play, and change nothing.
   const electionTicks = Math.min(20, Math.max(5, Math.round(electionMs / tickMs)));
@@ -31,14 +25,13 @@ export function pdLeaderless(
     heartbeatTicks: 1,
     hibernateRegions: false,
   };
-  const times = electionTimes({
-    settings,
-    voters,
-    survivors: Math.floor(voters / 2) + 1,
-    how: 'crash',
-    quietShare: 0,
-    seed,
-  });
+  return { settings, voters, survivors: Math.floor(voters / 2) + 1, how: 'crash', quietShare: 0 };
+}
+
+/** In ms. With a lease of 3 s the middle is near the 7 s of tikv/pd#5122. */
+export function pdLeaderless(timers: PdTimers, members: number): Interval {
+  const { leaseMs } = timers;
+  const times = electionTimes(pdElection(timers, members));
   return {
     low: Math.max(times.at(0.1), leaseMs),
     mid: times.at(0.5) + leaseMs,

@@ -50,6 +50,11 @@ export interface Outage {
   readonly degraded: number;
 }
 
+/** No voter with data has a disk left. */
+export function isLost({ peers }: Region, isGone: (storeId: number) => boolean): boolean {
+  return peers.every((peer) => isLearner(peer) || peer.isWitness || isGone(peer.storeId));
+}
+
 /** After the elections. `isGone`: whether the disk of a store, by its id, is gone for good. */
 export function outageOf(world: World, isGone: (storeId: number) => boolean): Outage {
   let [noQuorum, lost, degraded] = [0, 0, 0];
@@ -57,8 +62,7 @@ export function outageOf(world: World, isGone: (storeId: number) => boolean): Ou
     const weight = world.weightOf(region.id);
     if (region.leader === null) {
       noQuorum += weight;
-      if (region.peers.every((peer) => isLearner(peer) || peer.isWitness || isGone(peer.storeId)))
-        lost += weight;
+      if (isLost(region, isGone)) lost += weight;
     } else if (world.copiesOf(region) < region.peers.length) degraded += weight;
   }
   const all = world.totalWeight || 1;

@@ -5,7 +5,7 @@ import type { Choose } from '../../engines/placement/choice';
 import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';
 import { balanceRegions } from './balance';
-import { type Layout, layingOut } from './layout/regions';
+import { type Layout, layingOut, sampleSize } from './layout/regions';
 import { elect, reportDown } from './outage';
 import { InTurns } from './pace';
 import { Patrol } from './patrol';
@@ -19,11 +19,6 @@ export interface Shortfall {
   readonly lacking: readonly Region[];
   readonly regions: number;
 }
-
-/** So many copies a store tell how full it gets to a few hundredths. */
-const regionsPerStore = 16;
-const regionsLeast = 512;
-const regionsMost = 8192;
 
 /** Turns of balancing: after these disks are as even as they get. */
 const balancingMost = 40;
@@ -86,6 +81,5 @@ function hasFullDisk(world: World): boolean {
 }
 
 export function* refilling(cluster: Description): Generator<void, Refill> {
-  const most = Math.min(regionsMost, Math.max(regionsLeast, cluster.stores.length * regionsPerStore));
-  return new Refill(cluster, yield* layingOut(cluster, most));
+  return new Refill(cluster, yield* layingOut(cluster, sampleSize(cluster.stores.length)));
 }

@@ -42,6 +42,8 @@ export class World {
   readonly extraBytes: Float64Array;
   readonly sizeMib: number;
   private readonly sizes: Size[];
+  /** By id: what a Region counts in shares beyond its size. */
+  private readonly corrections = new Map<number, number>();
   private readonly held: readonly Held[];
   private readonly heldBy = (storeId: number) => this.held[this.place(storeId)];
   private atStart: readonly Held[];
@@ -194,7 +196,12 @@ export class World {
 
   /** How much a Region counts in shares of `totalWeight`. */
   weightOf(id: number): number {
-    return this.sizeOf(id).regions;
+    return Math.max(0, this.sizeOf(id).regions + (this.corrections.get(id) ?? 0));
+  }
+
+  /** Sets `weightOf`, and leaves the Region's size as it is. The caller keeps the sum of all weights. */
+  reweigh(id: number, weight: number): void {
+    this.corrections.set(id, weight - this.sizeOf(id).regions);
   }
 
   /** Regions of the cluster that a simulated one stands for, the mean. */

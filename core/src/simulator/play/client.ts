@@ -29,6 +29,9 @@ const restart: TimeRange = { low: 3 * second, mid: 20 * second, high: 120 * seco
 /** Requests that were waiting try again. */
 const retry: TimeRange = { low: 0, mid: 0, high: 20 * second };
 
+/** With so many drawn retries, seeds differ by less than half a second of downtime. */
+const retriesLeast = 600;
+
 /** Fewer failing requests than this are as before. */
 const asBefore = 0.01;
 
@@ -95,11 +98,19 @@ function after(tMs: number, range: TimeRange): TimeRange {
 function withoutLeader({ gaps, script }: Stage): Disturbance[] {
   const random = randomStream(script.seed, 'clients');
   const { staleCheckMs } = script.cluster.raftstore;
-  return gaps.all.map((gap) => ({
-    fromMs: gap.fromMs,
-    toMs: servedMs(gap, staleCheckMs, random),
-    share: gap.share,
+  const draws = Math.ceil(retriesLeast / gaps.all.length);
+  const retried = gaps.all.flatMap((gap) =>
+    Array.from({ length: draws }, () => ({
+      fromMs: gap.fromMs,
+      toMs: servedMs(gap, staleCheckMs, random),
+      share: gap.share / draws,
+    })),
+  );
+  const corrections = gaps.corrections.map(({ toMs, ...span }) => ({
+    ...span,
+    toMs: { low: toMs, mid: toMs, high: toMs },
   }));
+  return [...retried, ...corrections];
 }
 
 /** A share of each scene, and `tail` longer. The cluster finds a way around it `mostMs` after it began. */
@@ -146,11 +157,11 @@ const tidbLost: Lost = (failed, perhaps) => [
 ];
 
 /** Which member leads is not in the file. Before a restart the leader resigns. */
-function pdLost({ script: { start, seed } }: Stage): Lost {
+function pdLost({ script: { start } }: Stage): Lost {
   return (chance, perhaps, isPlanned) => {
     if (isPlanned || (chance <= 0.1 && perhaps === 0)) return [];
     const members = start.nodes.filter(({ role }) => role === 'pd').length;
-    const { low, mid, high } = pdLeaderless(start.requests.pdTimers, members, seed);
+    const { low, mid, high } = pdLeaderless(start.requests.pdTimers, members);
     return [
       {
         share: 1,

@@ -1,6 +1,6 @@
 /** What follows a failure of each kind, until it is over. */
 
-import type { Loss } from '../../engines/elections/election-times';
+import type { Loss } from '../../engines/elections/questions';
 import { disconnectedAfterMs } from '../../engines/placement/store/state';
 import type { Node } from '../../model/description/nodes';
 import { patienceMs } from '../../model/description/patience';

@@ -76,7 +76,7 @@ export class Ledger {
     const { world } = this;
     const more = this.lacks(after) - this.lacks(before);
     this.missing += more;
-    this.missingWeight += more * done.size.regions;
+    this.missingWeight += more * world.weightOf(after.id);
     if (isRepair && target >= 0 && world.copiesOf(after) > world.copiesOf(before)) {
       this.made.push(done);
       this.startsMs = Math.min(this.startsMs ?? fromMs, fromMs);

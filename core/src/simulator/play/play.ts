@@ -1,11 +1,12 @@
 /** A script on virtual time: its steps begin, PD works between them, and the clock jumps where nothing happens. */
-import type { Layout } from '../pd/layout/regions';
+import { type Layout, sampleSize } from '../pd/layout/regions';
 import type { Process } from './agenda';
 import type { Sample } from './curve';
 import { fail, givingUp, heal } from './failures';
 import { levellingHotSpots } from './hot-spots';
 import { operating, type Progress, progressOf } from './operations';
 import { Probes } from './probes';
+import type { ExpectedOutage } from './reweighting';
 import type { Script } from './script/script';
 import { Stage } from './stage';
 
@@ -21,20 +22,28 @@ export interface Played {
   readonly isCutShort: boolean;
 }
 
-/** Regions that are played one by one; beyond it each stands for several. */
-export const playedMost = 8192;
-
-/** Where data is written, each step goes over all simulated Regions: fewer are laid out, and more split off. */
-export function playedWithWrites(stores: number): number {
-  return Math.max(2048, 20 * stores);
+/**
+ * How many Regions are simulated for a script. Each stands for several where the cluster has more. A dump gets the
+ * largest sample: its Regions are picked, not balanced, so few would make even stores look uneven.
+ */
+export function simulatedRegions({ start, cluster, writing }: Script): number {
+  const stores = cluster.stores.length;
+  if (start.regions?.isWhole !== true) return sampleSize(stores);
+  // With writes, each step goes over all Regions.
+  return writing === undefined ? sampleSize(Number.POSITIVE_INFINITY) : sampleSize(Math.max(128, stores));
 }
 
 /** After the last event nothing happens any more: this much is still shown. */
 const quietMs = 10 * 60_000;
 
 /** Plays up to `mostMs` at most, in steps of some milliseconds; each tells the share of the play that is done. */
-export function* playing(script: Script, layout: Layout, mostMs: number): Generator<number, Played> {
-  const stage = new Stage(script, layout);
+export function* playing(
+  script: Script,
+  layout: Layout,
+  mostMs: number,
+  expected: ExpectedOutage,
+): Generator<number, Played> {
+  const stage = new Stage(script, layout, expected);
   const { agenda, pd, world, writing } = stage;
   const operations = script.steps.flatMap((step) => (step.kind === 'do' ? [progressOf(step)] : []));
   const probes = new Probes(stage);

@@ -1,7 +1,7 @@
 /** How a TiDB server finds the new leader of a Region. Source: tikv/client-go, its Region cache and back-off. */
 
 import type { RandomStream } from '../../base/random/random';
-import { type Loss, noticedMs } from '../../engines/elections/election-times';
+import { type Loss, noticedMs } from '../../engines/elections/questions';
 import type { TimeRange } from '../../model/results/results';
 import type { Gap } from './gaps';
 

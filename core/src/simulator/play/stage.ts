@@ -1,7 +1,7 @@
 /** The state of a play: the cluster, PD, what has failed, and the record of what happened. */
 
 import { type RandomStream, randomStream } from '../../base/random/random';
-import type { Loss } from '../../engines/elections/election-times';
+import type { Loss } from '../../engines/elections/questions';
 import { prepareTimeoutMs } from '../../engines/placement/member/prepared';
 import { disconnectedAfterMs } from '../../engines/placement/store/state';
 import type { RecoveryStage } from '../../engines/raft/tikv/unsafe-recovery';
@@ -20,6 +20,7 @@ import { type Hindrance, hindranceOf, noColumnsShare } from './hindrance';
 import { Ledger } from './ledger';
 import { Pd } from './pd';
 import { Replication } from './replication';
+import { type ExpectedOutage, Reweighting } from './reweighting';
 import { nodesIn, type Script, type Step, silences } from './script/script';
 import { WriteSteps } from './writing';
 
@@ -90,10 +91,12 @@ export class Stage {
   private readonly downBefore: ReadonlySet<Node>;
   private readonly places: ReadonlyMap<Node, number>;
   private readonly random: RandomStream;
+  private readonly reweighting: Reweighting;
 
   constructor(
     readonly script: Script,
     layout: Layout,
+    expected: ExpectedOutage,
   ) {
     const { start, cluster, steps, seed } = script;
     this.pd = new Pd(cluster, layout, seed);
@@ -115,6 +118,7 @@ export class Stage {
     );
     this.ledger = new Ledger(this.world);
     this.pd.listeners.add((region, done, isRepair) => this.ledger.note(region, done, isRepair));
+    this.reweighting = new Reweighting(start, this.pd, this.ledger, expected);
     this.writing = writes && new WriteSteps(this, writes);
     this.gaps = new Gaps(cluster, seed);
     this.random = randomStream(seed, 'election');
@@ -162,6 +166,9 @@ export class Stage {
     if (!pd.hasMajority && service.pd !== 'lost') pd.resumesMs = nowMs + prepareTimeoutMs;
     pd.hasMajority = service.pd !== 'lost';
     this.switchStores(silent);
+    const gone = this.goneForGood();
+    const isGone = (storeId: number) => this.has(storeId, (node) => gone.has(node));
+    this.reweighting.fit(isGone);
     const { reaches } = faults;
     const between =
       reaches &&
@@ -169,9 +176,8 @@ export class Stage {
     this.gaps.resume((id) => world.isUp(id), nowMs);
     this.gaps.note(elect(world, this.random, between), loss, nowMs);
     this.ledger.recount();
-    const gone = this.goneForGood();
     const serving = members.filter((node) => !silent.has(node));
-    const outage = outageOf(world, (id) => this.has(id, (node) => gone.has(node)));
+    const outage = outageOf(world, isGone);
     this.scenes.push({
       tMs: nowMs,
       members,

@@ -1,12 +1,13 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { type ElectionQuestion, electionTimes, servingAgain } from '#core/engines/elections/election-times';
+import { electionTimes } from '#core/engines/elections/election-times';
+import type { ElectionQuestion } from '#core/engines/elections/questions';
 import { raftstoreDefaults } from '#core/engines/raft/tikv/settings';
 import { runs } from '../../../../tools/mocha/runs';
 
 const never = Number.POSITIVE_INFINITY;
 const settings = raftstoreDefaults('v8.5.0');
-const crash: ElectionQuestion = { settings, voters: 3, survivors: 2, how: 'crash', seed: 1 };
+const crash: ElectionQuestion = { settings, voters: 3, survivors: 2, how: 'crash' };
 const shares = [0.1, 0.5, 0.9];
 
 function assertNear(got: readonly number[], wanted: readonly number[], within: number): void {
@@ -80,18 +81,14 @@ describe('how long after stores are back Regions serve', () => {
   ];
   for (const [voters, survivors, returning, wanted] of rows) {
     it(`${returning} back to ${survivors} of ${voters}`, () => {
-      assertNear(
-        shares.map(servingAgain({ settings, voters, survivors, returning, seed: 1 }).at),
-        wanted,
-        1.5,
-      );
+      assertNear(shares.map(electionTimes({ settings, voters, survivors, returning }).at), wanted, 1.5);
     });
   }
 
   it('never within the election timeout for which a store refuses its vote', () => {
     for (const electionTicks of [10, 20, 40]) {
       const longer = { ...settings, electionTicks };
-      const [first = 0] = servingAgain({ settings: longer, voters: 3, survivors: 1, seed: 1 }).samples;
+      const [first = 0] = electionTimes({ settings: longer, voters: 3, survivors: 1 }).samples;
       assert.ok(first >= electionTicks * 1000, `${first} ms`);
     }
   });

@@ -19,19 +19,26 @@ export interface Layout {
   readonly isDumped: boolean;
 }
 
-/** `size`, `survive` and `simulate` ask for the same layout of a cluster. */
-const layoutsOf = remembered((_: Description) => new Map<string, Layout>());
+/** With 16 Regions a store, a repair ends within 4 % of the time that all Regions give. With 8 it ends 8 % early. */
+const sample = { perStore: 16, least: 512, most: 8192 };
 
-/** At most `most` Regions, numbered from 1; at least `least` of each class. In steps of some milliseconds. */
-export function* layingOut(cluster: Description, most: number, least = 0): Generator<void, Layout> {
+/** How many Regions stand for those of a cluster with so many stores. */
+export function sampleSize(stores: number): number {
+  return Math.min(sample.most, Math.max(sample.least, sample.perStore * stores));
+}
+
+/** `size`, `survive` and `simulate` ask for the same layout of a cluster. */
+const layoutsOf = remembered((_: Description) => new Map<number, Layout>());
+
+/** About `most` Regions, numbered from 1, with at least one of each class. In steps of some milliseconds. */
+export function* layingOut(cluster: Description, most: number): Generator<void, Layout> {
   const count = Math.min(most, cluster.data.regions);
-  const key = `${count} ${least}`;
-  const layout = layoutsOf(cluster).get(key) ?? (yield* newLayout(cluster, count, least));
-  layoutsOf(cluster).set(key, layout);
+  const layout = layoutsOf(cluster).get(count) ?? (yield* newLayout(cluster, count));
+  layoutsOf(cluster).set(count, layout);
   return layout;
 }
 
-function* newLayout(cluster: Description, count: number, least: number): Generator<void, Layout> {
+function* newLayout(cluster: Description, count: number): Generator<void, Layout> {
   const { regions, data } = cluster;
   const weight = data.regions / count;
   if (regions?.isWhole === true) {
@@ -51,12 +58,11 @@ function* newLayout(cluster: Description, count: number, least: number): Generat
     // Rounded along the way, so that the parts add up.
     const before = Math.round(share * count);
     share += own.share;
-    const part = Math.max(least, Math.round(share * count) - before);
-    if (part === 0) continue;
-    const sample = yield* samplingOf(cluster, stores, own.rules, part);
+    const part = Math.max(1, Math.round(share * count) - before);
+    const placed = yield* samplingOf(cluster, stores, own.rules, part);
     for (let row = 0; row < part; row++) {
       classes.push(index);
-      made.push(regionOf(cluster, own, sample, row, made.length + 1, () => ++peerId));
+      made.push(regionOf(cluster, own, placed, row, made.length + 1, () => ++peerId));
     }
   }
   return { regions: made, weight, classes: Uint8Array.from(classes), isDumped: false };

@@ -1,0 +1,41 @@
+/** The size of an outage for the simulator, so that it and `survive` give one answer. */
+
+import { remembered } from '../../base/text/remembered';
+import type { Description } from '../../model/description/describe';
+import { membersAmong } from '../../model/description/levels';
+import { withStores } from '../../model/description/with-stores';
+import type { ExpectedOutage } from '../../simulator/play/reweighting';
+import { survivalClasses } from './data-classes';
+import { sharesWithout } from './judge';
+import { type SurvivalModel, survivalModels } from './model';
+import { beyondReach, refusedPart } from './survive';
+
+/** A model for each class of data, with its share of all Regions. The simulator says itself which stores are down. */
+const modelsOf = remembered((cluster: Description): readonly (readonly [SurvivalModel, number])[] => {
+  const classes = survivalClasses(cluster);
+  if (beyondReach(classes) !== undefined) return [];
+  const stores = cluster.stores.map((one) =>
+    one.state === 'Down' || one.state === 'Disconnected' ? { ...one, state: 'Up' as const } : one,
+  );
+  const { main, others } = survivalModels(withStores(cluster, stores), classes);
+  const shareOf = ({ data }: SurvivalModel) =>
+    others.length === 0 ? 1 : [...data.parts].reduce((sum, at) => sum + (cluster.classes[at]?.share ?? 0), 0);
+  return [main, ...others].flatMap((model) => (refusedPart(model) ? [] : [[model, shareOf(model)] as const]));
+});
+
+/** Does the long part of the first `expectedOutage` of a cluster, in steps of some milliseconds. */
+export function* preparingOutages(cluster: Description): Generator<void> {
+  for (const [model] of modelsOf(cluster)) yield* model.settling();
+}
+
+/** Over all classes of data. A class that `survive` cannot judge adds nothing. */
+export const expectedOutage: ExpectedOutage = (cluster, failed) => {
+  const outage = { unavailable: 0, lost: 0 };
+  for (const [model, share] of failed.length === 0 ? [] : modelsOf(cluster)) {
+    const domain = { path: '', ...membersAmong(model.where, failed), perhaps: membersAmong(model.where, []) };
+    const { unavailable, lost } = sharesWithout(model, domain);
+    outage.unavailable += share * unavailable;
+    outage.lost += share * lost;
+  }
+  return outage;
+};

@@ -1,0 +1,192 @@
+/**
+ * Weights the simulated Regions so that an outage has the size that `survive` calculates. A sample alone is too coarse:
+ * two of 150 stores share 0.04 % of the Regions, and often none of those that are simulated.
+ */
+
+import { isLearner, type Region } from '../../engines/placement/model/region';
+import type { Description } from '../../model/description/describe';
+import type { Node } from '../../model/description/nodes';
+import { withStores } from '../../model/description/with-stores';
+import { isLost } from '../pd/outage';
+import type { World } from '../pd/world';
+import type { Ledger } from './ledger';
+import type { Pd } from './pd';
+import { rareRegion } from './rare-region';
+
+/** The shares of all Regions, 0..1, that lose their quorum and their last voter when these TiKV stores fail. */
+export type ExpectedOutage = (
+  cluster: Description,
+  failed: readonly Node[],
+) => { readonly unavailable: number; readonly lost: number };
+
+type IsGone = (storeId: number) => boolean;
+
+/** Ids of the simulated Regions. `down` have no quorum, and are not lost. */
+type Strata = Record<'lost' | 'down' | 'served', number[]>;
+
+/** Once copies have moved, the sample knows a history that no formula has. So many Regions give its share to a fifth. */
+const regionsEnough = 25;
+
+export class Reweighting {
+  private readonly world: World;
+  private hasMoved = false;
+  /** By place: the simulated copies that each silent TiKV store had when it went silent. */
+  private silent = new Map<number, number>();
+  private fitted = '';
+
+  constructor(
+    private readonly start: Description,
+    private readonly pd: Pd,
+    private readonly ledger: Ledger,
+    private readonly expected: ExpectedOutage,
+  ) {
+    this.world = pd.world;
+    pd.listeners.add((_, { source, target }) => {
+      this.hasMoved ||= source >= 0 || target >= 0;
+    });
+  }
+
+  /** To be called when stores have gone silent or returned, before the Regions elect. */
+  fit(isGone: IsGone): void {
+    const { world, silent: before } = this;
+    const { stores } = this.pd.cluster;
+    // A store that a recovery has removed counts no more, and its Regions keep their weights until they are restored.
+    const isRemoved = (place: number) => world.now.stores[place]?.nodeState === 'Removed';
+    const places = [...stores.keys()].filter(
+      (place) => world.alive[place] === 0 && stores[place]?.node.role === 'tikv',
+    );
+    const gone = places.filter((place) => isGone(stores[place]?.store.id ?? 0));
+    const key = `${places} ${gone}`;
+    if (key === this.fitted) return;
+    this.fitted = key;
+    this.silent = new Map(places.map((place) => [place, before.get(place) ?? world.peersOn(place)]));
+    this.hasMoved ||= places.some(isRemoved);
+    if (places.length === 0) return;
+    const strata = this.strata(isGone);
+    const isHarmless = places.length === 1 && fewestVoters(this.pd.cluster) > 2;
+    if (isHarmless && strata.served.length === world.regions.length) return;
+    const { unavailable, lost } = this.hasMoved
+      ? this.estimated(strata, before, gone)
+      : {
+          unavailable: this.expected(this.start, this.nodesAt(places)).unavailable,
+          lost: this.expected(this.start, this.nodesAt(gone)).lost,
+        };
+    if (lost > 0 && strata.lost.length === 0) this.addRare(strata, 'lost', gone, isGone);
+    if (unavailable > lost && strata.down.length === 0) this.addRare(strata, 'down', places, isGone);
+    this.weigh(strata, unavailable, lost);
+  }
+
+  /** The outage after copies have moved. The sample decides where it has enough Regions. */
+  private estimated(strata: Strata, before: ReadonlyMap<number, number>, gone: readonly number[]) {
+    const cluster = this.clusterNow();
+    const places = [...this.silent.keys()];
+    const hit = [...strata.lost, ...strata.down];
+    const old = hit.filter((id) => this.world.regions[id - 1]?.leader === null);
+    const fresh = hit.filter((id) => this.world.regions[id - 1]?.leader !== null);
+    const earlier = old.length === 0 ? [] : places.filter((place) => before.has(place));
+    const more =
+      fresh.length >= regionsEnough
+        ? 0
+        : this.unavailableBy(cluster, places) - this.unavailableBy(cluster, earlier);
+    const unavailable = Math.min(1, this.shareOf(old) + (more > 0 ? more : this.shareOf(fresh)));
+    const lost = strata.lost.length >= regionsEnough ? 0 : this.expected(cluster, this.nodesAt(gone)).lost;
+    return { unavailable, lost: Math.min(unavailable, lost || this.shareOf(strata.lost)) };
+  }
+
+  /** The settings in force, on the stores that hold copies or may get some. */
+  private clusterNow(): Description {
+    const { world } = this;
+    const { cluster } = this.pd;
+    const holding = cluster.stores.filter((_, place) => {
+      const nodeState = world.now.stores[place]?.nodeState;
+      return (
+        nodeState !== 'Removed' &&
+        (world.peersOn(place) > 0 || (world.alive[place] === 1 && nodeState !== 'Removing'))
+      );
+    });
+    const nodes = holding.map(({ node }) => node);
+    return withStores({ ...cluster, nodes, regions: undefined }, holding);
+  }
+
+  /** A store that has lost a part of its copies to the repair counts for the rest, in steps of a tenth. */
+  private unavailableBy(cluster: Description, places: readonly number[]): number {
+    const tenthsOf = (place: number) =>
+      Math.min(10, Math.ceil((10 * this.world.peersOn(place)) / (this.silent.get(place) || 1)));
+    const steps = [...new Set([0, ...places.map(tenthsOf)])].sort((a, b) => a - b);
+    return steps.slice(1).reduce((sum, tenths, at) => {
+      const failed = this.nodesAt(places.filter((place) => tenthsOf(place) >= tenths));
+      return sum + ((tenths - (steps[at] ?? 0)) / 10) * this.expected(cluster, failed).unavailable;
+    }, 0);
+  }
+
+  private strata(isGone: IsGone): Strata {
+    const strata: Strata = { lost: [], down: [], served: [] };
+    for (const region of this.world.regions) strata[this.stratumOf(region, isGone)].push(region.id);
+    return strata;
+  }
+
+  private stratumOf(region: Region, isGone: IsGone): keyof Strata {
+    let majority = 0;
+    for (const peer of region.peers) if (!isLearner(peer)) majority += this.world.isUp(peer.storeId) ? 1 : -1;
+    return majority > 0 ? 'served' : isLost(region, isGone) ? 'lost' : 'down';
+  }
+
+  /** Adds a Region without a size on the failed stores, which stands for those that the sample lacks. */
+  private addRare(strata: Strata, stratum: keyof Strata, places: readonly number[], isGone: IsGone): void {
+    const { world } = this;
+    const failed = places.flatMap((place) => world.now.stores[place] ?? []);
+    const parents = [...strata.served, ...(stratum === 'lost' ? strata.down : [])];
+    const region = rareRegion(
+      world.now,
+      parents.flatMap((id) => world.regions[id - 1] ?? []),
+      failed,
+      (candidate) => this.stratumOf(candidate, isGone) === stratum,
+    );
+    if (region === undefined) return;
+    const id = world.splitOff(region.id);
+    world.put({ ...region, id, approximateSizeMib: 1 });
+    this.ledger.inherit(id, region.id);
+    strata[stratum].push(id);
+  }
+
+  /** Where the sample has an outage and the calculation has none, the sample's stays. */
+  private weigh(strata: Strata, unavailable: number, lost: number): void {
+    const shareIn = (ids: readonly number[], share: number) =>
+      ids.length === 0 ? 0 : share > 0 ? share : this.shareOf(ids);
+    const lostShare = shareIn(strata.lost, lost);
+    const downShare = shareIn(strata.down, unavailable - lostShare);
+    const hit = lostShare + downShare;
+    if (hit === 0) return;
+    const scale = strata.served.length === 0 || hit > 1 ? 1 / hit : 1;
+    this.scale(strata.lost, lostShare * scale);
+    this.scale(strata.down, downShare * scale);
+    this.scale(strata.served, 1 - hit * scale);
+  }
+
+  private scale(ids: readonly number[], share: number): void {
+    const { world } = this;
+    const before = this.shareOf(ids);
+    for (const id of ids)
+      world.reweigh(
+        id,
+        before > 0 ? (world.weightOf(id) * share) / before : (world.totalWeight * share) / ids.length,
+      );
+  }
+
+  private shareOf(ids: readonly number[]): number {
+    return ids.reduce((sum, id) => sum + this.world.weightOf(id), 0) / (this.world.totalWeight || 1);
+  }
+
+  private nodesAt(places: readonly number[]): Node[] {
+    return places.flatMap((place) => this.pd.cluster.stores[place]?.node ?? []);
+  }
+}
+
+/** Of any class of data. */
+function fewestVoters({ classes }: Description): number {
+  return Math.min(
+    ...classes.map(({ rules }) =>
+      rules.reduce((sum, { role, count }) => (role === 'learner' ? sum : sum + count), 0),
+    ),
+  );
+}
