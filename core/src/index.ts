@@ -20,7 +20,7 @@ import { designing } from './service/design/design';
 import { call } from './service/library/call';
 import { linkFiles } from './service/library/link-files';
 import { bySource } from './service/library/origins';
-import { withPasted } from './service/library/pasted';
+import { withPasted, withPastedSteps } from './service/library/pasted';
 import type {
   ChangeOptions,
   CheckOptions,
@@ -67,12 +67,12 @@ export function survive(files: readonly InputFile[], options: SurviveOptions = {
 export function simulate(files: readonly InputFile[], options: SimulateOptions): Outcome<SimulateResult> {
   return options?.scenario === undefined
     ? call('failure', [files], options, (given) =>
-        withPasted(files, given, (all) =>
-          simulateFailure(all, { seed: 1, how: 'crash', fail: '', ...given }),
+        withPastedSteps(files, given, (all, onStep) =>
+          simulateFailure(all, { seed: 1, how: 'crash', fail: '', ...given, onStep }),
         ),
       )
     : call('scenario', [files], options, (given) =>
-        withPasted(files, given, (all) => simulateScenario(all, given)),
+        withPastedSteps(files, given, (all, onStep) => simulateScenario(all, { ...given, onStep })),
       );
 }
 

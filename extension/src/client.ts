@@ -31,7 +31,10 @@ import { tellOnlyOurs } from './told';
 const runningKey = 'regionwise.running';
 
 /** Only for the compiler: the library's own would have to be loaded before the first start. */
-const workDone: ProgressType<{ readonly percentage?: number }> = { __: undefined, _pr: undefined };
+const workDone: ProgressType<{ readonly percentage?: number; readonly message?: string }> = {
+  __: undefined,
+  _pr: undefined,
+};
 
 /** Makes the client of one host: a process beside VS Code's own, or a worker in the browser. */
 export type CreateClient = (
@@ -85,8 +88,8 @@ export class Session implements Disposable {
     return window.withProgress({ location, title, cancellable: true }, async (progress, token) => {
       const workDoneToken = globalThis.crypto.randomUUID();
       let reached = 0;
-      const listener = client.onProgress(workDone, workDoneToken, ({ percentage = reached }) => {
-        progress.report({ increment: percentage - reached, message: `${percentage} %` });
+      const listener = client.onProgress(workDone, workDoneToken, ({ percentage = reached, message }) => {
+        progress.report({ increment: percentage - reached, message: message ?? `${percentage} %` });
         reached = percentage;
       });
       try {

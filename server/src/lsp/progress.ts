@@ -2,6 +2,7 @@ import type { CancellationToken } from 'vscode-languageserver';
 import type { WorkDone } from '../protocol/requests';
 import { CancellationTokenSource } from './protocol-values';
 import type { Session } from './session';
+import type { OnShare } from './work/slices';
 
 /** What takes less says nothing of itself. */
 const quietMs = 400;
@@ -12,9 +13,6 @@ export interface Undertaking {
   readonly params: WorkDone;
   readonly token: CancellationToken;
 }
-
-/** Tells how much is done, from 0 to 1. */
-export type OnShare = (share: number) => void;
 
 /**
  * Tells the client how far something is that a user waits for. Where the request names no progress, the server begins one
@@ -28,11 +26,12 @@ export async function withProgress<T>(
   const source = new CancellationTokenSource();
   const listeners = [token.onCancellationRequested(() => source.cancel())];
   let percent = 0;
+  let headline: string | undefined;
   let isOver = false;
   let reporter: ReturnType<typeof connection.window.attachWorkDoneProgress> | undefined;
   const begin = (made: typeof reporter) => {
     reporter = made;
-    reporter?.begin(title, percent, undefined, true);
+    reporter?.begin(title, percent, headline, true);
     if (isOver) reporter?.done();
   };
   if (params.workDoneToken !== undefined) {
@@ -51,11 +50,12 @@ export async function withProgress<T>(
     });
   }
   try {
-    return await run(source.token, (share) => {
+    return await run(source.token, (share, early) => {
       const reached = Math.floor(share * 100);
-      if (reached <= percent) return;
-      percent = reached;
-      reporter?.report(percent);
+      if (reached <= percent && early === undefined) return;
+      [percent, headline] = [Math.max(percent, reached), early ?? headline];
+      if (headline === undefined) reporter?.report(percent);
+      else reporter?.report(percent, headline);
     });
   } finally {
     isOver = true;

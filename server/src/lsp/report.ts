@@ -1,10 +1,11 @@
 import type { CancellationToken } from 'vscode-languageserver';
 import { type ReportAnswer, type ReportParams, readTab } from '../protocol/requests';
 import type { OpenDocument } from './document';
-import { type OnShare, withProgress } from './progress';
+import { withProgress } from './progress';
 import { languageOf, type Session } from './session';
 import { progressTexts } from './texts';
 import type { ReportAsked, ReportMade } from './work/report';
+import type { OnShare } from './work/slices';
 
 /** `regionwise/report`: the report of a document's clusters as one page; nothing where there is none. */
 export async function report(

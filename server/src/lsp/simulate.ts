@@ -77,7 +77,7 @@ async function playAndReport(
     session.documents.read(on);
     const asked = { ...what, path: on.path, language };
     const purpose = withoutReport ? 'verdict' : 'report';
-    const onPlayed = (done: number) => onShare(from + share * done);
+    const onPlayed = (done: number, headline?: string) => onShare(from + share * done, headline);
     if (token.isCancellationRequested) return null;
     return (
       (await session.longWork.do({

@@ -1,7 +1,7 @@
 /** A failure or a scenario, played from beginning to end. */
 
 import { type Language, type Message, message } from '../../base/messages/message';
-import { retelling, toEnd } from '../../base/steps/steps';
+import { Preview, retelling, toEnd } from '../../base/steps/steps';
 import type { Description } from '../../model/description/describe';
 import { printDuration } from '../../model/results/amounts';
 import type { SimulateResult } from '../../model/results/results';
@@ -83,6 +83,7 @@ export function* simulatingScript(
   if (!ending.ok) return ending;
   const cure = cureOf(ending.value);
   const { horizonMs } = ending.value;
+  if (cure !== undefined) yield new Preview(resultOf(ending.value, objectives?.rtoMs));
   const cured =
     cure &&
     (yield* retelling(

@@ -3,15 +3,23 @@
 /** Work in steps of some milliseconds. A step that is a number tells the share that is done, from 0 to 1. */
 export type Steps<T> = Generator<unknown, T>;
 
-/**
- * Takes all steps of an engine at once. `onStep` is called behind each: what takes long can say so. It gets the share that is
- * done, from 0 to 1, behind a step that tells it.
- */
-export function toEnd<T>(steps: Generator<unknown, T>, onStep?: (share?: number) => void): T {
+/** A step that has the answer without its extras, such as advice that is still to be tried. */
+export class Preview<T> {
+  constructor(readonly result: T) {}
+}
+
+/** Told of the steps of a work whose result is a `T`. */
+export type OnStep<T = unknown> = (share?: number, preview?: T) => void;
+
+/** Takes all steps at once. `onStep` is called after each, with the share that is done or a preview where it has one. */
+export function toEnd<T, Early = unknown>(steps: Generator<unknown, T>, onStep?: OnStep<Early>): T {
   for (;;) {
     const { done, value } = steps.next();
     if (done === true) return value;
-    onStep?.(typeof value === 'number' ? value : undefined);
+    onStep?.(
+      typeof value === 'number' ? value : undefined,
+      value instanceof Preview ? value.result : undefined,
+    );
   }
 }
 

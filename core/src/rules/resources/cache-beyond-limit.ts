@@ -37,9 +37,10 @@ Raft 日志和请求需要其余内存，超出限制的进程会被终止。未
     const told = new Set<ScalarNode>();
     for (const store of tikv) {
       const limit = store.resources.memoryBytes;
+      if (limit?.at === undefined || limit.origin === 'plan') continue;
       const at = cacheOf(cluster, store);
       const cache = at === undefined || at.template ? undefined : parseReadableSize(at.text);
-      if (at === undefined || limit?.at === undefined || limit.origin === 'plan' || told.has(at)) continue;
+      if (at === undefined || told.has(at)) continue;
       if (cache === undefined || limit.value <= 0 || cache <= limit.value * shareMax) continue;
       told.add(at);
       const isAll = cache >= limit.value;

@@ -1,6 +1,7 @@
 /** The way from files to what a command says of one cluster. */
 
 import { type Language, type Message, render } from '../../base/messages/message';
+import type { OnStep } from '../../base/steps/steps';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import type { Warned } from '../../model/results/results';
@@ -10,15 +11,12 @@ import type { InputFile } from './files';
 import { brokenDump, unreadParts } from './unread';
 import { openWorkspace, type VersionOptions, type Workspace } from './workspace';
 
-export interface AnswerOptions extends VersionOptions {
+export interface AnswerOptions<Early = never> extends VersionOptions {
   readonly language: Language;
   /** Which cluster, by name or path, where the files hold several. */
   readonly cluster?: string;
-  /**
-   * Called every some milliseconds while `survive` and `simulate` work: what takes long can say so. Gets the share that is done,
-   * from 0 to 1, where that is known.
-   */
-  readonly onStep?: (share?: number) => void;
+  /** Called every few milliseconds of long work. */
+  readonly onStep?: OnStep<Early>;
 }
 
 export type Answer<Result> =

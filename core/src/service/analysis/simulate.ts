@@ -4,27 +4,34 @@ import {
   simulating,
   simulatingScript,
 } from '../../answers/simulate/simulate';
-import { toEnd } from '../../base/steps/steps';
+import type { Language } from '../../base/messages/message';
+import { Preview, retelling, type Steps, toEnd } from '../../base/steps/steps';
+import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 import type { SimulateResult } from '../../model/results/results';
-import { type Answer, type AnswerOptions, answerFrom, answerOn } from './answer';
+import { type Answer, type AnswerOptions, answerOn } from './answer';
 import { chooseCluster } from './choose-cluster';
 import type { InputFile } from './files';
 import { playable } from './scenarios';
-import { openWorkspace } from './workspace';
+import { brokenDump } from './unread';
+import { openWorkspace, type Workspace } from './workspace';
 
 /** `simulate` of the library: one failure of one cluster, played to its end. */
 export function simulate(
   files: readonly InputFile[],
-  options: FailureRequest & AnswerOptions,
+  options: FailureRequest & AnswerOptions<SimulateResult>,
 ): Answer<SimulateResult> {
-  return answerFrom(files, options, (cluster, plan) =>
-    toEnd(simulating(describeCluster(cluster, plan), withObjectives(options, plan)), options.onStep),
+  const workspace = openWorkspace(files, options);
+  const chosen = chooseCluster(workspace, options.cluster);
+  if (!chosen.ok) return chosen;
+  const steps = simulatingOn(workspace, chosen.cluster, options.language, (plan) =>
+    simulating(describeCluster(chosen.cluster, plan), withObjectives(options, plan)),
   );
+  return toEnd(steps, options.onStep);
 }
 
-export interface ScenarioRequest extends AnswerOptions {
+export interface ScenarioRequest extends AnswerOptions<SimulateResult> {
   /** The path of the scenario among the files. */
   readonly scenario: string;
   /** Both outrank the scenario's own. */
@@ -50,8 +57,28 @@ export function simulateScenario(
   if (!found.ok) return found;
   const { script, cluster } = found.value;
   const { seed = script.seed, untilMs = script.untilMs } = request;
-  return answerOn(workspace, cluster, request.language, (_, plan) =>
-    toEnd(simulatingScript({ ...script, seed, untilMs }, withObjectives(request, plan)), request.onStep),
+  const steps = simulatingOn(workspace, cluster, request.language, (plan) =>
+    simulatingScript({ ...script, seed, untilMs }, withObjectives(request, plan)),
+  );
+  return toEnd(steps, request.onStep);
+}
+
+/** Runs a simulation of a cluster. Its result and its preview both get the errors and warnings of the files. */
+export function* simulatingOn(
+  workspace: Workspace,
+  cluster: Cluster,
+  language: Language,
+  start: (plan: Plan | undefined) => Steps<Answer<SimulateResult>>,
+): Steps<Answer<SimulateResult>> {
+  const problem = brokenDump(workspace);
+  if (problem !== undefined) return { ok: false, problem };
+  const finish = (answer: Answer<SimulateResult>) => answerOn(workspace, cluster, language, () => answer);
+  return finish(
+    yield* retelling(start(workspace.plans.get(cluster)), (step) => {
+      if (!(step instanceof Preview)) return step;
+      const early = finish({ ok: true, result: step.result });
+      return early.ok ? new Preview(early.result) : undefined;
+    }),
   );
 }
 

@@ -5,7 +5,7 @@ import { sizeAssumptions } from '../../answers/size/size';
 import { groupBy } from '../../base/collections/maps';
 import { localized, type Message, message, render, type Template } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
-import type { Steps } from '../../base/steps/steps';
+import { Preview, type Steps } from '../../base/steps/steps';
 import type { Design, DesignResult, ObjectiveCost } from '../../model/results/design-result';
 import { type OutcomeStatus, outcomeOf } from '../../model/results/outcome';
 import { componentNames, roleOf } from '../../model/sizing/components';
@@ -68,7 +68,7 @@ export interface Designed {
 
 /**
  * Without `plan`, that of `options.from` is used, or the flags alone. A wish that nothing meets is a result, not a problem.
- * A step that is a number tells the share that is done.
+ * A step that is a number tells the share that is done, and a `Preview` has the result with the cheapest design alone.
  */
 export function* designing(plan: InputFile | undefined, options: DesignOptions): Steps<Answer<Designed>> {
   const task = readTask(plan, options);
@@ -167,23 +167,11 @@ function* answer({ wish, search }: Task): Steps<Designed> {
     return { result, files: [] };
   }
   const { design, cluster, findings } = found;
-  yield 0.3;
-  const roomier = onlyCheapest ? undefined : yield* leastRegret(wish, found, search);
-  yield 0.6;
-  const safer = onlyCheapest || wish.options.from ? undefined : yield* saferDesign(wish, found);
-  yield 0.85;
-  const all = (
-    [
-      ['cheapest', found],
-      ['least-regret', roomier],
-      ['safer', safer],
-    ] as const
-  ).flatMap(([name, one]) => (one === undefined ? [] : [{ name, ...one }]));
   const { status, doubts } = doubtsOf(found);
   const headline = headlineOf(design, wish.options.from !== undefined);
   const cost = costMessage(design.costPerMonth, design.costUnit);
   const isIdle = ({ code }: (typeof findings)[number]) => code === 'plan/idle-key';
-  const result: DesignResult = {
+  const first: DesignResult = {
     schema,
     outcome: outcomeOf(
       status,
@@ -196,8 +184,8 @@ function* answer({ wish, search }: Task): Steps<Designed> {
     ok: true,
     summary: text(message(messages.summary, { headline, cost })),
     horizon,
-    designs: all.map((one) => designOf(one.name, one, horizon)),
-    objectiveCosts: onlyCheapest ? [] : yield* objectiveCosts(wish, found, search),
+    designs: [designOf('cheapest', found, horizon)],
+    objectiveCosts: [],
     priceSources: priceSourcesOf(wish),
     rejected,
     instead: [],
@@ -215,7 +203,22 @@ function* answer({ wish, search }: Task): Steps<Designed> {
       ...new Set(findings.filter((one) => !isIdle(one)).map((finding) => text(finding.message))),
     ],
   };
-  return { result, files: all.map(({ files }) => files) };
+  if (onlyCheapest) return { result: first, files: [found.files] };
+  yield new Preview(first);
+  yield 0.3;
+  const roomier = yield* leastRegret(wish, found, search);
+  yield 0.6;
+  const safer = wish.options.from ? undefined : yield* saferDesign(wish, found);
+  yield 0.85;
+  const others = (
+    [
+      ['least-regret', roomier],
+      ['safer', safer],
+    ] as const
+  ).flatMap(([name, one]) => (one === undefined ? [] : [{ name, ...one }]));
+  const designs = [...first.designs, ...others.map((one) => designOf(one.name, one, horizon))];
+  const result = { ...first, designs, objectiveCosts: yield* objectiveCosts(wish, found, search) };
+  return { result, files: [found, ...others].map(({ files }) => files) };
 }
 
 /** What keeps the answer from being `ok`. */

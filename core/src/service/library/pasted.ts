@@ -1,6 +1,7 @@
 /** Pasted output in place of a topology: it is imported in memory, and the answer names the files that were given. */
 
 import { type Language, message, render, type Template } from '../../base/messages/message';
+import type { OnStep } from '../../base/steps/steps';
 import { parseFile } from '../../base/text/parse';
 import { absolute } from '../../base/text/place';
 import { remembered } from '../../base/text/remembered';
@@ -221,4 +222,17 @@ function joinPlans(own: string, imported: string): { text: string; leftOut: read
   const fits = sectionsOf(text).length === taken.size + added.length && parse(text).problems.length === 0;
   const leftOut = sections.filter((pair) => !fits || !added.includes(pair)).map(({ key }) => key.text);
   return { text: fits ? text : own, leftOut };
+}
+
+/** `withPasted` for work with a preview, which gets the same paths and warnings as the result. */
+export function withPastedSteps<Result extends object>(
+  given: readonly InputFile[],
+  options: Options & { readonly onStep?: OnStep<Result> },
+  ask: (files: readonly InputFile[], onStep: OnStep<Result>) => Answer<Result>,
+): Answer<Result> {
+  const onStep: OnStep<Result> = (share, result) => {
+    const preview = result && withPasted(given, options, () => ({ ok: true, result }));
+    options.onStep?.(share, preview?.ok ? preview.result : undefined);
+  };
+  return withPasted(given, options, (files) => ask(files, onStep));
 }

@@ -1,5 +1,8 @@
 /** The public options of the library. They are written out here, so that the engines' own options can change freely. */
+
 import type { Language } from '../../base/messages/message';
+import type { DesignResult } from '../../model/results/design-result';
+import type { SimulateResult } from '../../model/results/results';
 import type { InputFile } from '../analysis/files';
 
 /** The result, or a sentence that says why the files or options cannot be used. */
@@ -19,9 +22,12 @@ export interface ClusterOptions extends CommonOptions {
   readonly cluster?: string | undefined;
 }
 
-export interface ProgressOptions {
-  /** Called every few milliseconds with the share that is done, from 0 to 1, if that is known. */
-  readonly onStep?: ((share?: number) => void) | undefined;
+export interface ProgressOptions<Result = never> {
+  /**
+   * Called every few milliseconds with the share that is done, from 0 to 1, if that is known. Once the answer stands
+   * and only extras are left to work out, one call has the result so far as `preview`.
+   */
+  readonly onStep?: ((share?: number, preview?: Result) => void) | undefined;
 }
 
 export interface CheckOptions extends CommonOptions {
@@ -42,7 +48,7 @@ export interface SurviveOptions extends ClusterOptions, ProgressOptions {
   readonly require?: string | undefined;
 }
 
-export interface PlayOptions extends ClusterOptions, ProgressOptions {
+export interface PlayOptions extends ClusterOptions, ProgressOptions<SimulateResult> {
   /** A whole number from 1. Default: the scenario's seed, or 1. */
   readonly seed?: number | undefined;
   /** How far to play. Default: 10 minutes after the last event. */
@@ -92,7 +98,7 @@ export interface WhyOptions extends ClusterOptions {
   readonly fail?: string | undefined;
 }
 
-export interface DesignOptions extends Pick<CommonOptions, 'language'>, ProgressOptions {
+export interface DesignOptions extends Pick<CommonOptions, 'language'>, ProgressOptions<DesignResult> {
   /** Such as `8 TB`. It overrides `workload.data`. */
   readonly data?: string | undefined;
   /** Such as `40k`. It overrides `workload.qps`. */

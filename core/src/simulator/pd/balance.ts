@@ -1,12 +1,14 @@
 /** PD's balance-region and balance-leader, while there is something to even out. */
 
+import { remembered } from '../../base/text/remembered';
 import type { Choose } from '../../engines/placement/choice';
-import type { ClusterView } from '../../engines/placement/model/cluster-view';
+import { type ClusterView, revisedView } from '../../engines/placement/model/cluster-view';
+import type { Config } from '../../engines/placement/model/config';
 import type { Operator } from '../../engines/placement/model/operator';
 import { peerOnStore, type Region, withLeader } from '../../engines/placement/model/region';
 import { Influence } from '../../engines/placement/operator/influence';
 import { balanceLeader } from '../../engines/placement/schedulers/balance-leader';
-import { balanceRegion } from '../../engines/placement/schedulers/balance-region';
+import { RegionBalancer } from '../../engines/placement/schedulers/balance-region';
 import { evictLeader } from '../../engines/placement/schedulers/evict-leader';
 import { allKeys, type Scheduling, searchSome } from '../../engines/placement/schedulers/scheduling';
 import { tolerantRatio } from '../../engines/placement/score/tolerance';
@@ -29,11 +31,10 @@ export function balanceRegions(
   settled?: Iterable<number>,
 ): boolean {
   let moved = false;
-  const influence = new Influence();
   const fruitless = new Set<number>(settled);
-  const view = withPlayedTolerance(world);
+  const balancer = new RegionBalancer({ ...roundOf(world, withPlayedTolerance(world), choose), fruitless });
   for (let quiet = 0; quiet < quietRounds && pace.canRun('region'); ) {
-    const [operator] = balanceRegion({ ...roundOf(world, view, choose, influence), fruitless });
+    const operator = balancer.next();
     const region = world.regions[(operator?.regionId ?? 0) - 1];
     const done = operator && region && run(world, pace, region, operator, 'region');
     if (operator === undefined || region === undefined || done === undefined) {
@@ -43,7 +44,7 @@ export function balanceRegions(
       if (!moved && settled === undefined) fruitless.clear();
       continue;
     }
-    influence.add(operator, region);
+    balancer.note(operator, region);
     note(region, done);
     moved = true;
     quiet = 0;
@@ -58,8 +59,18 @@ function withPlayedTolerance({ now, weight, grain }: World): ClusterView {
     1,
     tolerantRatio(now.config, { resource: 'region', policy: 'size' }, most) / (weight * grain),
   );
-  return { ...now, config: { ...now.config, schedule: { ...now.config.schedule, tolerantSizeRatio } } };
+  return withTolerance(now, tolerantSizeRatio);
 }
+
+function withTolerance(view: ClusterView, tolerantSizeRatio: number): ClusterView {
+  const known = lastTolerance(view.config);
+  if (known.config.schedule.tolerantSizeRatio !== tolerantSizeRatio)
+    known.config = { ...view.config, schedule: { ...view.config.schedule, tolerantSizeRatio } };
+  return revisedView(view, known);
+}
+
+/** Thousands of rounds in a row have the same tolerance. */
+const lastTolerance = remembered((config: Config) => ({ config }));
 
 /**
  * Transfers played leaders until they are even or `most` have moved, and returns how many did. In steps of some
@@ -71,14 +82,17 @@ export function* balancingLeaders(world: World, choose: Choose, most: number): G
   // Where a played leader stands for several, five of them are too many to tolerate.
   const tolerantSizeRatio =
     schedule.tolerantSizeRatio === 0 && world.meanWeight > 1 ? 1 : schedule.tolerantSizeRatio;
-  const config = { ...world.now.config, schedule: { ...schedule, tolerantSizeRatio } };
   const tooMany = leadersTooMany(world);
   let moved = 0;
+  let view = world.now;
   for (let rounds = regions.length, quiet = 0; rounds > 0 && moved < most && quiet < quietRounds; rounds--) {
     yield Math.min(1, moved / Math.max(1, tooMany));
-    world.hear();
+    if (quiet === 0) {
+      world.hear();
+      view = withTolerance(world.now, tolerantSizeRatio);
+    }
     const made: readonly Operator[] = balanceLeader(
-      roundOf(world, { ...world.now, config }, choose, new Influence()),
+      roundOf(world, view, choose),
       // Fewer rounds are quicker to play, and the time is counted by leader.
       Math.min(world.now.profile.balanceLeaderBatchMax, most - moved),
     );
@@ -91,7 +105,7 @@ export function* balancingLeaders(world: World, choose: Choose, most: number): G
 /** PD's evict-leader moves up to `most` played leaders off a store; returns how many could go. */
 export function evictLeaders(world: World, choose: Choose, place: number, most: number): number {
   const stores = new Map([[world.now.stores[place]?.id ?? 0, allKeys]]);
-  const round = roundOf(world, world.now, choose, new Influence());
+  const round = roundOf(world, world.now, choose);
   let moved = 0;
   // It draws one Region at a time, and many may have no follower that can lead.
   for (let misses = 0; moved < most && misses < 3 * world.leadersOn(place); ) {
@@ -114,21 +128,32 @@ function transfer(world: World, operators: readonly Operator[]): number {
   return moved;
 }
 
-/** Played leaders that stores have beyond the mean of those that are up. */
+/** Whether a store has a fifth more simulated leaders than the mean. */
+export function areLeadersUneven(world: World): boolean {
+  const { leaders, mean } = leadersOf(world);
+  return leaders.some((count) => count > 1.2 * mean);
+}
+
+/** Simulated leaders that stores have beyond the mean. */
 function leadersTooMany(world: World): number {
-  const leaders = Array.from(world.alive, (_, place) => world.leadersOn(place));
-  const all = leaders.reduce((sum, count) => sum + count, 0);
-  const mean = all / Math.max(1, leaders.filter((_, place) => world.alive[place] === 1).length);
+  const { leaders, mean } = leadersOf(world);
   return leaders.reduce((sum, count) => sum + Math.max(0, count - mean), 0);
 }
 
-function roundOf(world: World, view: ClusterView, choose: Choose, influence: Influence): Scheduling {
+/** The simulated leaders by place, and their mean over the stores that are up. */
+function leadersOf(world: World): { readonly leaders: readonly number[]; readonly mean: number } {
+  const leaders = Array.from(world.alive, (_, place) => world.leadersOn(place));
+  const all = leaders.reduce((sum, count) => sum + count, 0);
+  return { leaders, mean: all / Math.max(1, leaders.filter((_, place) => world.alive[place] === 1).length) };
+}
+
+function roundOf(world: World, view: ClusterView, choose: Choose): Scheduling {
   return {
     view,
     regions: world.drawn(choose),
     choose,
     search: searchSome,
-    influence,
+    influence: new Influence(),
     averageRegionSizeMib: world.sizeMib * world.grain,
     ranges: allKeys,
   };

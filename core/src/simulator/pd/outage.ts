@@ -1,7 +1,7 @@
 /** What failures do to the Regions at once: which elect another leader, and which cannot. */
 
 import type { RandomStream } from '../../base/random/random';
-import { isLearner, type Peer, type Region, withLeader } from '../../engines/placement/model/region';
+import { isLearner, type Peer, type Region, revised, withLeader } from '../../engines/placement/model/region';
 import type { World } from './world';
 
 /** A Region whose leader has changed, or is missing. */
@@ -80,7 +80,7 @@ export function reportDown(world: World, afterMs: number): readonly number[] {
       .filter(({ storeId }) => !world.isUp(storeId) && world.silentMs(storeId) >= afterMs)
       .map(({ id, storeId }) => ({ peerId: id, downSeconds: Math.round(world.silentMs(storeId) / 1000) }));
     ids.push(region.id);
-    world.put({ ...region, downPeers });
+    world.put(revised(region, { downPeers }));
   }
   return ids;
 }

@@ -3,8 +3,8 @@
 import { groupBy } from '../../base/collections/maps';
 import { assumedFill } from '../../base/facts/assumed-fill';
 import type { Choose } from '../../engines/placement/choice';
-import type { ClusterView } from '../../engines/placement/model/cluster-view';
-import type { Region } from '../../engines/placement/model/region';
+import { type ClusterView, revisedView } from '../../engines/placement/model/cluster-view';
+import { type Region, revised } from '../../engines/placement/model/region';
 import type { Store } from '../../engines/placement/model/store';
 import { DrawnRegions } from '../../engines/placement/settle/drawn-regions';
 import { isLowSpace, isUp } from '../../engines/placement/store/state';
@@ -83,7 +83,7 @@ export class World {
     this.sizes = regions.map(() => usualSize);
     this.totalWeight = regions.length;
     const size = { approximateSizeMib: this.sizeMib, approximateKeys: this.sizeMib * 10_000 };
-    this.regions = regions.map((region) => ({ ...region, ...size }));
+    this.regions = regions.map((region) => revised(region, size));
     for (const region of this.regions) this.count(region, 1);
     this.atStart = this.held.map((held) => ({ ...held }));
     this.stores = stores.map(({ store }, place) => ({ ...store, limit: new LimitRoom(place, limits) }));
@@ -263,14 +263,14 @@ export class World {
     const sizeMib = Math.max(1, size.bytes * this.sizeMib);
     // PD's sizes are estimates too, and a new record of a Region is costly.
     if (Math.abs(sizeMib - region.approximateSizeMib) > region.approximateSizeMib / 5)
-      this.put({ ...region, approximateSizeMib: sizeMib });
+      this.put(revised(region, { approximateSizeMib: sizeMib }));
   }
 
   /** A Region of no size on the stores of another. Returns its id. */
   splitOff(parentId: number): number {
     const parent = this.regions[parentId - 1];
     if (parent === undefined) throw new RangeError(`no Region ${parentId}`);
-    const region = { ...parent, id: this.regions.length + 1, approximateSizeMib: 1 };
+    const region = revised(parent, { id: this.regions.length + 1, approximateSizeMib: 1 });
     this.regions.push(region);
     this.sizes.push({ regions: 0, bytes: 0 });
     this.count(region, 1);
@@ -363,12 +363,11 @@ export class World {
     this.changed.clear();
     const { placeOf } = this;
     const stores = [...this.stores];
-    return {
-      ...this.cluster.view,
+    return revisedView(this.cluster.view, {
       stores,
       store: (id) => stores[placeOf[id] ?? -1],
       isHot: ({ id }) => this.hotRegions.has(id),
-    };
+    });
   }
 
   private withFigures(place: number, store: Store): Store {

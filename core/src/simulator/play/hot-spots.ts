@@ -1,11 +1,12 @@
 /** PD's hot-region scheduler on the Regions that take a large part of the writes. */
 
-import { type ClusterView, clusterView } from '../../engines/placement/model/cluster-view';
+import { type ClusterView, clusterView, revisedView } from '../../engines/placement/model/cluster-view';
 import { noLoads, reportSeconds } from '../../engines/placement/schedulers/hot-region/dimension';
 import { HotPeerCache, steadyFlow } from '../../engines/placement/schedulers/hot-region/hot-peer-cache';
 import { firstHotRegionState, hotRegionFor } from '../../engines/placement/schedulers/hot-region/hot-region';
 import type { StoreFlows } from '../../engines/placement/schedulers/hot-region/load';
 import { withEnd } from '../../engines/placement/schedulers/hot-region/pending';
+import { heardAt } from '../pd/heard-store';
 import { run } from '../pd/patrol';
 import type { Flows } from '../writes/flows';
 import type { Piece } from '../writes/pieces';
@@ -125,9 +126,8 @@ function storeFlows({ world }: Stage, { copies, leads }: Flows, entryBytes: numb
 
 /** The world's clock stands still for PD, and this scheduler needs one that runs. */
 function atTime(view: ClusterView, nowMs: number): ClusterView {
-  const stores = view.stores.map((store) => ({
-    ...store,
-    lastHeartbeatMs: (store.lastHeartbeatMs ?? 0) - view.nowMs + nowMs,
-  }));
-  return { ...clusterView({ ...view, stores, nowMs }), isHot: view.isHot };
+  const stores = view.stores.map((store) =>
+    heardAt(store, (store.lastHeartbeatMs ?? 0) - view.nowMs + nowMs),
+  );
+  return revisedView(clusterView({ ...view, stores, nowMs }), { isHot: view.isHot });
 }

@@ -7,7 +7,7 @@ import type { Choose } from '../../engines/placement/choice';
 import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';
 import { withAnyRoom } from '../pd/any-room';
-import { balanceRegions, balancingLeaders, evictLeaders } from '../pd/balance';
+import { areLeadersUneven, balanceRegions, balancingLeaders, evictLeaders } from '../pd/balance';
 import type { Layout } from '../pd/layout/regions';
 import { Pace } from '../pd/pace';
 import { type Done, Patrol } from '../pd/patrol';
@@ -160,7 +160,9 @@ export class Pd {
       );
     if (isBalancing) patrol.retry();
     yield 1 - patrol.left / this.enlisted;
-    if (isRepairing || isBalancing) this.reconsiderLeaders();
+    // Writes move some copies in every step. Their leaders are moved in batches.
+    if (isRepairing || (isBalancing && (this.settled === undefined || areLeadersUneven(world))))
+      this.reconsiderLeaders();
     if (isRepairing || isBalancing || pace.isUsedUp) return world.hear(endMs);
     // No limit is in the way, and still nothing moves: more time changes nothing.
     patrol.giveUp();

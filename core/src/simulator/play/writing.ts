@@ -57,7 +57,13 @@ export class WriteSteps {
     const { pd, ledger } = stage;
     this.asked = new Set(stage.script.expectations.flatMap(({ at, fromMs }) => [at, fromMs]));
     this.balancedBytes = stage.before.map(({ usedBytes }) => usedBytes);
-    pd.listeners.add((_, done) => writes.noteMove(done));
+    pd.listeners.add((_, done, isRepair) => {
+      writes.noteMove(done);
+      // A store that balancing has just chosen as a target has nothing to give.
+      if (!isRepair && done.target >= 0)
+        this.balancedBytes[done.target] =
+          (this.balancedBytes[done.target] ?? 0) + stage.world.bytesOf([done]);
+    });
     writes.pieces.listeners.push((parent, child) => {
       const lacks = ledger.inherit(child.id, parent.id);
       // Whatever PD has yet to do for a Region, it has to do for both parts.

@@ -6,6 +6,7 @@ import { message, render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps/steps';
 import { limits } from '#core/base/text/limits';
 import { builtInCatalogues } from '#core/input/formats/plan/keys/catalogue';
+import type { DesignResult } from '#core/model/results/design-result';
 import { designing } from '#core/service/design/design';
 import { sizeFlags } from '#core/service/design/wish';
 import { platforms } from '#core/service/starter/wishes';
@@ -16,7 +17,7 @@ import { readInput } from '../files/read';
 import { writeNewFiles } from '../files/write-new';
 import { writePage } from '../files/write-report';
 import { allFlag, formatFlag, htmlFlag } from '../flags';
-import { printAnswer } from '../output/print-answer';
+import { AnswerPrinter } from '../output/print-answer';
 import { Progress } from '../progress';
 import { horizonFlag, horizonOf } from '../time-flag';
 import { words } from '../words';
@@ -218,7 +219,25 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     horizon,
     from: today?.files,
   });
-  const answer = toEnd(steps, (share) => progress.reached(share));
+  const input = [
+    ...paths,
+    ...wishFlags.flatMap(({ name }) => flags.all(name).flatMap((value) => [`--${name}`, value])),
+  ];
+  const page = flags.text('html');
+  const printer = new AnswerPrinter(call, (result: DesignResult) =>
+    designSummary(result, {
+      language,
+      input,
+      output,
+      from,
+      chosen: result.designs.find(({ name }) => name === chosen)?.name,
+    }),
+  );
+  const answer = toEnd(steps, (share, preview?: DesignResult) => {
+    progress.reached(share);
+    // A file that cannot be written refuses the command, and nothing may be printed before that.
+    if (preview !== undefined && (output ?? page) === undefined) printer.preview(preview);
+  });
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer.result;
   const at = result.designs.findIndex(({ name }) => name === chosen);
@@ -233,11 +252,6 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     if (problem !== undefined) return refuse(problem);
     for (const { path } of files) terminal.err(`${render(message(words.written, { path }), language)}\n`);
   }
-  const input = [
-    ...paths,
-    ...wishFlags.flatMap(({ name }) => flags.all(name).flatMap((value) => [`--${name}`, value])),
-  ];
-  const page = flags.text('html');
   if (page !== undefined) {
     const html = designPage(answer.result, {
       language,
@@ -250,8 +264,6 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     if (problem !== undefined) return refuse(problem);
     terminal.err(`${render(message(words.written, { path: page }), language)}\n`);
   }
-  printAnswer(call, result, () =>
-    designSummary(result, { language, input, output, from, chosen: result.designs[at]?.name }),
-  );
+  printer.finish(result);
   return result.ok ? exitCode.clean : exitCode.findings;
 }

@@ -19,7 +19,7 @@ import { readForAnswer } from '../files/input';
 import type { InputSet } from '../files/read';
 import { writeReport } from '../files/write-report';
 import { allFlag, clusterFlag, clusterVersionFlag, formatFlag, htmlFlag, stateFlag } from '../flags';
-import { printAnswer } from '../output/print-answer';
+import { AnswerPrinter } from '../output/print-answer';
 import { reportTitle, writtenTo } from '../output/words';
 import { Progress } from '../progress';
 import { timeOf } from '../time-flag';
@@ -151,24 +151,31 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (isRefusal(times)) return times;
   const input = await readForAnswer({ ...call, paths });
   if (isRefusal(input)) return input;
-  const answer = answerOf(call, input, times);
+  const printer = new AnswerPrinter(call, simulateSummary);
+  const answer = answerOf(call, input, times, printer);
   if (isRefusal(answer)) return answer;
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer;
-  printAnswer(call, result, simulateSummary);
+  printer.finish(result);
   const html = flags.text('html');
   const refused = html === undefined ? undefined : await writePage(call, input.files, result, html);
   return refused ?? (result.verdict.ok ? exitCode.clean : exitCode.findings);
 }
 
-function answerOf(call: Call, input: InputSet, times: Times): Outcome<SimulateResult> | Refusal {
+function answerOf(
+  call: Call,
+  input: InputSet,
+  times: Times,
+  printer: AnswerPrinter<SimulateResult>,
+): Outcome<SimulateResult> | Refusal {
   const { flags, language, terminal } = call;
   const progress = new Progress('simulate', terminal);
   const versions = clusterVersion(flags);
   if (isRefusal(versions)) return versions;
   const fail = flags.text('fail');
   const options = {
-    onStep: (share?: number) => progress.reached(share),
+    onStep: (share?: number, preview?: SimulateResult) =>
+      preview === undefined ? progress.reached(share) : printer.preview(preview),
     language,
     seed: flags.number('seed'),
     untilMs: times.until === undefined ? undefined : Math.max(0, times.until - (times.at ?? 0)),

@@ -3,28 +3,61 @@ import { toJson } from '#core/model/results/json';
 import type { Warned } from '#core/model/results/results';
 import type { Summary } from '#core/model/results/summary';
 import type { Call } from '../command';
-import { summaryText } from './summary-text';
+import { summaryHead, summaryText } from './summary-text';
 import { tellWarnings } from './warnings';
 
 /** The flags that say which cluster is meant. */
 const inputFlags = ['state', 'cluster', 'cluster-version'];
 
+type Summarize<Result> = (result: Result, options: SummaryOptions) => Summary;
+
 /** Prints an answer as JSON or as its summary, after its warnings. */
 export function printAnswer<Result extends Warned>(
   call: Call,
   result: Result,
-  summarize: (result: Result, options: SummaryOptions) => Summary,
+  summarize: Summarize<Result>,
   all = call.flags.has('all'),
 ): void {
-  const { flags, paths, language, style, terminal } = call;
-  tellWarnings(result, call);
-  const input = [
-    ...paths,
-    ...inputFlags.flatMap((name) => flags.all(name).flatMap((value) => [`--${name}`, value])),
-  ];
-  terminal.out(
-    flags.text('format') === 'json'
-      ? toJson(result)
-      : summaryText(summarize(result, { language, input }), { style, language, all }),
-  );
+  new AnswerPrinter(call, summarize, all).finish(result);
+}
+
+/** The same in two parts: the head of the summary while the extras are worked out, and then the rest. */
+export class AnswerPrinter<Result extends Warned> {
+  private head = '';
+
+  constructor(
+    private readonly call: Call,
+    private readonly summarize: Summarize<Result>,
+    private readonly all = call.flags.has('all'),
+  ) {}
+
+  /** JSON waits for the whole result. */
+  preview(result: Result): void {
+    const { call, all } = this;
+    if (call.flags.text('format') === 'json') return;
+    tellWarnings(result, call);
+    this.head = summaryHead(this.summaryOf(result), { ...call, all });
+    call.terminal.out(this.head);
+  }
+
+  finish(result: Result): void {
+    const { call, all, head } = this;
+    if (head === '') tellWarnings(result, call);
+    const text =
+      call.flags.text('format') === 'json'
+        ? toJson(result)
+        : summaryText(this.summaryOf(result), { ...call, all });
+    call.terminal.out(
+      text.startsWith(head)
+        ? text.slice(head.length)
+        : `
+${text}`,
+    );
+  }
+
+  private summaryOf(result: Result): Summary {
+    const { flags, paths, language } = this.call;
+    const named = inputFlags.flatMap((name) => flags.all(name).flatMap((value) => [`--${name}`, value]));
+    return this.summarize(result, { language, input: [...paths, ...named] });
+  }
 }

@@ -28,14 +28,25 @@ const [notesLeast, notesMost] = [3, 8];
 
 /** One screen, or with `all` everything. Only commands are longer than a line of the screen. */
 export function summaryText(summary: Summary, print: Print & { readonly all: boolean }): string {
-  const blocks = print.all ? everything(summary, print) : oneScreen(summary, print);
+  return textOf(print.all ? everything(summary, print) : oneScreen(summary, print));
+}
+
+/** The blocks of `summaryText` up to the main table, which extras do not change. */
+export function summaryHead(
+  { comparison: _, ...summary }: Summary,
+  print: Print & { readonly all: boolean },
+): string {
+  return textOf(top(summary, print, print.all));
+}
+
+function textOf(blocks: readonly Block[]): string {
   const shown = blocks.filter((lines) => lines.length > 0);
   return `${shown.map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }
 
 function everything(summary: Summary, print: Print): Block[] {
   return [
-    ...top(summary, print, Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY),
+    ...top(summary, print, true),
     noteLines(summary, print, Number.POSITIVE_INFINITY),
     summary.next.flatMap((step, at) => stepLines(step, at, print)),
     ...summary.sections.map((section) => sectionLines(section, print)),
@@ -44,7 +55,7 @@ function everything(summary: Summary, print: Print): Block[] {
 
 /** Steps are shown whole or not at all, because half of a procedure may do harm. */
 function oneScreen(summary: Summary, print: Print): Block[] {
-  const head = top(summary, print, 2, 12);
+  const head = top(summary, print, false);
   const size = (blocks: readonly Block[]) =>
     blocks.reduce((sum, { length }) => sum + (length && length + 1), 0);
   // The last line says what is left out.
@@ -64,9 +75,9 @@ function oneScreen(summary: Summary, print: Print): Block[] {
 function top(
   { outcome, subject, diff = [], figures, table, comparison }: Summary,
   print: Print,
-  figureLines: number,
-  rowsMost: number,
+  isWhole: boolean,
 ): Block[] {
+  const [figureLines, rowsMost] = isWhole ? [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY] : [2, 12];
   const { style, language } = print;
   const labels = Math.max(0, ...figures.map(({ label }) => width(label)));
   const lines = figures.flatMap(({ label, text, note, status }) => {

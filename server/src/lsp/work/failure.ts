@@ -7,9 +7,8 @@ import type { Description } from '#core/model/description/describe';
 import { describeCluster } from '#core/model/description/describe';
 import { toJson } from '#core/model/results/json';
 import type { Analysis } from '#core/service/analysis/analyse';
-import { answerOn } from '#core/service/analysis/answer';
 import { playable } from '#core/service/analysis/scenarios';
-import { withObjectives } from '#core/service/analysis/simulate';
+import { simulatingOn, withObjectives } from '#core/service/analysis/simulate';
 import { unanswerable } from '#core/service/analysis/unanswerable';
 import { missingKey } from '#core/service/starter/write-drafts';
 import { failureScript, failureWords, type Resolved } from '#core/simulator/play/script/failure';
@@ -53,14 +52,11 @@ export function* failure(
     }
     const plan = analysis.plans.get(cluster);
     const answer = yield* answers.answer(basisOf(cluster, plan, request), function* () {
-      const script = scriptOf(describeCluster(cluster, plan), plan, request);
-      const simulated = script.ok
-        ? yield* simulatingScript(script.value, withObjectives(request, plan))
-        : script;
-      return toAnswer(
-        answerOn(analysis, cluster, language, () => simulated),
-        language,
-      );
+      const simulated = yield* simulatingOn(analysis, cluster, language, function* () {
+        const script = scriptOf(describeCluster(cluster, plan), plan, request);
+        return script.ok ? yield* simulatingScript(script.value, withObjectives(request, plan)) : script;
+      });
+      return toAnswer(simulated, language);
     });
     if ('played' in answer) return { ...answer, cluster: clusterId(cluster) };
     refused ??= answer;
@@ -84,12 +80,10 @@ function* scenario(
     analysis.files.map((file) => [file.path, file.parsed.text]),
   ]);
   const answer = yield* answers.answer(basis, function* () {
-    const request = withObjectives({ language }, analysis.plans.get(cluster));
-    const simulated = yield* simulatingScript({ ...script, seed: seed ?? script.seed }, request);
-    return toAnswer(
-      answerOn(analysis, cluster, language, () => simulated),
-      language,
+    const simulated = yield* simulatingOn(analysis, cluster, language, (plan) =>
+      simulatingScript({ ...script, seed: seed ?? script.seed }, withObjectives({ language }, plan)),
     );
+    return toAnswer(simulated, language);
   });
   return 'played' in answer ? { ...answer, cluster: clusterId(cluster) } : answer;
 }

@@ -3,7 +3,7 @@ import type { OpenDocument } from '../document';
 import type { Host, Thread } from '../host';
 import type { FromWorker, SentFile } from './messages';
 import { start } from './program';
-import { valueInSlices } from './slices';
+import { type OnShare, valueInSlices } from './slices';
 import type { AnswerOf, AskedOf, Work } from './works';
 
 /** A worker that nobody asked anything for this long gives its memory back. */
@@ -18,8 +18,7 @@ export interface Order<W extends Work> {
   readonly purpose?: string;
   /** Without one, nobody gives it up. */
   readonly token?: CancellationToken;
-  /** Told how much is done, from 0 to 1. */
-  readonly onShare?: (share: number) => void;
+  readonly onShare?: OnShare;
 }
 
 interface Waiting {
@@ -107,7 +106,8 @@ export class LongWork {
 
   private hear(message: FromWorker): void {
     if ('isReady' in message) this.isReady = true;
-    else if ('share' in message) this.waiting.get(message.id)?.order.onShare?.(message.share);
+    else if ('share' in message)
+      this.waiting.get(message.id)?.order.onShare?.(message.share, message.headline);
     else if ('fault' in message) this.close(message.id)?.fail(new Error(message.fault));
     else this.close(message.id)?.settle(message.answer);
   }
@@ -158,7 +158,7 @@ export class LongWork {
       this.host,
       start(work, latest.analysis, asked),
       () => !this.waiting.has(id),
-      (share) => onShare?.(share),
+      (share, headline) => onShare?.(share, headline),
     );
     this.close(id)?.settle(answer);
   }

@@ -27,6 +27,6 @@ export type FromWorker =
   /** It runs, and hears what it is asked. */
   | { readonly isReady: true }
   /** From 0 to 1: so much of it is done. */
-  | { readonly id: number; readonly share: number }
+  | { readonly id: number; readonly share: number; readonly headline?: string | undefined }
   | { readonly id: number; readonly answer: unknown }
   | { readonly id: number; readonly fault: string };

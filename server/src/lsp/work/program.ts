@@ -34,7 +34,9 @@ export class WorkerProgram {
     try {
       const steps = start(work, this.read(question), asked);
       const isGivenUp = () => !this.wanted.has(id);
-      const answer = await valueInSlices(this.host, steps, isGivenUp, (share) => this.say({ id, share }));
+      const answer = await valueInSlices(this.host, steps, isGivenUp, (share, headline) =>
+        this.say({ id, share, headline }),
+      );
       if (!isGivenUp()) this.say({ id, answer });
     } catch (failure) {
       this.say({

@@ -1,4 +1,9 @@
+import { Preview } from '#core/base/steps/steps';
+import { formatOutcome } from '#core/model/results/outcome';
 import type { Host } from '../host';
+
+/** Reports how much is done, from 0 to 1, and the answer's headline once only extras are left. */
+export type OnShare = (share: number, headline?: string) => void;
 
 /** Long work lets go after this time, so that whatever arrives meanwhile is taken up. */
 const sliceMs = 20;
@@ -8,12 +13,13 @@ export async function valueInSlices<T>(
   host: Pick<Host, 'defer' | 'nowMs'>,
   steps: Generator<unknown, T>,
   isGivenUp: () => boolean,
-  onShare: (share: number) => void,
+  onShare: OnShare,
 ): Promise<T | undefined> {
   let fromMs = host.nowMs();
   for (let step = steps.next(); ; step = steps.next()) {
     if (step.done === true) return step.value;
     if (typeof step.value === 'number') onShare(step.value);
+    if (step.value instanceof Preview) onShare(0, formatOutcome(step.value.result.outcome));
     const isWaiting = step.value instanceof Promise;
     if (!isWaiting && host.nowMs() - fromMs < sliceMs) continue;
     await (isWaiting ? step.value : new Promise<void>(host.defer));

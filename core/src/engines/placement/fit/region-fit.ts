@@ -58,6 +58,5 @@ export function canReplace(fit: RegionFit, source: number, target: Store | undef
 
 /** The isolation score of a rule's stores with one of them replaced. */
 export function replacedScore({ stores, rule }: RuleFit, source: number, target: Store): number {
-  const replaced = stores.map((store) => (store.id === source ? target : store));
-  return isolationScore(replaced, rule.locationLabels);
+  return isolationScore(stores, rule.locationLabels, source, target);
 }

@@ -74,6 +74,12 @@ export function clusterView(parts: ClusterViewParts): ClusterView {
   };
 }
 
+/** A copy with other fields, which nobody traces. All have one hidden class in V8, as with `revised`. */
+export function revisedView(view: ClusterView, change: Partial<Omit<ClusterView, 'trace'>>): ClusterView {
+  const { nowMs, config, profile, stores, store, rules, labels, isHot } = view;
+  return Object.assign({ nowMs, config, profile, stores, store, rules, labels, isHot }, change);
+}
+
 /** The stores of a Region's peers, in the order of the peers; those that PD does not know are left out. */
 export function regionStores(view: ClusterView, { peers }: Region): readonly Store[] {
   return storesOfPeers(view, peers);

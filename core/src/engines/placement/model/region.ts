@@ -69,6 +69,11 @@ export function withLeader(region: Region, leader: Peer | null, peers = region.p
   };
 }
 
+/** A copy with other fields. A spread would give it another hidden class in V8, and the engines would be compiled again. */
+export function revised(region: Region, change: Partial<Region>): Region {
+  return Object.assign(withLeader(region, region.leader), change);
+}
+
 export function peerOnStore(region: Region, storeId: number): Peer | undefined {
   return region.peers.find((peer) => peer.storeId === storeId);
 }

@@ -26,6 +26,7 @@ export const noInfluence: StoreInfluence = {
 /** By store; a store that is not in it is not influenced. */
 export class Influence {
   private readonly stores: Map<number, StoreInfluence>;
+  private changed = new Set<number>();
 
   constructor(stores: Iterable<readonly [number, StoreInfluence]> = []) {
     this.stores = new Map(stores);
@@ -47,9 +48,11 @@ export class Influence {
     return new Influence(this.stores);
   }
 
-  /** The steps from `from` on: those before are done, and the stores' own figures know of them. */
-  add(operator: Operator, region: Region, from = 0): void {
+  /** The steps from `from` on: those before are done, and the stores' own figures know of them. Returns the stores that change. */
+  add(operator: Operator, region: Region, from = 0): ReadonlySet<number> {
+    this.changed = new Set();
     for (const step of operator.steps.slice(from)) this.addStep(step, region);
+    return this.changed;
   }
 
   private addStep(step: Step, region: Region): void {
@@ -106,6 +109,7 @@ export class Influence {
 
   private change(storeId: number, by: Partial<StoreInfluence>): void {
     const before = this.of(storeId);
+    this.changed.add(storeId);
     this.stores.set(storeId, {
       leaderCount: before.leaderCount + (by.leaderCount ?? 0),
       leaderSizeMib: before.leaderSizeMib + (by.leaderSizeMib ?? 0),

@@ -3,7 +3,7 @@
  * over is removed, so that no majority on the way is smaller than before or after.
  * Source: tikv/pd pkg/schedule/operator/builder.go, buildStepsWithJointConsensus.
  */
-import { isLearner } from '../model/region';
+import { isLearner, type Peer } from '../model/region';
 import type { BuildError } from './build-result';
 import { chosenLeader } from './leader';
 import { ordered, storesOf, type Work } from './work';
@@ -12,12 +12,12 @@ export function buildJointly(work: Work, forcesLeader: boolean): BuildError | un
   const { todo, draft } = work;
   for (const peer of ordered(todo.add)) {
     if (!isLearner(peer)) todo.promote.set(peer.storeId, peer);
-    work.addPeer({ ...peer, role: 'learner' });
+    work.addPeer(asLearner(peer));
   }
   if (work.targetLeader === 0) work.targetLeader = chosenLeader(work, forcesLeader);
   if (work.targetLeader === 0) return { code: 'no-valid-leader' };
   for (const peer of ordered(todo.remove)) {
-    if (!isLearner(peer)) todo.demote.set(peer.storeId, { ...peer, role: 'learner' });
+    if (!isLearner(peer)) todo.demote.set(peer.storeId, asLearner(peer));
   }
   const isMoved = draft.originLeader !== work.targetLeader;
   const before = draft.origin.get(work.targetLeader);
@@ -35,6 +35,10 @@ export function buildJointly(work: Work, forcesLeader: boolean): BuildError | un
   for (const peer of ordered(todo.remove)) work.removePeer(peer);
   switchWitnesses(work);
   return undefined;
+}
+
+function asLearner({ id, storeId, isWitness }: Peer): Peer {
+  return { id, storeId, role: 'learner', isWitness };
 }
 
 /** `between`: the leader moves in the joint state, since the old one may not stay and the new one could not be before. */

@@ -2,7 +2,7 @@
  * Moves leaders from stores with many to stores with few, by turns out of the fullest and into the emptiest.
  * Source: tikv/pd pkg/schedule/schedulers/balance_leader.go.
  */
-import { regionDownFilter, regionPendingFilter } from '../filter/region-filter';
+import { regionDownFilter, regionPendingFilter, regionRefusal } from '../filter/region-filter';
 import { leaderSafeguard } from '../filter/rule-fit';
 import { specialUseFilter } from '../filter/simple';
 import { passes, selectStores } from '../filter/store-filter';
@@ -14,7 +14,7 @@ import { createTransferLeader } from '../operator/build';
 import type { Balance } from '../score/tolerance';
 import { orderScore, selectEnds, Worth } from './balance';
 import { CandidateStores } from './candidate-stores';
-import { followerStores, regionsOn, type Scheduling, tiers } from './scheduling';
+import { followerStores, type Scheduling, searchOn, tiers } from './scheduling';
 
 const name = 'balance-leader-scheduler';
 const storeFilters = [storeStateFilter({ transferLeader: true }), specialUseFilter()];
@@ -32,8 +32,7 @@ export function balanceLeader(asked: Scheduling, batch: number): readonly Operat
   const ends = selectEnds(view, storeFilters, name);
   // Older versions take leaders also from stores that are no source.
   const movable = view.profile.balanceLeaderChecksSourceOfInward ? ends : { ...ends, sources: view.stores };
-  const weigh = () => new Worth(scheduling, balance, movable);
-  const worth = weigh();
+  const worth = new Worth(scheduling, balance, movable);
   if (!worth.ofAny()) return [];
   const sources = new CandidateStores(ends.sources, 'descending', score);
   const targets = new CandidateStores([...ends.targets], 'ascending', score);
@@ -46,7 +45,6 @@ export function balanceLeader(asked: Scheduling, batch: number): readonly Operat
     if (operator === undefined) return list.next();
     made.push(operator);
     note(round, operator);
-    round.worth = weigh();
   };
   while (made.length < batch && (sources.current !== undefined || targets.current !== undefined)) {
     take(sources, transferOut);
@@ -62,35 +60,35 @@ interface Round {
   readonly used: Set<number>;
   /** Of the sources and of the targets. */
   readonly lists: readonly [CandidateStores, CandidateStores];
-  worth: Worth;
+  readonly worth: Worth;
 }
 
 /** What the operator will do counts from now on. */
-function note({ scheduling, used, lists }: Round, operator: Operator): void {
+function note({ scheduling, used, lists, worth }: Round, operator: Operator): void {
   const region = scheduling.regions.region(operator.regionId);
   const moved: number[] = [];
   for (const step of operator.steps)
     if (step.type === 'TransferLeader') moved.push(step.fromStore, step.toStore);
   const stores = moved.map((id) => scheduling.view.store(id)).filter((store) => store !== undefined);
   const positions = lists.map((list) => list.positionsOf(stores));
-  if (region !== undefined) scheduling.influence.add(operator, region);
+  if (region !== undefined) worth.forget(scheduling.influence.add(operator, region));
   used.add(operator.regionId);
   for (const [at, list] of lists.entries()) list.resort(stores, positions[at] ?? []);
 }
 
 /** To the follower's store with the fewest leaders that is worth it. */
 function transferOut(round: Round, source: Store): Operator | undefined {
-  const { scheduling, balance, used, worth } = round;
+  const { scheduling, balance, worth } = round;
   if (!worth.ofGiving(source, round.lists[1].current)) return undefined;
   const { view } = scheduling;
-  const regions = regionsOn(scheduling, source.id, 'leader', regionFilters);
-  return scheduling.search(regions, scheduling.choose, (region) => {
-    if (used.has(region.id) || view.isHot(region)) return [];
+  return searchOn(scheduling, source.id, 'leader', (region) => {
+    // The scores refuse most Regions, and cost far less than the filters.
+    const worthy = followerStores(view, region).filter((target) => worth.ofMove(source, target));
+    if (worthy.length === 0 || !isMovable(round, region)) return [];
     const filters = [...storeFilters, ...leaderSafeguard(view, region, source, false)];
-    const targets = selectStores(view, followerStores(view, region), filters, 'target', name);
+    const targets = selectStores(view, worthy, filters, 'target', name);
     for (const tier of tiers(targets, (store) => orderScore(scheduling, balance, store), 'ascending')) {
-      const operators: Operator[] = [];
-      for (const target of tier) operators.push(...transfer(round, region, source, target));
+      const operators = tier.flatMap((target) => transfer(round, region, target));
       if (operators.length > 0) return operators;
     }
     return [];
@@ -98,28 +96,26 @@ function transferOut(round: Round, source: Store): Operator | undefined {
 }
 
 function transferIn(round: Round, target: Store): Operator | undefined {
-  const { scheduling, used, worth } = round;
+  const { scheduling, worth } = round;
   if (!worth.ofTaking(target, round.lists[0].current)) return undefined;
   const { view } = scheduling;
-  const regions = regionsOn(scheduling, target.id, 'follower', regionFilters);
-  return scheduling.search(regions, scheduling.choose, (region) => {
+  return searchOn(scheduling, target.id, 'follower', (region) => {
     const source = region.leader === null ? undefined : view.store(region.leader.storeId);
-    if (source === undefined || used.has(region.id) || view.isHot(region)) return [];
+    if (source === undefined || !worth.ofMove(source, target) || !isMovable(round, region)) return [];
     const checksSource = view.profile.balanceLeaderChecksSourceOfInward;
     if (checksSource && !passes(view, storeFilters, 'source', source, name)) return [];
     const filters = [...storeFilters, ...leaderSafeguard(view, region, source, false)];
-    return passes(view, filters, 'target', target, name) ? transfer(round, region, source, target) : [];
+    return passes(view, filters, 'target', target, name) ? transfer(round, region, target) : [];
   });
 }
 
-function transfer(
-  { scheduling, worth }: Round,
-  region: Region,
-  source: Store,
-  target: Store,
-): readonly Operator[] {
-  if (!worth.ofMove(source, target)) return [];
-  const { view } = scheduling;
+function isMovable({ scheduling: { view }, used }: Round, region: Region): boolean {
+  return (
+    !used.has(region.id) && !view.isHot(region) && regionRefusal(view, region, regionFilters) === undefined
+  );
+}
+
+function transfer({ scheduling: { view } }: Round, region: Region, target: Store): readonly Operator[] {
   const result = createTransferLeader({ view, region, description: name, kinds: ['leader'] }, target.id);
   return result.ok ? [result.operator] : [];
 }

@@ -6,6 +6,7 @@ import {
   regionDownFilter,
   regionEmptyFilter,
   regionPendingFilter,
+  regionRefusal,
   regionReplicatedFilter,
   regionWitnessFilter,
   snapshotSenderFilter,
@@ -14,6 +15,7 @@ import { placementSafeguard } from '../filter/rule-fit';
 import { excludedFilter, specialUseFilter } from '../filter/simple';
 import { passes } from '../filter/store-filter';
 import { storeStateFilter } from '../filter/store-state';
+import type { ClusterView } from '../model/cluster-view';
 import type { Operator } from '../model/operator';
 import { peerOnStore, type Region } from '../model/region';
 import type { Store } from '../model/store';
@@ -21,7 +23,7 @@ import { createMovePeer } from '../operator/build';
 import type { Balance } from '../score/tolerance';
 import { orderScore, selectEnds, Worth } from './balance';
 import type { PeerClass } from './region-index';
-import { regionsOn, type Scheduling, tiers } from './scheduling';
+import { equalsOf, type Scheduling, type Scored, searchOn } from './scheduling';
 
 const name = 'balance-region-scheduler';
 const balance: Balance = { resource: 'region', policy: 'size' };
@@ -38,29 +40,63 @@ interface Round {
   readonly targets: ReadonlySet<Store>;
 }
 
-/** One operator at the most. A store that may not be a source is no target either; the emptiest is no source. */
+/** One operator at the most. */
 export function balanceRegion(scheduling: Scheduling): readonly Operator[] {
-  const { view, choose, fruitless } = scheduling;
-  const ends = selectEnds(view, storeFilters, name);
-  const isTarget = (store: Store) => ends.targets.has(store);
-  const worth = new Worth(scheduling, balance, ends);
-  const byFill = tiers(ends.sources, (store) => orderScore(scheduling, balance, store), 'ascending');
-  const emptiest = byFill.find((group) => group.some(isTarget))?.find(isTarget);
-  const first = byFill.at(-1)?.[0];
-  if (first === undefined || !(worth.ofGiving(first, emptiest) || worth.ofAny())) return [];
-  const round = { scheduling, worth, byFill, targets: ends.targets };
-  for (let left = ends.sources.length; left > 1; left--) {
-    while (byFill.at(-1)?.length === 0) byFill.pop();
-    const fullest = byFill.at(-1) ?? [];
-    const source = choose(fullest);
-    if (source === undefined) break;
-    fullest.splice(fullest.indexOf(source), 1);
-    if (fruitless?.has(source.id) || !worth.ofGiving(source, emptiest)) continue;
-    const operator = moveFrom(round, source);
-    if (operator !== undefined) return [operator];
-    fruitless?.add(source.id);
+  const operator = new RegionBalancer(scheduling).next();
+  return operator === undefined ? [] : [operator];
+}
+
+/** Rounds on one view. Between them, only the stores of the last operator are scored again. */
+export class RegionBalancer {
+  private readonly worth: Worth;
+  private readonly targets: ReadonlySet<Store>;
+  /** The sources, the emptiest first. */
+  private readonly scored: Scored<Store>[];
+
+  constructor(private readonly scheduling: Scheduling) {
+    const ends = selectEnds(scheduling.view, storeFilters, name);
+    this.worth = new Worth(scheduling, balance, ends);
+    this.targets = ends.targets;
+    this.scored = ends.sources.map((item) => ({ item, score: orderScore(scheduling, balance, item) }));
+    this.sort();
   }
-  return [];
+
+  /** The operator of one round. A store that may not be a source is no target either; the emptiest is no source. */
+  next(): Operator | undefined {
+    const { scheduling, worth, targets, scored } = this;
+    const { choose, fruitless } = scheduling;
+    const emptiest = scored.find(({ item }) => targets.has(item))?.item;
+    const first = scored.at(-1)?.item;
+    if (first === undefined || !(worth.ofGiving(first, emptiest) || worth.ofAny())) return undefined;
+    const byFill = equalsOf(scored);
+    const round = { scheduling, worth, byFill, targets };
+    for (let left = scored.length; left > 1; left--) {
+      if (byFill.at(-1)?.length === 0) byFill.pop();
+      const fullest = byFill.at(-1) ?? [];
+      const source = choose(fullest);
+      if (source === undefined) break;
+      fullest.splice(fullest.indexOf(source), 1);
+      if (fruitless?.has(source.id) || !worth.ofGiving(source, emptiest)) continue;
+      const operator = moveFrom(round, source);
+      if (operator !== undefined) return operator;
+      fruitless?.add(source.id);
+    }
+    return undefined;
+  }
+
+  /** The operator runs: what it will do counts from now on. */
+  note(operator: Operator, region: Region): void {
+    const { scheduling } = this;
+    const ids = scheduling.influence.add(operator, region);
+    this.worth.forget(ids);
+    for (const one of this.scored)
+      if (ids.has(one.item.id)) one.score = orderScore(scheduling, balance, one.item);
+    this.sort();
+  }
+
+  private sort(): void {
+    this.scored.sort((a, b) => a.score - b.score);
+  }
 }
 
 function moveFrom(round: Round, source: Store): Operator | undefined {
@@ -73,36 +109,50 @@ function moveFrom(round: Round, source: Store): Operator | undefined {
     ...(scheduling.regions.isOfRange ? [] : [regionEmptyFilter(scheduling.regions.count)]),
     regionWitnessFilter(source.id),
   ];
+  const { view, regions, ranges } = scheduling;
+  const targets = worthyTargets(round, source);
+  if (targets.length === 0) return undefined;
   for (const peerClass of classes) {
     const asked = peerClass === 'pending' ? filters : [...filters, regionPendingFilter];
-    const regions = regionsOn(scheduling, source.id, peerClass, asked);
-    if (regions.length === 0) continue;
-    return scheduling.search(regions, scheduling.choose, (region) => transferPeer(round, region, source));
+    const isMovable = (region: Region) => regionRefusal(view, region, asked) === undefined;
+    if (!regions.on(source.id, peerClass, ranges).some(isMovable)) continue;
+    return searchOn(scheduling, source.id, peerClass, (region) =>
+      transferPeer(view, region, source, targets, isMovable),
+    );
   }
   return undefined;
 }
 
-/** To the emptiest store that keeps the placement and is worth it. */
-function transferPeer(round: Round, region: Region, source: Store): readonly Operator[] {
-  const { scheduling, worth, byFill, targets } = round;
-  const { view } = scheduling;
+/** The stores to which a move is worth it, the emptiest first, in groups of equals. They are the same for every Region. */
+function worthyTargets({ worth, byFill, targets }: Round, source: Store): readonly (readonly Store[])[] {
+  const groups: Store[][] = [];
+  for (const group of byFill) {
+    const worthy = group.filter((target) => targets.has(target) && worth.ofMove(source, target));
+    if (worthy.length > 0) groups.push(worthy);
+  }
+  return groups;
+}
+
+/** To the emptiest store that keeps the placement. */
+function transferPeer(
+  view: ClusterView,
+  region: Region,
+  source: Store,
+  targets: readonly (readonly Store[])[],
+  isMovable: (region: Region) => boolean,
+): readonly Operator[] {
   const old = peerOnStore(region, source.id);
   if (old === undefined || region.leader === null || view.isHot(region)) return [];
   const excluded = new Set(region.peers.map(({ storeId }) => storeId));
   const filters = [excludedFilter(new Set(), excluded), placementSafeguard(view, region, source)];
-  for (const group of byFill) {
-    const worthy = group.filter(
-      (target) =>
-        targets.has(target) && worth.ofMove(source, target) && passes(view, filters, 'target', target, name),
-    );
-    if (worthy.length === 0) continue;
-    // Where the operator cannot be built PD gives the Region up.
-    return worthy.flatMap((target) => {
-      const peer = { id: 0, storeId: target.id, role: old.role, isWitness: false };
-      const order = { view, region, description: name, kinds: ['region'] } as const;
-      const result = createMovePeer(order, source.id, peer);
-      return result.ok ? [result.operator] : [];
-    });
-  }
-  return [];
+  const isAllowed = (target: Store) => passes(view, filters, 'target', target, name);
+  const best = targets.find((group) => group.some(isAllowed));
+  if (best === undefined || !isMovable(region)) return [];
+  // Where the operator cannot be built PD gives the Region up.
+  return best.filter(isAllowed).flatMap((target) => {
+    const peer = { id: 0, storeId: target.id, role: old.role, isWitness: false };
+    const order = { view, region, description: name, kinds: ['region'] } as const;
+    const result = createMovePeer(order, source.id, peer);
+    return result.ok ? [result.operator] : [];
+  });
 }

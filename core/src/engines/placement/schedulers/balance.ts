@@ -39,7 +39,7 @@ function endsOf(view: ClusterView, filters: readonly StoreFilter[], scope: strin
   };
 }
 
-/** What moves are worth: right as long as no operator is added to the influence. */
+/** What moves are worth. `forget` keeps it right when an operator is added to the influence. */
 export class Worth {
   private readonly tolerance: number;
   private readonly giving = new Map<number, number>();
@@ -55,6 +55,15 @@ export class Worth {
     const { view, regions, averageRegionSizeMib } = scheduling;
     const ratio = tolerantRatio(view.config, balance, regions.maxPeerCount);
     this.tolerance = tolerantResource(balance, ratio, averageRegionSizeMib);
+  }
+
+  /** The influence on these stores has changed. */
+  forget(storeIds: Iterable<number>): void {
+    for (const id of storeIds) {
+      this.giving.delete(id);
+      this.taking.delete(id);
+    }
+    [this.leastTaking, this.mostGiving] = [undefined, undefined];
   }
 
   ofMove(source: Store, target: Store): boolean {
@@ -94,14 +103,17 @@ export class Worth {
 
   private extreme(stores: Iterable<Store>, sign: 1 | -1, of: (a: number, b: number) => number): number {
     let found = sign * Number.POSITIVE_INFINITY;
-    for (const store of stores) found = of(found, this.workOut(store, sign));
+    for (const store of stores) found = of(found, this.scoreOf(store, sign));
     return found;
   }
 
   private scoreOf(store: Store, sign: 1 | -1): number {
     const known = sign === 1 ? this.taking : this.giving;
-    const score = known.get(store.id) ?? this.workOut(store, sign);
-    known.set(store.id, score);
+    let score = known.get(store.id);
+    if (score === undefined) {
+      score = this.workOut(store, sign);
+      known.set(store.id, score);
+    }
     return score;
   }
 

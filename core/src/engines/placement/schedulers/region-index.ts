@@ -89,14 +89,19 @@ export class RegionIndex {
     for (const list of this.listsOf(region, 1)) list.push(this.list.length - 1);
   }
 
-  /** Those that lie within one of the ranges. PD looks for pending peers and learners in the whole cluster. */
-  on(storeId: number, peerClass: PeerClass, ranges: readonly KeyRange[]): readonly Region[] {
-    if (this.whole !== undefined && (peerClass === 'pending' || peerClass === 'learner'))
-      return this.whole.on(storeId, peerClass, ranges);
-    return this.regionsAt(this.placesOn(storeId, peerClass, ranges));
+  /** PD looks for pending peers and learners in the whole cluster. */
+  indexFor(peerClass: PeerClass): RegionIndex {
+    return peerClass === 'pending' || peerClass === 'learner' ? (this.whole ?? this) : this;
   }
 
-  protected placesOn(storeId: number, peerClass: PeerClass, ranges: readonly KeyRange[]): readonly number[] {
+  /** Those that lie within one of the ranges. */
+  on(storeId: number, peerClass: PeerClass, ranges: readonly KeyRange[]): readonly Region[] {
+    const index = this.indexFor(peerClass);
+    return index.regionsAt(index.placesOn(storeId, peerClass, ranges));
+  }
+
+  /** The same as positions in `regions`. */
+  placesOn(storeId: number, peerClass: PeerClass, ranges: readonly KeyRange[]): readonly number[] {
     const found = this.stores.get(storeId)?.[peerClass] ?? [];
     if (ranges.some(({ startKey, endKey }) => startKey === '' && endKey === '')) return found;
     return found.filter((place) => {

@@ -10,13 +10,13 @@ import type { KeyRange } from '../ranges';
 import type { PeerClass, RegionIndex } from './region-index';
 
 /**
- * Finds a Region for which there is an operator. `attempt` gives the operators of equal right for one Region, none
- * where it does not do; so does the search.
+ * Finds a Region for which there is an operator. `regions` are positions in the index. `attempt` gives the operators of
+ * equal right for one of them, none where it does not do; so does the search.
  */
 export type Search = (
-  regions: readonly Region[],
+  regions: readonly number[],
   choose: Choose,
-  attempt: (region: Region) => readonly Operator[],
+  attempt: (region: number) => readonly Operator[],
 ) => Operator | undefined;
 
 /** Looks at all: chance decides only among those that would do. */
@@ -62,6 +62,20 @@ export function regionsOn(
     .filter((region) => regionRefusal(view, region, filters) === undefined);
 }
 
+/** Searches the Regions of a class on a store. Only those that are drawn go through `attempt`. */
+export function searchOn(
+  { regions, ranges, search, choose }: Scheduling,
+  storeId: number,
+  peerClass: PeerClass,
+  attempt: (region: Region) => readonly Operator[],
+): Operator | undefined {
+  const index = regions.indexFor(peerClass);
+  return search(index.placesOn(storeId, peerClass, ranges), choose, (place) => {
+    const region = index.regions[place];
+    return region === undefined ? [] : attempt(region);
+  });
+}
+
 /** The stores of the voters that do not lead. */
 export function followerStores(view: ClusterView, region: Region): readonly Store[] {
   return region.peers
@@ -85,10 +99,22 @@ export function tiers<T>(
   const sign = order === 'ascending' ? 1 : -1;
   const scored = items.map((item) => ({ item, score: score(item) }));
   scored.sort((a, b) => sign * (a.score - b.score));
+  return equalsOf(scored);
+}
+
+export interface Scored<T> {
+  readonly item: T;
+  score: number;
+}
+
+/** Groups the neighbours with equal scores. */
+export function equalsOf<T>(scored: readonly Scored<T>[]): T[][] {
   const groups: T[][] = [];
-  for (const [at, { item, score }] of scored.entries()) {
-    if (score === scored[at - 1]?.score) groups.at(-1)?.push(item);
+  let last = Number.NaN;
+  for (const { item, score } of scored) {
+    if (score === last) groups[groups.length - 1]?.push(item);
     else groups.push([item]);
+    last = score;
   }
   return groups;
 }

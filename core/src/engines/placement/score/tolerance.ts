@@ -5,7 +5,7 @@
 import type { Config, LeaderPolicy } from '../model/config';
 import type { Store } from '../model/store';
 import { leaderScore, witnessScore } from './leader';
-import { regionScore, restingRegionScore } from './region';
+import { regionScore } from './region';
 
 export type Resource = 'leader' | 'region' | 'witness';
 
@@ -83,7 +83,7 @@ export function resourceScore(config: Config, balance: Balance, store: Store, de
     case 'leader':
       return leaderScore(store, balance.policy, delta);
     case 'region':
-      return delta === 0 ? restingRegionScore(config, store) : regionScore(store, config, delta);
+      return regionScore(store, config, delta);
     case 'witness':
       return witnessScore(store, delta);
   }

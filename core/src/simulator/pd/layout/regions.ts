@@ -95,7 +95,8 @@ function regionOf(
   leader ??= peers.find(({ role, isWitness }) => role === 'voter' && !isWitness) ?? null;
   return {
     id,
-    ...range,
+    startKey: range.startKey,
+    endKey: range.endKey,
     peers,
     leader,
     pendingPeers: [],

@@ -1,5 +1,6 @@
 /** Which stores load may be taken from, and which it may be brought to. Source: hot_region_solver.go, filterSrcStores and pickDstStores. */
 
+import { remembered } from '../../../../base/text/remembered';
 import { leaderSafeguard, placementSafeguard } from '../../filter/rule-fit';
 import { excludedFilter, hotTargetFilter, specialUseFilter } from '../../filter/simple';
 import { passes, type StoreFilter } from '../../filter/store-filter';
@@ -28,17 +29,18 @@ export function sourcesOf(problem: Problem): readonly LoadDetail[] {
 
 /** Stores below it that may have the peer, or the leader. */
 export function targetsOf(problem: Problem, source: LoadDetail, move: HotMove): readonly LoadDetail[] {
-  const { view, settings } = problem;
   const { candidates, filters } = possibleTargets(problem, source, move);
-  return candidates.filter((detail) => {
-    if (!takesTiflash(problem, detail)) return false;
-    const factor = settings.dstToleranceRatio + (detail.isTiflash ? tiflashTolerance : 0);
-    return (
-      passes(view, filters, 'target', detail.store, schedulerName) &&
-      isInRange(problem, detail, detail.high.loads, (load, expected) => load * factor < expected)
-    );
-  });
+  return candidates.filter(({ store }) => passes(problem.view, filters, 'target', store, schedulerName));
 }
+
+/** They are the same for every peer that may move. */
+const belowExpected = remembered((problem: Problem): readonly LoadDetail[] =>
+  [...problem.details.values()].filter((detail) => {
+    if (!takesTiflash(problem, detail)) return false;
+    const factor = problem.settings.dstToleranceRatio + (detail.isTiflash ? tiflashTolerance : 0);
+    return isInRange(problem, detail, detail.high.loads, (load, expected) => load * factor < expected);
+  }),
+);
 
 interface Possible {
   readonly candidates: readonly LoadDetail[];
@@ -48,8 +50,8 @@ interface Possible {
 const nothing: Possible = { candidates: [], filters: [] };
 
 function possibleTargets(problem: Problem, source: LoadDetail, { peer, region }: HotMove): Possible {
-  const { view, details, resource } = problem;
-  const all = [...details.values()];
+  const { view, resource } = problem;
+  const all = belowExpected(problem);
   const isRead = flowOf(resource) === 'read';
   if (!movesLeader(resource)) {
     // A leader's reads move with the leader.

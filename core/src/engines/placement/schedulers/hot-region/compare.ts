@@ -1,5 +1,6 @@
 /** Which of two solutions is better. Source: tikv/pd hot_region_rank_v2.go, betterThan, and hot_region_solver.go. */
-import type { Dimension } from './dimension';
+import { remembered } from '../../../../base/text/remembered';
+import { type Dimension, type Loads, mapLoads } from './dimension';
 import type { LoadDetail, StoreLoad } from './load';
 import type { Problem } from './problem';
 import type { Ranked, Score } from './rank';
@@ -47,35 +48,29 @@ function ranked(value: number, step: number, zero = 0): number {
 /** Below 0 where `a` is the better source: it has more, and less of it is about to change. */
 function compareSources(problem: Problem, a: LoadDetail, b: LoadDetail): number {
   if (a === b) return 0;
-  const highest = (dimension: Dimension) => ofAll(problem, Math.max, ({ low }) => low.loads[dimension]);
-  return -compareLoads(problem, a.low, b.low, highest) || compareChanges(problem, a, b);
+  return -compareLoads(problem, a.low, b.low, extremesOf(problem).highest) || compareChanges(problem, a, b);
 }
 
 /** Below 0 where `a` is the better target: it has less, and less of it is about to change. */
 function compareTargets(problem: Problem, a: LoadDetail, b: LoadDetail): number {
   if (a === b) return 0;
-  const lowest = (dimension: Dimension) => ofAll(problem, Math.min, ({ high }) => high.loads[dimension]);
-  return compareLoads(problem, a.high, b.high, lowest) || compareChanges(problem, a, b);
+  return compareLoads(problem, a.high, b.high, extremesOf(problem).lowest) || compareChanges(problem, a, b);
 }
 
-function ofAll(
-  { details }: Problem,
-  pick: (...values: number[]) => number,
-  of: (detail: LoadDetail) => number,
-): number {
-  return pick(...[...details.values()].map(of));
-}
+/** The most that a store has at least, and the least that one has at most. */
+const extremesOf = remembered(({ details }: Problem) => {
+  const all = [...details.values()];
+  return {
+    highest: mapLoads((dimension) => Math.max(...all.map(({ low }) => low.loads[dimension]))),
+    lowest: mapLoads((dimension) => Math.min(...all.map(({ high }) => high.loads[dimension]))),
+  };
+});
 
 /** By the first dimension, then by the second, in steps from `zero` on. */
-function compareLoads(
-  { priorities, step }: Problem,
-  a: StoreLoad,
-  b: StoreLoad,
-  zero: (dimension: Dimension) => number,
-): number {
+function compareLoads({ priorities, step }: Problem, a: StoreLoad, b: StoreLoad, zero: Loads): number {
   for (const dimension of priorities) {
     const size = step.loads[dimension];
-    const from = zero(dimension);
+    const from = zero[dimension];
     const difference = ranked(a.loads[dimension], size, from) - ranked(b.loads[dimension], size, from);
     if (difference !== 0) return difference;
   }

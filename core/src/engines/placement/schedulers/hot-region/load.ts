@@ -144,5 +144,5 @@ function withExpectation(parts: readonly Part[]): readonly LoadDetail[] {
     }, 0);
     return Math.sqrt(squares / count) / expected[dimension];
   });
-  return parts.map((part) => ({ ...part, expected, deviation, expectedHistory }));
+  return parts.map((part) => Object.assign(part, { expected, deviation, expectedHistory }));
 }

@@ -40,12 +40,11 @@ export interface PendingShare {
 
 /** What is pending for a store; a move that came to nothing has no weight. */
 export function pendingOf(pendings: readonly PendingMove[], storeId: number): readonly PendingShare[] {
-  return pendings
-    .filter(({ end }) => end === null || end.isSuccess)
-    .flatMap(({ fromStores, toStore, loads }) => {
-      const shares: PendingShare[] = [];
-      if (fromStores.includes(storeId)) shares.push({ loads, sign: -1 });
-      if (toStore === storeId) shares.push({ loads, sign: 1 });
-      return shares;
-    });
+  const shares: PendingShare[] = [];
+  for (const { end, fromStores, toStore, loads } of pendings) {
+    if (end?.isSuccess === false) continue;
+    if (fromStores.includes(storeId)) shares.push({ loads, sign: -1 });
+    if (toStore === storeId) shares.push({ loads, sign: 1 });
+  }
+  return shares;
 }

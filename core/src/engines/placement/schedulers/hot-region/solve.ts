@@ -73,7 +73,7 @@ class Search {
 
   private look(solution: Solution): number {
     const ranked = rankOf(this.problem, solution);
-    const next: RankedSolution = { ...solution, ranked };
+    const next: RankedSolution = Object.assign(solution, { ranked });
     if (isAvailable(next) && !isLevel(this.problem, next)) this.take(next);
     return ranked.rank;
   }
