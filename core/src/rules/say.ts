@@ -33,6 +33,20 @@ export function choiceFix(template: Template, args: Arguments, edits: readonly E
   return { title: message(template, args), safe: false, edits };
 }
 
+/** A `choiceFix` whose edits are too costly to make on every keystroke. */
+export function deferredFix(template: Template, makeEdits: () => readonly Edit[]): Fix {
+  let edits: readonly Edit[] | undefined;
+  return {
+    title: message(template),
+    safe: false,
+    isDeferred: true,
+    get edits() {
+      edits ??= makeEdits();
+      return edits;
+    },
+  };
+}
+
 /** A fix that writes another value; an offered one, unless nothing else can be meant. */
 export function valueFix(at: Place, value: string, make: typeof safeFix = choiceFix): Fix {
   return make({ en: 'Change it to {value}', 'zh-cn': '改为 {value}' }, { value }, [{ at, newText: value }]);

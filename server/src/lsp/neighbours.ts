@@ -1,3 +1,4 @@
+import { cached } from '#core/base/collections/maps';
 import type { Directive } from '#core/base/text/node';
 import type { Scenario } from '#core/input/formats/scenario/scenario';
 import { neighboursOf as byName, topologiesOf } from '#core/service/analysis/neighbours';
@@ -38,10 +39,17 @@ function located(uri: string, path: string, names: ReturnType<typeof byName>): N
 
 /** A relative path as the URI that it names from a document; nothing where that is none. */
 export function resolveUri(uri: string, relative: string): string | undefined {
+  if (resolved.size > resolvedMost) resolved.clear();
   const encoded = relative.split('/').map(encodeURIComponent).join('/');
-  try {
-    return new URL(encoded, uri).href;
-  } catch {
-    return undefined;
-  }
+  return cached(resolved, `${uri} ${encoded}`, () => {
+    try {
+      return new URL(encoded, uri).href;
+    } catch {
+      return undefined;
+    }
+  });
 }
+
+/** Every keystroke asks for the same few. */
+const resolved = new Map<string, string | undefined>();
+const resolvedMost = 1000;

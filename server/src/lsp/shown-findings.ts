@@ -28,7 +28,7 @@ export class ShownFindings {
 function isInOneBlock({ at, related, fixes }: Finding): boolean {
   return (
     related.every((each) => each.at.block === at.block) &&
-    fixes.every(({ edits }) => edits.every((edit) => edit.at.block === at.block))
+    fixes.every((fix) => fix.isDeferred || fix.edits.every((edit) => edit.at.block === at.block))
   );
 }
 

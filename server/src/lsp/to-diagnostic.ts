@@ -55,6 +55,7 @@ function relatedOf(finding: Finding, context: DiagnosticContext): DiagnosticRela
 }
 
 function carriedFix(fix: Fix, { reading, language }: DiagnosticContext): object[] {
+  if (fix.isDeferred) return [];
   const lines = reading.lines;
   const isAlone = fix.edits.every((edit) => reading.analysis.lines.get(edit.at.block.path) === lines);
   if (fix.edits.length > editsCarriedMost || !isAlone) return [];

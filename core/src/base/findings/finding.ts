@@ -16,6 +16,8 @@ export interface Fix {
   /** Cannot change what the cluster does, or only in the way that the finding asks for: fix-all takes it. */
   readonly safe: boolean;
   readonly edits: readonly Edit[];
+  /** The edits are made when they are first read, so diagnostics do not carry them. */
+  readonly isDeferred?: true;
 }
 
 export interface Finding {

@@ -1,14 +1,17 @@
 /** Guesses where machines without labels are, from the stores in their subnet. */
 
 import type { Role } from '../../base/facts/roles';
+import type { Edit } from '../../base/findings/finding';
 import { setPath } from '../../base/text/edit';
+import { remembered } from '../../base/text/remembered';
 import { asMap, find } from '../../base/text/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { standings } from '../../input/cluster/location';
+import { type Standing, standings } from '../../input/cluster/location';
 import { setPlanKey } from '../../input/formats/plan/edit';
 import type { Plan } from '../../input/formats/plan/plan';
+import type { RuleContext } from '../context';
 import type { Fix } from '../rule';
-import { choiceFix } from '../say';
+import { deferredFix } from '../say';
 
 const placedRoles: readonly Role[] = ['pd', 'tidb', 'tiflash', 'tiproxy'];
 
@@ -16,9 +19,10 @@ const placedRoles: readonly Role[] = ['pd', 'tidb', 'tiflash', 'tiproxy'];
 export function zonesBySubnet(cluster: Cluster, level: string): ReadonlyMap<string, string | undefined> {
   const bySubnet = new Map<string | undefined, string | undefined>();
   const unknown = new Set<string>();
-  for (const [{ role, host, plannedPlaces }, standing] of standings(cluster)) {
+  for (const [instance, standing] of standings(cluster)) {
+    const { role, host } = instance;
     if (host === undefined) continue;
-    const zone = standing.value(level) ?? plannedPlaces?.find(({ key }) => key === level)?.value;
+    const zone = zoneOf(instance, standing, level);
     if (zone === undefined && placedRoles.includes(role)) unknown.add(host.value);
     const subnet = subnetOf(host.value);
     if (role !== 'tikv' || subnet === undefined) continue;
@@ -40,24 +44,38 @@ const title = {
 /** Writes the guesses into the plan, if they place one of `needed`. */
 export function subnetFix(
   cluster: Cluster,
-  plan: Plan | undefined,
+  context: RuleContext,
   level: string,
   needed: readonly Instance[],
 ): Fix[] {
-  const zones = zonesBySubnet(cluster, level);
-  if (needed.every(({ host }) => zones.get(host?.value ?? '') === undefined)) return [];
-  const guesses = [...zones].flatMap(([host, zone]) => (zone === undefined ? [] : [{ host, zone }]));
+  const subnets = new Set(needed.flatMap(({ host }) => subnetOf(host?.value ?? '') ?? []));
+  const isPlaced = [...subnets].some((subnet) => {
+    const stores = context.tikv.filter((store) => subnetOfInstance(store) === subnet);
+    const zones = new Set(stores.map((store) => zoneOf(store, context.standing(store), level)));
+    return zones.size === 1 && !zones.has(undefined);
+  });
+  return isPlaced ? [deferredFix(title, () => subnetEdits(cluster, context.plan, level))] : [];
+}
+
+const subnetOfInstance = remembered(({ host }: Instance) => subnetOf(host?.value ?? ''));
+
+function zoneOf({ plannedPlaces }: Instance, standing: Standing, level: string): string | undefined {
+  return standing.value(level) ?? plannedPlaces?.find(({ key }) => key === level)?.value;
+}
+
+function subnetEdits(cluster: Cluster, plan: Plan | undefined, level: string): readonly Edit[] {
+  const guesses = [...zonesBySubnet(cluster, level)].flatMap(([host, zone]) =>
+    zone === undefined ? [] : [{ host, zone }],
+  );
   const hosts = asMap(find(plan?.root, 'hosts')?.value);
   // Listed hosts come first: the last one's new labels and the new hosts are inserted at the same offset.
   guesses.sort((a, b) => Number(!find(hosts, a.host)) - Number(!find(hosts, b.host)));
-  const edits =
-    hosts === undefined || hosts.pairs.length === 0
-      ? setPlanKey(
-          cluster.path,
-          plan,
-          'hosts',
-          Object.fromEntries(guesses.map(({ host, zone }) => [host, { labels: { [level]: zone } }])),
-        )
-      : guesses.flatMap(({ host, zone }) => setPath(hosts, [host, 'labels', level], zone));
-  return edits.length === 0 ? [] : [choiceFix(title, {}, edits)];
+  return hosts === undefined || hosts.pairs.length === 0
+    ? setPlanKey(
+        cluster.path,
+        plan,
+        'hosts',
+        Object.fromEntries(guesses.map(({ host, zone }) => [host, { labels: { [level]: zone } }])),
+      )
+    : guesses.flatMap(({ host, zone }) => setPath(hosts, [host, 'labels', level], zone));
 }

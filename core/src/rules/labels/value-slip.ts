@@ -1,3 +1,5 @@
+import { groupBy } from '../../base/collections/maps';
+import { rememberedEach } from '../../base/text/remembered';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import { setValue } from '../label-edits';
@@ -50,13 +52,24 @@ Rules 匹配不到的主机。\n\n当一个值与两个以上同级位置都使�
     const { levels } = context.locations;
     for (const role of ['tikv', 'tiflash'] as const) {
       const stores = context.located(role);
-      for (const level of levels.keys()) {
-        const values = domainsOf(stores, level).map((domain) => valueIn(domain, level));
-        yield* checkLevel(values);
-      }
+      const places = placesOf(
+        stores,
+        '',
+        ({ instance, domainKeys }) => `${machineOf(instance)} ${domainKeys.at(-1)}`,
+      );
+      if (withoutSlips.has(places)) continue;
+      const found = levels.flatMap((_, level) => [
+        ...checkLevel(domainsOf(stores, level).map((domain) => valueIn(domain, level))),
+      ]);
+      if (found.length === 0) withoutSlips.add(places);
+      yield* found;
     }
   },
 };
+
+/** Most keystrokes change no address and no label. The list of places is then the same, and so is the verdict. */
+const placesOf = rememberedEach<Located, string>();
+const withoutSlips = new WeakSet<readonly string[]>();
 
 /** A value below its parent, without case, and the stores that have it. */
 interface Value {
@@ -154,14 +167,4 @@ function violation(value: Value, meant: Value): Violation | undefined {
       ),
     ],
   };
-}
-
-function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): Map<string, T[]> {
-  const groups = new Map<string, T[]>();
-  for (const item of items) {
-    const known = groups.get(keyOf(item));
-    if (known === undefined) groups.set(keyOf(item), [item]);
-    else known.push(item);
-  }
-  return groups;
 }

@@ -72,7 +72,7 @@ they are. On Kubernetes, the plan’s `sites` names the zones.',
         count: unknown.length,
         instances: listed(unknown.map(({ id }) => id)),
       },
-      fixes: subnetFix(cluster, context.plan, level.name, unknown),
+      fixes: subnetFix(cluster, context, level.name, unknown),
       related: relatedAll(
         unknown,
         ({ head }) => head,

@@ -1,5 +1,9 @@
 /** Evens out witnesses among stores. Source: tikv/pd pkg/schedule/schedulers/balance_witness.go. */
-import { regionDownFilter, regionPendingFilter } from '#core/engines/placement/filter/region-filter';
+import {
+  regionDownFilter,
+  regionPendingFilter,
+  regionRefusal,
+} from '#core/engines/placement/filter/region-filter';
 import { replacementFigures } from '#core/engines/placement/filter/rule-fit';
 import { specialUseFilter } from '#core/engines/placement/filter/simple';
 import { anySource, type StoreFilter, selectStores } from '#core/engines/placement/filter/store-filter';
@@ -11,7 +15,7 @@ import { isLeader, isLearner, peerOnStore, type Region } from '#core/engines/pla
 import type { Store } from '#core/engines/placement/model/store';
 import { orderScore, Worth } from '#core/engines/placement/schedulers/balance';
 import { CandidateStores } from '#core/engines/placement/schedulers/candidate-stores';
-import { regionsOn, type Scheduling, tiers } from '#core/engines/placement/schedulers/scheduling';
+import { type Scheduling, searchOn, tiers } from '#core/engines/placement/schedulers/scheduling';
 import type { Balance } from '#core/engines/placement/score/tolerance';
 import { createTransferWitness } from './builders';
 
@@ -38,9 +42,8 @@ export function balanceWitness(scheduling: Scheduling): readonly Operator[] {
 /** The witness and a voter of one Region change places. */
 function transferFrom(scheduling: Scheduling, source: Store): Operator | undefined {
   const { view } = scheduling;
-  const regions = regionsOn(scheduling, source.id, 'witness', regionFilters);
-  return scheduling.search(regions, scheduling.choose, (region) => {
-    if (view.isHot(region)) return [];
+  return searchOn(scheduling, source.id, 'witness', (region) => {
+    if (view.isHot(region) || regionRefusal(view, region, regionFilters) !== undefined) return [];
     const filters = [...storeFilters, ...witnessSafeguard(scheduling, region, source)];
     const targets = selectStores(view, voterStores(scheduling, region), filters, 'target', name);
     for (const tier of tiers(targets, (store) => orderScore(scheduling, balance, store), 'ascending')) {

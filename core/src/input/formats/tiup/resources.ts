@@ -1,6 +1,7 @@
 /** Hardware limits that a topology sets for an instance: `resource_control` and `raftstore.capacity`. */
 
 import type { MapNode } from '../../../base/text/node';
+import { remembered } from '../../../base/text/remembered';
 import { asScalar, find } from '../../../base/text/walk';
 import { parseCpuQuota, parseReadableSize, parseSystemdSize } from '../../../base/units/bytes';
 import type { Resources } from '../../cluster/cluster';
@@ -18,13 +19,16 @@ export function readResources(
     limitOf(own, key, parse, 'file') ?? limitOf(global, key, parse, 'global');
   const cpuCores = limit('cpu_quota', parseCpuQuota);
   const memoryBytes = limit('memory_limit', parseSystemdSize);
-  const diskBytes = capacity(config) ?? capacity(sharedConfig);
+  const diskBytes = capacity(config) ?? (sharedConfig && sharedCapacity(sharedConfig));
   return {
     ...(cpuCores === undefined ? {} : { cpuCores }),
     ...(memoryBytes === undefined ? {} : { memoryBytes }),
     ...(diskBytes === undefined ? {} : { diskBytes }),
   };
 }
+
+/** All stores ask for it. */
+const sharedCapacity = remembered((config: MapNode) => capacity(config));
 
 function limitOf(
   map: MapNode | undefined,
