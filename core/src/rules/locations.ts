@@ -4,9 +4,9 @@
  * (tikv/pd pkg/core/store.go, GetLabelValue and CompareLocation).
  */
 
+import { remembered, rememberedEach } from '../base/collections/remembered';
+import { rememberedGroups } from '../base/collections/remembered-groups';
 import type { Place } from '../base/text/node';
-import { remembered, rememberedEach } from '../base/text/remembered';
-import { rememberedGroups } from '../base/text/remembered-groups';
 import type { Cluster, Instance, Label } from '../input/cluster/cluster';
 
 /** One location label. */

@@ -1,7 +1,7 @@
 /** Settings that stand for all instances of a component, for rules on keys that the model does not carry. */
 
+import { remembered, rememberedEach } from '../base/collections/remembered';
 import type { MapNode, Place } from '../base/text/node';
-import { remembered, rememberedEach } from '../base/text/remembered';
 import { booleanOf } from '../base/text/scalar';
 import { asMap, asScalar, find } from '../base/text/walk';
 import type { Cluster, Role } from '../input/cluster/cluster';

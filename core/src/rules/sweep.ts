@@ -1,4 +1,4 @@
-import { rememberedEach } from '../base/text/remembered';
+import { rememberedEach } from '../base/collections/remembered';
 import type { Violation } from './rule';
 
 type Judge<Item> = (item: Item) => Iterable<Violation>;

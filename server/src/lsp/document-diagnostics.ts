@@ -1,6 +1,6 @@
 import type { Diagnostic } from 'vscode-languageserver';
+import { remembered } from '#core/base/collections/remembered';
 import type { Finding } from '#core/base/findings/finding';
-import { remembered } from '#core/base/text/remembered';
 import { carry } from './carry';
 import type { LastGood, OpenDocument, Reading } from './document';
 import { languageOf, type Session } from './session';

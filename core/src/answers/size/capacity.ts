@@ -1,8 +1,8 @@
 /** The disks at hand, and the data that they take. */
 
+import { remembered } from '../../base/collections/remembered';
 import { sizedRoles } from '../../base/facts/hardware';
 import type { Template } from '../../base/messages/message';
-import { remembered } from '../../base/text/remembered';
 import { exactly } from '../../base/units/quantity';
 import type { Derivation } from '../../engines/formula/derivation';
 import type { Sheet } from '../../engines/formula/sheet';

@@ -1,7 +1,7 @@
 /** How many nodes of each component a demand needs, by month and end of the ranges. */
 
 import { cached } from '../../base/collections/maps';
-import { remembered } from '../../base/text/remembered';
+import { remembered } from '../../base/collections/remembered';
 import { exactly, type Interval } from '../../base/units/quantity';
 import type { GivenValue } from '../../engines/formula/sheet';
 import { placedFleetOf } from '../../model/capacity/assumed-places';

@@ -1,6 +1,6 @@
 /** The size of an outage for the simulator, so that it and `survive` give one answer. */
 
-import { remembered } from '../../base/text/remembered';
+import { remembered } from '../../base/collections/remembered';
 import type { Description } from '../../model/description/describe';
 import { membersAmong } from '../../model/description/levels';
 import { withStores } from '../../model/description/with-stores';

@@ -1,5 +1,5 @@
+import { remembered } from '../../base/collections/remembered';
 import type { Role } from '../../base/facts/roles';
-import { remembered } from '../../base/text/remembered';
 import type { Cluster, Instance } from './cluster';
 
 /**

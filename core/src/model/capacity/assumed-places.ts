@@ -1,7 +1,7 @@
 /** Places for the machines whose failure domain no file gives. */
 
 import { groupBy } from '../../base/collections/maps';
-import { remembered } from '../../base/text/remembered';
+import { remembered } from '../../base/collections/remembered';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';

@@ -1,7 +1,7 @@
 /** Leaves out the labels that change no store's share, so that more machines are alike. */
 
 import { groupBy } from '../../base/collections/maps';
-import { remembered } from '../../base/text/remembered';
+import { remembered } from '../../base/collections/remembered';
 import { sum } from '../sizing/intervals';
 import type { CopyRule } from './copy-rules';
 import { type Fleet, type Group, type Labels, pathOf } from './fleet';

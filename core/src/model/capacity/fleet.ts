@@ -4,7 +4,7 @@
  */
 
 import { cached, groupBy } from '../../base/collections/maps';
-import { remembered } from '../../base/text/remembered';
+import { remembered } from '../../base/collections/remembered';
 import { isExclusiveLabel } from '../../engines/placement/label-constraint';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import { labelValueIn } from '../../engines/placement/store/label';

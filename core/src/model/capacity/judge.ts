@@ -1,7 +1,7 @@
 /** Whether a fleet has enough of everything for a demand: with all nodes up, and after each failure of the plan. */
 
 import { groupBy } from '../../base/collections/maps';
-import { remembered } from '../../base/text/remembered';
+import { remembered } from '../../base/collections/remembered';
 import type { Component } from '../results/size-result';
 import type { Demand, Outlook } from '../sizing/demand';
 import { sum } from '../sizing/intervals';

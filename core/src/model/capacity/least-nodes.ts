@@ -1,6 +1,6 @@
 /** The fewest nodes that make a cluster. */
 
-import { remembered } from '../../base/text/remembered';
+import { remembered } from '../../base/collections/remembered';
 import type { Component } from '../results/size-result';
 import { hasTiFlashTables, isDisaggregated, type Subject } from '../sizing/subject';
 

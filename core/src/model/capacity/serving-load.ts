@@ -1,7 +1,7 @@
 /** Today's load on the nodes that a given failure or operation leaves. */
 
 import { groupBy } from '../../base/collections/maps';
-import { remembered } from '../../base/text/remembered';
+import { remembered } from '../../base/collections/remembered';
 import { copyBytesOn, tiflashCopiesOf } from '../description/data';
 import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';

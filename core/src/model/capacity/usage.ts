@@ -1,7 +1,7 @@
 /** How much of each resource the busiest node uses. */
 
 import { groupBy } from '../../base/collections/maps';
-import { remembered } from '../../base/text/remembered';
+import { remembered } from '../../base/collections/remembered';
 import type { Resource } from '../results/resource';
 import type { Component } from '../results/size-result';
 import { roleOf } from '../sizing/components';

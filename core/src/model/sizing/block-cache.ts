@@ -1,7 +1,7 @@
 /** TiKV's block caches, and what several TiKV on one machine do to its memory. */
 
+import { remembered } from '../../base/collections/remembered';
 import type { MapNode } from '../../base/text/node';
-import { remembered } from '../../base/text/remembered';
 import { asMap, asScalar } from '../../base/text/walk';
 import { parseReadableSize } from '../../base/units/bytes';
 import type { Cluster, Instance } from '../../input/cluster/cluster';

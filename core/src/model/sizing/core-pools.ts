@@ -1,8 +1,8 @@
 /** The cores that a process may run on. */
 
 import { groupBy } from '../../base/collections/maps';
+import { remembered } from '../../base/collections/remembered';
 import type { YamlNode } from '../../base/text/node';
-import { remembered } from '../../base/text/remembered';
 import { asMap, asScalar, find } from '../../base/text/walk';
 import type { Instance } from '../../input/cluster/cluster';
 import { sum } from './intervals';

@@ -1,8 +1,8 @@
 /** What a workload asks of each component in total, by the formulas of a profile. `model/capacity` puts it on nodes. */
 
 import { cached } from '../../base/collections/maps';
+import { remembered } from '../../base/collections/remembered';
 import type { SizedRole } from '../../base/facts/hardware';
-import { remembered } from '../../base/text/remembered';
 import { exactly, type Interval } from '../../base/units/quantity';
 import type { Profile } from '../../engines/formula/catalogue';
 import { drawn, type Sampling, usualSampling } from '../../engines/formula/sampling';

@@ -1,7 +1,7 @@
 /** What RocksDB, Titan and Raft Engine make of the written bytes, by the settings of the cluster's TiKV. */
 
+import { remembered } from '../../base/collections/remembered';
 import { atLeast } from '../../base/facts/versions';
-import { remembered } from '../../base/text/remembered';
 import { booleanOf } from '../../base/text/scalar';
 import type { InstanceSettings } from '../../input/config/instance-settings';
 import { sum } from './intervals';

@@ -1,7 +1,7 @@
 /** The memory that each process may take. None of them knows of its neighbours on the machine. */
 
+import { remembered } from '../../base/collections/remembered';
 import { atLeast } from '../../base/facts/versions';
-import { remembered } from '../../base/text/remembered';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { type InstanceSettings, instanceSettings } from '../../input/config/instance-settings';
 import { machineCaches } from './block-cache';

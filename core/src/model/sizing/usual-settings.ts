@@ -1,7 +1,7 @@
 /** The settings that stand for all TiKV stores. */
 
 import { cached, groupBy } from '../../base/collections/maps';
-import { remembered } from '../../base/text/remembered';
+import { remembered } from '../../base/collections/remembered';
 import { asMap, entries } from '../../base/text/walk';
 import { type Cluster, type Instance, isTiKV } from '../../input/cluster/cluster';
 import { type InstanceSettings, instanceSettings } from '../../input/config/instance-settings';

@@ -1,5 +1,5 @@
+import { rememberedOver } from '../../base/collections/remembered';
 import type { ConfigComponent } from '../../base/facts/config/catalogue';
-import { rememberedOver } from '../../base/text/remembered';
 import { asMap } from '../../base/text/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import { sharedConfig } from '../../input/config/component-maps';

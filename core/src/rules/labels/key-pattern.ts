@@ -1,5 +1,5 @@
+import { rememberedEach } from '../../base/collections/remembered';
 import type { Place } from '../../base/text/node';
-import { rememberedEach } from '../../base/text/remembered';
 import { isTemplate } from '../../base/text/templates';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';

@@ -1,7 +1,7 @@
+import { rememberedEach } from '../../base/collections/remembered';
 import { message } from '../../base/messages/message';
 import { concat } from '../../base/text/concat';
 import type { MapNode, YamlNode } from '../../base/text/node';
-import { rememberedEach } from '../../base/text/remembered';
 import { flowText } from '../../base/text/render';
 import { resolve } from '../../base/text/walk';
 import type { Role } from '../../input/cluster/cluster';

@@ -1,9 +1,9 @@
 /** Guesses where machines without labels are, from the stores in their subnet. */
 
+import { remembered } from '../../base/collections/remembered';
 import type { Role } from '../../base/facts/roles';
 import type { Edit } from '../../base/findings/finding';
 import { setPath } from '../../base/text/edit';
-import { remembered } from '../../base/text/remembered';
 import { asMap, find } from '../../base/text/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { type Standing, standings } from '../../input/cluster/location';

@@ -1,5 +1,5 @@
+import { rememberedEach } from '../../base/collections/remembered';
 import type { Fix } from '../../base/findings/finding';
-import { rememberedEach } from '../../base/text/remembered';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { rankOf } from '../../input/cluster/level-names';
 import { pdAndTiDB } from '../example';

@@ -1,4 +1,4 @@
-import { rememberedEach } from '../../base/text/remembered';
+import { rememberedEach } from '../../base/collections/remembered';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
 import { pdAndTiDB } from '../example';

@@ -1,5 +1,5 @@
+import { rememberedEach } from '../../base/collections/remembered';
 import { concat } from '../../base/text/concat';
-import { rememberedEach } from '../../base/text/remembered';
 import { isTemplate } from '../../base/text/templates';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';

@@ -1,5 +1,5 @@
 import { groupBy } from '../../base/collections/maps';
-import { rememberedEach } from '../../base/text/remembered';
+import { rememberedEach } from '../../base/collections/remembered';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import { setValue } from '../label-edits';

@@ -3,9 +3,9 @@
 import { judgingObjectives, type ObjectiveJudgement } from '../../answers/objectives/objectives';
 import { usualHorizon } from '../../answers/size/count-nodes';
 import { groupBy } from '../../base/collections/maps';
+import { remembered } from '../../base/collections/remembered';
 import { toEnd } from '../../base/steps/steps';
 import type { Place } from '../../base/text/node';
-import { remembered } from '../../base/text/remembered';
 import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { judgedObjectives } from '../../input/formats/plan/judged-objectives';

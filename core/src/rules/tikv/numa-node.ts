@@ -1,5 +1,5 @@
+import { rememberedEach, rememberedOver } from '../../base/collections/remembered';
 import type { ScalarNode } from '../../base/text/node';
-import { rememberedEach, rememberedOver } from '../../base/text/remembered';
 import { asMap } from '../../base/text/walk';
 import type { Instance } from '../../input/cluster/cluster';
 import type { Rule, Violation } from '../rule';

@@ -1,4 +1,4 @@
-import { rememberedEach } from '../../base/text/remembered';
+import { rememberedEach } from '../../base/collections/remembered';
 import type { EffectiveInstance } from '../../input/formats/tiup/effective';
 import type { Fix, Rule, Violation } from '../rule';
 import { choiceFix, related } from '../say';

@@ -1,5 +1,5 @@
+import { rememberedEach } from '../../base/collections/remembered';
 import { isBlank } from '../../base/text/blanks';
-import { rememberedEach } from '../../base/text/remembered';
 import type { Instance } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';

@@ -1,6 +1,6 @@
 /** Directories by their first step: `/data1`. Who uses several on a machine has several disks, mostly. */
 
-import { remembered } from '../../base/text/remembered';
+import { remembered } from '../../base/collections/remembered';
 import { absDir, below } from '../../input/formats/tiup/dirs';
 import { type EffectiveInstance, machinesOf, textOf } from '../../input/formats/tiup/effective';
 

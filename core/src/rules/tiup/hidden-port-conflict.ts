@@ -1,5 +1,5 @@
+import { rememberedEach } from '../../base/collections/remembered';
 import { atLeast } from '../../base/facts/versions';
-import { rememberedEach } from '../../base/text/remembered';
 import type { Cluster } from '../../input/cluster/cluster';
 import {
   type EffectiveInstance,

@@ -1,9 +1,9 @@
+import { remembered } from '../../base/collections/remembered';
 import type { Finding } from '../../base/findings/finding';
 import { encodingFinding, syntaxFindings } from '../../base/findings/syntax';
 import type { Language } from '../../base/messages/message';
 import { LineIndex } from '../../base/text/lines';
 import { absolute } from '../../base/text/place';
-import { remembered } from '../../base/text/remembered';
 import type { Cluster } from '../../input/cluster/cluster';
 import { filesOf, holdsClusters } from '../../input/cluster/described-in';
 import { catalogue } from '../../rules/catalogue';

@@ -1,6 +1,7 @@
 /** What the instances of a section write in their fields: counted once, for all that depends on it. */
+
+import { rememberedOver } from '../../base/collections/remembered';
 import type { ServerSection } from '../../base/facts/tiup/field';
-import { rememberedOver } from '../../base/text/remembered';
 import { asScalar, entries } from '../../base/text/walk';
 import { type EffectiveInstance, numberOf } from '../../input/formats/tiup/effective';
 import { type Scene, sectionPeers } from './scene';

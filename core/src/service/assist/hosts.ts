@@ -1,8 +1,8 @@
 /** Machines for a new instance. */
 
+import { rememberedOver } from '../../base/collections/remembered';
 import type { ServerSection } from '../../base/facts/tiup/field';
 import { sortedNaturally } from '../../base/text/natural';
-import { rememberedOver } from '../../base/text/remembered';
 import type { Instance } from '../../input/cluster/cluster';
 import type { Offer } from './offer';
 import { say } from './said';

@@ -1,8 +1,8 @@
 /** Values for the labels of a new instance, read from its neighbours once for several machines. */
 
+import { rememberedOver } from '../../base/collections/remembered';
 import type { ServerSection } from '../../base/facts/tiup/field';
 import { following, sortedNaturally } from '../../base/text/natural';
-import { rememberedOver } from '../../base/text/remembered';
 import type { Instance } from '../../input/cluster/cluster';
 import { peers, type Scene } from './scene';
 

@@ -1,7 +1,7 @@
 /** Labels as the stores around have them. */
 
+import { rememberedOver } from '../../base/collections/remembered';
 import { compareNatural } from '../../base/text/natural';
-import { rememberedOver } from '../../base/text/remembered';
 import { type Instance, isTiKV, type Label } from '../../input/cluster/cluster';
 import type { Offer } from './offer';
 import { say } from './said';

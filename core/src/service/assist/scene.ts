@@ -1,9 +1,9 @@
+import { rememberedOver } from '../../base/collections/remembered';
 import type { ServerSection } from '../../base/facts/tiup/field';
 import type { Language } from '../../base/messages/message';
 import type { FoundCursor } from '../../base/text/cursor/cursor';
 import type { Place } from '../../base/text/node';
 import { absolute } from '../../base/text/place';
-import { rememberedOver } from '../../base/text/remembered';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import { type EffectiveInstance, hostOf, type Values } from '../../input/formats/tiup/effective';

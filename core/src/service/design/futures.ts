@@ -3,8 +3,8 @@
 import { countersOf } from '../../answers/size/count-nodes';
 import { fewest } from '../../base/collections/fewest';
 import { groupBy } from '../../base/collections/maps';
+import { remembered } from '../../base/collections/remembered';
 import type { Steps } from '../../base/steps/steps';
-import { remembered } from '../../base/text/remembered';
 import { placedFleetOf } from '../../model/capacity/assumed-places';
 import { nodeCount } from '../../model/capacity/fleet';
 import { judgeCapacity, needsNodes, type Shortfall } from '../../model/capacity/judge';

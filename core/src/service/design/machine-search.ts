@@ -2,9 +2,9 @@
 
 import { countersOf, usualHorizon } from '../../answers/size/count-nodes';
 import { cached } from '../../base/collections/maps';
+import { remembered } from '../../base/collections/remembered';
 import { type Message, message, type Template } from '../../base/messages/message';
 import type { Steps } from '../../base/steps/steps';
-import { remembered } from '../../base/text/remembered';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 import { placedFleetOf } from '../../model/capacity/assumed-places';
 import { judgeCapacity, needsNodes } from '../../model/capacity/judge';

@@ -1,10 +1,10 @@
 /** Pasted output in place of a topology: it is imported in memory, and the answer names the files that were given. */
 
+import { remembered } from '../../base/collections/remembered';
 import { type Language, message, render, type Template } from '../../base/messages/message';
 import type { OnStep } from '../../base/steps/steps';
 import { parseFile } from '../../base/text/parse';
 import { absolute } from '../../base/text/place';
-import { remembered } from '../../base/text/remembered';
 import { asMap } from '../../base/text/walk';
 import { holdsClusters } from '../../input/cluster/described-in';
 import { kindByName } from '../../input/formats/pd/kind';

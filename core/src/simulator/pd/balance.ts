@@ -1,6 +1,6 @@
 /** PD's balance-region and balance-leader, while there is something to even out. */
 
-import { remembered } from '../../base/text/remembered';
+import { remembered } from '../../base/collections/remembered';
 import type { Choose } from '../../engines/placement/choice';
 import { type ClusterView, revisedView } from '../../engines/placement/model/cluster-view';
 import type { Config } from '../../engines/placement/model/config';

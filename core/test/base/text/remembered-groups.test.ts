@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { rememberedGroups } from '#core/base/text/remembered-groups';
+import { rememberedGroups } from '#core/base/collections/remembered-groups';
 
 describe('remembered groups', () => {
   it('equal a fresh grouping after any edits, and earlier results do not change', () => {

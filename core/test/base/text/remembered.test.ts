@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { rememberedEach, rememberedOver } from '#core/base/text/remembered';
+import { rememberedEach, rememberedOver } from '#core/base/collections/remembered';
 
 describe('what is remembered of a list', () => {
   const [a, b, c] = [{ n: 1 }, { n: 2 }, { n: 3 }] as const;

@@ -1,6 +1,6 @@
+import { remembered } from '#core/base/collections/remembered';
 import { sanitizeLine } from '#core/base/messages/sanitize';
 import type { Range } from '#core/base/text/lines';
-import { remembered } from '#core/base/text/remembered';
 import { withoutSecrets } from '#core/model/results/secrets';
 import { padStart, width } from '#core/model/results/width';
 

@@ -1,5 +1,6 @@
 /** Fields of a TiUP topology that differ, with TiUP's defaults filled in: directories, ports, limits. */
 
+import { remembered } from '../../../base/collections/remembered';
 import type { Field } from '../../../base/facts/tiup/field';
 import {
   componentSources,
@@ -10,7 +11,6 @@ import {
 import { atLeast } from '../../../base/facts/versions';
 import { flowText } from '../../../base/text/flow';
 import type { MapNode, Place } from '../../../base/text/node';
-import { remembered } from '../../../base/text/remembered';
 import { asMap, find } from '../../../base/text/walk';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import type { EffectiveInstance, Values } from '../../../input/formats/tiup/effective';

@@ -1,10 +1,11 @@
 /** Configuration as a map, of which TiDB Operator v1 keeps old fields only. */
+
+import { remembered } from '../../../base/collections/remembered';
 import type { ConfigComponent } from '../../../base/facts/config/catalogue';
 import { type ConfigFields, configFieldsOf } from '../../../base/facts/operator/config-fields';
 import type { Finding } from '../../../base/findings/finding';
 import { message, type Template } from '../../../base/messages/message';
 import type { MapNode, Pair, YamlNode } from '../../../base/text/node';
-import { remembered } from '../../../base/text/remembered';
 import { asMap, entries, find, resolve } from '../../../base/text/walk';
 import { configTree } from './config';
 import { edit } from './problem';

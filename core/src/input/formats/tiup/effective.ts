@@ -2,6 +2,8 @@
  * The values in force: what a topology says, with TiUP's defaults and derived names and directories filled in,
  * as `Specification.UnmarshalYAML` leaves it. Free maps (`config`) stay in the tree and are read where wanted.
  */
+
+import { remembered, rememberedEach } from '../../../base/collections/remembered';
 import type { Derivation, Field, ServerSection } from '../../../base/facts/tiup/field';
 import {
   componentSources,
@@ -10,7 +12,6 @@ import {
   monitored as monitoredSection,
 } from '../../../base/facts/tiup/map-sections';
 import type { MapNode, Place, YamlNode } from '../../../base/text/node';
-import { remembered, rememberedEach } from '../../../base/text/remembered';
 import { asMap, asScalar, entries, find } from '../../../base/text/walk';
 import { decodeBool, isNull, meantInt } from './decode';
 import { joinDirs } from './dirs';

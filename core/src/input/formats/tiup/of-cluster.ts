@@ -1,7 +1,7 @@
 /** The values in force of a cluster of the model; a scale-out's are those of the cluster as it will be. */
 
+import { remembered, rememberedEach } from '../../../base/collections/remembered';
 import { serverSections } from '../../../base/facts/tiup/topology';
-import { remembered, rememberedEach } from '../../../base/text/remembered';
 import { asMap } from '../../../base/text/walk';
 import type { Cluster, Instance } from '../../cluster/cluster';
 import { type EffectiveTopology, effectiveTopology, type Item } from './effective';

@@ -1,7 +1,7 @@
 /** Hardware limits that a topology sets for an instance: `resource_control` and `raftstore.capacity`. */
 
+import { remembered } from '../../../base/collections/remembered';
 import type { MapNode } from '../../../base/text/node';
-import { remembered } from '../../../base/text/remembered';
 import { asScalar, find } from '../../../base/text/walk';
 import { parseCpuQuota, parseReadableSize, parseSystemdSize } from '../../../base/units/bytes';
 import type { Resources } from '../../cluster/cluster';

@@ -1,9 +1,9 @@
 /** A TiUP topology as a cluster of the model. */
 
+import { remembered, rememberedEach } from '../../../base/collections/remembered';
 import type { ServerSection } from '../../../base/facts/tiup/field';
 import { concat } from '../../../base/text/concat';
 import type { MapNode, ParsedFile, Place } from '../../../base/text/node';
-import { remembered, rememberedEach } from '../../../base/text/remembered';
 import { asMap, asScalar, find } from '../../../base/text/walk';
 import type { Cluster, Instance, Section } from '../../cluster/cluster';
 import { fromFile, type Sourced } from '../../cluster/source';

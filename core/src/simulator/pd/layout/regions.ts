@@ -1,6 +1,6 @@
 /** The Regions of a cluster one by one, as PD's engine takes them: those of a dump, else a sample of each class of data. */
 
-import { remembered } from '../../../base/text/remembered';
+import { remembered } from '../../../base/collections/remembered';
 import type { Peer, Region } from '../../../engines/placement/model/region';
 import type { Store } from '../../../engines/placement/model/store';
 import { noPlace } from '../../../engines/placement/settle/rows';

@@ -1,6 +1,6 @@
 /** Which stores load may be taken from, and which it may be brought to. Source: hot_region_solver.go, filterSrcStores and pickDstStores. */
 
-import { remembered } from '../../../../base/text/remembered';
+import { remembered } from '../../../../base/collections/remembered';
 import { leaderSafeguard, placementSafeguard } from '../../filter/rule-fit';
 import { excludedFilter, hotTargetFilter, specialUseFilter } from '../../filter/simple';
 import { passes, type StoreFilter } from '../../filter/store-filter';

@@ -1,5 +1,5 @@
 /** Which of two solutions is better. Source: tikv/pd hot_region_rank_v2.go, betterThan, and hot_region_solver.go. */
-import { remembered } from '../../../../base/text/remembered';
+import { remembered } from '../../../../base/collections/remembered';
 import { type Dimension, type Loads, mapLoads } from './dimension';
 import type { LoadDetail, StoreLoad } from './load';
 import type { Problem } from './problem';

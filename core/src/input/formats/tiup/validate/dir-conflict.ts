@@ -1,5 +1,5 @@
 /** Two instances of a host share a data or deploy directory, or one uses the same for both. */
-import { remembered, rememberedEach } from '../../../../base/text/remembered';
+import { remembered, rememberedEach } from '../../../../base/collections/remembered';
 import { comparable, type EffectiveInstance, hostOf, idOf, placeOf, textOf } from '../effective';
 import { tiflashDataDir } from '../tiflash-dirs';
 import type { Refusal, Validator } from './refusal';

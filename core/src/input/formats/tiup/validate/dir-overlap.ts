@@ -1,6 +1,7 @@
 /** Data and log directories of a machine do not lie in one another. Deploy directories may hold them. */
+
+import { remembered, rememberedEach } from '../../../../base/collections/remembered';
 import type { Place } from '../../../../base/text/node';
-import { remembered, rememberedEach } from '../../../../base/text/remembered';
 import { asMap, find } from '../../../../base/text/walk';
 import { absDir, below, cleanDir, withParents } from '../dirs';
 import {

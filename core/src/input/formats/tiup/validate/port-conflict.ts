@@ -1,9 +1,10 @@
 /** Two processes on one address want one port, defaults included; addresses are compared as text. */
+
+import { rememberedEach } from '../../../../base/collections/remembered';
 import { monitored } from '../../../../base/facts/tiup/map-sections';
 import type { Fix } from '../../../../base/findings/finding';
 import { message } from '../../../../base/messages/message';
 import type { Place } from '../../../../base/text/node';
-import { rememberedEach } from '../../../../base/text/remembered';
 import { asMap, find } from '../../../../base/text/walk';
 import type { Label } from '../../../cluster/label';
 import { rankOf } from '../../../cluster/level-names';

@@ -1,6 +1,7 @@
 /** Files that TiUP takes from the control machine are named by absolute paths. */
+
+import { rememberedEach } from '../../../../base/collections/remembered';
 import { concat } from '../../../../base/text/concat';
-import { rememberedEach } from '../../../../base/text/remembered';
 import { type EffectiveInstance, placeOf, textOf } from '../effective';
 import type { Refusal, Validator } from './refusal';
 
