@@ -1,10 +1,19 @@
-// Builds every bundle of Regionwise into dist/. `--production` minifies, `--meta` writes sizes beside.
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+// node esbuild.mjs [TOOL…] [--production] [--out FOLDER] [--meta]
+// Builds what Regionwise ships into dist/, or the named tools. It builds only what a change has outdated.
+// `--production` minifies, and `--meta` writes the sizes of the bundles beside them.
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import { build } from 'esbuild';
+import { isFresh, noteBuilt } from './tools/build/freshness.mjs';
 import { buildReportScript } from './tools/build/report-script.mjs';
 
-const production = process.argv.includes('--production');
+const { values: flags, positionals: names } = parseArgs({
+  options: { production: { type: 'boolean' }, out: { type: 'string' }, meta: { type: 'boolean' } },
+  allowPositionals: true,
+});
+const { production = false, out: folder = 'dist' } = flags;
 const { version } = JSON.parse(readFileSync(new URL('package.json', import.meta.url), 'utf8'));
 
 const shared = {
@@ -12,15 +21,11 @@ const shared = {
   charset: 'utf8',
   legalComments: 'none',
   logLevel: 'warning',
-  metafile: process.argv.includes('--meta'),
+  metafile: true,
   minify: production,
   sourcemap: production ? false : 'linked',
   sourcesContent: false,
   target: 'es2022',
-  define: {
-    REGIONWISE_VERSION: JSON.stringify(version),
-    REGIONWISE_REPORT_SCRIPT: JSON.stringify(await buildReportScript()),
-  },
   supported: {
     // V8 checks a regex literal when it loads the file, even if it never runs. The emoji set of `string-width` is slow to check.
     'regexp-set-notation': false,
@@ -41,52 +46,71 @@ const both = {
   alias: { yaml: './node_modules/yaml/browser/index.js' },
 };
 
-// The extension writes this script into the page of the report.
-const bridge = await build({
-  ...browser,
-  entryPoints: ['extension/webview/bridge.ts'],
-  format: 'iife',
-  sourcemap: false,
-  write: false,
-});
-const extension = {
-  ...both,
-  define: { ...both.define, REGIONWISE_BRIDGE: JSON.stringify(bridge.outputFiles[0].text) },
-};
-
-/** One row a bundle: where it starts, where it goes, for what it runs. */
-const bundles = [
-  { entry: 'extension/src/main.ts', out: 'dist/extension.js', options: extension },
-  { entry: 'server/src/lsp/main.ts', out: 'dist/server.js', options: { ...both, charset: 'ascii' } },
-  { entry: 'server/src/cli/main.ts', out: 'dist/cli.cjs', options: { ...node, charset: 'ascii' } },
+/** One row a bundle: its file, its entry, and where it runs. */
+const shipped = [
+  { file: 'extension.js', entry: 'extension/src/main.ts', options: both },
+  { file: 'server.js', entry: 'server/src/lsp/main.ts', options: { ...both, charset: 'ascii' } },
+  { file: 'cli.cjs', entry: 'server/src/cli/main.ts', options: { ...node, charset: 'ascii' } },
   // The library. With this build of `yaml` it needs no module of Node.
-  { entry: 'core/src/index.ts', out: 'dist/index.js', options: { ...node, alias: both.alias } },
-  { entry: 'tools/conformance/main.ts', out: 'dist/conformance.cjs', options: node },
-  {
-    entry: 'tools/bench/main.ts',
-    out: 'dist/bench.cjs',
-    options: { ...node, external: ['playwright-core'] },
-  },
-  { entry: 'tools/fuzz/main.ts', out: 'dist/fuzz.cjs', options: node },
-  { entry: 'tools/swarm/main.ts', out: 'dist/swarm.cjs', options: { ...node, external: ['esbuild'] } },
+  { file: 'index.js', entry: 'core/src/index.ts', options: { ...node, alias: both.alias } },
 ];
+const tools = names.map((name) => ({
+  file: `${name}.cjs`,
+  entry: `tools/${name}/main.ts`,
+  options: { ...node, external: ['esbuild', 'playwright-core'] },
+}));
 
-rmSync('dist', { recursive: true, force: true });
-mkdirSync('dist', { recursive: true });
-// The extension's package goes there, and its maker makes no folder.
-if (production) mkdirSync('out', { recursive: true });
-const results = await Promise.all(
-  bundles.map(({ entry, out, options }) => build({ ...options, entryPoints: [entry], outfile: out })),
+const variant = production ? 'production' : 'development';
+const outdated = (tools.length > 0 ? tools : shipped).filter(
+  ({ file }) => flags.meta || !isFresh(join(folder, file), variant),
 );
-// V8 keeps a source in memory, at two bytes a character unless all fit in one. esbuild does not escape regexes,
-// comments and tagged templates. An escape means the same there, except in `String.raw`, which we use for regexes only.
-for (const { out } of bundles.filter(({ options }) => options.charset === 'ascii')) {
-  const escaped = (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
-  writeFileSync(out, readFileSync(out, 'utf8').replace(/[\u0080-\uffff]/g, escaped));
+if (outdated.length > 0) await buildAll(outdated);
+
+async function buildAll(bundles) {
+  const startMs = Date.now();
+  const scripts = {
+    REGIONWISE_REPORT_SCRIPT: await buildReportScript(),
+    REGIONWISE_BRIDGE: await buildBridge(),
+  };
+  const values = { REGIONWISE_VERSION: { text: version, inputs: [] }, ...scripts };
+  const define = Object.fromEntries(
+    Object.entries(values).map(([name, { text }]) => [name, JSON.stringify(text)]),
+  );
+  const inlined = Object.values(scripts).flatMap(({ inputs }) => inputs);
+  mkdirSync(folder, { recursive: true });
+  // The bundles are CommonJS whatever the name of the file.
+  writeFileSync(join(folder, 'package.json'), '{ "type": "commonjs" }\n');
+  const outputs = await Promise.all(
+    bundles.map(async ({ file, entry, options }) => {
+      const outfile = join(folder, file);
+      const { metafile } = await build({ ...options, define, entryPoints: [entry], outfile });
+      if (options.charset === 'ascii') escapeUnicode(outfile);
+      noteBuilt(outfile, variant, [...Object.keys(metafile.inputs), ...inlined], startMs);
+      return metafile.outputs;
+    }),
+  );
+  if (flags.meta)
+    writeFileSync(join(folder, 'meta.json'), JSON.stringify(Object.assign({}, ...outputs), undefined, 2));
 }
-// The bundles are CommonJS whatever the name of the file.
-writeFileSync('dist/package.json', '{ "type": "commonjs" }\n');
-if (process.argv.includes('--meta')) {
-  const sizes = Object.assign({}, ...results.map((result) => result.metafile.outputs));
-  writeFileSync('dist/meta.json', JSON.stringify(sizes, undefined, 2));
+
+/** The extension writes this script into the page of the report. */
+async function buildBridge() {
+  const entryPoints = ['extension/webview/bridge.ts'];
+  const { outputFiles, metafile } = await build({
+    ...browser,
+    entryPoints,
+    format: 'iife',
+    sourcemap: false,
+    write: false,
+  });
+  return { text: outputFiles[0].text, inputs: Object.keys(metafile.inputs) };
+}
+
+/**
+ * V8 keeps a source in memory, at two bytes a character unless all fit in one. esbuild does not escape regexes,
+ * comments and tagged templates. An escape means the same there, except in `String.raw`, which we use for regexes only.
+ */
+function escapeUnicode(path) {
+  const escaped = (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  writeFileSync(path, readFileSync(path, 'utf8').replace(/[\u0080-\uffff]/g, escaped));
 }

@@ -3,7 +3,7 @@
 // Where npm installs it from a repository, it first installs what the build needs. With `--global`, as pre-commit does it too,
 // npm passes that flag on: it then leaves out these packages, and links its temporary folder as the global package.
 import { execFileSync } from 'node:child_process';
-import { existsSync, lstatSync, mkdirSync, unlinkSync } from 'node:fs';
+import { lstatSync, mkdirSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildLibraryTypes } from './build/library-types.mjs';
 
@@ -28,10 +28,6 @@ if (isPreparedByNpm && env.npm_config_global === 'true') {
   }
 }
 
-// `npx regionwise` in the checkout comes here too. It must not take the bundles away from whoever is running them.
-const isBuilt = env.npm_command === 'exec' && existsSync('dist/package.json');
-if (!isBuilt) {
-  await import('../esbuild.mjs');
-  // Only the package needs them, so the ordinary build does not wait for them.
-  buildLibraryTypes();
-}
+execFileSync(execPath, ['esbuild.mjs'], { stdio: 'inherit' });
+// Only the package needs them, so neither the ordinary build nor `npx regionwise` in the checkout waits for them.
+if (env.npm_command !== 'exec' && env.npm_command !== 'ci') buildLibraryTypes();

@@ -7,6 +7,7 @@ const tsc = (...args) =>
 
 /** Writes the declarations of the library to dist/types: those of `index.ts` and of the files that they import. */
 export function buildLibraryTypes() {
+  rmSync('dist/types', { recursive: true, force: true });
   const scratch = mkdtempSync(join('dist', 'declarations-'));
   try {
     const emit = ['--noEmit', 'false', '--noCheck', '--declaration', '--emitDeclarationOnly'];

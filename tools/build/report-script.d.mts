@@ -1,1 +1,1 @@
-export function buildReportScript(): Promise<string>;
+export function buildReportScript(): Promise<{ readonly text: string; readonly inputs: readonly string[] }>;

@@ -24,7 +24,7 @@ export async function buildPlayground(): Promise<string> {
   ]);
   const icon = Buffer.from(read('extension/icons/regionwise.svg')).toString('base64');
   const parts: Readonly<Record<string, string>> = {
-    policy: policy([script, frame, await buildReportScript()]),
+    policy: policy([script, frame, (await buildReportScript()).text]),
     icon: `data:image/svg+xml;base64,${icon}`,
     style: style.code,
     server: await pack(server.code),

@@ -117,7 +117,7 @@ function playedInBrowser(page: Page, text: string, fail: string): Promise<{ sent
 
 async function main(): Promise<void> {
   // Reports are rendered from source here, where no bundler defines their script.
-  Object.assign(globalThis, { REGIONWISE_REPORT_SCRIPT: await buildReportScript() });
+  Object.assign(globalThis, { REGIONWISE_REPORT_SCRIPT: (await buildReportScript()).text });
   const site = await serveBundles();
   const browser = await launchChromium();
   try {

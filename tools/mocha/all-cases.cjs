@@ -1,2 +1,0 @@
-// Makes properties draw all their cases. A script of package.json cannot set a variable in every shell.
-process.env.PROPERTY_FACTOR ??= '1';
