@@ -4,12 +4,15 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
@@ -22,21 +25,23 @@ jobs:
         with:
           node-version: 20
           cache: npm
-      - run: npm ci
-      - run: npm test
+      - run: .ci/run quick
       - name: Try the action on a sample
         uses: ./
         with:
           paths: samples/three-zones
 
   full:
-    needs: quick
+    strategy:
+      fail-fast: false
+      matrix:
+        group: [engines, programs]
     runs-on: ubuntu-latest
     # tools/ci/setup-editor.sh installs Debian's packages. Ubuntu has Chromium only as a snap.
     container:
       image: node:20-bookworm
       options: --init
-    timeout-minutes: 45
+    timeout-minutes: 30
     env:
       REGIONWISE_E2E_CACHE: /tmp/regionwise-e2e
     steps:
@@ -44,16 +49,32 @@ jobs:
       - name: Let git read the checkout as the container's user
         run: chown -R "$(id -u)" .
       - uses: actions/cache@v4
+        if: matrix.group == 'programs'
         with:
           path: ${{ env.REGIONWISE_E2E_CACHE }}
           key: editor-${{ hashFiles('tools/ci/setup-editor.sh') }}
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.group }}
       - uses: actions/upload-artifact@v4
         if: ${{ !cancelled() }}
         with:
-          name: packages-and-screenshots
+          name: ${{ matrix.group }}
           path: |
             out/*.vsix
             out/*.tgz
-            out/*.log
+            out/ci/*.log
             out/screenshots
+
+  deep:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20
+          cache: npm
+      - run: .ci/run --deep
+        env:
+          # Every night draws other cases.
+          SEED: ${{ github.run_number }}

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the package in an empty folder, then uses its command, its language server and its library.
+# Installs the package in an empty folder, then runs every command through its bin, and uses its library.
 # Usage: tools/ci/check-package.sh WHAT, where WHAT is a file from `npm pack` or the address of a repository.
 set -euo pipefail
 trap 'echo "check-package.sh: line $LINENO failed: $BASH_COMMAND" >&2' ERR
@@ -18,16 +18,7 @@ files=$(cd lib/node_modules/regionwise && find . -type f ! -path './dist/types/*
 test "$files" = "$expected" || { echo "the package has other files: $files"; exit 1; }
 du -sh lib/node_modules/regionwise
 
-cp -r "$root/samples/six-stores" cluster
-bin/regionwise survive cluster >survive.txt
-head -n 2 survive.txt
-bin/regionwise check cluster --fail-on never >check.txt
-
-initialize='{"jsonrpc":"2.0","id":1,"method":"initialize","params":{"processId":null,"rootUri":null,"capabilities":{}}}'
-# The server ends with its client, and with code 1 because nobody shut it down.
-{ printf 'Content-Length: %d\r\n\r\n%s' "${#initialize}" "$initialize" && sleep 5; } |
-  bin/regionwise lsp --stdio >lsp.txt || true
-grep -q codeLensProvider lsp.txt
+(cd "$root" && REGIONWISE_BIN="$folder/bin/regionwise" node tools/mocha/main.mjs server/test/cli/every-command.test.ts)
 
 # To Node and TypeScript, lib is a project with this one package installed.
 cd lib

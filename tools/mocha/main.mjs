@@ -1,6 +1,6 @@
-// node tools/mocha/main.mjs [--all] [--times] [PATH…]
+// node tools/mocha/main.mjs [--slow | --all] [--times] [PATH…]
 // Runs tests from one bundle: loading the core module by module costs seconds in every process, and slows the engines.
-// Without paths it runs the quick tests, and with `--all` the slow ones too. `--times` lists the slowest files.
+// It runs the quick tests, with `--slow` the slow ones, and with `--all` both. `--times` lists the slowest files.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -10,7 +10,7 @@ import { build } from 'esbuild';
 const roots = ['core/test', 'server/test', 'extension/test/unit', 'tools'];
 
 const { values: flags, positionals: paths } = parseArgs({
-  options: { all: { type: 'boolean' }, times: { type: 'boolean' } },
+  options: { slow: { type: 'boolean' }, all: { type: 'boolean' }, times: { type: 'boolean' } },
   allowPositionals: true,
 });
 
@@ -18,7 +18,7 @@ const isSlow = (file) => file.endsWith('.slow.test.ts');
 const testsIn = (folder) =>
   readdirSync(folder, { recursive: true })
     .map((file) => `${folder}/${file.replaceAll('\\', '/')}`)
-    .filter((file) => file.endsWith('.test.ts') && (flags.all || !isSlow(file)))
+    .filter((file) => file.endsWith('.test.ts') && (flags.all || isSlow(file) === (flags.slow === true)))
     .sort();
 // The slow files go first, so that no core waits for one of them at the end.
 const files = (paths.length > 0 ? paths : roots)
@@ -29,7 +29,11 @@ mkdirSync('out', { recursive: true });
 const folder = resolve(mkdtempSync('out/tests-'));
 try {
   await bundle(join(folder, 'tests.cjs'));
-  const env = { ...(flags.all && { PROPERTY_FACTOR: '1' }), ...process.env, TESTS_FOLDER: folder };
+  const env = {
+    ...((flags.all || flags.slow) && { PROPERTY_FACTOR: '1' }),
+    ...process.env,
+    TESTS_FOLDER: folder,
+  };
   const args = ['node_modules/mocha/bin/mocha.js', '--reporter', 'dot', ...files];
   process.exitCode = spawnSync(process.execPath, args, { env, stdio: 'inherit' }).status ?? 1;
   if (flags.times) printTimes(join(folder, 'times'));

@@ -27,17 +27,16 @@ const patienceMs = 120_000;
 /** The ids of `nobody`, whom root may be. */
 const nobody = 65534;
 
-const bundles = new Map<string, string>();
+/** The `bin` of an installed package. With it, every command runs through that, in a process of its own. */
+const installed = process.env.REGIONWISE_BIN;
 
-/** The command as one bundle, built once for all tests of a run, away from `dist`. */
-function built(entry: string): string {
-  const known = bundles.get(entry);
-  if (known !== undefined) return known;
+/** The thread that runs commands, as one bundle. */
+function builtThread(): string {
   const folder = mkdtempSync(join(tmpdir(), 'regionwise-cli-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
-  const outfile = join(folder, 'cli.cjs');
+  const outfile = join(folder, 'thread.cjs');
   buildSync({
-    entryPoints: [entry],
+    entryPoints: ['server/test/cli/command-thread.ts'],
     outfile,
     bundle: true,
     platform: 'node',
@@ -47,11 +46,10 @@ function built(entry: string): string {
     define: { REGIONWISE_VERSION: '"1.2.3"' },
     logLevel: 'error',
   });
-  bundles.set(entry, outfile);
   return outfile;
 }
 
-let command: string | undefined;
+let command = installed;
 
 /** A copy of the command as it ships, in a folder that any user may be given. */
 export function builtCommand(): string {
@@ -59,7 +57,8 @@ export function builtCommand(): string {
   const folder = mkdtempSync(join(tmpdir(), 'regionwise-cli-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
   chmodSync(folder, 0o755);
-  for (const path of ['server/bin', 'dist/cli.cjs']) cpSync(path, join(folder, path), { recursive: true });
+  for (const path of ['server/bin', 'dist/cli.cjs', 'dist/server.js', 'dist/package.json'])
+    cpSync(path, join(folder, path), { recursive: true });
   command = join(folder, 'server/bin/regionwise.mjs');
   return command;
 }
@@ -70,7 +69,7 @@ function commandThread(): MessagePort {
   if (thread !== undefined) return thread;
   const { port1, port2 } = new MessageChannel();
   const workerData: ThreadData = { errands: port2 };
-  new Worker(built('server/test/cli/command-thread.ts'), { workerData, transferList: [port2] }).unref();
+  new Worker(builtThread(), { workerData, transferList: [port2] }).unref();
   port1.unref();
   thread = port1;
   return port1;
@@ -104,7 +103,7 @@ export class Desk {
     args: readonly string[],
     { stdin = '', env = {}, humbly = false, alone = humbly }: RunOptions = {},
   ): Outcome {
-    if (!alone) {
+    if (!alone && installed === undefined) {
       return runInThread({ args, cwd: this.folder, env: { LC_ALL: 'C', ...env }, stdin: Buffer.from(stdin) });
     }
     const command = builtCommand();

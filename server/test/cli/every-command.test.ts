@@ -2,13 +2,25 @@ import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { commands } from '#server/cli/commands';
+import { type Handler, serve } from '../import/servers/http';
+import { madeUpPd } from '../import/servers/made-up-pd';
+import { run } from '../import/servers/run';
 import { LanguageClient, mistakes } from '../lsp/language-client';
 import { healthy, misspelt } from '../lsp/topologies';
-import { Desk } from './command';
+import { builtCommand, Desk } from './command';
 
 const plan =
   'workload: { data: 10 GB, qps: 1000 }\nhardware: { default: { cpu: 16, memory: 64 GiB, disk: 1 TB } }\n';
 
+/** A Prometheus that knows one cluster and the time, and has no other series. */
+const quietPrometheus: Handler = ({ url = '' }) => {
+  const result = /maxprocs%7Ctidb_executor|time\(\)|time%28/.test(url)
+    ? [{ metric: {}, value: [1, '1800000000'] }]
+    : [];
+  return { body: JSON.stringify({ status: 'success', data: { resultType: 'vector', result } }) };
+};
+
+/** `tools/ci/check-package.sh` runs this file against the installed package too. */
 describe('every command', () => {
   let desk: Desk;
 
@@ -35,7 +47,7 @@ describe('every command', () => {
       assert.match(read('cluster/topology.yaml'), /^# TiDB on 8 machines in 3 zones/);
       assert.match(read('designs.html'), /<h3>Cheapest<.*class="topology".*Cost against safety/s);
     },
-    import() {
+    async import() {
       const rows = ['pd', 'tidb', 'tikv'].flatMap((type, at) =>
         [1, 2, 3].map((host) => `${type}\t10.0.0.${host}:${[2379, 4000, 20160][at]}\t8.5.0\n`),
       );
@@ -46,6 +58,12 @@ describe('every command', () => {
       );
       assert.match(read('prod/topology.plan.yaml'), /^version: v8\.5\.0 # From info\.tsv/m);
       output('import info.tsv -o prod', 2);
+      const [pd, prometheus] = [await serve(madeUpPd(4)), await serve(quietPrometheus)];
+      const live = await run(desk, ['import', '--pd', pd.url, '--prometheus', prometheus.url, '-o', 'live']);
+      for (const server of [pd, prometheus]) server.close();
+      assert.match(live.out + live.err, /^✓ Imported 3 TiKV|^▲ Imported 3 TiKV/);
+      assert.equal(JSON.parse(read('live/state/region.json')).count, 4);
+      assert.ok(prometheus.requests.length > 2);
     },
     new() {
       output('new --machines 9 --zones 3 --output topology.yaml');
@@ -89,7 +107,7 @@ describe('every command', () => {
       assert.match(output('explain labels/value-slip'), /regionwise-disable-next-line labels\/value-slip/);
     },
     async lsp() {
-      const client = await LanguageClient.ready({ script: 'server/bin/regionwise.mjs', args: ['lsp'] });
+      const client = await LanguageClient.ready({ script: builtCommand(), args: ['lsp'] });
       const found = await client.diagnostics(client.open(misspelt));
       assert.equal(await client.stop(), 0);
       assert.deepEqual(mistakes(found), ['11:4-8 error tiup/unknown-field']);

@@ -1,21 +1,8 @@
 import { strict as assert } from 'node:assert';
 import { connectionProblem } from '#server/cli/live/client';
 import { messages } from '#server/cli/live/messages';
-import { serve } from '../import/servers/http';
-import { madeUpPd } from '../import/servers/made-up-pd';
-import { run } from '../import/servers/run';
-import { Desk } from './command';
 
-describe('a live import', () => {
-  it('reads a PD through the installed command', async () => {
-    const [desk, pd] = [new Desk(), await serve(madeUpPd(4))];
-    const { code, out, err } = await run(desk, ['import', '--pd', pd.url, '--output', 'prod']);
-    pd.close();
-    desk.clear();
-    assert.equal(code, 0, err);
-    assert.match(out, /^✓ Imported 3 TiKV/);
-  });
-
+describe('an error of a live import', () => {
   for (const [code, problem] of [
     ['ECONNREFUSED', 'unreachable'],
     ['EAI_AGAIN', 'unreachable'],

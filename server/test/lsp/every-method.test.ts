@@ -290,6 +290,7 @@ const commandTests: Record<keyof typeof commands, [args: () => unknown[], expect
   compareDeployed: [() => [uri, deployed], /tiup cluster scale-out/],
 };
 
+/** `tools/ci/check-extension.sh` runs this file against the server inside the .vsix too. */
 describe('language server: every method', () => {
   const pageFolders = new Set<string>();
   const effects: string[] = [];

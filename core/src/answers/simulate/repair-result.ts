@@ -3,6 +3,7 @@
 import { assumedFill } from '../../base/facts/assumed-fill';
 import type { Description } from '../../model/description/describe';
 import type { RepairResult } from '../../model/results/results';
+import { togetherShare } from '../../simulator/pd/together';
 import type { RepairOutcome as Repair } from '../../simulator/play/ledger';
 import type { Ending } from './ending';
 
@@ -24,6 +25,7 @@ export function repairOf(ending: Ending, roomUpTo: number | undefined): RepairRe
     bytes: repair.bytes,
     regions: Math.round(repair.regions),
     blockedBy: obstacles.map(({ reason, regions }) => ({ reason, regions })),
+    together: togetherShare(cluster, ending.layout.regions, ending.stage.world.regions),
     ...rangePart(cluster, repair, roomUpTo),
   };
 }

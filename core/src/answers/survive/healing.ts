@@ -118,7 +118,8 @@ export function healingOf(
   const repair = repairByPlaces(model, hit, language);
   const reason = say([...noQuorum, repair.why, ...(pd === 'unknown' ? [message(said.perhapsPd)] : [])]);
   const outcome = noQuorum.length > 0 ? 'no-quorum' : repair.outcome;
-  return { outcome, copies: repair.copies, reason, usedBytes: repair.usedBytes };
+  const { copies, lacking, usedBytes } = repair;
+  return { outcome, copies, ...(lacking === undefined ? {} : { lacking }), reason, usedBytes };
 }
 
 /**

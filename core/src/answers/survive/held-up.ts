@@ -14,6 +14,8 @@ import type { SurvivalModel } from './model';
 export interface HeldUp {
   readonly outcome: 'blocked' | 'same-machine';
   readonly why: Message;
+  /** The share of the Regions that stay a copy short, where disks decide it. */
+  readonly lacking?: number | undefined;
   /** By the store's id, where PD rebuilt a part of the copies. */
   readonly usedBytes?: ReadonlyMap<number, number> | undefined;
 }
@@ -57,6 +59,7 @@ function played(
   const usedBytes = new Map(world.now.stores.map((store) => [store.id, store.usedBytes]));
   return {
     outcome: 'blocked',
+    lacking: lacking.length / regions,
     usedBytes,
     why: message(repairWords.stays, { share, why: first?.sentence ?? '' }),
   };

@@ -146,6 +146,8 @@ export interface Healing {
     | 'unknown';
   /** Copies of a degraded Region once PD is done, of `replicas`. */
   readonly copies: number;
+  /** Where full disks block the repair: the share of the Regions that stay a copy short. */
+  readonly lacking?: number;
   readonly reason: string;
 }
 
@@ -335,6 +337,8 @@ export interface RepairResult {
     readonly store?: string;
     readonly regions: number;
   }[];
+  /** The share of the Regions that the repair leaves with two copies on one machine. */
+  readonly together: number;
   /** Where the amount of data is assumed, or labels that decide are not known: what else can be. */
   readonly range?: {
     readonly endsMs: { readonly low: number | null; readonly high: number | null };

@@ -6,7 +6,7 @@ import { survive } from '#core/service/analysis/survive';
 import { why } from '#core/service/analysis/why';
 import type { Question } from './drawn';
 
-/** Samples differ by chance; a disk takes one Region more or less. */
+/** How many copies stay missing is a figure of two samples; a disk takes one Region more or less. */
 const tolerance = 0.06;
 
 const language = 'en';
@@ -31,17 +31,21 @@ function entryOf(levels: readonly LevelResult[], fail: string): FailureResult | 
   return levels.flatMap(({ failures }) => failures).find(({ domains }) => domains.join() === fail);
 }
 
-function survives({ files, fail }: Question): Answer | undefined {
-  // One that stands for others is not asked about again, but where dumps set stores apart.
-  const answer = survive(files, { language, all: files.some(({ state }) => state === true) });
+/** Throws if `survive` has no entry for the failure. */
+function survives({ files, fail }: Question): Answer {
+  const answer = survive(files, { language, all: true });
   if (!answer.ok) throw new Error('survive has no answer');
   const { levels, classes = [] }: SurviveResult = answer.result;
-  const [main, other] = [entryOf(levels, fail), entryOf(classes[0]?.levels ?? [], fail)];
-  if (main === undefined) return undefined;
-  const share = classes.length === 0 ? 0 : archiveShare;
+  // A policy that no store can meet has no levels: its data stays under the main rule.
+  const [policy] = classes.filter((one) => one.levels.length > 0);
+  const [main, other] = [entryOf(levels, fail), policy && entryOf(policy.levels, fail)];
+  if (main === undefined || (policy !== undefined && other === undefined))
+    throw new Error(`survive has no entry for ${fail}`);
+  const share = other === undefined ? 0 : archiveShare;
   const isBlocked = (entry: FailureResult | undefined) =>
     entry?.healing.outcome === 'blocked' || (entry?.healing.outcome === 'no-quorum' && entry.degraded > 0);
-  const staysOf = (entry: FailureResult | undefined) => (isBlocked(entry) ? staysIn(entry) : 0);
+  const staysOf = (entry: FailureResult | undefined) =>
+    isBlocked(entry) ? (entry?.healing.lacking ?? 1) : 0;
   return {
     unavailable: main.unavailable * (1 - share) + (other?.unavailable ?? 0) * share,
     isBlocked: isBlocked(main) || isBlocked(other),
@@ -51,17 +55,6 @@ function survives({ files, fail }: Question): Answer | undefined {
   };
 }
 
-/** Share of the Regions that stay one copy short, as the reason has it; 1 where it has none. */
-function staysIn(entry: FailureResult | undefined): number {
-  const [, percent] = /([\d.]+) % of the Regions stay/.exec(entry?.healing.reason ?? '') ?? [];
-  return percent === undefined ? 1 : Number(percent) / 100;
-}
-
-/** Share of the Regions that end with two copies on one machine, as a sentence has it. */
-function togetherIn(sentence: string): number {
-  return Number(/([\d.]+) % of the Regions have two copies on one machine/.exec(sentence)?.[1] ?? 0) / 100;
-}
-
 /** Nothing where they tell one story. */
 export function contradiction(question: Question): string | undefined {
   const { files, fail } = question;
@@ -69,16 +62,15 @@ export function contradiction(question: Question): string | undefined {
   const told = survives(question);
   const reason = why(files, { fail, language });
   if (!played.ok || !reason.ok) return `${fail} has no answer`;
-  if (told === undefined) return undefined;
   const { unavailable, curve, repair } = played.result;
   const gone = unavailable.at(-1)?.share ?? 0;
   const missing = (curve.at(-1)?.underReplicated ?? 0) - gone;
   const said = `${fail}: simulate ${gone} unavailable, ${missing} missing, ${JSON.stringify(repair?.blockedBy)}; survive ${JSON.stringify(told)}; why ${reason.result.verdict.ok}`;
   const agree =
-    Math.abs(gone - told.unavailable) < tolerance &&
+    Math.abs(gone - told.unavailable) < 1e-3 &&
     (missing <= tolerance || (told.isBlocked && !reason.result.verdict.ok)) &&
     (missing > 0 || told.unavailable > 0 || told.isHardlyBlocked) &&
-    !(told.heals && togetherIn(played.result.verdict.sentence) > tolerance) &&
+    !(told.heals && (repair?.together ?? 0) > tolerance) &&
     [played, reason].every(({ result }) => result.verdict.sentence.includes(told.doubt ?? ''));
   return agree ? undefined : said;
 }

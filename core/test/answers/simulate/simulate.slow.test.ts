@@ -191,10 +191,10 @@ describe('simulate', () => {
     assert.equal(repair?.range?.endsMs.high, null);
   });
 
-  it('gives the same answer for the same seed, and another placement for another', () => {
+  it('gives the same answer for the same seed, and other retries for another', () => {
     assert.deepEqual(play(zoned(3, 2), 'zone=z1'), play(zoned(3, 2), 'zone=z1'));
     const other = play(zoned(3, 2), 'zone=z1', { seed: 2 });
-    assert.notDeepEqual(play(zoned(3, 2), 'zone=z1').unavailable, other.unavailable);
+    assert.notDeepEqual(play(zoned(3, 2), 'zone=z1').client.errors, other.client.errors);
   });
 
   it('conserves copies and bytes, and never makes a curve rise', () => {
@@ -208,10 +208,8 @@ describe('simulate', () => {
           const result = play(zoned(zones, hosts), fail, { seed }, 0.2 * tb);
           const sum = (pick: (store: SimulateResult['stores'][number]) => number) =>
             result.stores.reduce((total, store) => total + pick(store), 0);
-          assert.equal(
-            sum(({ before }) => before.peers),
-            sum(({ after }) => after.peers),
-          );
+          // Each store's count is rounded, before and after.
+          assert.ok(Math.abs(sum(({ before, after }) => before.peers - after.peers)) <= result.stores.length);
           const shares = result.unavailable.map(({ share }) => share);
           assert.ok(shares.every((share, i) => i === 0 || share <= (shares[i - 1] ?? 0)));
           assert.ok(result.unavailable.every(({ tMs }, i, all) => i === 0 || tMs >= (all[i - 1]?.tMs ?? 0)));
