@@ -35,7 +35,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        group: [engines, programs]
+        group: [engines, vscode, programs]
     runs-on: ubuntu-latest
     # tools/ci/setup-editor.sh installs Debian's packages. Ubuntu has Chromium only as a snap.
     container:
@@ -49,7 +49,7 @@ jobs:
       - name: Let git read the checkout as the container's user
         run: chown -R "$(id -u)" .
       - uses: actions/cache@v4
-        if: matrix.group == 'programs'
+        if: matrix.group != 'engines'
         with:
           path: ${{ env.REGIONWISE_E2E_CACHE }}
           key: editor-${{ hashFiles('tools/ci/setup-editor.sh') }}

@@ -1,6 +1,7 @@
 // node tools/mocha/main.mjs [--slow | --all] [--times] [PATH…]
 // Runs tests from one bundle: loading the core module by module costs seconds in every process, and slows the engines.
-// It runs the quick tests, with `--slow` the slow ones, and with `--all` both. `--times` lists the slowest files.
+// It runs the quick tests, with `--slow` the slow ones, and with `--all` both, with all cases of the properties.
+// `--times` lists the slowest files.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -30,7 +31,7 @@ const folder = resolve(mkdtempSync('out/tests-'));
 try {
   await bundle(join(folder, 'tests.cjs'));
   const env = {
-    ...((flags.all || flags.slow) && { PROPERTY_FACTOR: '1' }),
+    ...(flags.all && { PROPERTY_FACTOR: '1' }),
     ...process.env,
     TESTS_FOLDER: folder,
   };

@@ -27,6 +27,7 @@ const codeServer = join(cache, 'code-server-4.139.1/node_modules/.bin/code-serve
  */
 const settings = {
   'chat.disableAIFeatures': true,
+  'editor.cursorBlinking': 'solid',
   'editor.fontSize': 13,
   'editor.minimap.enabled': false,
   'editor.stickyScroll.enabled': false,
@@ -40,6 +41,7 @@ const settings = {
   'testing.automaticallyOpenTestResults': 'neverOpen',
   'update.mode': 'none',
   'workbench.colorTheme': 'Default Light Modern',
+  'workbench.reduceMotion': 'on',
   'workbench.secondarySideBar.defaultVisibility': 'hidden',
   'workbench.startupEditor': 'none',
   'workbench.tips.enabled': false,

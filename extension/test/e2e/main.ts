@@ -1,5 +1,5 @@
 /** The extension as packed, in a real VS Code: `npm run package && npm run test:editor`. */
-import { mkdirSync, rmSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { launchChromium } from '../../../tools/ci/chromium';
 import { Tally } from '../../../tools/ci/tally';
 import { changes } from './changes';
@@ -14,7 +14,6 @@ import { Workbench } from './workbench';
 const screenshots = 'out/screenshots';
 
 async function main(): Promise<void> {
-  rmSync(screenshots, { recursive: true, force: true });
   mkdirSync(screenshots, { recursive: true });
   const editor = await startEditor('out/regionwise.vsix', 'samples');
   // Whoever ends the tests early ends what they started, too.

@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert';
-import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import type { CheckResult, SurviveResult } from '#core/model/results/results';
 import type { InputFile } from '#core/service/analysis/files';
 import { isDumpName, neighboursOf } from '#core/service/analysis/neighbours';
 import { resolvePath } from '#core/service/analysis/paths';
+import { runInThread } from '../cli/command';
 
 /** The samples: a folder is what the command line is given. Scenarios and changes are given file by file. */
 export const samples = readdirSync('samples', { withFileTypes: true })
@@ -15,12 +15,12 @@ const printed = new Map<string, string>();
 
 /** What the command line prints; its exit code says only what it found. The time taken is no part of the answer. */
 export function commandLine(command: string, path: string, language: string, ...flags: string[]): string {
-  const args = ['dist/cli.cjs', command, path, '--format', 'json', '--lang', language, ...flags];
+  const args = [command, path, '--format', 'json', '--lang', language, ...flags];
   const known = printed.get(args.join(' '));
   if (known !== undefined) return known;
-  const { stdout, stderr, status } = spawnSync('node', args, { encoding: 'utf8' });
-  assert.ok(status === 0 || status === 1, stderr);
-  const answer = withoutTime(stdout);
+  const { code, out, err } = runInThread({ args, cwd: process.cwd(), env: {} });
+  assert.ok(code === 0 || code === 1, err);
+  const answer = withoutTime(out);
   printed.set(args.join(' '), answer);
   return answer;
 }

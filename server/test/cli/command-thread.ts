@@ -1,15 +1,8 @@
-import type { MessagePort } from 'node:worker_threads';
-import { workerData } from 'node:worker_threads';
-import { run } from '#server/cli/run';
-import { printable } from '#server/cli/text/colour';
-import { today } from '#server/today';
+import { type MessagePort, workerData } from 'node:worker_threads';
+import { type Invocation, runInProcess } from './in-process';
 
-/** One run of the command, and where its outcome goes. */
-export interface Errand {
-  readonly args: readonly string[];
-  readonly cwd: string;
-  readonly env: Readonly<Record<string, string | undefined>>;
-  readonly stdin: Uint8Array;
+/** One run of the command, for a caller that waits without an event loop. */
+export interface Errand extends Invocation {
   /** The first number becomes 1 when the outcome is there. */
   readonly done: Int32Array;
 }
@@ -18,28 +11,10 @@ export interface ThreadData {
   readonly errands: MessagePort;
 }
 
-/** Runs the command in this thread: what a new process takes to load and compile is paid once for all tests. */
 const { errands } = workerData as ThreadData;
 
-errands.on('message', async ({ args, cwd, env, stdin, done }: Errand) => {
-  const out: string[] = [];
-  const err: string[] = [];
-  const code = await run(args, {
-    cwd,
-    env,
-    interactive: false,
-    columns: 120,
-    out: (text) => void out.push(printable(text)),
-    err: (text) => void err.push(printable(text)),
-    copy: (text) => void out.push(text),
-    readStdin: async () => stdin,
-    today,
-    nowMs: () => performance.now(),
-  }).catch((error: unknown) => {
-    err.push(`crashed: ${error instanceof Error ? error.stack : String(error)}`);
-    return null;
-  });
-  errands.postMessage({ code, out: out.join(''), err: err.join('') });
+errands.on('message', async ({ done, ...invocation }: Errand) => {
+  errands.postMessage(await runInProcess(invocation));
   Atomics.store(done, 0, 1);
   Atomics.notify(done, 0);
 });

@@ -5,12 +5,9 @@ import { dirname, join } from 'node:path';
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import { buildSync } from 'esbuild';
 import type { Errand, ThreadData } from './command-thread';
+import type { Outcome } from './in-process';
 
-export interface Outcome {
-  readonly code: number | null;
-  readonly out: string;
-  readonly err: string;
-}
+export type { Outcome };
 
 export interface RunOptions {
   readonly stdin?: string | Buffer;
@@ -76,7 +73,7 @@ function commandThread(): MessagePort {
 }
 
 /** Runs the command in a thread that is there already, and waits for it. */
-function runInThread(errand: Omit<Errand, 'done'>): Outcome {
+export function runInThread(errand: Omit<Errand, 'done'>): Outcome {
   const port = commandThread();
   const done = new Int32Array(new SharedArrayBuffer(4));
   port.postMessage({ ...errand, done });

@@ -15,7 +15,7 @@ export interface HeldUp {
   readonly outcome: 'blocked' | 'same-machine';
   readonly why: Message;
   /** The share of the Regions that stay a copy short, where disks decide it. */
-  readonly lacking?: number | undefined;
+  readonly lacking?: number;
   /** By the store's id, where PD rebuilt a part of the copies. */
   readonly usedBytes?: ReadonlyMap<number, number> | undefined;
 }

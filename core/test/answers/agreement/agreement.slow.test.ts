@@ -9,7 +9,7 @@ describe('one cluster, one story', () => {
     fc.assert(
       fc.property(questions, (question) => assert.equal(contradiction(question), undefined)),
       // To shrink a cluster takes minutes: its files say enough.
-      { ...runs(100), endOnFailure: true },
+      { ...runs(500), endOnFailure: true },
     );
     // Thousands take minutes.
   }).timeout(0);

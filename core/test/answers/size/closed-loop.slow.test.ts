@@ -148,7 +148,7 @@ describe('a cluster with the nodes that size orders', () => {
           assert.ok(shortfalls.some(needsNodes) || tooFew.length > 0, `fewer ${short.component} are enough`);
         }
       }),
-      { ...runs(40), endOnFailure: true },
+      { ...runs(200), endOnFailure: true },
     );
   });
 });

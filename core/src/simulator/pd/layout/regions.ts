@@ -22,9 +22,9 @@ export interface Layout {
 /** With 16 Regions a store, a repair ends within 4 % of the time that all Regions give. With 8 it ends 8 % early. */
 const sample = { perStore: 16, least: 512, most: 8192 };
 
-/** How many Regions stand for those of a cluster with so many stores. */
+/** How many Regions stand for those of a cluster with so many stores. Equal stores lead equally many. */
 export function sampleSize(stores: number): number {
-  return Math.min(sample.most, Math.max(sample.least, sample.perStore * stores));
+  return Math.min(sample.most, stores * Math.max(sample.perStore, Math.ceil(sample.least / stores)) || sample.least);
 }
 
 /** `size`, `survive` and `simulate` ask for the same layout of a cluster. */

@@ -1,0 +1,44 @@
+import { run } from '#server/cli/run';
+import { printable } from '#server/cli/text/colour';
+import { today } from '#server/today';
+
+export interface Invocation {
+  readonly args: readonly string[];
+  readonly cwd: string;
+  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly stdin?: Uint8Array;
+}
+
+export interface Outcome {
+  /** Null where the command crashed or did not end. */
+  readonly code: number | null;
+  readonly out: string;
+  readonly err: string;
+}
+
+/** Runs the command in this thread, so that many runs share the time that V8 takes to load and compile it. */
+export async function runInProcess({
+  args,
+  cwd,
+  env,
+  stdin = new Uint8Array(),
+}: Invocation): Promise<Outcome> {
+  const out: string[] = [];
+  const err: string[] = [];
+  const code = await run(args, {
+    cwd,
+    env,
+    interactive: false,
+    columns: 120,
+    out: (text) => void out.push(printable(text)),
+    err: (text) => void err.push(printable(text)),
+    copy: (text) => void out.push(text),
+    readStdin: async () => stdin,
+    today,
+    nowMs: () => performance.now(),
+  }).catch((error: unknown) => {
+    err.push(`crashed: ${error instanceof Error ? error.stack : String(error)}`);
+    return null;
+  });
+  return { code, out: out.join(''), err: err.join('') };
+}
