@@ -1,10 +1,13 @@
 /**
- * How often a property is tried. `npm test` and `.ci/run` draw a fifth of the cases, `npm run test:all` all of them;
- * `PROPERTY_FACTOR=50 npx mocha FILE` fifty times as many, for a night or after a change to the parser.
+ * The share of their cases that tests try. `npm test` and `.ci/run` take a fifth, `npm run test:all` all of them, and
+ * `PROPERTY_FACTOR=50 npx mocha FILE` fifty times as many.
  */
-export function runs(count: number): { readonly numRuns: number } {
-  const factor = Number(process.env.PROPERTY_FACTOR ?? quickly);
-  return { numRuns: Math.max(1, Math.round(count * (factor > 0 ? factor : quickly))) };
-}
+const factor = Number(process.env.PROPERTY_FACTOR) > 0 ? Number(process.env.PROPERTY_FACTOR) : 0.2;
 
-const quickly = 0.2;
+/** Tests that go through all of something try only a part of it otherwise. */
+export const isExhaustive = factor >= 1;
+
+/** How often a property with `count` cases is tried. */
+export function runs(count: number): { readonly numRuns: number } {
+  return { numRuns: Math.max(1, Math.round(count * factor)) };
+}

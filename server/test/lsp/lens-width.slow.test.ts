@@ -6,7 +6,7 @@ import { groupBy } from '#core/base/collections/maps';
 import type { InputFile } from '#core/index';
 import { width } from '#core/model/results/width';
 import { questions } from '../../../core/test/answers/agreement/drawn';
-import { runs } from '../../../tools/mocha/runs';
+import { isExhaustive, runs } from '../../../tools/mocha/runs';
 import { LanguageClient } from './language-client';
 
 function filesOf(sample: string): InputFile[] {
@@ -69,7 +69,9 @@ for (const language of ['en', 'zh-cn']) {
       );
     };
 
-    for (const name of readdirSync('samples').filter((name) => name !== 'README.md')) {
+    const samples = readdirSync('samples').filter((name) => name !== 'README.md');
+    // Each sample is asked in one language, unless all cases are tried.
+    for (const name of samples.filter((_, at) => isExhaustive || at % 2 === Number(language === 'en'))) {
       it(`samples/${name}, with and without its plan`, async () => {
         const files = filesOf(name);
         await assertFit(files);

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import stringWidth from 'string-width';
 import { padEnd, padStart, width, wrapped } from '#core/model/results/width';
+import { isExhaustive } from '../../../../tools/mocha/runs';
 
 describe('the width of a text in a terminal', () => {
   const cases: readonly (readonly [string, number])[] = [
@@ -22,7 +23,9 @@ describe('the width of a text in a terminal', () => {
   }
 
   it('agrees with string-width where it takes the short cut', () => {
-    const texts = Array.from({ length: 0x10000 }, (_, code) => String.fromCharCode(code));
+    // A regular expression of string-width is slow, so only `npm run test:all` tries every character.
+    const step = isExhaustive ? 1 : 41;
+    const texts = Array.from({ length: 0x10000 / step }, (_, at) => String.fromCharCode(at * step));
     assert.deepEqual(
       texts.filter((text) => width(text) !== stringWidth(text)),
       [],

@@ -24,7 +24,10 @@ const sample = { perStore: 16, least: 512, most: 8192 };
 
 /** How many Regions stand for those of a cluster with so many stores. Equal stores lead equally many. */
 export function sampleSize(stores: number): number {
-  return Math.min(sample.most, stores * Math.max(sample.perStore, Math.ceil(sample.least / stores)) || sample.least);
+  return Math.min(
+    sample.most,
+    stores * Math.max(sample.perStore, Math.ceil(sample.least / stores)) || sample.least,
+  );
 }
 
 /** `size`, `survive` and `simulate` ask for the same layout of a cluster. */
