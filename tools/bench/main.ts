@@ -22,7 +22,7 @@ import { measureLiveImport } from './live-import';
 import { measurePlacement } from './placement';
 import { measureRaft } from './raft';
 import { measureRival } from './rival';
-import { measureReturns, measureScenarios, measureZoneFailure } from './simulation';
+import { measureReturns, measureScenarios, measureWarmFailures, measureZoneFailure } from './simulation';
 import { measureLenses } from './sizing';
 import { measureSteady } from './steady';
 import { measureMatrix } from './survival';
@@ -61,6 +61,7 @@ async function main(words: readonly string[]): Promise<void> {
     { name: 'change', run: async () => measureChange() },
     { name: 'design', run: async () => measureDesign() },
     { name: 'import schema', run: async () => measureSchemaImport() },
+    { name: 'simulation warm', run: async () => measureWarmFailures() },
     { name: 'simulation zone', run: async () => measureZoneFailure() },
     { name: 'simulation returns', run: async () => measureReturns() },
     { name: 'simulation', run: async () => [...measureScenarios(), ...(await measureFirstFrame())] },

@@ -37,6 +37,30 @@ export function measureZoneFailure(): Figure[] {
   });
 }
 
+/** What a user waits for in the editor: a process that has simulated before, and a cluster that is described already. */
+export function measureWarmFailures(): Figure[] {
+  const [warmUps, measured] = [8, 9];
+  return [9, 150].flatMap((stores) => {
+    const { clusters, plans } = analyse(clusterOf(stores, 1_000_000), { language: 'en' });
+    const [cluster] = clusters;
+    if (cluster === undefined) throw new Error('the topology holds one cluster');
+    const described = describeCluster(cluster, plans.get(cluster));
+    return ['zone=z0', 'host=h0-1'].map((fail): Figure => {
+      const values = Array.from({ length: warmUps + measured }, (_, run) => {
+        const fromMs = performance.now();
+        simulateCluster(described, { fail, seed: run + 1, language: 'en' });
+        return performance.now() - fromMs;
+      });
+      return {
+        name: `${fail} of ${stores} stores fails, warm`,
+        unit: 'ms',
+        aim: 100,
+        values: values.slice(warmUps),
+      };
+    });
+  });
+}
+
 /** Milliseconds of processor time, for each of some runs. */
 export function processorMs(work: (run: number) => void): number[] {
   return Array.from({ length: runs }, (_, run) => {

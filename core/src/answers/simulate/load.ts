@@ -1,6 +1,7 @@
 /** What the nodes that are left have to carry, at the worst moment of a play. */
 
 import { cached, groupBy } from '../../base/collections/maps';
+import { remembered } from '../../base/collections/remembered';
 import { type Language, type Message, message, type Template } from '../../base/messages/message';
 import {
   byScope,
@@ -91,12 +92,13 @@ function diskSpace({ cluster, script, stage, curve }: Ending): LoadResult[] {
   if (cluster.data.isAssumed) return [];
   const places = new Map(cluster.stores.map((store, place) => [store, place]));
   return (['tikv', 'tiflash'] as const).flatMap((scope) => {
-    const shareOf = (nodes: readonly Node[], usedBytes: readonly number[]) => {
-      const stores = stage
+    const storesAmong = remembered((nodes: readonly Node[]) =>
+      stage
         .storesOf(nodes.filter(({ role }) => role === scope))
-        .flatMap(({ place }) => cluster.stores[place] ?? []);
-      return fillOf(stores, (store) => usedBytes[places.get(store) ?? -1] ?? 0);
-    };
+        .flatMap(({ place }) => cluster.stores[place] ?? []),
+    );
+    const shareOf = (nodes: readonly Node[], usedBytes: readonly number[]) =>
+      fillOf(storesAmong(nodes), (store) => usedBytes[places.get(store) ?? -1] ?? 0);
     const atStart = stage.before.map(
       ({ usedBytes }, place) => usedBytes + (stage.world.otherBytes[place] ?? 0),
     );

@@ -12,7 +12,7 @@ const said: Template = {
 
 /** Share of the Regions that have come to have more copies than one on a machine, beyond those that had before. */
 export function togetherShare(
-  { storeById }: Description,
+  { stores, storeById }: Description,
   before: readonly Region[],
   after: readonly Region[],
 ): number {
@@ -20,6 +20,7 @@ export function togetherShare(
     const machines = peers.map(({ storeId }) => storeById.get(storeId)?.node.machine);
     return new Set(machines).size < machines.length;
   };
+  if (new Set(stores.map(({ node }) => node.machine)).size === stores.length) return 0;
   // Where rules allow it some always are; how many changes by chance as copies move.
   const usual = before.filter(isTogether).length;
   const more = after.filter(isTogether).length - usual;

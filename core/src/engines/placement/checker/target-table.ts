@@ -27,6 +27,10 @@ export class TargetTable {
   private readonly apart: ApartTargets;
   private readonly hasRoom: (store: Store) => boolean;
   private readonly found: Int32Array;
+  /** By class of placement: the coarsest places of the copies that a new one is to be apart from. */
+  private readonly bounds = new Map<string, number>();
+  /** Positions in `stores` of those that can take the copy now, the emptiest first. */
+  private byLoad: readonly number[] | undefined;
 
   constructor(
     view: ClusterView,
@@ -70,9 +74,52 @@ export class TargetTable {
     const others = coStores.map((store) => this.labels.of(store));
     const apart = this.apart.find(region, others);
     if (apart.length > 0) return apart;
+    const bound = this.boundOf(others);
+    if (bound <= floor) return undefined;
+    const best = this.places === undefined ? this.emptiestAt(bound, region, others) : [];
+    if (best.length > 0) return best;
     const taken = this.places && coStores.map(({ labels }) => isolatedPlace(this.wanted, labels));
     const count = this.findFurthest(region, others, taken, floor);
     return count === 0 ? undefined : this.emptiest(count);
+  }
+
+  /** No store is further from `others` than this. It is the same for all Regions of a class of placement. */
+  private boundOf(others: readonly LocationCode[]): number {
+    const tops = others.map((code) => code[0] ?? 0);
+    const key = tops.join();
+    let bound = this.bounds.get(key);
+    if (bound !== undefined) return bound;
+    const [apart = 0, beside = 0] = this.labels.scores;
+    bound = 0;
+    for (const store of this.stores) {
+      const own = this.labels.of(store)[0] ?? 0;
+      let distance = 0;
+      for (const top of tops) distance += own !== top && own !== 0 && top !== 0 ? apart : beside;
+      bound = Math.max(bound, distance);
+    }
+    this.bounds.set(key, bound);
+    return bound;
+  }
+
+  /** The emptiest that are this far from `others`, and can take the copy now. Most searches end at the first store. */
+  private emptiestAt(wanted: number, region: Region, others: readonly LocationCode[]): readonly Store[] {
+    const { loads } = this;
+    this.byLoad ??= [...loads.keys()]
+      .filter((at) => loads[at] !== Number.POSITIVE_INFINITY)
+      .sort((a, b) => (loads[a] ?? 0) - (loads[b] ?? 0));
+    const equals: Store[] = [];
+    let least = Number.POSITIVE_INFINITY;
+    for (const at of this.byLoad) {
+      const [store, load = 0] = [this.stores[at], loads[at]];
+      if (load > least) break;
+      if (store === undefined || !this.hasRoom(store) || this.holdsPeer(at, region)) continue;
+      let distance = 0;
+      for (const other of others) distance += this.distance(at, other);
+      if (distance < wanted) continue;
+      equals.push(store);
+      least = load;
+    }
+    return equals;
   }
 
   /** Puts them first in `found`, and says how many they are. */
