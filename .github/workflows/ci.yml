@@ -35,7 +35,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        group: [engines, vscode, programs]
+        group: [engines, suites, programs]
     runs-on: ubuntu-latest
     # tools/ci/setup-editor.sh installs Debian's packages. Ubuntu has Chromium only as a snap.
     container:

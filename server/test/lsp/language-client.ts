@@ -112,7 +112,11 @@ export class LanguageClient {
   static spawn(options: ClientOptions = {}): LanguageClient {
     const { script = serverBundle, args = [] } = options;
     if (!existsSync(script)) throw new Error(`${script} is missing: run \`npm run build\``);
-    const child = spawn(process.execPath, [script, ...args, '--stdio'], {
+    // Mocha's flag for busy cores serves the servers that tests start too. A packed server gets none.
+    const flags = process.env.REGIONWISE_SERVER
+      ? []
+      : process.execArgv.filter((flag) => flag === '--no-turbo-inlining');
+    const child = spawn(process.execPath, [...flags, script, ...args, '--stdio'], {
       stdio: ['pipe', 'pipe', 'inherit'],
     });
     const reader = new StreamMessageReader(child.stdout);

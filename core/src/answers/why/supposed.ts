@@ -9,6 +9,7 @@ import { refilling } from '../../simulator/pd/refill';
 import type { Circumstances } from '../diagnosis/want';
 import { afterFailure, withFailed } from './failed';
 import { filled, isToBeFilled } from './filled';
+import { withRareOutage } from './rare-outage';
 
 /** Nothing fails: dumps show nothing else of PD and TiDB. */
 const served: Service = { pd: 'quorum', tidb: 1, ok: true };
@@ -45,7 +46,7 @@ export class Supposed {
 
   /** The Regions that `survive` has, made when they are asked for. */
   get layout(): Layout {
-    this.laidOut ??= toEnd(refilling(this.whole)).layout;
+    this.laidOut ??= withRareOutage(this.whole, toEnd(refilling(this.whole)).layout, this.failed);
     return this.laidOut;
   }
 

@@ -50,6 +50,13 @@ export interface Outage {
   readonly degraded: number;
 }
 
+/** More than half of the voters are on stores that are up. */
+export function hasMajority({ peers }: Region, isUp: (storeId: number) => boolean): boolean {
+  let lead = 0;
+  for (const peer of peers) if (!isLearner(peer)) lead += isUp(peer.storeId) ? 1 : -1;
+  return lead > 0;
+}
+
 /** No voter with data has a disk left. */
 export function isLost({ peers }: Region, isGone: (storeId: number) => boolean): boolean {
   return peers.every((peer) => isLearner(peer) || peer.isWitness || isGone(peer.storeId));

@@ -3,15 +3,15 @@
  * two of 150 stores share 0.04 % of the Regions, and often none of those that are simulated.
  */
 
-import { isLearner, type Region } from '../../engines/placement/model/region';
+import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import { withStores } from '../../model/description/with-stores';
-import { isLost } from '../pd/outage';
+import { rareRegion } from '../pd/layout/rare-region';
+import { hasMajority, isLost } from '../pd/outage';
 import type { World } from '../pd/world';
 import type { Ledger } from './ledger';
 import type { Pd } from './pd';
-import { rareRegion } from './rare-region';
 
 /** The shares of all Regions, 0..1, that lose their quorum and their last voter when these TiKV stores fail. */
 export type ExpectedOutage = (
@@ -126,9 +126,8 @@ export class Reweighting {
   }
 
   private stratumOf(region: Region, isGone: IsGone): keyof Strata {
-    let majority = 0;
-    for (const peer of region.peers) if (!isLearner(peer)) majority += this.world.isUp(peer.storeId) ? 1 : -1;
-    return majority > 0 ? 'served' : isLost(region, isGone) ? 'lost' : 'down';
+    if (hasMajority(region, (storeId) => this.world.isUp(storeId))) return 'served';
+    return isLost(region, isGone) ? 'lost' : 'down';
   }
 
   /** Adds a Region without a size on the failed stores, which stands for those that the sample lacks. */

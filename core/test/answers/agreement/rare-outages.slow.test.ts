@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { simulate, survive } from '#core/index';
+import { simulate, survive, why } from '#core/index';
 
 /** 50 hosts in each of the zones a, b and c: two of different zones share 1 ÷ 50² of the Regions. */
 function clusterOf(diskTb: (host: number) => number) {
@@ -79,6 +79,15 @@ describe('an outage that is too rare for the sample', () => {
       assert.equal(result.ok, unavailable === 0);
     });
   }
+
+  it('is what why says PD cannot repair', () => {
+    const headlineOf = (fail: string) => {
+      const answer = why(equal, { fail });
+      return answer.ok ? answer.result.outcome.headline : answer.problem;
+    };
+    for (const host of [1, 2, 3, 4, 5]) assert.match(headlineOf(`host=a1,host=b${host}`), /no quorum/);
+    assert.doesNotMatch(headlineOf('host=a1,host=a2'), /no quorum/);
+  });
 
   it('is what an unsafe recovery restores', () => {
     const { end, recovery } = run([

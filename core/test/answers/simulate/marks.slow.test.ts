@@ -8,7 +8,7 @@ import { type InputFile, simulate } from '#core/index';
 import { width } from '#core/model/results/width';
 import { openWorkspace } from '#core/service/analysis/workspace';
 import { scenarioDrafts } from '#core/service/starter/scenario-drafts';
-import { runs } from '../../../../tools/mocha/runs';
+import { isExhaustive, runs } from '../../../../tools/mocha/runs';
 import { questions } from '../agreement/drawn';
 
 function filesOf(sample: string): InputFile[] {
@@ -54,6 +54,8 @@ describe('a mark on a line has at most 40 columns', () => {
       const drafts = scenarioDrafts(cluster, cluster.path, languageAt(at));
       assert.equal(drafts.length, 5);
       for (const [index, { text }] of drafts.entries()) {
+        // Unless all cases are tried, the samples take turns with the drafts.
+        if (!isExhaustive && index !== at % drafts.length) continue;
         const path = 'new.scenario.yaml';
         assertMarksFit([...files, { path, text }], { scenario: path }, languageAt(at + index));
       }

@@ -6,7 +6,7 @@ import { size } from '#core/service/analysis/size';
 import { survive } from '#core/service/analysis/survive';
 import type { Answers } from '#core/service/starter/answers';
 import { type Beginning, beginCluster, type Question } from '#core/service/starter/begin';
-import { runs } from '../../../../tools/mocha/runs';
+import { isExhaustive, runs } from '../../../../tools/mocha/runs';
 
 const begin = (answers: Answers, more = {}): Beginning => beginCluster(answers, { language: 'en', ...more });
 
@@ -42,7 +42,7 @@ describe('a new cluster', () => {
   for (const platform of ['tiup', 'kubernetes']) {
     for (const zones of [1, 2, 3, 4, 5]) {
       it(`has no finding and survives what was asked for, on ${platform} in ${zones} zones`, () => {
-        for (let machines = zones; machines <= 10; machines += 1) {
+        for (let machines = zones; machines <= 10; machines += isExhaustive ? 1 : 4) {
           const possible = machines < 3 ? ['nothing'] : zones < 3 ? ['machine'] : ['machine', 'zone'];
           for (const survival of possible) {
             const data = machines < 3 ? '100 GB' : amounts[machines % amounts.length];

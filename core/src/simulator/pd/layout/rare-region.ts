@@ -1,9 +1,9 @@
 /** A placement that the cluster has and its sample lacks. */
 
-import type { ClusterView } from '../../engines/placement/model/cluster-view';
-import { isLearner, type Peer, type Region } from '../../engines/placement/model/region';
-import type { Store } from '../../engines/placement/model/store';
-import { labelValue } from '../../engines/placement/store/label';
+import type { ClusterView } from '../../../engines/placement/model/cluster-view';
+import { isLearner, type Peer, type Region } from '../../../engines/placement/model/region';
+import type { Store } from '../../../engines/placement/model/store';
+import { labelValue } from '../../../engines/placement/store/label';
 
 /**
  * Takes the Region with the most voters on the `failed` stores, and moves more of them there until `isDone`. Each goes
