@@ -15,9 +15,10 @@ const unwrittenInvariants: Readonly<Record<string, Invariant>> = {
   'bytes are conserved': ({ stores }) =>
     Math.abs(sum(stores.map(({ before, after }) => after.usedBytes - before.usedBytes))) < 1,
   'every Region that is available has one leader': ({ stores, unavailable }) => {
-    const share =
-      sum(stores.map(({ after }) => after.leaders)) / sum(stores.map(({ before }) => before.leaders));
-    return Math.abs(share + (unavailable.at(-1)?.share ?? 0) - 1) < 1e-6;
+    const available =
+      sum(stores.map(({ before }) => before.leaders)) * (1 - (unavailable.at(-1)?.share ?? 0));
+    // An expected share is no whole number of Regions, and each store's count is rounded.
+    return Math.abs(sum(stores.map(({ after }) => after.leaders)) - available) <= stores.length / 2;
   },
   'no store takes copies faster than its limit': ({ stores, curve, absences }, { peers, peersPerMinute }) => {
     const copyBytes = sum(stores.map(({ before }) => before.usedBytes)) / peers;

@@ -201,7 +201,11 @@ export class World {
 
   /** Sets `weightOf`, and leaves the Region's size as it is. The caller keeps the sum of all weights. */
   reweigh(id: number, weight: number): void {
+    const region = this.regions[id - 1];
+    if (region === undefined) return;
+    this.count(region, -1);
     this.corrections.set(id, weight - this.sizeOf(id).regions);
+    this.count(region, 1);
   }
 
   /** Regions of the cluster that a simulated one stands for, the mean. */
@@ -351,6 +355,9 @@ export class World {
   private count(region: Region, by: 1 | -1): void {
     const { regions, bytes } = this.sizeOf(region.id);
     hold(this.heldBy, region, by, by * regions, by * bytes);
+    // The leaders of all stores add up to the Regions that are available.
+    const leading = region.leader === null ? undefined : this.heldBy(region.leader.storeId);
+    if (leading !== undefined) leading.leaderRegions += by * (this.corrections.get(region.id) ?? 0);
     for (const { storeId } of region.peers)
       for (const neighbour of this.onDisk[this.place(storeId)] ?? []) this.changed.add(neighbour);
   }

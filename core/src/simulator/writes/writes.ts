@@ -61,6 +61,8 @@ export class Writes {
   nextMs = 0;
   private lastMs = 0;
   private stepSeconds = 1;
+  /** Since the disks were measured, a copy has gone to one that has no room for all of it. */
+  private hasFilledDisk = false;
   private readonly tiflashScale: number;
 
   constructor(
@@ -129,6 +131,7 @@ export class Writes {
 
   /** A copy has been sent: one disk has read it, and another has written it. */
   noteMove({ sender, target, size }: Move): void {
+    this.hasFilledDisk ||= (this.disks[target]?.roomBytes ?? 0) < 0;
     for (const disk of target < 0 ? [] : [this.disks[sender], this.disks[target]])
       if (disk !== undefined) disk.snapshotBytes += this.world.copyBytesAt(disk.place) * size.bytes;
   }
@@ -137,7 +140,7 @@ export class Writes {
   advance({ cluster, isPdWorking }: Conditions): boolean {
     const { flows, pieces, lastMs } = this;
     const { nowMs } = this.world;
-    if (flows === undefined || nowMs <= lastMs) return false;
+    if (flows === undefined || nowMs <= lastMs) return this.hasFilledDisk && this.measure();
     const seconds = (nowMs - lastMs) / 1000;
     let overwritten = 0;
     for (const piece of flows.pieces) {
@@ -162,6 +165,7 @@ export class Writes {
   measure(): boolean {
     const { world } = this;
     const hasChanged = this.pieces.publish();
+    this.hasFilledDisk = false;
     for (const disk of this.disks) {
       const { place } = disk;
       disk.measure(

@@ -1,0 +1,18 @@
+import { strict as assert } from 'node:assert';
+import { runScenarios } from './run';
+
+describe('drawn scenarios keep what every result must keep', () => {
+  for (const [name, seed, count] of [
+    ['the first few', 1, 8],
+    ['a hot Region moves onto a disk that is full', 264, 1],
+  ] as const) {
+    it(name, () => {
+      const lines: string[] = [];
+      assert.equal(
+        runScenarios(seed, count, (line) => lines.push(line)),
+        0,
+        lines.join('\n'),
+      );
+    });
+  }
+});
