@@ -9,7 +9,7 @@ import { expectedOutage } from '../survive/outage';
 
 /**
  * Where the cluster has Regions without a quorum or without a copy and the sample has none, one of the sample moves
- * onto the failed stores. It counts as much as any other. `failed`: PD's ids of the stores.
+ * onto the failed stores. It has the same weight as the others. `failed`: PD's ids of the stores.
  */
 export function withRareOutage(cluster: Description, layout: Layout, failed: ReadonlySet<number>): Layout {
   const silent = cluster.stores.filter(
