@@ -7,7 +7,21 @@ const onlyIn = (name, module, folder) => ({
 });
 
 /** The folders of the core. Each imports only those before it. */
-const layers = ['base', 'engines', 'input', 'model', 'simulator', 'answers', 'rules', 'service'];
+const layers = [
+  'base',
+  'engines',
+  'input',
+  'model',
+  'workspace',
+  'simulator',
+  'answers',
+  'rules',
+  'check',
+  'present',
+  'generate',
+  'commands',
+  'editor',
+];
 
 module.exports = {
   forbidden: [
@@ -36,6 +50,18 @@ module.exports = {
       severity: 'error',
       from: { path: '^(server|extension)/src/', pathNot: '^server/src/cli/live/client\\.ts$' },
       to: { dependencyTypes: ['core'], path: '^(node:)?(https?|http2|net|tls|dgram|dns)(/|$)' },
+    },
+    {
+      name: 'server-uses-entry-files',
+      severity: 'error',
+      from: { path: '^server/src' },
+      to: { path: '^core/', pathNot: '^core/src/([^/]+/)?index\\.ts$' },
+    },
+    {
+      name: 'entry-files-are-for-the-server',
+      severity: 'error',
+      from: { path: '^core/src' },
+      to: { path: '^core/src/[^/]+/index\\.ts$' },
     },
     {
       name: 'server-knows-no-extension',

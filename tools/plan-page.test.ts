@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
+import { analyse } from '#core/check/analyse';
 import { planKeys } from '#core/input/formats/plan/keys';
-import { analyse } from '#core/service/analysis/analyse';
 
 /** docs/plan.md describes every key of a plan, and its example is one. */
 const page = readFileSync('docs/plan.md', 'utf8');

@@ -63,7 +63,7 @@ describe('tidiness', () => {
 
   it('keeps source files under 400 lines, data tables apart', () => {
     const long = sources
-      .filter(({ path }) => /\/src\//.test(path) && !path.includes('/facts/'))
+      .filter(({ path }) => /\/src\//.test(path) && !path.includes('/schemas/'))
       .map(({ path, text }) => ({ path, lines: text.split('\n').length }))
       .filter(({ lines }) => lines > 400);
     assert.deepEqual(long, []);

@@ -3,24 +3,13 @@
  * arguments. Input that cannot be used gives `{ ok: false, problem }`. See docs/library.md.
  */
 
-import { toEnd } from './base/steps/steps';
-import type { ChangeResult } from './model/results/change-result';
-import type { DesignResult } from './model/results/design-result';
-import type { CheckResult, SimulateResult, SurviveResult } from './model/results/results';
-import type { SizeResult } from './model/results/size-result';
-import type { WhyResult } from './model/results/why-result';
-import { change as planChange } from './service/analysis/change';
-import { check as checkFiles } from './service/analysis/check';
-import type { InputFile } from './service/analysis/files';
-import { simulate as simulateFailure, simulateScenario } from './service/analysis/simulate';
-import { size as sizeFiles } from './service/analysis/size';
-import { survive as surviveFiles } from './service/analysis/survive';
-import { why as explain } from './service/analysis/why';
-import { designing } from './service/design/design';
-import { call } from './service/library/call';
-import { linkFiles } from './service/library/link-files';
-import { bySource } from './service/library/origins';
-import { withPasted, withPastedSteps } from './service/library/pasted';
+import { toEnd } from './base/steps';
+import { check as checkFiles } from './check/check';
+import { change as planChange } from './commands/change';
+import { call } from './commands/library/call';
+import { linkFiles } from './commands/library/link-files';
+import { bySource } from './commands/library/origins';
+import { withPasted, withPastedSteps } from './commands/library/pasted';
 import type {
   ChangeOptions,
   CheckOptions,
@@ -30,9 +19,20 @@ import type {
   SizeOptions,
   SurviveOptions,
   WhyOptions,
-} from './service/library/types';
+} from './commands/library/types';
+import { simulate as simulateFailure, simulateScenario } from './commands/simulate';
+import { size as sizeFiles } from './commands/size';
+import { survive as surviveFiles } from './commands/survive';
+import { why as explain } from './commands/why';
+import { designing } from './generate/design/design';
+import type { ChangeResult } from './model/results/change-result';
+import type { DesignResult } from './model/results/design-result';
+import type { CheckResult, SimulateResult, SurviveResult } from './model/results/results';
+import type { SizeResult } from './model/results/size-result';
+import type { WhyResult } from './model/results/why-result';
+import type { InputFile } from './workspace/files';
 
-export type * from './service/library/types';
+export type * from './commands/library/types';
 export type {
   ChangeResult,
   CheckResult,

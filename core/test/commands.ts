@@ -1,11 +1,11 @@
 /** Commands that fixtures of several folders share. */
 
 import { render } from '#core/base/messages/message';
-import { applyEdits } from '#core/base/text/edit';
-import type { Range } from '#core/base/text/lines';
+import { applyEdits } from '#core/base/text/edit/edit';
+import type { Range } from '#core/base/text/tree/lines';
+import { analyse } from '#core/check/analyse';
+import { check } from '#core/check/check';
 import type { FindingResult } from '#core/model/results/results';
-import { analyse } from '#core/service/analysis/analyse';
-import { check } from '#core/service/analysis/check';
 import { withDumps } from './dumps';
 import type { FixtureCommand } from './fixtures';
 

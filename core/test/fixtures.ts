@@ -14,7 +14,7 @@
 import { strict as assert } from 'node:assert';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { InputFile } from '#core/service/analysis/files';
+import type { InputFile } from '#core/workspace/files';
 
 export interface FixtureInput {
   readonly command: string;

@@ -10,13 +10,13 @@ import { importClipboard } from './commands/importClipboard';
 import { newScenario } from './commands/newScenario';
 import { design, newTopology } from './commands/newTopology';
 import { openSample } from './commands/openSample';
-import { playScenario } from './commands/playScenario';
 import { restartServer } from './commands/restartServer';
+import { playScenario } from './commands/runScenario';
 import { showReport } from './commands/showReport';
 import { simulateFailure } from './commands/simulateFailure';
 import { Outcomes } from './outcomes';
-import { play } from './play';
 import { ScenarioTests } from './scenario-tests';
+import { play } from './simulate';
 import { showLogCommand, TopologyStatus } from './status';
 import { whenTopologyAppears } from './watch';
 

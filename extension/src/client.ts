@@ -25,7 +25,7 @@ import { askForValues } from './ask-values';
 import { documentSelector } from './documents';
 import { listFolder, readFile } from './read-file';
 import { rulePages, toCommandLinks } from './rule-links';
-import { tellOnlyOurs } from './told';
+import { tellOnlyOurs } from './synchronization';
 
 /** Set while the language server runs; commands that need it stay out of the palette before. */
 const runningKey = 'regionwise.running';

@@ -1,4 +1,4 @@
-import { change } from '#core/service/analysis/change';
+import { change } from '#core/commands/change';
 import type { Figure } from './figures';
 import { clusterOf, processorMs } from './simulation';
 

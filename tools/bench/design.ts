@@ -1,5 +1,5 @@
-import { toEnd } from '#core/base/steps/steps';
-import { designing } from '#core/service/design/design';
+import { toEnd } from '#core/base/steps';
+import { designing } from '#core/generate/design/design';
 import type { Figure } from './figures';
 
 /** 400 kinds. The prices are made up: they grow with the hardware, and no two are in proportion. */

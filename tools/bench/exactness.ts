@@ -1,9 +1,9 @@
 /** How far a play in which each Region stands for several is from one that has them all. */
 
 import { simulateCluster } from '#core/answers/simulate/simulate';
+import { analyse } from '#core/check/analyse';
 import { describeCluster } from '#core/model/description/describe';
 import type { SimulateResult } from '#core/model/results/results';
-import { analyse } from '#core/service/analysis/analyse';
 import type { Figure } from './figures';
 
 const regions = 60_000;

@@ -1,6 +1,6 @@
-import { toEnd } from '#core/base/steps/steps';
-import { designing } from '#core/service/design/design';
-import { importFiles } from '#core/service/import/import';
+import { toEnd } from '#core/base/steps';
+import { designing } from '#core/generate/design/design';
+import { importFiles } from '#core/generate/import/import';
 import type { Figure } from './figures';
 
 const count = 10_000;

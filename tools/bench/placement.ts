@@ -1,4 +1,4 @@
-import { randomStream } from '#core/base/random/random';
+import { randomStream } from '#core/base/random';
 import { checkRules } from '#core/engines/placement/checker/rule-checker';
 import { type Choose, takeFirst } from '#core/engines/placement/choice';
 import { fitRegion } from '#core/engines/placement/fit/fit-region';

@@ -1,13 +1,13 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { newestLts } from '#core/base/facts/versions';
-import { randomStream } from '#core/base/random/random';
+import { randomStream } from '#core/base/random';
 import { playFailover } from '#core/engines/elections/failover';
 import { simulateElections } from '#core/engines/elections/questions';
 import { propose } from '#core/engines/raft/commands';
-import { type Configuration, configurationOf } from '#core/engines/raft/configuration';
 import { createNode } from '#core/engines/raft/create';
-import { MemoryStorage } from '#core/engines/raft/memory-storage';
+import { MemoryStorage } from '#core/engines/raft/log/memory-storage';
+import { type Configuration, configurationOf } from '#core/engines/raft/membership/configuration';
 import type { RaftNode } from '#core/engines/raft/node';
 import { advance, hasReady, takeReady } from '#core/engines/raft/ready';
 import { etcdSettings, type Settings, tikvSettings } from '#core/engines/raft/settings';

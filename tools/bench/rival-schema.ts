@@ -1,5 +1,5 @@
-import type { Field } from '#core/base/facts/tiup/field';
-import { mapSections, serverSections } from '#core/base/facts/tiup/topology';
+import type { Field } from '#core/input/schemas/tiup/field';
+import { mapSections, serverSections } from '#core/input/schemas/tiup/topology';
 
 /** A topology as JSON Schema (draft-07): what a server of schemas can be told of what we know of its shape. */
 export function topologySchema(): object {

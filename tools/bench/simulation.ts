@@ -1,10 +1,10 @@
 import { simulateCluster } from '#core/answers/simulate/simulate';
-import { randomStream } from '#core/base/random/random';
+import { randomStream } from '#core/base/random';
+import { analyse } from '#core/check/analyse';
+import { simulateScenario } from '#core/commands/simulate';
 import { RegionGroup } from '#core/engines/elections/region-group';
 import { raftstoreDefaults } from '#core/engines/raft/tikv/settings';
 import { describeCluster } from '#core/model/description/describe';
-import { analyse } from '#core/service/analysis/analyse';
-import { simulateScenario } from '#core/service/analysis/simulate';
 import type { Figure } from './figures';
 
 const runs = 3;

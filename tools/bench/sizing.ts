@@ -1,15 +1,15 @@
-import { sizeLenses } from '#core/answers/size/lens';
 import { sizeCluster } from '#core/answers/size/size';
+import { analyse } from '#core/check/analyse';
+import { sizeLenses } from '#core/editor/lenses/size';
 import { formulasOf } from '#core/engines/formula/catalogue';
 import { type Sampling, usualSampling } from '#core/engines/formula/sampling';
 import type { Cluster } from '#core/input/cluster/cluster';
 import type { Plan } from '#core/input/formats/plan/plan';
-import { placedFleetOf } from '#core/model/capacity/assumed-places';
+import { placedFleetOf } from '#core/model/capacity/assumed-domains';
 import { judgeCapacity } from '#core/model/capacity/judge';
 import { type Description, describeCluster } from '#core/model/description/describe';
 import { fillSheet } from '#core/model/sizing/sheet';
-import { analyse } from '#core/service/analysis/analyse';
-import { openWorkspace } from '#core/service/analysis/workspace';
+import { openWorkspace } from '#core/workspace/workspace';
 import type { Figure } from './figures';
 import { topology } from './topologies';
 

@@ -1,6 +1,6 @@
 import { surviving } from '#core/answers/survive/survive';
+import { analyse } from '#core/check/analyse';
 import { type Description, describeCluster } from '#core/model/description/describe';
-import { analyse } from '#core/service/analysis/analyse';
 import type { Figure } from './figures';
 
 const runs = 3;

@@ -1,6 +1,6 @@
 import { surviveCluster } from '#core/answers/survive/survive';
+import { analyse } from '#core/check/analyse';
 import { describeCluster } from '#core/model/description/describe';
-import { analyse } from '#core/service/analysis/analyse';
 import type { Figure } from './figures';
 import { topology } from './topologies';
 

@@ -1,4 +1,4 @@
-import { simulateScenario } from '#core/service/analysis/simulate';
+import { simulateScenario } from '#core/commands/simulate';
 import type { Figure } from './figures';
 import { clusterOf, processorMs } from './simulation';
 

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { calibration } from '#core/base/facts/generated/calibration';
+import { calibration } from '#core/engines/formula/generated/calibration';
 import { fitTo } from './fit';
 import { fittedRuns } from './generated/runs';
 import { holdOut } from './held-out';

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
-import { calibration } from '#core/base/facts/generated/calibration';
-import { size } from '#core/service/analysis/size';
+import { size } from '#core/commands/size';
+import { calibration } from '#core/engines/formula/generated/calibration';
 import { general, modelOf } from './model';
 
 const topology = `server_configs: { pd: { replication.location-labels: [zone] } }

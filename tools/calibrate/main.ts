@@ -21,7 +21,7 @@ function calibrate([folder, ...surplus]: readonly string[]): void {
   const data = JSON.stringify(calibrationOf(runs, heldOut), short, 2);
   const units = '// tools/calibrate/model.ts and calibration.ts give the meanings and units.';
   write(
-    'core/src/base/facts/generated/calibration.ts',
+    'core/src/engines/formula/generated/calibration.ts',
     `${note}\n${units}\nexport const calibration = ${data} as const;\n`,
   );
   write('tools/calibrate/generated/runs.ts', `${note}\nexport const fittedRuns = \`${printRuns(runs)}\`;\n`);

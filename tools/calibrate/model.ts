@@ -1,6 +1,7 @@
 /** Clients that each wait for their answer, before two tiers of CPUs. The formulas of `size` have the same terms. */
-import { usualRoundTripMs } from '#core/base/facts/round-trips';
+
 import { atLeast } from '#core/base/facts/versions';
+import { usualRoundTripMs } from '#core/model/facts/round-trips';
 import { transactionOf } from './benchmarks';
 import type { Measure, Setup } from './points';
 

@@ -5,7 +5,7 @@
  *
  * Prints each key that a release has and the table denies, or the other way round, and exits with 1 if there are any.
  */
-import { configKey, configKeys } from '#core/base/facts/config/catalogue';
+import { configKey, configKeys } from '#core/input/schemas/config/catalogue';
 import { keysOfPD } from './sources/go';
 import { openRepository, type Repository } from './sources/repository';
 import { keysOfTiKV } from './sources/rust';

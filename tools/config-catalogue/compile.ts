@@ -1,4 +1,4 @@
-/** From one object a key to the packed table of `core/src/base/facts/config/catalogue.ts`. */
+/** From one object a key to the packed table of `core/src/input/schemas/config/catalogue.ts`. */
 import {
   type ConfigDefault,
   type ConfigType,
@@ -8,7 +8,7 @@ import {
   type PackedRare,
   type PackedTable,
   presenceByRelease,
-} from '#core/base/facts/config/packed';
+} from '#core/input/schemas/config/packed';
 
 /** A key as the catalogue has it. */
 export interface SourceKey {

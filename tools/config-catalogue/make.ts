@@ -5,13 +5,13 @@
  *   npx tsx tools/config-catalogue/make.ts <catalogue.json>
  */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { meaningsOf, type PackedChinese, valuesOf } from '#core/base/facts/config/packed';
+import { meaningsOf, type PackedChinese, valuesOf } from '#core/input/schemas/config/packed';
 import { chineseSentence } from './chinese/sentence';
 import { chineseValue } from './chinese/values';
 import { compile } from './compile';
 import { corrected } from './corrections';
 
-const folder = 'core/src/base/facts/generated';
+const folder = 'core/src/input/schemas/config/generated';
 
 function make(catalogue: string): void {
   const table = compile(corrected(JSON.parse(readFileSync(catalogue, 'utf8'))));

@@ -6,7 +6,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { groupBy } from '#core/base/collections/maps';
 import { check, simulate, survive, why } from '#core/index';
 import { kindByName } from '#core/input/formats/pd/kind';
-import { folderOf } from '#core/service/analysis/paths';
+import { folderOf } from '#core/workspace/paths';
 import type { CaseFile, CaseResult, Suite } from './suite';
 
 export const pdStates: Suite = {

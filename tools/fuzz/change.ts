@@ -1,4 +1,4 @@
-import type { RandomStream } from '#core/base/random/random';
+import type { RandomStream } from '#core/base/random';
 import { pick } from './grammar';
 
 /** What people and programs leave in texts: line ends, blanks, look-alikes, characters beyond ASCII. */

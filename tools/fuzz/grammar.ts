@@ -1,4 +1,4 @@
-import type { RandomStream } from '#core/base/random/random';
+import type { RandomStream } from '#core/base/random';
 
 /** For each name what it may stand for; `<name>` within a text is replaced by one of that name's. */
 export type Grammar = Readonly<Record<string, readonly string[]>>;

@@ -1,7 +1,7 @@
 /** Our readers of JSON, the one with a tree and the one for large dumps, against the engine's own. */
-import { JsonCursor } from '#core/base/text/json-cursor';
-import type { YamlNode } from '#core/base/text/node';
+import { JsonCursor } from '#core/base/text/json/cursor';
 import { parseFile } from '#core/base/text/parse';
+import type { YamlNode } from '#core/base/text/tree/node';
 import { change, excerpt } from './change';
 import { expand, type Grammar } from './grammar';
 import { type Difference, differs, type Reader } from './reader';

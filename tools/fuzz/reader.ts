@@ -1,4 +1,4 @@
-import type { RandomStream } from '#core/base/random/random';
+import type { RandomStream } from '#core/base/random';
 
 /** What a reader of ours and its reference make of one text, where that is not the same. */
 export interface Difference {

@@ -1,9 +1,9 @@
 /** Our tree of TOML, by itself and inside YAML, against the values that `toml-eslint-parser` makes of the same text. */
 import { getStaticTOMLValue, parseTOML } from 'toml-eslint-parser';
-import type { YamlNode } from '#core/base/text/node';
 import { parseFile } from '#core/base/text/parse';
-import { type ParsedToml, parseToml, parseTomlText } from '#core/base/text/toml';
-import { asMap, asScalar, find } from '#core/base/text/walk';
+import { type ParsedToml, parseToml, parseTomlText } from '#core/base/text/toml/toml';
+import type { YamlNode } from '#core/base/text/tree/node';
+import { asMap, asScalar, find } from '#core/base/text/tree/walk';
 import { change, excerpt } from './change';
 import { expand, type Grammar } from './grammar';
 import { type Difference, differs, type Reader } from './reader';

@@ -1,4 +1,4 @@
-import { randomStream } from '#core/base/random/random';
+import { randomStream } from '#core/base/random';
 import type { Difference, Reader } from './reader';
 import { shrink } from './shrink';
 

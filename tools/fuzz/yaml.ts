@@ -1,7 +1,8 @@
 /** Our reader of YAML (blocks, lean reader, recovery) against the package `yaml`, which reads the whole text at once. */
-import type { SyntaxProblem, YamlDocument, YamlNode } from '#core/base/text/node';
+
 import { parseFile } from '#core/base/text/parse';
-import { absolute } from '#core/base/text/place';
+import type { SyntaxProblem, YamlDocument, YamlNode } from '#core/base/text/tree/node';
+import { absolute } from '#core/base/text/tree/place';
 import { change, excerpt } from './change';
 import { expand, type Grammar } from './grammar';
 import { differs, type Reader } from './reader';

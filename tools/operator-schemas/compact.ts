@@ -1,5 +1,5 @@
 /** OpenAPI schemas of CRDs as a table in which equal schemas are one row. */
-import { celRules } from '#core/base/facts/operator/cel-rules';
+import { celRules } from '#core/input/schemas/operator/cel-rules';
 
 export interface Crd {
   readonly source: { readonly repo: string; readonly ref: string; readonly commit: string };

@@ -65,6 +65,6 @@ function treeOf(type: string): Tree {
 const trees = Object.fromEntries(Object.entries(roots).map(([component, type]) => [component, treeOf(type)]));
 const text = JSON.stringify(trees);
 writeFileSync(
-  'core/src/base/facts/operator/generated/config-fields.ts',
+  'core/src/input/schemas/operator/generated/config-fields.ts',
   `// Made by tools/operator-schemas/config-fields.ts from TiDB Operator release-1.6 (Apache-2.0).\nexport const configFieldsText =\n  '${text}';\n`,
 );

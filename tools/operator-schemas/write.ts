@@ -6,7 +6,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Crd, compact } from './compact';
 
-const target = 'core/src/base/facts/operator/generated';
+const target = 'core/src/input/schemas/operator/generated';
 /** Of v1 only the cluster is ours to judge; of v2 everything that describes one. */
 const wanted = (api: string, kind: string) =>
   api === 'v1'

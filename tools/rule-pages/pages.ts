@@ -1,7 +1,7 @@
 /** The rule reference in `docs/rules`. Findings link to it in editors that cannot show a rule's page themselves. */
 import type { Language } from '#core/base/messages/message';
+import { severityName } from '#core/check/rule-page';
 import { documented } from '#core/rules/documented';
-import { severityName } from '#core/service/analysis/rule-page';
 
 const introduction = {
   en: '# Rules\n\n`regionwise explain CODE` prints the whole page of a rule, with examples, fixes and sources.',

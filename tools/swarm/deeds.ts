@@ -1,5 +1,5 @@
 import { proposeEntries } from '#core/engines/raft/commands';
-import { normalEntry } from '#core/engines/raft/entry';
+import { normalEntry } from '#core/engines/raft/log/entry';
 import { registers } from './machine';
 import type { Member } from './member';
 import { tickTime } from './scenario';

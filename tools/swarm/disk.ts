@@ -1,7 +1,7 @@
-import type { Entry } from '#core/engines/raft/entry';
-import { MemoryStorage } from '#core/engines/raft/memory-storage';
-import type { Snapshot } from '#core/engines/raft/snapshot';
-import type { HardState } from '#core/engines/raft/storage';
+import type { Entry } from '#core/engines/raft/log/entry';
+import { MemoryStorage } from '#core/engines/raft/log/memory-storage';
+import type { Snapshot } from '#core/engines/raft/log/snapshot';
+import type { HardState } from '#core/engines/raft/log/storage';
 
 /** What is to be written together. */
 export interface Write {

@@ -1,4 +1,4 @@
-import { type RandomStream, randomStream } from '#core/base/random/random';
+import { type RandomStream, randomStream } from '#core/base/random';
 import type { Settings } from '#core/engines/raft/settings';
 import { tikvSettings } from '#core/engines/raft/settings';
 import { type Action, type ActionKind, type Scenario, tickTime, type Weather } from './scenario';

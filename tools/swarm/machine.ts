@@ -1,6 +1,7 @@
 /** The application's state machine: a few registers, a chain of all that was applied, and the membership. */
-import type { ConfState } from '#core/engines/raft/configuration';
-import type { Entry } from '#core/engines/raft/entry';
+
+import type { Entry } from '#core/engines/raft/log/entry';
+import type { ConfState } from '#core/engines/raft/membership/configuration';
 import type { Value } from './linearizable';
 
 export const registers = 2;

@@ -11,7 +11,7 @@ import { isMainThread } from 'node:worker_threads';
 import { runPool } from '../threads/pool';
 import { scenarioOf } from './draw';
 import { runMutants } from './mutant-run';
-import { add, noCounts, play } from './play';
+import { add, noCounts, play } from './run';
 import { runScenarios } from './scenarios/run';
 import { shrink } from './shrink';
 import { type Done, type Failure, serve, type Work } from './worker';

@@ -1,14 +1,14 @@
-import { type RandomStream, randomStream } from '#core/base/random/random';
+import { type RandomStream, randomStream } from '#core/base/random';
 import { readIndex } from '#core/engines/raft/commands';
-import { sameConfState } from '#core/engines/raft/configuration';
 import { createNode } from '#core/engines/raft/create';
-import type { Entry } from '#core/engines/raft/entry';
+import type { Entry } from '#core/engines/raft/log/entry';
+import type { Snapshot } from '#core/engines/raft/log/snapshot';
+import { sameConfState } from '#core/engines/raft/membership/configuration';
 import { isLocalThread, type Message, MessageType } from '#core/engines/raft/message';
 import type { RaftNode } from '#core/engines/raft/node';
 import { advance, hasReady, type Ready, takeReady } from '#core/engines/raft/ready';
 import { applyConfChange } from '#core/engines/raft/reconfigure';
 import type { Settings } from '#core/engines/raft/settings';
-import type { Snapshot } from '#core/engines/raft/snapshot';
 import { step } from '#core/engines/raft/step';
 import { StepResult } from '#core/engines/raft/step-result';
 import { tick } from '#core/engines/raft/tick';

@@ -1,6 +1,6 @@
 /** A second, slow reading of membership changes, from the thesis and the field's words, to hold the core's against. */
-import { ChangeType, type ConfChange, Transition } from '#core/engines/raft/conf-change';
-import type { ConfState } from '#core/engines/raft/configuration';
+import { ChangeType, type ConfChange, Transition } from '#core/engines/raft/membership/conf-change';
+import type { ConfState } from '#core/engines/raft/membership/configuration';
 
 const less = (one: number, other: number) => one - other;
 

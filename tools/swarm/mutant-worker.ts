@@ -1,6 +1,6 @@
 import { isMainThread } from 'node:worker_threads';
 import { scenarioOf } from './draw';
-import { play } from './play';
+import { play } from './run';
 import { shrink } from './shrink';
 import { playSeeds, serve } from './worker';
 

@@ -19,31 +19,31 @@ function mutant(name: string, file: string, from: string, to: string): Mutant {
 const elections: readonly Mutant[] = [
   mutant(
     'votes again for another candidate',
-    'election.ts',
+    'roles/election.ts',
     '(vote === message.from || free || future)',
     '(vote === message.from || node.lead === none || future)',
   ),
   mutant(
     'forgets its vote',
-    'election.ts',
+    'roles/election.ts',
     'node.electionElapsed = 0;\n    node.vote = message.from;',
     'node.electionElapsed = 0;',
   ),
   mutant(
     'votes whatever the log of the candidate',
-    'election.ts',
+    'roles/election.ts',
     'log.isUpToDate(message.index, message.logTerm) &&',
     '',
   ),
   mutant(
     'compares logs by their length alone',
-    'log.ts',
+    'log/log.ts',
     'lastTerm > own || (lastTerm === own && lastIndex >= this.lastIndex)',
     'own >= 0 && lastTerm >= 0 && lastIndex >= this.lastIndex',
   ),
   mutant(
     'is elected by the incoming half alone',
-    'election.ts',
+    'roles/election.ts',
     'jointVote(configuration.voters, configuration.votersOutgoing, votes)',
     'jointVote(configuration.voters, [], votes)',
   ),
@@ -55,7 +55,7 @@ const elections: readonly Mutant[] = [
   ),
   mutant(
     'campaigns before a known membership change is applied',
-    'election.ts',
+    'roles/election.ts',
     'log.hasConfChange(log.applied, log.committed)',
     'log.committed < 0',
   ),
@@ -67,7 +67,7 @@ const elections: readonly Mutant[] = [
   ),
   mutant(
     'enters the next term for a pre-vote',
-    'become.ts',
+    'roles/become.ts',
     'enter(node, Role.PreCandidate);',
     'node.term++;\n  enter(node, Role.PreCandidate);',
   ),
@@ -79,13 +79,13 @@ const elections: readonly Mutant[] = [
   ),
   mutant(
     'remembers a pre-vote as a vote',
-    'election.ts',
+    'roles/election.ts',
     '} else if (message.type === MessageType.Vote) {',
     '} else {',
   ),
   mutant(
     'counts pre-votes as votes',
-    'candidate.ts',
+    'roles/candidate.ts',
     'case answer:\n',
     'case MessageType.PreVoteResp:\n    case MessageType.VoteResp:\n',
   ),
@@ -99,7 +99,7 @@ const elections: readonly Mutant[] = [
   mutant('has forgotten its vote after a restart', 'create.ts', 'node.vote = vote;', ''),
   mutant(
     'counts a refusal as a vote',
-    'election.ts',
+    'roles/election.ts',
     'const granted = !message.reject;',
     'const granted = true;',
   ),
@@ -108,7 +108,7 @@ const elections: readonly Mutant[] = [
 const replication: readonly Mutant[] = [
   mutant(
     'commits entries of older terms by counting',
-    'log.ts',
+    'log/log.ts',
     'term === 0 || this.termAt(index) !== term',
     'term === 0',
   ),
@@ -118,10 +118,15 @@ const replication: readonly Mutant[] = [
     'outgoing.length === 0 ? index : Math.min(index, majorityIndex(outgoing))',
     'outgoing.length < 0 ? 0 : index',
   ),
-  mutant('counts learners for a commit', 'tracker.ts', 'this.pick(configuration.voters)', 'this.progress'),
+  mutant(
+    'counts learners for a commit',
+    'tracker/tracker.ts',
+    'this.pick(configuration.voters)',
+    'this.progress',
+  ),
   mutant(
     'counts what was sent as stored',
-    'progress.ts',
+    'tracker/progress.ts',
     'this.match = index;\n',
     'this.match = Math.max(index, this.next - 1);\n',
   ),
@@ -133,25 +138,25 @@ const replication: readonly Mutant[] = [
   ),
   mutant(
     'appends without looking at the entry before',
-    'log.ts',
+    'log/log.ts',
     'if (!this.matches(index, term)) return noMatch;',
     'if (index > this.lastIndex) return noMatch;',
   ),
   mutant(
     'keeps entries that conflict',
-    'log.ts',
+    'log/log.ts',
     'if (existing === term) continue;',
     'if (existing > 0) continue;',
   ),
   mutant(
     'drops all after an append, as if it conflicted',
-    'log.ts',
+    'log/log.ts',
     'if (existing === term) continue;',
     'if (existing === term && index <= this.committed) continue;',
   ),
   mutant(
     'does not write again what was replaced while it was written',
-    'unstable.ts',
+    'log/unstable.ts',
     'if (this.offsetInProgress > from) this.offsetInProgress = from;',
     '',
   ),
@@ -169,7 +174,7 @@ const replication: readonly Mutant[] = [
   ),
   mutant(
     'applies what is not committed',
-    'log.ts',
+    'log/log.ts',
     'return Math.min(this.committed, this.offset - 1 + ahead);',
     'return Math.min(this.lastIndex, this.offset - 1 + ahead);',
   ),
@@ -181,7 +186,7 @@ const replication: readonly Mutant[] = [
   ),
   mutant(
     'catches up with the commit of a vote whatever the term',
-    'election.ts',
+    'roles/election.ts',
     'if (!log.maybeCommit(message.commit, message.commitTerm)) return;',
     'if (!log.commitTo(message.commit)) return;',
   ),
@@ -199,7 +204,7 @@ const durability: readonly Mutant[] = [
     patches: [
       { file: 'durable.ts', from: 'if (term < node.term) {', to: 'if (term < 0) {' },
       {
-        file: 'unstable.ts',
+        file: 'log/unstable.ts',
         from: '} else if (unstableTerm !== term) {',
         to: '} else if (unstableTerm < 0) {',
       },
@@ -225,7 +230,7 @@ const durability: readonly Mutant[] = [
   ),
   mutant(
     'does not write the last entry',
-    'unstable.ts',
+    'log/unstable.ts',
     'this.tail.slice(this.offsetInProgress - this.offset)',
     'this.tail.slice(this.offsetInProgress - this.offset, -1)',
   ),
@@ -240,19 +245,19 @@ const durability: readonly Mutant[] = [
 const membership: readonly Mutant[] = [
   mutant(
     'makes two changes in one step',
-    'conf-change.ts',
+    'membership/conf-change.ts',
     'change.changes.length <= 1) return undefined;',
     'change.changes.length <= 2) return undefined;',
   ),
   mutant(
     'loses the learners of the next membership',
-    'changer.ts',
+    'membership/changer.ts',
     'const learners = [...configuration.learners, ...configuration.learnersNext];',
     'const learners = [...configuration.learners];',
   ),
   mutant(
     'does not wait for a membership change of its predecessor',
-    'become.ts',
+    'roles/become.ts',
     'leadership.pendingConfIndex = lastIndex;',
     '',
   ),
@@ -264,7 +269,7 @@ const membership: readonly Mutant[] = [
   ),
   mutant(
     'counts an outgoing voter as a learner',
-    'changer.ts',
+    'membership/changer.ts',
     'if (this.outgoing.has(id)) this.learnersNext.add(id);\n    else this.learners.add(id);',
     'this.learners.add(id);',
   ),
@@ -297,7 +302,7 @@ const snapshots: readonly Mutant[] = [
   ),
   mutant(
     'applies entries beside a snapshot',
-    'log.ts',
+    'log/log.ts',
     '!this.applyingPaused && this.arriving === null &&',
     '!this.applyingPaused &&',
   ),
@@ -306,13 +311,13 @@ const snapshots: readonly Mutant[] = [
 const transfers: readonly Mutant[] = [
   mutant(
     'hands over to a follower that lags',
-    'transfer.ts',
+    'roles/transfer.ts',
     'if (progress.match === log.lastIndex) {',
     'if (progress.match <= log.lastIndex) {',
   ),
   mutant(
     'hands over before the follower has caught up',
-    'transfer.ts',
+    'roles/transfer.ts',
     'progress.id !== transferee || progress.match !== log.lastIndex',
     'progress.id !== transferee',
   ),

@@ -1,4 +1,4 @@
-import { type RandomStream, randomStream } from '#core/base/random/random';
+import { type RandomStream, randomStream } from '#core/base/random';
 import { type Message, MessageType } from '#core/engines/raft/message';
 import type { Weather } from './scenario';
 

@@ -1,6 +1,6 @@
-import type { ConfState } from '#core/engines/raft/configuration';
-import { sameConfState } from '#core/engines/raft/configuration';
-import { type Entry, EntryType } from '#core/engines/raft/entry';
+import { type Entry, EntryType } from '#core/engines/raft/log/entry';
+import type { ConfState } from '#core/engines/raft/membership/configuration';
+import { sameConfState } from '#core/engines/raft/membership/configuration';
 import { type Message, MessageType, none } from '#core/engines/raft/message';
 import type { RaftNode } from '#core/engines/raft/node';
 import type { Ready } from '#core/engines/raft/ready';

@@ -1,4 +1,4 @@
-import { randomStream } from '#core/base/random/random';
+import { randomStream } from '#core/base/random';
 import {
   forgetLeader,
   proposeConfChange,
@@ -6,8 +6,8 @@ import {
   requestSnapshot,
   transferLeader,
 } from '#core/engines/raft/commands';
-import { ChangeType, type ConfChange, Transition } from '#core/engines/raft/conf-change';
-import type { Configuration } from '#core/engines/raft/configuration';
+import { ChangeType, type ConfChange, Transition } from '#core/engines/raft/membership/conf-change';
+import type { Configuration } from '#core/engines/raft/membership/configuration';
 import { MessageType } from '#core/engines/raft/message';
 import { campaign } from '#core/engines/raft/tick';
 import { crash, write } from './deeds';

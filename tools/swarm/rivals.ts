@@ -1,6 +1,6 @@
 /** Two leaders at a time: what the new one answers, the old one must not contradict. */
 import { proposeConfChange } from '#core/engines/raft/commands';
-import { ChangeType, Transition } from '#core/engines/raft/conf-change';
+import { ChangeType, Transition } from '#core/engines/raft/membership/conf-change';
 import { MessageType } from '#core/engines/raft/message';
 import { crash, write } from './deeds';
 import { registers } from './machine';

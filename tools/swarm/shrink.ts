@@ -1,4 +1,4 @@
-import { play } from './play';
+import { play } from './run';
 import type { Action, Scenario } from './scenario';
 import { tickTime } from './scenario';
 import type { Invariant } from './violation';

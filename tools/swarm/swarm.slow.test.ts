@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { scenarioOf } from './draw';
 import { type Mutant, mutants } from './mutants';
 import { buildMutant, PatchError, patched } from './mutate';
-import { add, noCounts, play, playSeed } from './play';
+import { add, noCounts, play, playSeed } from './run';
 
 describe('the swarm', () => {
   it('finds nothing in the core, and plays everything', () => {

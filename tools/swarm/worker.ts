@@ -1,6 +1,6 @@
 /** The part of the swarm that plays: in a thread of its own, and in the test builds of the mutants. */
 import { parentPort } from 'node:worker_threads';
-import { add, type Counts, type Found, noCounts, playSeed } from './play';
+import { add, type Counts, type Found, noCounts, playSeed } from './run';
 
 /** Seeds from one to before another; `first` stops at the first violation. */
 export interface Work {

@@ -1,4 +1,4 @@
-import { randomStream } from '#core/base/random/random';
+import { randomStream } from '#core/base/random';
 import { TimeQueue } from '#core/engines/elections/time-queue';
 import { propose, reportSnapshot } from '#core/engines/raft/commands';
 import { type Message, MessageType, newMessage } from '#core/engines/raft/message';

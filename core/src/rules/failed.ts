@@ -1,6 +1,6 @@
 import type { Finding } from '../base/findings/finding';
 import { message } from '../base/messages/message';
-import type { Place } from '../base/text/node';
+import type { Place } from '../base/text/tree/node';
 
 export const failedRule = 'internal/rule-failed';
 

@@ -1,10 +1,10 @@
 /** Places and edits of labels and levels. */
 
 import type { Edit } from '../base/findings/finding';
-import { insertItem, insertKey, setPath } from '../base/text/edit';
-import type { MapNode, Place } from '../base/text/node';
-import { stringText } from '../base/text/render';
-import { asMap, find, resolve } from '../base/text/walk';
+import { insertItem, insertKey, setPath } from '../base/text/edit/edit';
+import { stringText } from '../base/text/edit/render';
+import type { MapNode, Place } from '../base/text/tree/node';
+import { asMap, find, resolve } from '../base/text/tree/walk';
 import type { Cluster, Instance, Label } from '../input/cluster/cluster';
 import { sharedConfig } from '../input/config/component-maps';
 import { setShared } from './set-shared';

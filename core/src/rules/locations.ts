@@ -6,7 +6,7 @@
 
 import { remembered, rememberedEach } from '../base/collections/remembered';
 import { rememberedGroups } from '../base/collections/remembered-groups';
-import type { Place } from '../base/text/node';
+import type { Place } from '../base/text/tree/node';
 import type { Cluster, Instance, Label } from '../input/cluster/cluster';
 
 /** One location label. */

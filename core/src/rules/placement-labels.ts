@@ -2,15 +2,15 @@
 
 import { nearest } from '../base/findings/nearest';
 import type { Template } from '../base/messages/message';
-import type { Place } from '../base/text/node';
+import type { Place } from '../base/text/tree/node';
 import type { LabelConstraint } from '../engines/placement/model/rule';
 import type { Cluster } from '../input/cluster/cluster';
 import type { ConstraintPlaces, WrittenRule } from '../input/cluster/placement';
 import type { RuleContext } from './context';
+import { choiceFix, listed } from './messages';
 import { ruleSets, type SetKind } from './placement-sets';
 import type { RuleStore } from './placement-stores';
 import type { Violation } from './rule';
-import { choiceFix, listed } from './say';
 
 const told = {
   keyNowhere: {

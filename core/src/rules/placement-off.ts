@@ -1,8 +1,8 @@
 /** Rules and policies while PD has placement rules switched off: the same for both. */
 import type { Cluster } from '../input/cluster/cluster';
+import { related } from './messages';
 import { ruleSets, type SetKind } from './placement-sets';
 import type { Violation } from './rule';
-import { related } from './say';
 
 const told = {
   off: {

@@ -1,6 +1,6 @@
 import type { Edit, Finding, Fix, Related, Severity } from '../base/findings/finding';
 import type { Arguments, Message, Template } from '../base/messages/message';
-import type { Place } from '../base/text/node';
+import type { Place } from '../base/text/tree/node';
 import type { Cluster, Role } from '../input/cluster/cluster';
 import type { RuleContext } from './context';
 

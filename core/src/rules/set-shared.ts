@@ -1,10 +1,10 @@
 /** Settings that a fix adds to `server_configs`. */
 import type { Edit } from '../base/findings/finding';
-import { lineBreakOf, localOffset, setPath } from '../base/text/edit';
-import { lineStart } from '../base/text/lexical';
-import type { MapNode, Pair } from '../base/text/node';
-import { type EditValue, pairLines } from '../base/text/render';
-import { find } from '../base/text/walk';
+import { lineBreakOf, localOffset, setPath } from '../base/text/edit/edit';
+import { type EditValue, pairLines } from '../base/text/edit/render';
+import type { MapNode, Pair } from '../base/text/tree/node';
+import { find } from '../base/text/tree/walk';
+import { lineStart } from '../base/text/yaml/lexical';
 
 const section = 'server_configs';
 

@@ -1,9 +1,9 @@
 /** Settings that stand for all instances of a component, for rules on keys that the model does not carry. */
 
 import { remembered, rememberedEach } from '../base/collections/remembered';
-import type { MapNode, Place } from '../base/text/node';
-import { booleanOf } from '../base/text/scalar';
-import { asMap, asScalar, find } from '../base/text/walk';
+import type { MapNode, Place } from '../base/text/tree/node';
+import { booleanOf } from '../base/text/tree/scalar';
+import { asMap, asScalar, find } from '../base/text/tree/walk';
 import type { Cluster, Role } from '../input/cluster/cluster';
 import { componentMaps } from '../input/config/component-maps';
 import { type ConfigEntry, configEntries } from '../input/config/walk';

@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert';
+import { analyse } from '#core/check/analyse';
+import { exampleFiles } from '#core/check/example-files';
 import { acrossFiles } from '#core/rules/across-files';
 import { describedBy } from '#core/rules/documented';
-import { analyse } from '#core/service/analysis/analyse';
-import { exampleFiles } from '#core/service/analysis/example-files';
 
 describe('what is told of files that stand together', () => {
   for (const { code, example } of acrossFiles) {

@@ -1,12 +1,12 @@
 import { strict as assert } from 'node:assert';
 import type { Edit, Finding } from '#core/base/findings/finding';
 import { render } from '#core/base/messages/message';
-import { absolute } from '#core/base/text/place';
+import { absolute } from '#core/base/text/tree/place';
+import { analyse } from '#core/check/analyse';
+import { exampleFiles, examplePath } from '#core/check/example-files';
 import { catalogue } from '#core/rules/catalogue';
 import type { RuleExample } from '#core/rules/rule';
-import { analyse } from '#core/service/analysis/analyse';
-import { exampleFiles, examplePath } from '#core/service/analysis/example-files';
-import { edited } from '../service/analysis/harm';
+import { edited } from '../check/harm';
 
 function findings(example: RuleExample, text: string): readonly Finding[] {
   const { byFile } = analyse(exampleFiles(example, text), { language: 'en' });

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert';
 import { render } from '#core/base/messages/message';
+import { analyse } from '#core/check/analyse';
 import { exampleWith } from '#core/rules/config/judge';
 import { tidbCluster } from '#core/rules/k8s/example';
-import { analyse } from '#core/service/analysis/analyse';
-import { edited } from '../service/analysis/harm';
+import { edited } from '../check/harm';
 
 const settings = (text: string) => exampleWith('v8.5.7', text);
 const ticdc = (config: string) =>

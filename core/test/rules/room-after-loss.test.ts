@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
-import { check } from '#core/service/analysis/check';
-import type { InputFile } from '#core/service/analysis/files';
-import { survive } from '#core/service/analysis/survive';
+import { check } from '#core/check/check';
+import { survive } from '#core/commands/survive';
+import type { InputFile } from '#core/workspace/files';
 
 interface Row {
   readonly title: string;

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert';
-import { absolute } from '#core/base/text/place';
+import { absolute } from '#core/base/text/tree/place';
+import { analyse } from '#core/check/analyse';
+import { exampleFiles, examplePath } from '#core/check/example-files';
 import { describedBy } from '#core/rules/documented';
 import { updateCodes } from '#core/rules/k8s/update-codes';
-import { analyse } from '#core/service/analysis/analyse';
-import { exampleFiles, examplePath } from '#core/service/analysis/example-files';
 
 describe('what is told of an update', () => {
   const updates = new Set(updateCodes.map(({ code }) => code));

@@ -7,8 +7,8 @@ import {
 } from '../../../server/src/protocol/requests';
 import type { Session } from '../client';
 import { uriArgument } from '../documents';
-import { play, type SimulationDesk } from '../play';
-import { playScenario } from './playScenario';
+import { play, type SimulationDesk } from '../simulate';
+import { playScenario } from './runScenario';
 
 /** *Simulate failure…*: picks a failure domain, plays its loss, draws the outcome on the lines and opens the report. */
 export async function simulateFailure(

@@ -1,8 +1,7 @@
 import { parseArgs } from 'node:util';
-import { nearest } from '#core/base/findings/nearest';
-import { message } from '#core/base/messages/message';
+import { message, nearest } from '#core/base';
 import { type Flag, type FlagValues, type Refusal, refuse } from './command';
-import { words } from './words';
+import { words } from './messages';
 
 export interface Arguments {
   readonly operands: readonly string[];

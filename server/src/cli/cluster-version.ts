@@ -1,7 +1,6 @@
-import { parseVersion } from '#core/base/facts/versions';
-import { message } from '#core/base/messages/message';
+import { message, parseVersion } from '#core/base';
 import { type FlagValues, type Refusal, refuse } from './command';
-import { words } from './words';
+import { words } from './messages';
 
 /** The value of `--cluster-version` as the core's options take it: `v8.5.0`, also without the `v`; `nightly`. */
 export function clusterVersion(flags: FlagValues): { readonly clusterVersion?: string } | Refusal {

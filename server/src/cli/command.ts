@@ -1,4 +1,4 @@
-import type { Language, Message, Template } from '#core/base/messages/message';
+import type { Language, Message, Template } from '#core/base';
 import type { ExitCode } from './exit';
 import type { Style } from './style';
 import type { Terminal } from './terminal';

@@ -1,4 +1,4 @@
-import { severities } from '#core/model/results/severity';
+import { severities } from '#core/model';
 import type { Flag } from './command';
 import { languages } from './language';
 

@@ -1,5 +1,5 @@
-import type { Language } from '#core/base/messages/message';
-import { padEnd, width, wrapped } from '#core/model/results/width';
+import type { Language } from '#core/base';
+import { padEnd, width, wrapped } from '#core/model';
 import type { Command, Flag } from './command';
 import { commonFlags, versionFlag } from './flags';
 import type { Style } from './style';

@@ -1,4 +1,4 @@
-import type { Language } from '#core/base/messages/message';
+import type { Language } from '#core/base';
 
 export const languages: readonly Language[] = ['en', 'zh-cn'];
 

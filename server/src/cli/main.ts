@@ -1,10 +1,10 @@
-import { type Message, message, render } from '#core/base/messages/message';
+import { type Message, message, render } from '#core/base';
 import { exitCode } from './exit';
 import { reasonOf } from './files/reason';
 import { languageOf } from './language';
+import { words } from './messages';
 import { run } from './run';
 import { processTerminal } from './terminal';
-import { words } from './words';
 
 const issues = 'https://github.com/regionwise/regionwise/issues';
 

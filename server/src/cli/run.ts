@@ -1,5 +1,4 @@
-import { nearest } from '#core/base/findings/nearest';
-import { type Message, message, render } from '#core/base/messages/message';
+import { type Message, message, nearest, render } from '#core/base';
 import { version } from '../version';
 import { readArguments } from './arguments';
 import { type Command, isRefusal, type Refusal, refuse } from './command';
@@ -8,9 +7,9 @@ import { type ExitCode, exitCode } from './exit';
 import { commonFlags, versionFlag } from './flags';
 import { commandHelp, programHelp } from './help';
 import { languageOf } from './language';
+import { words } from './messages';
 import { type ColorChoice, style } from './style';
 import type { Terminal } from './terminal';
-import { words } from './words';
 
 /** Runs one invocation of `regionwise` and gives its exit code. `argv`: the words behind the program's name. */
 export async function run(argv: readonly string[], terminal: Terminal): Promise<ExitCode> {

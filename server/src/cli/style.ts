@@ -1,5 +1,5 @@
-import type { Severity } from '#core/base/findings/finding';
-import type { OutcomeStatus } from '#core/model/results/outcome';
+import type { Severity } from '#core/base';
+import type { OutcomeStatus } from '#core/model';
 import type { Terminal } from './terminal';
 import { painter } from './text/colour';
 

@@ -1,6 +1,5 @@
-import { type Message, message, type Template } from '#core/base/messages/message';
-import { parseQuantity } from '#core/base/units/parse-quantity';
-import { maxHorizonMonths } from '#core/service/library/validate';
+import { type Message, message, parseQuantity, type Template } from '#core/base';
+import { maxHorizonMonths } from '#core/commands';
 import { type Call, type Flag, isRefusal, type Refusal, refuse } from './command';
 
 const said = {

@@ -1,8 +1,8 @@
 import type { ServerCapabilities } from 'vscode-languageserver';
 import { commands } from '../protocol/requests';
 import type { Client } from './client';
-import { fixAllKind } from './code-action';
-import { completionTriggers } from './completion';
+import { fixAllKind } from './methods/code-action';
+import { completionTriggers } from './methods/completion';
 import { CodeActionKind, TextDocumentSyncKind } from './protocol-values';
 
 /** What the server offers. Formatting and folding are left to the editor, which does both well for YAML. */

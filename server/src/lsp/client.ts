@@ -1,5 +1,5 @@
 import type { CompletionClientCapabilities, InitializeParams } from 'vscode-languageserver';
-import type { Language } from '#core/base/messages/message';
+import type { Language } from '#core/base';
 import type { InitializationOptions } from '../protocol/requests';
 import { CompletionItemTag, InsertTextMode } from './protocol-values';
 

@@ -1,8 +1,5 @@
 import type { Position, Range, TextEdit } from 'vscode-languageserver';
-import type { Edit } from '#core/base/findings/finding';
-import type { LineIndex } from '#core/base/text/lines';
-import type { Place } from '#core/base/text/node';
-import { absolute } from '#core/base/text/place';
+import { absolute, type Edit, type LineIndex, type Place } from '#core/base';
 
 /** The one way from a place in the core's tree to a range of the protocol: both count UTF-16 units. */
 export function toRange(place: Place, lines: LineIndex): Range {

@@ -1,5 +1,5 @@
-import type { Language } from '#core/base/messages/message';
-import { documented } from '#core/rules/documented';
+import type { Language } from '#core/base';
+import { documented } from '#core/rules';
 import type { Client } from './client';
 
 /** The rule reference: one page for each language, written by `npm run docs:rules`. */

@@ -1,13 +1,13 @@
 import type { Connection } from 'vscode-languageserver';
-import type { Language } from '#core/base/messages/message';
+import type { Language } from '#core/base';
 import type { Client } from './client';
-import type { Companions } from './companions';
-import type { Documents } from './documents';
-import type { Folders } from './folders';
+import type { Companions } from './documents/companions';
+import type { Documents } from './documents/documents';
+import type { Folders } from './documents/folders';
+import type { Watchers } from './documents/watchers';
 import type { FailureLog } from './guard';
 import type { Host } from './host';
 import type { SettingsCache } from './settings';
-import type { Watchers } from './watchers';
 import type { LongWork } from './work/long-work';
 
 /** All that the server remembers, for as long as a client is connected. */

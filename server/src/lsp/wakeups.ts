@@ -4,12 +4,12 @@ import type {
   DidOpenTextDocumentParams,
   WorkspaceFoldersChangeEvent,
 } from 'vscode-languageserver';
-import { readChanges } from './changes';
-import { deliver, refresh, withdraw } from './delivery';
-import { OpenDocument } from './document';
-import { folderUri } from './folders';
-import { keepGood } from './last-good';
-import type { Neighbour } from './neighbours';
+import { deliver, refresh, withdraw } from './diagnostics/delivery';
+import { readChanges } from './documents/changes';
+import { OpenDocument } from './documents/document';
+import { folderUri } from './documents/folders';
+import type { Neighbour } from './documents/neighbours';
+import { keepGood } from './lenses/last-good';
 import type { Session } from './session';
 
 /**

@@ -1,7 +1,7 @@
-import { valueSlip } from '#core/rules/labels/value-slip';
-import { type Analysis, analyse } from '#core/service/analysis/analyse';
-import type { OpenDocument } from './document';
-import { isLong } from './first-screen';
+import { type Analysis, analyse } from '#core/check';
+import { valueSlip } from '#core/rules';
+import { isLong } from './diagnostics/first-screen';
+import type { OpenDocument } from './documents/document';
 import type { Session } from './session';
 
 /** So often a long text is read until its code runs at full speed: measured, on 1,000 instances. */

@@ -1,11 +1,6 @@
-import { sizeSummary } from '#core/answers/summary/size';
-import { formatIn, type Language, type Template } from '#core/base/messages/message';
-import { printBytes } from '#core/base/units/print';
-import { percent } from '#core/model/results/percent';
-import { resourceNames } from '#core/model/results/resource';
-import type { SizeResult } from '#core/model/results/size-result';
-import type { SummaryFigure } from '#core/model/results/summary';
-import { componentNames, scopeName } from '#core/model/sizing/components';
+import { formatIn, type Language, printBytes, type Template } from '#core/base';
+import { componentNames, percent, resourceNames, type SizeResult, scopeName } from '#core/model';
+import { type SummaryFigure, sizeSummary } from '#core/present';
 import { type Chart, lineChart } from './chart';
 import type { View } from './links';
 import { html, type Markup } from './markup';

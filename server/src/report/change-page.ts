@@ -1,10 +1,8 @@
 /** A change plan as a page for an editor, with boxes to tick. */
 
-import { changeSummary } from '#core/answers/summary/change';
-import type { Language, Template } from '#core/base/messages/message';
-import { punctuation } from '#core/base/messages/punctuation';
-import { changeWords, linksMost, stepFacts } from '#core/model/results/change-document';
-import type { ChangedLine, ChangeResult, ChangeStep } from '#core/model/results/change-result';
+import { type Language, punctuation, type Template } from '#core/base';
+import type { ChangedLine, ChangeResult, ChangeStep } from '#core/model';
+import { changeSummary, changeWords, linksMost, stepFacts } from '#core/present';
 import { commandBlock } from './command';
 import { placeLink } from './links';
 import { html, type Markup } from './markup';

@@ -1,6 +1,6 @@
 /** A line chart that takes the width that it gets, while its letters keep their size. */
 
-import { width as columnsOf } from '#core/model/results/width';
+import { width as columnsOf } from '#core/model';
 import { html, type Markup } from './markup';
 
 /** `x` is a share of the chart's width, 0..1; `y` is in the chart's unit. */

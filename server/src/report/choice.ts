@@ -1,8 +1,6 @@
-import { repairCell, serviceCell } from '#core/answers/summary/failure-cells';
-import { formatIn, type Template } from '#core/base/messages/message';
-import type { LoneResult } from '#core/model/results/results';
-import { recoveryOf } from '#core/model/results/state';
-import type { TopologyInstance } from '#core/model/results/topology';
+import { formatIn, type Template } from '#core/base';
+import { type LoneResult, recoveryOf, type TopologyInstance } from '#core/model';
+import { repairCell, serviceCell } from '#core/present';
 import type { View } from './links';
 import { html, type Markup, trusted } from './markup';
 import { value } from './summary';

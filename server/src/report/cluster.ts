@@ -1,11 +1,8 @@
 /** One cluster in four tabs. Without a script, and on paper, they stand below one another. */
 
-import { surviveSummary } from '#core/answers/summary/survive';
-import type { Language, Template } from '#core/base/messages/message';
-import type { AnswerOutcome } from '#core/model/results/outcome';
-import type { ClusterReport } from '#core/model/results/report';
-import { countBySeverity } from '#core/model/results/severity';
-import type { TopologyNode } from '#core/model/results/topology';
+import type { Language, Template } from '#core/base';
+import { type AnswerOutcome, type ClusterReport, countBySeverity, type TopologyNode } from '#core/model';
+import { surviveSummary } from '#core/present';
 import { type ReportTab, reportTabs } from '../protocol/requests';
 import { capacitySection } from './capacity';
 import { comparisonSection } from './comparison';

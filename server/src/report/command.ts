@@ -1,4 +1,4 @@
-import type { Language, Template } from '#core/base/messages/message';
+import type { Language, Template } from '#core/base';
 import { html, type Markup } from './markup';
 
 const messages = {

@@ -1,10 +1,8 @@
 /** Two runs side by side. */
 
-import { left, marked } from '#core/answers/summary/parts';
-import { simulateSummary } from '#core/answers/summary/simulate';
-import type { Template } from '#core/base/messages/message';
-import { percent } from '#core/model/results/percent';
-import type { SimulateResult } from '#core/model/results/results';
+import type { Template } from '#core/base';
+import { percent, type SimulateResult } from '#core/model';
+import { left, marked, simulateSummary } from '#core/present';
 import { lineChart } from './chart';
 import { changes, failedRequests, fullestDisk, missingCopies } from './curves';
 import type { View } from './links';

@@ -1,8 +1,7 @@
 /** What a simulation measures over time. */
 
-import type { Template } from '#core/base/messages/message';
-import { hasKnownDisks } from '#core/model/results/disk-fill';
-import type { SimulateResult } from '#core/model/results/results';
+import type { Template } from '#core/base';
+import { hasKnownDisks, type SimulateResult } from '#core/model';
 
 /** A share over time, in ms from the first event. It stays at a value until the next one. */
 export type Shares = readonly { readonly tMs: number; readonly share: number }[];

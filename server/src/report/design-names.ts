@@ -1,9 +1,9 @@
 /** A design in a few words, the same in the plot, on its card and in a list to choose from. */
 
-import { designNames, factsOf } from '#core/answers/summary/design-comparison';
-import { formatIn, type Language, render } from '#core/base/messages/message';
-import type { Design } from '#core/model/results/design-result';
-import { costMessage } from '#core/service/design/attempt';
+import { formatIn, type Language, render } from '#core/base';
+import { costMessage } from '#core/generate';
+import type { Design } from '#core/model';
+import { designNames, factsOf } from '#core/present';
 
 export function designWords(
   design: Design,

@@ -1,14 +1,11 @@
 /** The designs for a plan side by side, each with its drawing and a button that an editor answers. */
 
-import { type DesignSummaryOptions, designSummary, machineText } from '#core/answers/summary/design';
-import { designNames, factsOf } from '#core/answers/summary/design-comparison';
-import { formatIn, type Template } from '#core/base/messages/message';
-import type { Design, DesignResult } from '#core/model/results/design-result';
-import { topologyOf } from '#core/model/results/topology';
-import { componentNames } from '#core/model/sizing/components';
-import { analyse } from '#core/service/analysis/analyse';
-import type { InputFile } from '#core/service/analysis/files';
-import type { Designed } from '#core/service/design/design';
+import { formatIn, type Template } from '#core/base';
+import { analyse } from '#core/check';
+import type { Designed } from '#core/generate';
+import { componentNames, type Design, type DesignResult, topologyOf } from '#core/model';
+import { type DesignSummaryOptions, designNames, designSummary, factsOf, machineText } from '#core/present';
+import type { InputFile } from '#core/workspace';
 import { designWords } from './design-names';
 import { designPlot, plotStyle } from './design-plot';
 import { drawing } from './drawing';

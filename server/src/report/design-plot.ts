@@ -1,8 +1,7 @@
 /** Cost against safety. Safety is an order and no number, so each design has a row: the safest at the top. */
 
-import type { Language, Template } from '#core/base/messages/message';
-import { printNumber } from '#core/base/units/print';
-import type { Design } from '#core/model/results/design-result';
+import { type Language, printNumber, type Template } from '#core/base';
+import type { Design } from '#core/model';
 import { roundTicks } from './chart';
 import { designWords } from './design-names';
 import { html, type Markup } from './markup';

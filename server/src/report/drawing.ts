@@ -1,11 +1,8 @@
 /** The cluster as a card for each zone, a row for each rack and a square for each store. The browser lays it out. */
 
-import { groupBy } from '#core/base/collections/maps';
-import { formatIn, type Template } from '#core/base/messages/message';
-import { isMachineLevel } from '#core/input/cluster/level-names';
-import { levelWord } from '#core/model/results/names';
-import type { LoneResult } from '#core/model/results/results';
-import type { TopologyInstance, TopologyNode } from '#core/model/results/topology';
+import { formatIn, groupBy, type Template } from '#core/base';
+import { isMachineLevel } from '#core/input';
+import { type LoneResult, levelWord, type TopologyInstance, type TopologyNode } from '#core/model';
 import { Choices } from './choice';
 import type { View } from './links';
 import { html, type Markup } from './markup';

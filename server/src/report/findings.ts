@@ -1,9 +1,12 @@
-import { formatIn, type Language, type Template } from '#core/base/messages/message';
-import { punctuation } from '#core/base/messages/punctuation';
-import type { AnswerOutcome } from '#core/model/results/outcome';
-import type { CheckedFile, FindingResult } from '#core/model/results/results';
-import { countBySeverity, severities } from '#core/model/results/severity';
-import { severityName } from '#core/service/analysis/rule-page';
+import { formatIn, type Language, punctuation, type Template } from '#core/base';
+import { severityName } from '#core/check';
+import {
+  type AnswerOutcome,
+  type CheckedFile,
+  countBySeverity,
+  type FindingResult,
+  severities,
+} from '#core/model';
 import { placeLink, type View } from './links';
 import { html, type Markup, prose } from './markup';
 

@@ -1,8 +1,7 @@
 /** Which store leads how much of the writes, over time. */
 
-import { formatIn, type Language, type Template } from '#core/base/messages/message';
-import { percent } from '#core/model/results/percent';
-import type { SimulateResult } from '#core/model/results/results';
+import { formatIn, type Language, type Template } from '#core/base';
+import { percent, type SimulateResult } from '#core/model';
 import { axis, type Tick } from './chart';
 import { html, type Markup } from './markup';
 import { placeOf } from './time-axis';

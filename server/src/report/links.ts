@@ -1,7 +1,6 @@
 /** What leads out of the page: to a line of a file, or to the editor around it. */
 
-import type { Language, Template } from '#core/base/messages/message';
-import type { Position } from '#core/base/text/lines';
+import type { Language, Position, Template } from '#core/base';
 import { html, type Markup } from './markup';
 
 export interface Links {

@@ -1,4 +1,4 @@
-import { sanitize } from '#core/base/messages/sanitize';
+import { sanitize } from '#core/base';
 
 /** Text that is markup already. Only `html` and `trusted` make it, so that nothing else goes in unescaped. */
 export class Markup {

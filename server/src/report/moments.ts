@@ -1,9 +1,5 @@
-import type { Language } from '#core/base/messages/message';
-import { punctuation } from '#core/base/messages/punctuation';
-import { idsIn } from '#core/model/results/absences';
-import { percent } from '#core/model/results/percent';
-import type { SimulateResult } from '#core/model/results/results';
-import type { TopologyInstance } from '#core/model/results/topology';
+import { type Language, punctuation } from '#core/base';
+import { idsIn, percent, type SimulateResult, type TopologyInstance } from '#core/model';
 import { diskShares, type Shares } from './curves';
 import { fillStep, type NodeState } from './drawing';
 import { timeLabel } from './time-axis';

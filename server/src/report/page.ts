@@ -2,8 +2,8 @@
  * The report as one self-contained page: styles and script inline, nothing from the network. Pure text to
  * text: the command line writes it to a file, the language server hands it to the editor's webview.
  */
-import type { Language, Template } from '#core/base/messages/message';
-import type { ClusterReport, ReportData } from '#core/model/results/report';
+import type { Language, Template } from '#core/base';
+import type { ClusterReport, ReportData } from '#core/model';
 import type { ReportTab, Shown } from '../protocol/requests';
 import { clusterSection, outcomesOf, tabNames } from './cluster';
 import { findingList } from './findings';

@@ -1,4 +1,4 @@
-import type { Role } from '#core/base/facts/roles';
+import type { Role } from '#core/base';
 
 const names: Readonly<Partial<Record<Role, string>>> = {
   pd: 'PD',

@@ -1,10 +1,12 @@
-import { simulateSummary } from '#core/answers/summary/simulate';
-import { formatIn, type Template } from '#core/base/messages/message';
-import { printLongDuration } from '#core/model/results/amounts';
-import { hasKnownDisks } from '#core/model/results/disk-fill';
-import { percent } from '#core/model/results/percent';
-import type { ClusterReport } from '#core/model/results/report';
-import type { SimulateResult } from '#core/model/results/results';
+import { formatIn, type Template } from '#core/base';
+import {
+  type ClusterReport,
+  hasKnownDisks,
+  percent,
+  printLongDuration,
+  type SimulateResult,
+} from '#core/model';
+import { simulateSummary } from '#core/present';
 import { lineChart } from './chart';
 import { allCurves, type Curve, changes, failedRequests, fullestDisk } from './curves';
 import { drawing, instancesIn, type Look, nodeStates } from './drawing';

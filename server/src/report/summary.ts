@@ -1,8 +1,7 @@
 /** Draws the summary of any answer in a page. */
 
-import { formatIn, type Template } from '#core/base/messages/message';
-import type { NextStep } from '#core/model/results/next-step';
-import { type AnswerOutcome, type OutcomeStatus, statusMarks } from '#core/model/results/outcome';
+import { formatIn, type Template } from '#core/base';
+import { type AnswerOutcome, type NextStep, type OutcomeStatus, statusMarks } from '#core/model';
 import {
   type ListItem,
   type Section,
@@ -10,7 +9,7 @@ import {
   type SummaryFigure,
   type Table,
   toValue,
-} from '#core/model/results/summary';
+} from '#core/present';
 import { commandBlock } from './command';
 import { placeLink, type View } from './links';
 import { html, type Markup, prose } from './markup';

@@ -3,11 +3,16 @@
  * Where data is written and nothing fails it is linear, so that a slope is a rate.
  */
 
-import { formatIn, type Language, type Template } from '#core/base/messages/message';
-import { monthMs, printLongDuration, printMonths } from '#core/model/results/amounts';
-import { shortName } from '#core/model/results/names';
-import type { SimulatedEvent, SimulateResult } from '#core/model/results/results';
-import { width as columnsOf } from '#core/model/results/width';
+import { formatIn, type Language, type Template } from '#core/base';
+import {
+  width as columnsOf,
+  monthMs,
+  printLongDuration,
+  printMonths,
+  type SimulatedEvent,
+  type SimulateResult,
+  shortName,
+} from '#core/model';
 import type { Point, Tick } from './chart';
 import { allCurves, changes, type Shares } from './curves';
 

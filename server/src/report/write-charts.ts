@@ -1,8 +1,7 @@
 /** The writes of a simulation over time: how much the cluster accepts, and which stores take it. */
 
-import { formatIn, type Language, type Template } from '#core/base/messages/message';
-import { printBytes } from '#core/model/results/amounts';
-import type { SimulateResult } from '#core/model/results/results';
+import { formatIn, type Language, type Template } from '#core/base';
+import { printBytes, type SimulateResult } from '#core/model';
 import { lineChart } from './chart';
 import { heatMap } from './heat-map';
 import { html, type Markup } from './markup';

@@ -7,7 +7,7 @@ import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import type { Language } from '#core/base/messages/message';
-import { isScenarioName } from '#core/service/analysis/neighbours';
+import { isScenarioName } from '#core/workspace/neighbours';
 import { buildReportScript } from '../../../tools/build/report-script.mjs';
 import { launchChromium } from '../../../tools/ci/chromium';
 import { Tally } from '../../../tools/ci/tally';

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import type { CheckResult, SurviveResult } from '#core/model/results/results';
-import type { InputFile } from '#core/service/analysis/files';
-import { isDumpName, neighboursOf } from '#core/service/analysis/neighbours';
-import { resolvePath } from '#core/service/analysis/paths';
+import type { InputFile } from '#core/workspace/files';
+import { isDumpName, neighboursOf } from '#core/workspace/neighbours';
+import { resolvePath } from '#core/workspace/paths';
 import { runInThread } from '../cli/command';
 
 /** The samples: a folder is what the command line is given. Scenarios and changes are given file by file. */

@@ -3,9 +3,9 @@ import { strict as assert } from 'node:assert';
 
 import type { Browser } from 'playwright-core';
 import type { Language } from '#core/base/messages/message';
-import { analyse } from '#core/service/analysis/analyse';
-import { report } from '#core/service/analysis/report';
-import { simulateScenario } from '#core/service/analysis/simulate';
+import { analyse } from '#core/check/analyse';
+import { report } from '#core/commands/report';
+import { simulateScenario } from '#core/commands/simulate';
 import type { Tally } from '../../../tools/ci/tally';
 import { unfold } from './audit';
 import { open, problemsOf } from './reports';

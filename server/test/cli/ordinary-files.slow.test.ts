@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { check } from '#core/service/analysis/check';
-import { survive } from '#core/service/analysis/survive';
+import { check } from '#core/check/check';
+import { survive } from '#core/commands/survive';
 import { decodeText } from '#server/cli/files/decode';
 import { runs } from '../../../tools/mocha/runs';
 

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { limits } from '#core/base/text/limits';
+import { limits } from '#core/base/text/tree/limits';
 import { survive } from '#core/index';
 import { brokenDisplay, display, stores } from '../pasted';
 import { Desk, topologyText } from './command';

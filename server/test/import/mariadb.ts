@@ -8,7 +8,7 @@ import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { render } from '#core/base/messages/message';
-import { importFiles } from '#core/service/import/import';
+import { importFiles } from '#core/generate/import/import';
 
 const schema = `
 CREATE DATABASE shop CHARACTER SET utf8mb4; USE shop;

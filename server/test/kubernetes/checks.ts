@@ -1,13 +1,13 @@
 /** What is tried on the API server. Each check has namespaces of its own. */
 import { strict as assert } from 'node:assert';
 import { restartAnnotation } from '#core/answers/actions/kubectl';
-import type { Json } from '#core/base/facts/operator/schema';
 import { render } from '#core/base/messages/message';
-import { toEnd } from '#core/base/steps/steps';
+import { toEnd } from '#core/base/steps';
+import { change } from '#core/commands/change';
+import { designing } from '#core/generate/design/design';
+import { beginCluster } from '#core/generate/new/begin';
+import type { Json } from '#core/input/schemas/operator/schema';
 import type { ChangeResult } from '#core/model/results/change-result';
-import { change } from '#core/service/analysis/change';
-import { designing } from '#core/service/design/design';
-import { beginCluster } from '#core/service/starter/begin';
 import {
   filesOf,
   type Manifests,

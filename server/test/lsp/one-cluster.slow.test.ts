@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { CodeLens, DocumentSymbol } from 'vscode-languageserver';
-import { analyse } from '#core/service/analysis/analyse';
-import { neighboursMost } from '#core/service/analysis/neighbours';
+import { analyse } from '#core/check/analyse';
+import { neighboursMost } from '#core/workspace/neighbours';
 import { LanguageClient, line, mistakes } from './language-client';
 
 const group = (

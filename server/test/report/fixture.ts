@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert';
 import type { Language } from '#core/base/messages/message';
+import { analyse } from '#core/check/analyse';
+import { report } from '#core/commands/report';
+import { simulate } from '#core/commands/simulate';
 import type { ReportData } from '#core/model/results/report';
-import { analyse } from '#core/service/analysis/analyse';
-import { report } from '#core/service/analysis/report';
-import { simulate } from '#core/service/analysis/simulate';
 
 /** A topology with `zones` × `hosts` stores, PD and TiDB on their machines. */
 export function topologyText(zones: number, hosts: number, zoneName = (zone: number) => `z${zone}`): string {

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import { heatRows } from '#server/report/heat-map';
 import { eventTicks, stopsOf } from '#server/report/time-axis';
 import { writeCharts } from '#server/report/write-charts';
-import { dayMs, failedResult, hourMs, writtenResult } from '../../../core/test/answers/summary/written';
+import { dayMs, failedResult, hourMs, writtenResult } from '../../../core/test/present/summaries/written';
 import { textOf } from './fixture';
 
 describe('the pictures of writes', () => {

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
-import { configSentences } from '#core/base/facts/config/catalogue';
-import { chineseOf } from '#core/base/facts/config/chinese';
+import { configSentences } from '#core/input/schemas/config/catalogue';
+import { chineseOf } from '#core/input/schemas/config/chinese';
 import { chineseSentence, tables } from './sentence';
 import { chineseValue, values } from './values';
 

@@ -1,5 +1,5 @@
 /** Quick fixes on real files: none may do harm. */
-import { eachFix } from '../../../core/test/service/analysis/harm';
+import { eachFix } from '../../../core/test/check/harm';
 import type { CaseFile, CaseResult } from '../suite';
 
 /** A case for each fix that is offered for a file, and one for all safe ones together. */

@@ -1,5 +1,5 @@
 /** What we say of a file of the corpora, and how it is judged. */
-import { check } from '#core/service/analysis/check';
+import { check } from '#core/check/check';
 import type { CaseFile, CaseResult } from '../suite';
 import { breaksLater, milder, stricterFiles } from './stricter';
 

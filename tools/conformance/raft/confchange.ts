@@ -5,9 +5,9 @@ import {
   changedSimply,
   enteredJoint,
   leftJoint,
-} from '#core/engines/raft/changer';
-import { emptyConfiguration } from '#core/engines/raft/configuration';
-import { Tracker } from '#core/engines/raft/tracker';
+} from '#core/engines/raft/membership/changer';
+import { emptyConfiguration } from '#core/engines/raft/membership/configuration';
+import { Tracker } from '#core/engines/raft/tracker/tracker';
 import { type Block, datadrivenSuite, parseBoolean, valuesOf } from './datadriven';
 import * as describe from './describe';
 

@@ -1,12 +1,13 @@
 /** Raft's data as the reference prints it. */
-import { ChangeType, type ConfChange, Transition } from '#core/engines/raft/conf-change';
-import type { Configuration, ConfState } from '#core/engines/raft/configuration';
-import { type Entry, EntryType } from '#core/engines/raft/entry';
+
+import { type Entry, EntryType } from '#core/engines/raft/log/entry';
+import type { Snapshot } from '#core/engines/raft/log/snapshot';
+import { ChangeType, type ConfChange, Transition } from '#core/engines/raft/membership/conf-change';
+import type { Configuration, ConfState } from '#core/engines/raft/membership/configuration';
 import { appendThread, applyThread, type Message, MessageType, none } from '#core/engines/raft/message';
-import { type Progress, ProgressState, type WindowLimits } from '#core/engines/raft/progress';
 import type { Ready } from '#core/engines/raft/ready';
 import { Role } from '#core/engines/raft/role';
-import type { Snapshot } from '#core/engines/raft/snapshot';
+import { type Progress, ProgressState, type WindowLimits } from '#core/engines/raft/tracker/progress';
 
 /** Ids are hexadecimal, except where a number stands for itself. */
 export function hex(id: number): string {

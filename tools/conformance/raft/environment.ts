@@ -1,17 +1,18 @@
 /** The nodes, queues and output of one interaction file. */
-import type { ConfState } from '#core/engines/raft/configuration';
+
 import { createNode } from '#core/engines/raft/create';
-import type { Entry } from '#core/engines/raft/entry';
-import { MemoryStorage } from '#core/engines/raft/memory-storage';
+import type { Entry } from '#core/engines/raft/log/entry';
+import { MemoryStorage } from '#core/engines/raft/log/memory-storage';
+import type { Snapshot } from '#core/engines/raft/log/snapshot';
+import type { HardState } from '#core/engines/raft/log/storage';
+import type { ConfState } from '#core/engines/raft/membership/configuration';
 import { appendThread, isLocalThread, type Message } from '#core/engines/raft/message';
 import type { RaftNode } from '#core/engines/raft/node';
 import { advance, takeReady } from '#core/engines/raft/ready';
 import { applyConfChange } from '#core/engines/raft/reconfigure';
 import type { Settings } from '#core/engines/raft/settings';
-import type { Snapshot } from '#core/engines/raft/snapshot';
 import { step } from '#core/engines/raft/step';
 import { StepResult } from '#core/engines/raft/step-result';
-import type { HardState } from '#core/engines/raft/storage';
 import * as describe from './describe';
 import { type Level, levels, sentenceOf } from './sentences';
 

@@ -7,7 +7,7 @@ import {
   reportUnreachable,
   transferLeader,
 } from '#core/engines/raft/commands';
-import { type ConfChange, Transition } from '#core/engines/raft/conf-change';
+import { type ConfChange, Transition } from '#core/engines/raft/membership/conf-change';
 import { MessageType, newMessage } from '#core/engines/raft/message';
 import { hasReady } from '#core/engines/raft/ready';
 import { etcdSettings, type Settings } from '#core/engines/raft/settings';

@@ -1,7 +1,7 @@
 /** The reference's log: one sentence an event. */
 import type { RaftEvent } from '#core/engines/raft/events';
-import type { WindowLimits } from '#core/engines/raft/progress';
 import { Role } from '#core/engines/raft/role';
+import type { WindowLimits } from '#core/engines/raft/tracker/progress';
 import { confChange, configuration, hex, messageTypeName, progress, roleName } from './describe';
 
 export const levels = ['DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL', 'NONE'] as const;

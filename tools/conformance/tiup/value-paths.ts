@@ -1,6 +1,6 @@
 /** The values in force by their paths: `tikv_servers[0].data_dir`, `global.custom.name`. */
-import type { MapNode } from '#core/base/text/node';
-import { asMap, asScalar, entries, find } from '#core/base/text/walk';
+import type { MapNode } from '#core/base/text/tree/node';
+import { asMap, asScalar, entries, find } from '#core/base/text/tree/walk';
 import type { EffectiveTopology, Value, Values } from '#core/input/formats/tiup/effective';
 import { type Plain, plainMap } from '#core/input/formats/tiup/values';
 

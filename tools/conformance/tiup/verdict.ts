@@ -3,10 +3,10 @@ import { parseDocument } from 'yaml';
 import { differenceOf } from '#core/answers/change/difference/difference';
 import type { Finding } from '#core/base/findings/finding';
 import { render } from '#core/base/messages/message';
+import { analyse } from '#core/check/analyse';
+import { change, openBoth } from '#core/commands/change';
 import { type EffectiveTopology, idOf } from '#core/input/formats/tiup/effective';
 import { topologyOf } from '#core/input/formats/tiup/of-cluster';
-import { analyse } from '#core/service/analysis/analyse';
-import { change, openBoth } from '#core/service/analysis/change';
 import { breaksLater } from '../corpus/stricter';
 
 export type Operation =

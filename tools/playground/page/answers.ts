@@ -11,8 +11,8 @@ import {
 } from '../../../server/src/protocol/requests';
 import type { Editors } from './editors';
 import type { FailureMenu } from './failure-menu';
+import type { Word } from './messages';
 import { ReportFrame } from './report-frame';
-import type { Word } from './words';
 
 /** The answers wait until the typing pauses for so long. */
 const settleMs = 250;

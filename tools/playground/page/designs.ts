@@ -6,9 +6,9 @@ import {
   designRequest,
 } from '../../../server/src/protocol/design';
 import { byId } from './document';
+import type { Word } from './messages';
 import { ReportFrame } from './report-frame';
 import type { TextFile } from './sample';
-import type { Word } from './words';
 
 /** The dialog with the search for designs, and then their page. Closing it cancels the search. */
 export class Designs {

@@ -17,10 +17,10 @@ import { byId, dataOf } from './document';
 import { Editors } from './editors';
 import { FailureMenu } from './failure-menu';
 import { findings } from './findings';
+import { translate, type Word, words } from './messages';
 import { NewCluster } from './new-cluster';
 import type { Sample, TextFile } from './sample';
 import { startServer } from './server';
-import { translate, type Word, words } from './words';
 
 /** A question may take as long as it needs: a newer one gives it up. */
 const timeout = 600_000;

@@ -1,6 +1,6 @@
 /** Tables, and what a drawn scenario does to them. */
 
-import type { RandomStream } from '#core/base/random/random';
+import type { RandomStream } from '#core/base/random';
 
 const keys = [
   'primary: auto_increment',

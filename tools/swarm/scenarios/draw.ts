@@ -1,7 +1,7 @@
 /** A cluster and a scenario for it, drawn from a seed. */
 
-import { type RandomStream, randomStream } from '#core/base/random/random';
-import type { InputFile } from '#core/service/analysis/files';
+import { type RandomStream, randomStream } from '#core/base/random';
+import type { InputFile } from '#core/workspace/files';
 import { drawWrites } from './draw-writes';
 
 export interface Drawn {

@@ -1,7 +1,7 @@
 /** Drawn scenarios against what every result must keep, judged from the result alone. */
 
+import { simulateScenario } from '#core/commands/simulate';
 import type { SimulateResult } from '#core/model/results/results';
-import { simulateScenario } from '#core/service/analysis/simulate';
 import { type Drawn, drawScenario, scenarioPath } from './draw';
 import { writtenInvariants } from './written';
 

@@ -1,7 +1,7 @@
 /** JSON for a command line, with a shell variable in place of each secret. */
 
-import type { Json } from '../../base/facts/operator/schema';
 import { asObject } from '../../input/formats/operator/json';
+import type { Json } from '../../input/schemas/operator/schema';
 import { isSecretKey, replaceSecrets } from '../../model/results/secrets';
 import { shellWord, variableName, withInput } from './shell';
 

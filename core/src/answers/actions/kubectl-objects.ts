@@ -1,7 +1,7 @@
 /** The objects that the API server holds, and JSON merge patches of them (RFC 7386). */
 
-import type { Json } from '../../base/facts/operator/schema';
 import { asObject, type JsonObject } from '../../input/formats/operator/json';
+import type { Json } from '../../input/schemas/operator/schema';
 
 export interface ObjectName {
   /** As kubectl takes it: `tidbcluster`, `tikvgroup`. */

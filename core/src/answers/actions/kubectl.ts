@@ -1,9 +1,9 @@
 /** What kubectl does to the objects of TiDB Operator. */
 
-import type { Json } from '../../base/facts/operator/schema';
-import { components } from '../../base/facts/operator/tidb-cluster';
 import { message, type Template } from '../../base/messages/message';
 import { asObject, type JsonObject } from '../../input/formats/operator/json';
+import type { Json } from '../../input/schemas/operator/schema';
+import { components } from '../../input/schemas/operator/tidb-cluster';
 import { type Access, type Action, type Applied, type ClusterState, withEntry } from './action';
 import { commandJson, type Secrets, withJsonArgument, withJsonInput } from './kubectl-json';
 import { inversePatch, mergePatch, type ObjectName, objectKey, valueAt, withValue } from './kubectl-objects';

@@ -1,7 +1,7 @@
 /** Actions on PD's settings and members. */
 
 import { type Message, message, type Template } from '../../base/messages/message';
-import { booleanOf } from '../../base/text/scalar';
+import { booleanOf } from '../../base/text/tree/scalar';
 import { parseGoDuration } from '../../base/units/duration';
 import { engineKey } from '../../engines/placement/store/label';
 import { withSetting } from '../../model/description/with-setting';

@@ -1,10 +1,10 @@
 /** The topology that TiUP keeps for a deployed cluster, in the terms of an edit. Values are YAML on one line. */
 
 import { groupBy } from '../../base/collections/maps';
-import { flowText } from '../../base/text/flow';
-import type { Pair, YamlNode } from '../../base/text/node';
-import { stringText } from '../../base/text/render';
-import { asMap, entries, find } from '../../base/text/walk';
+import { flowText } from '../../base/text/edit/flow';
+import { stringText } from '../../base/text/edit/render';
+import type { Pair, YamlNode } from '../../base/text/tree/node';
+import { asMap, entries, find } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { configEntries } from '../../input/config/walk';
 import { plain } from '../../input/formats/tiup/values';

@@ -4,7 +4,7 @@ import { groupBy } from '../../base/collections/maps';
 import type { Role } from '../../base/facts/roles';
 import { message, type Template } from '../../base/messages/message';
 import { sanitizeLine } from '../../base/messages/sanitize';
-import { flowText } from '../../base/text/flow';
+import { flowText } from '../../base/text/edit/flow';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import { labelValue } from '../../engines/placement/store/label';
 import type { Instance } from '../../input/cluster/cluster';

@@ -1,11 +1,10 @@
 /** What TiDB Operator and Kubernetes refuse of a change, or take without doing it. */
 
-import { celRules } from '../../base/facts/operator/cel-rules';
 import { roleName } from '../../base/facts/roles';
 import { atLeast } from '../../base/facts/versions';
 import { message, type Template } from '../../base/messages/message';
-import type { MapNode } from '../../base/text/node';
-import { asMap, asSequence } from '../../base/text/walk';
+import type { MapNode } from '../../base/text/tree/node';
+import { asMap, asSequence } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { PodSet, Zones } from '../../input/cluster/pod-set';
 import { findPath } from '../../input/formats/keys';
@@ -14,6 +13,7 @@ import { asObject, effectiveJson } from '../../input/formats/operator/json';
 import { judgeUpdate } from '../../input/formats/operator/judge';
 import { untypedMounts } from '../../input/formats/operator/needs-release';
 import { isZoneSpread, requiredZones, selectedZone } from '../../input/formats/operator/scheduling';
+import { celRules } from '../../input/schemas/operator/cel-rules';
 import { counterpart, type Manifest, manifestsOf } from './difference/manifests';
 import { podsOf } from './kubectl';
 import type { Phase, RefusalKind } from './runbook';

@@ -1,13 +1,13 @@
 /** Each step patches only its own fields: `kubectl apply` of the whole file would start all steps at once. */
 
 import { groupBy } from '../../base/collections/maps';
-import type { Json } from '../../base/facts/operator/schema';
 import { message, type Template } from '../../base/messages/message';
-import { asScalar } from '../../base/text/walk';
+import { asScalar } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { findPath } from '../../input/formats/keys';
 import { asObject } from '../../input/formats/operator/json';
+import type { Json } from '../../input/schemas/operator/schema';
 import type { Access, Action, ClusterState } from '../actions/action';
 import {
   createObject,

@@ -1,6 +1,6 @@
 /** The objects that the commands leave are compared with the wanted manifests. */
 
-import { objectChanges } from '../../input/formats/operator/stored-object';
+import { objectChanges } from '../../input/formats/operator/update/stored-object';
 import { objectKey } from '../actions/kubectl-objects';
 import type { Difference } from './difference/difference';
 import { fullPath, type ManifestChange, objectsIn } from './difference/manifests';

@@ -11,8 +11,8 @@ import type { Description } from '../../model/description/describe';
 import { holdsRegions } from '../../model/description/stores';
 import { tableRange } from '../../model/description/table-range';
 import { tablesOf } from '../../model/description/tables';
-import { toldIsolation } from '../../model/description/untold-labels';
-import { tableBytes } from '../../model/sizing/table-bytes';
+import { toldIsolation } from '../../model/description/unknown-labels';
+import { tableBytes } from '../../model/sizing/tables/bytes';
 import type { Side, Sides } from './sides';
 
 export interface Placed {

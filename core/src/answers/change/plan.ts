@@ -1,11 +1,11 @@
 /** From today's cluster and the wanted one to a runbook that has been played. */
 
 import { type Language, message, render, type Template } from '../../base/messages/message';
-import type { Place } from '../../base/text/node';
+import type { Place } from '../../base/text/tree/node';
 import { printMinutes } from '../../model/results/amounts';
 import type { ChangedLine, ChangeResult } from '../../model/results/change-result';
 import { add } from '../../model/sizing/intervals';
-import type { Resolved } from '../../simulator/play/script/failure';
+import type { Resolved } from '../../simulator/simulation/script/failure';
 import { setupLines } from '../actions/shell';
 import { assumptionsOf } from '../simulate/assumptions';
 import type { Ending } from '../simulate/ending';

@@ -5,7 +5,7 @@ import type { Config } from '../../engines/placement/model/config';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import { engineKey, labelValueIn } from '../../engines/placement/store/label';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { pdConfigOf, scheduleRows } from '../../model/description/pd-config';
+import { pdConfigOf, scheduleRows } from '../../model/description/settings/pd-config';
 import { holdsRegions } from '../../model/description/stores';
 import type { ClusterState } from '../actions/action';
 import { policyEntry, targetEntry } from '../actions/sql';

@@ -8,17 +8,17 @@ import {
   render,
   type Template,
 } from '../../base/messages/message';
-import type { Place } from '../../base/text/node';
+import type { Place } from '../../base/text/tree/node';
 import type { Instance } from '../../input/cluster/cluster';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import { withNodesOf } from '../../model/description/with-stores';
-import type { Operation, Script } from '../../simulator/play/script/script';
+import type { Operation, Script } from '../../simulator/simulation/script/script';
 import type { Access, Action, ClusterState, Command } from '../actions/action';
 import { mysqlAsWritten } from '../actions/mysql';
 import { pdRead } from '../actions/pd-ctl';
 import { type Subject, subjectOf } from '../diagnosis/advice/subject';
-import { listed } from '../survive/say';
+import { listed } from '../survive/messages';
 import type { Deployer } from './deployer';
 import type { Difference } from './difference/difference';
 import { kubectlDeployer } from './kubectl';

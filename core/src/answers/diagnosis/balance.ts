@@ -11,9 +11,9 @@ import type { RegionIndex } from '../../engines/placement/schedulers/region-inde
 import { allKeys } from '../../engines/placement/schedulers/scheduling';
 import { type Balance, resourceScore, shouldBalance } from '../../engines/placement/score/tolerance';
 import type { RefusalCode } from '../../engines/placement/trace';
+import type { Teller } from './explainer';
 import { mayLead } from './leading-rules';
-import type { Teller } from './teller';
-import { refusalMessage } from './words/refusals';
+import { refusalMessage } from './messages/refusals';
 
 const said = {
   noPair: {

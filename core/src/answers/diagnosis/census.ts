@@ -2,8 +2,8 @@
 import type { ClusterView } from '../../engines/placement/model/cluster-view';
 import { isLearner, type Region } from '../../engines/placement/model/region';
 import type { RegionCounts } from '../../model/results/why-result';
+import { ruleName } from './messages/constraints';
 import { type Blocked, type Circumstances, type Want, wantOf } from './want';
-import { ruleName } from './words/constraints';
 
 export interface Judged {
   readonly region: Region;

@@ -5,8 +5,8 @@ import type { TargetVerdict } from '../../engines/placement/checker/strategy';
 import type { RegionExplanation, RuleTargets } from '../../engines/placement/explain/explain-region';
 import type { Operator } from '../../engines/placement/model/operator';
 import { peerOnStore, type Region } from '../../engines/placement/model/region';
-import type { Teller } from './teller';
-import { ruleName } from './words/constraints';
+import type { Teller } from './explainer';
+import { ruleName } from './messages/constraints';
 
 const said = {
   chosen: {

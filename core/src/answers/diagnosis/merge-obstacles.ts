@@ -2,7 +2,7 @@
 import type { Template } from '../../base/messages/message';
 import type { ClusterView } from '../../engines/placement/model/cluster-view';
 import type { Obstacle } from '../../model/results/why-result';
-import type { Teller } from './teller';
+import type { Teller } from './explainer';
 
 const said = {
   off: { en: '{key} is 0: Regions are not merged.', 'zh-cn': '{key} 为 0：不会合并 Region。' },

@@ -11,12 +11,12 @@ import { locationOf } from '../../engines/placement/store/label';
 import { isSlow } from '../../engines/placement/store/state';
 import { printBytes } from '../../model/results/amounts';
 import type { Obstacle } from '../../model/results/why-result';
+import type { Teller } from './explainer';
 import { mergeObstacles } from './merge-obstacles';
+import { constraintsText, ruleName } from './messages/constraints';
 import { schedulerObstacles } from './scheduler-obstacles';
 import { stateOf } from './store-state';
-import type { Teller } from './teller';
 import type { Circumstances } from './want';
-import { constraintsText, ruleName } from './words/constraints';
 
 const said = {
   halted: {

@@ -4,12 +4,12 @@ import type { RegionIndex } from '../../engines/placement/schedulers/region-inde
 import { percent } from '../../model/results/percent';
 import type { BlockedBy, Obstacle, OverallWhy, RegionCounts } from '../../model/results/why-result';
 import type { Census, Stuck } from './census';
+import type { Teller } from './explainer';
+import { ruleName } from './messages/constraints';
+import { reasonMessage } from './messages/reasons';
 import { obstacles } from './obstacles';
 import { schedulersWhy } from './schedulers';
-import type { Teller } from './teller';
 import type { Circumstances } from './want';
-import { ruleName } from './words/constraints';
-import { reasonMessage } from './words/reasons';
 
 const said = {
   nothing: {

@@ -9,12 +9,12 @@ import { isRegionSatisfied, isRuleSatisfied, type RuleFit } from '../../engines/
 import { isDown, isPending, type Peer, type Region } from '../../engines/placement/model/region';
 import type { PeerWhy, RegionWhy, RuleWhy, TargetWhy } from '../../model/results/why-result';
 import { choiceOf } from './chosen';
+import type { Teller } from './explainer';
+import { ruleName } from './messages/constraints';
+import { reasonMessage } from './messages/reasons';
 import { stateOf } from './store-state';
-import type { Teller } from './teller';
 import { triedSteps } from './tried';
 import { type Circumstances, type Want, wantOf } from './want';
-import { ruleName } from './words/constraints';
-import { reasonMessage } from './words/reasons';
 
 const said = {
   fulfilled: { en: 'fulfilled', 'zh-cn': '已满足' },

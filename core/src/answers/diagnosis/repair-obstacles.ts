@@ -5,9 +5,9 @@ import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';
 import { sum } from '../../model/sizing/intervals';
 import type { World } from '../../simulator/pd/world';
-import { Teller } from './teller';
+import { Teller } from './explainer';
+import { reasonMessage } from './messages/reasons';
 import { type Blocked, type Reason, wantOf } from './want';
-import { reasonMessage } from './words/reasons';
 
 export interface Obstacle {
   readonly reason: string;

@@ -2,10 +2,10 @@
 
 import type { Template } from '../../base/messages/message';
 import { schedulerOf } from '../../engines/placement/schedulers/catalogue';
-import { said as assumptions } from '../../model/description/said';
-import type { RunningScheduler } from '../../model/description/schedulers';
+import { said as assumptions } from '../../model/description/messages';
+import type { RunningScheduler } from '../../model/description/settings/schedulers';
 import type { Obstacle } from '../../model/results/why-result';
-import type { Teller } from './teller';
+import type { Teller } from './explainer';
 
 const said = {
   noRegions: {

@@ -24,12 +24,12 @@ import {
   type Scheduling as Round,
   type Search,
 } from '../../engines/placement/schedulers/scheduling';
-import type { RunningScheduler } from '../../model/description/schedulers';
+import type { RunningScheduler } from '../../model/description/settings/schedulers';
 import type { SchedulerWhy } from '../../model/results/why-result';
 import { type Evening, evened } from './balance';
-import type { Teller } from './teller';
+import type { Teller } from './explainer';
+import { touchedStores } from './messages/operators';
 import type { Circumstances } from './want';
-import { touchedStores } from './words/operators';
 
 const said = {
   stopped: { en: 'switched off, so it balances nothing', 'zh-cn': '已停用：不会进行相应的均衡' },

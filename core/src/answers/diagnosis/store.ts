@@ -18,13 +18,13 @@ import type {
   StoreScores,
   StoreWhy,
 } from '../../model/results/why-result';
+import type { Teller } from './explainer';
 import { mayLead } from './leading-rules';
+import { constraintText, ruleName } from './messages/constraints';
 import { obstacles } from './obstacles';
 import { schedulersWhy } from './schedulers';
 import { stateOf, usedShare } from './store-state';
-import type { Teller } from './teller';
 import type { Circumstances } from './want';
-import { constraintText, ruleName } from './words/constraints';
 
 const said = {
   matches: { en: 'may hold its peers', 'zh-cn': '可存放其副本' },

@@ -3,8 +3,8 @@ import type { Message, Template } from '../../base/messages/message';
 import { message } from '../../base/messages/message';
 import type { TraceEntry } from '../../engines/placement/trace';
 import type { TriedStep } from '../../model/results/why-result';
-import type { Teller } from './teller';
-import { failures } from './words/failures';
+import type { Teller } from './explainer';
+import { failures } from './messages/failures';
 
 const said = {
   addPeer: { en: 'Add the missing peer', 'zh-cn': '补齐缺少的副本' },

@@ -14,7 +14,7 @@ import type { ClusterView } from '../../engines/placement/model/cluster-view';
 import type { Region } from '../../engines/placement/model/region';
 import type { Rule } from '../../engines/placement/model/rule';
 import type { FailureCode, RefusalCode } from '../../engines/placement/trace';
-import { ruleName } from './words/constraints';
+import { ruleName } from './messages/constraints';
 
 export type Reason =
   | RefusalCode

@@ -2,7 +2,7 @@
 
 import { type Message, message, type Template } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
-import { placedFleetOf } from '../../model/capacity/assumed-places';
+import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import type { Capacity, Shortfall } from '../../model/capacity/judge';
 import { needsNodes } from '../../model/capacity/judge';
 import { isHardLimit } from '../../model/capacity/serving-load';

@@ -3,12 +3,12 @@
 import { localized, message, type Template } from '../../base/messages/message';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
-import { serviceAfter } from '../../model/description/service';
-import { whereabouts } from '../../model/description/whereabouts';
+import { serviceAfter } from '../../model/description/failures/service';
+import { whereabouts } from '../../model/description/failures/whereabouts';
 import { printDuration } from '../../model/results/amounts';
 import { levelWord } from '../../model/results/names';
 import { stopsService } from '../../model/results/state';
-import { backOff } from '../../simulator/play/retries';
+import { backOff } from '../../simulator/simulation/retries';
 import { simulating } from '../simulate/simulate';
 import type { SafetyQuestion } from '../survive/question';
 import type { SafetyJudgement } from '../survive/safety';

@@ -2,7 +2,7 @@
 
 import { message, type Template } from '../../base/messages/message';
 import { type JudgedObjective, judgedObjectives } from '../../input/formats/plan/judged-objectives';
-import { placedFleetOf } from '../../model/capacity/assumed-places';
+import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { judgeCapacity } from '../../model/capacity/judge';
 import type { Description } from '../../model/description/describe';
 import { levelWord } from '../../model/results/names';

@@ -6,8 +6,8 @@ import { printShare } from '../../base/units/print';
 import { loadAssumptions } from '../../model/capacity/load-assumptions';
 import { surplusAssumption } from '../../model/description/describe';
 import { printDuration } from '../../model/results/amounts';
-import { healthyWriteMs } from '../../simulator/play/hindrance';
-import { restartMs } from '../../simulator/play/operations';
+import { healthyWriteMs } from '../../simulator/simulation/hindrance';
+import { restartMs } from '../../simulator/simulation/operations';
 import type { Ending } from './ending';
 import { writeAssumptions } from './write-assumptions';
 

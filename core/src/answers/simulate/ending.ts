@@ -8,10 +8,10 @@ import { withStores } from '../../model/description/with-stores';
 import type { StoreState } from '../../model/results/results';
 import { stopsService } from '../../model/results/state';
 import type { Layout } from '../../simulator/pd/layout/regions';
-import type { Progress } from '../../simulator/play/operations';
-import type { Played } from '../../simulator/play/play';
-import type { Failure, Script } from '../../simulator/play/script/script';
-import type { Scene } from '../../simulator/play/stage';
+import type { Progress } from '../../simulator/simulation/operations';
+import type { Failure, Script } from '../../simulator/simulation/script/script';
+import type { Played } from '../../simulator/simulation/simulation';
+import type { Scene } from '../../simulator/simulation/stage';
 import { type Obstacle, obstaclesOf } from '../diagnosis/repair-obstacles';
 
 export interface Ending extends Played {

@@ -6,7 +6,7 @@ import { joinList } from '../../base/messages/punctuation';
 import type { FailureMode } from '../../input/formats/scenario/scenario';
 import { printDuration } from '../../model/results/amounts';
 import type { SimulatedEvent, SimulatedStore, TimeRange } from '../../model/results/results';
-import { nodesIn, type Step, silences } from '../../simulator/play/script/script';
+import { nodesIn, type Step, silences } from '../../simulator/simulation/script/script';
 import type { Ending } from './ending';
 import { electionsOf, gapMs } from './leaderless';
 import { operationName } from './operations';

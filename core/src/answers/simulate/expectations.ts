@@ -7,9 +7,9 @@ import { printBytes, printDuration, printLongDuration } from '../../model/result
 import { percent } from '../../model/results/percent';
 import type { ExpectationResult } from '../../model/results/results';
 import type { WrittenResult } from '../../model/results/writes-result';
-import { clientOf } from '../../simulator/play/client';
-import type { ScriptExpectation } from '../../simulator/play/script/script';
-import { type SharePoint, shareAt } from '../../simulator/play/shares';
+import { clientOf } from '../../simulator/simulation/client';
+import type { ScriptExpectation } from '../../simulator/simulation/script/script';
+import { type SharePoint, shareAt } from '../../simulator/simulation/shares';
 import type { Ending } from './ending';
 import { gapMs } from './leaderless';
 

@@ -5,8 +5,8 @@ import { type Message, message, render, type Template } from '../../base/message
 import { printBytes } from '../../model/results/amounts';
 import type { NextStep } from '../../model/results/next-step';
 import { percent } from '../../model/results/percent';
-import { isClustered } from '../../model/sizing/table-bytes';
-import type { Operation, Script } from '../../simulator/play/script/script';
+import { isClustered } from '../../model/sizing/tables/bytes';
+import type { Operation, Script } from '../../simulator/simulation/script/script';
 import { mysql } from '../actions/mysql';
 import type { Ending } from './ending';
 

@@ -1,9 +1,9 @@
 /** How many Regions were without a leader, and for how long. */
 
 import type { SimulateResult } from '../../model/results/results';
-import type { Gap } from '../../simulator/play/gaps';
-import type { Played } from '../../simulator/play/play';
-import { type SharePoint, shareCurve } from '../../simulator/play/shares';
+import type { Gap } from '../../simulator/simulation/gaps';
+import { type SharePoint, shareCurve } from '../../simulator/simulation/shares';
+import type { Played } from '../../simulator/simulation/simulation';
 
 /** The share of the Regions without a quorum or a leader. Elections under way at the end are followed to theirs. */
 export function unavailableOf({ stage }: Played): SharePoint[] {

@@ -17,7 +17,7 @@ import { percent } from '../../model/results/percent';
 import { resourceNames } from '../../model/results/resource';
 import type { LoadResult } from '../../model/results/results';
 import { roleOf, scopeName } from '../../model/sizing/components';
-import type { Scene } from '../../simulator/play/stage';
+import type { Scene } from '../../simulator/simulation/stage';
 import type { Ending } from './ending';
 
 const said = {

@@ -3,7 +3,7 @@
 import type { Template } from '../../base/messages/message';
 import { patienceMs } from '../../model/description/patience';
 import type { NextStep } from '../../model/results/next-step';
-import { nodesIn } from '../../simulator/play/script/script';
+import { nodesIn } from '../../simulator/simulation/script/script';
 import { shellWord } from '../actions/shell';
 import { lowSpace, obstacleOf } from '../diagnosis/advice/obstacle';
 import { stepsFrom } from '../diagnosis/advice/reached';

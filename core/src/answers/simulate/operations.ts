@@ -6,8 +6,8 @@ import type { Action } from '../../input/formats/scenario/scenario';
 import { printBytes, printDuration } from '../../model/results/amounts';
 import type { OperationResult } from '../../model/results/operation-result';
 import type { Limit } from '../../simulator/pd/pace';
-import type { Progress } from '../../simulator/play/operations';
-import { listed } from '../survive/say';
+import type { Progress } from '../../simulator/simulation/operations';
+import { listed } from '../survive/messages';
 import type { Ending } from './ending';
 import { recoveryReasons } from './recovery';
 

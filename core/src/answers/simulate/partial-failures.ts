@@ -3,9 +3,9 @@
 import { type Message, message, type Template } from '../../base/messages/message';
 import { printDuration } from '../../model/results/amounts';
 import { percent } from '../../model/results/percent';
-import type { Hindrance } from '../../simulator/play/hindrance';
-import type { Failure } from '../../simulator/play/script/script';
-import { perhapsFailed, untoldPlace } from '../survive/untold-place';
+import type { Hindrance } from '../../simulator/simulation/hindrance';
+import type { Failure } from '../../simulator/simulation/script/script';
+import { perhapsFailed, untoldPlace } from '../survive/unknown-location';
 import type { Ending } from './ending';
 
 const said = {

@@ -3,8 +3,8 @@
 import { type Message, message, type Template } from '../../base/messages/message';
 import { onlineRecoverySince, type RecoveryStage } from '../../engines/raft/tikv/unsafe-recovery';
 import { percent } from '../../model/results/percent';
-import type { RecoveryRefusal } from '../../simulator/play/recovery';
-import type { Step } from '../../simulator/play/script/script';
+import type { RecoveryRefusal } from '../../simulator/simulation/recovery';
+import type { Step } from '../../simulator/simulation/script/script';
 import type { Ending } from './ending';
 import { drAutoSyncOf } from './replication';
 

@@ -4,7 +4,7 @@ import { assumedFill } from '../../base/facts/assumed-fill';
 import type { Description } from '../../model/description/describe';
 import type { RepairResult } from '../../model/results/results';
 import { togetherShare } from '../../simulator/pd/together';
-import type { RepairOutcome as Repair } from '../../simulator/play/ledger';
+import type { RepairOutcome as Repair } from '../../simulator/simulation/ledger';
 import type { Ending } from './ending';
 
 /** What PD has rebuilt; without an end where the time was up while it was at it. */

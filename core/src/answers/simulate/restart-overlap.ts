@@ -2,9 +2,9 @@
 
 import { type Language, type Message, message, type Template } from '../../base/messages/message';
 import { percent } from '../../model/results/percent';
-import type { Fault } from '../../simulator/play/faults';
-import { silences } from '../../simulator/play/script/script';
-import type { Scene, Stage } from '../../simulator/play/stage';
+import type { Fault } from '../../simulator/simulation/faults';
+import { silences } from '../../simulator/simulation/script/script';
+import type { Scene, Stage } from '../../simulator/simulation/stage';
 
 const messages = {
   overlap: {

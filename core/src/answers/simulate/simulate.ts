@@ -1,15 +1,15 @@
 /** A failure or a scenario, played from beginning to end. */
 
 import { type Language, type Message, message } from '../../base/messages/message';
-import { Preview, retelling, toEnd } from '../../base/steps/steps';
+import { Preview, retelling, toEnd } from '../../base/steps';
 import type { Description } from '../../model/description/describe';
 import { printDuration } from '../../model/results/amounts';
 import type { SimulateResult } from '../../model/results/results';
 import { layingOut } from '../../simulator/pd/layout/regions';
-import { brokenInvariants } from '../../simulator/play/invariants';
-import { playing, simulatedRegions } from '../../simulator/play/play';
-import { failureScript, type OneFailure, type Resolved } from '../../simulator/play/script/failure';
-import { daysMost, nodesIn, type Script, silences } from '../../simulator/play/script/script';
+import { brokenInvariants } from '../../simulator/simulation/invariants';
+import { failureScript, type OneFailure, type Resolved } from '../../simulator/simulation/script/failure';
+import { daysMost, nodesIn, type Script, silences } from '../../simulator/simulation/script/script';
+import { playing, simulatedRegions } from '../../simulator/simulation/simulation';
 import { expectedOutage, preparingOutages } from '../survive/outage';
 import { type Ending, endingOf } from './ending';
 import { cureOf, cureStep } from './hot-cure';

@@ -1,11 +1,11 @@
 /** The edits that add ordered nodes to a topology and its plan. */
 
 import { groupBy } from '../../base/collections/maps';
-import { copyInFlow, copyLines, type Replace } from '../../base/text/copy-yaml';
-import { appendYaml, replaceScalar, setPath } from '../../base/text/edit';
-import type { Edit, MapNode, YamlNode } from '../../base/text/node';
-import { flowText, stringText } from '../../base/text/render';
-import { asMap, asSequence, entries, find, resolve } from '../../base/text/walk';
+import { copyInFlow, copyLines, type Replace } from '../../base/text/edit/copy-yaml';
+import { appendYaml, replaceScalar, setPath } from '../../base/text/edit/edit';
+import { flowText, stringText } from '../../base/text/edit/render';
+import type { Edit, MapNode, YamlNode } from '../../base/text/tree/node';
+import { asMap, asSequence, entries, find, resolve } from '../../base/text/tree/walk';
 import { numberPattern } from '../../base/units/exact';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { Description } from '../../model/description/describe';

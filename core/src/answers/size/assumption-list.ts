@@ -4,7 +4,7 @@ import { type Message, message, type Template } from '../../base/messages/messag
 import { printBytes, printNumber } from '../../base/units/print';
 import type { Profile } from '../../engines/formula/catalogue';
 import type { Sheet } from '../../engines/formula/sheet';
-import { placedFleetOf } from '../../model/capacity/assumed-places';
+import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { domainOf } from '../../model/capacity/tolerance';
 import type { Description } from '../../model/description/describe';
 import { levelWord } from '../../model/results/names';

@@ -4,7 +4,7 @@ import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { exactly, type Interval } from '../../base/units/quantity';
 import type { GivenValue } from '../../engines/formula/sheet';
-import { placedFleetOf } from '../../model/capacity/assumed-places';
+import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { nodeCount } from '../../model/capacity/fleet';
 import { leastNodes } from '../../model/capacity/least-nodes';
 import type { Description } from '../../model/description/describe';

@@ -3,7 +3,7 @@
 import { fewest } from '../../base/collections/fewest';
 import type { Language } from '../../base/messages/message';
 import type { Interval } from '../../base/units/quantity';
-import { placedFleetOf } from '../../model/capacity/assumed-places';
+import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import type { Description } from '../../model/description/describe';
 import type { Resource } from '../../model/results/resource';
 import type { Component, Need } from '../../model/results/size-result';

@@ -1,7 +1,7 @@
 /** Where the nodes go that a fleet with other counts has more. */
 
 import { groupBy } from '../../base/collections/maps';
-import { isAssumedValue } from '../../model/capacity/assumed-places';
+import { isAssumedValue } from '../../model/capacity/assumed-domains';
 import { ownValue, pathOf, processesOf } from '../../model/capacity/fleet';
 import type { Description } from '../../model/description/describe';
 import type { Component, NewNodes } from '../../model/results/size-result';

@@ -9,7 +9,7 @@ import {
   type Template,
 } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
-import { placedFleetOf } from '../../model/capacity/assumed-places';
+import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { usagesAllUp } from '../../model/capacity/judge';
 import type { Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';

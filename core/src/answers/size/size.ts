@@ -1,27 +1,29 @@
 /** What a workload needs of a cluster, and what the cluster has: the figures of `size`. */
 
 import { type Language, type Message, render } from '../../base/messages/message';
-import { toEnd } from '../../base/steps/steps';
+import { toEnd } from '../../base/steps';
 import { profiles } from '../../engines/formula/catalogue';
 import type { Sheet } from '../../engines/formula/sheet';
 import { usesOf } from '../../model/capacity/uses';
 import type { Description } from '../../model/description/describe';
 import { formatOutcome } from '../../model/results/outcome';
 import type { Figure, SizeResult } from '../../model/results/size-result';
-import { machineCaches } from '../../model/sizing/block-cache';
 import { demandOf } from '../../model/sizing/demand';
+import { machineCaches } from '../../model/sizing/memory/block-cache';
 import { judgedOutcome } from '../objectives/judgement';
 import { judgeLatency } from '../objectives/latency';
 import { judgingObjectives } from '../objectives/objectives';
 import { additionsOf } from './additions';
 import { assumptionsOf } from './assumption-list';
 import { bottleneckOf } from './bottleneck';
-import { cacheFigures, overcommits } from './cache-figures';
-import { capacityFigures, presentFigures, usableFigure } from './capacity';
 import { usualHorizon } from './count-nodes';
 import { countedSheet } from './counted-sheet';
-import type { FigureRow } from './figure-row';
-import { figureRows } from './figure-rows';
+import { cacheFigures, overcommits } from './figures/cache';
+import { capacityFigures, presentFigures, usableFigure } from './figures/capacity';
+import { figure, type Teller, tellerOf } from './figures/figure';
+import type { FigureRow } from './figures/row';
+import { figureRows } from './figures/rows';
+import { tableFigures } from './figures/tables';
 import { forecastOf, growthOf, toGrowthLimit } from './growth';
 import { costOf } from './machines';
 import { measureNext } from './measure-next';
@@ -29,8 +31,6 @@ import { needOf } from './needs';
 import { isEnough, type Order, orderSentence } from './order';
 import { outOfReach } from './out-of-reach';
 import { sizeOutcome } from './outcome';
-import { tableFigures } from './table-figures';
-import { figure, type Teller, tellerOf } from './teller';
 
 export interface SizeOptions {
   readonly language: Language;

@@ -2,7 +2,7 @@
 
 import type { Interval } from '../../base/units/quantity';
 import type { Sheet } from '../../engines/formula/sheet';
-import { placedFleetOf } from '../../model/capacity/assumed-places';
+import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { allUp } from '../../model/capacity/judge';
 import type { Description } from '../../model/description/describe';
 import type { End } from '../../model/sizing/growing';

@@ -1,4 +1,4 @@
-import { kinds, loneDomains } from '../../model/description/levels';
+import { kinds, loneDomains } from '../../model/description/failures/levels';
 import type { LoneResult } from '../../model/results/results';
 import { Classes } from './classes';
 import { countedMax, type Judge } from './matrix';

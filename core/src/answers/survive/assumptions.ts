@@ -1,11 +1,11 @@
 import { type Language, message, render, type Template } from '../../base/messages/message';
 import { loadAssumptions } from '../../model/capacity/load-assumptions';
-import { untoldLabels } from '../../model/description/levels';
+import { untoldLabels } from '../../model/description/failures/levels';
 import { type Node, placeOf } from '../../model/description/nodes';
+import type { RulePart } from './copies/rule-parts';
+import { listed, nameOf, type Say } from './messages';
 import type { SurvivalModel, SurvivalModels } from './model';
 import { sayClasses, sayPlacement } from './placement-assumptions';
-import type { RulePart } from './rule-parts';
-import { listed, nameOf, type Say } from './say';
 
 const said = {
   missing: {

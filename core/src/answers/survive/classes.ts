@@ -1,4 +1,4 @@
-import type { FailureDomain } from '../../model/description/levels';
+import type { FailureDomain } from '../../model/description/failures/levels';
 import type { Equivalence, Footing } from './equivalence';
 
 /** Equivalent failures: one stands for all. */

@@ -1,4 +1,9 @@
-import { type FailureDomain, type FailureLevel, kinds, type Members } from '../../model/description/levels';
+import {
+  type FailureDomain,
+  type FailureLevel,
+  kinds,
+  type Members,
+} from '../../model/description/failures/levels';
 import type { CutResult } from '../../model/results/results';
 import { stopsService } from '../../model/results/state';
 import { Classes, type FailureClass } from './classes';

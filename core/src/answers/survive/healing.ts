@@ -1,20 +1,20 @@
 import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
 import type { Rule } from '../../engines/placement/model/rule';
 import { patienceMs } from '../../model/description/patience';
-import { openIsolationMessage } from '../../model/description/untold-labels';
+import { openIsolationMessage } from '../../model/description/unknown-labels';
 import { printDuration } from '../../model/results/amounts';
 import type { Healing, Service } from '../../model/results/results';
+import { type Hit, hitOf, survivorsOf } from './copies/hit';
+import type { StoreLocations } from './copies/placement-tree';
+import type { RulePart } from './copies/rule-parts';
+import type { Shape } from './copies/shape';
+import { breaking, type Shares } from './copies/shares';
+import type { Spreads } from './copies/spread';
+import { copiesWithStores } from './copies/stores-shared';
 import { type HeldUp, heldUp } from './held-up';
-import { type Hit, hitOf, survivorsOf } from './hit';
 import { isTorn } from './marks';
 import type { SurvivalModel } from './model';
-import type { StoreLocations } from './placement-tree';
-import type { RulePart } from './rule-parts';
-import { ruleWords } from './rule-words';
-import type { Shape } from './shape';
-import { breaking, type Shares } from './shares';
-import type { Spreads } from './spread';
-import { copiesWithStores } from './stores-shared';
+import { ruleWords } from './rule-text';
 
 /** A failure as far as it is judged. */
 export interface Wound {

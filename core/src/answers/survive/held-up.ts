@@ -5,9 +5,9 @@ import type { Description } from '../../model/description/describe';
 import { percent } from '../../model/results/percent';
 import type { Refill, Shortfall } from '../../simulator/pd/refill';
 import { togetherMessage, togetherShare } from '../../simulator/pd/together';
+import { standing } from '../diagnosis/messages/reasons';
+import { repairWords } from '../diagnosis/messages/repair';
 import { obstaclesOf } from '../diagnosis/repair-obstacles';
-import { standing } from '../diagnosis/words/reasons';
-import { repairWords } from '../diagnosis/words/repair';
 import type { SurvivalModel } from './model';
 
 /** `blocked`: copies stay missing. `same-machine`: other disks are full, so that two of a Region share a machine. */

@@ -1,16 +1,24 @@
 import type { Language } from '../../base/messages/message';
-import type { FailureDomain } from '../../model/description/levels';
-import { kinds } from '../../model/description/levels';
-import { serviceAfter } from '../../model/description/service';
+import type { FailureDomain } from '../../model/description/failures/levels';
+import { kinds } from '../../model/description/failures/levels';
+import { serviceAfter } from '../../model/description/failures/service';
 import { busyShare } from '../../model/results/overload';
 import type { FailureResult, Overload, Service, ShareRange } from '../../model/results/results';
-import type { Copysets } from './copysets';
+import type { Copysets } from './copies/copysets';
+import { type Hit, hitOf } from './copies/hit';
+import { boundsOf, chancesOf, type RulePart, sumOf } from './copies/rule-parts';
+import {
+  anyPlacement,
+  looseRangeOf,
+  rangeOf,
+  rangeWithin,
+  type Shares,
+  sharesOf,
+  tidy,
+} from './copies/shares';
+import { type Steady, spreadOf } from './copies/steady';
 import { healingOf, heals } from './healing';
-import { type Hit, hitOf } from './hit';
 import type { SurvivalModel } from './model';
-import { boundsOf, chancesOf, type RulePart, sumOf } from './rule-parts';
-import { anyPlacement, looseRangeOf, rangeOf, rangeWithin, type Shares, sharesOf, tidy } from './shares';
-import { type Steady, spreadOf } from './steady';
 import { diskSpaceWithout, loadWithout } from './survivors-load';
 
 /** One failure judged: everything but its name and how many others are like it. */

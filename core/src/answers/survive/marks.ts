@@ -8,9 +8,9 @@ import { kindOf } from '../../engines/placement/settle/load';
 import { fleetOf } from '../../model/capacity/fleet';
 import { isHardLimit, usualLoad } from '../../model/capacity/serving-load';
 import type { Description } from '../../model/description/describe';
-import type { FailureDomain, FailureLevel, Members } from '../../model/description/levels';
-import type { Whereabouts } from '../../model/description/whereabouts';
-import type { PlacementNode, PlacementTree, StoreLocations } from './placement-tree';
+import type { FailureDomain, FailureLevel, Members } from '../../model/description/failures/levels';
+import type { Whereabouts } from '../../model/description/failures/whereabouts';
+import type { PlacementNode, PlacementTree, StoreLocations } from './copies/placement-tree';
 
 /** The rules that may use a store, its disk and its weights; empty for all where nothing sets any apart. */
 export function signsOf(stores: readonly Store[], rules: readonly Rule[]): readonly string[] {

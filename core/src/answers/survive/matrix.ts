@@ -1,4 +1,4 @@
-import type { FailureDomain, FailureLevel } from '../../model/description/levels';
+import type { FailureDomain, FailureLevel } from '../../model/description/failures/levels';
 import { overloadOf } from '../../model/results/overload';
 import type { FailureResult, LevelResult } from '../../model/results/results';
 import { stopsService } from '../../model/results/state';

@@ -1,25 +1,28 @@
-import { limits } from '../../base/text/limits';
+import { limits } from '../../base/text/tree/limits';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
 import type { Rule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
 import { kindOf } from '../../engines/placement/settle/load';
 import { labelValue } from '../../engines/placement/store/label';
 import type { Description } from '../../model/description/describe';
-import type { FailedDomain } from '../../model/description/failure-domain';
+import type { FailedDomain } from '../../model/description/failures/failure-domain';
 import {
   type FailureDomain,
   type FailureLevel,
   failureLevels,
   membersAmong,
-} from '../../model/description/levels';
+} from '../../model/description/failures/levels';
+import { type Whereabouts, whereabouts } from '../../model/description/failures/whereabouts';
 import type { DescribedStore } from '../../model/description/stores';
-import { type Whereabouts, whereabouts } from '../../model/description/whereabouts';
 import { type EmptyStores, emptyStores } from '../../simulator/pd/layout/sampled';
 import { type Refill, refilling } from '../../simulator/pd/refill';
-import { Copysets } from './copysets';
+import { Copysets } from './copies/copysets';
+import { copysetsOf } from './copies/gathered';
+import { type PlacementTree, placementTree, type StoreLocations } from './copies/placement-tree';
+import { isExact, isolationIndexOf, type RulePart, rulePart } from './copies/rule-parts';
+import { type Steady, sampledStoresMax, settling, steadyOf } from './copies/steady';
 import { type SurvivalClass, survivalClasses } from './data-classes';
 import { Equivalence } from './equivalence';
-import { copysetsOf } from './gathered';
 import {
   marksOf,
   memberSigns,
@@ -29,9 +32,6 @@ import {
   tellsApart,
   tornMachines,
 } from './marks';
-import { type PlacementTree, placementTree, type StoreLocations } from './placement-tree';
-import { isExact, isolationIndexOf, type RulePart, rulePart } from './rule-parts';
-import { type Steady, sampledStoresMax, settling, steadyOf } from './steady';
 
 /** A cluster made ready for questions on what the data of one class survives. */
 export interface SurvivalModel extends StoresByState {

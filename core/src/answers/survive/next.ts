@@ -2,7 +2,7 @@
 
 import { formatIn, type Language, type Template } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
-import { kinds } from '../../model/description/levels';
+import { kinds } from '../../model/description/failures/levels';
 import { levelWord } from '../../model/results/names';
 import type { NextStep } from '../../model/results/next-step';
 import type { SurvivalModel } from './model';

@@ -2,9 +2,9 @@
 
 import { remembered } from '../../base/collections/remembered';
 import type { Description } from '../../model/description/describe';
-import { membersAmong } from '../../model/description/levels';
+import { membersAmong } from '../../model/description/failures/levels';
 import { withStores } from '../../model/description/with-stores';
-import type { ExpectedOutage } from '../../simulator/play/reweighting';
+import type { ExpectedOutage } from '../../simulator/simulation/reweighting';
 import { survivalClasses } from './data-classes';
 import { sharesWithout } from './judge';
 import { type SurvivalModel, survivalModels } from './model';

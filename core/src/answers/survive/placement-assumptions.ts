@@ -2,12 +2,12 @@
 import { assumedFill } from '../../base/facts/assumed-fill';
 import { type Language, message, render, type Template } from '../../base/messages/message';
 import { percent } from '../../model/results/percent';
+import type { RulePart } from './copies/rule-parts';
+import { spreadOf } from './copies/steady';
 import { countedMax } from './matrix';
+import { listed, nameOf, type Say } from './messages';
 import type { SurvivalModel, SurvivalModels } from './model';
-import type { RulePart } from './rule-parts';
-import { ruleWords } from './rule-words';
-import { listed, nameOf, type Say } from './say';
-import { spreadOf } from './steady';
+import { ruleWords } from './rule-text';
 
 const said = {
   classes: {

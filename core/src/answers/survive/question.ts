@@ -3,9 +3,9 @@
 import { type Message, message, type Template } from '../../base/messages/message';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
-import { type FailedDomain, resolveFailure } from '../../model/description/failure-domain';
-import { type FailureDomain, failureLevels, storeDomains } from '../../model/description/levels';
-import { whereabouts } from '../../model/description/whereabouts';
+import { type FailedDomain, resolveFailure } from '../../model/description/failures/failure-domain';
+import { type FailureDomain, failureLevels, storeDomains } from '../../model/description/failures/levels';
+import { whereabouts } from '../../model/description/failures/whereabouts';
 import { levelWord } from '../../model/results/names';
 
 export interface SafetyRequest {

@@ -10,7 +10,7 @@ import {
 } from '../../base/messages/message';
 import { joinList, joinSentences } from '../../base/messages/punctuation';
 import { uncheckedLoad } from '../../model/capacity/load-assumptions';
-import type { FailureDomain } from '../../model/description/levels';
+import type { FailureDomain } from '../../model/description/failures/levels';
 import { levelWord } from '../../model/results/names';
 import { overloadMessage, overloadOf } from '../../model/results/overload';
 import { percent } from '../../model/results/percent';
@@ -20,7 +20,7 @@ import { Classes } from './classes';
 import { type Damage, damageOf, toldApart } from './judge';
 import type { SurvivalModel } from './model';
 import type { SafetyQuestion } from './question';
-import { untoldPlace } from './untold-place';
+import { untoldPlace } from './unknown-location';
 
 const said = {
   safe: {

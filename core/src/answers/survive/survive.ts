@@ -1,11 +1,12 @@
 import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
 import { joinSentences } from '../../base/messages/punctuation';
-import { toEnd } from '../../base/steps/steps';
+import { toEnd } from '../../base/steps';
 import type { Description } from '../../model/description/describe';
 import type { DataClassResult, SurviveResult } from '../../model/results/results';
 import type { Safety } from '../../model/results/safety';
 import { judgingAlone } from './alone';
 import { assumptionsOf } from './assumptions';
+import type { RulePart } from './copies/rule-parts';
 import { cutsOf } from './cuts';
 import { type SurvivalClass, survivalClasses } from './data-classes';
 import { judge, toldApart } from './judge';
@@ -15,8 +16,7 @@ import { locationSteps } from './next';
 import { surviveOutcome } from './outcome';
 import { placementAssumptions } from './placement-assumptions';
 import type { SafetyQuestion } from './question';
-import type { RulePart } from './rule-parts';
-import { ruleWords } from './rule-words';
+import { ruleWords } from './rule-text';
 import { judgingSafety, type SafetyJudgement, safetyOf, unknownSafety } from './safety';
 import { type JudgedLevel, verdictMessages } from './verdict';
 

@@ -9,9 +9,9 @@ import {
 } from '../../model/capacity/serving-load';
 import type { Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
+import type { Members } from '../../model/description/failures/levels';
+import { kinds } from '../../model/description/failures/levels';
 import { fillOf, otherBytesOf } from '../../model/description/fill';
-import type { Members } from '../../model/description/levels';
-import { kinds } from '../../model/description/levels';
 import type { DescribedStore } from '../../model/description/stores';
 import type { Healing, Overload } from '../../model/results/results';
 import { sum } from '../../model/sizing/intervals';

@@ -3,14 +3,14 @@
 import { groupBy } from '../../base/collections/maps';
 import { type Language, type Message, message, type Template } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
-import type { FailureLevel } from '../../model/description/levels';
+import type { FailureLevel } from '../../model/description/failures/levels';
 import { domainName, levelName } from '../../model/results/names';
 import { overloadMessage, overloadOf } from '../../model/results/overload';
 import { percent } from '../../model/results/percent';
 import { recoveryOf, stopsService } from '../../model/results/state';
 import type { JudgedClass } from './matrix';
 import type { SurvivalModel } from './model';
-import { untoldPlace } from './untold-place';
+import { untoldPlace } from './unknown-location';
 
 /** A level with its failures, worst first, single domains before pairs. */
 export interface JudgedLevel {

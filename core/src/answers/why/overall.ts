@@ -4,8 +4,8 @@ import type { RegionIndex } from '../../engines/placement/schedulers/region-inde
 import { downTimeMs } from '../../engines/placement/store/state';
 import type { OverallWhy } from '../../model/results/why-result';
 import { type Census, censusOf, judged } from '../diagnosis/census';
+import { Teller } from '../diagnosis/explainer';
 import { type Origin, whyOverall } from '../diagnosis/overall';
-import { Teller } from '../diagnosis/teller';
 import { type Aftermath, aftermathOf } from './aftermath';
 import { withExamples } from './examples';
 import type { Supposed } from './supposed';

@@ -1,8 +1,8 @@
-import { toEnd } from '../../base/steps/steps';
+import { toEnd } from '../../base/steps';
 import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';
-import type { FailedDomain } from '../../model/description/failure-domain';
-import { serviceWithout } from '../../model/description/service-without';
+import type { FailedDomain } from '../../model/description/failures/failure-domain';
+import { serviceWithout } from '../../model/description/failures/service-without';
 import type { Service } from '../../model/results/results';
 import type { Layout } from '../../simulator/pd/layout/regions';
 import { refilling } from '../../simulator/pd/refill';

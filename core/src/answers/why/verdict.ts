@@ -3,12 +3,12 @@
 import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
 import { joinList, joinSentences, punctuation } from '../../base/messages/punctuation';
 import { deadMembers } from '../../model/description/nodes';
-import { ifIsolationAllows } from '../../model/description/untold-labels';
+import { ifIsolationAllows } from '../../model/description/unknown-labels';
 import { percent } from '../../model/results/percent';
 import type { BlockedBy, RegionCounts, WhyResult } from '../../model/results/why-result';
 import { togetherMessage } from '../../simulator/pd/together';
-import { repairWords } from '../diagnosis/words/repair';
-import { perhapsFailed, untoldPlace } from '../survive/untold-place';
+import { repairWords } from '../diagnosis/messages/repair';
+import { perhapsFailed, untoldPlace } from '../survive/unknown-location';
 import type { Supposed } from './supposed';
 
 const said = {

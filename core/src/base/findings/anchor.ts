@@ -1,6 +1,6 @@
-import type { ParsedFile, Place, YamlNode } from '../text/node';
-import { absolute } from '../text/place';
-import { asMap, asScalar, find } from '../text/walk';
+import type { ParsedFile, Place, YamlNode } from '../text/tree/node';
+import { absolute } from '../text/tree/place';
+import { asMap, asScalar, find } from '../text/tree/walk';
 import { fnv1a } from './fingerprint';
 
 /** The keys that tell a document or an item of a list from its neighbours. */

@@ -1,5 +1,5 @@
 import type { Message } from '../messages/message';
-import type { Edit, Place } from '../text/node';
+import type { Edit, Place } from '../text/tree/node';
 
 /** What each severity means is fixed: see `rules/rule.ts`. */
 export type Severity = 'error' | 'warning' | 'information' | 'hint';

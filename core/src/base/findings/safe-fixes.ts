@@ -1,4 +1,4 @@
-import { absolute } from '../text/place';
+import { absolute } from '../text/tree/place';
 import type { Edit, Finding, Fix } from './finding';
 
 /** A safe fix with the finding that it removes. */

@@ -1,9 +1,9 @@
 import { jsonFixes, jsonMessages } from '../messages/json';
 import { message, type Template } from '../messages/message';
 import { syntaxFixes, syntaxMessages, textMessages } from '../messages/syntax';
-import type { JsonReason } from '../text/json';
-import type { ParsedFile, SyntaxProblem } from '../text/node';
-import type { SyntaxReason } from '../text/yaml-errors';
+import type { JsonReason } from '../text/json/json';
+import type { ParsedFile, SyntaxProblem } from '../text/tree/node';
+import type { SyntaxReason } from '../text/yaml/errors';
 import type { Finding, Fix, Severity } from './finding';
 
 /**

@@ -1,4 +1,4 @@
-import type { JsonReason } from '../text/json';
+import type { JsonReason } from '../text/json/json';
 import type { Template } from './message';
 
 /** What is said about `json/syntax`, by what is wrong. `{found}` is the text at the place. */

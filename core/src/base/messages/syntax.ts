@@ -1,4 +1,4 @@
-import type { SyntaxReason } from '../text/yaml-errors';
+import type { SyntaxReason } from '../text/yaml/errors';
 import type { Template } from './message';
 
 /** What is said about `yaml/syntax`, by what is wrong. `{found}` is the text at the place. */

@@ -1,4 +1,4 @@
-import type { TomlFault } from '../text/toml-faults';
+import type { TomlFault } from '../text/toml/faults';
 import type { Template } from './message';
 
 /** What is wrong with a line of TOML, as half a sentence. */

@@ -1,14 +1,14 @@
-import { BlockCache, type ReadBlock, readDocument } from './blocks';
-import { composeDocument } from './compose';
-import { concat } from './concat';
-import { controlCharacters } from './control-characters';
-import { findDirectives, isSql } from './directives';
-import { splitDocuments } from './documents';
-import { withoutFences } from './fences';
-import { parseJson } from './json';
-import { limits } from './limits';
-import type { Block, ParsedFile, SyntaxProblem, YamlDocument } from './node';
-import { absolute } from './place';
+import { concat } from '../collections/concat';
+import { parseJson } from './json/json';
+import { limits } from './tree/limits';
+import type { Block, ParsedFile, SyntaxProblem, YamlDocument } from './tree/node';
+import { absolute } from './tree/place';
+import { BlockCache, type ReadBlock, readDocument } from './yaml/blocks';
+import { composeDocument } from './yaml/compose';
+import { controlCharacters } from './yaml/control-characters';
+import { findDirectives, isSql } from './yaml/directives';
+import { splitDocuments } from './yaml/documents';
+import { withoutFences } from './yaml/fences';
 
 /** A parsed file with its blocks, for the next parse of the same file. */
 interface FileInBlocks extends ParsedFile {

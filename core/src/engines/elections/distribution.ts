@@ -1,4 +1,4 @@
-import { type RandomStream, randomStream } from '../../base/random/random';
+import { type RandomStream, randomStream } from '../../base/random';
 import { evenStreams } from './even-streams';
 
 /** What one play gave. */

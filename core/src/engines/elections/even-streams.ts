@@ -1,4 +1,4 @@
-import { type RandomStream, randomStream } from '../../base/random/random';
+import { type RandomStream, randomStream } from '../../base/random';
 
 /** Draws beyond these say little about how a play ends. */
 const evenDraws = 48;

@@ -1,4 +1,4 @@
-import type { RandomStream } from '../../base/random/random';
+import type { RandomStream } from '../../base/random';
 import type { RaftstoreSettings } from '../raft/tikv/settings';
 import type { Played } from './distribution';
 import { RegionGroup } from './region-group';

@@ -1,8 +1,8 @@
-import type { RandomStream } from '../../base/random/random';
+import type { RandomStream } from '../../base/random';
 import { propose } from '../raft/commands';
-import { configurationOf } from '../raft/configuration';
 import { createNode } from '../raft/create';
-import { MemoryStorage } from '../raft/memory-storage';
+import { MemoryStorage } from '../raft/log/memory-storage';
+import { configurationOf } from '../raft/membership/configuration';
 import type { Message } from '../raft/message';
 import { advance, hasReady, takeReady } from '../raft/ready';
 import type { Settings } from '../raft/settings';

@@ -1,6 +1,6 @@
 /** Ranges as seeded samples, and samples as ranges. A range is the 10th, 50th and 90th percentile. */
 import quickselect from 'quickselect';
-import { randomStream } from '../../base/random/random';
+import { randomStream } from '../../base/random';
 import { exactly, type Interval } from '../../base/units/quantity';
 import { type Column, sampleOf } from './columns';
 

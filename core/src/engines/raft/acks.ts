@@ -1,10 +1,10 @@
 import { maybeCommit } from './commit';
 import type { Message } from './message';
 import type { Leadership, RaftNode } from './node';
-import { type Progress, ProgressState } from './progress';
 import { readAcknowledged, releaseEarlyReads } from './read-index';
 import { broadcastAppend, sendAppend } from './replicate';
-import { continueTransfer } from './transfer';
+import { continueTransfer } from './roles/transfer';
+import { type Progress, ProgressState } from './tracker/progress';
 
 /** A member has stored entries, or refuses them. Source: etcd-io/raft raft.go, stepLeader, MsgAppResp. */
 export function appendAnswered(

@@ -1,4 +1,4 @@
-import { type Entry, payloadBytesOf } from './entry';
+import { type Entry, payloadBytesOf } from './log/entry';
 import { MessageType, newMessage } from './message';
 import type { Leadership, RaftNode } from './node';
 import { send } from './send';

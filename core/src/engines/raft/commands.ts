@@ -1,8 +1,8 @@
 import { peerUnreachable, snapshotReported } from './acks';
 import { committedInTerm, maybeCommit } from './commit';
-import type { ConfChange } from './conf-change';
-import { confChangeEntry, type Entry, normalEntry } from './entry';
 import { type CommitGroups, groupJointIndex } from './group-commit';
+import { confChangeEntry, type Entry, normalEntry } from './log/entry';
+import type { ConfChange } from './membership/conf-change';
 import { type Message, MessageType, newMessage, none } from './message';
 import type { RaftNode } from './node';
 import { leaderPropose } from './propose';

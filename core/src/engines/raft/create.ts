@@ -1,10 +1,10 @@
-import { becomeFollower } from './become';
-import { restored } from './changer';
+import type { Storage } from './log/storage';
+import { restored } from './membership/changer';
 import { none } from './message';
 import { RaftNode } from './node';
 import { switchTo } from './reconfigure';
+import { becomeFollower } from './roles/become';
 import type { Settings } from './settings';
-import type { Storage } from './storage';
 
 /** A node as it starts, for the first time or again. */
 export interface NodeOptions {

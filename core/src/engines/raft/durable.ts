@@ -1,8 +1,8 @@
-import { encodedBytesOf, payloadBytesOf } from './entry';
+import { encodedBytesOf, payloadBytesOf } from './log/entry';
+import type { Snapshot } from './log/snapshot';
 import { isLocalThread, type Message, MessageType, none } from './message';
 import type { RaftNode } from './node';
 import { proposeLeave } from './propose';
-import type { Snapshot } from './snapshot';
 import { StepResult } from './step-result';
 
 /** The append thread has written what it was given. Source: etcd-io/raft raft.go, MsgStorageAppendResp. */

@@ -2,12 +2,13 @@
  * What a node tells its observer. Without an observer no event is made. Events are data, not log lines:
  * `tools/conformance/raft` words them as the reference does.
  */
-import type { ConfChange } from './conf-change';
-import type { Configuration } from './configuration';
-import type { EntryType } from './entry';
+
+import type { EntryType } from './log/entry';
+import type { ConfChange } from './membership/conf-change';
+import type { Configuration } from './membership/configuration';
 import type { Message, MessageType } from './message';
-import type { Progress } from './progress';
 import type { Role } from './role';
+import type { Progress } from './tracker/progress';
 
 /** A log as an event shows it. */
 export interface LogSummary {

@@ -1,9 +1,9 @@
-import { restored } from './changer';
+import type { Snapshot } from './log/snapshot';
+import { restored } from './membership/changer';
 import type { Message } from './message';
 import type { RaftNode } from './node';
 import { acknowledge } from './receive';
 import { switchTo } from './reconfigure';
-import type { Snapshot } from './snapshot';
 import { StepResult } from './step-result';
 
 /** A follower gets a snapshot (paper 7). Source: etcd-io/raft raft.go, handleSnapshot. */

@@ -1,5 +1,5 @@
-import { type Entry, noEntries } from './entry';
-import type { Snapshot } from './snapshot';
+import { type Entry, noEntries } from './log/entry';
+import type { Snapshot } from './log/snapshot';
 
 /**
  * What a message asks or answers; the names are those of the reference, without its `Msg`. Numbers, which the

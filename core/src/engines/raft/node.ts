@@ -1,12 +1,12 @@
-import { type Configuration, emptyConfiguration } from './configuration';
-import type { Entry } from './entry';
 import type { CommitGroups } from './group-commit';
-import { RaftLog } from './log';
+import type { Entry } from './log/entry';
+import { RaftLog } from './log/log';
+import type { Snapshot } from './log/snapshot';
+import { type Configuration, emptyConfiguration } from './membership/configuration';
 import { type Message, none } from './message';
 import type { ReadQueue, ReadState } from './reads';
 import { Role } from './role';
-import type { Snapshot } from './snapshot';
-import { Tracker } from './tracker';
+import { Tracker } from './tracker/tracker';
 
 /** What only a leader has: the progress of the members, and what it has begun. It goes with the leadership. */
 export class Leadership extends Tracker {

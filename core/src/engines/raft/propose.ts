@@ -1,7 +1,7 @@
 import { appendEntries } from './append';
-import { type ConfChange, leaveJoint } from './conf-change';
-import { confChangeEntry, type Entry, emptyEntry } from './entry';
 import type { ConfChangeObjection } from './events';
+import { confChangeEntry, type Entry, emptyEntry } from './log/entry';
+import { type ConfChange, leaveJoint } from './membership/conf-change';
 import { none } from './message';
 import type { Leadership, RaftNode } from './node';
 import { broadcastAppend } from './replicate';

@@ -1,12 +1,12 @@
 import { appendWritten, applied } from './durable';
-import { type Entry, encodedBytesOf, payloadBytesOf } from './entry';
+import { type Entry, encodedBytesOf, payloadBytesOf } from './log/entry';
+import type { Snapshot } from './log/snapshot';
+import type { HardState } from './log/storage';
 import { appendThread, applyThread, type Message, MessageType, newMessage } from './message';
 import type { Acknowledgement, Outbox, RaftNode } from './node';
 import type { ReadState } from './reads';
 import type { Role } from './role';
-import type { Snapshot } from './snapshot';
 import { stepChecked } from './step';
-import type { HardState } from './storage';
 
 /** What nobody needs after a restart. */
 export interface SoftState {

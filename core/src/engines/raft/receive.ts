@@ -1,4 +1,4 @@
-import { noMatch, overCommitted } from './log';
+import { noMatch, overCommitted } from './log/log';
 import { type Message, MessageType, newMessage } from './message';
 import type { RaftNode } from './node';
 import { send } from './send';

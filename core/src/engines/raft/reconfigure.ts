@@ -1,12 +1,12 @@
-import { becomeFollower } from './become';
-import { type ChangeRefusal, changed } from './changer';
 import { maybeCommit } from './commit';
-import type { ConfChange } from './conf-change';
-import type { Configuration } from './configuration';
+import { type ChangeRefusal, changed } from './membership/changer';
+import type { ConfChange } from './membership/conf-change';
+import type { Configuration } from './membership/configuration';
 import { none } from './message';
 import type { RaftNode } from './node';
 import { recheckReads } from './read-index';
 import { broadcastAppend, broadcastEntries } from './replicate';
+import { becomeFollower } from './roles/become';
 
 /**
  * The application has applied a committed membership change: it takes effect now. Gives the membership, or why the

@@ -1,8 +1,8 @@
-import { type Entry, noEntries, payloadBytesOf } from './entry';
+import { type Entry, noEntries, payloadBytesOf } from './log/entry';
 import { type Message, MessageType, newMessage } from './message';
 import type { Leadership, RaftNode } from './node';
-import { type Progress, ProgressState } from './progress';
 import { outboxOf, send } from './send';
+import { type Progress, ProgressState } from './tracker/progress';
 
 /**
  * Sends a member what comes next, if anything: entries from `next` on with the commit index, or a snapshot where those

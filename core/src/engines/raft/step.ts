@@ -1,9 +1,4 @@
-import { becomeFollower } from './become';
-import { stepCandidate } from './candidate';
 import { stepStorage } from './durable';
-import { answerVote, refuseOldPreVote } from './election';
-import { stepFollower } from './follower';
-import { stepLeader } from './leader';
 import {
   campaignTransfer,
   isLocalThread,
@@ -16,6 +11,11 @@ import {
 } from './message';
 import type { RaftNode } from './node';
 import { Role } from './role';
+import { becomeFollower } from './roles/become';
+import { stepCandidate } from './roles/candidate';
+import { answerVote, refuseOldPreVote } from './roles/election';
+import { stepFollower } from './roles/follower';
+import { stepLeader } from './roles/leader';
 import { send } from './send';
 import { StepResult } from './step-result';
 import { isWellFormed } from './wellformed';

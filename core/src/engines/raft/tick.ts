@@ -1,8 +1,8 @@
-import { startCampaign } from './election';
-import { checkQuorum } from './leader';
 import { none } from './message';
 import type { Leadership, RaftNode } from './node';
 import { broadcastHeartbeat } from './replicate';
+import { startCampaign } from './roles/election';
+import { checkQuorum } from './roles/leader';
 
 /** One tick of the clock. Source: etcd-io/raft raft.go, tickElection and tickHeartbeat. */
 export function tick(node: RaftNode): void {

@@ -1,4 +1,4 @@
-import { asMap, asScalar, find } from '../../base/text/walk';
+import { asMap, asScalar, find } from '../../base/text/tree/walk';
 
 import type { Cluster, Instance, Label, Resources } from './cluster';
 import type { Sourced } from './source';

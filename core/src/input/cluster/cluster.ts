@@ -1,5 +1,5 @@
 import type { Role } from '../../base/facts/roles';
-import type { MapNode, Place, YamlNode } from '../../base/text/node';
+import type { MapNode, Place, YamlNode } from '../../base/text/tree/node';
 import type { Label } from './label';
 import type { Placement } from './placement';
 import type { PodSet } from './pod-set';

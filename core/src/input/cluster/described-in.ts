@@ -1,4 +1,4 @@
-import type { Place } from '../../base/text/node';
+import type { Place } from '../../base/text/tree/node';
 import type { Cluster, DocumentKind } from './cluster';
 
 /** The files whose documents describe a cluster, the one that it is named after first. */

@@ -1,4 +1,4 @@
-import type { Place } from '../../base/text/node';
+import type { Place } from '../../base/text/tree/node';
 
 /** A location label of a store, as written. */
 export interface Label {

@@ -1,6 +1,6 @@
 /** Placement rules and policies as files give them: PD's own rule, with the places that say it. */
 
-import type { Place } from '../../base/text/node';
+import type { Place } from '../../base/text/tree/node';
 import type { Rule, RuleGroup, RuleRole } from '../../engines/placement/model/rule';
 
 /** A word with the place where it stands. */

@@ -1,5 +1,5 @@
 import type { Role } from '../../base/facts/roles';
-import type { MapNode, Place } from '../../base/text/node';
+import type { MapNode, Place } from '../../base/text/tree/node';
 
 /** Pods of one description: a component of a TidbCluster, a group of TiDB Operator v2. */
 export interface PodSet {

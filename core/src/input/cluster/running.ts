@@ -1,7 +1,7 @@
 /** What dumps tell of a cluster that runs, in the model's words. */
 
-import type { LongText } from '../../base/text/long-text';
-import type { MapNode, Place } from '../../base/text/node';
+import type { LongText } from '../../base/text/tree/long-text';
+import type { MapNode, Place } from '../../base/text/tree/node';
 import type { NodeState } from '../../engines/placement/model/store';
 import type { Label } from './label';
 import type { Sourced } from './source';

@@ -1,4 +1,4 @@
-import type { Place } from '../../base/text/node';
+import type { Place } from '../../base/text/tree/node';
 
 /** Where a value comes from, nearest first. */
 export type Origin = 'file' | 'global' | 'plan' | 'state' | 'directive' | 'setting' | 'default' | 'derived';

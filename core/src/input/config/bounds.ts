@@ -1,8 +1,9 @@
 /** Bounds of values as the catalogue writes them. */
-import type { ConfigKey } from '../../base/facts/config/catalogue';
-import { inBothLanguages } from '../../base/facts/config/chinese';
+
 import { atLeast } from '../../base/facts/versions';
 import type { Template } from '../../base/messages/message';
+import type { ConfigKey } from '../schemas/config/catalogue';
+import { inBothLanguages } from '../schemas/config/chinese';
 import type { ConfigMap } from './maps';
 import { amountOfText } from './value';
 

@@ -1,7 +1,7 @@
 /** The maps that configure a component, whatever deploys it. */
 
-import type { MapNode } from '../../base/text/node';
-import { asMap, find } from '../../base/text/walk';
+import type { MapNode } from '../../base/text/tree/node';
+import { asMap, find } from '../../base/text/tree/walk';
 import type { Cluster, Instance, Role } from '../cluster/cluster';
 
 /** Those of single instances first, then the one that all share; each once. */

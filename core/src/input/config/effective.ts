@@ -1,6 +1,6 @@
 /** What is in force for one instance: its own settings over the shared ones, over the defaults. */
-import type { ConfigComponent, ConfigKey } from '../../base/facts/config/catalogue';
-import { configKey } from '../../base/facts/config/catalogue';
+import type { ConfigComponent, ConfigKey } from '../schemas/config/catalogue';
+import { configKey } from '../schemas/config/catalogue';
 import type { ConfigMap } from './maps';
 import { amountOf, amountOfText } from './value';
 import { type ConfigEntry, configEntries } from './walk';

@@ -1,4 +1,7 @@
 /** What hovers and completion tell of a configuration key: plain data, to be put in words by the door. */
+
+import { parseVersion } from '../../base/facts/versions';
+import type { Template } from '../../base/messages/message';
 import {
   allowedWords,
   type ConfigComponent,
@@ -8,10 +11,8 @@ import {
   configKey,
   configKeys,
   type Presence,
-} from '../../base/facts/config/catalogue';
-import { inBothLanguages } from '../../base/facts/config/chinese';
-import { parseVersion } from '../../base/facts/versions';
-import type { Template } from '../../base/messages/message';
+} from '../schemas/config/catalogue';
+import { inBothLanguages } from '../schemas/config/chinese';
 import { boundsText } from './bounds';
 
 export interface ConfigHelp {

@@ -1,10 +1,10 @@
 /** Single settings of an instance: its own, else the shared one, else the default of its version. */
 
-import { type ConfigComponent, configKey } from '../../base/facts/config/catalogue';
-import { asMap, asScalar, asSequence } from '../../base/text/walk';
+import { asMap, asScalar, asSequence } from '../../base/text/tree/walk';
 import { parseReadableSize } from '../../base/units/bytes';
 import type { Cluster, Instance } from '../cluster/cluster';
 import { findPath } from '../formats/keys';
+import { type ConfigComponent, configKey } from '../schemas/config/catalogue';
 import { sharedConfig } from './component-maps';
 import { judgedBy } from './maps';
 

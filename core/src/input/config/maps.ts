@@ -1,9 +1,9 @@
 /** Every configuration map of a cluster, with what judges it: its program, its version, who deploys it. */
 
-import { type ConfigComponent, configComponents } from '../../base/facts/config/catalogue';
-import type { MapNode, YamlNode } from '../../base/text/node';
-import { asMap, asScalar, find } from '../../base/text/walk';
+import type { MapNode, YamlNode } from '../../base/text/tree/node';
+import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Cluster, Role } from '../cluster/cluster';
+import { type ConfigComponent, configComponents } from '../schemas/config/catalogue';
 
 export interface ConfigMap {
   readonly component: ConfigComponent;

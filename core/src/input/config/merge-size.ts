@@ -1,6 +1,6 @@
 import { defaultMergeBytes } from '../../base/facts/region-size';
-import { booleanOf } from '../../base/text/scalar';
-import { asScalar } from '../../base/text/walk';
+import { booleanOf } from '../../base/text/tree/scalar';
+import { asScalar } from '../../base/text/tree/walk';
 import type { Cluster } from '../cluster/cluster';
 import { findPath } from '../formats/keys';
 import { componentMaps } from './component-maps';

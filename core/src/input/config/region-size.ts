@@ -1,6 +1,6 @@
 import { defaultRegionBytes } from '../../base/facts/region-size';
-import type { MapNode } from '../../base/text/node';
-import { asMap, asScalar } from '../../base/text/walk';
+import type { MapNode } from '../../base/text/tree/node';
+import { asMap, asScalar } from '../../base/text/tree/walk';
 import { parseReadableSize } from '../../base/units/bytes';
 import type { Cluster } from '../cluster/cluster';
 import { sharedConfig } from './component-maps';

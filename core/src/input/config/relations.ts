@@ -1,10 +1,10 @@
 /** Settings that a server compares with one another when it starts: a row a comparison. */
 
-import type { ConfigComponent } from '../../base/facts/config/catalogue';
 import { atLeast } from '../../base/facts/versions';
 import type { Template } from '../../base/messages/message';
-import { booleanOf } from '../../base/text/scalar';
+import { booleanOf } from '../../base/text/tree/scalar';
 import type { Role } from '../cluster/cluster';
+import type { ConfigComponent } from '../schemas/config/catalogue';
 import { amountInForce, type Effective } from './effective';
 
 export interface Relation {

@@ -1,6 +1,6 @@
 /** Whether two texts of a setting mean the same: `1h` and `60m`, `zone,host` and a list of both. */
-import type { YamlNode } from '../../base/text/node';
-import { asScalar, resolve } from '../../base/text/walk';
+import type { YamlNode } from '../../base/text/tree/node';
+import { asScalar, resolve } from '../../base/text/tree/walk';
 import type { ConfigMap } from './maps';
 import type { Setting } from './setting';
 import { amountOfText } from './value';

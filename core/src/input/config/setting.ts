@@ -1,8 +1,8 @@
 /** The settings of a configuration map, each with what the catalogue knows of its key. */
 
 import { remembered } from '../../base/collections/remembered';
-import { type ConfigKey, configKey } from '../../base/facts/config/catalogue';
 import { parseVersion } from '../../base/facts/versions';
+import { type ConfigKey, configKey } from '../schemas/config/catalogue';
 import type { ConfigMap } from './maps';
 import { type ConfigEntry, configEntries } from './walk';
 

@@ -1,9 +1,10 @@
 /** Values as the programs decode them: each has its own idea of a size and of a duration. */
-import type { ConfigComponent, ConfigKey } from '../../base/facts/config/catalogue';
-import type { ScalarNode } from '../../base/text/node';
-import { type Resolved, resolveScalar } from '../../base/text/scalar';
+
+import type { ScalarNode } from '../../base/text/tree/node';
+import { type Resolved, resolveScalar } from '../../base/text/tree/scalar';
 import { parseReadableSize } from '../../base/units/bytes';
 import { parseGoDuration } from '../../base/units/duration';
+import type { ConfigComponent, ConfigKey } from '../schemas/config/catalogue';
 import type { ConfigMap } from './maps';
 import type { ConfigEntry } from './walk';
 

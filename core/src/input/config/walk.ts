@@ -1,6 +1,6 @@
 /** Configuration maps, dotted, nested or mixed, as one list of settings with their full keys. */
-import type { MapNode, Pair, YamlNode } from '../../base/text/node';
-import { entries, resolve } from '../../base/text/walk';
+import type { MapNode, Pair, YamlNode } from '../../base/text/tree/node';
+import { entries, resolve } from '../../base/text/tree/walk';
 
 /** A setting or a section of a configuration map. */
 export interface ConfigEntry {

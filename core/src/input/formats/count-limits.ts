@@ -1,8 +1,8 @@
 /** Counts that are too large to model. `docs/limits.md` states them. */
 import { type Message, message } from '../../base/messages/message';
-import { limits } from '../../base/text/limits';
-import type { Place } from '../../base/text/node';
-import { asScalar, find } from '../../base/text/walk';
+import { limits } from '../../base/text/tree/limits';
+import type { Place } from '../../base/text/tree/node';
+import { asScalar, find } from '../../base/text/tree/walk';
 import type { Cluster } from '../cluster/cluster';
 import { requestedPods } from './operator/pods';
 

@@ -2,8 +2,8 @@
  * Configuration maps in any of their spellings: `a.b.c: v`, `a: {b: {c: v}}`, `a: {b.c: v}`. TiUP folds
  * them into one tree, so readers and rules must see one too.
  */
-import type { MapNode, Pair, YamlNode } from '../../base/text/node';
-import { asMap, entries } from '../../base/text/walk';
+import type { MapNode, Pair, YamlNode } from '../../base/text/tree/node';
+import { asMap, entries } from '../../base/text/tree/walk';
 
 /** A pair found by its path; `key` is the pair that carries the value. */
 export interface Found {

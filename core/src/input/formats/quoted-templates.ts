@@ -4,7 +4,7 @@
  */
 import type { Finding } from '../../base/findings/finding';
 import { syntaxFinding } from '../../base/findings/syntax';
-import type { ParsedFile, ScalarNode, YamlNode } from '../../base/text/node';
+import type { ParsedFile, ScalarNode, YamlNode } from '../../base/text/tree/node';
 
 /** One finding, at the first; none where the parser told of templates already. */
 export function quotedTemplates({ documents, problems, text }: ParsedFile): Finding[] {

@@ -1,7 +1,7 @@
 import type { Finding } from '../../base/findings/finding';
-import { isSql } from '../../base/text/directives';
-import type { ParsedFile } from '../../base/text/node';
-import { isGenerated } from '../../base/text/templates';
+import type { ParsedFile } from '../../base/text/tree/node';
+import { isSql } from '../../base/text/yaml/directives';
+import { isGenerated } from '../../base/text/yaml/templates';
 import type { Cluster, DocumentKind } from '../cluster/cluster';
 import type { RuleFile } from '../cluster/placement';
 import { checkAutoscalers } from './operator/autoscalers';

@@ -1,8 +1,8 @@
 /** PD's replication settings out of the maps that configure it, with PD's defaults for what they leave out. */
 
-import type { MapNode, Place, YamlNode } from '../../base/text/node';
-import { booleanOf } from '../../base/text/scalar';
-import { asScalar, resolve } from '../../base/text/walk';
+import type { MapNode, Place, YamlNode } from '../../base/text/tree/node';
+import { booleanOf } from '../../base/text/tree/scalar';
+import { asScalar, resolve } from '../../base/text/tree/walk';
 import { parseGoDuration } from '../../base/units/duration';
 import type { RefusedSetting, Replication } from '../cluster/cluster';
 import { byDefault, fromFile, type Sourced } from '../cluster/source';

@@ -1,7 +1,7 @@
 /** The version of a cluster, in the order of precedence that the whole tool keeps. */
 
 import { newestLts } from '../../base/facts/versions';
-import type { ParsedFile } from '../../base/text/node';
+import type { ParsedFile } from '../../base/text/tree/node';
 import type { Sourced } from '../cluster/source';
 
 /** `# regionwise: version=v8.5.0`, else what the file's own format says, else the newest LTS we know. */

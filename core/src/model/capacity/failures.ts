@@ -2,7 +2,7 @@
 
 import { cached, groupBy } from '../../base/collections/maps';
 import { processDomain } from '../../input/cluster/location';
-import { isAssumedValue } from './assumed-places';
+import { isAssumedValue } from './assumed-domains';
 import { type Fleet, type Group, partOf, pathOf } from './fleet';
 import { domainOf, isAt } from './tolerance';
 

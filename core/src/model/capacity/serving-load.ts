@@ -9,7 +9,7 @@ import type { Resource } from '../results/resource';
 import type { Overload } from '../results/results';
 import { roleOf } from '../sizing/components';
 import type { Outlook, Work } from '../sizing/demand';
-import { placedFleetOf } from './assumed-places';
+import { placedFleetOf } from './assumed-domains';
 import { fleetOf, type Group, nodeCount, partOf } from './fleet';
 import { judgeCapacity } from './judge';
 import { situationOf } from './shares';

@@ -2,8 +2,8 @@
 
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Description } from '../description/describe';
-import { levelKeys } from '../description/levels';
-import { whereabouts } from '../description/whereabouts';
+import { levelKeys } from '../description/failures/levels';
+import { whereabouts } from '../description/failures/whereabouts';
 import { levelWord } from '../results/names';
 
 export interface Tolerance {

@@ -6,7 +6,7 @@ import type { Resource } from '../results/resource';
 import type { Component } from '../results/size-result';
 import { roleOf } from '../sizing/components';
 import type { Outlook, Work } from '../sizing/demand';
-import { isAssumedValue } from './assumed-places';
+import { isAssumedValue } from './assumed-domains';
 import { type Group, nodeCount, pathOf } from './fleet';
 import type { Pool } from './pools';
 import type { Share, Situation } from './shares';

@@ -5,7 +5,7 @@ import { cached, groupBy } from '../../base/collections/maps';
 import type { Description } from '../description/describe';
 import type { Use } from '../results/size-result';
 import type { Demand } from '../sizing/demand';
-import { placedFleetOf } from './assumed-places';
+import { placedFleetOf } from './assumed-domains';
 import { usagesAllUp } from './judge';
 import type { Usage } from './usage';
 

@@ -3,10 +3,9 @@
  * answers from. Where nothing is known an assumption is made, and said.
  */
 
-import { repairsSurplusAsNow } from '../../base/facts/pd-versions';
 import { type Message, message } from '../../base/messages/message';
-import { booleanOf } from '../../base/text/scalar';
-import { asMap } from '../../base/text/walk';
+import { booleanOf } from '../../base/text/tree/scalar';
+import { asMap } from '../../base/text/tree/walk';
 import { type ClusterView, clusterView, noRules } from '../../engines/placement/model/cluster-view';
 import type { Rule } from '../../engines/placement/model/rule';
 import { profileOf } from '../../engines/placement/profile';
@@ -17,30 +16,31 @@ import { asRunning, partsOf } from '../../input/cluster/as-running';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { RunningRegions } from '../../input/cluster/running';
 import type { Plan } from '../../input/formats/plan/plan';
+import { repairsSurplusAsNow } from '../facts/pd-versions';
 import { type Demand, demandOf } from '../sizing/demand';
 import { isWholeDump } from '../sizing/measured';
 import { subjectOf } from '../sizing/subject';
-import { tableBytes } from '../sizing/table-bytes';
+import { tableBytes } from '../sizing/tables/bytes';
 import { applicationOf } from './application';
 import { classesOf, type DataClass } from './classes';
 import { copiesOf, type Data, dataOf, tiflashCopiesOf } from './data';
-import { type DiskReserve, diskReserveOf } from './disk-reserve';
-import { failoverPodsOf } from './failover';
 import { hardwareOf, type NodeHardware } from './hardware';
 import { withDumpedMembers } from './members';
+import { said } from './messages';
 import { type Node, nodesOf } from './nodes';
-import { pdConfigOf, settingOf } from './pd-config';
-import { raftstoreOf } from './raftstore-settings';
 import { type RegionSource, regionSource } from './regions';
-import { type Requests, requestsOf } from './requests';
 import { rulesOf } from './rules';
-import { said } from './said';
-import { type Schedulers, schedulersOf } from './schedulers';
-import { snapshotBytesPerSecond } from './snapshots';
-import { type StoreLimits, storeLimitsOf } from './store-limits';
+import { type DiskReserve, diskReserveOf } from './settings/disk-reserve';
+import { failoverPodsOf } from './settings/failover';
+import { pdConfigOf, settingOf } from './settings/pd-config';
+import { raftstoreOf } from './settings/raftstore-settings';
+import { type Requests, requestsOf } from './settings/requests';
+import { type Schedulers, schedulersOf } from './settings/schedulers';
+import { snapshotBytesPerSecond } from './settings/snapshots';
+import { type StoreLimits, storeLimitsOf } from './settings/store-limits';
 import { type DescribedStore, storesOf } from './stores';
 import { tablesOf } from './tables';
-import { toldIsolation, untoldLabels, untoldLabelsMessage } from './untold-labels';
+import { toldIsolation, untoldLabels, untoldLabelsMessage } from './unknown-labels';
 
 export interface Description {
   readonly name: string;

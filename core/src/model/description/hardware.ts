@@ -3,7 +3,7 @@
 import type { Cluster, Instance, Tenants } from '../../input/cluster/cluster';
 import { connectionLimits } from '../sizing/connections';
 import { type CorePool, corePools } from '../sizing/core-pools';
-import { machineMemories } from '../sizing/process-memory';
+import { machineMemories } from '../sizing/memory/process-memory';
 
 export interface NodeHardware {
   readonly cores: readonly CorePool[];

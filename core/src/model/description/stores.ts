@@ -8,10 +8,10 @@ import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { RunningStore, RunningStoreState } from '../../input/cluster/running';
 import { disksOf } from '../../input/cluster/shared-disks';
 import type { Data } from './data';
+import { said } from './messages';
 import { hostKeys, type Node } from './nodes';
-import { said } from './said';
-import type { RunningScheduler } from './schedulers';
-import { evictedAsSlow } from './slow-stores';
+import type { RunningScheduler } from './settings/schedulers';
+import { evictedAsSlow } from './settings/slow-stores';
 
 export interface DescribedStore {
   readonly node: Node;

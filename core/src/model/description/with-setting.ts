@@ -1,9 +1,8 @@
 /** A cluster after `pd-ctl config set` or `pd-ctl store limit all`. */
-import { configKey, configKeys } from '../../base/facts/config/catalogue';
-import { knowsHaltScheduling } from '../../base/facts/pd-versions';
+
 import { type Message, message, type Template } from '../../base/messages/message';
 import { nearestWords } from '../../base/messages/nearest';
-import { booleanOf } from '../../base/text/scalar';
+import { booleanOf } from '../../base/text/tree/scalar';
 import { parseReadableSize } from '../../base/units/bytes';
 import { parseGoDuration } from '../../base/units/duration';
 import type { ReplicationConfig } from '../../engines/placement/model/config';
@@ -11,9 +10,11 @@ import { defaultRules } from '../../engines/placement/rules/default-rules';
 import { changeReplication } from '../../engines/placement/rules/replication-change';
 import { ruleView } from '../../engines/placement/rules/rule-list';
 import { ruleSet } from '../../engines/placement/rules/rule-set';
+import { configKey, configKeys } from '../../input/schemas/config/catalogue';
+import { knowsHaltScheduling } from '../facts/pd-versions';
 import type { Description } from './describe';
-import { scheduleRows } from './pd-config';
-import { snapshotKeys } from './snapshots';
+import { scheduleRows } from './settings/pd-config';
+import { snapshotKeys } from './settings/snapshots';
 
 const said = {
   unknown: { en: 'PD {version} has no setting {key}.', 'zh-cn': 'PD {version} 没有配置项 {key}。' },

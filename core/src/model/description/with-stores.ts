@@ -3,7 +3,7 @@ import { clusterView } from '../../engines/placement/model/cluster-view';
 import { blankStore, type Store } from '../../engines/placement/model/store';
 import { assumedDiskBytes, copiesOf, type Data } from './data';
 import type { Description } from './describe';
-import { said } from './said';
+import { said } from './messages';
 import { type DescribedStore, filled, plannedFill } from './stores';
 
 /** The same cluster with these stores. */

@@ -1,7 +1,7 @@
 /** The JSON that the commands print: plain data, keys may be added and never renamed within a version. */
 
 import type { Severity } from '../../base/findings/finding';
-import type { Range } from '../../base/text/lines';
+import type { Range } from '../../base/text/tree/lines';
 import type { DocumentKind } from '../../input/cluster/cluster';
 import type { Absence } from './absences';
 import type { NextStep } from './next-step';

@@ -1,8 +1,8 @@
 /** A cluster as nested failure domains, to be drawn. */
 
 import type { Role } from '../../base/facts/roles';
-import type { LineIndex, Position } from '../../base/text/lines';
-import { absolute } from '../../base/text/place';
+import type { LineIndex, Position } from '../../base/text/tree/lines';
+import { absolute } from '../../base/text/tree/place';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { domainPath, processDomain, type Standing, standings } from '../../input/cluster/location';

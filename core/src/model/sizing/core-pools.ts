@@ -2,8 +2,8 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
-import type { YamlNode } from '../../base/text/node';
-import { asMap, asScalar, find } from '../../base/text/walk';
+import type { YamlNode } from '../../base/text/tree/node';
+import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
 import { sum } from './intervals';
 

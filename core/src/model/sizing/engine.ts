@@ -2,7 +2,7 @@
 
 import { remembered } from '../../base/collections/remembered';
 import { atLeast } from '../../base/facts/versions';
-import { booleanOf } from '../../base/text/scalar';
+import { booleanOf } from '../../base/text/tree/scalar';
 import type { InstanceSettings } from '../../input/config/instance-settings';
 import { sum } from './intervals';
 import type { LsmSettings } from './lsm/levels';

@@ -1,9 +1,9 @@
 /** The round trips of a query, with copies spread evenly over the stores' places. */
 
-import { usualRoundTripMs } from '../../base/facts/round-trips';
 import type { GivenValue } from '../../engines/formula/sheet';
 import { rankOf } from '../../input/cluster/level-names';
 import { standings } from '../../input/cluster/location';
+import { usualRoundTripMs } from '../facts/round-trips';
 import { sources } from './assumptions';
 import { value } from './given';
 import type { Subject } from './subject';

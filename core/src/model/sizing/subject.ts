@@ -5,12 +5,12 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { mergeBytes } from '../../input/config/merge-size';
 import { regionSplitBytes, statedSplitBytes } from '../../input/config/region-size';
 import type { Plan } from '../../input/formats/plan/plan';
-import { machineCaches } from './block-cache';
-import { cacheBytes } from './cache-bytes';
 import { type Domains, domainsOf, type WantedDomains, wantedDomains } from './domains';
 import { type StatedShape, statedShapes } from './hardware';
 import { sum } from './intervals';
 import { type Measured, measuredOf } from './measured';
+import { machineCaches } from './memory/block-cache';
+import { cacheBytes } from './memory/cache-bytes';
 import { usualStoreSettings } from './usual-settings';
 import { type WorkloadInputs, workloadInputs } from './workload';
 

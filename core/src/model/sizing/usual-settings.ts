@@ -2,7 +2,7 @@
 
 import { cached, groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
-import { asMap, entries } from '../../base/text/walk';
+import { asMap, entries } from '../../base/text/tree/walk';
 import { type Cluster, type Instance, isTiKV } from '../../input/cluster/cluster';
 import { type InstanceSettings, instanceSettings } from '../../input/config/instance-settings';
 

@@ -8,9 +8,9 @@ import type { Plan, Planned } from '../../input/formats/plan/plan';
 import { assumed, sources } from './assumptions';
 import { add, times } from './intervals';
 import type { Measured, Measurement } from './measured';
-import { tableBytes } from './table-bytes';
-import { tableInputs } from './table-inputs';
-import { type RegionLimits, type SizedTable, sizedTables } from './table-regions';
+import { tableBytes } from './tables/bytes';
+import { tableInputs } from './tables/inputs';
+import { type RegionLimits, type SizedTable, sizedTables } from './tables/regions';
 
 export interface WorkloadInputs {
   readonly given: ReadonlyMap<string, GivenValue>;

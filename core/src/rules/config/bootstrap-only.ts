@@ -1,6 +1,6 @@
 import { allSettingsOf } from '../../input/config/setting';
+import { relatedAll } from '../messages';
 import type { Rule } from '../rule';
-import { relatedAll } from '../say';
 import { eachMap, exampleWith } from './judge';
 
 const bad = `user: tidb

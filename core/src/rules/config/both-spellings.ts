@@ -1,6 +1,6 @@
 import { type ConfigEntry, configEntries } from '../../input/config/walk';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { eachMap, exampleWith } from './judge';
 import { keepFixes } from './value-fixes';
 

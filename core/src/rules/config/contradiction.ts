@@ -1,14 +1,14 @@
 import { rememberedOver } from '../../base/collections/remembered';
-import type { ConfigComponent } from '../../base/facts/config/catalogue';
-import { asMap } from '../../base/text/walk';
+import { asMap } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import { sharedConfig } from '../../input/config/component-maps';
 import { effective } from '../../input/config/effective';
 import { type ConfigMap, componentOfRole, configMapsOf } from '../../input/config/maps';
 import { brokenRelations, type Relation, relations } from '../../input/config/relations';
 import type { ConfigEntry } from '../../input/config/walk';
+import type { ConfigComponent } from '../../input/schemas/config/catalogue';
+import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { related } from '../say';
 import { findSetting } from '../settings';
 import { exampleWith } from './judge';
 

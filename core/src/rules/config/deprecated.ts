@@ -1,7 +1,7 @@
-import { inBothLanguages } from '../../base/facts/config/chinese';
 import { message } from '../../base/messages/message';
 import { hasRelease } from '../../input/config/setting';
-import { tomlHostOf } from '../../input/formats/operator/config';
+import { tomlHostOf } from '../../input/formats/operator/config/config';
+import { inBothLanguages } from '../../input/schemas/config/chinese';
 import type { Rule } from '../rule';
 import { eachSetting, exampleWith } from './judge';
 import { isReplaced, renameFixes } from './renamed';

@@ -1,10 +1,10 @@
 /** What the rules on configuration keys share: maps judged once, severity by reaction, words. */
 
-import type { ConfigComponent } from '../../base/facts/config/catalogue';
-import { refusesUnknown } from '../../base/facts/config/reactions';
 import type { Severity } from '../../base/findings/finding';
 import { type ConfigMap, configMapsOf } from '../../input/config/maps';
 import { type Setting, settingsOf } from '../../input/config/setting';
+import type { ConfigComponent } from '../../input/schemas/config/catalogue';
+import { refusesUnknown } from '../../input/schemas/config/reactions';
 import { pdAndTiDB } from '../example';
 import type { Rule, Violation } from '../rule';
 import { sweeper } from '../sweep';

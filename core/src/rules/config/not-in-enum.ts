@@ -1,9 +1,9 @@
-import { allowedWords } from '../../base/facts/config/catalogue';
 import { nearest } from '../../base/findings/nearest';
-import { replaceScalar } from '../../base/text/edit';
+import { replaceScalar } from '../../base/text/edit/edit';
 import { isPlaceholder, isRust } from '../../input/config/value';
+import { allowedWords } from '../../input/schemas/config/catalogue';
+import { safeFix } from '../messages';
 import type { Rule } from '../rule';
-import { safeFix } from '../say';
 import { byVersion, eachSetting, exampleWith, programName } from './judge';
 
 export const notInEnum: Rule = {

@@ -1,7 +1,7 @@
-import { refusesRange } from '../../base/facts/config/reactions';
 import { message } from '../../base/messages/message';
 import { boundsText, isWithin } from '../../input/config/bounds';
 import { amountOf, isRust } from '../../input/config/value';
+import { refusesRange } from '../../input/schemas/config/reactions';
 import type { Rule } from '../rule';
 import { eachSetting, exampleWith, programName } from './judge';
 import { boundFixes } from './value-fixes';

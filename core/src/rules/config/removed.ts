@@ -1,8 +1,8 @@
-import { inBothLanguages } from '../../base/facts/config/chinese';
 import type { Severity } from '../../base/findings/finding';
 import { message } from '../../base/messages/message';
 import type { ConfigMap } from '../../input/config/maps';
 import { hasRelease, type Setting } from '../../input/config/setting';
+import { inBothLanguages } from '../../input/schemas/config/chinese';
 import type { Rule } from '../rule';
 import { byVersion, eachSetting, exampleWith, programName, unknownSeverity } from './judge';
 import { renameFixes } from './renamed';

@@ -1,19 +1,19 @@
 /** The fix that both deprecated and removed keys have: the new name of the same setting. */
 
-import { type ConfigKey, configKey } from '../../base/facts/config/catalogue';
-import { isKeptInMap } from '../../base/facts/operator/config-fields';
 import type { Edit } from '../../base/findings/finding';
-import { appendYaml, editsOverlap, removePair, replaceScalar } from '../../base/text/edit';
-import { booleanOf } from '../../base/text/scalar';
-import { renameTomlKey, setTomlValue } from '../../base/text/toml-edit';
-import { asScalar } from '../../base/text/walk';
+import { appendYaml, editsOverlap, removePair, replaceScalar } from '../../base/text/edit/edit';
+import { renameTomlKey, setTomlValue } from '../../base/text/edit/toml-edit';
+import { booleanOf } from '../../base/text/tree/scalar';
+import { asScalar } from '../../base/text/tree/walk';
 import type { ConfigMap } from '../../input/config/maps';
 import type { Setting } from '../../input/config/setting';
 import { sizeBytes } from '../../input/config/value';
 import { type ConfigEntry, configEntries } from '../../input/config/walk';
-import { tomlHostOf } from '../../input/formats/operator/config';
+import { tomlHostOf } from '../../input/formats/operator/config/config';
+import { type ConfigKey, configKey } from '../../input/schemas/config/catalogue';
+import { isKeptInMap } from '../../input/schemas/operator/config-fields';
+import { choiceFix, safeFix } from '../messages';
 import type { Fix } from '../rule';
-import { choiceFix, safeFix } from '../say';
 
 const titles = {
   rename: { en: 'Rename {key} to {to}', 'zh-cn': '将 {key} 改为 {to}' },

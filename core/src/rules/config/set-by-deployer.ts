@@ -1,8 +1,8 @@
-import { setByTiUP } from '../../base/facts/config/reactions';
-import { removeBranch } from '../../base/text/remove-branch';
+import { removeBranch } from '../../base/text/edit/remove-branch';
 import { configEntries } from '../../input/config/walk';
+import { setByTiUP } from '../../input/schemas/config/reactions';
+import { choiceFix } from '../messages';
 import type { Rule } from '../rule';
-import { choiceFix } from '../say';
 import { eachMap, exampleWith, programName } from './judge';
 
 export const setByDeployer: Rule = {

@@ -1,16 +1,16 @@
+import { nearest, surely } from '../../base/findings/nearest';
+import type { ConfigMap } from '../../input/config/maps';
+import { isFree } from '../../input/config/setting';
+import { type ConfigEntry, configEntries } from '../../input/config/walk';
 import {
   type ConfigComponent,
   configComponents,
   configKey,
   configKeys,
-} from '../../base/facts/config/catalogue';
-import { isComplete, refusesUnknown } from '../../base/facts/config/reactions';
-import { nearest, surely } from '../../base/findings/nearest';
-import type { ConfigMap } from '../../input/config/maps';
-import { isFree } from '../../input/config/setting';
-import { type ConfigEntry, configEntries } from '../../input/config/walk';
+} from '../../input/schemas/config/catalogue';
+import { isComplete, refusesUnknown } from '../../input/schemas/config/reactions';
+import { choiceFix, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { choiceFix, safeFix } from '../say';
 import { eachMap, exampleWith, programName, unknownSeverity } from './judge';
 import { renameEdits } from './renamed';
 import { removalFixes } from './value-fixes';

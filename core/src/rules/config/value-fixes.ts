@@ -1,18 +1,18 @@
 /** Fixes that change a setting's value, in YAML and in the TOML of a manifest. */
 
-import type { ConfigType } from '../../base/facts/config/catalogue';
 import type { Edit } from '../../base/findings/finding';
-import { removePair, replaceScalar, setValue } from '../../base/text/edit';
-import type { ScalarNode } from '../../base/text/node';
-import { removeBranch } from '../../base/text/remove-branch';
-import { removeTomlKey, setTomlValue } from '../../base/text/toml-edit';
+import { removePair, replaceScalar, setValue } from '../../base/text/edit/edit';
+import { removeBranch } from '../../base/text/edit/remove-branch';
+import { removeTomlKey, setTomlValue } from '../../base/text/edit/toml-edit';
+import type { ScalarNode } from '../../base/text/tree/node';
 import type { ConfigMap } from '../../input/config/maps';
 import type { Setting } from '../../input/config/setting';
 import { durationMs, isRust, sizeBytes } from '../../input/config/value';
 import type { ConfigEntry } from '../../input/config/walk';
-import { tomlHostOf } from '../../input/formats/operator/config';
+import { tomlHostOf } from '../../input/formats/operator/config/config';
+import type { ConfigType } from '../../input/schemas/config/catalogue';
+import { choiceFix, safeFix } from '../messages';
 import type { Fix } from '../rule';
-import { choiceFix, safeFix } from '../say';
 
 const change = { en: 'Change it to {value}', 'zh-cn': '改为 {value}' };
 

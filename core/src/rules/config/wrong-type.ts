@@ -1,6 +1,6 @@
-import type { ConfigType } from '../../base/facts/config/catalogue';
 import type { Template } from '../../base/messages/message';
 import { faultOf, isRust } from '../../input/config/value';
+import type { ConfigType } from '../../input/schemas/config/catalogue';
 import type { Rule } from '../rule';
 import { eachSetting, exampleWith, programName } from './judge';
 import { typeFixes } from './value-fixes';

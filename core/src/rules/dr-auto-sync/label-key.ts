@@ -1,6 +1,6 @@
 import { labelOf } from '../locations';
+import { related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
-import { related, relatedAll } from '../say';
 import { isTiUP } from '../settings';
 import { drExample } from './example';
 import { drAutoSyncOf } from './mode';

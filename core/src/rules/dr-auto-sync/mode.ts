@@ -1,7 +1,7 @@
 /** What PD's configuration says of DR auto-sync, for the rules that hold it against the stores. */
 
-import type { ScalarNode } from '../../base/text/node';
-import { asScalar } from '../../base/text/walk';
+import type { ScalarNode } from '../../base/text/tree/node';
+import { asScalar } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
 import { labelOf } from '../locations';

@@ -1,5 +1,5 @@
+import { related, safeFix } from '../messages';
 import type { Rule } from '../rule';
-import { related, safeFix } from '../say';
 import { drExample } from './example';
 import { drAutoSyncOf } from './mode';
 

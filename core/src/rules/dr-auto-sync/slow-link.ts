@@ -1,9 +1,9 @@
 import type { Template } from '../../base/messages/message';
-import type { Place } from '../../base/text/node';
+import type { Place } from '../../base/text/tree/node';
 import { printQuantity } from '../../base/units/print';
 import type { Network } from '../../input/formats/plan/plan';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { drExample } from './example';
 import { drAutoSyncOf } from './mode';
 

@@ -1,5 +1,5 @@
+import { relatedAll } from '../messages';
 import type { Rule } from '../rule';
-import { relatedAll } from '../say';
 import { isTiUP } from '../settings';
 import { drExample } from './example';
 import { drAutoSyncOf, storesOf } from './mode';

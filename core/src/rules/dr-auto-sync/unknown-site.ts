@@ -1,8 +1,8 @@
 import type { Instance } from '../../input/cluster/cluster';
 import { replaceWord } from '../label-edits';
 import { labelOf } from '../locations';
+import { listed, related, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { listed, related, safeFix } from '../say';
 import { isTiUP } from '../settings';
 import { drExample } from './example';
 import { drAutoSyncOf, type Setting, storesOf } from './mode';

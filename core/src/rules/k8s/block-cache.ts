@@ -1,11 +1,11 @@
-import type { ScalarNode } from '../../base/text/node';
-import { asMap, asScalar, find } from '../../base/text/walk';
+import type { ScalarNode } from '../../base/text/tree/node';
+import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import { parseKubernetesQuantity, parseReadableSize } from '../../base/units/bytes';
 import { printBytes } from '../../base/units/print';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { findPath } from '../../input/formats/keys';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
 

@@ -1,4 +1,4 @@
-import { asMap, asScalar, find } from '../../base/text/walk';
+import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Rule } from '../rule';
 import { groups } from './groups-example';
 import { podSetsOf } from './pod-sets';

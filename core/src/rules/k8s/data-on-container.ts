@@ -1,4 +1,4 @@
-import { find } from '../../base/text/walk';
+import { find } from '../../base/text/tree/walk';
 import { dataVolume } from '../../input/formats/operator/groups/pods';
 import { itemsOf, textOf } from '../../input/formats/operator/validate/component';
 import type { Rule } from '../rule';

@@ -1,9 +1,9 @@
-import { readInteger } from '../../base/text/scalar';
-import { asScalar, find } from '../../base/text/walk';
+import { readInteger } from '../../base/text/tree/scalar';
+import { asScalar, find } from '../../base/text/tree/walk';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { isZoneSpread } from '../../input/formats/operator/scheduling';
+import { related, settingFix } from '../messages';
 import type { Rule } from '../rule';
-import { related, settingFix } from '../say';
 import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
 

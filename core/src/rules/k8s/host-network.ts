@@ -1,10 +1,10 @@
-import type { ScalarNode } from '../../base/text/node';
-import { booleanOf } from '../../base/text/scalar';
-import { asScalar, find } from '../../base/text/walk';
+import type { ScalarNode } from '../../base/text/tree/node';
+import { booleanOf } from '../../base/text/tree/scalar';
+import { asScalar, find } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
 

@@ -1,4 +1,4 @@
-import type { ScalarNode } from '../../base/text/node';
+import type { ScalarNode } from '../../base/text/tree/node';
 import type { Rule } from '../rule';
 import { tidbCluster } from './example';
 import { settingPlaces } from './pod-sets';

@@ -1,8 +1,8 @@
-import { isLocalClass } from '../../base/facts/operator/local-class';
-import type { MapNode, ScalarNode } from '../../base/text/node';
-import { asScalar, find } from '../../base/text/walk';
+import type { MapNode, ScalarNode } from '../../base/text/tree/node';
+import { asScalar, find } from '../../base/text/tree/walk';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { itemsOf } from '../../input/formats/operator/validate/component';
+import { isLocalClass } from '../../input/schemas/operator/local-class';
 import type { Rule } from '../rule';
 import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';

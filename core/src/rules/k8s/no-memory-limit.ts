@@ -1,4 +1,4 @@
-import { asMap, find } from '../../base/text/walk';
+import { asMap, find } from '../../base/text/tree/walk';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { findPath } from '../../input/formats/keys';
 import type { Rule } from '../rule';

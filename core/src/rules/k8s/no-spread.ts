@@ -1,10 +1,10 @@
-import { setPath } from '../../base/text/edit';
-import type { Place } from '../../base/text/node';
+import { setPath } from '../../base/text/edit/edit';
+import type { Place } from '../../base/text/tree/node';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { PodSet, Zones } from '../../input/cluster/pod-set';
 import { isZoneKey } from '../../input/formats/operator/scheduling';
+import { choiceFix, listed, related } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
-import { choiceFix, listed, related } from '../say';
 import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
 

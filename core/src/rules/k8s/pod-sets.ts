@@ -1,10 +1,10 @@
 /** The sets of Pods of a cluster, and where their settings stand. */
 
-import type { MapNode, Place, ScalarNode } from '../../base/text/node';
-import { asMap, asScalar, find, resolve } from '../../base/text/walk';
+import type { MapNode, Place, ScalarNode } from '../../base/text/tree/node';
+import { asMap, asScalar, find, resolve } from '../../base/text/tree/walk';
 import type { Cluster, Role } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
-import { configTree } from '../../input/formats/operator/config';
+import { configTree } from '../../input/formats/operator/config/config';
 
 export function podSetsOf(cluster: Cluster, ...roles: readonly Role[]): readonly PodSet[] {
   const sets = cluster.kubernetes?.podSets ?? [];

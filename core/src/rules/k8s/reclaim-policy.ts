@@ -1,6 +1,6 @@
-import { replaceScalar } from '../../base/text/edit';
+import { replaceScalar } from '../../base/text/edit/edit';
+import { choiceFix } from '../messages';
 import type { Rule } from '../rule';
-import { choiceFix } from '../say';
 import { tidbCluster } from './example';
 import { settingPlaces } from './pod-sets';
 

@@ -1,7 +1,7 @@
-import { asMap, asScalar, find } from '../../base/text/walk';
+import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../base/units/bytes';
+import { related, valueFix } from '../messages';
 import type { Rule } from '../rule';
-import { related, valueFix } from '../say';
 import { memoryLimit } from './block-cache';
 import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';

@@ -1,7 +1,7 @@
-import { asScalar, find } from '../../base/text/walk';
+import { asScalar, find } from '../../base/text/tree/walk';
 import { parseGoDuration } from '../../base/units/duration';
+import { removalFix } from '../messages';
 import type { Rule } from '../rule';
-import { removalFix } from '../say';
 import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
 

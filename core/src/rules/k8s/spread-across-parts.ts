@@ -1,7 +1,7 @@
 import type { Role } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
+import { relatedAll } from '../messages';
 import type { Rule } from '../rule';
-import { relatedAll } from '../say';
 import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
 

@@ -1,8 +1,8 @@
 import { nearest } from '../../base/findings/nearest';
 import type { Template } from '../../base/messages/message';
 import type { TopologyKey } from '../../input/cluster/pod-set';
+import { choiceFix, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { choiceFix, relatedAll } from '../say';
 import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
 

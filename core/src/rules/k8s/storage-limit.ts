@@ -1,9 +1,9 @@
-import type { ScalarNode } from '../../base/text/node';
-import { asMap, asScalar, find } from '../../base/text/walk';
+import type { ScalarNode } from '../../base/text/tree/node';
+import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../base/units/bytes';
 import type { PodSet } from '../../input/cluster/pod-set';
+import { related, valueFix } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { related, valueFix } from '../say';
 import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
 

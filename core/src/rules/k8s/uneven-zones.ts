@@ -1,6 +1,6 @@
-import { podsByZone } from '../../input/formats/operator/places';
+import { podsByZone } from '../../input/formats/operator/domains';
+import { listed } from '../messages';
 import type { Rule } from '../rule';
-import { listed } from '../say';
 import { groups } from './groups-example';
 import { podSetsOf } from './pod-sets';
 

@@ -1,8 +1,8 @@
-import { find } from '../../base/text/walk';
+import { find } from '../../base/text/tree/walk';
 import { dataVolume } from '../../input/formats/operator/groups/pods';
 import { itemsOf, textOf } from '../../input/formats/operator/validate/component';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { groups } from './groups-example';
 import { podSetsOf } from './pod-sets';
 

@@ -1,12 +1,12 @@
-import { configKey } from '../../base/facts/config/catalogue';
-import { isLocalClass } from '../../base/facts/operator/local-class';
-import { asMap, asScalar, find } from '../../base/text/walk';
+import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import { parseReadableSize } from '../../base/units/bytes';
 import type { Instance } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { findPath } from '../../input/formats/keys';
+import { configKey } from '../../input/schemas/config/catalogue';
+import { isLocalClass } from '../../input/schemas/operator/local-class';
+import { choiceFix } from '../messages';
 import type { Rule } from '../rule';
-import { choiceFix } from '../say';
 import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
 

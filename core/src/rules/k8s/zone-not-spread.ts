@@ -1,6 +1,6 @@
 import { isZoneKey } from '../../input/formats/operator/scheduling';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
 

@@ -1,9 +1,9 @@
 import type { Fix } from '../../base/findings/finding';
-import type { YamlNode } from '../../base/text/node';
-import { asSequence } from '../../base/text/walk';
+import type { YamlNode } from '../../base/text/tree/node';
+import { asSequence } from '../../base/text/tree/walk';
 import { pdAndTiDB } from '../example';
+import { related, safeFix } from '../messages';
 import type { Rule } from '../rule';
-import { related, safeFix } from '../say';
 import { findSetting } from '../settings';
 
 const topology = (levels: string) => `server_configs:

@@ -2,8 +2,8 @@ import type { Instance, Label } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { pdAndTiDB } from '../example';
 import { byMachine, domainsOf, type Level, type Located } from '../locations';
+import { listed, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { listed, relatedAll } from '../say';
 
 const topology = (fourth: string) => `server_configs:
   pd:

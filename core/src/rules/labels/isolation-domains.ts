@@ -1,7 +1,7 @@
 import { pdAndTiDB } from '../example';
 import { domainName } from '../locations';
+import { related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
-import { related, relatedAll } from '../say';
 import { isolationIndex, placedByLabels } from './levels';
 
 const topology = (replicas: number) => `server_configs:

@@ -1,9 +1,9 @@
-import type { SequenceNode } from '../../base/text/node';
-import { stringText } from '../../base/text/render';
-import { asScalar, resolve } from '../../base/text/walk';
+import { stringText } from '../../base/text/edit/render';
+import type { SequenceNode } from '../../base/text/tree/node';
+import { asScalar, resolve } from '../../base/text/tree/walk';
 import { pdAndTiDB } from '../example';
+import { safeFix } from '../messages';
 import type { Rule } from '../rule';
-import { safeFix } from '../say';
 import { isTiUP } from '../settings';
 
 const topology = (level: string) => `server_configs:

@@ -1,10 +1,10 @@
 import { nearest } from '../../base/findings/nearest';
-import type { Place } from '../../base/text/node';
-import { asScalar } from '../../base/text/walk';
+import type { Place } from '../../base/text/tree/node';
+import { asScalar } from '../../base/text/tree/walk';
 import { pdAndTiDB } from '../example';
 import { replaceWord } from '../label-edits';
+import { listed, related, safeFix } from '../messages';
 import type { Rule } from '../rule';
-import { listed, related, safeFix } from '../say';
 
 const topology = (level: string) => `server_configs:
   pd:

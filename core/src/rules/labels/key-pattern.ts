@@ -1,11 +1,11 @@
 import { rememberedEach } from '../../base/collections/remembered';
-import type { Place } from '../../base/text/node';
-import { isTemplate } from '../../base/text/templates';
+import type { Place } from '../../base/text/tree/node';
+import { isTemplate } from '../../base/text/yaml/templates';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import { keyPlace, replaceWord } from '../label-edits';
+import { relatedAll, safeFix } from '../messages';
 import type { Rule } from '../rule';
-import { relatedAll, safeFix } from '../say';
 
 const topology = (level: string) => `server_configs:
   pd:

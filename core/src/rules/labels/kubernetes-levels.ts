@@ -2,8 +2,8 @@
 import type { Cluster } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
 import { configPlace, podSetsOf } from '../k8s/pod-sets';
+import { related } from '../messages';
 import type { Violation } from '../rule';
-import { related } from '../say';
 import { countPlace, findSetting, sectionKey } from '../settings';
 
 const told = {

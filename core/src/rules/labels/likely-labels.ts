@@ -3,8 +3,8 @@ import type { Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { addLabels } from '../label-edits';
 import { type Level, labelOf } from '../locations';
+import { choiceFix } from '../messages';
 import type { Fix } from '../rule';
-import { choiceFix } from '../say';
 import { subnetOf } from './subnet-zones';
 
 /** More choices than that are no help. */

@@ -1,14 +1,14 @@
 import type { Fix } from '../../base/findings/finding';
-import type { Pair } from '../../base/text/node';
-import { removeBranch } from '../../base/text/remove-branch';
-import { asMap } from '../../base/text/walk';
+import { removeBranch } from '../../base/text/edit/remove-branch';
+import type { Pair } from '../../base/text/tree/node';
+import { asMap } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { findAll } from '../../input/formats/keys';
 import type { RuleContext } from '../context';
 import { pdAndTiDB } from '../example';
 import { setLocationLabels } from '../label-edits';
+import { choiceFix } from '../messages';
 import type { Rule } from '../rule';
-import { choiceFix } from '../say';
 import { findSetting, isTiUP } from '../settings';
 
 const stores = `tikv_servers:

@@ -1,12 +1,12 @@
 import { nearest } from '../../base/findings/nearest';
-import type { ScalarNode, YamlNode } from '../../base/text/node';
-import { stringText } from '../../base/text/render';
-import { asScalar, resolve } from '../../base/text/walk';
+import { stringText } from '../../base/text/edit/render';
+import type { ScalarNode, YamlNode } from '../../base/text/tree/node';
+import { asScalar, resolve } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isString } from '../../input/formats/tiup/decode';
 import { pdAndTiDB } from '../example';
+import { safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { safeFix } from '../say';
 import { findSetting, isTiUP } from '../settings';
 import { isLabelKey } from './key-pattern';
 

@@ -3,8 +3,8 @@ import { rankOf } from '../../input/cluster/level-names';
 import { pdAndTiDB } from '../example';
 import { setValue } from '../label-edits';
 import { byMachine, type Level, labelOf } from '../locations';
+import { choiceFix, related } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { choiceFix, related } from '../say';
 import { coarserByMachines } from './nesting';
 
 const topology = (second: string) => `server_configs:

@@ -1,13 +1,13 @@
 import type { Fix } from '../../base/findings/finding';
-import { isTemplate } from '../../base/text/templates';
-import { asMap, resolve } from '../../base/text/walk';
+import { asMap, resolve } from '../../base/text/tree/walk';
+import { isTemplate } from '../../base/text/yaml/templates';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { findPath } from '../../input/formats/keys';
 import { pdAndTiDB } from '../example';
 import { addLabels } from '../label-edits';
 import { type Level, type Located, labelOf } from '../locations';
+import { listed, related, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { listed, related, safeFix } from '../say';
 import { onKubernetes } from '../settings';
 import { isLabelKey } from './key-pattern';
 import { likelyLabelFixes } from './likely-labels';

@@ -2,8 +2,8 @@ import type { Instance, Label } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import { keyPlace, renameKey } from '../label-edits';
 import type { Level } from '../locations';
+import { related, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { related, safeFix } from '../say';
 import { misspeltKey } from './misspelt';
 
 const topology = (key: string) => `server_configs:

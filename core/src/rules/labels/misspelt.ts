@@ -1,7 +1,7 @@
 /** Label keys that were meant for a location label of another spelling. */
 
 import { nearest } from '../../base/findings/nearest';
-import { isTemplate } from '../../base/text/templates';
+import { isTemplate } from '../../base/text/yaml/templates';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { rankOf } from '../../input/cluster/level-names';
 import { type Level, type Locations, labelOf } from '../locations';

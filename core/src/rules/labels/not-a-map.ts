@@ -1,15 +1,15 @@
+import { concat } from '../../base/collections/concat';
 import { rememberedEach } from '../../base/collections/remembered';
 import { message } from '../../base/messages/message';
-import { concat } from '../../base/text/concat';
-import type { MapNode, YamlNode } from '../../base/text/node';
-import { flowText } from '../../base/text/render';
-import { resolve } from '../../base/text/walk';
+import { flowText } from '../../base/text/edit/render';
+import type { MapNode, YamlNode } from '../../base/text/tree/node';
+import { resolve } from '../../base/text/tree/walk';
 import type { Role } from '../../input/cluster/cluster';
 import { configEntries } from '../../input/config/walk';
 import { textLabels } from '../../input/formats/tiup/text-labels';
 import { pdAndTiDB } from '../example';
+import { relatedAll, safeFix } from '../messages';
 import type { Rule } from '../rule';
-import { relatedAll, safeFix } from '../say';
 import { configMaps, isTiUP } from '../settings';
 
 const topology = (labels: (zone: string) => string) => `server_configs:

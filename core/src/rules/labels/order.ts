@@ -1,8 +1,8 @@
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import type { Level } from '../locations';
+import { choiceFix, related } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { choiceFix, related } from '../say';
 import { belongsBefore, coarserByMachines, coarserByName, coarseToFine, isOrdered } from './nesting';
 
 const topology = (levels: string) => `server_configs:

@@ -2,8 +2,8 @@ import { isMachineLevel } from '../../input/cluster/level-names';
 import { pdAndTiDB } from '../example';
 import { keyPlace } from '../label-edits';
 import type { Located } from '../locations';
+import { listed, related } from '../messages';
 import type { Rule } from '../rule';
-import { listed, related } from '../say';
 import { isTiUP } from '../settings';
 
 const store = (address: string, zone: string) => `  - host: ${address}

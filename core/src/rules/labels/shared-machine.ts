@@ -5,8 +5,8 @@ import type { RuleContext } from '../context';
 import { pdAndTiDB } from '../example';
 import { addLabels, appendLevel, setLocationLabels } from '../label-edits';
 import { byMachine, type Domain, labelOf } from '../locations';
+import { choiceFix, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { choiceFix, relatedAll } from '../say';
 import { findSetting, isTiUP } from '../settings';
 
 const store = (address: string, port: number, label: string) => `  - host: ${address}

@@ -3,15 +3,15 @@
 import { remembered } from '../../base/collections/remembered';
 import type { Role } from '../../base/facts/roles';
 import type { Edit } from '../../base/findings/finding';
-import { setPath } from '../../base/text/edit';
-import { asMap, find } from '../../base/text/walk';
+import { setPath } from '../../base/text/edit/edit';
+import { asMap, find } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { type Standing, standings } from '../../input/cluster/location';
 import { setPlanKey } from '../../input/formats/plan/edit';
 import type { Plan } from '../../input/formats/plan/plan';
 import type { RuleContext } from '../context';
+import { deferredFix } from '../messages';
 import type { Fix } from '../rule';
-import { deferredFix } from '../say';
 
 const placedRoles: readonly Role[] = ['pd', 'tidb', 'tiflash', 'tiproxy'];
 

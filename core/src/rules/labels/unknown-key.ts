@@ -5,8 +5,8 @@ import { rankOf } from '../../input/cluster/level-names';
 import { pdAndTiDB } from '../example';
 import { keyPlace, renameKey } from '../label-edits';
 import { type Level, type Locations, labelOf } from '../locations';
+import { choiceFix, listed, related, relatedAll, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { choiceFix, listed, related, relatedAll, safeFix } from '../say';
 import { isLabelKey } from './key-pattern';
 import { misspeltKey, replacementLevel } from './misspelt';
 

@@ -1,9 +1,9 @@
-import type { YamlNode } from '../../base/text/node';
-import { asScalar } from '../../base/text/walk';
+import type { YamlNode } from '../../base/text/tree/node';
+import { asScalar } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { findSetting, isTiUP, sectionKey } from '../settings';
 
 const topology = (label: (zone: string) => string) => `server_configs:

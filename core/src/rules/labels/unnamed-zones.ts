@@ -1,12 +1,12 @@
 /** A manifest that must survive the loss of a zone, and names none. */
 import type { Cluster } from '../../input/cluster/cluster';
-import { isRegionKey, unnamedZoneSpread } from '../../input/formats/operator/places';
+import { isRegionKey, unnamedZoneSpread } from '../../input/formats/operator/domains';
 import { isZoneKey } from '../../input/formats/operator/scheduling';
 import { setPlanKey } from '../../input/formats/plan/edit';
 import type { Plan } from '../../input/formats/plan/plan';
 import { podSetsOf } from '../k8s/pod-sets';
+import { choiceFix } from '../messages';
 import type { Violation } from '../rule';
-import { choiceFix } from '../say';
 
 const messages = {
   unnamed: {

@@ -4,8 +4,8 @@ import type { RuleContext } from '../context';
 import { pdAndTiDB } from '../example';
 import { setValue } from '../label-edits';
 import { labelOf } from '../locations';
+import { related, relatedAll, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { related, relatedAll, safeFix } from '../say';
 
 const topology = (zone: string) => `server_configs:
   pd:

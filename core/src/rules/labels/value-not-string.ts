@@ -1,8 +1,8 @@
 import type { Edit } from '../../base/findings/finding';
 import type { Label } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
+import { relatedAll, safeFix } from '../messages';
 import type { Rule } from '../rule';
-import { relatedAll, safeFix } from '../say';
 import { isTiUP } from '../settings';
 
 const topology = (quote: string) => `server_configs:

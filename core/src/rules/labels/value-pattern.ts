@@ -1,6 +1,6 @@
+import { concat } from '../../base/collections/concat';
 import { rememberedEach } from '../../base/collections/remembered';
-import { concat } from '../../base/text/concat';
-import { isTemplate } from '../../base/text/templates';
+import { isTemplate } from '../../base/text/yaml/templates';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';

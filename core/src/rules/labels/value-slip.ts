@@ -4,8 +4,8 @@ import type { Instance, Label } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import { setValue } from '../label-edits';
 import { type Domain, domainsOf, type Located } from '../locations';
+import { choiceFix, related } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { choiceFix, related } from '../say';
 import { isPlainSlip, isSlip, shapeOf } from './slip';
 
 const topology = (host: string) => `server_configs:

@@ -1,6 +1,6 @@
 import { pdAndTiDB } from '../example';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { countPlace, spansKubernetesClusters } from '../settings';
 
 const stores = `tikv_servers:

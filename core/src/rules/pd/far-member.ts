@@ -1,12 +1,12 @@
-import type { Place } from '../../base/text/node';
-import { asMap, asScalar } from '../../base/text/walk';
+import type { Place } from '../../base/text/tree/node';
+import { asMap, asScalar } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
 import { findPath } from '../../input/formats/keys';
 import type { RuleContext } from '../context';
 import { placedByLabels } from '../labels/levels';
 import { type Domain, domainName, topLevel } from '../locations';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 
 const store = (address: string, dc: string, config: string) => `  - host: ${address}
     config:

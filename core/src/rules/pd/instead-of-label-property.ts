@@ -1,12 +1,12 @@
 /** The placement rules that do what `reject-leader` does, as `pd-ctl` takes them, in comments of the file. */
 
 import type { Fix } from '../../base/findings/finding';
-import { lineEnd, lineStart } from '../../base/text/lexical';
-import type { MapNode, Pair } from '../../base/text/node';
-import { asMap, asScalar, asSequence } from '../../base/text/walk';
+import type { MapNode, Pair } from '../../base/text/tree/node';
+import { asMap, asScalar, asSequence } from '../../base/text/tree/walk';
+import { lineEnd, lineStart } from '../../base/text/yaml/lexical';
 import type { Cluster } from '../../input/cluster/cluster';
 import { labelOf } from '../locations';
-import { choiceFix } from '../say';
+import { choiceFix } from '../messages';
 
 /** Leaders are kept off one label value; others would need rules that only their owner can think of. */
 export function insteadOfRejectLeader(cluster: Cluster, config: MapNode): readonly Fix[] {

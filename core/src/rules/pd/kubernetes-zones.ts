@@ -1,8 +1,8 @@
 /** The zones that a manifest lets PD run in. */
 import type { Cluster } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
+import { listed } from '../messages';
 import type { Violation } from '../rule';
-import { listed } from '../say';
 
 /** PD's Pods are held to one or two zones: one of them gets the majority. */
 export function pdZonesOnKubernetes(cluster: Cluster, context: RuleContext): Violation | undefined {

@@ -1,12 +1,12 @@
 import { atLeast } from '../../base/facts/versions';
-import type { YamlNode } from '../../base/text/node';
-import { asMap, asScalar, asSequence, find } from '../../base/text/walk';
+import type { YamlNode } from '../../base/text/tree/node';
+import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { findBelow } from '../../input/formats/keys';
 import { pdAndTiDB } from '../example';
 import { labelOf } from '../locations';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { configMaps, onKubernetes } from '../settings';
 import { insteadOfRejectLeader } from './instead-of-label-property';
 

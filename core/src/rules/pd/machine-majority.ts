@@ -1,8 +1,8 @@
 import { placedByLabels } from '../labels/levels';
 import { survivesOne } from '../locations';
 import { majorityGroup, quorumOf } from '../majority';
+import { relatedAll } from '../messages';
 import type { Rule } from '../rule';
-import { relatedAll } from '../say';
 import { isTiUP } from '../settings';
 
 const topology = (second: string) => `pd_servers:

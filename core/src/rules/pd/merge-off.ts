@@ -1,8 +1,8 @@
-import { booleanOf } from '../../base/text/scalar';
-import { asScalar } from '../../base/text/walk';
+import { booleanOf } from '../../base/text/tree/scalar';
+import { asScalar } from '../../base/text/tree/walk';
 import { pdAndTiDB } from '../example';
+import { choiceFix, valueFix } from '../messages';
 import type { Rule } from '../rule';
-import { choiceFix, valueFix } from '../say';
 import { findSetting } from '../settings';
 
 const topology = (limit: number) => `server_configs:

@@ -1,12 +1,12 @@
 import { defaultRegionBytes } from '../../base/facts/region-size';
 import { atLeast } from '../../base/facts/versions';
-import type { ScalarNode } from '../../base/text/node';
-import { asScalar } from '../../base/text/walk';
+import type { ScalarNode } from '../../base/text/tree/node';
+import { asScalar } from '../../base/text/tree/walk';
 import { regionSplitBytes } from '../../input/config/region-size';
 import { findPath } from '../../input/formats/keys';
 import { pdAndTiDB } from '../example';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { findSetting, sectionKey } from '../settings';
 
 /** The default before v8.4.0, in MiB; from then on it is 54, but only for clusters founded since. */

@@ -1,6 +1,6 @@
 import { idOf, placeOf, textOf } from '../../input/formats/tiup/effective';
+import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { related } from '../say';
 import { dataByMachine, diskOf, type UsedDir } from '../tiup/disks';
 import { instancesOf } from '../tiup/instances';
 

@@ -3,8 +3,8 @@ import type { RuleContext } from '../context';
 import { placedByLabels } from '../labels/levels';
 import { survivesOne } from '../locations';
 import { majorityGroup, quorumOf } from '../majority';
+import { related, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { related, relatedAll } from '../say';
 import { onKubernetes } from '../settings';
 import { pdZonesOnKubernetes } from './kubernetes-zones';
 

@@ -1,9 +1,9 @@
 import type { WrittenRule } from '../../input/cluster/placement';
 import { drExample } from '../dr-auto-sync/example';
 import { drAutoSyncOf } from '../dr-auto-sync/mode';
+import { choiceFix, relatedAll, safeFix, valueFix } from '../messages';
 import { ruleFile, rulePath } from '../placement-example';
 import type { Rule } from '../rule';
-import { choiceFix, relatedAll, safeFix, valueFix } from '../say';
 
 const inEast = (count: number) =>
   ruleFile({

@@ -1,8 +1,8 @@
 import { drExample } from '../dr-auto-sync/example';
 import { drAutoSyncOf } from '../dr-auto-sync/mode';
+import { related } from '../messages';
 import { ruleFile, rulePath } from '../placement-example';
 import type { Rule } from '../rule';
-import { related } from '../say';
 
 export const drNotGlobal: Rule = {
   code: 'placement-rules/dr-not-global',

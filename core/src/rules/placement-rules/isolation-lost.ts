@@ -1,7 +1,7 @@
+import { related } from '../messages';
 import { placementCluster, ruleFile, rulePath } from '../placement-example';
 import { lostLevel } from '../placement-isolation';
 import type { Rule } from '../rule';
-import { related } from '../say';
 
 export const ruleIsolationLost: Rule = {
   code: 'placement-rules/isolation-lost',

@@ -1,5 +1,5 @@
+import { related, safeFix } from '../messages';
 import type { Rule } from '../rule';
-import { related, safeFix } from '../say';
 import { sectionKey } from '../settings';
 
 const topology = (value: string) => `server_configs:

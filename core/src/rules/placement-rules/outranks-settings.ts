@@ -1,6 +1,6 @@
+import { related } from '../messages';
 import { placementCluster, ruleFile, rulePath } from '../placement-example';
 import type { Rule } from '../rule';
-import { related } from '../say';
 
 const rules = (count: number) =>
   ruleFile({

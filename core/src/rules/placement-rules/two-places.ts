@@ -1,9 +1,9 @@
 import type { Rule as PdRule } from '../../engines/placement/model/rule';
 import { pdAndTiDB } from '../example';
 import { domainName, topLevel } from '../locations';
+import { listed } from '../messages';
 import { ruleFile, rulePath } from '../placement-example';
 import type { Rule } from '../rule';
-import { listed } from '../say';
 
 const topology = `server_configs:
   pd:

@@ -1,14 +1,14 @@
 import type { Template } from '../../base/messages/message';
-import type { MapNode, Pair, YamlNode } from '../../base/text/node';
-import { asMap, asScalar, asSequence, find } from '../../base/text/walk';
+import type { MapNode, Pair, YamlNode } from '../../base/text/tree/node';
+import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Plan } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 import { tiflashMeasures } from '../../model/sizing/tiflash-queries';
 import type { RuleContext } from '../context';
+import { removalFix } from '../messages';
 import type { Rule } from '../rule';
-import { removalFix } from '../say';
 import { threeZones } from './example';
 import { idleHardware } from './idle-hardware';
 import { idlePairs } from './idle-pairs';

@@ -5,7 +5,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { otherSizeKeys } from '../../input/formats/plan/other-sizes';
 import type { Plan, Table } from '../../input/formats/plan/plan';
 import { meanConnectionLimit } from '../../model/sizing/connections';
-import { isClustered } from '../../model/sizing/table-bytes';
+import { isClustered } from '../../model/sizing/tables/bytes';
 import { type IdleKey, reasons } from './idle-reasons';
 
 type Row = readonly [isIdle: boolean, keys: readonly string[], other: string];

@@ -4,8 +4,8 @@ import { judgingObjectives, type ObjectiveJudgement } from '../../answers/object
 import { usualHorizon } from '../../answers/size/count-nodes';
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
-import { toEnd } from '../../base/steps/steps';
-import type { Place } from '../../base/text/node';
+import { toEnd } from '../../base/steps';
+import type { Place } from '../../base/text/tree/node';
 import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { judgedObjectives } from '../../input/formats/plan/judged-objectives';

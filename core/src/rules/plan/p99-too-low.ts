@@ -3,8 +3,8 @@ import type { Network, Plan, Planned, Workload } from '../../input/formats/plan/
 import type { Description } from '../../model/description/describe';
 import { describeCluster } from '../../model/description/describe';
 import { quorumOf } from '../majority';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { threeZones } from './example';
 import { levelNamed, votersBy } from './voters';
 

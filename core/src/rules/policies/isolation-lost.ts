@@ -1,9 +1,9 @@
 import { atLeast, survivalPreferencesSince } from '../../base/facts/versions';
 import type { PlacementPolicy } from '../../input/cluster/placement';
+import { choiceFix, related } from '../messages';
 import { placementCluster, policyPath } from '../placement-example';
 import { lostLevel } from '../placement-isolation';
 import type { Rule } from '../rule';
-import { choiceFix, related } from '../say';
 
 export const policyIsolationLost: Rule = {
   code: 'policies/isolation-lost',

@@ -1,7 +1,7 @@
 import { atLeast, survivalPreferencesSince } from '../../base/facts/versions';
+import { relatedAll } from '../messages';
 import { placementCluster, policyPath } from '../placement-example';
 import type { Rule } from '../rule';
-import { relatedAll } from '../say';
 
 const cluster = (version: string) => `# regionwise: version=${version}\n${placementCluster()}`;
 

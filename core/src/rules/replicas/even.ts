@@ -1,8 +1,8 @@
-import type { Place } from '../../base/text/node';
+import type { Place } from '../../base/text/tree/node';
 import { pdAndTiDB } from '../example';
 import { hasReplicationMode } from '../labels/levels';
+import { choiceFix } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { choiceFix } from '../say';
 
 const topology = (replicas: number) => `server_configs:
   pd:

@@ -1,9 +1,9 @@
-import type { ScalarNode } from '../../base/text/node';
-import { resolve } from '../../base/text/walk';
+import type { ScalarNode } from '../../base/text/tree/node';
+import { resolve } from '../../base/text/tree/walk';
 import { decodeInt, isNull } from '../../input/formats/tiup/decode';
 import { pdAndTiDB } from '../example';
+import { safeFix } from '../messages';
 import type { Rule } from '../rule';
-import { safeFix } from '../say';
 import { findSetting } from '../settings';
 
 const topology = (replicas: string) => `server_configs:

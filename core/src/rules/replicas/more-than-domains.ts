@@ -1,8 +1,8 @@
 import { pdAndTiDB } from '../example';
 import { isolationIndex, placedByLabels } from '../labels/levels';
 import { survivesOne, topLevel } from '../locations';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 
 const store = (zone: number, host: number) => `  - host: 10.0.${zone}.${host}
     config:

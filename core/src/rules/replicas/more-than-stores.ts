@@ -1,7 +1,7 @@
 import { pdAndTiDB } from '../example';
 import { hasReplicationMode } from '../labels/levels';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { countPlace, onKubernetes, spansKubernetesClusters } from '../settings';
 
 const topology = (replicas: number) => `server_configs:

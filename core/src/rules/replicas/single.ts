@@ -1,9 +1,9 @@
-import type { Place } from '../../base/text/node';
+import type { Place } from '../../base/text/tree/node';
 import type { Cluster } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import { hasReplicationMode } from '../labels/levels';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { sectionKey } from '../settings';
 
 const topology = (replicas: number) => `server_configs:

@@ -1,8 +1,8 @@
 import { pdAndTiDB } from '../example';
 import { isolationIndex, placedByLabels } from '../labels/levels';
 import { domainName, survivesOne, topLevel } from '../locations';
+import { listed, related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
-import { listed, related, relatedAll } from '../say';
 
 const store = (address: string, zone: string, host: string) => `  - host: ${address}
     config:

@@ -2,8 +2,8 @@ import { printBytes } from '../../base/units/print';
 import { pdAndTiDB } from '../example';
 import { placedByLabels } from '../labels/levels';
 import { type Domain, domainName, topLevel } from '../locations';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 
 const store = (zone: number, host: number) => `  - host: 10.0.${zone}.${host}
     config:

@@ -1,11 +1,11 @@
-import { cacheShareMax } from '../../answers/size/cache-figures';
+import { cacheShareMax } from '../../answers/size/figures/cache';
 import { message, type Template } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
-import { type MachineCaches, machineCaches } from '../../model/sizing/block-cache';
-import { cacheBytes } from '../../model/sizing/cache-bytes';
+import { type MachineCaches, machineCaches } from '../../model/sizing/memory/block-cache';
+import { cacheBytes } from '../../model/sizing/memory/cache-bytes';
 import { pdAndTiDB } from '../example';
+import { relatedAll } from '../messages';
 import type { Rule } from '../rule';
-import { relatedAll } from '../say';
 
 const store = (host: number, port: number) =>
   `  - host: 10.0.${host}.1\n    port: ${port}\n    status_port: ${port + 20}\n    config:\n      server.labels: { host: h${host} }\n`;

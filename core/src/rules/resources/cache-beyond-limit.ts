@@ -1,12 +1,12 @@
-import type { ScalarNode } from '../../base/text/node';
-import { asMap, asScalar } from '../../base/text/walk';
+import type { ScalarNode } from '../../base/text/tree/node';
+import { asMap, asScalar } from '../../base/text/tree/walk';
 import { parseReadableSize } from '../../base/units/bytes';
 import { printBytes } from '../../base/units/print';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { sharedConfig } from '../../input/config/component-maps';
 import { findPath } from '../../input/formats/keys';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { isTiUP } from '../settings';
 import { cachesWithin } from './example';
 

@@ -1,11 +1,11 @@
-import { asMap, asScalar, find } from '../../base/text/walk';
+import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
 import { sharedConfig } from '../../input/config/component-maps';
 import { findPath } from '../../input/formats/keys';
 import { pdAndTiDB } from '../example';
 import { byMachine } from '../locations';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { isTiUP } from '../settings';
 
 const store = (host: number, port: number, more: string) =>

@@ -1,7 +1,7 @@
 import { growthOf } from '../../answers/size/growth';
 import { printShare } from '../../base/units/print';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { sectionKey } from '../settings';
 import { planned, storageSources, storesIn } from './example';
 import { sizedOf } from './sized';

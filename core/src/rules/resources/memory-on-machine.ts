@@ -1,9 +1,9 @@
 import { message, type Template } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { isTiKV } from '../../input/cluster/cluster';
-import { machineMemories } from '../../model/sizing/process-memory';
+import { machineMemories } from '../../model/sizing/memory/process-memory';
+import { relatedAll } from '../messages';
 import type { Rule } from '../rule';
-import { relatedAll } from '../say';
 import { cachesWithin } from './example';
 
 const topology = (cache: string) => `# regionwise: version=v8.5.0\n${cachesWithin('32G', cache)}`;

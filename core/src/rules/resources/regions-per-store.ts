@@ -1,6 +1,6 @@
 import type { Severity } from '../../base/findings/finding';
 import type { Template } from '../../base/messages/message';
-import type { Place } from '../../base/text/node';
+import type { Place } from '../../base/text/tree/node';
 import { printNumber } from '../../base/units/print';
 import type { Rule, Violation } from '../rule';
 import { sectionKey } from '../settings';

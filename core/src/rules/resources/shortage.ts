@@ -4,7 +4,7 @@
  */
 
 import { obstaclesOf } from '../../answers/diagnosis/repair-obstacles';
-import { toEnd } from '../../base/steps/steps';
+import { toEnd } from '../../base/steps';
 import { labelValue } from '../../engines/placement/store/label';
 import type { Description } from '../../model/description/describe';
 import type { RegionSource } from '../../model/description/regions';

@@ -6,7 +6,7 @@ import { printBytes } from '../../base/units/print';
 import type { Sheet } from '../../engines/formula/sheet';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
-import { placedFleetOf } from '../../model/capacity/assumed-places';
+import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { usagesAllUp } from '../../model/capacity/judge';
 import type { Usage } from '../../model/capacity/usage';
 import { type Description, describeCluster } from '../../model/description/describe';
@@ -15,7 +15,7 @@ import type { Component } from '../../model/results/size-result';
 import { familiesOf } from '../../model/sizing/families';
 import type { Subject } from '../../model/sizing/subject';
 import type { RuleContext } from '../context';
-import { related } from '../say';
+import { related } from '../messages';
 
 export interface Sized {
   readonly plan: Plan | undefined;

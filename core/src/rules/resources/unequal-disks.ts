@@ -1,8 +1,8 @@
 import { printBytes } from '../../base/units/print';
 import type { Instance } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { storageSources } from './example';
 
 /** PD's score makes up for less. */

@@ -1,6 +1,6 @@
 import { printBytes } from '../../model/results/amounts';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { stateSources, storeDump, threeStores, topologyOf } from './example';
 
 /** File systems keep some of a disk for themselves: less than this is no difference. */

@@ -1,7 +1,7 @@
 import type { Label } from '../../input/cluster/label';
 import { placeLabels, sameLabels } from '../../input/formats/pd/apply';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { stateSources, storeDump, threeStores, topologyOf } from './example';
 
 export const driftLabels: Rule = {

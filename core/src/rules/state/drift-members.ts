@@ -1,6 +1,6 @@
 import { memberOf } from '../../input/formats/pd/match';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { sectionKey } from '../settings';
 import { stateSources, storeDump, threeStores, topologyOf } from './example';
 

@@ -1,12 +1,12 @@
-import type { MapNode, YamlNode } from '../../base/text/node';
-import { resolve } from '../../base/text/walk';
+import type { MapNode, YamlNode } from '../../base/text/tree/node';
+import { resolve } from '../../base/text/tree/walk';
 import type { Cluster, Replication } from '../../input/cluster/cluster';
 import { type ConfigMap, configMapsOf } from '../../input/config/maps';
 import { sameValue, valueText } from '../../input/config/same';
 import { allSettingsOf, type Setting } from '../../input/config/setting';
 import { findPath } from '../../input/formats/keys';
+import { choiceFix, related } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { choiceFix, related } from '../say';
 import { sectionKey } from '../settings';
 import { stateSources, storeDump, threeStores, topologyOf } from './example';
 

@@ -1,5 +1,5 @@
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { sectionKey } from '../settings';
 import { stateSources, storeDump, threeStores, topologyOf } from './example';
 

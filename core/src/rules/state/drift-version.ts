@@ -1,9 +1,9 @@
 import { atLeast, parseVersion } from '../../base/facts/versions';
-import type { Place } from '../../base/text/node';
+import type { Place } from '../../base/text/tree/node';
 import type { RunningStore } from '../../input/cluster/running';
 import { replaceWord } from '../label-edits';
+import { choiceFix, related } from '../messages';
 import type { Fix, Rule } from '../rule';
-import { choiceFix, related } from '../say';
 import { sectionKey } from '../settings';
 import { stateSources, storeDump, threeStores, topologyOf } from './example';
 

@@ -1,8 +1,8 @@
 import type { Template } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
-import { diskReserveOf } from '../../model/description/disk-reserve';
+import { diskReserveOf } from '../../model/description/settings/disk-reserve';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { stateSources, storeDump, threeStores, topologyOf } from './example';
 
 const full = threeStores.map((store) => (store.id === 3 ? { ...store, available: '100GiB' } : store));

@@ -1,8 +1,8 @@
 import type { Severity } from '../../base/findings/finding';
 import type { Template } from '../../base/messages/message';
 import type { RunningStoreState } from '../../input/cluster/running';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { stateSources, storeDump, threeStores, topologyOf } from './example';
 
 const gone = [...threeStores, { id: 4, address: '10.0.4.1:20160', zone: 'z4', state: 'Tombstone' }];

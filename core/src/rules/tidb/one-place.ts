@@ -2,8 +2,8 @@ import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
 import { placedByLabels } from '../labels/levels';
 import { survivesOne, topLevel } from '../locations';
+import { relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { relatedAll } from '../say';
 import { isTiUP } from '../settings';
 
 const topology = (second: string) => `pd_servers:

@@ -1,8 +1,8 @@
 import type { Cluster, Instance, Label } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
 import { labelOf } from '../locations';
+import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { related } from '../say';
 
 const topology = (second: string) => `server_configs:
   pd:

@@ -1,8 +1,8 @@
-import { asMap, asScalar, find } from '../../base/text/walk';
+import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { isTiUP } from '../settings';
 import { diskOf } from '../tiup/disks';
 

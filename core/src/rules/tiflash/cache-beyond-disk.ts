@@ -1,7 +1,7 @@
-import { asScalar } from '../../base/text/walk';
+import { asScalar } from '../../base/text/tree/walk';
 import { printBytes } from '../../base/units/print';
+import { related, valueFix } from '../messages';
 import type { Rule } from '../rule';
-import { related, valueFix } from '../say';
 import { disaggregatedNodes, settingOf } from './disaggregation';
 import { disaggregated } from './example';
 

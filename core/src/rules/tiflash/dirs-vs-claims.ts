@@ -1,10 +1,10 @@
-import type { MapNode, ScalarNode } from '../../base/text/node';
-import { asMap, asScalar, asSequence, find } from '../../base/text/walk';
+import type { MapNode, ScalarNode } from '../../base/text/tree/node';
+import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
 import { findPath } from '../../input/formats/keys';
-import { configValues } from '../../input/formats/operator/config-values';
+import { configValues } from '../../input/formats/operator/config/values';
 import { type Item, itemsOf } from '../../input/formats/operator/validate/component';
+import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { related } from '../say';
 import { withTiFlash } from './kubernetes-example';
 
 const keys = ['storage.main.dir', 'storage.latest.dir', 'storage.raft.dir'] as const;

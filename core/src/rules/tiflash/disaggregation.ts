@@ -1,8 +1,8 @@
 /** TiFlash nodes by their part in the disaggregated architecture, and what they take from S3. */
 
 import { nearest } from '../../base/findings/nearest';
-import type { ScalarNode } from '../../base/text/node';
-import { asMap, asScalar } from '../../base/text/walk';
+import type { ScalarNode } from '../../base/text/tree/node';
+import { asMap, asScalar } from '../../base/text/tree/walk';
 import type { Cluster, Instance, TiFlashMode } from '../../input/cluster/cluster';
 import { sharedConfig } from '../../input/config/component-maps';
 import { type Found, findPath } from '../../input/formats/keys';

@@ -1,10 +1,10 @@
 import type { Fix } from '../../base/findings/finding';
-import { removeBranch } from '../../base/text/remove-branch';
+import { removeBranch } from '../../base/text/edit/remove-branch';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
 import { addLabels, keyPlace } from '../label-edits';
+import { relatedAll, safeFix } from '../messages';
 import type { Rule } from '../rule';
-import { relatedAll, safeFix } from '../say';
 import { isTiUP } from '../settings';
 
 const topology = (home: string) => `server_configs:

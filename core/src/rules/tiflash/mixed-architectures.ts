@@ -1,5 +1,5 @@
+import { related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
-import { related, relatedAll } from '../say';
 import { tiflashNodes } from './disaggregation';
 import { disaggregated } from './example';
 

@@ -1,8 +1,8 @@
 import { nearest } from '../../base/findings/nearest';
-import { asScalar } from '../../base/text/walk';
+import { asScalar } from '../../base/text/tree/walk';
 import { replaceWord } from '../label-edits';
+import { safeFix } from '../messages';
 import type { Rule } from '../rule';
-import { safeFix } from '../say';
 import { modes, settingOf } from './disaggregation';
 import { disaggregated, withLine } from './example';
 

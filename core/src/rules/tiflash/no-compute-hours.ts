@@ -1,6 +1,6 @@
-import { asScalar, asSequence } from '../../base/text/walk';
+import { asScalar, asSequence } from '../../base/text/tree/walk';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { findSetting } from '../settings';
 import { disaggregatedNodes } from './disaggregation';
 import { disaggregated } from './example';

@@ -1,10 +1,10 @@
-import { removePair } from '../../base/text/edit';
-import type { MapNode, Pair } from '../../base/text/node';
-import { asScalar } from '../../base/text/walk';
+import { removePair } from '../../base/text/edit/edit';
+import type { MapNode, Pair } from '../../base/text/tree/node';
+import { asScalar } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
+import { choiceFix, relatedAll } from '../messages';
 import type { Edit, Rule } from '../rule';
-import { choiceFix, relatedAll } from '../say';
 import { configMaps, onKubernetes } from '../settings';
 import { disaggregatedNodes, placesOf } from './disaggregation';
 import { disaggregated, withLine } from './example';

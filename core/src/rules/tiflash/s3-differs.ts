@@ -1,9 +1,9 @@
-import { replaceScalar } from '../../base/text/edit';
-import type { ScalarNode } from '../../base/text/node';
-import { asScalar } from '../../base/text/walk';
+import { replaceScalar } from '../../base/text/edit/edit';
+import type { ScalarNode } from '../../base/text/tree/node';
+import { asScalar } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
+import { choiceFix, related } from '../messages';
 import type { Rule } from '../rule';
-import { choiceFix, related } from '../say';
 import { onKubernetes } from '../settings';
 import { disaggregatedNodes, settingOf, type TiFlashNode } from './disaggregation';
 import { disaggregated } from './example';

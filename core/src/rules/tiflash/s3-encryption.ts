@@ -1,8 +1,8 @@
-import { asMap, asScalar } from '../../base/text/walk';
+import { asMap, asScalar } from '../../base/text/tree/walk';
 import { sharedConfig } from '../../input/config/component-maps';
 import { type Found, findPath } from '../../input/formats/keys';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { disaggregatedNodes } from './disaggregation';
 import { disaggregated } from './example';
 

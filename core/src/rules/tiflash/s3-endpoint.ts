@@ -1,8 +1,8 @@
-import type { ScalarNode } from '../../base/text/node';
-import { asScalar } from '../../base/text/walk';
+import type { ScalarNode } from '../../base/text/tree/node';
+import { asScalar } from '../../base/text/tree/walk';
 import { withoutSecrets } from '../../model/results/secrets';
+import { choiceFix } from '../messages';
 import type { Fix, Rule } from '../rule';
-import { choiceFix } from '../say';
 import { disaggregatedNodes, placesOf } from './disaggregation';
 import { disaggregated, withLine } from './example';
 

@@ -1,6 +1,6 @@
 import type { Cluster } from '../../input/cluster/cluster';
+import { listed, relatedAll } from '../messages';
 import type { Rule } from '../rule';
-import { listed, relatedAll } from '../say';
 import { onKubernetes } from '../settings';
 import { disaggregatedNodes, settingOf, type TiFlashNode } from './disaggregation';
 import { disaggregated } from './example';

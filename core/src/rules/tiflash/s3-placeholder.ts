@@ -1,4 +1,4 @@
-import { resolve } from '../../base/text/walk';
+import { resolve } from '../../base/text/tree/walk';
 import type { Rule } from '../rule';
 import { disaggregatedNodes, placesOf } from './disaggregation';
 import { disaggregated, withLine } from './example';

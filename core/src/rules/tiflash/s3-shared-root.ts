@@ -1,9 +1,9 @@
-import type { ScalarNode } from '../../base/text/node';
-import { asScalar } from '../../base/text/walk';
+import type { ScalarNode } from '../../base/text/tree/node';
+import { asScalar } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import { type RuleContext, ruleContext } from '../context';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { disaggregatedNodes, settingOf } from './disaggregation';
 
 const cluster = (name: string, root: string) => `apiVersion: pingcap.com/v1alpha1

@@ -1,6 +1,6 @@
 import { atLeast } from '../../base/facts/versions';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { disaggregatedNodes } from './disaggregation';
 import { disaggregated } from './example';
 

@@ -1,10 +1,10 @@
 import { atLeast } from '../../base/facts/versions';
-import type { Pair } from '../../base/text/node';
-import { asMap } from '../../base/text/walk';
+import type { Pair } from '../../base/text/tree/node';
+import { asMap } from '../../base/text/tree/walk';
 import { findAll } from '../../input/formats/keys';
 import { configPlace, podSetsOf } from '../k8s/pod-sets';
+import { related, safeFix } from '../messages';
 import type { Fix, Rule } from '../rule';
-import { related, safeFix } from '../say';
 import { withTiFlash } from './kubernetes-example';
 
 const address = 'service_addr = "orders-tiflash-POD_NUM.orders-tiflash-peer.shop.svc:3930"';

@@ -1,12 +1,12 @@
-import type { Place } from '../../base/text/node';
-import { asMap, find } from '../../base/text/walk';
+import type { Place } from '../../base/text/tree/node';
+import { asMap, find } from '../../base/text/tree/walk';
 import { isUnder } from '../../input/cluster/apply-plan';
 import { findPath } from '../../input/formats/keys';
 import type { Disk, Plan } from '../../input/formats/plan/plan';
 import { type EffectiveInstance, hostOf, idOf, placeOf, textOf } from '../../input/formats/tiup/effective';
 import { pdAndTiDB } from '../example';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { instancesOf } from '../tiup/instances';
 
 /** Of all that a node has: what TiDB’s hardware requirements ask of the first disk. */

@@ -1,11 +1,11 @@
-import { replaceScalar } from '../../base/text/edit';
-import { booleanOf } from '../../base/text/scalar';
-import { asMap, asScalar, find } from '../../base/text/walk';
+import { replaceScalar } from '../../base/text/edit/edit';
+import { booleanOf } from '../../base/text/tree/scalar';
+import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import { findPath } from '../../input/formats/keys';
 import type { RuleContext } from '../context';
+import { choiceFix, related, safeFix } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
-import { choiceFix, related, safeFix } from '../say';
 import { setShared } from '../set-shared';
 import { isTiUP, sectionKey } from '../settings';
 import { settingOf, tiflashNodes } from './disaggregation';

@@ -1,12 +1,12 @@
-import type { MapNode } from '../../base/text/node';
-import { asMap, asScalar } from '../../base/text/walk';
+import type { MapNode } from '../../base/text/tree/node';
+import { asMap, asScalar } from '../../base/text/tree/walk';
 import { parseGoDuration } from '../../base/units/duration';
 import type { Instance } from '../../input/cluster/cluster';
 import { sharedConfig } from '../../input/config/component-maps';
 import { type Found, findPath } from '../../input/formats/keys';
 import { pdAndTiDB } from '../example';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { findSetting } from '../settings';
 
 const topology = (min: number, max: number) => `${pdAndTiDB}tikv_servers:

@@ -1,9 +1,9 @@
-import { asScalar } from '../../base/text/walk';
+import { asScalar } from '../../base/text/tree/walk';
 import { cleanDir } from '../../input/formats/tiup/dirs';
 import { idOf } from '../../input/formats/tiup/effective';
 import { pdAndTiDB } from '../example';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { findSetting } from '../settings';
 import { diskOf } from '../tiup/disks';
 import { eachInstance, instancesOf, writtenIn } from '../tiup/instances';

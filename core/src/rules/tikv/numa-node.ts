@@ -1,9 +1,9 @@
 import { rememberedEach, rememberedOver } from '../../base/collections/remembered';
-import type { ScalarNode } from '../../base/text/node';
-import { asMap } from '../../base/text/walk';
+import type { ScalarNode } from '../../base/text/tree/node';
+import { asMap } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
+import { related, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { related, relatedAll } from '../say';
 import { isTiUP } from '../settings';
 import { writtenIn } from '../tiup/instances';
 

@@ -1,6 +1,6 @@
 import type { Severity } from '../../base/findings/finding';
 import type { Template } from '../../base/messages/message';
-import { asScalar } from '../../base/text/walk';
+import { asScalar } from '../../base/text/tree/walk';
 import { parseReadableSize } from '../../base/units/bytes';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';

@@ -1,11 +1,11 @@
-import type { ScalarNode } from '../../base/text/node';
-import { asMap, asScalar, find } from '../../base/text/walk';
+import type { ScalarNode } from '../../base/text/tree/node';
+import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { sharedConfig } from '../../input/config/component-maps';
 import { findPath } from '../../input/formats/keys';
 import { byMachine } from '../locations';
+import { related, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { related, relatedAll } from '../say';
 import { isTiUP } from '../settings';
 
 const key = 'readpool.unified.max-thread-count';

@@ -1,5 +1,5 @@
-import { booleanOf } from '../../base/text/scalar';
-import { asScalar } from '../../base/text/walk';
+import { booleanOf } from '../../base/text/tree/scalar';
+import { asScalar } from '../../base/text/tree/walk';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 import { findSetting } from '../settings';

@@ -1,8 +1,8 @@
-import { booleanOf } from '../../base/text/scalar';
-import { asScalar } from '../../base/text/walk';
+import { booleanOf } from '../../base/text/tree/scalar';
+import { asScalar } from '../../base/text/tree/walk';
 import { pdAndTiDB } from '../example';
+import { related, valueFix } from '../messages';
 import type { Rule } from '../rule';
-import { related, valueFix } from '../say';
 import { findSetting, sectionKey } from '../settings';
 
 const topology = (settings: string) => `server_configs:

@@ -1,7 +1,7 @@
 import { rememberedEach } from '../../base/collections/remembered';
 import type { EffectiveInstance } from '../../input/formats/tiup/effective';
+import { choiceFix, related } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
-import { choiceFix, related } from '../say';
 import { instancesOf, mapOf, writtenIn } from './instances';
 
 const topology = (address: string) => `pd_servers:

@@ -1,6 +1,6 @@
-import type { ScalarNode } from '../../base/text/node';
+import type { ScalarNode } from '../../base/text/tree/node';
+import { choiceFix, safeFix } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
-import { choiceFix, safeFix } from '../say';
 import { eachInstance, instancesOf, writtenIn } from './instances';
 import { members } from './members';
 

@@ -1,9 +1,9 @@
 import { rememberedEach } from '../../base/collections/remembered';
-import { isBlank } from '../../base/text/blanks';
+import { isBlank } from '../../base/text/yaml/blanks';
 import type { Instance } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
+import { relatedAll } from '../messages';
 import type { Rule } from '../rule';
-import { relatedAll } from '../say';
 import { isTiUP } from '../settings';
 
 const topology = (host: string) => `${pdAndTiDB}tikv_servers:

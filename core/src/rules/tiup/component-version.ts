@@ -1,8 +1,8 @@
 import { parseVersion, type Version } from '../../base/facts/versions';
-import type { ScalarNode } from '../../base/text/node';
+import type { ScalarNode } from '../../base/text/tree/node';
 import type { Cluster } from '../../input/cluster/cluster';
+import { related, removalFix } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { related, removalFix } from '../say';
 import { mapOf, writtenIn } from './instances';
 import { members } from './members';
 

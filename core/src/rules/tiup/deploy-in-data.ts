@@ -1,11 +1,11 @@
 import { absDir, below } from '../../input/formats/tiup/dirs';
 import { type EffectiveInstance, idOf, machineOf, placeOf, textOf } from '../../input/formats/tiup/effective';
-import { shareDir } from '../../input/formats/tiup/validate/dir-conflict';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { dataByMachine, type UsedDir } from './disks';
 import { instancesOf } from './instances';
 import { members } from './members';
+import { shareDir } from './validate/dir-conflict';
 
 const topology = (dir: string) => `${members}  - host: 10.0.3.1
     deploy_dir: ${dir}

@@ -1,7 +1,7 @@
-import { dirOverlap as overlaps } from '../../input/formats/tiup/validate/dir-overlap';
 import type { Rule } from '../rule';
 import { members } from './members';
 import { refusalsOf } from './refusals';
+import { dirOverlap as overlaps } from './validate/dir-overlap';
 
 /** A data or log directory lies in another one. */
 export const dirOverlap: Rule = {

@@ -1,7 +1,7 @@
-import { dirConflict, storageTwice } from '../../input/formats/tiup/validate/dir-conflict';
 import type { Rule } from '../rule';
 import { members } from './members';
 import { refusalsOf } from './refusals';
+import { dirConflict, storageTwice } from './validate/dir-conflict';
 
 /** Two instances of a host share a data or deploy directory. */
 export const directoryConflict: Rule = {

@@ -1,6 +1,6 @@
-import { memberNames } from '../../input/formats/tiup/validate/member-names';
 import type { Rule } from '../rule';
 import { refusalsOf } from './refusals';
+import { memberNames } from './validate/member-names';
 
 /** PD members know each other by name; TiUP requires the same of PD's services. */
 export const duplicateName: Rule = {

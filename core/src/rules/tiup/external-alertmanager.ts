@@ -1,7 +1,7 @@
-import { readInteger } from '../../base/text/scalar';
-import { asMap, asScalar, asSequence, find } from '../../base/text/walk';
+import { readInteger } from '../../base/text/tree/scalar';
+import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
+import { valueFix } from '../messages';
 import type { Rule } from '../rule';
-import { valueFix } from '../say';
 import { eachInstance, instancesOf } from './instances';
 import { members } from './members';
 

@@ -1,7 +1,7 @@
-import { grafanaHasPrometheus } from '../../input/formats/tiup/validate/deployable';
 import type { Rule } from '../rule';
 import { members } from './members';
 import { refusalsOf } from './refusals';
+import { grafanaHasPrometheus } from './validate/deployable';
 
 /** Grafana with nothing to show. */
 export const grafanaWithoutPrometheus: Rule = {

@@ -9,8 +9,8 @@ import {
   placeOf,
   textOf,
 } from '../../input/formats/tiup/effective';
+import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { related } from '../say';
 import { instancesOf } from './instances';
 import { members } from './members';
 

@@ -1,7 +1,7 @@
-import { monitorAgent } from '../../input/formats/tiup/validate/monitor-agent';
 import type { Rule } from '../rule';
 import { members } from './members';
 import { refusalsOf } from './refusals';
+import { monitorAgent } from './validate/monitor-agent';
 
 /** The exporters run for all instances of a host, or for none. */
 export const ignoreExporterMismatch: Rule = {

@@ -1,7 +1,7 @@
 /** Instances with TiUP's defaults, and what the file itself says of a field, for rules on fields. */
 
-import type { MapNode, ScalarNode } from '../../base/text/node';
-import { asMap, asScalar, find } from '../../base/text/walk';
+import type { MapNode, ScalarNode } from '../../base/text/tree/node';
+import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { EffectiveInstance } from '../../input/formats/tiup/effective';
 import type { RuleContext } from '../context';

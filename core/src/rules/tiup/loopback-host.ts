@@ -1,7 +1,7 @@
 import type { Role } from '../../input/cluster/cluster';
 import { hostOf, idOf } from '../../input/formats/tiup/effective';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { instancesOf, writtenIn } from './instances';
 
 /** Those that other machines must reach. */

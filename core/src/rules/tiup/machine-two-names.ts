@@ -1,6 +1,6 @@
 import { type EffectiveInstance, hostOf, numberOf, textOf } from '../../input/formats/tiup/effective';
+import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { related } from '../say';
 import { instancesOf, writtenIn } from './instances';
 import { isLoopback } from './loopback-host';
 

@@ -1,7 +1,7 @@
 import { textOf } from '../../input/formats/tiup/effective';
 import { expandRelativeDirs } from '../../input/formats/tiup/expand';
+import { settingFix } from '../messages';
 import type { Rule } from '../rule';
-import { settingFix } from '../say';
 import { mapOf, writtenIn } from './instances';
 import { members } from './members';
 

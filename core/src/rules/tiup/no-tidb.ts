@@ -1,5 +1,5 @@
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { isTiUP, sectionKey } from '../settings';
 
 const topology = (tidb: string) => `pd_servers:

@@ -1,5 +1,5 @@
+import { removalFix } from '../messages';
 import type { Rule } from '../rule';
-import { removalFix } from '../say';
 import { eachInstance, instancesOf, writtenIn } from './instances';
 import { members } from './members';
 

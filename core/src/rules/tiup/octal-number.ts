@@ -1,6 +1,6 @@
 import { decodeInt } from '../../input/formats/tiup/decode';
+import { choiceFix } from '../messages';
 import type { Rule } from '../rule';
-import { choiceFix } from '../say';
 import { eachInstance, instancesOf, writtenIn } from './instances';
 
 const topology = (port: string) => `pd_servers:

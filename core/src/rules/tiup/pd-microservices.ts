@@ -1,8 +1,8 @@
 import { atLeast } from '../../base/facts/versions';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
+import { related, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { related, safeFix } from '../say';
 import { isTiUP } from '../settings';
 import { mapOf, writtenIn } from './instances';
 import { members } from './members';

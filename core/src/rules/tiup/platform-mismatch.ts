@@ -1,7 +1,7 @@
-import { platforms } from '../../input/formats/tiup/validate/platform';
 import type { Rule } from '../rule';
 import { members } from './members';
 import { refusalsOf } from './refusals';
+import { platforms } from './validate/platform';
 
 /** One machine, two platforms. */
 export const platformMismatch: Rule = {

@@ -1,6 +1,6 @@
-import { portConflict as conflicts } from '../../input/formats/tiup/validate/port-conflict';
 import type { Rule } from '../rule';
 import { refusalsOf } from './refusals';
+import { portConflict as conflicts } from './validate/port-conflict';
 
 /** Two processes on one address want one port, defaults included; addresses are compared as text, as TiUP does. */
 export const portConflict: Rule = {

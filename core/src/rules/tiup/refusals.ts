@@ -1,10 +1,10 @@
 /** The validators of `formats/tiup/validate` as rules: every refusal is a finding, not only the first. */
 import type { Cluster } from '../../input/cluster/cluster';
 import type { EffectiveTopology } from '../../input/formats/tiup/effective';
-import type { Refusal } from '../../input/formats/tiup/validate/refusal';
 import type { RuleContext } from '../context';
 import type { Rule, Violation } from '../rule';
 import { isTiUP } from '../settings';
+import type { Refusal } from './validate/refusal';
 
 type Validate = (topology: EffectiveTopology, version: string) => Iterable<Refusal>;
 

@@ -1,7 +1,7 @@
-import { relativePaths } from '../../input/formats/tiup/validate/relative-path';
 import type { Rule } from '../rule';
 import { members } from './members';
 import { refusalsOf } from './refusals';
+import { relativePaths } from './validate/relative-path';
 
 /** A file of the control machine named by a relative path. */
 export const relativePath: Rule = {

@@ -1,8 +1,8 @@
-import type { MapNode } from '../../base/text/node';
-import { asMap, find } from '../../base/text/walk';
+import type { MapNode } from '../../base/text/tree/node';
+import { asMap, find } from '../../base/text/tree/walk';
 import { parseCpuQuota, parseSystemdSize } from '../../base/units/bytes';
+import { valueFix } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { valueFix } from '../say';
 import { eachInstance, instancesOf, mapOf, writtenIn } from './instances';
 import { members } from './members';
 

@@ -1,6 +1,6 @@
 import { retentionSize, retentionTime } from '../../input/formats/tiup/retention';
+import { related, removalFix } from '../messages';
 import type { Rule } from '../rule';
-import { related, removalFix } from '../say';
 import { instancesOf, writtenIn } from './instances';
 import { members } from './members';
 

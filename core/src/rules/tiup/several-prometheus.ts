@@ -1,6 +1,6 @@
 import { idOf, placeOf } from '../../input/formats/tiup/effective';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { instancesOf } from './instances';
 import { members } from './members';
 

@@ -7,11 +7,11 @@ import {
   placeOf,
   textOf,
 } from '../../input/formats/tiup/effective';
-import { areTwins } from '../../input/formats/tiup/validate/dir-conflict';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 import { instancesOf } from './instances';
 import { members } from './members';
+import { areTwins } from './validate/dir-conflict';
 
 const topology = (second: string) => `${members}  - host: 10.0.4.1
     deploy_dir: tidb

@@ -1,7 +1,7 @@
-import { tiflashConfig as misplaced } from '../../input/formats/tiup/validate/tiflash-config';
 import type { Rule } from '../rule';
 import { members } from './members';
 import { refusalsOf } from './refusals';
+import { tiflashConfig as misplaced } from './validate/tiflash-config';
 
 /** Directories of TiFlash where TiUP does not take them. */
 export const tiflashConfig: Rule = {

@@ -1,5 +1,5 @@
-import type { MapNode } from '../../base/text/node';
-import { asMap } from '../../base/text/walk';
+import type { MapNode } from '../../base/text/tree/node';
+import { asMap } from '../../base/text/tree/walk';
 import { sharedConfig } from '../../input/config/component-maps';
 import { findAll } from '../../input/formats/keys';
 import type { Rule, Violation } from '../rule';

@@ -1,7 +1,7 @@
-import { storageRelative } from '../../input/formats/tiup/validate/storage-relative';
 import type { Rule } from '../rule';
 import { members } from './members';
 import { refusalsOf } from './refusals';
+import { storageRelative } from './validate/storage-relative';
 
 /** A relative directory in a storage list of TiFlash. */
 export const tiflashStorageRelative: Rule = {

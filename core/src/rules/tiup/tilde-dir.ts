@@ -1,7 +1,7 @@
-import { replaceScalar } from '../../base/text/edit';
-import type { MapNode, ScalarNode } from '../../base/text/node';
+import { replaceScalar } from '../../base/text/edit/edit';
+import type { MapNode, ScalarNode } from '../../base/text/tree/node';
+import { choiceFix } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
-import { choiceFix } from '../say';
 import { eachInstance, instancesOf, mapOf, writtenIn } from './instances';
 import { members } from './members';
 

@@ -1,7 +1,7 @@
-import { tispark as spark } from '../../input/formats/tiup/validate/tispark';
 import type { Rule } from '../rule';
 import { members } from './members';
 import { refusalsOf } from './refusals';
+import { tispark as spark } from './validate/tispark';
 
 /** TiSpark has one master, and one worker a host. */
 export const tispark: Rule = {

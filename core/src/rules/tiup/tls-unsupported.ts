@@ -1,8 +1,8 @@
-import { tiflashWithTls } from '../../input/formats/tiup/validate/deployable';
-import { tlsComponents } from '../../input/formats/tiup/validate/tls-components';
 import type { Rule } from '../rule';
 import { members } from './members';
 import { refusalsOf } from './refusals';
+import { tiflashWithTls } from './validate/deployable';
+import { tlsComponents } from './validate/tls-components';
 
 /** TLS with a component that cannot encrypt. */
 export const tlsUnsupported: Rule = {

@@ -1,6 +1,6 @@
 import { nearest } from '../../base/findings/nearest';
+import { safeFix } from '../messages';
 import type { Rule } from '../rule';
-import { safeFix } from '../say';
 import { mapOf, writtenIn } from './instances';
 import { members } from './members';
 

@@ -1,7 +1,7 @@
 import { nearest } from '../../base/findings/nearest';
-import type { MapNode, ScalarNode } from '../../base/text/node';
+import type { MapNode, ScalarNode } from '../../base/text/tree/node';
+import { choiceFix } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
-import { choiceFix } from '../say';
 import { eachInstance, instancesOf, mapOf, writtenIn } from './instances';
 import { members } from './members';
 

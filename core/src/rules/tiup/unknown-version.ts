@@ -1,5 +1,5 @@
 import { parseVersion } from '../../base/facts/versions';
-import { entries } from '../../base/text/walk';
+import { entries } from '../../base/text/tree/walk';
 import type { Rule } from '../rule';
 import { mapOf, writtenIn } from './instances';
 import { members } from './members';

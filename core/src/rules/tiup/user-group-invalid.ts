@@ -1,7 +1,7 @@
-import { userAndGroup } from '../../input/formats/tiup/validate/user-group';
 import type { Rule } from '../rule';
 import { members } from './members';
 import { refusalsOf } from './refusals';
+import { userAndGroup } from './validate/user-group';
 
 /** A user or group that Linux would not create. */
 export const userGroupInvalid: Rule = {

@@ -1,7 +1,7 @@
-import { versionGates } from '../../input/formats/tiup/validate/deployable';
 import type { Rule } from '../rule';
 import { members } from './members';
 import { refusalsOf } from './refusals';
+import { versionGates } from './validate/deployable';
 
 /** Something that this version of the cluster does not have yet. */
 export const versionGate: Rule = {

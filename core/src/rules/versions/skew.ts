@@ -1,12 +1,12 @@
 import { parseVersion } from '../../base/facts/versions';
-import type { ScalarNode } from '../../base/text/node';
-import { asScalar, find } from '../../base/text/walk';
+import type { ScalarNode } from '../../base/text/tree/node';
+import { asScalar, find } from '../../base/text/tree/walk';
 import type { Role } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { tidbCluster } from '../k8s/example';
 import { podSetsOf } from '../k8s/pod-sets';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { related } from '../say';
 
 /** What is released together. TiProxy has versions of its own. */
 const released: readonly Role[] = ['pd', 'tikv', 'tidb', 'tiflash', 'ticdc', 'tso', 'scheduling'];

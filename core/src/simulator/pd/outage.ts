@@ -1,6 +1,6 @@
 /** What failures do to the Regions at once: which elect another leader, and which cannot. */
 
-import type { RandomStream } from '../../base/random/random';
+import type { RandomStream } from '../../base/random';
 import { isLearner, type Peer, type Region, revised, withLeader } from '../../engines/placement/model/region';
 import type { World } from './world';
 

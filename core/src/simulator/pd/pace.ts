@@ -10,7 +10,7 @@ import {
   unlimitedPeersPerMinute,
 } from '../../engines/placement/controller/store-limit';
 import type { Description } from '../../model/description/describe';
-import type { LimitKind } from '../../model/description/store-limits';
+import type { LimitKind } from '../../model/description/settings/store-limits';
 import { type Size, usualSize } from './holdings';
 
 /** Heartbeats between the steps of an operator. Ours, from PD's push intervals. */

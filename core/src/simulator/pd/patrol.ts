@@ -1,7 +1,7 @@
 /** PD's checkers over the Regions that may want something, as fast as limits and disks allow. */
 
 import { remembered } from '../../base/collections/remembered';
-import { toEnd } from '../../base/steps/steps';
+import { toEnd } from '../../base/steps';
 import type { Choose } from '../../engines/placement/choice';
 import { checkRegion } from '../../engines/placement/controller/check-region';
 import { type ClusterView, clusterView } from '../../engines/placement/model/cluster-view';

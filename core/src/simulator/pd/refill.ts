@@ -1,6 +1,6 @@
 /** Whether the copies that a failure takes find room elsewhere: PD's checkers place them one by one, however long it takes. */
 
-import { randomStream } from '../../base/random/random';
+import { randomStream } from '../../base/random';
 import type { Choose } from '../../engines/placement/choice';
 import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';

@@ -1,7 +1,7 @@
 /** Gives the simulated Regions of a layout to the tables. */
 
 import { groupBy } from '../../base/collections/maps';
-import type { RandomStream } from '../../base/random/random';
+import type { RandomStream } from '../../base/random';
 import { sum } from '../../model/sizing/intervals';
 import type { Layout } from '../pd/layout/regions';
 import type { World } from '../pd/world';

@@ -3,7 +3,7 @@
 import { checkMerge, maxMergeKeys } from '../../engines/placement/checker/merge-checker';
 import { defaultPeersPerMinute, limitCost } from '../../engines/placement/controller/store-limit';
 import type { Description } from '../../model/description/describe';
-import { grownTo } from '../../model/sizing/table-regions';
+import { grownTo } from '../../model/sizing/tables/regions';
 import type { World } from '../pd/world';
 import { everywhere } from './parts';
 import type { Piece, Pieces } from './pieces';

@@ -3,10 +3,10 @@
 import { groupBy } from '../../base/collections/maps';
 import { classOfTable } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
-import { shardsOf } from '../../model/sizing/hot-table';
 import { sum } from '../../model/sizing/intervals';
-import { indexCount, indexEntryBytes, isClustered } from '../../model/sizing/table-bytes';
-import type { SizedTable } from '../../model/sizing/table-regions';
+import { indexCount, indexEntryBytes, isClustered } from '../../model/sizing/tables/bytes';
+import { shardsOf } from '../../model/sizing/tables/hot-table';
+import type { SizedTable } from '../../model/sizing/tables/regions';
 import type { Costs } from './costs';
 
 /** Inserts go anywhere in the range. */

@@ -1,6 +1,6 @@
 /** The writes of a simulation. They flow at constant rates from one step to the next, and no single row is simulated. */
 
-import { randomStream } from '../../base/random/random';
+import { randomStream } from '../../base/random';
 import type { Description } from '../../model/description/describe';
 import { sum } from '../../model/sizing/intervals';
 import type { Layout } from '../pd/layout/regions';

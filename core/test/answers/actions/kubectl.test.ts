@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import * as fc from 'fast-check';
 import { commandJson } from '#core/answers/actions/kubectl-json';
 import { inversePatch, mergePatch } from '#core/answers/actions/kubectl-objects';
-import type { Json } from '#core/base/facts/operator/schema';
+import type { Json } from '#core/input/schemas/operator/schema';
 import { runs } from '../../../../tools/mocha/runs';
 
 describe('secrets in the JSON of a command', () => {

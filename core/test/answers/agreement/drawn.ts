@@ -1,6 +1,6 @@
 /** Clusters with all that decides where copies go, drawn for properties: small enough to be played Region by Region. */
 import fc from 'fast-check';
-import type { InputFile } from '#core/service/analysis/files';
+import type { InputFile } from '#core/workspace/files';
 
 /** A cluster as its files, and a domain that fails. */
 export interface Question {

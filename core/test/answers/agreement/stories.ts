@@ -1,9 +1,9 @@
 /** The same failure asked of three commands, and where they contradict one another. */
 
+import { simulate } from '#core/commands/simulate';
+import { survive } from '#core/commands/survive';
+import { why } from '#core/commands/why';
 import type { FailureResult, LevelResult, SurviveResult } from '#core/model/results/results';
-import { simulate } from '#core/service/analysis/simulate';
-import { survive } from '#core/service/analysis/survive';
-import { why } from '#core/service/analysis/why';
 import type { Question } from './drawn';
 
 /** How many copies stay missing is a figure of two samples; a disk takes one Region more or less. */

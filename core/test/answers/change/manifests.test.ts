@@ -4,9 +4,9 @@ import { type ClusterState, commandLines } from '#core/answers/actions/action';
 import { phrasesOf } from '#core/answers/change/difference/phrases';
 import { writeRunbook } from '#core/answers/change/plan';
 import type { Runbook } from '#core/answers/change/runbook';
-import type { Json } from '#core/base/facts/operator/schema';
 import { render } from '#core/base/messages/message';
-import { openBoth, readTopology } from '#core/service/analysis/change';
+import { openBoth, readTopology } from '#core/commands/change';
+import type { Json } from '#core/input/schemas/operator/schema';
 import { runs } from '../../../../tools/mocha/runs';
 import { filesOf, type Generation, type Manifests, objectsOf, v1, v2, yamlOf } from './manifest-pairs';
 

@@ -1,5 +1,5 @@
 import { render } from '#core/base/messages/message';
-import { change } from '#core/service/analysis/change';
+import { change } from '#core/commands/change';
 
 /** The commands and risks of the plan, the reasons of a refusal, or the problem with the files. */
 export function outcome(from: string, to: string, [oldSql, newSql] = ['', '']): string {

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { change } from '#core/service/analysis/change';
+import { change } from '#core/commands/change';
 import { zoned } from '../../cluster-of';
 import { outcome } from './outcome';
 

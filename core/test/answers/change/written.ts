@@ -4,7 +4,7 @@ import { writeRunbook } from '#core/answers/change/plan';
 import type { Runbook } from '#core/answers/change/runbook';
 import { printedCommands } from '#core/answers/change/step-result';
 import { type Message, message, render } from '#core/base/messages/message';
-import { openBoth, runbookRequest } from '#core/service/analysis/change';
+import { openBoth, runbookRequest } from '#core/commands/change';
 import { withDumps } from '../../dumps';
 
 /** Texts by path. Those below `state/` are dumps. A single text is the topology. */

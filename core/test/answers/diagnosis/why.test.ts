@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { render } from '#core/base/messages/message';
+import { why } from '#core/commands/why';
 import type {
   OverallWhy,
   RefusalResult,
@@ -7,7 +8,6 @@ import type {
   StoreWhy,
   TriedStep,
 } from '#core/model/results/why-result';
-import { why } from '#core/service/analysis/why';
 import { withDumps } from '../../dumps';
 import { type FixtureCommand, runFixtures } from '../../fixtures';
 

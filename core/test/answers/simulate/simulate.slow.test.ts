@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { type FailureRequest, simulateCluster } from '#core/answers/simulate/simulate';
+import { analyse } from '#core/check/analyse';
+import { simulate } from '#core/commands/simulate';
 import { describeCluster } from '#core/model/description/describe';
 import type { SimulateResult } from '#core/model/results/results';
-import { analyse } from '#core/service/analysis/analyse';
-import { simulate } from '#core/service/analysis/simulate';
 import { runs } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
 

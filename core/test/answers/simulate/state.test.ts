@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
+import { simulate } from '#core/commands/simulate';
 import type { SimulateResult } from '#core/model/results/results';
-import { simulate } from '#core/service/analysis/simulate';
 
 const gib = 1024 ** 3;
 const hosts = [1, 2, 3, 4];

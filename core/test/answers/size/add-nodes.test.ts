@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { addNodes } from '#core/answers/size/add-nodes';
 import { ordersOf } from '#core/answers/size/needs';
-import { applyEdits } from '#core/base/text/edit';
+import { applyEdits } from '#core/base/text/edit/edit';
+import { analyse } from '#core/check/analyse';
 import { describeCluster } from '#core/model/description/describe';
 import { storesIn } from '#core/rules/resources/example';
-import { analyse } from '#core/service/analysis/analyse';
-import type { InputFile } from '#core/service/analysis/files';
-import { openWorkspace } from '#core/service/analysis/workspace';
+import type { InputFile } from '#core/workspace/files';
+import { openWorkspace } from '#core/workspace/workspace';
 
 const each = (text: (n: number) => string, between = ', ') => [1, 2, 3].map(text).join(between);
 const store = (n: number, port: number) =>

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { size } from '#core/service/analysis/size';
+import { size } from '#core/commands/size';
 import { zoned } from '../../cluster-of';
 
 function sized(plan: string) {

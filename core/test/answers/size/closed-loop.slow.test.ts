@@ -8,14 +8,14 @@ import type { Order } from '#core/answers/size/order';
 import { safetyQuestion } from '#core/answers/survive/question';
 import { answeringSafety } from '#core/answers/survive/survive';
 import { groupBy } from '#core/base/collections/maps';
-import { toEnd } from '#core/base/steps/steps';
-import { applyEdits } from '#core/base/text/edit';
+import { toEnd } from '#core/base/steps';
+import { applyEdits } from '#core/base/text/edit/edit';
 import { check, type InputFile, simulate } from '#core/index';
-import { placedFleetOf } from '#core/model/capacity/assumed-places';
+import { placedFleetOf } from '#core/model/capacity/assumed-domains';
 import { judgeCapacity, needsNodes } from '#core/model/capacity/judge';
 import { type Description, describeCluster } from '#core/model/description/describe';
 import type { Safety } from '#core/model/results/safety';
-import { openWorkspace } from '#core/service/analysis/workspace';
+import { openWorkspace } from '#core/workspace/workspace';
 import { runs } from '../../../../tools/mocha/runs';
 import { filesOf, leadersInFirstZone, tiers } from '../../model/capacity/clusters';
 

@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { sizeLenses } from '#core/answers/size/lens';
-import { size } from '#core/service/analysis/size';
-import { openWorkspace } from '#core/service/analysis/workspace';
+import { size } from '#core/commands/size';
+import { sizeLenses } from '#core/editor/lenses/size';
+import { openWorkspace } from '#core/workspace/workspace';
 import { runs } from '../../../../tools/mocha/runs';
 
 const topologies = [

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
+import { size } from '#core/commands/size';
 import type { SizeResult } from '#core/model/results/size-result';
-import { size } from '#core/service/analysis/size';
 import { runs } from '../../../../tools/mocha/runs';
 
 /** TiKV stores with a zone each where `zones` is given, one a machine. */

@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
+import { size } from '#core/commands/size';
 import { derivationLines } from '#core/engines/formula/derivation';
 import type { SizeResult } from '#core/model/results/size-result';
-import { size } from '#core/service/analysis/size';
 
 /** The example that TiDB's capacity-planning text works through, as a sample of the repository. */
 const folder = 'samples/worked-example';

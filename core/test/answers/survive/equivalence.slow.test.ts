@@ -4,8 +4,8 @@ import { Classes, countPairs, everyPair } from '#core/answers/survive/classes';
 import { type Judgement, judge, toldApart } from '#core/answers/survive/judge';
 import { judgingLevel } from '#core/answers/survive/matrix';
 import { type SurvivalModel, survivalModel } from '#core/answers/survive/model';
-import { toEnd } from '#core/base/steps/steps';
-import type { FailureDomain } from '#core/model/description/levels';
+import { toEnd } from '#core/base/steps';
+import type { FailureDomain } from '#core/model/description/failures/levels';
 import { runs } from '../../../../tools/mocha/runs';
 import { describedBy } from '../../cluster-of';
 

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { surviveCluster, surviving } from '#core/answers/survive/survive';
+import { survive } from '#core/commands/survive';
 import type { SurviveResult } from '#core/model/results/results';
-import { survive } from '#core/service/analysis/survive';
 import { describedBy } from '../../cluster-of';
 import { failure, table, topology } from './print';
 

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { render } from '#core/base/messages/message';
-import { survive } from '#core/service/analysis/survive';
+import { survive } from '#core/commands/survive';
 import { placed, resultOf, threeZones } from './three-zones';
 
 const language = 'en';

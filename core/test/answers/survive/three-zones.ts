@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
-import type { Answer } from '#core/service/analysis/answer';
-import type { InputFile } from '#core/service/analysis/files';
+import type { Answer } from '#core/base/result';
+import type { InputFile } from '#core/workspace/files';
 
 const zones = [1, 2, 3];
 

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { render } from '#core/base/messages/message';
+import { simulate } from '#core/commands/simulate';
+import { survive } from '#core/commands/survive';
+import { why } from '#core/commands/why';
 import { percent } from '#core/model/results/percent';
 import type { WhyResult } from '#core/model/results/why-result';
-import type { InputFile } from '#core/service/analysis/files';
-import { simulate } from '#core/service/analysis/simulate';
-import { survive } from '#core/service/analysis/survive';
-import { why } from '#core/service/analysis/why';
+import type { InputFile } from '#core/workspace/files';
 import { withDumps } from '../../dumps';
 import { type FixtureCommand, runFixtures } from '../../fixtures';
 

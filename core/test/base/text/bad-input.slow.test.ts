@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { limits } from '#core/base/text/limits';
 import { parseFile } from '#core/base/text/parse';
-import { entries } from '#core/base/text/walk';
+import { limits } from '#core/base/text/tree/limits';
+import { entries } from '#core/base/text/tree/walk';
 import { runs } from '../../../../tools/mocha/runs';
 import { edits, topologies } from './arbitrary';
 import { printDocuments, printProblem, printTree } from './print';

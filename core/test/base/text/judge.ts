@@ -1,6 +1,6 @@
 import { type Document, parseAllDocuments } from 'yaml';
-import type { ParsedFile } from '#core/base/text/node';
-import { convertDocument } from '#core/base/text/yaml-tree';
+import type { ParsedFile } from '#core/base/text/tree/node';
+import { convertDocument } from '#core/base/text/yaml/convert';
 import { printTree } from './print';
 
 /**

@@ -1,5 +1,5 @@
-import type { ParsedFile, Place, SyntaxProblem, YamlNode } from '#core/base/text/node';
-import { absolute } from '#core/base/text/place';
+import type { ParsedFile, Place, SyntaxProblem, YamlNode } from '#core/base/text/tree/node';
+import { absolute } from '#core/base/text/tree/place';
 
 /** A tree on one line: `{a: "1"@3-4}`; plain scalars bare, others with their style's first letter. */
 export function printTree(node: YamlNode | undefined, places = false): string {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { syntaxFindings } from '#core/base/findings/syntax';
 import { syntaxCodes } from '#core/base/findings/syntax-codes';
 import { render } from '#core/base/messages/message';
-import { applyEdits } from '#core/base/text/edit';
+import { applyEdits } from '#core/base/text/edit/edit';
 import { parseFile } from '#core/base/text/parse';
 
 /** Text, then: severity, code, sentence, title of the fix. */

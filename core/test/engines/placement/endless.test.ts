@@ -16,7 +16,7 @@ import { scatterRegion } from '#core/engines/placement/schedulers/scatter';
 import { noCounts } from '#core/engines/placement/schedulers/scatter-counts';
 import { allKeys, type Scheduling, searchAll } from '#core/engines/placement/schedulers/scheduling';
 import { runs } from '../../../../tools/mocha/runs';
-import { seeded } from './settle/played';
+import { seeded } from './settle/pd-result';
 import { Tally } from './settle/tally';
 import { config, region, store, view, voterRule } from './sketch';
 

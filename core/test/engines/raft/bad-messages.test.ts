@@ -8,9 +8,9 @@ import {
   requestSnapshot,
   transferLeader,
 } from '#core/engines/raft/commands';
-import { ChangeType, Transition } from '#core/engines/raft/conf-change';
-import { configurationOf } from '#core/engines/raft/configuration';
-import { confChangeEntry, type Entry, emptyEntry } from '#core/engines/raft/entry';
+import { confChangeEntry, type Entry, emptyEntry } from '#core/engines/raft/log/entry';
+import { ChangeType, Transition } from '#core/engines/raft/membership/conf-change';
+import { configurationOf } from '#core/engines/raft/membership/configuration';
 import {
   appendThread,
   campaignTransfer,

@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert';
 import { proposeConfChange, readIndex, requestSnapshot } from '#core/engines/raft/commands';
-import { ChangeType, leaveJoint, Transition } from '#core/engines/raft/conf-change';
-import { configurationOf } from '#core/engines/raft/configuration';
 import { createNode } from '#core/engines/raft/create';
-import { normalEntry } from '#core/engines/raft/entry';
-import { MemoryStorage } from '#core/engines/raft/memory-storage';
+import { normalEntry } from '#core/engines/raft/log/entry';
+import { MemoryStorage } from '#core/engines/raft/log/memory-storage';
+import { ChangeType, leaveJoint, Transition } from '#core/engines/raft/membership/conf-change';
+import { configurationOf } from '#core/engines/raft/membership/configuration';
 import { advance, takeReady } from '#core/engines/raft/ready';
 import { etcdSettings, tikvSettings } from '#core/engines/raft/settings';
 import { campaign, tick } from '#core/engines/raft/tick';

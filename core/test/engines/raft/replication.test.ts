@@ -6,15 +6,15 @@ import {
   setGroupCommit,
 } from '#core/engines/raft/commands';
 import { createNode } from '#core/engines/raft/create';
-import { emptyEntry } from '#core/engines/raft/entry';
 import type { RaftEvent } from '#core/engines/raft/events';
+import { emptyEntry } from '#core/engines/raft/log/entry';
 import { MessageType, newMessage } from '#core/engines/raft/message';
-import { ProgressState } from '#core/engines/raft/progress';
 import { advance, hasReady, takeReady } from '#core/engines/raft/ready';
 import { tikvSettings } from '#core/engines/raft/settings';
 import { step } from '#core/engines/raft/step';
 import { StepResult } from '#core/engines/raft/step-result';
 import { campaign } from '#core/engines/raft/tick';
+import { ProgressState } from '#core/engines/raft/tracker/progress';
 import { groupOf, type TestGroup } from './group';
 
 const commandsOf = (group: TestGroup) => group.ids.map((id) => group.member(id).commands.join(''));

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { openWorkspace } from '#core/service/analysis/workspace';
+import { openWorkspace } from '#core/workspace/workspace';
 
 const topology = `global: { resource_control: { memory_limit: 16G } }
 pd_servers:

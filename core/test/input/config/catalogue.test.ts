@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
-import { configComponents, configKey, configKeys } from '#core/base/facts/config/catalogue';
 import { configCandidates, configHelp } from '#core/input/config/help';
+import { configComponents, configKey, configKeys } from '#core/input/schemas/config/catalogue';
 
 describe('the catalogue of configuration keys', () => {
   it('has the keys of every program', () => {

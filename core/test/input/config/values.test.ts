@@ -1,11 +1,11 @@
 import { strict as assert } from 'node:assert';
-import { type ConfigComponent, configKey } from '#core/base/facts/config/catalogue';
 import { parseFile } from '#core/base/text/parse';
-import { asMap } from '#core/base/text/walk';
+import { asMap } from '#core/base/text/tree/walk';
 import { isWithin } from '#core/input/config/bounds';
 import type { ConfigMap } from '#core/input/config/maps';
 import { amountOf, durationMs, faultOf, sizeBytes } from '#core/input/config/value';
 import { configEntries } from '#core/input/config/walk';
+import { type ConfigComponent, configKey } from '#core/input/schemas/config/catalogue';
 
 function configOf(component: ConfigComponent, text: string): ConfigMap {
   const map = asMap(parseFile('config.yaml', text).documents[0]?.root);

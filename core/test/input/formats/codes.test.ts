@@ -1,12 +1,12 @@
 import { strict as assert } from 'node:assert';
 import type { Finding } from '#core/base/findings/finding';
-import { applyEdits } from '#core/base/text/edit';
+import { applyEdits } from '#core/base/text/edit/edit';
 import { parseFile } from '#core/base/text/parse';
+import { analyse } from '#core/check/analyse';
 import { readerCodes } from '#core/input/formats/codes';
 import { readParsed } from '#core/input/formats/read';
 import { scriptCodes } from '#core/input/formats/scenario/codes';
 import { catalogue } from '#core/rules/catalogue';
-import { analyse } from '#core/service/analysis/analyse';
 
 function findingsOf(text: string, path = 'a.yaml'): readonly Finding[] {
   const parsed = parseFile(path, text);

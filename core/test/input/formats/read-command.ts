@@ -2,7 +2,7 @@
 
 import type { Cluster, Instance, Label } from '#core/input/cluster/cluster';
 import type { Sourced } from '#core/input/cluster/source';
-import { openWorkspace } from '#core/service/analysis/workspace';
+import { openWorkspace } from '#core/workspace/workspace';
 import type { FixtureCommand } from '../../fixtures';
 
 export const readCommand: FixtureCommand = ({ files }) => {

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { render } from '../../../src/base/messages/message';
+import { importFiles } from '../../../src/generate/import/import';
 import type { Inventory } from '../../../src/input/import/inventory';
 import { looksPasted, readPasted } from '../../../src/input/import/read';
-import { importFiles } from '../../../src/service/import/import';
 import {
   aligned,
   box,

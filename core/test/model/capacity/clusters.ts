@@ -1,4 +1,4 @@
-import type { InputFile } from '#core/service/analysis/files';
+import type { InputFile } from '#core/workspace/files';
 
 /** A TiUP cluster by its numbers. Each list has an entry for each zone. */
 export interface Shape {

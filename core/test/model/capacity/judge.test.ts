@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { render } from '#core/base/messages/message';
-import { simulate } from '#core/service/analysis/simulate';
-import { size } from '#core/service/analysis/size';
+import { simulate } from '#core/commands/simulate';
+import { size } from '#core/commands/size';
 import { runs } from '../../../../tools/mocha/runs';
 import { resultOf } from '../../answers/survive/three-zones';
 import { filesOf, leadersInFirstZone, type Shape, tiers } from './clusters';

@@ -8,7 +8,7 @@ import { blankStore, type Store } from '#core/engines/placement/model/store';
 import { tableIdOf } from '#core/engines/placement/table-key';
 import { type Description, describeCluster } from '#core/model/description/describe';
 import { tableRange } from '#core/model/description/table-range';
-import { openWorkspace } from '#core/service/analysis/workspace';
+import { openWorkspace } from '#core/workspace/workspace';
 import { withDumps } from '../../dumps';
 import { type FixtureCommand, runFixtures } from '../../fixtures';
 

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
+import { size } from '#core/commands/size';
 import type { SizeResult } from '#core/model/results/size-result';
 import { steadyLsm } from '#core/model/sizing/lsm/steady';
-import { size } from '#core/service/analysis/size';
 import { fillLsm } from '../../../../tools/conformance/lsm-filling';
 
 const [mib, gib] = [2 ** 20, 2 ** 30];

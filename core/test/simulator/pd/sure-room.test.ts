@@ -1,11 +1,11 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { toEnd } from '#core/base/steps/steps';
+import { toEnd } from '#core/base/steps';
 import { type Description, describeCluster } from '#core/model/description/describe';
-import { openWorkspace } from '#core/service/analysis/workspace';
 import { layingOut } from '#core/simulator/pd/layout/regions';
 import { Refill } from '#core/simulator/pd/refill';
 import { SureRoom } from '#core/simulator/pd/sure-room';
+import { openWorkspace } from '#core/workspace/workspace';
 
 function clusterOf(zones: readonly number[], full: number, isolated: boolean, replicas: number): Description {
   const stores = zones.flatMap((count, zone) =>

@@ -1,11 +1,11 @@
 import { strict as assert } from 'node:assert';
-import { toEnd } from '#core/base/steps/steps';
+import { toEnd } from '#core/base/steps';
 import { RegionIndex } from '#core/engines/placement/schedulers/region-index';
 import { allKeys } from '#core/engines/placement/schedulers/scheduling';
 import { describeCluster } from '#core/model/description/describe';
-import { openWorkspace } from '#core/service/analysis/workspace';
 import { layingOut } from '#core/simulator/pd/layout/regions';
 import { World } from '#core/simulator/pd/world';
+import { openWorkspace } from '#core/workspace/workspace';
 
 const topology = `tikv_servers:
 ${[1, 2, 3, 4, 5].map((at) => `  - host: 10.0.0.${at}`).join('\n')}

@@ -1,11 +1,10 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { changeSummary } from '#core/answers/summary/change';
-import { message, type Template } from '#core/base/messages/message';
+import { message, type Template } from '#core/base';
 import { change as planChange } from '#core/index';
-import { changeDocument } from '#core/model/results/change-document';
-import { toJson } from '#core/model/results/json';
-import type { InputFile } from '#core/service/analysis/files';
+import { toJson } from '#core/model';
+import { changeDocument, changeSummary } from '#core/present';
+import type { InputFile } from '#core/workspace';
 import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';

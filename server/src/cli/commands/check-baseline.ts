@@ -2,15 +2,14 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, relative, resolve } from 'node:path';
-import { type Message, message } from '#core/base/messages/message';
-import { type Baseline, baselineOf, readBaseline, withoutKnown } from '#core/model/results/baseline';
-import { toJson } from '#core/model/results/json';
-import type { CheckResult } from '#core/model/results/results';
+import { type Message, message } from '#core/base';
+import { type CheckResult, toJson } from '#core/model';
+import { type Baseline, baselineOf, readBaseline, withoutKnown } from '#core/present';
 import { type Call, type Refusal, refuse } from '../command';
 import type { InputSet } from '../files/read';
 import { reasonOf } from '../files/reason';
 import { writeText } from '../files/write-text';
-import { words } from '../words';
+import { words } from '../messages';
 
 /** Why the arguments of a baseline do not go together. */
 export function refuseBaseline({ flags }: Call): Refusal | undefined {

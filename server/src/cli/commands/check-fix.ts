@@ -1,14 +1,13 @@
 /** `check --fix`: the safe fixes, made in the files, shown as a diff, or printed. */
 
-import { type Message, message } from '#core/base/messages/message';
-import type { FixedResult } from '#core/model/results/results';
-import type { AnalysisOptions } from '#core/service/analysis/analyse';
-import { type FixedFiles, fixAll } from '#core/service/analysis/fix';
+import { type Message, message } from '#core/base';
+import { type AnalysisOptions, type FixedFiles, fixAll } from '#core/check';
+import type { FixedResult } from '#core/model';
 import { type Call, type Refusal, refuse } from '../command';
 import type { InputSet } from '../files/read';
 import { replaceFile } from '../files/replace';
+import { words } from '../messages';
 import { unifiedDiff } from '../output/diff';
-import { words } from '../words';
 
 export interface Fixing {
   /** The files as they are now. */

@@ -1,10 +1,7 @@
-import type { Severity } from '#core/base/findings/finding';
-import { type Language, type Message, message, render } from '#core/base/messages/message';
+import { type Language, type Message, message, render, type Severity } from '#core/base';
 import { check as checkFiles } from '#core/index';
-import type { CheckResult, FindingResult } from '#core/model/results/results';
-import { atLeast } from '#core/model/results/severity';
-import type { InputFile } from '#core/service/analysis/files';
-import { type SettingsByPath, settingsAmong, settled } from '#core/service/analysis/settings';
+import { atLeast, type CheckResult, type FindingResult } from '#core/model';
+import { type InputFile, type SettingsByPath, settingsAmong, settled } from '#core/workspace';
 import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
@@ -22,10 +19,10 @@ import {
   stdinFilenameFlag,
   writeBaselineFlag,
 } from '../flags';
+import { words } from '../messages';
 import { checkFormats } from '../output/check';
 import { deliver, destinations } from '../output/deliver';
 import { tellWarnings } from '../output/warnings';
-import { words } from '../words';
 import { heldAgainst, openBaseline, refuseBaseline, staleEntries, writeBaseline } from './check-baseline';
 import { type Fixing, fix, refuseFix } from './check-fix';
 

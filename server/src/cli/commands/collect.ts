@@ -1,4 +1,4 @@
-import { collect as collectFrom } from '#core/service/analysis/collect';
+import { collect as collectFrom } from '#core/commands';
 import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';

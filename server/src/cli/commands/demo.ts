@@ -1,8 +1,8 @@
 import { posix, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { message, render } from '#core/base/messages/message';
-import { analyse } from '#core/service/analysis/analyse';
-import { report } from '#core/service/analysis/report';
+import { message, render } from '#core/base';
+import { analyse } from '#core/check';
+import { report } from '#core/commands';
 import { version } from '../../version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { commandLine } from '../command-line';
@@ -10,9 +10,9 @@ import { type ExitCode, exitCode } from '../exit';
 import { readForAnswer } from '../files/input';
 import { writeReport } from '../files/write-report';
 import { htmlFlag } from '../flags';
+import { words } from '../messages';
 import { demoText } from '../output/demo-text';
-import { reportTitle, writtenTo } from '../output/words';
-import { words } from '../words';
+import { reportTitle, writtenTo } from '../output/messages';
 
 /**
  * `regionwise demo FOLDER --html FILE`: the main job on every cluster of a folder, findings wanted. What

@@ -1,15 +1,10 @@
 import { stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { designSummary } from '#core/answers/summary/design';
-import { designNames } from '#core/answers/summary/design-comparison';
-import { message, render } from '#core/base/messages/message';
-import { toEnd } from '#core/base/steps/steps';
-import { limits } from '#core/base/text/limits';
-import { builtInCatalogues } from '#core/input/formats/plan/keys/catalogue';
-import type { DesignResult } from '#core/model/results/design-result';
-import { designing } from '#core/service/design/design';
-import { sizeFlags } from '#core/service/design/wish';
-import { platforms } from '#core/service/starter/wishes';
+import { limits, message, render, toEnd } from '#core/base';
+import { designing, platforms, sizeFlags } from '#core/generate';
+import { builtInCatalogues } from '#core/input';
+import type { DesignResult } from '#core/model';
+import { designNames, designSummary } from '#core/present';
 import { designPage } from '../../report/design-page';
 import { type Call, type Command, type Flag, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
@@ -17,10 +12,10 @@ import { readInput } from '../files/read';
 import { writeNewFiles } from '../files/write-new';
 import { writePage } from '../files/write-report';
 import { allFlag, formatFlag, htmlFlag } from '../flags';
+import { words } from '../messages';
 import { AnswerPrinter } from '../output/print-answer';
 import { Progress } from '../progress';
 import { horizonFlag, horizonOf } from '../time-flag';
-import { words } from '../words';
 
 const messages = {
   onePlan: {

@@ -1,15 +1,13 @@
-import type { Described } from '#core/base/findings/described';
-import { nearest } from '#core/base/findings/nearest';
-import { message } from '#core/base/messages/message';
-import { toJson } from '#core/model/results/json';
-import { describedBy, documented } from '#core/rules/documented';
-import { pageOf, severityName } from '#core/service/analysis/rule-page';
+import { type Described, message, nearest } from '#core/base';
+import { pageOf, severityName } from '#core/check';
+import { toJson } from '#core/model';
+import { describedBy, documented } from '#core/rules';
 import { type Call, type Command, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { formatFlag } from '../flags';
+import { words } from '../messages';
 import { markdownText } from '../output/markdown-text';
 import { table } from '../text/table';
-import { words } from '../words';
 
 /** `regionwise explain CODE`: the page of a finding's code; without a code, the list of all. */
 export const explain: Command = {

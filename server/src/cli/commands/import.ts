@@ -1,7 +1,7 @@
 import { join } from 'node:path';
-import { importSummary } from '#core/answers/summary/import';
-import { message, render, type Template } from '#core/base/messages/message';
-import { importFiles } from '#core/service/import/import';
+import { message, render, type Template } from '#core/base';
+import { importFiles } from '#core/generate';
+import { importSummary } from '#core/present';
 import { today } from '../../today';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
@@ -11,8 +11,8 @@ import { allFlag, formatFlag } from '../flags';
 import { liveFlags } from '../live/flags';
 import { readLive } from '../live/read-live';
 import { updateFolder } from '../live/update';
+import { words } from '../messages';
 import { printAnswer } from '../output/print-answer';
-import { words } from '../words';
 
 const messages = {
   noFiles: {

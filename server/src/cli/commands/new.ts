@@ -1,9 +1,14 @@
 import { basename, dirname, join } from 'node:path';
-import { message, render } from '#core/base/messages/message';
-import { toJson } from '#core/model/results/json';
-import { countedStart } from '#core/service/design/counted-start';
-import { beginCluster, type NewFiles, type StarterOptions } from '#core/service/starter/begin';
-import { platforms, survivals } from '#core/service/starter/wishes';
+import { message, render } from '#core/base';
+import {
+  beginCluster,
+  countedStart,
+  type NewFiles,
+  platforms,
+  type StarterOptions,
+  survivals,
+} from '#core/generate';
+import { toJson } from '#core/model';
 import {
   type Call,
   type Command,
@@ -16,7 +21,7 @@ import {
 import { type ExitCode, exitCode } from '../exit';
 import { writeNewFiles } from '../files/write-new';
 import { formatFlag } from '../flags';
-import { words } from '../words';
+import { words } from '../messages';
 
 /** One flag a question, by its name; what is not given is answered as suggested. */
 const answerFlags: readonly Flag[] = [

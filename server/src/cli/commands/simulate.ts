@@ -1,15 +1,13 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { simulateSummary } from '#core/answers/summary/simulate';
-import { message, render } from '#core/base/messages/message';
+import { message, render } from '#core/base';
+import { analyse, scenarioIn } from '#core/check';
+import { report, withPasted } from '#core/commands';
 import { type Outcome, simulate as play } from '#core/index';
-import type { SimulateResult } from '#core/model/results/results';
-import { analyse } from '#core/service/analysis/analyse';
-import type { InputFile } from '#core/service/analysis/files';
-import { report } from '#core/service/analysis/report';
-import { scenarioIn } from '#core/service/analysis/scenarios';
-import { withPasted } from '#core/service/library/pasted';
-import { failureWords } from '#core/simulator/play/script/failure';
+import type { SimulateResult } from '#core/model';
+import { simulateSummary } from '#core/present';
+import { failureWords } from '#core/simulator';
+import type { InputFile } from '#core/workspace';
 import { version } from '../../version';
 import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
@@ -19,11 +17,11 @@ import { readForAnswer } from '../files/input';
 import type { InputSet } from '../files/read';
 import { writeReport } from '../files/write-report';
 import { allFlag, clusterFlag, clusterVersionFlag, formatFlag, htmlFlag, stateFlag } from '../flags';
+import { words } from '../messages';
+import { reportTitle, writtenTo } from '../output/messages';
 import { AnswerPrinter } from '../output/print-answer';
-import { reportTitle, writtenTo } from '../output/words';
 import { Progress } from '../progress';
 import { timeOf } from '../time-flag';
-import { words } from '../words';
 
 const said = {
   noFailure: {

@@ -1,17 +1,16 @@
-import { sizeSummary } from '#core/answers/summary/size';
-import { nearest } from '#core/base/findings/nearest';
-import { message } from '#core/base/messages/message';
+import { message, nearest } from '#core/base';
 import { size as sizeFiles } from '#core/index';
+import { sizeSummary } from '#core/present';
 import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readForAnswer } from '../files/input';
 import { allFlag, clusterFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
+import { words } from '../messages';
 import { derivationText } from '../output/derivation-text';
 import { printAnswer } from '../output/print-answer';
 import { tellWarnings } from '../output/warnings';
 import { horizonFlag, horizonOf } from '../time-flag';
-import { words } from '../words';
 
 const said = {
   noFigure: { en: 'no figure "{name}"{near}', 'zh-cn': '没有名为“{name}”的数值{near}' },

@@ -1,14 +1,14 @@
-import { surviveSummary } from '#core/answers/summary/survive';
-import { message } from '#core/base/messages/message';
+import { message } from '#core/base';
 import { survive as surviveFiles } from '#core/index';
+import { surviveSummary } from '#core/present';
 import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readForAnswer } from '../files/input';
 import { clusterFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
+import { words } from '../messages';
 import { printAnswer } from '../output/print-answer';
 import { Progress } from '../progress';
-import { words } from '../words';
 
 /** `regionwise survive`: what every failure domain, and every pair of them, takes along. */
 export const survive: Command = {

@@ -1,13 +1,13 @@
-import { whySummary } from '#core/answers/summary/why';
-import { message } from '#core/base/messages/message';
+import { message } from '#core/base';
 import { why as answerWhy } from '#core/index';
+import { whySummary } from '#core/present';
 import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readForAnswer } from '../files/input';
 import { allFlag, clusterFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
+import { words } from '../messages';
 import { printAnswer } from '../output/print-answer';
-import { words } from '../words';
 
 /** `regionwise why`: what PD does with a store or a Region, and why it does nothing. */
 export const why: Command = {

@@ -1,7 +1,7 @@
 /** Which files of a folder are read at all, so that nobody waits for data that is none of ours. */
 import { open, readFile, stat } from 'node:fs/promises';
-import { limits } from '#core/base/text/limits';
-import { mayBeOurs } from '#core/input/formats/sniff';
+import { limits } from '#core/base';
+import { mayBeOurs } from '#core/input';
 import { decode } from './decode';
 
 /** The first keys of PD's rules stand in the first lines of a file. */

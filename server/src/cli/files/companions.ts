@@ -2,22 +2,22 @@
 
 import { readdir } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import { findDirectives } from '#core/base/text/directives';
-import { mayBeOurs } from '#core/input/formats/sniff';
-import type { InputFile } from '#core/service/analysis/files';
+import { findDirectives } from '#core/base';
+import { scenarioIn } from '#core/check';
+import { mayBeOurs } from '#core/input';
 import {
+  analyseFile,
   belonging,
+  type InputFile,
   isDumpName,
   isPlanName,
   isWorthReading,
   mayBelong,
   neighboursMost,
   neighboursOf,
+  resolvePath,
   topologiesOf,
-} from '#core/service/analysis/neighbours';
-import { resolvePath } from '#core/service/analysis/paths';
-import { scenarioIn } from '#core/service/analysis/scenarios';
-import { analyseFile } from '#core/service/analysis/workspace';
+} from '#core/workspace';
 
 /** A file with its absolute path. */
 export interface LocatedFile {

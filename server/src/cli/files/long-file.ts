@@ -1,5 +1,5 @@
 import { closeSync, openSync, readSync } from 'node:fs';
-import type { LongText } from '#core/base/text/long-text';
+import type { LongText } from '#core/base';
 
 const firstBytes = 8 * 1024;
 const mostBytes = 512 * 1024;

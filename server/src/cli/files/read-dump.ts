@@ -1,10 +1,10 @@
 import { readFile, stat } from 'node:fs/promises';
-import { type Message, message } from '#core/base/messages/message';
-import { contentOf, jsonStart } from '#core/input/formats/pd/kind';
-import type { InputFile } from '#core/service/analysis/files';
+import { type Message, message } from '#core/base';
+import { contentOf, jsonStart } from '#core/input';
+import type { InputFile } from '#core/workspace';
+import { words } from '../messages';
 import { Progress } from '../progress';
 import type { Terminal } from '../terminal';
-import { words } from '../words';
 import { decode } from './decode';
 import { LongFile } from './long-file';
 import { reasonOf } from './reason';

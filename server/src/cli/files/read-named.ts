@@ -1,10 +1,10 @@
 import { readFile, stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { message, type Template } from '#core/base/messages/message';
-import type { InputFile } from '#core/service/analysis/files';
+import { message, type Template } from '#core/base';
+import type { InputFile } from '#core/workspace';
 import { type Refusal, refuse } from '../command';
+import { words } from '../messages';
 import type { Terminal } from '../terminal';
-import { words } from '../words';
 import { decodeText } from './decode';
 import { reasonOf } from './reason';
 

@@ -1,6 +1,6 @@
 import { readFile, stat } from 'node:fs/promises';
-import { type Message, message } from '#core/base/messages/message';
-import { words } from '../words';
+import { type Message, message } from '#core/base';
+import { words } from '../messages';
 import { decode } from './decode';
 import { encodeLike } from './encode';
 import { putFile } from './put';

@@ -2,8 +2,8 @@
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { message, type Template } from '#core/base/messages/message';
-import { mayBelong, toReadWith } from '#core/service/analysis/neighbours';
+import { message, type Template } from '#core/base';
+import { mayBelong, toReadWith } from '#core/workspace';
 import { Git } from '../../git';
 import { type Refusal, refuse } from '../command';
 import type { Terminal } from '../terminal';

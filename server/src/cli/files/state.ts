@@ -1,8 +1,8 @@
 import { isAbsolute, join, resolve } from 'node:path';
-import { type Message, message } from '#core/base/messages/message';
-import type { InputFile } from '#core/service/analysis/files';
+import { type Message, message } from '#core/base';
+import type { InputFile } from '#core/workspace';
+import { words } from '../messages';
 import type { Terminal } from '../terminal';
-import { words } from '../words';
 import { entriesOf } from './entries';
 import { displayPath } from './read';
 import { readDump } from './read-dump';

@@ -1,7 +1,7 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
-import { type Message, message } from '#core/base/messages/message';
-import { words } from '../words';
+import { type Message, message } from '#core/base';
+import { words } from '../messages';
 import { reasonOf } from './reason';
 
 /** Writes files that are not there yet, all or none. Gives what went wrong, if anything. */

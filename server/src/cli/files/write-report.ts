@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { dirname, isAbsolute, relative, resolve } from 'node:path';
-import type { Message } from '#core/base/messages/message';
-import type { ReportData } from '#core/model/results/report';
+import type { Message } from '#core/base';
+import type { ReportData } from '#core/model';
 import { reportPage, withNonce } from '../../report/page';
 import { writeText } from './write-text';
 

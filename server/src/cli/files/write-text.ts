@@ -1,7 +1,6 @@
 import { resolve } from 'node:path';
-import { type Message, message } from '#core/base/messages/message';
-import { sanitize } from '#core/base/messages/sanitize';
-import { words } from '../words';
+import { type Message, message, sanitize } from '#core/base';
+import { words } from '../messages';
 import { putFile } from './put';
 import { reasonOf } from './reason';
 

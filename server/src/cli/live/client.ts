@@ -1,8 +1,7 @@
 /** The only code of Regionwise that uses a network. It sends GET requests to one address, one at a time. */
 
 import type { Agent, IncomingMessage } from 'node:http';
-import { type Arguments, type Message, message, type Template } from '#core/base/messages/message';
-import { printBytes } from '#core/base/units/print';
+import { type Arguments, type Message, message, printBytes, type Template } from '#core/base';
 import { reasonOf } from '../files/reason';
 import type { Endpoint } from './endpoint';
 import { messages } from './messages';

@@ -1,6 +1,6 @@
 /** An address from the command line, with what it takes to be let in there. */
 
-import { type Message, message } from '#core/base/messages/message';
+import { type Message, message } from '#core/base';
 import type { Terminal } from '../terminal';
 import { messages } from './messages';
 

@@ -1,4 +1,4 @@
-import type { Template } from '#core/base/messages/message';
+import type { Template } from '#core/base';
 
 export const messages = {
   reading: { en: 'Reading {address}', 'zh-cn': '正在读取 {address}' },

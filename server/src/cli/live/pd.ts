@@ -1,8 +1,7 @@
 /** A running cluster as its PD describes it. */
 
-import { message } from '#core/base/messages/message';
-import type { DumpKind } from '#core/input/formats/pd/kind';
-import type { ImportedDump, Inventory } from '#core/input/import/inventory';
+import { message } from '#core/base';
+import type { DumpKind, ImportedDump, Inventory } from '#core/input';
 import type { Progress } from '../progress';
 import type { Client } from './client';
 import { messages } from './messages';

@@ -2,12 +2,17 @@
 
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { message, render } from '#core/base/messages/message';
-import type { Inventory, Read } from '#core/input/import/inventory';
-import { type MeasureOptions, measureCluster } from '#core/input/import/prometheus/measure';
-import { queryPath, readSeries } from '#core/input/import/prometheus/query';
-import { readPasted } from '#core/input/import/read';
-import type { InputFile } from '#core/service/analysis/files';
+import { message, render } from '#core/base';
+import {
+  type Inventory,
+  type MeasureOptions,
+  measureCluster,
+  queryPath,
+  type Read,
+  readPasted,
+  readSeries,
+} from '#core/input';
+import type { InputFile } from '#core/workspace';
 import type { Call, FlagValues } from '../command';
 import { reasonOf } from '../files/reason';
 import { Progress } from '../progress';

@@ -3,19 +3,17 @@
 import { randomUUID } from 'node:crypto';
 import { readFile, rename, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { message, render } from '#core/base/messages/message';
-import { toJson } from '#core/model/results/json';
-import { dumpPath } from '#core/service/import/from-dumps';
-import type { Imported } from '#core/service/import/import';
-import { updatePlan } from '#core/service/import/update';
+import { message, render } from '#core/base';
+import { dumpPath, type Imported, updatePlan } from '#core/generate';
+import { toJson } from '#core/model';
 import { type Call, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { decode } from '../files/decode';
 import { reasonOf } from '../files/reason';
 import { replaceFile } from '../files/replace';
 import { writeNewFiles } from '../files/write-new';
+import { words } from '../messages';
 import { tellWarnings } from '../output/warnings';
-import { words } from '../words';
 import { messages } from './messages';
 
 const planName = 'topology.plan.yaml';

@@ -1,6 +1,6 @@
-import { type Language, message, render } from '#core/base/messages/message';
-import type { FindingResult } from '#core/model/results/results';
-import { words } from './words';
+import { type Language, message, render } from '#core/base';
+import type { FindingResult } from '#core/model';
+import { words } from './messages';
 
 /** A finding with the others that say the same of other places. */
 export interface Alike {

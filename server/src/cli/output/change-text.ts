@@ -1,8 +1,6 @@
-import { changeSummary } from '#core/answers/summary/change';
-import { punctuation } from '#core/base/messages/punctuation';
-import { sanitizeLine } from '#core/base/messages/sanitize';
-import { changeWords, stepFacts } from '#core/model/results/change-document';
-import type { ChangeResult } from '#core/model/results/change-result';
+import { punctuation, sanitizeLine } from '#core/base';
+import type { ChangeResult } from '#core/model';
+import { changeSummary, changeWords, stepFacts } from '#core/present';
 import type { Print } from './check-text';
 import { summaryText } from './summary-text';
 

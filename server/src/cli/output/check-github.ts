@@ -1,5 +1,5 @@
-import type { Severity } from '#core/base/findings/finding';
-import type { CheckResult } from '#core/model/results/results';
+import type { Severity } from '#core/base';
+import type { CheckResult } from '#core/model';
 
 const level: Readonly<Record<Severity, string>> = {
   error: 'error',

@@ -1,10 +1,8 @@
-import { escapeMarkdown } from '#core/base/messages/markdown';
-import type { Language } from '#core/base/messages/message';
-import type { CheckResult } from '#core/model/results/results';
-import { severities } from '#core/model/results/severity';
+import { escapeMarkdown, type Language } from '#core/base';
+import { type CheckResult, severities } from '#core/model';
 import { alike, elsewhere } from './alike';
 import { checkedCount, countOf, notUnderstoodLines } from './check-text';
-import { countFiles, countSeverity, words } from './words';
+import { countFiles, countSeverity, words } from './messages';
 
 /** A summary and one table a file, for a comment below a pull request. */
 export function checkMarkdown(result: CheckResult, language: Language): string {

@@ -1,15 +1,24 @@
-import type { Severity } from '#core/base/findings/finding';
-import { type Language, message, render } from '#core/base/messages/message';
-import { punctuation } from '#core/base/messages/punctuation';
-import { sanitizeLine } from '#core/base/messages/sanitize';
-import type { Range } from '#core/base/text/lines';
-import type { CheckResult, CheckSummary, FindingResult, FixedResult } from '#core/model/results/results';
-import { severities } from '#core/model/results/severity';
-import { severityName } from '#core/service/analysis/rule-page';
+import {
+  type Language,
+  message,
+  punctuation,
+  type Range,
+  render,
+  type Severity,
+  sanitizeLine,
+} from '#core/base';
+import { severityName } from '#core/check';
+import {
+  type CheckResult,
+  type CheckSummary,
+  type FindingResult,
+  type FixedResult,
+  severities,
+} from '#core/model';
 import type { Style } from '../style';
 import { excerpt } from '../text/excerpt';
 import { alike, elsewhere } from './alike';
-import { countFiles, countSeverity, words } from './words';
+import { countFiles, countSeverity, words } from './messages';
 
 export interface Print {
   readonly style: Style;

@@ -1,8 +1,7 @@
-import type { Language } from '#core/base/messages/message';
-import { toJson } from '#core/model/results/json';
-import type { CheckResult } from '#core/model/results/results';
-import { sarif } from '#core/model/results/sarif';
-import { documented } from '#core/rules/documented';
+import type { Language } from '#core/base';
+import { type CheckResult, toJson } from '#core/model';
+import { sarif } from '#core/present';
+import { documented } from '#core/rules';
 import { version } from '../../version';
 import { checkGithub } from './check-github';
 import { checkMarkdown } from './check-markdown';

@@ -1,7 +1,6 @@
-import { shellWord } from '#core/answers/actions/shell';
-import { type Language, message, render } from '#core/base/messages/message';
-import { sanitizeLine } from '#core/base/messages/sanitize';
-import type { CollectResult } from '#core/model/results/collect-result';
+import { shellWord } from '#core/answers';
+import { type Language, message, render, sanitizeLine } from '#core/base';
+import type { CollectResult } from '#core/model';
 
 const said = {
   head: {

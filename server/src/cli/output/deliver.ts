@@ -1,10 +1,10 @@
-import { type Message, message } from '#core/base/messages/message';
-import type { CheckResult } from '#core/model/results/results';
+import { type Message, message } from '#core/base';
+import type { CheckResult } from '#core/model';
 import { type FlagValues, type Refusal, refuse } from '../command';
 import { writeText } from '../files/write-text';
+import { words } from '../messages';
 import { style } from '../style';
 import type { Terminal } from '../terminal';
-import { words } from '../words';
 import { type CheckFormat, checkFormats, isCheckFormat, printCheck } from './check';
 import type { Print } from './check-text';
 

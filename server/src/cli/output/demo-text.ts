@@ -1,10 +1,6 @@
-import { ownCommand } from '#core/answers/summary/parts';
-import { formatIn, type Template } from '#core/base/messages/message';
-import { sanitizeLine } from '#core/base/messages/sanitize';
-import { formatOutcome } from '#core/model/results/outcome';
-import type { ClusterReport, ReportData } from '#core/model/results/report';
-import { atLeast } from '#core/model/results/severity';
-import type { Cell } from '#core/model/results/summary';
+import { formatIn, sanitizeLine, type Template } from '#core/base';
+import { atLeast, type ClusterReport, formatOutcome, type ReportData } from '#core/model';
+import { type Cell, ownCommand } from '#core/present';
 import { fittedTable } from '../text/summary-table';
 import type { Print } from './check-text';
 

@@ -1,6 +1,6 @@
-import { sanitizeLine } from '#core/base/messages/sanitize';
-import { derivationLines } from '#core/engines/formula/derivation';
-import type { Figure } from '#core/model/results/size-result';
+import { sanitizeLine } from '#core/base';
+import { derivationLines } from '#core/engines';
+import type { Figure } from '#core/model';
 import type { Print } from './check-text';
 
 /** How figures are calculated, line by line. */

@@ -1,5 +1,5 @@
 import { formatPatch, OMIT_HEADERS, type StructuredPatch, structuredPatch } from 'diff';
-import { sanitizeLine } from '#core/base/messages/sanitize';
+import { sanitizeLine } from '#core/base';
 
 /** The search for the shortest diff takes quadratic time in the changed lines, so it stops at this many. */
 const maxEditLength = 4000;

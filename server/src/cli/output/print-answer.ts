@@ -1,7 +1,5 @@
-import type { SummaryOptions } from '#core/answers/summary/parts';
-import { toJson } from '#core/model/results/json';
-import type { Warned } from '#core/model/results/results';
-import type { Summary } from '#core/model/results/summary';
+import { toJson, type Warned } from '#core/model';
+import type { Summary, SummaryOptions } from '#core/present';
 import type { Call } from '../command';
 import { summaryHead, summaryText } from './summary-text';
 import { tellWarnings } from './warnings';

@@ -1,11 +1,8 @@
 /** Draws the summary of any answer in a terminal. */
 
-import { formatIn, type Template } from '#core/base/messages/message';
-import { joinList, punctuation } from '#core/base/messages/punctuation';
-import { sanitizeLine } from '#core/base/messages/sanitize';
-import type { NextStep } from '#core/model/results/next-step';
-import { type ListItem, type Section, type Summary, toValue } from '#core/model/results/summary';
-import { padEnd, width } from '#core/model/results/width';
+import { formatIn, joinList, punctuation, sanitizeLine, type Template } from '#core/base';
+import { type NextStep, padEnd, width } from '#core/model';
+import { type ListItem, type Section, type Summary, toValue } from '#core/present';
 import { outcomeLine } from '../text/outcome';
 import { paragraph, screen } from '../text/screen';
 import { fittedTable, fullTable } from '../text/summary-table';

@@ -1,7 +1,7 @@
-import { sanitizeLine } from '#core/base/messages/sanitize';
-import type { Warned } from '#core/model/results/results';
+import { sanitizeLine } from '#core/base';
+import type { Warned } from '#core/model';
 import type { Call } from '../command';
-import { words } from './words';
+import { words } from './messages';
 
 /** Says what an answer leaves out, on standard error and before the answer; the JSON has it too. */
 export function tellWarnings(

@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { sanitize } from '#core/base/messages/sanitize';
+import { sanitize } from '#core/base';
 
 /** Stands in every colour code of ours until it is printed; no file can hold it, as it is drawn anew for each run. */
 const mark = String(randomInt(10 ** 10, 10 ** 11));

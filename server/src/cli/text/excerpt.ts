@@ -1,8 +1,5 @@
-import { remembered } from '#core/base/collections/remembered';
-import { sanitizeLine } from '#core/base/messages/sanitize';
-import type { Range } from '#core/base/text/lines';
-import { withoutSecrets } from '#core/model/results/secrets';
-import { padStart, width } from '#core/model/results/width';
+import { type Range, remembered, sanitizeLine } from '#core/base';
+import { padStart, width, withoutSecrets } from '#core/model';
 
 export interface Excerpt {
   /** `  39 | ` and the line. */

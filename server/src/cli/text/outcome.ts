@@ -1,5 +1,5 @@
-import { sanitizeLine } from '#core/base/messages/sanitize';
-import { type AnswerOutcome, formatOutcome } from '#core/model/results/outcome';
+import { sanitizeLine } from '#core/base';
+import { type AnswerOutcome, formatOutcome } from '#core/model';
 import type { Style } from '../style';
 
 /** The first line of an answer: its mark and its headline. */

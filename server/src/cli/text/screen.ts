@@ -1,7 +1,7 @@
 /** The screen that an answer must fit, and text cut to it. */
 
-import { sanitizeLine } from '#core/base/messages/sanitize';
-import { shortened, wrapped } from '#core/model/results/width';
+import { sanitizeLine } from '#core/base';
+import { shortened, wrapped } from '#core/model';
 
 export const screen = { lines: 30, columns: 100 };
 

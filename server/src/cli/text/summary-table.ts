@@ -1,9 +1,8 @@
 /** The tables of a summary, in a terminal. */
 
-import { punctuation } from '#core/base/messages/punctuation';
-import { sanitizeLine } from '#core/base/messages/sanitize';
-import { type Table, toValue } from '#core/model/results/summary';
-import { shortened, width } from '#core/model/results/width';
+import { punctuation, sanitizeLine } from '#core/base';
+import { shortened, width } from '#core/model';
+import { type Table, toValue } from '#core/present';
 import type { Print } from '../output/check-text';
 import { screen } from './screen';
 import { table } from './table';

@@ -1,5 +1,5 @@
-import type { Column } from '#core/model/results/summary';
-import { padEnd, padStart, width } from '#core/model/results/width';
+import { padEnd, padStart, width } from '#core/model';
+import type { Column } from '#core/present';
 
 /** A table of plain columns, two spaces apart. Cells may hold colour codes and wide characters. */
 export function table(

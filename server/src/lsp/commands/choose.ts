@@ -1,6 +1,6 @@
 import type { MessageActionItem } from 'vscode-languageserver';
+import { texts } from '../messages';
 import { languageOfAll, type Session } from '../session';
-import { texts } from '../texts';
 
 /** More answers than this fill the screen of a terminal; the rest is behind *More…*. */
 const shownMost = 15;

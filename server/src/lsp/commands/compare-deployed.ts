@@ -1,13 +1,13 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import type { Template } from '#core/base/messages/message';
+import type { Template } from '#core/base';
 import { readDeployed } from '../../protocol/read-deployed';
 import type { Deployed } from '../../protocol/requests';
-import { changePlan } from '../change-plan';
-import { deployedChoices } from '../deployed';
+import { deployedChoices } from '../documents/deployed';
+import { changePlan } from '../requests/change-plan';
 import { languageOf, type Session } from '../session';
 import { pick } from './choose';
+import { tell } from './show-message';
 import { fileStem, showPage } from './show-page';
-import { tell } from './tell';
 import { topologyOf } from './topology';
 
 const said = {

@@ -1,10 +1,10 @@
-import { render } from '#core/base/messages/message';
-import { planPath } from '#core/service/analysis/plans';
-import { createFile, newPlan } from '../new-plan';
+import { render } from '#core/base';
+import { planPath } from '#core/workspace';
+import { texts } from '../messages';
+import { createFile, newPlan } from '../requests/new-plan';
 import { languageOf, type Session } from '../session';
-import { texts } from '../texts';
+import { tell } from './show-message';
 import { openFile } from './show-page';
-import { tell } from './tell';
 import { topologyOf } from './topology';
 
 /** `regionwise.createPlan [uri]`: creates the plan of a topology beside it, and opens it; one that is there is only opened. */

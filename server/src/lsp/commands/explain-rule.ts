@@ -1,10 +1,10 @@
-import { documented } from '#core/rules/documented';
-import { explain } from '../explain';
+import { documented } from '#core/rules';
+import { texts } from '../messages';
+import { explain } from '../requests/explain';
 import { languageOfAll, type Session } from '../session';
-import { texts } from '../texts';
 import { choose } from './choose';
+import { tell } from './show-message';
 import { showPage } from './show-page';
-import { tell } from './tell';
 
 const codes = new Set(documented.map(({ code }) => code));
 

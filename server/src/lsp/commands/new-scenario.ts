@@ -1,12 +1,12 @@
-import { formatIn } from '#core/base/messages/message';
-import { toWorkspaceEdit } from '../fixes';
-import { createFile } from '../new-plan';
-import { newScenario as draftsFor } from '../new-scenario';
+import { formatIn } from '#core/base';
+import { texts } from '../messages';
+import { toWorkspaceEdit } from '../methods/fixes';
+import { createFile } from '../requests/new-plan';
+import { newScenario as draftsFor } from '../requests/new-scenario';
 import { languageOf, type Session } from '../session';
-import { texts } from '../texts';
 import { pick } from './choose';
+import { tell } from './show-message';
 import { openFile } from './show-page';
-import { tell } from './tell';
 import { topologyOf } from './topology';
 
 /** `regionwise.newScenario [uri]`: fills an empty scenario file, or creates a scenario beside a topology and opens it. */

@@ -1,20 +1,20 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import { formatIn } from '#core/base/messages/message';
-import { invitesTopology } from '#core/service/assist/whole-topologies';
+import { formatIn } from '#core/base';
+import { invitesTopology } from '#core/editor';
 import { type DesignParams, withFreePaths } from '../../protocol/design';
 import type { NewFile, NewTopologyParams, TopologyQuestion } from '../../protocol/requests';
 import { withNonce } from '../../report/page';
-import { design as search } from '../design';
-import type { OpenDocument } from '../document';
-import { toWorkspaceEdit } from '../fixes';
-import { resolveUri } from '../neighbours';
-import { createFile } from '../new-plan';
-import { newTopology as next } from '../new-topology';
+import type { OpenDocument } from '../documents/document';
+import { resolveUri } from '../documents/neighbours';
+import { texts } from '../messages';
+import { toWorkspaceEdit } from '../methods/fixes';
+import { design as search } from '../requests/design';
+import { createFile } from '../requests/new-plan';
+import { newTopology as next } from '../requests/new-topology';
 import { languageOfAll, type Session } from '../session';
-import { texts } from '../texts';
 import { choose, pick } from './choose';
+import { tell } from './show-message';
 import { fileStem, openFile, showPage } from './show-page';
-import { tell } from './tell';
 
 /** `regionwise.newTopology [uri]`: asks a few questions, fills the empty document, and creates the plan beside it. */
 export async function newTopology(

@@ -1,8 +1,8 @@
-import { render } from '#core/base/messages/message';
+import { render } from '#core/base';
 import type { WrittenPage } from '../host';
+import { texts } from '../messages';
 import { languageOfAll, type Session } from '../session';
-import { texts } from '../texts';
-import { tell } from './tell';
+import { tell } from './show-message';
 
 export interface Page {
   /** The name of the file, with its ending. */

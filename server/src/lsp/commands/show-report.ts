@@ -1,8 +1,8 @@
 import type { CancellationToken } from 'vscode-languageserver';
 import { readTab } from '../../protocol/requests';
 import { withNonce } from '../../report/page';
-import type { OpenDocument } from '../document';
-import { report } from '../report';
+import type { OpenDocument } from '../documents/document';
+import { report } from '../requests/report';
 import type { Session } from '../session';
 import { fileStem, showPage } from './show-page';
 import { topologyOf } from './topology';

@@ -1,15 +1,15 @@
 import type { CancellationToken } from 'vscode-languageserver';
 import { completeRun } from '../../protocol/complete-run';
 import type { FailureChoice, Run } from '../../protocol/requests';
-import type { OpenDocument } from '../document';
-import { failureChoices } from '../failure-choices';
-import { scenarioChoices } from '../scenario-choices';
+import type { OpenDocument } from '../documents/document';
+import { texts } from '../messages';
+import { failureChoices } from '../requests/failure-choices';
+import { scenarioChoices } from '../requests/scenario-choices';
+import { simulateFailure as play } from '../requests/simulate';
 import { languageOf, type Session } from '../session';
-import { simulateFailure as play } from '../simulate';
-import { texts } from '../texts';
 import { choose, pick } from './choose';
+import { tell } from './show-message';
 import { showReportPage } from './show-report';
-import { tell } from './tell';
 import { topologyOf } from './topology';
 
 /** More than this are not read through: the reader first says what kind of thing fails. */

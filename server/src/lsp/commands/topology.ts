@@ -1,8 +1,8 @@
-import type { OpenDocument } from '../document';
+import type { OpenDocument } from '../documents/document';
+import { texts } from '../messages';
 import { languageOfAll, type Session } from '../session';
-import { texts } from '../texts';
 import { choose } from './choose';
-import { tell } from './tell';
+import { tell } from './show-message';
 
 /**
  * The document that a command is about: the one of its argument, else the only open one with a cluster, else the one

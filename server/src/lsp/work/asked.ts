@@ -1,4 +1,4 @@
-import type { Language } from '#core/base/messages/message';
+import type { Language } from '#core/base';
 
 /** What every work is told: the document that it is about, and the reader's language. */
 export interface Asked {

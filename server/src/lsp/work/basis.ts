@@ -1,5 +1,4 @@
-import type { Cluster } from '#core/input/cluster/cluster';
-import type { Plan } from '#core/input/formats/plan/plan';
+import type { Cluster, Plan } from '#core/input';
 
 /** All that an answer on a cluster depends on, without places: an edit that only moves them costs nothing. */
 export function basisOf(cluster: Cluster, plan: Plan | undefined, request: object): string {

@@ -1,11 +1,9 @@
-import { differenceOf } from '#core/answers/change/difference/difference';
-import { type Phrase, phrasesOf } from '#core/answers/change/difference/phrases';
-import { render } from '#core/base/messages/message';
-import type { ChangeResult } from '#core/model/results/change-result';
-import type { Analysis } from '#core/service/analysis/analyse';
-import { type ChangeFiles, changing, openBoth } from '#core/service/analysis/change';
-import type { InputFile } from '#core/service/analysis/files';
-import { withNeighbours } from '#core/service/analysis/with-neighbours';
+import { differenceOf, type Phrase, phrasesOf } from '#core/answers';
+import { render } from '#core/base';
+import type { Analysis } from '#core/check';
+import { type ChangeFiles, changing, openBoth } from '#core/commands';
+import type { ChangeResult } from '#core/model';
+import { type InputFile, withNeighbours } from '#core/workspace';
 import type { Asked } from './asked';
 
 /** The deployed files, or the document's folder as it was then. */

@@ -1,9 +1,8 @@
-import { render } from '#core/base/messages/message';
-import type { ObjectiveCost } from '#core/model/results/design-result';
-import type { Analysis } from '#core/service/analysis/analyse';
-import type { InputFile } from '#core/service/analysis/files';
-import { costingObjectives, designing } from '#core/service/design/design';
-import type { Platform } from '#core/service/starter/wishes';
+import { render } from '#core/base';
+import type { Analysis } from '#core/check';
+import { costingObjectives, designing, type Platform } from '#core/generate';
+import type { ObjectiveCost } from '#core/model';
+import type { InputFile } from '#core/workspace';
 import type { DesignAnswer } from '../../protocol/design';
 import { designWords } from '../../report/design-names';
 import { designPage, designTitle } from '../../report/design-page';

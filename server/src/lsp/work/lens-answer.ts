@@ -1,11 +1,10 @@
-import { type Language, render } from '#core/base/messages/message';
-import type { Cluster } from '#core/input/cluster/cluster';
-import { inlineMarkdown } from '#core/model/results/summary-markdown';
-import type { Analysis } from '#core/service/analysis/analyse';
-import { unanswerable } from '#core/service/analysis/unanswerable';
-import { unfilled } from '#core/service/analysis/unfilled';
+import { type Language, render } from '#core/base';
+import type { Analysis } from '#core/check';
+import type { Cluster } from '#core/input';
+import { inlineMarkdown } from '#core/present';
+import { unanswerable, unfilled } from '#core/workspace';
 import type { ReportTab } from '../../protocol/requests';
-import { texts } from '../texts';
+import { texts } from '../messages';
 
 /** An answer as a lens and its hover show it. */
 export interface LensAnswer {

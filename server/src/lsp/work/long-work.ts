@@ -1,5 +1,5 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import type { OpenDocument } from '../document';
+import type { OpenDocument } from '../documents/document';
 import type { Host, Thread } from '../host';
 import type { FromWorker, SentFile } from './messages';
 import { start } from './program';

@@ -1,7 +1,7 @@
-import { message, render } from '#core/base/messages/message';
-import { tell } from '../commands/tell';
+import { message, render } from '#core/base';
+import { tell } from '../commands/show-message';
+import { texts, workTexts } from '../messages';
 import { languageOf, type Session } from '../session';
-import { texts, workTexts } from '../texts';
 import type { Order } from './long-work';
 import type { Work } from './works';
 

@@ -1,4 +1,4 @@
-import type { InputFile } from '#core/service/analysis/files';
+import type { InputFile } from '#core/workspace';
 import type { AskedOf, Work } from './works';
 
 /**

@@ -1,21 +1,17 @@
-import type { Judgement } from '#core/answers/objectives/judgement';
-import { judgedOutcome } from '#core/answers/objectives/judgement';
-import { judgingObjectives } from '#core/answers/objectives/objectives';
-import { sizeSummary } from '#core/answers/summary/size';
-import { render } from '#core/base/messages/message';
-import type { JudgedObjective } from '#core/input/formats/plan/judged-objectives';
-import { describeCluster } from '#core/model/description/describe';
+import { type Judgement, judgedOutcome, judgingObjectives } from '#core/answers';
+import { render } from '#core/base';
+import { type Analysis, errorsFirst, withErrors } from '#core/check';
+import { sizeDescribed } from '#core/commands';
+import type { JudgedObjective } from '#core/input';
 import {
   type AnswerOutcome,
+  describeCluster,
   formatOutcome,
   formatShortOutcome,
   outcomeOf,
   statusMarks,
-} from '#core/model/results/outcome';
-import { inlineMarkdown, summaryMarkdown } from '#core/model/results/summary-markdown';
-import type { Analysis } from '#core/service/analysis/analyse';
-import { errorsFirst, withErrors } from '#core/service/analysis/errors-first';
-import { sizeDescribed } from '#core/service/analysis/size';
+} from '#core/model';
+import { inlineMarkdown, sizeSummary, summaryMarkdown } from '#core/present';
 import type { Asked } from './asked';
 import { basisOf } from './basis';
 import { Lately } from './lately';

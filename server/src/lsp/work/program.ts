@@ -1,5 +1,5 @@
-import { type Analysis, analyse } from '#core/service/analysis/analyse';
-import type { InputFile } from '#core/service/analysis/files';
+import { type Analysis, analyse } from '#core/check';
+import type { InputFile } from '#core/workspace';
 import type { Host } from '../host';
 import type { FromWorker, Question, ToWorker } from './messages';
 import { valueInSlices } from './slices';

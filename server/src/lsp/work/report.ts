@@ -1,17 +1,15 @@
-import { outcomeLines } from '#core/answers/simulate/outcome-lines';
-import type { Language } from '#core/base/messages/message';
-import type { Cluster } from '#core/input/cluster/cluster';
-import { clusterId } from '#core/input/cluster/cluster-id';
-import { filesOf } from '#core/input/cluster/described-in';
-import type { SimulateResult } from '#core/model/results/results';
-import type { Analysis } from '#core/service/analysis/analyse';
-import { withJoining } from '#core/service/analysis/joining';
-import { reporting } from '#core/service/analysis/report';
+import type { Language } from '#core/base';
+import type { Analysis } from '#core/check';
+import { reporting } from '#core/commands';
+import { outcomeLines } from '#core/editor';
+import { type Cluster, clusterId, filesOf } from '#core/input';
+import type { SimulateResult } from '#core/model';
+import { withJoining } from '#core/workspace';
 import type { OutcomeLine, ReportTab, Shown } from '../../protocol/requests';
 import { reportPage } from '../../report/page';
 import { version } from '../../version';
 import { toRange } from '../convert';
-import { texts } from '../texts';
+import { texts } from '../messages';
 import type { Asked } from './asked';
 
 export interface ReportAsked extends Asked {

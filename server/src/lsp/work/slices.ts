@@ -1,5 +1,5 @@
-import { Preview } from '#core/base/steps/steps';
-import { formatOutcome } from '#core/model/results/outcome';
+import { Preview } from '#core/base';
+import { formatOutcome } from '#core/model';
 import type { Host } from '../host';
 
 /** Reports how much is done, from 0 to 1, and the answer's headline once only extras are left. */

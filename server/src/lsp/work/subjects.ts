@@ -1,6 +1,5 @@
-import type { Cluster } from '#core/input/cluster/cluster';
-import { isDescribedIn } from '#core/input/cluster/described-in';
-import type { Analysis } from '#core/service/analysis/analyse';
+import type { Analysis } from '#core/check';
+import { type Cluster, isDescribedIn } from '#core/input';
 
 /** The clusters that a document is about: those that it describes; for a plan, those that it belongs to. */
 export function subjectsOf({ clusters, plans }: Analysis, path: string): readonly Cluster[] {

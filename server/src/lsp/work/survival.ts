@@ -1,15 +1,17 @@
-import { surviveSummary } from '#core/answers/summary/survive';
-import { type Derivation, derivationOf } from '#core/answers/survive/derivation';
-import { surviving } from '#core/answers/survive/survive';
-import { formatIn, type Language } from '#core/base/messages/message';
-import { describeCluster } from '#core/model/description/describe';
-import { shortName } from '#core/model/results/names';
-import { formatOutcome, formatShortOutcome, statusMarks } from '#core/model/results/outcome';
-import type { SurviveResult } from '#core/model/results/results';
-import { inlineMarkdown, summaryMarkdown } from '#core/model/results/summary-markdown';
-import type { Analysis } from '#core/service/analysis/analyse';
-import { withErrors } from '#core/service/analysis/errors-first';
-import { texts } from '../texts';
+import { surviving } from '#core/answers';
+import { formatIn, type Language } from '#core/base';
+import { type Analysis, withErrors } from '#core/check';
+import { type Derivation, derivationOf } from '#core/editor';
+import {
+  describeCluster,
+  formatOutcome,
+  formatShortOutcome,
+  type SurviveResult,
+  shortName,
+  statusMarks,
+} from '#core/model';
+import { inlineMarkdown, summaryMarkdown, surviveSummary } from '#core/present';
+import { texts } from '../messages';
 import type { Asked } from './asked';
 import { basisOf } from './basis';
 import { Lately } from './lately';

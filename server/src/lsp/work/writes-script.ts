@@ -1,13 +1,11 @@
 /** A year of growth and a bulk load as scripts, for those who have no scenario file. */
-import { message } from '#core/base/messages/message';
-import type { Description } from '#core/model/description/describe';
-import { analyseFile } from '#core/service/analysis/workspace';
-import { bulkLoad, bulkLoadLines, growthLines } from '#core/service/starter/write-drafts';
-import type { Resolved } from '#core/simulator/play/script/failure';
-import { scenarioScript } from '#core/simulator/play/script/scenario';
-import type { Script } from '#core/simulator/play/script/script';
+import { message } from '#core/base';
+import { bulkLoad, bulkLoadLines, growthLines } from '#core/generate';
+import type { Description } from '#core/model';
+import { type Resolved, type Script, scenarioScript } from '#core/simulator';
+import { analyseFile } from '#core/workspace';
 import type { Run } from '../../protocol/requests';
-import { texts } from '../texts';
+import { texts } from '../messages';
 
 /** It is read as a scenario, so that a table, a rate or a duration is refused with the same words as in a file. */
 export function writesScript(cluster: Description, run: Run): Resolved<Script> {

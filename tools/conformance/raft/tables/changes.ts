@@ -1,14 +1,14 @@
 /** Tables about membership changes. */
-import { changedSimply, enteredJoint, leftJoint, restored } from '#core/engines/raft/changer';
-import { ChangeType, isLeaveJoint, jointEntry, Transition } from '#core/engines/raft/conf-change';
+import { changedSimply, enteredJoint, leftJoint, restored } from '#core/engines/raft/membership/changer';
+import { ChangeType, isLeaveJoint, jointEntry, Transition } from '#core/engines/raft/membership/conf-change';
 import {
   type Configuration,
   type ConfState,
   emptyConfiguration,
   sameConfState,
-} from '#core/engines/raft/configuration';
-import { ProgressState } from '#core/engines/raft/progress';
-import { Tracker } from '#core/engines/raft/tracker';
+} from '#core/engines/raft/membership/configuration';
+import { ProgressState } from '#core/engines/raft/tracker/progress';
+import { Tracker } from '#core/engines/raft/tracker/tracker';
 import { refusalTexts } from '../confchange';
 import { type Outcome, outcome, type Tables } from './table';
 

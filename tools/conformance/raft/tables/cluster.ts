@@ -1,12 +1,12 @@
 /** Nodes whose disks are instantaneous, and a network between them with faults. */
 import { createNode } from '#core/engines/raft/create';
-import { type Entry, noEntries } from '#core/engines/raft/entry';
-import { MemoryStorage } from '#core/engines/raft/memory-storage';
+import { type Entry, noEntries } from '#core/engines/raft/log/entry';
+import { MemoryStorage } from '#core/engines/raft/log/memory-storage';
+import type { HardState } from '#core/engines/raft/log/storage';
 import { type Message, type MessageType, newMessage } from '#core/engines/raft/message';
 import type { RaftNode } from '#core/engines/raft/node';
 import { etcdSettings, type Settings } from '#core/engines/raft/settings';
 import { step, stepChecked } from '#core/engines/raft/step';
-import type { HardState } from '#core/engines/raft/storage';
 import { messageTypeName } from '../describe';
 
 export interface NewNode {

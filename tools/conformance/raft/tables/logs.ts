@@ -1,8 +1,8 @@
 /** Tables about the log and its storage. */
-import { noMatch, overCommitted, RaftLog } from '#core/engines/raft/log';
-import { MemoryStorage } from '#core/engines/raft/memory-storage';
+import { noMatch, overCommitted, RaftLog } from '#core/engines/raft/log/log';
+import { MemoryStorage } from '#core/engines/raft/log/memory-storage';
+import { compacted, unavailable } from '#core/engines/raft/log/storage';
 import { etcdSettings } from '#core/engines/raft/settings';
-import { compacted, unavailable } from '#core/engines/raft/storage';
 import {
   entriesOf,
   entryOf,

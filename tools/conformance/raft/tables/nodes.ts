@@ -1,14 +1,20 @@
 /** Tables about a single node that is put into a state and gets a message. */
-import { becomeCandidate, becomeFollower, becomeLeader, becomePreCandidate } from '#core/engines/raft/become';
+
 import { beat, propose } from '#core/engines/raft/commands';
 import { maybeCommit } from '#core/engines/raft/commit';
 import { type Message, MessageType, none } from '#core/engines/raft/message';
 import { Leadership, type RaftNode } from '#core/engines/raft/node';
-import { ProgressState } from '#core/engines/raft/progress';
 import { receiveAppend, receiveHeartbeat } from '#core/engines/raft/receive';
 import { Role } from '#core/engines/raft/role';
+import {
+  becomeCandidate,
+  becomeFollower,
+  becomeLeader,
+  becomePreCandidate,
+} from '#core/engines/raft/roles/become';
 import { stepChecked } from '#core/engines/raft/step';
 import { tick } from '#core/engines/raft/tick';
+import { ProgressState } from '#core/engines/raft/tracker/progress';
 import { drain, messageWith, newNode } from './cluster';
 import { entriesOf, logOfTerms, type Outcome, outcome, type Pair, range, type Tables } from './table';
 

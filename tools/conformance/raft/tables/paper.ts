@@ -1,10 +1,11 @@
 /** Tables that follow the Raft paper, section by section. */
-import { becomeCandidate, becomeFollower, becomeLeader } from '#core/engines/raft/become';
+
 import { propose } from '#core/engines/raft/commands';
-import type { Entry } from '#core/engines/raft/entry';
+import type { Entry } from '#core/engines/raft/log/entry';
 import { type Message, MessageType, newMessage, none } from '#core/engines/raft/message';
 import type { RaftNode } from '#core/engines/raft/node';
 import { Role } from '#core/engines/raft/role';
+import { becomeCandidate, becomeFollower, becomeLeader } from '#core/engines/raft/roles/become';
 import { step } from '#core/engines/raft/step';
 import { campaign, tick } from '#core/engines/raft/tick';
 import { Cluster, drain, messageWith, newNode } from './cluster';

@@ -1,5 +1,5 @@
 /** Tables about a follower's progress and its window. */
-import { Progress, ProgressState } from '#core/engines/raft/progress';
+import { Progress, ProgressState } from '#core/engines/raft/tracker/progress';
 import * as describe from '../describe';
 import { type Outcome, outcome, type Tables } from './table';
 

@@ -6,9 +6,9 @@ import {
   proposeEntries,
   transferLeader,
 } from '#core/engines/raft/commands';
-import { Transition } from '#core/engines/raft/conf-change';
 import { applied } from '#core/engines/raft/durable';
-import { normalEntry, payloadBytesOf } from '#core/engines/raft/entry';
+import { normalEntry, payloadBytesOf } from '#core/engines/raft/log/entry';
+import { Transition } from '#core/engines/raft/membership/conf-change';
 import { type Message, MessageType } from '#core/engines/raft/message';
 import type { RaftNode } from '#core/engines/raft/node';
 import { applyConfChange } from '#core/engines/raft/reconfigure';

@@ -1,5 +1,5 @@
 /** What the tables have in common. */
-import { type Entry, EntryType } from '#core/engines/raft/entry';
+import { type Entry, EntryType } from '#core/engines/raft/log/entry';
 
 /** What a row expects, and what came: plain data, with keys in the same order. */
 export interface Outcome {

@@ -1,7 +1,7 @@
 /** Tables about the unstable end of the log. */
-import type { Entry } from '#core/engines/raft/entry';
+import type { Entry } from '#core/engines/raft/log/entry';
+import { Unstable } from '#core/engines/raft/log/unstable';
 import { etcdSettings } from '#core/engines/raft/settings';
-import { Unstable } from '#core/engines/raft/unstable';
 import { entriesOf, outcome, type Pair, pairsOf, type SnapshotPair, type Tables } from './table';
 
 interface Parts {

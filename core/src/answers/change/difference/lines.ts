@@ -1,8 +1,8 @@
 /** A difference as the lines of a diff: `+ tikv 10.0.1.9:20160`, `~ tikv storage.block-cache.capacity  30GB → 24GB`. */
 
 import { groupBy } from '../../../base/collections/maps';
-import type { Json } from '../../../base/facts/operator/schema';
 import type { Instance } from '../../../input/cluster/cluster';
+import type { Json } from '../../../input/schemas/operator/schema';
 import type { DiffLine } from '../../../model/results/change-result';
 import { isSecretKey, withoutSecrets } from '../../../model/results/secrets';
 import { ruleKey } from '../../actions/pd-rules';

@@ -1,12 +1,12 @@
 /** Values of Kubernetes objects that differ, each with what a change of it means. */
 
-import type { Json } from '../../../base/facts/operator/schema';
-import type { MapNode, Place, YamlNode } from '../../../base/text/node';
-import { asMap, find } from '../../../base/text/walk';
+import type { MapNode, Place, YamlNode } from '../../../base/text/tree/node';
+import { asMap, find } from '../../../base/text/tree/walk';
 import type { Cluster } from '../../../input/cluster/cluster';
 import type { PodSet } from '../../../input/cluster/pod-set';
 import { textAt } from '../../../input/formats/operator/detect';
-import { leaves, objectChanges, storedObject } from '../../../input/formats/operator/stored-object';
+import { leaves, objectChanges, storedObject } from '../../../input/formats/operator/update/stored-object';
+import type { Json } from '../../../input/schemas/operator/schema';
 import { type ObjectName, type Objects, objectKey, valueAt } from '../../actions/kubectl-objects';
 
 export interface Manifest extends ObjectName {

@@ -1,6 +1,6 @@
 /** Placement policies and rules that differ. */
 
-import type { Place } from '../../../base/text/node';
+import type { Place } from '../../../base/text/tree/node';
 import type { Rule } from '../../../engines/placement/model/rule';
 import type { Cluster } from '../../../input/cluster/cluster';
 import type { PlacementPolicy, PolicyTarget, RuleFile } from '../../../input/cluster/placement';

@@ -1,10 +1,8 @@
 /** Settings of the servers that differ between two states of a cluster, however the files spell and nest them. */
 
-import { type ConfigComponent, type ConfigKey, configKey } from '../../../base/facts/config/catalogue';
-import { serverSections } from '../../../base/facts/tiup/topology';
-import { flowText } from '../../../base/text/flow';
-import type { Place, YamlNode } from '../../../base/text/node';
-import { asMap, asSequence } from '../../../base/text/walk';
+import { flowText } from '../../../base/text/edit/flow';
+import type { Place, YamlNode } from '../../../base/text/tree/node';
+import { asMap, asSequence } from '../../../base/text/tree/walk';
 import type { Cluster, Instance, Role } from '../../../input/cluster/cluster';
 import { sharedConfig } from '../../../input/config/component-maps';
 import { type ConfigMap, componentOfRole, judgedBy } from '../../../input/config/maps';
@@ -12,6 +10,8 @@ import { valueText } from '../../../input/config/same';
 import { amountOfText } from '../../../input/config/value';
 import { type ConfigEntry, configEntries } from '../../../input/config/walk';
 import { findPath } from '../../../input/formats/keys';
+import { type ConfigComponent, type ConfigKey, configKey } from '../../../input/schemas/config/catalogue';
+import { serverSections } from '../../../input/schemas/tiup/topology';
 
 export interface SettingChange {
   readonly role: Role;

@@ -1,23 +1,23 @@
 /** Fields of a TiUP topology that differ, with TiUP's defaults filled in: directories, ports, limits. */
 
 import { remembered } from '../../../base/collections/remembered';
-import type { Field } from '../../../base/facts/tiup/field';
+import { atLeast } from '../../../base/facts/versions';
+import { flowText } from '../../../base/text/edit/flow';
+import type { MapNode, Place } from '../../../base/text/tree/node';
+import { asMap, find } from '../../../base/text/tree/walk';
+import type { Cluster, Instance } from '../../../input/cluster/cluster';
+import type { EffectiveInstance, Values } from '../../../input/formats/tiup/effective';
+import { expandRelativeDirs } from '../../../input/formats/tiup/expand';
+import { isEditable } from '../../../input/formats/tiup/immutable-fields';
+import { topologyOf } from '../../../input/formats/tiup/of-cluster';
+import { plain, plainMap, samePlain } from '../../../input/formats/tiup/values';
+import type { Field } from '../../../input/schemas/tiup/field';
 import {
   componentSources,
   componentVersions,
   global,
   monitored,
-} from '../../../base/facts/tiup/map-sections';
-import { atLeast } from '../../../base/facts/versions';
-import { flowText } from '../../../base/text/flow';
-import type { MapNode, Place } from '../../../base/text/node';
-import { asMap, find } from '../../../base/text/walk';
-import type { Cluster, Instance } from '../../../input/cluster/cluster';
-import type { EffectiveInstance, Values } from '../../../input/formats/tiup/effective';
-import { expandRelativeDirs } from '../../../input/formats/tiup/expand';
-import { topologyOf } from '../../../input/formats/tiup/of-cluster';
-import { isEditable } from '../../../input/formats/tiup/validate/immutable-fields';
-import { plain, plainMap, samePlain } from '../../../input/formats/tiup/values';
+} from '../../../input/schemas/tiup/map-sections';
 import type { Kept } from './settings';
 
 export interface FieldChange {

@@ -3,7 +3,7 @@
 import { roleName } from '../../../base/facts/roles';
 import { message, type Template } from '../../../base/messages/message';
 import type { Instance, Role } from '../../../input/cluster/cluster';
-import { snapshotKeys } from '../../../model/description/snapshots';
+import { snapshotKeys } from '../../../model/description/settings/snapshots';
 import { withFigures } from '../../../model/description/with-stores';
 import { withoutSecrets } from '../../../model/results/secrets';
 import type { Action } from '../../actions/action';

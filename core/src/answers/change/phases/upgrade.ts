@@ -1,11 +1,11 @@
 /** A new version, with the defaults that change. Source: docs.pingcap.com, upgrade-tidb-using-tiup and upgrade-a-tidb-cluster. */
 
-import { configKeys } from '../../../base/facts/config/catalogue';
 import { roleName } from '../../../base/facts/roles';
 import { atLeast } from '../../../base/facts/versions';
 import { type Message, message, type Template } from '../../../base/messages/message';
 import { componentMaps } from '../../../input/config/component-maps';
 import { findPath } from '../../../input/formats/keys';
+import { configKeys } from '../../../input/schemas/config/catalogue';
 import type { Difference } from '../difference/difference';
 import { allHealthy, type Phase, type StepKind } from '../runbook';
 import { isPin, versionKeyOf } from '../tiup';

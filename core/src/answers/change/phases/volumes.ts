@@ -1,7 +1,7 @@
 /** Volumes on Kubernetes grow first: TiDB Operator resizes none while a scale-in runs (pingcap/tidb-operator#6035). */
 
 import { roleName } from '../../../base/facts/roles';
-import { asSequence, find } from '../../../base/text/walk';
+import { asSequence, find } from '../../../base/text/tree/walk';
 import { withFigures } from '../../../model/description/with-stores';
 import { deleteStatefulSet, kubectl } from '../../actions/kubectl';
 import { type Pods, podsOf } from '../kubectl';

@@ -1,7 +1,7 @@
 /** What an answer names as being in the way, by its codes, as something that can be done about it. */
 
 import type { Description } from '../../../model/description/describe';
-import { ruleName } from '../words/constraints';
+import { ruleName } from '../messages/constraints';
 import { fewStores, isolationObstacle, lowSpace } from './obstacle';
 import type { TroubleObstacle } from './trouble';
 

@@ -4,8 +4,8 @@ import { defaultConfig } from '../../../engines/placement/model/config';
 import type { Rule } from '../../../engines/placement/model/rule';
 import { isLowSpace } from '../../../engines/placement/store/state';
 import type { Description } from '../../../model/description/describe';
+import { ruleName } from '../messages/constraints';
 import type { Blocked } from '../want';
-import { ruleName } from '../words/constraints';
 import type { TroubleObstacle } from './trouble';
 
 /** Nothing where it passes by itself, or where a quorum is what is missing. */

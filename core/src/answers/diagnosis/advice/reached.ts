@@ -4,7 +4,7 @@ import type { Language } from '../../../base/messages/message';
 import { labelValue } from '../../../engines/placement/store/label';
 import { isDisconnected } from '../../../engines/placement/store/state';
 import type { Description } from '../../../model/description/describe';
-import type { FailedDomain } from '../../../model/description/failure-domain';
+import type { FailedDomain } from '../../../model/description/failures/failure-domain';
 import { deadMembers } from '../../../model/description/nodes';
 import type { NextStep } from '../../../model/results/next-step';
 import type { Service } from '../../../model/results/results';

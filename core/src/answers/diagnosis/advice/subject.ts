@@ -1,6 +1,6 @@
 /** What commands need to know of a cluster: its names, and who of PD can be asked. */
 import type { Description } from '../../../model/description/describe';
-import type { FailedDomain } from '../../../model/description/failure-domain';
+import type { FailedDomain } from '../../../model/description/failures/failure-domain';
 import type { Trouble } from './trouble';
 
 export type Subject = Pick<

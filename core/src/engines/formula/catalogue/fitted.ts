@@ -1,8 +1,9 @@
 /** Rows for the constants that `npm run calibrate` fits to published benchmarks. */
-import { calibration } from '../../../base/facts/generated/calibration';
+
 import type { Template } from '../../../base/messages/message';
 import type { Interval } from '../../../base/units/quantity';
 import type { Formula } from '../formula';
+import { calibration } from '../generated/calibration';
 
 export const fittedSource: Template = {
   en: `fitted to ${calibration.reports.length} benchmark reports in TiDB’s documentation`,

@@ -1,6 +1,7 @@
 /** How long a query takes on the nodes that are there: round trips, work, and waiting for a CPU. */
-import { calibration } from '../../../base/facts/generated/calibration';
+
 import { assumed, derived, type Formula } from '../formula';
+import { calibration } from '../generated/calibration';
 import { fitted, fittedError, fittedSource } from './fitted';
 
 const c = calibration.coefficients;

@@ -1,6 +1,7 @@
 /** CPU time of a statement on TiDB and TiKV, by its class. */
-import { calibration } from '../../../base/facts/generated/calibration';
+
 import { derived, type Formula } from '../formula';
+import { calibration } from '../generated/calibration';
 import { fitted, fittedError, fittedSource } from './fitted';
 
 const c = calibration.coefficients;

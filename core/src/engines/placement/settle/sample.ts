@@ -3,7 +3,7 @@
  * balance-region levels stores, mixed until nothing but the rules and the load decides who stands with whom. A Region of
  * the sample stands for its part of the data.
  */
-import { toEnd } from '../../../base/steps/steps';
+import { toEnd } from '../../../base/steps';
 import type { ClusterView } from '../model/cluster-view';
 import type { Rule } from '../model/rule';
 import type { Dice } from './dice';

@@ -1,4 +1,4 @@
-import type { Configuration } from '../configuration';
+import type { Configuration } from '../membership/configuration';
 import { jointVote } from '../quorum';
 import { Role } from '../role';
 import type { GroupState } from './hibernation';

@@ -1,4 +1,4 @@
-import type { Configuration } from '../configuration';
+import type { Configuration } from '../membership/configuration';
 import { none } from '../message';
 import type { RaftNode } from '../node';
 import { jointVote } from '../quorum';

@@ -1,12 +1,12 @@
 /** The `apiVersion` by which Kubernetes finds a kind. */
 import type { Finding, Fix } from '../../../base/findings/finding';
 import { message } from '../../../base/messages/message';
-import { lineStart } from '../../../base/text/lexical';
-import type { MapNode } from '../../../base/text/node';
-import { asScalar, find } from '../../../base/text/walk';
+import type { MapNode } from '../../../base/text/tree/node';
+import { asScalar, find } from '../../../base/text/tree/walk';
+import { lineStart } from '../../../base/text/yaml/lexical';
 import { kindOf } from './kind';
+import * as said from './messages';
 import { edit, lineBreak, problem } from './problem';
-import * as said from './said';
 
 /** `wanted` is the one version that TiDB Operator serves of the kind. */
 export function checkApiVersion(root: MapNode, wanted: string): Finding[] {

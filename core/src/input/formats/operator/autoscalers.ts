@@ -1,10 +1,11 @@
 /** Autoscalers of Kubernetes that are set on what must not be scaled by load alone. */
-import { groupsApi } from '../../../base/facts/operator/groups';
-import { components } from '../../../base/facts/operator/tidb-cluster';
+
 import type { Finding } from '../../../base/findings/finding';
 import type { Template } from '../../../base/messages/message';
-import type { MapNode, ParsedFile } from '../../../base/text/node';
-import { asMap, asScalar, find } from '../../../base/text/walk';
+import type { MapNode, ParsedFile } from '../../../base/text/tree/node';
+import { asMap, asScalar, find } from '../../../base/text/tree/walk';
+import { groupsApi } from '../../schemas/operator/groups';
+import { components } from '../../schemas/operator/tidb-cluster';
 import { detectTidbClusters, textAt } from './detect';
 import { risk } from './risk';
 

@@ -1,7 +1,7 @@
 /** Scalars as Kubernetes reads them: YAML 1.1 turned into JSON. */
-import type { YamlNode } from '../../../base/text/node';
-import { readInteger, resolveScalar } from '../../../base/text/scalar';
-import { resolve } from '../../../base/text/walk';
+import type { YamlNode } from '../../../base/text/tree/node';
+import { readInteger, resolveScalar } from '../../../base/text/tree/scalar';
+import { resolve } from '../../../base/text/tree/walk';
 
 export type JsonType = 'null' | 'boolean' | 'integer' | 'number' | 'string' | 'object' | 'array';
 

@@ -1,6 +1,6 @@
 /** Which documents of a file are TidbClusters of TiDB Operator v1. */
-import type { MapNode, YamlNode } from '../../../base/text/node';
-import { asScalar, find } from '../../../base/text/walk';
+import type { MapNode, YamlNode } from '../../../base/text/tree/node';
+import { asScalar, find } from '../../../base/text/tree/walk';
 import { kindOf, objectsOf } from './kind';
 
 /** The TidbClusters of a document: itself, or the items of a `List`. */

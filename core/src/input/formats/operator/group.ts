@@ -1,20 +1,21 @@
 /** Objects of TiDB Operator v2 as the API server and the chart's admission policies judge them. */
-import { groupsApi } from '../../../base/facts/operator/groups';
-import { type Schema, schemaOf } from '../../../base/facts/operator/schema';
+
 import type { Finding } from '../../../base/findings/finding';
 import { message, type Template } from '../../../base/messages/message';
-import type { MapNode } from '../../../base/text/node';
-import { asMap, asScalar, find } from '../../../base/text/walk';
+import type { MapNode } from '../../../base/text/tree/node';
+import { asMap, asScalar, find } from '../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../base/units/bytes';
+import { groupsApi } from '../../schemas/operator/groups';
+import { type Schema, schemaOf } from '../../schemas/operator/schema';
 import { checkApiVersion } from './api-version';
-import { checkConfig } from './config-shape';
+import { checkConfig } from './config/shape';
 import { fieldSchema } from './json';
 import { kindOf } from './kind';
 import { checkManagedKeys } from './managed-keys';
+import * as said from './messages';
 import { checkReleases, untypedMounts } from './needs-release';
 import { problem } from './problem';
-import * as said from './said';
-import { checkSchema } from './schema-check';
+import { checkSchema } from './schema/check';
 import { itemsOf, textOf } from './validate/component';
 
 const zero: Template = {

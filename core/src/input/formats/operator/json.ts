@@ -1,8 +1,9 @@
 /** A manifest as the JSON that the API server judges: scalars of YAML 1.1, defaults filled in. */
-import { type Json, type Schema, schemaRow } from '../../../base/facts/operator/schema';
-import type { YamlNode } from '../../../base/text/node';
-import { resolveScalar } from '../../../base/text/scalar';
-import { entries, resolve } from '../../../base/text/walk';
+
+import type { YamlNode } from '../../../base/text/tree/node';
+import { resolveScalar } from '../../../base/text/tree/scalar';
+import { entries, resolve } from '../../../base/text/tree/walk';
+import { type Json, type Schema, schemaRow } from '../../schemas/operator/schema';
 
 export type JsonObject = { readonly [key: string]: Json };
 

@@ -1,15 +1,15 @@
 /** A TidbCluster as `check` tells of it: what is refused, but for what an excerpt leaves out. */
 import type { Finding } from '../../../base/findings/finding';
-import type { MapNode } from '../../../base/text/node';
-import { asMap, find } from '../../../base/text/walk';
-import { compareTidbClusters } from './compare';
-import { compareGroups } from './compare-groups';
-import { compareSettings } from './compare-settings';
-import { compareVersions } from './compare-versions';
+import type { MapNode } from '../../../base/text/tree/node';
+import { asMap, find } from '../../../base/text/tree/walk';
 import { textAt } from './detect';
 import { checkGroup } from './group';
-import { replicas } from './said';
+import { replicas } from './messages';
 import { checkTidbCluster } from './shape';
+import { compareTidbClusters } from './update/compare';
+import { compareGroups } from './update/compare-groups';
+import { compareSettings } from './update/compare-settings';
+import { compareVersions } from './update/compare-versions';
 import { componentsOf } from './validate/component';
 import { validateTidbCluster } from './validate/validate';
 import { refusedAtCreation, refusedAtUpdate } from './webhook';

@@ -1,13 +1,14 @@
 /** What kind an object of TiDB Operator is, also while its name is being typed. */
-import { kindsByGroup } from '../../../base/facts/operator/kinds';
-import { components } from '../../../base/facts/operator/tidb-cluster';
+
 import type { Finding } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
 import { message } from '../../../base/messages/message';
-import type { MapNode, ParsedFile, YamlNode } from '../../../base/text/node';
-import { asMap, asScalar, asSequence, find } from '../../../base/text/walk';
+import type { MapNode, ParsedFile, YamlNode } from '../../../base/text/tree/node';
+import { asMap, asScalar, asSequence, find } from '../../../base/text/tree/walk';
+import { kindsByGroup } from '../../schemas/operator/kinds';
+import { components } from '../../schemas/operator/tidb-cluster';
+import * as said from './messages';
 import { edit, problem } from './problem';
-import * as said from './said';
 
 /** The objects of a document: itself, or the items of a `List`. */
 export function objectsOf(root: YamlNode | undefined): MapNode[] {

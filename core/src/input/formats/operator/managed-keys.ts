@@ -1,17 +1,18 @@
 /** Keys of the configuration that TiDB Operator v2 sets itself: an instance whose file has one never starts. */
+
+import type { Finding, Fix } from '../../../base/findings/finding';
+import { message, type Template } from '../../../base/messages/message';
+import { removePair } from '../../../base/text/edit/edit';
+import { removeTomlKey } from '../../../base/text/edit/toml-edit';
+import type { MapNode, Pair, YamlNode } from '../../../base/text/tree/node';
+import { asScalar, asSequence, entries, find, resolve } from '../../../base/text/tree/walk';
 import {
   managedFolders,
   managedKeys,
   managedProxyKeys,
   tiflashDataPath,
-} from '../../../base/facts/operator/managed-keys';
-import type { Finding, Fix } from '../../../base/findings/finding';
-import { message, type Template } from '../../../base/messages/message';
-import { removePair } from '../../../base/text/edit';
-import type { MapNode, Pair, YamlNode } from '../../../base/text/node';
-import { removeTomlKey } from '../../../base/text/toml-edit';
-import { asScalar, asSequence, entries, find, resolve } from '../../../base/text/walk';
-import { configTree } from './config';
+} from '../../schemas/operator/managed-keys';
+import { configTree } from './config/config';
 import { dataVolume } from './groups/pods';
 import { problem } from './problem';
 import { itemsOf, textOf } from './validate/component';

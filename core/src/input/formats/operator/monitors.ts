@@ -1,6 +1,6 @@
 /** Objects of TiDB Operator v1 that watch a TidbCluster, and are no part of it. */
-import type { ParsedFile } from '../../../base/text/node';
-import { asMap, find } from '../../../base/text/walk';
+import type { ParsedFile } from '../../../base/text/tree/node';
+import { asMap, find } from '../../../base/text/tree/walk';
 import type { Cluster } from '../../cluster/cluster';
 import { textAt } from './detect';
 import { kindOf, objectsOf } from './kind';

@@ -1,9 +1,10 @@
 /** Kinds, and fields of a group or instance, that older releases of TiDB Operator v2 do not have. */
-import { fieldSince } from '../../../base/facts/operator/field-releases';
+
 import type { Finding } from '../../../base/findings/finding';
 import { message, type Template } from '../../../base/messages/message';
-import type { MapNode, Pair } from '../../../base/text/node';
-import { asMap, entries, find } from '../../../base/text/walk';
+import type { MapNode, Pair } from '../../../base/text/tree/node';
+import { asMap, entries, find } from '../../../base/text/tree/walk';
+import { fieldSince } from '../../schemas/operator/field-releases';
 import { findPath } from '../keys';
 import { itemsOf } from './validate/component';
 

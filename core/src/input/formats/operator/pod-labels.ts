@@ -1,6 +1,6 @@
 /** The labels of a TidbCluster's Pods, and selectors that are meant for them. */
-import type { MapNode } from '../../../base/text/node';
-import { asMap, asScalar, asSequence, entries, find } from '../../../base/text/walk';
+import type { MapNode } from '../../../base/text/tree/node';
+import { asMap, asScalar, asSequence, entries, find } from '../../../base/text/tree/walk';
 import { textAt } from './detect';
 import { itemsOf } from './validate/component';
 

@@ -1,15 +1,15 @@
 /** The Pods of a component as instances of the model. */
 
-import { configComponents } from '../../../base/facts/config/catalogue';
-import { limits } from '../../../base/text/limits';
-import type { MapNode, Pair, Place, ScalarNode } from '../../../base/text/node';
-import { asMap, asScalar, find } from '../../../base/text/walk';
+import { limits } from '../../../base/text/tree/limits';
+import type { MapNode, Pair, Place, ScalarNode } from '../../../base/text/tree/node';
+import { asMap, asScalar, find } from '../../../base/text/tree/walk';
 import type { Instance, Role, TiFlashMode } from '../../cluster/cluster';
 import { byDefault } from '../../cluster/source';
+import { configComponents } from '../../schemas/config/catalogue';
 import { findPath } from '../keys';
 import { readLabels } from '../tiup/labels';
-import { configTree } from './config';
-import { keptConfig } from './config-dropped';
+import { configTree } from './config/config';
+import { keptConfig } from './config/dropped';
 import { decodeReplicas } from './decode';
 import { readPodResources } from './resources';
 

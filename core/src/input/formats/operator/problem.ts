@@ -1,7 +1,7 @@
 /** Short ways to say that a manifest is refused. */
 import type { Finding, Fix } from '../../../base/findings/finding';
 import { type Message, message, type Template } from '../../../base/messages/message';
-import type { Block, Place } from '../../../base/text/node';
+import type { Block, Place } from '../../../base/text/tree/node';
 
 /** An error at `at`; `upstreamPath` as the API server or TiDB Operator spells it. */
 export function problem(

@@ -1,12 +1,12 @@
 /** What a manifest asks of its nodes for one Pod. */
 
-import { isLocalClass } from '../../../base/facts/operator/local-class';
 import type { Role } from '../../../base/facts/roles';
-import type { MapNode } from '../../../base/text/node';
-import { asMap, asScalar, asSequence, find } from '../../../base/text/walk';
+import type { MapNode } from '../../../base/text/tree/node';
+import { asMap, asScalar, asSequence, find } from '../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../base/units/bytes';
 import type { Resources } from '../../cluster/cluster';
 import { fromFile, type Sourced } from '../../cluster/source';
+import { isLocalClass } from '../../schemas/operator/local-class';
 
 /** Limits count before requests: a Pod gets no more. The disk is the volume that is claimed, of TiKV what it may use of it. */
 export function readPodResources(component: MapNode | undefined, role: Role, spec?: MapNode): Resources {

@@ -1,7 +1,7 @@
 /** What every layer accepts and a running cluster suffers from: code and topic are one. */
 import type { Finding, Related, Severity } from '../../../base/findings/finding';
 import { type Arguments, message, type Template } from '../../../base/messages/message';
-import type { Place } from '../../../base/text/node';
+import type { Place } from '../../../base/text/tree/node';
 
 export interface Risk {
   readonly at: Place;

@@ -1,8 +1,8 @@
 /** Where a manifest lets its Pods run: spread constraints, affinity, selectors. */
 
-import type { MapNode, Pair } from '../../../base/text/node';
-import { readInteger } from '../../../base/text/scalar';
-import { asMap, asScalar, asSequence, entries, find } from '../../../base/text/walk';
+import type { MapNode, Pair } from '../../../base/text/tree/node';
+import { readInteger } from '../../../base/text/tree/scalar';
+import { asMap, asScalar, asSequence, entries, find } from '../../../base/text/tree/walk';
 import type { Scheduling, Spread, TopologyKey, Zone, Zones } from '../../cluster/pod-set';
 import { textAt } from './detect';
 import { type PodLabels, selects } from './pod-labels';

@@ -1,20 +1,21 @@
 /** A TidbCluster as the API server's schema sees it, with better words for the commonest faults. */
-import { configComponents } from '../../../base/facts/config/catalogue';
-import { schemaOf } from '../../../base/facts/operator/schema';
-import { components } from '../../../base/facts/operator/tidb-cluster';
+
 import type { Finding, Fix } from '../../../base/findings/finding';
 import { message } from '../../../base/messages/message';
-import { lineStart } from '../../../base/text/lexical';
-import type { MapNode, Pair, Place } from '../../../base/text/node';
-import { asMap, asScalar, asSequence, entries, find } from '../../../base/text/walk';
+import type { MapNode, Pair, Place } from '../../../base/text/tree/node';
+import { asMap, asScalar, asSequence, entries, find } from '../../../base/text/tree/walk';
+import { lineStart } from '../../../base/text/yaml/lexical';
+import { configComponents } from '../../schemas/config/catalogue';
+import { schemaOf } from '../../schemas/operator/schema';
+import { components } from '../../schemas/operator/tidb-cluster';
 import { checkApiVersion } from './api-version';
-import { checkDotted } from './config-dotted';
-import { checkDropped } from './config-dropped';
-import { checkConfig } from './config-shape';
+import { checkDotted } from './config/dotted';
+import { checkDropped } from './config/dropped';
+import { checkConfig } from './config/shape';
 import { decodeReplicas, jsonType } from './decode';
+import * as said from './messages';
 import { edit, lineBreak, problem } from './problem';
-import * as said from './said';
-import { checkSchema } from './schema-check';
+import { checkSchema } from './schema/check';
 
 const componentsByKey = new Map(components.map((component) => [component.key, component]));
 

@@ -1,14 +1,14 @@
 /** A TidbCluster manifest as a cluster of the model. */
 
-import { components, pdServiceRoles } from '../../../base/facts/operator/tidb-cluster';
-import type { MapNode, Pair, ParsedFile, Place } from '../../../base/text/node';
-import { asMap, asScalar, asSequence, find } from '../../../base/text/walk';
+import type { MapNode, Pair, ParsedFile, Place } from '../../../base/text/tree/node';
+import { asMap, asScalar, asSequence, find } from '../../../base/text/tree/walk';
 import type { Cluster, Instance, KubernetesIdentity, Section } from '../../cluster/cluster';
 import type { PodSet } from '../../cluster/pod-set';
 import { fromFile, type Sourced } from '../../cluster/source';
+import { components, pdServiceRoles } from '../../schemas/operator/tidb-cluster';
 import { readReplication } from '../replication';
 import { versionOf } from '../version';
-import { keptConfig } from './config-dropped';
+import { keptConfig } from './config/dropped';
 import { textAt } from './detect';
 import { podLabels } from './pod-labels';
 import { configsOf, readPods } from './pods';

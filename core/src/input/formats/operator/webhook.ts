@@ -4,12 +4,12 @@
  */
 import type { Finding } from '../../../base/findings/finding';
 import type { Template } from '../../../base/messages/message';
-import type { MapNode, Place, YamlNode } from '../../../base/text/node';
-import { resolveScalar } from '../../../base/text/scalar';
-import { asMap, asScalar, find, resolve } from '../../../base/text/walk';
+import type { MapNode, Place, YamlNode } from '../../../base/text/tree/node';
+import { resolveScalar } from '../../../base/text/tree/scalar';
+import { asMap, asScalar, find, resolve } from '../../../base/text/tree/walk';
 import { findPath } from '../keys';
-import { configTree } from './config';
-import { configValues, section } from './config-values';
+import { configTree } from './config/config';
+import { configValues, section } from './config/values';
 import { textAt } from './detect';
 import { sameJson } from './json';
 import { problem } from './problem';

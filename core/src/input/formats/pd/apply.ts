@@ -1,8 +1,8 @@
 /** A cluster with what its PD says: PD's settings and labels outrank the file. */
 
 import { atLeast, parseVersion } from '../../../base/facts/versions';
-import type { MapNode } from '../../../base/text/node';
-import { asScalar, find } from '../../../base/text/walk';
+import type { MapNode } from '../../../base/text/tree/node';
+import { asScalar, find } from '../../../base/text/tree/walk';
 import type { Cluster, Instance, Replication, Role } from '../../cluster/cluster';
 import type { Label } from '../../cluster/label';
 import type { RunningState, RunningStore } from '../../cluster/running';

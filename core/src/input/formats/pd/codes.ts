@@ -1,6 +1,6 @@
 /** What the readers of dumps report, described for the pages. */
 import type { Described } from '../../../base/findings/described';
-import { dumpCode } from './said';
+import { dumpCode } from './messages';
 
 interface ShownStore {
   readonly id: number;

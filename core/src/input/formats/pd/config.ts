@@ -1,6 +1,6 @@
 /** `pd-ctl config show [all]`: the settings that PD obeys, whatever its file says. */
-import type { MapNode, Pair } from '../../../base/text/node';
-import { asMap, find } from '../../../base/text/walk';
+import type { MapNode, Pair } from '../../../base/text/tree/node';
+import { asMap, find } from '../../../base/text/tree/walk';
 
 /** Keys of `config show replication`, which comes without its section. */
 const replicationKeys =

@@ -2,17 +2,17 @@
 
 import type { Finding } from '../../../base/findings/finding';
 import type { Template } from '../../../base/messages/message';
-import { parseJson } from '../../../base/text/json';
-import { JsonCursor, type JsonFault } from '../../../base/text/json-cursor';
-import { type LongText, wholeText } from '../../../base/text/long-text';
-import type { Block, MapNode, Place, YamlNode } from '../../../base/text/node';
-import { asMap } from '../../../base/text/walk';
+import { JsonCursor, type JsonFault } from '../../../base/text/json/cursor';
+import { parseJson } from '../../../base/text/json/json';
+import { type LongText, wholeText } from '../../../base/text/tree/long-text';
+import type { Block, MapNode, Place, YamlNode } from '../../../base/text/tree/node';
+import { asMap } from '../../../base/text/tree/walk';
 import type { RunningMember, RunningRegions, RunningStore } from '../../cluster/running';
 import { readConfig } from './config';
 import { contentOf, type DumpKind, dumpCommands, jsonStart, kindByName } from './kind';
 import { readMembers } from './members';
+import { dumpCode, said, tellDump } from './messages';
 import { readRegions } from './regions';
-import { dumpCode, said, tellDump } from './said';
 import { readSchedulerDump, type SchedulerDump } from './schedulers';
 import { readStores } from './stores';
 

@@ -1,5 +1,5 @@
 /** What a dump of pd-ctl holds, by its content and by its name. */
-import { JsonCursor } from '../../../base/text/json-cursor';
+import { JsonCursor } from '../../../base/text/json/cursor';
 
 export const dumpKinds = [
   'stores',

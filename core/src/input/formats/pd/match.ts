@@ -1,6 +1,6 @@
 /** Which store of PD is which instance of the file. */
 
-import { asMap, asScalar, find } from '../../../base/text/walk';
+import { asMap, asScalar, find } from '../../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../cluster/cluster';
 import type { RunningMember, RunningStore } from '../../cluster/running';
 import { findPath } from '../keys';

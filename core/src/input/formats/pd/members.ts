@@ -1,11 +1,11 @@
 /** `pd-ctl member` and `pd-ctl health`: the PD members as they know one another. */
 
 import type { Finding } from '../../../base/findings/finding';
-import type { YamlNode } from '../../../base/text/node';
-import { booleanOf } from '../../../base/text/scalar';
-import { asMap, asScalar, asSequence, find } from '../../../base/text/walk';
+import type { YamlNode } from '../../../base/text/tree/node';
+import { booleanOf } from '../../../base/text/tree/scalar';
+import { asMap, asScalar, asSequence, find } from '../../../base/text/tree/walk';
 import type { RunningMember } from '../../cluster/running';
-import { dumpCode, said, tellDump } from './said';
+import { dumpCode, said, tellDump } from './messages';
 
 export interface ReadMembers {
   readonly members: readonly RunningMember[];

@@ -1,6 +1,6 @@
 /** A peer of a Region in PD's JSON, read in passing. */
 
-import type { JsonCursor } from '../../../base/text/json-cursor';
+import type { JsonCursor } from '../../../base/text/json/cursor';
 import type { Peer, PeerRole } from '../../../engines/placement/model/region';
 
 /** The engine's own peer: the names are PD's. */

@@ -1,7 +1,7 @@
 /** One Region of a dump in full, as the engine takes it: keys, peers that lag and peers that are down. */
 
-import { JsonCursor } from '../../../base/text/json-cursor';
-import type { LongText } from '../../../base/text/long-text';
+import { JsonCursor } from '../../../base/text/json/cursor';
+import type { LongText } from '../../../base/text/tree/long-text';
 import type { DownPeer, Peer, Region } from '../../../engines/placement/model/region';
 import type { RunningRegions } from '../../cluster/running';
 import { numberAt, readPeer } from './peer';

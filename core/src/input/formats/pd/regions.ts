@@ -1,15 +1,15 @@
 /** `pd-ctl region`: every Region with its peers. Read in one pass, into columns. */
 
 import type { Finding } from '../../../base/findings/finding';
-import { JsonCursor, type JsonFault } from '../../../base/text/json-cursor';
-import type { LongText } from '../../../base/text/long-text';
-import type { Block, Place } from '../../../base/text/node';
+import { JsonCursor, type JsonFault } from '../../../base/text/json/cursor';
+import type { LongText } from '../../../base/text/tree/long-text';
+import type { Block, Place } from '../../../base/text/tree/node';
 import { Column } from '../../cluster/column';
 import { type PeerRole, peerRoles, type RunningRegions } from '../../cluster/running';
 import { IdSet } from './id-set';
 import { dumpCommands } from './kind';
+import { dumpCode, said, tellDump } from './messages';
 import { type DumpedPeer, numberAt, readPeer } from './peer';
-import { dumpCode, said, tellDump } from './said';
 
 export interface ReadRegions {
   readonly regions: RunningRegions | undefined;

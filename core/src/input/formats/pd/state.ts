@@ -4,7 +4,7 @@ import type { Finding } from '../../../base/findings/finding';
 import type { RunningRegions, RunningState, RunningStore } from '../../cluster/running';
 import type { Dump, DumpContents } from './dump';
 import { dumpCommands, kindByName } from './kind';
-import { dumpCode, said, tellDump } from './said';
+import { dumpCode, said, tellDump } from './messages';
 
 export interface ReadState {
   /** Absent where none of the files tells anything. */

@@ -1,7 +1,7 @@
 /** What `pd-ctl store` says of a store's heartbeat and of PD's books. */
 
-import type { MapNode } from '../../../base/text/node';
-import { asScalar, find } from '../../../base/text/walk';
+import type { MapNode } from '../../../base/text/tree/node';
+import { asScalar, find } from '../../../base/text/tree/walk';
 import type { NodeState } from '../../../engines/placement/model/store';
 import type { RunningStatus } from '../../cluster/running';
 

@@ -1,14 +1,14 @@
 /** `pd-ctl store`: the stores as PD knows them. */
 
 import type { Finding } from '../../../base/findings/finding';
-import type { MapNode, ScalarNode, YamlNode } from '../../../base/text/node';
-import { asMap, asScalar, asSequence, find } from '../../../base/text/walk';
+import type { MapNode, ScalarNode, YamlNode } from '../../../base/text/tree/node';
+import { asMap, asScalar, asSequence, find } from '../../../base/text/tree/walk';
 import { parseReadableSize } from '../../../base/units/bytes';
 import type { Label } from '../../cluster/label';
 import type { RunningStore, RunningStoreState } from '../../cluster/running';
 import type { Sourced } from '../../cluster/source';
 import { dumpCommands } from './kind';
-import { dumpCode, said, tellDump } from './said';
+import { dumpCode, said, tellDump } from './messages';
 import { readStatus } from './store-status';
 
 export interface ReadStores {

@@ -1,9 +1,9 @@
 /** What the rows of the keys cannot say of a catalogue: it has machines, each complete, and prices for all or for none. */
 import type { Finding } from '../../../base/findings/finding';
 import type { Template } from '../../../base/messages/message';
-import type { MapNode } from '../../../base/text/node';
-import { asMap, asScalar, asSequence, find, resolve } from '../../../base/text/walk';
-import { type Codes, tell } from '../schema/said';
+import type { MapNode } from '../../../base/text/tree/node';
+import { asMap, asScalar, asSequence, find, resolve } from '../../../base/text/tree/walk';
+import { type Codes, tell } from '../schema/messages';
 
 const messages = {
   empty: {

@@ -1,7 +1,7 @@
 /** Keys of a plan that are right alone, and cannot hold together. */
 import type { Finding } from '../../../base/findings/finding';
 import type { Template } from '../../../base/messages/message';
-import { type Codes, tell } from '../schema/said';
+import { type Codes, tell } from '../schema/messages';
 import type { Plan } from './plan';
 
 const messages = {

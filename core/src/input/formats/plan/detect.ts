@@ -1,7 +1,7 @@
 /** Whether a file is a plan. */
 import { nearest } from '../../../base/findings/nearest';
-import type { ParsedFile } from '../../../base/text/node';
-import { asMap, entries, find } from '../../../base/text/walk';
+import type { ParsedFile } from '../../../base/text/tree/node';
+import { asMap, entries, find } from '../../../base/text/tree/walk';
 import { planTree } from './keys';
 
 /** Words that nobody else has at the top of a file all at once. */

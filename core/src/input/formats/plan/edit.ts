@@ -1,10 +1,10 @@
 /** Writes into the plan of a topology. */
-import { applyEdits, setPath } from '../../../base/text/edit';
-import type { Edit } from '../../../base/text/node';
+import { applyEdits, setPath } from '../../../base/text/edit/edit';
+import { type EditValue, pairLines } from '../../../base/text/edit/render';
 import { parseFile } from '../../../base/text/parse';
-import { absolute } from '../../../base/text/place';
-import { type EditValue, pairLines } from '../../../base/text/render';
-import { asMap, find } from '../../../base/text/walk';
+import type { Edit } from '../../../base/text/tree/node';
+import { absolute } from '../../../base/text/tree/place';
+import { asMap, find } from '../../../base/text/tree/walk';
 import type { Plan } from './plan';
 
 /** The path of the plan that belongs to a topology: `topology.yaml` has `topology.plan.yaml` beside it. */

@@ -2,9 +2,9 @@
 import type { Finding } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
 import type { Template } from '../../../base/messages/message';
-import type { MapNode, Place, ScalarNode, YamlNode } from '../../../base/text/node';
-import { scalarOffsets } from '../../../base/text/scalar-offsets';
-import { asMap, asScalar, entries, find } from '../../../base/text/walk';
+import type { MapNode, Place, ScalarNode, YamlNode } from '../../../base/text/tree/node';
+import { scalarOffsets } from '../../../base/text/tree/scalar-offsets';
+import { asMap, asScalar, entries, find } from '../../../base/text/tree/walk';
 import {
   allInputs,
   formulaNames,
@@ -14,7 +14,7 @@ import {
 } from '../../../engines/formula/catalogue';
 import { checkExpression, findCycle, scopeOf } from '../../../engines/formula/check';
 import { type FormulaProblem, said as saidOfFormulas } from '../../../engines/formula/problem';
-import { fixTo, tell } from '../schema/said';
+import { fixTo, tell } from '../schema/messages';
 import type { PlannedFormula } from './plan';
 
 const said = {

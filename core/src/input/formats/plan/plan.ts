@@ -1,6 +1,6 @@
 /** A plan as it is used: what the user said, each value with its place. Quantities are in canonical units. */
 
-import type { MapNode, Place } from '../../../base/text/node';
+import type { MapNode, Place } from '../../../base/text/tree/node';
 import type { DimensionName } from '../../../base/units/dimension';
 import type { Quantity } from '../../../base/units/quantity';
 import type { Profile } from '../../../engines/formula/catalogue';

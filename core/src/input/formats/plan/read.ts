@@ -1,16 +1,16 @@
 /** Reads `<topology>.plan.yaml`. What is wrong is a finding; what is right is used. */
 
 import type { Finding } from '../../../base/findings/finding';
-import type { MapNode, ParsedFile, YamlNode } from '../../../base/text/node';
-import { booleanOf } from '../../../base/text/scalar';
-import { asMap, asScalar, asSequence, entries, find } from '../../../base/text/walk';
+import type { MapNode, ParsedFile, YamlNode } from '../../../base/text/tree/node';
+import { booleanOf } from '../../../base/text/tree/scalar';
+import { asMap, asScalar, asSequence, entries, find } from '../../../base/text/tree/walk';
 import type { DimensionName } from '../../../base/units/dimension';
 import type { Quantity } from '../../../base/units/quantity';
 import { type Profile, profiles } from '../../../engines/formula/catalogue';
 import type { Sourced } from '../../cluster/source';
 import { readAmount } from '../schema/amount';
 import { childOf, type KeyNode } from '../schema/key-spec';
-import { codesOf } from '../schema/said';
+import { codesOf } from '../schema/messages';
 import { validate } from '../schema/validate';
 import { checkCatalogue } from './catalogue';
 import { checkContradictions } from './contradictions';

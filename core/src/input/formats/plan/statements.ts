@@ -1,7 +1,7 @@
 /** Shares that must add up. */
 import type { Finding } from '../../../base/findings/finding';
 import { printShare } from '../../../base/units/print';
-import { type Codes, tell } from '../schema/said';
+import { type Codes, tell } from '../schema/messages';
 import type { Plan } from './plan';
 
 const said = {

@@ -2,14 +2,14 @@
 
 import type { Finding } from '../../../base/findings/finding';
 import type { Template } from '../../../base/messages/message';
-import { limits } from '../../../base/text/limits';
-import type { MapNode, ParsedFile, ScalarNode } from '../../../base/text/node';
-import { booleanOf } from '../../../base/text/scalar';
-import { asMap, asScalar, asSequence, entries, find, resolve } from '../../../base/text/walk';
+import { limits } from '../../../base/text/tree/limits';
+import type { MapNode, ParsedFile, ScalarNode } from '../../../base/text/tree/node';
+import { booleanOf } from '../../../base/text/tree/scalar';
+import { asMap, asScalar, asSequence, entries, find, resolve } from '../../../base/text/tree/walk';
 import type { DimensionName } from '../../../base/units/dimension';
 import { parseQuantity } from '../../../base/units/parse-quantity';
 import type { Sourced } from '../../cluster/source';
-import { codesOf, tell } from '../schema/said';
+import { codesOf, tell } from '../schema/messages';
 import { validate } from '../schema/validate';
 import { actions, metrics, scenarioTree } from './keys';
 import {

@@ -2,7 +2,7 @@
  * A scenario as it is played: what fails, heals and is done when, and what must hold. Times in milliseconds.
  */
 
-import type { Place } from '../../../base/text/node';
+import type { Place } from '../../../base/text/tree/node';
 import type { Sourced } from '../../cluster/source';
 
 export interface Scenario {

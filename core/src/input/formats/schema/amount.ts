@@ -1,14 +1,14 @@
 /** One quantity of a file: a scalar, or a map of low, mid and high. */
 import type { Finding } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
-import type { MapNode, ScalarNode, YamlNode } from '../../../base/text/node';
-import { asScalar, entries, find, resolve } from '../../../base/text/walk';
+import type { MapNode, ScalarNode, YamlNode } from '../../../base/text/tree/node';
+import { asScalar, entries, find, resolve } from '../../../base/text/tree/walk';
 import { type DimensionName, dimensions } from '../../../base/units/dimension';
 import { parseQuantity, type QuantityProblem } from '../../../base/units/parse-quantity';
 import { printValue } from '../../../base/units/print';
 import type { Quantity } from '../../../base/units/quantity';
 import type { QuantityType } from './key-spec';
-import { type Codes, fixTo, said, tell } from './said';
+import { type Codes, fixTo, said, tell } from './messages';
 
 export type Amount =
   | { readonly ok: true; readonly value: Quantity }

@@ -1,9 +1,9 @@
 /** Reads `.regionwise.yaml`. What is wrong is a finding; what is right is used. */
 import type { Finding, Severity } from '../../../base/findings/finding';
 import type { Template } from '../../../base/messages/message';
-import type { MapNode, ParsedFile, ScalarNode } from '../../../base/text/node';
-import { asMap, asScalar, asSequence, find } from '../../../base/text/walk';
-import { codesOf, tell } from '../schema/said';
+import type { MapNode, ParsedFile, ScalarNode } from '../../../base/text/tree/node';
+import { asMap, asScalar, asSequence, find } from '../../../base/text/tree/walk';
+import { codesOf, tell } from '../schema/messages';
 import { validate } from '../schema/validate';
 import { settingsTree } from './keys';
 import type { Ignore, Settings } from './settings';

@@ -1,6 +1,6 @@
 import type { Severity } from '../../../base/findings/finding';
 import type { Language } from '../../../base/messages/message';
-import type { Place } from '../../../base/text/node';
+import type { Place } from '../../../base/text/tree/node';
 
 /** What a `.regionwise.yaml` sets for the files of its folder and below. */
 export interface Settings {

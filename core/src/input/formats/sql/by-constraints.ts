@@ -4,14 +4,14 @@
  */
 import type { Finding } from '../../../base/findings/finding';
 import { message } from '../../../base/messages/message';
-import type { Place } from '../../../base/text/node';
+import type { Place } from '../../../base/text/tree/node';
 import type { RuleRole } from '../../../engines/placement/model/rule';
 import type { Translated } from './by-regions';
 import { type PolicyConstraint, readConstraints, together } from './constraint';
 import { type ConstraintText, type DictionaryEntry, readConstraintText } from './constraint-list';
 import type { Draft } from './draft';
+import { said, tellPolicy, writeFix } from './messages';
 import { constraintOptions, followersDefault, type OptionName, regionOptions } from './options';
-import { said, tellPolicy, writeFix } from './said';
 import type { PolicySettings } from './settings';
 
 const listExample = '"[+zone=z1]"';

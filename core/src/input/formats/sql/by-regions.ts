@@ -5,13 +5,13 @@
 
 import type { Finding } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
-import type { Place } from '../../../base/text/node';
+import type { Place } from '../../../base/text/tree/node';
 import type { PlacedWord } from '../../cluster/placement';
 import type { PolicyConstraint } from './constraint';
 import { type Piece, split } from './constraint-list';
 import type { Draft } from './draft';
+import { said, tellPolicy, writeFix } from './messages';
 import { followersDefault, schedules } from './options';
-import { said, tellPolicy, writeFix } from './said';
 import type { PolicySettings, TextOption } from './settings';
 
 export interface Translated {

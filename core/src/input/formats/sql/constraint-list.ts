@@ -3,10 +3,11 @@
  * `{"+zone=z1,+disk=ssd": 2}` with the number of replicas for each.
  * Source: pingcap/tidb, pkg/ddl/placement, NewConstraintsFromYaml, newRulesWithDictConstraints.
  */
-import type { Place, ScalarNode } from '../../../base/text/node';
+
 import { parseFile } from '../../../base/text/parse';
-import { absolute } from '../../../base/text/place';
-import { asMap, asScalar, asSequence } from '../../../base/text/walk';
+import type { Place, ScalarNode } from '../../../base/text/tree/node';
+import { absolute } from '../../../base/text/tree/place';
+import { asMap, asScalar, asSequence } from '../../../base/text/tree/walk';
 import type { Literal } from './literal';
 
 /** A stretch of the text with where it stands in the file. */

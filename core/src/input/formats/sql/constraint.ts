@@ -8,7 +8,7 @@ import { message } from '../../../base/messages/message';
 import type { LabelConstraint } from '../../../engines/placement/model/rule';
 import type { ConstraintPlaces } from '../../cluster/placement';
 import { type Piece, slice, split } from './constraint-list';
-import { said, tellPolicy } from './said';
+import { said, tellPolicy } from './messages';
 
 export interface PolicyConstraint {
   readonly constraint: LabelConstraint;

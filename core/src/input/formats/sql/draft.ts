@@ -1,6 +1,6 @@
 /** A rule while a policy is translated, and the merging of rules that ask for the same stores. */
 
-import type { Place } from '../../../base/text/node';
+import type { Place } from '../../../base/text/tree/node';
 import type { RuleRole } from '../../../engines/placement/model/rule';
 import type { PolicyConstraint } from './constraint';
 

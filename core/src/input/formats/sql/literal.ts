@@ -1,5 +1,5 @@
 /** The text of a quoted string or name, with the place of every letter of it. */
-import type { Block, Place } from '../../../base/text/node';
+import type { Block, Place } from '../../../base/text/tree/node';
 
 export interface Literal {
   readonly text: string;

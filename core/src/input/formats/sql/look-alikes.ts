@@ -4,9 +4,9 @@
  */
 import type { Finding } from '../../../base/findings/finding';
 import { message } from '../../../base/messages/message';
-import type { Block } from '../../../base/text/node';
-import { visible } from '../../../base/text/visible';
-import { said, tellPolicy } from './said';
+import type { Block } from '../../../base/text/tree/node';
+import { visible } from '../../../base/text/tree/visible';
+import { said, tellPolicy } from './messages';
 import type { PolicyStatement } from './statements';
 import { tokensOf } from './tokens';
 

@@ -6,7 +6,7 @@
 import type { Finding } from '../../../base/findings/finding';
 import { surely } from '../../../base/findings/nearest';
 import { message } from '../../../base/messages/message';
-import type { Block, Place } from '../../../base/text/node';
+import type { Block, Place } from '../../../base/text/tree/node';
 import type {
   Attachment,
   LabelWord,
@@ -20,8 +20,8 @@ import { readConstraintText } from './constraint-list';
 import { type Draft, tidy } from './draft';
 import { labelWords } from './label-words';
 import { asAscii, tellLookAlikes } from './look-alikes';
+import { said, tellPolicy, writeFix } from './messages';
 import { type OptionName, optionNames } from './options';
-import { said, tellPolicy, writeFix } from './said';
 import { type PolicySettings, readSettings } from './settings';
 import { type PolicyStatement, placementStatements, type Word } from './statements';
 

@@ -3,8 +3,8 @@ import type { Finding } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
 import { message } from '../../../base/messages/message';
 import type { Literal } from './literal';
+import { said, tellPolicy, writeFix } from './messages';
 import { followersMost, type OptionName, optionNames, policyOptions } from './options';
-import { said, tellPolicy, writeFix } from './said';
 import type { PolicyStatement, Word, WrittenOption } from './statements';
 
 export interface TextOption {

@@ -1,6 +1,6 @@
 /** The statements on placement of a text: policies that are made, changed or dropped, and what is given one. */
 
-import type { Block, Place } from '../../../base/text/node';
+import type { Block, Place } from '../../../base/text/tree/node';
 import type { Attachment, PolicyTarget } from '../../cluster/placement';
 import { type Literal, readLiteral } from './literal';
 import { type Token, tokensOf } from './tokens';

@@ -1,6 +1,6 @@
 /** Scalars as TiUP's decoder takes them, in the short form that its readers want. */
-import type { ScalarNode } from '../../../base/text/node';
-import { isNull as isNullTo, readBoolean, readInteger, resolveScalar } from '../../../base/text/scalar';
+import type { ScalarNode } from '../../../base/text/tree/node';
+import { isNull as isNullTo, readBoolean, readInteger, resolveScalar } from '../../../base/text/tree/scalar';
 
 /** Plain text that stands for nothing; TiUP then takes the default. */
 export function isNull(node: ScalarNode): boolean {

@@ -1,10 +1,10 @@
 /** Whether a document is a TiUP topology, by what it contains. */
 
-import { mapSections, serverSections } from '../../../base/facts/tiup/topology';
 import { surely } from '../../../base/findings/nearest';
-import type { MapNode, YamlNode } from '../../../base/text/node';
-import { asMap, entries, find, resolve } from '../../../base/text/walk';
+import type { MapNode, YamlNode } from '../../../base/text/tree/node';
+import { asMap, entries, find, resolve } from '../../../base/text/tree/walk';
 import type { DocumentKind } from '../../cluster/cluster';
+import { mapSections, serverSections } from '../../schemas/tiup/topology';
 import { serverItems } from './items';
 
 /** A section or two that only TiUP has is enough; `global` or one word that others use too is not. */

@@ -4,15 +4,15 @@
  */
 
 import { remembered, rememberedEach } from '../../../base/collections/remembered';
-import type { Derivation, Field, ServerSection } from '../../../base/facts/tiup/field';
+import type { MapNode, Place, YamlNode } from '../../../base/text/tree/node';
+import { asMap, asScalar, entries, find } from '../../../base/text/tree/walk';
+import type { Derivation, Field, ServerSection } from '../../schemas/tiup/field';
 import {
   componentSources,
   componentVersions,
   global as globalSection,
   monitored as monitoredSection,
-} from '../../../base/facts/tiup/map-sections';
-import type { MapNode, Place, YamlNode } from '../../../base/text/node';
-import { asMap, asScalar, entries, find } from '../../../base/text/walk';
+} from '../../schemas/tiup/map-sections';
 import { decodeBool, isNull, meantInt } from './decode';
 import { joinDirs } from './dirs';
 import { tiflashDataDir } from './tiflash-dirs';

@@ -1,10 +1,10 @@
 /** One item of a server section as an instance of the model. */
 
-import type { ServerSection } from '../../../base/facts/tiup/field';
-import type { MapNode, YamlNode } from '../../../base/text/node';
-import { asMap, asScalar, find } from '../../../base/text/walk';
+import type { MapNode, YamlNode } from '../../../base/text/tree/node';
+import { asMap, asScalar, find } from '../../../base/text/tree/walk';
 import type { Instance, Label, TiFlashMode } from '../../cluster/cluster';
 import { byDefault, fromFile, type Sourced } from '../../cluster/source';
+import type { ServerSection } from '../../schemas/tiup/field';
 import { findPath } from '../keys';
 import { isNull, meantInt } from './decode';
 import { mergeLabels, readLabels } from './labels';

@@ -1,9 +1,10 @@
 /** The instances of a topology as its tree has them, in the file's order. */
-import type { ServerSection } from '../../../base/facts/tiup/field';
-import { serverSections } from '../../../base/facts/tiup/topology';
+
 import { surely } from '../../../base/findings/nearest';
-import type { MapNode, Pair } from '../../../base/text/node';
-import { asMap, asSequence, entries, find } from '../../../base/text/walk';
+import type { MapNode, Pair } from '../../../base/text/tree/node';
+import { asMap, asSequence, entries, find } from '../../../base/text/tree/walk';
+import type { ServerSection } from '../../schemas/tiup/field';
+import { serverSections } from '../../schemas/tiup/topology';
 
 export interface SectionItems {
   readonly section: ServerSection;

@@ -1,7 +1,7 @@
 /** Labels of an instance, in every spelling that TiUP passes on. */
 
-import type { MapNode } from '../../../base/text/node';
-import { asScalar } from '../../../base/text/walk';
+import type { MapNode } from '../../../base/text/tree/node';
+import { asScalar } from '../../../base/text/tree/walk';
 import type { Label } from '../../cluster/cluster';
 import type { LabelHome } from '../../cluster/label';
 import { findBelow, findPath } from '../keys';

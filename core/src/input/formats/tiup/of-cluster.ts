@@ -1,9 +1,9 @@
 /** The values in force of a cluster of the model; a scale-out's are those of the cluster as it will be. */
 
 import { remembered, rememberedEach } from '../../../base/collections/remembered';
-import { serverSections } from '../../../base/facts/tiup/topology';
-import { asMap } from '../../../base/text/walk';
+import { asMap } from '../../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../cluster/cluster';
+import { serverSections } from '../../schemas/tiup/topology';
 import { type EffectiveTopology, effectiveTopology, type Item } from './effective';
 
 const sections = new Map(serverSections.map((section) => [section.name, section]));

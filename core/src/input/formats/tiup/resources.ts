@@ -1,8 +1,8 @@
 /** Hardware limits that a topology sets for an instance: `resource_control` and `raftstore.capacity`. */
 
 import { remembered } from '../../../base/collections/remembered';
-import type { MapNode } from '../../../base/text/node';
-import { asScalar, find } from '../../../base/text/walk';
+import type { MapNode } from '../../../base/text/tree/node';
+import { asScalar, find } from '../../../base/text/tree/walk';
 import { parseCpuQuota, parseReadableSize, parseSystemdSize } from '../../../base/units/bytes';
 import type { Resources } from '../../cluster/cluster';
 import type { Origin, Sourced } from '../../cluster/source';

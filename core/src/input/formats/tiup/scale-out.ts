@@ -1,6 +1,6 @@
 /** A scale-out file on the cluster that it extends. */
 
-import { asMap } from '../../../base/text/walk';
+import { asMap } from '../../../base/text/tree/walk';
 import type { Cluster } from '../../cluster/cluster';
 import { readInstance } from './instance';
 import { serverItems } from './items';

@@ -1,7 +1,7 @@
 /** What instances inherit from `global` and `server_configs`. */
 
-import type { MapNode } from '../../../base/text/node';
-import { asMap, find } from '../../../base/text/walk';
+import type { MapNode } from '../../../base/text/tree/node';
+import { asMap, find } from '../../../base/text/tree/walk';
 import type { Label, Role } from '../../cluster/cluster';
 import { readLabels } from './labels';
 

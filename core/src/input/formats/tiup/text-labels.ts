@@ -1,6 +1,6 @@
 /** Labels as old inventories and flags have them: `zone=z1,host=h1`, also as a list. No server takes them, yet what is meant is plain. */
-import type { Place, ScalarNode, YamlNode } from '../../../base/text/node';
-import { asScalar, resolve } from '../../../base/text/walk';
+import type { Place, ScalarNode, YamlNode } from '../../../base/text/tree/node';
+import { asScalar, resolve } from '../../../base/text/tree/walk';
 
 export interface TextLabel {
   readonly key: string;

@@ -1,6 +1,6 @@
 /** TiFlash's `storage` lists, which take the place of `data_dir`. Only the dotted spelling is seen by TiUP. */
-import type { MapNode, Place } from '../../../base/text/node';
-import { asMap, asSequence, find } from '../../../base/text/walk';
+import type { MapNode, Place } from '../../../base/text/tree/node';
+import { asMap, asSequence, find } from '../../../base/text/tree/walk';
 import { plain, stringList } from './values';
 
 export const storageLists = ['storage.main.dir', 'storage.latest.dir'] as const;

@@ -1,12 +1,12 @@
 /** A TiUP topology as a cluster of the model. */
 
+import { concat } from '../../../base/collections/concat';
 import { remembered, rememberedEach } from '../../../base/collections/remembered';
-import type { ServerSection } from '../../../base/facts/tiup/field';
-import { concat } from '../../../base/text/concat';
-import type { MapNode, ParsedFile, Place } from '../../../base/text/node';
-import { asMap, asScalar, find } from '../../../base/text/walk';
+import type { MapNode, ParsedFile, Place } from '../../../base/text/tree/node';
+import { asMap, asScalar, find } from '../../../base/text/tree/walk';
 import type { Cluster, Instance, Section } from '../../cluster/cluster';
 import { fromFile, type Sourced } from '../../cluster/source';
+import type { ServerSection } from '../../schemas/tiup/field';
 import { readReplication } from '../replication';
 import { versionOf } from '../version';
 import type { Detected } from './detect';

@@ -1,7 +1,7 @@
 /** Values of a topology as plain data, for comparing and for what has no type of its own (`config`). */
-import type { MapNode, ScalarNode, YamlNode } from '../../../base/text/node';
-import { resolveScalar } from '../../../base/text/scalar';
-import { entries, resolve } from '../../../base/text/walk';
+import type { MapNode, ScalarNode, YamlNode } from '../../../base/text/tree/node';
+import { resolveScalar } from '../../../base/text/tree/scalar';
+import { entries, resolve } from '../../../base/text/tree/walk';
 
 export type Plain = null | string | number | boolean | readonly Plain[] | PlainMap;
 

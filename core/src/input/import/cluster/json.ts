@@ -1,7 +1,7 @@
 /** JSON within a paste: the answers of pd-ctl, and `tiup cluster display --format json`. */
 
 import { message } from '../../../base/messages/message';
-import { JsonCursor } from '../../../base/text/json-cursor';
+import { JsonCursor } from '../../../base/text/json/cursor';
 import { contentOf } from '../../formats/pd/kind';
 import type { Read } from '../inventory';
 import { type Block, broken, found, type Position, type Row, refused } from '../terminal/block';

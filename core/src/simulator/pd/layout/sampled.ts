@@ -4,7 +4,7 @@
  */
 
 import { assumedFill } from '../../../base/facts/assumed-fill';
-import { randomStream } from '../../../base/random/random';
+import { randomStream } from '../../../base/random';
 import { clusterView } from '../../../engines/placement/model/cluster-view';
 import type { Rule } from '../../../engines/placement/model/rule';
 import { blankStore, type Store } from '../../../engines/placement/model/store';

@@ -11,7 +11,7 @@ import { render } from '#core/base/messages/message';
 import { matchesConstraints } from '#core/engines/placement/label-constraint';
 import type { RuleRole } from '#core/engines/placement/model/rule';
 import { describeCluster } from '#core/model/description/describe';
-import { resolveFailure } from '#core/model/description/failure-domain';
+import { resolveFailure } from '#core/model/description/failures/failure-domain';
 import { clusterOf, zoned } from '../../../cluster-of';
 
 const autoSync = {

@@ -15,7 +15,7 @@ import {
 import type { StoreFlows } from '#core/engines/placement/schedulers/hot-region/load';
 import { remembered, withEnd } from '#core/engines/placement/schedulers/hot-region/pending';
 import { runs } from '../../../../../tools/mocha/runs';
-import { seeded } from '../settle/played';
+import { seeded } from '../settle/pd-result';
 import { config, region, store, view } from '../sketch';
 import { flows, hotPeer, idle, input, loads, peersOf, told } from './sketch';
 

@@ -6,7 +6,7 @@ import { applyOperator } from '#core/engines/placement/operator/apply';
 import { type ScatterInput, scatterRegion, scatterRetryMs } from '#core/engines/placement/schedulers/scatter';
 import { currentCounts, type GroupCounts, noCounts } from '#core/engines/placement/schedulers/scatter-counts';
 import { runs } from '../../../../../tools/mocha/runs';
-import { seeded } from '../settle/played';
+import { seeded } from '../settle/pd-result';
 import { region, steps, store, view, voterRule } from '../sketch';
 
 const six = [1, 2, 3, 4, 5, 6].map((id) => store(`${id}`));

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import * as fc from 'fast-check';
-import { randomStream } from '#core/base/random/random';
+import { randomStream } from '#core/base/random';
 import { matchesConstraints } from '#core/engines/placement/label-constraint';
 import type { Rule } from '#core/engines/placement/model/rule';
 import { blankStore, type Store } from '#core/engines/placement/model/store';
@@ -9,8 +9,8 @@ import { type Sample, type SampleSpec, sampleOf } from '#core/engines/placement/
 import { runs } from '../../../../../tools/mocha/runs';
 import { store, view, voterRule } from '../sketch';
 import { type Playable, smallClusters } from './clusters';
-import type { SettlePlay } from './play';
-import { played } from './played';
+import { played } from './pd-result';
+import type { SettlePlay } from './run-pd';
 import { variedClusters } from './varied';
 
 const gib = 1024 ** 3;

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { readIndex, transferLeader } from '#core/engines/raft/commands';
-import { configurationOf } from '#core/engines/raft/configuration';
+import { configurationOf } from '#core/engines/raft/membership/configuration';
 import { MessageType, newMessage } from '#core/engines/raft/message';
 import { hasReady, takeReady } from '#core/engines/raft/ready';
 import { Role } from '#core/engines/raft/role';

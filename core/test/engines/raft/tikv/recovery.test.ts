@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { configurationOf } from '#core/engines/raft/configuration';
+import { configurationOf } from '#core/engines/raft/membership/configuration';
 import { Role } from '#core/engines/raft/role';
 import {
   type ForcedElection,

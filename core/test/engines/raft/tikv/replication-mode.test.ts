@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { setGroupCommit } from '#core/engines/raft/commands';
-import { configurationOf } from '#core/engines/raft/configuration';
+import { configurationOf } from '#core/engines/raft/membership/configuration';
 import { tikvSettings } from '#core/engines/raft/settings';
 import {
   chooseGroupCommit,

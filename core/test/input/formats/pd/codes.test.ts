@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert';
+import { analyse } from '#core/check/analyse';
+import { exampleFiles, examplePath } from '#core/check/example-files';
 import { dumpDescribed } from '#core/input/formats/pd/codes';
-import { dumpCode } from '#core/input/formats/pd/said';
-import { analyse } from '#core/service/analysis/analyse';
-import { exampleFiles, examplePath } from '#core/service/analysis/example-files';
+import { dumpCode } from '#core/input/formats/pd/messages';
 
 describe('what the readers of dumps report', () => {
   it('is described, each once', () => {

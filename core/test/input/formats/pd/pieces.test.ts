@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { LineIndex } from '#core/base/text/lines';
-import type { LongText } from '#core/base/text/long-text';
+import { LineIndex } from '#core/base/text/tree/lines';
+import type { LongText } from '#core/base/text/tree/long-text';
 import { type Dump, readDump } from '#core/input/formats/pd/dump';
 import { regionAt, regionsOf } from '#core/input/formats/pd/region-at';
 import { runs } from '../../../../../tools/mocha/runs';

@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert';
+import { check } from '#core/check/check';
+import { simulate } from '#core/commands/simulate';
+import { size } from '#core/commands/size';
+import { survive } from '#core/commands/survive';
 import { planKeys } from '#core/input/formats/plan/keys';
 import { stepsOf } from '#core/input/formats/schema/key-spec';
-import { check } from '#core/service/analysis/check';
-import { simulate } from '#core/service/analysis/simulate';
-import { size } from '#core/service/analysis/size';
-import { survive } from '#core/service/analysis/survive';
 
 const store = (at: number) =>
   `  - { host: 10.0.1.${at}, data_dir: /data1/tikv, numa_node: '3', config: { server.labels: { zone: z${at % 2}, host: h${at} } } }`;

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { render } from '#core/base/messages/message';
 import { parseFile } from '#core/base/text/parse';
-import { absolute } from '#core/base/text/place';
+import { absolute } from '#core/base/text/tree/place';
 import { dimensions } from '#core/base/units/dimension';
 import { isPlan } from '#core/input/formats/plan/detect';
 import { planKeys } from '#core/input/formats/plan/keys';

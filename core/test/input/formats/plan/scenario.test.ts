@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { render } from '#core/base/messages/message';
 import { parseFile } from '#core/base/text/parse';
-import { absolute } from '#core/base/text/place';
+import { absolute } from '#core/base/text/tree/place';
 import { isScenario, readScenario } from '#core/input/formats/scenario/read';
 
 const whole = `topology: topology.yaml

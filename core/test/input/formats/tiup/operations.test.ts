@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { render } from '#core/base/messages/message';
-import { absolute } from '#core/base/text/place';
+import { absolute } from '#core/base/text/tree/place';
 import { valuePaths } from '../../../../../tools/conformance/tiup/value-paths';
 import { answerTo, type Operation, type Request } from '../../../../../tools/conformance/tiup/verdict';
 

@@ -1,14 +1,14 @@
 /** Objects of TiDB Operator v2 as clusters of the model: those of one file first, then of several. */
 
-import { groupKinds } from '../../../../base/facts/operator/groups';
-import type { MapNode, ParsedFile } from '../../../../base/text/node';
-import { asMap, asScalar, find } from '../../../../base/text/walk';
+import type { MapNode, ParsedFile } from '../../../../base/text/tree/node';
+import { asMap, asScalar, find } from '../../../../base/text/tree/walk';
 import type { Cluster, Instance, Section } from '../../../cluster/cluster';
 import type { PodSet } from '../../../cluster/pod-set';
 import { fromFile, type Sourced } from '../../../cluster/source';
+import { groupKinds } from '../../../schemas/operator/groups';
 import { readReplication } from '../../replication';
 import { versionOf } from '../../version';
-import { configTree } from '../config';
+import { configTree } from '../config/config';
 import type { GroupObject } from './objects';
 import { groupConfigs, readGroupPods, sectionOf } from './pods';
 import { readGroupScheduling } from './scheduling';

@@ -1,8 +1,9 @@
 /** Which documents of a file are objects of TiDB Operator v2. */
-import { groupsApi } from '../../../../base/facts/operator/groups';
-import { isKindOf } from '../../../../base/facts/operator/schema';
-import type { MapNode, ParsedFile, Place, ScalarNode } from '../../../../base/text/node';
-import { asMap, asScalar, find } from '../../../../base/text/walk';
+
+import type { MapNode, ParsedFile, Place, ScalarNode } from '../../../../base/text/tree/node';
+import { asMap, asScalar, find } from '../../../../base/text/tree/walk';
+import { groupsApi } from '../../../schemas/operator/groups';
+import { isKindOf } from '../../../schemas/operator/schema';
 import { textAt } from '../detect';
 import { kindOf, objectsOf } from '../kind';
 

@@ -1,13 +1,13 @@
 /** The Pods of a group as instances of the model. */
 
-import type { GroupKind } from '../../../../base/facts/operator/groups';
-import type { MapNode } from '../../../../base/text/node';
-import { asMap, asScalar, find } from '../../../../base/text/walk';
+import type { MapNode } from '../../../../base/text/tree/node';
+import { asMap, asScalar, find } from '../../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../../base/units/bytes';
 import type { Instance, Label, Resources } from '../../../cluster/cluster';
 import { byDefault } from '../../../cluster/source';
+import type { GroupKind } from '../../../schemas/operator/groups';
 import { readLabels } from '../../tiup/labels';
-import { configTree } from '../config';
+import { configTree } from '../config/config';
 import { modeOf, podCount } from '../pods';
 import { quantityAt } from '../resources';
 import { itemsOf, textOf } from '../validate/component';

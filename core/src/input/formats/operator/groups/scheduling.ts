@@ -1,8 +1,8 @@
 /** Where a group of TiDB Operator v2 lets its Pods run: its policies, and what lies over the Pod. */
 
-import type { MapNode } from '../../../../base/text/node';
-import { readInteger } from '../../../../base/text/scalar';
-import { asMap, asScalar, entries, find } from '../../../../base/text/walk';
+import type { MapNode } from '../../../../base/text/tree/node';
+import { readInteger } from '../../../../base/text/tree/scalar';
+import { asMap, asScalar, entries, find } from '../../../../base/text/tree/walk';
 import type { Scheduling, Spread, Zone, Zones } from '../../../cluster/pod-set';
 import { textAt } from '../detect';
 import { hasAntiAffinity, isZoneKey, requiredZones, selectedZone, spreadOf } from '../scheduling';

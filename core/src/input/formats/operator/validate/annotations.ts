@@ -1,7 +1,7 @@
 /** Annotations that TiDB Operator reads: which ordinals of a StatefulSet are to be left out. */
 import type { Finding } from '../../../../base/findings/finding';
-import type { MapNode } from '../../../../base/text/node';
-import { asMap, asScalar, entries, find } from '../../../../base/text/walk';
+import type { MapNode } from '../../../../base/text/tree/node';
+import { asMap, asScalar, entries, find } from '../../../../base/text/tree/walk';
 import { problem } from '../problem';
 import { valuePlace } from './component';
 

@@ -1,6 +1,6 @@
 /** The parts of a TidbCluster as TiDB Operator's validation walks them. */
-import type { MapNode, Pair, Place } from '../../../../base/text/node';
-import { asMap, asScalar, asSequence, find } from '../../../../base/text/walk';
+import type { MapNode, Pair, Place } from '../../../../base/text/tree/node';
+import { asMap, asScalar, asSequence, find } from '../../../../base/text/tree/walk';
 
 export interface Component {
   /** `tikv`; a PD service goes by its own name, as in TiDB Operator's paths. */

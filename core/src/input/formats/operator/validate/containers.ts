@@ -1,8 +1,8 @@
 /** Environment variables and containers of the Pods of every component. */
 import type { Finding } from '../../../../base/findings/finding';
 import type { Template } from '../../../../base/messages/message';
-import type { Pair } from '../../../../base/text/node';
-import { asMap, asScalar, entries, find } from '../../../../base/text/walk';
+import type { Pair } from '../../../../base/text/tree/node';
+import { asMap, asScalar, entries, find } from '../../../../base/text/tree/walk';
 import { problem } from '../problem';
 import { type Component, type Item, itemsOf, textOf, valuePlace } from './component';
 

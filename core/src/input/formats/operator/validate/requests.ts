@@ -1,7 +1,7 @@
 /** Kubernetes refuses a container that requests more than its limit. */
 import type { Finding } from '../../../../base/findings/finding';
 import { message } from '../../../../base/messages/message';
-import { asMap, asScalar, find } from '../../../../base/text/walk';
+import { asMap, asScalar, find } from '../../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../../base/units/bytes';
 import { edit, problem } from '../problem';
 import type { Component } from './component';

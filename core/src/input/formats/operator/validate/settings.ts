@@ -2,12 +2,12 @@
 import type { Finding } from '../../../../base/findings/finding';
 import { nearest } from '../../../../base/findings/nearest';
 import { message, type Template } from '../../../../base/messages/message';
-import type { MapNode, ScalarNode } from '../../../../base/text/node';
-import { readInteger } from '../../../../base/text/scalar';
-import { asMap, asScalar, asSequence, find } from '../../../../base/text/walk';
+import type { MapNode, ScalarNode } from '../../../../base/text/tree/node';
+import { readInteger } from '../../../../base/text/tree/scalar';
+import { asMap, asScalar, asSequence, find } from '../../../../base/text/tree/walk';
 import { parseGoDuration } from '../../../../base/units/duration';
+import { fixes as fixTitles } from '../messages';
 import { edit, problem } from '../problem';
-import { fixes as fixTitles } from '../said';
 import type { Component } from './component';
 
 const stops = {

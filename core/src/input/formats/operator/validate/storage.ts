@@ -2,8 +2,8 @@
 
 import type { Finding } from '../../../../base/findings/finding';
 import type { Template } from '../../../../base/messages/message';
-import { booleanOf } from '../../../../base/text/scalar';
-import { asMap, asScalar, asSequence, find } from '../../../../base/text/walk';
+import { booleanOf } from '../../../../base/text/tree/scalar';
+import { asMap, asScalar, asSequence, find } from '../../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../../base/units/bytes';
 import { problem } from '../problem';
 import { type Component, itemsOf, textOf, valuePlace } from './component';

@@ -1,11 +1,11 @@
 /** The few keys of TiFlash's configuration that TiDB Operator reads itself. */
 import type { Finding } from '../../../../base/findings/finding';
 import type { Template } from '../../../../base/messages/message';
-import type { YamlNode } from '../../../../base/text/node';
-import { resolveScalar } from '../../../../base/text/scalar';
-import { asMap, find, resolve } from '../../../../base/text/walk';
+import type { YamlNode } from '../../../../base/text/tree/node';
+import { resolveScalar } from '../../../../base/text/tree/scalar';
+import { asMap, find, resolve } from '../../../../base/text/tree/walk';
 import { findPath } from '../../keys';
-import { configTree } from '../config';
+import { configTree } from '../config/config';
 import { problem } from '../problem';
 import type { Component } from './component';
 

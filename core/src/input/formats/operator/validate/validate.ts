@@ -3,8 +3,8 @@
  * then writes the event FailedValidation and leaves the cluster as it is. Paths are spelt as it spells them.
  */
 import type { Finding } from '../../../../base/findings/finding';
-import type { MapNode } from '../../../../base/text/node';
-import { asMap, find } from '../../../../base/text/walk';
+import type { MapNode } from '../../../../base/text/tree/node';
+import { asMap, find } from '../../../../base/text/tree/walk';
 import { checkAnnotations } from './annotations';
 import { componentOf, componentsOf } from './component';
 import { checkContainers } from './containers';

@@ -2,11 +2,11 @@
 import type { Finding, Severity } from '../../../../base/findings/finding';
 import { nearest } from '../../../../base/findings/nearest';
 import { message } from '../../../../base/messages/message';
-import { asSequence } from '../../../../base/text/walk';
+import { asSequence } from '../../../../base/text/tree/walk';
 import { headOf } from './decode';
 import { field } from './field';
+import { said, tellRule, writeWord } from './messages';
 import type { RawConstraint, RawRule } from './raw-rule';
-import { said, tellRule, writeWord } from './said';
 
 export function checkEffect(raw: RawRule): Finding[] {
   return [...raw.constraints.flatMap(checkConstraint), ...checkIsolation(raw)];

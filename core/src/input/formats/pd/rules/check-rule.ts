@@ -2,14 +2,14 @@
 import type { Finding, Fix } from '../../../../base/findings/finding';
 import { nearest } from '../../../../base/findings/nearest';
 import { message, type Template } from '../../../../base/messages/message';
-import type { Place } from '../../../../base/text/node';
+import type { Place } from '../../../../base/text/tree/node';
 import { constraintOperators, type Rule, ruleRoles } from '../../../../engines/placement/model/rule';
 import type { RuleError, RuleErrorCode } from '../../../../engines/placement/rules/rule-error';
 import { type RuleDraft, validateRule } from '../../../../engines/placement/rules/validate';
 import { headOf } from './decode';
 import { field } from './field';
+import { said, tellRule, writeWord } from './messages';
 import type { RawRule } from './raw-rule';
-import { said, tellRule, writeWord } from './said';
 
 export interface CheckedRule {
   /** The rule as PD keeps it; nothing for one that it refuses, or that deletes another. */

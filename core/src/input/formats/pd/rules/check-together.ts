@@ -2,14 +2,14 @@
 
 import type { Finding } from '../../../../base/findings/finding';
 import { type Message, message, type Template } from '../../../../base/messages/message';
-import type { Place } from '../../../../base/text/node';
+import type { Place } from '../../../../base/text/tree/node';
 import { beforeEnd } from '../../../../engines/placement/model/key';
 import type { RuleGroup } from '../../../../engines/placement/model/rule';
 import { compareRules, type Groups } from '../../../../engines/placement/rules/order';
 import type { RuleError } from '../../../../engines/placement/rules/rule-error';
 import { type RuleList, ruleList } from '../../../../engines/placement/rules/rule-list';
 import type { RuleFile, WrittenRule } from '../../../cluster/placement';
-import { said, tellRule } from './said';
+import { said, tellRule } from './messages';
 
 /** The ranges of more rules than this take too long while somebody types; each rule is still checked. */
 const rangesMax = 1000;

@@ -2,8 +2,8 @@
 import type { Finding } from '../../../../base/findings/finding';
 import { nearest } from '../../../../base/findings/nearest';
 import { message, type Template } from '../../../../base/messages/message';
-import type { MapNode, Pair, Place, ScalarNode, YamlNode } from '../../../../base/text/node';
-import { asMap, asScalar, asSequence } from '../../../../base/text/walk';
+import type { MapNode, Pair, Place, ScalarNode, YamlNode } from '../../../../base/text/tree/node';
+import { asMap, asScalar, asSequence } from '../../../../base/text/tree/walk';
 import { field } from './field';
 import {
   bundleFields,
@@ -13,7 +13,7 @@ import {
   groupFields,
   ruleFields,
 } from './fields';
-import { said, tellRule, writeWord } from './said';
+import { said, tellRule, writeWord } from './messages';
 
 type Where = 'rule' | 'constraint' | 'bundle' | 'group';
 

@@ -1,8 +1,8 @@
 /** Whether a JSON text holds placement rules, by what it contains. */
 
 import { nearest } from '../../../../base/findings/nearest';
-import type { MapNode, YamlNode } from '../../../../base/text/node';
-import { asMap, asScalar, asSequence } from '../../../../base/text/walk';
+import type { MapNode, YamlNode } from '../../../../base/text/tree/node';
+import { asMap, asScalar, asSequence } from '../../../../base/text/tree/walk';
 import { ruleRoles } from '../../../../engines/placement/model/rule';
 import type { RuleFileShape } from '../../../cluster/placement';
 import { textOf } from './decode';

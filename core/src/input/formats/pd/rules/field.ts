@@ -1,4 +1,4 @@
-import type { MapNode, Pair } from '../../../../base/text/node';
+import type { MapNode, Pair } from '../../../../base/text/tree/node';
 
 /** The pair of a key without case; of several the last, as Go's decoder takes it. */
 export function field(map: MapNode, name: string): Pair | undefined {

@@ -1,5 +1,5 @@
 /** A rule as it is written, before anything is known of its values. */
-import type { MapNode, Place, ScalarNode } from '../../../../base/text/node';
+import type { MapNode, Place, ScalarNode } from '../../../../base/text/tree/node';
 import { headOf, integerOf, isTrue, mapsOf, textOf, textsOf } from './decode';
 import { field } from './field';
 

@@ -1,8 +1,8 @@
 /** Reads PD's placement rules: lists of rules, bundles, groups. What is wrong is a finding; what is right is used. */
 
 import type { Finding } from '../../../../base/findings/finding';
-import type { MapNode, ScalarNode, YamlNode } from '../../../../base/text/node';
-import { asMap, asScalar, asSequence } from '../../../../base/text/walk';
+import type { MapNode, ScalarNode, YamlNode } from '../../../../base/text/tree/node';
+import { asMap, asScalar, asSequence } from '../../../../base/text/tree/walk';
 import { decodeKey } from '../../../../engines/placement/encoded-key';
 import type { Key } from '../../../../engines/placement/model/key';
 import type { Rule } from '../../../../engines/placement/model/rule';
@@ -20,8 +20,8 @@ import { checkRule } from './check-rule';
 import { checkTogether } from './check-together';
 import { checkFields, headOf, integerOf, isTrue, mapsOf, textOf } from './decode';
 import { field } from './field';
+import { said, tellRule } from './messages';
 import { type RawRule, rawRule } from './raw-rule';
-import { said, tellRule } from './said';
 
 export interface ReadRules {
   readonly file: RuleFile;

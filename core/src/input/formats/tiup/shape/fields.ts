@@ -1,15 +1,16 @@
 /** The keys of a typed map: all known, all of their type. */
-import type { Field } from '../../../../base/facts/tiup/field';
-import { newerFields, objectFields, removedFields, synonyms } from '../../../../base/facts/tiup/topology';
+
 import type { Finding, Fix } from '../../../../base/findings/finding';
 import { nearest, surely } from '../../../../base/findings/nearest';
 import { message } from '../../../../base/messages/message';
-import type { MapNode, Pair } from '../../../../base/text/node';
-import { removeBranch } from '../../../../base/text/remove-branch';
-import { entries, find, resolve } from '../../../../base/text/walk';
+import { removeBranch } from '../../../../base/text/edit/remove-branch';
+import type { MapNode, Pair } from '../../../../base/text/tree/node';
+import { entries, find, resolve } from '../../../../base/text/tree/walk';
+import type { Field } from '../../../schemas/tiup/field';
+import { newerFields, objectFields, removedFields, synonyms } from '../../../schemas/tiup/topology';
 import { isNull } from '../decode';
 import { handWrittenKeysMax } from '../items';
-import { fixes, unknownField, wrongType } from './said';
+import { fixes, unknownField, wrongType } from './messages';
 import { checkValue, problem, wrong } from './value';
 
 const indexes = new WeakMap<readonly Field[], ReadonlyMap<string, Field>>();

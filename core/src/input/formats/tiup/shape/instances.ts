@@ -1,14 +1,14 @@
 /** A server section: a list of maps, each with a host. */
 
-import type { ServerSection } from '../../../../base/facts/tiup/field';
+import { concat } from '../../../../base/collections/concat';
 import type { Finding, Fix } from '../../../../base/findings/finding';
 import { message } from '../../../../base/messages/message';
-import { concat } from '../../../../base/text/concat';
-import type { MapNode, Pair, ScalarNode } from '../../../../base/text/node';
-import { asScalar, find, resolve } from '../../../../base/text/walk';
+import type { MapNode, Pair, ScalarNode } from '../../../../base/text/tree/node';
+import { asScalar, find, resolve } from '../../../../base/text/tree/walk';
+import type { ServerSection } from '../../../schemas/tiup/field';
 import { isNull } from '../decode';
 import { checkFields } from './fields';
-import { fixes, missingHost, nullItem, wrongType } from './said';
+import { fixes, missingHost, nullItem, wrongType } from './messages';
 import { describe, problem } from './value';
 
 interface Checked {

@@ -1,17 +1,24 @@
 /** A topology as TiUP's strict decoder sees it: every typed level, and what it drops in silence. */
-import { global, serverConfigs } from '../../../../base/facts/tiup/map-sections';
-import { mapSections, serverSections } from '../../../../base/facts/tiup/topology';
+
 import type { Finding } from '../../../../base/findings/finding';
 import { nearest } from '../../../../base/findings/nearest';
 import { message, type Template } from '../../../../base/messages/message';
-import type { MapNode, Pair, ParsedFile, YamlDocument } from '../../../../base/text/node';
-import { asMap, entries, resolve } from '../../../../base/text/walk';
+import type { MapNode, Pair, ParsedFile, YamlDocument } from '../../../../base/text/tree/node';
+import { asMap, entries, resolve } from '../../../../base/text/tree/walk';
+import { global, serverConfigs } from '../../../schemas/tiup/map-sections';
+import { mapSections, serverSections } from '../../../schemas/tiup/topology';
 import { isNull } from '../decode';
 import type { Detected } from '../detect';
 import { handWrittenKeysMax, sectionOf } from '../items';
 import { checkFields, removal, rename } from './fields';
 import { checkInstances } from './instances';
-import { ignoredInScaleOut, severalDocuments, unknownSection, versionsInScaleOut, wrongType } from './said';
+import {
+  ignoredInScaleOut,
+  severalDocuments,
+  unknownSection,
+  versionsInScaleOut,
+  wrongType,
+} from './messages';
 import { describe, problem } from './value';
 
 const maps = new Map(mapSections.map((section) => [section.name, section]));

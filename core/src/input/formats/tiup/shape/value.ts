@@ -1,13 +1,13 @@
 /** Whether the value of a field is of the type that TiUP decodes it into. */
 
-import type { FieldType } from '../../../../base/facts/tiup/field';
 import type { Edit, Finding, Fix } from '../../../../base/findings/finding';
 import { type Message, message, type Template } from '../../../../base/messages/message';
-import { replaceScalar } from '../../../../base/text/edit';
-import type { MapNode, Pair, ScalarNode, YamlNode } from '../../../../base/text/node';
-import { entries, resolve } from '../../../../base/text/walk';
+import { replaceScalar } from '../../../../base/text/edit/edit';
+import type { MapNode, Pair, ScalarNode, YamlNode } from '../../../../base/text/tree/node';
+import { entries, resolve } from '../../../../base/text/tree/walk';
+import type { FieldType } from '../../../schemas/tiup/field';
 import { decodeBool, decodeInt, isNull } from '../decode';
-import { fixes, found as foundWords, portRange, truncated, wrongType } from './said';
+import { fixes, found as foundWords, portRange, truncated, wrongType } from './messages';
 
 export type Resolved = Exclude<YamlNode, { kind: 'alias' }>;
 

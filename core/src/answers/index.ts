@@ -1,0 +1,9 @@
+/** One folder for each question about a described cluster: `survive`, `simulate`, `size`, `why` and `change`. */
+
+export { shellWord } from './actions/shell';
+export { differenceOf } from './change/difference/difference';
+export { type Phrase, phrasesOf } from './change/difference/phrases';
+export { type Judgement, judgedOutcome } from './objectives/judgement';
+export { judgingObjectives } from './objectives/objectives';
+export { type Simulated, simulatingScript } from './simulate/simulate';
+export { surviving } from './survive/survive';

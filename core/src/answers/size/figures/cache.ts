@@ -1,0 +1,141 @@
+/** What TiKV's block caches take of the memory. */
+
+import { type Message, message, type Template } from '../../../base/messages/message';
+import { printBytes } from '../../../base/units/print';
+import { exactly } from '../../../base/units/quantity';
+import { allInputs } from '../../../engines/formula/catalogue';
+import type { Derivation } from '../../../engines/formula/derivation';
+import { type GivenValue, Sheet } from '../../../engines/formula/sheet';
+import type { Figure } from '../../../model/results/size-result';
+import { assumed, sources } from '../../../model/sizing/assumptions';
+import type { BlockCache, MachineCaches } from '../../../model/sizing/memory/block-cache';
+import { memoryFormulas, partitionedShare } from '../../../model/sizing/memory/cache-bytes';
+import { computed, figure, type Teller } from './figure';
+import { processFigures } from './memory';
+
+const titles = {
+  machineCache: { en: 'Block caches of the machine', 'zh-cn': '整机 block cache' },
+  cacheUse: { en: 'Block caches against memory', 'zh-cn': 'block cache 占内存比例' },
+  memory: { en: 'Memory of the machine', 'zh-cn': '整机内存' },
+  configured: { en: 'storage.block-cache.capacity', 'zh-cn': 'storage.block-cache.capacity' },
+} as const satisfies Readonly<Record<string, Template>>;
+
+/** The block caches, and the processes that they are a part of. */
+export function cacheFigures(teller: Teller, machines: readonly MachineCaches[]): Figure[] {
+  return [...blockCacheFigures(teller, machines), ...processFigures(teller)];
+}
+
+/**
+ * Derivations of block caches by what they depend on, since a thousand stores share a few kinds of machines.
+ */
+function blockCacheFigures(teller: Teller, machines: readonly MachineCaches[]): Figure[] {
+  const known = new Map<string, Derivation | undefined>();
+  const derivationOf = (cache: BlockCache) => {
+    const kind = `${cache.configuredBytes} ${cache.memoryBytes} ${cache.isPartitioned} ${cache.instance.resources.memoryBytes?.origin}`;
+    if (!known.has(kind)) known.set(kind, cacheDerivation(teller, cache));
+    return known.get(kind);
+  };
+  return machines.flatMap(({ machine, caches, memoryBytes }) => {
+    const each = caches.flatMap((cache) => {
+      const derivation = derivationOf(cache);
+      return derivation === undefined ? [] : [{ id: cache.instance.id, derivation }];
+    });
+    const figures = each.map(({ id, derivation }) => figure(teller, 'memory.blockCache', id, derivation));
+    if (each.length < 2 || each.length < caches.length) return figures;
+    return [
+      ...figures,
+      ...machineFigures(
+        teller,
+        machine,
+        each.map(({ derivation }) => derivation),
+        memoryBytes,
+      ),
+    ];
+  });
+}
+
+function cacheDerivation(
+  teller: Teller,
+  { configuredBytes, memoryBytes, instance, isPartitioned }: BlockCache,
+): Derivation | undefined {
+  if (configuredBytes !== undefined) {
+    const value = exactly(configuredBytes);
+    return computed(teller, 'block_cache', titles.configured, value, 'B', '', sources.topology);
+  }
+  if (memoryBytes === undefined) return undefined;
+  const planned = instance.resources.memoryBytes?.origin === 'plan';
+  const source = planned ? sources.plan : sources.topology;
+  const given = new Map<string, GivenValue>([['memory_seen', { value: exactly(memoryBytes), source }]]);
+  const smaller = {
+    name: 'block_cache_share',
+    expression: `${partitionedShare}`,
+    source: 'TiKV: storage.engine',
+  };
+  return new Sheet(memoryFormulas, allInputs, given, isPartitioned === true ? [smaller] : []).derivation(
+    'block_cache',
+    teller.language,
+  );
+}
+
+function machineFigures(
+  teller: Teller,
+  machine: string,
+  caches: readonly Derivation[],
+  memoryBytes: number | undefined,
+): Figure[] {
+  const scope = `machine=${machine}`;
+  const sum = exactly(caches.reduce((total, { mid }) => total + mid, 0));
+  const all = computed(
+    teller,
+    'machine_block_cache',
+    titles.machineCache,
+    sum,
+    'B',
+    'sum',
+    sources.topology,
+    caches,
+  );
+  const figures = [figure(teller, 'memory.blockCache', scope, all)];
+  if (memoryBytes === undefined) return figures;
+  const memory = computed(
+    teller,
+    'machine_memory',
+    titles.memory,
+    exactly(memoryBytes),
+    'B',
+    '',
+    sources.plan,
+  );
+  const use = computed(
+    teller,
+    'block_cache_use',
+    titles.cacheUse,
+    exactly(sum.mid / memoryBytes),
+    'share',
+    'machine_block_cache / machine_memory',
+    sources.topology,
+    [all, memory],
+  );
+  return [...figures, figure(teller, 'memory.blockCacheUse', scope, use)];
+}
+
+/**
+ * Block caches together take at most 60 % of a machine (`memory-usage-limit` is 0.75 of it, the cache 0.45).
+ */
+export const cacheShareMax = 0.6;
+
+export function overcommits(teller: Teller, machines: readonly MachineCaches[]): Message[] {
+  return machines.flatMap(({ machine, caches, memoryBytes }) => {
+    if (caches.length < 2 || memoryBytes === undefined) return [];
+    const sizes = caches.map((cache) => cacheDerivation(teller, cache)?.mid ?? 0);
+    const cache = sizes.reduce((sum, size) => sum + size, 0);
+    if (cache <= memoryBytes * cacheShareMax) return [];
+    const args = {
+      machine,
+      cache: printBytes(cache, 'binary'),
+      memory: printBytes(memoryBytes, 'binary'),
+      count: caches.length,
+    };
+    return [message(assumed.overcommit, args)];
+  });
+}

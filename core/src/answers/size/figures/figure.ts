@@ -1,0 +1,77 @@
+/** Figures out of derivations, in the reader's language. */
+
+import type { Language, Template } from '../../../base/messages/message';
+import type { Interval } from '../../../base/units/quantity';
+import type { ByteFamily } from '../../../base/units/unit';
+import { type Derivation, printFigureInterval } from '../../../engines/formula/derivation';
+import type { Description } from '../../../model/description/describe';
+import type { Figure } from '../../../model/results/size-result';
+import type { Families } from '../../../model/sizing/families';
+import { familiesOf } from '../../../model/sizing/families';
+import type { Subject } from '../../../model/sizing/subject';
+
+/** Whom and how to tell of one cluster. */
+export interface Teller {
+  readonly subject: Subject;
+  readonly language: Language;
+  readonly families: Families;
+  readonly cluster: Description;
+}
+
+export function tellerOf(cluster: Description, language: Language): Teller {
+  const { subject } = cluster.demand;
+  return { cluster, subject, language, families: familiesOf(subject.cluster, subject.plan) };
+}
+
+/** Counts and bytes are whole; shares and rates keep twelve digits, less the noise of the way there. */
+export function figure(teller: Teller, name: string, scope: string, derivation: Derivation): Figure {
+  const { unit } = derivation;
+  const clean = (value: number) =>
+    unit === 'B' || unit === 'count' ? Math.round(value) : Number(value.toPrecision(12));
+  const interval: Interval = {
+    low: clean(derivation.low),
+    mid: clean(derivation.mid),
+    high: clean(derivation.high),
+  };
+  return {
+    name,
+    scope,
+    title: derivation.title,
+    value: interval.mid,
+    unit,
+    low: interval.low,
+    high: interval.high,
+    text: printFigureInterval(interval, unit, familyOf(teller, name)),
+    derivation,
+  };
+}
+
+/** A derivation that no expression of the catalogue tells. */
+export function computed(
+  teller: Teller,
+  name: string,
+  title: Template,
+  value: Interval,
+  unit: string,
+  expression: string,
+  source: Template,
+  children: readonly (Derivation | undefined)[] = [],
+): Derivation {
+  const { language } = teller;
+  return {
+    name,
+    ...value,
+    unit,
+    title: title[language],
+    expression,
+    source: source[language],
+    explanation: '',
+    children: children.filter((child) => child !== undefined),
+  };
+}
+
+/** Region sizes are always powers of two; memory has a family of its own. */
+function familyOf({ families }: Teller, name: string): ByteFamily {
+  if (name.startsWith('regions.')) return 'binary';
+  return /memory/i.test(name) ? families.memory : families.data;
+}

@@ -1,0 +1,56 @@
+/** The printed figures of each table of the plan: keys, Regions and hot spots. */
+import type { Template } from '../../../base/messages/message';
+import { exactly, type Interval } from '../../../base/units/quantity';
+import type { Figure } from '../../../model/results/size-result';
+import { sources } from '../../../model/sizing/assumptions';
+import { indexCount } from '../../../model/sizing/tables/bytes';
+import { hotTables } from '../../../model/sizing/tables/hot-table';
+import { computed, figure, type Teller } from './figure';
+
+const split = 'max(bytes / region-split-size, keys / region-split-keys, partitions that are not merged)';
+
+const kinds = {
+  keys: {
+    title: { en: 'Keys of rows and indexes', 'zh-cn': '行与索引的 key 数' },
+    unit: 'count',
+    how: 'rows * (1 + indexes)',
+  },
+  rowRegions: {
+    title: { en: 'Regions of the rows', 'zh-cn': '行数据的 Region 数' },
+    unit: 'count',
+    how: split,
+  },
+  indexRegions: {
+    title: { en: 'Regions of each index', 'zh-cn': '每个索引的 Region 数' },
+    unit: 'count',
+    how: split,
+  },
+  hotShare: {
+    title: { en: 'Writes that go to its last Region', 'zh-cn': '落在最后一个 Region 的写入占比' },
+    unit: 'share',
+    how: 'bytes / bytes of all tables / partitions',
+  },
+} as const satisfies Readonly<Record<string, { title: Template; unit: string; how: string }>>;
+
+/** Their scope is `table=NAME`. */
+export function tableFigures(teller: Teller): Figure[] {
+  const { tables } = teller.subject.workload;
+  const hot = new Map(hotTables(tables).map(({ table, share }) => [table, share]));
+  return tables.flatMap(({ table, name, rows, indexes }) => {
+    const told = (kind: keyof typeof kinds, value: Interval): Figure[] => {
+      const { title, unit, how } = kinds[kind];
+      const derivation = computed(teller, `table.${kind}`, title, value, unit, how, sources.plan);
+      return value.mid > 0 ? [figure(teller, `table.${kind}`, `table=${name}`, derivation)] : [];
+    };
+    return [
+      ...told('keys', exactly((rows.keys ?? 0) + (indexes.keys ?? 0))),
+      ...told('rowRegions', fullOrHalfFull(rows.regions)),
+      ...told('indexRegions', fullOrHalfFull(indexes.regions / Math.max(1, indexCount(table)))),
+      ...told('hotShare', exactly(hot.get(table) ?? 0)),
+    ];
+  });
+}
+
+function fullOrHalfFull(full: number): Interval {
+  return { ...exactly(Math.ceil(full)), high: Math.ceil(2 * full) };
+}

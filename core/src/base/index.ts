@@ -1,0 +1,36 @@
+/**
+ * What every other folder uses: parsers that keep positions, messages in two languages, units, findings and seeded
+ * random numbers. It knows nothing of clusters, except the names of roles and versions.
+ */
+
+export { cached, groupBy } from './collections/maps';
+export { remembered } from './collections/remembered';
+export { sizedRoles } from './facts/hardware';
+export type { Role } from './facts/roles';
+export { parseVersion } from './facts/versions';
+export type { Described } from './findings/described';
+export type { Edit, Finding, Fix, Severity } from './findings/finding';
+export { nearest } from './findings/nearest';
+export { safeFixes } from './findings/safe-fixes';
+export { escapeMarkdown } from './messages/markdown';
+export {
+  type Arguments,
+  formatIn,
+  type Language,
+  type Message,
+  message,
+  render,
+  type Template,
+} from './messages/message';
+export { joinList, punctuation } from './messages/punctuation';
+export { sanitize, sanitizeLine } from './messages/sanitize';
+export { Preview, toEnd } from './steps';
+export { limits } from './text/tree/limits';
+export { LineIndex, type Position, type Range } from './text/tree/lines';
+export type { LongText } from './text/tree/long-text';
+export type { Directive, ParsedFile, Place } from './text/tree/node';
+export { absolute } from './text/tree/place';
+export { asMap, asScalar, find } from './text/tree/walk';
+export { findDirectives, isSql } from './text/yaml/directives';
+export { parseQuantity } from './units/parse-quantity';
+export { printBytes, printNumber } from './units/print';

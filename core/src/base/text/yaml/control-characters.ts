@@ -1,0 +1,18 @@
+import { limits } from '../tree/limits';
+import type { Block, SyntaxProblem } from '../tree/node';
+import { codePoint } from '../tree/visible';
+
+const control = /(?![\t\n\r\u0085])[\p{Cc}\ufffd]/gu;
+
+/** Characters of a stretch that YAML forbids: the deployers' decoders refuse them wherever they stand, in comments too. */
+export function controlCharacters(block: Block, from = 0, to = block.text.length): readonly SyntaxProblem[] {
+  const problems: SyntaxProblem[] = [];
+  for (const match of block.text.slice(from, to).matchAll(control)) {
+    if (problems.length >= limits.repairs) break;
+    const start = from + match.index;
+    const reason = match[0] === '\ufffd' ? 'encoding' : 'control';
+    const at = { block, from: start, to: start + 1 };
+    problems.push({ code: 'yaml/binary', at, args: { reason, found: codePoint(match[0]) } });
+  }
+  return problems;
+}

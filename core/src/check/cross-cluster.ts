@@ -1,0 +1,81 @@
+/** Clusters given together that want the same ports or directories of a machine. */
+
+import type { Finding } from '../base/findings/finding';
+import { message } from '../base/messages/message';
+import type { Cluster } from '../input/cluster/cluster';
+import {
+  crossClusterDirs,
+  crossClusterNesting,
+  crossClusterPorts,
+} from '../rules/tiup/validate/cross-cluster';
+import type { Refusal } from '../rules/tiup/validate/refusal';
+import { type Known, knownOf, neighbours } from '../workspace/coexisting';
+
+/**
+ * One finding for a cluster that clashes with another one. TiUP refuses to deploy where it knows both: that is so
+ * for a `meta.yaml`, and a guess for two topologies.
+ */
+export function crossClusterFindings(clusters: readonly Cluster[]): Finding[] {
+  const whole = clusters.filter(
+    ({ kind, fragment }) =>
+      kind === 'tiup-scale-out' || ((kind === 'tiup' || kind === 'tiup-meta') && !fragment),
+  );
+  if (whole.length < 2) return [];
+  const known = whole.map(knownOf);
+  const onMachine = new Map<string, Known[]>();
+  const findings: Finding[] = [];
+  for (const one of known) {
+    const found = firstClash(one, neighbours(one, onMachine));
+    if (found !== undefined) findings.push(found);
+    for (const machine of one.machines) {
+      const list = onMachine.get(machine);
+      if (list === undefined) onMachine.set(machine, [one]);
+      else list.push(one);
+    }
+  }
+  return findings;
+}
+
+function firstClash(one: Known, others: Iterable<Known>): Finding | undefined {
+  for (const other of others) {
+    const name = other.cluster.name;
+    for (const clashes of checksOf(one, other)) {
+      for (const refusal of clashes(one.topology, other.topology, name)) {
+        if (isOwn(refusal, one, other)) return toFinding(refusal, one, other);
+      }
+    }
+  }
+  return undefined;
+}
+
+/**
+ * Where the base of a scale-out clashes, the base is told. Of a lone one the base may be the other cluster, and the
+ * exporters of a machine those of both.
+ */
+function isOwn({ at, args }: Refusal, one: Known, other: Known): boolean {
+  const ofMachine = args?.section === 'monitored';
+  return at.block.path === one.cluster.path && !(ofMachine && isLone(one, other));
+}
+
+/** What a lone scale-out file inherits is not known: its directories are not, either. */
+function checksOf(one: Known, other: Known): readonly (typeof crossClusterPorts)[] {
+  return isLone(one, other)
+    ? [crossClusterPorts]
+    : [crossClusterPorts, crossClusterDirs, crossClusterNesting];
+}
+
+function isLone(one: Known, other: Known): boolean {
+  return one.cluster.fragment || other.cluster.fragment;
+}
+
+function toFinding({ at, template, args = {}, related = [] }: Refusal, one: Known, other: Known): Finding {
+  const isDeployed = one.cluster.kind === 'tiup-meta' || other.cluster.kind === 'tiup-meta';
+  return {
+    code: 'tiup/cross-cluster-conflict',
+    severity: isDeployed ? 'warning' : 'information',
+    message: message(template, args),
+    at,
+    related,
+    fixes: [],
+  };
+}

@@ -1,0 +1,70 @@
+/** A cluster whose files have errors gets no tick. */
+
+import { type Language, message, type Template } from '../base/messages/message';
+import type { Cluster } from '../input/cluster/cluster';
+import { filesOf } from '../input/cluster/described-in';
+import { type AnswerOutcome, outcomeOf } from '../model/results/outcome';
+import type { Warned } from '../model/results/results';
+import type { Workspace } from '../workspace/workspace';
+import { clusterErrors } from './analyse';
+
+const messages = {
+  refusedOne: {
+    en: '1 error: {deployer} refuses this file',
+    'zh-cn': '1 个错误：{deployer} 会拒绝此文件',
+    short: { en: '1 error: cannot deploy', 'zh-cn': '1 个错误：无法部署' },
+  },
+  refused: {
+    en: '{count} errors: {deployer} refuses this file',
+    'zh-cn': '{count} 个错误：{deployer} 会拒绝此文件',
+    short: { en: '{count} errors: cannot deploy', 'zh-cn': '{count} 个错误：无法部署' },
+  },
+  one: {
+    en: '{headline}; the files have 1 error',
+    'zh-cn': '{headline}，但有 1 个错误',
+    short: { en: '1 error to fix first', 'zh-cn': '请先修复 1 个错误' },
+  },
+  several: {
+    en: '{headline}; the files have {count} errors',
+    'zh-cn': '{headline}，但有 {count} 个错误',
+    short: { en: '{count} errors to fix first', 'zh-cn': '请先修复 {count} 个错误' },
+  },
+} satisfies Record<string, Template>;
+
+/** What the deployer refuses itself. Other errors show only when the servers start, or later. */
+const refusedCodes = /^(?:yaml|tiup|operator)\//;
+
+/** The outcome of an answer, given the errors that `check` finds in the cluster's files. */
+export function errorsFirst(
+  outcome: AnswerOutcome,
+  cluster: Cluster,
+  workspace: Workspace,
+  language: Language,
+): AnswerOutcome {
+  const errors = clusterErrors(cluster, workspace);
+  const args = {
+    count: errors.length,
+    headline: outcome.headline,
+    deployer: cluster.kubernetes ? 'Kubernetes' : 'TiUP',
+  };
+  if (errors.some(({ code, at }) => refusedCodes.test(code) && filesOf(cluster).includes(at.block.path)))
+    return outcomeOf(
+      'failed',
+      language,
+      message(errors.length === 1 ? messages.refusedOne : messages.refused, args),
+    );
+  if (errors.length === 0 || outcome.status !== 'ok') return outcome;
+  return outcomeOf('warning', language, message(errors.length === 1 ? messages.one : messages.several, args));
+}
+
+/** The same for a whole answer, which also gets the count of the errors. */
+export function withErrors<Result extends Warned>(
+  result: Result,
+  cluster: Cluster,
+  workspace: Workspace,
+  language: Language,
+): Result {
+  const errors = clusterErrors(cluster, workspace).length;
+  if (errors === 0) return result;
+  return { ...result, outcome: errorsFirst(result.outcome, cluster, workspace, language), errors };
+}

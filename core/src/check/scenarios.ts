@@ -1,0 +1,157 @@
+/** Scenarios, and the topologies that they name. */
+
+import type { Finding } from '../base/findings/finding';
+import { syntaxFinding } from '../base/findings/syntax';
+import { message, type Template } from '../base/messages/message';
+import { LineIndex } from '../base/text/tree/lines';
+import type { Place } from '../base/text/tree/node';
+import { absolute } from '../base/text/tree/place';
+import type { Cluster } from '../input/cluster/cluster';
+import { filesOf } from '../input/cluster/described-in';
+import type { Sourced } from '../input/cluster/source';
+import { exceededLimits } from '../input/formats/count-limits';
+import { scriptCodes } from '../input/formats/scenario/codes';
+import { scenarioCodes } from '../input/formats/scenario/read';
+import type { Scenario } from '../input/formats/scenario/scenario';
+import { tell } from '../input/formats/schema/messages';
+import { joinScaleOut } from '../input/formats/tiup/scale-out';
+import { describeCluster } from '../model/description/describe';
+import type { Resolved } from '../simulator/simulation/script/failure';
+import { scenarioScript, type Target } from '../simulator/simulation/script/scenario';
+import type { Script } from '../simulator/simulation/script/script';
+import type { InputFile } from '../workspace/files';
+import { resolvePath } from '../workspace/paths';
+import { plannedBy } from '../workspace/plans';
+import { unanswerable } from '../workspace/unanswerable';
+import { type AnalysedFile, analyseFile, type Workspace } from '../workspace/workspace';
+
+const said = {
+  noFile: {
+    en: '{file} was not found, or is not a whole topology without syntax errors. The path is relative to this file.',
+    'zh-cn': '未找到 {file}，或它不是完整且无语法错误的拓扑。路径相对于此文件所在目录。',
+  },
+  noScenario: {
+    en: '{path} is not a scenario: it needs `topology` and `events`.',
+    'zh-cn': '{path} 不是场景文件：需要 `topology` 与 `events`。',
+  },
+  atLine: { en: '{path}, line {line}: {problem}', 'zh-cn': '{path} 第 {line} 行：{problem}' },
+} satisfies Record<string, Template>;
+
+/** A scenario that can be played, and the cluster that it is about. */
+export interface Playable {
+  readonly script: Script;
+  readonly cluster: Cluster;
+}
+
+/** The scenario that a file holds. Other files are not parsed for it. */
+export function scenarioIn({ path, text, state }: InputFile): Scenario | undefined {
+  const mayBe =
+    state !== true && /\btopology["']?\s*[:：]/.test(text) && /\b(?:events|expect|until|writes)\b/.test(text);
+  return mayBe ? analyseFile(path, text).read.scenario : undefined;
+}
+
+/** What cannot be played in a file, as far as its topology shows it; nothing for other files than scenarios. */
+export function scenarioFindings(file: AnalysedFile, workspace: Workspace): readonly Finding[] {
+  return opened(file, workspace, undefined).findings;
+}
+
+/** The scenario at `path`, played on `cluster` or else on the one that it names; or its first error with the line. `writes`: as if it had `writes: plan`. */
+export function playable(
+  workspace: Workspace,
+  path: string,
+  cluster?: Cluster,
+  writes = false,
+): Resolved<Playable> {
+  const none = { ok: false, problem: message(said.noScenario, { path }) } as const;
+  const file = workspace.files.find((each) => each.path === path);
+  if (file === undefined) return none;
+  const { value, findings } = opened(file, workspace, cluster, writes);
+  const error = [...file.parsed.problems.map(syntaxFinding), ...file.read.findings, ...findings].find(
+    ({ severity, code }) => severity === 'error' || code === scriptCodes.noFile.code,
+  );
+  if (error !== undefined) {
+    return {
+      ok: false,
+      problem: message(said.atLine, { path, line: linesOf(file)(error.at) + 1, problem: error.message }),
+    };
+  }
+  if (value === undefined || (value.script.steps.length === 0 && !value.script.writing?.isPlanned))
+    return none;
+  const problem = unanswerable(value.cluster, workspace);
+  return problem === undefined ? { ok: true, value } : { ok: false, problem };
+}
+
+function linesOf({ parsed }: AnalysedFile): (place: Place) => number {
+  const lines = new LineIndex(parsed.text);
+  return (place) => lines.position(absolute(place).from).line;
+}
+
+function opened(
+  file: AnalysedFile,
+  workspace: Workspace,
+  given: Cluster | undefined,
+  writes = false,
+): { readonly value?: Playable; readonly findings: readonly Finding[] } {
+  const { scenario } = file.read;
+  if (scenario?.topology === undefined) return { findings: [] };
+  const missing = ({ value, at = scenario.place }: Sourced<string>) => ({
+    findings: [
+      { ...scriptCodes.noFile, message: message(said.noFile, { file: value }), at, related: [], fixes: [] },
+    ],
+  });
+  const cluster = given ?? clusterIn(workspace, resolvePath(file.path, scenario.topology.value));
+  if (cluster === undefined) return missing(scenario.topology);
+  const tooLarge = limitFindings(cluster, scenario.topology.at ?? scenario.place);
+  if (tooLarge.length > 0) return { findings: tooLarge };
+  const targets = new Map<string, Target>();
+  for (const event of scenario.events) {
+    if (event.kind !== 'do' || event.topology === undefined) continue;
+    const path = resolvePath(file.path, event.topology.value);
+    const findings = limitFindings(clusterIn(workspace, path), event.topology.at ?? scenario.place);
+    if (findings.length > 0) return { findings };
+    const target = targetOf(workspace, cluster, path);
+    if (target === undefined) return missing(event.topology);
+    targets.set(event.topology.value, target);
+  }
+  const described = describeCluster(cluster, workspace.plans.get(cluster));
+  const { script, findings } = scenarioScript(scenario, described, {
+    targets,
+    lineOf: linesOf(file),
+    writes,
+  });
+  return { value: { script, cluster }, findings };
+}
+
+function limitFindings(cluster: Cluster | undefined, at: Place): Finding[] {
+  const exceeded = cluster === undefined ? [] : exceededLimits(cluster);
+  return exceeded.map(({ message }) => tell(scenarioCodes.value, at, message.template, message.args));
+}
+
+function clusterIn({ clusters }: Workspace, path: string): Cluster | undefined {
+  const whole = clusters.filter(({ fragment }) => !fragment);
+  return (
+    whole.find((cluster) => cluster.path === path) ?? whole.find((cluster) => filesOf(cluster).includes(path))
+  );
+}
+
+/** A file without a plan of its own gets its hardware from the plan of the cluster that it changes. */
+function targetOf(workspace: Workspace, base: Cluster, path: string): Target | undefined {
+  const file = workspace.files.find((each) => each.path === path);
+  const [own] = file?.read.clusters ?? [];
+  if (
+    own === undefined ||
+    file?.parsed.problems.some((problem) => syntaxFinding(problem).severity === 'error')
+  )
+    return undefined;
+  const isAddition = own.kind === 'tiup-scale-out';
+  const found = clusterIn(workspace, path);
+  const whole = isAddition
+    ? joinScaleOut(own, base.running?.written ?? base)
+    : (found?.running?.written ?? found);
+  if (whole === undefined) return undefined;
+  const plan = (found && workspace.plans.get(found)) ?? workspace.plans.get(base);
+  return {
+    cluster: describeCluster(plan === undefined ? whole : plannedBy(whole, plan)),
+    listed: new Set((isAddition ? own : whole).instances.map(({ id }) => id)),
+  };
+}

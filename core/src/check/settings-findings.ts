@@ -1,0 +1,41 @@
+/** Findings on a `.regionwise.yaml` that need the date or the list of rules. */
+
+import type { Finding } from '../base/findings/finding';
+import { nearest } from '../base/findings/nearest';
+import { message, type Template } from '../base/messages/message';
+import { said, tell } from '../input/formats/schema/messages';
+import { settingsCodes } from '../input/formats/settings/read';
+import type { Ignore } from '../input/formats/settings/settings';
+import { documented } from '../rules/documented';
+import { hasEnded, type SettingsByPath } from '../workspace/settings';
+
+const expired: Template = {
+  en: 'This entry ended on {date}, and {code} is reported again. Remove the entry, or give it a new date.',
+  'zh-cn': '此条目已于 {date} 到期：{code} 会重新提示。请删除该条目，或设定新的日期。',
+};
+
+/** Entries that have ended, and codes that no finding has. */
+export function settingsFindings(settings: SettingsByPath, today: string | undefined): Finding[] {
+  return [...settings.values()].flatMap(({ ignore }) =>
+    ignore.flatMap((entry) => [...endedFinding(entry, today), ...codeFinding(entry)]),
+  );
+}
+
+function endedFinding(entry: Ignore, today: string | undefined): Finding[] {
+  const { until, code } = entry;
+  if (until === undefined || !hasEnded(entry, today)) return [];
+  const { at, date } = until;
+  const said = message(expired, { date, code });
+  return [{ code: 'settings/expired', severity: 'information', message: said, at, related: [], fixes: [] }];
+}
+
+function codeFinding({ code, codeAt }: Ignore): Finding[] {
+  const codes = documented.map((known) => known.code);
+  const families = [...new Set(codes.map((known) => `${known.split('/')[0]}/*`))];
+  if (codes.includes(code) || families.includes(code)) return [];
+  const known = '`regionwise explain`';
+  const near = nearest(code, [...codes, ...families]);
+  if (near === undefined)
+    return [tell(settingsCodes.value, codeAt, said.badWord.plain, { text: code, known })];
+  return [tell(settingsCodes.value, codeAt, said.badWord.near, { text: code, known, near })];
+}

@@ -1,0 +1,307 @@
+/** `change` of the command line and of the editor: two sets of files to a plan. */
+
+import { type ChangeRequest, planning } from '../answers/change/plan';
+import type { TopologyReader } from '../answers/change/proof';
+import type { Phase, RefusalKind } from '../answers/change/runbook';
+import type { Side, Sides } from '../answers/change/sides';
+import { atLeast, newestLts, parseVersion } from '../base/facts/versions';
+import { syntaxFinding } from '../base/findings/syntax';
+import { type Language, type Message, message, render, type Template } from '../base/messages/message';
+import type { Answer } from '../base/result';
+import { toEnd } from '../base/steps';
+import { LineIndex } from '../base/text/tree/lines';
+import type { ParsedFile, Place } from '../base/text/tree/node';
+import { absolute } from '../base/text/tree/place';
+import { errorsFirst } from '../check/errors-first';
+import type { Cluster } from '../input/cluster/cluster';
+import { filesOf } from '../input/cluster/described-in';
+import { withMonitors } from '../input/formats/operator/monitors';
+import type { Plan } from '../input/formats/plan/plan';
+import { describeCluster } from '../model/description/describe';
+import type { ChangeResult } from '../model/results/change-result';
+import { catalogue } from '../rules/catalogue';
+import { runRulesOn } from '../rules/run';
+import type { Resolved } from '../simulator/simulation/script/failure';
+import { chooseCluster } from '../workspace/choose-cluster';
+import type { InputFile } from '../workspace/files';
+import { plannedBy } from '../workspace/plans';
+import { brokenDump, unreadParts } from '../workspace/unread';
+import { analyseFile, openWorkspace, type Workspace } from '../workspace/workspace';
+import type { AnswerOptions } from './answer';
+
+const said = {
+  broken: {
+    en: '{path}, line {line}: {problem} No plan is made from half a file.',
+    'zh-cn': '{path} 第 {line} 行：{problem} 文件不完整，无法生成变更计划。',
+  },
+  others: {
+    en: '{from} and {to} describe different clusters: they share no node, or differ in name, namespace or deployer. Compare two versions of one cluster.',
+    'zh-cn':
+      '{from} 与 {to} 描述的不是同一个集群：没有共同的节点，或名称、命名空间、部署方式不同。请比较同一集群的两个版本。',
+  },
+  noVersion: {
+    en: '{to} is for {version}, and nothing says which version runs today. Give it with --cluster-version, or with a comment `# regionwise: version=…` in {from}.',
+    'zh-cn':
+      '{to} 对应 {version}，但当前运行的版本未知。请用 --cluster-version 指定，或在 {from} 中添加注释 `# regionwise: version=…`。',
+  },
+  unknownVersion: {
+    en: 'The version {version} is not known, so an upgrade cannot be planned. Regionwise knows releases up to {newest}.',
+    'zh-cn': '无法识别版本 {version}，因此不能规划升级。Regionwise 已知的最新版本为 {newest}。',
+  },
+  drift: {
+    en: 'Drift, which this plan does not correct unless the new file asks for it: {what}',
+    'zh-cn': '配置漂移（除非新文件要求，本计划不会纠正）：{what}',
+  },
+  unlisted: {
+    en: 'Only PD’s dump has {names}. They are removed, because the wanted file lacks them.',
+    'zh-cn': '{names} 只出现在 PD 转储中。目标文件没有它们，因此会被缩容。',
+  },
+} satisfies Record<string, Template>;
+
+const invalid: RefusalKind = {
+  reason: { en: '{problem}', 'zh-cn': '{problem}' },
+  instead: {
+    en: 'Correct the new file first: `regionwise check` shows the place.',
+    'zh-cn': '请先修正新文件：`regionwise check` 会指出位置。',
+  },
+};
+
+/** Errors of these families are about what the cluster survives or holds, which the plan judges by itself. */
+const judgedByPlan = /^(?:labels|pd|replicas|resources|plan|k8s|state|tidb|tikv)\//;
+
+/** Warnings of these families say that a step may not do what is meant. */
+const aboutSettings = /^(?:config|tikv|policies|placement-rules)\//;
+
+/** Slips of typing after which all of the text is still read. */
+const respelled = ['yaml/tab', 'yaml/full-width'];
+
+export interface ChangeFiles {
+  /** Each with what belongs to it, as for any other command. Dumps describe today, on whichever side they are. */
+  readonly today: readonly InputFile[];
+  readonly wanted: readonly InputFile[];
+}
+
+interface Opened {
+  readonly workspace: Workspace;
+  readonly cluster: Cluster;
+  readonly plan: Plan | undefined;
+}
+
+interface Both {
+  readonly today: Opened;
+  readonly wanted: Opened;
+  readonly sides: Sides;
+}
+
+/** A refused change is a result; input that cannot be used is a problem. `clusterVersion` is today's. */
+export function change(files: ChangeFiles, options: AnswerOptions): Answer<ChangeResult> {
+  return toEnd(changing(files, options), options.onStep);
+}
+
+/** The same in steps of some milliseconds. */
+export function* changing(
+  files: ChangeFiles,
+  options: AnswerOptions,
+): Generator<unknown, Answer<ChangeResult>> {
+  const both = openBoth(files, options);
+  if (!both.ok) return both;
+  const { today, wanted, sides } = both.value;
+  const { language } = options;
+  const planned = yield* planning(sides, {
+    ...runbookRequest(both.value, language),
+    lineOf: linesOf(wanted.workspace),
+  });
+  if (!planned.ok) return planned;
+  const warnings = [
+    ...new Set(
+      [today, wanted]
+        .flatMap(({ cluster, workspace }) => unreadParts(cluster, workspace))
+        .map((part) => render(part, language)),
+    ),
+  ];
+  return {
+    ok: true,
+    result: {
+      ...planned.value,
+      outcome: planned.value.ok
+        ? errorsFirst(planned.value.outcome, wanted.cluster, wanted.workspace, language)
+        : planned.value.outcome,
+      ...(warnings.length === 0 ? {} : { warnings }),
+    },
+  };
+}
+
+/** What `writeRunbook` needs of the readers and the rules. */
+export function runbookRequest(
+  { today, wanted, sides }: Both,
+  language: Language,
+): Omit<ChangeRequest, 'lineOf'> {
+  return { language, check: newErrors(today, wanted, sides), read: readTopology };
+}
+
+/** The two states of one cluster, or why the files are not that. Nothing is played. */
+export function openBoth(files: ChangeFiles, options: AnswerOptions): Resolved<Both> {
+  const isDump = ({ state }: InputFile) => state === true;
+  const { clusterVersion: _, ...ofWanted } = options;
+  const today = open(
+    [...files.today, ...(files.today.some(isDump) ? [] : files.wanted.filter(isDump))],
+    options,
+  );
+  if (!today.ok) return today;
+  const wanted = open(
+    files.wanted.filter((file) => !isDump(file)),
+    ofWanted,
+  );
+  if (!wanted.ok) return wanted;
+  const sides = sidesOf(today.value, wanted.value);
+  const problem = mismatch(sides.today.cluster, sides.wanted.cluster);
+  return problem === undefined
+    ? { ok: true, value: { today: today.value, wanted: wanted.value, sides } }
+    : { ok: false, problem };
+}
+
+function open(files: readonly InputFile[], options: AnswerOptions): Resolved<Opened> {
+  const workspace = openWorkspace(files, options);
+  const chosen = chooseCluster(workspace, options.cluster);
+  if (!chosen.ok) return chosen;
+  const { cluster } = chosen;
+  const [error] = workspace.files
+    .filter(({ path, read }) => filesOf(cluster).includes(path) || read.kind === 'pd-json')
+    .flatMap(({ parsed }) =>
+      parsed.problems.filter(({ code }) => !respelled.includes(code)).map(syntaxFinding),
+    )
+    .filter(({ severity }) => severity === 'error');
+  const line = error && linesOf(workspace)(error.at);
+  const problem =
+    error && line
+      ? message(said.broken, { path: line.path, line: line.line + 1, problem: error.message })
+      : brokenDump(workspace);
+  return problem === undefined
+    ? { ok: true, value: { workspace, cluster, plan: workspace.plans.get(cluster) } }
+    : { ok: false, problem };
+}
+
+function linesOf({ files }: Workspace) {
+  const indexes = new Map<string, LineIndex>();
+  return (place: Place) => {
+    const { path } = place.block;
+    const file = files.find((one) => one.path === path);
+    if (file === undefined) return undefined;
+    const index = indexes.get(path) ?? new LineIndex(file.parsed.text);
+    indexes.set(path, index);
+    return { path, line: index.position(absolute(place).from).line };
+  };
+}
+
+/** A side without a plan borrows the other's. The newer plan says how much data there is; today's tables stay today's. */
+function sidesOf(today: Opened, wanted: Opened): Sides {
+  const side = (own: Opened, cluster: Cluster, plan: Plan | undefined): Side => ({
+    ...{ cluster: withMonitors(cluster, filesBeside(own)), plan, hasOwnPlan: own.plan !== undefined },
+    description: describeCluster(cluster, plan),
+  });
+  const planned = ({ cluster, plan }: Opened, other: Opened) =>
+    plan !== undefined || other.plan === undefined || cluster.running !== undefined
+      ? cluster
+      : {
+          ...plannedBy(cluster, other.plan),
+          ...(cluster.version.origin === 'default' ? {} : { version: cluster.version }),
+        };
+  const [old, now] = [today.plan ?? wanted.plan, wanted.plan ?? today.plan];
+  const current = old &&
+    now && {
+      ...old,
+      observed: { ...old.observed, ...now.observed },
+      workload: { ...old.workload, ...now.workload, tables: old.workload.tables },
+    };
+  const [before, after] = [planned(today, wanted), planned(wanted, today)];
+  return {
+    today: side(today, before, current),
+    wanted: side(
+      wanted,
+      wanted.cluster.version.origin === 'default' ? { ...after, version: before.version } : after,
+      now,
+    ),
+  };
+}
+
+/** Not those of another cluster, or of another state of this one. */
+function filesBeside({ workspace, cluster }: Opened): ParsedFile[] {
+  return workspace.files
+    .filter(({ path, read }) => read.clusters.length === 0 || filesOf(cluster).includes(path))
+    .map(({ parsed }) => parsed);
+}
+
+function nameOf({ kubernetes, path, name }: Cluster): string {
+  return kubernetes === undefined
+    ? path
+    : `${path} (${kubernetes.namespace ? `${kubernetes.namespace}/` : ''}${name})`;
+}
+
+function mismatch(before: Cluster, after: Cluster): Message | undefined {
+  const paths = { from: before.path, to: after.path };
+  const ids = new Set(before.instances.map(({ id }) => id));
+  const namespaces = new Set([before, after].flatMap(({ kubernetes }) => kubernetes?.namespace || []));
+  const isSame =
+    (before.kubernetes ?? after.kubernetes) === undefined
+      ? after.instances.some(({ id }) => ids.has(id))
+      : before.kind === after.kind && before.name === after.name && namespaces.size <= 1;
+  if (!isSame) return message(said.others, { from: nameOf(before), to: nameOf(after) });
+  const versions = [before.version.value, after.version.value];
+  if (before.version.origin === 'default' && after.version.origin !== 'default')
+    return message(said.noVersion, { ...paths, version: after.version.value });
+  const version =
+    versions[0] === versions[1]
+      ? undefined
+      : versions.find(
+          (one) =>
+            parseVersion(one) === undefined || !atLeast(newestLts, one.replace(/^(v?\d+\.\d+).*/, '$1.0')),
+        );
+  return version === undefined ? undefined : message(said.unknownVersion, { version, newest: newestLts });
+}
+
+/** An error that only the wanted files have refuses the change, or is a risk of it. */
+function newErrors(today: Opened, wanted: Opened, sides: Sides): Phase {
+  // Without the plan: what it observed is of today's nodes.
+  const errorsOf = ({ workspace }: Opened, { cluster }: Side) =>
+    [
+      ...workspace.files
+        .filter(({ path, read }) => filesOf(cluster).includes(path) || (read.sql ?? read.rules) !== undefined)
+        .flatMap(({ read }) => read.findings),
+      ...runRulesOn(cluster, { clusters: [cluster], plan: undefined }),
+    ].filter(
+      ({ severity, code }) => severity === 'error' || (severity === 'warning' && aboutSettings.test(code)),
+    );
+  return (book) => {
+    const unlisted = book.difference.removed.filter(({ node }) => node === undefined);
+    if (unlisted.length > 0) book.risks.push(message(said.unlisted, { names: book.names(unlisted) }));
+    const drifts = runRulesOn(
+      today.cluster,
+      { clusters: [] },
+      catalogue.filter(({ code }) => /^state\/drift-(?:setting|labels)$/.test(code)),
+    );
+    book.risks.push(...drifts.map(({ message: what }) => message(said.drift, { what })));
+    const errors = book.refusals.length === 0 ? errorsOf(wanted, sides.wanted) : [];
+    const known = errors.length === 0 ? [] : errorsOf(today, sides.today);
+    const count = (all: typeof errors, code: string) => all.filter((one) => one.code === code).length;
+    for (const { code, severity, message: problem, at } of errors.filter(
+      (one) => count(errors, one.code) > count(known, one.code),
+    )) {
+      if (severity === 'warning' || judgedByPlan.test(code)) book.risks.push(problem);
+      else book.refuse(invalid, code, { problem }, at);
+    }
+  };
+}
+
+/** With the rules that are TiUP's own validation. */
+export const readTopology: TopologyReader = (text, version) => {
+  const [read] = analyseFile('topology.yaml', text).read.clusters;
+  const cluster = read && { ...read, version };
+  const rules = catalogue.filter(({ code, severity }) => code.startsWith('tiup/') && severity === 'error');
+  return (
+    cluster && {
+      cluster,
+      errors: () =>
+        runRulesOn(cluster, { clusters: [] }, rules).filter(({ severity }) => severity === 'error'),
+    }
+  );
+};

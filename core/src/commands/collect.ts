@@ -1,0 +1,40 @@
+import { dumpCommands } from '../answers/diagnosis/advice/collect';
+import { type Subject, subjectOf } from '../answers/diagnosis/advice/subject';
+import type { Answer } from '../base/result';
+import { describeCluster } from '../model/description/describe';
+import type { CollectResult } from '../model/results/collect-result';
+import { chooseCluster } from '../workspace/choose-cluster';
+import type { InputFile } from '../workspace/files';
+import { openWorkspace } from '../workspace/workspace';
+import type { AnswerOptions } from './answer';
+
+export interface CollectOptions extends AnswerOptions {
+  /** The folder that the dumps are to be in. */
+  readonly folder: string;
+}
+
+/** Nothing is known: every name is left to be filled in. */
+const anyCluster: Subject = { platform: 'tiup', cluster: '', version: '', pdFailed: [], pdUnknown: [] };
+
+/** `collect` of the command line: how to fill a folder for `--state`; without files, for any cluster of TiUP. */
+export function collect(files: readonly InputFile[], options: CollectOptions): Answer<CollectResult> {
+  if (files.length === 0) return { ok: true, result: resultFor(anyCluster, options) };
+  const workspace = openWorkspace(files, options);
+  const chosen = chooseCluster(workspace, options.cluster);
+  if (!chosen.ok) return chosen;
+  const { cluster } = chosen;
+  const subject = subjectOf(describeCluster(cluster, workspace.plans.get(cluster)), []);
+  return { ok: true, result: { ...resultFor(subject, options), cluster: cluster.name, path: cluster.path } };
+}
+
+function resultFor(subject: Subject, { folder, language, clusterVersion }: CollectOptions): CollectResult {
+  const known = clusterVersion === undefined ? subject : { ...subject, version: clusterVersion };
+  return {
+    schema: 'regionwise/collect/1',
+    folder,
+    dumps: dumpCommands(known, folder).map(({ about, ...dump }) => ({
+      ...dump,
+      about: about[language],
+    })),
+  };
+}

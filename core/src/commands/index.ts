@@ -1,0 +1,9 @@
+/** One file for each command: files in, a result out. `library` checks the arguments of the public functions. */
+
+export { type ChangeFiles, changing, openBoth } from './change';
+export { collect } from './collect';
+export { importWarnings, pastedIn, wholeFiles, withPasted } from './library/pasted';
+export { maxHorizonMonths } from './library/validate';
+export { report, reporting } from './report';
+export { simulatingOn, withObjectives } from './simulate';
+export { sizeDescribed } from './size';

@@ -1,0 +1,27 @@
+import { type Language, render } from '../../base/messages/message';
+import type { Answer } from '../../base/result';
+import type { CommonOptions, Outcome } from './types';
+import { type CallName, validate } from './validate';
+
+/** Options as the analysis takes them: with a language, and with no value that is `undefined`. */
+type Given<Options> = { [Name in keyof Options]: Exclude<Options[Name], undefined> } & {
+  readonly language: Language;
+};
+
+/** Runs one call of the library: checks its arguments, fills in defaults and puts a problem into words. */
+export function call<Options extends CommonOptions, Result>(
+  name: CallName,
+  fileLists: readonly unknown[],
+  options: Options,
+  run: (options: Given<Options>) => Answer<Result>,
+): Outcome<Result> {
+  const language = options?.language === 'zh-cn' ? 'zh-cn' : 'en';
+  const problem = validate(name, fileLists, { ...options });
+  if (problem !== undefined) return { ok: false, problem: render(problem, language) };
+  const clusterVersion = options?.clusterVersion?.replace(/^(?=\d)/, 'v');
+  const entries = Object.entries({ ...options, language, clusterVersion });
+  const answer = run(
+    Object.fromEntries(entries.filter(([, value]) => value !== undefined)) as Given<Options>,
+  );
+  return answer.ok ? answer : { ok: false, problem: render(answer.problem, language) };
+}

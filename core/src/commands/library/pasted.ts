@@ -1,0 +1,238 @@
+/** Pasted output in place of a topology: it is imported in memory, and the answer names the files that were given. */
+
+import { remembered } from '../../base/collections/remembered';
+import { type Language, message, render, type Template } from '../../base/messages/message';
+import type { Answer } from '../../base/result';
+import type { OnStep } from '../../base/steps';
+import { parseFile } from '../../base/text/parse';
+import { absolute } from '../../base/text/tree/place';
+import { asMap } from '../../base/text/tree/walk';
+import { type Imported, importFiles } from '../../generate/import/import';
+import { holdsClusters } from '../../input/cluster/described-in';
+import { kindByName } from '../../input/formats/pd/kind';
+import type { Inventory } from '../../input/import/inventory';
+import { looksPasted, readPasted } from '../../input/import/read';
+import type { ImportResult } from '../../model/results/import-result';
+import type { InputFile } from '../../workspace/files';
+import { resolvePath } from '../../workspace/paths';
+import { planPath } from '../../workspace/plans';
+import { analyseFile } from '../../workspace/workspace';
+import { linkFiles } from './link-files';
+import { type Origin, withOrigins } from './origins';
+
+const messages = {
+  missing: { en: '{what}: not in the pasted output. {how}', 'zh-cn': '粘贴的输出中没有：{what}。{how}' },
+  noNodes: {
+    en: '{paths} names no TiKV or PD. Add the output of `tiup cluster display`, or run `regionwise import` and then `regionwise design` for a new cluster.',
+    'zh-cn':
+      '{paths} 中没有 TiKV 或 PD。请同时给出 `tiup cluster display` 的输出；如需新建集群，请先运行 `regionwise import`，再运行 `regionwise design`。',
+  },
+  severalPlans: {
+    en: 'Pasted output takes one plan. Choose one of {paths}.',
+    'zh-cn': '粘贴的输出只能搭配一个规划文件。请从 {paths} 中选择一个。',
+  },
+  ownSection: {
+    en: '`{key}` is taken from {path} alone. To combine it with the pasted output, run `regionwise import` and edit the plan that it writes.',
+    'zh-cn':
+      '`{key}` 仅取自 {path}。如需与粘贴的输出合并，请运行 `regionwise import` 并编辑其生成的规划文件。',
+  },
+  leftOut: {
+    en: '{path} was not understood, and this answer leaves it out.',
+    'zh-cn': '无法识别 {path}，本结果未包含它。',
+  },
+} satisfies Record<string, Template>;
+
+interface Options {
+  readonly language: Language;
+  readonly today?: string;
+  /** The answer needs no nodes, and names the files that are not understood itself. */
+  readonly isCheck?: true;
+}
+
+interface Pasted {
+  readonly file: InputFile;
+  /** Empty where the text breaks off. */
+  readonly parts: readonly Inventory[];
+}
+
+const kindOf = remembered(({ path, text }: InputFile) => analyseFile(path, text).read.kind);
+
+/** A file with what it says, if it is pasted output or a schema, whole or broken. */
+export function pastedIn(file: InputFile): Pasted | undefined {
+  if (!looksPasted(file.text)) return undefined;
+  const kind = kindOf(file);
+  // A schema may have placement policies too.
+  const read = kind === 'none' || kind === 'sql' ? readPasted(file.text) : undefined;
+  if (read === undefined || (kind === 'sql' && !read.ok)) return undefined;
+  return { file, parts: read.ok ? read.parts : [] };
+}
+
+/** The files of an import, each as one text. */
+export function wholeFiles({ files }: Imported): InputFile[] {
+  return files.map(({ path, text }) => ({
+    path,
+    text: typeof text === 'string' ? text : [...text].join(''),
+  }));
+}
+
+/** What an import warns of, and what it misses with the way to get it. */
+export function importWarnings({ warnings, missing }: ImportResult, language: Language): string[] {
+  return [
+    ...warnings,
+    ...missing.map(({ what, how }) => render(message(messages.missing, { what, how }), language)),
+  ];
+}
+
+/**
+ * Runs `ask` on the files. If none has a cluster and some are pasted output, it runs on what `import` would write for them,
+ * and what the import misses is among the result's `warnings`. Output that breaks off is a problem. `finish` sees only results on
+ * imported files.
+ */
+export function withPasted<Result extends object>(
+  given: readonly InputFile[],
+  options: Options,
+  ask: (files: readonly InputFile[]) => Answer<Result>,
+  finish?: (result: Result, sources: readonly InputFile[]) => Result,
+): Answer<Result> {
+  const files = linkFiles(given);
+  const named = files.filter((_, index) => isNamed(given[index]));
+  if (files.some(isPlainTopology) || !named.some(({ text }) => looksPasted(text))) return ask(files);
+  if (files.some((file) => !file.state && holdsClusters(kindOf(file)))) return ask(files);
+  const found = named.flatMap((file) => pastedIn(file) ?? []);
+  const pasted = options.isCheck ? worthChecking(found) : found;
+  const [first] = pasted;
+  const sources = pasted.map(({ file }) => file);
+  if (first === undefined || sources.every((file) => kindOf(file) === 'sql')) return ask(files);
+
+  const { language, today, isCheck } = options;
+  const imported = importFiles(sources, { language, today });
+  if (!imported.ok) return imported;
+  const hasTopology = imported.result.files.some(({ path }) => path === 'topology.yaml');
+  if (!hasTopology && !isCheck)
+    return { ok: false, problem: message(messages.noNodes, { paths: pathsOf(sources) }) };
+  const plans = named.filter((file) => kindOf(file) === 'plan');
+  if (plans.length > 1 && hasTopology)
+    return { ok: false, problem: message(messages.severalPlans, { paths: pathsOf(plans) }) };
+  const plan = hasTopology ? plans[0] : undefined;
+  const foreign = isCheck ? [] : named.filter((file) => !sources.includes(file) && kindOf(file) === 'none');
+  // A folder `state` that merely lies beside the output may be of another cluster.
+  const others = files.filter(
+    (file) =>
+      file !== plan &&
+      !(file.state && file.companion && given[files.indexOf(file)]?.companion) &&
+      (!sources.includes(file) || kindOf(file) === 'sql'),
+  );
+  const { made, notes } = place(wholeFiles(imported.result), { first, pasted, plan, others });
+  const answer = ask([...made.map(({ file }) => file), ...others]);
+  if (!answer.ok) return { ok: false, problem: withOrigins(answer.problem, made) };
+  const result: Result & { readonly warnings?: readonly string[] } = withOrigins(answer.result, made);
+  const warnings = [
+    ...(result.warnings ?? []),
+    ...[...notes, ...foreign.map(({ path }) => message(messages.leftOut, { path }))].map((note) =>
+      render(note, language),
+    ),
+    ...importWarnings(imported.result.result, language),
+  ];
+  const whole = warnings.length === 0 ? result : { ...result, warnings };
+  return { ok: true, result: finish?.(whole, sources) ?? whole };
+}
+
+/** Most runs have one, and are decided without a look for pasted output. */
+function isPlainTopology({ path, text }: InputFile): boolean {
+  return /\.ya?ml$/i.test(path) && /^(?:(?:pd|tikv)_servers:|kind: TidbCluster$)/m.test(text);
+}
+
+/**
+ * Hooks pass `check` every file of a repository. YAML with SQL in it is no schema, and JSON with a key of PD's settings is
+ * no cluster: neither may change the exit code.
+ */
+function worthChecking(found: readonly Pasted[]): readonly Pasted[] {
+  const hasNodes = ({ nodes = [], dumps = [] }: Inventory) =>
+    nodes.length > 0 || dumps.some(({ kind }) => kind === 'stores');
+  const kept = found.filter(
+    ({ file, parts }) =>
+      !/\.ya?ml$/i.test(file.path) || parts.some((part) => hasNodes(part) || part.machines),
+  );
+  const saysMuch = ({ parts }: Pasted) =>
+    parts.length === 0 || parts.some((part) => hasNodes(part) || part.tables?.length);
+  return kept.some(saysMuch) ? kept : [];
+}
+
+function isNamed(file: InputFile | undefined): boolean {
+  return file !== undefined && !file.companion && !file.state && !file.inFolder;
+}
+
+function pathsOf(files: readonly InputFile[]): string {
+  return files.map(({ path }) => path).join(', ');
+}
+
+interface Run {
+  readonly first: Pasted;
+  readonly pasted: readonly Pasted[];
+  readonly plan: InputFile | undefined;
+  readonly others: readonly InputFile[];
+}
+
+/** Gives the imported files paths beside the output, under which the analysis joins them. */
+function place(written: readonly InputFile[], { first, pasted, plan, others }: Run) {
+  const sourceOf = (has: (part: Inventory) => unknown) => pasted.find(({ parts }) => parts.some(has))?.file;
+  const main = sourceOf(({ nodes }) => nodes?.length) ?? sourceOf(({ dumps }) => dumps?.length) ?? first.file;
+  // A cluster of TiUP is called after its file.
+  const name =
+    pasted.flatMap(({ parts }) => parts.flatMap((part) => part.name ?? []))[0] ??
+    main.path.replace(/^.*\/|\.[^./]*$/g, '');
+  const usual = resolvePath(main.path, `${/^\w[\w-]*$/.test(name) ? name : 'pasted'}.yaml`);
+  const topology = others.some(({ path }) => path === usual) ? usual.replace(/yaml$/, 'yml') : usual;
+  const ownDumps = others.filter(({ state }) => state);
+  const made: Origin[] = [];
+  const notes = [];
+  const add = (path: string, text: string, source: InputFile, more: Partial<Origin> = {}) =>
+    made.push({ file: { path, text, governed: source.governed ?? [] }, source, ...more });
+  for (const { path, text } of written) {
+    const kind = kindByName(path);
+    if (path === 'topology.yaml') add(topology, text, main);
+    else if (path === 'topology.plan.yaml' && plan !== undefined) {
+      const joined = joinPlans(plan.text, text);
+      add(planPath(topology), joined.text, plan);
+      notes.push(...joined.leftOut.map((key) => message(messages.ownSection, { key, path: plan.path })));
+    } else if (path === 'topology.plan.yaml') {
+      add(planPath(topology), text, sourceOf(({ tables }) => tables?.length) ?? main, { keepsName: true });
+    } else if (kind !== undefined && !ownDumps.some((dump) => kindByName(dump.path) === kind)) {
+      const [own] = ownDumps;
+      const at =
+        own === undefined ? resolvePath(topology, path) : resolvePath(own.path, path.replace('state/', ''));
+      const source = sourceOf(({ dumps }) => dumps?.some((dump) => dump.kind === kind)) ?? main;
+      made.push({ file: { path: at, text, state: true, governed: source.governed ?? [] }, source });
+    }
+  }
+  return { made, notes };
+}
+
+/** The user's plan, and after it the sections of the imported one that it lacks: its own lines keep their numbers. */
+function joinPlans(own: string, imported: string): { text: string; leftOut: readonly string[] } {
+  const parse = (text: string) => parseFile('topology.plan.yaml', text);
+  const sectionsOf = (text: string) => asMap(parse(text).documents[0]?.root)?.pairs ?? [];
+  const taken = new Set(sectionsOf(own).map(({ key }) => key.text));
+  const sections = sectionsOf(imported).filter(({ value }) => value !== undefined);
+  const added = sections.filter(({ key }) => !taken.has(key.text));
+  const text = [own, ...added.map((pair) => imported.slice(absolute(pair).from, absolute(pair).to)), ''].join(
+    '\n',
+  );
+  // Nothing can be added after a plan in braces.
+  const fits = sectionsOf(text).length === taken.size + added.length && parse(text).problems.length === 0;
+  const leftOut = sections.filter((pair) => !fits || !added.includes(pair)).map(({ key }) => key.text);
+  return { text: fits ? text : own, leftOut };
+}
+
+/** `withPasted` for work with a preview, which gets the same paths and warnings as the result. */
+export function withPastedSteps<Result extends object>(
+  given: readonly InputFile[],
+  options: Options & { readonly onStep?: OnStep<Result> },
+  ask: (files: readonly InputFile[], onStep: OnStep<Result>) => Answer<Result>,
+): Answer<Result> {
+  const onStep: OnStep<Result> = (share, result) => {
+    const preview = result && withPasted(given, options, () => ({ ok: true, result }));
+    options.onStep?.(share, preview?.ok ? preview.result : undefined);
+  };
+  return withPasted(given, options, (files) => ask(files, onStep));
+}

@@ -1,0 +1,118 @@
+/** The public options of the library. They are written out here, so that the engines' own options can change freely. */
+
+import type { Language } from '../../base/messages/message';
+import type { DesignResult } from '../../model/results/design-result';
+import type { SimulateResult } from '../../model/results/results';
+import type { InputFile } from '../../workspace/files';
+
+/** The result, or a sentence that says why the files or options cannot be used. */
+export type Outcome<Result> =
+  | { readonly ok: true; readonly result: Result }
+  | { readonly ok: false; readonly problem: string };
+
+export interface CommonOptions {
+  /** The language of all messages. Default: `en`. */
+  readonly language?: Language | undefined;
+  /** The version of TiDB that runs today, such as `v8.5.0`. It outranks the files. */
+  readonly clusterVersion?: string | undefined;
+}
+
+export interface ClusterOptions extends CommonOptions {
+  /** The name or path of a cluster, if the files hold several. */
+  readonly cluster?: string | undefined;
+}
+
+export interface ProgressOptions<Result = never> {
+  /**
+   * Called every few milliseconds with the share that is done, from 0 to 1, if that is known. Once the answer stands
+   * and only extras are left to work out, one call has the result so far as `preview`.
+   */
+  readonly onStep?: ((share?: number, preview?: Result) => void) | undefined;
+}
+
+export interface CheckOptions extends CommonOptions {
+  /** Such as `2027-06-30`. Without it, no `ignore` entry of the settings expires. */
+  readonly today?: string | undefined;
+  /** A clock in milliseconds. Without it, the `ms` of each file is 0. */
+  readonly nowMs?: (() => number) | undefined;
+}
+
+export interface SurviveOptions extends ClusterOptions, ProgressOptions {
+  /** List every failure, not one for all that are alike. */
+  readonly all?: boolean | undefined;
+  /** List only this many failures of each level, the worst first. */
+  readonly top?: number | undefined;
+  /** Domains that have failed already, such as `zone=z2`. */
+  readonly down?: readonly string[] | undefined;
+  /** A level such as `host`. The result's `safety` says whether any one of its domains may fail. */
+  readonly require?: string | undefined;
+}
+
+export interface PlayOptions extends ClusterOptions, ProgressOptions<SimulateResult> {
+  /** A whole number from 1. Default: the scenario's seed, or 1. */
+  readonly seed?: number | undefined;
+  /** How far to play. Default: 10 minutes after the last event. */
+  readonly untilMs?: number | undefined;
+  /** The plan's writes and growth go on during the simulation. */
+  readonly writes?: boolean | undefined;
+}
+
+export interface FailureOptions extends PlayOptions {
+  /** What fails, such as `zone=z1` or `machine=10.0.0.1`. A comma joins several. */
+  readonly fail: string;
+  /** Default: `crash`. */
+  readonly how?: 'crash' | 'power' | 'hang' | 'partition' | 'slow-disk' | 'full-disk' | undefined;
+  /** How long the failure lasts. Default: forever. */
+  readonly healsMs?: number | undefined;
+  readonly scenario?: undefined;
+}
+
+export interface ScenarioOptions extends PlayOptions {
+  /** The path of a scenario among the files. */
+  readonly scenario: string;
+  readonly fail?: undefined;
+}
+
+/** The plan's writes and growth alone, for a year unless `untilMs` is given. */
+export interface GrowthOptions extends PlayOptions {
+  readonly writes: true;
+  readonly fail?: undefined;
+  readonly scenario?: undefined;
+}
+
+export type SimulateOptions = FailureOptions | ScenarioOptions | GrowthOptions;
+
+export interface SizeOptions extends ClusterOptions {
+  /** Whole months to look ahead, at most 240. Default: 12. */
+  readonly horizon?: number | undefined;
+  /** Such as `2027-06-30`. Without it, the result has no dates. */
+  readonly today?: string | undefined;
+}
+
+export interface WhyOptions extends ClusterOptions {
+  /** `ADDR:PORT`, or the store's id in PD. */
+  readonly store?: string | undefined;
+  /** A Region's id in the dump, or its stores, such as `1*,2,3+down`. */
+  readonly region?: string | undefined;
+  /** Domains that have been gone for longer than `max-store-down-time`. */
+  readonly fail?: string | undefined;
+}
+
+export interface DesignOptions extends Pick<CommonOptions, 'language'>, ProgressOptions<DesignResult> {
+  /** Such as `8 TB`. It overrides `workload.data`. */
+  readonly data?: string | undefined;
+  /** Such as `40k`. It overrides `workload.qps`. */
+  readonly qps?: string | undefined;
+  /** `host`, `zone` or `region`. It overrides `objectives.survive`. */
+  readonly survive?: string | undefined;
+  /** The name of a built-in catalogue. It overrides that of the plan. */
+  readonly catalogue?: string | undefined;
+  /** Default: `tiup`. Not with `from`. */
+  readonly platform?: 'tiup' | 'kubernetes' | undefined;
+  /** Whole months to look ahead, at most 240. Default: 12. */
+  readonly horizon?: number | undefined;
+  /** The files of today's cluster, to which nodes are added. */
+  readonly from?: readonly InputFile[] | undefined;
+}
+
+export interface ChangeOptions extends ClusterOptions, ProgressOptions {}

@@ -1,0 +1,93 @@
+import { surviving } from '../answers/survive/survive';
+import { render } from '../base/messages/message';
+import { toEnd } from '../base/steps';
+import type { Analysis } from '../check/analyse';
+import { toCheckResult } from '../check/check';
+import { withErrors } from '../check/errors-first';
+import { playable } from '../check/scenarios';
+import type { Cluster } from '../input/cluster/cluster';
+import { clusterId } from '../input/cluster/cluster-id';
+import { filesOf } from '../input/cluster/described-in';
+import { describeCluster } from '../model/description/describe';
+import type { ClusterReport, MadeBy, ReportData } from '../model/results/report';
+import type { CheckedFile, Warned } from '../model/results/results';
+import { topologyOf } from '../model/results/topology';
+import { withJoining } from '../workspace/joining';
+import { unanswerable } from '../workspace/unanswerable';
+import { sizeDescribed } from './size';
+
+export interface ReportOptions {
+  readonly title: string;
+  readonly madeBy: MadeBy;
+}
+
+/** All that a report says of the files of an analysis: their findings, their clusters and what those survive. */
+export function report(analysis: Analysis, options: ReportOptions): ReportData {
+  return toEnd(reporting(analysis, options));
+}
+
+/** The same in steps of some milliseconds. */
+export function* reporting(analysis: Analysis, options: ReportOptions): Generator<unknown, ReportData> {
+  const { language } = analysis;
+  const files = toCheckResult(analysis).files;
+  const byPath = new Map(files.map((file) => [file.path, file]));
+  const clusters: ClusterReport[] = [];
+  const scenarios = analysis.files.flatMap(({ companion, read }) => (companion ? [] : (read.scenario ?? [])));
+  for (const cluster of analysis.clusters) {
+    const [own] = filesOf(cluster).flatMap((path) => byPath.get(path) ?? []);
+    const file = own ?? files.find(({ path }) => isPlayedOn(cluster, path, analysis));
+    // Without one it was read only as the base of another file.
+    if (file === undefined) continue;
+    const grown = scenarios.flatMap((scenario) => {
+      const whole = withJoining(cluster, scenario, analysis);
+      return whole.instances.length > cluster.instances.length
+        ? [[scenario.path, topologyOf(whole, analysis.lines)] as const]
+        : [];
+    });
+    const paths = [...filesOf(cluster), analysis.plans.get(cluster)?.path];
+    const otherFiles = files.filter(
+      (one) => one !== file && paths.includes(one.path) && one.findings.length > 0,
+    );
+    const made = { ...(yield* clusterReport(cluster, file, analysis)), otherFiles };
+    clusters.push(grown.length === 0 ? made : { ...made, scaledOut: Object.fromEntries(grown) });
+  }
+  const told = new Set(
+    clusters.flatMap(({ file, otherFiles }) => [file, ...otherFiles].map(({ path }) => path)),
+  );
+  const otherFiles = files.filter(({ path, findings }) => !told.has(path) && findings.length > 0);
+  return { language, ...options, clusters, otherFiles };
+}
+
+function isPlayedOn(cluster: Cluster, scenario: string, analysis: Analysis): boolean {
+  const found = playable(analysis, scenario);
+  return found.ok && found.value.cluster === cluster;
+}
+
+function* clusterReport(
+  cluster: Cluster,
+  file: CheckedFile,
+  analysis: Analysis,
+): Generator<unknown, Omit<ClusterReport, 'otherFiles'>> {
+  const { language, lines, plans, today } = analysis;
+  const asked = { language, alone: true };
+  const template = unanswerable(cluster, analysis);
+  const isUnknown = cluster.fragment || template !== undefined;
+  const size = isUnknown ? undefined : sizeDescribed(cluster, plans.get(cluster), language, { today });
+  const checked = <Result extends Warned>(result: Result) => withErrors(result, cluster, analysis, language);
+  const sharesFile = analysis.clusters.some((other) => other !== cluster && other.path === cluster.path);
+  return {
+    id: clusterId(cluster),
+    input: [cluster.path, ...(sharesFile ? ['--cluster', clusterId(cluster)] : [])],
+    name: cluster.name,
+    path: filesOf(cluster).includes(file.path) ? file.path : cluster.path,
+    kind: cluster.kind,
+    version: cluster.version.value,
+    topology: topologyOf(cluster, lines),
+    ...(template === undefined ? {} : { unfilled: render(template, language) }),
+    ...(size?.ok === true ? { size: checked(size.result) } : {}),
+    survive: isUnknown
+      ? undefined
+      : checked(yield* surviving(describeCluster(cluster, plans.get(cluster)), asked)),
+    file,
+  };
+}

@@ -1,0 +1,90 @@
+import {
+  type FailureRequest,
+  type PlayRequest,
+  simulating,
+  simulatingScript,
+} from '../answers/simulate/simulate';
+import type { Language } from '../base/messages/message';
+import type { Answer } from '../base/result';
+import { Preview, retelling, type Steps, toEnd } from '../base/steps';
+import { playable } from '../check/scenarios';
+import type { Cluster } from '../input/cluster/cluster';
+import type { Plan } from '../input/formats/plan/plan';
+import { describeCluster } from '../model/description/describe';
+import type { SimulateResult } from '../model/results/results';
+import { chooseCluster } from '../workspace/choose-cluster';
+import type { InputFile } from '../workspace/files';
+import { brokenDump } from '../workspace/unread';
+import { openWorkspace, type Workspace } from '../workspace/workspace';
+import { type AnswerOptions, answerOn } from './answer';
+
+/** `simulate` of the library: one failure of one cluster, played to its end. */
+export function simulate(
+  files: readonly InputFile[],
+  options: FailureRequest & AnswerOptions<SimulateResult>,
+): Answer<SimulateResult> {
+  const workspace = openWorkspace(files, options);
+  const chosen = chooseCluster(workspace, options.cluster);
+  if (!chosen.ok) return chosen;
+  const steps = simulatingOn(workspace, chosen.cluster, options.language, (plan) =>
+    simulating(describeCluster(chosen.cluster, plan), withObjectives(options, plan)),
+  );
+  return toEnd(steps, options.onStep);
+}
+
+export interface ScenarioRequest extends AnswerOptions<SimulateResult> {
+  /** The path of the scenario among the files. */
+  readonly scenario: string;
+  /** Both outrank the scenario's own. */
+  readonly seed?: number;
+  readonly untilMs?: number;
+  /** As `writes: plan` in the scenario. */
+  readonly writes?: boolean;
+}
+
+/** Plays a scenario on the topology that it names, or on the only other one that was asked about. */
+export function simulateScenario(
+  files: readonly InputFile[],
+  request: ScenarioRequest,
+): Answer<SimulateResult> {
+  const workspace = openWorkspace(files, request);
+  const chosen = chooseCluster(workspace, request.cluster);
+  if (!chosen.ok && request.cluster !== undefined) return chosen;
+  const isGiven =
+    chosen.ok &&
+    (request.cluster !== undefined ||
+      files.some(({ path, companion }) => path === chosen.cluster.path && companion !== true));
+  const found = playable(workspace, request.scenario, isGiven ? chosen.cluster : undefined, request.writes);
+  if (!found.ok) return found;
+  const { script, cluster } = found.value;
+  const { seed = script.seed, untilMs = script.untilMs } = request;
+  const steps = simulatingOn(workspace, cluster, request.language, (plan) =>
+    simulatingScript({ ...script, seed, untilMs }, withObjectives(request, plan)),
+  );
+  return toEnd(steps, request.onStep);
+}
+
+/** Runs a simulation of a cluster. Its result and its preview both get the errors and warnings of the files. */
+export function* simulatingOn(
+  workspace: Workspace,
+  cluster: Cluster,
+  language: Language,
+  start: (plan: Plan | undefined) => Steps<Answer<SimulateResult>>,
+): Steps<Answer<SimulateResult>> {
+  const problem = brokenDump(workspace);
+  if (problem !== undefined) return { ok: false, problem };
+  const finish = (answer: Answer<SimulateResult>) => answerOn(workspace, cluster, language, () => answer);
+  return finish(
+    yield* retelling(start(workspace.plans.get(cluster)), (step) => {
+      if (!(step instanceof Preview)) return step;
+      const early = finish({ ok: true, result: step.result });
+      return early.ok ? new Preview(early.result) : undefined;
+    }),
+  );
+}
+
+/** The request with what the plan wants of a failure. */
+export function withObjectives<R extends PlayRequest>(request: R, plan: Plan | undefined): R {
+  const rtoMs = plan?.objectives.rto?.value.mid;
+  return rtoMs === undefined ? request : { ...request, objectives: { rtoMs } };
+}

@@ -1,0 +1,99 @@
+/** Whole topologies for a file in which nothing stands yet. */
+
+import type { Language, Template } from '../../base/messages/message';
+import { starterTopology } from '../../generate/new/files';
+import type { Wishes } from '../../generate/new/wishes';
+import { isTopologyToBe } from '../context/context-at';
+import { cursorAt } from '../cursor/find';
+import { literal } from './offer';
+import type { Completion } from './own-files';
+
+interface Row {
+  readonly label: Template;
+  readonly detail: Template;
+  readonly wishes: Pick<Wishes, 'platform' | 'survive'> & {
+    readonly machines: number;
+    readonly zones: number;
+  };
+}
+
+const rows: readonly Row[] = [
+  {
+    label: { en: 'topology: three machines', 'zh-cn': 'topology：三台机器' },
+    detail: { en: 'any one machine may fail', 'zh-cn': '可承受任意 1 台机器故障' },
+    wishes: { platform: 'tiup', machines: 3, zones: 1, survive: 'machine' },
+  },
+  {
+    label: { en: 'topology: three zones, three machines', 'zh-cn': 'topology：三个可用区，三台机器' },
+    detail: { en: 'any one zone may fail', 'zh-cn': '可承受任意 1 个可用区故障' },
+    wishes: { platform: 'tiup', machines: 3, zones: 3, survive: 'zone' },
+  },
+  {
+    label: { en: 'topology: three zones, nine machines', 'zh-cn': 'topology：三个可用区，九台机器' },
+    detail: {
+      en: 'any one zone may fail; data apart from SQL',
+      'zh-cn': '可承受任意 1 个可用区故障；数据与 SQL 分开部署',
+    },
+    wishes: { platform: 'tiup', machines: 9, zones: 3, survive: 'zone' },
+  },
+  {
+    label: { en: 'topology: Kubernetes, three zones', 'zh-cn': 'topology：Kubernetes，三个可用区' },
+    detail: { en: 'a TidbCluster; any one zone may fail', 'zh-cn': 'TidbCluster；可承受任意 1 个可用区故障' },
+    wishes: { platform: 'kubernetes', machines: 9, zones: 3, survive: 'zone' },
+  },
+];
+
+/** The word under which they are found; who types another one means something else. */
+const word = 'topology';
+
+/** Offers them where the file holds nothing but comments and, perhaps, the first letters of the word. */
+export function wholeTopologies(
+  path: string,
+  text: string,
+  offset: number,
+  language: Language,
+): Completion[] {
+  const typed = firstWord(text);
+  const cursor = cursorAt(text, offset);
+  if (typed === undefined || !word.startsWith(typed) || cursor === undefined || cursor.column > 0) return [];
+  const name = path.slice(path.lastIndexOf('/') + 1);
+  return rows.map(({ label, detail, wishes: { machines, zones, ...others } }) => {
+    const wishes = { ...others, machines: { count: machines }, zones: { count: zones }, data: '500 GB' };
+    const whole = starterTopology(wishes, name, language);
+    return {
+      label: label[language],
+      kind: 'snippet',
+      isSnippet: true,
+      newText: withPlaces(whole),
+      from: cursor.from,
+      to: offset,
+      detail: detail[language],
+      documentation: `\`\`\`yaml\n${whole}\`\`\``,
+    };
+  });
+}
+
+/** Whether a file is to be a topology, by its name, and holds nothing but comments yet. */
+export function invitesTopology(path: string, text: string): boolean {
+  return isTopologyToBe(path, text) && holdsNothing(text);
+}
+
+export function holdsNothing(text: string): boolean {
+  return firstWord(text) === '';
+}
+
+/** All that stands in the text beside comments and `---`, if that is one word at most. */
+function firstWord(text: string): string | undefined {
+  const lines = text.split(/\r?\n/).filter((line) => !/^\s*(?:#.*|---\s*)?$/.test(line));
+  const [line = ''] = lines;
+  return lines.length > 1 || !/^[A-Za-z]*$/.test(line) ? undefined : line.toLowerCase();
+}
+
+/** Each address and each name of a zone becomes a place to fill in, which changes wherever it stands. */
+function withPlaces(text: string): string {
+  const places: string[] = [];
+  return literal(text).replace(/\b10\.0\.\d+\.\d+\b|\bzone-[a-i]\b/g, (example) => {
+    if (!places.includes(example)) places.push(example);
+    return `\${${places.indexOf(example) + 1}:${example}}`;
+  });
+}

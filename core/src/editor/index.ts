@@ -1,0 +1,25 @@
+/** What an editor shows at a position in a file: completions, hovers, lenses and the outcomes of a simulation. */
+
+export { commentCompletions } from './completion/comments';
+export { topologyCompletions } from './completion/complete';
+export { withoutPlaces } from './completion/offer';
+export { type Completion, completionsAt } from './completion/own-files';
+export { holdsNothing, invitesTopology, wholeTopologies } from './completion/whole-topologies';
+export { configParagraphs } from './context/config-text';
+export { isTopologyToBe, sceneAt } from './context/context-at';
+export { hoverSceneAt } from './hover/context';
+export { topologyHover } from './hover/hover';
+export { type Hover, hoverAt } from './hover/own-files';
+export { storeDoubts } from './hover/store-doubts';
+export { type Derivation, derivationOf } from './hover/survival-derivation';
+export { sectionFigures } from './lenses/section-figures';
+export { type SizeLens, sizeLenses } from './lenses/size';
+export { whyNoTopology } from './look-alike';
+export { outcomeLines } from './outcomes/outcome-lines';
+export { scenarioMarks } from './outcomes/scenario-marks';
+export { planHover } from './plan/formulas';
+export { planOffers } from './plan/offers';
+export { planHere } from './plan/values';
+export { policySummary } from './policy-summary';
+export { renameRefusal } from './rename';
+export { placesAround } from './selection';

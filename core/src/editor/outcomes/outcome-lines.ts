@@ -1,0 +1,90 @@
+import { type Language, message, render, type Template } from '../../base/messages/message';
+import type { Place } from '../../base/text/tree/node';
+import type { Instance } from '../../input/cluster/cluster';
+import type { SimulateResult } from '../../model/results/results';
+import { width } from '../../model/results/width';
+import { type Outcome, type OutcomeState, outcomesOf } from './outcomes';
+
+/** What became of the instances that a line of a file describes: of one, or of all Pods of a component. */
+export interface LineOutcome {
+  readonly head: Place;
+  readonly state: OutcomeState;
+  /** At most 40 columns. */
+  readonly text: string;
+  readonly detail: string;
+}
+
+const said = {
+  all: { en: '✕ all {count} Pods gone', 'zh-cn': '✕ {count} 个 Pod 全部丢失' },
+  some: { en: '✕ {gone} of {count} Pods gone', 'zh-cn': '✕ {count} 个 Pod 中丢失 {gone} 个' },
+  each: { en: 'each Pod {text}', 'zh-cn': '每个 Pod {text}' },
+  few: { en: 'some Pods {text}', 'zh-cn': '部分 Pod {text}' },
+} satisfies Record<string, Template>;
+
+/** Columns that a mark may take behind its line. */
+export const markColumns = 40;
+
+/** Pods that a hover lists by name. */
+const listedMost = 12;
+
+/** One outcome a line, in the order of the cluster; nothing for lines of which there is nothing to say. */
+export function outcomeLines(
+  result: SimulateResult,
+  instances: readonly Instance[],
+  language: Language,
+): LineOutcome[] {
+  const found = outcomesOf(result, instances, language);
+  const byHead = new Map<Place, Outcome[]>();
+  instances.forEach(({ head }, index) => {
+    const outcome = found[index];
+    if (outcome !== undefined) byHead.set(head, [...(byHead.get(head) ?? []), outcome]);
+  });
+  return [...byHead]
+    .map(([head, outcomes]) => ({ head, ...together(outcomes, language) }))
+    .filter(({ text }) => text !== '')
+    .map((line) => ({ ...line, text: fitMark(line.text) }));
+}
+
+/** The first parts of a mark, as many as fit. */
+export function fitMark(text: string): string {
+  const parts = text.split(' · ');
+  while (parts.length > 1 && width(parts.join(' · ')) > markColumns) parts.pop();
+  return parts.join(' · ');
+}
+
+function together(outcomes: readonly Outcome[], language: Language): Omit<LineOutcome, 'head'> {
+  const [only, second] = outcomes;
+  if (only !== undefined && second === undefined) {
+    const { text, detail } = only;
+    // The hover has what the mark leaves out.
+    return fitMark(text) === text || detail === text ? only : { ...only, detail: `${text}  \n${detail}` };
+  }
+  const say = (template: Template, args: Readonly<Record<string, string | number>>) =>
+    render(message(template, args), language);
+  const count = outcomes.length;
+  const gone = outcomes.filter(({ state }) => state === 'failed');
+  const other = outcomes.find(({ state, text }) => state !== 'failed' && text !== '');
+  const detail = outcomes
+    .slice(0, listedMost)
+    .map((each) => `${each.id}: ${each.text === '' ? each.detail : each.text}`)
+    .concat(count > listedMost ? ['…'] : [])
+    .join('  \n');
+  if (gone.length === count) return { state: 'failed', text: say(said.all, { count }), detail };
+  const text = other?.text ?? '';
+  if (gone.length === 0) {
+    // What only some Pods go through, such as a slow disk, is not said of each.
+    const troubled = outcomes.find(({ state }) => state === 'filling' || state === 'full') ?? other;
+    if (troubled !== undefined && outcomes.some((each) => each.text[0] !== troubled.text[0])) {
+      const named = `${troubled.id} ${troubled.text}`;
+      const fits = width(fitMark(named)) <= markColumns;
+      return { state: troubled.state, text: fits ? named : say(said.few, { text: troubled.text }), detail };
+    }
+    return {
+      state: other?.state ?? 'same',
+      text: text === '' ? '' : say(said.each, { text }),
+      detail,
+    };
+  }
+  const state = other?.state === 'full' ? 'full' : 'filling';
+  return { state, text: say(said.some, { gone: gone.length, count }), detail };
+}

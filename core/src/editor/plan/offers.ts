@@ -1,0 +1,206 @@
+/** What may be written in a plan, from the cluster that it belongs to: its machines, places and components. */
+
+import { sortedNaturally } from '../../base/collections/natural';
+import { advisedShapes, type SizedRole, sizedRoles } from '../../base/facts/hardware';
+import { ltsReleases } from '../../base/facts/versions';
+import { type Language, message, render, type Template } from '../../base/messages/message';
+import { stringText } from '../../base/text/edit/render';
+import { printBytes } from '../../base/units/print';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
+import { isMachineLevel } from '../../input/cluster/level-names';
+import { standings } from '../../input/cluster/location';
+import { advisedMachine } from '../../input/formats/plan/advised-machine';
+import { choice, literal, type Offer } from '../completion/offer';
+import type { Completion } from '../completion/own-files';
+import type { Cursor } from '../cursor/cursor';
+import { cursorAt } from '../cursor/find';
+import { planCompletions } from './formulas';
+
+const said = {
+  workload: { en: 'data, its growth, queries', 'zh-cn': '数据量、增长与查询量' },
+  objectives: { en: 'what may fail, and for how long', 'zh-cn': '容忍的故障与中断时间' },
+  hardware: { en: 'one machine of each component', 'zh-cn': '各组件的单台机器' },
+  places: { en: 'where machines without labels are', 'zh-cn': '无标签机器的位置' },
+  prices: { en: 'what a node costs', 'zh-cn': '节点价格' },
+  count: { en: '{count} in the topology', 'zh-cn': '拓扑中有 {count} 个' },
+  advised: { en: 'recommended by TiDB’s documentation', 'zh-cn': 'TiDB 文档的推荐配置' },
+  domains: { en: '{count} in this cluster', 'zh-cn': '此集群有 {count} 个' },
+} satisfies Readonly<Record<string, Template>>;
+
+/** More machines than this are no list that anybody fills in. */
+const placesMost = 40;
+
+/** What may stand at an offset: what the cluster knows first, then all that a plan can have. */
+export function planOffers(
+  text: string,
+  offset: number,
+  [cluster]: readonly Cluster[],
+  language: Language,
+): Completion[] {
+  const general = planCompletions(text, offset, language);
+  const cursor = cursorAt(text, offset);
+  if (cursor === undefined) return general;
+  const own = offersAt(cursor, cluster, language).map(
+    (offer): Completion => ({
+      label: offer.label,
+      kind: offer.kind,
+      newText: offer.text,
+      from: cursor.from,
+      to: offset,
+      detail: offer.detail ?? '',
+      documentation: offer.documentation ?? '',
+      ...(offer.isSnippet === true ? { isSnippet: true } : {}),
+    }),
+  );
+  const known = new Set(own.map(({ label }) => label));
+  // An example is only better than nothing; behind a number its units are wanted.
+  const isAnswered = own.length > 0 && cursor.side === 'value' && cursor.typed === '';
+  const others = isAnswered ? [] : general;
+  return [...own, ...others.filter(({ label }) => !known.has(label))];
+}
+
+function offersAt(cursor: Cursor, cluster: Cluster | undefined, language: Language): Offer[] {
+  const { path, side, present } = cursor;
+  const [section, name, key] = path;
+  if (path.length === 0 && side === 'key') {
+    if (cursor.isFlow) return [];
+    return sectionOffers(cluster, language).filter(
+      ({ label }) => !present.includes(label.split(' ')[0] ?? ''),
+    );
+  }
+  if (section === 'version' && side === 'value')
+    return ltsReleases.map((label) => ({ label, kind: 'value', text: label }));
+  if (section === 'hardware') return hardwareOffers(cursor, cluster, language);
+  if (cluster === undefined) return [];
+  if (section === 'objectives' && name === 'survive') return levelOffers(cluster, language);
+  if (section !== 'hosts') return [];
+  if (path.length === 1 && side === 'key') {
+    return hostOffers(cluster).filter(({ label }) => !present.includes(label));
+  }
+  if (key !== 'labels') return [];
+  const levels = cluster.replication.locationLabels.value;
+  const [, , , label] = path;
+  if (label !== undefined) return placeOffers(cluster, label);
+  return levels
+    .filter((level) => !present.includes(level))
+    .map((level) => ({ label: level, kind: 'key', text: `${stringText(level)}: ` }));
+}
+
+/** Sections with their usual keys, to be filled in. */
+function sectionOffers(cluster: Cluster | undefined, language: Language): Offer[] {
+  const levels =
+    cluster === undefined ? ['zone', 'host'] : levelOffers(cluster, language).map(({ label }) => label);
+  const roles = sizedRoles.filter((role) => cluster === undefined || countOf(cluster, role) > 0);
+  const snippet = (
+    section: 'workload' | 'objectives' | 'hardware' | 'prices',
+    lines: readonly string[],
+  ): Offer => ({
+    label: `${section} …`,
+    kind: 'snippet',
+    isSnippet: true,
+    text: [`${section}:`, ...lines.map((line) => `  ${line}`)].join('\n'),
+    detail: said[section][language],
+  });
+  return [
+    snippet('workload', [
+      `data: ${choice(1, ['500 GB'])}`,
+      `growth: ${choice(2, ['20 %/year'])}`,
+      `qps: ${choice(3, ['5000'])}`,
+    ]),
+    snippet('objectives', [`survive: ${choice(1, levels)}`, `rto: ${choice(2, ['1 min'])}`]),
+    snippet(
+      'hardware',
+      roles.map((role, index) => `${role}: ${choice(index + 1, [advisedMachine(role)])}`),
+    ),
+    ...placesOffer(cluster, language),
+    snippet('prices', [`node: ${choice(1, ['1.2 USD/h'])}`]),
+  ];
+}
+
+/** Every machine whose place no label tells, each to be given one. */
+function placesOffer(cluster: Cluster | undefined, language: Language): Offer[] {
+  const [level] = cluster?.replication.locationLabels.value ?? [];
+  if (cluster === undefined || level === undefined || isMachineLevel(level)) return [];
+  const where = standings(cluster);
+  const unknown = cluster.instances.filter(
+    (instance) => instance.host !== undefined && where.get(instance)?.value(level) === undefined,
+  );
+  const hosts = [...new Set(unknown.map(({ host }) => host?.value ?? ''))];
+  if (hosts.length === 0 || hosts.length > placesMost) return [];
+  const values = placeOffers(cluster, level).map(({ label }) => label);
+  const lines = hosts.map(
+    (host, index) =>
+      `  ${literal(stringText(host))}: { labels: { ${literal(stringText(level))}: ${choice(index + 1, values)} } }`,
+  );
+  const text = ['hosts:', ...lines].join('\n');
+  return [{ label: 'hosts …', kind: 'snippet', isSnippet: true, text, detail: said.places[language] }];
+}
+
+/** Components that the topology has first; behind one, the machine that is recommended for it. */
+function hardwareOffers(
+  { path, side, present }: Cursor,
+  cluster: Cluster | undefined,
+  language: Language,
+): Offer[] {
+  const [, name, key] = path;
+  if (name === undefined && side === 'key') {
+    return sizedRoles.flatMap((role): Offer[] => {
+      const count = cluster === undefined ? 0 : countOf(cluster, role);
+      if (count === 0 || present.includes(role)) return [];
+      return [{ label: role, kind: 'key', text: `${role}: `, detail: say(said.count, { count }, language) }];
+    });
+  }
+  const role = sizedRoles.find((one) => one === name);
+  if (role === undefined || side !== 'value') return [];
+  const { cpuCores, memoryBytes, diskBytes } = advisedShapes.physical[role];
+  const texts: Readonly<Record<string, string>> = {
+    cpu: String(cpuCores),
+    memory: printBytes(memoryBytes),
+    ...(diskBytes === 0 ? {} : { disk: printBytes(diskBytes) }),
+  };
+  const text = key === undefined ? advisedMachine(role) : texts[key];
+  return text === undefined ? [] : [{ label: text, kind: 'value', text, detail: said.advised[language] }];
+}
+
+/** The levels of which one domain can fail, coarse to fine. */
+function levelOffers(cluster: Cluster, language: Language): Offer[] {
+  const levels = cluster.replication.locationLabels.value.filter((level) => !isMachineLevel(level));
+  const named = levels.map((level): Offer => {
+    const count = placeOffers(cluster, level).length;
+    return { label: level, kind: 'value', text: level, detail: say(said.domains, { count }, language) };
+  });
+  return [...named, { label: 'host', kind: 'value', text: 'host' }];
+}
+
+/** The values that the stores give a label. */
+function placeOffers({ instances }: Cluster, key: string): Offer[] {
+  const values = instances.flatMap(({ labels }) =>
+    labels.flatMap((label) => (label.key === key && label.value !== '' ? [label.value] : [])),
+  );
+  return sortedNaturally([...new Set(values)], (value) => value).map((label) => ({
+    label,
+    kind: 'value',
+    text: stringText(label),
+  }));
+}
+
+function hostOffers({ instances }: Cluster): Offer[] {
+  const roles = new Map<string, Set<string>>();
+  for (const { host, role } of instances) {
+    if (host !== undefined) roles.set(host.value, (roles.get(host.value) ?? new Set()).add(role));
+  }
+  return [...roles].map(([host, held]) => ({
+    label: host,
+    kind: 'key',
+    text: `${stringText(host)}: `,
+    detail: [...held].join(', '),
+  }));
+}
+
+function countOf({ instances }: Cluster, role: SizedRole): number {
+  return instances.filter((instance: Instance) => instance.role === role).length;
+}
+
+function say(template: Template, args: Readonly<Record<string, number>>, language: Language): string {
+  return render(message(template, args), language);
+}

@@ -1,0 +1,73 @@
+/** What `design` tries beside a design and does not choose: a lower isolation level, and sharing that the plan does not allow. */
+
+import { type Message, message, type Template } from '../../base/messages/message';
+import type { Steps } from '../../base/steps';
+import { costMessage, type Rejection } from './attempt';
+import type { Candidate } from './candidate';
+import { costOf } from './catalogue';
+import { MachineSearch } from './machine-search';
+import { mayShare, storesFor } from './sharing';
+import { hasPrices, type Wish } from './wish';
+
+const messages = {
+  loose: { en: 'Without `isolation-level: {level}`', 'zh-cn': '不设置 `isolation-level: {level}`' },
+  twoCopies: {
+    en: 'It takes {count} machines for TiKV, and the design has {own}. PD would replace the copies of a lost {level}, but may put two copies into one {level}',
+    'zh-cn':
+      'TiKV 需要 {count} 台机器，本方案为 {own} 台。PD 可补齐故障 {level} 的副本，但可能将两个副本放在同一个 {level}',
+  },
+  pd: { en: 'PD beside TiDB', 'zh-cn': 'PD 与 TiDB 混部' },
+  saves: {
+    en: 'It would save up to {cost}, but `sharing` in the plan does not list `pd`',
+    'zh-cn': '最多可节省{cost}，但规划文件的 `sharing` 未列出 `pd`',
+  },
+  stores: { en: '{stores} stores on each {machine}', 'zh-cn': '每台 {machine} 运行 {stores} 个 TiKV' },
+  smaller: {
+    en: 'A store would be nearer to the 4 TB that are advised, but `sharing` in the plan does not list `tikv`',
+    'zh-cn': '单个 store 将更接近建议的 4 TB，但规划文件的 `sharing` 未列出 `tikv`',
+  },
+} satisfies Record<string, Template>;
+
+export function* alternativesOf(wish: Wish, candidate: Candidate | undefined): Steps<Rejection[]> {
+  if (candidate === undefined) return [];
+  const loose = yield* withoutIsolation(wish, candidate);
+  if (wish.options.platform === 'kubernetes') return loose;
+  return [...loose, ...(yield* withPdShared(wish, candidate)), ...withSeveralStores(wish, candidate)];
+}
+
+/** It is never chosen: once two copies are in one place, the loss of that place stops their data. */
+function* withoutIsolation(wish: Wish, candidate: Candidate): Steps<Rejection[]> {
+  const { level, places, replicas, nodes } = candidate;
+  // A spare place heals with the isolation too, and fewer places than copies do not allow it.
+  if (level === 'host' || places.length !== replicas) return [];
+  const same = { ...wish, machines: [nodes.tikv.machine] };
+  const choice = yield* new MachineSearch(same, { ...candidate, isIsolatedByHost: true }, 'tikv', 1).cheapest(
+    [],
+  );
+  // With a machine for each copy, PD has nowhere to make another.
+  if (choice === undefined || choice.count === replicas) return [];
+  const reason = message(messages.twoCopies, { level, count: choice.count, own: nodes.tikv.count });
+  return [rejection(message(messages.loose, { level }), reason)];
+}
+
+function* withPdShared(wish: Wish, candidate: Candidate): Steps<Rejection[]> {
+  if (mayShare(wish, 'pd')) return [];
+  const shared = yield* new MachineSearch(wish, { ...candidate, isPdShared: true }, 'tidb', 1).cheapest([]);
+  if (shared === undefined) return [];
+  const { tidb, pd } = candidate.nodes;
+  const saved =
+    tidb.count * costOf(tidb.machine) + pd.count * costOf(pd.machine) - shared.count * costOf(shared.machine);
+  const cost = costMessage(saved, hasPrices(wish) ? 'USD' : 'relative');
+  return saved < 0.01 ? [] : [rejection(message(messages.pd), message(messages.saves, { cost }))];
+}
+
+function withSeveralStores(wish: Wish, { nodes }: Candidate): Rejection[] {
+  const { machine } = nodes.tikv;
+  const stores = storesFor(machine);
+  if (stores === 1 || mayShare(wish, 'tikv')) return [];
+  return [rejection(message(messages.stores, { stores, machine: machine.name }), message(messages.smaller))];
+}
+
+function rejection(what: Message, reason: Message): Rejection {
+  return { cause: 'other', what, reason };
+}

@@ -1,0 +1,75 @@
+/** `catalogue: aws`: EC2 instances with gp3 volumes or local disks. */
+
+import { hoursOfMonth } from '../../answers/size/machines';
+import type { CatalogueMachine } from '../../input/formats/plan/plan';
+import { awsInstances, awsTrafficPerGib, gp3, s3PerGib } from './aws';
+
+type InstanceName = keyof typeof awsInstances;
+
+interface Volume {
+  readonly gigabytes: number;
+  readonly iops: number;
+  readonly mibps: number;
+}
+
+const [mib, gib] = [1024 ** 2, 1024 ** 3];
+
+/** "Deploy TiDB on AWS EKS" advises 400 MiB/s and 4,000 IOPS for TiKV, and 625 MiB/s and 6,000 IOPS for TiFlash. */
+export const tikvMibps = 400;
+
+/** As a plan writes them under `prices`. */
+export const awsPlanPrices = { traffic: `${awsTrafficPerGib} USD/GiB`, s3: `${s3PerGib} USD/GiB/month` };
+
+/** Each machine has at least what TiDB's documentation asks for in production, and a store has at most 4 TB. */
+export function awsCatalogue(): CatalogueMachine[] {
+  const sizes = [500, 1000, 1500, 2000, 3000, 4000];
+  const withVolumes = (role: string, names: readonly InstanceName[], volumes: readonly Volume[]) =>
+    names.flatMap((name) => volumes.map((volume) => withVolume(machineOf(name, role), volume)));
+  return [
+    ...withVolumes(
+      'tikv',
+      ['m6i.4xlarge', 'r6i.4xlarge', 'c6i.8xlarge', 'm6i.8xlarge'],
+      sizes.flatMap((gigabytes) => [4000, 16_000].map((iops) => ({ gigabytes, iops, mibps: tikvMibps }))),
+    ),
+    ...(['m6id.4xlarge', 'm6id.8xlarge', 'i4i.4xlarge'] as const).map((name) => machineOf(name, 'tikv')),
+    ...(['m6i.4xlarge', 'c6i.8xlarge'] as const).map((name) => machineOf(name, 'tidb')),
+    ...withVolumes(
+      'pd',
+      ['c6i.2xlarge', 'c6i.4xlarge', 'c6i.8xlarge', 'c6i.16xlarge'],
+      [{ gigabytes: 200, iops: gp3.freeIops, mibps: gp3.freeMibps }],
+    ),
+    ...withVolumes(
+      'tiflash',
+      ['m6i.12xlarge'],
+      sizes.map((gigabytes) => ({ gigabytes, iops: 6000, mibps: 625 })),
+    ),
+  ];
+}
+
+function machineOf(name: InstanceName, role: string): CatalogueMachine {
+  const { cores, memoryGib, localGib, hourly } = awsInstances[name];
+  return {
+    name,
+    cpuCores: cores,
+    memoryBytes: memoryGib * gib,
+    diskBytes: localGib * gib,
+    price: hourly,
+    for: [role],
+  };
+}
+
+function withVolume(machine: CatalogueMachine, { gigabytes, iops, mibps }: Volume): CatalogueMachine {
+  // AWS sells whole GiB.
+  const monthly =
+    Math.ceil((gigabytes * 1e9) / gib) * gp3.perGib +
+    (iops - gp3.freeIops) * gp3.perIops +
+    (mibps - gp3.freeMibps) * gp3.perMibps;
+  return {
+    ...machine,
+    name: `${machine.name}+gp3-${gigabytes / 1000}t-${iops / 1000}k`,
+    diskBytes: gigabytes * 1e9,
+    // `size` judges the speed of TiKV's disks only.
+    ...(machine.for?.includes('tikv') && { diskIops: iops, diskBytesPerSecond: mibps * mib }),
+    price: (machine.price ?? 0) + monthly / hoursOfMonth,
+  };
+}

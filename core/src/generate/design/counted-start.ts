@@ -1,0 +1,77 @@
+/** `new` without a number of machines: the search of `design` counts them. */
+
+import { type Message, message, type Template } from '../../base/messages/message';
+import { toEnd } from '../../base/steps';
+import { flowText } from '../../base/text/edit/render';
+import { type Answers, machinesMost, readData, readPlatform, readSurvival, readZones } from '../new/answers';
+import type { NewFiles, StarterOptions } from '../new/begin';
+import { usualNames } from '../new/files';
+import { exampleZone } from '../new/layout';
+import { questions } from '../new/questions';
+import { replicas } from '../new/wishes';
+import { designNewCluster } from './new-cluster';
+import { readWish } from './wish';
+
+const messages = {
+  machines: {
+    en: 'The QPS decides the number of machines. Leave out --machines, or add workload.qps to the plan and run `regionwise size`.',
+    'zh-cn':
+      '机器数量将由 QPS 决定。请去掉 --machines，或在规划文件中填写 workload.qps 后运行 `regionwise size`。',
+  },
+  zones: {
+    en: 'On Kubernetes, the QPS decides the number of Pods only in three zones or more. Add --zones 3.',
+    'zh-cn': '在 Kubernetes 上，至少需要三个可用区才能按 QPS 计算 Pod 数量。请加上 --zones 3。',
+  },
+  nothing: { en: 'No cluster is enough. {what}: {reason}', 'zh-cn': '没有满足要求的集群。{what}：{reason}' },
+} satisfies Record<string, Template>;
+
+/** The files, or what is wrong. Without `flag`, the problem names its flag itself. */
+export type CountedStart =
+  | { readonly files: NewFiles }
+  | { readonly flag?: string; readonly problem: Message };
+
+/** The cheapest design on generic machines. Undefined where there is nothing to count, and `beginCluster` answers. */
+export function countedStart(
+  answers: Answers & { readonly qps?: string },
+  { language, name }: StarterOptions,
+): CountedStart | undefined {
+  const { qps } = answers;
+  const notCounted = (reason: Template) =>
+    qps === undefined ? undefined : { flag: 'qps', problem: message(reason) };
+  if (answers.machines !== undefined || (answers.data ?? qps) === undefined)
+    return notCounted(messages.machines);
+  const machines = { count: machinesMost };
+  const platform = readPlatform(answers.platform ?? questions.platform.suggested({}));
+  if (!platform.ok) return { flag: 'platform', problem: platform.problem };
+  const zones = readZones(answers.zones ?? questions.zones.suggested({}), machines);
+  if (!zones.ok) return { flag: 'zones', problem: zones.problem };
+  const hasZones = zones.value.count >= replicas;
+  // The search spreads Pods over named zones, and they would stay Pending in a cluster without those.
+  if (platform.value === 'kubernetes' && !hasZones) return notCounted(messages.zones);
+  const survive = readSurvival(answers.survive ?? 'machine', machines, zones.value);
+  if (!survive.ok) return { flag: 'survive', problem: survive.problem };
+  const data = readData(answers.data ?? questions.data.suggested({}));
+  if (!data.ok) return { flag: 'data', problem: data.problem };
+
+  const { count, given = Array.from({ length: count }, (_, at) => exampleZone(platform.value, at)) } =
+    zones.value;
+  // Without `sites` there are three zones, and the manifest says that their names are examples.
+  const hasSites = hasZones && (count > replicas || zones.value.given !== undefined);
+  const text = hasSites ? `sites: ${flowText(given.map((zone) => ({ zone })))}\n` : '';
+  const wish = readWish(
+    { path: 'new.plan.yaml', text },
+    {
+      language,
+      platform: platform.value,
+      name: name ?? usualNames[platform.value],
+      // Only a design for the loss of a zone is spread over zones.
+      flags: { data: data.value, qps, survive: hasZones ? 'zone' : 'host' },
+    },
+  );
+  if (!wish.ok) return { problem: wish.problem };
+  const { found, rejected } = toEnd(designNewCluster(wish.result));
+  const [topology, plan] = (found?.files ?? []).map((file) => ({ name: file.path, text: file.text }));
+  if (topology !== undefined && plan !== undefined) return { files: [topology, plan] };
+  const { what = '', reason = '' } = rejected[0] ?? {};
+  return { flag: qps === undefined ? 'data' : 'qps', problem: message(messages.nothing, { what, reason }) };
+}

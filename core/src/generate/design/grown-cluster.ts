@@ -1,0 +1,279 @@
+/** Today's cluster with the nodes that `size` orders for a wish. Its files keep their comments and their order. */
+
+import { addNodes } from '../../answers/size/add-nodes';
+import { ordersOf } from '../../answers/size/needs';
+import { groupBy } from '../../base/collections/maps';
+import { type Message, message, type Template } from '../../base/messages/message';
+import type { Answer } from '../../base/result';
+import type { Steps } from '../../base/steps';
+import { copyInFlow } from '../../base/text/edit/copy-yaml';
+import { applyEdits } from '../../base/text/edit/edit';
+import { asMap, entries, find } from '../../base/text/tree/walk';
+import { analyse } from '../../check/analyse';
+import type { Cluster } from '../../input/cluster/cluster';
+import { filesOf } from '../../input/cluster/described-in';
+import { rankOf } from '../../input/cluster/level-names';
+import type { CatalogueMachine, Plan } from '../../input/formats/plan/plan';
+import { type Description, describeCluster } from '../../model/description/describe';
+import { placeOf } from '../../model/description/nodes';
+import type { DesignNodes } from '../../model/results/design-result';
+import type { Need } from '../../model/results/size-result';
+import { componentNames, componentOf, instancesOf, roleOf } from '../../model/sizing/components';
+import { sum } from '../../model/sizing/intervals';
+import { chooseCluster } from '../../workspace/choose-cluster';
+import type { InputFile } from '../../workspace/files';
+import { openWorkspace } from '../../workspace/workspace';
+import { accept } from './accept';
+import { type Accepted, type Attempt, overBudget, type Rejection } from './attempt';
+import { costOf, mayRun } from './catalogue';
+import { fileNames, priceText } from './files';
+import { planLines } from './plan-lines';
+import { trafficCost } from './proposer';
+import { changed, hasPrices, levelOf, type Wish } from './wish';
+
+const messages = {
+  what: { en: 'More nodes for {path}', 'zh-cn': '为 {path} 扩容' },
+  errors: {
+    en: '{path} has errors. Fix them first: regionwise check {path}',
+    'zh-cn': '{path} 中有错误，请先修复：regionwise check {path}',
+  },
+  cannotAdd: { en: 'These files cannot take more nodes', 'zh-cn': '无法在这些文件中添加节点' },
+  stock: {
+    en: 'It takes {count} machines {machine} in all, and {available} are available',
+    'zh-cn': '共需 {count} 台 {machine}，而可用的只有 {available} 台',
+  },
+  site: {
+    en: 'It needs nodes in {zone}, which is not among `sites`',
+    'zh-cn': '需要在 {zone} 扩容，但它不在 `sites` 中',
+  },
+  noPrice: {
+    en: 'The budget cannot be judged: no machine of `catalogue` is like today’s {role}, and `prices` has none for it',
+    'zh-cn': '无法判断预算：`catalogue` 中没有与现有 {role} 相同的机型，`prices` 中也没有其价格',
+  },
+  alike: {
+    en: 'New nodes are like today’s, in today’s zones. Other machines were not tried, and no node was removed.',
+    'zh-cn': '新节点的机型和可用区与现有节点相同。未尝试其他机型，也未缩容任何节点。',
+  },
+  measured: {
+    en: 'The space on disk follows observed.storeUsed and the growth, not workload.data.',
+    'zh-cn': '磁盘占用按 observed.storeUsed 和增长率计算，而不是按 workload.data。',
+  },
+  notShared: { en: '--from does not use `sharing`.', 'zh-cn': '--from 不使用 `sharing`。' },
+  notTaken: {
+    en: 'The new plan does not have {keys} of {path}.',
+    'zh-cn': '新的规划文件未沿用 {path} 中的 {keys}。',
+  },
+} satisfies Record<string, Template>;
+
+export interface Today {
+  readonly cluster: Cluster;
+  readonly plan: Plan | undefined;
+  /** Without the plan, under the names that they have in the design. */
+  readonly files: readonly InputFile[];
+  /** Of the warnings that do not come from its plan. */
+  readonly knownCodes: ReadonlySet<string>;
+}
+
+/** Refuses files with errors, or without exactly one cluster. */
+export function readToday(given: readonly InputFile[]): Answer<Today> {
+  const analysis = analyse(given, { language: 'en' });
+  const chosen = chooseCluster(analysis, undefined);
+  if (!chosen.ok) return chosen;
+  const { cluster } = chosen;
+  const plan = analysis.plans.get(cluster);
+  const own = analysis.files.filter(
+    ({ path, read }) => filesOf(cluster).includes(path) || read.kind === 'sql' || read.rules !== undefined,
+  );
+  const paths = [...own.map(({ path }) => path), plan?.path ?? ''];
+  const findings = paths.flatMap((path) => analysis.byFile.get(path) ?? []);
+  if (findings.some(({ severity }) => severity === 'error'))
+    return { ok: false, problem: message(messages.errors, { path: cluster.path }) };
+  const files = own.map(({ path, parsed: { text } }) => ({
+    path: path === cluster.path ? fileNames.topology : path.replace(/^.*\//, ''),
+    text,
+  }));
+  const codes = findings.flatMap(({ code, severity }) =>
+    severity === 'warning' && !code.startsWith('plan/') ? code : [],
+  );
+  return { ok: true, result: { cluster, plan, files, knownCodes: new Set(codes) } };
+}
+
+/** The keys of today's plan that describe the cluster, and not what is wanted of it. */
+const described = ['version', 'hardware', 'hosts', 'sites', 'network', 'failures', 'prices'];
+
+/** The wish with what today's plan knows of the cluster, where it says nothing itself. */
+export function wishFor(wish: Wish, { plan }: Today): Wish {
+  const taken = described.flatMap((key) => {
+    const value = find(plan?.root, key)?.value;
+    return value === undefined || find(wish.plan.root, key) ? [] : [[key, copyInFlow(value)] as const];
+  });
+  const survive = wish.plan.objectives.survive ?? plan?.objectives.survive;
+  return changed(wish, { ...Object.fromEntries(taken), 'objectives.survive': survive?.value ?? 'host' });
+}
+
+export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
+  const what = message(messages.what, { path: today.cluster.path });
+  const reject = (cause: Rejection['cause'], reason: Message): Attempt => ({
+    rejected: [{ cause, what, reason }],
+  });
+  const filesWith = (prices: Readonly<Record<string, string | undefined>>) => {
+    const lines = planLines(wish.plan.root, {
+      ...prices,
+      catalogue: undefined,
+      sharing: undefined,
+      'objectives.budget': undefined,
+      ...(today.cluster.kubernetes === undefined && { sites: undefined }),
+    });
+    return [...today.files, { path: fileNames.plan, text: `${lines.join('\n')}\n` }];
+  };
+  const before = describeFiles(filesWith({}));
+  if (before === undefined) return reject('other', message(messages.cannotAdd));
+  const orders = ordersOf(before, wish.options.horizon, wish.reserve?.(before.demand));
+  yield;
+  const machines = new Map(orders.map((order) => [order.component, machineLike(wish, order)]));
+  const prices = [...machines].flatMap(([component, machine]) =>
+    machine.price === undefined ? [] : [[`prices.${roleOf(component)}`, priceText(machine)] as const],
+  );
+  const start = filesWith(Object.fromEntries(prices));
+  const short = orders.filter((order) => order.short !== null);
+  const edits = short.length === 0 ? [] : addNodes(describeFiles(start) ?? before, short);
+  if (edits === undefined) return reject('other', message(messages.cannotAdd));
+  const files = start.map(({ path, text }) => ({
+    path,
+    text: applyEdits(
+      text,
+      edits.filter(({ at }) => at.block.path === path),
+    ),
+  }));
+  const verdict = yield* accept(files, wish, today.knownCodes);
+  if ('cause' in verdict)
+    return reject(verdict.cause === 'machine' ? 'other' : verdict.cause, verdict.reason);
+  const unpriced = [...machines].find(([, { price }]) => price === undefined)?.[0];
+  const nodes = nodesOf(verdict, before, machines, unpriced === undefined);
+  for (const machine of new Set(machines.values())) {
+    const own = nodes.filter(({ component }) => machines.get(component) === machine);
+    const count = sum(own.map((one) => one.count));
+    const { name, available = count } = machine;
+    if (count > available && own.some(({ added }) => added > 0))
+      return reject('stock', message(messages.stock, { count, machine: name, available }));
+  }
+  const zones = wish.plan.sites.map(({ zone }) => zone.toLowerCase());
+  const zone = short
+    .flatMap(({ add }) => add.flatMap(({ labels }) => Object.entries(labels)))
+    .find(([key, value]) => isZone(key) && zones.length > 0 && !zones.includes(value.toLowerCase()))?.[1];
+  if (zone !== undefined) return reject('other', message(messages.site, { zone }));
+  if (unpriced !== undefined && wish.plan.objectives.budget !== undefined)
+    return reject('other', message(messages.noPrice, { role: componentNames[unpriced] }));
+  const cost = sum(nodes.map((one) => one.costPerMonth)) + (unpriced ? 0 : trafficCost(verdict.cluster));
+  const over = overBudget(wish, cost);
+  if (over !== undefined) return reject('budget', over);
+  const design = {
+    replicas: verdict.cluster.demand.subject.replicas,
+    costPerMonth: cost,
+    costUnit: unpriced === undefined ? 'USD' : 'relative',
+    nodes,
+    survives: levelOf(wish),
+    limit: verdict.size.bottleneck,
+    simulated: verdict.simulated,
+  } as const;
+  const notes = [
+    ...(wish.plan.observed.storeUsed === undefined ? [] : [message(messages.measured)]),
+    message(messages.alike),
+    ...(wish.plan.sharing.length === 0 ? [] : [message(messages.notShared)]),
+    ...notTaken(wish, today),
+  ];
+  return { found: { ...verdict, design, notes }, rejected: [] };
+}
+
+function describeFiles(files: readonly InputFile[]): Description | undefined {
+  const workspace = openWorkspace(files);
+  const chosen = chooseCluster(workspace, undefined);
+  return chosen.ok ? describeCluster(chosen.cluster, workspace.plans.get(chosen.cluster)) : undefined;
+}
+
+/** The cheapest machine of the catalogue with the hardware of today's nodes, else one that stands for them. */
+function machineLike(
+  { machines, plan }: Wish,
+  { component, each }: Pick<Need, 'component' | 'each'>,
+): CatalogueMachine {
+  const role = roleOf(component);
+  // Sizes are written in decimal or binary units, and rounded.
+  const isNear = (a: number, b: number) => Math.abs(a - b) <= 0.1 * b;
+  const [listed] = (plan.catalogue.length > 0 || hasPrices({ machines }) ? machines : [])
+    .filter(
+      (one) =>
+        mayRun(one, role) &&
+        one.cpuCores === each.cores &&
+        isNear(one.memoryBytes, each.memoryBytes) &&
+        (role === 'tidb' || role === 'pd' || isNear(one.diskBytes, each.diskBytes)),
+    )
+    .sort((a, b) => costOf(a) - costOf(b));
+  const price = (plan.prices.nodes.get(role) ?? plan.prices.nodes.get('node'))?.value.mid;
+  const { cores, memoryBytes, diskBytes } = each;
+  return (
+    listed ?? {
+      name: 'current',
+      cpuCores: cores,
+      memoryBytes,
+      diskBytes,
+      ...(price !== undefined && { price }),
+    }
+  );
+}
+
+/** A machine that runs several components counts for the one whose machines cost the most. */
+function nodesOf(
+  { cluster, size }: Accepted,
+  before: Description,
+  machines: ReadonlyMap<Need['component'], CatalogueMachine>,
+  isPriced: boolean,
+): DesignNodes[] {
+  const costFor = (component: Need['component']) => {
+    const machine = machines.get(component);
+    if (machine === undefined) return 0;
+    const { price: _, ...unpriced } = machine;
+    return costOf(isPriced ? machine : unpriced);
+  };
+  const payers = [...groupBy(cluster.nodes, ({ machine }) => machine).values()].map(
+    (own) => own.flatMap((node) => componentOf(node) ?? []).sort((a, b) => costFor(b) - costFor(a))[0],
+  );
+  const zoneKey = cluster.levels.find(isZone) ?? 'zone';
+  return size.needs.map(({ component, present, each }) => {
+    const zones = cluster.nodes.flatMap(
+      (node) => (componentOf(node) === component && placeOf(node, zoneKey)) || [],
+    );
+    return {
+      component,
+      machine: machines.get(component)?.name ?? 'current',
+      each,
+      count: present,
+      added: present - instancesOf(before.demand.subject.cluster, component).length,
+      byZone: Object.fromEntries(
+        [...groupBy(zones, (zone) => zone)].map(([zone, own]) => [zone, own.length]),
+      ),
+      costPerMonth: payers.filter((payer) => payer === component).length * costFor(component),
+    };
+  });
+}
+
+function isZone(level: string): boolean {
+  return rankOf(level) === rankOf('zone');
+}
+
+/** What today's plan asks for or has measured, and the wish does not. */
+function notTaken({ plan: { root } }: Wish, { plan }: Today): Message[] {
+  const keys = (plan?.root === undefined ? [] : entries(plan.root)).flatMap(
+    ({ key: { text: name }, value }) => {
+      const inner = asMap(value);
+      const own = find(root, name);
+      if (own === undefined) return [name];
+      if (inner === undefined || (name !== 'workload' && name !== 'objectives')) return [];
+      return entries(inner).flatMap(({ key }) =>
+        find(asMap(own.value), key.text) ? [] : `${name}.${key.text}`,
+      );
+    },
+  );
+  return plan === undefined || keys.length === 0
+    ? []
+    : [message(messages.notTaken, { keys: keys.join(', '), path: plan.path })];
+}

@@ -1,0 +1,169 @@
+/** Where nothing fits: changes of the wish with which a design is found. */
+
+import { modelledLatency } from '../../answers/objectives/latency';
+import { groupBy } from '../../base/collections/maps';
+import { localized, type Message, message, render, type Template } from '../../base/messages/message';
+import { joinList } from '../../base/messages/punctuation';
+import type { Steps } from '../../base/steps';
+import { flowText } from '../../base/text/edit/render';
+import { sum } from '../../model/sizing/intervals';
+import { replicas } from '../new/wishes';
+import { placesOf } from './arrangements';
+import { type Attempt, costMessage, type Found, type Rejection, type Search } from './attempt';
+import { genericCatalogue } from './catalogue';
+import type { PlanChanges } from './plan-lines';
+import { changed, hasPrices, levelOf, type Wish } from './wish';
+
+const messages = {
+  works: {
+    en: 'With {changes}, a design costs {cost}.',
+    'zh-cn': '若{changes}，则有可行方案，成本为 {cost}。',
+  },
+  budget: { en: 'a budget of {usd} USD/month', 'zh-cn': '将预算提高到 {usd} USD/month' },
+  zone: { en: 'three zones in `sites`', 'zh-cn': '在 `sites` 中提供三个可用区' },
+  region: { en: 'three regions in `sites`', 'zh-cn': '在 `sites` 中提供三个地域' },
+  p99: { en: 'a p99 latency of {ms} ms', 'zh-cn': '将 p99 延迟放宽到 {ms} ms' },
+  rto: { en: 'an rto of {seconds} s', 'zh-cn': '将 rto 放宽到 {seconds} s' },
+  stock: { en: '{count} machines {machine} available', 'zh-cn': '将 {machine} 的可用台数增加到 {count}' },
+  generic: { en: '`catalogue: generic` and no budget', 'zh-cn': '改用 `catalogue: generic` 且不设预算' },
+  genericAlone: { en: '`catalogue: generic`', 'zh-cn': '改用 `catalogue: generic`' },
+  level: { en: '`survive: {level}`', 'zh-cn': '改为 `survive: {level}`' },
+} satisfies Record<string, Template>;
+
+/** A wish without one of its limits, and the words for the limit that a design found for it needs. */
+interface Loosened {
+  readonly wish: Wish;
+  readonly changes: (found: Found) => readonly Message[];
+  /** The key with that limit, where the design was not held against it yet. */
+  readonly keys?: (found: Found) => PlanChanges;
+}
+
+/** Removes what stood in the way, then what stands in the way after that. Besides, tries the next lower level alone. */
+export function* insteadOf(wish: Wish, attempt: Attempt, search: Search): Steps<Message[]> {
+  const lower = lowerLevel(wish);
+  const found = lower && (yield* search(lower.wish)).found;
+  return [
+    ...(yield* withLowestLatency(wish, attempt, search)),
+    ...(yield* loosen(wish, attempt, search, [])),
+    ...(lower && found ? [sentence(found, [lower])] : []),
+  ];
+}
+
+/** The least change of `objectives.p99`. It may take many more nodes than the latency of the cheapest design. */
+function* withLowestLatency(wish: Wish, { rejected: [first] }: Attempt, search: Search): Steps<Message[]> {
+  const ms = Math.ceil(first?.lowestMs ?? Number.POSITIVE_INFINITY);
+  if (!Number.isFinite(ms)) return [];
+  const slower = changed(wish, { 'objectives.p99': `${ms} ms` });
+  const { found } = yield* search(slower);
+  return found ? [sentence(found, [{ wish: slower, changes: () => [message(messages.p99, { ms })] }])] : [];
+}
+
+function* loosen(
+  wish: Wish,
+  { found, rejected: [first] }: Attempt,
+  search: Search,
+  done: readonly (Loosened & Pick<Rejection, 'cause'>)[],
+): Steps<Message[]> {
+  if (found !== undefined) {
+    const keys = done.flatMap((one) => Object.entries(one.keys?.(found) ?? {}));
+    const holds =
+      keys.length === 0 || (yield* search(changed(wish, Object.fromEntries(keys)))).found !== undefined;
+    return holds ? [sentence(found, done)] : [];
+  }
+  if (first === undefined || done.some(({ cause }) => cause === first.cause)) return [];
+  const next = without(wish, first.cause);
+  return next === undefined
+    ? []
+    : yield* loosen(next.wish, yield* search(next.wish), search, [...done, { ...next, cause: first.cause }]);
+}
+
+function sentence(found: Found, done: readonly Loosened[]): Message {
+  const all = done.flatMap(({ changes }) => changes(found));
+  return message(messages.works, {
+    changes: localized((language) =>
+      joinList(
+        all.map((one) => render(one, language)),
+        language,
+      ),
+    ),
+    cost: costMessage(found.design.costPerMonth, found.design.costUnit),
+  });
+}
+
+function without(wish: Wish, cause: Rejection['cause']): Loosened | undefined {
+  switch (cause) {
+    case 'budget':
+      return {
+        wish: changed(wish, { 'objectives.budget': undefined }),
+        changes: ({ design }) => [message(messages.budget, { usd: Math.ceil(design.costPerMonth - 1e-6) })],
+      };
+    case 'p99':
+      return {
+        wish: changed(wish, { 'objectives.p99': undefined }),
+        changes: (found) => [message(messages.p99, { ms: p99Ms(found) })],
+        keys: (found) => ({ 'objectives.p99': `${p99Ms(found)} ms` }),
+      };
+    case 'rto':
+      return {
+        // Without the objective, only one failure would be simulated.
+        wish: changed(wish, { 'objectives.rto': '1 h' }),
+        changes: ({ simulated }) => [
+          message(messages.rto, { seconds: Math.ceil((simulated?.downtimeMs ?? 0) / 1000) }),
+        ],
+      };
+    case 'sites':
+      return withThreeSites(wish);
+    case 'stock':
+      return withoutStock(wish);
+    case 'machine':
+      if (wish.plan.catalogue.length === 0 && !hasPrices(wish)) return undefined;
+      return {
+        wish: { ...changed(wish, { 'objectives.budget': undefined }), machines: genericCatalogue() },
+        changes: () => [message(wish.plan.objectives.budget ? messages.generic : messages.genericAlone)],
+      };
+    default:
+      return undefined;
+  }
+}
+
+function p99Ms({ cluster }: Found): number {
+  return Math.ceil(modelledLatency(cluster).p99?.mid ?? 0);
+}
+
+function withThreeSites(wish: Wish): Loosened {
+  const level = levelOf(wish) === 'region' ? 'region' : 'zone';
+  const places = placesOf(wish, level);
+  const more = Array.from({ length: replicas - places.length }, (_, at) => {
+    const name = `another-${'abc'.charAt(at)}`;
+    return { zone: name, region: level === 'region' ? name : places[0]?.region };
+  });
+  const sites = [...places, ...more].map(({ zone, region }) =>
+    region === undefined ? { zone } : { zone, region },
+  );
+  return { wish: changed(wish, { sites: flowText(sites) }), changes: () => [message(messages[level])] };
+}
+
+function withoutStock(wish: Wish): Loosened {
+  return {
+    wish: { ...wish, machines: wish.machines.map(({ available: _, ...machine }) => machine) },
+    changes: ({ design }) =>
+      [...groupBy(design.nodes, ({ machine }) => machine)].flatMap(([machine, own]) => {
+        const count = sum(own.map((one) => one.machines ?? one.count));
+        const available = wish.machines.find(({ name }) => name === machine)?.available ?? count;
+        return count > available ? [message(messages.stock, { count, machine })] : [];
+      }),
+  };
+}
+
+function lowerLevel(wish: Wish): Loosened | undefined {
+  const wanted = levelOf(wish);
+  if (wanted !== 'region' && wanted !== 'zone') return undefined;
+  // Zones of other regions would be as far away.
+  const hasZones = new Set(placesOf(wish, 'zone').map(({ region }) => region)).size === 1;
+  const level =
+    wanted === 'region' && hasZones && placesOf(wish, 'zone').length >= replicas ? 'zone' : 'host';
+  return {
+    wish: changed(wish, { 'objectives.survive': level }),
+    changes: () => [message(messages.level, { level })],
+  };
+}

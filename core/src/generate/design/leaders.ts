@@ -1,0 +1,131 @@
+/** Keeps the leaders of TiKV and PD in the zone of the application: the files that do it, and what it gains. */
+
+import { inPod, pdChange } from '../../answers/actions/pd-ctl';
+import { setupLines } from '../../answers/actions/shell';
+import { modelledLatency } from '../../answers/objectives/latency';
+import { type Message, message, render, type Template } from '../../base/messages/message';
+import { printDuration } from '../../base/units/print';
+import { type Description, describeCluster } from '../../model/description/describe';
+import type { Design } from '../../model/results/design-result';
+import type { InputFile } from '../../workspace/files';
+import { openWorkspace } from '../../workspace/workspace';
+import type { Layout } from '../new/layout';
+import type { Wish } from './wish';
+
+const messages = {
+  purpose: {
+    en: 'Keeps the leaders of TiKV and PD in {zone}. Run it once, in this folder, when the cluster is up.',
+    'zh-cn': '将 TiKV 和 PD 的 leader 固定在 {zone}。集群启动后，在此目录中执行一次。',
+  },
+  tiup: {
+    en: 'First set PD to the ADDRESS:PORT of a PD in {zone}.',
+    'zh-cn': '请先将 PD 设为 {zone} 中某个 PD 的 ADDRESS:PORT。',
+  },
+  kubernetes: {
+    en: 'First set PD to the name of a PD Pod in {zone}. `kubectl get pods -n tidb -o wide` shows their Nodes.',
+    'zh-cn':
+      '请先将 PD 设为 {zone} 中某个 PD Pod 的名称。`kubectl get pods -n tidb -o wide` 可查看其所在 Node。',
+  },
+  kept: {
+    en: 'Run {script} to keep the leaders in {zone}, and connect the application to the TiDB servers there.',
+    'zh-cn': '请执行 {script} 将 leader 固定在 {zone}，并让应用连接该可用区的 TiDB。',
+  },
+  gain: {
+    en: 'The p99 is then about {near}. With leaders in every zone it is about {spread}.',
+    'zh-cn': '此时 p99 约为 {near}；leader 分布在各可用区时约为 {spread}。',
+  },
+} satisfies Record<string, Template>;
+
+const names = { rules: 'leaders.json', script: 'leaders.sh' } as const;
+
+/**
+ * The placement rules and a script that applies them. None without `workload.zone`, or in one zone. The application's zone is
+ * the first of the layout. The other copies are voters, so they take over when it fails.
+ */
+export function leaderFiles({ plan, options }: Wish, layout: Layout): InputFile[] {
+  const zone = plan.workload.zone && layout.hasZones ? layout.zones[0] : undefined;
+  if (zone === undefined) return [];
+  const { platform = 'tiup', language } = options;
+  const keyOf = (level: string) =>
+    platform === 'tiup'
+      ? level
+      : level === 'host'
+        ? 'kubernetes.io/hostname'
+        : `topology.kubernetes.io/${level}`;
+  const region = layout.machines[0]?.region;
+  const rule = (id: string, role: string, count: number, key: string, op: string, value: string) => ({
+    group_id: 'pd',
+    id,
+    start_key: '',
+    end_key: '',
+    role,
+    count,
+    label_constraints: [{ key: keyOf(key), op, values: [value] }],
+    location_labels: [...(region === undefined ? [] : ['region']), 'zone', 'host'].map(keyOf),
+    isolation_level: keyOf(layout.isolation),
+  });
+  const apart = plan.objectives.survive?.value.endsWith('region') ? region : undefined;
+  const rules = [
+    rule('leader', 'leader', 1, 'zone', 'in', zone),
+    // It replaces PD's rule of that name.
+    rule(
+      'default',
+      'voter',
+      layout.copies - 1,
+      apart === undefined ? 'zone' : 'region',
+      'notIn',
+      apart ?? zone,
+    ),
+  ];
+  const commands = commandsOf(platform, layout.version);
+  const script = [
+    '#!/bin/sh',
+    ...[messages.purpose, messages[platform]].map((one) => `# ${render(message(one, { zone }), language)}`),
+    'set -e',
+    ...setupLines(commands),
+    ...commands,
+  ];
+  return [
+    { path: names.rules, text: `${JSON.stringify(rules, null, 2)}\n` },
+    { path: names.script, text: `${script.join('\n')}\n` },
+  ];
+}
+
+/** TiUP names a member `pd-ADDRESS-PORT`, and TiDB Operator after its Pod. The others keep the priority 0. */
+function commandsOf(platform: 'tiup' | 'kubernetes', version: string): string[] {
+  const access = { platform, cluster: 'tidb', namespace: 'tidb', version };
+  const isPod = platform === 'kubernetes';
+  const file = `${isPod ? '/tmp/' : ''}${names.rules}`;
+  return [
+    ...(isPod ? [`${inPod(access, ' -i')} sh -c 'cat > ${file}' < ${names.rules}`] : []),
+    pdChange(access, `config placement-rules save --in=${file}`),
+    pdChange(access, `member leader_priority ${isPod ? '"$PD"' : `"pd-\${PD%:*}-\${PD##*:}"`} 5`),
+  ];
+}
+
+/** The p99 of accepted files with their rules, and without them. Null where they have none. */
+export function leadersOf(files: readonly InputFile[], cluster: Description): Required<Design>['leaders'] {
+  const zone = cluster.demand.subject.plan?.workload.zone?.value;
+  const others = files.filter(({ path }) => path !== names.rules);
+  if (zone === undefined || others.length === files.length) return null;
+  const { clusters, plans } = openWorkspace(others);
+  const [spread] = clusters.map((one) => describeCluster(one, plans.get(one)));
+  return { zone, p99Ms: p99Of(cluster), spreadP99Ms: spread === undefined ? null : p99Of(spread) };
+}
+
+function p99Of(cluster: Description): number | null {
+  const { p99, use } = modelledLatency(cluster);
+  return p99 === undefined || use === undefined ? null : Number(p99.mid.toPrecision(3));
+}
+
+/** What to do with the files, and what it gains. */
+export function leaderNotes({ leaders }: Pick<Design, 'leaders'>): Message[] {
+  if (!leaders) return [];
+  const { zone, p99Ms, spreadP99Ms } = leaders;
+  return [
+    message(messages.kept, { script: names.script, zone }),
+    ...(p99Ms === null || spreadP99Ms === null
+      ? []
+      : [message(messages.gain, { near: printDuration(p99Ms), spread: printDuration(spreadP99Ms) })]),
+  ];
+}

@@ -1,0 +1,237 @@
+/** The cheapest machine for one role. The counts come from the search of `size`. */
+
+import { countersOf, usualHorizon } from '../../answers/size/count-nodes';
+import { cached } from '../../base/collections/maps';
+import { remembered } from '../../base/collections/remembered';
+import { type Message, message, type Template } from '../../base/messages/message';
+import type { Steps } from '../../base/steps';
+import type { CatalogueMachine } from '../../input/formats/plan/plan';
+import { placedFleetOf } from '../../model/capacity/assumed-domains';
+import { judgeCapacity, needsNodes } from '../../model/capacity/judge';
+import type { Description } from '../../model/description/describe';
+import { resourceNames } from '../../model/results/resource';
+import { componentNames } from '../../model/sizing/components';
+import { evenCount } from './application-zone';
+import { type Arrangement, leastCount } from './arrangements';
+import { costMessage, type Rejection } from './attempt';
+import { type Choice, candidateOf } from './candidate';
+import { costOf, covers, genericCatalogue, type Hardware, mayRun, type Role } from './catalogue';
+import { describeCandidate } from './files';
+import { nodesOn } from './sharing';
+import { hasPrices, type Wish } from './wish';
+
+const messages = {
+  what: { en: '{role} on {machine}', 'zh-cn': '{role} 使用 {machine}' },
+  small: { en: 'The machine is limited by {resource}', 'zh-cn': '该机型的{resource}不足' },
+  many: { en: 'No number of these machines is enough', 'zh-cn': '该机型无论多少台都不够' },
+  stock: {
+    en: 'It takes at least {count} machines, and {available} are available',
+    'zh-cn': '至少需要 {count} 台，而可用的只有 {available} 台',
+  },
+  cost: {
+    en: 'It takes at least {count} machines, for {cost}',
+    'zh-cn': '至少需要 {count} 台，成本为 {cost}',
+  },
+} satisfies Record<string, Template>;
+
+interface Trial {
+  readonly hardware: Hardware;
+  /** Infinite where no number is enough. */
+  readonly count: number;
+  readonly reason?: Message;
+  /** The count bounds no other machine. */
+  readonly isAlone?: boolean;
+}
+
+/** A machine, with the most that the trials say of its count. */
+interface Kind {
+  readonly machine: CatalogueMachine;
+  readonly hardware: Hardware;
+  readonly key: string;
+  readonly cost: number;
+  /** On one machine. */
+  readonly nodes: number;
+  bound: Omit<Trial, 'hardware'>;
+}
+
+/** With more machines than these, bounds save more trials than they take. */
+const probesFrom = 16;
+
+/** Source: TiDB documentation, tiflash-disaggregated-and-s3. */
+const writeNodeDiskBytes = 200e9;
+
+/**
+ * Tries machines in the order of the least that they can cost, and stops at the first that costs no more than that. A machine
+ * needs at least as many nodes as one that has more of everything.
+ */
+export class MachineSearch {
+  private readonly machines: readonly CatalogueMachine[];
+  private readonly trials = new Map<string, Trial>();
+  private readonly kinds: readonly Kind[];
+
+  /** `cpuShare`: how much of the usual limit of the CPUs may be used, up to 1. */
+  constructor(
+    private readonly wish: Wish,
+    private readonly arrangement: Arrangement,
+    private readonly role: Role,
+    private readonly cpuShare: number,
+  ) {
+    this.machines = wish.machines.filter(
+      (machine) => mayRun(machine, role) && (!this.runsPd || mayRun(machine, 'pd')),
+    );
+    const bound = { count: leastCount(arrangement, role) };
+    this.kinds = this.machines.map((machine) => {
+      const hardware = this.hardwareOf(machine);
+      const nodes = nodesOn(wish, role, hardware);
+      return { machine, hardware, key: keyOf(hardware), cost: costOf(machine), nodes, bound };
+    });
+  }
+
+  private get runsPd(): boolean {
+    return this.role === (this.arrangement.isPdShared ? 'tidb' : 'pd');
+  }
+
+  /** Undefined where no machine but the `banned` ones will do. */
+  *cheapest(banned: readonly CatalogueMachine[]): Steps<Choice | undefined> {
+    for (;;) {
+      let best: Kind | undefined;
+      for (const kind of this.kinds) {
+        const {
+          machine,
+          bound: { count },
+          cost,
+        } = kind;
+        if (banned.includes(machine) || count > (machine.available ?? Number.MAX_SAFE_INTEGER)) continue;
+        if (
+          best === undefined ||
+          (count * cost - best.bound.count * best.cost || count - best.bound.count) < 0
+        )
+          best = kind;
+      }
+      if (best === undefined) return undefined;
+      const { machine, key, bound } = best;
+      const untried = this.trials.has(key)
+        ? undefined
+        : this.toTry(machine).find((one) => !this.trials.has(keyOf(one)));
+      if (untried === undefined) return { machine, count: bound.count };
+      this.record({ hardware: untried, ...this.count(untried) });
+      yield;
+    }
+  }
+
+  /** Takes note that the whole cluster needs more of a machine than its role alone did, or cannot use it. */
+  correct(machine: CatalogueMachine, count: number, reason: Message): void {
+    const hardware = this.hardwareOf(machine);
+    // A store may be refused for being too large, which says nothing of smaller ones.
+    this.record({ hardware, count, reason, isAlone: this.role !== 'pd' });
+  }
+
+  /** Why each machine but the chosen one was passed over. */
+  rejections(chosen: Choice | undefined): Rejection[] {
+    return this.kinds.flatMap(({ machine, bound }): Rejection[] => {
+      const what = message(messages.what, { role: componentNames[this.role], machine: machine.name });
+      const { count, reason = message(messages.many) } = bound;
+      const { available = count } = machine;
+      if (!Number.isFinite(count)) return [{ cause: 'machine', what, reason }];
+      if (count > available)
+        return [{ cause: 'stock', what, reason: message(messages.stock, { count, available }) }];
+      const cost = count * costOf(machine);
+      if (chosen === undefined || cost <= chosen.count * costOf(chosen.machine)) return [];
+      const args = { count, cost: costMessage(cost, hasPrices(this.wish) ? 'USD' : 'relative') };
+      return [{ cause: 'cost', what, reason: message(messages.cost, args) }];
+    });
+  }
+
+  private hardwareOf({ cpuCores, memoryBytes, diskBytes, diskIops, diskBytesPerSecond }: Hardware): Hardware {
+    const disk =
+      this.role === 'tidb' && !this.runsPd ? { diskBytes: 0 } : { diskBytes, diskIops, diskBytesPerSecond };
+    return { cpuCores, memoryBytes, ...disk };
+  }
+
+  private record(trial: Trial): void {
+    const key = keyOf(trial.hardware);
+    const nodes = nodesOn(this.wish, this.role, trial.hardware);
+    this.trials.set(key, trial);
+    for (const kind of this.kinds) {
+      // Several stores take more CPU than one, so their machine says nothing of one with fewer.
+      const isBound =
+        !trial.isAlone &&
+        trial.count > kind.bound.count &&
+        kind.nodes === nodes &&
+        !this.trials.has(kind.key) &&
+        covers(trial.hardware, kind.hardware);
+      if (isBound || kind.key === key) kind.bound = trial;
+    }
+  }
+
+  /** The machine, after imagined ones that bound all machines with its disk, its cores or its memory. */
+  private toTry(machine: CatalogueMachine): Hardware[] {
+    if (this.machines.length <= probesFrom) return [this.hardwareOf(machine)];
+    const most = (key: 'cpuCores' | 'memoryBytes' | 'diskBytes') =>
+      Math.max(...this.machines.map((one) => one[key]));
+    const memoryBytes = most('memoryBytes');
+    return [
+      { cpuCores: most('cpuCores'), memoryBytes, diskBytes: machine.diskBytes },
+      { cpuCores: machine.cpuCores, memoryBytes, diskBytes: most('diskBytes') },
+      { cpuCores: most('cpuCores'), memoryBytes: machine.memoryBytes, diskBytes: most('diskBytes') },
+      machine,
+    ].map((one) => this.hardwareOf(one));
+  }
+
+  /** Describes the smallest cluster with this hardware, and asks how many nodes it needs. */
+  private count(hardware: Hardware): Omit<Trial, 'hardware'> {
+    const { wish, arrangement, role, cpuShare } = this;
+    const least = leastCount(arrangement, role);
+    // No model sizes Write and Compute Nodes, so the documentation's least disk decides.
+    if (role === 'tiflash' && arrangement.tiflash?.computeNodes)
+      return hardware.diskBytes >= writeNodeDiskBytes ? { count: least } : tooSmall('disk-space');
+    const key = `${JSON.stringify(arrangement)} ${role} ${keyOf(hardware)}`;
+    const cluster = cached(seedsOf(wish.plan), key, () => seedCluster(wish, arrangement, role, hardware));
+    const works = (wish.reserve?.(cluster.demand) ?? cluster.demand).works.map((work) =>
+      work.resource === 'cpu' && role !== 'pd' ? { ...work, limit: work.limit * cpuShare } : work,
+    );
+    const demand = { ...cluster.demand, works };
+    const outlook = { month: wish.options.horizon ?? usualHorizon, end: 'mid' } as const;
+    const counter = countersOf(cluster, demand).find(({ component }) => component === role);
+    const smallest = counter?.smallest(outlook);
+    if (smallest?.isAccepted === false) return { count: Number.POSITIVE_INFINITY };
+    const lack = judgeCapacity(smallest?.fleet ?? placedFleetOf(cluster), demand, outlook).shortfalls.find(
+      (one) =>
+        one.component === 'pd'
+          ? this.runsPd && ['cpu', 'memory'].includes(one.resource)
+          : one.component === role && !needsNodes(one),
+    );
+    if (lack !== undefined) return tooSmall(lack.resource);
+    const zones = new Set(arrangement.places.map(({ zone }) => zone)).size;
+    const machines =
+      evenCount(wish, zones, role, smallest) ??
+      Math.ceil((counter?.count(outlook) ?? 0) / nodesOn(wish, role, hardware));
+    return { count: Math.max(least, machines) };
+  }
+}
+
+function tooSmall(resource: keyof typeof resourceNames): Omit<Trial, 'hardware'> {
+  const reason = message(messages.small, { resource: message(resourceNames[resource]) });
+  return { count: Number.POSITIVE_INFINITY, reason };
+}
+
+/** Searches for a lower latency, for more reserve and for the safer design try the same hardware again. */
+const seedsOf = remembered((_: Wish['plan']) => new Map<string, Description>());
+
+/** The fewest nodes, those of `role` on this hardware and the others on generic machines. */
+function seedCluster(wish: Wish, arrangement: Arrangement, role: Role, hardware: Hardware) {
+  const choice = (own: Role): Choice => ({
+    machine: {
+      ...(own === role ? hardware : (genericCatalogue().find((one) => one.for?.includes(own)) ?? hardware)),
+      name: own,
+    },
+    count: leastCount(arrangement, own),
+  });
+  const candidate = candidateOf(arrangement, choice);
+  if (candidate === undefined) throw new Error('each role has a choice');
+  return describeCandidate(wish, candidate);
+}
+
+function keyOf({ cpuCores, memoryBytes, diskBytes, diskIops, diskBytesPerSecond }: Hardware): string {
+  return `${cpuCores} ${memoryBytes} ${diskBytes} ${diskIops} ${diskBytesPerSecond}`;
+}

@@ -1,0 +1,225 @@
+/** The cheapest new cluster for a wish: the proposers suggest, and the other commands accept. */
+
+import { groupBy } from '../../base/collections/maps';
+import { type Message, message, type Template } from '../../base/messages/message';
+import type { Steps } from '../../base/steps';
+import { asMap, find } from '../../base/text/tree/walk';
+import { sum } from '../../model/sizing/intervals';
+import { share } from '../new/layout';
+import { accept, type Refused } from './accept';
+import { arrangementsOf, placesOf, spreadLevel } from './arrangements';
+import { type Accepted, type Attempt, costMessage, type Found, overBudget, type Rejection } from './attempt';
+import { choicesOf, groupsOf } from './candidate';
+import { type Role, roles } from './catalogue';
+import { filesOf } from './files';
+import { leadersOf } from './leaders';
+import { type Proposal, Proposer } from './proposer';
+import { nodesOn } from './sharing';
+import { hasPrices, levelOf, type Wish } from './wish';
+
+const messages = {
+  level: {
+    en: '`design` lays out a new cluster that survives a host, a zone, a region or, with TiUP, a rack. It cannot for “{level}”.',
+    'zh-cn': '`design` 设计的新集群可承受 host、zone、region 或 rack（仅 TiUP）级别的故障，不支持“{level}”。',
+  },
+  observed: {
+    en: 'observed.{key} was measured on certain nodes. Give their topology with --from, or remove the key.',
+    'zh-cn': 'observed.{key} 是在特定节点上测得的。请用 --from 指定其拓扑，或删除此键。',
+  },
+  twice: {
+    en: 'The zone {zone} occurs twice. Give each site a zone of its own.',
+    'zh-cn': '可用区 {zone} 出现了两次。请为每个站点使用不同的可用区名称。',
+  },
+  zone: { en: 'A cluster in the zones of `sites`', 'zh-cn': '部署在 `sites` 的可用区中' },
+  region: { en: 'A cluster in the regions of `sites`', 'zh-cn': '部署在 `sites` 的地域中' },
+  few: {
+    en: 'A majority outlives any one {level} only with three of them, and `sites` has {count}',
+    'zh-cn': '至少需要三个 {level} 才能在任一故障后保持多数派，而 `sites` 中只有 {count} 个',
+  },
+  fewForPods: {
+    en: 'On Kubernetes, `design` spreads the Pods over at least three zones, and `sites` has {count}',
+    'zh-cn': '在 Kubernetes 上，`design` 会将 Pod 分布到至少三个可用区，而 `sites` 中只有 {count} 个',
+  },
+  dearer: { en: 'It costs {cost}', 'zh-cn': '成本为 {cost}' },
+  unused: {
+    en: 'The design does not use {keys} of the plan: it takes machines and prices from `catalogue`.',
+    'zh-cn': '设计方案未使用规划文件中的 {keys}：机型和价格取自 `catalogue`。',
+  },
+  tiflash: {
+    en: 'The load of analytic queries is unknown, so it does not decide the cores or the number of TiFlash nodes.',
+    'zh-cn': '分析查询的负载未知，因此 TiFlash 的核数和节点数未按其计算。',
+  },
+  oneReplica: {
+    en: 'A table with one TiFlash replica loses its columns when a node fails. Its queries then go to TiKV, or fail.',
+    'zh-cn': '只有一个 TiFlash 副本的表在节点故障时列存不可用，其查询将改用 TiKV 或直接失败。',
+  },
+  computePods: {
+    en: 'TiDB Operator 1 has no settings for Compute Nodes, so they are a second TidbCluster. Try it before you rely on it.',
+    'zh-cn':
+      'TiDB Operator 1 没有 Compute Node 专用配置，因此它们位于第二个 TidbCluster 中。请先验证再使用。',
+  },
+  notShared: {
+    en: 'On Kubernetes, the design does not use `sharing`: the scheduler decides which Pods share a Node.',
+    'zh-cn': '在 Kubernetes 上不使用 `sharing`：哪些 Pod 共用 Node 由调度器决定。',
+  },
+  pods: {
+    en: 'Each Pod requests all of its machine. A Node needs a little more, for Kubernetes itself.',
+    'zh-cn': '每个 Pod 的 requests 等于所选机型的全部资源。Node 还需为 Kubernetes 自身多留一些。',
+  },
+} satisfies Record<string, Template>;
+
+const measuredKeys = [
+  'storeUsed',
+  'tidbCpu',
+  'tikvCpu',
+  'tiflashCpu',
+  'tiflashDiskBandwidth',
+  'tiflashNetwork',
+] as const;
+
+/** Each refusal of a whole cluster corrects one machine. A wish that takes more has another cause. */
+const refusalsMost = 24;
+
+/** What a wish asks for that a new cluster cannot be designed for. */
+export function newClusterProblem(wish: Wish): Message | undefined {
+  const { plan, problemAt } = wish;
+  if (spreadLevel(wish) === undefined) {
+    const problem = message(messages.level, { level: levelOf(wish) });
+    return wish.options.flags?.survive
+      ? problem
+      : problemAt(({ objectives }) => objectives.survive?.at, problem);
+  }
+  const key = measuredKeys.find((one) => plan.observed[one] !== undefined);
+  if (key !== undefined)
+    return problemAt(({ observed }) => observed[key]?.at, message(messages.observed, { key }));
+  const [, twice] =
+    [...groupBy(plan.sites, ({ zone }) => zone.toLowerCase()).values()].find((own) => own[1]) ?? [];
+  if (twice === undefined) return undefined;
+  const at = plan.sites.indexOf(twice);
+  return problemAt(({ sites }) => sites[at]?.at, message(messages.twice, { zone: twice.zone }));
+}
+
+/** `copies`: the numbers of replicas to try. */
+export function* designNewCluster(wish: Wish, copies: readonly number[] = [3, 5]): Steps<Attempt> {
+  const open: { readonly proposer: Proposer; last: Proposal | Rejection }[] = [];
+  for (const arrangement of arrangementsOf(wish, copies)) {
+    const proposer = new Proposer(wish, arrangement);
+    open.push({ proposer, last: yield* proposer.propose() });
+  }
+  if (open.length === 0) return { rejected: [tooFewSites(wish)] };
+  const unit = hasPrices(wish) ? 'USD' : 'relative';
+  const costAt = ({ last }: (typeof open)[number]) => ('cost' in last ? last.cost : Number.MAX_VALUE);
+  for (let refusals = 0; ; refusals++) {
+    const best = open.reduce((a, b) => (costAt(b) < costAt(a) - 1e-6 ? b : a));
+    const { proposer, last } = best;
+    const end = (found?: Found, first: readonly Rejection[] = []): Attempt => ({
+      ...(found && { found }),
+      rejected: [
+        ...first,
+        ...open.flatMap((one): Rejection[] => {
+          if (!('cost' in one.last)) return [one.last];
+          const reason = message(messages.dearer, { cost: costMessage(one.last.cost, unit) });
+          return one === best ? [] : [{ cause: 'cost', what: one.proposer.what, reason }];
+        }),
+        ...proposer.roles.flatMap((role) =>
+          proposer.searchOf(role).rejections('cost' in last ? last.candidate.nodes[role] : undefined),
+        ),
+      ],
+    });
+    if (!('cost' in last)) return end();
+    const over = overBudget(wish, last.cost);
+    if (over !== undefined) return end(undefined, [{ cause: 'budget', what: proposer.what, reason: over }]);
+    const verdict = yield* accept(filesOf(wish, last.candidate), wish);
+    if (!('cause' in verdict)) return end(foundOf(wish, last, verdict));
+    const isCorrected = refusals < refusalsMost && correct(wish, proposer, last, verdict);
+    best.last = isCorrected
+      ? yield* proposer.propose()
+      : { cause: verdict.cause, what: proposer.what, reason: verdict.reason };
+  }
+}
+
+/** Tells the search what the whole cluster has shown. False where another machine or count would not help. */
+function correct(wish: Wish, proposer: Proposer, { candidate }: Proposal, refused: Refused): boolean {
+  const { nodes, places, isPdShared } = candidate;
+  const { role, needsStores, short = [], reason } = refused;
+  const counts = new Map<Role, number>();
+  for (const { component, count } of short)
+    if (component === 'tikv' || component === 'tidb' || component === 'tiflash')
+      counts.set(component, Math.ceil(count.mid / nodesOn(wish, component, nodes.tikv.machine)));
+  if (role !== undefined) counts.set(role === 'pd' && isPdShared ? 'tidb' : role, Number.POSITIVE_INFINITY);
+  if (needsStores) {
+    // One more in each place; in a large cluster, 5 %.
+    const each = Math.ceil(nodes.tikv.count / places.length);
+    counts.set('tikv', places.length * (each + Math.ceil(each / 20)));
+  }
+  for (const { role: own, machine } of choicesOf(candidate)) {
+    const count = counts.get(own);
+    if (count !== undefined) proposer.searchOf(own).correct(machine, count, reason);
+  }
+  return counts.size > 0;
+}
+
+function tooFewSites(wish: Wish): Rejection {
+  const level = spreadLevel(wish) === 'region' ? 'region' : 'zone';
+  const reason = message(level === levelOf(wish) ? messages.few : messages.fewForPods, {
+    level,
+    count: placesOf(wish, level).length,
+  });
+  return { cause: 'sites', what: message(messages[level]), reason };
+}
+
+function foundOf(wish: Wish, { candidate, cost, s3Cost }: Proposal, accepted: Accepted): Found {
+  const { places, replicas, tiflash } = candidate;
+  const hasPods = wish.options.platform === 'kubernetes';
+  const zones = [...groupBy([...places.entries()], ([, { zone }]) => zone)];
+  const { root } = wish.plan;
+  const prices = asMap(find(root, 'prices')?.value);
+  const unused = [
+    ...['hardware', 'hosts'].filter((key) => find(root, key)),
+    ...['node', ...roles, ...(hasPrices(wish) ? [] : ['traffic', 's3'])].flatMap((key) =>
+      find(prices, key) ? `prices.${key}` : [],
+    ),
+  ];
+  return {
+    ...accepted,
+    candidate,
+    notes: [
+      ...(unused.length === 0 ? [] : [message(messages.unused, { keys: unused.join(', ') })]),
+      ...(tiflash ? [message(messages.tiflash)] : []),
+      ...(wish.plan.workload.tables.some((table) => table.tiflash?.value === 1)
+        ? [message(messages.oneReplica)]
+        : []),
+      ...(hasPods ? [message(messages.pods)] : []),
+      ...(hasPods && tiflash?.computeNodes ? [message(messages.computePods)] : []),
+      ...(hasPods && wish.plan.sharing.length > 0 ? [message(messages.notShared)] : []),
+    ],
+    design: {
+      replicas,
+      costPerMonth: cost,
+      costUnit: hasPrices(wish) ? 'USD' : 'relative',
+      ...(s3Cost !== undefined && { s3CostPerMonth: Math.round(s3Cost * 100) / 100 }),
+      nodes: groupsOf(wish, candidate).map(({ component, machine, nodes: count, machines, cost: own }) => {
+        const spread = machines || count;
+        return {
+          component,
+          machine: machine.name,
+          each: { cores: machine.cpuCores, memoryBytes: machine.memoryBytes, diskBytes: machine.diskBytes },
+          count,
+          ...(machines !== count && { machines }),
+          added: count,
+          byZone: Object.fromEntries(
+            zones.map(([zone, own]) => [
+              zone,
+              (count / spread) * sum(own.map(([at]) => share(spread, places.length, at))),
+            ]),
+          ),
+          costPerMonth: own,
+        };
+      }),
+      survives: levelOf(wish),
+      limit: accepted.size.bottleneck,
+      simulated: accepted.simulated,
+      leaders: leadersOf(accepted.files, accepted.cluster),
+    },
+  };
+}

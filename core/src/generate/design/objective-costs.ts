@@ -1,0 +1,73 @@
+/** What each objective costs: the cheapest design against the cheapest without it. */
+
+import { formatIn, type Template } from '../../base/messages/message';
+import type { Steps } from '../../base/steps';
+import { printDuration, printShare } from '../../base/units/print';
+import type { ObjectiveCost } from '../../model/results/design-result';
+import { componentNames } from '../../model/sizing/components';
+import { sum } from '../../model/sizing/intervals';
+import type { Found, Search } from './attempt';
+import { changed, levelOf, type Wish } from './wish';
+
+const messages = {
+  survive: { en: 'Surviving a {level}: {price}', 'zh-cn': '承受 {level} 故障：{price}' },
+  p99: { en: 'A p99 of {time}: {price}', 'zh-cn': 'p99 不超过 {time}：{price}' },
+  rto: { en: 'Recovery within {time}: {price}', 'zh-cn': '在 {time} 内恢复：{price}' },
+  free: { en: 'no extra cost', 'zh-cn': '无额外成本' },
+  traffic: { en: 'traffic between zones', 'zh-cn': '跨可用区流量' },
+  larger: { en: 'other machines', 'zh-cn': '更换机型' },
+} satisfies Record<string, Template>;
+
+/** One for each objective that the plan names. An objective is left out if no design is found without it. */
+export function* objectiveCosts(wish: Wish, found: Found, search: Search): Steps<ObjectiveCost[]> {
+  const costs: ObjectiveCost[] = [];
+  const level = levelOf(wish);
+  for (const objective of ['survive', 'p99', 'rto'] as const) {
+    if (wish.plan.objectives[objective] === undefined || (objective === 'survive' && level === 'none'))
+      continue;
+    // A plan that names no level survives a host.
+    const rest = objective === 'survive' ? (level === 'host' ? 'none' : 'host') : undefined;
+    const other = changed(wish, { [`objectives.${objective}`]: rest });
+    // Only a simulation tells whether an rto is met.
+    const without = (yield* search({ ...other, isTrial: other.plan.objectives.rto === undefined })).found;
+    if (without !== undefined) costs.push(costOf(wish, objective, found.design, without.design));
+  }
+  return costs;
+}
+
+function trafficOf({ costPerMonth, s3CostPerMonth = 0, nodes }: Found['design']): number {
+  return costPerMonth - s3CostPerMonth - sum(nodes.map((one) => one.costPerMonth));
+}
+
+function costOf(
+  wish: Wish,
+  objective: ObjectiveCost['objective'],
+  design: Found['design'],
+  without: Found['design'],
+): ObjectiveCost {
+  const { language } = wish.options;
+  const format = formatIn(language);
+  const costPerMonth = Math.max(0, Math.round(100 * (design.costPerMonth - without.costPerMonth)) / 100);
+  const share = costPerMonth === 0 ? 0 : costPerMonth / without.costPerMonth;
+  const nodes = [...new Set(design.nodes.map(({ component }) => component))].flatMap((component) => {
+    const countIn = ({ nodes }: Found['design']) =>
+      sum(nodes.map((one) => (one.component === component ? one.count : 0)));
+    const count = countIn(design) - countIn(without);
+    return count === 0 || costPerMonth === 0 ? [] : [{ component, count }];
+  });
+  const added = nodes.flatMap(({ component, count }) =>
+    count > 0 ? `+${count} ${componentNames[component]}` : [],
+  );
+  const machinesOf = (own: Found['design']) => own.nodes.map(({ machine }) => machine).join();
+  const parts = [
+    ...(added.length > 0 || machinesOf(design) === machinesOf(without) ? added : [format(messages.larger)]),
+    ...(trafficOf(design) > trafficOf(without) + 0.5 ? [format(messages.traffic)] : []),
+    `+${printShare(Math.max(0.01, Math.round(100 * share) / 100))}`,
+  ];
+  const text = format(messages[objective], {
+    level: levelOf(wish),
+    time: objective === 'survive' ? '' : printDuration(wish.plan.objectives[objective]?.value.mid ?? 0),
+    price: costPerMonth === 0 ? format(messages.free) : parts.join(language === 'en' ? ', ' : '，'),
+  });
+  return { objective, nodes, costPerMonth, share, text };
+}

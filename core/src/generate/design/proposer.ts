@@ -1,0 +1,159 @@
+/** The cheapest machines for all roles of one arrangement, within the stock and the latency. */
+
+import { modelledLatency } from '../../answers/objectives/latency';
+import { usualHorizon } from '../../answers/size/count-nodes';
+import { countedSheet } from '../../answers/size/counted-sheet';
+import { fewestInSteps } from '../../base/collections/fewest';
+import { cached } from '../../base/collections/maps';
+import { localized, type Message, message, type Template } from '../../base/messages/message';
+import { joinList } from '../../base/messages/punctuation';
+import { mapInSteps, type Steps } from '../../base/steps';
+import type { CatalogueMachine } from '../../input/formats/plan/plan';
+import type { Description } from '../../model/description/describe';
+import { componentNames } from '../../model/sizing/components';
+import { sum } from '../../model/sizing/intervals';
+import { tooSlow } from './accept';
+import { type Arrangement, rolesOf } from './arrangements';
+import type { Rejection } from './attempt';
+import { type Candidate, candidateOf, choicesOf, machineCost } from './candidate';
+import type { Role } from './catalogue';
+import { describeCandidate } from './files';
+import { MachineSearch } from './machine-search';
+import { hasPrices, type Wish } from './wish';
+
+const messages = {
+  host: { en: '{replicas} replicas', 'zh-cn': '{replicas} 副本' },
+  rack: { en: '{replicas} replicas in {places} racks', 'zh-cn': '{places} 个机架、{replicas} 副本' },
+  zone: { en: '{replicas} replicas in {places} zones', 'zh-cn': '{places} 个可用区、{replicas} 副本' },
+  region: { en: '{replicas} replicas in {places} regions', 'zh-cn': '{places} 个地域、{replicas} 副本' },
+  pdShared: { en: '{what}, PD beside TiDB', 'zh-cn': '{what}，PD 与 TiDB 混部' },
+  s3: { en: '{what}, TiFlash on S3', 'zh-cn': '{what}，TiFlash 存算分离' },
+  coupled: { en: '{what}, TiFlash on its own disks', 'zh-cn': '{what}，TiFlash 存算一体' },
+  noMachine: {
+    en: 'No machine of the catalogue will do for {role}',
+    'zh-cn': 'catalogue 中没有适合 {role} 的机型',
+  },
+  stock: { en: 'Too few machines are available for {role}', 'zh-cn': '{role} 可用的机器数量不足' },
+} satisfies Record<string, Template>;
+
+export interface Proposal {
+  readonly candidate: Candidate;
+  /** A month, with the traffic between zones and the data in S3. */
+  readonly cost: number;
+  readonly s3Cost?: number;
+}
+
+/** For a lower latency, the limit of the CPUs goes down by a twentieth at a time, to a tenth. */
+const [stepsInAll, stepsMost] = [20, 18];
+
+type Banned = Readonly<Partial<Record<Role, readonly CatalogueMachine[]>>>;
+
+export class Proposer {
+  readonly what: Message;
+  readonly roles: readonly Role[];
+  private readonly searches = new Map<string, MachineSearch>();
+  private step = 0;
+
+  constructor(
+    private readonly wish: Wish,
+    private readonly arrangement: Arrangement,
+  ) {
+    const { level, replicas, places, isPdShared, tiflash } = arrangement;
+    let what = message(messages[level], { replicas, places: places.length });
+    if (isPdShared) what = message(messages.pdShared, { what });
+    if (tiflash) what = message(tiflash.computeNodes > 0 ? messages.s3 : messages.coupled, { what });
+    this.what = what;
+    this.roles = rolesOf(arrangement);
+  }
+
+  /** The cheapest candidate that is not known to fail, or why there is none. */
+  *propose(): Steps<Proposal | Rejection> {
+    const { wish, what } = this;
+    const first = yield* this.cheapest(0);
+    if (first === undefined) return yield* this.shortage();
+    let lowestMs = Number.POSITIVE_INFINITY;
+    const slowness = (candidate: Candidate | undefined) => {
+      if (candidate === undefined || wish.plan.objectives.p99 === undefined) return undefined;
+      const cluster = describeCandidate(wish, candidate);
+      lowestMs = Math.min(lowestMs, modelledLatency(cluster).p99?.mid ?? lowestMs);
+      return tooSlow(cluster);
+    };
+    const slow = slowness(first);
+    const cheapest = (tried: number) => this.cheapest(tried);
+    function* isFast(tried: number): Steps<boolean> {
+      return !slowness(yield* cheapest(tried));
+    }
+    const step = slow === undefined ? 0 : yield* fewestInSteps(isFast, 1, stepsMost);
+    const candidate = step === undefined ? undefined : yield* this.cheapest(step);
+    if (step === undefined || candidate === undefined)
+      return { cause: 'p99', what, reason: slow ?? what, lowestMs };
+    this.step = step;
+    const hasTraffic = wish.plan.prices.traffic !== undefined && hasPrices(wish);
+    const traffic = hasTraffic ? trafficCost(describeCandidate(wish, candidate)) : 0;
+    const cost = machineCost(wish, candidate) + traffic;
+    if (!candidate.tiflash?.computeNodes) return { candidate, cost };
+    const cluster = describeCandidate(wish, candidate);
+    const { sheet } = countedSheet(cluster, cluster.demand, wish.options.horizon ?? usualHorizon);
+    const s3Cost = sheet.value('object_cost')?.mid ?? 0;
+    return { candidate, cost: cost + s3Cost, s3Cost };
+  }
+
+  /** The search behind the last proposal. */
+  searchOf(role: Role, step = this.step): MachineSearch {
+    const share = role === 'pd' || role === 'tiflash' ? 1 : 1 - step / stepsInAll;
+    return cached(
+      this.searches,
+      `${role} ${share}`,
+      () => new MachineSearch(this.wish, this.arrangement, role, share),
+    );
+  }
+
+  /** Where roles together take more of a machine than there is, one of them must take another. */
+  private *cheapest(step: number, banned: Banned = {}): Steps<Candidate | undefined> {
+    const { wish, roles } = this;
+    const found = yield* mapInSteps(roles, (role) => this.searchOf(role, step).cheapest(banned[role] ?? []));
+    const candidate = candidateOf(this.arrangement, (role) => found[roles.indexOf(role)]);
+    if (candidate === undefined) return undefined;
+    const choices = choicesOf(candidate).filter(({ count }) => count > 0);
+    for (const { machine } of choices) {
+      const users = choices.filter((one) => one.machine === machine);
+      if (sum(users.map(({ count }) => count)) <= (machine.available ?? Number.POSITIVE_INFINITY)) continue;
+      const others = yield* mapInSteps(users, ({ role }) =>
+        this.cheapest(step, { ...banned, [role]: [...(banned[role] ?? []), machine] }),
+      );
+      return others
+        .flatMap((one) => one ?? [])
+        .sort((a, b) => machineCost(wish, a) - machineCost(wish, b))[0];
+    }
+    return candidate;
+  }
+
+  private *shortage(): Steps<Rejection> {
+    const { roles } = this;
+    const choices = yield* mapInSteps(roles, (role) => this.searchOf(role, 0).cheapest([]));
+    const lacking = roles.filter((_, at) => choices[at] === undefined);
+    const unfit = lacking.filter(
+      (role) =>
+        !this.searchOf(role, 0)
+          .rejections(undefined)
+          .some(({ cause }) => cause === 'stock'),
+    );
+    const named = [unfit, lacking].find(({ length }) => length > 0) ?? roles;
+    const role = localized((language) =>
+      joinList(
+        named.map((one) => componentNames[one]),
+        language,
+      ),
+    );
+    return unfit.length > 0
+      ? { cause: 'machine', what: this.what, reason: message(messages.noMachine, { role }) }
+      : { cause: 'stock', what: this.what, reason: message(messages.stock, { role }) };
+  }
+}
+
+/** USD a month for the traffic between zones; 0 where the plan has no price for it. */
+export function trafficCost({ demand }: Description): number {
+  return demand.subject.plan?.prices.traffic === undefined
+    ? 0
+    : (demand.sheet.value('traffic_cost')?.mid ?? 0);
+}

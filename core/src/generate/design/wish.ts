@@ -1,0 +1,177 @@
+/** What a design must do: a plan, with the flags that stand in for its keys. */
+
+import type { Finding } from '../../base/findings/finding';
+import { syntaxFindings } from '../../base/findings/syntax';
+import { type Language, type Message, message, type Template } from '../../base/messages/message';
+import type { Answer } from '../../base/result';
+import { doubleQuoted } from '../../base/text/edit/render';
+import { parseFile } from '../../base/text/parse';
+import { LineIndex } from '../../base/text/tree/lines';
+import type { Place } from '../../base/text/tree/node';
+import { absolute } from '../../base/text/tree/place';
+import type { CatalogueMachine, Plan } from '../../input/formats/plan/plan';
+import { readPlan } from '../../input/formats/plan/read';
+import { readParsed } from '../../input/formats/read';
+import type { Demand } from '../../model/sizing/demand';
+import { hasTiFlashTables } from '../../model/sizing/subject';
+import type { InputFile } from '../../workspace/files';
+import type { Platform } from '../new/wishes';
+import { awsCatalogue, awsPlanPrices } from './aws-catalogue';
+import { genericCatalogue } from './catalogue';
+import { type PlanChanges, planLines } from './plan-lines';
+
+/** The flags that override a key of the plan. */
+export const planFlags = {
+  data: 'workload.data',
+  'innodb-size': 'workload.innodbSize',
+  'export-size': 'workload.exportSize',
+  'size-on-disk': 'workload.sizeOnDisk',
+  qps: 'workload.qps',
+  survive: 'objectives.survive',
+  catalogue: 'catalogue',
+} as const;
+
+/** The flags that give the amount of data. */
+export const sizeFlags = ['data', 'innodb-size', 'export-size', 'size-on-disk'] as const;
+
+export interface DesignOptions {
+  readonly language: Language;
+  readonly flags?: Readonly<Partial<Record<keyof typeof planFlags, string | undefined>>>;
+  /** Default: `tiup`. */
+  readonly platform?: Platform | undefined;
+  /** Of the topology of a new cluster. Default: `topology.yaml`. */
+  readonly name?: string;
+  /** Months. Default: 12. */
+  readonly horizon?: number | undefined;
+  /** The files of today's cluster, to which nodes are added. */
+  readonly from?: readonly InputFile[] | undefined;
+  /** Leaves out the other designs and what the objectives cost, which take most of the time. */
+  readonly onlyCheapest?: boolean;
+}
+
+export interface Wish {
+  readonly plan: Plan;
+  readonly machines: readonly CatalogueMachine[];
+  readonly options: DesignOptions;
+  /** Changes the demand that nodes are counted for. Default: its middle figures. */
+  readonly reserve?: (demand: Demand) => Demand;
+  /** The design is only compared with others, so its failures are neither examined nor simulated. */
+  readonly isTrial?: boolean;
+  /** The keys of `prices` that come from the built-in catalogue, and not from the user. */
+  readonly listPrices?: readonly (keyof typeof awsPlanPrices)[];
+  /** Where a key of the user's own file is wrong: the message with its line, or alone where a flag gave the key. */
+  readonly problemAt: (place: (plan: Plan) => Place | undefined, problem: Message) => Message;
+}
+
+const messages = {
+  located: { en: '{where}: {problem}', 'zh-cn': '{where}：{problem}' },
+  topology: {
+    en: '{path} is not a plan. To add nodes to this cluster: regionwise design PLAN --from {path}',
+    'zh-cn': '{path} 不是规划文件。如需为此集群扩容：regionwise design PLAN --from {path}',
+  },
+  twoSizes: {
+    en: '--{size} and --{second} both give the amount of data. Leave out one of them.',
+    'zh-cn': '--{size} 和 --{second} 都用于给出数据量，请去掉其中之一。',
+  },
+  rto: {
+    en: 'A cluster that survives no failure cannot recover in time. Remove objectives.rto, or survive a host.',
+    'zh-cn': '不承受任何故障的集群无法按时恢复。请删除 objectives.rto，或改为承受 host 故障。',
+  },
+  budget: {
+    en: 'A budget needs prices. Write `catalogue: aws`, or list your machines with their prices there.',
+    'zh-cn': '预算需要价格。请写为 `catalogue: aws`，或在其中列出机型及其价格。',
+  },
+} satisfies Record<string, Template>;
+
+/** Refuses a plan or a flag with an error: a design for half of a plan would be for another cluster. */
+export function readWish(file: InputFile | undefined, options: DesignOptions): Answer<Wish> {
+  const parsed = parseFile(file?.path ?? 'topology.plan.yaml', file?.text ?? '');
+  if (readParsed(parsed).clusters.length > 0)
+    return { ok: false, problem: message(messages.topology, { path: parsed.path }) };
+  const own = readPlan(parsed);
+  const problemAt: Wish['problemAt'] = (place, problem) => {
+    const at = place(own.plan);
+    if (at === undefined) return problem;
+    const { line, character } = new LineIndex(parsed.text).position(absolute(at).from);
+    return message(messages.located, { where: `${parsed.path}:${line + 1}:${character + 1}`, problem });
+  };
+  const error = [...syntaxFindings(parsed, false), ...own.findings].find(isError);
+  if (error !== undefined) return { ok: false, problem: problemAt(() => error.at, error.message) };
+  const [size, second] = sizeFlags.filter((flag) => options.flags?.[flag] !== undefined);
+  if (size !== undefined && second !== undefined)
+    return { ok: false, problem: message(messages.twoSizes, { size, second }) };
+  const changes: Record<string, string | undefined> = {};
+  // A flag replaces the plan's size, whichever key has it.
+  for (const flag of sizeFlags) if (size !== undefined && flag !== size) changes[planFlags[flag]] = undefined;
+  for (const [flag, text] of Object.entries(options.flags ?? {})) {
+    const key = Object.entries(planFlags).find(([name]) => name === flag)?.[1];
+    if (text === undefined || key === undefined) continue;
+    // `new` calls it so.
+    const value = flag === 'survive' && text === 'nothing' ? 'none' : text.trim();
+    changes[key] = /^\w[\w ./%]*$/.test(value) ? value : doubleQuoted(value);
+    const wrong = reread(own.plan, changes).findings.find(isError);
+    if (wrong !== undefined)
+      return {
+        ok: false,
+        problem: message(messages.located, { where: `--${flag}`, problem: wrong.message }),
+      };
+  }
+  const { plan } = reread(own.plan, changes);
+  const builtIn = isOnAws({ plan }) ? awsCatalogue : genericCatalogue;
+  const machines = plan.catalogue.length > 0 ? plan.catalogue : builtIn();
+  const asked = { plan, machines, options, problemAt };
+  const wish = options.from === undefined ? withListPrices(asked) : asked;
+  if (levelOf(wish) === 'none' && plan.objectives.rto !== undefined)
+    return { ok: false, problem: problemAt(({ objectives }) => objectives.rto?.at, message(messages.rto)) };
+  return plan.objectives.budget === undefined || hasPrices(wish) || options.from !== undefined
+    ? { ok: true, result: wish }
+    : { ok: false, problem: budgetProblem(wish) };
+}
+
+function budgetProblem({ problemAt }: Wish): Message {
+  return problemAt(({ objectives }) => objectives.budget?.at, message(messages.budget));
+}
+
+/** The wish with other keys in its plan. Its machines stay. */
+export function changed(wish: Wish, changes: PlanChanges): Wish {
+  const listed = Object.fromEntries((wish.listPrices ?? []).map((key) => [`prices.${key}`, undefined]));
+  return withListPrices({ ...wish, plan: reread(wish.plan, { ...listed, ...changes }).plan });
+}
+
+export function isOnAws({ plan }: Pick<Wish, 'plan'>): boolean {
+  return plan.catalogueName?.value === 'aws';
+}
+
+/** Adds the catalogue's prices that the cluster needs and the plan lacks. With `--from`, `wishFor` first adds today's. */
+function withListPrices(wish: Wish): Wish {
+  if (!isOnAws(wish)) return wish;
+  const { plan, options } = wish;
+  const isNeeded = {
+    traffic: ['zone', 'region'].includes(levelOf(wish)) || options.platform === 'kubernetes',
+    s3: hasTiFlashTables(plan) && options.from === undefined,
+  };
+  const listPrices = (['traffic', 's3'] as const).filter((key) => isNeeded[key] && !plan.prices[key]);
+  const changes = Object.fromEntries(listPrices.map((key) => [`prices.${key}`, awsPlanPrices[key]]));
+  return { ...wish, plan: reread(plan, changes).plan, listPrices };
+}
+
+export function hasPrices({ machines }: Pick<Wish, 'machines'>): boolean {
+  return machines.some(({ price }) => price !== undefined);
+}
+
+/** `objectives.survive` without the prefix that Kubernetes has. One machine where the plan says nothing. */
+export function levelOf({ plan }: Wish): string {
+  return (plan.objectives.survive?.value ?? 'host').replace(/^.*\//, '').toLowerCase();
+}
+
+function reread({ root, path, catalogue }: Plan, changes: PlanChanges) {
+  // A list of machines is long, and no other key depends on it.
+  const keepsList = catalogue.length > 0 && !('catalogue' in changes);
+  const lines = planLines(root, keepsList ? { ...changes, catalogue: undefined } : changes);
+  const read = readPlan(parseFile(path, `${lines.join('\n')}\n`));
+  return keepsList ? { ...read, plan: { ...read.plan, catalogue } } : read;
+}
+
+function isError({ severity }: Finding): boolean {
+  return severity === 'error';
+}

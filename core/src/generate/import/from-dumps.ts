@@ -1,0 +1,85 @@
+/** The nodes, the version and the settings that PD's dumps name. */
+
+import { atLeast } from '../../base/facts/versions';
+import type { Message } from '../../base/messages/message';
+import type { MapNode } from '../../base/text/tree/node';
+import { asScalar, find } from '../../base/text/tree/walk';
+import { placeLabels } from '../../input/formats/pd/apply';
+import { readDump } from '../../input/formats/pd/dump';
+import type { DumpKind } from '../../input/formats/pd/kind';
+import type { ImportedDump, ImportedNode, Inventory } from '../../input/import/inventory';
+
+const names: Readonly<Record<DumpKind, string>> = {
+  stores: 'store',
+  config: 'config',
+  members: 'members',
+  health: 'health',
+  regions: 'region',
+  rules: 'rules',
+  paused: 'paused-schedulers',
+  'evict-leader': 'evict-leader',
+  'grant-leader': 'grant-leader',
+};
+
+/** Where `--state` and the commands look for it. */
+export function dumpPath(kind: DumpKind): string {
+  return `state/${names[kind]}.json`;
+}
+
+export interface Dumped extends Inventory {
+  readonly config?: MapNode;
+  /** Why the dump cannot be used. */
+  readonly problem?: Message;
+}
+
+/** A list of Regions names no node, and is not read. */
+export function fromDump({ kind, text }: ImportedDump): Dumped {
+  if (kind === 'regions' || typeof text !== 'string') return {};
+  const { contents, findings } = readDump(dumpPath(kind), text);
+  const error = findings.find(({ severity }) => severity === 'error');
+  if (error !== undefined) return { problem: error.message };
+  if (contents?.kind === 'config')
+    return {
+      config: contents.config,
+      ...versionOf([asScalar(find(contents.config, 'cluster-version')?.value)?.text]),
+    };
+  if (contents?.kind === 'members' || contents?.kind === 'health') {
+    const nodes = contents.members.map(
+      ({ name, address, isHealthy }): ImportedNode => ({
+        component: 'pd',
+        address,
+        name,
+        ...(isHealthy !== undefined && { state: isHealthy ? 'Up' : 'Down' }),
+      }),
+    );
+    return { nodes };
+  }
+  if (contents?.kind !== 'stores') return {};
+  const nodes = contents.stores.map((store): ImportedNode => {
+    const label = (name: string) => store.labels.find(({ key }) => key === name)?.value;
+    const mode =
+      label('engine') === 'tiflash_compute'
+        ? 'compute'
+        : label('engine_role') === 'write'
+          ? 'write'
+          : undefined;
+    return {
+      component: store.isTiFlash ? 'tiflash' : 'tikv',
+      address: store.address,
+      state: store.state,
+      labels: Object.fromEntries(placeLabels(store).map(({ key, value }) => [key, value])),
+      ...(mode && { tiflashMode: mode }),
+      ...(store.capacityBytes?.value ? { diskBytes: store.capacityBytes.value } : {}),
+    };
+  });
+  const living = contents.stores.filter(({ state }) => state !== 'Tombstone');
+  return { nodes, ...versionOf(living.map(({ version }) => version)) };
+}
+
+/** PD's cluster version is that of its oldest store. */
+function versionOf(texts: readonly (string | undefined)[]): Pick<Inventory, 'version'> {
+  const [oldest] = texts
+    .flatMap((text) => /^v?([1-9]\d*\.\d+\.\d+)/.exec(text ?? '')?.[1] ?? [])
+    .sort((a, b) => (atLeast(`v${a}`, `v${b}`) ? 1 : -1));
+  return oldest === undefined ? {} : { version: `v${oldest}` };
+}

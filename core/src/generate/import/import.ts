@@ -1,0 +1,202 @@
+/** `import`: from pasted output, a schema or a running cluster to a topology, its plan and its state. */
+
+import { groupBy } from '../../base/collections/maps';
+import { roleName } from '../../base/facts/roles';
+import {
+  type Language,
+  localized,
+  type Message,
+  message,
+  render,
+  type Template,
+} from '../../base/messages/message';
+import { joinList } from '../../base/messages/punctuation';
+import type { Answer } from '../../base/result';
+import type { ImportedDump, Inventory } from '../../input/import/inventory';
+import { readPasted } from '../../input/import/read';
+import type { ImportResult } from '../../model/results/import-result';
+import { outcomeOf } from '../../model/results/outcome';
+import type { InputFile } from '../../workspace/files';
+import { type Dumped, dumpPath, fromDump } from './from-dumps';
+import { kubernetesFile } from './kubernetes-file';
+import { type Found, isGone, isUp, merge } from './merge';
+import { missingIn } from './missing';
+import { planFile } from './plan';
+import { tiupFile } from './tiup-file';
+import { hotKeyWarnings } from './workload';
+
+const messages = {
+  unknown: {
+    en: '{path} is of no known kind. `import` reads tiup cluster display, pd-ctl, kubectl get of Pods and Nodes, the tables of information_schema, and CREATE TABLE.',
+    'zh-cn':
+      '无法识别 {path}。`import` 可读取 tiup cluster display、pd-ctl、kubectl get（Pod 与 Node）、information_schema 表的输出，以及 CREATE TABLE 语句。',
+  },
+  located: { en: '{where}: {problem}', 'zh-cn': '{where}：{problem}' },
+  nothing: {
+    en: 'There is no node and no table in {sources}. Add the output of `tiup cluster display`, `pd-ctl store` or `kubectl get pods -o wide`.',
+    'zh-cn':
+      '{sources} 中没有节点，也没有表。请加上 `tiup cluster display`、`pd-ctl store` 或 `kubectl get pods -o wide` 的输出。',
+  },
+  several: {
+    en: 'The files are of different clusters: {names}. Import one at a time.',
+    'zh-cn': '这些文件属于不同的集群：{names}。请逐个导入。',
+  },
+  twice: {
+    en: 'There are several dumps for {path}. The first is used.',
+    'zh-cn': '{path} 有多份转储，仅使用第一份。',
+  },
+  notUp: {
+    en: 'Not up: {nodes}. The topology lists them, and answers count them as up. Ask with --down or --fail.',
+    'zh-cn':
+      '以下节点未正常运行：{nodes}。拓扑中仍列出这些节点，分析时视为正常。可用 --down 或 --fail 指定。',
+  },
+  count: { en: '{count} {name}', 'zh-cn': '{count} 个 {name}' },
+  table: { en: '1 table', 'zh-cn': '1 张表' },
+  tables: { en: '{count} tables', 'zh-cn': '{count} 张表' },
+  found: { en: 'Imported {what}', 'zh-cn': '已导入 {what}' },
+  nodes: { en: 'Imported {count} nodes', 'zh-cn': '已导入 {count} 个节点' },
+  measured: { en: 'Imported {count} measured values', 'zh-cn': '已导入 {count} 个实测值' },
+} satisfies Record<string, Template>;
+
+export interface ImportOptions {
+  readonly language: Language;
+  /** What was read from a running cluster. It outranks the files. */
+  readonly parts?: readonly Inventory[];
+  /** The names of their sources, and the day, for comments in the plan. */
+  readonly sources?: readonly string[];
+  readonly today?: string | undefined;
+}
+
+export interface Imported {
+  readonly result: ImportResult;
+  /** By their paths in one folder. */
+  readonly files: readonly { readonly path: string; readonly text: ImportedDump['text'] }[];
+}
+
+/** Refuses a file of no known kind and one that breaks off: half of a cluster would give wrong answers. */
+export function importFiles(files: readonly InputFile[], options: ImportOptions): Answer<Imported> {
+  const { language, today } = options;
+  const parts: Dumped[] = [];
+  const sources = [
+    ...(options.parts === undefined
+      ? []
+      : [{ path: options.sources?.join(', ') ?? 'PD', read: { ok: true, parts: options.parts } as const }]),
+    ...files.map(({ path, text }) => ({ path, read: readPasted(text) })),
+  ];
+  const allDumps = sources.flatMap(({ read }) =>
+    read?.ok ? read.parts.flatMap(({ dumps = [] }) => dumps) : [],
+  );
+  const isBest = ({ kind, isDerived }: ImportedDump) =>
+    !isDerived || allDumps.every((other) => other.kind !== kind || other.isDerived);
+  for (const { path, read } of sources) {
+    const refuse = (problem: Message, line?: number) =>
+      ({
+        ok: false,
+        problem: message(messages.located, { where: line === undefined ? path : `${path}:${line}`, problem }),
+      }) as const;
+    if (read === undefined) return { ok: false, problem: message(messages.unknown, { path }) };
+    if (!read.ok) return refuse(read.problem, read.line);
+    const own = read.parts.map((part) => ({ ...part, dumps: (part.dumps ?? []).filter(isBest) }));
+    const dumped = own.flatMap(({ dumps = [] }) => dumps.map(fromDump));
+    const problem = dumped.find((one) => one.problem !== undefined)?.problem;
+    if (problem !== undefined) return refuse(problem);
+    parts.push(...own, ...dumped);
+  }
+  const names = new Set(parts.flatMap(({ name }) => name ?? []));
+  if (names.size > 1)
+    return { ok: false, problem: message(messages.several, { names: [...names].join(', ') }) };
+  const found = merge(parts);
+  const paths = sources.map(({ path }) => path.split('/').at(-1) || path);
+  if (found.nodes.length + found.tables.length + found.measured.length === 0)
+    return { ok: false, problem: message(messages.nothing, { sources: paths.join(', ') }) };
+  const hasNodes = found.nodes.some((node) => !isGone(node));
+  const written = [
+    ...(hasNodes
+      ? [
+          {
+            path: 'topology.yaml',
+            text: (found.namespace === undefined ? tiupFile : kubernetesFile)(found, language),
+          },
+        ]
+      : []),
+    {
+      path: 'topology.plan.yaml',
+      text: planFile(found, [...paths, ...(today === undefined ? [] : [today])].join(', '), language),
+    },
+    ...found.dumps.map(({ kind, text }) => ({ path: dumpPath(kind), text })),
+  ];
+  const result = resultOf(found, warningsOf(parts, found), language);
+  return {
+    ok: true,
+    result: { result: { ...result, files: written.map(({ path }) => path) }, files: written },
+  };
+}
+
+function warningsOf(parts: readonly Inventory[], { nodes, dumps, tables }: Found): Message[] {
+  const hasDump = (wanted: string) => dumps.some(({ kind }) => kind === wanted);
+  const isInState = (role: string) =>
+    role === 'pd' ? hasDump('health') : (role === 'tikv' || role === 'tiflash') && hasDump('stores');
+  const notUp = nodes.filter((node) => !isUp(node.state) && !isGone(node) && !isInState(node.component));
+  const kinds = groupBy(
+    parts.flatMap((part) => part.dumps ?? []),
+    ({ kind }) => kind,
+  );
+  return [
+    ...parts.flatMap(({ warnings = [] }) => warnings),
+    ...[...kinds].flatMap(([kind, { length }]) =>
+      length > 1 ? message(messages.twice, { path: dumpPath(kind) }) : [],
+    ),
+    ...(notUp.length === 0
+      ? []
+      : [
+          message(messages.notUp, {
+            nodes: notUp.map(({ address, state }) => `${address} (${state})`).join(', '),
+          }),
+        ]),
+    ...hotKeyWarnings(tables),
+  ];
+}
+
+function resultOf(
+  found: Found,
+  warnings: readonly Message[],
+  language: Language,
+): Omit<ImportResult, 'files'> {
+  const { nodes, tables, version, measured } = found;
+  const counts = [
+    ...['tikv', 'tiflash', 'tidb', 'pd'].flatMap((role) => {
+      const { length: count } = nodes.filter((node) => node.component === role && !isGone(node));
+      return count === 0 ? [] : message(messages.count, { count, name: roleName(role) });
+    }),
+    ...(tables.length === 0
+      ? []
+      : [message(tables.length === 1 ? messages.table : messages.tables, { count: tables.length })]),
+  ];
+  const what = localized((own) =>
+    joinList(
+      counts.map((one) => render(one, own)),
+      own,
+    ),
+  );
+  const headline =
+    counts.length > 0
+      ? message(messages.found, { what })
+      : message(nodes.length > 0 ? messages.nodes : messages.measured, {
+          count: nodes.length || measured.length,
+        });
+  return {
+    schema: 'regionwise/import/1',
+    outcome: outcomeOf(warnings.length > 0 ? 'warning' : 'ok', language, headline),
+    ...(version !== undefined && { version }),
+    nodes: nodes.map(({ component, address, labels = {}, state }) => ({
+      component,
+      address,
+      ...(Object.keys(labels).length > 0 && { labels }),
+      ...(state !== undefined && { state }),
+    })),
+    tables: tables.map(({ countedBy: _, ...table }) => table),
+    measured: measured.map(({ key, value, source }) => ({ key, value, source: render(source, language) })),
+    missing: missingIn(found).map(({ what: lacks, how }) => ({ what: lacks[language], how: how[language] })),
+    warnings: warnings.map((one) => render(one, language)),
+  };
+}

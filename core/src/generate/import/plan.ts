@@ -1,0 +1,132 @@
+/** The plan of an imported cluster: its version, workload, measurements and machines. */
+
+import { groupBy } from '../../base/collections/maps';
+import { type Language, render, type Template } from '../../base/messages/message';
+import { type EditValue, flowText, stringText } from '../../base/text/edit/render';
+import type { ImportedNode, Measurement } from '../../input/import/inventory';
+import { commentLine } from './comment';
+import { podsOf } from './kubernetes-file';
+import { type Found, hostAndPort, isGone } from './merge';
+import { workloadLines } from './workload';
+
+const messages = {
+  about: {
+    en: 'Imported by Regionwise. Add what is missing, such as objectives: { survive: zone }.',
+    'zh-cn': '由 Regionwise 导入。请补充缺少的内容，例如 objectives: { survive: zone }。',
+  },
+  source: { en: 'From {sources}', 'zh-cn': '来源：{sources}' },
+} satisfies Record<string, Template>;
+
+/** The value of a key with the comment beside it. */
+export function measuredText({ value, source }: Measurement, language: Language): string {
+  return `${value} ${commentLine(render(source, language))}`;
+}
+
+/** `sources`: the files or addresses that were read, and the day. */
+export function planFile(found: Found, sources: string, language: Language): string {
+  const from = commentLine(messages.source[language].replace('{sources}', () => sources));
+  const { roles, hosts } = hardwareOf(found);
+  const rows = [
+    ...found.measured.map((one) => ({ path: one.key.split('.'), text: measuredText(one, language) })),
+    ...roles.map(({ path, value }) => ({ path, text: `${value} ${from}` })),
+  ];
+  const tree = [...groupBy(rows, ({ path }) => path.join('.')).values()].map(([first]) => first);
+  const tables = found.tables.length === 0 ? [] : workloadLines(found.tables, language);
+  const isOfWorkload = ({ path }: Row) => path[0] === 'workload';
+  // A plan has one size, and the tables may give it already.
+  const hasSize = tables.some((line) => /^ {2}(?:data|innodbSize):/.test(line));
+  const isSecondSize = ({ path }: Row) => hasSize && path[1] === 'data';
+  const workload = nested(
+    tree.filter((row) => isOfWorkload(row) && !isSecondSize(row)),
+    0,
+  );
+  return [
+    commentLine(messages.about[language]),
+    ...(found.version === undefined ? [] : [`version: ${stringText(found.version)} ${from}`]),
+    ...(workload.length === 0 && tables.length > 0 ? [`workload: ${from}`] : workload),
+    ...tables,
+    ...nested(
+      tree.filter((row) => !isOfWorkload(row)),
+      0,
+    ),
+    ...(hosts.length === 0 ? [] : [`hosts: ${from}`, ...hosts]),
+    '',
+  ].join('\n');
+}
+
+interface Row {
+  readonly path: readonly string[];
+  readonly text: string;
+}
+
+function nested(rows: readonly Row[], depth: number): string[] {
+  return [...groupBy(rows, ({ path }) => path[depth] ?? '')].flatMap(([key, own]) => {
+    const head = `${'  '.repeat(depth)}${stringText(key)}:`;
+    return own[0].path.length === depth + 1 ? [`${head} ${own[0].text}`] : [head, ...nested(own, depth + 1)];
+  });
+}
+
+const plannedRoles = ['pd', 'tidb', 'tikv', 'tiflash', 'tiproxy', 'ticdc'];
+
+/** What all nodes of a component have alike stands under `hardware`, and the rest under `hosts`. */
+function hardwareOf(found: Found): { roles: { path: string[]; value: string }[]; hosts: string[] } {
+  const isOnPods = found.namespace !== undefined;
+  const placed = isOnPods
+    ? [...podsOf(found)]
+    : found.nodes
+        .filter((node) => !isGone(node))
+        .map((node) => [hostAndPort(node.address).host, node] as const);
+  const machines = [...groupBy(placed, ([host]) => host)].map(([host, own]) => {
+    const nodes = own.map(([, node]) => node);
+    const labels = isOnPods ? nodes[0]?.labels : undefined;
+    return {
+      host,
+      nodes,
+      keys: machineOf(nodes),
+      labels: Object.keys(labels ?? {}).length > 0 ? labels : undefined,
+    };
+  });
+  const roles = plannedRoles.flatMap((role) => {
+    const own = machines.filter(({ nodes }) => nodes.some(({ component }) => component === role));
+    return ['cpu', 'memory', 'disk'].flatMap((key) => {
+      const [value, other] = new Set(own.map(({ keys }) => keys[key]));
+      return value === undefined || own.some(({ keys }) => keys[key] === undefined) || other !== undefined
+        ? []
+        : { role, key, value };
+    });
+  });
+  const hosts = machines.flatMap(({ host, nodes, keys, labels }) => {
+    const isCommon = (key: string) =>
+      nodes.every(
+        ({ component }) =>
+          !plannedRoles.includes(component) || roles.some((one) => one.role === component && one.key === key),
+      );
+    const own = {
+      ...Object.fromEntries(Object.entries(keys).filter(([key]) => !isCommon(key))),
+      ...(labels && { labels }),
+    };
+    return Object.keys(own).length === 0 ? [] : `  ${stringText(host)}: ${flowText(own)}`;
+  });
+  return {
+    roles: roles.map(({ role, key, value }) => ({ path: ['hardware', role, key], value: String(value) })),
+    hosts,
+  };
+}
+
+/** Stores on one machine may have a disk each or share one. Where no directory tells, the dump of the stores has their capacities. */
+function machineOf(nodes: readonly ImportedNode[]): Record<string, EditValue> {
+  const most = (values: readonly (number | undefined)[]) => Math.max(0, ...values.map((value) => value ?? 0));
+  const [cores, memory] = [
+    most(nodes.map((node) => node.cores)),
+    most(nodes.map((node) => node.memoryBytes)),
+  ];
+  const stores = nodes.filter(({ component }) => component === 'tikv' || component === 'tiflash');
+  const disk =
+    stores.length > 1 ? 0 : most((stores.length === 1 ? stores : nodes).map((node) => node.diskBytes));
+  const rounded = (value: number) => Number(value.toPrecision(4));
+  return {
+    ...(cores > 0 && { cpu: rounded(cores) }),
+    ...(memory > 0 && { memory: `${rounded(memory / 1024 ** 3)} GiB` }),
+    ...(disk > 0 && { disk: `${rounded(disk / 1e9)} GB` }),
+  };
+}

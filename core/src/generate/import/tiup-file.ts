@@ -1,0 +1,106 @@
+/** The TiUP topology of an imported cluster. */
+
+import { groupBy } from '../../base/collections/maps';
+import type { Role } from '../../base/facts/roles';
+import type { Language, Template } from '../../base/messages/message';
+import { type EditValue, flowText, pairLines, stringText } from '../../base/text/edit/render';
+import type { ImportedNode } from '../../input/import/inventory';
+import { serverSections } from '../../input/schemas/tiup/topology';
+import { commentLine } from './comment';
+import { type Found, hostAndPort, isGone, isUp, tiflashPorts } from './merge';
+import { replicationOf } from './replication';
+import { silencingLines } from './silenced';
+
+const about: Template = {
+  en: 'Imported by Regionwise, to ask about the cluster. It lacks most settings, and some ports may be guessed: do not deploy it.',
+  'zh-cn': '由 Regionwise 导入，仅用于分析集群。其中缺少大部分配置，部分端口可能是推测的：请勿用于部署。',
+};
+
+const sectionNames: readonly (readonly [Role, string])[] = [
+  ['pd', 'pd_servers'],
+  ['tso', 'tso_servers'],
+  ['scheduling', 'scheduling_servers'],
+  ['tidb', 'tidb_servers'],
+  ['tiproxy', 'tiproxy_servers'],
+  ['tikv', 'tikv_servers'],
+  ['tiflash', 'tiflash_servers'],
+  ['ticdc', 'cdc_servers'],
+  ['pump', 'pump_servers'],
+  ['drainer', 'drainer_servers'],
+  ['monitoring', 'monitoring_servers'],
+  ['grafana', 'grafana_servers'],
+  ['alertmanager', 'alertmanager_servers'],
+];
+
+export function tiupFile(found: Found, language: Language): string {
+  const byRole = groupBy(
+    found.nodes.filter((node) => !isGone(node)),
+    ({ component }) => component,
+  );
+  const settings = Object.entries(replicationOf(found)).map(
+    ([key, value]) => `    replication.${key}: ${flowText(value)}`,
+  );
+  const sections = sectionNames.flatMap(([role, name]) => {
+    const nodes = byRole.get(role) ?? [];
+    // With both sections, the file is a whole cluster and not a scale-out.
+    if (nodes.length === 0) return role === 'tidb' || role === 'tikv' ? [`${name}: []`] : [];
+    return [`${name}:`, ...nodes.flatMap((node) => nodeLines(node, name))];
+  });
+  return [
+    commentLine(about[language]),
+    ...silencingLines(found, language),
+    'global:',
+    '  user: tidb',
+    ...(found.hasTls === true ? ['  enable_tls: true'] : []),
+    ...(settings.length === 0 ? [] : ['server_configs:', '  pd:', ...settings]),
+    ...sections,
+    '',
+  ].join('\n');
+}
+
+function nodeLines(node: ImportedNode, section: string): string[] {
+  const { component, name, dataDir, deployDir, labels = {}, tiflashMode, state } = node;
+  const hasField = (key: string) => fieldsOf(section).some((field) => field.name === key);
+  const hasLabels = Object.keys(labels).length > 0;
+  const fields: Record<string, EditValue> = {
+    ...(name !== undefined && hasField('name') && { name }),
+    ...portsOf(node, section),
+    ...(deployDir !== undefined && { deploy_dir: deployDir }),
+    ...(dataDir !== undefined && hasField('data_dir') && { data_dir: dataDir }),
+    ...(component === 'tikv' && hasLabels && { config: { 'server.labels': labels } }),
+    ...(component === 'tiflash' &&
+      tiflashMode !== undefined && { config: { 'flash.disaggregated_mode': `tiflash_${tiflashMode}` } }),
+    ...(component === 'tiflash' && hasLabels && { learner_config: { 'server.labels': labels } }),
+  };
+  return [
+    `  - host: ${stringText(hostAndPort(node.address).host)}${isUp(state) ? '' : ` ${commentLine(state ?? '')}`}`,
+    ...Object.entries(fields).map(([key, value]) =>
+      key.endsWith('config') ? `    ${key}: ${flowText(value)}` : `    ${pairLines(key, value, 4, '\n')}`,
+    ),
+  ];
+}
+
+function fieldsOf(section: string) {
+  return serverSections.find(({ name }) => name === section)?.fields ?? [];
+}
+
+/** Those that are not TiUP's defaults. An unknown one is taken to be as far from its default as the known one, so that none collide. */
+function portsOf({ component, address, ports = {} }: ImportedNode, section: string): Record<string, number> {
+  const { mainPort = 'port', ports: keys = [] } = serverSections.find(({ name }) => name === section) ?? {};
+  const usual = (key: string) => Number(fieldsOf(section).find(({ name }) => name === key)?.fallback);
+  const { port } = hostAndPort(address);
+  const isService =
+    component === 'tiflash' && ports.flash_service_port === undefined && port !== tiflashPorts.tcp;
+  const key =
+    isService || (component === 'tiflash' && ports.flash_service_port === port)
+      ? 'flash_service_port'
+      : mainPort;
+  const known = { ...(port !== undefined && { [key]: port }), ...ports };
+  const offset = (port ?? usual(key)) - usual(key);
+  return Object.fromEntries(
+    [...new Set([mainPort, ...keys])].flatMap((name) => {
+      const value = known[name] ?? usual(name) + offset;
+      return value > 0 && value < 65_536 && value !== usual(name) ? [[name, value]] : [];
+    }),
+  );
+}

@@ -1,0 +1,124 @@
+/** `import --update`: new measurements in a plan that exists. */
+
+import { type Message, message } from '../../base/messages/message';
+import { applyEdits, setPath } from '../../base/text/edit/edit';
+import { parseFile } from '../../base/text/parse';
+import type { Pair, YamlNode } from '../../base/text/tree/node';
+import { absolute } from '../../base/text/tree/place';
+import { asMap } from '../../base/text/tree/walk';
+
+export interface PlanUpdate {
+  readonly text: string;
+  /** `before` is absent where the key is new. */
+  readonly changes: readonly { readonly key: string; readonly before?: string; readonly after: string }[];
+  readonly warnings: readonly Message[];
+}
+
+const messages = {
+  notYaml: {
+    en: '{path} is not a plan in valid YAML, so it was not updated. Run regionwise check on it.',
+    'zh-cn': '{path} 不是合法的 YAML 规划文件，因此未更新。请先对它运行 regionwise check。',
+  },
+  kept: {
+    en: '{key} was not set to {value}, because the plan has its own {own}. Delete that to use the measured value.',
+    'zh-cn': '未将 {key} 设为 {value}，因为规划文件中已有自行填写的 {own}。删除它即可改用实测值。',
+  },
+};
+
+/** The comment by which a measured value is known, in either language. */
+const sourceComment = /^([ \t]+)(# (?:From |来源：)?(?:PD|Prometheus)[,，][^\r\n]*\d{4}-\d\d-\d\d[^\r\n]*)/;
+
+/** A key is not written while the plan has its own value for one of these: they replace it, or were measured with it. */
+const cpuKeys = ['observed.qps', 'observed.tidbCpu', 'observed.tikvCpu'];
+const tiedKeys: Readonly<Record<string, readonly string[]>> = {
+  'workload.data': ['workload.innodbSize', 'workload.exportSize', 'workload.sizeOnDisk'],
+  'workload.reads': ['workload.statements'],
+  'hardware.tikv.disk': ['hardware.tikv.disks'],
+  ...Object.fromEntries(cpuKeys.map((key) => [key, cpuKeys])),
+};
+
+/**
+ * Takes the measured values of a new import's plan. It replaces those that have the comment of a measurement, and adds
+ * those that the old plan lacks. Every other byte stays. A value without that comment is the user's own: it is kept,
+ * with a warning. Gives a message if the old text is not a map in valid YAML.
+ */
+export function updatePlan(path: string, oldText: string, newText: string): PlanUpdate | Message {
+  const { documents, problems } = parseFile(path, oldText);
+  if (problems.length > 0 || documents.length !== 1 || asMap(documents[0]?.root) === undefined)
+    return message(messages.notYaml, { path });
+  const changes: PlanUpdate['changes'][number][] = [];
+  const warnings: Message[] = [];
+  let text = oldText;
+  for (const key of keysOf(parseFile(path, newText).documents[0]?.root)) {
+    const measured = measuredAt(newText, key);
+    if (measured === undefined) continue;
+    const { value, comment } = measured;
+    const tied = [key, ...(tiedKeys[key] ?? [])];
+    const isStale = (one: string) =>
+      measuredAt(text, one) !== undefined && measuredAt(newText, one) === undefined;
+    const own = tied.map((one) => ownKey(text, one)).find(Boolean) ?? tied.find(isStale);
+    const old = measuredAt(text, key);
+    const changed =
+      own !== undefined
+        ? undefined
+        : old === undefined
+          ? withKey(text, key, `${value} ${comment}`)
+          : text.slice(0, old.from) + value + old.space + comment + text.slice(old.to);
+    if (changed === undefined) warnings.push(message(messages.kept, { key, value, own: own ?? key }));
+    else changes.push({ key, ...(old === undefined ? {} : { before: old.value }), after: value });
+    text = changed ?? text;
+  }
+  return { text, changes, warnings };
+}
+
+/** The keys of the scalars in maps, such as `workload.qps`. */
+function keysOf(node: YamlNode | undefined): string[] {
+  if (node?.kind !== 'map' || node.flow) return [];
+  return node.pairs.flatMap(({ key, value }) =>
+    value?.kind === 'scalar' ? key.text : keysOf(value).map((below) => `${key.text}.${below}`),
+  );
+}
+
+/** The pairs on the way to a key, as far as the plan has them. Aliases and merges are not followed. */
+function pairsTo(text: string, key: string): Pair[] {
+  const pairs: Pair[] = [];
+  let node = parseFile('plan.yaml', text).documents[0]?.root;
+  for (const name of key.split('.')) {
+    const pair = node?.kind === 'map' ? node.pairs.findLast((one) => one.key.text === name) : undefined;
+    if (pair === undefined) break;
+    pairs.push(pair);
+    node = pair.value;
+  }
+  return pairs;
+}
+
+/** From the value to the end of its comment, if the key has a measured value. */
+function measuredAt(text: string, key: string) {
+  const node = pairsTo(text, key)[key.split('.').length - 1]?.value;
+  if (node?.kind !== 'scalar') return undefined;
+  const { from, to } = absolute(node);
+  const [, space = '', comment] = sourceComment.exec(text.slice(to)) ?? [];
+  if (comment === undefined) return undefined;
+  return { from, to: to + space.length + comment.length, value: text.slice(from, to), space, comment };
+}
+
+/** The key, or the one above it, whose value the user wrote in such a way that a line cannot be set below it. */
+function ownKey(text: string, key: string): string | undefined {
+  if (measuredAt(text, key) !== undefined) return undefined;
+  const names = key.split('.');
+  const index = pairsTo(text, key).findIndex(
+    ({ value }, depth) =>
+      value !== undefined &&
+      (depth === names.length - 1 || value.kind !== 'map' || value.flow || value.merges || value.anchor),
+  );
+  return index < 0 ? undefined : names.slice(0, index + 1).join('.');
+}
+
+/** Undefined if the value would not stand at the end of a line, where its comment belongs. */
+function withKey(text: string, key: string, valueAndComment: string): string | undefined {
+  const root = asMap(parseFile('plan.yaml', text).documents[0]?.root);
+  const mark = 'REGIONWISE_VALUE';
+  const marked = root === undefined ? text : applyEdits(text, setPath(root, key.split('.'), mark));
+  const place = new RegExp(`${mark}(?=[ \\t]*(?:#|$))`, 'm');
+  return place.test(marked) ? marked.replace(place, () => valueAndComment) : undefined;
+}

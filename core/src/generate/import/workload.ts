@@ -1,0 +1,162 @@
+/** Imported tables as the plan's `workload`. */
+
+import { formatIn, type Language, type Message, message, type Template } from '../../base/messages/message';
+import { stringText } from '../../base/text/edit/render';
+import { printBytes } from '../../base/units/print';
+import { exactly, type Interval } from '../../base/units/quantity';
+import { otherSizes } from '../../input/formats/plan/other-sizes';
+import type { ImportedTable } from '../../input/import/inventory';
+import { add, sum, times } from '../../model/sizing/intervals';
+import { indexEntryBytes, isClustered, type TableKey } from '../../model/sizing/tables/bytes';
+import { shardsOf } from '../../model/sizing/tables/hot-table';
+
+const messages = {
+  innodb: {
+    en: 'DATA_LENGTH + INDEX_LENGTH of all tables. InnoDB’s pages are partly empty, so the answers give a range.',
+    'zh-cn': '所有表的 DATA_LENGTH + INDEX_LENGTH。InnoDB 的页并未填满，因此结果是一个范围。',
+  },
+  estimated: {
+    en: 'Estimated from information_schema.TABLES, with an assumed size of the keys in TiKV.',
+    'zh-cn': '根据 information_schema.TABLES 估算，TiKV 中 key 的大小为假设值。',
+  },
+  unsized: {
+    en: 'Tables without a size are not in this sum: {count}.',
+    'zh-cn': '有 {count} 张表没有大小信息，未计入此合计。',
+  },
+  noSize: {
+    en: 'The size is unknown. Add one of data, innodbSize, exportSize and sizeOnDisk here.',
+    'zh-cn': '数据量未知。请在此填写 data、innodbSize、exportSize 或 sizeOnDisk 之一。',
+  },
+  largest: {
+    en: 'The {listed} largest of {count} tables. The size above is of all of them.',
+    'zh-cn': '共 {count} 张表，此处列出最大的 {listed} 张。上面的数据量包含全部表。',
+  },
+  first: {
+    en: 'The first {listed} of {count} tables.',
+    'zh-cn': '共 {count} 张表，此处列出前 {listed} 张。',
+  },
+  more: { en: '{names} and {count} more', 'zh-cn': '{names} 及另外 {count} 张表' },
+  autoIncrement: {
+    en: 'Inserts into {tables} go to one Region of each table or partition, because the key is AUTO_INCREMENT. AUTO_RANDOM spreads them.',
+    'zh-cn':
+      '{tables} 的主键为 AUTO_INCREMENT，插入集中在每张表或每个分区的一个 Region。可用 AUTO_RANDOM 打散。',
+  },
+  sequential: {
+    en: 'Inserts into {tables} likely go to one Region of each table or partition, because the key starts with a time or a sequence. Put another column first.',
+    'zh-cn':
+      '{tables} 的主键以时间或序列开头，插入很可能集中在每张表或每个分区的一个 Region。请将其他列放在主键首位。',
+  },
+  rowId: {
+    en: 'Inserts into {tables} go to one Region of each table or partition, because rows without a clustered primary key get rising IDs. SHARD_ROW_ID_BITS spreads them.',
+    'zh-cn':
+      '{tables} 没有聚簇主键，隐式 _tidb_rowid 递增，插入集中在每张表或每个分区的一个 Region。可用 SHARD_ROW_ID_BITS 打散。',
+  },
+} satisfies Record<string, Template>;
+
+/** `design` reads the plan again for each cluster that it tries, and small tables change little. */
+const mostListed = 500;
+const mostNamed = 5;
+
+/**
+ * What TiKV adds to the values of a row or an index entry: a key of 19 bytes and a version of 8. The bounds are assumptions:
+ * TiDB's statistics may count a part of it, and long rows have a second entry.
+ */
+const keyBytes: Interval = { low: 0, mid: 27, high: 60 };
+
+/** The YAML below `workload:`, indented by two spaces. Empty without tables. */
+export function workloadLines(tables: readonly ImportedTable[], language: Language): string[] {
+  if (tables.length === 0) return [];
+  const format = formatIn(language);
+  const sized = tables.filter((table) => logicalBytes(table) !== undefined);
+  const data = add(sized.flatMap((table) => logicalBytes(table) ?? []));
+  const lines: string[] = [];
+  if (data.mid === 0) lines.push(`# ${format(messages.noSize)}`);
+  else {
+    const isInnodb = sized.every(
+      ({ countedBy, dataBytes }) => countedBy === 'innodb' && dataBytes !== undefined,
+    );
+    lines.push(`# ${format(isInnodb ? messages.innodb : messages.estimated)}`);
+    if (sized.length < tables.length)
+      lines.push(`# ${format(messages.unsized, { count: tables.length - sized.length })}`);
+    lines.push(
+      isInnodb
+        ? `innodbSize: ${printBytes(sum(sized.map(({ dataBytes = 0 }) => dataBytes)))}`
+        : `data: { low: ${printBytes(data.low)}, mid: ${printBytes(data.mid)}, high: ${printBytes(data.high)} }`,
+    );
+  }
+  if (tables.length > mostListed) {
+    const args = { listed: mostListed, count: tables.length };
+    lines.push(`# ${format(data.mid === 0 ? messages.first : messages.largest, args)}`);
+  }
+  lines.push('tables:', ...largestFirst(tables).slice(0, mostListed).map(tableLine));
+  return lines.map((line) => `  ${line}`);
+}
+
+/** One copy with indexes, before compression. */
+function logicalBytes({
+  rows,
+  rowBytes,
+  dataBytes,
+  indexes,
+  countedBy,
+}: ImportedTable): Interval | undefined {
+  const values = rows === undefined || rowBytes === undefined ? undefined : rows * rowBytes;
+  const reported = dataBytes ?? values;
+  if (reported === undefined) return undefined;
+  const hasIndexBytes = values !== undefined && reported > values * 1.01;
+  const entries = (rows ?? 0) * (indexes ?? (hasIndexBytes ? 1 : 0));
+  const unreported = times(exactly(dataBytes === undefined ? entries : 0), indexEntryBytes);
+  if (countedBy === 'innodb')
+    return add([times(exactly(reported), otherSizes.innodbSize.factor), unreported]);
+  // Without a count of rows, they are taken to have 200 bytes.
+  const keys = (rows ?? reported / 200) + (dataBytes === undefined ? 0 : entries);
+  return add([exactly(reported), times(exactly(keys), keyBytes), unreported]);
+}
+
+function largestFirst(tables: readonly ImportedTable[]): ImportedTable[] {
+  return tables
+    .map((table) => ({ table, bytes: logicalBytes(table)?.mid ?? 0 }))
+    .sort((a, b) => b.bytes - a.bytes)
+    .map(({ table }) => table);
+}
+
+function tableLine(table: ImportedTable): string {
+  const { name, rows, rowBytes, primary, clustered, indexes, partitions, countedBy } = table;
+  const row = Math.round((rowBytes ?? 0) * (countedBy === 'innodb' ? otherSizes.innodbSize.factor.mid : 1));
+  // Values stay within what the plan accepts. Defaults are left out.
+  const values = {
+    name: stringText(name),
+    rows: rows === undefined ? undefined : Math.min(rows, 1e15),
+    row: row > 0 || rows === 0 ? `${Math.min(row, 120 * 2 ** 20)} B` : undefined,
+    primary,
+    clustered: clustered === false && primary !== 'shard_row_id' ? false : undefined,
+    indexes: indexes ? Math.min(indexes, 512) : undefined,
+    partitions: partitions ? Math.min(partitions, 8192) : undefined,
+  };
+  const pairs = Object.entries(values).flatMap(([key, value]) =>
+    value === undefined ? [] : `${key}: ${value}`,
+  );
+  return `  - { ${pairs.join(', ')} }`;
+}
+
+/** One warning for each cause of a hot Region. It names the largest tables. */
+export function hotKeyWarnings(tables: readonly ImportedTable[]): Message[] {
+  const sorted = largestFirst(tables);
+  return [messages.autoIncrement, messages.sequential, messages.rowId].flatMap((template) => {
+    const hot = sorted.filter((table) => hotCause(table) === template).map(({ name }) => name);
+    if (hot.length === 0) return [];
+    const names = hot.slice(0, mostNamed).join(', ');
+    const count = hot.length - mostNamed;
+    return [message(template, { tables: count > 0 ? message(messages.more, { names, count }) : names })];
+  });
+}
+
+function hotCause({ primary, clustered }: ImportedTable): Template | undefined {
+  const key: TableKey = {
+    ...(primary === undefined ? {} : { primary: { value: primary } }),
+    ...(clustered === undefined ? {} : { clustered: { value: clustered } }),
+  };
+  if (shardsOf(key) !== 1) return undefined;
+  if (!isClustered(key)) return messages.rowId;
+  return primary === 'auto_increment' ? messages.autoIncrement : messages.sequential;
+}

@@ -1,0 +1,25 @@
+/**
+ * Writes the files of a cluster: from a workload (`design`), from a few answers (`new`), or from a running cluster
+ * (`import`).
+ */
+
+export { costMessage } from './design/attempt';
+export { countedStart } from './design/counted-start';
+export { costingObjectives, type Designed, designing } from './design/design';
+export { sizeFlags } from './design/wish';
+export { askWorkload } from './design/wizard';
+export { dumpPath } from './import/from-dumps';
+export { type Imported, importFiles } from './import/import';
+export { updatePlan } from './import/update';
+export { beginCluster, type NewFiles, type StarterOptions } from './new/begin';
+export { planDraft } from './new/plan-draft';
+export { type ScenarioDraft, scenarioDrafts } from './new/scenario-drafts';
+export { type Platform, platforms, survivals } from './new/wishes';
+export {
+  bulkLoad,
+  bulkLoadLines,
+  growthLines,
+  missingKey,
+  tableNames,
+  writeTitles,
+} from './new/write-drafts';

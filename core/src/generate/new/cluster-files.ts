@@ -1,0 +1,47 @@
+/** Writes the topology of a new cluster and its plan, for `new` and `design`. */
+import type { Language } from '../../base/messages/message';
+import { stringText } from '../../base/text/edit/render';
+import type { InputFile } from '../../workspace/files';
+import { planPath } from '../../workspace/plans';
+import { kubernetesFile, type Pods } from './kubernetes-file';
+import type { Layout, Machine } from './layout';
+import { comment } from './messages';
+import { placeLabels, tiupFile } from './tiup-file';
+import type { Platform, Purpose } from './wishes';
+
+export interface ClusterText {
+  readonly platform: Platform;
+  /** Of the topology. That of its plan follows from it. */
+  readonly name: string;
+  readonly purpose: Purpose;
+  /** Read only for Kubernetes. */
+  readonly pods: Pods;
+  /** The plan without its heading and `hosts`. */
+  readonly planLines: readonly string[];
+}
+
+/** The topology, then its plan. */
+export function clusterFiles(
+  layout: Layout,
+  { platform, name, purpose, pods, planLines }: ClusterText,
+  language: Language,
+): [InputFile, InputFile] {
+  const isTiUP = platform === 'tiup';
+  const topology = isTiUP
+    ? tiupFile(layout, purpose, name, language)
+    : kubernetesFile(layout, purpose, { name, pods }, language);
+  const hasPlaces = layout.hasZones || layout.machines[0]?.rack !== undefined;
+  const hosts = isTiUP && hasPlaces ? hostLines(layout.machines, language) : [];
+  return [
+    { path: name, text: topology },
+    { path: planPath(name), text: [...comment('plan', language, 0), ...planLines, ...hosts, ''].join('\n') },
+  ];
+}
+
+/** The section `hosts`. The place of a store is in its labels; of a machine without one only the plan can tell. */
+function hostLines(machines: readonly Machine[], language: Language): readonly string[] {
+  const lines = machines
+    .filter(({ tikv, tiflash }) => !tikv && !tiflash)
+    .map((machine) => `  ${stringText(machine.address)}: { labels: { ${placeLabels(machine)} } }`);
+  return lines.length === 0 ? [] : [...comment('places', language, 0), 'hosts:', ...lines];
+}

@@ -1,0 +1,197 @@
+/** The TidbCluster for TiDB Operator, with the reason for each setting. */
+
+import { shellWord } from '../../answers/actions/shell';
+import type { Language } from '../../base/messages/message';
+import { stringText } from '../../base/text/edit/render';
+import type { TiFlashMode } from '../../input/cluster/cluster';
+import type { Layout } from './layout';
+import { comment, survivalWords } from './messages';
+import { cacheCapacity, isOnS3, policyFileName, s3Settings } from './tiflash-s3';
+import { type Purpose, replicas } from './wishes';
+
+const regionKey = 'topology.kubernetes.io/region';
+const zoneKey = 'topology.kubernetes.io/zone';
+const hostKey = 'kubernetes.io/hostname';
+
+/** What one Pod of each component gets. */
+export type Pods = Readonly<Record<'pd' | 'tikv' | 'tidb', Resources>> & { readonly tiflash?: Resources };
+
+/** The Pods of `new`. `diskBytes` is left out where it is still to be found. */
+export function usualPods(diskBytes: number | undefined): Pods {
+  return {
+    pd: { cpu: 2, memory: '8Gi', storage: '100Gi' },
+    tikv: { cpu: 8, memory: '32Gi', storage: volume(diskBytes) },
+    tidb: { cpu: 4, memory: '16Gi' },
+  };
+}
+
+export function kubernetesFile(
+  layout: Layout,
+  wishes: Purpose,
+  { name, pods }: { readonly name: string; readonly pods: Pods },
+  language: Language,
+): string {
+  const { machines, zones, hasZones, stores, copies, isolation, version } = layout;
+  const say = (word: Parameters<typeof comment>[0], column: number, args = {}) =>
+    comment(word, language, column, args);
+  const count = (role: 'pd' | 'tidb') => machines.filter((machine) => machine[role]).length;
+  const levels = hasZones ? [zoneKey, hostKey] : [hostKey];
+  const labels = machines[0]?.region === undefined ? levels : [regionKey, ...levels];
+  const header = (clusterName: string) => [
+    'apiVersion: pingcap.com/v1alpha1',
+    'kind: TidbCluster',
+    'metadata:',
+    `  name: ${clusterName}`,
+    '  namespace: tidb',
+    'spec:',
+    `  version: ${version}`,
+    '  timezone: UTC',
+    ...say('retain', 2),
+    '  pvReclaimPolicy: Retain',
+    '  enableDynamicConfiguration: true',
+    '  configUpdateStrategy: RollingUpdate',
+    ...say('spread', 2),
+    '  topologySpreadConstraints:',
+    ...levels.map((key) => `    - topologyKey: ${key}`),
+    ...(hasZones ? zoneLines(zones, wishes.zones.given === undefined ? say('zoneNames', 16) : []) : []),
+  ];
+  const hint = say('tiflash', 4, { labels: labels.map((key) => JSON.stringify(key)).join(', ') });
+  const tiflash = (mode: TiFlashMode) =>
+    tiflashLines(
+      layout,
+      mode,
+      pods.tiflash,
+      mode === 'compute' ? [] : hint,
+      say('bucket', 8, { policy: policyFileName }),
+    );
+  return [
+    ...say(survivalWords[wishes.survive], 0, { machines: machines.length, zones: zones.length }),
+    ...say('deploy', 0),
+    '#   kubectl create namespace tidb',
+    `#   kubectl apply -f ${shellWord(name)}`,
+    ...header('tidb'),
+    '  pd:',
+    '    baseImage: pingcap/pd',
+    ...(stores < replicas ? [] : say(copies > replicas ? 'fiveMembers' : 'members', 4)),
+    `    replicas: ${count('pd')}`,
+    ...say('failover', 4),
+    '    maxFailoverCount: 0',
+    ...resources(pods.pd),
+    '    config: |',
+    '      [replication]',
+    ...say(stores < replicas ? 'oneCopy' : copies > replicas ? 'fiveCopies' : 'copies', 6),
+    `      max-replicas = ${stores < replicas ? 1 : copies}`,
+    ...say(hasZones ? 'zoneLevels' : 'hostLevel', 6),
+    `      location-labels = [${labels.map((key) => JSON.stringify(key)).join(', ')}]`,
+    ...(isolation === 'host'
+      ? []
+      : [
+          ...say('wideIsolation', 6, { level: isolation }),
+          `      isolation-level = "${isolation === 'zone' ? zoneKey : regionKey}"`,
+        ]),
+    '  tikv:',
+    '    baseImage: pingcap/tikv',
+    `    replicas: ${stores}`,
+    '    maxFailoverCount: 0',
+    ...say('memoryLimit', 4),
+    ...resources(pods.tikv),
+    '    config: {}',
+    '  tidb:',
+    '    baseImage: pingcap/tidb',
+    `    replicas: ${count('tidb')}`,
+    '    maxFailoverCount: 0',
+    '    service:',
+    '      type: ClusterIP',
+    ...resources(pods.tidb),
+    ...(isOnS3(layout)
+      ? [
+          '    config: |',
+          '      disaggregated-tiflash = true',
+          ...tiflash('write'),
+          '---',
+          ...say('computePart', 0),
+          ...header('tidb-compute'),
+          '  cluster:',
+          '    name: tidb',
+          ...tiflash('compute'),
+        ]
+      : ['    config: {}', ...tiflash('coupled')]),
+    '',
+  ].join('\n');
+}
+
+/** `spec.tiflash` with the nodes of one mode. The operator gives them the labels of their Nodes. */
+function tiflashLines(
+  layout: Layout,
+  mode: TiFlashMode,
+  pod: Resources | undefined,
+  about: readonly string[],
+  aboutBucket: readonly string[],
+): readonly string[] {
+  if (pod === undefined) return [];
+  // TiDB Operator 1 reads no dotted keys.
+  const table = (name: string, settings: Readonly<Record<string, string | number>>) => [
+    `        [${name}]`,
+    ...Object.entries(settings).map(([key, value]) => `        ${key} = ${JSON.stringify(value)}`),
+  ];
+  const cache = { dir: '/data0/cache', capacity: cacheCapacity(layout) };
+  return [
+    '  tiflash:',
+    '    baseImage: pingcap/tiflash',
+    ...about,
+    `    replicas: ${layout.machines.filter(({ tiflash }) => tiflash === mode).length}`,
+    '    maxFailoverCount: 0',
+    ...resources({ cpu: pod.cpu, memory: pod.memory }),
+    '    storageClaims:',
+    '      - resources:',
+    '          requests:',
+    `            storage: ${pod.storage}`,
+    ...(mode === 'coupled'
+      ? ['    config: {}']
+      : [
+          '    config:',
+          '      config: |',
+          ...table('flash', { disaggregated_mode: `tiflash_${mode}` }),
+          ...aboutBucket,
+          ...table('storage.s3', s3Settings),
+          ...(mode === 'compute' ? table('storage.remote.cache', cache) : []),
+        ]),
+  ];
+}
+
+function zoneLines(zones: readonly string[], about: readonly string[]): readonly string[] {
+  return [
+    '  affinity:',
+    '    nodeAffinity:',
+    '      requiredDuringSchedulingIgnoredDuringExecution:',
+    '        nodeSelectorTerms:',
+    '          - matchExpressions:',
+    `              - key: ${zoneKey}`,
+    '                operator: In',
+    ...about,
+    `                values: [${zones.map(stringText).join(', ')}]`,
+  ];
+}
+
+interface Resources {
+  readonly cpu: number;
+  readonly memory: string;
+  readonly storage?: string;
+}
+
+/** As much is reserved as may be used. */
+function resources({ cpu, memory, storage }: Resources): readonly string[] {
+  const own = [`      cpu: "${cpu}"`, `      memory: ${memory}`];
+  return [
+    '    requests:',
+    ...own,
+    ...(storage === undefined ? [] : [`      storage: ${storage}`]),
+    '    limits:',
+    ...own,
+  ];
+}
+
+/** In the unit that manifests have; never less than asked for. */
+function volume(bytes = 500e9): string {
+  return `${Math.ceil(bytes / 1024 ** 3 / 10) * 10}Gi`;
+}

@@ -1,0 +1,116 @@
+/** Scenarios to start from. They name what the cluster has, so each runs as it is. */
+
+import { type Arguments, formatIn, type Language, type Template } from '../../base/messages/message';
+import type { Cluster } from '../../input/cluster/cluster';
+import { isMachineLevel } from '../../input/cluster/level-names';
+import type { Plan } from '../../input/formats/plan/plan';
+import { listDomains } from '../../model/description/failures/failure-domain';
+import { nodesOf } from '../../model/description/nodes';
+import { domainName, levelWord } from '../../model/results/names';
+import {
+  bulkLoad,
+  bulkLoadLines,
+  growthLines,
+  missingKey,
+  scalar,
+  tableNames,
+  writeTitles,
+} from './write-drafts';
+
+export interface ScenarioDraft {
+  /** For the name of its file: `zone-outage`. */
+  readonly name: string;
+  readonly title: string;
+  readonly text: string;
+}
+
+const messages = {
+  outage: { en: 'Power is cut in {domain} for two hours', 'zh-cn': '{domain} 断电两小时' },
+  loss: { en: 'The cluster loses {domain} for good', 'zh-cn': '{domain} 永久故障' },
+  slowDisk: { en: 'The disk of {domain} becomes slow', 'zh-cn': '{domain} 出现慢盘' },
+  restart: { en: 'All TiKV restart, one after another', 'zh-cn': '滚动重启全部 TiKV' },
+  scaleIn: { en: 'Store {store} is scaled in', 'zh-cn': '缩容 store {store}' },
+} satisfies Record<string, Template>;
+
+const isBack = '{ unavailable: "= 0", from: 1 min }';
+const neverDown = '{ unavailable: "= 0", from: 0 s }';
+const allAccepted = '{ accepted: "> 99 %" }';
+const isRepaired = '{ degraded: "= 0", at: end }';
+
+/** `file`: the path of the topology from the scenario's folder. None for a cluster without stores, and none that the plan lacks a key for. */
+export function scenarioDrafts(
+  cluster: Cluster,
+  file: string,
+  language: Language,
+  plan?: Plan,
+): ScenarioDraft[] {
+  const domains = listDomains({
+    nodes: nodesOf(cluster),
+    levels: cluster.replication.locationLabels.value,
+  }).filter(({ nodes }) => nodes.some(({ role }) => role === 'tikv'));
+  const store = domains.find(({ level }) => level === 'store');
+  if (store === undefined) return [];
+  const machine = domains.find(({ level }) => isMachineLevel(level)) ?? store;
+  const [largest = store] = domains;
+  const id = store.path.slice('store='.length);
+  const list = (items: string[]) => items.map((item) => `  - ${item}`);
+  const fromLines = (
+    name: string,
+    title: Template,
+    args: Arguments,
+    body: readonly string[],
+    expect: string[],
+  ) => {
+    const words = formatIn(language)(title, args);
+    const lines = [`# ${words}`, `topology: ${scalar(file)}`, ...body, 'expect:', ...list(expect)];
+    return { name, title: words, text: `${lines.join('\n')}\n` };
+  };
+  const draft = (name: string, title: Template, args: Arguments, events: string[], expect: string[]) =>
+    fromLines(name, title, args, ['events:', ...list(events)], expect);
+  const [table] = tableNames(plan);
+  const about = ({ path }: { readonly path: string }) => ({ domain: domainName(path) });
+  return [
+    draft(
+      `${levelWord(largest.level).replace(/\W/g, '-')}-outage`,
+      messages.outage,
+      about(largest),
+      [
+        `{ at: 0 s, fail: ${scalar(largest.path)}, how: power }`,
+        `{ at: 2 h, heal: ${scalar(largest.path)} }`,
+      ],
+      [isBack, isRepaired],
+    ),
+    draft(
+      'machine-loss',
+      messages.loss,
+      about(machine),
+      [`{ at: 0 s, fail: ${scalar(machine.path)} }`],
+      [isBack, isRepaired],
+    ),
+    draft(
+      'slow-disk',
+      messages.slowDisk,
+      about(store),
+      [`{ at: 0 s, fail: ${scalar(store.path)}, how: { slowDisk: { factor: 1000 } } }`],
+      [neverDown],
+    ),
+    draft('rolling-restart', messages.restart, {}, ['{ at: 0 s, do: restart }'], [neverDown]),
+    draft(
+      'scale-in',
+      messages.scaleIn,
+      { store: id },
+      [`{ at: 0 s, do: scaleIn, store: ${scalar(id)} }`],
+      [neverDown, isRepaired],
+    ),
+    ...(missingKey(plan, 'growth') === undefined
+      ? [fromLines('growth', writeTitles.growth, {}, growthLines, [allAccepted])]
+      : []),
+    ...(table === undefined
+      ? []
+      : [
+          fromLines('bulk-load', writeTitles.bulkLoad, {}, bulkLoadLines({ ...bulkLoad, table }), [
+            allAccepted,
+          ]),
+        ]),
+  ];
+}

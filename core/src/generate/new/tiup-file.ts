@@ -1,0 +1,178 @@
+/** The topology for TiUP, with the reason for each setting. */
+
+import { shellWord } from '../../answers/actions/shell';
+import type { Arguments, Language } from '../../base/messages/message';
+import { stringText } from '../../base/text/edit/render';
+import { cacheBytes } from '../../model/sizing/memory/cache-bytes';
+import type { Layout, Machine } from './layout';
+import { comment, survivalWords } from './messages';
+import { cacheCapacity, isOnS3, policyFileName, s3Settings } from './tiflash-s3';
+import { type Purpose, replicas } from './wishes';
+
+export function tiupFile(layout: Layout, wishes: Purpose, name: string, language: Language): string {
+  const { machines, hasZones, copies, version, split, tidbMemoryBytes } = layout;
+  const hasAllInEachZone = hasZones && layout.zones.length <= copies;
+  const say = (word: Parameters<typeof comment>[0], column: number, args = {}) =>
+    comment(word, language, column, args);
+  const section = (
+    key: string,
+    role: 'pd' | 'tidb' | 'tikv' | 'tiflash' | 'monitoring',
+    more: Lines = () => [],
+  ) => [
+    `${key}:`,
+    ...machines
+      .filter((machine) => machine[role])
+      .flatMap((machine, index) => [`  - host: ${stringText(machine.address)}`, ...more(machine, index)]),
+  ];
+  const labels = (machine: Machine, host: string) =>
+    `      server.labels: { ${hasZones || machine.rack ? `${placeLabels(machine)}, ` : ''}host: ${host} }`;
+  const tidbLimit = ({ tikv, pd }: Machine) =>
+    tikv ? '24G' : pd && tidbMemoryBytes !== undefined && `${Math.floor(tidbMemoryBytes / mib)}M`;
+  return lines([
+    ...say(survivalWords[wishes.survive], 0, { machines: machines.length, zones: layout.zones.length }),
+    ...(wishes.machines.given === undefined ? say('exampleAddresses', 0) : []),
+    ...say('deploy', 0),
+    `#   tiup cluster check ${shellWord(name)} --user root`,
+    `#   tiup cluster deploy NAME ${version} ${shellWord(name)} --user root`,
+    `# regionwise: version=${version}`,
+    '',
+    'global:',
+    '  user: tidb',
+    '  ssh_port: 22',
+    '  deploy_dir: /tidb-deploy',
+    '  data_dir: /tidb-data',
+    '',
+    'server_configs:',
+    '  pd:',
+    ...replicationLines(layout, say),
+    ...(layout.isShared
+      ? ['  tikv:', ...say('sharedMemory', 4), '    storage.block-cache.capacity: 20GiB']
+      : []),
+    ...(split === undefined
+      ? []
+      : ['  tikv:', ...say('severalStores', 4, { stores: split.stores }), ...shareLines(split)]),
+    ...(isOnS3(layout)
+      ? [
+          '  tidb:',
+          '    disaggregated-tiflash: true',
+          '  tiflash:',
+          ...say('bucket', 4, { policy: policyFileName }),
+          ...Object.entries(s3Settings).map(([key, value]) => `    storage.s3.${key}: ${value}`),
+        ]
+      : []),
+    '',
+    ...(layout.stores < replicas ? [] : say(copies > replicas ? 'fiveMembers' : 'members', 0)),
+    ...section('pd_servers', 'pd'),
+    '',
+    ...say(layout.stores < replicas ? 'oneTidb' : 'tidb', 0),
+    ...(tidbMemoryBytes === undefined ? [] : say('besidePd', 0)),
+    ...section('tidb_servers', 'tidb', (machine) =>
+      tidbLimit(machine) ? ['    resource_control:', `      memory_limit: ${tidbLimit(machine)}`] : [],
+    ),
+    '',
+    ...say(hasAllInEachZone ? 'storesInZones' : layout.stores < replicas ? 'oneStore' : 'stores', 0),
+    ...section('tikv_servers', 'tikv', (machine, index) =>
+      layout.stores < replicas
+        ? []
+        : Array.from({ length: split?.stores ?? 1 }, (_, at) => [
+            ...(at === 0 ? [] : [`  - host: ${stringText(machine.address)}`]),
+            // TiUP names the directories of a store after its port.
+            ...(split === undefined ? [] : [`    port: ${20160 + at}`, `    status_port: ${20180 + at}`]),
+            '    config:',
+            labels(machine, `h${index + 1}`),
+          ]).flat(),
+    ),
+    '',
+    ...(machines.some(({ tiflash }) => tiflash)
+      ? [
+          ...say('tiflash', 0, {
+            labels: levelsOf(layout)
+              .map((level) => `"${level}"`)
+              .join(', '),
+          }),
+          ...section('tiflash_servers', 'tiflash', (machine, index) => [
+            ...modeLines(machine, layout),
+            '    learner_config:',
+            labels(machine, `f${index + 1}`),
+          ]),
+          '',
+        ]
+      : []),
+    ...section('monitoring_servers', 'monitoring'),
+    ...section('grafana_servers', 'monitoring'),
+    ...section('alertmanager_servers', 'monitoring'),
+  ]);
+}
+
+/** `region: east, zone: z1`, or `rack: rack1`. */
+export function placeLabels({ region, zone, rack }: Machine): string {
+  if (rack !== undefined) return `rack: ${rack}`;
+  return `${region === undefined ? '' : `region: ${stringText(region)}, `}zone: ${stringText(zone)}`;
+}
+
+const mib = 1024 ** 2;
+
+/** Source: TiDB documentation, hybrid-deployment-topology. The memory limit is TiKV's default, 75 %, of the share. */
+function shareLines({ stores, cpuCores, memoryBytes, diskBytes }: NonNullable<Layout['split']>): string[] {
+  const each = (bytes = 0) => `${Math.floor(bytes / stores / mib)}MiB`;
+  return [
+    `    storage.block-cache.capacity: ${each(cacheBytes({ memoryBytes }))}`,
+    `    memory-usage-limit: ${each(0.75 * memoryBytes)}`,
+    `    readpool.unified.max-thread-count: ${Math.floor((0.8 * cpuCores) / stores)}`,
+    `    raftstore.capacity: ${each(diskBytes)}`,
+  ];
+}
+
+function modeLines({ tiflash }: Machine, layout: Layout): string[] {
+  if (tiflash === 'coupled') return [];
+  const cache = [
+    '      storage.remote.cache.dir: /tidb-data/tiflash-cache',
+    `      storage.remote.cache.capacity: ${cacheCapacity(layout)}`,
+  ];
+  return [
+    '    config:',
+    `      flash.disaggregated_mode: tiflash_${tiflash}`,
+    '      storage.main.dir: [/tidb-data/tiflash-9000]',
+    ...(tiflash === 'compute' ? cache : []),
+  ];
+}
+
+function levelsOf({ hasZones, machines }: Layout): string[] {
+  if (!hasZones) return machines[0]?.rack === undefined ? ['host'] : ['rack', 'host'];
+  return [...(machines[0]?.region === undefined ? [] : ['region']), 'zone', 'host'];
+}
+
+type Lines = (machine: Machine, index: number) => readonly string[];
+
+function replicationLines(
+  layout: Layout,
+  say: (word: Parameters<typeof comment>[0], column: number, args?: Arguments) => readonly string[],
+): readonly string[] {
+  const { hasZones, stores, zones, copies, isolation, machines } = layout;
+  if (stores < replicas) return [...say('oneCopy', 4), '    replication.max-replicas: 1'];
+  const isolated = [
+    ...say(isolation === 'host' ? 'isolation' : 'wideIsolation', 4, { level: isolation }),
+    `    replication.isolation-level: ${isolation}`,
+  ];
+  return [
+    ...say(copies > replicas ? 'fiveCopies' : 'copies', 4),
+    `    replication.max-replicas: ${copies}`,
+    ...say(
+      hasZones
+        ? 'zoneLevels'
+        : zones.length > 1
+          ? 'twoZones'
+          : machines[0]?.rack
+            ? 'rackLevels'
+            : 'hostLevel',
+      4,
+    ),
+    `    replication.location-labels: [${levelsOf(layout).join(', ')}]`,
+    // With as many machines as copies it would keep PD from nothing and be told as a risk, unless they have several stores.
+    ...(stores > copies || layout.split || isolation !== 'host' ? isolated : []),
+  ];
+}
+
+function lines(all: readonly string[]): string {
+  return `${all.join('\n')}\n`;
+}

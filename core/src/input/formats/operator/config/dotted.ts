@@ -1,0 +1,58 @@
+/** Dotted keys in the TOML of a TidbCluster, which TiDB Operator v1 cannot read. */
+import type { Finding } from '../../../../base/findings/finding';
+import { message, type Template } from '../../../../base/messages/message';
+import type { MapNode, Pair, YamlNode } from '../../../../base/text/tree/node';
+import { resolve } from '../../../../base/text/tree/walk';
+import { tomlOf } from './config';
+
+const said: Record<'dotted' | 'more', Template> = {
+  dotted: {
+    en: 'TiDB Operator 1.x reads no dotted keys in TOML: with {key} it cannot read this config, nor any list that the cluster is in. Write \
+[{table}] and {name} below it.',
+    'zh-cn':
+      'TiDB Operator 1.x 的 TOML 解析器不支持带点的键：有 {key} 时整段配置无法读取，包含该集群的列表也无法读取。请改为 [{table}]，并在其下写 \
+{name}。',
+  },
+  more: { en: 'Dotted too.', 'zh-cn': '同样带点。' },
+};
+
+/** One finding for a text, at its first dotted key. Source: BurntSushi/toml v0.3.1, “bare keys cannot contain '.'”. */
+export function checkDotted(node: YamlNode | undefined, path: string): readonly Finding[] {
+  const scalar = resolve(node);
+  if (scalar?.kind !== 'scalar' || scalar.template || !scalar.text.includes('.')) return [];
+  const [first, ...others] = dottedIn(tomlOf(scalar).root, '');
+  if (first === undefined) return [];
+  const key = first.above + first.pair.key.text;
+  const dot = key.lastIndexOf('.');
+  return [
+    {
+      code: 'operator/config-dotted',
+      severity: 'error',
+      message: message(said.dotted, {
+        key: first.pair.key.text,
+        table: key.slice(0, dot),
+        name: key.slice(dot + 1),
+      }),
+      at: first.pair.key,
+      related: others.map(({ pair }) => ({ at: pair.key, message: message(said.more) })),
+      fixes: [],
+      upstreamPath: path,
+    },
+  ];
+}
+
+interface Dotted {
+  readonly above: string;
+  readonly pair: Pair;
+}
+
+function dottedIn(map: MapNode, above: string): Dotted[] {
+  return map.pairs.flatMap((pair): Dotted[] => {
+    const { key, value } = pair;
+    // A table's own name may have dots: `[raftstore.x]`.
+    if (value?.kind === 'map' && !value.flow) return dottedIn(value, `${above}${key.text}.`);
+    if (value?.kind === 'sequence' && !value.flow) return [];
+    const written = key.block.text.slice(key.from, key.to);
+    return written.replace(/"[^"]*"|'[^']*'/g, '').includes('.') ? [{ above, pair }] : [];
+  });
+}

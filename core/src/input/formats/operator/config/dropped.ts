@@ -1,0 +1,100 @@
+/** Configuration as a map, of which TiDB Operator v1 keeps old fields only. */
+
+import { remembered } from '../../../../base/collections/remembered';
+import type { Finding } from '../../../../base/findings/finding';
+import { message, type Template } from '../../../../base/messages/message';
+import type { MapNode, Pair, YamlNode } from '../../../../base/text/tree/node';
+import { asMap, entries, find, resolve } from '../../../../base/text/tree/walk';
+import type { ConfigComponent } from '../../../schemas/config/catalogue';
+import { type ConfigFields, configFieldsOf } from '../../../schemas/operator/config-fields';
+import { edit } from '../problem';
+import { configTree } from './config';
+
+interface Kept {
+  readonly map: MapNode;
+  readonly dropped: readonly Dropped[];
+}
+
+interface Dropped {
+  readonly key: string;
+  readonly pair: Pair;
+  /** The field that becomes this key, if the map does not have it yet: `gcTTL` for `gc-ttl`. */
+  readonly field: string | undefined;
+}
+
+const keptIn = remembered((map: MapNode, component): Kept => {
+  const fields = configFieldsOf(component as ConfigComponent);
+  return fields === undefined ? { map, dropped: [] } : keep(map, fields, '');
+});
+
+function keep(map: MapNode, fields: ConfigFields, above: string): Kept {
+  if (typeof fields !== 'object') return { map, dropped: [] };
+  const dropped: Dropped[] = [];
+  let isChanged = false;
+  const pairs = entries(map).flatMap((pair): Pair[] => {
+    const name = pair.key.text;
+    const below = Object.hasOwn(fields, name) ? fields[name] : undefined;
+    if (below === undefined) {
+      if (pair.key.template) return [pair];
+      const field = Object.keys(fields).find((each) => fields[each] === name && !find(map, each));
+      dropped.push({ key: above + name, pair, field });
+      return [];
+    }
+    if (typeof below === 'string') {
+      isChanged = true;
+      return [{ ...pair, key: { ...pair.key, text: below } }];
+    }
+    const table = asMap(pair.value);
+    if (table === undefined) return [pair];
+    const inner = keep(table, below, `${above}${name}.`);
+    dropped.push(...inner.dropped);
+    isChanged ||= inner.map !== table;
+    return [inner.map === table ? pair : { ...pair, value: inner.map }];
+  });
+  return dropped.length === 0 && !isChanged ? { map, dropped } : { map: { ...map, pairs }, dropped };
+}
+
+/** The configuration that reaches the server: all of a text, the known fields of a map, under the server's names. */
+export function keptConfig(node: YamlNode | undefined, component: ConfigComponent): MapNode | undefined {
+  const map = resolve(node);
+  return map?.kind === 'map' ? keptIn(map, component).map : configTree(node);
+}
+
+const said: Record<'dropped' | 'otherName' | 'rename' | 'more', Template> = {
+  dropped: {
+    en: 'TiDB Operator drops {key}: of a config that is a map it keeps old fields only, and no dotted keys. Write the config as text \
+(config: |) in TOML.',
+    'zh-cn':
+      'TiDB Operator 会丢弃 {key}：config 写成映射时只保留旧版字段，且不识别带点的键。请将 config 写成 TOML 文本（config: |）。',
+  },
+  otherName: {
+    en: 'TiDB Operator drops {key}: in a config that is a map, this setting is called {field}.',
+    'zh-cn': 'TiDB Operator 会丢弃 {key}：config 写成映射时，该配置项的名称是 {field}。',
+  },
+  rename: { en: 'Rename {key} to {field}', 'zh-cn': '将 {key} 改为 {field}' },
+  more: { en: '{key} is dropped too.', 'zh-cn': '{key} 同样会被丢弃。' },
+};
+
+/** One finding for a map, at the first key that never reaches the server. */
+export function checkDropped(
+  node: YamlNode | undefined,
+  component: ConfigComponent,
+  path: string,
+): readonly Finding[] {
+  const map = resolve(node);
+  if (map?.kind !== 'map') return [];
+  const [first, ...others] = keptIn(map, component).dropped;
+  if (first === undefined) return [];
+  const { key, field, pair } = first;
+  return [
+    {
+      code: 'operator/config-dropped',
+      severity: 'warning',
+      message: field === undefined ? message(said.dropped, { key }) : message(said.otherName, { key, field }),
+      at: pair.key,
+      related: others.map(({ key, pair }) => ({ at: pair.key, message: message(said.more, { key }) })),
+      fixes: field === undefined ? [] : [edit(message(said.rename, { key, field }), false, pair.key, field)],
+      upstreamPath: path,
+    },
+  ];
+}

@@ -1,0 +1,34 @@
+/** TOML in a manifest that cannot be read. */
+import type { Finding } from '../../../../base/findings/finding';
+import { message } from '../../../../base/messages/message';
+import { tomlFaults } from '../../../../base/messages/toml';
+import type { MapNode, YamlNode } from '../../../../base/text/tree/node';
+import { asMap, find, resolve } from '../../../../base/text/tree/walk';
+import { configSyntax } from '../messages';
+import { tomlOf } from './config';
+
+/** The faulty lines of a component's configuration; TiFlash has two texts. */
+export function checkConfig(component: MapNode, path: string): Finding[] {
+  const config = find(component, 'config')?.value;
+  const findings = faults(config, `${path}.config`);
+  for (const key of ['config', 'proxy']) {
+    findings.push(...faults(find(asMap(config), key)?.value, `${path}.config.${key}`));
+  }
+  return findings;
+}
+
+function faults(node: YamlNode | undefined, where: string): Finding[] {
+  const scalar = resolve(node);
+  if (scalar?.kind !== 'scalar' || scalar.text.trim() === '') return [];
+  // With a template inside it is no TOML yet.
+  if (scalar.template || /\{\{|\{%|\$\{/.test(scalar.text)) return [];
+  return tomlOf(scalar).problems.map(({ at, fault }) => ({
+    code: 'operator/config-syntax',
+    severity: 'error',
+    message: message(configSyntax, { detail: message(tomlFaults[fault]), where }),
+    at,
+    related: [],
+    fixes: [],
+    upstreamPath: where,
+  }));
+}

@@ -1,0 +1,27 @@
+/**
+ * Reads one file or one pasted text into a cluster, a plan or a scenario. The schemas of TiUP, TiDB Operator and the
+ * servers' configuration are here too.
+ */
+
+export type { Cluster, DocumentKind, Instance, Replication, Section } from './cluster/cluster';
+export { clusterId } from './cluster/cluster-id';
+export { filesOf, isDescribedIn, isIn } from './cluster/described-in';
+export { isMachineLevel } from './cluster/level-names';
+export type { Origin, Sourced } from './cluster/source';
+export { configHelp } from './config/help';
+export { findPath } from './formats/keys';
+export { contentOf, type DumpKind, jsonStart } from './formats/pd/kind';
+export { withPlanKey } from './formats/plan/edit';
+export { type JudgedObjective, judgedObjectives } from './formats/plan/judged-objectives';
+export { builtInCatalogues } from './formats/plan/keys/catalogue';
+export type { Plan } from './formats/plan/plan';
+export { scriptCodes } from './formats/scenario/codes';
+export { scenarioTree } from './formats/scenario/keys';
+export type { Scenario } from './formats/scenario/scenario';
+export { isSettings } from './formats/settings/read';
+export { mayBeOurs } from './formats/sniff';
+export type { ImportedDump, Inventory, Read } from './import/inventory';
+export { type MeasureOptions, measureCluster } from './import/prometheus/measure';
+export { queryPath, readSeries } from './import/prometheus/query';
+export { looksPasted, readPasted } from './import/read';
+export type { ConfigComponent } from './schemas/config/catalogue';

@@ -1,0 +1,262 @@
+/** What a user means to fail: `zone=z1/host=h2,pd=pd-3`, read against the nodes of a cluster. */
+import { type Message, message } from '../../../base/messages/message';
+import { fullLevelName } from '../../../input/cluster/level-names';
+import { isZoneKey } from '../../../input/formats/operator/scheduling';
+import { hostKeys, type Node, placeOf } from '../nodes';
+
+/** The nodes of a cluster and its location labels, coarse to fine. */
+export interface Places {
+  readonly nodes: readonly Node[];
+  readonly levels: readonly string[];
+}
+
+/** What fails together. */
+export interface FailedDomain {
+  /** As the user wrote it, a path coarse to fine: `zone=z1/rack=r1`, `machine=10.0.0.1`, `pd=pd-1`. */
+  readonly path: string;
+  readonly nodes: readonly Node[];
+  /** Nodes that may stand here too, since nothing says where they stand. */
+  readonly perhaps: readonly Node[];
+}
+
+export type ResolvedFailure =
+  | { readonly ok: true; readonly domains: readonly FailedDomain[] }
+  | { readonly ok: false; readonly problem: Message };
+
+/** Kinds of domain that every cluster has, beside its location labels. */
+const fixedKinds = ['machine', 'store', 'pd', 'tidb', 'tiflash', 'tiproxy'] as const;
+
+const said = {
+  ambiguous: {
+    en: 'Several things have the name “{value}”. Choose one: {known}.',
+    'zh-cn': '有多个对象名为“{value}”，请指定其中之一：{known}。',
+  },
+  noZones: {
+    en: 'The zones of the Pods are unknown. Spread the Pods by zone in the manifest, and list the zones under `sites` in the plan.',
+    'zh-cn': 'Pod 所在的可用区未知。请在清单中按可用区打散 Pod，并在规划文件的 `sites` 中列出可用区。',
+  },
+  empty: {
+    en: 'Say what fails: a failure domain, such as {example}.',
+    'zh-cn': '没有指定故障域，例如 {example}。',
+  },
+  noKind: {
+    en: '“{kind}” is not a kind of failure domain in this cluster. Available: {known}.',
+    'zh-cn': '“{kind}” 不是此集群的故障域类型。可用：{known}。',
+  },
+  noValue: {
+    en: 'Say which {kind}, as in {kind}={example}. Available: {known}.',
+    'zh-cn': '“{kind}” 需要指明具体对象，例如 {kind}={example}。现有：{known}。',
+  },
+  noDomain: {
+    en: 'This cluster has no {kind} “{value}”. Available: {known}.',
+    'zh-cn': '此集群中没有 {kind} “{value}”。现有：{known}。',
+  },
+} as const;
+
+/** Reads a list of failure domains. A label alone names all that carry it, wherever it stands among the location labels. */
+export function resolveFailure(places: Places, expression: string): ResolvedFailure {
+  const parts = expression
+    .split(',')
+    .map((part) => part.trim())
+    .filter((part) => part !== '');
+  if (parts.length === 0) return refuse(message(said.empty, { example: exampleOf(places) }));
+  const domains: FailedDomain[] = [];
+  for (const part of parts) {
+    const found = resolveOne(places, part);
+    if (!found.ok) return found;
+    domains.push(...found.domains);
+  }
+  return { ok: true, domains };
+}
+
+function refuse(problem: Message): ResolvedFailure {
+  return { ok: false, problem };
+}
+
+function resolveOne(places: Places, path: string): ResolvedFailure {
+  const { nodes, levels } = places;
+  const kinds = [...levels, ...untoldKeys(places), ...fixedKinds];
+  const [named, ...namesakes] = path.includes('=') ? [] : pathsNamed(places, path);
+  if (named !== undefined) {
+    if (namesakes.length === 0) return resolveOne(places, named);
+    return refuse(message(said.ambiguous, { value: path, known: listed([named, ...namesakes]) }));
+  }
+  const written = splitPath(path, kinds);
+  const steps = written.map(({ kind, value }) => ({ kind: fullLevelName(kind, kinds), value }));
+  const unknown = steps.find(
+    ({ kind }) => !kinds.some((known) => known.toLowerCase() === kind.toLowerCase()),
+  );
+  const last = steps.at(-1);
+  if (unknown !== undefined || last === undefined) {
+    const kind = unknown?.kind ?? fullLevelName(path, kinds);
+    const alone = kinds.find((known) => known.toLowerCase() === kind.toLowerCase());
+    const [example, ...others] = alone === undefined ? [] : valuesOf(nodes, alone);
+    if (alone !== undefined && example !== undefined) {
+      const args = { kind: alone, example, known: listed([example, ...others]) };
+      return refuse(message(said.noValue, args));
+    }
+    return refuse(message(said.noKind, { kind, known: [...new Set(kinds)].join(', ') }));
+  }
+  const inside = nodes.filter((node) => steps.every((step) => isIn(node, step)));
+  if (inside.length === 0) {
+    const values = valuesOf(nodes, last.kind);
+    const arePods = nodes.every(({ address }) => address === undefined);
+    if (values.length === 0 && arePods && isZoneKey(last.kind)) return refuse(message(said.noZones));
+    const known = listed(values);
+    return refuse(message(said.noDomain, { kind: last.kind, value: last.value, known }));
+  }
+  const perhaps = nodes.filter((node) => !inside.includes(node) && mayStandIn(node, steps));
+  const isShort = steps.some(({ kind }, index) => kind !== written[index]?.kind);
+  const fullPath = isShort ? steps.map(({ kind, value }) => `${kind}=${value}`).join('/') : path;
+  return { ok: true, domains: [{ path: fullPath, nodes: inside, perhaps }] };
+}
+
+/** The domains with a name such as `us-east-1a`. Those that hold the same nodes count as one. */
+function pathsNamed(places: Places, name: string): string[] {
+  const byNodes = new Map<string, string>();
+  for (const { path, nodes } of listDomains(places)) {
+    if (!path.toLowerCase().endsWith(`=${name.toLowerCase()}`)) continue;
+    const ids = nodes.map(({ id }) => id).join();
+    if (!byNodes.has(ids)) byNodes.set(ids, path);
+  }
+  return [...byNodes.values()];
+}
+
+function isIn(node: Node, { kind, value }: Step): boolean {
+  return valueFor(node, kind)?.toLowerCase() === value.toLowerCase();
+}
+
+/** Nothing that is known of the node speaks against it. A machine of another address is none of the hosts that a label names. */
+export function mayStandIn(node: Node, steps: readonly Step[]): boolean {
+  const finest = steps.at(-1)?.kind ?? '';
+  if (steps.some(({ kind }) => isFixed(kind)) || (hostKeys.test(finest) && node.address !== undefined)) {
+    return false;
+  }
+  return steps.every((step) => placeOf(node, step.kind) === undefined || isIn(node, step));
+}
+
+function isFixed(kind: string): boolean {
+  return fixedKinds.some((fixed) => fixed === kind.toLowerCase());
+}
+
+/** One thing that can fail, and what falls with it. */
+export interface DomainChoice {
+  readonly path: string;
+  readonly level: string;
+  readonly nodes: readonly Node[];
+}
+
+/** All single failure domains: those of the labels coarse to fine, machines, stores, PD members, TiDB servers. */
+export function listDomains(places: Places): DomainChoice[] {
+  const { nodes, levels } = places;
+  const found = new Map<string, { readonly level: string; readonly nodes: Node[] }>();
+  const put = (level: string, path: string | undefined, node: Node) => {
+    if (path === undefined) return;
+    const known = found.get(path);
+    if (known === undefined) found.set(path, { level, nodes: [node] });
+    else known.nodes.push(node);
+  };
+  levels.forEach((level, index) => {
+    for (const node of nodes) put(level, domainPath(levels.slice(0, index + 1), node), node);
+  });
+  for (const kind of [...untoldKeys(places), ...fixedKinds]) {
+    for (const node of nodes) {
+      const value = valueFor(node, kind);
+      if (value !== undefined) put(kind, `${kind}=${value}`, node);
+    }
+  }
+  return [...found].map(([path, { level, nodes: inside }]) => ({ path, level, nodes: inside }));
+}
+
+/** Labels of stores that PD was not told of: places that fail all the same. */
+function untoldKeys({ nodes, levels }: Places): string[] {
+  const told = new Set(levels.map((level) => level.toLowerCase()));
+  const stores = nodes.filter(({ role }) => role === 'tikv');
+  const keys = new Map(
+    stores.flatMap(({ labels }) => labels.map(({ key }) => [key.toLowerCase(), key] as const)),
+  );
+  return [...keys].filter(([lower]) => !told.has(lower) && lower !== 'engine').map(([, key]) => key);
+}
+
+/** `kind=value` of a path. */
+export interface Step {
+  readonly kind: string;
+  readonly value: string;
+}
+
+/** Label keys and values may hold slashes themselves (`topology.kubernetes.io/zone`): a step begins at a known kind. */
+function splitPath(path: string, kinds: readonly string[]): Step[] {
+  const known = new Set(kinds.map((kind) => kind.toLowerCase()));
+  const steps: Step[] = [];
+  let pending = '';
+  for (const piece of path.split('/')) {
+    const text = pending === '' ? piece : `${pending}/${piece}`;
+    const equals = text.indexOf('=');
+    if (equals < 0) {
+      pending = text;
+      continue;
+    }
+    const kind = text.slice(0, equals).trim();
+    const previous = steps.at(-1);
+    if (!known.has(kind.toLowerCase()) && previous !== undefined && pending !== '') {
+      const cut = text.indexOf('/');
+      steps[steps.length - 1] = { kind: previous.kind, value: `${previous.value}/${text.slice(0, cut)}` };
+      steps.push({ kind: text.slice(cut + 1, equals).trim(), value: text.slice(equals + 1).trim() });
+    } else {
+      steps.push({ kind, value: text.slice(equals + 1).trim() });
+    }
+    pending = '';
+  }
+  const previous = steps.at(-1);
+  if (pending !== '' && previous !== undefined) {
+    steps[steps.length - 1] = { kind: previous.kind, value: `${previous.value}/${pending}` };
+  }
+  return steps;
+}
+
+function valueFor(node: Node, kind: string): string | undefined {
+  const role = kind.toLowerCase();
+  switch (role) {
+    case 'machine':
+      return node.machineName;
+    case 'store':
+      return node.role === 'tikv' || node.role === 'tiflash' ? node.id : undefined;
+    case 'pd':
+      return node.role === 'pd' ? node.name : undefined;
+    case 'tidb':
+    case 'tiflash':
+    case 'tiproxy':
+      return node.role === role ? node.id : undefined;
+    default:
+      return placeOf(node, kind);
+  }
+}
+
+function valuesOf(nodes: readonly Node[], kind: string): string[] {
+  return [...new Set(nodes.flatMap((node) => valueFor(node, kind) ?? []))];
+}
+
+/** The whole path of a domain, coarse to fine: `zone=z1/host=h2`. Levels without a value are left out, but for the last. */
+function domainPath(levels: readonly string[], node: Node): string | undefined {
+  if (placeOf(node, levels.at(-1) ?? '') === undefined) return undefined;
+  return levels
+    .flatMap((key) => {
+      const value = placeOf(node, key);
+      return value === undefined ? [] : [`${key}=${value}`];
+    })
+    .join('/');
+}
+
+function exampleOf({ nodes, levels }: Places): string {
+  const [level] = levels;
+  const store = nodes.find(({ role }) => role === 'tikv');
+  const value = level === undefined || store === undefined ? undefined : placeOf(store, level);
+  if (value !== undefined) return `${level}=${value}`;
+  return `machine=${store?.machineName ?? '10.0.0.1'}`;
+}
+
+/** A list that a person reads to the end: the first twelve, and how many more. */
+function listed(values: readonly string[]): string {
+  const shown = values.slice(0, 12).join(', ');
+  return values.length > 12 ? `${shown}, … (+${values.length - 12})` : shown === '' ? '—' : shown;
+}

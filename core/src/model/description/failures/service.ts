@@ -1,0 +1,48 @@
+import type { Service } from '../../results/results';
+import type { Members } from './levels';
+import type { Whereabouts } from './whereabouts';
+
+/** What fails for certain, and what may stand there too. */
+export interface Fallen extends Members {
+  readonly perhaps: Members;
+}
+
+/**
+ * Whether PD and TiDB go on when these domains fail. Who may stand in them is not taken to survive. `served`:
+ * every Region keeps a quorum for certain.
+ */
+export function serviceAfter(where: Whereabouts, failed: readonly Fallen[], served: boolean): Service {
+  const pd = countsOf('pd', where, failed);
+  const tidb = countsOf('tidb', where, failed);
+  const tiflash = countsOf('tiflash', where, failed);
+  const state = pdState(pd, Math.floor(pd.all / 2) + 1);
+  const left = tidb.all === 0 ? 1 : tidb.left / tidb.all;
+  return {
+    pd: state,
+    tidb: left,
+    ...(tidb.unknown === 0 ? {} : { tidbUnknown: tidb.unknown / tidb.all }),
+    ...(tiflash.all === 0 ? {} : { tiflash: tiflash.left / tiflash.all }),
+    ok: state === 'quorum' && left > 0 && served,
+  };
+}
+
+function pdState({ all, left, unknown }: Counts, quorum: number): Service['pd'] {
+  if (all === 0) return 'unknown';
+  if (left >= quorum) return 'quorum';
+  return left + unknown >= quorum ? 'unknown' : 'lost';
+}
+
+interface Counts {
+  readonly all: number;
+  /** Left for certain, and perhaps. */
+  readonly left: number;
+  readonly unknown: number;
+}
+
+function countsOf(kind: keyof Members, where: Whereabouts, failed: readonly Fallen[]): Counts {
+  const all = where[kind].length;
+  const gone = new Set(failed.flatMap((domain) => domain[kind]));
+  for (const [index, node] of where[kind].entries()) if (node.isHealthy === false) gone.add(index);
+  const perhaps = new Set(failed.flatMap(({ perhaps }) => perhaps[kind]).filter((index) => !gone.has(index)));
+  return { all, left: all - gone.size - perhaps.size, unknown: perhaps.size };
+}

@@ -1,0 +1,14 @@
+import type { Node } from '../nodes';
+
+/** What an answer is about: stores that hold voters, TiFlash, PD members and TiDB servers. */
+export interface Whereabouts {
+  readonly stores: readonly Node[];
+  readonly tiflash: readonly Node[];
+  readonly pd: readonly Node[];
+  readonly tidb: readonly Node[];
+}
+
+export function whereabouts(nodes: readonly Node[]): Whereabouts {
+  const ofRole = (wanted: Node['role']) => nodes.filter(({ role }) => role === wanted);
+  return { stores: ofRole('tikv'), tiflash: ofRole('tiflash'), pd: ofRole('pd'), tidb: ofRole('tidb') };
+}

@@ -1,0 +1,171 @@
+/**
+ * PD's configuration as the engine takes it: persisted settings of a dump before those of the file, and for what neither
+ * says the default of the cluster's version.
+ */
+
+import { atLeast } from '../../../base/facts/versions';
+import type { MapNode } from '../../../base/text/tree/node';
+import { booleanOf } from '../../../base/text/tree/scalar';
+import { asMap, asScalar, asSequence, entries, find } from '../../../base/text/tree/walk';
+import { parseReadableSize } from '../../../base/units/bytes';
+import { parseGoDuration } from '../../../base/units/duration';
+import { type Config, defaultConfig, type RegionLimits } from '../../../engines/placement/model/config';
+import type { StoreLabel } from '../../../engines/placement/model/store';
+import type { Cluster } from '../../../input/cluster/cluster';
+import { componentMaps } from '../../../input/config/component-maps';
+import { regionSplitBytes } from '../../../input/config/region-size';
+import { findPath } from '../../../input/formats/keys';
+import { configKey } from '../../../input/schemas/config/catalogue';
+import { knowsHaltScheduling } from '../../facts/pd-versions';
+
+type Schedule = Config['schedule'];
+type Value = number | boolean | string;
+type Parse = (text: string) => Value | undefined;
+
+const count: Parse = (text) => (/^\d+$/.test(text) ? Number(text) : undefined);
+const ratio: Parse = (text) => (/^(?:\d+\.?\d*|\.\d+)$/.test(text) ? Number(text) : undefined);
+const flag: Parse = (text) => booleanOf(text);
+const oneOf =
+  (...words: readonly string[]): Parse =>
+  (text) =>
+    words.includes(text) ? text : undefined;
+
+/** PD's key below `schedule` and how it is read. A value that PD would refuse counts as not said. */
+export const scheduleRows = {
+  maxSnapshotCount: ['max-snapshot-count', count],
+  maxPendingPeerCount: ['max-pending-peer-count', count],
+  maxMergeRegionSizeMib: ['max-merge-region-size', count],
+  maxMergeRegionKeys: ['max-merge-region-keys', count],
+  splitMergeIntervalMs: ['split-merge-interval', parseGoDuration],
+  switchWitnessIntervalMs: ['switch-witness-interval', parseGoDuration],
+  maxStoreDownMs: ['max-store-down-time', parseGoDuration],
+  maxStorePreparingMs: ['max-store-preparing-time', parseGoDuration],
+  leaderScheduleLimit: ['leader-schedule-limit', count],
+  leaderSchedulePolicy: ['leader-schedule-policy', oneOf('count', 'size')],
+  regionScheduleLimit: ['region-schedule-limit', count],
+  witnessScheduleLimit: ['witness-schedule-limit', count],
+  replicaScheduleLimit: ['replica-schedule-limit', count],
+  mergeScheduleLimit: ['merge-schedule-limit', count],
+  hotRegionScheduleLimit: ['hot-region-schedule-limit', count],
+  hotRegionCacheHitsThreshold: ['hot-region-cache-hits-threshold', count],
+  maxMovableHotPeerSizeMib: ['max-movable-hot-peer-size', count],
+  schedulerMaxWaitingOperator: ['scheduler-max-waiting-operator', count],
+  patrolRegionIntervalMs: ['patrol-region-interval', parseGoDuration],
+  tolerantSizeRatio: ['tolerant-size-ratio', ratio],
+  lowSpaceRatio: ['low-space-ratio', ratio],
+  highSpaceRatio: ['high-space-ratio', ratio],
+  regionScoreFormulaVersion: ['region-score-formula-version', oneOf('v1', 'v2')],
+  storeLimitVersion: ['store-limit-version', oneOf('v1', 'v2')],
+  enableRemoveDownReplica: ['enable-remove-down-replica', flag],
+  enableReplaceOfflineReplica: ['enable-replace-offline-replica', flag],
+  enableMakeUpReplica: ['enable-make-up-replica', flag],
+  enableRemoveExtraReplica: ['enable-remove-extra-replica', flag],
+  enableLocationReplacement: ['enable-location-replacement', flag],
+  enableJointConsensus: ['enable-joint-consensus', flag],
+  enableCrossTableMerge: ['enable-cross-table-merge', flag],
+  enableOneWayMerge: ['enable-one-way-merge', flag],
+  enableWitness: ['enable-witness', flag],
+  haltScheduling: ['halt-scheduling', flag],
+} as const satisfies { readonly [K in keyof Schedule]: readonly [string, Parse] };
+
+/** PD's maps in the order of precedence. */
+export function pdMaps(cluster: Cluster): readonly MapNode[] {
+  const running = cluster.running?.state.config;
+  return [...(running === undefined ? [] : [running]), ...componentMaps(cluster, 'pd')];
+}
+
+/** The text of a setting of PD; nothing where no map says it. */
+export function pdSetting(cluster: Cluster, path: string): string | undefined {
+  return settingOf(pdMaps(cluster), path);
+}
+
+export function pdConfigOf(cluster: Cluster): Config {
+  const maps = pdMaps(cluster);
+  const { maxReplicas, locationLabels, isolationLevel, strictlyMatchLabel, enablePlacementRules } =
+    cluster.replication;
+  const isLevel = locationLabels.value.includes(isolationLevel.value);
+  return {
+    schedule: scheduleOf(cluster),
+    replication: {
+      maxReplicas: maxReplicas.value,
+      locationLabels: locationLabels.value,
+      // PD refuses a level that is none of the location labels.
+      isolationLevel: isLevel ? isolationLevel.value : '',
+      strictlyMatchLabel: strictlyMatchLabel.value,
+      enablePlacementRules: enablePlacementRules.value,
+    },
+    labelProperty: labelPropertyOf(maps),
+    regionLimits: regionLimitsOf(cluster),
+    keyType: settingOf(maps, 'pd-server.key-type') ?? defaultConfig.keyType,
+  };
+}
+
+/** A key that the version does not know does nothing in a file; what the running PD prints is in force. */
+function scheduleOf(cluster: Cluster): Schedule {
+  const version = cluster.version.value;
+  const running = cluster.running?.state.config;
+  const written = componentMaps(cluster, 'pd');
+  // Patch releases brought halt-scheduling; the catalogue of keys goes by minor ones.
+  const isKnown = (path: string) =>
+    path === 'schedule.halt-scheduling'
+      ? knowsHaltScheduling(version)
+      : (configKey('pd', path)?.presence(version) ?? 'present') === 'present';
+  const mapsFor = (path: string) => [
+    ...(running === undefined ? [] : [running]),
+    ...(isKnown(path) ? written : []),
+  ];
+  const values = Object.entries(scheduleRows).flatMap(([field, [key, parse]]) => {
+    const path = `schedule.${key}`;
+    const fallback = configKey('pd', path)?.fallback(version);
+    const read = (text: string | undefined) => (text === undefined ? undefined : parse(text));
+    const value =
+      read(settingOf(mapsFor(path), path)) ?? (fallback == null ? undefined : read(String(fallback)));
+    return value === undefined ? [] : [[field, value] as const];
+  });
+  // Every row is read by the parser of its field's type.
+  return { ...defaultConfig.schedule, ...(Object.fromEntries(values) as Partial<Schedule>) };
+}
+
+/** The text of a setting in the first map that has it. */
+export function settingOf(maps: readonly MapNode[], path: string): string | undefined {
+  for (const map of maps) {
+    const text = asScalar(findPath(map, path)?.value)?.text;
+    if (text !== undefined && text !== '') return text;
+  }
+  return undefined;
+}
+
+/** `{"reject-leader": [{"key": "zone", "value": "z3"}]}`. */
+function labelPropertyOf(maps: readonly MapNode[]): Config['labelProperty'] {
+  const found = maps
+    .map((map) => asMap(findPath(map, 'label-property')?.value))
+    .find((map) => map !== undefined);
+  if (found === undefined) return {};
+  const labelsOf = (items: ReturnType<typeof asSequence>): StoreLabel[] =>
+    (items?.items ?? []).map(asMap).map((item) => ({
+      key: asScalar(find(item, 'key')?.value)?.text ?? '',
+      value: asScalar(find(item, 'value')?.value)?.text ?? '',
+    }));
+  return Object.fromEntries(
+    [...entries(found)].map(({ key, value }) => [key.text, labelsOf(asSequence(value))]),
+  );
+}
+
+const mib = 1024 ** 2;
+
+/** PD asks TiKV. Defaults: 1.5 times the size at which TiKV splits, and its keys likewise. Source: coprocessor/config.rs. */
+function regionLimitsOf(cluster: Cluster): RegionLimits {
+  const version = cluster.version.value;
+  const maps = componentMaps(cluster, 'tikv');
+  const size = (path: string) => parseReadableSize(settingOf(maps, path) ?? '');
+  const keys = (path: string) => Number(count(settingOf(maps, path) ?? '') ?? Number.NaN);
+  const splitSizeMib = regionSplitBytes(cluster) / mib;
+  const splitKeys =
+    keys('coprocessor.region-split-keys') || (atLeast(version, 'v8.4.0') ? 2_560_000 : 960_000);
+  return {
+    splitSizeMib: Math.trunc(splitSizeMib),
+    maxSizeMib: Math.trunc((size('coprocessor.region-max-size') ?? splitSizeMib * 1.5 * mib) / mib),
+    splitKeys,
+    maxKeys: keys('coprocessor.region-max-keys') || Math.trunc(splitKeys * 1.5),
+  };
+}

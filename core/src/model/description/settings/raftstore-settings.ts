@@ -1,0 +1,105 @@
+import type { MapNode } from '../../../base/text/tree/node';
+import { asMap } from '../../../base/text/tree/walk';
+import {
+  type RaftstoreSettings,
+  raftstoreDefaults,
+  raftstoreProblems,
+} from '../../../engines/raft/tikv/settings';
+import type { Cluster } from '../../../input/cluster/cluster';
+import { isWithin } from '../../../input/config/bounds';
+import { sharedConfig } from '../../../input/config/component-maps';
+import { type ConfigMap, judgedBy } from '../../../input/config/maps';
+import { amountOf, faultOf, resolved } from '../../../input/config/value';
+import { type ConfigEntry, configEntries } from '../../../input/config/walk';
+import { configKey } from '../../../input/schemas/config/catalogue';
+
+type Said = Partial<RaftstoreSettings>;
+type Field = keyof RaftstoreSettings;
+type Read = (entry: ConfigEntry, config: ConfigMap) => number | boolean | undefined;
+
+/** Milliseconds, bytes or a count, as the catalogue has the key. None is below zero. */
+const amount: Read = (entry, config) => {
+  const key = configKey('tikv', entry.key);
+  const read = key === undefined ? undefined : amountOf(entry, key, config);
+  return key !== undefined && read !== undefined && read >= 0 && isWithin(read, key, config)
+    ? read
+    : undefined;
+};
+
+const flag: Read = (entry, config) => {
+  const key = configKey('tikv', entry.key);
+  if (key === undefined || entry.value?.kind !== 'scalar' || faultOf(entry, key, config) !== undefined)
+    return undefined;
+  const found = resolved(entry.value, config);
+  return found.type === 'boolean' ? found.value : undefined;
+};
+
+/** TiKV's key below `raftstore`, and how it is read. */
+const rows = {
+  baseTickMs: ['raft-base-tick-interval', amount],
+  heartbeatTicks: ['raft-heartbeat-ticks', amount],
+  electionTicks: ['raft-election-timeout-ticks', amount],
+  minElectionTicks: ['raft-min-election-timeout-ticks', amount],
+  maxElectionTicks: ['raft-max-election-timeout-ticks', amount],
+  maxLeaderLeaseMs: ['raft-store-max-leader-lease', amount],
+  checkLeaderLeaseMs: ['check-leader-lease-interval', amount],
+  renewLeaseAdvanceMs: ['renew-leader-lease-advance-duration', amount],
+  hibernateRegions: ['hibernate-regions', flag],
+  leaderTransferMaxLogLag: ['leader-transfer-max-log-lag', amount],
+  maxApplyUnpersisted: ['max-apply-unpersisted-log-limit', amount],
+  logGcTickMs: ['raft-log-gc-tick-interval', amount],
+  logGcThreshold: ['raft-log-gc-threshold', amount],
+  logGcCountLimit: ['raft-log-gc-count-limit', amount],
+  logGcBytesLimit: ['raft-log-gc-size-limit', amount],
+  logReserveMaxTicks: ['raft-log-reserve-max-ticks', amount],
+  regionHeartbeatMs: ['pd-heartbeat-tick-interval', amount],
+  storeHeartbeatMs: ['pd-store-heartbeat-tick-interval', amount],
+  staleCheckMs: ['peer-stale-state-check-interval', amount],
+  abnormalLeaderMissingMs: ['abnormal-leader-missing-duration', amount],
+  maxLeaderMissingMs: ['max-leader-missing-duration', amount],
+  maxPeerDownMs: ['max-peer-down-duration', amount],
+} as const satisfies { readonly [F in Field]: readonly [string, Read] };
+
+const byKey: ReadonlyMap<string, { readonly field: string; readonly read: Read }> = new Map(
+  Object.entries(rows).map(([field, [key, read]]) => [`raftstore.${key}`, { field, read }]),
+);
+
+/** What one map says. A value that TiKV would refuse counts as not said. */
+function saidIn(config: ConfigMap): Said {
+  const said = configEntries(config.map).flatMap((entry) => {
+    const row = byKey.get(entry.key);
+    const value = row?.read(entry, config);
+    return row === undefined || value === undefined ? [] : [[row.field, value] as const];
+  });
+  // Every row is read as its field's type.
+  return Object.fromEntries(said) as Said;
+}
+
+/**
+ * How the TiKV stores of a cluster drive their Raft groups: a store's own settings over the shared ones, over the
+ * defaults of the version. Where stores differ, what most of them have counts for all; among as many, the first. TiKV
+ * does not start with settings that contradict one another, so that the defaults count then.
+ */
+export function raftstoreOf(cluster: Cluster): RaftstoreSettings {
+  const judge = judgedBy(cluster, 'tikv');
+  const saidBy = (map: MapNode | undefined): Said =>
+    map === undefined ? {} : saidIn({ component: 'tikv', map, ...judge });
+  const defaults = raftstoreDefaults(judge.version);
+  const stores = cluster.instances.filter(({ role }) => role === 'tikv');
+  const own = mostCommon(stores.map(({ config }) => saidBy(asMap(config))));
+  const settings = { ...defaults, ...saidBy(sharedConfig(cluster, 'tikv')), ...own };
+  return raftstoreProblems(settings).length > 0 ? defaults : settings;
+}
+
+function mostCommon(all: readonly Said[]): Said {
+  const counts = new Map<string, { readonly said: Said; count: number }>();
+  for (const said of all) {
+    const name = JSON.stringify(said);
+    const known = counts.get(name);
+    if (known === undefined) counts.set(name, { said, count: 1 });
+    else known.count++;
+  }
+  let best = { said: {}, count: 0 };
+  for (const one of counts.values()) if (one.count > best.count) best = one;
+  return best.said;
+}

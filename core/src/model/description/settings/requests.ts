@@ -1,0 +1,78 @@
+/** How requests travel through the cluster: what decides whether applications notice a failure. */
+
+import { booleanOf } from '../../../base/text/tree/scalar';
+import { parseGoDuration } from '../../../base/units/duration';
+import type { PdTimers } from '../../../engines/elections/pd-leader';
+import { type DrAutoSyncConfig, defaultDrAutoSync } from '../../../engines/placement/dr-auto-sync/status';
+import type { Cluster } from '../../../input/cluster/cluster';
+import { componentMaps } from '../../../input/config/component-maps';
+import type { Plan } from '../../../input/formats/plan/plan';
+import { configKey } from '../../../input/schemas/config/catalogue';
+import { pdSetting, settingOf } from './pd-config';
+
+export interface Requests {
+  /** Share of the queries that write. */
+  readonly writeShare: number;
+  /** One way between the stores that are furthest apart. */
+  readonly latencyMs: number;
+  /** TiDB's `enable-forwarding`: it reaches a leader through a follower where the direct line is cut. */
+  readonly isForwarded: boolean;
+  /** TiKV's `raftstore.inspect-interval`: a write that takes longer counts as slow. */
+  readonly inspectMs: number;
+  readonly pdTimers: PdTimers;
+  /** Undefined in the replication mode `majority`. */
+  readonly drAutoSync: DrAutoSyncConfig | undefined;
+}
+
+/** As the sizing assumes where the plan does not say. */
+const usualReads = 0.8;
+
+export function requestsOf(cluster: Cluster, plan: Plan | undefined): Requests {
+  const { reads, statements } = plan?.workload ?? {};
+  const inspect = 'raftstore.inspect-interval';
+  const interval =
+    settingOf(componentMaps(cluster, 'tikv'), inspect) ??
+    configKey('tikv', inspect)?.fallback(cluster.version.value);
+  const trips = (['host', 'zone', 'region'] as const).flatMap(
+    (level) => plan?.network[level]?.value.mid ?? [],
+  );
+  return {
+    writeShare:
+      statements === undefined ? 1 - (reads?.value.mid ?? usualReads) : (statements.write?.value.mid ?? 0),
+    latencyMs: Math.max(2, ...trips) / 2,
+    isForwarded: booleanOf(settingOf(componentMaps(cluster, 'tidb'), 'enable-forwarding')) === true,
+    inspectMs: parseGoDuration(String(interval)) ?? 500,
+    pdTimers: pdTimersOf(cluster),
+    drAutoSync: drAutoSyncOf(cluster),
+  };
+}
+
+function drAutoSyncOf(cluster: Cluster): DrAutoSyncConfig | undefined {
+  if (!/^dr[-_]auto[-_]sync$/i.test(pdSetting(cluster, 'replication-mode.replication-mode') ?? ''))
+    return undefined;
+  const text = (key: string) => pdSetting(cluster, `replication-mode.dr-auto-sync.${key}`) ?? '';
+  return {
+    labelKey: text('label-key'),
+    primary: text('primary'),
+    dr: text('dr'),
+    waitStoreTimeoutMs: parseGoDuration(text('wait-store-timeout')) ?? defaultDrAutoSync.waitStoreTimeoutMs,
+    waitRecoverTimeoutMs:
+      parseGoDuration(text('wait-recover-timeout')) ?? defaultDrAutoSync.waitRecoverTimeoutMs,
+    primaryReplicas: Number(text('primary-replicas')) || 0,
+    drReplicas: Number(text('dr-replicas')) || 0,
+  };
+}
+
+/** PD takes its default for a time of 0. */
+function pdTimersOf(cluster: Cluster): PdTimers {
+  const msOf = (key: string, usualMs: number, unit = '') => {
+    const ms = parseGoDuration(`${pdSetting(cluster, key)}${unit}`) ?? 0;
+    return ms > 0 ? ms : usualMs;
+  };
+  const usualLease = Number(configKey('pd', 'lease')?.fallback(cluster.version.value) ?? 3);
+  return {
+    tickMs: msOf('tick-interval', 500),
+    electionMs: msOf('election-interval', 3000),
+    leaseMs: msOf('lease', usualLease * 1000, 's'),
+  };
+}

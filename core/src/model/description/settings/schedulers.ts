@@ -1,0 +1,80 @@
+/** Which schedulers PD runs, as its configuration says. */
+
+import type { MapNode, SequenceNode, YamlNode } from '../../../base/text/tree/node';
+import { booleanOf } from '../../../base/text/tree/scalar';
+import { asMap, asScalar, asSequence, find } from '../../../base/text/tree/walk';
+import { defaultSchedulersOf, schedulerOf } from '../../../engines/placement/schedulers/catalogue';
+import type { Cluster } from '../../../input/cluster/cluster';
+import { findPath } from '../../../input/formats/keys';
+
+export interface RunningScheduler {
+  /** As PD's configuration spells it: `balance-leader`. */
+  readonly type: string;
+  /** The stores that it is about, by id: of evict-leader, grant-leader and evict-slow-store. */
+  readonly storeIds: readonly number[];
+}
+
+export interface Schedulers {
+  readonly running: readonly RunningScheduler[];
+  /** Defaults of PD that are switched off. */
+  readonly stopped: readonly string[];
+  /** They do nothing until their pause ends. */
+  readonly paused: readonly string[];
+  /** They run for some stores, and no dump says which. */
+  readonly withUnknownStores: readonly string[];
+  /** No dump lists them. */
+  readonly isAssumed: boolean;
+}
+
+/** These mark their stores, and the mark stays during a pause. */
+const forStores = ['evict-leader', 'grant-leader'];
+
+/**
+ * `schedule.schedulers-v2` lists the schedulers. Its `args` keep the first store forever, so they are not read. The
+ * current stores are in the scheduler's own configuration, and before v8.3 in `schedule.schedulers-payload`.
+ */
+export function schedulersOf({ running, version }: Cluster): Schedulers {
+  const { config, schedulerStores, pausedSchedulers } = running?.state ?? {};
+  const defaults = defaultSchedulersOf(version.value).map(({ type }) => type);
+  const listed = asSequence(findPath(config, 'schedule.schedulers-v2')?.value)
+    ?.items.map(asMap)
+    .filter((item) => booleanOf(asScalar(find(item, 'disable')?.value)?.text) !== true)
+    .map((item) => asScalar(find(item, 'type')?.value)?.text ?? '');
+  const payloads = asMap(findPath(config, 'schedule.schedulers-payload')?.value);
+  const nameOf = (type: string) => schedulerOf(type)?.name ?? type;
+  const storesOf = (type: string) =>
+    (forStores.includes(type) ? schedulerStores?.[type] : undefined) ??
+    storesNow(asMap(find(payloads, nameOf(type))?.value));
+  const types = [
+    ...new Set([...(listed ?? defaults), ...forStores.filter((type) => schedulerStores?.[type]?.length)]),
+  ];
+  const paused = types.filter(
+    (type) => !forStores.includes(type) && pausedSchedulers?.includes(nameOf(type)),
+  );
+  return {
+    running: types
+      .filter((type) => !paused.includes(type))
+      .map((type) => ({ type, storeIds: storesOf(type) ?? [] })),
+    stopped: defaults.filter((type) => !types.includes(type)),
+    paused,
+    withUnknownStores: forStores.filter((type) => types.includes(type) && storesOf(type) === undefined),
+    isAssumed: listed === undefined,
+  };
+}
+
+/** Of evict-leader and grant-leader a map by store, of evict-slow-store a list. */
+function storesNow(payload: MapNode | undefined): readonly number[] | undefined {
+  const ranges = asMap(find(payload, 'store-id-ranges')?.value);
+  if (ranges !== undefined) return ranges.pairs.flatMap(({ key }) => idOf(key));
+  const evicted = find(payload, 'evict-stores');
+  return evicted === undefined ? undefined : idsIn(asSequence(evicted.value));
+}
+
+function idsIn(list: SequenceNode | undefined): readonly number[] {
+  return (list?.items ?? []).flatMap(idOf);
+}
+
+function idOf(node: YamlNode | undefined): readonly number[] {
+  const id = asScalar(node)?.text ?? '';
+  return /^\d+$/.test(id) ? [Number(id)] : [];
+}

@@ -1,0 +1,69 @@
+/** What versions of PD know or do that decides whether copies are repaired, and how fast. */
+import { broughtBy } from '../../base/facts/versions';
+
+interface PdChange {
+  /** As `broughtBy` reads them. */
+  readonly since: readonly [string, ...string[]];
+  readonly effect: string;
+  /** In the repository tikv/pd, looked up at the release tags from v4.0.0 to v8.5.7. */
+  readonly source: string;
+}
+
+export const pdChanges = {
+  storeLimit: {
+    since: ['v4.0.2'],
+    effect:
+      'schedule.store-limit sets the peers a minute of each store: 15 to add, 15 to remove, 30 for TiFlash.',
+    source: 'server/config/config.go: DefaultStoreLimit, DefaultTiFlashStoreLimit',
+  },
+  placementRules: {
+    since: ['v5.0.0'],
+    effect: 'A new cluster has enable-placement-rules on: the rule checker repairs, not the replica checker.',
+    source: 'server/config/config.go: defaultEnablePlacementRules',
+  },
+  storeLimitVersion: {
+    since: ['v7.1.0'],
+    effect: 'With schedule.store-limit-version v2 the size of snapshots limits a store; the default is v1.',
+    source: 'server/config/config.go: StoreLimitVersion; pkg/core/storelimit/sliding_window.go',
+  },
+  haltScheduling: {
+    since: ['v6.5.3', 'v7.2.0'],
+    effect: 'schedule.halt-scheduling stops all checkers and schedulers; before, PD does not know the key.',
+    source: 'server/config/config.go: HaltScheduling',
+  },
+  removesDeadSurplus: {
+    since: ['v6.1.4', 'v6.5.1'],
+    effect:
+      'Of two surplus peers an unhealthy one is removed, though a peer that a rule counts is unhealthy.',
+    source: 'schedule/checker/rule_checker.go: fixOrphanPeers, hasUnhealthyFit',
+  },
+  promotesSurplus: {
+    since: ['v6.5.4', 'v7.1.2', 'v7.3.0'],
+    effect: 'A healthy surplus peer takes the place of one that is down; before, both stay as they are.',
+    source: 'schedule/checker/rule_checker.go: fixOrphanPeers, replace-down-peer-with-orphan-peer',
+  },
+  keepsNeededSurplus: {
+    since: ['v6.5.7', 'v7.1.4', 'v7.5.1'],
+    effect:
+      'While a peer is unhealthy, a healthy surplus one is removed only if more are there than rules ask.',
+    source: 'schedule/checker/rule_checker.go: fixOrphanPeers, ExtraCount',
+  },
+} as const satisfies Readonly<Record<string, PdChange>>;
+
+/** Whether a version of PD has the change. Text that is no version (`nightly`) stands for the newest. */
+export function pdHas(change: keyof typeof pdChanges, version: string): boolean {
+  const { since }: PdChange = pdChanges[change];
+  return broughtBy(version, since) !== undefined;
+}
+
+/** Whether PD obeys `schedule.halt-scheduling`; one that does not know it starts all the same, and repairs. */
+export function knowsHaltScheduling(version: string): boolean {
+  return pdHas('haltScheduling', version);
+}
+
+/** Whether PD decides on surplus peers as the engine does, which follows the newest patches. */
+export function repairsSurplusAsNow(version: string): boolean {
+  return (['removesDeadSurplus', 'promotesSurplus', 'keepsNeededSurplus'] as const).every((change) =>
+    pdHas(change, version),
+  );
+}

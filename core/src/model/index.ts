@@ -1,0 +1,47 @@
+/**
+ * A cluster as it runs: its description, the demand of its workload, and whether its nodes carry that demand.
+ * `results` has the types of all JSON output.
+ */
+
+export { type Description, describeCluster } from './description/describe';
+export { listDomains } from './description/failures/failure-domain';
+export { nodesOf } from './description/nodes';
+export { idsIn } from './results/absences';
+export { monthMs, printBytes, printLongDuration, printMonths } from './results/amounts';
+export type { ChangedLine, ChangeResult, ChangeStep } from './results/change-result';
+export type { CollectResult } from './results/collect-result';
+export type { Design, DesignResult, ObjectiveCost } from './results/design-result';
+export { hasKnownDisks } from './results/disk-fill';
+export { toJson } from './results/json';
+export { levelWord, shortName } from './results/names';
+export type { NextStep } from './results/next-step';
+export {
+  type AnswerOutcome,
+  formatOutcome,
+  formatShortOutcome,
+  type OutcomeStatus,
+  outcomeOf,
+  statusMarks,
+} from './results/outcome';
+export { percent } from './results/percent';
+export type { ClusterReport, ReportData } from './results/report';
+export { resourceNames } from './results/resource';
+export type {
+  CheckedFile,
+  CheckResult,
+  CheckSummary,
+  FindingResult,
+  FixedResult,
+  LoneResult,
+  SimulatedEvent,
+  SimulateResult,
+  SurviveResult,
+  Warned,
+} from './results/results';
+export { withoutSecrets } from './results/secrets';
+export { atLeast, countBySeverity, severities } from './results/severity';
+export type { Figure, SizeResult } from './results/size-result';
+export { recoveryOf } from './results/state';
+export { type TopologyInstance, type TopologyNode, topologyOf } from './results/topology';
+export { padEnd, padStart, shortened, width, wrapped } from './results/width';
+export { componentNames, scopeName } from './sizing/components';

@@ -1,0 +1,24 @@
+/** What a block cache takes of the memory that its TiKV sees. */
+import { allInputs, formulasOf } from '../../../engines/formula/catalogue';
+import type { Formula } from '../../../engines/formula/formula';
+import { Sheet } from '../../../engines/formula/sheet';
+import type { BlockCache } from './block-cache';
+
+export const memoryFormulas: readonly Formula[] = formulasOf.physical.filter(({ name }) =>
+  name.startsWith('block_cache'),
+);
+
+const share = new Sheet(memoryFormulas, allInputs, new Map()).value('block_cache_share')?.mid ?? 0;
+
+/** Source: TiKV, RAFTSTORE_V2_BLOCK_CACHE_RATE. */
+export const partitionedShare = 0.3;
+
+/** What a TiKV takes: as it is set, else its share of the memory that it sees. */
+export function cacheBytes({
+  configuredBytes,
+  memoryBytes,
+  isPartitioned,
+}: Omit<BlockCache, 'instance'>): number | undefined {
+  if (configuredBytes !== undefined || memoryBytes === undefined) return configuredBytes;
+  return (isPartitioned === true ? partitionedShare : share) * memoryBytes;
+}

@@ -1,0 +1,26 @@
+/** Turns results into what people and other tools read: summaries, Markdown, SARIF and baselines. */
+
+export { type Baseline, baselineOf, readBaseline, withoutKnown } from './baseline';
+export { changeDocument, changeWords, linksMost, stepFacts } from './change-document';
+export { sarif } from './sarif';
+export { changeSummary } from './summaries/change';
+export { type DesignSummaryOptions, designSummary, machineText } from './summaries/design';
+export { designNames, factsOf } from './summaries/design-comparison';
+export { repairCell, serviceCell } from './summaries/failure-cells';
+export { importSummary } from './summaries/import';
+export { left, marked, ownCommand, type SummaryOptions } from './summaries/parts';
+export { simulateSummary } from './summaries/simulate';
+export { sizeSummary } from './summaries/size';
+export { surviveSummary } from './summaries/survive';
+export { whySummary } from './summaries/why';
+export {
+  type Cell,
+  type Column,
+  type ListItem,
+  type Section,
+  type Summary,
+  type SummaryFigure,
+  type Table,
+  toValue,
+} from './summary';
+export { inlineMarkdown, summaryMarkdown } from './summary-markdown';

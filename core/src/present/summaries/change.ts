@@ -1,0 +1,73 @@
+/** The summary of `change`: what differs, and one row for each step. The steps in full follow it. */
+
+import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
+import { printMinutes } from '../../model/results/amounts';
+import {
+  type ChangeResult,
+  type ChangeStep,
+  type DiffLine,
+  interrupts,
+} from '../../model/results/change-result';
+import type { Summary, Value } from '../summary';
+import { left, marked, right } from './parts';
+
+const messages = {
+  step: { en: 'Step', 'zh-cn': '步骤' },
+  time: { en: 'Time', 'zh-cn': '耗时' },
+  impact: { en: 'Impact', 'zh-cn': '影响' },
+  downtime: { en: 'downtime', 'zh-cn': '服务中断' },
+  deletes: { en: 'deletes data', 'zh-cn': '删除数据' },
+  final: { en: 'no rollback', 'zh-cn': '无法回退' },
+  unset: { en: '(not set)', 'zh-cn': '（未设置）' },
+  more: { en: '{sign} {count} more', 'zh-cn': '{sign} 另有 {count} 项' },
+} satisfies Record<string, Template>;
+
+/** Lines of each sign. The JSON has all. */
+const linesMost = 10;
+
+const statuses = { '+': 'ok', '-': 'failed', '~': 'warning' } as const;
+
+export function changeSummary(result: ChangeResult, language: Language): Summary {
+  const format = formatIn(language);
+  const { outcome, from, to, diff, steps } = result;
+  const lines = (['+', '-', '~'] as const).flatMap((sign) => {
+    const own = diff.filter((line) => line.sign === sign).map((line) => lineText(line, language));
+    const count = own.length - linesMost + 1;
+    const shown = count > 1 ? [...own.slice(0, linesMost - 1), format(messages.more, { sign, count })] : own;
+    return shown.map((text): Value => ({ text, status: statuses[sign] }));
+  });
+  const rows = steps.map((step) => [
+    `${step.n}. ${step.title}`,
+    printMinutes(step.minutes.mid, language),
+    impactOf(step, language),
+  ]);
+  const columns = [left(format(messages.step)), right(format(messages.time)), left(format(messages.impact))];
+  const width = rows.some((row) => row[2] !== '') ? 3 : 2;
+  return {
+    outcome,
+    subject: [`${from} → ${to}`],
+    diff: lines,
+    figures: [],
+    ...(rows.length > 0 && {
+      table: { columns: columns.slice(0, width), rows: rows.map((row) => row.slice(0, width)) },
+    }),
+    notes: [],
+    next: [],
+    sections: [],
+  };
+}
+
+function lineText({ sign, subject, from, to }: DiffLine, language: Language): string {
+  const value = (text: string | null) => text ?? messages.unset[language];
+  if (to === undefined) return `${sign} ${subject}`;
+  return `${sign} ${subject}  ${from === undefined ? '' : `${value(from)} `}→ ${value(to)}`;
+}
+
+function impactOf(step: ChangeStep, language: Language): Value | '' {
+  const words = [
+    ...(interrupts(step) ? [messages.downtime] : []),
+    ...(step.deletesData ? [messages.deletes] : step.isFinal ? [messages.final] : []),
+  ].map((word) => word[language]);
+  return words.length === 0 ? '' : marked('warning', words.join(punctuation[language].comma));
+}

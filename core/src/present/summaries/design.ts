@@ -1,0 +1,233 @@
+/** The summary of `design`: what to buy, where it stands and what it costs. */
+
+import { shellWord } from '../../answers/actions/shell';
+import { type Format, formatIn, type Language, type Template } from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
+import { printBytes, printNumber } from '../../base/units/print';
+import { printDuration } from '../../model/results/amounts';
+import type { Design, DesignNodes, DesignResult } from '../../model/results/design-result';
+import type { NextStep } from '../../model/results/next-step';
+import { componentNames } from '../../model/sizing/components';
+import { sum } from '../../model/sizing/intervals';
+import type { Section, Summary, Table } from '../summary';
+import { comparisonOf, designNames } from './design-comparison';
+import { left, right, type SummaryOptions, summaryOf } from './parts';
+
+/** A `PriceSource` in one line. */
+export const priceSourceText: Template = {
+  en: '{what} prices: {terms}, {date}, from {source}',
+  'zh-cn': '{what} 价格：{terms}，{date}，来源 {source}',
+};
+
+const messages = {
+  cheapest: { en: 'the cheapest design', 'zh-cn': '成本最低的方案' },
+  replicas: { en: '{replicas} replicas', 'zh-cn': '{replicas} 副本' },
+  horizon: { en: 'for {horizon} months', 'zh-cn': '满足未来 {horizon} 个月' },
+  role: { en: 'Role', 'zh-cn': '组件' },
+  count: { en: 'Count', 'zh-cn': '数量' },
+  zones: { en: 'By zone', 'zh-cn': '各可用区' },
+  machine: { en: 'Machine', 'zh-cn': '机型' },
+  USD: { en: 'USD a month', 'zh-cn': '美元/月' },
+  relative: { en: 'Relative cost', 'zh-cn': '相对成本' },
+  cores: { en: '{cores} cores', 'zh-cn': '{cores} 核' },
+  traffic: { en: 'Traffic', 'zh-cn': '流量' },
+  machines: { en: '{machines} machines', 'zh-cn': '{machines} 台机器' },
+  besideTidb: { en: 'on the machines of TiDB', 'zh-cn': '与 TiDB 混部' },
+  total: { en: 'Total', 'zh-cn': '合计' },
+  simulated: {
+    en: 'In a simulated failure of {failure}, service is back within {time}.',
+    'zh-cn': '模拟 {failure} 故障，服务在 {time}内恢复。',
+  },
+  futures: {
+    en: 'A future is one sample of what is uncertain, such as compression and the cost of a query.',
+    'zh-cn': '够用的概率来自对压缩率、查询开销等不确定因素的抽样。',
+  },
+  five: {
+    en: 'Five replicas keep their majority if any two machines fail.',
+    'zh-cn': '五副本在任意两台机器故障时仍保持多数派。',
+  },
+  sentence: { en: '{text}.', 'zh-cn': '{text}。' },
+  written: { en: '{folder} has the design “{name}”.', 'zh-cn': '{folder} 中是“{name}”方案。' },
+  others: { en: 'the other designs', 'zh-cn': '其他方案' },
+  rejected: { en: 'Rejected', 'zh-cn': '未采用的方案' },
+  rejectedContents: { en: 'what was rejected', 'zh-cn': '未采用的方案' },
+  reason: { en: '{what}: {reason}.', 'zh-cn': '{what}：{reason}。' },
+  write: { en: 'Write the topology and its plan.', 'zh-cn': '生成拓扑文件及其规划文件。' },
+  choose: {
+    en: 'Write the files of the cheapest design. For another, add --choose {names}.',
+    'zh-cn': '生成成本最低方案的文件。如需其他方案，请加上 --choose {names}。',
+  },
+  check: {
+    en: 'Replace the example addresses and names in {folder} with yours, and check the files.',
+    'zh-cn': '将 {folder} 中的示例地址和名称改为实际值，然后检查文件。',
+  },
+  change: {
+    en: 'Give the new nodes in {folder} their real addresses, and plan the steps.',
+    'zh-cn': '为 {folder} 中的新节点填写实际地址，然后生成变更步骤。',
+  },
+  relax: { en: 'Change the plan as one of the lines above says.', 'zh-cn': '按上面任一条建议修改规划文件。' },
+} satisfies Record<string, Template>;
+
+export interface DesignSummaryOptions extends SummaryOptions {
+  /** The arguments that ask for the same design again. */
+  readonly input: readonly string[];
+  /** The folder that the files were written to. */
+  readonly output?: string | undefined;
+  /** The design that was written. Default: the cheapest. */
+  readonly chosen?: Design['name'] | undefined;
+  /** The path of today's topology. */
+  readonly from?: string | undefined;
+}
+
+export function designSummary(result: DesignResult, options: DesignSummaryOptions): Summary {
+  const { language, output, chosen = 'cheapest' } = options;
+  const format = formatIn(language);
+  const [first, ...others] = result.designs;
+  const rejected: Section = {
+    id: 'rejected',
+    title: format(messages.rejected),
+    contents: format(messages.rejectedContents),
+    items: result.rejected.map((one) => format(messages.reason, one)),
+  };
+  const horizon = format(messages.horizon, { horizon: result.horizon });
+  const costs = result.objectiveCosts.map(({ text }) => format(messages.sentence, { text }));
+  const parts =
+    first === undefined
+      ? {
+          subject: [],
+          notes: [
+            ...(rejected.items ?? [])
+              .slice(0, 1)
+              .map((text) => ({ text: String(text), status: 'failed' as const })),
+            ...result.instead.map((text) => ({ text })),
+          ],
+          next: result.instead.length === 0 ? [] : [{ title: format(messages.relax), commands: [] }],
+          sections: [rejected],
+        }
+      : {
+          subject: [
+            options.from ?? format(messages.cheapest),
+            format(messages.replicas, { replicas: first.replicas }),
+          ],
+          table: tableOf(first, format),
+          comparison: comparisonOf(result.designs, format),
+          notes: [
+            ...(output === undefined || chosen === 'cheapest'
+              ? []
+              : [format(messages.written, { folder: output, name: format(designNames[chosen]) })]),
+            ...result.priceSources.map((one) => format(priceSourceText, { ...one })),
+            ...result.notes,
+            ...simulatedRemark(first, language),
+            ...(costs.length === 0 ? [] : [costs.join(punctuation[language].sentence)]),
+            format(messages.futures),
+          ].map((text) => ({ text })),
+          next: result.designs.some(({ nodes }) => nodes.some(({ added }) => added > 0))
+            ? [nextStep(result, options, format)]
+            : [],
+          sections: [...others.map((one) => otherSection(one, language)), rejected],
+        };
+  // The last part of the subject is the path of other answers.
+  return summaryOf({ ...result, path: horizon }, options, parts);
+}
+
+function otherSection(design: Design, language: Language): Section {
+  const format = formatIn(language);
+  return {
+    id: design.name,
+    title: format(designNames[design.name]),
+    contents: format(messages.others),
+    items: [...simulatedRemark(design, language), ...(design.replicas === 5 ? [format(messages.five)] : [])],
+    table: tableOf(design, format),
+  };
+}
+
+function tableOf(design: Design, format: Format): Table {
+  const { nodes, costPerMonth, s3CostPerMonth, costUnit } = design;
+  const isShared = nodes.some(({ machines }) => machines !== undefined);
+  const zones = [...new Set(nodes.flatMap(({ byZone }) => Object.keys(byZone)))];
+  const counts = (own: readonly DesignNodes[]) => {
+    const [count, added] = [sum(own.map((one) => one.count)), sum(own.map((one) => one.added))];
+    const byZone = zones.map((zone) => sum(own.map((one) => one.byZone[zone] ?? 0)));
+    return [added === count || added === 0 ? `${count}` : `${count} (+${added})`, byZone.join(' + ')];
+  };
+  const traffic = costPerMonth - (s3CostPerMonth ?? 0) - sum(nodes.map((one) => one.costPerMonth));
+  const names = zones.join(' + ');
+  return {
+    columns: [
+      left(format(messages.role)),
+      right(format(messages.count)),
+      left(names.length > 0 && names.length <= 26 ? names : format(messages.zones)),
+      left(format(messages.machine)),
+      right(format(messages[costUnit])),
+    ],
+    rows: [
+      ...nodes.map((one) => [
+        componentNames[one.component],
+        ...counts([one]),
+        machineText(one, format),
+        printNumber(one.costPerMonth),
+      ]),
+      ...(s3CostPerMonth === undefined ? [] : [['S3', '', '', '', printNumber(s3CostPerMonth)]]),
+      ...(traffic < 0.5 ? [] : [[format(messages.traffic), '', '', '', printNumber(traffic)]]),
+      [
+        format(messages.total),
+        ...counts(nodes),
+        isShared ? format(messages.machines, { machines: machineCount(design) }) : '',
+        printNumber(costPerMonth),
+      ],
+    ],
+  };
+}
+
+function machineCount({ nodes }: Design): number {
+  return sum(nodes.map(({ count, machines = count }) => machines));
+}
+
+/** `tikv-16c: 16 cores, 64 GiB, 2 TB`. */
+export function machineText(
+  { machine, machines, each: { cores, memoryBytes, diskBytes } }: DesignNodes,
+  format: Format,
+): string {
+  if (machines === 0) return format(messages.besideTidb);
+  const size = (bytes: number) => printBytes(bytes, bytes % 1024 ** 3 === 0 ? 'binary' : 'decimal');
+  const parts = [
+    format(messages.cores, { cores }),
+    size(memoryBytes),
+    ...(diskBytes > 0 ? [size(diskBytes)] : []),
+  ];
+  return `${machines === undefined ? '' : `${machines} × `}${machine}: ${parts.join(', ')}`;
+}
+
+function simulatedRemark({ simulated }: Design, language: Language): string[] {
+  if (simulated === null) return [];
+  const time = printDuration(simulated.downtimeMs, language);
+  return [formatIn(language)(messages.simulated, { failure: simulated.failure, time })];
+}
+
+function nextStep(
+  { designs }: DesignResult,
+  { input, output: folder, from }: DesignSummaryOptions,
+  format: Format,
+): NextStep {
+  const step = (title: Template, ...words: readonly string[]) => ({
+    title: format(title, {
+      folder: folder ?? '',
+      names: designs
+        .slice(1)
+        .map(({ name }) => name)
+        .join('|'),
+    }),
+    commands: [['regionwise', ...words].map(shellWord).join(' ')],
+  });
+  if (folder === undefined)
+    return step(
+      designs.length > 1 ? messages.choose : messages.write,
+      'design',
+      ...input,
+      '--output',
+      'cluster',
+    );
+  return from === undefined
+    ? step(messages.check, 'check', folder)
+    : step(messages.change, 'change', from, folder);
+}

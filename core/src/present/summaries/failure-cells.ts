@@ -1,0 +1,68 @@
+/** What a failure does to the service, and what becomes of the missing copies, in a few words each. */
+
+import { formatIn, type Language, message, type Template } from '../../base/messages/message';
+import { overloadOf } from '../../model/results/overload';
+import { percent } from '../../model/results/percent';
+import { resourceNames } from '../../model/results/resource';
+import type { FailureResult } from '../../model/results/results';
+import { recoveryOf, stopsService } from '../../model/results/state';
+import { scopeName } from '../../model/sizing/components';
+import type { Value } from '../summary';
+import { marked } from './parts';
+
+const messages = {
+  up: { en: 'stays up', 'zh-cn': '正常' },
+  unknown: { en: 'unknown', 'zh-cn': '未知' },
+  perhapsDown: { en: 'up to {share} of data may be down', 'zh-cn': '至多 {share} 的数据可能不可用' },
+  overloaded: { en: '{scope} overloaded', 'zh-cn': '{scope} 过载' },
+  load: { en: '{resource} at {share}', 'zh-cn': '{resource} {share}' },
+  down: { en: '{share} of data down', 'zh-cn': '{share} 的数据不可用' },
+  lost: { en: '{share} of data lost', 'zh-cn': '{share} 的数据丢失' },
+  noPd: { en: 'outage: PD loses its majority', 'zh-cn': '中断：PD 失去多数派' },
+  noTidb: { en: 'outage: no TiDB is left', 'zh-cn': '中断：没有可用的 TiDB' },
+  notNeeded: { en: 'not needed', 'zh-cn': '无需修复' },
+  automatic: { en: 'automatic', 'zh-cn': '自动' },
+  together: { en: 'copies may share a machine', 'zh-cn': '副本可能同机' },
+  blocked: { en: 'blocked', 'zh-cn': '受阻' },
+  manual: { en: 'manual', 'zh-cn': '需人工处理' },
+} satisfies Record<string, Template>;
+
+/** `✓ stays up`, `✕ 11 % of data down`. */
+export function serviceCell(failure: FailureResult, language: Language): Value {
+  const format = formatIn(language);
+  const { lost, unavailable, range, service } = failure;
+  const share = (value: number) => ({ share: percent(value, language) });
+  if (lost > 0) return marked('failed', format(messages.lost, share(lost)));
+  if (stopsService(service))
+    return marked('failed', format(service.pd === 'lost' ? messages.noPd : messages.noTidb));
+  if (unavailable > 0) return marked('failed', format(messages.down, share(unavailable)));
+  const overload = overloadOf(failure);
+  if (overload !== undefined) {
+    const load = { ...share(overload.at), resource: message(resourceNames[overload.resource]) };
+    const text = format(messages.overloaded, { scope: scopeName(overload.scope) });
+    return marked('failed', text, format(messages.load, load));
+  }
+  if (range.high > 0) return marked('unknown', format(messages.perhapsDown, share(range.high)));
+  return service.ok && service.pd !== 'unknown'
+    ? marked('ok', format(messages.up))
+    : marked('unknown', format(messages.unknown));
+}
+
+/** `✓ automatic`, `▲ blocked`. */
+export function repairCell(failure: FailureResult, language: Language): Value {
+  const format = formatIn(language);
+  if (failure.service.pd === 'lost' || failure.healing.outcome === 'no-quorum')
+    return marked('failed', format(messages.manual));
+  switch (recoveryOf(failure)) {
+    case 'not-needed':
+      return { text: `– ${format(messages.notNeeded)}` };
+    case 'back':
+      return marked('ok', format(messages.automatic));
+    case 'together':
+      return marked('warning', format(messages.together));
+    case 'unknown':
+      return marked('unknown', format(messages.unknown));
+    case 'missing':
+      return marked('warning', format(messages.blocked));
+  }
+}

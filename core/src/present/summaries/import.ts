@@ -1,0 +1,126 @@
+/** The summary of `import`: what was found, what is missing, and the next command. */
+
+import { shellWord } from '../../answers/actions/shell';
+import { groupBy } from '../../base/collections/maps';
+import { roleName } from '../../base/facts/roles';
+import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { printNumber } from '../../base/units/print';
+import { printBytes } from '../../model/results/amounts';
+import type { ImportResult } from '../../model/results/import-result';
+import type { Summary } from '../summary';
+import { left, right } from './parts';
+
+const messages = {
+  component: { en: 'Component', 'zh-cn': '组件' },
+  count: { en: 'Count', 'zh-cn': '数量' },
+  state: { en: 'State', 'zh-cn': '状态' },
+  address: { en: 'Address', 'zh-cn': '地址' },
+  labels: { en: 'Labels', 'zh-cn': '标签' },
+  table: { en: 'Table', 'zh-cn': '表' },
+  rows: { en: 'Rows', 'zh-cn': '行数' },
+  size: { en: 'Size', 'zh-cn': '大小' },
+  key: { en: 'Key', 'zh-cn': '主键' },
+  nodes: { en: 'Nodes', 'zh-cn': '节点' },
+  allNodes: { en: 'all nodes', 'zh-cn': '全部节点' },
+  tables: { en: 'Tables', 'zh-cn': '表' },
+  allTables: { en: 'all tables', 'zh-cn': '全部表' },
+  measured: { en: 'Measured', 'zh-cn': '实测值' },
+  allMeasured: { en: 'the measured values', 'zh-cn': '实测值' },
+  missing: { en: 'Missing: {what}. {how}', 'zh-cn': '缺少：{what}。{how}' },
+  survive: { en: 'Ask what the cluster survives.', 'zh-cn': '查看集群能承受哪些故障。' },
+  design: {
+    en: 'Find a cluster for these tables. Give your QPS with --qps.',
+    'zh-cn': '为这些表设计集群。可用 --qps 给出 QPS。',
+  },
+  write: {
+    en: 'Nothing was written. Add --output DIR for the files.',
+    'zh-cn': '未写入任何文件。加上 --output DIR 即可写出。',
+  },
+} satisfies Record<string, Template>;
+
+/** Tables that stay in view, the largest first. */
+const tablesMost = 5;
+
+/** `isWritten`: the files of the result are on the disk. */
+export function importSummary(result: ImportResult, language: Language, isWritten: boolean): Summary {
+  const { outcome, nodes, measured, missing, files, version } = result;
+  const format = formatIn(language);
+  const tables = result.tables.toSorted((a, b) => (b.dataBytes ?? 0) - (a.dataBytes ?? 0));
+  const tableOf = (shown: typeof tables) => ({
+    columns: [
+      left(format(messages.table)),
+      right(format(messages.rows)),
+      right(format(messages.size)),
+      left(format(messages.key)),
+    ],
+    rows: shown.map(({ name, rows, dataBytes, primary = '' }) => [
+      name,
+      rows === undefined ? '' : printNumber(rows),
+      dataBytes === undefined ? '' : printBytes(dataBytes),
+      primary,
+    ]),
+  });
+  const components = {
+    columns: [left(format(messages.component)), right(format(messages.count)), left(format(messages.state))],
+    rows: [...groupBy(nodes, ({ component }) => component)].map(([component, own]) => [
+      roleName(component),
+      `${own.length}`,
+      [...groupBy(own, ({ state = '' }) => state)]
+        .flatMap(([state, { length }]) => (state ? `${length} ${state}` : []))
+        .join(', '),
+    ]),
+  };
+  const all = {
+    columns: [messages.component, messages.address, messages.state, messages.labels].map((title) =>
+      left(format(title)),
+    ),
+    rows: nodes.map(({ component, address, state = '', labels = {} }) => [
+      roleName(component),
+      address,
+      state,
+      Object.entries(labels)
+        .map(([key, value]) => `${key.split('/').at(-1)}=${value}`)
+        .join(' '),
+    ]),
+  };
+  const [first = ''] = files;
+  const hasTopology = !first.endsWith('.plan.yaml');
+  // Without the sizes of the tables, `design` needs one for all.
+  const hasSize =
+    measured.length > 0 || tables.some(({ rows, dataBytes }) => (rows ?? dataBytes) !== undefined);
+  const size = hasTopology || hasSize ? '' : ' --innodb-size SIZE';
+  const next = {
+    title: format(hasTopology ? messages.survive : messages.design),
+    commands: [`regionwise ${hasTopology ? 'survive' : 'design'} ${shellWord(first)}${size}`],
+  };
+  return {
+    outcome,
+    subject: [...(version === undefined ? [] : [version]), ...(isWritten ? [first] : [])],
+    figures: [],
+    ...(nodes.length > 0
+      ? { table: components }
+      : tables.length > 0 && { table: tableOf(tables.slice(0, tablesMost)) }),
+    notes: [
+      ...missing.map(({ what, how }) => ({
+        text: format(messages.missing, { what: what.replace(/^The /, 'the '), how }),
+      })),
+      ...(isWritten ? [] : [{ text: format(messages.write) }]),
+    ],
+    next: isWritten ? [next] : [],
+    sections: [
+      { id: 'nodes', title: format(messages.nodes), contents: format(messages.allNodes), table: all },
+      {
+        id: 'tables',
+        title: format(messages.tables),
+        contents: format(messages.allTables),
+        table: tableOf(tables),
+      },
+      {
+        id: 'measured',
+        title: format(messages.measured),
+        contents: format(messages.allMeasured),
+        items: measured.map(({ key, value, source }) => ({ text: `${key}: ${value}`, note: source })),
+      },
+    ].filter(({ table, items }) => (table?.rows ?? items ?? []).length > 0),
+  };
+}

@@ -1,0 +1,101 @@
+/** The parts that all summaries have in common. */
+
+import { shellWord } from '../../answers/actions/shell';
+import { type Format, formatIn, type Language, type Template } from '../../base/messages/message';
+import type { NextStep } from '../../model/results/next-step';
+import { type OutcomeStatus, statusMarks } from '../../model/results/outcome';
+import type { Warned } from '../../model/results/results';
+import type { Column, Section, Summary, Value } from '../summary';
+
+const messages = {
+  assumptions: { en: 'Assumptions', 'zh-cn': '前提假设' },
+  oneAssumption: { en: '1 assumption', 'zh-cn': '1 条假设' },
+  someAssumptions: { en: '{count} assumptions', 'zh-cn': '{count} 条假设' },
+  details: { en: 'In detail', 'zh-cn': '详细说明' },
+  fixErrors: { en: 'Fix the errors in the files first.', 'zh-cn': '请先修复文件中的错误。' },
+  errors: {
+    en: 'The files have errors, so this answer may be wrong. `regionwise check` lists them.',
+    'zh-cn': '文件中有错误，此结果可能不准确。可用 `regionwise check` 查看。',
+  },
+} satisfies Record<string, Template>;
+
+export interface SummaryOptions {
+  readonly language: Language;
+  /** The paths and flags that name the same cluster to another command. Default: the path of its topology. */
+  readonly input?: readonly string[];
+}
+
+/** A command of ours about the same cluster. */
+export function ownCommand(
+  { path }: { readonly path: string },
+  { input = [path] }: SummaryOptions,
+  command: string,
+  ...flags: readonly string[]
+): string {
+  // `check` has no --cluster: it reads all of them.
+  const words =
+    command === 'check' ? input.filter((word, at) => ![word, input[at - 1]].includes('--cluster')) : input;
+  return ['regionwise', command, ...words, ...flags].map(shellWord).join(' ');
+}
+
+/** `✓ stays up`. */
+export function marked(status: OutcomeStatus, text: string, note?: string): Value {
+  return { text: `${statusMarks[status]} ${text}`, status, note };
+}
+
+export function left(title: string): Column {
+  return { title, align: 'left' };
+}
+
+export function right(title: string): Column {
+  return { title, align: 'right' };
+}
+
+/** A sentence of the result in full. */
+export function detailSection(text: string, format: Format): Section {
+  return { id: 'details', title: format(messages.details), text };
+}
+
+type Answer = Warned & { readonly path: string; readonly assumptions: readonly string[] };
+
+/**
+ * Completes a summary: adds the assumptions and drops empty sections. Errors in the files become the next step,
+ * unless `isUrgent` says that the steps repair a running cluster.
+ */
+export function summaryOf(
+  result: Answer,
+  options: SummaryOptions,
+  {
+    isUrgent = false,
+    ...parts
+  }: Partial<Summary> & Pick<Summary, 'subject'> & { readonly isUrgent?: boolean },
+): Summary {
+  const { assumptions, errors, outcome } = result;
+  const { notes = [], next = [], sections = [] } = parts;
+  const format = formatIn(options.language);
+  const count = assumptions.length;
+  const assumed: Section = {
+    id: 'assumptions',
+    title: format(messages.assumptions),
+    contents: format(count === 1 ? messages.oneAssumption : messages.someAssumptions, { count }),
+    items: assumptions,
+  };
+  const fix: NextStep = {
+    title: format(messages.fixErrors),
+    commands: [ownCommand(result, options, 'check')],
+  };
+  const keepsSteps = errors === undefined || (isUrgent && next.length > 0);
+  const warning: Value[] =
+    errors !== undefined && keepsSteps ? [{ text: format(messages.errors), status: 'warning' }] : [];
+  return {
+    outcome,
+    figures: [],
+    ...parts,
+    subject: [...parts.subject, result.path],
+    notes: [...warning, ...notes],
+    next: keepsSteps ? next : [fix],
+    sections: [...sections, assumed].filter(
+      ({ text, items, table }) => Boolean(text) || Boolean(items?.length) || Boolean(table?.rows.length),
+    ),
+  };
+}

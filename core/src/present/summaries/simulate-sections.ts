@@ -1,0 +1,208 @@
+/** The folded part of `simulate`: events, stores, load and expectations. */
+
+import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
+import { printBytes, printDuration, printLongDuration } from '../../model/results/amounts';
+import { diskFill } from '../../model/results/disk-fill';
+import { percent } from '../../model/results/percent';
+import { resourceNames } from '../../model/results/resource';
+import type { SimulatedStore, SimulateResult } from '../../model/results/results';
+import { scopeName } from '../../model/sizing/components';
+import type { Cell, Section, Value } from '../summary';
+import { detailSection, left, marked, right } from './parts';
+
+const messages = {
+  expectations: { en: 'Expectations and objectives', 'zh-cn': '期望与目标' },
+  got: { en: '{text}: got {got}', 'zh-cn': '{text}：实际 {got}' },
+  objective: {
+    en: 'downtime <= {wanted} (objectives.{name}): got {got}',
+    'zh-cn': '中断时长 <= {wanted}（objectives.{name}）：实际 {got}',
+  },
+  events: { en: 'Events', 'zh-cn': '事件' },
+  oneEvent: { en: '1 event', 'zh-cn': '1 个事件' },
+  someEvents: { en: '{count} events', 'zh-cn': '{count} 个事件' },
+  time: { en: 'Time', 'zh-cn': '时间' },
+  event: { en: 'What happens', 'zh-cn': '事件' },
+  operations: { en: 'Operations', 'zh-cn': '运维操作' },
+  operation: { en: 'Operation', 'zh-cn': '操作' },
+  takes: { en: 'Takes', 'zh-cn': '耗时' },
+  moves: { en: 'Moves', 'zh-cn': '迁移量' },
+  limit: { en: 'Limited by', 'zh-cn': '瓶颈' },
+  refused: { en: 'does not start', 'zh-cn': '无法开始' },
+  open: { en: 'does not end', 'zh-cn': '未能完成' },
+  someLeaders: { en: '{count} leaders', 'zh-cn': '{count} 个 leader' },
+  stores: { en: 'Stores', 'zh-cn': '各 store' },
+  oneStore: { en: '1 store', 'zh-cn': '1 个 store' },
+  someStores: { en: '{count} stores', 'zh-cn': '{count} 个 store' },
+  store: { en: 'Store', 'zh-cn': 'store' },
+  state: { en: 'State', 'zh-cn': '状态' },
+  leaders: { en: 'Leaders', 'zh-cn': 'leader' },
+  peers: { en: 'Peers', 'zh-cn': 'peer' },
+  used: { en: 'Used', 'zh-cn': '已用' },
+  fill: { en: 'Disk usage', 'zh-cn': '磁盘使用率' },
+  low: { en: 'Low on space after', 'zh-cn': '空间不足于' },
+  load: { en: 'Load', 'zh-cn': '负载' },
+  resource: { en: 'Resource', 'zh-cn': '资源' },
+  before: { en: 'Before', 'zh-cn': '此前' },
+  peak: { en: 'Peak', 'zh-cn': '峰值' },
+  range: { en: 'The repair with less and with more data', 'zh-cn': '数据更少或更多时的副本修复' },
+  rebuilt: { en: 'PD copies {bytes} and is done after {time}.', 'zh-cn': 'PD 复制 {bytes}，{time}后完成。' },
+  rebuilding: {
+    en: 'PD copies {bytes} and is not done within the simulated time.',
+    'zh-cn': 'PD 复制 {bytes}，在模拟时间内未完成。',
+  },
+  seed: {
+    en: 'Times count from the first event. The seed is {seed}, and the same seed gives the same result.',
+    'zh-cn': '时间均从第一个事件算起。随机种子为 {seed}，相同种子得到相同结果。',
+  },
+} satisfies Record<string, Template>;
+
+/** A later time is easier to read in days than in hours. */
+const clockMostMs = 72 * 3_600_000;
+
+/** `✓ downtime < 1 min: got 39 s`, in the order of the scenario. */
+export function expectationValues({ expect, scenario }: SimulateResult, language: Language): Value[] {
+  const format = formatIn(language);
+  return expect.map(({ title, got, ok, line }) => ({
+    ...marked(ok ? 'ok' : 'failed', format(messages.got, { text: title, got })),
+    source: sourceOf(scenario, line),
+  }));
+}
+
+function sourceOf(path: string | undefined, line: number | undefined): Value['source'] {
+  return path === undefined || line === undefined ? undefined : { path, line };
+}
+
+/** Chinese has no space between two of its own words. */
+function eventSentence(subject: string, what: string): string {
+  return /\p{Script=Han}$/u.test(subject) ? subject + what : `${subject} ${what}`;
+}
+
+export function simulateSections(result: SimulateResult, language: Language): Section[] {
+  const format = formatIn(language);
+  const { verdict, events, stores, load, scenario, seed } = result;
+  const objectives = verdict.objectives.map(({ ok, ...args }) =>
+    marked(ok ? 'ok' : 'failed', format(messages.objective, args)),
+  );
+  const time = (ms: number) =>
+    result.writes !== undefined && ms >= clockMostMs
+      ? printLongDuration(ms, language)
+      : scenario === undefined
+        ? printDuration(ms, language)
+        : clockTime(ms);
+  const storeHeads = [messages.leaders, messages.peers, messages.used, messages.fill, messages.low];
+  return [
+    detailSection(
+      verdict.sentence + punctuation[language].sentence + format(messages.seed, { seed }),
+      format,
+    ),
+    {
+      id: 'expectations',
+      title: format(messages.expectations),
+      items: [...expectationValues(result, language), ...objectives],
+    },
+    {
+      id: 'events',
+      title: format(messages.events),
+      contents: format(events.length === 1 ? messages.oneEvent : messages.someEvents, {
+        count: events.length,
+      }),
+      table: {
+        columns: [right(format(messages.time)), left(format(messages.event))],
+        rows: events.map(({ tMs, subject, what, line }) => [
+          time(tMs),
+          { text: eventSentence(subject, what), source: sourceOf(scenario, line) },
+        ]),
+      },
+    },
+    operationSection(result, language),
+    {
+      id: 'stores',
+      title: format(messages.stores),
+      contents: format(stores.length === 1 ? messages.oneStore : messages.someStores, {
+        count: stores.length,
+      }),
+      table: {
+        columns: [
+          left(format(messages.store)),
+          left(format(messages.state)),
+          ...storeHeads.map((head) => right(format(head))),
+        ],
+        rows: stores.map((store) => storeRow(store, language)),
+      },
+    },
+    {
+      id: 'load',
+      title: format(messages.load),
+      table: {
+        columns: [
+          left(format(messages.resource)),
+          right(format(messages.before)),
+          right(format(messages.peak)),
+        ],
+        rows: load.map(({ scope, resource, before, peak }) => [
+          `${scopeName(scope)} ${resourceNames[resource][language]}`,
+          percent(before, language),
+          { text: percent(peak, language), status: peak > 1 ? 'failed' : undefined },
+        ]),
+      },
+    },
+    { id: 'range', title: format(messages.range), items: repairRange(result, language) },
+  ];
+}
+
+function operationSection({ operations }: SimulateResult, language: Language): Section {
+  const format = formatIn(language);
+  const heads = [messages.operation, messages.takes, messages.moves, messages.limit];
+  return {
+    id: 'operations',
+    title: format(messages.operations),
+    table: {
+      columns: heads.map((head) => left(format(head))),
+      rows: operations.map(({ what, subject, startsMs, endsMs, bytes, leaders, blockedBy, bottleneck }) => [
+        `${what} ${subject}`,
+        startsMs === null || endsMs === null
+          ? { text: format(startsMs === null ? messages.refused : messages.open), status: 'failed' }
+          : printDuration(endsMs - startsMs, language),
+        bytes > 0
+          ? printBytes(bytes)
+          : leaders > 0
+            ? format(messages.someLeaders, { count: Math.round(leaders) })
+            : '',
+        blockedBy ?? bottleneck ?? '',
+      ]),
+    },
+  };
+}
+
+/** `5:00:18`: late in a scenario, seconds still matter. */
+function clockTime(ms: number): string {
+  const seconds = Math.round(ms / 1000);
+  const twoDigits = (value: number) => String(Math.floor(value) % 60).padStart(2, '0');
+  return `${Math.floor(seconds / 3600)}:${twoDigits(seconds / 60)}:${twoDigits(seconds)}`;
+}
+
+function storeRow(store: SimulatedStore, language: Language): Cell[] {
+  const change = (print: (moment: 'before' | 'after') => string) =>
+    [...new Set([print('before'), print('after')])].join(' → ');
+  return [
+    store.address,
+    { text: store.after.state, status: store.after.state === 'Up' ? undefined : 'failed' },
+    change((moment) => String(Math.round(store[moment].leaders))),
+    change((moment) => String(Math.round(store[moment].peers))),
+    change((moment) => printBytes(store[moment].usedBytes)),
+    store.isCapacityAssumed ? '?' : change((moment) => percent(diskFill(store, moment), language)),
+    store.fullAtMs === null ? '' : { text: printLongDuration(store.fullAtMs, language), status: 'warning' },
+  ];
+}
+
+function repairRange({ repair }: SimulateResult, language: Language): string[] {
+  if (repair?.range === undefined || repair.startsMs === null) return [];
+  const { bytes, endsMs } = repair.range;
+  return (['low', 'high'] as const).map((end) =>
+    formatIn(language)(endsMs[end] === null ? messages.rebuilding : messages.rebuilt, {
+      bytes: printBytes(bytes[end]),
+      time: printDuration(endsMs[end] ?? 0, language),
+    }),
+  );
+}

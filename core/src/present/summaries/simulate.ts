@@ -1,0 +1,303 @@
+/** The summary of `simulate`: downtime, data lost, repair and peak load. */
+
+import { formatIn, type Language, message, type Template } from '../../base/messages/message';
+import { joinList, punctuation } from '../../base/messages/punctuation';
+import { printBytes, printDuration, printLongDuration } from '../../model/results/amounts';
+import { busyShare } from '../../model/results/overload';
+import { percent } from '../../model/results/percent';
+import { resourceNames } from '../../model/results/resource';
+import type { SimulateResult } from '../../model/results/results';
+import type { WritesResult } from '../../model/results/writes-result';
+import { scopeName } from '../../model/sizing/components';
+import type { Summary, SummaryFigure, Value } from '../summary';
+import { blockReason } from './block-reasons';
+import { type SummaryOptions, summaryOf } from './parts';
+import { expectationValues, simulateSections } from './simulate-sections';
+import { writeFigures } from './simulate-writes';
+
+const messages = {
+  fails: { en: '{failure} fails', 'zh-cn': '{failure} 故障' },
+  failsFor: { en: '{failure} fails for {time}', 'zh-cn': '{failure} 故障 {time}' },
+  writesFor: { en: '{time} of writes', 'zh-cn': '持续写入 {time}' },
+  downtime: { en: 'Downtime', 'zh-cn': '中断时长' },
+  none: { en: 'none', 'zh-cn': '无' },
+  unknown: { en: 'unknown', 'zh-cn': '未知' },
+  endless: { en: 'until you act', 'zh-cn': '直至人工处理' },
+  requests: { en: '{share} of the requests fail', 'zh-cn': '{share} 的请求失败' },
+  atMost: { en: 'at most {time}', 'zh-cn': '最长 {time}' },
+  upTo: { en: 'up to {time}', 'zh-cn': '最长 {time}' },
+  goal: { en: 'goal {time}', 'zh-cn': '目标 {time}' },
+  ifUp: { en: '{time} if the failure spares {roles}', 'zh-cn': '若 {roles} 不受影响：{time}' },
+  dataLost: { en: 'Data lost', 'zh-cn': '数据丢失' },
+  regions: { en: '{share} of the Regions', 'zh-cn': '{share} 的 Region' },
+  noCopy: { en: 'no copy is left', 'zh-cn': '已没有任何副本' },
+  atRisk: { en: 'at risk', 'zh-cn': '有风险' },
+  noQuorum: {
+    en: '{share} of the Regions may lose recent writes if the stores do not return',
+    'zh-cn': '若 store 无法恢复，{share} 的 Region 可能丢失最近的写入',
+  },
+  possible: { en: 'possible', 'zh-cn': '可能丢失' },
+  forced: {
+    en: '{share} of the Regions may lack confirmed writes',
+    'zh-cn': '{share} 的 Region 可能缺少已确认的写入',
+  },
+  noneExpected: { en: 'none expected', 'zh-cn': '预计无' },
+  inSync: { en: 'the sites were in sync; check DR_STATE', 'zh-cn': '两个站点此前保持同步，请核对 DR_STATE' },
+  repair: { en: 'Repair', 'zh-cn': '副本修复' },
+  manual: { en: 'manual', 'zh-cn': '需人工处理' },
+  noPd: { en: 'PD has no majority', 'zh-cn': 'PD 失去多数派' },
+  needsQuorum: {
+    en: 'PD cannot repair a Region without a quorum',
+    'zh-cn': 'PD 无法修复失去多数派的 Region',
+  },
+  blocked: { en: 'blocked', 'zh-cn': '受阻' },
+  notNeeded: { en: 'not needed', 'zh-cn': '无需修复' },
+  notStarted: { en: 'not started', 'zh-cn': '尚未开始' },
+  within: { en: 'within the {time} simulated', 'zh-cn': '在模拟的 {time}内' },
+  running: { en: 'not done', 'zh-cn': '未完成' },
+  doneAfter: { en: 'done after {time}', 'zh-cn': '{time}后完成' },
+  copied: { en: 'copies {bytes}, starting after {time}', 'zh-cn': '{time}后开始，复制 {bytes}' },
+  operations: { en: 'Operations', 'zh-cn': '运维操作' },
+  refused: { en: 'refused', 'zh-cn': '被拒绝' },
+  moved: { en: 'moves {bytes}', 'zh-cn': '迁移 {bytes}' },
+  load: { en: 'Peak load', 'zh-cn': '峰值负载' },
+  loadOf: { en: '{scope} {resource}, was {share}', 'zh-cn': '{scope} {resource}，此前 {share}' },
+  noLoad: { en: 'the plan has no workload', 'zh-cn': '规划文件中没有负载' },
+  assumedData: {
+    en: 'The amount of data is assumed, so the time to move it is an estimate. Set workload.data in the plan.',
+    'zh-cn': '数据量为假设值，迁移耗时也随之不确定。请在规划文件中填写 workload.data。',
+  },
+  unplaced: {
+    en: 'The location of {roles} is unknown. If the failure hits them too, the service may stop.',
+    'zh-cn': '{roles} 的位置未知。若它们位于故障范围内，服务可能中断。',
+  },
+  met: { en: '{met} of {count} expectations are met.', 'zh-cn': '{count} 条期望中满足 {met} 条。' },
+} satisfies Record<string, Template>;
+
+/** Expectations that stay in view. */
+const expectationsMost = 4;
+const figuresMost = 4;
+
+/** The figures of the writes tell what became of these. */
+const dataOperations: readonly string[] = ['write', 'delete', 'drop', 'split'];
+
+/** Four figures of a simulated failure or scenario. All times count from its first event. */
+export function simulateSummary(result: SimulateResult, options: SummaryOptions): Summary {
+  const { language } = options;
+  const format = formatIn(language);
+  const { cluster, scenario, failure, healsMs, horizonMs, verdict, writes } = result;
+  const figure = (label: Template, value: Value): SummaryFigure => ({ label: format(label), ...value });
+  const repair = repairValue(result, language);
+  const showsOperations = result.operations.length > 0 && (repair === undefined || failure === '');
+  const time = printDuration(healsMs ?? 0, language);
+  const title =
+    writes !== undefined && failure === ''
+      ? format(messages.writesFor, { time: printLongDuration(horizonMs, language) })
+      : format(healsMs === undefined ? messages.fails : messages.failsFor, { failure, time });
+  const all =
+    writes !== undefined
+      ? figuresWithWrites(result, writes, language)
+      : [
+          figure(messages.downtime, downtimeValue(result, language)),
+          figure(messages.dataLost, lossValue(result, language)),
+          showsOperations
+            ? figure(messages.operations, operationsValue(result, language))
+            : figure(messages.repair, repair ?? { text: format(messages.notNeeded) }),
+          figure(messages.load, loadValue(result, language)),
+        ];
+  // Of more than four, those with a status stay figures.
+  const rest = [...all.filter(({ status }) => status), ...all.filter(({ status }) => !status)].slice(
+    figuresMost,
+  );
+  const { colon } = punctuation[language];
+  return summaryOf(result, options, {
+    subject: [cluster, scenario ?? title],
+    figures: all.filter((one) => !rest.includes(one)),
+    notes: [
+      ...notesOf(result, language),
+      ...rest.map(({ label, ...value }) => ({ ...value, text: label + colon + value.text })),
+    ],
+    next: verdict.next,
+    isUrgent: true,
+    sections: simulateSections(result, language),
+  });
+}
+
+/** The most important first, without those that say nothing. */
+function figuresWithWrites(
+  result: SimulateResult,
+  writes: WritesResult,
+  language: Language,
+): SummaryFigure[] {
+  const { accepted, hottest, disk, regions, catchUp } = writeFigures(result, writes, language);
+  const figure = (label: Template, value: Value | undefined) => value && { label: label[language], ...value };
+  const operations = result.operations.filter(({ what }) => !dataOperations.includes(what));
+  const hasFailure = result.failure !== '';
+  const loss = lossValue(result, language);
+  // The disks have a figure of their own.
+  const loads = result.load.filter(({ scope, resource }) => scope !== 'tikv' || resource !== 'disk-space');
+  const load = loads.length === 0 ? undefined : loadValue({ ...result, load: loads }, language);
+  const isDisturbed = hasFailure || operations.length > 0;
+  return [
+    figure(messages.downtime, isDisturbed ? downtimeValue(result, language) : undefined),
+    figure(messages.dataLost, loss.status || result.recovery ? loss : undefined),
+    accepted,
+    figure(messages.repair, hasFailure ? repairValue(result, language) : undefined),
+    figure(
+      messages.operations,
+      operations.length > 0 ? operationsValue({ ...result, operations }, language) : undefined,
+    ),
+    catchUp,
+    figure(messages.load, isDisturbed || load?.status ? load : undefined),
+    hottest,
+    disk,
+    regions,
+  ].filter((one) => one !== undefined);
+}
+
+/** The application's view, which is the one that `objectives.rto` limits. */
+function downtimeValue({ client, verdict, scenario, unplaced }: SimulateResult, language: Language): Value {
+  const format = formatIn(language);
+  const { recoveredMs, longestMs, errors } = client;
+  const time = (ms: number) => ({ time: printDuration(ms, language) });
+  const failing = (share: number) => format(messages.requests, { share: percent(share, language) });
+  if (recoveredMs === null || longestMs === null)
+    return { text: format(messages.endless), status: 'failed', note: failing(errors.at(-1)?.share ?? 1) };
+  const goal = verdict.objectives.find(({ name }) => name === 'rto');
+  // In a scenario, the recovery counts from the first of several events. Only the longest interruption is a downtime.
+  // A missed goal is about that too, and the headline names it.
+  const isOne = (scenario === undefined || recoveredMs.high === longestMs) && goal?.ok !== false;
+  const text =
+    longestMs === 0
+      ? format(messages.none)
+      : isOne
+        ? time(recoveredMs.mid).time
+        : format(messages.upTo, time(longestMs));
+  if (unplaced.length > 0) {
+    const roles = joinList(unplaced, language);
+    return {
+      text: format(messages.unknown),
+      status: 'unknown',
+      note: format(messages.ifUp, { time: text, roles }),
+    };
+  }
+  const notes = [
+    ...(longestMs > 0 ? [failing(errors.reduce((most, { share }) => Math.max(most, share), 0))] : []),
+    ...(isOne && time(longestMs).time !== text && longestMs > 0
+      ? [format(messages.atMost, time(longestMs))]
+      : []),
+    ...(goal === undefined ? [] : [format(messages.goal, { time: goal.wanted })]),
+  ];
+  const note = notes.join(punctuation[language].semicolon) || undefined;
+  return { text, note, status: goal?.ok === false ? 'failed' : undefined };
+}
+
+function withoutQuorum({ unavailable }: SimulateResult): number {
+  return unavailable.at(-1)?.share ?? 0;
+}
+
+function lossValue(result: SimulateResult, language: Language): Value {
+  const format = formatIn(language);
+  const share = (value: number) => ({ share: percent(value, language) });
+  if (result.lost > 0)
+    return {
+      text: format(messages.regions, share(result.lost)),
+      status: 'failed',
+      note: format(messages.noCopy),
+    };
+  const atRisk = withoutQuorum(result);
+  const forced = result.recovery?.forced ?? 0;
+  if (atRisk + forced > 0 && result.drAutoSync?.primaryLost?.mayLoseWrites === false)
+    return { text: format(messages.noneExpected), status: 'warning', note: format(messages.inSync) };
+  if (forced > 0)
+    return {
+      text: format(messages.possible),
+      status: 'warning',
+      note: format(messages.forced, share(forced)),
+    };
+  return atRisk > 0
+    ? { text: format(messages.atRisk), status: 'warning', note: format(messages.noQuorum, share(atRisk)) }
+    : { text: format(messages.none) };
+}
+
+/** Nothing where no copy had to be made. */
+function repairValue(result: SimulateResult, language: Language): Value | undefined {
+  const format = formatIn(language);
+  const { repair, healsMs, horizonMs, curve } = result;
+  const time = (ms: number) => ({ time: printDuration(ms, language) });
+  const manual = (why: Template): Value => ({
+    text: format(messages.manual),
+    status: 'failed',
+    note: format(why),
+  });
+  if (repair === null) return healsMs === undefined ? manual(messages.noPd) : undefined;
+  if (withoutQuorum(result) > 0) return manual(messages.needsQuorum);
+  const [blocked] = repair.blockedBy;
+  if (blocked !== undefined)
+    return { text: format(messages.blocked), status: 'warning', note: format(blockReason(blocked.reason)) };
+  const open = (text: Template): Value => ({
+    text: format(text),
+    status: 'warning',
+    note: format(messages.within, time(horizonMs)),
+  });
+  if (repair.startsMs === null)
+    return (curve.at(-1)?.underReplicated ?? 0) > 0 && healsMs === undefined
+      ? open(messages.notStarted)
+      : undefined;
+  if (repair.endsMs === null) return open(messages.running);
+  return {
+    text: format(messages.doneAfter, time(repair.endsMs)),
+    note: format(messages.copied, { bytes: printBytes(repair.bytes), ...time(repair.startsMs) }),
+  };
+}
+
+function operationsValue({ operations }: SimulateResult, language: Language): Value {
+  const format = formatIn(language);
+  const open = operations.find(({ endsMs }) => endsMs === null);
+  if (open !== undefined)
+    return { text: format(open.startsMs === null ? messages.refused : messages.running), status: 'failed' };
+  const endsMs = operations.reduce((last, one) => Math.max(last, one.endsMs ?? 0), 0);
+  const bytes = operations.reduce((sum, one) => sum + one.bytes, 0);
+  return {
+    text: format(messages.doneAfter, { time: printDuration(endsMs, language) }),
+    note: bytes > 0 ? format(messages.moved, { bytes: printBytes(bytes) }) : undefined,
+  };
+}
+
+function loadValue({ load }: SimulateResult, language: Language): Value {
+  const format = formatIn(language);
+  const busiest = load.reduce((most, one) => (most && most.peak >= one.peak ? most : one), load[0]);
+  if (busiest === undefined) return { text: format(messages.unknown), note: format(messages.noLoad) };
+  const { scope, resource, before, peak } = busiest;
+  const args = { scope: scopeName(scope), resource: message(resourceNames[resource]) };
+  return {
+    text: percent(peak, language),
+    status: peak > 1 ? 'failed' : peak > busyShare ? 'warning' : undefined,
+    note: format(messages.loadOf, { ...args, share: percent(before, language) }),
+  };
+}
+
+function notesOf(result: SimulateResult, language: Language): Value[] {
+  const format = formatIn(language);
+  const { unplaced, operations, expect, repair, lowSpaceRatio, verdict } = result;
+  const roles = joinList(unplaced, language);
+  const expectations = expectationValues(result, language);
+  const unmet = expectations.filter(({ status }) => status === 'failed');
+  const counts = { met: expect.length - unmet.length, count: expect.length };
+  const movesData = Boolean(repair?.bytes) || operations.some(({ bytes }) => bytes > 0);
+  const isAssumed = movesData && lowSpaceRatio === undefined && repair?.range !== undefined;
+  return [
+    ...(roles === '' ? [] : [{ text: format(messages.unplaced, { roles }), status: 'unknown' as const }]),
+    ...(verdict.cause === undefined ? [] : [{ text: verdict.cause, status: 'warning' as const }]),
+    ...operations
+      .flatMap(({ subject, blockedBy }) =>
+        blockedBy === null ? [] : [subject + punctuation[language].colon + blockedBy],
+      )
+      .slice(0, 1)
+      .map((text) => ({ text })),
+    ...(expect.length <= expectationsMost
+      ? expectations
+      : [{ text: format(messages.met, counts) }, ...unmet.slice(0, expectationsMost - 1)]),
+    ...(isAssumed ? [{ text: format(messages.assumedData) }] : []),
+  ];
+}

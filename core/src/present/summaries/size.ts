@@ -1,0 +1,192 @@
+/** The summary of `size`: one row for each component. */
+
+import { newPlaces } from '../../answers/size/order';
+import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
+import { printBytes, printNumber } from '../../base/units/print';
+import type { NextStep } from '../../model/results/next-step';
+import { resourceNames } from '../../model/results/resource';
+import type { Figure, Need, SizeResult } from '../../model/results/size-result';
+import { componentNames } from '../../model/sizing/components';
+import { sum } from '../../model/sizing/intervals';
+import type { Cell, Section, Summary, Table, Value } from '../summary';
+import { detailSection, left, right, type SummaryOptions, summaryOf } from './parts';
+
+const messages = {
+  horizon: { en: 'for the next {months} months', 'zh-cn': '未来 {months} 个月' },
+  profile: { en: 'profile {profile}', 'zh-cn': '口径 {profile}' },
+  role: { en: 'Role', 'zh-cn': '组件' },
+  has: { en: 'Has', 'zh-cn': '现有' },
+  needs: { en: 'Needs', 'zh-cn': '需要' },
+  machine: { en: 'Each node', 'zh-cn': '单节点规格' },
+  limit: { en: 'Limited by', 'zh-cn': '瓶颈' },
+  cost: { en: 'USD a month', 'zh-cn': '美元/月' },
+  other: { en: 'Other', 'zh-cn': '其他' },
+  total: { en: 'Total', 'zh-cn': '合计' },
+  cores: { en: '{cores} cores', 'zh-cn': '{cores} 核' },
+  redundancy: { en: 'redundancy', 'zh-cn': '冗余度' },
+  unknown: { en: 'unknown load', 'zh-cn': '负载未知' },
+  add: { en: 'Add {count} {name}.', 'zh-cn': '增加 {count} 个 {name}。' },
+  addAt: { en: 'Add {count} {name}: {places}.', 'zh-cn': '增加 {count} 个 {name}：{places}。' },
+  additions: { en: 'What to add, and when', 'zh-cn': '扩容时间表' },
+  schedule: { en: 'the dates', 'zh-cn': '扩容时间表' },
+  growth: { en: 'As the data grows', 'zh-cn': '随数据增长' },
+  measure: { en: 'For a narrower range', 'zh-cn': '如何缩小范围' },
+  figures: { en: 'All figures', 'zh-cn': '全部数值' },
+  someFigures: { en: '{count} figures', 'zh-cn': '{count} 项数值' },
+  explain: {
+    en: '`--explain FIGURE` shows how a figure is calculated.',
+    'zh-cn': '`--explain FIGURE` 显示数值的计算过程。',
+  },
+  figure: { en: 'Figure', 'zh-cn': '数值' },
+  scope: { en: 'Of', 'zh-cn': '范围' },
+  value: { en: 'Value', 'zh-cn': '值' },
+  byProfile: { en: 'By {profile}', 'zh-cn': '按 {profile}' },
+  meaning: { en: 'Meaning', 'zh-cn': '含义' },
+} satisfies Record<string, Template>;
+
+/** What the cluster has and needs, with the cost where the plan has prices. */
+export function sizeSummary(result: SizeResult, options: SummaryOptions): Summary {
+  const { language } = options;
+  const format = formatIn(language);
+  const { cluster, profile, needs, bottleneck, latency } = result;
+  const months = needs[0]?.byMonth.at(-1)?.month;
+  const list = (id: string, title: Template, rows: readonly { readonly sentence: string }[]): Section => ({
+    id,
+    title: format(title),
+    items: rows.map(({ sentence }) => sentence),
+  });
+  const saturation = result.figures.find(({ name }) => name === 'tikv.diskSaturation');
+  const notes: Value[] = [
+    ...(bottleneck === null ? [] : [{ text: bottleneck.sentence }]),
+    ...(latency === null ? [] : [{ text: latency }]),
+    ...(saturation ? [{ text: saturation.title + punctuation[language].colon + saturation.text }] : []),
+  ];
+  return summaryOf(result, options, {
+    subject: [
+      cluster,
+      ...(months ? [format(messages.horizon, { months })] : []),
+      ...(profile === 'physical' ? [] : [format(messages.profile, { profile })]),
+    ],
+    table: needsTable(result, language),
+    notes,
+    next: nextSteps(result, language),
+    sections: [
+      detailSection(result.answer, format),
+      { ...list('additions', messages.additions, result.additions), contents: format(messages.schedule) },
+      list('growth', messages.growth, result.growth),
+      list('measure', messages.measure, result.measureNext),
+      figureSection(result.figures, language),
+    ],
+  });
+}
+
+function needsTable({ needs, figures }: SizeResult, language: Language): Table {
+  const format = formatIn(language);
+  const total = figures.find(({ name }) => name === 'total.cost')?.value;
+  const money = (usd: number | null): Cell[] =>
+    total === undefined ? [] : [usd === null ? '' : String(Math.round(usd)).replace(/\B(?=(\d{3})+$)/g, ',')];
+  const other = (total ?? 0) - sum(needs.map(({ costPerMonth }) => costPerMonth ?? 0));
+  const counts = (of: (need: Need) => number) => printNumber(sum(needs.map(of)));
+  return {
+    columns: [
+      left(format(messages.role)),
+      right(format(messages.has)),
+      ...[messages.needs, messages.machine, messages.limit].map((head) => left(format(head))),
+      ...(total === undefined ? [] : [right(format(messages.cost))]),
+    ],
+    rows: [
+      ...needs.map((need) => [...needCells(need, language), ...money(need.costPerMonth)]),
+      ...(other >= 0.5 ? [[format(messages.other), '', '', '', '', ...money(other)]] : []),
+      [
+        format(messages.total),
+        counts(({ present }) => present),
+        counts(({ count }) => count.mid),
+        '',
+        '',
+        ...money(total ?? null),
+      ],
+    ],
+  };
+}
+
+function needCells({ component, present, count, each, because, short }: Need, language: Language): Cell[] {
+  const format = formatIn(language);
+  const reason =
+    because === null
+      ? messages.unknown
+      : because === 'failures'
+        ? messages.redundancy
+        : resourceNames[because];
+  const machine = [
+    format(messages.cores, { cores: printNumber(each.cores) }),
+    ...[each.memoryBytes, each.diskBytes].filter((bytes) => bytes > 0).map(printAsBought),
+  ];
+  return [
+    componentNames[component],
+    printNumber(present),
+    {
+      text: printNumber(count.mid),
+      status: short === null ? undefined : short.month === 0 ? 'failed' : 'warning',
+      note: count.low === count.high ? undefined : `${printNumber(count.low)}–${printNumber(count.high)}`,
+    },
+    machine.join(' · '),
+    format(reason),
+  ];
+}
+
+/** In the unit that the size is round in: 64 GiB of memory, a disk of 4 TB. */
+function printAsBought(bytes: number): string {
+  return printBytes(bytes, bytes % 2 ** 29 === 0 ? 'binary' : 'decimal');
+}
+
+/** The judge has accepted these counts in these places. */
+function nextSteps({ needs, measureNext, outcome, answer }: SizeResult, language: Language): NextStep[] {
+  const format = formatIn(language);
+  const orders = needs
+    .filter(({ short }) => short !== null)
+    .map((need) => {
+      const places = newPlaces(need, language);
+      const args = { count: need.count.mid - need.present, name: componentNames[need.component], places };
+      return format(places === '' ? messages.add : messages.addAt, args);
+    });
+  const lacksLoad =
+    outcome.status === 'unknown' && needs.every(({ because }) => because === null || because === 'failures');
+  const titles =
+    orders.length > 0
+      ? [orders.join(punctuation[language].sentence)]
+      : lacksLoad && measureNext.length === 0
+        ? [answer]
+        : measureNext.slice(0, 1).map(({ sentence }) => sentence);
+  return titles.map((title) => ({ title, commands: [] }));
+}
+
+/** Each figure beside its value by the other profile. */
+function figureSection(figures: readonly Figure[], language: Language): Section {
+  const format = formatIn(language);
+  const own = figures.filter(({ name }) => !name.includes('@'));
+  const profile = figures.find(({ name }) => name.includes('@'))?.name.split('@')[1] ?? '';
+  const texts = new Map(figures.map(({ name, scope, text }) => [`${name} ${scope}`, text]));
+  return {
+    id: 'figures',
+    title: format(messages.figures),
+    contents: format(messages.someFigures, { count: own.length }),
+    text: format(messages.explain),
+    table: {
+      columns: [
+        left(format(messages.figure)),
+        left(format(messages.scope)),
+        right(format(messages.value)),
+        right(format(messages.byProfile, { profile })),
+        left(format(messages.meaning)),
+      ],
+      rows: own.map(({ name, scope, text, title }) => [
+        name,
+        scope,
+        text,
+        texts.get(`${name}@${profile} ${scope}`) ?? '',
+        title,
+      ]),
+    },
+  };
+}

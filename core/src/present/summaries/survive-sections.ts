@@ -1,0 +1,131 @@
+/** The folded part of `survive`: every failure of every level, and the smallest sets that do harm. */
+
+import { formatIn, type Language, render, type Template } from '../../base/messages/message';
+import { joinList, punctuation } from '../../base/messages/punctuation';
+import { levelWord } from '../../model/results/names';
+import { overloadMessage } from '../../model/results/overload';
+import { percent, percentRange } from '../../model/results/percent';
+import type { CutResult, FailureResult, LevelResult, SurviveResult } from '../../model/results/results';
+import type { Cell, Section } from '../summary';
+import { repairCell, serviceCell } from './failure-cells';
+import { left, right } from './parts';
+
+const messages = {
+  level: { en: 'Failures by {level} ({count})', 'zh-cn': '按 {level} 列出的故障（{count}）' },
+  failures: { en: 'every failure', 'zh-cn': '全部故障' },
+  fails: { en: 'Fails', 'zh-cn': '故障' },
+  count: { en: 'Cases', 'zh-cn': '同类数' },
+  service: { en: 'Service', 'zh-cn': '服务' },
+  repair: { en: 'Repair', 'zh-cn': '副本修复' },
+  unavailable: { en: 'Unavailable', 'zh-cn': '不可用' },
+  lost: { en: 'Lost', 'zh-cn': '丢失' },
+  degraded: { en: 'Degraded', 'zh-cn': '副本不足' },
+  range: { en: '{share} ({range})', 'zh-cn': '{share}（{range}）' },
+  quorum: { en: 'quorum', 'zh-cn': '多数派' },
+  noQuorum: { en: 'no quorum', 'zh-cn': '无多数派' },
+  unknown: { en: 'unknown', 'zh-cn': '未知' },
+  cuts: { en: 'The smallest failures that stop the service', 'zh-cn': '导致服务中断的最小故障组合' },
+  data: { en: 'Data under {names}: {count} voters', 'zh-cn': '受 {names} 约束的数据：{count} 个 voter' },
+  policies: { en: 'the data under each policy or rule', 'zh-cn': '各策略或规则下的数据' },
+  terms: { en: 'Terms', 'zh-cn': '术语' },
+  meanings: {
+    en: 'Unavailable Regions have no quorum. Lost Regions have no copy left, and count as unavailable too. Degraded Regions have a quorum, but are missing copies.',
+    'zh-cn':
+      '不可用：Region 失去多数派。丢失：Region 已没有任何副本，同时计入不可用。副本不足：多数派尚在，但副本数少于期望。',
+  },
+} satisfies Record<string, Template>;
+
+const pdStates = { quorum: messages.quorum, lost: messages.noQuorum, unknown: messages.unknown };
+
+/** The sections of the main data, then those of each kind of data under rules of its own. */
+export function surviveSections(result: SurviveResult, language: Language): Section[] {
+  const format = formatIn(language);
+  const tables = ({ levels, cuts }: Pick<SurviveResult, 'levels' | 'cuts'>, owner?: string): Section[] =>
+    [...levels.map((level) => levelSection(level, language)), cutSection(cuts, language)].map((section) =>
+      owner === undefined
+        ? section
+        : { ...section, title: owner + punctuation[language].colon + section.title },
+    );
+  const classes = (result.classes ?? []).flatMap((data): Section[] => {
+    const names = joinList(data.names, language);
+    const own = data.assumptions.filter((one) => !result.assumptions.includes(one));
+    const title = format(messages.data, { names, count: data.replicas });
+    const contents = format(messages.policies);
+    return [
+      { id: 'data', title, contents, text: data.verdict, items: [...data.rules, ...own] },
+      ...tables(data, names),
+    ];
+  });
+  const terms = { id: 'terms', title: format(messages.terms), text: format(messages.meanings) };
+  return [...tables(result), ...classes, ...(result.levels.length > 0 ? [terms] : [])];
+}
+
+function levelSection({ level, count, failures }: LevelResult, language: Language): Section {
+  const format = formatIn(language);
+  return {
+    id: 'failures',
+    title: format(messages.level, { level: levelWord(level), count }),
+    contents: format(messages.failures),
+    table: {
+      columns: [
+        left(format(messages.fails)),
+        right(format(messages.count)),
+        left(format(messages.service)),
+        right(format(messages.unavailable)),
+        right(format(messages.degraded)),
+        right('TiDB'),
+        left(format(messages.repair)),
+      ],
+      rows: failures.map((failure) => failureRow(failure, language)),
+    },
+  };
+}
+
+function failureRow(failure: FailureResult, language: Language): Cell[] {
+  const { domains, count, unavailable, degraded, range, overloaded, heals, healing } = failure;
+  const share = percent(unavailable, language);
+  const bounds = percentRange(range.low, range.high, language);
+  const load = overloaded.map((one) => render(overloadMessage(one, language), language));
+  const service = serviceCell(failure, language);
+  // Where Regions or servers are gone, the load is not what matters.
+  const showsLoad = load.length > 0 && (service.status !== 'failed' || service.note !== undefined);
+  const isPlain = healing.reason === '' || (heals && healing.outcome !== 'isolation-lowered');
+  return [
+    domains.join(' + '),
+    String(count),
+    { ...service, note: showsLoad ? load.join(punctuation[language].comma) : undefined },
+    range.low === range.high ? share : formatIn(language)(messages.range, { share, range: bounds }),
+    percent(degraded, language),
+    tidbLeft(failure, language),
+    { ...repairCell(failure, language), note: isPlain ? undefined : healing.reason },
+  ];
+}
+
+/** A range where some servers may or may not be in what fails. */
+function tidbLeft({ service: { tidb, tidbUnknown = 0 } }: CutResult, language: Language): string {
+  return percentRange(tidb, tidb + tidbUnknown, language);
+}
+
+function cutSection(cuts: readonly CutResult[], language: Language): Section {
+  const format = formatIn(language);
+  return {
+    id: 'cuts',
+    title: format(messages.cuts),
+    table: {
+      columns: [
+        left(format(messages.fails)),
+        ...[messages.count, messages.unavailable, messages.lost].map((head) => right(format(head))),
+        left('PD'),
+        right('TiDB'),
+      ],
+      rows: cuts.map((cut) => [
+        cut.domains.join(' + '),
+        String(cut.count),
+        percent(cut.unavailable, language),
+        percent(cut.lost, language),
+        format(pdStates[cut.service.pd]),
+        tidbLeft(cut, language),
+      ]),
+    },
+  };
+}

@@ -1,0 +1,161 @@
+/** The summary of `survive`: one row for each kind of failure. */
+
+import { groupBy } from '../../base/collections/maps';
+import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { isMachineLevel } from '../../input/cluster/level-names';
+import { levelSummary, type WorstFailure } from '../../model/results/level-summary';
+import { levelName, shortName } from '../../model/results/names';
+import type { NextStep } from '../../model/results/next-step';
+import { overloadOf } from '../../model/results/overload';
+import type { FailureResult, SurviveResult } from '../../model/results/results';
+import type { Cell, Summary, Value } from '../summary';
+import { repairCell, serviceCell } from './failure-cells';
+import { left, ownCommand, type SummaryOptions, summaryOf } from './parts';
+import { surviveSections } from './survive-sections';
+
+const messages = {
+  oneStore: { en: '1 store', 'zh-cn': '1 个 store' },
+  stores: { en: '{count} stores', 'zh-cn': '{count} 个 store' },
+  oneReplica: { en: '1 replica', 'zh-cn': '1 副本' },
+  replicas: { en: '{count} replicas', 'zh-cn': '{count} 副本' },
+  fails: { en: 'If this fails', 'zh-cn': '故障范围' },
+  service: { en: 'Service', 'zh-cn': '服务' },
+  repair: { en: 'Repair', 'zh-cn': '副本修复' },
+  example: { en: 'Example', 'zh-cn': '示例' },
+  one: { en: 'one {level}', 'zh-cn': '1 个 {level}' },
+  two: { en: 'two {level}s', 'zh-cn': '2 个 {level}' },
+  simulate: { en: 'See what happens when {domain} fails.', 'zh-cn': '模拟 {domain} 故障，查看其影响。' },
+  size: { en: 'Find out how many nodes the load needs.', 'zh-cn': '计算该负载需要多少节点。' },
+  why: {
+    en: 'Find out why PD cannot repair the loss of {domain}.',
+    'zh-cn': '查看 {domain} 故障后 PD 无法补齐副本的原因。',
+  },
+} satisfies Record<string, Template>;
+
+/** The failures of one level, of all data. */
+interface Level {
+  readonly name: string;
+  readonly failures: readonly FailureResult[];
+  readonly one: WorstFailure | undefined;
+  readonly two: WorstFailure | undefined;
+}
+
+const safetyStatus = { safe: 'ok', unsafe: 'failed', unknown: 'unknown' } as const;
+
+/** More rows than this are no summary. The finest levels and the coarsest stay. */
+const rowsMost = 8;
+
+/** What the worst failure of each level does, from the smallest level to the largest. */
+export function surviveSummary(result: SurviveResult, options: SummaryOptions): Summary {
+  const { language } = options;
+  const format = formatIn(language);
+  const { cluster, stores, replicas, safety } = result;
+  const levels = levelsOf(result);
+  const rows = rowsOf(levels, language);
+  const hasExamples = rows.some((row) => row[3] !== '');
+  const heads = [messages.fails, messages.service, messages.repair, messages.example];
+  const columns = heads.slice(0, hasExamples ? 4 : 3).map((head) => left(format(head)));
+  const notes: Value[] = [
+    ...(safety === undefined ? [] : [{ text: safety.sentence, status: safetyStatus[safety.answer] }]),
+    ...(rows.length === 0 ? [{ text: result.verdict }] : []),
+    ...(result.classes ?? [])
+      .filter((data) => data.levels.length === 0)
+      .map(({ verdict }) => ({ text: verdict })),
+  ];
+  return summaryOf(result, options, {
+    subject: [
+      cluster,
+      format(stores === 1 ? messages.oneStore : messages.stores, { count: stores }),
+      format(replicas === 1 ? messages.oneReplica : messages.replicas, { count: replicas }),
+    ],
+    ...(rows.length > 0 && { table: { columns, rows: rows.map((row) => row.slice(0, columns.length)) } }),
+    notes,
+    next: nextSteps(result, levels, options),
+    sections: surviveSections(result, language),
+  });
+}
+
+/** Finest first. A host and a machine are the same to a reader, and so is a store that has a machine to itself. */
+function levelsOf({ levels, classes = [], stores }: SurviveResult): Level[] {
+  const kinds = groupBy([...levels].reverse(), ({ level }) => (isMachineLevel(level) ? 'machine' : level));
+  const all = [...kinds.values()].map((alike): Level => {
+    const [own] = alike;
+    const failures = [{ levels }, ...classes]
+      .flatMap((data) => data.levels)
+      .filter(({ level }) => alike.some((one) => one.level === level))
+      .flatMap((level) => level.failures);
+    const name = own.ofPods ? 'Pod' : alike.length > 1 ? 'machine' : levelName(own.level);
+    return { name, failures, ...levelSummary({ ...own, failures }) };
+  });
+  const [finest, ...others] = all;
+  const tellsMore = others.length === 0 || others[0]?.one?.state !== finest?.one?.state;
+  const isStore = finest?.name === 'store';
+  const survivesMachine = others[0]?.one?.bad === 0;
+  return stores === 0 ? [] : isStore && (!tellsMore || survivesMachine) ? others : all;
+}
+
+function rowsOf(levels: readonly Level[], language: Language): Cell[][] {
+  const format = formatIn(language);
+  const row = (template: Template, { name, failures }: Level, worst: WorstFailure | undefined): Cell[][] => {
+    if (worst === undefined) return [];
+    const { example } = worst;
+    const service = serviceCell(example, language);
+    const alike = failures.filter(({ domains }) => domains.length === example.domains.length);
+    const repair =
+      service.status === 'failed' && overloadOf(example) === undefined ? example : worstRepair(alike);
+    const isNamed = service.status === 'failed' && (worst.bad < worst.count || example.count < worst.count);
+    const names = isNamed ? example.domains.map(shortName).join(' + ') : '';
+    return [[format(template, { level: name }), service, repairCell(repair ?? example, language), names]];
+  };
+  const singles = levels.flatMap((level) => row(messages.one, level, level.one));
+  // Two failures matter only where one is survived: at the finest level, and wherever the cluster survives both.
+  const survived = levels.filter(
+    ({ one, name }) => one?.bad === 0 && (name !== 'store' || levels.length === 1),
+  );
+  const pairs = survived
+    .filter(({ two }, at) => at === 0 || two?.bad === 0)
+    .flatMap((level) => row(messages.two, level, level.two));
+  const shown =
+    singles.length > rowsMost ? [...singles.slice(0, rowsMost - 1), ...singles.slice(-1)] : singles;
+  return [...shown, ...pairs].slice(0, rowsMost);
+}
+
+const repairRanks = [undefined, 'ok', 'unknown', 'warning', 'failed'];
+
+function worstRepair(failures: readonly FailureResult[]): FailureResult | undefined {
+  const rank = (failure: FailureResult) => repairRanks.indexOf(repairCell(failure, 'en').status);
+  return failures.reduce((worst, one) => (worst && rank(worst) >= rank(one) ? worst : one), failures[0]);
+}
+
+/** These steps only ask further questions, so nothing in them has to be tried first. */
+function nextSteps(
+  result: SurviveResult,
+  levels: readonly Level[],
+  options: SummaryOptions,
+): readonly NextStep[] {
+  const format = formatIn(options.language);
+  const { outcome, safety, next } = result;
+  const step = (template: Template, command: string, domain?: string): NextStep[] => {
+    const fail = domain === undefined ? [] : ['--fail', [...(safety?.down ?? []), domain].join(',')];
+    return [
+      {
+        title: format(template, { domain: shortName(domain ?? '') }),
+        commands: [ownCommand(result, options, command, ...fail)],
+      },
+    ];
+  };
+  if (outcome.status === 'unknown' && next.length > 0) return next;
+  const harmful = levels.find(({ one }) => one?.bad)?.one;
+  if (harmful !== undefined && outcome.status === 'failed') {
+    const domain = safety?.unsafe[0] ?? harmful.example.domains[0];
+    return harmful.state === 'overload'
+      ? step(messages.size, 'size')
+      : step(messages.simulate, 'simulate', domain);
+  }
+  const blocked = levels[0]?.failures.find(
+    ({ domains, healing }) => domains.length === 1 && healing.outcome === 'blocked',
+  );
+  if (blocked !== undefined) return step(messages.why, 'why', blocked.domains[0]);
+  const largest = levels.at(-1)?.one?.example.domains[0];
+  return next.length > 0 || largest === undefined ? next : step(messages.simulate, 'simulate', largest);
+}

@@ -1,0 +1,124 @@
+/** The fix of a port that is taken: the next one that nobody has on the machine, not even by default. */
+
+import type { Edit, Fix } from '../../../base/findings/finding';
+import { message } from '../../../base/messages/message';
+import { insertKey, replaceScalar } from '../../../base/text/edit/edit';
+import { asScalar, find } from '../../../base/text/tree/walk';
+import { withPort } from '../../../input/formats/tiup/dirs';
+import {
+  type EffectiveInstance,
+  type EffectiveTopology,
+  hostOf,
+  idOf,
+  numberOf,
+  textOf,
+} from '../../../input/formats/tiup/effective';
+import { monitored } from '../../../input/schemas/tiup/map-sections';
+import { defaultPorts } from '../../../input/schemas/tiup/topology';
+
+const title = { en: 'Give {field} the free port {port}', 'zh-cn': '将 {field} 改为空闲端口 {port}' };
+
+const portMost = 65_535;
+/** So far above the usual one another is looked for. */
+const stepsMost = 1000;
+
+interface Taken {
+  readonly instance: EffectiveInstance;
+  readonly field: string;
+  readonly port: number;
+}
+
+/** Fixes for a topology; what is taken is counted once, when the first is asked for. */
+export function freePorts(topology: EffectiveTopology): (taken: Taken) => Fix[] {
+  let all: InUse | undefined;
+  return ({ instance, field, port }) => {
+    all ??= inUse(topology);
+    const { ports } = all;
+    const host = hostOf(instance);
+    for (let next = port + 1; port > 0 && next <= Math.min(portMost, port + stepsMost); next++) {
+      if (ports.has(`${host} ${next}`) || ports.has(`* ${next}`) || defaultPorts.has(next)) continue;
+      const own = portEdits(instance, field, next);
+      const dirs = dirEdits(instance, field, next, all);
+      if (own.length === 0 || dirs === undefined) return [];
+      return [{ title: message(title, { field, port: next }), safe: false, edits: [...own, ...dirs] }];
+    }
+    return [];
+  };
+}
+
+/** In its place, or behind the ports that stand there. */
+function portEdits({ node, section }: EffectiveInstance, field: string, port: number): readonly Edit[] {
+  const scalar = asScalar(find(node, field)?.value);
+  if (scalar !== undefined) return replaceScalar(scalar, port);
+  const behind = node.pairs.findLast(({ key }) => key.text === 'host' || section.ports.includes(key.text));
+  return insertKey(node, field, port, behind);
+}
+
+/**
+ * Directories are named after the main port, and go with it. Nothing where one would still be another instance's: an entry
+ * that was copied as it is more likely belongs on another machine.
+ */
+function dirEdits(
+  instance: EffectiveInstance,
+  field: string,
+  port: number,
+  { dirs, entries }: InUse,
+): readonly Edit[] | undefined {
+  const { node, values, section } = instance;
+  const isMain = field === section.mainPort;
+  if (!isMain && entries.get(entryOf(instance)) === 1) return [];
+  const from = numberOf(values, section.mainPort);
+  const moved = dirFields.map((name) => {
+    return [name, withPort(textOf(values, name), from, isMain ? port : from + 1)] as const;
+  });
+  const own = dirsOf(instance);
+  const isShared = moved
+    .flatMap(([, dir]) => absoluteDirs(dir))
+    .some((dir) => (dirs.get(`${hostOf(instance)} ${dir}`) ?? 0) > (own.has(dir) ? 1 : 0));
+  if (isShared) return undefined;
+  return moved.flatMap(([name, dir]) => {
+    const scalar = asScalar(find(node, name)?.value);
+    return !isMain || scalar === undefined || scalar.text === dir ? [] : replaceScalar(scalar, dir);
+  });
+}
+
+const dirFields = ['deploy_dir', 'data_dir', 'log_dir'];
+
+function dirsOf({ values }: EffectiveInstance): ReadonlySet<string> {
+  return new Set(dirFields.flatMap((name) => absoluteDirs(textOf(values, name))));
+}
+
+function absoluteDirs(list: string): readonly string[] {
+  const dirs = list.split(',').map((dir) => dir.trim());
+  return dirs.filter((dir) => dir.startsWith('/'));
+}
+
+interface InUse {
+  /** `host port`; those of every machine under `*`. */
+  readonly ports: ReadonlySet<string>;
+  /** How many instances use `host directory`. */
+  readonly dirs: ReadonlyMap<string, number>;
+  /** How many entries of a section have one address and port. */
+  readonly entries: ReadonlyMap<string, number>;
+}
+
+function inUse({ instances, monitored: values }: EffectiveTopology): InUse {
+  const ports = new Set<string>();
+  const dirs = new Map<string, number>();
+  const entries = new Map<string, number>();
+  const count = (counts: Map<string, number>, key: string) => counts.set(key, (counts.get(key) ?? 0) + 1);
+  for (const instance of instances) {
+    const host = hostOf(instance);
+    for (const field of instance.section.ports) ports.add(`${host} ${numberOf(instance.values, field)}`);
+    for (const dir of dirsOf(instance)) count(dirs, `${host} ${dir}`);
+    count(entries, entryOf(instance));
+  }
+  for (const { name, type } of monitored.fields) {
+    if (type === 'port') ports.add(`* ${numberOf(values, name)}`);
+  }
+  return { ports, dirs, entries };
+}
+
+function entryOf(instance: EffectiveInstance): string {
+  return `${instance.section.name} ${idOf(instance)}`;
+}

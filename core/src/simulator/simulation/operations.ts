@@ -1,0 +1,241 @@
+/** What an operator does: scale out and in, restart, evict leaders, change settings. */
+
+import { type RemovalRefusal, refusesRemoval } from '../../engines/placement/store/life-cycle';
+import type { FailedDomain } from '../../model/description/failures/failure-domain';
+import type { Node } from '../../model/description/nodes';
+import type { Limit } from '../pd/pace';
+import type { Done } from '../pd/patrol';
+import type { Process } from './agenda';
+import { changeData } from './data-operations';
+import { evicting } from './eviction';
+import type { Listener } from './pd';
+import { type RecoveryRefusal, recovering } from './recovery';
+import { type Failure, nodesIn, type Operation, silences } from './script/script';
+import type { Stage } from './stage';
+
+/** How far an operation has come. */
+export interface Progress {
+  readonly operation: Operation;
+  startsMs: number | undefined;
+  endsMs: number | undefined;
+  refusal:
+    | RemovalRefusal
+    | RecoveryRefusal
+    | 'address-in-use'
+    | 'address-buried'
+    | 'last-pd'
+    | 'unreachable'
+    | undefined;
+  /** Played copies that were moved for it, and played leaders. */
+  readonly moves: Done[];
+  leaders: number;
+  /** What the moves waited for most. */
+  limit: Limit | undefined;
+  /** Stores that were restarted with leaders on them. */
+  readonly timedOut: Node[];
+  /** A node that is down, and that a restart waits for or cannot reach. Of a recovery: the store that stops it. */
+  waitsFor: Node | undefined;
+  /** The largest share of a TiKV disk in use at its end. */
+  fill: number | undefined;
+}
+
+/** How long a restart waits for leaders: TiUP's `--transfer-timeout`, TiDB Operator's `evictLeaderTimeout`. */
+export const transferTimeoutMs = { tiup: 600_000, kubernetes: 1500 * 60_000 };
+
+/** From the stop of a process until it serves again; TiKV opens each of its peers. Our assumption. */
+export const restartMs = { process: 30_000, peer: 1 };
+
+export function progressOf(operation: Operation): Progress {
+  const open = {
+    startsMs: undefined,
+    endsMs: undefined,
+    refusal: undefined,
+    limit: undefined,
+    waitsFor: undefined,
+    fill: undefined,
+  };
+  return { operation, ...open, moves: [], leaders: 0, timedOut: [] };
+}
+
+/** Plays the operation from now on, and keeps `progress` up to date. */
+export function* operating(stage: Stage, progress: Progress): Process {
+  const { what, nodes } = progress.operation;
+  if (progress.operation.data !== undefined) return changeData(stage, progress, progress.operation.data);
+  if (what === 'recover') return yield* recovering(stage, progress);
+  const restarted = what === 'evictLeader' ? [] : nodes;
+  const isReload = restarted.length > 0 && !stage.pd.cluster.isKubernetes;
+  progress.waitsFor = isReload ? onDeadMachine(stage) : undefined;
+  progress.refusal = progress.waitsFor === undefined ? refusalOf(stage, progress.operation) : 'unreachable';
+  if (progress.refusal !== undefined) return;
+  progress.startsMs = stage.nowMs;
+  const raises = Number(isReload && restarted.some(({ role }) => role === 'tikv'));
+  stage.pd.reloads += raises;
+  for (const node of restarted) yield* restarting(stage, progress, node);
+  stage.pd.reloads -= raises;
+  if (what === 'evictLeader') {
+    const stores = stage.storesOf(nodes);
+    for (const { place } of stores) stage.pd.keepLeadersOff(place, true);
+    for (const { place } of stores) progress.leaders += yield* evicting(stage, place);
+  }
+  configure(stage, progress.operation);
+  progress.endsMs = ['scaleIn', 'scaleOut', 'apply'].includes(what)
+    ? yield* scaling(stage, progress)
+    : stage.nowMs;
+  const tikv = stage.storesOf(stage.members).filter(({ node }) => node.role === 'tikv');
+  progress.fill = Math.max(0, ...tikv.map(({ place }) => stage.world.usedShare(place)));
+}
+
+/** TiUP refreshes the files of all nodes before it restarts any. Source: pingcap/tiup, Manager.Reload. */
+function onDeadMachine({ faults, members }: Stage): Node | undefined {
+  for (const { failure, nodes, isPlanned } of faults.lasting) {
+    if (isPlanned || !silences(failure)) continue;
+    // A crash or a hang of one process leaves its machine within reach.
+    const isOfMachine = ({ path }: FailedDomain) =>
+      failure.how.kind === 'power' || failure.how.kind === 'partition' || !namesProcess(path);
+    const node = nodesIn(failure.domains.filter(isOfMachine)).find(
+      (one) => nodes.has(one) && members.has(one),
+    );
+    if (node !== undefined) return node;
+  }
+  return undefined;
+}
+
+function namesProcess(path: string): boolean {
+  return /(?:^|\/)(?:store|pd|tidb|tiflash|tiproxy)=/i.test(path);
+}
+
+/** PD's own check of each store that is to leave, with those that join counted in. */
+function refusalOf(stage: Stage, { joins, leaves, settings }: Operation): Progress['refusal'] {
+  if (!stage.pd.hasMajority) return 'no-pd';
+  if (joins.some((node) => stage.members.has(node))) return 'address-in-use';
+  if (joins.some((node) => stage.faults.buried.has(node))) return 'address-buried';
+  const members = [...stage.members, ...joins].filter(({ role }) => role === 'pd');
+  if (members.length > 0 && members.every((member) => leaves.includes(member))) return 'last-pd';
+  const { config, profile } = (settings ?? stage.pd.cluster).view;
+  const joining = new Set(stage.storesOf(joins).map(({ place }) => place));
+  const stores = stage.world.now.stores.map((store, place) =>
+    joining.has(place) ? { ...store, nodeState: 'Serving' as const } : store,
+  );
+  const evicted = new Set(stores.filter(({ pauseLeaderIn }) => pauseLeaderIn).map(({ id }) => id));
+  for (const { place } of stage.storesOf(leaves)) {
+    const store = stores[place];
+    if (store === undefined) continue;
+    const refusal = refusesRemoval(stores, store.id, config, profile, evicted);
+    if (refusal !== undefined) return refusal;
+    stores[place] = { ...store, nodeState: 'Removing' };
+  }
+  return undefined;
+}
+
+function configure(stage: Stage, { settings, limitsAll }: Operation): void {
+  if (settings === undefined) return;
+  const before = stage.world.now;
+  if (limitsAll === true) stage.pd.pace.drained.clear();
+  stage.pd.configure(settings);
+  stage.ledger.followRules(before);
+  stage.update();
+}
+
+/** Returns when the last copy has arrived. */
+function* scaling(stage: Stage, progress: Progress): Process<number> {
+  const { pd, world, members } = stage;
+  const { what, joins, leaves } = progress.operation;
+  const joining = stage.storesOf(joins).map(({ place }) => place);
+  const leaving = stage.storesOf(leaves).map(({ place }) => place);
+  let [lastMs, transfersEndMs] = [stage.nowMs, stage.nowMs];
+  const removals: Done[] = [];
+  const listener: Listener = (before, done, isRepair) => {
+    const isLost = isRepair && world.alive[done.source] === 0;
+    if (!joining.includes(done.target) && !leaving.includes(done.source) && (what !== 'apply' || isLost))
+      return;
+    (done.target >= 0 ? progress.moves : removals).push(done);
+    if (before.leader?.storeId !== done.after.leader?.storeId) {
+      progress.leaders++;
+      if (done.target < 0 && Number.isFinite(pd.leaderMs)) transfersEndMs += pd.leaderMs;
+    }
+    lastMs = Math.max(lastMs, done.toMs, transfersEndMs);
+  };
+  pd.listeners.add(listener);
+  stage.faults.heal(joins, stage.nowMs);
+  for (const node of joins) members.add(node);
+  for (const place of joining) {
+    world.change(place, { nodeState: 'Serving' });
+    pd.pace.drained.delete(place);
+  }
+  for (const node of leaves) stage.agenda.start(removing(stage, progress.operation, node, () => lastMs));
+  const movesData = joining.length + leaving.length > 0 || progress.operation.settings !== undefined;
+  if (movesData) pd.reconsider();
+  if (joining.length > 0) pd.hasNewStores = true;
+  stage.update();
+  yield { until: () => leaves.every((node) => !members.has(node)) };
+  // A new store that nothing fills has not taken its share.
+  const isFilled = () => pd.balancesRegions || joining.every((place) => world.peersOn(place) > 0);
+  if (what !== 'scaleIn' && movesData && progress.operation.endsAtOnce !== true)
+    yield { until: () => pd.isSettled && isFilled() };
+  yield { atMs: lastMs };
+  pd.listeners.delete(listener);
+  progress.limit = pd.pace.limitOf([...progress.moves, ...removals]);
+  return lastMs;
+}
+
+/** A store is Offline until it is empty, and PD lifts its limit for copies that leave. Other nodes go at once. */
+function* removing(stage: Stage, operation: Operation, node: Node, lastMoveMs: () => number): Process {
+  const { world, pd } = stage;
+  const place = stage.placeOf(node);
+  if (place !== undefined) {
+    world.change(place, { nodeState: 'Removing' });
+    pd.pace.drained.add(place);
+    yield { until: () => world.peersOn(place) === 0 };
+    const atMs = lastMoveMs();
+    yield { atMs };
+    world.change(place, { nodeState: 'Removed' });
+    stage.note('tombstone', operation, node.id, atMs);
+  }
+  stage.members.delete(node);
+  stage.update();
+}
+
+/**
+ * As `tiup cluster reload`: leaders go first, and after the timeout the store restarts with those that are left. Then
+ * its eviction is removed, also one that was there before.
+ */
+function* restarting(stage: Stage, progress: Progress, node: Node): Process {
+  const { world, faults, pd } = stage;
+  const { operation } = progress;
+  progress.waitsFor = node;
+  yield { until: () => !stage.isSilent(node) || !stage.members.has(node) };
+  progress.waitsFor = undefined;
+  if (!stage.members.has(node)) return;
+  const place = stage.placeOf(node);
+  if (place !== undefined) {
+    pd.keepLeadersOff(place, true);
+    progress.leaders += yield* evicting(
+      stage,
+      place,
+      stage.after(transferTimeoutMs[pd.cluster.isKubernetes ? 'kubernetes' : 'tiup']),
+    );
+    if (world.leadersOn(place) > 0) {
+      progress.timedOut.push(node);
+      stage.note('timeout', operation, node.id);
+    }
+  }
+  const domains = [{ path: node.id, nodes: [node], perhaps: [] }];
+  const stop: Failure = {
+    kind: 'fail',
+    atMs: stage.nowMs,
+    subject: node.id,
+    how: { kind: 'crash' },
+    named: [node],
+    domains,
+  };
+  const fault = faults.begin(stop, stage.nowMs, true);
+  stage.update('crash');
+  yield stage.after(
+    restartMs.process + (place === undefined ? 0 : world.momentOf(place).peers * restartMs.peer),
+  );
+  faults.end(fault, [node], stage.nowMs);
+  if (place !== undefined) pd.keepLeadersOff(place, false);
+  pd.reconsiderLeaders();
+  stage.update();
+  stage.note('restarted', operation, node.id);
+}

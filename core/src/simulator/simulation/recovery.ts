@@ -1,0 +1,200 @@
+/** PD's online unsafe recovery: `pd-ctl unsafe remove-failed-stores`. Source: tikv/pd pkg/unsaferecovery. */
+
+import { atLeast } from '../../base/facts/versions';
+import { isLearner, type Peer, type Region } from '../../engines/placement/model/region';
+import { configurationOf } from '../../engines/raft/membership/configuration';
+import { Role } from '../../engines/raft/role';
+import { type ForcedPeer, forcedElection, forceLeader } from '../../engines/raft/tikv/force-leader';
+import {
+  chooseForcedLeader,
+  failedStoreSilenceMs,
+  onlineRecoverySince,
+  recoveryStages,
+  recoveryTimeoutMs,
+} from '../../engines/raft/tikv/unsafe-recovery';
+import type { Node } from '../../model/description/nodes';
+import type { Process } from './agenda';
+import type { Operation } from './script/script';
+import type { Recovery, Stage } from './stage';
+
+/** `recovery-timeout` and `no-pd` can also end a recovery that has started. */
+export type RecoveryRefusal = 'no-pd' | 'store-up' | 'recovery-running' | 'recovery-timeout' | 'no-recovery';
+
+/** The part of an operation's progress that a recovery keeps up to date. */
+interface RecoveryProgress {
+  readonly operation: Operation;
+  startsMs: number | undefined;
+  endsMs: number | undefined;
+  refusal: string | undefined;
+  waitsFor: Node | undefined;
+  leaders: number;
+}
+
+/** A Region without a quorum. */
+interface Broken {
+  readonly region: Region;
+  /** The copy that PD has lead; undefined where TiKV has none. */
+  readonly leader: Peer | undefined;
+  readonly isOnlyInTiflash: boolean;
+  /** From PD's plan until that copy leads. */
+  readonly forceMs: number;
+}
+
+/** Runs the recovery from now on. The Regions change at its end: they refuse requests until then. */
+export function* recovering(stage: Stage, progress: RecoveryProgress): Process {
+  const { pd, world, faults, members } = stage;
+  const stores = stage.storesOf(progress.operation.nodes);
+  progress.waitsFor = stores.find(({ node, place }) => {
+    const id = pd.cluster.stores[place]?.store.id ?? 0;
+    return members.has(node) && world.silentMs(id) <= failedStoreSilenceMs;
+  })?.node;
+  progress.refusal = refusalOf(stage, progress.waitsFor);
+  if (progress.refusal !== undefined) return;
+  const recovery: Recovery = { stages: [], isRunning: true, forced: 0, emptied: 0 };
+  stage.recoveries.set(progress.operation, recovery);
+  progress.startsMs = stage.nowMs;
+  for (const { node, place } of stores.filter(({ node }) => members.has(node))) {
+    world.change(place, { nodeState: 'Removed' });
+    members.delete(node);
+    faults.buried.add(node);
+  }
+  // PD schedules nothing meanwhile.
+  const [resumesMs, timeoutMs] = [pd.resumesMs, stage.nowMs + recoveryTimeoutMs];
+  pd.resumesMs = Math.max(resumesMs, timeoutMs);
+  stage.update();
+  const isDone = yield* runningStages(stage, recovery, timeoutMs);
+  recovery.isRunning = false;
+  if (pd.resumesMs === timeoutMs) pd.resumesMs = Math.max(resumesMs, stage.nowMs);
+  if (isDone) {
+    progress.leaders = restore(stage, recovery);
+    progress.endsMs = stage.nowMs;
+  } else {
+    progress.waitsFor = silentStore(stage);
+    progress.refusal = pd.hasMajority ? 'recovery-timeout' : 'no-pd';
+    recovery.stages.push({ tMs: stage.nowMs, stage: 'failed' });
+  }
+  pd.reconsider();
+  stage.update();
+}
+
+function refusalOf({ pd, recoveries }: Stage, connected: Node | undefined): RecoveryRefusal | undefined {
+  if (!atLeast(pd.cluster.version, onlineRecoverySince)) return 'no-recovery';
+  if (!pd.hasMajority) return 'no-pd';
+  if ([...recoveries.values()].some(({ isRunning }) => isRunning)) return 'recovery-running';
+  return connected === undefined ? undefined : 'store-up';
+}
+
+function silentStore(stage: Stage): Node | undefined {
+  return stage.storesOf(stage.members).find(({ place }) => stage.world.alive[place] === 0)?.node;
+}
+
+/** A stage begins with the stores' heartbeats, and ends once every store that is not named has reported on it. */
+function* runningStages(stage: Stage, recovery: Recovery, timeoutMs: number): Process<boolean> {
+  const { pd } = stage;
+  const { storeHeartbeatMs } = pd.cluster.raftstore;
+  const broken = brokenRegions(stage);
+  const forceMs = broken.reduce((most, one) => Math.max(most, one.forceMs), 0);
+  const stages = recoveryStages({
+    learnersOnly: broken.filter(({ isOnlyInTiflash }) => isOnlyInTiflash).length,
+    // A simulated merge takes no time, so none is under way.
+    merging: 0,
+    withoutQuorum: broken.filter(({ leader }) => leader !== undefined).length,
+    emptyRanges: broken.filter(({ leader }) => leader === undefined).length,
+  });
+  const haveReported = () => silentStore(stage) === undefined;
+  for (const name of stages.filter((one) => one !== 'finished')) {
+    recovery.stages.push({ tMs: stage.nowMs, stage: name });
+    const heartbeats = 1 + (name === 'force leaders' ? Math.floor(forceMs / storeHeartbeatMs) : 0);
+    yield {
+      atMs: Math.min(timeoutMs, stage.nowMs + heartbeats * storeHeartbeatMs),
+      until: () => !pd.hasMajority,
+    };
+    yield { atMs: timeoutMs, until: () => !pd.hasMajority || haveReported() };
+    if (!pd.hasMajority || stage.nowMs >= timeoutMs) return false;
+  }
+  return stage.storesOf(stage.members).some(({ node }) => node.role === 'tikv');
+}
+
+function buriedIds({ pd, faults }: Stage): number[] {
+  return pd.cluster.stores.flatMap(({ node, store }) => (faults.buried.has(node) ? store.id : []));
+}
+
+function brokenRegions(stage: Stage): Broken[] {
+  const { cluster } = stage.pd;
+  const failed = buriedIds(stage);
+  return stage.world.regions.flatMap((region): Broken[] => {
+    if (region.leader !== null) return [];
+    // The simulation keeps no logs, so all copies that are left count as equally long.
+    const survivors = region.peers
+      .filter(({ storeId, isWitness }) => !isWitness && !failed.includes(storeId))
+      .map((peer) => ({
+        store: peer.storeId,
+        term: 0,
+        lastIndex: 0,
+        appliedIndex: 0,
+        commitIndex: 0,
+        isTiFlash: cluster.storeById.get(peer.storeId)?.node.role === 'tiflash',
+        isLearner: isLearner(peer),
+      }));
+    const chosen = chooseForcedLeader(survivors);
+    const isOnlyInTiflash = chosen?.isTiFlash === true;
+    const leader = region.peers.find(({ storeId }) => storeId === chosen?.store && !isOnlyInTiflash);
+    const forceMs = leader === undefined ? 0 : forcingMs(stage, region, leader, failed);
+    return forceMs === undefined ? [] : [{ region, leader, isOnlyInTiflash, forceMs }];
+  });
+}
+
+/** Undefined where the copies that are left are a quorum. A sleeping copy first waits for its old leader. */
+function forcingMs({ pd }: Stage, { peers }: Region, leader: Peer, failed: number[]): number | undefined {
+  const { electionTicks, maxElectionTicks, baseTickMs, hibernateRegions } = pd.cluster.raftstore;
+  const configuration = configurationOf(peers.flatMap((peer) => (isLearner(peer) ? [] : peer.storeId)));
+  const peer: ForcedPeer = {
+    role: Role.Follower,
+    hasLeader: false,
+    promotable: !isLearner(leader),
+    state: 'idle',
+    electionElapsed: 0,
+    electionTimeout: (maxElectionTicks || 2 * electionTicks) - 1,
+    lastIndex: 0,
+    appliedIndex: 0,
+    configuration,
+  };
+  if (forceLeader(peer, failed, electionTicks).kind === 'refused') return undefined;
+  const asleep = forceLeader({ ...peer, hasLeader: hibernateRegions }, failed, electionTicks);
+  const votes = new Map(configuration.electors.filter((id) => !failed.includes(id)).map((id) => [id, true]));
+  let ticks = 0;
+  while (forcedElection(leader.storeId, configuration, failed, votes, ticks, electionTicks) === 'pending')
+    ticks++;
+  return (ticks + (asleep.kind === 'wait' ? asleep.ticks : 0)) * baseTickMs;
+}
+
+/** Failed voters become learners, and a learner that leads becomes a voter. Returns the simulated leaders made. */
+function restore(stage: Stage, recovery: Recovery): number {
+  const { world, pd, gaps, members, nowMs } = stage;
+  const failed = buriedIds(stage);
+  const broken = brokenRegions(stage);
+  const tikv = pd.cluster.stores.filter(({ node }) => node.role === 'tikv' && members.has(node));
+  for (const { region, leader } of broken) {
+    const share = world.weightOf(region.id) / world.totalWeight;
+    if (leader === undefined) {
+      const id = Math.max(...region.peers.map((peer) => peer.id)) + 1;
+      const storeId = tikv[region.id % tikv.length]?.store.id ?? 0;
+      const first: Peer = { id, storeId, role: 'voter', isWitness: false };
+      world.put({ ...region, peers: [first], leader: first, downPeers: [], pendingPeers: [] });
+      stage.writing?.writes.garbage.lose(region.id);
+      recovery.emptied += share;
+      continue;
+    }
+    const promoted: Peer = { ...leader, role: 'voter' };
+    const peers = region.peers.map((peer): Peer => {
+      if (peer === leader) return promoted;
+      return failed.includes(peer.storeId) ? { ...peer, role: 'learner' } : peer;
+    });
+    world.put({ ...region, peers, leader: promoted });
+    recovery.forced += share;
+  }
+  const ids = new Set(broken.map(({ region }) => region.id));
+  for (const gap of gaps.all) if (ids.has(gap.region)) gap.toMs = Math.min(gap.toMs, nowMs);
+  world.renewStores();
+  return broken.length;
+}

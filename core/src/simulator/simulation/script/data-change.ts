@@ -1,0 +1,85 @@
+/** The events of a scenario that change data, read against the plan's tables. */
+
+import { type Message, message, type Template } from '../../../base/messages/message';
+import { nearestWords } from '../../../base/messages/nearest';
+import type { Place } from '../../../base/text/tree/node';
+import type { DoEvent } from '../../../input/formats/scenario/scenario';
+import type { Description } from '../../../model/description/describe';
+import type { DataChange } from './script';
+
+const messages = {
+  noTables: {
+    en: 'The plan has no tables. Describe {table} under `workload.tables`.',
+    'zh-cn': '规划文件中没有表。请在 `workload.tables` 中描述 {table}。',
+  },
+  unknown: {
+    en: 'The plan has no table {table}. Use one of {names}, or add it to `workload.tables`.',
+    'zh-cn': '规划文件中没有表 {table}。请使用 {names} 之一，或将其加入 `workload.tables`。',
+  },
+  noWrites: {
+    en: 'The plan has no writes. Give it `workload.growth`, `workload.qps` or `observed.ingest`.',
+    'zh-cn': '规划文件中没有写入。请填写 `workload.growth`、`workload.qps` 或 `observed.ingest`。',
+  },
+  dropped: {
+    en: '{table} has been dropped by this time. Move the event before the drop.',
+    'zh-cn': '此时 {table} 已被删除。请将该事件移到删表之前。',
+  },
+} satisfies Record<string, Template>;
+
+/** The change, the key that the event lacks, or what is wrong with its table. */
+export type ReadChange =
+  | DataChange
+  | { readonly lacks: string }
+  | { readonly at: Place; readonly problem: Message };
+
+/** Undefined for an event that changes no data. `dropped`: the tables that are gone; a drop adds its own. */
+export function dataChangeOf(
+  event: DoEvent,
+  { demand }: Description,
+  dropped: Set<string>,
+): ReadChange | undefined {
+  const { action, rate, forMs, share, regions } = event;
+  if (action !== 'write' && action !== 'delete' && action !== 'drop' && action !== 'split') return undefined;
+  const names = demand.subject.workload.tables.map(({ name }) => name);
+  const table = event.table && tableNamed(event.table.value, names);
+  if (event.table !== undefined && (table === undefined || dropped.has(table))) {
+    const { value, at = event.place } = event.table;
+    const near = nearestWords(value, names);
+    const template =
+      table !== undefined ? messages.dropped : names.length === 0 ? messages.noTables : messages.unknown;
+    return {
+      at,
+      problem: message(template, {
+        table: value,
+        names: (near.length > 0 ? near : names).slice(0, 5).join(', '),
+      }),
+    };
+  }
+  if (action === 'write') {
+    if (rate === undefined || forMs === undefined) return { lacks: rate === undefined ? 'rate' : 'for' };
+    return { kind: action, table, bytesPerSecond: rate.value, forMs: forMs.value };
+  }
+  if (table === undefined) return { lacks: 'table' };
+  if (action === 'delete')
+    return share === undefined ? { lacks: 'share' } : { kind: action, table, share: share.value };
+  if (action === 'split')
+    return regions === undefined
+      ? { lacks: 'regions' }
+      : { kind: action, table, regions: Math.round(regions.value) };
+  dropped.add(table);
+  return { kind: action, table };
+}
+
+/** Why the plan's writes cannot be simulated; undefined where they can. */
+export function noPlannedWrites({ demand }: Description): Message | undefined {
+  const { plan, workload } = demand.subject;
+  const hasWrites = workload.knowsQueries || (plan?.workload.growth ?? plan?.observed.ingest) !== undefined;
+  return hasWrites ? undefined : message(messages.noWrites);
+}
+
+/** Letter case does not matter, and the database may be left out where only one has such a table. */
+function tableNamed(name: string, names: readonly string[]): string | undefined {
+  const wanted = name.toLowerCase();
+  const [short, other] = names.filter((one) => one.toLowerCase().endsWith(`.${wanted}`));
+  return names.find((one) => one.toLowerCase() === wanted) ?? (other === undefined ? short : undefined);
+}

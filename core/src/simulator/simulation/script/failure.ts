@@ -1,0 +1,129 @@
+/** One failure as a step, and as the script that `simulate --fail` plays. */
+
+import { type Message, message, type Template } from '../../../base/messages/message';
+import { type FailureMode, usualSlowness } from '../../../input/formats/scenario/scenario';
+import type { Description } from '../../../model/description/describe';
+import {
+  type FailedDomain,
+  type Places,
+  resolveFailure,
+} from '../../../model/description/failures/failure-domain';
+import type { Node } from '../../../model/description/nodes';
+import { noPlannedWrites } from './data-change';
+import { type Failure, nodesIn, type Script, usualGrowthMs } from './script';
+
+export type Resolved<T> =
+  | { readonly ok: true; readonly value: T }
+  | { readonly ok: false; readonly problem: Message };
+
+/** The values of `--how`. */
+export const failureWords = ['crash', 'power', 'hang', 'partition', 'slow-disk', 'full-disk'] as const;
+
+const modes: Readonly<Record<(typeof failureWords)[number], FailureMode>> = {
+  crash: { kind: 'crash' },
+  power: { kind: 'power' },
+  hang: { kind: 'hang' },
+  partition: { kind: 'partition', oneWay: false },
+  'slow-disk': { kind: 'slowDisk', factor: usualSlowness },
+  'full-disk': { kind: 'fullDisk' },
+};
+
+const said = {
+  bothSides: {
+    en: '{node} is on both sides of the partition. Name sides that do not overlap.',
+    'zh-cn': '{node} 同时位于网络分区的两侧。请指定互不重叠的两侧。',
+  },
+  noDisk: {
+    en: '{subject} has no TiKV or TiFlash, and only their disks are simulated. Use hang or crash instead.',
+    'zh-cn': '{subject} 中没有 TiKV 或 TiFlash，而磁盘故障只对二者建模。请改用 hang 或 crash。',
+  },
+} satisfies Record<string, Template>;
+
+/** One failure to be played. Times in ms from the failure. */
+export interface OneFailure {
+  /** Failure domains as the user writes them: `zone=z3`, `machine=10.0.0.1,pd=pd-2`. */
+  readonly fail: string;
+  /** A crash where it is absent. */
+  readonly how?: (typeof failureWords)[number];
+  readonly healsMs?: number;
+  readonly untilMs?: number;
+  /** The plan's writes and growth go on. `fail` may then be empty. */
+  readonly writes?: boolean;
+  readonly seed: number;
+}
+
+/** The short form of a scenario with one failure, and perhaps its end. */
+export function failureScript(cluster: Description, asked: OneFailure): Resolved<Script> {
+  const { fail, how = 'crash', healsMs, untilMs, seed } = asked;
+  const problem = asked.writes === true ? noPlannedWrites(cluster) : undefined;
+  if (problem !== undefined) return { ok: false, problem };
+  const writing = asked.writes === true ? { writing: { isPlanned: true, tables: new Set<string>() } } : {};
+  const script = { start: cluster, cluster, untilMs, expectations: [], seed, ...writing };
+  if (fail === '' && asked.writes === true)
+    return { ok: true, value: { ...script, steps: [], untilMs: untilMs ?? usualGrowthMs } };
+  const failure = failureStep(cluster, fail, modes[how]);
+  if (!failure.ok) return failure;
+  const nodes = failure.value.named;
+  const heals = healsMs === undefined ? [] : [{ kind: 'heal', atMs: healsMs, subject: fail, nodes } as const];
+  return {
+    ok: true,
+    value: { ...script, steps: [failure.value, ...heals] },
+  };
+}
+
+/** The failure of `subject` at time 0; or which name in it the cluster does not have. */
+export function failureStep(places: Places, subject: string, how: FailureMode): Resolved<Failure> {
+  const found = resolveFailure(places, subject);
+  if (!found.ok) return found;
+  const step: Failure = {
+    kind: 'fail',
+    atMs: 0,
+    subject,
+    how,
+    domains: found.domains,
+    named: nodesIn(found.domains),
+  };
+  if (
+    (how.kind === 'slowDisk' || how.kind === 'fullDisk') &&
+    !step.named.some(({ role }) => role === 'tikv' || role === 'tiflash')
+  ) {
+    return { ok: false, problem: message(said.noDisk, { subject }) };
+  }
+  if (how.kind !== 'partition') return { ok: true, value: step };
+  const from = resolveFailure(places, how.from ?? subject);
+  if (!from.ok) return from;
+  const to = how.to === undefined ? undefined : resolveFailure(places, how.to);
+  if (to?.ok === false) return to;
+  return partition(places, step, from.domains, to?.domains ?? [restOf(places, from.domains)], how.oneWay);
+}
+
+function restOf({ nodes }: Places, domains: readonly FailedDomain[]): FailedDomain {
+  const perhaps = domains.flatMap((domain) => domain.perhaps);
+  const taken = new Set([...nodesIn(domains), ...perhaps]);
+  return { path: '', nodes: nodes.filter((node) => !taken.has(node)), perhaps };
+}
+
+type Side = readonly FailedDomain[];
+
+function partition(
+  { nodes }: Places,
+  step: Failure,
+  one: Side,
+  other: Side,
+  isOneWay: boolean,
+): Resolved<Failure> {
+  const [from, to] = [new Set(nodesIn(one)), new Set(nodesIn(other))];
+  const both = nodes.find((node) => from.has(node) && to.has(node));
+  if (both !== undefined) return { ok: false, problem: message(said.bothSides, { node: both.id }) };
+  const perhaps = new Set([...one, ...other].flatMap((domain) => domain.perhaps));
+  const isThird = (node: Node) =>
+    ['tikv', 'pd', 'tidb'].includes(node.role) && !from.has(node) && !to.has(node) && !perhaps.has(node);
+  if (nodes.some(isThird))
+    return { ok: true, value: { ...step, domains: [...one, ...other], cut: { from, to } } };
+  // Nothing is served without timestamps, so the side with PD's majority goes on, if it has stores.
+  const members = nodes.filter(({ role }) => role === 'pd');
+  const goesOn =
+    members.filter((member) => from.has(member)).length * 2 > members.length &&
+    [...from].some(({ role }) => role === 'tikv');
+  return { ok: true, value: { ...step, domains: goesOn ? other : one, isDeaf: goesOn && isOneWay } };
+}

@@ -1,0 +1,36 @@
+/** A usual operation as a script, for those who have no scenario file. */
+import type { Description } from '../../../model/description/describe';
+import { resolveFailure } from '../../../model/description/failures/failure-domain';
+import type { Resolved } from './failure';
+import { nodesIn, type Operation, type Script } from './script';
+
+export interface OneOperation {
+  readonly operation: 'restart' | 'scaleIn';
+  /** Its address; without one, all TiKV. */
+  readonly store?: string;
+  readonly seed: number;
+}
+
+/** The short form of a scenario with one `do` event. */
+export function operationScript(
+  cluster: Description,
+  { operation, store, seed }: OneOperation,
+): Resolved<Script> {
+  const found = store === undefined ? undefined : resolveFailure(cluster, `store=${store}`);
+  if (found?.ok === false) return found;
+  const nodes =
+    found === undefined ? cluster.nodes.filter(({ role }) => role === 'tikv') : nodesIn(found.domains);
+  const step: Operation = {
+    kind: 'do',
+    atMs: 0,
+    what: operation,
+    subject: store ?? 'tikv',
+    joins: [],
+    leaves: operation === 'scaleIn' ? nodes : [],
+    nodes: operation === 'restart' ? nodes : [],
+  };
+  return {
+    ok: true,
+    value: { start: cluster, cluster, steps: [step], untilMs: undefined, expectations: [], seed },
+  };
+}

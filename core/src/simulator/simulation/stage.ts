@@ -1,0 +1,229 @@
+/** The state of a play: the cluster, PD, what has failed, and the record of what happened. */
+
+import { type RandomStream, randomStream } from '../../base/random';
+import type { Loss } from '../../engines/elections/questions';
+import { prepareTimeoutMs } from '../../engines/placement/member/prepared';
+import { disconnectedAfterMs } from '../../engines/placement/store/state';
+import type { RecoveryStage } from '../../engines/raft/tikv/unsafe-recovery';
+import type { FailedDomain } from '../../model/description/failures/failure-domain';
+import { serviceWithout } from '../../model/description/failures/service-without';
+import type { Node } from '../../model/description/nodes';
+import type { Service } from '../../model/results/results';
+import type { Layout } from '../pd/layout/regions';
+import { elect, type Outage, outageOf } from '../pd/outage';
+import type { Moment, World } from '../pd/world';
+import { Writes } from '../writes/writes';
+import { Agenda, type Wait } from './agenda';
+import { Faults } from './faults';
+import { Gaps } from './gaps';
+import { type Hindrance, hindranceOf, noColumnsShare } from './hindrance';
+import { Ledger } from './ledger';
+import { Pd } from './pd';
+import { Replication } from './replication';
+import { type ExpectedOutage, Reweighting } from './reweighting';
+import { nodesIn, type Script, type Step, silences } from './script/script';
+import { WriteSteps } from './writing';
+
+/** The cluster from one change to the next. Answers are made from these records, after the play. */
+export interface Scene extends Outage, Hindrance {
+  readonly tMs: number;
+  /** The nodes of the cluster, and those of them that answer. */
+  readonly members: readonly Node[];
+  readonly serving: readonly Node[];
+  readonly domains: readonly FailedDomain[];
+  readonly service: Service;
+  /** Share of TiFlash's Regions that it cannot read. */
+  readonly noColumns: number;
+}
+
+/** Something that the cluster does by itself, for the timeline. */
+export interface Happening {
+  readonly tMs: number;
+  readonly what:
+    | 'disconnected'
+    | 'reported'
+    | 'down'
+    | 'slow'
+    | 'fast'
+    | 'handsOver'
+    | 'hasSpace'
+    | 'timeJumps'
+    | 'timeStands'
+    | 'timeRuns'
+    | 'timeout'
+    | 'restarted'
+    | 'tombstone';
+  readonly subject: string;
+  /** The step that led to it. */
+  readonly step: Step;
+}
+
+/** A recovery that PD has accepted. Shares are of all Regions, 0..1, and stay 0 unless it finishes. */
+export interface Recovery {
+  readonly stages: { readonly tMs: number; readonly stage: RecoveryStage }[];
+  isRunning: boolean;
+  /** Regions that go on from a copy that may lack confirmed writes. */
+  forced: number;
+  /** Regions without any copy, which are created anew. */
+  emptied: number;
+}
+
+export class Stage {
+  readonly pd: Pd;
+  readonly world: World;
+  readonly ledger: Ledger;
+  readonly gaps: Gaps;
+  readonly agenda = new Agenda();
+  readonly faults = new Faults();
+  readonly scenes: Scene[] = [];
+  readonly happenings: Happening[] = [];
+  /** The unsafe recoveries that PD has accepted. */
+  readonly recoveries = new Map<Step, Recovery>();
+  /** Only where data is written. */
+  readonly writing: WriteSteps | undefined;
+  /** Only with DR auto-sync. */
+  readonly replication: Replication | undefined;
+  /** Nodes that have joined and not left. */
+  readonly members: Set<Node>;
+  /** By place. */
+  readonly before: readonly Moment[];
+  /** Stores that a dump shows down, and that the script does not fail itself. */
+  private readonly downBefore: ReadonlySet<Node>;
+  private readonly places: ReadonlyMap<Node, number>;
+  private readonly random: RandomStream;
+  private readonly reweighting: Reweighting;
+
+  constructor(
+    readonly script: Script,
+    layout: Layout,
+    expected: ExpectedOutage,
+  ) {
+    const { start, cluster, steps, seed } = script;
+    this.pd = new Pd(cluster, layout, seed);
+    this.world = this.pd.world;
+    this.members = new Set(start.nodes);
+    this.places = new Map(cluster.stores.map(({ node }, place) => [node, place]));
+    const writes = script.writing && new Writes(this.world, this.pd.pace, layout, script.writing, script);
+    this.before = cluster.stores.map((_, place) => this.world.momentOf(place));
+    const failing = new Set(
+      steps.flatMap((step) => (step.kind === 'fail' && silences(step) ? nodesIn(step.domains) : [])),
+    );
+    for (const [node, place] of this.places) {
+      if (!this.members.has(node)) this.world.change(place, { nodeState: 'Removed' });
+      // A dump from after the failure shows the store down already: the play begins before it.
+      if (failing.has(node)) this.world.switch(place, true);
+    }
+    this.downBefore = new Set(
+      [...this.places].flatMap(([node, place]) => (this.world.alive[place] === 1 ? [] : [node])),
+    );
+    this.ledger = new Ledger(this.world);
+    this.pd.listeners.add((region, done, isRepair) => this.ledger.note(region, done, isRepair));
+    this.reweighting = new Reweighting(start, this.pd, this.ledger, expected);
+    this.writing = writes && new WriteSteps(this, writes);
+    this.gaps = new Gaps(cluster, seed);
+    this.random = randomStream(seed, 'election');
+    this.replication =
+      cluster.requests.drAutoSync && new Replication(this.pd, cluster.requests.drAutoSync, writes?.absences);
+  }
+
+  get nowMs(): number {
+    return this.world.nowMs;
+  }
+
+  after(ms: number): Wait {
+    return { atMs: this.nowMs + ms };
+  }
+
+  /** Of a store in the description; undefined for nodes that hold no Regions. */
+  placeOf(node: Node): number | undefined {
+    return this.places.get(node);
+  }
+
+  /** The stores among some nodes. */
+  storesOf(nodes: Iterable<Node>): { readonly node: Node; readonly place: number }[] {
+    return [...nodes].flatMap((node) => {
+      const place = this.places.get(node);
+      return place === undefined ? [] : [{ node, place }];
+    });
+  }
+
+  isSilent(node: Node): boolean {
+    return this.downBefore.has(node) || this.faults.nodesWith(silences).has(node);
+  }
+
+  note(what: Happening['what'], step: Step, subject = step.subject, tMs = this.nowMs): void {
+    this.happenings.push({ tMs, what, subject, step });
+  }
+
+  /** Faults, members or leaders have changed: Regions elect, and a new scene begins. `loss`: how leaders were lost. */
+  update(loss: Loss = 'silence'): void {
+    const { world, pd, faults, nowMs } = this;
+    this.writing?.beforeEvent();
+    const domains = faults.silentDomains;
+    const silent = new Set([...this.downBefore, ...nodesIn(domains)]);
+    const members = [...this.members];
+    const service = serviceWithout({ ...pd.cluster, nodes: members }, domains);
+    if (!pd.hasMajority && service.pd !== 'lost') pd.resumesMs = nowMs + prepareTimeoutMs;
+    pd.hasMajority = service.pd !== 'lost';
+    this.switchStores(silent);
+    const gone = this.goneForGood();
+    const isGone = (storeId: number) => this.has(storeId, (node) => gone.has(node));
+    this.reweighting.fit(isGone);
+    const { reaches } = faults;
+    const between =
+      reaches &&
+      ((one: number, other: number) => this.has(one, (a) => this.has(other, (b) => reaches(a, b))));
+    this.gaps.resume((id) => world.isUp(id), nowMs);
+    this.gaps.note(elect(world, this.random, between), loss, nowMs);
+    this.ledger.recount();
+    const serving = members.filter((node) => !silent.has(node));
+    const outage = outageOf(world, isGone);
+    this.scenes.push({
+      tMs: nowMs,
+      members,
+      serving,
+      domains,
+      service,
+      noColumns: noColumnsShare(pd),
+      ...outage,
+      lost: [...this.recoveries.values()].reduce(
+        (sum, { emptied }) => Math.min(1, sum + emptied),
+        outage.lost,
+      ),
+      ...hindranceOf(pd, faults, serving, this.replication, this.writing?.full),
+    });
+  }
+
+  private has(storeId: number, holds: (node: Node) => boolean): boolean {
+    const node = this.script.cluster.storeById.get(storeId)?.node;
+    return node !== undefined && holds(node);
+  }
+
+  private switchStores(silent: ReadonlySet<Node>): void {
+    const { world, pd } = this;
+    for (const [node, place] of this.places) {
+      const isUp = !silent.has(node);
+      if (isUp === (world.alive[place] === 1)) continue;
+      world.switch(place, isUp);
+      pd.pace.setDown(place, !isUp);
+      pd.reconsiderLeaders();
+      if (isUp) pd.patrol.retry();
+      // Until then PD takes the store to be up, and what it sends there fails.
+      else pd.resumesMs = Math.max(pd.resumesMs, this.nowMs + disconnectedAfterMs + 1);
+    }
+    world.hear();
+  }
+
+  /** A crash takes the disk along, unless the script brings the node back. */
+  private goneForGood(): ReadonlySet<Node> {
+    const { steps } = this.script;
+    const crashed = this.faults.lasting.flatMap(({ failure, nodes, isPlanned }) => {
+      if (isPlanned || failure.how.kind !== 'crash') return [];
+      const back = new Set(
+        steps.slice(steps.indexOf(failure)).flatMap((step) => (step.kind === 'heal' ? step.nodes : [])),
+      );
+      return [...nodes].filter((node) => !back.has(node));
+    });
+    return new Set([...this.downBefore, ...this.faults.buried, ...crashed]);
+  }
+}

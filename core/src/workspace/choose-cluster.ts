@@ -1,0 +1,80 @@
+import { type Message, message } from '../base/messages/message';
+import type { Cluster } from '../input/cluster/cluster';
+import { unanswerable } from './unanswerable';
+import { unread } from './unread';
+import type { Workspace } from './workspace';
+
+export type ChosenCluster =
+  | { readonly ok: true; readonly cluster: Cluster }
+  | { readonly ok: false; readonly problem: Message };
+
+const said = {
+  none: { en: 'None of the files describes a TiDB cluster.', 'zh-cn': '所给文件中没有 TiDB 集群。' },
+  fragment: {
+    en: '{path} describes only a part of a cluster ({missing} is missing). Add the file of the whole \
+cluster.',
+    'zh-cn': '{path} 只是集群的一部分（缺少 {missing}）。请同时给出整个集群的文件。',
+  },
+  several: {
+    en: 'The files describe several clusters. Choose one with --cluster NAME (or its path): {names}.',
+    'zh-cn': '所给文件包含多个集群。请用 --cluster NAME（或其路径）选择其一：{names}。',
+  },
+  unknown: {
+    en: 'There is no cluster “{name}”. Available: {names}.',
+    'zh-cn': '没有集群 “{name}”。现有：{names}。',
+  },
+} as const;
+
+/** More names than this are no help. */
+const namesMax = 20;
+
+/** The clusters that were asked about: whole ones, and not those read only as the base of another. */
+export function wholeClusters(workspace: Workspace): readonly Cluster[] {
+  return askedFor(workspace).filter(({ fragment }) => !fragment);
+}
+
+/**
+ * The one cluster that a command is about, by name or by path; several without a name are an answer that lists
+ * them.
+ */
+export function chooseCluster(workspace: Workspace, name: string | undefined): ChosenCluster {
+  const clusters = wholeClusters(workspace);
+  const [part] = askedFor(workspace);
+  if (clusters.length === 0 && part !== undefined) {
+    const args = { path: part.path, missing: part.missing.join(', ') };
+    return refuse(unanswerable(part, workspace) ?? message(said.fragment, args));
+  }
+  if (clusters.length === 0) return refuse(unread(workspace) ?? message(said.none));
+  const fitting =
+    name === undefined
+      ? clusters
+      : clusters.filter((cluster) => cluster.name === name || cluster.path === name);
+  const [first, second] = fitting;
+  if (first === undefined)
+    return refuse(message(said.unknown, { name: name ?? '', names: listed(clusters) }));
+  if (second !== undefined) return refuse(message(said.several, { names: listed(fitting) }));
+  const problem = unanswerable(first, workspace);
+  return problem === undefined ? { ok: true, cluster: first } : refuse(problem);
+}
+
+/** Where only a plan, rules or a part was given, those are asked about whose files were found beside it. */
+function askedFor({ files, clusters }: Workspace): readonly Cluster[] {
+  const companions = new Set(files.filter(({ companion }) => companion).map(({ path }) => path));
+  const given = clusters.filter(({ path }) => !companions.has(path));
+  return given.length > 0 ? given : clusters;
+}
+
+function refuse(problem: Message): ChosenCluster {
+  return { ok: false, problem };
+}
+
+/** Names, with the path where a name alone does not tell. */
+function listed(clusters: readonly Cluster[]): string {
+  const names = clusters.map(({ name, path }) => {
+    const twin = clusters.filter((other) => other.name === name).length > 1;
+    return twin ? `${name} (${path})` : name;
+  });
+  const shown = [...new Set(names)];
+  const hidden = shown.length - namesMax;
+  return shown.slice(0, namesMax).join(', ') + (hidden > 0 ? `, … (+${hidden})` : '');
+}

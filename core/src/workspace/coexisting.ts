@@ -1,0 +1,65 @@
+/** TiUP clusters that share machines. */
+
+import { cached } from '../base/collections/maps';
+import type { Cluster } from '../input/cluster/cluster';
+import { type EffectiveTopology, hostOf, idOf, machineOf } from '../input/formats/tiup/effective';
+import { topologyOf } from '../input/formats/tiup/of-cluster';
+
+/** A cluster with the machines and the instances that it has. */
+export interface Known {
+  readonly cluster: Cluster;
+  readonly topology: EffectiveTopology;
+  readonly machines: ReadonlySet<string>;
+  readonly ids: ReadonlySet<string>;
+}
+
+const topologies = new WeakMap<Cluster, Known>();
+
+export function knownOf(cluster: Cluster): Known {
+  const before = topologies.get(cluster);
+  if (before !== undefined) return before;
+  const topology = topologyOf(cluster);
+  const found = {
+    cluster,
+    topology,
+    machines: new Set(topology.instances.filter((instance) => hostOf(instance) !== '').map(machineOf)),
+    ids: new Set(topology.instances.map((instance) => `${instance.section.name} ${idOf(instance)}`)),
+  };
+  topologies.set(cluster, found);
+  return found;
+}
+
+/** The clusters before it that share a machine with it and are no other state of the same cluster. */
+export function neighbours(one: Known, onMachine: ReadonlyMap<string, readonly Known[]>): Set<Known> {
+  const found = new Set([...one.machines].flatMap((machine) => onMachine.get(machine) ?? []));
+  for (const other of found) if (isVariant(one, other)) found.delete(other);
+  return found;
+}
+
+/** Two files of one cluster, before and after a change, share most of their instances. */
+function isVariant(one: Known, other: Known): boolean {
+  if (one.cluster.name === other.cluster.name) return true;
+  const shared = [...one.ids].filter((id) => other.ids.has(id)).length;
+  return shared * 2 >= Math.min(one.ids.size, other.ids.size);
+}
+
+/** For each cluster, the others that share a machine with it and can run beside it: no server of theirs wants its ports. */
+export function coexisting(clusters: readonly Cluster[]): ReadonlyMap<Cluster, readonly Cluster[]> {
+  const whole = clusters.filter(
+    ({ kind, fragment }) => (kind === 'tiup' || kind === 'tiup-meta') && !fragment,
+  );
+  if (whole.length < 2) return new Map();
+  const known = whole.map(knownOf);
+  const onMachine = new Map<string, Known[]>();
+  for (const one of known) for (const machine of one.machines) cached(onMachine, machine, () => []).push(one);
+  const clash = (one: Known, other: Known) => [...one.ids].some((id) => other.ids.has(id));
+  return new Map(
+    known.flatMap((one) => {
+      const others: Known[] = [];
+      // Of several versions of a neighbour, only one runs.
+      for (const other of neighbours(one, onMachine))
+        if (![one, ...others].some((kept) => clash(kept, other))) others.push(other);
+      return others.length === 0 ? [] : [[one.cluster, others.map(({ cluster }) => cluster)]];
+    }),
+  );
+}

@@ -1,0 +1,169 @@
+/** Which files belong to another one. The command line and the editor both ask here, and so read the same cluster. */
+
+import type { Directive } from '../base/text/tree/node';
+import type { Scenario } from '../input/formats/scenario/scenario';
+import { isSettings } from '../input/formats/settings/read';
+import { mayBeManifest, mayBeOurs } from '../input/formats/sniff';
+import { clusterNames } from './cluster-names';
+import type { ReadFile } from './join';
+import { resolvePath, sameFolder } from './paths';
+import { planPath } from './plans';
+
+/** A file that belongs to another one by its name. */
+export interface Neighbour {
+  /** From the folder of the other file. */
+  readonly name: string;
+  /** The other file names it: that it is not there is told. */
+  readonly named: boolean;
+}
+
+/** The dumps that are read beside a topology; that of the Regions only with `--state`, for its size. */
+const dumps = [
+  'store',
+  'config',
+  'members',
+  'health',
+  'rules',
+  'paused-schedulers',
+  'evict-leader',
+  'grant-leader',
+].map((name) => `state/${name}.json`);
+
+/** Of more files in one folder, the others are read only where the folder itself is asked about. */
+export const neighboursMost = 100;
+
+/** What is longer was generated, and is not read beside another. */
+const charactersMost = 1024 * 1024;
+
+const planName = /\.plan\.ya?ml$/i;
+
+export function isPlanName(path: string): boolean {
+  return planName.test(path);
+}
+
+export function isScenarioName(path: string): boolean {
+  return /\.scenario\.ya?ml$/i.test(path);
+}
+
+/** Whether a file has the output of pd-ctl, by its place beside a topology. */
+export function isDumpName(path: string): boolean {
+  return dumps.some((name) => path === name || path.endsWith(`/${name}`));
+}
+
+/**
+ * What belongs to a file by name: to a topology its plan, its scenarios and the dumps in the folder `state` beside it;
+ * to what names a base with `# regionwise: base=FILE` that base; to a plan, to rules and to policies their topology.
+ */
+export function neighboursOf(path: string, directives: readonly Directive[]): readonly Neighbour[] {
+  const own = path.slice(path.lastIndexOf('/') + 1);
+  const unnamed = (names: readonly string[]) => names.map((name) => ({ name, named: false }));
+  if (isPlanName(own)) return unnamed(['.yaml', '.yml'].map((end) => own.replace(planName, end)));
+  const named = basesOf(directives);
+  const bases = [...named.map((name) => ({ name, named: true })), ...unnamed(named.map(planPath))];
+  const namesBase = directives.some(({ name }) => name === 'base');
+  if (isPlacementName(own)) return namesBase ? bases : unnamed(['topology.yaml', 'topology.yml']);
+  const stem = own.replace(/\.ya?ml$/i, '');
+  return [...unnamed([planPath(own), `${stem}.scenario.yaml`]), ...(namesBase ? bases : unnamed(dumps))];
+}
+
+/** The topologies that a scenario names. What belongs to these belongs to the scenario too. */
+export function topologiesOf({ topology, events }: Scenario): readonly string[] {
+  const named = [topology, ...events.map((event) => (event.kind === 'do' ? event.topology : undefined))];
+  return [...new Set(named.flatMap((name) => name?.value ?? []))].filter(isLocalYaml);
+}
+
+function basesOf(directives: readonly Directive[]): string[] {
+  return directives.flatMap(({ name, value }) => (name === 'base' ? [value] : [])).filter(isLocalYaml);
+}
+
+/** YAML on the same drive: a text from elsewhere must not have us read anything else, or ask another machine. */
+export function isLocalYaml(name: string): boolean {
+  return /^(?!\/\/)[^\\:]+\.ya?ml$/i.test(name);
+}
+
+function isPlacementName(name: string): boolean {
+  return /\.(?:json|sql)$/i.test(name);
+}
+
+/** Whether a file of the same folder may belong, by its name alone. */
+export function mayBelong(name: string): boolean {
+  if (isPlacementName(name)) return true;
+  return /\.ya?ml$/i.test(name) && !isScenarioName(name) && !isSettings(name);
+}
+
+/** Whether the text of such a file is worth reading: plans, whole topologies, manifests, rules and policies. */
+export function isWorthReading(name: string, text: string): boolean {
+  if (text.length > charactersMost) return false;
+  if (isPlacementName(name)) return mayBeOurs(name, text);
+  return isPlanName(name) || mayBeManifest(text) || /\bpd_servers["']?[ \t]*:/.test(text);
+}
+
+/**
+ * Of the other files of a folder, those that say something of the cluster that a file describes or is about: the
+ * rest of its manifests, the base of a scale-out file, rules and policies, and the plans of these.
+ */
+export function belonging<F extends ReadFile>(own: ReadFile, others: readonly F[]): readonly F[] {
+  const beside = others.filter(({ parsed }) => sameFolder(parsed.path, own.parsed.path));
+  const clusters = clustersFor(own, beside);
+  const placement = placementFor(own, beside, clusters);
+  const plans = new Set(clusters.map(planOf));
+  return beside.filter(
+    (file) =>
+      clusters.includes(file) || placement.includes(file) || plans.has(file.parsed.path.toLowerCase()),
+  );
+}
+
+/** The files that describe the same cluster, or the one that a file without a cluster is about. */
+function clustersFor<F extends ReadFile>(own: ReadFile, beside: readonly F[]): readonly F[] {
+  const { kind, clusters } = own.read;
+  if (directiveOf(own) !== undefined) return [];
+  if (kind === 'tiup-scale-out' || isPlacement(own)) return beside.filter(describesCluster);
+  const seeds =
+    kind === 'plan' ? beside.filter((file) => planOf(file) === own.parsed.path.toLowerCase()) : [];
+  const names = clusterNames([...clusters, ...seeds.flatMap(({ read }) => read.clusters)]);
+  return beside.filter(
+    (file) => seeds.includes(file) || [...clusterNames(file.read.clusters)].some((name) => names.has(name)),
+  );
+}
+
+/** Those that name the file as their base; others are for the only cluster of a folder. */
+function placementFor<F extends ReadFile>(
+  own: ReadFile,
+  beside: readonly F[],
+  joined: readonly F[],
+): readonly F[] {
+  const isAlone = beside.every((file) => joined.includes(file) || !describesCluster(file));
+  const about = new Set([own, ...joined].map(({ parsed }) => parsed.path));
+  return beside.filter((file) => {
+    if (!isPlacement(file)) return false;
+    const base = directiveOf(file);
+    return base === undefined
+      ? isAlone || isPlacement(own)
+      : about.has(resolvePath(file.parsed.path, base.value));
+  });
+}
+
+/** Alone or with other files; what is to be added to a cluster does not count. */
+function describesCluster({ read }: ReadFile): boolean {
+  return read.clusters.length > 0 && read.kind !== 'tiup-scale-out';
+}
+
+function isPlacement({ read }: ReadFile): boolean {
+  return read.rules !== undefined || read.sql !== undefined;
+}
+
+function planOf({ parsed }: ReadFile): string {
+  return planPath(parsed.path).toLowerCase();
+}
+
+function directiveOf({ parsed }: ReadFile): Directive | undefined {
+  return parsed.directives.find(({ name }) => name === 'base');
+}
+
+/** Of the files in the folder of `path`, those to read with it: in a large folder only itself and its plan. */
+export function toReadWith<F extends { readonly path: string }>(path: string, folder: readonly F[]): F[] {
+  const fitting = folder.filter((file) => file.path === path || mayBelong(file.path));
+  return fitting.filter(
+    (file) => fitting.length <= neighboursMost || [path, planPath(path)].includes(file.path),
+  );
+}

@@ -1,0 +1,193 @@
+/** Plans and the clusters that they are for. */
+
+import type { Finding } from '../base/findings/finding';
+import { nearest } from '../base/findings/nearest';
+import { message, type Template } from '../base/messages/message';
+import { find } from '../base/text/tree/walk';
+import type { DimensionName } from '../base/units/dimension';
+import {
+  type PlannedDisk,
+  type PlannedHardware,
+  type PlannedHost,
+  withPlan,
+} from '../input/cluster/apply-plan';
+import type { Cluster, Label } from '../input/cluster/cluster';
+import { filesOf } from '../input/cluster/described-in';
+import { fullLevelName } from '../input/cluster/level-names';
+import type { Sourced } from '../input/cluster/source';
+import { isRegionKey, withSites } from '../input/formats/operator/domains';
+import { planPath } from '../input/formats/plan/edit';
+import type { Disk, Hardware, HostPlan, Plan, Planned } from '../input/formats/plan/plan';
+
+/** A plan with the file that it was read from. */
+export interface PlanAtHand {
+  readonly path: string;
+  readonly plan: Plan;
+}
+
+export interface PlannedClusters {
+  readonly clusters: readonly Cluster[];
+  /** The plan of each cluster that has one. */
+  readonly plans: ReadonlyMap<Cluster, Plan>;
+  readonly findings: readonly Finding[];
+}
+
+const said = {
+  idleSites: {
+    en: '`sites` places no node here. It applies to Pods that a manifest spreads by zone with maxSkew 1 without naming the zones. PD’s location labels must include the zone.',
+    'zh-cn':
+      '`sites` 在此不起作用。它仅适用于清单中按可用区打散（maxSkew 为 1）且未列出可用区的 Pod，并且 PD 的位置标签须包含可用区。',
+  },
+  unknownHost: {
+    en: '{topology} has no instance on {host}{near}.',
+    'zh-cn': '{topology} 中没有实例位于 {host}{near}。',
+  },
+  near: { en: '; did you mean {near}?', 'zh-cn': '；您是指 {near} 吗？' },
+  rename: { en: 'Change {host} to {near}', 'zh-cn': '将 {host} 改为 {near}' },
+} satisfies Record<string, Template>;
+
+export { planPath };
+
+/** Gives every cluster what its plan says, and finds the hosts that a plan names in vain. */
+export function applyPlans(clusters: readonly Cluster[], plans: readonly PlanAtHand[]): PlannedClusters {
+  const found = new Map<Cluster, Plan>();
+  const byPath = new Map(plans.map(({ path, plan }) => [path.toLowerCase(), plan]));
+  const planned = clusters.map((cluster) => {
+    const [plan] = filesOf(cluster).flatMap((path) => byPath.get(planPath(path).toLowerCase()) ?? []);
+    if (plan === undefined) {
+      // A scale-out file has the machines of its base's plan. What that plan observed is of fewer stores.
+      const ofBase =
+        cluster.kind === 'tiup-scale-out'
+          ? byPath.get(planPath(cluster.root?.block.path ?? '').toLowerCase())
+          : undefined;
+      return ofBase === undefined ? cluster : plannedBy(cluster, ofBase);
+    }
+    const made = plannedBy(cluster, plan);
+    found.set(made, withFullLevel(plan, cluster));
+    return made;
+  });
+  const findings = plans.flatMap(({ plan }) => {
+    const users = planned.filter((cluster) => found.get(cluster)?.path === plan.path);
+    return users.length === 0 ? [] : [...unknownHosts(plan, users), ...idleSites(plan, users)];
+  });
+  return { clusters: planned, plans: found, findings };
+}
+
+/** The cluster with the version, the hardware and the places of a plan. */
+export function plannedBy(cluster: Cluster, plan: Plan): Cluster {
+  const planned = withPlan(withSites(cluster, plan.sites), hardwareOf(withFullLevel(plan, cluster)));
+  const instances = planned.instances.map((instance) => {
+    // A Pod stands in the plan under its name.
+    const isPlaced = instance.role === 'tiflash' || instance.host === undefined;
+    const host = isPlaced ? plan.hosts.get(instance.host?.value ?? instance.id) : undefined;
+    return host === undefined ? instance : { ...instance, plannedPlaces: labelsOf(host) };
+  });
+  return { ...planned, instances };
+}
+
+/** Spells `objectives.survive` as the cluster spells that level. */
+function withFullLevel(plan: Plan, { replication }: Cluster): Plan {
+  const { survive } = plan.objectives;
+  if (survive === undefined) return plan;
+  const value = fullLevelName(survive.value, replication.locationLabels.value);
+  if (value === survive.value) return plan;
+  return { ...plan, objectives: { ...plan.objectives, survive: { ...survive, value } } };
+}
+
+function idleSites({ root, path }: Plan, users: readonly Cluster[]): Finding[] {
+  const at = find(root, 'sites')?.key;
+  // A manifest may name the zones, but only the plan knows their regions.
+  const isFromSite = ({ key, where, valueAt }: Label) =>
+    where === 'scheduling' && (valueAt.block.path === path || isRegionKey(key));
+  if (
+    at === undefined ||
+    users.some(({ instances }) => instances.some(({ labels }) => labels.some(isFromSite)))
+  )
+    return [];
+  return [
+    {
+      code: 'plan/idle-key',
+      severity: 'information',
+      message: message(said.idleSites),
+      at,
+      related: [],
+      fixes: [],
+    },
+  ];
+}
+
+function unknownHosts(plan: Plan, users: readonly Cluster[]): Finding[] {
+  const hosts = new Set(users.flatMap(({ instances }) => instances.flatMap(({ host }) => host?.value ?? [])));
+  const topology = users[0]?.path.split('/').at(-1) ?? '';
+  return [...plan.hosts].flatMap(([host, { key }]): Finding[] => {
+    if (hosts.has(host) || hosts.size === 0) return [];
+    const near = nearest(host, [...hosts]);
+    const hint = near === undefined ? { en: '', 'zh-cn': '' } : said.near;
+    const template = {
+      en: said.unknownHost.en.replace('{near}', hint.en),
+      'zh-cn': said.unknownHost['zh-cn'].replace('{near}', hint['zh-cn']),
+    };
+    const fix = {
+      title: message(said.rename, { host, near: near ?? '' }),
+      safe: false,
+      edits: [{ at: key, newText: near ?? '' }],
+    };
+    return [
+      {
+        code: 'plan/unknown-host',
+        severity: 'error',
+        message: message(template, { topology, host, near: near ?? '' }),
+        at: key,
+        related: [],
+        fixes: near === undefined ? [] : [fix],
+      },
+    ];
+  });
+}
+
+/** The plan's hardware in the model's words. */
+function hardwareOf(plan: Plan): PlannedHardware {
+  const { version, workload, objectives } = plan;
+  const other = plan.hardware.get('default');
+  const roles = [...plan.hardware].filter(([role]) => role !== 'default');
+  return {
+    ...(version === undefined ? {} : { version }),
+    ...(objectives.survive === undefined ? {} : { survive: objectives.survive }),
+    ...(workload.replicaRead === undefined ? {} : { replicaRead: workload.replicaRead }),
+    hosts: new Map([...plan.hosts].map(([address, host]) => [address, plannedHost(host, labelsOf(host))])),
+    byRole: new Map(roles.map(([role, hardware]) => [role, plannedHost(hardware, [])])),
+    ...(other === undefined ? {} : { otherHosts: plannedHost(other, []) }),
+  };
+}
+
+function labelsOf({ labels }: HostPlan): PlannedHost['labels'] {
+  return labels.map((label) => ({ ...label, notString: false, where: 'plan' }));
+}
+
+function plannedHost(hardware: Hardware, labels: PlannedHost['labels']): PlannedHost {
+  const { cpu, memory, disks, numa } = hardware;
+  return {
+    labels,
+    ...(cpu === undefined ? {} : { cpuCores: middle(cpu) }),
+    ...(memory === undefined ? {} : { memoryBytes: middle(memory) }),
+    ...(numa === undefined ? {} : { numaNodes: numa }),
+    disks: disks.flatMap(plannedDisk),
+  };
+}
+
+function plannedDisk({ path, size, iops, bandwidth }: Disk): PlannedDisk[] {
+  if (size === undefined) return [];
+  return [
+    {
+      ...(path === undefined ? {} : { path: path.value }),
+      sizeBytes: middle(size),
+      ...(iops === undefined ? {} : { iops: middle(iops) }),
+      ...(bandwidth === undefined ? {} : { bytesPerSecond: middle(bandwidth) }),
+    },
+  ];
+}
+
+/** Where the plan gives an interval, the model takes its middle; sizing takes the whole. */
+function middle<D extends DimensionName>(planned: Planned<D>): Sourced<number> {
+  return { ...planned, value: planned.value.mid };
+}

@@ -1,0 +1,57 @@
+/** The settings of folders, and which findings they silence. */
+import { parseFile } from '../base/text/parse';
+import { isSettings, readSettings } from '../input/formats/settings/read';
+import type { Ignore, Settings } from '../input/formats/settings/settings';
+import type { Governed, InputFile } from './files';
+import { matchesPath } from './path-pattern';
+import type { Silenced } from './suppress';
+
+/** A file of settings as it was read, by its path. */
+export type SettingsByPath = ReadonlyMap<string, Settings>;
+
+/** The settings among the files of a run, for what the caller does by them: its language, its exit code. */
+export function settingsAmong(files: readonly InputFile[]): SettingsByPath {
+  return new Map(
+    files
+      .filter(({ path }) => isSettings(path))
+      .map(({ path, text }) => [path, readSettings(parseFile(path, text)).settings]),
+  );
+}
+
+/** Whether the settings over a file silence a finding in it. `today`: `2027-06-30`; without it, nothing ends. */
+export function silencedBySettings(
+  governed: readonly Governed[],
+  settings: SettingsByPath,
+  today: string | undefined,
+): Silenced {
+  const entries = governed.flatMap(({ by, within }) =>
+    (settings.get(by)?.ignore ?? []).filter(
+      (entry) => !hasEnded(entry, today) && (entry.path === undefined || matchesPath(entry.path, within)),
+    ),
+  );
+  if (entries.length === 0) return () => false;
+  return ({ code }) => entries.some((entry) => matchesCode(entry.code, code));
+}
+
+/** The first of the settings over a file, nearest first, that says a thing. */
+export function settled<T>(
+  governed: readonly Governed[],
+  settings: SettingsByPath,
+  of: (settings: Settings) => T | undefined,
+): T | undefined {
+  for (const { by } of governed) {
+    const found = settings.get(by);
+    const value = found === undefined ? undefined : of(found);
+    if (value !== undefined) return value;
+  }
+  return undefined;
+}
+
+/** Days are written so that their order is the order of the text. */
+export function hasEnded({ until }: Ignore, today: string | undefined): boolean {
+  return until !== undefined && today !== undefined && until.date < today;
+}
+
+function matchesCode(pattern: string, code: string): boolean {
+  return pattern.endsWith('/*') ? code.startsWith(pattern.slice(0, -1)) : code === pattern;
+}

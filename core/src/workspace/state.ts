@@ -1,0 +1,52 @@
+/** The dumps of a run, and the clusters that they are of. */
+
+import type { Finding } from '../base/findings/finding';
+import type { Cluster } from '../input/cluster/cluster';
+import type { RunningState } from '../input/cluster/running';
+import { withState } from '../input/formats/pd/apply';
+import type { Dump } from '../input/formats/pd/dump';
+import { matchStores } from '../input/formats/pd/match';
+import { dumpCode, said, tellDump } from '../input/formats/pd/messages';
+import { stateOf } from '../input/formats/pd/state';
+import { folderOf, resolvePath } from './paths';
+import type { PlannedClusters } from './plans';
+
+/** Gives the clusters that the dumps are of what those say. The dumps of one folder are of one cluster. */
+export function applyState(planned: PlannedClusters, dumps: readonly Dump[]): PlannedClusters {
+  const folders = new Map<string, Dump[]>();
+  for (const dump of dumps) {
+    const folder = folderOf(dump.path);
+    folders.set(folder, [...(folders.get(folder) ?? []), dump]);
+  }
+  return [...folders].reduce((before, [folder, theirs]) => applyOne(before, folder, theirs), planned);
+}
+
+function applyOne(planned: PlannedClusters, folder: string, dumps: readonly Dump[]): PlannedClusters {
+  const { state, findings } = stateOf(dumps);
+  if (state === undefined) return { ...planned, findings: [...planned.findings, ...findings] };
+  const whole = planned.clusters.filter(({ fragment }) => !fragment);
+  // A folder `state` beside topologies is about them.
+  const beside = whole.filter(({ path }) => folder === resolvePath(path, 'state'));
+  const theirs = new Set(clustersOf(beside.length > 0 ? beside : whole, state));
+  const plans = new Map(planned.plans);
+  const clusters = planned.clusters.map((cluster) => {
+    if (!theirs.has(cluster)) return cluster;
+    const running = withState(cluster, state);
+    const plan = planned.plans.get(cluster);
+    if (plan !== undefined) plans.set(running, plan);
+    return running;
+  });
+  const others: Finding[] =
+    theirs.size > 0 || whole.length === 0
+      ? []
+      : [tellDump([dumpCode.noCluster, 'warning'], state.place, said.noCluster, { count: whole.length })];
+  return { clusters, plans, findings: [...planned.findings, ...findings, ...others] };
+}
+
+/** Those that have the most of the stores; without stores, the only one. */
+function clustersOf(clusters: readonly Cluster[], { stores }: RunningState): readonly Cluster[] {
+  if (stores === undefined) return clusters.length === 1 ? clusters : [];
+  const matches = clusters.map((cluster) => matchStores(cluster, stores).storeOf.size);
+  const most = Math.max(0, ...matches);
+  return most === 0 ? [] : clusters.filter((_, index) => matches[index] === most);
+}

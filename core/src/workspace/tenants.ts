@@ -1,0 +1,69 @@
+/** What clusters that run on the same machines take of them. */
+
+import { groupBy } from '../base/collections/maps';
+import type { Cluster, Tenants } from '../input/cluster/cluster';
+import { exceededLimits } from '../input/formats/count-limits';
+import type { Plan } from '../input/formats/plan/plan';
+import { describeCluster } from '../model/description/describe';
+import { componentOf } from '../model/sizing/components';
+import { sum } from '../model/sizing/intervals';
+import { machineCaches } from '../model/sizing/memory/block-cache';
+import { cacheBytes } from '../model/sizing/memory/cache-bytes';
+import { coexisting } from './coexisting';
+import { type PlannedClusters, plannedBy } from './plans';
+
+/** Gives each such cluster the cores and the memory that the others take. */
+export function withTenants(planned: PlannedClusters): PlannedClusters {
+  if (planned.plans.size === 0) return planned;
+  const neighbours = coexisting(planned.clusters);
+  const plans = new Map(planned.plans);
+  const clusters = planned.clusters.map((cluster) => {
+    const [others, plan] = [neighbours.get(cluster), planned.plans.get(cluster)];
+    if (others === undefined || plan === undefined) return cluster;
+    // The machines are the same, so this plan also gives the memory that a cluster without one sees.
+    const taken = others.flatMap((other) =>
+      takenBy(planned.plans.has(other) ? other : plannedBy(other, plan), planned.plans.get(other)),
+    );
+    const tenants = new Map(
+      [...groupBy(taken, ({ host }) => host)].map(([host, own]): [string, Tenants] => {
+        const total = (what: keyof Tenants) => sum(own.map((one) => one[what]));
+        return [
+          host,
+          {
+            busyCores: total('busyCores'),
+            memoryBytes: total('memoryBytes'),
+            stores: total('stores'),
+            cacheBytes: total('cacheBytes'),
+          },
+        ];
+      }),
+    );
+    const shared = { ...cluster, tenants };
+    plans.delete(cluster);
+    plans.set(shared, plan);
+    return shared;
+  });
+  return { ...planned, clusters, plans };
+}
+
+/** For each process. Its cores are an equal part of its component's. */
+function takenBy(cluster: Cluster, plan: Plan | undefined): (Tenants & { readonly host: string })[] {
+  if (exceededLimits(cluster).length > 0) return [];
+  const { demand, hardware } = describeCluster(cluster, plan);
+  const caches = new Map(
+    machineCaches(cluster).flatMap((machine) =>
+      machine.caches.map((cache) => [cache.instance, cacheBytes(cache)]),
+    ),
+  );
+  return [...groupBy(cluster.instances, componentOf)].flatMap(([component, nodes]) => {
+    const cpu = demand.works.find((work) => work.component === component && work.resource === 'cpu');
+    const busyCores = (cpu?.amount({ month: 0, end: 'mid' }, demand.subject.stores) ?? 0) / nodes.length;
+    return nodes.map((node) => ({
+      host: node.host?.value ?? '',
+      busyCores,
+      memoryBytes: hardware.get(node.id)?.reservedBytes ?? 0,
+      stores: Number(component === 'tikv'),
+      cacheBytes: caches.get(node) ?? 0,
+    }));
+  });
+}

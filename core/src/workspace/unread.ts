@@ -1,0 +1,114 @@
+/** What is said before an answer on a cluster whose files could not be read whole. */
+
+import type { Finding } from '../base/findings/finding';
+import { syntaxFinding } from '../base/findings/syntax';
+import { type Message, message } from '../base/messages/message';
+import { LineIndex } from '../base/text/tree/lines';
+import { absolute } from '../base/text/tree/place';
+import type { Cluster } from '../input/cluster/cluster';
+import { filesOf, holdsClusters, isIn } from '../input/cluster/described-in';
+import { dumpCode } from '../input/formats/pd/messages';
+import { isMisnamedPlan } from './misnamed-plans';
+import { isSameObject } from './overlays';
+import { planPath } from './plans';
+import { readSuppressions } from './suppress';
+import type { AnalysedFile, Workspace } from './workspace';
+
+const said = {
+  unread: { en: '{path} cannot be read. {reason}', 'zh-cn': '{path} 无法读取。{reason}' },
+  unusable: { en: '{path} cannot be used. {reason}', 'zh-cn': '{path} 无法使用。{reason}' },
+  one: {
+    en: '{path} has an error on line {line}, and this answer uses only the rest. `regionwise check` shows \
+the error.',
+    'zh-cn': '{path} 第 {line} 行有错误。本结果仅依据可读取的部分：运行 `regionwise check` 查看该错误。',
+  },
+  several: {
+    en: '{path} has {count} errors that keep parts from being read, the first on line {line}, and this answer uses only the rest. \
+`regionwise check` shows the errors.',
+    'zh-cn':
+      '{path} 有 {count} 处错误，第一处在第 {line} 行。本结果仅依据可读取的部分：运行 `regionwise check` 查看这些错误。',
+  },
+  patch: {
+    en: '{path} is a patch of {name}, and this answer leaves it out. To include it, pipe in the merged manifest, as in `kubectl kustomize . | regionwise survive -`.',
+    'zh-cn':
+      '{path} 是 {name} 的补丁，本结果未包含它。如需包含，请通过管道传入合并后的清单，例如 `kubectl kustomize . | regionwise survive -`。',
+  },
+  noPlan: {
+    en: '{path} is not used: it cannot be read as a plan. `regionwise check` shows why.',
+    'zh-cn': '{path} 不予使用：无法作为规划文件读取。运行 `regionwise check` 查看原因。',
+  },
+  refused: {
+    en: '{written} is not a value of {key}. PD’s default, {counted}, is used instead.',
+    'zh-cn': '{written} 不是 {key} 的有效值：此处按 PD 的默认值 {counted} 计算。',
+  },
+};
+
+/** A file that looks like a topology and is too large, too deep or not even text. */
+export function unread({ files }: Workspace): Message | undefined {
+  for (const { path, parsed, read, companion } of files) {
+    const [problem] = parsed.problems;
+    if (companion || read.kind === 'none' || read.clusters.length > 0 || problem === undefined) continue;
+    if (!holdsClusters(read.kind)) continue;
+    return message(said.unread, { path, reason: syntaxFinding(problem).message });
+  }
+  return undefined;
+}
+
+/** Why a dump that was given for the answer cannot be read: what is left may tell the opposite of the whole. */
+export function brokenDump({ files }: Workspace): Message | undefined {
+  return files.map(unusable).find((refused) => refused?.severity === 'error')?.told;
+}
+
+/** What is wrong with a dump that gives nothing. */
+function unusable({ path, dump, companion }: AnalysedFile) {
+  if (dump === undefined || dump.contents !== undefined) return undefined;
+  const [fault] = dump.findings;
+  // What merely lies beside a topology under the name of a dump may be something else.
+  if (fault === undefined || (companion && fault.code !== dumpCode.broken)) return undefined;
+  return { severity: fault.severity, told: message(said.unusable, { path, reason: fault.message }) };
+}
+
+/** What an answer on a cluster leaves out, since the text or the shape of the cluster's files has errors. */
+export function unreadParts(cluster: Cluster, { files, findings, clusters }: Workspace): Message[] {
+  const paths = new Set([
+    cluster.path,
+    ...(cluster.parts ?? []).map(({ path }) => path),
+    ...(cluster.placement?.ruleFiles ?? []).map(({ path }) => path),
+    ...filesOf(cluster).map(planPath),
+  ]);
+  const noPlans = files.filter((file) => isMisnamedPlan(cluster, file));
+  const patches = clusters.filter(
+    (part) => part !== cluster && part.kind === 'tidbcluster' && part.fragment && isSameObject(part, cluster),
+  );
+  return [
+    ...patches.map(({ path, name }) => message(said.patch, { path, name })),
+    ...files.flatMap((file) => unusable(file)?.told ?? []),
+    ...noPlans.map(({ path }) => message(said.noPlan, { path })),
+    ...files
+      .filter(
+        (file) => (paths.has(file.path) || file.dump?.contents !== undefined) && !noPlans.includes(file),
+      )
+      .flatMap((file) => errorsOf(file, findings)),
+    ...cluster.replication.refused.map((setting) => message(said.refused, { ...setting })),
+  ];
+}
+
+function errorsOf({ path, parsed, read }: AnalysedFile, others: readonly Finding[]): Message[] {
+  const lines = () => new LineIndex(parsed.text, parsed.whole);
+  // A manifest that was imported has no volumes, and says so. Nothing of it is left unread.
+  const isExcused = (finding: Finding) =>
+    finding.code === 'operator/storage-request' && readSuppressions(parsed, lines())(finding);
+  const errors = [
+    ...parsed.problems.map(syntaxFinding),
+    ...read.findings.filter((finding) => !isExcused(finding)),
+    ...others.filter(({ at }) => isIn(at, path)),
+  ].filter(({ severity }) => severity === 'error');
+  const [first] = errors.map(({ at }) => absolute(at).from).sort((a, b) => a - b);
+  if (first === undefined) return [];
+  const args = {
+    path,
+    count: errors.length,
+    line: lines().position(first).line + 1,
+  };
+  return [message(errors.length === 1 ? said.one : said.several, args)];
+}

@@ -1,0 +1,45 @@
+import { strict as assert } from 'node:assert';
+import { surviveCluster } from '#core/answers/survive/survive';
+import { derivationOf, deriveFailure } from '#core/editor/hover/survival-derivation';
+import { topology } from '../../answers/survive/print';
+import { describedBy, zoned } from '../../cluster-of';
+
+const flat = topology({ stores: [1, 1, 2, 2, 3, 3].map((machine) => `10.0.0.${machine}`) });
+
+describe('the derivation of an answer', () => {
+  it('is the hypergeometric distribution where nothing is labelled', () => {
+    assert.deepEqual(deriveFailure(describedBy(flat), ['machine=10.0.0.1'], 'en'), [
+      '2 of the 6 stores in the cluster fail. They hold x of its copies with chance C(2, x) · C(4, 3 − x) / C(6, 3).',
+      'Failed copies of a Region: 0 with chance 1/5, 1 with chance 3/5, 2 with chance 1/5.',
+      'Regions with 2 or more have no quorum: 20 %.',
+      'Other placements with equally full stores give between 0 % and 50 %.',
+    ]);
+  });
+
+  it('goes down the levels where labels nest', () => {
+    const steps = deriveFailure(describedBy(zoned(3, 3)), ['zone=z1/host=z1h1', 'zone=z2/host=z2h1'], 'en');
+    assert.deepEqual(steps, [
+      'The copy in zone=z1 is on zone=z1/host=z1h1 with chance 1/3.',
+      'The copy in zone=z2 is on zone=z2/host=z2h1 with chance 1/3.',
+      'Failed copies of a Region: 0 with chance 4/9, 1 with chance 4/9, 2 with chance 1/9.',
+      'Regions with 2 or more have no quorum: 11.1 %.',
+      'Other placements with equally full stores give between 0 % and 33.3 %.',
+    ]);
+  });
+
+  it('knows no failure of a domain that is not there', () => {
+    assert.equal(deriveFailure(describedBy(flat), ['zone=z1'], 'en'), undefined);
+  });
+
+  it('shows the failure that the verdict is about', () => {
+    const cluster = describedBy(flat);
+    const result = surviveCluster(cluster, { language: 'en' });
+    const { placement, example } = derivationOf(cluster, result, 'en');
+    assert.deepEqual(placement, [
+      '3 copies of a Region on 6 stores; a quorum is 2 of 3.',
+      'There are no location labels: PD treats every store as its own place, and each set of 3 stores is \
+equally likely.',
+    ]);
+    assert.deepEqual(example?.domains, ['machine=10.0.0.1']);
+  });
+});

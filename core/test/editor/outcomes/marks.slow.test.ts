@@ -1,0 +1,79 @@
+import { strict as assert } from 'node:assert';
+import { readdirSync, readFileSync } from 'node:fs';
+import fc from 'fast-check';
+import type { Language } from '#core/base/messages/message';
+import { outcomeLines } from '#core/editor/outcomes/outcome-lines';
+import { scenarioMarks } from '#core/editor/outcomes/scenario-marks';
+import { scenarioDrafts } from '#core/generate/new/scenario-drafts';
+import { type InputFile, simulate } from '#core/index';
+import { width } from '#core/model/results/width';
+import { openWorkspace } from '#core/workspace/workspace';
+import { isExhaustive, runs } from '../../../../tools/mocha/runs';
+import { questions } from '../../answers/agreement/drawn';
+
+function filesOf(sample: string): InputFile[] {
+  return readdirSync(`samples/${sample}`, { recursive: true, encoding: 'utf8' })
+    .filter((path) => /\.(?:yaml|json|sql)$/.test(path))
+    .map((path) => ({ path, text: readFileSync(`samples/${sample}/${path}`, 'utf8') }));
+}
+
+function clusterOf(files: readonly InputFile[]) {
+  const cluster = openWorkspace(files).clusters.find(
+    ({ fragment, kind }) => !fragment && kind !== 'tiup-scale-out',
+  );
+  assert.ok(cluster !== undefined);
+  return cluster;
+}
+
+function assertMarksFit(
+  files: readonly InputFile[],
+  run: { fail: string } | { scenario: string },
+  language: Language,
+) {
+  const answer = simulate(files, { ...run, language });
+  assert.ok(answer.ok, answer.ok ? '' : answer.problem);
+  const marks = [
+    ...outcomeLines(answer.result, clusterOf(files).instances, language),
+    ...('scenario' in run ? scenarioMarks(answer.result, 0, language) : []),
+  ];
+  assert.ok(marks.length > 0);
+  assert.deepEqual(
+    marks.map(({ text }) => text).filter((text) => width(text) > 40 || text.includes('…')),
+    [],
+  );
+}
+
+describe('a mark on a line has at most 40 columns', () => {
+  const languageAt = (at: number): Language => (at % 2 === 0 ? 'en' : 'zh-cn');
+  const samples = readdirSync('samples').filter((name) => !/^(?:README\.md|changes|scenarios)$/.test(name));
+
+  for (const [at, name] of samples.entries()) {
+    it(`samples/${name}, with the drafts of New Scenario…, which run as they are`, () => {
+      const files = filesOf(name);
+      const cluster = clusterOf(files);
+      const drafts = scenarioDrafts(cluster, cluster.path, languageAt(at));
+      assert.equal(drafts.length, 5);
+      for (const [index, { text }] of drafts.entries()) {
+        // Unless all cases are tried, the samples take turns with the drafts.
+        if (!isExhaustive && index !== at % drafts.length) continue;
+        const path = 'new.scenario.yaml';
+        assertMarksFit([...files, { path, text }], { scenario: path }, languageAt(at + index));
+      }
+    });
+  }
+
+  for (const sample of ['scenarios', 'writes']) {
+    const files = filesOf(sample);
+    for (const [at, { path }] of files.filter(({ path }) => path.includes('.scenario.')).entries())
+      it(`samples/${sample}/${path}`, () => assertMarksFit(files, { scenario: path }, languageAt(at)));
+  }
+
+  it('drawn clusters', () => {
+    fc.assert(
+      fc.property(questions, fc.nat(1), ({ files, fail }, at) =>
+        assertMarksFit(files, { fail }, languageAt(at)),
+      ),
+      runs(20),
+    );
+  });
+});

@@ -1,0 +1,146 @@
+import { strict as assert } from 'node:assert';
+import { absolute } from '#core/base/text/tree/place';
+import { analyse } from '#core/check/analyse';
+import { simulate, simulateScenario } from '#core/commands/simulate';
+import { outcomeLines } from '#core/editor/outcomes/outcome-lines';
+import { outcomesOf } from '#core/editor/outcomes/outcomes';
+
+const store = (host: string, zone: string) => `
+  - host: ${host}
+    config:
+      server.labels: { zone: ${zone} }`;
+
+const topology = `
+server_configs:
+  pd:
+    replication.location-labels: [zone]
+pd_servers:
+  - host: 10.0.0.1
+  - host: 10.0.0.2
+  - host: 10.0.0.3
+tidb_servers:
+  - host: 10.0.0.1
+  - host: 10.0.0.2
+monitoring_servers:
+  - host: 10.0.0.1
+tikv_servers:${store('10.0.0.1', 'z1')}${store('10.0.0.2', 'z2')}${store('10.0.0.3', 'z3')}${store('10.0.0.4', 'z1')}
+`;
+
+const manifest = `
+apiVersion: pingcap.com/v1alpha1
+kind: TidbCluster
+metadata: { name: shop }
+spec:
+  version: v8.5.0
+  pd: { replicas: 3 }
+  tikv: { replicas: 4 }
+  tidb: { replicas: 2 }
+`;
+
+/** What stands behind which line, numbered from 1, with the line itself. */
+function drawn(text: string, fail: string, healsMs?: number): string[] {
+  const files = [{ path: 'cluster.yaml', text }];
+  const [cluster] = analyse(files, { language: 'en' }).clusters;
+  const heals = healsMs === undefined ? {} : { healsMs };
+  const answer = simulate(files, { fail, seed: 1, language: 'en', ...heals });
+  assert.ok(answer.ok && cluster !== undefined);
+  return outcomeLines(answer.result, cluster.instances, 'en').map(({ head, state, text: said }) => {
+    const line = text.slice(0, absolute(head).from).split('\n').length;
+    return `${line} ${text.split('\n')[line - 1]?.trim()} | ${state} | ${said}`;
+  });
+}
+
+describe('the outcome of a failure on the lines of a file', () => {
+  const cases: readonly (readonly [what: string, text: string, fail: string, lines: readonly string[]])[] = [
+    [
+      'a machine with one of everything',
+      topology,
+      'machine=10.0.0.1',
+      [
+        '6 - host: 10.0.0.1 | failed | ✕ gone · 2 of 3 PD left',
+        '10 - host: 10.0.0.1 | failed | ✕ gone · 1 of 2 TiDB left',
+        '11 - host: 10.0.0.2 | grows | ▲ connections 50 % → 100 %',
+        '13 - host: 10.0.0.1 | failed | ✕ gone',
+        '15 - host: 10.0.0.1 | failed | ✕ Down',
+        '18 - host: 10.0.0.2 | same | ▲ 1.3 times the leaders',
+        '21 - host: 10.0.0.3 | same | ▲ 1.3 times the leaders',
+        '24 - host: 10.0.0.4 | grows | ▲ 2 times the data',
+      ],
+    ],
+    [
+      'one PD member of three',
+      topology,
+      'pd=pd-10.0.0.3-2379',
+      ['8 - host: 10.0.0.3 | failed | ✕ gone · 2 of 3 PD left'],
+    ],
+    [
+      'two PD members of three',
+      topology,
+      'pd=pd-10.0.0.2-2379,pd=pd-10.0.0.3-2379',
+      [
+        '6 - host: 10.0.0.1 | full | ▲ PD has no majority · 1 of 3 left',
+        '7 - host: 10.0.0.2 | failed | ✕ gone · 1 of 3 PD left',
+        '8 - host: 10.0.0.3 | failed | ✕ gone · 1 of 3 PD left',
+      ],
+    ],
+    [
+      'a Pod of a component',
+      manifest,
+      'store=shop-tikv-1',
+      ['8 tikv: { replicas: 4 } | filling | ✕ 1 of 4 Pods gone'],
+    ],
+    [
+      'all Pods of a component',
+      manifest,
+      'tidb=shop-tidb-0,tidb=shop-tidb-1',
+      ['9 tidb: { replicas: 2 } | failed | ✕ all 2 Pods gone'],
+    ],
+  ];
+  for (const [what, text, fail, lines] of cases) {
+    it(what, () => assert.deepEqual(drawn(text, fail), lines));
+  }
+
+  it('what comes back says so', () => {
+    assert.deepEqual(drawn(topology, 'tidb=10.0.0.2:4000', 600_000), [
+      '10 - host: 10.0.0.1 | grows | ▲ connections 50 % → 100 %',
+      '11 - host: 10.0.0.2 | failed | ✕ gone for 10 min, then back',
+    ]);
+  });
+});
+
+describe('the outcome of a scenario', () => {
+  const [first, tidb] = ['10.0.0.1:20160', '10.0.0.1:4000'];
+  const partly = ['at: 1 min, fail: machine=10.0.0.1', `at: 6 min, heal: "tidb=${tidb}"`];
+  const slow = `at: 0 s, fail: "store=${first}", how: { slowDisk: { factor: 1000 } }`;
+  const inTurn = ['at: 0 s, fail: zone=z2', 'at: 1 min, heal: zone=z2', 'at: 9 min, fail: zone=z3'];
+  const cases: readonly (readonly [what: string, events: readonly string[], id: string, text: RegExp])[] = [
+    [
+      'a store is scaled in',
+      [`at: 0 s, do: scaleIn, store: "${first}"`],
+      first,
+      /^✕ scaled in after .+ · Tombstone$/,
+    ],
+    ['the part that heals', partly, tidb, /^✕ gone for 5 min, then back$/],
+    ['the part that does not', partly, first, /^✕ Down$/],
+    ['a slow disk', [slow], first, /^! slow disk · ▼ no leaders$/],
+    ['a disk that was slow', [slow, `at: 2 min, heal: "store=${first}"`], first, /^! slow disk for 2 min/],
+    ['a rolling restart', ['at: 0 s, do: restart'], first, /^↻ restarted after /],
+    ['PD keeps its majority where members fail in turn', inTurn, '10.0.0.1:2379', /^$/],
+  ];
+  for (const [what, events, id, text] of cases) {
+    it(what, () => {
+      const scenario = `topology: cluster.yaml\nevents: [${events.map((event) => `{ ${event} }`).join(', ')}]`;
+      const files = [
+        { path: 'cluster.yaml', text: topology },
+        { path: 'a.scenario.yaml', text: scenario },
+      ];
+      const [cluster] = analyse(files, { language: 'en' }).clusters;
+      const answer = simulateScenario(files, { scenario: 'a.scenario.yaml', language: 'en' });
+      assert.ok(answer.ok && cluster !== undefined);
+      assert.match(
+        outcomesOf(answer.result, cluster.instances, 'en').find((one) => one.id === id)?.text ?? '?',
+        text,
+      );
+    });
+  }
+});

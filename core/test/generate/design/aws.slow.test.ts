@@ -1,0 +1,60 @@
+import { strict as assert } from 'node:assert';
+import { advisedShapes } from '#core/base/facts/hardware';
+import { awsCatalogue } from '#core/generate/design/aws-catalogue';
+import { costOf } from '#core/generate/design/catalogue';
+import { designed } from './wishes';
+
+describe('catalogue: aws', () => {
+  const machines = awsCatalogue();
+
+  for (const [name, monthly] of [
+    ['m6i.4xlarge', 0.768 * 730],
+    ['i4i.4xlarge', 1.373 * 730],
+    ['c6i.2xlarge+gp3-0.2t-3k', 0.34 * 730 + 187 * 0.08],
+    ['m6i.4xlarge+gp3-2t-16k', 0.768 * 730 + 1863 * 0.08 + 13_000 * 0.005 + 275 * 0.04],
+  ] as const)
+    it(`${name} costs its instance and its volume`, () => {
+      assert.deepEqual(
+        machines.filter((one) => one.name === name).map((one) => costOf(one).toFixed(2)),
+        [monthly.toFixed(2)],
+      );
+    });
+
+  it('stays within the production requirements', () => {
+    for (const role of ['pd', 'tidb', 'tikv', 'tiflash'] as const) {
+      const { cpuCores, memoryBytes } = advisedShapes.physical[role];
+      const own = machines.filter((one) => one.for?.includes(role));
+      assert.ok(own.length > 0, role);
+      for (const one of own)
+        assert.ok(
+          one.cpuCores >= cpuCores && one.memoryBytes >= memoryBytes && one.diskBytes <= 4e12,
+          one.name,
+        );
+    }
+  });
+
+  for (const [keys, sources, traffic] of [
+    ['objectives: { survive: host }', ['Instance', 'Volume'], undefined],
+    ['objectives: { survive: zone }', ['Instance', 'Volume', 'Traffic'], '0.02 USD/GiB'],
+    [
+      'objectives: { survive: zone }\nprices: { traffic: 0.005 USD/GB }',
+      ['Instance', 'Volume'],
+      '0.005 USD/GB',
+    ],
+  ] as const)
+    it(`names the source of each price that it used: ${JSON.stringify(keys)}`, () => {
+      const { result, files } = designed(`workload: { data: 200 GB, qps: 2000 }\n${keys}`, {
+        flags: { catalogue: 'aws' },
+      });
+      assert.deepEqual(
+        result.priceSources.map(({ what }) => what),
+        sources,
+      );
+      for (const { terms, date, source } of result.priceSources)
+        assert.match(`${terms} ${date} ${source}`, /^us-east-1, on demand \d{4}-\d\d-\d\d \w/);
+      const plan = files[1]?.text ?? '';
+      assert.equal(/traffic: (.*)/.exec(plan)?.[1], traffic);
+      assert.equal(plan.match(/^# \w+ prices: us-east-1/gm)?.length, sources.length);
+      assert.match(plan, /iops: 4000, bandwidth: 400 MiB\/s/);
+    });
+});

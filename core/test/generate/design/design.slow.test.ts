@@ -1,0 +1,182 @@
+import { strict as assert } from 'node:assert';
+import { change, check, type InputFile, size, survive } from '#core/index';
+import { designSummary } from '#core/present/summaries/design';
+import { catalogue, designed, type Options } from './wishes';
+
+const workload = 'workload: { data: 2 TB, qps: 10k }\n';
+const zone = 'objectives: { survive: zone }\n';
+const regions = 'sites: [{ region: n, zone: n1 }, { region: s, zone: s1 }, { region: w, zone: w1 }]\n';
+const kubernetes = { platform: 'kubernetes' } as const;
+
+/** What a user would ask of the written files. */
+function assertHolds(files: readonly InputFile[], level: string, horizon?: number): void {
+  const [checked, survived, sized] = [
+    check(files),
+    survive(files, { require: level }),
+    size(files, { horizon }),
+  ];
+  assert.ok(checked.ok && survived.ok && sized.ok);
+  const findings = checked.result.files.flatMap((file) => file.findings);
+  assert.deepEqual(
+    findings.filter(({ severity, code }) => /error|warning/.test(severity) || code === 'plan/idle-key'),
+    [],
+  );
+  assert.equal(survived.result.safety?.answer, 'safe');
+  assert.deepEqual(sized.result.additions, []);
+}
+
+describe('design', function () {
+  this.timeout(120_000);
+
+  const rows: readonly (readonly [name: string, plan: string, level: string, options?: Options])[] = [
+    ['a host', workload, 'host'],
+    [
+      'a zone, with growth',
+      `workload: { data: 2 TB, qps: 10k, growth: 40 %/year }\n${zone}`,
+      'zone',
+      { horizon: 36 },
+    ],
+    ['a region', `${workload}objectives: { survive: region }\n${regions}${catalogue}`, 'region'],
+    ['zones in several regions', workload + zone + regions, 'zone'],
+    ['a host on Kubernetes', workload, 'host', kubernetes],
+    ['a zone on Kubernetes', workload + zone + catalogue, 'zone', kubernetes],
+    [
+      'a region on Kubernetes',
+      `${workload}objectives: { survive: region }\n${regions}`,
+      'region',
+      kubernetes,
+    ],
+    [
+      'more stores than the disks need, because an older version has smaller Regions',
+      `version: v6.5.0\nworkload: { data: 19 TB, qps: 1k }\n${zone}${catalogue.replace('1500 GB', '8 TB')}`,
+      'zone',
+    ],
+  ];
+  for (const [name, plan, level, options] of rows) {
+    it(`writes files that hold in the other commands: ${name}`, () => {
+      const { result, files } = designed(plan, options);
+      assert.equal(result.outcome.status, 'ok', result.summary + result.notes);
+      assert.equal(result.designs[0]?.survives, level);
+      assertHolds(files, level, options?.horizon);
+    });
+  }
+
+  it('costs what size says of its files, with the traffic between zones', () => {
+    const { result, files } = designed(`${workload}${zone}${catalogue}prices: { traffic: 0.02 USD/GB }\n`);
+    const sized = size(files);
+    assert.ok(sized.ok);
+    const total = sized.result.figures.find(({ name }) => name === 'total.cost')?.value ?? 0;
+    assert.ok(Math.abs(total - (result.designs[0]?.costPerMonth ?? 0)) < 1, `${total} ${result.summary}`);
+    const { table } = designSummary(result, { language: 'en', input: [] });
+    assert.deepEqual(
+      table?.rows.map(([role]) => role),
+      ['TiKV', 'TiDB', 'PD', 'Traffic', 'Total'],
+    );
+  });
+
+  it('offers the next level of safety as the last design', () => {
+    const levels = (plan: string) =>
+      designed(plan, { onlyCheapest: false })
+        .result.designs.filter(({ name }) => name !== 'least-regret')
+        .map(({ survives, replicas }) => `${survives} ${replicas}`);
+    assert.deepEqual(levels(workload), ['host 3', 'zone 3']);
+    assert.deepEqual(levels(workload + zone), ['zone 3', 'zone 5']);
+  });
+
+  it('finds the same cheapest design with and without the others', () => {
+    const [alone, all] = [designed(workload), designed(workload, { onlyCheapest: false })];
+    assert.deepEqual([alone.result.designs, alone.files], [all.result.designs.slice(0, 1), all.files]);
+  });
+
+  it('names what it did not use, and what it does not know', () => {
+    const { outcome, notes } = designed(
+      'workload: { data: 1 TB }\nhardware: { tikv: { cpu: 4 } }\nprices: { node: 1 USD/h }\n',
+    ).result;
+    assert.notEqual(outcome.status, 'ok');
+    assert.match(
+      notes.join(' '),
+      /QPS is unknown.* relative, not prices.* does not use hardware, prices\.node/,
+    );
+  });
+
+  describe('where nothing fits, names a change with which it does', () => {
+    const objectives = (text: string) => `objectives: { survive: zone, ${text} }\n`;
+    const twoZones = 'sites: [{ zone: a }, { zone: b }]\n';
+    const rows: readonly (readonly [plan: string, instead: RegExp, wrong: string, right: string])[] = [
+      [objectives('budget: 10 USD/month') + catalogue, /a budget of (\d+) USD/, '10 USD', '$ USD'],
+      [`${objectives('p99: 2 ms')}network: { zone: 5 ms }\n`, /p99 latency of (\d+) ms/, '2 ms', '$ ms'],
+      [objectives('rto: 1 s'), /an rto of (\d+) s/, '1 s', '$ s'],
+      [
+        zone + catalogue.replace('[tikv]', '[tikv], available: 2'),
+        /(\d+) machines store/,
+        'available: 2',
+        'available: $',
+      ],
+      [zone + twoZones, /three zones/, '{ zone: b }', '{ zone: b }, { zone: c }'],
+      [
+        zone + catalogue.replace('[tikv]', '[tidb]'),
+        /catalogue: generic/,
+        catalogue.replace('[tikv]', '[tidb]'),
+        '',
+      ],
+    ];
+    for (const [plan, instead, wrong, right] of rows) {
+      it(instead.source, () => {
+        const { result, files } = designed(workload + plan);
+        assert.deepEqual(
+          [result.ok, result.outcome.status, result.designs, files],
+          [false, 'failed', [], []],
+        );
+        assert.match(result.instead[0] ?? '', instead);
+        const value = instead.exec(result.instead[0] ?? '')?.[1] ?? '';
+        assert.ok(designed(workload + plan.replace(wrong, right.replace('$', value))).result.ok);
+      });
+    }
+
+    it('joins changes that help only together', () => {
+      const { instead } = designed(
+        workload + objectives('budget: 10 USD/month') + twoZones + catalogue,
+      ).result;
+      assert.match(
+        instead.join(' '),
+        /^With three zones in `sites` and a budget of \d+ USD\/month, [^.]*\.$/,
+      );
+    });
+  });
+
+  describe('with --from', () => {
+    const more = `workload: { data: 6 TB, qps: 60k }\n${zone}${catalogue}`;
+    for (const options of [{}, kubernetes]) {
+      it(`adds nodes, and keeps the other lines ${JSON.stringify(options)}`, () => {
+        const today = designed(workload + zone + catalogue, options).files;
+        const { result, files } = designed(more, { from: today });
+        assert.match(result.outcome.headline, /^Add \d+ TiKV and \d+ TiDB/);
+        assert.equal(
+          result.designs[0]?.costPerMonth,
+          designed(more, options).result.designs[0]?.costPerMonth,
+        );
+        assertHolds(files, 'zone');
+        const lines = files[0]?.text.split('\n') ?? [];
+        const lost = today[0]?.text
+          .split('\n')
+          .filter((line) => !lines.includes(line) && !line.includes(' replicas:'));
+        assert.deepEqual(lost, []);
+        const steps = change(today, files);
+        assert.ok(steps.ok && steps.result.diff.every(({ sign }) => sign !== '-'));
+      });
+    }
+
+    it('leaves a cluster that is enough as it is, by its own plan', () => {
+      const today = designed(workload + zone + catalogue).files;
+      const { result, files } = designed(today[1]?.text ?? '', { from: today });
+      assert.equal(result.outcome.headline, 'Today’s nodes meet the plan');
+      assert.equal(files[0]?.text, today[0]?.text);
+    });
+
+    it('has no design where more nodes cannot give the level', () => {
+      const { result } = designed(more, { from: designed(workload + catalogue).files });
+      assert.equal(result.ok, false);
+      assert.match(result.instead.join(), /survive: host/);
+    });
+  });
+});

@@ -1,0 +1,104 @@
+import { strict as assert } from 'node:assert';
+import { toEnd } from '#core/base/steps';
+import { costingObjectives } from '#core/generate/design/design';
+import { missingNodes } from '#core/generate/design/futures';
+import { designNewCluster } from '#core/generate/design/new-cluster';
+import { readWish } from '#core/generate/design/wish';
+import { design, type InputFile, size } from '#core/index';
+import { futuresOf } from '#core/model/sizing/demand';
+import { catalogue } from './wishes';
+
+const plan = (text: string): InputFile => ({ path: 'shop.plan.yaml', text });
+const zone = 'objectives: { survive: zone }\n';
+const growing = `workload: { data: 3 TB, qps: 10k, growth: 40 %/year }\n${zone}${catalogue}`;
+
+/** The cheapest design, not simulated. */
+function cheapest(text: string) {
+  const wish = readWish(plan(text), { language: 'en' });
+  assert.ok(wish.ok);
+  const { found } = toEnd(designNewCluster({ ...wish.result, isTrial: true }, [3]));
+  assert.ok(found);
+  return found;
+}
+
+describe('the futures of design', function () {
+  this.timeout(120_000);
+
+  for (const workload of [
+    'data: 3 TB, qps: 10k',
+    'data: { low: 2 TB, mid: 3 TB, high: 5 TB }, growth: { low: 20 %/year, mid: 40 %/year, high: 80 %/year }',
+  ]) {
+    it(`spread as the ranges of size do: ${workload}`, () => {
+      const { demand } = cheapest(`workload: { ${workload} }\n${catalogue}`).cluster;
+      const futures = futuresOf(demand, 128);
+      for (const [at, work] of demand.works.entries()) {
+        if (!['cpu', 'disk-space'].includes(work.resource)) continue;
+        const high = work.amount({ month: 12, end: 'high' }, 3);
+        const above = futures.filter(
+          ({ works }) => (works[at]?.amount({ month: 12, end: 'mid' }, 3) ?? 0) > high,
+        );
+        // The high end is the 90th percentile: about 13 of 128.
+        assert.ok(
+          above.length >= 5 && above.length <= 22,
+          `${work.component} ${work.resource}: ${above.length}`,
+        );
+      }
+    });
+  }
+
+  it('lack more nodes where the plan is less sure', () => {
+    const [sure = 0, unsure = 0] = ['4 TB', '{ low: 2 TB, mid: 4 TB, high: 8 TB }'].map(
+      (data) =>
+        toEnd(missingNodes(cheapest(`workload: { data: ${data} }\n${catalogue}`).cluster, 12)).get('tikv') ??
+        0,
+    );
+    assert.ok(unsure > sure, `${sure} ${unsure}`);
+  });
+
+  describe('side by side', () => {
+    let result: Extract<ReturnType<typeof design>, { ok: true }>['result'];
+    before(() => {
+      const answer = design([plan(growing)]);
+      assert.ok(answer.ok);
+      result = answer.result;
+    });
+
+    it('the least regret costs more and holds more often', () => {
+      const [first, second] = result.designs;
+      assert.deepEqual(
+        result.designs.map(({ name }) => name),
+        ['cheapest', 'least-regret', 'safer'],
+      );
+      assert.ok(first && second && second.costPerMonth > first.costPerMonth && second.holds > first.holds);
+    });
+
+    it('each was simulated, and has files of its own', () => {
+      assert.ok(result.designs.every(({ simulated }) => simulated !== null));
+      assert.equal(new Set(result.files.map((files) => JSON.stringify(files))).size, 3);
+    });
+
+    it('a design runs out in the month for which size first orders', () => {
+      const sized = size(result.files[1] ?? [], { horizon: 60 });
+      assert.ok(sized.ok);
+      const months = sized.result.needs.flatMap(({ short }) => short?.month ?? []);
+      assert.equal(result.designs[1]?.runsOut?.month, Math.min(...months));
+    });
+
+    it('an objective costs the difference to the cheapest design without it', () => {
+      const without = cheapest(growing.replace(zone, '')).design.costPerMonth;
+      const [cost] = result.objectiveCosts;
+      assert.equal(cost?.costPerMonth, (result.designs[0]?.costPerMonth ?? 0) - without);
+      assert.match(cost.text, /^Surviving a zone: \+\d+ TiKV, \+\d+ %$/);
+      assert.deepEqual(toEnd(costingObjectives(plan(growing), { language: 'en' })), {
+        ok: true,
+        result: [cost],
+      });
+    });
+
+    it('a budget that only the cheapest meets leaves it alone', () => {
+      const budget = `budget: ${result.designs[0]?.costPerMonth} USD/month, survive`;
+      const answer = design([plan(growing.replace('survive', budget))]);
+      assert.deepEqual(answer.ok && answer.result.designs.map(({ name }) => name), ['cheapest']);
+    });
+  });
+});

@@ -1,0 +1,62 @@
+import { strict as assert } from 'node:assert';
+import { render } from '#core/base/messages/message';
+import { updatePlan } from '#core/generate/import/update';
+
+const old = '# Prometheus, 2026-01-01: old';
+const now = '# 来源：Prometheus，2027-02-02，新';
+const qps = `workload:\n  qps: 900 ${now}\n`;
+const cpu = `observed:\n  qps: 900 ${now}\n  tikvCpu: 40 % ${now}\n`;
+
+/** What it shows, the old plan, the new import's plan, and the result. Without a result the plan stays, with a warning. */
+const cases: readonly (readonly [string, string, string, string?])[] = [
+  [
+    'replaces a measured value, and keeps spaces, comments and line ends',
+    `# ours\r\nworkload:\r\n    qps:   5   ${old}\r\n    zone: 'z1' # here`,
+    qps,
+    `# ours\r\nworkload:\r\n    qps:   900   ${now}\r\n    zone: 'z1' # here`,
+  ],
+  ['adds a key', 'workload:\n  zone: z1 # here\n', qps, `workload:\n  zone: z1 # here\n  qps: 900 ${now}\n`],
+  ['adds a section', 'version: v8.5.0\n', qps, `version: v8.5.0\n${qps}`],
+  ['fills an empty section', 'workload:\nversion: v8.5.0\n', qps, `${qps}version: v8.5.0\n`],
+  [
+    'replaces a value from PD',
+    'version: v7.5.0 # From PD, 2026-01-01\n',
+    'version: v8.5.0 # From PD, 2027-02-02\n',
+    'version: v8.5.0 # From PD, 2027-02-02\n',
+  ],
+  ['keeps a value without a comment', 'workload:\n  qps: 5\n', qps],
+  ['keeps a value with another comment', 'workload:\n  qps: 5 # From sales, 2026-01-01\n', qps],
+  ['keeps an interval', `workload:\n  qps: { low: 1, mid: 2, high: 3 } ${old}\n`, qps],
+  ['keeps a map in braces', 'workload: { zone: z1 }\n', qps],
+  [
+    'keeps a map that others share',
+    'hardware:\n  tikv: &big\n    memory: 8 GiB\n  tidb: *big\n',
+    `hardware:\n  tikv:\n    cpu: 4 ${now}\n`,
+  ],
+  ['adds no second size', 'workload:\n  innodbSize: 1 TB\n', `workload:\n  data: 2 TB ${now}\n`],
+  ['keeps the QPS of a CPU use of the user’s', `observed:\n  qps: 5 ${old}\n  tidbCpu: 10 %\n`, cpu],
+  [
+    'keeps the QPS of a CPU use that was not measured again',
+    `observed:\n  qps: 5 ${old}\n  tidbCpu: 10 % ${old}\n`,
+    cpu,
+  ],
+];
+
+describe('updatePlan', () => {
+  for (const [name, oldText, newText, expected] of cases) {
+    it(name, () => {
+      const update = updatePlan('a.plan.yaml', oldText, newText);
+      assert.ok('text' in update);
+      assert.deepEqual(
+        [update.text, update.warnings.length > 0],
+        [expected ?? oldText, expected === undefined],
+      );
+    });
+  }
+
+  it('refuses a plan that is not valid YAML', () => {
+    const update = updatePlan('a.plan.yaml', 'workload: [\n', qps);
+    assert.ok('template' in update);
+    assert.match(render(update, 'en'), /a.plan.yaml is not a plan in valid YAML/);
+  });
+});

@@ -1,0 +1,119 @@
+import { strict as assert } from 'node:assert';
+import { readdirSync, readFileSync } from 'node:fs';
+import type { Language } from '#core/base/messages/message';
+import { check } from '#core/check/check';
+import { exampleFiles } from '#core/check/example-files';
+import { planDraft } from '#core/generate/new/plan-draft';
+import { documented } from '#core/rules/documented';
+import type { InputFile } from '#core/workspace/files';
+import { planPath } from '#core/workspace/plans';
+import { openWorkspace } from '#core/workspace/workspace';
+
+const zones = `server_configs:
+  pd: { replication.location-labels: [zone, host] }
+pd_servers:
+  - host: 10.0.9.1
+  - host: 10.0.0.2
+  - host: 10.0.0.3
+tidb_servers:
+  - host: 10.0.9.1
+  - host: 10.0.0.1
+tikv_servers:
+${[1, 2, 3].map((zone) => `  - { host: 10.0.0.${zone}, config: { server.labels: { zone: z${zone}, host: h${zone} } } }\n`).join('')}`;
+
+/** The plans that a run of files would be given, one a cluster. */
+function drafts(files: readonly InputFile[], language: Language = 'en'): InputFile[] {
+  return openWorkspace(files)
+    .clusters.filter(({ fragment }) => !fragment)
+    .map((cluster) => ({ path: planPath(cluster.path), text: planDraft(cluster, language) }));
+}
+
+describe('the draft of a plan', () => {
+  it('has the workload, what the cluster can keep to, its components and its machines', () => {
+    const [draft] = drafts([{ path: 'a/topology.yaml', text: zones }]);
+    assert.equal(draft?.path, 'a/topology.plan.yaml');
+    const lines = draft?.text.split('\n').map((line) => line.replace(/(?<=\S) +# .*$/, ''));
+    assert.deepEqual(lines?.slice(2), [
+      'workload:',
+      '  # data: 500 GB',
+      '  # growth: 20 %/year',
+      '  # qps: 5000',
+      'objectives:',
+      '  survive: zone',
+      '  rto: 1 min',
+      '  headroom: 20 %',
+      'hardware:',
+      '  # tidb: { cpu: 16, memory: 48 GB }',
+      '  # tikv: { cpu: 16, memory: 64 GB, disk: 1.5 TB }',
+      '  # pd: { cpu: 8, memory: 16 GB, disk: 100 GB }',
+      'hosts:',
+      '  # 10.0.9.1: { labels: { zone: } }',
+      '',
+    ]);
+  });
+
+  const survives: readonly (readonly [name: string, text: string, line: string])[] = [
+    ['three zones', zones, '  survive: zone'],
+    ['two zones on three machines', zones.replace('zone: z3', 'zone: z2'), '  survive: host'],
+    [
+      'three zones with most PD in one',
+      `${zones.replace('10.0.9.1', '10.0.0.4')}  - { host: 10.0.0.4, config: { server.labels: { zone: z2, host: h4 } } }\n`,
+      '  survive: host',
+    ],
+    ['a store without a zone', zones.replace('zone: z3, ', ''), '  survive: host'],
+    [
+      'two stores on a machine, and no labels',
+      zones.replace('[zone, host]', '[]').replace('10.0.0.3,', '10.0.0.3, port: 20170, status_port: 20190,') +
+        '  - host: 10.0.0.3\n',
+      '  # survive: host',
+    ],
+    ['a single PD', zones.replace('  - host: 10.0.0.2\n  - host: 10.0.0.3\n', ''), '  # survive: host'],
+    ['a single replica', zones.replace('pd: {', 'pd: { replication.max-replicas: 1,'), '  # survive: host'],
+    ['a single TiDB', zones.replace('  - host: 10.0.0.1\n', ''), '  # survive: host'],
+    ['two machines', zones.replace(/ {2}- \{ host: 10\.0\.0\.3.*\n/, ''), '  # survive: host'],
+  ];
+  for (const [name, text, line] of survives) {
+    it(`asks of ${name} for what they survive: ${line.trim()}`, () => {
+      const [draft] = drafts([{ path: 'topology.yaml', text }]);
+      assert.ok(draft?.text.includes(`\n${line} #`), draft?.text);
+    });
+  }
+
+  const samples = readdirSync('samples', { withFileTypes: true })
+    .filter((entry) => entry.isDirectory() && entry.name !== 'changes')
+    .map(({ name }) => ({
+      name,
+      files: readdirSync(`samples/${name}`)
+        .filter((file) => file.endsWith('.yaml') && !file.endsWith('.plan.yaml'))
+        .map((file) => ({ path: file, text: readFileSync(`samples/${name}/${file}`, 'utf8') })),
+    }));
+  /** Those whose places, disks or components differ: a draft is made of nothing else. */
+  const examples = documented
+    .filter(({ code }) => /^(?:labels|k8s|pd|replicas|resources|tidb|tiflash)\//.test(code))
+    .map(({ code, example }) => ({ name: code, files: exampleFiles(example, example.bad) }));
+  const told = (files: readonly InputFile[]) =>
+    check(files, { language: 'en' }).files.flatMap(({ path, findings }) =>
+      findings.map(({ code, severity, message }) => `${path} ${severity} ${code} ${message}`),
+    );
+
+  it('brings no finding to any sample or wrong example of a rule, but that its objectives need more input', () => {
+    let made = 0;
+    for (const { name, files } of [...samples, ...examples]) {
+      const plans = drafts(files);
+      if (plans.length === 0 || files.some(({ path }) => path.endsWith('.plan.yaml'))) continue;
+      made += plans.length;
+      const before = new Set(told(files));
+      const news = told([...files, ...plans]).filter(
+        (finding) => !before.has(finding) && !finding.includes(' information plan/objective-unknown '),
+      );
+      assert.deepEqual(news, [], `${name}\n${plans.map(({ text }) => text).join('\n')}`);
+    }
+    assert.ok(made > 50, `${made} plans`);
+  });
+
+  it('has its comments in the language of the reader', () => {
+    const [draft] = drafts([{ path: 'topology.yaml', text: zones }], 'zh-cn');
+    assert.match(draft?.text ?? '', /^# topology\.yaml 中集群的规划/);
+    assert.match(draft?.text ?? '', / {2}survive: zone # 任意 1 个 zone 可以故障\n/);
+  });
+});

@@ -1,0 +1,69 @@
+import { strict as assert } from 'node:assert';
+import { render } from '#core/base/messages/message';
+import { resolveFailure } from '#core/model/description/failures/failure-domain';
+import { describedBy } from '../../../cluster-of';
+
+const text = `server_configs:
+  pd:
+    replication.location-labels: [topology.kubernetes.io/zone, rack, host]
+pd_servers:
+  - { host: 10.0.0.1, name: pd-a }
+tidb_servers:
+  - host: 10.0.0.9
+tikv_servers:
+  - host: 10.0.0.1
+    config: { server.labels: { topology.kubernetes.io/zone: z1, rack: r1, host: h1 } }
+  - host: 10.0.0.2
+    config: { server.labels: { topology.kubernetes.io/zone: z2, rack: r1, host: h1 } }
+`;
+
+const rows: readonly { readonly fail: string; readonly ids?: string; readonly problem?: RegExp }[] = [
+  { fail: 'topology.kubernetes.io/zone=z1', ids: 'pd 10.0.0.1:2379, tikv 10.0.0.1:20160' },
+  { fail: 'TOPOLOGY.kubernetes.io/zone=Z2/rack=r1', ids: 'tikv 10.0.0.2:20160' },
+  { fail: 'topology.kubernetes.io/zone=z1/rack=r1/host=h1', ids: 'pd 10.0.0.1:2379, tikv 10.0.0.1:20160' },
+  { fail: 'machine=10.0.0.1', ids: 'pd 10.0.0.1:2379, tikv 10.0.0.1:20160' },
+  { fail: 'store=10.0.0.2:20160', ids: 'tikv 10.0.0.2:20160' },
+  { fail: 'pd=pd-a,tidb=10.0.0.9:4000', ids: 'pd 10.0.0.1:2379, tidb 10.0.0.9:4000' },
+  { fail: 'rack=r1', ids: 'pd 10.0.0.1:2379, tikv 10.0.0.1:20160, tikv 10.0.0.2:20160' },
+  { fail: 'machine=10.0.0.7', problem: /This cluster has no machine “10.0.0.7”.*10\.0\.0\.1/ },
+  { fail: 'dc=z1', problem: /“dc” is not a kind of failure domain.*rack, host, machine/ },
+  { fail: '', problem: /Say what fails.*zone=z1/ },
+  { fail: 'z9', problem: /“z9” is not a kind/ },
+];
+
+describe('a label that PD was not told of', () => {
+  it('is a failure domain all the same', () => {
+    const untold = describedBy(
+      text.replace(/server_configs:\n.*\n.*\n/, '').replaceAll('topology.kubernetes.io/zone', 'zone'),
+    );
+    const found = resolveFailure(untold, 'zone=z2');
+    assert.ok(found.ok);
+    assert.deepEqual(
+      found.domains.flatMap(({ nodes }) => nodes.map(({ id }) => id)),
+      ['10.0.0.2:20160'],
+    );
+  });
+});
+
+describe('failure domains', () => {
+  const cluster = describedBy(text);
+  for (const { fail, ids, problem } of rows) {
+    it(`${fail === '' ? '(nothing)' : fail} → ${ids ?? String(problem)}`, () => {
+      const found = resolveFailure(cluster, fail);
+      if (problem !== undefined) {
+        assert.ok(!found.ok);
+        assert.match(render(found.problem, 'en'), problem);
+        return;
+      }
+      assert.ok(found.ok, found.ok ? '' : render(found.problem, 'en'));
+      const nodes = found.domains.flatMap((domain) => domain.nodes);
+      assert.equal(
+        nodes
+          .map(({ role, id }) => `${role} ${id}`)
+          .sort()
+          .join(', '),
+        ids,
+      );
+    });
+  }
+});

@@ -1,0 +1,72 @@
+import { strict as assert } from 'node:assert';
+import { type RaftstoreSettings, raftstoreDefaults } from '#core/engines/raft/tikv/settings';
+import { raftstoreOf } from '#core/model/description/settings/raftstore-settings';
+import { clusterOf } from '../../../cluster-of';
+
+const minute = 60_000;
+
+/** A topology of three stores with these shared settings; `own` has those of single stores. */
+function topology(shared: string, own: readonly string[] = [], version = ''): string {
+  const stores = [0, 1, 2].map((at) => `  - host: 10.0.0.${at + 1}\n    config: { ${own[at] ?? ''} }\n`);
+  return `${version}server_configs:\n  tikv: { ${shared} }\ntikv_servers:\n${stores.join('')}`;
+}
+
+describe("TiKV's Raft settings in force", () => {
+  const defaults = raftstoreDefaults('v8.5.7');
+  const rows: readonly (readonly [string, string, readonly string[], Partial<RaftstoreSettings>])[] = [
+    ['nothing is said', '', [], {}],
+    ['a duration', 'raftstore.max-peer-down-duration: 20m', [], { maxPeerDownMs: 20 * minute }],
+    ['a nested key', 'raftstore: { raft-heartbeat-ticks: 3 }', [], { heartbeatTicks: 3 }],
+    ['a switch', 'raftstore.hibernate-regions: false', [], { hibernateRegions: false }],
+    ['a size', 'raftstore.raft-log-gc-size-limit: 1GB', [], { logGcBytesLimit: 1024 ** 3 }],
+    [
+      'several',
+      'raftstore.raft-base-tick-interval: 500ms, raftstore.raft-store-max-leader-lease: 4s',
+      [],
+      { baseTickMs: 500, maxLeaderLeaseMs: 4000 },
+    ],
+    ['a number without its unit', 'raftstore.max-peer-down-duration: 20', [], {}],
+    ['a number in quotes', 'raftstore.raft-heartbeat-ticks: "3"', [], {}],
+    ['a count below zero', 'raftstore.raft-log-reserve-max-ticks: -1', [], {}],
+    ['a placeholder', 'raftstore.max-peer-down-duration: <minutes>', [], {}],
+    ['a lease longer than the election timeout', 'raftstore.raft-base-tick-interval: 500ms', [], {}],
+    [
+      'all stores say otherwise',
+      'raftstore.raft-heartbeat-ticks: 3',
+      Array.from({ length: 3 }, () => 'raftstore.raft-heartbeat-ticks: 4'),
+      { heartbeatTicks: 4 },
+    ],
+    [
+      'one store says otherwise',
+      'raftstore.raft-heartbeat-ticks: 3',
+      ['raftstore.raft-heartbeat-ticks: 4'],
+      { heartbeatTicks: 3 },
+    ],
+  ];
+  for (const [name, shared, own, differing] of rows) {
+    it(name, () => {
+      assert.deepEqual(raftstoreOf(clusterOf(topology(shared, own))), { ...defaults, ...differing });
+    });
+  }
+
+  it("the version is TiKV's own", () => {
+    const version = 'component_versions: { tikv: v5.0.0 }\n';
+    assert.deepEqual(raftstoreOf(clusterOf(topology('', [], version))), raftstoreDefaults('v5.0.0'));
+  });
+
+  it('a manifest for Kubernetes', () => {
+    const manifest = `apiVersion: pingcap.com/v1alpha1
+kind: TidbCluster
+metadata: { name: basic }
+spec:
+  version: v8.5.0
+  tikv:
+    replicas: 3
+    requests: { storage: 100Gi }
+    config: |
+      [raftstore]
+      raft-election-timeout-ticks = 20
+`;
+    assert.equal(raftstoreOf(clusterOf(manifest)).electionTicks, 20);
+  });
+});

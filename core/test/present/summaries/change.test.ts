@@ -1,0 +1,67 @@
+import { strict as assert } from 'node:assert';
+import { change } from '#core/index';
+import { changeSummary } from '#core/present/summaries/change';
+import { zoned } from '../../cluster-of';
+
+const plan = {
+  path: 'topology.plan.yaml',
+  text: 'workload: { data: 5 GB }\nhardware: { tikv: { disk: 1 TB } }',
+};
+const setting = (line: string) =>
+  zoned(3, 2).replace('server_configs:', `server_configs:\n  tikv: { ${line} }`);
+const at = (version: string) => `# regionwise: version=${version}\n${zoned(3, 2)}`;
+
+describe('the overview of a change', () => {
+  const rows: readonly (readonly [
+    name: string,
+    today: string,
+    wanted: string,
+    headline: RegExp,
+    lines: string[],
+  ])[] = [
+    [
+      'a machine is replaced',
+      zoned(3, 2),
+      zoned(3, 2).replace('10.0.1.2', '10.0.1.9'),
+      /^3 steps, about \d+ min, no downtime; step 3 deletes data$/,
+      ['+ tikv 10.0.1.9:20160', '- tikv 10.0.1.2:20160'],
+    ],
+    [
+      'a setting changes',
+      setting('storage.block-cache.capacity: 30GB'),
+      setting('storage.block-cache.capacity: 24GB'),
+      /^\d steps?, about \d+ min/,
+      ['~ tikv storage.block-cache.capacity  30GB → 24GB'],
+    ],
+    [
+      'a secret changes',
+      setting('security.encryption.master-key.key-id: old-secret'),
+      setting('security.encryption.master-key.key-id: new-secret'),
+      /./,
+      ['~ tikv security.encryption.master-key.key-id'],
+    ],
+    [
+      'an upgrade',
+      at('v7.5.0'),
+      at('v8.5.0'),
+      /step 1 has no rollback|risks/,
+      ['~ version  v7.5.0 → v8.5.0'],
+    ],
+    ['nothing changes', zoned(3, 2), zoned(3, 2), /^Nothing to do$/, []],
+  ];
+  for (const [name, today, wanted, headline, lines] of rows) {
+    it(name, () => {
+      const answer = change(
+        [{ path: 'topology.yaml', text: today }, plan],
+        [{ path: 'topology.yaml', text: wanted }, plan],
+      );
+      assert.ok(answer.ok, answer.ok ? '' : answer.problem);
+      const { outcome, diff = [] } = changeSummary(answer.result, 'en');
+      assert.match(outcome.headline, headline);
+      assert.deepEqual(
+        diff.map(({ text }) => text),
+        lines,
+      );
+    });
+  }
+});

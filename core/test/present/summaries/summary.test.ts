@@ -1,0 +1,161 @@
+import { strict as assert } from 'node:assert';
+import { type InputFile, type Outcome, simulate, size, survive } from '#core/index';
+import { simulateSummary } from '#core/present/summaries/simulate';
+import { sizeSummary } from '#core/present/summaries/size';
+import { surviveSummary } from '#core/present/summaries/survive';
+import { type Summary, toValue } from '#core/present/summary';
+
+const language = 'en';
+
+interface Setup {
+  /** Stores in each of three zones. */
+  readonly stores?: number;
+  /** PD and TiDB have machines of their own, without labels. */
+  readonly isApart?: boolean;
+  readonly isolation?: string;
+  readonly plan?: string;
+}
+
+function filesOf({ stores = 2, isApart = false, isolation = '', plan }: Setup): InputFile[] {
+  const zones = [1, 2, 3];
+  const servers = zones.map((zone) => `{ host: 10.0.${zone}.${isApart ? 99 : 1} }`);
+  const tikv = zones.flatMap((zone) =>
+    Array.from(
+      { length: stores },
+      (_, at) =>
+        `  - { host: 10.0.${zone}.${at + 1}, config: { server.labels: { zone: z${zone}, host: h${zone}${at} } } }`,
+    ),
+  );
+  const text = [
+    `server_configs: { pd: { replication.location-labels: [zone, host], replication.isolation-level: '${isolation}' } }`,
+    `pd_servers: [${servers}]`,
+    `tidb_servers: [${servers}]`,
+    'tikv_servers:',
+    ...tikv,
+  ].join('\n');
+  const own = plan === undefined ? [] : [{ path: 'shop.plan.yaml', text: `version: v8.5.0\n${plan}` }];
+  return [{ path: 'shop.yaml', text }, ...own];
+}
+
+function resultOf<Result>(answer: Outcome<Result>): Result {
+  assert.ok(answer.ok, answer.ok ? '' : answer.problem);
+  return answer.result;
+}
+
+const rowsOf = ({ table }: Summary) =>
+  table?.rows.map((row) => row.map((cell) => toValue(cell).text).join(' | '));
+
+describe('the summary of survive', () => {
+  const cases: readonly (readonly [name: string, Setup, rows: string[], next: string])[] = [
+    [
+      'three zones',
+      { isolation: 'zone' },
+      [
+        'one host | ✓ stays up | ✓ automatic | ',
+        'one zone | ✓ stays up | ▲ blocked | ',
+        'two hosts | ✕ outage: PD loses its majority | ✕ manual | h10 (z1) + h20 (z2)',
+      ],
+      'regionwise simulate shop.yaml --fail zone=z1',
+    ],
+    [
+      'servers without a zone',
+      { isApart: true, isolation: 'zone' },
+      [
+        'one host | ✓ stays up | ✓ automatic | ',
+        'one zone | ? unknown | ▲ blocked | ',
+        'two hosts | ✕ outage: PD loses its majority | ✕ manual | 10.0.1.99 + 10.0.2.99',
+      ],
+      'Add the zone of 3 PD and 3 TiDB to the plan, as labels of their hosts.',
+    ],
+  ];
+  for (const [name, setup, rows, next] of cases) {
+    it(name, () => {
+      const summary = surviveSummary(resultOf(survive(filesOf(setup))), { language });
+      const [step] = summary.next;
+      assert.deepEqual([rowsOf(summary), step?.commands[0] ?? step?.title], [rows, next]);
+    });
+  }
+
+  it('names the same cluster in its commands, and gives check no --cluster', () => {
+    const result = resultOf(survive(filesOf({})));
+    const input = ['my files', '--cluster', 'shop'];
+    const command = (more: object) =>
+      surviveSummary({ ...result, ...more }, { language, input }).next[0]?.commands;
+    assert.deepEqual(command({}), ["regionwise simulate 'my files' --cluster shop --fail zone=z1"]);
+    assert.deepEqual(command({ errors: 2 }), ["regionwise check 'my files'"]);
+  });
+});
+
+describe('the summary of simulate', () => {
+  const cases: readonly (readonly [Setup, fail: string, downtime: RegExp, lost: string, repair: RegExp])[] = [
+    [{}, 'host=h11', /^\d+ s$/, 'none', /^done after/],
+    [{ isolation: 'zone' }, 'zone=z3', /^\d+ s$/, 'none', /^blocked$/],
+    [{ isApart: true }, 'zone=z3', /^unknown$/, 'none', /^done after/],
+    [{}, 'host=h11,host=h21', /^until you act$/, 'at risk', /^manual$/],
+    [
+      { stores: 1, isApart: true },
+      'host=h10,host=h20,host=h30',
+      /^until you act$/,
+      '100 % of the Regions',
+      /^manual$/,
+    ],
+  ];
+  for (const [setup, fail, downtime, lost, repair] of cases) {
+    it(`${fail} of ${JSON.stringify(setup)}`, () => {
+      const files = filesOf({ ...setup, plan: 'workload: { data: 10 GB }' });
+      const { figures } = simulateSummary(resultOf(simulate(files, { fail })), { language });
+      assert.deepEqual(
+        figures.map(({ label }) => label),
+        ['Downtime', 'Data lost', 'Repair', 'Peak load'],
+      );
+      assert.match(figures[0]?.text ?? '', downtime);
+      assert.equal(figures[1]?.text, lost);
+      assert.match(figures[2]?.text ?? '', repair);
+    });
+  }
+});
+
+describe('a missed goal for the recovery', () => {
+  it('has one time, in the headline and in the figure', () => {
+    const files = filesOf({ plan: 'workload: { data: 10 GB }\nobjectives: { rto: 5 s }' });
+    const { outcome, figures } = simulateSummary(resultOf(simulate(files, { fail: 'zone=z3' })), {
+      language,
+    });
+    assert.equal(outcome.headline, `Recovery takes ${figures[0]?.text} (goal 5.0 s)`);
+  });
+});
+
+describe('the summary of size', () => {
+  // Three TiKV are enough. A month has 730 hours.
+  const cases: readonly (readonly [name: string, isApart: boolean, prices: string, costs: string[]])[] = [
+    [
+      'TiDB pays for the machines that it shares with PD',
+      true,
+      '{ tikv: 2 USD/h, tidb: 1 USD/h, pd: 0.5 USD/h }',
+      ['4,380', '2,190', '0', '6,570'],
+    ],
+    [
+      'TiKV pays where all three share a machine',
+      false,
+      '{ tikv: 2 USD/h, node: 1 USD/h }',
+      ['4,380', '0', '0', '4,380'],
+    ],
+  ];
+  for (const [name, isApart, prices, costs] of cases) {
+    it(name, () => {
+      const plan = `workload: { data: 10 GB, qps: 100 }\nprices: ${prices}`;
+      const { table } = sizeSummary(resultOf(size(filesOf({ stores: 1, isApart, plan }))), { language });
+      assert.deepEqual(
+        table?.rows.map((row) => row.at(-1)),
+        costs,
+      );
+    });
+  }
+
+  it('has no column of costs without prices', () => {
+    const { table } = sizeSummary(resultOf(size(filesOf({ plan: 'workload: { data: 10 GB }' }))), {
+      language,
+    });
+    assert.equal(table?.columns.at(-1)?.title, 'Limited by');
+  });
+});

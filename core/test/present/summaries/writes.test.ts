@@ -1,0 +1,102 @@
+import { strict as assert } from 'node:assert';
+import { writeMark } from '#core/editor/outcomes/write-marks';
+import { printLongDuration } from '#core/model/results/amounts';
+import type { SimulatedStore, SimulateResult } from '#core/model/results/results';
+import { simulateSummary } from '#core/present/summaries/simulate';
+import { dayMs, failedResult, hourMs, writtenResult } from './written';
+
+const anHour = [{}, { tMs: hourMs }];
+const hot = { table: 'orders', store: 'a:20160' };
+
+function figuresOf(result: SimulateResult): string[] {
+  const { figures } = simulateSummary(result, { language: 'en' });
+  return figures.map(({ label, text, note, status }) =>
+    [label, text, note, status].filter(Boolean).join(' | '),
+  );
+}
+
+describe('the summary of a simulation with writes', () => {
+  it('leaves out the downtime, the repair and the Regions where they have nothing to say', () => {
+    assert.deepEqual(figuresOf(writtenResult(anHour)), [
+      'Writes accepted | 100 % | 36.0 GB, at up to 10.0 MB/s',
+      'Hottest store | 25 % of the writes | an even share is 25 %',
+      'Fullest disk | 10 % | 400 GB on all TiKV',
+    ]);
+  });
+
+  const cases: [result: () => SimulateResult, figure: string][] = [
+    [
+      () => writtenResult(anHour, { acceptedBytes: 9e9, limit: 'hot-region' }),
+      'Writes accepted | 25 % | 9.00 GB of 36.0 GB; limited by a hot Region | warning',
+    ],
+    [
+      () => writtenResult([{ hottest: 1 }, { tMs: hourMs / 3 }, { tMs: hourMs }], { hot }),
+      'Hottest store | 50 % of the writes | table orders, last on a:20160 | warning',
+    ],
+    [
+      () => writtenResult(anHour, { lowSpaceMs: 41 * dayMs, fullMs: 146 * dayMs }),
+      'Fullest disk | full in 4.8 months | low on space in 41 days | failed',
+    ],
+    [
+      () => writtenResult([{ fullest: 0.85 }, { tMs: hourMs, fullest: 0.9 }], { lowSpaceMs: 0 }),
+      'Fullest disk | low on space from the start | 85 % → 90 % | warning',
+    ],
+    [
+      () => ({ ...writtenResult([{}, { tMs: hourMs, regions: 1200 }]), splits: 230, merges: 30 }),
+      'Regions | 1000 → 1200 | splits: 230, merges: 30',
+    ],
+  ];
+  for (const [result, figure] of cases)
+    it(figure, () => assert.ok(figuresOf(result()).includes(figure), figuresOf(result()).join('\n')));
+
+  it('keeps a full disk among the four figures of a failure, and has the others as notes', () => {
+    const catchUp = { byLog: 90, bySnapshot: 10, endsMs: hourMs };
+    const stores = failedResult().stores.map((store, at) => (at === 3 ? { ...store, catchUp } : store));
+    const { series = [], writes } = writtenResult(anHour, { lowSpaceMs: 0, fullMs: hourMs });
+    assert.ok(writes !== undefined);
+    const { figures, notes } = simulateSummary(
+      { ...failedResult(), stores, series, writes },
+      { language: 'en' },
+    );
+    assert.deepEqual(
+      figures.map(({ label }) => label),
+      ['Downtime', 'Writes accepted', 'Repair', 'Fullest disk'],
+    );
+    assert.deepEqual(
+      notes.find(({ text }) => text.startsWith('Catch-up')),
+      { text: 'Catch-up: done after 60 min', note: 'Regions by Raft log: 90, by snapshot: 10' },
+    );
+  });
+});
+
+describe('what writes leave on the line of a store', () => {
+  const cases: [own: Partial<SimulatedStore>, isHot: boolean, text: string | undefined][] = [
+    [{}, false, undefined],
+    [{}, true, '▲ hot · up to 100 % of the writes'],
+    [{ fullAtMs: 30 * dayMs }, false, '▲ low space in 30 days'],
+    [
+      { fullAtMs: 30 * dayMs, refusesAtMs: 41 * dayMs },
+      true,
+      '✕ full in 41 days · hot · up to 100 % of the writes',
+    ],
+  ];
+  for (const [own, isHot, text] of cases) {
+    it(text ?? 'nothing where it stays as it was', () => {
+      const result = writtenResult([{ leads: [1, 0, 0, 0] }, { tMs: hourMs }], isHot ? { hot } : {});
+      const stores = result.stores.map((store) => ({ ...store, ...own }));
+      assert.equal(stores[0] && writeMark({ ...result, stores }, stores[0], 'en')?.text, text);
+    });
+  }
+});
+
+describe('a long time', () => {
+  for (const [days, text] of [
+    [0.5, '12.0 h'],
+    [9.5, '9.5 days'],
+    [41.3, '41 days'],
+    [90, '90 days'],
+    [365, '12 months'],
+    [440, '14.5 months'],
+  ] as const)
+    it(`${days} days are ${text}`, () => assert.equal(printLongDuration(days * dayMs), text));
+});

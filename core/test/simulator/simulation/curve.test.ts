@@ -1,0 +1,18 @@
+import { strict as assert } from 'node:assert';
+import { Curve } from '#core/simulator/simulation/curve';
+
+describe('the curve of a play', () => {
+  it('ends with what is there at the end, also where the last copy arrives later than it was sent', () => {
+    const curve = new Curve<{ underReplicated: number }>();
+    const at = (underReplicated: number) => () => ({ underReplicated, usedBytes: [] });
+    curve.offer(5000, at(3));
+    curve.offer(9000, at(2));
+    // Too soon for a sample of its own.
+    curve.offer(9500, at(0));
+    const samples = curve.finish(8000, at(0)).map(({ tMs, underReplicated }) => [tMs, underReplicated]);
+    assert.deepEqual(samples, [
+      [5000, 3],
+      [9000, 0],
+    ]);
+  });
+});

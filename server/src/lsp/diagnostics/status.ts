@@ -1,0 +1,40 @@
+import { type Finding, sanitizeLine } from '#core/base';
+import { whyNoTopology } from '#core/editor';
+import { type StatusParams, statusNotification } from '../../protocol/requests';
+import type { OpenDocument } from '../documents/document';
+import { lastAnswer } from '../idle-answer';
+import { languageOf, type Session } from '../session';
+
+/** Tells the client what a document was recognised as and how it stands; the same is said once. */
+export function tellStatus(session: Session, document: OpenDocument): void {
+  const { uri } = document;
+  const { analysis, kind, clusters, findings } = session.documents.read(document);
+  const unread = kind === 'none' ? whyNoTopology(document.path, document.getText()) : undefined;
+  if (kind === 'none' && unread === undefined && !session.statusSent.has(uri)) return;
+  const [plan] = clusters.flatMap((cluster) => analysis.plans.get(cluster)?.path ?? []);
+  const survival = lastAnswer(document, 'survival', { cluster: 0 });
+  const status: StatusParams = {
+    uri,
+    kind,
+    version: sanitizeLine(clusters[0]?.version.value ?? ''),
+    errors: count(findings, 'error'),
+    warnings: count(findings, 'warning'),
+    sentence: survival?.sentence ?? '',
+    ...(survival && { headline: survival.headline }),
+    clusters: clusters.length,
+    stores: clusters.reduce(
+      (sum, { instances }) => sum + instances.filter(({ role }) => role === 'tikv').length,
+      0,
+    ),
+    ...(plan === undefined ? {} : { plan: sanitizeLine(plan.split('/').at(-1) ?? plan) }),
+    ...(unread === undefined ? {} : { unread: unread[languageOf(session, uri)] }),
+  };
+  const said = JSON.stringify(status);
+  if (session.statusSent.get(uri) === said) return;
+  session.statusSent.set(uri, said);
+  void session.connection.sendNotification(statusNotification, status);
+}
+
+function count(findings: readonly Finding[], severity: Finding['severity']): number {
+  return findings.filter((finding) => finding.severity === severity).length;
+}

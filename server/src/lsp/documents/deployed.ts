@@ -1,0 +1,123 @@
+/** Finds and reads the deployed version of a document's cluster. */
+
+import { message, type Template } from '#core/base';
+import type { Resolved } from '#core/simulator';
+import { type InputFile, resolvePath, toReadWith } from '#core/workspace';
+import { decodeText } from '../../cli/files/decode';
+import type { ChangeParams, Deployed, DeployedAnswer } from '../../protocol/requests';
+import { languageOf, type Session } from '../session';
+import type { Today } from '../work/change';
+import type { OpenDocument } from './document';
+import { folderLister } from './file-reader';
+import { folderUri } from './folders';
+
+const said = {
+  revision: { en: 'the last commit', 'zh-cn': '最近一次提交' },
+  file: { en: 'what TiUP has deployed', 'zh-cn': 'TiUP 已部署的拓扑' },
+  dumps: { en: 'the dumps of PD', 'zh-cn': 'PD 转储' },
+  noGit: {
+    en: 'Git is used only for files on a disk, in a folder that you trust. Compare with a file or with dumps instead.',
+    'zh-cn': '只有受信任目录中的本地文件才能使用 git。请改为与文件或转储比较。',
+  },
+  notInGit: {
+    en: 'Git cannot show this file at {at}: {reason}. Compare with a file or with dumps instead.',
+    'zh-cn': 'git 无法读取该文件在 {at} 的内容：{reason}。请改为与文件或转储比较。',
+  },
+  unreadable: {
+    en: '{path} is missing, unreadable or over 16 MiB. `regionwise change` also reads larger files.',
+    'zh-cn': '{path} 不存在、无法读取或超过 16 MiB。更大的文件请使用 `regionwise change`。',
+  },
+  noDumps: {
+    en: '{path} has no dumps. `regionwise collect` prints the commands that make them.',
+    'zh-cn': '{path} 中没有转储。`regionwise collect` 会给出生成转储的命令。',
+  },
+} satisfies Record<string, Template>;
+
+/** `regionwise/deployed`: the choice made last, git's `HEAD`, and `meta.yaml` and `state` beside the document, where they exist. */
+export async function deployedChoices(session: Session, { uri }: ChangeParams): Promise<DeployedAnswer> {
+  const document = session.documents.get(uri);
+  if (document === undefined) return { choices: [] };
+  const usual: readonly Deployed[] = [
+    { kind: 'revision', at: 'HEAD' },
+    { kind: 'file', at: `${folderUri(uri)}meta.yaml` },
+    { kind: 'dumps', at: `${folderUri(uri)}state` },
+  ];
+  const choices = [];
+  for (const deployed of new Map([document.deployed, ...usual].map((one) => [one.at, one])).values()) {
+    if (deployed.at === uri || !(await readToday(session, document, deployed)).ok) continue;
+    const detail = usual.includes(deployed) ? said[deployed.kind][languageOf(session, uri)] : '';
+    choices.push({ label: deployedName(session, deployed), detail, deployed });
+  }
+  return { choices };
+}
+
+/** `HEAD`, `prod/meta.yaml`. */
+export function deployedName({ documents }: Session, { kind, at }: Deployed): string {
+  return kind === 'revision' ? at : documents.pathOf(at);
+}
+
+/** Read anew each time: a commit or a deployment changes it without a word to the editor. */
+export async function readToday(
+  session: Session,
+  document: OpenDocument,
+  { kind, at }: Deployed,
+): Promise<Resolved<Today>> {
+  if (kind === 'revision') return inRevision(session, document, at);
+  if (kind === 'dumps') return withDumps(session, document, at.replace(/\/?$/, '/'));
+  const files = await session.documents.borrow(at, async ({ inputs }) => inputs);
+  return files === undefined ? refuse(said.unreadable, session, at) : { ok: true, value: { files } };
+}
+
+/** What was last read from git for a document, by the id of the content. */
+const committed = new WeakMap<OpenDocument, ReadonlyMap<string, string>>();
+
+async function inRevision(
+  { host, isTrusted }: Session,
+  document: OpenDocument,
+  at: string,
+): Promise<Resolved<Today>> {
+  const { uri, path } = document;
+  if (host.gitIn === undefined || !isTrusted || !uri.startsWith('file:'))
+    return { ok: false, problem: message(said.noGit) };
+  const nameOf = (file: string) => file.slice(file.lastIndexOf('/') + 1);
+  try {
+    const git = host.gitIn(folderUri(uri));
+    const entry = await git.entry(at, nameOf(path));
+    const texts = new Map<string, string>();
+    const folder: InputFile[] = [];
+    for (const file of toReadWith(entry.path, entry.files)) {
+      const text = committed.get(document)?.get(file.id) ?? decodeText(await git.bytes(file.id)).text;
+      texts.set(file.id, text);
+      folder.push({ path: resolvePath(path, nameOf(file.path)), text });
+    }
+    committed.set(document, texts);
+    return { ok: true, value: { folder } };
+  } catch (error) {
+    return {
+      ok: false,
+      problem: message(said.notInGit, { at, reason: error instanceof Error ? error.message : String(error) }),
+    };
+  }
+}
+
+/** The document itself, overruled by the dumps. That of the Regions is left out for its size: a change plan does not play it. */
+async function withDumps(
+  session: Session,
+  { inputs }: OpenDocument,
+  folder: string,
+): Promise<Resolved<Today>> {
+  const listed = (await folderLister(session)?.(folder).catch(() => undefined)) ?? [];
+  const names = listed.filter((name) => /^(?!regions?\.).*\.json$/i.test(name)).sort();
+  if (names.length === 0) return refuse(said.noDumps, session, folder);
+  const files = inputs.filter(({ state }) => state !== true);
+  for (const uri of names.map((name) => folder + encodeURIComponent(name))) {
+    const text = await session.documents.textOf(uri);
+    if (text === undefined) return refuse(said.unreadable, session, uri);
+    files.push({ path: session.documents.pathOf(uri), text, state: true, companion: true });
+  }
+  return { ok: true, value: { files } };
+}
+
+function refuse(template: Template, { documents }: Session, uri: string): Resolved<never> {
+  return { ok: false, problem: message(template, { path: documents.pathOf(uri) }) };
+}

@@ -1,0 +1,106 @@
+/** Above each section that differs from the deployed version: how it differs. A click opens the change plan. */
+import type { Phrase } from '#core/answers';
+import { asMap, formatIn } from '#core/base';
+import { findPath, isIn } from '#core/input';
+import { commands, type Deployed } from '../../protocol/requests';
+import { toRange } from '../convert';
+import { deployedName, readToday } from '../documents/deployed';
+import type { OpenDocument, Reading } from '../documents/document';
+import { texts } from '../messages';
+import { languageOf, type Session } from '../session';
+import type { LensDraft } from './lens-line';
+
+/** So long the text must rest before it is compared. */
+const pauseMs = 400;
+
+interface Comparison {
+  /** Only the latest one counts. */
+  round: number;
+  /** The texts that were compared. */
+  basis: string;
+  deployed: Deployed;
+  phrases: readonly Phrase[];
+}
+
+const comparisons = new WeakMap<OpenDocument, Comparison>();
+
+/** What the last comparison found, so that no other lens waits for git. */
+export function changeLenses(session: Session, document: OpenDocument, reading: Reading): LensDraft[] {
+  const { phrases = [], deployed = document.deployed } = comparisons.get(document) ?? {};
+  const format = formatIn(languageOf(session, document.uri));
+  const lines = phrases.map((phrase) => lineOf(phrase, document, reading));
+  return [...new Set(lines)].flatMap((line) => {
+    if (line === undefined) return [];
+    const own = phrases.filter((_, at) => lines[at] === line).map(({ text }) => text);
+    const name = deployedName(session, deployed).split('/').at(-1);
+    const count = format(own.length === 1 ? texts.oneChange : texts.changes, { count: own.length });
+    const start = { line, character: 0 };
+    return {
+      range: { start, end: start },
+      titles: [`Δ ${name}: ${own.join(' · ')}`, `Δ ${own.join(' · ')}`, `Δ ${count}`, `Δ ${name}`, 'Δ'],
+      command: { command: commands.compareDeployed, arguments: [document.uri, deployed] },
+    };
+  });
+}
+
+/** What has no section stands at the top; a section in another file has its lens there. */
+function lineOf(
+  { role, isShared }: Phrase,
+  { file, path }: OpenDocument,
+  { clusters, lines }: Reading,
+): number | undefined {
+  const keys = clusters.flatMap(({ sections }) =>
+    sections.flatMap((one) => (one.role === role ? [one.key] : [])),
+  );
+  const shared = isShared
+    ? findPath(asMap(file?.parsed.documents[0]?.root), 'server_configs')?.pair.key
+    : undefined;
+  const key = shared ?? keys.find((one) => isIn(one, path));
+  if (key === undefined) return keys.length === 0 ? 0 : undefined;
+  return toRange(key, lines).start.line;
+}
+
+/** Compares when the text rests, and has the client ask for the lenses again if they change. */
+export function compareSoon(session: Session, document: OpenDocument): void {
+  const comparison = comparisons.get(document) ?? {
+    round: 0,
+    basis: '',
+    deployed: document.deployed,
+    phrases: [],
+  };
+  comparisons.set(document, comparison);
+  const round = ++comparison.round;
+  const { revision } = document;
+  const isLatest = () =>
+    comparison.round === round && document.revision === revision && session.documents.has(document);
+  session.host.after(pauseMs, () => {
+    if (isLatest())
+      compare(session, document, comparison, isLatest).catch((fault: unknown) =>
+        session.log.tell('difference', fault),
+      );
+  });
+}
+
+async function compare(
+  session: Session,
+  document: OpenDocument,
+  comparison: Comparison,
+  isLatest: () => boolean,
+): Promise<void> {
+  const { deployed, path, uri, inputs: wanted } = document;
+  const today = await readToday(session, document, deployed);
+  const asked = today.ok
+    ? { path, language: languageOf(session, uri), today: today.value, wanted }
+    : undefined;
+  const basis = JSON.stringify([deployed, asked]);
+  if (!isLatest() || basis === comparison.basis) return;
+  const phrases =
+    asked === undefined ? [] : await session.longWork.do({ work: 'difference', asked, document });
+  if (phrases === undefined || !isLatest()) return;
+  const isSame =
+    deployed === comparison.deployed && JSON.stringify(phrases) === JSON.stringify(comparison.phrases);
+  Object.assign(comparison, { basis, deployed, phrases });
+  if (isSame) return;
+  delete document.current?.lenses;
+  if (session.client.refreshesCodeLenses) await session.connection.sendRequest('workspace/codeLens/refresh');
+}

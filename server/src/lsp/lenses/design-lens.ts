@@ -1,0 +1,41 @@
+/** The lenses of a plan without a topology: *Design…*, and above each objective what it costs. */
+import { asMap, find } from '#core/base';
+import { commands } from '../../protocol/requests';
+import { toRange } from '../convert';
+import type { OpenDocument, Reading } from '../documents/document';
+import { answerAtRest, lastAnswer } from '../idle-answer';
+import { texts } from '../messages';
+import { CancellationTokenSource } from '../protocol-values';
+import { languageOf, type Session } from '../session';
+import type { LensDraft } from './lens-line';
+
+/** They show the costs that were found last, so that no lens waits for a search. */
+export function designLenses(session: Session, document: OpenDocument, reading: Reading): LensDraft[] {
+  const { uri, file } = document;
+  const command = { command: commands.design, arguments: [uri] };
+  const root = asMap(file?.parsed.documents[0]?.root);
+  const objectives = root && find(root, 'objectives');
+  const own = asMap(objectives?.value);
+  const costs = (lastAnswer(document, 'costs', {}) ?? []).flatMap(({ objective, text, share }) => {
+    const key = own && find(own, objective)?.key;
+    const short = `${objective}: +${Math.max(0, Math.round(100 * share))} %`;
+    return key === undefined
+      ? []
+      : [{ range: toRange(key, reading.lines), titles: [text, short, ''], command }];
+  });
+  findCosts(session, document).catch((fault: unknown) => session.log.tell('costs', fault));
+  const start = { line: 0, character: 0 };
+  return [
+    { range: { start, end: start }, titles: [texts.design[languageOf(session, uri)]], command },
+    ...costs,
+  ];
+}
+
+/** Searches when the text rests, and has the client ask for the lenses again if they change. */
+async function findCosts(session: Session, document: OpenDocument): Promise<void> {
+  const shown = JSON.stringify(lastAnswer(document, 'costs', {}) ?? []);
+  const costs = await answerAtRest(session, document, 'costs', {}, new CancellationTokenSource().token);
+  if (costs === undefined || JSON.stringify(costs) === shown || !session.documents.has(document)) return;
+  delete document.current?.lenses;
+  if (session.client.refreshesCodeLenses) await session.connection.sendRequest('workspace/codeLens/refresh');
+}

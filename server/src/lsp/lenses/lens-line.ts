@@ -1,0 +1,53 @@
+/** The lenses above one line must fit beside an open report. */
+import type { CodeLens, Command, Range } from 'vscode-languageserver';
+import { groupBy } from '#core/base';
+import { width } from '#core/model';
+
+/** Columns of a line of lenses, with the separators that editors put between them. */
+export const lineColumns = 70;
+
+const separatorColumns = ' | '.length;
+
+/** A lens before it is known how much room it has. */
+export type LensDraft = { readonly range: Range } & (
+  | {
+      /** The same in ever fewer words. A last title that is empty lets the lens go. */
+      readonly titles: readonly string[];
+      readonly command: Omit<Command, 'title'>;
+      /** It gets what the others leave. */
+      readonly isMinor?: boolean;
+    }
+  /** Its title comes later. It is told its `room`: at least `columns`, and its share of what the others leave. */
+  | { readonly data: object; readonly columns: number }
+);
+
+/** Gives each lens the longest title that its line has room for. No title is ever cut. */
+export function fitLenses(drafts: readonly LensDraft[]): CodeLens[] {
+  return [...groupBy(drafts, ({ range }) => range.start.line).values()].flatMap(fitLine);
+}
+
+/** The first title with at most so many columns, else the last. */
+export function fitTitle(titles: readonly string[], columns: number): string {
+  return titles.find((title) => width(title) <= columns) ?? titles.at(-1) ?? '';
+}
+
+function fitLine(drafts: readonly LensDraft[]): CodeLens[] {
+  const cost = (title = '') => (title === '' ? 0 : width(title) + separatorColumns);
+  const least = (draft: LensDraft) =>
+    'data' in draft ? draft.columns + separatorColumns : cost(draft.titles.at(-1));
+  let free = drafts.reduce((left, draft) => left - least(draft), lineColumns + separatorColumns);
+  const titled = drafts.filter((draft) => 'titles' in draft);
+  const titles = new Map<LensDraft, string>();
+  for (const draft of [...titled].sort((a, b) => Number(a.isMinor ?? false) - Number(b.isMinor ?? false))) {
+    const title = fitTitle(draft.titles, free + least(draft) - separatorColumns);
+    titles.set(draft, title);
+    free += least(draft) - cost(title);
+  }
+  const share = Math.floor(free / (drafts.length - titled.length));
+  return drafts.flatMap((draft): CodeLens[] => {
+    const { range } = draft;
+    if ('data' in draft) return [{ range, data: { ...draft.data, room: draft.columns + share } }];
+    const title = titles.get(draft) ?? '';
+    return title === '' ? [] : [{ range, command: { title, ...draft.command } }];
+  });
+}

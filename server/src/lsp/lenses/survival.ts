@@ -1,0 +1,16 @@
+import type { CancellationToken } from 'vscode-languageserver';
+import type { OpenDocument } from '../documents/document';
+import { answerAtRest } from '../idle-answer';
+import type { Session } from '../session';
+import type { Survival } from '../work/survival';
+
+/** What a cluster of a document survives; of a template only that it is one. */
+export async function survivalOf(
+  session: Session,
+  document: OpenDocument,
+  cluster: number,
+  token: CancellationToken,
+): Promise<Survival | undefined> {
+  await session.documents.settled(document);
+  return answerAtRest(session, document, 'survival', { cluster }, token);
+}

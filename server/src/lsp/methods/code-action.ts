@@ -1,0 +1,148 @@
+import type { CodeAction, CodeActionParams, Diagnostic, Range } from 'vscode-languageserver';
+import { type Finding, render, safeFixes } from '#core/base';
+import { toRange, touches } from '../convert';
+import type { OpenDocument } from '../documents/document';
+import { texts } from '../messages';
+import { CodeActionKind } from '../protocol-values';
+import { newPlanAction, newPlanEdit, planKeyActions } from '../requests/new-plan';
+import { languageOf, type Session } from '../session';
+import { fixEdit } from './fixes';
+import { ruleAction } from './rule-action';
+import { suppressActions } from './suppress';
+
+/** Applies every safe fix of the file: the kind that "fix all on save" asks for. */
+export const fixAllKind = `${CodeActionKind.SourceFixAll}.regionwise`;
+
+/** What an action without an edit carries, so that its fixes are found again. */
+interface Reference {
+  readonly uri: string;
+  readonly revision: number;
+  /** One fix of one finding; without it, all safe ones. */
+  readonly chosen?: { readonly finding: number; readonly fix: number };
+}
+
+/** Edits up to this number travel with their action; more are made when the user has chosen it. */
+const editsSentMost = 20;
+
+/** `textDocument/codeAction`: the fixes of the findings under the cursor, all safe ones of the file, and a plan where there is none. */
+export async function codeActions(session: Session, params: CodeActionParams): Promise<CodeAction[]> {
+  const document = session.documents.get(params.textDocument.uri);
+  if (document === undefined) return [];
+  const { only } = params.context;
+  const wants = (kind: string) => only?.some((wanted) => isWithin(kind, wanted)) ?? true;
+  const here = wants(CodeActionKind.QuickFix) ? atCursor(session, document, params) : [];
+  // An editor that asks at each move of the cursor, for any kind, gets all fixes only beside one.
+  const all = wants(fixAllKind) && (only !== undefined || here.length > 0) ? fixAll(session, document) : [];
+  const plan = wants(CodeActionKind.Refactor) ? await newPlanAction(session, document, params) : [];
+  const keys = wants(CodeActionKind.Refactor) ? planKeyActions(session, document, params) : [];
+  return [...here, ...plan, ...keys, ...all];
+}
+
+/** `codeAction/resolve`: the edit of an action that was sent without one. */
+export function resolveCodeAction(session: Session, action: CodeAction): CodeAction {
+  const reference = readReference(action.data);
+  const document = reference && session.documents.get(reference.uri);
+  if (document === undefined || document.revision !== reference?.revision) return action;
+  const reading = session.documents.read(document);
+  const { chosen } = reference;
+  if (chosen === undefined) return { ...action, edit: fixEdit(session, reading, document.fixedAll()) };
+  const fix = reading.findings[chosen.finding]?.fixes[chosen.fix];
+  return fix === undefined ? action : { ...action, edit: fixEdit(session, reading, fix.edits) };
+}
+
+function atCursor(session: Session, document: OpenDocument, params: CodeActionParams): CodeAction[] {
+  const { findings, lines } = session.documents.read(document);
+  const found = findings.flatMap((finding, index) => {
+    const range = toRange(finding.at, lines);
+    if (!touches(range, params.range)) return [];
+    return [{ finding, index, range, diagnostics: shownAs(finding, range, params) }];
+  });
+  return withoutRepeats([
+    ...found.flatMap(({ finding, index, diagnostics }) =>
+      quickFixes(session, document, finding, index, diagnostics),
+    ),
+    ...found.flatMap(({ finding, range, diagnostics }) =>
+      suppressActions(session, document, finding, range, diagnostics),
+    ),
+    ...found.flatMap(({ finding, diagnostics }) => ruleAction(session, document, finding, diagnostics)),
+  ]);
+}
+
+/** Findings of one rule at one place offer the same actions. Each is listed once, for all their diagnostics. */
+function withoutRepeats(actions: readonly CodeAction[]): CodeAction[] {
+  const distinct = new Map<string, CodeAction>();
+  for (const action of actions) {
+    const key = JSON.stringify([action.title, action.edit, action.data]);
+    const first = distinct.get(key) ?? action;
+    const diagnostics = [...new Set([...(first.diagnostics ?? []), ...(action.diagnostics ?? [])])];
+    distinct.set(key, { ...first, diagnostics });
+  }
+  return [...distinct.values()];
+}
+
+/** The client's own diagnostics that stand for a finding: it strikes them out when the fix is made. */
+function shownAs(finding: Finding, range: Range, params: CodeActionParams): Diagnostic[] {
+  return params.context.diagnostics.filter(
+    (shown) => shown.code === finding.code && touches(shown.range, range),
+  );
+}
+
+/** The quick fixes of one finding. The first that is safe is the preferred one. */
+function quickFixes(
+  session: Session,
+  document: OpenDocument,
+  finding: Finding,
+  index: number,
+  diagnostics: Diagnostic[],
+): CodeAction[] {
+  const preferred = finding.fixes.findIndex((fix) => fix.safe);
+  const reading = session.documents.read(document);
+  return finding.fixes.flatMap((fix, position) => {
+    const needsFile = fix.edits.some(({ at }) => !reading.analysis.lines.has(at.block.path));
+    const created = needsFile ? newPlanEdit(session, document, fix.edits) : undefined;
+    if (needsFile && created === undefined) return [];
+    const isLazy = session.client.resolvesCodeActionEdits && fix.edits.length > editsSentMost;
+    const data: Reference = {
+      uri: document.uri,
+      revision: document.revision,
+      chosen: { finding: index, fix: position },
+    };
+    return {
+      title: render(fix.title, languageOf(session, document.uri)),
+      kind: CodeActionKind.QuickFix,
+      diagnostics,
+      ...(position === preferred ? { isPreferred: true } : {}),
+      ...(isLazy ? { data } : { edit: created ?? fixEdit(session, reading, fix.edits) }),
+    };
+  });
+}
+
+/** The title counts what stands there now; what only comes to light by these fixes is fixed with them. */
+function fixAll(session: Session, document: OpenDocument): CodeAction[] {
+  const reading = session.documents.read(document);
+  const count = safeFixes(reading.findings).length;
+  if (count === 0) return [];
+  const language = languageOf(session, document.uri);
+  const title = render({ template: texts.fixAll, args: { count } }, language);
+  const data: Reference = { uri: document.uri, revision: document.revision };
+  return [
+    {
+      title,
+      kind: fixAllKind,
+      ...(session.client.resolvesCodeActionEdits
+        ? { data }
+        : { edit: fixEdit(session, reading, document.fixedAll()) }),
+    },
+  ];
+}
+
+/** `source.fixAll.regionwise` is within `source.fixAll` and `source`. */
+function isWithin(kind: string, only: string): boolean {
+  return only === '' || kind === only || kind.startsWith(`${only}.`);
+}
+
+/** Our own data, back from the client: what was sent as a reference is one. */
+function readReference(data: unknown): Reference | undefined {
+  const isOurs = typeof data === 'object' && data !== null && 'uri' in data && 'revision' in data;
+  return isOurs ? (data as Reference) : undefined;
+}

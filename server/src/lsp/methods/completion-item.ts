@@ -1,0 +1,77 @@
+import type { CompletionItem } from 'vscode-languageserver';
+import { type Language, sanitizeLine } from '#core/base';
+import { type Completion, withoutPlaces } from '#core/editor';
+import type { CompletionClient } from '../client';
+import type { OpenDocument } from '../documents/document';
+import { CompletionItemKind, CompletionItemTag, InsertTextFormat, InsertTextMode } from '../protocol-values';
+import { type EditRange, rangeOf } from './completion-range';
+import { dataOf } from './completion-resolve';
+
+const kinds: Readonly<Record<Completion['kind'], CompletionItemKind>> = {
+  key: CompletionItemKind.Property,
+  value: CompletionItemKind.Value,
+  snippet: CompletionItemKind.Snippet,
+};
+
+/** Characters of a label and the words beside it: of longer ones VS Code cuts both. */
+const besideMost = 48;
+
+interface Target {
+  readonly index: number;
+  readonly client: CompletionClient;
+  readonly language: Language;
+  /** The range that the whole list shares. */
+  readonly range: EditRange | undefined;
+}
+
+export function toCompletionItem(
+  document: OpenDocument,
+  completion: Completion,
+  { index, client, language, range }: Target,
+): CompletionItem {
+  const { kind, detail, documentation, deprecated } = completion;
+  const label = sanitizeLine(completion.label);
+  const isSnippet = completion.isSnippet === true && client.hasSnippets;
+  const newText = textFor(document, completion, isSnippet, client);
+  const data = client.sharesData ? undefined : dataOf(completion, language);
+  return {
+    label,
+    kind: kinds[kind],
+    sortText: String(index).padStart(4, '0'),
+    ...(range === undefined ? editOf(rangeOf(document, completion, client), newText) : {}),
+    ...(range === undefined || newText === label ? {} : { textEditText: newText }),
+    // Who types a word means the key in a snippet, not the dash before it.
+    ...(label.startsWith('- ') ? { filterText: label.slice(2) } : {}),
+    ...(isSnippet ? { insertTextFormat: InsertTextFormat.Snippet } : {}),
+    ...(newText.includes('\n') && client.adjustsIndentation
+      ? { insertTextMode: InsertTextMode.adjustIndentation }
+      : {}),
+    ...(detail === '' ? {} : { detail }),
+    // A snippet writes more than its label says.
+    ...(kind === 'snippet' && client.hasLabelDetails && label.length + detail.length <= besideMost
+      ? { labelDetails: { description: detail } }
+      : {}),
+    ...(documentation === '' ? {} : { documentation: { kind: 'markdown', value: documentation } }),
+    ...(deprecated === true && client.hasTags ? { tags: [CompletionItemTag.Deprecated] } : {}),
+    ...(data === undefined ? {} : { data }),
+  };
+}
+
+function editOf(range: EditRange, newText: string): Pick<CompletionItem, 'textEdit'> {
+  return { textEdit: 'start' in range ? { range, newText } : { ...range, newText } };
+}
+
+function textFor(
+  document: OpenDocument,
+  { newText, from, isSnippet }: Completion,
+  asSnippet: boolean,
+  { adjustsIndentation }: CompletionClient,
+): string {
+  // A value right behind its colon would make a key of both.
+  const gap = document.getText().charAt(from - 1) === ':' && !newText.startsWith(' ') ? ' ' : '';
+  const text = gap + (isSnippet === true && !asSnippet ? withoutPlaces(newText) : newText);
+  if (!text.includes('\n')) return text;
+  const { line } = document.positionAt(from);
+  const indent = adjustsIndentation ? '' : (/^ */.exec(document.lineText(line))?.[0] ?? '');
+  return text.replaceAll('\n', `${document.lineEnd}${indent}`);
+}

@@ -1,0 +1,39 @@
+import type { CancellationToken, ExecuteCommandParams } from 'vscode-languageserver';
+import { commands } from '../../protocol/requests';
+import { compareDeployed } from '../commands/compare-deployed';
+import { createPlan } from '../commands/create-plan';
+import { explainRule } from '../commands/explain-rule';
+import { newScenario } from '../commands/new-scenario';
+import { design, newTopology } from '../commands/new-topology';
+import { playScenario } from '../commands/run-scenario';
+import { showReport } from '../commands/show-report';
+import { simulateFailure } from '../commands/simulate-failure';
+import type { Session } from '../session';
+
+type Run = (session: Session, args: readonly unknown[], token: CancellationToken) => Promise<void>;
+
+const runs: Readonly<Record<(typeof commands)[keyof typeof commands], Run>> = {
+  [commands.showReport]: showReport,
+  [commands.simulateFailure]: simulateFailure,
+  [commands.playScenario]: playScenario,
+  [commands.explainRule]: explainRule,
+  [commands.createPlan]: createPlan,
+  [commands.newTopology]: newTopology,
+  [commands.design]: design,
+  [commands.newScenario]: newScenario,
+  [commands.compareDeployed]: compareDeployed,
+};
+
+/** `workspace/executeCommand`: the commands of lenses and quick fixes, for clients that do not run them themselves. */
+export async function executeCommand(
+  session: Session,
+  { command, arguments: args = [] }: ExecuteCommandParams,
+  token: CancellationToken,
+): Promise<null> {
+  if (isOurs(command)) await runs[command](session, args, token);
+  return null;
+}
+
+function isOurs(command: string): command is keyof typeof runs {
+  return Object.hasOwn(runs, command);
+}

@@ -1,0 +1,21 @@
+import type { CodeAction, Diagnostic } from 'vscode-languageserver';
+import { type Finding, render } from '#core/base';
+import { describedBy } from '#core/rules';
+import { commands } from '../../protocol/requests';
+import type { OpenDocument } from '../documents/document';
+import { texts } from '../messages';
+import { CodeActionKind } from '../protocol-values';
+import { languageOf, type Session } from '../session';
+
+/** Leads to the page of the rule. */
+export function ruleAction(
+  session: Session,
+  document: OpenDocument,
+  { code }: Finding,
+  diagnostics: Diagnostic[],
+): CodeAction[] {
+  if (describedBy(code) === undefined) return [];
+  const title = render({ template: texts.openRule, args: { code } }, languageOf(session, document.uri));
+  const command = { title, command: commands.explainRule, arguments: [code] };
+  return [{ title, kind: CodeActionKind.QuickFix, diagnostics, command }];
+}

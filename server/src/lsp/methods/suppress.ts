@@ -1,0 +1,35 @@
+import type { CodeAction, Diagnostic, Range } from 'vscode-languageserver';
+import { type Finding, isSql, render, type Template } from '#core/base';
+import type { OpenDocument } from '../documents/document';
+import { texts } from '../messages';
+import { CodeActionKind } from '../protocol-values';
+import { languageOf, type Session } from '../session';
+import { toWorkspaceEdit } from './fixes';
+
+/**
+ * The actions that silence a finding by a comment: on the line before it, or at the top for the whole file. What the
+ * grammar of the text itself says cannot be silenced, nor can anything in JSON, which has no comments.
+ */
+export function suppressActions(
+  session: Session,
+  document: OpenDocument,
+  { code }: Finding,
+  range: Range,
+  diagnostics: Diagnostic[],
+): CodeAction[] {
+  if (code.startsWith('yaml/') || /\.jsonc?$/i.test(document.path)) return [];
+  const indent = /^ */.exec(document.lineText(range.start.line))?.[0] ?? '';
+  const sign = isSql(document.path) ? '--' : '#';
+  const action = (template: Template, line: number, comment: string): CodeAction => {
+    const start = { line, character: 0 };
+    const edits = new Map([
+      [document.uri, [{ range: { start, end: start }, newText: comment + document.lineEnd }]],
+    ]);
+    const title = render({ template, args: { code } }, languageOf(session, document.uri));
+    return { title, kind: CodeActionKind.QuickFix, diagnostics, edit: toWorkspaceEdit(session, edits) };
+  };
+  return [
+    action(texts.suppress, range.start.line, `${indent}${sign} regionwise-disable-next-line ${code}`),
+    action(texts.suppressFile, 0, `${sign} regionwise-disable-file ${code}`),
+  ];
+}

@@ -1,0 +1,36 @@
+import type { CancellationToken } from 'vscode-languageserver';
+import { platforms } from '#core/generate';
+import type { DesignAnswer, DesignParams } from '../../protocol/design';
+import { OpenDocument } from '../documents/document';
+import { progressTexts } from '../messages';
+import { withProgress } from '../progress';
+import { languageOf, languageOfAll, type Session } from '../session';
+
+/** `regionwise/design`: the designs for a plan. Null where it is cancelled, or the plan is not open. */
+export async function design(
+  session: Session,
+  params: DesignParams,
+  token: CancellationToken,
+): Promise<DesignAnswer | null> {
+  const { uri, plan = '' } = params;
+  const document = uri === undefined ? unsaved(session, plan) : session.documents.get(uri);
+  if (document === undefined) return null;
+  if (uri !== undefined) await session.documents.settled(document);
+  if (token.isCancellationRequested) return null;
+  const language = uri === undefined ? languageOfAll(session) : languageOf(session, uri);
+  const asked = { path: document.path, language, platform: platforms.find((one) => one === params.platform) };
+  const answer = await withProgress(
+    session,
+    { title: progressTexts.design[language], params, token },
+    (stop, onShare) => session.longWork.do({ work: 'design', asked, document, token: stop, onShare }),
+  );
+  return answer ?? null;
+}
+
+/** Long work is done on a document. This one has nothing beside it, and no editor knows of it. */
+function unsaved({ host }: Session, text: string): OpenDocument {
+  const path = 'topology.plan.yaml';
+  const document = new OpenDocument(`untitled:${path}`, path, 'yaml', 0, text, 0);
+  document.reading([], { governed: new Map(), today: host.today() });
+  return document;
+}

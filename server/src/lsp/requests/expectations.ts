@@ -1,0 +1,16 @@
+import { LineIndex } from '#core/base';
+import { analyseFile } from '#core/workspace';
+import type { ExpectationsAnswer, ScenariosParams } from '../../protocol/requests';
+import { toRange } from '../convert';
+import type { Session } from '../session';
+
+/** `regionwise/expectations`: what a scenario file expects, in its order. */
+export async function expectations(
+  { documents }: Session,
+  { uri }: ScenariosParams,
+): Promise<ExpectationsAnswer> {
+  const whole = (await documents.textOf(uri)) ?? '';
+  const lines = new LineIndex(whole);
+  const found = analyseFile(documents.pathOf(uri), whole).read.scenario?.expectations ?? [];
+  return { expectations: found.map(({ text, place }) => ({ text, line: toRange(place, lines).start.line })) };
+}

@@ -1,0 +1,39 @@
+import { strict as assert } from 'node:assert';
+import { LanguageClient } from '../language-client';
+import { healthy } from '../topologies';
+
+/** What the editor's status says of a file. */
+describe('language server: status', () => {
+  it('tells what is read with a topology', async () => {
+    const uri = 'file:///clusters/a/topology.yaml';
+    const plan = 'file:///clusters/a/topology.plan.yaml';
+    const client = await LanguageClient.ready({ files: new Map([[plan, 'workload:\n  data: 1 TB\n']]) });
+    client.openAt(uri, healthy);
+    const found = await client.until(() => client.status.find((status) => status.plan !== undefined));
+    assert.deepEqual([found.kind, found.clusters, found.plan], ['tiup', 1, 'topology.plan.yaml']);
+    assert.equal(found.stores, healthy.split('server.labels').length - 1);
+    assert.equal(await client.stop(), 0);
+  });
+
+  const unread: readonly (readonly [text: string, name: string, why: RegExp | undefined])[] = [
+    ['tikv_servers:\n', 'db.yaml', /no section lists/],
+    ['tikv_servers:\n  hosts:\n    a: 1\n', 'inventory.yaml', /no section lists/],
+    ['master_servers:\n  - host: a\nworker_servers:\n  - host: b\n', 'dm.yaml', /Data Migration/],
+    ['nodes:\n  - a\n', 'tidb-topology.yaml', /no section such as/],
+    ['nodes:\n  - a\n', 'nodes.yaml', undefined],
+    ['', 'topology.yaml', undefined],
+  ];
+  for (const [text, name, why] of unread) {
+    it(`${why === undefined ? 'is silent about' : 'says why it is none of'} ${JSON.stringify(text)} in ${name}`, async () => {
+      const client = await LanguageClient.ready();
+      const uri = client.open(text, name);
+      // Messages come in their order: the status of the second file is behind that of the first.
+      const second = client.open(healthy);
+      await client.until(() => client.status.find((status) => status.uri === second));
+      const found = client.status.find((status) => status.uri === uri)?.unread;
+      if (why === undefined) assert.equal(found, undefined);
+      else assert.match(found ?? '', why);
+      assert.equal(await client.stop(), 0);
+    });
+  }
+});

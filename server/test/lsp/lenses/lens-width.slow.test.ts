@@ -1,0 +1,119 @@
+import { strict as assert } from 'node:assert';
+import { readdirSync, readFileSync } from 'node:fs';
+import fc from 'fast-check';
+import type { CodeLens } from 'vscode-languageserver';
+import { groupBy } from '#core/base/collections/maps';
+import type { InputFile } from '#core/index';
+import { width } from '#core/model/results/width';
+import { questions } from '../../../../core/test/answers/agreement/drawn';
+import { isExhaustive, runs } from '../../../../tools/mocha/runs';
+import { LanguageClient } from '../language-client';
+
+function filesOf(sample: string): InputFile[] {
+  return readdirSync(`samples/${sample}`, { recursive: true, encoding: 'utf8' })
+    .filter((path) => /\.(?:yaml|json|sql)$/.test(path))
+    .map((path) => ({ path, text: readFileSync(`samples/${sample}/${path}`, 'utf8') }));
+}
+
+const withoutPlans = (files: readonly InputFile[]) => files.filter(({ path }) => !path.includes('.plan.'));
+
+for (const language of ['en', 'zh-cn']) {
+  describe(`language server: a line of lenses has at most 70 columns (${language})`, () => {
+    const saved = new Map<string, string>();
+    let client: LanguageClient;
+    let folders = 0;
+
+    before(async () => {
+      client = await LanguageClient.ready({ files: saved, settings: { language } });
+    });
+
+    after(async () => {
+      assert.deepEqual(client.logged, []);
+      assert.equal(await client.stop(), 0);
+    });
+
+    const save = (files: readonly InputFile[]): string => {
+      folders += 1;
+      for (const { path, text } of files) saved.set(`file:///${folders}/${path}`, text);
+      return `file:///${folders}/`;
+    };
+
+    /** The lines as an editor shows them. No lens has had to fall back on its last resort. */
+    const checkedLines = async (uri: string): Promise<string[]> => {
+      const found = await client.ask<CodeLens[]>('textDocument/codeLens', uri);
+      const lenses = await Promise.all(
+        found.map((lens) => (lens.command ? lens : client.request<CodeLens>('codeLens/resolve', lens))),
+      );
+      const lines = [...groupBy(lenses, ({ range }) => range.start.line).values()].map((line) =>
+        line.map(({ command }) => command?.title ?? '(none)').join(' | '),
+      );
+      assert.deepEqual(
+        lines.filter((line) => width(line) > 70 || /\(none\)|See the report|详见报告/.test(line)),
+        [],
+        uri,
+      );
+      return lines;
+    };
+
+    const assertFit = async (files: readonly InputFile[]): Promise<void> => {
+      const folder = save(files);
+      const lines: string[] = [];
+      const uris = files.flatMap(({ path, text }) =>
+        path.endsWith('.yaml') ? [client.openAt(folder + path, text)] : [],
+      );
+      for (const uri of uris) lines.push(...(await checkedLines(uri)));
+      for (const uri of uris) client.close(uri);
+      assert.ok(
+        lines.some((line) => /^[✓▲✕?] .* \| (?:Simulate|模拟)…/.test(line)),
+        lines.join('\n'),
+      );
+    };
+
+    const samples = readdirSync('samples').filter((name) => name !== 'README.md');
+    // Each sample is asked in one language, unless all cases are tried.
+    for (const name of samples.filter((_, at) => isExhaustive || at % 2 === Number(language === 'en'))) {
+      it(`samples/${name}, with and without its plan`, async () => {
+        const files = filesOf(name);
+        await assertFit(files);
+        if (withoutPlans(files).length < files.length) await assertFit(withoutPlans(files));
+      });
+    }
+
+    it('drawn clusters', () =>
+      fc.assert(
+        fc.asyncProperty(questions, fc.boolean(), ({ files }, hasPlan) =>
+          assertFit(hasPlan ? files : withoutPlans(files)),
+        ),
+        runs(10),
+      ));
+
+    it('a plan with every objective on one line', () =>
+      assertFit([
+        ...withoutPlans(filesOf('six-stores')),
+        {
+          path: 'topology.plan.yaml',
+          text: 'workload: { data: 900 TB, qps: 9M }\nobjectives: { survive: host, headroom: 20 %, rpo: 0, rto: 5 s, p99: 5 ms }\n',
+        },
+      ]));
+
+    for (const plan of ['', 'workload: { data: 10 GB }', 'workload: { data: 900 TB }']) {
+      it(`changed sections, with ${plan || 'no plan'}`, async () => {
+        const text = (name: string) => readFileSync(`samples/changes/${name}.yaml`, 'utf8');
+        const deployed = {
+          kind: 'file',
+          at: `${save([{ path: 'the-deployed-version.yaml', text: text('today') }])}the-deployed-version.yaml`,
+        };
+        const folder = save(plan === '' ? [] : [{ path: 'a.plan.yaml', text: plan }]);
+        const uri = client.openAt(`${folder}a.yaml`, text('today'));
+        await client.request('regionwise/change', { uri, deployed });
+        client.edit(uri, text('today'), text('replace-machine'));
+        let lines: string[] = [];
+        while (!lines.some((line) => /….*Δ/.test(line))) {
+          await new Promise((resume) => setTimeout(resume, 500));
+          lines = await checkedLines(uri);
+        }
+        client.close(uri);
+      });
+    }
+  });
+}

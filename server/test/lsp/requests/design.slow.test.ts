@@ -1,0 +1,88 @@
+import { strict as assert } from 'node:assert';
+import { CancellationTokenSource, type CodeLens, type Hover } from 'vscode-languageserver';
+import { type DesignAnswer, designRequest, type WizardAnswer } from '#server/protocol/design';
+import { newTopologyRequest } from '#server/protocol/requests';
+import { LanguageClient, mistakes } from '../language-client';
+
+const plan = 'workload:\n  data: 8 TB\n  qps: 40k\nobjectives:\n  survive: zone\n';
+
+describe('language server: designs', () => {
+  let client: LanguageClient;
+
+  before(async () => {
+    client = await LanguageClient.ready({
+      capabilities: { workspace: { codeLens: { refreshSupport: true } } },
+    });
+    client.connection.onRequest('workspace/codeLens/refresh', () => null);
+  });
+
+  after(async () => {
+    assert.deepEqual(client.logged, []);
+    assert.equal(await client.stop(), 0);
+  });
+
+  const ask = (answers: object, more = {}) =>
+    client.request<WizardAnswer>(newTopologyRequest, { answers, design: true, ...more });
+
+  it('asks for the platform alone where there is a plan', async () => {
+    const uri = 'file:///shop.plan.yaml';
+    assert.deepEqual(await ask({ platform: 'kubernetes' }, { plan: uri }), {
+      wish: { platform: 'kubernetes', uri },
+    });
+  });
+
+  it('shows each design with its drawing and button, has its files, and tells the progress', async () => {
+    const told: string[] = [];
+    client.connection.onUnhandledProgress(({ value }) => told.push(Object(value).kind));
+    const answer = await client.request<DesignAnswer>(designRequest, { plan, workDoneToken: 'search' });
+    assert.ok('html' in answer && answer.designs.length > 1);
+    assert.deepEqual([...new Set(told)], ['begin', 'report', 'end']);
+    const cards = answer.html.split('<section class="design ').slice(1);
+    assert.equal(cards.length, answer.designs.length);
+    assert.equal(answer.html.match(/<circle/g)?.length, cards.length);
+    for (const [at, { label, files }] of answer.designs.entries()) {
+      const card = cards[at] ?? '';
+      assert.ok(card.includes(`<h3>${label}</h3>`) && card.includes(`data-design="${at}"`));
+      const stores = card.match(/class="store tikv"/g)?.length;
+      assert.match(card, new RegExp(`<th scope="row">${stores} TiKV<`));
+      const uris = files.map(({ name, text }) => client.openAt(`file:///designs/${at}/${name}`, text));
+      assert.deepEqual(mistakes(await client.diagnostics(uris[0] ?? '')), []);
+    }
+  });
+
+  it('ends a search that is cancelled', async () => {
+    const source = new CancellationTokenSource();
+    client.connection.onUnhandledProgress(() => source.cancel());
+    const answer = client.request(designRequest, { plan, workDoneToken: 'cancelled' }, source.token);
+    await assert.rejects(answer, /cancelled/);
+  });
+
+  it('names the line of a mistake, and says what would help where nothing fits', async () => {
+    const search = (text: string) =>
+      client.request<DesignAnswer>(designRequest, { uri: client.open(text, 'shop.plan.yaml') });
+    const wrong = await search(plan.replace('8 TB', 'much'));
+    assert.match('problem' in wrong ? wrong.problem : '', /shop\.plan\.yaml:2:9: /);
+    const none = await search(`${plan}sites: [{ zone: a }, { zone: b }]\n`);
+    assert.ok('html' in none);
+    assert.deepEqual(none.designs, []);
+    assert.match(none.html, /No design meets the plan.*With three zones/s);
+  });
+
+  it('offers Design… in a plan without a topology at once, and the cost of an objective later', async () => {
+    const uri = client.open(plan, 'shop.plan.yaml');
+    const lenses = async () =>
+      (await client.ask<CodeLens[]>('textDocument/codeLens', uri)).map(
+        ({ range, command }) => `${range.start.line} ${command?.command} ${command?.title}`,
+      );
+    assert.deepEqual(await lenses(), ['0 regionwise.design Design…']);
+    while ((await lenses()).length < 2)
+      await new Promise((resume) =>
+        client.connection.onRequest('workspace/codeLens/refresh', () => resume(null)),
+      );
+    const hover = await client.ask<Hover>('textDocument/hover', uri, {
+      position: client.position(uri, 'survive'),
+    });
+    assert.match(JSON.stringify(hover.contents), /Surviving a zone: /);
+    assert.match((await lenses())[1] ?? '', /^4 regionwise\.design Surviving a zone: .*\+\d+ %$/);
+  });
+});

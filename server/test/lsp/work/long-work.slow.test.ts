@@ -1,0 +1,128 @@
+import { strict as assert } from 'node:assert';
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { SimulateAnswer } from '#server/protocol/requests';
+import { topology } from '../../../../tools/bench/topologies';
+import { LanguageClient } from '../language-client';
+import { healthy } from '../topologies';
+
+/** Long enough to be played for some seconds. */
+const large = topology({ pd: 3, tidb: 2, tikv: 99 }, -1);
+
+interface Progress {
+  readonly kind: 'begin' | 'report' | 'end';
+  readonly title?: string;
+  readonly percentage?: number;
+  readonly cancellable?: boolean;
+}
+
+/** A client that shows progress; `onProgress` gets what it is told. */
+async function withProgress(onProgress: (token: string, value: Progress) => void): Promise<LanguageClient> {
+  const client = await LanguageClient.ready({ capabilities: { window: { workDoneProgress: true } } });
+  client.connection.onUnhandledProgress(({ token, value }) => onProgress(String(token), value as Progress));
+  return client;
+}
+
+const simulate = (client: LanguageClient, uri: string, fail = 'zone=z1', more: object = {}) =>
+  client.request<SimulateAnswer | null>('regionwise/simulate', { uri, fail, ...more });
+
+describe('language server: long work', () => {
+  it('lets hovers, completions and keys through, and tells of the lines as they are in the end', async () => {
+    const told: Progress[] = [];
+    const client = await withProgress((_, value) => told.push(value));
+    const uri = client.open(large);
+    await client.diagnostics(uri);
+    let answer: SimulateAnswer | null | undefined;
+    const played = simulate(client, uri).then((found) => {
+      answer = found;
+    });
+    const position = client.position(uri, 'location-labels');
+    let asked = 0;
+    for (; answer === undefined && asked < 1000; asked++) {
+      const hover = await client.ask<{ contents: object } | null>('textDocument/hover', uri, { position });
+      assert.match(JSON.stringify(hover?.contents), /location-labels/);
+      await client.ask('textDocument/completion', uri, { position });
+      if (asked === 2) client.edit(uri, 'tikv_servers:', '# a line more\n# and another\ntikv_servers:');
+    }
+    await played;
+    assert.ok(asked > 5, `only ${asked} questions were answered before the failure was played`);
+    const lines = client.text(uri).split('\n');
+    const failed = answer?.lines.filter(({ state }) => state === 'failed') ?? [];
+    assert.equal(failed.length, 33);
+    for (const { line } of failed) assert.match(lines[line] ?? '', /^ {2}- host: 10\.\d/);
+    const percentages = told.flatMap(({ percentage }) => percentage ?? []);
+    assert.equal(told[0]?.title, 'Simulating the failure of zone=z1');
+    assert.equal(told[0]?.cancellable, true);
+    assert.equal(told.at(-1)?.kind, 'end');
+    assert.ok(percentages.length > 3, `${percentages}`);
+    assert.deepEqual(
+      [...new Set(percentages)].sort((a, b) => a - b),
+      percentages,
+      'it only grows',
+    );
+    assert.equal(await client.stop(), 0);
+  });
+
+  it('ends where the user cancels its progress', async () => {
+    let begun = 0;
+    const client: LanguageClient = await withProgress((token, { kind }) => {
+      if (kind !== 'begin' || ++begun > 1) return;
+      void client.connection.sendNotification('window/workDoneProgress/cancel', { token });
+    });
+    const uri = client.open(large);
+    assert.equal(await simulate(client, uri), null);
+    assert.match((await simulate(client, uri))?.sentence ?? '', /z1/);
+    assert.equal(await client.stop(), 0);
+  });
+
+  it('tells how far it is under a token of the client', async () => {
+    const tokens = new Set<string>();
+    const client = await withProgress((token) => tokens.add(token));
+    await simulate(client, client.open(large), 'zone=z1', { workDoneToken: 'mine' });
+    assert.deepEqual([...tokens], ['mine']);
+    assert.equal(await client.stop(), 0);
+  });
+
+  it('gives an older question up for a newer one about the same document', async () => {
+    const client = await LanguageClient.ready();
+    const uri = client.open(large);
+    const [older, newer] = await Promise.all([simulate(client, uri), simulate(client, uri, 'zone=z2')]);
+    assert.equal(older, null);
+    assert.match(newer?.sentence ?? '', /z2/);
+    assert.equal(await client.stop(), 0);
+  });
+
+  it('plays what the command line plays for the seed', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'regionwise-'));
+    try {
+      writeFileSync(join(folder, 'topology.yaml'), healthy);
+      const client = await LanguageClient.ready();
+      const uri = client.open(healthy);
+      for (const seed of [1, 7]) {
+        const args = [
+          'simulate',
+          'topology.yaml',
+          '--fail',
+          'zone=z3',
+          '--seed',
+          `${seed}`,
+          '--format',
+          'json',
+        ];
+        const { stdout } = spawnSync('node', [join(process.cwd(), 'dist/cli.cjs'), ...args], {
+          cwd: folder,
+          encoding: 'utf8',
+        });
+        const { verdict, curve } = JSON.parse(stdout);
+        const answer = await simulate(client, uri, 'zone=z3', { seed });
+        assert.equal(answer?.sentence, verdict.sentence);
+        assert.ok(curve.length > 0);
+      }
+      assert.equal(await client.stop(), 0);
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  });
+});

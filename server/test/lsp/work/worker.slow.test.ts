@@ -1,0 +1,114 @@
+import { strict as assert } from 'node:assert';
+import { resolve } from 'node:path';
+import { Worker } from 'node:worker_threads';
+import { OpenDocument } from '#server/lsp/documents/document';
+import type { Host } from '#server/lsp/host';
+import { LongWork } from '#server/lsp/work/long-work';
+import { workerName } from '#server/lsp/work/messages';
+import { topology } from '../../../../tools/bench/topologies';
+import { serverBundle } from '../language-client';
+import { healthy } from '../topologies';
+
+/** A host with the real worker; what was started can be seen, and ended from outside. */
+class Place {
+  readonly workers: Worker[] = [];
+  readonly later: (() => void)[] = [];
+  readonly lost: string[] = [];
+  readonly work: LongWork;
+
+  constructor(startThread: Host['startThread'] = (...told) => this.start(...told)) {
+    const host: Host = {
+      defer: setImmediate,
+      after: (_, task) => this.later.push(task),
+      nowMs: () => performance.now(),
+      today: () => '2027-06-30',
+      startThread,
+    };
+    const onLoss = (why: string, orders: readonly { readonly work: string }[]) => {
+      this.lost.push(`${orders.map(({ work }) => work).join(', ')}: ${why}`);
+    };
+    this.work = new LongWork(host, onLoss);
+  }
+
+  private start(...[hear, onEnd]: Parameters<NonNullable<Host['startThread']>>) {
+    // Enough for a few stores, and not for thousands.
+    const resourceLimits = { maxOldGenerationSizeMb: 64 };
+    const worker = new Worker(resolve(serverBundle), { argv: [workerName], resourceLimits });
+    worker.on('message', hear);
+    worker.on('error', ({ message }) => onEnd(message));
+    worker.on('exit', (code) => onEnd(`exit code ${code}`));
+    this.workers.push(worker);
+    return {
+      post: (message: unknown) => worker.postMessage(message),
+      end: () => void worker.terminate(),
+    };
+  }
+
+  play(text: string, fail = 'zone=z1') {
+    const document = new OpenDocument('file:///topology.yaml', 'topology.yaml', 'yaml', 1, text, 0);
+    document.reading([], { governed: new Map(), today: '2027-06-30' });
+    const asked = { path: document.path, language: 'en', fail, seed: 1 } as const;
+    return this.work.do({ work: 'failure', asked, document });
+  }
+}
+
+describe('the worker of the language server', () => {
+  it('starts with the first question, answers all of them, and ends when nobody asks any more', async () => {
+    const place = new Place();
+    assert.equal(place.workers.length, 0);
+    const first = await place.play(healthy);
+    assert.ok(first !== undefined && 'played' in first);
+    assert.deepEqual(await place.play(healthy), first);
+    assert.equal(place.workers.length, 1);
+    const ended = new Promise((resolve) => place.workers[0]?.on('exit', resolve));
+    for (const task of place.later) task();
+    await ended;
+    assert.deepEqual(await place.play(healthy), first);
+    assert.equal(place.workers.length, 2);
+    place.work.end();
+    assert.deepEqual(place.lost, []);
+  });
+
+  it('is replaced where something ends it, or where its memory is full', async () => {
+    const place = new Place();
+    assert.ok(await place.play(healthy));
+    const killed = place.play(healthy, 'zone=z2');
+    void place.workers[0]?.terminate();
+    assert.equal(await killed, undefined);
+    assert.equal(await place.play(topology({ pd: 3, tidb: 2, tikv: 4000 }, -1)), undefined);
+    const [ended, full, ...more] = place.lost;
+    assert.match(ended ?? '', /^failure: exit code/);
+    assert.match(full ?? '', /^failure: .*memory/);
+    assert.deepEqual(more, []);
+    assert.ok(await place.play(healthy));
+    assert.equal(place.workers.length, 3);
+    place.work.end();
+  });
+
+  const without: readonly (readonly [string, Host['startThread']])[] = [
+    ['none is offered', undefined],
+    [
+      'none may be started',
+      () => {
+        throw new Error('refused');
+      },
+    ],
+    [
+      'it ends before it runs',
+      (_, onEnd) => {
+        setImmediate(() => onEnd('no such file'));
+        return { post: () => {}, end: () => {} };
+      },
+    ],
+  ];
+  for (const [why, startThread] of without) {
+    it(`is not needed: the answer is the same where ${why}`, async () => {
+      const place = new Place();
+      const expected = await place.play(healthy);
+      place.work.end();
+      const alone = new Place(startThread ?? (() => assert.fail('none is there')));
+      assert.deepEqual(await alone.play(healthy), expected);
+      assert.deepEqual(alone.lost, []);
+    });
+  }
+});
