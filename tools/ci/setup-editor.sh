@@ -39,8 +39,9 @@ install_npm() { # folder, package, files that must run, PATH to install with
   local fresh="$folder.fresh.$$"
   rm -rf "$folder" "$folder".fresh.*
   mkdir -p "$fresh"
+  # The tests do not need fast native modules, and the compiler takes minutes to optimize SQLite.
   (cd "$fresh" && echo '{"private":true}' >package.json &&
-    PATH="$path" npm install --no-audit --no-fund --loglevel=error "$package")
+    CFLAGS=-O0 CXXFLAGS=-O0 PATH="$path" npm install --no-audit --no-fund --loglevel=error "$package")
   mv "$fresh" "$folder"
 }
 
