@@ -11,12 +11,12 @@ import { newScenario } from './commands/newScenario';
 import { design, newTopology } from './commands/newTopology';
 import { openSample } from './commands/openSample';
 import { restartServer } from './commands/restartServer';
-import { playScenario } from './commands/runScenario';
+import { runScenario } from './commands/runScenario';
 import { showReport } from './commands/showReport';
 import { simulateFailure } from './commands/simulateFailure';
 import { Outcomes } from './outcomes';
 import { ScenarioTests } from './scenario-tests';
-import { play } from './simulate';
+import { simulate } from './simulate';
 import { showLogCommand, TopologyStatus } from './status';
 import { whenTopologyAppears } from './watch';
 
@@ -29,7 +29,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
   });
   const outcomes: Outcomes = new Outcomes({
     follows: (uri) => reports.follows(uri),
-    again: (uri, shown) => void play(desk, uri, shown),
+    again: (uri, shown) => void simulate(desk, uri, shown),
   });
   const reports = new ReportPanels(context.extensionUri, session, outcomes);
   const changes = new ChangePanels(context.workspaceState);
@@ -51,7 +51,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
         simulateFailure(desk, status.atHand(uri), fail, cluster),
     ),
     editorCommands.registerCommand(commands.playScenario, (uri: unknown, beside: unknown) =>
-      playScenario(desk, status.atHand(uri), beside),
+      runScenario(desk, status.atHand(uri), beside),
     ),
     editorCommands.registerCommand(commands.compareDeployed, (uri: unknown, deployed: unknown) =>
       compareDeployed(session, changes, status.atHand(uri), deployed),

@@ -25,7 +25,7 @@ import { askForValues } from './ask-values';
 import { documentSelector } from './documents';
 import { listFolder, readFile } from './read-file';
 import { rulePages, toCommandLinks } from './rule-links';
-import { tellOnlyOurs } from './synchronization';
+import { syncOnlyOurs } from './synchronization';
 
 /** Set while the language server runs; commands that need it stay out of the palette before. */
 const runningKey = 'regionwise.running';
@@ -123,7 +123,7 @@ export class Session implements Disposable {
 
   private async connect(): Promise<BaseLanguageClient> {
     let made: BaseLanguageClient | undefined;
-    const client = await this.createClient(this.context, this.options(tellOnlyOurs(() => made)));
+    const client = await this.createClient(this.context, this.options(syncOnlyOurs(() => made)));
     made = client;
     client.onNotification(statusNotification, this.onStatus);
     client.onRequest(readFileRequest, readFile);
@@ -133,7 +133,7 @@ export class Session implements Disposable {
     return client;
   }
 
-  private options(synchronization: ReturnType<typeof tellOnlyOurs>): LanguageClientOptions {
+  private options(synchronization: ReturnType<typeof syncOnlyOurs>): LanguageClientOptions {
     const initializationOptions: InitializationOptions = {
       language: env.language,
       rulePages,

@@ -44,7 +44,7 @@ interface Drawn {
 }
 
 /** Who plays failures again when a topology changes. */
-export interface Player {
+export interface Rerunner {
   /** Whether the failure is played again without being asked: its report is in sight. */
   readonly follows: (uri: Uri) => boolean;
   readonly again: (uri: Uri, failure: Shown) => void;
@@ -60,7 +60,7 @@ export class Outcomes implements Disposable {
   private readonly types = new Map<OutcomeLine['state'], TextEditorDecorationType>();
   private readonly subscriptions: Disposable[];
 
-  constructor(private readonly player: Player) {
+  constructor(private readonly player: Rerunner) {
     this.subscriptions = [
       window.onDidChangeVisibleTextEditors(() => this.redraw()),
       workspace.onDidChangeTextDocument(({ document, contentChanges }) => {

@@ -18,7 +18,7 @@ export interface SimulationDesk {
 }
 
 /** Plays a run with a notification of its progress, draws the outcome on the lines of its topology and opens the report. */
-export async function play(desk: SimulationDesk, uri: Uri, failure: Shown): Promise<void> {
+export async function simulate(desk: SimulationDesk, uri: Uri, failure: Shown): Promise<void> {
   const document = await workspace.openTextDocument(uri);
   const { version } = document;
   const params: SimulateParams = { uri: uri.toString(), ...failure };

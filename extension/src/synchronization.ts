@@ -11,7 +11,7 @@ type Synchronization = Pick<
  * Keeps from the server what is none of its business: other JSON and SQL, which may be long and change at every key.
  * A document that comes to look like ours while it is typed is told from there on.
  */
-export function tellOnlyOurs(client: () => BaseLanguageClient | undefined): Synchronization {
+export function syncOnlyOurs(client: () => BaseLanguageClient | undefined): Synchronization {
   const told = new Set<string>();
   const isWorthIt = (document: TextDocument) =>
     document.languageId === 'yaml' || detectIn(document) !== 'none';

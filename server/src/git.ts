@@ -55,8 +55,8 @@ export class Git {
       const options = { env, encoding: 'buffer', maxBuffer: outputMaxBytes, windowsHide: true } as const;
       return (await promisify(execFile)('git', ['-C', this.folder, ...args], options)).stdout;
     } catch (cause) {
-      const told = cause instanceof Error ? ('stderr' in cause && String(cause.stderr)) || cause.message : '';
-      throw new Error(told.split('\n')[0]?.replace(/^fatal: |\.$/g, ''), { cause });
+      const text = cause instanceof Error ? ('stderr' in cause && String(cause.stderr)) || cause.message : '';
+      throw new Error(text.split('\n')[0]?.replace(/^fatal: |\.$/g, ''), { cause });
     }
   }
 }

@@ -2,7 +2,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { newestLts } from '#core/base/facts/versions';
 import { randomStream } from '#core/base/random';
-import { playFailover } from '#core/engines/elections/failover';
+import { simulateFailover } from '#core/engines/elections/failover';
 import { simulateElections } from '#core/engines/elections/questions';
 import { propose } from '#core/engines/raft/commands';
 import { createNode } from '#core/engines/raft/create';
@@ -167,7 +167,7 @@ function measureFailover(): Figure[] {
     const failover = { voters: 3, survivors: 2, settings, written, noticedMs };
     const values = Array.from(
       { length: failovers },
-      (_, seed) => playFailover(failover, randomStream(seed, 'bench')).ms,
+      (_, seed) => simulateFailover(failover, randomStream(seed, 'bench')).ms,
     );
     return [0.5, 0.99].map(
       (share): Figure => ({

@@ -81,9 +81,10 @@ export function analyse(files: readonly InputFile[], options: AnalysisOptions): 
 /** A scale-out file answers for itself alone: what is wrong with its base is told at the base. */
 function clusterFindings(cluster: Cluster, { clusters, plans }: Workspace): Finding[] {
   const found = runRulesOn(cluster, { clusters, plan: plans.get(cluster) });
-  const told = cluster.running === undefined ? found : found.map((finding) => withFixesOf(finding, cluster));
-  if (cluster.kind !== 'tiup-scale-out') return told;
-  return told.filter((finding) => finding.at.block.path === cluster.path);
+  const findings =
+    cluster.running === undefined ? found : found.map((finding) => withFixesOf(finding, cluster));
+  if (cluster.kind !== 'tiup-scale-out') return findings;
+  return findings.filter((finding) => finding.at.block.path === cluster.path);
 }
 
 /**
@@ -134,9 +135,9 @@ function sortOut(
     );
     const byComment = index === undefined ? () => false : readSuppressions(file.parsed, index);
     const bySettings = silencedBySettings(file.governed, workspace.settings, today);
-    const told = found.filter((finding) => !byComment(finding) && !bySettings(finding));
-    silenced += found.length - told.length;
-    byFile.set(file.path, told);
+    const findings = found.filter((finding) => !byComment(finding) && !bySettings(finding));
+    silenced += found.length - findings.length;
+    byFile.set(file.path, findings);
   }
   return { byFile, silenced };
 }

@@ -43,7 +43,7 @@ export function toCheckResult(analysis: Analysis): CheckResult {
 /** One finding in the reader's language, with ranges as the Language Server Protocol has them. */
 export function toFindingResult(finding: Finding, analysis: Analysis): FindingResult {
   const { code, severity, upstreamPath, topic, tags } = finding;
-  const say = (said: Finding['message']) => render(said, analysis.language);
+  const say = (message: Finding['message']) => render(message, analysis.language);
   return {
     code,
     severity,

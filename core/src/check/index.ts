@@ -4,4 +4,4 @@ export { type Analysis, type AnalysisOptions, analyse } from './analyse';
 export { errorsFirst, withErrors } from './errors-first';
 export { type FixedFiles, fixAll } from './fix';
 export { pageOf, severityName } from './rule-page';
-export { playable, scenarioIn } from './scenarios';
+export { runnableScenario, scenarioIn } from './scenarios';

@@ -13,7 +13,7 @@ import { exceededLimits } from '../input/formats/count-limits';
 import { scriptCodes } from '../input/formats/scenario/codes';
 import { scenarioCodes } from '../input/formats/scenario/read';
 import type { Scenario } from '../input/formats/scenario/scenario';
-import { tell } from '../input/formats/schema/messages';
+import { schemaError } from '../input/formats/schema/messages';
 import { joinScaleOut } from '../input/formats/tiup/scale-out';
 import { describeCluster } from '../model/description/describe';
 import type { Resolved } from '../simulator/simulation/script/failure';
@@ -25,7 +25,7 @@ import { plannedBy } from '../workspace/plans';
 import { unanswerable } from '../workspace/unanswerable';
 import { type AnalysedFile, analyseFile, type Workspace } from '../workspace/workspace';
 
-const said = {
+const messages = {
   noFile: {
     en: '{file} was not found, or is not a whole topology without syntax errors. The path is relative to this file.',
     'zh-cn': '未找到 {file}，或它不是完整且无语法错误的拓扑。路径相对于此文件所在目录。',
@@ -38,7 +38,7 @@ const said = {
 } satisfies Record<string, Template>;
 
 /** A scenario that can be played, and the cluster that it is about. */
-export interface Playable {
+export interface RunnableScenario {
   readonly script: Script;
   readonly cluster: Cluster;
 }
@@ -56,13 +56,13 @@ export function scenarioFindings(file: AnalysedFile, workspace: Workspace): read
 }
 
 /** The scenario at `path`, played on `cluster` or else on the one that it names; or its first error with the line. `writes`: as if it had `writes: plan`. */
-export function playable(
+export function runnableScenario(
   workspace: Workspace,
   path: string,
   cluster?: Cluster,
   writes = false,
-): Resolved<Playable> {
-  const none = { ok: false, problem: message(said.noScenario, { path }) } as const;
+): Resolved<RunnableScenario> {
+  const none = { ok: false, problem: message(messages.noScenario, { path }) } as const;
   const file = workspace.files.find((each) => each.path === path);
   if (file === undefined) return none;
   const { value, findings } = opened(file, workspace, cluster, writes);
@@ -72,7 +72,7 @@ export function playable(
   if (error !== undefined) {
     return {
       ok: false,
-      problem: message(said.atLine, { path, line: linesOf(file)(error.at) + 1, problem: error.message }),
+      problem: message(messages.atLine, { path, line: linesOf(file)(error.at) + 1, problem: error.message }),
     };
   }
   if (value === undefined || (value.script.steps.length === 0 && !value.script.writing?.isPlanned))
@@ -91,12 +91,18 @@ function opened(
   workspace: Workspace,
   given: Cluster | undefined,
   writes = false,
-): { readonly value?: Playable; readonly findings: readonly Finding[] } {
+): { readonly value?: RunnableScenario; readonly findings: readonly Finding[] } {
   const { scenario } = file.read;
   if (scenario?.topology === undefined) return { findings: [] };
   const missing = ({ value, at = scenario.place }: Sourced<string>) => ({
     findings: [
-      { ...scriptCodes.noFile, message: message(said.noFile, { file: value }), at, related: [], fixes: [] },
+      {
+        ...scriptCodes.noFile,
+        message: message(messages.noFile, { file: value }),
+        at,
+        related: [],
+        fixes: [],
+      },
     ],
   });
   const cluster = given ?? clusterIn(workspace, resolvePath(file.path, scenario.topology.value));
@@ -124,7 +130,7 @@ function opened(
 
 function limitFindings(cluster: Cluster | undefined, at: Place): Finding[] {
   const exceeded = cluster === undefined ? [] : exceededLimits(cluster);
-  return exceeded.map(({ message }) => tell(scenarioCodes.value, at, message.template, message.args));
+  return exceeded.map(({ message }) => schemaError(scenarioCodes.value, at, message.template, message.args));
 }
 
 function clusterIn({ clusters }: Workspace, path: string): Cluster | undefined {

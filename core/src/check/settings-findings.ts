@@ -3,7 +3,7 @@
 import type { Finding } from '../base/findings/finding';
 import { nearest } from '../base/findings/nearest';
 import { message, type Template } from '../base/messages/message';
-import { said, tell } from '../input/formats/schema/messages';
+import { messages, schemaError } from '../input/formats/schema/messages';
 import { settingsCodes } from '../input/formats/settings/read';
 import type { Ignore } from '../input/formats/settings/settings';
 import { documented } from '../rules/documented';
@@ -25,8 +25,8 @@ function endedFinding(entry: Ignore, today: string | undefined): Finding[] {
   const { until, code } = entry;
   if (until === undefined || !hasEnded(entry, today)) return [];
   const { at, date } = until;
-  const said = message(expired, { date, code });
-  return [{ code: 'settings/expired', severity: 'information', message: said, at, related: [], fixes: [] }];
+  const note = message(expired, { date, code });
+  return [{ code: 'settings/expired', severity: 'information', message: note, at, related: [], fixes: [] }];
 }
 
 function codeFinding({ code, codeAt }: Ignore): Finding[] {
@@ -36,6 +36,6 @@ function codeFinding({ code, codeAt }: Ignore): Finding[] {
   const known = '`regionwise explain`';
   const near = nearest(code, [...codes, ...families]);
   if (near === undefined)
-    return [tell(settingsCodes.value, codeAt, said.badWord.plain, { text: code, known })];
-  return [tell(settingsCodes.value, codeAt, said.badWord.near, { text: code, known, near })];
+    return [schemaError(settingsCodes.value, codeAt, messages.badWord.plain, { text: code, known })];
+  return [schemaError(settingsCodes.value, codeAt, messages.badWord.near, { text: code, known, near })];
 }

@@ -29,7 +29,7 @@ import { brokenDump, unreadParts } from '../workspace/unread';
 import { analyseFile, openWorkspace, type Workspace } from '../workspace/workspace';
 import type { AnswerOptions } from './answer';
 
-const said = {
+const messages = {
   broken: {
     en: '{path}, line {line}: {problem} No plan is made from half a file.',
     'zh-cn': '{path} 第 {line} 行：{problem} 文件不完整，无法生成变更计划。',
@@ -174,7 +174,7 @@ function open(files: readonly InputFile[], options: AnswerOptions): Resolved<Ope
   const line = error && linesOf(workspace)(error.at);
   const problem =
     error && line
-      ? message(said.broken, { path: line.path, line: line.line + 1, problem: error.message })
+      ? message(messages.broken, { path: line.path, line: line.line + 1, problem: error.message })
       : brokenDump(workspace);
   return problem === undefined
     ? { ok: true, value: { workspace, cluster, plan: workspace.plans.get(cluster) } }
@@ -245,10 +245,10 @@ function mismatch(before: Cluster, after: Cluster): Message | undefined {
     (before.kubernetes ?? after.kubernetes) === undefined
       ? after.instances.some(({ id }) => ids.has(id))
       : before.kind === after.kind && before.name === after.name && namespaces.size <= 1;
-  if (!isSame) return message(said.others, { from: nameOf(before), to: nameOf(after) });
+  if (!isSame) return message(messages.others, { from: nameOf(before), to: nameOf(after) });
   const versions = [before.version.value, after.version.value];
   if (before.version.origin === 'default' && after.version.origin !== 'default')
-    return message(said.noVersion, { ...paths, version: after.version.value });
+    return message(messages.noVersion, { ...paths, version: after.version.value });
   const version =
     versions[0] === versions[1]
       ? undefined
@@ -256,7 +256,7 @@ function mismatch(before: Cluster, after: Cluster): Message | undefined {
           (one) =>
             parseVersion(one) === undefined || !atLeast(newestLts, one.replace(/^(v?\d+\.\d+).*/, '$1.0')),
         );
-  return version === undefined ? undefined : message(said.unknownVersion, { version, newest: newestLts });
+  return version === undefined ? undefined : message(messages.unknownVersion, { version, newest: newestLts });
 }
 
 /** An error that only the wanted files have refuses the change, or is a risk of it. */
@@ -273,13 +273,13 @@ function newErrors(today: Opened, wanted: Opened, sides: Sides): Phase {
     );
   return (book) => {
     const unlisted = book.difference.removed.filter(({ node }) => node === undefined);
-    if (unlisted.length > 0) book.risks.push(message(said.unlisted, { names: book.names(unlisted) }));
+    if (unlisted.length > 0) book.risks.push(message(messages.unlisted, { names: book.names(unlisted) }));
     const drifts = runRulesOn(
       today.cluster,
       { clusters: [] },
       catalogue.filter(({ code }) => /^state\/drift-(?:setting|labels)$/.test(code)),
     );
-    book.risks.push(...drifts.map(({ message: what }) => message(said.drift, { what })));
+    book.risks.push(...drifts.map(({ message: what }) => message(messages.drift, { what })));
     const errors = book.refusals.length === 0 ? errorsOf(wanted, sides.wanted) : [];
     const known = errors.length === 0 ? [] : errorsOf(today, sides.today);
     const count = (all: typeof errors, code: string) => all.filter((one) => one.code === code).length;

@@ -4,7 +4,7 @@ import { toEnd } from '../base/steps';
 import type { Analysis } from '../check/analyse';
 import { toCheckResult } from '../check/check';
 import { withErrors } from '../check/errors-first';
-import { playable } from '../check/scenarios';
+import { runnableScenario } from '../check/scenarios';
 import type { Cluster } from '../input/cluster/cluster';
 import { clusterId } from '../input/cluster/cluster-id';
 import { filesOf } from '../input/cluster/described-in';
@@ -35,7 +35,7 @@ export function* reporting(analysis: Analysis, options: ReportOptions): Generato
   const scenarios = analysis.files.flatMap(({ companion, read }) => (companion ? [] : (read.scenario ?? [])));
   for (const cluster of analysis.clusters) {
     const [own] = filesOf(cluster).flatMap((path) => byPath.get(path) ?? []);
-    const file = own ?? files.find(({ path }) => isPlayedOn(cluster, path, analysis));
+    const file = own ?? files.find(({ path }) => runsOn(cluster, path, analysis));
     // Without one it was read only as the base of another file.
     if (file === undefined) continue;
     const grown = scenarios.flatMap((scenario) => {
@@ -58,8 +58,8 @@ export function* reporting(analysis: Analysis, options: ReportOptions): Generato
   return { language, ...options, clusters, otherFiles };
 }
 
-function isPlayedOn(cluster: Cluster, scenario: string, analysis: Analysis): boolean {
-  const found = playable(analysis, scenario);
+function runsOn(cluster: Cluster, scenario: string, analysis: Analysis): boolean {
+  const found = runnableScenario(analysis, scenario);
   return found.ok && found.value.cluster === cluster;
 }
 

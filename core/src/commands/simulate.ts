@@ -1,13 +1,13 @@
 import {
   type FailureRequest,
-  type PlayRequest,
+  type SimulationRequest,
   simulating,
   simulatingScript,
 } from '../answers/simulate/simulate';
 import type { Language } from '../base/messages/message';
 import type { Answer } from '../base/result';
 import { Preview, retelling, type Steps, toEnd } from '../base/steps';
-import { playable } from '../check/scenarios';
+import { runnableScenario } from '../check/scenarios';
 import type { Cluster } from '../input/cluster/cluster';
 import type { Plan } from '../input/formats/plan/plan';
 import { describeCluster } from '../model/description/describe';
@@ -54,7 +54,12 @@ export function simulateScenario(
     chosen.ok &&
     (request.cluster !== undefined ||
       files.some(({ path, companion }) => path === chosen.cluster.path && companion !== true));
-  const found = playable(workspace, request.scenario, isGiven ? chosen.cluster : undefined, request.writes);
+  const found = runnableScenario(
+    workspace,
+    request.scenario,
+    isGiven ? chosen.cluster : undefined,
+    request.writes,
+  );
   if (!found.ok) return found;
   const { script, cluster } = found.value;
   const { seed = script.seed, untilMs = script.untilMs } = request;
@@ -84,7 +89,7 @@ export function* simulatingOn(
 }
 
 /** The request with what the plan wants of a failure. */
-export function withObjectives<R extends PlayRequest>(request: R, plan: Plan | undefined): R {
+export function withObjectives<R extends SimulationRequest>(request: R, plan: Plan | undefined): R {
   const rtoMs = plan?.objectives.rto?.value.mid;
   return rtoMs === undefined ? request : { ...request, objectives: { rtoMs } };
 }

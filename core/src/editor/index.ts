@@ -2,12 +2,12 @@
 
 export { commentCompletions } from './completion/comments';
 export { topologyCompletions } from './completion/complete';
-export { withoutPlaces } from './completion/offer';
+export { withoutTabStops } from './completion/offer';
 export { type Completion, completionsAt } from './completion/own-files';
 export { holdsNothing, invitesTopology, wholeTopologies } from './completion/whole-topologies';
 export { configParagraphs } from './context/config-text';
-export { isTopologyToBe, sceneAt } from './context/context-at';
-export { hoverSceneAt } from './hover/context';
+export { contextAt, isTopologyToBe } from './context/context-at';
+export { hoverContextAt } from './hover/context';
 export { topologyHover } from './hover/hover';
 export { type Hover, hoverAt } from './hover/own-files';
 export { storeDoubts } from './hover/store-doubts';

@@ -6,7 +6,7 @@ import { holdsNothing } from './completion/whole-topologies';
 import { isNamedTopology } from './context/context-at';
 
 /** Short: they stand on one line of the editor's status. */
-const said = {
+const messages = {
   dataMigration: { en: 'it is for TiDB Data Migration', 'zh-cn': '这是 TiDB Data Migration 的拓扑' },
   noHosts: { en: 'no section lists a `- host: ADDRESS`', 'zh-cn': '没有列出 `- host: 地址` 的配置段' },
   nothingOfOurs: {
@@ -20,7 +20,7 @@ const section = new RegExp(`^["']?(?:${serverSections.map(({ name }) => name).jo
 /** For a file in which no cluster was recognised; nothing where it is none of our business. */
 export function whyNoTopology(path: string, text: string): Template | undefined {
   if (holdsNothing(text)) return undefined;
-  if (/^(?:master|worker)_servers[ \t]*:/m.test(text)) return said.dataMigration;
-  if (section.test(text)) return said.noHosts;
-  return isNamedTopology(path) ? said.nothingOfOurs : undefined;
+  if (/^(?:master|worker)_servers[ \t]*:/m.test(text)) return messages.dataMigration;
+  if (section.test(text)) return messages.noHosts;
+  return isNamedTopology(path) ? messages.nothingOfOurs : undefined;
 }

@@ -4,7 +4,7 @@ import { type Language, type Message, message, render, type Template } from '../
 import { peerRoleOf, type Rule } from '../engines/placement/model/rule';
 import type { PlacementPolicy } from '../input/cluster/placement';
 
-const said = {
+const messages = {
   head: { en: '{name}: {voters} voters{learners}', 'zh-cn': '{name}：{voters} 个 voter{learners}' },
   learners: { en: ', {learners} learners', 'zh-cn': '，{learners} 个 learner' },
   none: { en: '', 'zh-cn': '' },
@@ -22,10 +22,10 @@ export function policySummary(policy: PlacementPolicy, language: Language): read
   if (rules.length === 0) return [];
   const voters = sum(rules, 'voter');
   const learners = sum(rules, 'learner');
-  const head = message(said.head, {
+  const head = message(messages.head, {
     name: policy.name,
     voters,
-    learners: learners === 0 ? message(said.none) : message(said.learners, { learners }),
+    learners: learners === 0 ? message(messages.none) : message(messages.learners, { learners }),
   });
   const lines = [head, ...rules.map(ruleWords), ...losses(rules, voters)];
   return lines.map((line) => render(line, language));
@@ -50,8 +50,8 @@ function losses(rules: readonly Rule[], voters: number): Message[] {
     const held = voting.map((rule) => range(rule, key, value));
     const least = held.reduce((total, { low }) => total + low, 0);
     const most = held.reduce((total, { high }) => total + high, 0);
-    if (most <= spare) return message(said.survives, { place });
-    return message(least > spare ? said.fails : said.depends, { place });
+    if (most <= spare) return message(messages.survives, { place });
+    return message(least > spare ? messages.fails : messages.depends, { place });
   });
 }
 

@@ -9,7 +9,7 @@ import { type NameUse, nameWithin, sameName, toUse } from '../workspace/names';
 import { sameFolder } from '../workspace/paths';
 import type { AnalysedFile, Workspace } from '../workspace/workspace';
 
-const said = {
+const messages = {
   fixed: {
     en: '“{name}” on line {line} of {path} cannot be renamed, because it is spelled differently there. \
 Change that first.',
@@ -40,9 +40,9 @@ export function renameRefusal(
 ): Message | undefined {
   const { name } = here;
   const ofTiFlash = here.kind === 'label-key' ? name : here.of;
-  if (ofTiFlash?.toLowerCase() === 'engine') return message(said.reserved);
+  if (ofTiFlash?.toLowerCase() === 'engine') return message(messages.reserved);
   const fixed = all.find((use) => nameWithin(use) === undefined);
-  if (fixed !== undefined) return message(said.fixed, { name, ...placeOf(fixed, files) });
+  if (fixed !== undefined) return message(messages.fixed, { name, ...placeOf(fixed, files) });
   if (here.kind !== 'label-key' && here.kind !== 'label-value') return undefined;
   const taken = new Set(clusters.flatMap(({ placement }) => placement?.words ?? []));
   for (const file of files.filter(({ path }) => sameFolder(path, cluster.path))) {
@@ -50,10 +50,10 @@ export function renameRefusal(
     if (words === undefined) continue;
     const { path } = file;
     const isOpen = words.some((word) => !taken.has(word) && toUse(word).some((use) => sameName(use, here)));
-    if (isOpen) return message(said.whose, { path, name });
+    if (isOpen) return message(messages.whose, { path, name });
     const places = words.map(({ at }) => absolute(at));
     if (hasErrors(file) && isElsewhere(name, file.parsed.text, places)) {
-      return message(said.faulty, { path, name });
+      return message(messages.faulty, { path, name });
     }
   }
   return undefined;

@@ -4,7 +4,7 @@ import type { Place } from '../base/text/tree/node';
 
 export const failedRule = 'internal/rule-failed';
 
-const said = {
+const messages = {
   en: 'The rule {code} failed on this file and was skipped; all other findings are valid. This is a fault \
 of Regionwise, please report it with the file ({reason}).',
   'zh-cn':
@@ -18,7 +18,7 @@ export function ruleFailed(code: string, thrown: unknown, cluster: Place): Findi
   return {
     code: failedRule,
     severity: 'information',
-    message: message(said, { code, reason: reason.split('\n', 1)[0] ?? '' }),
+    message: message(messages, { code, reason: reason.split('\n', 1)[0] ?? '' }),
     at: { block: cluster.block, from: cluster.from, to: cluster.from },
     related: [],
     fixes: [],

@@ -26,14 +26,17 @@ export function lostLevel(cluster: Cluster, rule: Rule, context: RuleContext): L
   for (const [index, level] of levels.entries()) {
     // A finer level that is kept keeps stores apart that this one would.
     if (kept.has(level.toLowerCase())) continue;
-    const places = placesOf(stores, levels.slice(0, index + 1));
+    const places = storesByDomain(stores, levels.slice(0, index + 1));
     if (places.size > 1 && Math.max(...places.values()) > 1) return { level, places: places.size };
   }
   return undefined;
 }
 
 /** The stores of each place, a path of levels. A store without a value stands with the others that have none. */
-function placesOf(stores: readonly RuleStore[], levels: readonly string[]): ReadonlyMap<string, number> {
+function storesByDomain(
+  stores: readonly RuleStore[],
+  levels: readonly string[],
+): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const { instance } of stores) {
     const path = levels.map((level) => labelValue(instance, level).toLowerCase()).join('\n');

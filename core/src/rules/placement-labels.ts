@@ -12,7 +12,7 @@ import { ruleSets, type SetKind } from './placement-sets';
 import type { RuleStore } from './placement-stores';
 import type { Violation } from './rule';
 
-const told = {
+const messages = {
   keyNowhere: {
     en: 'No store has a label {key}, so {effect}. The labels are {known}.',
     'zh-cn': '没有 store 带标签 {key}，因此{effect}。现有标签：{known}。',
@@ -123,11 +123,11 @@ function unknownKey(
   const near = isWritten(key, places) ? nearest(key, names) : undefined;
   return {
     at: places.key,
-    template: told.keyNowhere,
+    template: messages.keyNowhere,
     args: {
       key,
-      effect: { template: isExclusion ? told.nothing : told.noStore, args: {} },
-      known: names.length === 0 ? { template: told.none, args: {} } : listed(names),
+      effect: { template: isExclusion ? messages.nothing : messages.noStore, args: {} },
+      known: names.length === 0 ? { template: messages.none, args: {} } : listed(names),
     },
     fixes: near === undefined ? [] : [write(places.key, near)],
     ...(isExclusion ? { severity: 'warning' as const } : {}),
@@ -154,10 +154,10 @@ function unknownValue(
 ): Violation {
   const sameButForCase = values.find((other) => other.toLowerCase() === value.toLowerCase());
   const near = sameButForCase ?? nearest(value, values);
-  const effect = isExclusion ? told.nothing : isLost ? told.noStore : told.fewer;
+  const effect = isExclusion ? messages.nothing : isLost ? messages.noStore : messages.fewer;
   return {
     at,
-    template: sameButForCase === undefined ? told.valueNowhere : told.valueCase,
+    template: sameButForCase === undefined ? messages.valueNowhere : messages.valueCase,
     args: { key, value, near: near ?? '', effect: { template: effect, args: {} }, known: listed(values) },
     fixes: near === undefined ? [] : [write(at, near)],
     ...(isLost ? {} : { severity: 'warning' as const }),
@@ -173,11 +173,11 @@ function* checkLevels({ rule, locationLabels }: WrittenRule, known: KnownLabels)
     yield {
       at,
       severity: 'warning',
-      template: told.keyNowhere,
+      template: messages.keyNowhere,
       args: {
         key,
-        effect: { template: told.preference, args: {} },
-        known: names.length === 0 ? { template: told.none, args: {} } : listed(names),
+        effect: { template: messages.preference, args: {} },
+        known: names.length === 0 ? { template: messages.none, args: {} } : listed(names),
       },
       fixes: near === undefined ? [] : [write(at, near)],
     };
@@ -187,5 +187,5 @@ function* checkLevels({ rule, locationLabels }: WrittenRule, known: KnownLabels)
 /** Keeps the quotes of JSON. */
 function write(at: Place, near: string) {
   const isQuoted = at.block.text[at.from] === '"';
-  return choiceFix(told.write, { near }, [{ at, newText: isQuoted ? JSON.stringify(near) : near }]);
+  return choiceFix(messages.write, { near }, [{ at, newText: isQuoted ? JSON.stringify(near) : near }]);
 }

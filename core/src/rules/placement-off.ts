@@ -4,7 +4,7 @@ import { related } from './messages';
 import { ruleSets, type SetKind } from './placement-sets';
 import type { Violation } from './rule';
 
-const told = {
+const messages = {
   off: {
     en: 'enable-placement-rules is false in {path}: PD refuses these. Remove the setting there; it is on by default.',
     'zh-cn': '{path} 中 enable-placement-rules 为 false，PD 会拒绝这些规则。请删除该设置，默认即为开启。',
@@ -28,9 +28,9 @@ export function* rulesOff(cluster: Cluster, kind: SetKind): Generator<Violation>
     seen.add(at.block.path);
     yield {
       at,
-      template: enablePlacementRules.origin === 'state' ? told.running : told.off,
+      template: enablePlacementRules.origin === 'state' ? messages.running : messages.off,
       args: { path: enablePlacementRules.at.block.path },
-      related: [related(enablePlacementRules.at, told.setting)],
+      related: [related(enablePlacementRules.at, messages.setting)],
     };
   }
 }

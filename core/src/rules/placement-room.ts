@@ -7,7 +7,7 @@ import { type RuleSet, ruleSets, type SetKind } from './placement-sets';
 import { keptByExclusiveLabel, type RuleStore, storesFor } from './placement-stores';
 import type { Violation } from './rule';
 
-const told = {
+const messages = {
   few: {
     en: 'The rule asks for {count} peers, and {found} of {stores} stores can hold one: {missing} can never \
 be placed, and PD treats such Regions as unhealthy.',
@@ -47,10 +47,10 @@ export function* tooFewStores(cluster: Cluster, context: RuleContext, kind: SetK
       const args = { count: rule.count, found: room, stores: stores.length, missing: rule.count - room };
       const [kept] = keptByExclusiveLabel(rule, stores);
       yield kept === undefined
-        ? { at: countAt, template: told.few, args }
+        ? { at: countAt, template: messages.few, args }
         : {
             at: countAt,
-            template: told.exclusive,
+            template: messages.exclusive,
             args: { ...args, kept: kept.instance.id, label: kept.label },
           };
     }
@@ -75,7 +75,7 @@ function* together(
   );
   const placed = mostPlaced(wanted);
   if (placed === wanted.length) return;
-  yield { at: policy.at, template: told.together, args: { count: wanted.length, found: placed } };
+  yield { at: policy.at, template: messages.together, args: { count: wanted.length, found: placed } };
 }
 
 /** How many peers can have a store of their own: a greatest matching, by augmenting paths. */

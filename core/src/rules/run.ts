@@ -51,16 +51,16 @@ function hasAll(cluster: Cluster, needs: Rule['needs']): boolean {
 function runOne(rule: Rule, cluster: Cluster, context: RuleContext): Finding[] {
   const findings: Finding[] = [];
   for (const found of rule.check(cluster, context)) {
-    const before = told.get(found);
+    const before = findingCache.get(found);
     // A violation that is kept with what it is of stays the same finding.
     const finding = before?.rule === rule ? before.finding : toFinding(rule, found);
-    if (before?.finding !== finding) told.set(found, { rule, finding });
+    if (before?.finding !== finding) findingCache.set(found, { rule, finding });
     findings.push(finding);
   }
   return findings;
 }
 
-const told = new WeakMap<Violation, { readonly rule: Rule; readonly finding: Finding }>();
+const findingCache = new WeakMap<Violation, { readonly rule: Rule; readonly finding: Finding }>();
 
 function toFinding(rule: Rule, found: Violation): Finding {
   return {

@@ -4,7 +4,7 @@ import type { Violation } from './rule';
 type Judge<Item> = (item: Item) => Iterable<Violation>;
 
 /** What a judge said of an item: nothing is kept of those that had nothing to say. */
-type Said = { readonly judge: number } & (
+type Judged = { readonly judge: number } & (
   | { readonly violations: readonly Violation[] }
   | { readonly thrown: unknown }
 );
@@ -16,11 +16,11 @@ type Said = { readonly judge: number } & (
  */
 export function sweeper<Item extends object>() {
   const judges: Judge<Item>[] = [];
-  const kept = new WeakMap<Item, readonly Said[]>();
-  const each = rememberedEach<Item, readonly Said[]>();
-  const swept = new WeakMap<readonly Item[], readonly (readonly Said[])[]>();
+  const kept = new WeakMap<Item, readonly Judged[]>();
+  const each = rememberedEach<Item, readonly Judged[]>();
+  const swept = new WeakMap<readonly Item[], readonly (readonly Judged[])[]>();
 
-  function saidOf(item: Item): readonly Said[] {
+  function saidOf(item: Item): readonly Judged[] {
     const before = kept.get(item);
     if (before !== undefined) return before;
     const heard = judges.map((judge, at) => hear(judge, at, item)).filter((each) => each !== undefined);
@@ -29,10 +29,10 @@ export function sweeper<Item extends object>() {
     return said;
   }
 
-  function sweep(items: readonly Item[]): readonly (readonly Said[])[] {
+  function sweep(items: readonly Item[]): readonly (readonly Judged[])[] {
     const before = swept.get(items);
     if (before !== undefined) return before;
-    const byJudge: Said[][] = judges.map(() => []);
+    const byJudge: Judged[][] = judges.map(() => []);
     for (const all of each(items, judges.length, saidOf)) {
       for (const said of all) byJudge[said.judge]?.push(said);
     }
@@ -52,9 +52,9 @@ export function sweeper<Item extends object>() {
 }
 
 /** Shared by the many items of which nothing is said. */
-const nothing: readonly Said[] = [];
+const nothing: readonly Judged[] = [];
 
-function hear<Item>(judge: Judge<Item>, at: number, item: Item): Said | undefined {
+function hear<Item>(judge: Judge<Item>, at: number, item: Item): Judged | undefined {
   let violations: Violation[] | undefined;
   try {
     for (const violation of judge(item)) violations = [...(violations ?? []), violation];

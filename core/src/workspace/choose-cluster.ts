@@ -8,7 +8,7 @@ export type ChosenCluster =
   | { readonly ok: true; readonly cluster: Cluster }
   | { readonly ok: false; readonly problem: Message };
 
-const said = {
+const messages = {
   none: { en: 'None of the files describes a TiDB cluster.', 'zh-cn': '所给文件中没有 TiDB 集群。' },
   fragment: {
     en: '{path} describes only a part of a cluster ({missing} is missing). Add the file of the whole \
@@ -42,17 +42,17 @@ export function chooseCluster(workspace: Workspace, name: string | undefined): C
   const [part] = askedFor(workspace);
   if (clusters.length === 0 && part !== undefined) {
     const args = { path: part.path, missing: part.missing.join(', ') };
-    return refuse(unanswerable(part, workspace) ?? message(said.fragment, args));
+    return refuse(unanswerable(part, workspace) ?? message(messages.fragment, args));
   }
-  if (clusters.length === 0) return refuse(unread(workspace) ?? message(said.none));
+  if (clusters.length === 0) return refuse(unread(workspace) ?? message(messages.none));
   const fitting =
     name === undefined
       ? clusters
       : clusters.filter((cluster) => cluster.name === name || cluster.path === name);
   const [first, second] = fitting;
   if (first === undefined)
-    return refuse(message(said.unknown, { name: name ?? '', names: listed(clusters) }));
-  if (second !== undefined) return refuse(message(said.several, { names: listed(fitting) }));
+    return refuse(message(messages.unknown, { name: name ?? '', names: listed(clusters) }));
+  if (second !== undefined) return refuse(message(messages.several, { names: listed(fitting) }));
   const problem = unanswerable(first, workspace);
   return problem === undefined ? { ok: true, cluster: first } : refuse(problem);
 }

@@ -1,6 +1,6 @@
 /** Clusters on Kubernetes that several documents make together. */
 import type { Cluster } from '../input/cluster/cluster';
-import { withPlaces } from '../input/formats/operator/domains';
+import { withDomains } from '../input/formats/operator/domains';
 import { joinGroups } from '../input/formats/operator/groups/cluster';
 import { baseOf, joinParts } from '../input/formats/operator/join';
 
@@ -11,7 +11,7 @@ export function joinKubernetes(clusters: readonly Cluster[], before: ReadonlySet
   const past = onKubernetes.filter(({ path }) => before.has(path));
   return [
     ...clusters.filter(({ kubernetes }) => kubernetes === undefined),
-    ...[present, past].flatMap((states) => joinOperatorV2(joinTidbClusters(states)).map(withPlaces)),
+    ...[present, past].flatMap((states) => joinOperatorV2(joinTidbClusters(states)).map(withDomains)),
   ];
 }
 

@@ -9,7 +9,7 @@ import { judgeUpdate } from '../input/formats/operator/judge';
 import type { ReadFile } from './join';
 import { resolvePath } from './paths';
 
-const said = {
+const messages = {
   noBase: {
     en: 'The base “{base}” was not found, or has none of the objects of this file, so that the change is \
 not checked. Correct the path, which is relative to this file.',
@@ -61,12 +61,16 @@ function inPresent(finding: Finding, root: MapNode): Finding {
   const spec = find(root, 'spec')?.key ?? find(root, 'kind')?.key;
   if (at.block.path === root.block.path || spec === undefined) return finding;
   const { block, from, to } = spec;
-  return { ...finding, at: { block, from, to }, related: [{ at, message: message(said.before) }] };
+  return { ...finding, at: { block, from, to }, related: [{ at, message: message(messages.before) }] };
 }
 
 function noBase(base: string, at: Finding['at']): Finding {
   return {
-    ...{ code: 'regionwise/base-not-found', severity: 'warning', message: message(said.noBase, { base }) },
+    ...{
+      code: 'regionwise/base-not-found',
+      severity: 'warning',
+      message: message(messages.noBase, { base }),
+    },
     ...{ at, related: [], fixes: [] },
   };
 }

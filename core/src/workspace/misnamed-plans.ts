@@ -7,7 +7,7 @@ import { filesOf } from '../input/cluster/described-in';
 import type { ReadFile } from './join';
 import { planPath } from './plans';
 
-const said = {
+const messages = {
   en: 'This file is named like the plan of {topology}, but has none of the keys of a plan, so it is not \
 used. A plan begins with `workload:`, `hardware:` or `objectives:`.',
   'zh-cn':
@@ -23,7 +23,7 @@ export function isMisnamedPlan(cluster: Cluster, { parsed, read }: ReadFile): bo
 }
 
 /** What `check` says of them, but where it shows what is wrong with their text. */
-export function tellMisnamedPlans(
+export function misnamedPlanFindings(
   clusters: readonly Cluster[],
   files: readonly ReadFile[],
 ): readonly Finding[] {
@@ -37,7 +37,7 @@ export function tellMisnamedPlans(
       {
         code: 'plan/not-a-plan',
         severity: 'warning',
-        message: message(said, { topology: cluster.path.split('/').at(-1) ?? '' }),
+        message: message(messages, { topology: cluster.path.split('/').at(-1) ?? '' }),
         at: { block: { path, text, start: 0 }, from: 0, to: Math.max(1, text.search(/[\r\n]|$/)) },
         related: [],
         fixes: [],

@@ -4,7 +4,7 @@ import type { Finding } from '../base/findings/finding';
 import { message } from '../base/messages/message';
 import type { Cluster } from '../input/cluster/cluster';
 import type { Placement } from '../input/cluster/placement';
-import { tellBareKeys } from '../input/formats/pd/rules/read';
+import { bareKeyFindings } from '../input/formats/pd/rules/read';
 import { pdSetting } from '../model/description/settings/pd-config';
 import type { ReadFile } from './join';
 import { resolvePath, sameFolder } from './paths';
@@ -33,12 +33,12 @@ export function applyPlacement(clusters: readonly Cluster[], files: readonly Rea
     const cluster = clusterFor(clusters, parsed.path, base?.value);
     const isRaw = cluster !== undefined && pdSetting(cluster, 'pd-server.key-type') === 'raw';
     // PD has taken what a dump holds.
-    if (rules !== undefined && rules.isDump !== true && !isRaw) findings.push(...tellBareKeys(rules));
+    if (rules !== undefined && rules.isDump !== true && !isRaw) findings.push(...bareKeyFindings(rules));
     if (cluster === undefined) {
       if (base !== undefined) {
-        const said = message(baseNotFound, { base: base.value });
+        const note = message(baseNotFound, { base: base.value });
         const code = 'regionwise/base-not-found';
-        findings.push({ code, severity: 'warning', message: said, at: base, related: [], fixes: [] });
+        findings.push({ code, severity: 'warning', message: note, at: base, related: [], fixes: [] });
       }
       continue;
     }

@@ -32,7 +32,7 @@ export interface PlannedClusters {
   readonly findings: readonly Finding[];
 }
 
-const said = {
+const messages = {
   idleSites: {
     en: '`sites` places no node here. It applies to Pods that a manifest spreads by zone with maxSkew 1 without naming the zones. PD’s location labels must include the zone.',
     'zh-cn':
@@ -80,7 +80,7 @@ export function plannedBy(cluster: Cluster, plan: Plan): Cluster {
     // A Pod stands in the plan under its name.
     const isPlaced = instance.role === 'tiflash' || instance.host === undefined;
     const host = isPlaced ? plan.hosts.get(instance.host?.value ?? instance.id) : undefined;
-    return host === undefined ? instance : { ...instance, plannedPlaces: labelsOf(host) };
+    return host === undefined ? instance : { ...instance, plannedDomains: labelsOf(host) };
   });
   return { ...planned, instances };
 }
@@ -108,7 +108,7 @@ function idleSites({ root, path }: Plan, users: readonly Cluster[]): Finding[] {
     {
       code: 'plan/idle-key',
       severity: 'information',
-      message: message(said.idleSites),
+      message: message(messages.idleSites),
       at,
       related: [],
       fixes: [],
@@ -122,13 +122,13 @@ function unknownHosts(plan: Plan, users: readonly Cluster[]): Finding[] {
   return [...plan.hosts].flatMap(([host, { key }]): Finding[] => {
     if (hosts.has(host) || hosts.size === 0) return [];
     const near = nearest(host, [...hosts]);
-    const hint = near === undefined ? { en: '', 'zh-cn': '' } : said.near;
+    const hint = near === undefined ? { en: '', 'zh-cn': '' } : messages.near;
     const template = {
-      en: said.unknownHost.en.replace('{near}', hint.en),
-      'zh-cn': said.unknownHost['zh-cn'].replace('{near}', hint['zh-cn']),
+      en: messages.unknownHost.en.replace('{near}', hint.en),
+      'zh-cn': messages.unknownHost['zh-cn'].replace('{near}', hint['zh-cn']),
     };
     const fix = {
-      title: message(said.rename, { host, near: near ?? '' }),
+      title: message(messages.rename, { host, near: near ?? '' }),
       safe: false,
       edits: [{ at: key, newText: near ?? '' }],
     };

@@ -6,7 +6,7 @@ import type { RunningState } from '../input/cluster/running';
 import { withState } from '../input/formats/pd/apply';
 import type { Dump } from '../input/formats/pd/dump';
 import { matchStores } from '../input/formats/pd/match';
-import { dumpCode, said, tellDump } from '../input/formats/pd/messages';
+import { dumpCode, dumpFinding, messages } from '../input/formats/pd/messages';
 import { stateOf } from '../input/formats/pd/state';
 import { folderOf, resolvePath } from './paths';
 import type { PlannedClusters } from './plans';
@@ -39,7 +39,11 @@ function applyOne(planned: PlannedClusters, folder: string, dumps: readonly Dump
   const others: Finding[] =
     theirs.size > 0 || whole.length === 0
       ? []
-      : [tellDump([dumpCode.noCluster, 'warning'], state.place, said.noCluster, { count: whole.length })];
+      : [
+          dumpFinding([dumpCode.noCluster, 'warning'], state.place, messages.noCluster, {
+            count: whole.length,
+          }),
+        ];
   return { clusters, plans, findings: [...planned.findings, ...findings, ...others] };
 }
 

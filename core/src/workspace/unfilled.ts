@@ -29,7 +29,7 @@ const harmless = new Set([
   'env',
 ]);
 
-const said = {
+const messages = {
   en: '{path} is a template, and `{found}` has no value yet. Use the rendered file instead, or pipe it in, \
 as in `helm template . | regionwise survive -`.',
   'zh-cn':
@@ -50,7 +50,7 @@ export function unfilled(cluster: Cluster, { files }: Workspace): Message | unde
   if (file === undefined || found === undefined) return undefined;
   const roots = [cluster.root, ...(cluster.parts ?? []).map(({ root }) => root)];
   const decides = isGenerated(file.parsed.text) || roots.some((root) => hasTemplate(root));
-  return decides ? message(said, { ...found, path: file.path }) : undefined;
+  return decides ? message(messages, { ...found, path: file.path }) : undefined;
 }
 
 function hasTemplate(node: YamlNode | undefined): boolean {

@@ -14,7 +14,7 @@ import { planPath } from './plans';
 import { readSuppressions } from './suppress';
 import type { AnalysedFile, Workspace } from './workspace';
 
-const said = {
+const messages = {
   unread: { en: '{path} cannot be read. {reason}', 'zh-cn': '{path} 无法读取。{reason}' },
   unusable: { en: '{path} cannot be used. {reason}', 'zh-cn': '{path} 无法使用。{reason}' },
   one: {
@@ -49,7 +49,7 @@ export function unread({ files }: Workspace): Message | undefined {
     const [problem] = parsed.problems;
     if (companion || read.kind === 'none' || read.clusters.length > 0 || problem === undefined) continue;
     if (!holdsClusters(read.kind)) continue;
-    return message(said.unread, { path, reason: syntaxFinding(problem).message });
+    return message(messages.unread, { path, reason: syntaxFinding(problem).message });
   }
   return undefined;
 }
@@ -65,7 +65,7 @@ function unusable({ path, dump, companion }: AnalysedFile) {
   const [fault] = dump.findings;
   // What merely lies beside a topology under the name of a dump may be something else.
   if (fault === undefined || (companion && fault.code !== dumpCode.broken)) return undefined;
-  return { severity: fault.severity, told: message(said.unusable, { path, reason: fault.message }) };
+  return { severity: fault.severity, told: message(messages.unusable, { path, reason: fault.message }) };
 }
 
 /** What an answer on a cluster leaves out, since the text or the shape of the cluster's files has errors. */
@@ -81,15 +81,15 @@ export function unreadParts(cluster: Cluster, { files, findings, clusters }: Wor
     (part) => part !== cluster && part.kind === 'tidbcluster' && part.fragment && isSameObject(part, cluster),
   );
   return [
-    ...patches.map(({ path, name }) => message(said.patch, { path, name })),
+    ...patches.map(({ path, name }) => message(messages.patch, { path, name })),
     ...files.flatMap((file) => unusable(file)?.told ?? []),
-    ...noPlans.map(({ path }) => message(said.noPlan, { path })),
+    ...noPlans.map(({ path }) => message(messages.noPlan, { path })),
     ...files
       .filter(
         (file) => (paths.has(file.path) || file.dump?.contents !== undefined) && !noPlans.includes(file),
       )
       .flatMap((file) => errorsOf(file, findings)),
-    ...cluster.replication.refused.map((setting) => message(said.refused, { ...setting })),
+    ...cluster.replication.refused.map((setting) => message(messages.refused, { ...setting })),
   ];
 }
 
@@ -110,5 +110,5 @@ function errorsOf({ path, parsed, read }: AnalysedFile, others: readonly Finding
     count: errors.length,
     line: lines().position(first).line + 1,
   };
-  return [message(errors.length === 1 ? said.one : said.several, args)];
+  return [message(errors.length === 1 ? messages.one : messages.several, args)];
 }

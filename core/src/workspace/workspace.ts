@@ -14,7 +14,7 @@ import { type ReadResult, readParsed } from '../input/formats/read';
 import type { Governed, InputFile } from './files';
 import { joinClusters } from './join';
 import { kubernetesUpdates } from './kubernetes-updates';
-import { tellMisnamedPlans } from './misnamed-plans';
+import { misnamedPlanFindings } from './misnamed-plans';
 import { folderOf } from './paths';
 import { applyPlacement } from './placement';
 import { applyPlans } from './plans';
@@ -140,7 +140,7 @@ export function openWorkspace(
       ...joined.findings,
       ...placed.findings,
       ...kubernetesUpdates(analysed),
-      ...tellMisnamedPlans(clusters, analysed),
+      ...misnamedPlanFindings(clusters, analysed),
       ...findings,
     ],
   };

@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { analyse } from '#core/check/analyse';
 import { topologyCompletions } from '#core/editor/completion/complete';
-import { sceneAt } from '#core/editor/context/context-at';
-import { hoverSceneAt } from '#core/editor/hover/context';
+import { contextAt } from '#core/editor/context/context-at';
+import { hoverContextAt } from '#core/editor/hover/context';
 import { topologyHover } from '#core/editor/hover/hover';
 
 const samples = readdirSync('samples', { recursive: true, encoding: 'utf8' })
@@ -31,12 +31,12 @@ describe('help at every place of the samples', () => {
 
     it(`${path}: every key is offered where it stands, and told`, () => {
       for (const { key, at } of keysOf(text)) {
-        const scene = sceneAt(analysis, path, text, at, 'en');
-        const offers = scene === undefined ? [] : topologyCompletions(scene);
+        const context = contextAt(analysis, path, text, at, 'en');
+        const offers = context === undefined ? [] : topologyCompletions(context);
         const offer = offers.find(({ label }) => label === key);
         assert.ok(offer, `${key} at ${at} among ${offers.map(({ label }) => label).join(', ')}`);
         assert.deepEqual([offer.from, offer.end], [at, at + key.length], key);
-        const pointed = hoverSceneAt(analysis, path, at + 1, 'en');
+        const pointed = hoverContextAt(analysis, path, at + 1, 'en');
         const said = pointed === undefined ? [] : topologyHover(pointed, at + 1);
         // Labels of Nodes are names of others.
         assert.ok(said.length > 0 || key.includes('/'), `${key} at ${at}`);
@@ -47,13 +47,13 @@ describe('help at every place of the samples', () => {
       for (let end = step; end < text.length; end += step) {
         const part = text.slice(0, end);
         const broken = analyse([{ path, text: part }], { language: 'en' });
-        const scene = sceneAt(broken, path, part, end, 'zh-cn');
+        const context = contextAt(broken, path, part, end, 'zh-cn');
         const lineStart = part.lastIndexOf('\n') + 1;
-        for (const { from, to, newText } of scene === undefined ? [] : topologyCompletions(scene)) {
+        for (const { from, to, newText } of context === undefined ? [] : topologyCompletions(context)) {
           assert.ok(from >= lineStart && to === end, `${from}..${to} of ${end}`);
           assert.notEqual(newText, '');
         }
-        const pointed = hoverSceneAt(broken, path, end, 'zh-cn');
+        const pointed = hoverContextAt(broken, path, end, 'zh-cn');
         if (pointed !== undefined) assert.ok(Array.isArray(topologyHover(pointed, end)));
       }
     });

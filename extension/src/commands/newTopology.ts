@@ -28,7 +28,7 @@ import { uriArgument } from '../documents';
 import { createFile, exists, folderOf } from '../new-files';
 
 /** Where the files go: into the folder, the topology perhaps into a document that is there and empty. */
-interface Place {
+interface Destination {
   readonly folder: Uri | undefined;
   readonly empty: TextDocument | undefined;
 }
@@ -52,7 +52,11 @@ export async function design(session: Session, argument: unknown): Promise<void>
     await begin(session, { plan: plan.uri.toString() }, { folder: folderOf(plan), empty: undefined });
 }
 
-async function begin(session: Session, params: Partial<NewTopologyParams>, place: Place): Promise<void> {
+async function begin(
+  session: Session,
+  params: Partial<NewTopologyParams>,
+  place: Destination,
+): Promise<void> {
   const last = await askAll(session, params);
   const files = last && ('files' in last ? last.files : await designFiles(session, last.wish, place));
   const [topology, ...others] = files ?? [];
@@ -86,7 +90,7 @@ async function askAll(session: Session, params: Partial<NewTopologyParams>) {
   }
 }
 
-async function designFiles(session: Session, wish: DesignParams, { folder, empty }: Place) {
+async function designFiles(session: Session, wish: DesignParams, { folder, empty }: Destination) {
   const title = l10n.t('Searching for designs');
   const answer = await session.requestWithProgress<DesignAnswer | null>(title, designRequest, wish);
   if (answer === null) return undefined;

@@ -3,10 +3,10 @@ import { completeRun } from '../../../server/src/protocol/complete-run';
 import { type ScenariosAnswer, scenariosRequest } from '../../../server/src/protocol/requests';
 import { readShown } from '../../webview/messages';
 import { uriArgument } from '../documents';
-import { play, type SimulationDesk } from '../simulate';
+import { type SimulationDesk, simulate } from '../simulate';
 
 /** *Simulate Scenario…*: simulates a scenario file, or one that is picked for a topology. With `beside`, side by side with that run. */
-export async function playScenario(desk: SimulationDesk, argument: unknown, beside?: unknown): Promise<void> {
+export async function runScenario(desk: SimulationDesk, argument: unknown, beside?: unknown): Promise<void> {
   const uri = uriArgument(argument) ?? window.activeTextEditor?.document.uri;
   if (uri !== undefined) await workspace.openTextDocument(uri);
   const answer =
@@ -25,7 +25,7 @@ export async function playScenario(desk: SimulationDesk, argument: unknown, besi
   const run = await completeRun(picked.run, scenario, ({ title, choices: [value = ''] }) =>
     window.showInputBox({ title: scenario.label, prompt: title, value }),
   );
-  if (run !== undefined) await play(desk, uri, shown === undefined ? run : { ...shown, compared: run });
+  if (run !== undefined) await simulate(desk, uri, shown === undefined ? run : { ...shown, compared: run });
 }
 
 /** The only choice is taken unasked. */

@@ -7,8 +7,8 @@ import {
 } from '../../../server/src/protocol/requests';
 import type { Session } from '../client';
 import { uriArgument } from '../documents';
-import { play, type SimulationDesk } from '../simulate';
-import { playScenario } from './runScenario';
+import { type SimulationDesk, simulate } from '../simulate';
+import { runScenario } from './runScenario';
 
 /** *Simulate failure…*: picks a failure domain, plays its loss, draws the outcome on the lines and opens the report. */
 export async function simulateFailure(
@@ -24,8 +24,8 @@ export async function simulateFailure(
   }
   await workspace.openTextDocument(uri);
   const failure = readGiven(given, cluster) ?? (await pickDomain(desk.session, uri));
-  if (failure === 'scenarios') await playScenario(desk, uri);
-  else if (failure !== undefined) await play(desk, uri, failure);
+  if (failure === 'scenarios') await runScenario(desk, uri);
+  else if (failure !== undefined) await simulate(desk, uri, failure);
 }
 
 function readGiven(fail: unknown, cluster: unknown): Run | undefined {

@@ -30,7 +30,7 @@ export interface Call {
   readonly style: Style;
   readonly terminal: Terminal;
   /** Says behind the answer what was not taken into it; the command then ends with exit code 2. */
-  readonly miss: (said: Message) => void;
+  readonly miss: (message: Message) => void;
 }
 
 export interface FlagValues {

@@ -17,8 +17,8 @@ function end(code: number): void {
   process.exitCode = Math.max(Number(process.exitCode ?? exitCode.clean), code);
 }
 
-function fail(said: Message): void {
-  terminal.err(`regionwise: ${render(said, languageOf(argv, process.env))}\n`);
+function fail(message: Message): void {
+  terminal.err(`regionwise: ${render(message, languageOf(argv, process.env))}\n`);
   end(exitCode.unusable);
 }
 

@@ -50,10 +50,10 @@ async function runCommand(command: Command, argv: readonly string[], terminal: T
     return exitCode.clean;
   }
   const missed: Message[] = [];
-  const miss = (said: Message) => void missed.push(said);
+  const miss = (message: Message) => void missed.push(message);
   const { operands: paths, flags } = read;
   const ended = await command.run({ paths, flags, language, style: paint, terminal, miss });
-  for (const said of missed) terminal.err(`regionwise: ${render(said, language)}\n`);
+  for (const message of missed) terminal.err(`regionwise: ${render(message, language)}\n`);
   return missed.length > 0 && !isRefusal(ended) ? exitCode.unusable : ended;
 }
 

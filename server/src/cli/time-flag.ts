@@ -2,7 +2,7 @@ import { type Message, message, parseQuantity, type Template } from '#core/base'
 import { maxHorizonMonths } from '#core/commands';
 import { type Call, type Flag, isRefusal, type Refusal, refuse } from './command';
 
-const said = {
+const messages = {
   notATime: {
     en: '--{flag} is a time like {example}, not "{value}"{near}',
     'zh-cn': '--{flag} 应为时间，例如 {example}，而不是“{value}”{near}',
@@ -23,10 +23,10 @@ export const horizonFlag: Flag = {
 
 /** Months, begun ones counted. */
 export function horizonOf(call: Call): number | Refusal | undefined {
-  const time = timeOf(call, 'horizon', said.horizon);
+  const time = timeOf(call, 'horizon', messages.horizon);
   if (time === undefined || isRefusal(time)) return time;
   const months = Math.ceil(time / monthMs - 1e-9);
-  return months > maxHorizonMonths ? refuse(message(said.tooFar)) : months;
+  return months > maxHorizonMonths ? refuse(message(messages.tooFar)) : months;
 }
 
 /** The milliseconds that a flag gives; nothing where it is not there. */
@@ -50,6 +50,6 @@ function notATime(
   example: string,
   language: Call['language'],
 ): Message {
-  const hint = near === undefined ? '' : said.near[language].replace('{near}', near);
-  return message(said.notATime, { flag, value, example, near: hint });
+  const hint = near === undefined ? '' : messages.near[language].replace('{near}', near);
+  return message(messages.notATime, { flag, value, example, near: hint });
 }

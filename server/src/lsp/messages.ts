@@ -2,7 +2,7 @@ import type { Template } from '#core/base';
 import type { Origin } from '#core/input';
 
 /** What the language server itself says; all else comes from the core. */
-export const texts = {
+export const messages = {
   fixAll: {
     en: 'Apply all safe fixes of Regionwise ({count})',
     'zh-cn': '应用 Regionwise 的全部安全修复（{count} 项）',

@@ -77,7 +77,7 @@ import { SettingsCache } from './settings';
 import { type Wakeup, wake } from './wakeups';
 import { warmUpAhead } from './warm-up';
 import { LongWork } from './work/long-work';
-import { tellLoss } from './work/loss';
+import { reportLoss } from './work/loss';
 
 /** Serves one client, until its connection ends. Knows neither Node nor a browser. */
 export function serve(connection: Connection, host: Host): void {
@@ -115,7 +115,7 @@ function newSession(connection: Connection, host: Host, params: InitializeParams
       ? undefined
       : new Watchers(host, (uris) => wake(session, { kind: 'files-changed', uris })),
     settings: new SettingsCache(client.hasConfiguration ? connection.workspace : undefined),
-    longWork: new LongWork(host, (why, lost) => tellLoss(session, why, lost)),
+    longWork: new LongWork(host, (why, lost) => reportLoss(session, why, lost)),
     isTrusted: !client.isUntrusted,
     clientPulls: false,
     pushed: new Set(),

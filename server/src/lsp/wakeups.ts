@@ -163,8 +163,8 @@ function folderListed(session: Session, { folder, leftOut }: Wakeup & { kind: 'f
   session.documents.learnFolder(folder);
   watchBeside(session);
   if (leftOut === 0) return;
-  const told = `${folder} has too many files: ${leftOut} of them are not read beside the others.`;
-  session.connection.console.info(`${told} \`regionwise check FOLDER\` reads all.`);
+  const text = `${folder} has too many files: ${leftOut} of them are not read beside the others.`;
+  session.connection.console.info(`${text} \`regionwise check FOLDER\` reads all.`);
 }
 
 function renew(session: Session, uri: string): void {

@@ -8,7 +8,7 @@ import { changes, failedRequests, fullestDisk, missingCopies } from './curves';
 import type { View } from './links';
 import { html, type Markup } from './markup';
 import { tableBlock } from './summary';
-import { eventTicks, placeOf, pointsOf, printTime, stopsOf } from './time-axis';
+import { eventTicks, pointsOf, positionOf, printTime, stopsOf } from './time-axis';
 import { peakRate, writeCharts } from './write-charts';
 
 const messages = {
@@ -40,7 +40,7 @@ export function comparisonSection(runs: readonly SimulateResult[], view: View): 
   const stops = stopsOf(runs);
   const ticks = runs.flatMap((run) =>
     run.writes === undefined
-      ? run.events.map(({ tMs }) => ({ x: placeOf(stops, tMs), label: printTime(tMs, language) }))
+      ? run.events.map(({ tMs }) => ({ x: positionOf(stops, tMs), label: printTime(tMs, language) }))
       : eventTicks(run, stops, language).map(({ x, label }) => ({ x, label })),
   );
   const written = runs.filter((run) => peakRate(run) > 0);

@@ -4,7 +4,7 @@ import { formatIn, type Language, type Template } from '#core/base';
 import { percent, type SimulateResult } from '#core/model';
 import { axis, type Tick } from './chart';
 import { html, type Markup } from './markup';
-import { placeOf } from './time-axis';
+import { positionOf } from './time-axis';
 
 const messages = {
   title: { en: 'Share of the writes that each store leads', 'zh-cn': '各 store 作为 leader 承担的写入占比' },
@@ -38,7 +38,7 @@ export function heatRows(
   stops: readonly number[],
   language: Language,
 ): HeatRow[] {
-  const places = series.map(({ tMs }) => placeOf(stops, tMs) * columns);
+  const places = series.map(({ tMs }) => positionOf(stops, tMs) * columns);
   const rows = stores.flatMap(({ role, address }, index) => {
     if (role !== 'tikv') return [];
     const shares = new Array<number>(columns).fill(0);

@@ -106,14 +106,14 @@ export function worstTime({ client, curve, absences }: SimulateResult): number {
 }
 
 /** Where a time stands on the axis, 0..1. */
-export function placeOf(stops: readonly number[], tMs: number): number {
+export function positionOf(stops: readonly number[], tMs: number): number {
   const at = stops.findLastIndex((stop) => stop <= tMs);
   const [from = 0, to] = [stops[at], stops[at + 1]];
   return to === undefined ? 1 : (at + (tMs - from) / (to - from)) / (stops.length - 1);
 }
 
 export function pointsOf(stops: readonly number[], shares: Shares): Point[] {
-  return shares.map(({ tMs, share }) => ({ x: placeOf(stops, tMs), y: share }));
+  return shares.map(({ tMs, share }) => ({ x: positionOf(stops, tMs), y: share }));
 }
 
 /** `0 s`, not `0.0 s`. */
@@ -189,7 +189,7 @@ export function eventTicks(result: SimulateResult, stops: readonly number[], lan
   // One axis has one unit: `2 months`, not `61 days`, before `4 months`.
   const isInMonths = isLinear(result) && stepMs >= monthMs;
   return marks.map(({ tMs, name }) => ({
-    x: placeOf(stops, tMs),
+    x: positionOf(stops, tMs),
     label:
       isInMonths && tMs > 0 && name === undefined
         ? printMonths(tMs, language)

@@ -5,7 +5,7 @@ import { printBytes, type SimulateResult } from '#core/model';
 import { lineChart } from './chart';
 import { heatMap } from './heat-map';
 import { html, type Markup } from './markup';
-import { eventTicks, placeOf } from './time-axis';
+import { eventTicks, positionOf } from './time-axis';
 
 const messages = {
   title: { en: 'Writes', 'zh-cn': '写入流量' },
@@ -38,7 +38,7 @@ export function writeCharts(
     label: curves.map(({ key }) => format(messages[key])).join(' · '),
     series: curves.map(({ key, look }) => ({
       look,
-      points: series.map((point) => ({ x: placeOf(stops, point.tMs), y: point[key] })),
+      points: series.map((point) => ({ x: positionOf(stops, point.tMs), y: point[key] })),
       steps: true,
     })),
     ticks,

@@ -3,7 +3,7 @@ import { roundTicks } from '#server/report/chart';
 import { fullestDisk } from '#server/report/curves';
 import { drawing, fillStep, instancesIn } from '#server/report/drawing';
 import { momentAt } from '#server/report/moments';
-import { eventTicks, placeOf, stopsOf, worstTime } from '#server/report/time-axis';
+import { eventTicks, positionOf, stopsOf, worstTime } from '#server/report/time-axis';
 import { reportData, textOf, topologyText } from './fixture';
 
 describe('an axis', () => {
@@ -67,7 +67,7 @@ describe('the timeline', () => {
     const { result, instances } = run(`workload: { data: 20 GB }\n${hardware}`);
     const stops = stopsOf([result]);
     for (const tMs of [worstTime(result), ...result.events.map((event) => event.tMs)])
-      assert.equal(placeOf(stops, tMs), stops.indexOf(tMs) / (stops.length - 1));
+      assert.equal(positionOf(stops, tMs), stops.indexOf(tMs) / (stops.length - 1));
     assert.deepEqual(
       eventTicks(result, stops, 'en')
         .slice(0, 4)

@@ -2,7 +2,7 @@
 
 import { roleName } from '../../base/facts/roles';
 import { atLeast } from '../../base/facts/versions';
-import { placeOf } from '../../model/description/nodes';
+import { domainOf } from '../../model/description/nodes';
 import { byOperator } from './by-operator';
 import type { Phase, RefusalKind } from './runbook';
 import { isPin } from './tiup';
@@ -231,10 +231,14 @@ const counts: Phase = (book) => {
   const stores = book.sides.wanted.description.nodes.filter(({ role }) => role === 'tikv');
   if (!touches || stores.length === 0) return;
   const levels = locationLabels.slice(0, locationLabels.indexOf(isolationLevel) + 1);
-  const count = new Set(stores.map((node) => levels.map((level) => placeOf(node, level)).join('/'))).size;
+  const count = new Set(stores.map((node) => levels.map((level) => domainOf(node, level)).join('/'))).size;
   if (stores.length < replicas)
     book.refuse(refusals.stores, 'TiKV', { count: stores.length, replicas }, sectionOf('tikv'));
-  else if (levels.length > 0 && count < replicas && book.sides.wanted.description.untoldLabels.length === 0) {
+  else if (
+    levels.length > 0 &&
+    count < replicas &&
+    book.sides.wanted.description.unknownLabels.length === 0
+  ) {
     book.refuse(refusals.domains, isolationLevel, { count, replicas }, sectionOf('tikv'));
   }
 };

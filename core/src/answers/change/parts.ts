@@ -11,7 +11,7 @@ import type { Description } from '../../model/description/describe';
 import { holdsRegions } from '../../model/description/stores';
 import { tableRange } from '../../model/description/table-range';
 import { tablesOf } from '../../model/description/tables';
-import { toldIsolation } from '../../model/description/unknown-labels';
+import { knownIsolation } from '../../model/description/unknown-labels';
 import { tableBytes } from '../../model/sizing/tables/bytes';
 import type { Side, Sides } from './sides';
 
@@ -122,7 +122,7 @@ export function isOfPolicy({ rules }: Placed): boolean {
 
 /** Puts the parts without a policy under the rules that PD holds now. Isolation by labels that no file has is left out. */
 export function followRules(parts: readonly Part[], cluster: Description, untold: readonly string[]): void {
-  const { config, rules } = toldIsolation(cluster.view.config, cluster.rules, untold);
+  const { config, rules } = knownIsolation(cluster.view.config, cluster.rules, untold);
   for (const part of parts) {
     const held =
       rules === undefined

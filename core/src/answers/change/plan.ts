@@ -9,7 +9,7 @@ import type { Resolved } from '../../simulator/simulation/script/failure';
 import { setupLines } from '../actions/shell';
 import { assumptionsOf } from '../simulate/assumptions';
 import type { Ending } from '../simulate/ending';
-import { playingOut } from '../simulate/simulate';
+import { runningScript } from '../simulate/simulate';
 import { differenceOf } from './difference/difference';
 import { differenceLines } from './difference/lines';
 import { phrasesOf } from './difference/phrases';
@@ -21,9 +21,9 @@ import { type Phase, Runbook } from './runbook';
 import type { Sides } from './sides';
 import { printedCommands, stepResult } from './step-result';
 import { judgingSurvival } from './survival';
-import { judgePlay } from './unsafe';
+import { judgeSimulation } from './unsafe';
 
-const said = {
+const messages = {
   nothing: {
     en: 'Nothing to do: both describe the same cluster.',
     'zh-cn': '无需操作：两者描述的集群相同。',
@@ -74,10 +74,10 @@ export function* planning(sides: Sides, request: ChangeRequest): Generator<unkno
   const { script } = book;
   const played =
     book.refusals.length === 0 && script.steps.length > 0
-      ? yield* playingOut(script, horizonMs, language)
+      ? yield* runningScript(script, horizonMs, language)
       : undefined;
   if (played?.ok === false) return played;
-  if (played !== undefined) judgePlay(book, played.value);
+  if (played !== undefined) judgeSimulation(book, played.value);
   return { ok: true, value: resultOf(book, played?.value, request) };
 }
 
@@ -102,7 +102,7 @@ function resultOf(
     .filter(({ commands }) => commands.length > 0)
     .reverse();
   const minutes = add(steps.map((step) => step.minutes));
-  const verdict = message(ok ? (steps.length === 1 ? said.one : said.several) : said.refused, {
+  const verdict = message(ok ? (steps.length === 1 ? messages.one : messages.several) : messages.refused, {
     count: steps.length,
     time: printMinutes(minutes.mid, language),
   });
@@ -111,10 +111,10 @@ function resultOf(
     .join(language === 'en' ? ', ' : '，');
   const summary =
     ok && steps.length === 0
-      ? message(said.nothing)
+      ? message(messages.nothing)
       : phrases === ''
         ? verdict
-        : message(said.summary, { verdict, phrases });
+        : message(messages.summary, { verdict, phrases });
   return {
     schema: 'regionwise/change/1',
     outcome: changeOutcome(book, steps, verdict),
@@ -135,6 +135,6 @@ function resultOf(
       lines: linesOf([at]),
     })),
     risks: ok ? [...new Set(book.risks.map((risk) => render(risk, language)))] : [],
-    assumptions: ending === undefined ? [] : [...assumptionsOf(ending), said.times[language]],
+    assumptions: ending === undefined ? [] : [...assumptionsOf(ending), messages.times[language]],
   };
 }

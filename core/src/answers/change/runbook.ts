@@ -189,7 +189,7 @@ export class Runbook {
         );
     }
     if (draft.configures !== undefined && (rules === undefined || rules !== this.cluster.rules))
-      followRules(this.parts, this.cluster, this.sides.wanted.description.untoldLabels);
+      followRules(this.parts, this.cluster, this.sides.wanted.description.unknownLabels);
     const operations = [
       ...(draft.operations ?? []),
       ...(draft.configures === undefined ? [] : [this.configured(draft.configures)]),

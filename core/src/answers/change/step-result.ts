@@ -17,7 +17,7 @@ import { unavailableOf } from '../simulate/leaderless';
 import { bottleneckOf } from '../simulate/operations';
 import type { Draft, WrittenStep } from './runbook';
 
-const said = {
+const templates = {
   commands: { en: 'the commands themselves', 'zh-cn': '命令本身的执行时间' },
 
   serves: { en: 'All Regions keep serving.', 'zh-cn': '所有 Region 持续可用。' },
@@ -69,7 +69,7 @@ export function stepResult(
     minutes: minutesOf(kind.minutes, played, ending?.cluster.data.isAssumed === true),
     bottleneck:
       limit === undefined || kind.bottleneck !== undefined
-        ? say(kind.bottleneck ?? said.commands)
+        ? say(kind.bottleneck ?? templates.commands)
         : render(limit, language).trim(),
     effect: effectOf(draft, played, ending, language),
     ifSkipped: say(kind.ifSkipped),
@@ -120,15 +120,18 @@ function effectOf(
   };
   const stops = scenes.some(({ service }) => stopsService(service));
   const told: readonly (readonly [Template | undefined, number | boolean | null])[] = [
-    [said.stops, stops],
-    [said.serves, !stops && figures.unavailable === 0],
-    [said.unavailable, figures.unavailable],
+    [templates.stops, stops],
+    [templates.serves, !stops && figures.unavailable === 0],
+    [templates.unavailable, figures.unavailable],
     [kind.effect, true],
-    [said.connections, played.some(({ operation }) => operation.nodes.some(({ role }) => role === 'tidb'))],
-    [said.degraded, figures.degraded],
-    [said.leaders, figures.leadersMoved],
-    [said.bytes, bytesMoved > 0],
-    [said.fill, figures.fill],
+    [
+      templates.connections,
+      played.some(({ operation }) => operation.nodes.some(({ role }) => role === 'tidb')),
+    ],
+    [templates.degraded, figures.degraded],
+    [templates.leaders, figures.leadersMoved],
+    [templates.bytes, bytesMoved > 0],
+    [templates.fill, figures.fill],
   ];
   const messages = told.flatMap(([template, value]): Message[] =>
     template === undefined || !value

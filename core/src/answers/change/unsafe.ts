@@ -58,7 +58,7 @@ const refusals = {
 const askedMost = 200;
 
 /** Refuses the first step that does not end or that costs Regions their quorum; then judges the disks and the load. */
-export function judgePlay(book: Runbook, ending: Ending): void {
+export function judgeSimulation(book: Runbook, ending: Ending): void {
   const { stage, operations, language } = ending;
   const stepOf = (at: number) =>
     book.steps.find((step) => step.operations?.some((one) => one === operations[at]?.operation));

@@ -11,11 +11,11 @@ import type { RegionIndex } from '../../engines/placement/schedulers/region-inde
 import { allKeys } from '../../engines/placement/schedulers/scheduling';
 import { type Balance, resourceScore, shouldBalance } from '../../engines/placement/score/tolerance';
 import type { RefusalCode } from '../../engines/placement/trace';
-import type { Teller } from './explainer';
+import type { Explainer } from './explainer';
 import { mayLead } from './leading-rules';
 import { refusalMessage } from './messages/refusals';
 
-const said = {
+const messages = {
   noPair: {
     en: 'fewer than two stores may give and take: nothing to balance',
     'zh-cn': '可调出与调入的 store 不足两个：无法均衡',
@@ -89,11 +89,11 @@ const notableSkew = 0.2;
  * tells whether any could be moved where PD's rules have placed them.
  */
 export function evened(
-  teller: Teller,
+  explainer: Explainer,
   { balance, regionFilters }: Evening,
   regions: RegionIndex | (() => boolean),
 ): Evened {
-  const { view, storeById } = teller.cluster;
+  const { view, storeById } = explainer.cluster;
   const use = balance.resource === 'leader' ? { transferLeader: true } : { moveRegion: true };
   const filters = [storeStateFilter(use), specialUseFilter()];
   // No copy goes from TiKV to TiFlash or back: their scores are not to be compared.
@@ -101,20 +101,21 @@ export function evened(
     ({ id, nodeState }) => nodeState !== 'Removed' && storeById.get(id)?.node.role !== 'tiflash',
   );
   if (holding.length > 1 && holding.every(({ regionCount }) => regionCount === 0))
-    return { isIdle: true, sentence: message(said.noSizes) };
-  if (holding.length > 1 && !teller.cluster.dumps.includes('store'))
-    return { isIdle: true, sentence: message(said.settled) };
+    return { isIdle: true, sentence: message(messages.noSizes) };
+  if (holding.length > 1 && !explainer.cluster.dumps.includes('store'))
+    return { isIdle: true, sentence: message(messages.settled) };
   const score = (store: Store) => resourceScore(view.config, balance, store, 0);
   const sources = [...selectStores(view, holding, filters, 'source', 'why')].sort(
     (a, b) => score(b) - score(a),
   );
   const source = sources[0];
-  const mayTake = balance.resource === 'leader' ? canLeadMore(teller) : () => true;
+  const mayTake = balance.resource === 'leader' ? canLeadMore(explainer) : () => true;
   const targets = selectStores(view, holding, filters, 'target', 'why').filter(
     (store) => store !== source && mayTake(store),
   );
   const target = [...targets].sort((a, b) => score(a) - score(b))[0];
-  if (source === undefined || target === undefined) return { isIdle: true, sentence: message(said.noPair) };
+  if (source === undefined || target === undefined)
+    return { isIdle: true, sentence: message(messages.noPair) };
   const regionCount = holding.reduce((sum, { regionCount }) => sum + regionCount, 0);
   const sizeMib = holding.reduce((sum, { regionSizeMib }) => sum + regionSizeMib, 0);
   const answer = shouldBalance(view.config, {
@@ -127,30 +128,33 @@ export function evened(
     maxRegionCount: Math.max(0, ...holding.map(({ regionCount }) => regionCount)),
   });
   const args = {
-    source: teller.nameOf(source.id),
-    target: teller.nameOf(target.id),
+    source: explainer.nameOf(source.id),
+    target: explainer.nameOf(target.id),
     sourceScore: printNumber(score(source)),
     targetScore: printNumber(score(target)),
     tolerance: printNumber(answer.tolerance),
-    unit: balance.resource === 'leader' && balance.policy === 'count' ? message(said.leaders) : 'MiB',
+    unit: balance.resource === 'leader' && balance.policy === 'count' ? message(messages.leaders) : 'MiB',
   };
   const isEqual = score(source) === score(target);
   if (isEqual || !answer.shouldBalance) {
-    const sentence = message(isEqual ? said.alike : said.tolerated, args);
+    const sentence = message(isEqual ? messages.alike : messages.tolerated, args);
     return { isIdle: true, sentence: withCounts(sentence, holding, balance) };
   }
-  const { levels } = teller.cluster;
+  const { levels } = explainer.cluster;
   if (typeof regions === 'function') {
     const isHeld = balance.resource === 'region' && levels.length > 0 && !regions();
-    const sentence = message(isHeld ? said.apart : said.uneven, { ...args, labels: teller.list(levels) });
+    const sentence = message(isHeld ? messages.apart : messages.uneven, {
+      ...args,
+      labels: explainer.list(levels),
+    });
     return { isIdle: isHeld, sentence };
   }
-  const held = holdUp(teller, regions, source, { balance, regionFilters });
-  return { isIdle: true, sentence: message(said.stuck, { ...args, ...held }) };
+  const held = holdUp(explainer, regions, source, { balance, regionFilters });
+  return { isIdle: true, sentence: message(messages.stuck, { ...args, ...held }) };
 }
 
 /** A leader goes where the Region has a follower already, and where a rule lets one lead. */
-function canLeadMore({ cluster: { rules } }: Teller): (store: Store) => boolean {
+function canLeadMore({ cluster: { rules } }: Explainer): (store: Store) => boolean {
   return (store) => store.regionCount > store.leaderCount && mayLead(rules, store);
 }
 
@@ -158,12 +162,17 @@ function withCounts(sentence: Message, stores: readonly Store[], { resource }: B
   const counts = stores.map(({ regionCount }) => regionCount);
   const [least, most] = [Math.min(...counts), Math.max(...counts)];
   const isNotable = resource === 'region' && most > 0 && (most - least) / most > notableSkew;
-  return isNotable ? message(said.bySize, { said: sentence, least, most }) : sentence;
+  return isNotable ? message(messages.bySize, { said: sentence, least, most }) : sentence;
 }
 
 /** What most of a store's Regions, or of its leaders, are refused for. */
-function holdUp(teller: Teller, index: RegionIndex, { id }: Store, { balance, regionFilters }: Evening) {
-  const { view, levels } = teller.cluster;
+function holdUp(
+  explainer: Explainer,
+  index: RegionIndex,
+  { id }: Store,
+  { balance, regionFilters }: Evening,
+) {
+  const { view, levels } = explainer.cluster;
   const leads = balance.resource === 'leader';
   const kinds = leads ? (['leader'] as const) : (['leader', 'follower', 'learner'] as const);
   const regions = kinds.flatMap((kind) => index.on(id, kind, allKeys));
@@ -173,11 +182,13 @@ function holdUp(teller: Teller, index: RegionIndex, { id }: Store, { balance, re
     if (code !== undefined) counts.set(code, (counts.get(code) ?? 0) + 1);
   }
   const isApart = !leads && levels.length > 0;
-  const noPlace = message(isApart ? said.noPlaceApart : said.noPlace, { labels: teller.list(levels) });
+  const noPlace = message(isApart ? messages.noPlaceApart : messages.noPlace, {
+    labels: explainer.list(levels),
+  });
   const [most] = [...counts].sort(([, a], [, b]) => b - a);
   return {
     count: regions.length,
-    what: message(leads ? said.leadersOf : said.regionsOf),
-    why: most === undefined ? noPlace : refusalMessage(most[0], {}, teller.language),
+    what: message(leads ? messages.leadersOf : messages.regionsOf),
+    why: most === undefined ? noPlace : refusalMessage(most[0], {}, explainer.language),
   };
 }

@@ -5,10 +5,10 @@ import type { TargetVerdict } from '../../engines/placement/checker/strategy';
 import type { RegionExplanation, RuleTargets } from '../../engines/placement/explain/explain-region';
 import type { Operator } from '../../engines/placement/model/operator';
 import { peerOnStore, type Region } from '../../engines/placement/model/region';
-import type { Teller } from './explainer';
+import type { Explainer } from './explainer';
 import { ruleName } from './messages/constraints';
 
-const said = {
+const messages = {
   chosen: {
     en: 'PD chooses {store} for Region {region}: of the stores that may take the peer none is further from the other copies, or as far and emptier.',
     'zh-cn':
@@ -49,49 +49,56 @@ export interface Choice {
 }
 
 export function choiceOf(
-  teller: Teller,
+  explainer: Explainer,
   region: Region,
   { targets, fit }: RegionExplanation,
   operators: readonly Operator[],
   storeId: number,
 ): Choice {
-  const args = { store: teller.nameOf(storeId), region: teller.region(region) };
+  const args = { store: explainer.nameOf(storeId), region: explainer.region(region) };
   const not = (sentence: Message): Choice => ({ isChosen: false, sentence });
-  if (peerOnStore(region, storeId) !== undefined) return not(message(said.hasPeer, args));
-  const places = new Set(operators.flatMap(newPlaces));
+  if (peerOnStore(region, storeId) !== undefined) return not(message(messages.hasPeer, args));
+  const places = new Set(operators.flatMap(newStores));
   if (places.has(storeId)) {
-    const template = places.size > 1 ? said.oneOf : said.chosen;
+    const template = places.size > 1 ? messages.oneOf : messages.chosen;
     return { isChosen: true, sentence: message(template, { ...args, count: places.size }) };
   }
   const peersOf = (rule: RuleTargets['rule']) =>
     fit?.ruleFits.find((one) => one.rule === rule)?.peers ?? region.peers;
-  const { maxReplicas } = teller.cluster.view.config.replication;
+  const { maxReplicas } = explainer.cluster.view.config.replication;
   const wanting = targets.find(
     ({ rule, replaces }) => replaces !== undefined || peersOf(rule).length < (rule?.count ?? maxReplicas),
   );
   const own = wanting?.stores.find((verdict) => verdict.storeId === storeId);
-  if (wanting === undefined || own === undefined) return not(message(said.nothing, args));
-  const rule = wanting.rule === undefined ? message(said.replication) : ruleName(wanting.rule);
+  if (wanting === undefined || own === undefined) return not(message(messages.nothing, args));
+  const rule = wanting.rule === undefined ? message(messages.replication) : ruleName(wanting.rule);
   if (own.refusals.length > 0) {
-    const why = teller.sentences(own.refusals.map((refusal) => teller.refusal(refusal).sentence));
-    return not(message(said.refused, { ...args, rule, why }));
+    const why = explainer.sentences(own.refusals.map((refusal) => explainer.refusal(refusal).sentence));
+    return not(message(messages.refused, { ...args, rule, why }));
   }
   const [best] = wanting.stores.filter((verdict) => places.has(verdict.storeId));
-  return not(best === undefined ? message(said.nothing, args) : beaten(teller, own, best, { ...args, rule }));
+  return not(
+    best === undefined ? message(messages.nothing, args) : beaten(explainer, own, best, { ...args, rule }),
+  );
 }
 
-function beaten(teller: Teller, own: TargetVerdict, best: TargetVerdict, args: Message['args']): Message {
-  const other = teller.nameOf(best.storeId);
+function beaten(
+  explainer: Explainer,
+  own: TargetVerdict,
+  best: TargetVerdict,
+  args: Message['args'],
+): Message {
+  const other = explainer.nameOf(best.storeId);
   const isLess = best.distinctScore > own.distinctScore;
   const [better, mine] = isLess
     ? [best.distinctScore, own.distinctScore]
     : [best.regionScore, own.regionScore];
   const figures = { other, better: printNumber(better), own: printNumber(mine) };
-  return message(isLess ? said.lessApart : said.fuller, { ...args, ...figures });
+  return message(isLess ? messages.lessApart : messages.fuller, { ...args, ...figures });
 }
 
 /** Where the operator puts a peer that was not there. */
-function newPlaces({ steps }: Operator): readonly number[] {
+function newStores({ steps }: Operator): readonly number[] {
   return steps.flatMap((step) =>
     step.type === 'AddPeer' || step.type === 'AddLearner' ? [step.toStore] : [],
   );

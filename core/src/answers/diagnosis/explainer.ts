@@ -17,18 +17,18 @@ import type { OperatorWhy, RefusalResult, StoreName } from '../../model/results/
 import { stepMessage } from './messages/operators';
 import { refusalMessage } from './messages/refusals';
 
-export class Teller {
+export class Explainer {
   constructor(
     readonly cluster: Description,
     readonly language: Language,
   ) {}
 
-  say(template: Template, args: Arguments = {}): string {
+  format(template: Template, args: Arguments = {}): string {
     return render(message(template, args), this.language);
   }
 
-  tell(said: Message): string {
-    return render(said, this.language);
+  render(message: Message): string {
+    return render(message, this.language);
   }
 
   /** `10.0.1.1:20160`; an id that no store has stays an id. */
@@ -45,8 +45,8 @@ export class Teller {
   }
 
   operator({ regionId, description, priority, steps }: Operator): OperatorWhy {
-    const told = steps.map((step) => render(stepMessage(step, this.nameOf), this.language));
-    return { regionId, description, priority, steps: told };
+    const texts = steps.map((step) => render(stepMessage(step, this.nameOf), this.language));
+    return { regionId, description, priority, steps: texts };
   }
 
   /** Names joined as the language does. */
@@ -55,8 +55,8 @@ export class Teller {
   }
 
   /** Sentences in a row. */
-  sentences(told: readonly string[]): string {
-    return told.join(punctuation[this.language].semicolon);
+  sentences(texts: readonly string[]): string {
+    return texts.join(punctuation[this.language].semicolon);
   }
 
   /** What was described or made has no id: its stores are its name, the leader's with a star. */

@@ -2,9 +2,9 @@
 import type { Template } from '../../base/messages/message';
 import type { ClusterView } from '../../engines/placement/model/cluster-view';
 import type { Obstacle } from '../../model/results/why-result';
-import type { Teller } from './explainer';
+import type { Explainer } from './explainer';
 
-const said = {
+const messages = {
   off: { en: '{key} is 0: Regions are not merged.', 'zh-cn': '{key} 为 0：不会合并 Region。' },
   tablesApart: {
     en: 'enable-cross-table-merge is false: each table keeps its own Region, even one that was dropped or \
@@ -13,18 +13,18 @@ is empty.',
   },
 } satisfies Record<string, Template>;
 
-export function mergeObstacles(teller: Teller): readonly Obstacle[] {
-  const { view } = teller.cluster;
+export function mergeObstacles(explainer: Explainer): readonly Obstacle[] {
+  const { view } = explainer.cluster;
   const { mergeScheduleLimit, maxMergeRegionSizeMib, enableCrossTableMerge } = view.config.schedule;
   const off = [
     ...(mergeScheduleLimit === 0 ? ['merge-schedule-limit'] : []),
     ...(maxMergeRegionSizeMib === 0 ? ['max-merge-region-size'] : []),
   ];
   if (off.length > 0) {
-    return off.map((key) => ({ code: `${key}-zero`, sentence: teller.say(said.off, { key }) }));
+    return off.map((key) => ({ code: `${key}-zero`, sentence: explainer.format(messages.off, { key }) }));
   }
   const isApart = view.config.keyType === 'table' && !enableCrossTableMerge && areMostlySmall(view);
-  return isApart ? [{ code: 'merge-within-tables', sentence: teller.say(said.tablesApart) }] : [];
+  return isApart ? [{ code: 'merge-within-tables', sentence: explainer.format(messages.tablesApart) }] : [];
 }
 
 /** Else hardly any Region waits to be merged. */

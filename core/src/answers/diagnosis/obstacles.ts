@@ -11,14 +11,14 @@ import { locationOf } from '../../engines/placement/store/label';
 import { isSlow } from '../../engines/placement/store/state';
 import { printBytes } from '../../model/results/amounts';
 import type { Obstacle } from '../../model/results/why-result';
-import type { Teller } from './explainer';
+import type { Explainer } from './explainer';
 import { mergeObstacles } from './merge-obstacles';
 import { constraintsText, ruleName } from './messages/constraints';
 import { schedulerObstacles } from './scheduler-obstacles';
 import { stateOf } from './store-state';
 import type { Circumstances } from './want';
 
-const said = {
+const messages = {
   halted: {
     en: 'Scheduling is halted (schedule.halt-scheduling): PD makes no operator at all.',
     'zh-cn': '调度已暂停（schedule.halt-scheduling）：PD 不会产生任何 operator。',
@@ -91,53 +91,57 @@ isolation-level forbids the rest.',
   anyStore: { en: 'any without an exclusive label', 'zh-cn': '任意无专属标签的 store' },
 } satisfies Record<string, Template>;
 
-export function obstacles(teller: Teller, { isHalted, supposed }: Circumstances): readonly Obstacle[] {
-  const { view, rules } = teller.cluster;
+export function obstacles(explainer: Explainer, { isHalted, supposed }: Circumstances): readonly Obstacle[] {
+  const { view, rules } = explainer.cluster;
   const applied = new Map(
     (rules?.list ?? []).flatMap((range) => range.applied.map((rule) => [ruleName(rule), rule] as const)),
   );
   return [
-    ...(isHalted ? [told(teller, 'halted', said.halted)] : []),
-    ...(rules === undefined && hasTiflash(teller) ? [told(teller, 'rules-off', said.rulesOff)] : []),
-    ...limitObstacles(teller, view.config.schedule),
-    ...mergeObstacles(teller),
-    ...schedulerObstacles(teller),
-    ...[...applied.values()].flatMap((rule) => ruleObstacles(teller, rule)),
-    ...view.stores.filter(({ id }) => !supposed.has(id)).flatMap((store) => storeObstacles(teller, store)),
+    ...(isHalted ? [obstacleOf(explainer, 'halted', messages.halted)] : []),
+    ...(rules === undefined && hasTiflash(explainer)
+      ? [obstacleOf(explainer, 'rules-off', messages.rulesOff)]
+      : []),
+    ...limitObstacles(explainer, view.config.schedule),
+    ...mergeObstacles(explainer),
+    ...schedulerObstacles(explainer),
+    ...[...applied.values()].flatMap((rule) => ruleObstacles(explainer, rule)),
+    ...view.stores.filter(({ id }) => !supposed.has(id)).flatMap((store) => storeObstacles(explainer, store)),
   ];
 }
 
-function hasTiflash({ cluster }: Teller): boolean {
+function hasTiflash({ cluster }: Explainer): boolean {
   return cluster.stores.some(({ node }) => node.role === 'tiflash');
 }
 
-function told(teller: Teller, code: string, template: Template, args: Arguments = {}): Obstacle {
-  return { code, sentence: teller.say(template, args) };
+function obstacleOf(explainer: Explainer, code: string, template: Template, args: Arguments = {}): Obstacle {
+  return { code, sentence: explainer.format(template, args) };
 }
 
 const limits: readonly (readonly [keyof ScheduleConfig, string, Template])[] = [
-  ['replicaScheduleLimit', 'replica-schedule-limit', said.replicas],
-  ['regionScheduleLimit', 'region-schedule-limit', said.regions],
-  ['leaderScheduleLimit', 'leader-schedule-limit', said.leaders],
+  ['replicaScheduleLimit', 'replica-schedule-limit', messages.replicas],
+  ['regionScheduleLimit', 'region-schedule-limit', messages.regions],
+  ['leaderScheduleLimit', 'leader-schedule-limit', messages.leaders],
 ];
 
-function limitObstacles(teller: Teller, schedule: ScheduleConfig): readonly Obstacle[] {
+function limitObstacles(explainer: Explainer, schedule: ScheduleConfig): readonly Obstacle[] {
   return limits
     .filter(([field]) => schedule[field] === 0)
-    .map(([, key, what]) => told(teller, `${key}-zero`, said.limitZero, { key, what: message(what) }));
+    .map(([, key, what]) =>
+      obstacleOf(explainer, `${key}-zero`, messages.limitZero, { key, what: message(what) }),
+    );
 }
 
-function ruleObstacles(teller: Teller, rule: Rule): readonly Obstacle[] {
-  const { stores } = teller.cluster.view;
+function ruleObstacles(explainer: Explainer, rule: Rule): readonly Obstacle[] {
+  const { stores } = explainer.cluster.view;
   const { count, isolationLevel, locationLabels, labelConstraints } = rule;
   const fitting = stores.filter((store) => matchesConstraints(store, labelConstraints));
   const text = constraintsText(rule);
-  const constraints = text === '' ? message(said.anyStore) : text;
+  const constraints = text === '' ? message(messages.anyStore) : text;
   const args = { rule: ruleName(rule), count, constraints, found: fitting.length, all: stores.length };
   if (fitting.length < count) {
     const code = fitting.length === 0 ? 'rule-no-store' : 'rule-too-few-stores';
     const few = message(fewOf(fitting.length, stores.length), args);
-    return [{ code, rule: args.rule, sentence: withExclusive(teller, rule, teller.tell(few)) }];
+    return [{ code, rule: args.rule, sentence: withExclusive(explainer, rule, explainer.render(few)) }];
   }
   if (isolationLevel === '' || locationLabels.length === 0) return [];
   const depth = Math.max(0, locationLabels.indexOf(isolationLevel)) + 1;
@@ -145,67 +149,75 @@ function ruleObstacles(teller: Teller, rule: Rule): readonly Obstacle[] {
     fitting.map((store) => JSON.stringify(locationOf(store, locationLabels).slice(0, depth))),
   );
   if (places.size >= count) return [];
-  const sentence = teller.say(said.isolation, { ...args, level: isolationLevel, found: places.size });
+  const sentence = explainer.format(messages.isolation, {
+    ...args,
+    level: isolationLevel,
+    found: places.size,
+  });
   return [{ code: 'isolation-too-few', rule: args.rule, sentence }];
 }
 
 function fewOf(found: number, all: number): Template {
-  if (found === 0 && all > 0) return said.noStore;
-  return found === all ? said.fewStores : said.tooFew;
+  if (found === 0 && all > 0) return messages.noStore;
+  return found === all ? messages.fewStores : messages.tooFew;
 }
 
 /** Stores that an exclusive label alone keeps out. */
-function withExclusive(teller: Teller, rule: Rule, sentence: string): string {
-  const kept = teller.cluster.view.stores.flatMap((store) => {
+function withExclusive(explainer: Explainer, rule: Rule, sentence: string): string {
+  const kept = explainer.cluster.view.stores.flatMap((store) => {
     const mismatch = mismatchOf(store, rule.labelConstraints);
     // TiFlash is kept out of rules for TiKV on purpose.
     return mismatch?.kind === 'exclusive' && mismatch.key !== 'engine' ? [{ store, mismatch }] : [];
   });
   const [first] = kept;
   if (first === undefined) return sentence;
-  const stores = teller.list(kept.map(({ store }) => teller.nameOf(store.id)));
+  const stores = explainer.list(kept.map(({ store }) => explainer.nameOf(store.id)));
   const label = `${first.mismatch.key}=${first.mismatch.value}`;
-  return teller.say(said.exclusive, { said: sentence, stores, label });
+  return explainer.format(messages.exclusive, { said: sentence, stores, label });
 }
 
-function storeObstacles(teller: Teller, store: Store): readonly Obstacle[] {
-  const { view } = teller.cluster;
-  const name = teller.store(store.id);
+function storeObstacles(explainer: Explainer, store: Store): readonly Obstacle[] {
+  const { view } = explainer.cluster;
+  const name = explainer.store(store.id);
   const found = (code: string, template: Template, args: Arguments = {}): Obstacle => ({
-    ...told(teller, code, template, { store: name.address, ...args }),
+    ...obstacleOf(explainer, code, template, { store: name.address, ...args }),
     store: name,
   });
   switch (stateOf(view, store)) {
     case 'Down':
-      return [found('store-down', said.down)];
+      return [found('store-down', messages.down)];
     case 'Disconnected':
-      return [found('store-disconnected', said.disconnected)];
+      return [found('store-disconnected', messages.disconnected)];
     case 'Offline':
     case 'Tombstone':
       return [];
     case 'Up': {
       const own = [
-        ...(store.leaderWeight === 0 ? [found('leader-weight-zero', said.noLeaderWeight)] : []),
-        ...(store.regionWeight === 0 ? [found('region-weight-zero', said.noRegionWeight)] : []),
-        ...fullObstacle(teller, store),
+        ...(store.leaderWeight === 0 ? [found('leader-weight-zero', messages.noLeaderWeight)] : []),
+        ...(store.regionWeight === 0 ? [found('region-weight-zero', messages.noRegionWeight)] : []),
+        ...fullObstacle(explainer, store),
       ];
       const [low] = refusals(view, [storageThresholdFilter], 'target', store);
       const isEvicted = store.evictedAsSlow;
-      const told = isEvicted ? said.slowEvicted : said.slow;
+      const told = isEvicted ? messages.slowEvicted : messages.slow;
       const slow = isEvicted || isSlow(store) ? [found('store-slow', told, { score: store.slowScore })] : [];
       if (low === undefined) return [...own, ...slow];
-      return [...own, found('low-space', said.lowSpace, { why: teller.refusal(low).sentence }), ...slow];
+      return [
+        ...own,
+        found('low-space', messages.lowSpace, { why: explainer.refusal(low).sentence }),
+        ...slow,
+      ];
     }
   }
 }
 
 /** Below the reserve TiKV refuses what applications write; PD has placed nothing there for long. */
-function fullObstacle(teller: Teller, store: Store): readonly Obstacle[] {
-  const { diskReserve, storeById } = teller.cluster;
+function fullObstacle(explainer: Explainer, store: Store): readonly Obstacle[] {
+  const { diskReserve, storeById } = explainer.cluster;
   const full = storeById.get(store.id)?.node.role === 'tikv' ? diskReserve(store) : undefined;
   if (full === undefined) return [];
-  const name = teller.store(store.id);
-  const sentence = teller.say(full.isForAll ? said.fullForAll : said.full, {
+  const name = explainer.store(store.id);
+  const sentence = explainer.format(full.isForAll ? messages.fullForAll : messages.full, {
     store: name.address,
     available: printBytes(store.availableBytes),
     reserve: printBytes(full.reserveBytes),

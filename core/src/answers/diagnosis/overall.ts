@@ -4,14 +4,14 @@ import type { RegionIndex } from '../../engines/placement/schedulers/region-inde
 import { percent } from '../../model/results/percent';
 import type { BlockedBy, Obstacle, OverallWhy, RegionCounts } from '../../model/results/why-result';
 import type { Census, Stuck } from './census';
-import type { Teller } from './explainer';
+import type { Explainer } from './explainer';
 import { ruleName } from './messages/constraints';
 import { reasonMessage } from './messages/reasons';
 import { obstacles } from './obstacles';
 import { schedulersWhy } from './schedulers';
 import type { Circumstances } from './want';
 
-const said = {
+const messages = {
   nothing: {
     en: 'PD makes no operator because nothing is missing: all {count} Regions fulfil their rules.',
     'zh-cn': 'PD 不产生 operator，因为没有需要修复的：全部 {count} 个 Region 均满足其规则。',
@@ -69,9 +69,9 @@ export interface OverallAnswer {
 }
 
 export interface OverallQuestion {
-  readonly teller: Teller;
+  readonly explainer: Explainer;
   /** Of the moment at which the Regions were looked at. */
-  readonly later: Teller;
+  readonly later: Explainer;
   readonly census: Census;
   readonly origin: Origin;
   readonly circumstances: Circumstances;
@@ -79,23 +79,23 @@ export interface OverallQuestion {
 }
 
 export function whyOverall(question: OverallQuestion): OverallAnswer {
-  const { teller, later, census, origin, circumstances, index } = question;
+  const { explainer, later, census, origin, circumstances, index } = question;
   const { counts, stuck } = census;
   const blockedBy = stuck.map((group) => blockedOf(later, group));
-  const found = obstacles(teller, circumstances);
+  const found = obstacles(explainer, circumstances);
   const { supposed } = circumstances;
   // What schedulers make of a failure depends on what was moved meanwhile.
-  const schedulers = supposed.size > 0 ? [] : schedulersWhy(teller, circumstances, index);
+  const schedulers = supposed.size > 0 ? [] : schedulersWhy(explainer, circumstances, index);
   const busy = schedulers.filter(({ isIdle }) => !isIdle).map(({ name }) => name);
   const regions = { source: origin === 'made' ? ('made' as const) : ('dump' as const), ...counts };
   return {
     why: { regions, blockedBy, obstacles: found, schedulers },
     ok: counts.stuck === 0 && found.length === 0,
-    sentence: teller.tell(verdictOf(teller, origin, counts, blockedBy, found, busy)),
+    sentence: explainer.render(verdictOf(explainer, origin, counts, blockedBy, found, busy)),
   };
 }
 
-function blockedOf(teller: Teller, { want, example, regions }: Stuck): BlockedBy {
+function blockedOf(explainer: Explainer, { want, example, regions }: Stuck): BlockedBy {
   const [place] = want.stores;
   const isPlace = place !== undefined && want.reason !== 'label-constraint';
   return {
@@ -103,16 +103,16 @@ function blockedOf(teller: Teller, { want, example, regions }: Stuck): BlockedBy
     regions,
     isTemporary: want.isTemporary,
     ...(want.rule === undefined ? {} : { rule: ruleName(want.rule) }),
-    ...(isPlace ? { store: teller.store(place.storeId) } : {}),
-    sentence: teller.tell(reasonMessage(want, teller)),
-    example: teller.region(example),
+    ...(isPlace ? { store: explainer.store(place.storeId) } : {}),
+    sentence: explainer.render(reasonMessage(want, explainer)),
+    example: explainer.region(example),
   };
 }
 
 type Counts = Omit<RegionCounts, 'source'>;
 
 function verdictOf(
-  { language }: Teller,
+  { language }: Explainer,
   origin: Origin,
   counts: Counts,
   blockedBy: readonly BlockedBy[],
@@ -123,14 +123,16 @@ function verdictOf(
   if (stuck > 0) {
     const why = blockedBy[0]?.sentence ?? '';
     if (origin === 'made') {
-      return message(said.stuckMade, { share: percent(stuck / count, language), reason: why });
+      return message(messages.stuckMade, { share: percent(stuck / count, language), reason: why });
     }
-    const template = origin === 'listed' ? said.stuckListed : said.stuck;
-    return message(template, { stuck, count, reason: message(said.leftAlone, { why }) });
+    const template = origin === 'listed' ? messages.stuckListed : messages.stuck;
+    return message(template, { stuck, count, reason: message(messages.leftAlone, { why }) });
   }
-  const told = unhindered(origin, counts, busy, percent(counts.helped / Math.max(1, count), language));
+  const note = unhindered(origin, counts, busy, percent(counts.helped / Math.max(1, count), language));
   const [obstacle] = found;
-  return obstacle === undefined ? told : message(said.though, { said: told, obstacle: obstacle.sentence });
+  return obstacle === undefined
+    ? note
+    : message(messages.though, { said: note, obstacle: obstacle.sentence });
 }
 
 function unhindered(
@@ -140,9 +142,11 @@ function unhindered(
   share: string,
 ): Message {
   const isMade = origin === 'made';
-  if (helped > 0) return message(isMade ? said.helpedMade : said.helped, { helped, count, share });
-  if (isMade) return message(said.nothingMade);
+  if (helped > 0) return message(isMade ? messages.helpedMade : messages.helped, { helped, count, share });
+  if (isMade) return message(messages.nothingMade);
   const [nothing, balancing] =
-    origin === 'listed' ? [said.nothingListed, said.balancingListed] : [said.nothing, said.balancing];
+    origin === 'listed'
+      ? [messages.nothingListed, messages.balancingListed]
+      : [messages.nothing, messages.balancing];
   return message(busy.length === 0 ? nothing : balancing, { count, names: busy.join(', ') });
 }

@@ -9,14 +9,14 @@ import { isRegionSatisfied, isRuleSatisfied, type RuleFit } from '../../engines/
 import { isDown, isPending, type Peer, type Region } from '../../engines/placement/model/region';
 import type { PeerWhy, RegionWhy, RuleWhy, TargetWhy } from '../../model/results/why-result';
 import { choiceOf } from './chosen';
-import type { Teller } from './explainer';
+import type { Explainer } from './explainer';
 import { ruleName } from './messages/constraints';
 import { reasonMessage } from './messages/reasons';
 import { stateOf } from './store-state';
 import { triedSteps } from './tried';
 import { type Circumstances, type Want, wantOf } from './want';
 
-const said = {
+const messages = {
   fulfilled: { en: 'fulfilled', 'zh-cn': '已满足' },
   missing: { en: '{count} of {all} peers missing', 'zh-cn': '{all} 个副本中缺 {count} 个' },
   wrongRole: { en: 'in another role than the rule’s: {peers}', 'zh-cn': '角色与规则不符：{peers}' },
@@ -48,34 +48,37 @@ export interface RegionAnswer {
 
 /** With a store: why that one is, or is not, where the next copy goes. */
 export function whyRegion(
-  teller: Teller,
+  explainer: Explainer,
   region: Region,
   circumstances: Circumstances,
   storeId?: number,
 ): RegionAnswer {
-  const { view } = teller.cluster;
+  const { view } = explainer.cluster;
   const explanation = explainRegion(view, region);
   const { fit, trace, waiting } = explanation;
   const want = wantOf(view, region, circumstances);
   const operators = want.what === 'helped' ? explanation.operators : [];
   const descriptions = operators.map(({ description }) => description);
   const choice =
-    storeId === undefined ? undefined : choiceOf(teller, region, explanation, operators, storeId);
+    storeId === undefined ? undefined : choiceOf(explainer, region, explanation, operators, storeId);
   return {
     why: {
       id: region.id > 0 ? region.id : null,
-      peers: region.peers.map((peer) => peerWhy(teller, region, peer)),
+      peers: region.peers.map((peer) => peerWhy(explainer, region, peer)),
       satisfied: fit === undefined ? want.what === 'well' : isRegionSatisfied(fit),
-      rules: explanation.targets.map((targets) => ruleWhy(teller, region, targets, explanation)),
-      orphans: orphansOf(fit).map(({ storeId }) => teller.nameOf(storeId)),
-      operators: operators.map((operator) => teller.operator(operator)),
+      rules: explanation.targets.map((targets) => ruleWhy(explainer, region, targets, explanation)),
+      orphans: orphansOf(fit).map(({ storeId }) => explainer.nameOf(storeId)),
+      operators: operators.map((operator) => explainer.operator(operator)),
       waiting: waiting === 'temporary' || waiting === 'no-store' ? waiting : null,
-      tried: triedSteps(trace, teller),
+      tried: triedSteps(trace, explainer),
     },
     want,
     ...(choice === undefined
-      ? { ok: want.what !== 'blocked', sentence: teller.tell(verdictOf(teller, region, want, descriptions)) }
-      : { ok: choice.isChosen, sentence: teller.tell(choice.sentence) }),
+      ? {
+          ok: want.what !== 'blocked',
+          sentence: explainer.render(verdictOf(explainer, region, want, descriptions)),
+        }
+      : { ok: choice.isChosen, sentence: explainer.render(choice.sentence) }),
   };
 }
 
@@ -84,39 +87,44 @@ function orphansOf(fit: RegionExplanation['fit']): readonly Peer[] {
   return fit === undefined || fit.ruleFits.length === 0 ? [] : fit.orphanPeers;
 }
 
-function verdictOf(teller: Teller, region: Region, want: Want, operators: readonly string[]): Message {
-  const name = teller.region(region);
+function verdictOf(explainer: Explainer, region: Region, want: Want, operators: readonly string[]): Message {
+  const name = explainer.region(region);
   switch (want.what) {
     case 'well':
-      return message(said.well, { region: name });
+      return message(messages.well, { region: name });
     case 'helped': {
-      const others = operators.length > 1 ? message(said.others, { count: operators.length }) : '';
-      return message(said.helped, { region: name, operator: operators[0] ?? '', others });
+      const others = operators.length > 1 ? message(messages.others, { count: operators.length }) : '';
+      return message(messages.helped, { region: name, operator: operators[0] ?? '', others });
     }
     case 'blocked':
-      return message(said.blocked, { region: name, reason: reasonMessage(want, teller) });
+      return message(messages.blocked, { region: name, reason: reasonMessage(want, explainer) });
   }
 }
 
-function peerWhy(teller: Teller, region: Region, peer: Peer): PeerWhy {
-  const store = teller.cluster.view.store(peer.storeId);
+function peerWhy(explainer: Explainer, region: Region, peer: Peer): PeerWhy {
+  const store = explainer.cluster.view.store(peer.storeId);
   return {
-    ...teller.store(peer.storeId),
+    ...explainer.store(peer.storeId),
     role: peer.isWitness ? 'witness' : peer.role,
     isLeader: region.leader?.id === peer.id,
     isDown: isDown(region, peer),
     isPending: isPending(region, peer),
-    storeState: store === undefined ? 'Tombstone' : stateOf(teller.cluster.view, store),
+    storeState: store === undefined ? 'Tombstone' : stateOf(explainer.cluster.view, store),
   };
 }
 
-function ruleWhy(teller: Teller, region: Region, targets: RuleTargets, { fit }: RegionExplanation): RuleWhy {
+function ruleWhy(
+  explainer: Explainer,
+  region: Region,
+  targets: RuleTargets,
+  { fit }: RegionExplanation,
+): RuleWhy {
   const { rule, replaces } = targets;
-  const { maxReplicas } = teller.cluster.view.config.replication;
+  const { maxReplicas } = explainer.cluster.view.config.replication;
   const ruleFit = fit?.ruleFits.find((one) => one.rule === rule);
   const peers = ruleFit?.peers ?? region.peers;
   const count = rule?.count ?? maxReplicas;
-  const name = ({ storeId }: Peer) => teller.nameOf(storeId);
+  const name = ({ storeId }: Peer) => explainer.nameOf(storeId);
   return {
     rule: rule === undefined ? 'max-replicas' : ruleName(rule),
     role: rule?.role ?? 'voter',
@@ -124,11 +132,11 @@ function ruleWhy(teller: Teller, region: Region, targets: RuleTargets, { fit }: 
     peers: peers.map(name),
     wrongRole: (ruleFit?.peersWithDifferentRole ?? []).map(name),
     isolationScore: ruleFit?.isolationScore ?? 0,
-    sentence: ruleSentence(teller, ruleFit, peers.length, count, replaces),
+    sentence: ruleSentence(explainer, ruleFit, peers.length, count, replaces),
     stores: targets.stores.map(
       ({ storeId, refusals, distinctScore, regionScore }): TargetWhy => ({
-        ...teller.store(storeId),
-        refusals: refusals.map((refusal) => teller.refusal(refusal)),
+        ...explainer.store(storeId),
+        refusals: refusals.map((refusal) => explainer.refusal(refusal)),
         distinctScore,
         regionScore,
       }),
@@ -137,17 +145,18 @@ function ruleWhy(teller: Teller, region: Region, targets: RuleTargets, { fit }: 
 }
 
 function ruleSentence(
-  teller: Teller,
+  explainer: Explainer,
   ruleFit: RuleFit | undefined,
   have: number,
   count: number,
   replaces: number | undefined,
 ): string {
-  if (have < count) return teller.say(said.missing, { count: count - have, all: count });
-  if (replaces !== undefined) return teller.say(said.replacing, { store: teller.nameOf(replaces) });
+  if (have < count) return explainer.format(messages.missing, { count: count - have, all: count });
+  if (replaces !== undefined)
+    return explainer.format(messages.replacing, { store: explainer.nameOf(replaces) });
   if (ruleFit !== undefined && !isRuleSatisfied(ruleFit)) {
-    const peers = ruleFit.peersWithDifferentRole.map(({ storeId }) => teller.nameOf(storeId));
-    return teller.say(said.wrongRole, { peers: teller.list(peers) });
+    const peers = ruleFit.peersWithDifferentRole.map(({ storeId }) => explainer.nameOf(storeId));
+    return explainer.format(messages.wrongRole, { peers: explainer.list(peers) });
   }
-  return teller.say(said.fulfilled);
+  return explainer.format(messages.fulfilled);
 }

@@ -5,7 +5,7 @@ import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';
 import { sum } from '../../model/sizing/intervals';
 import type { World } from '../../simulator/pd/world';
-import { Teller } from './explainer';
+import { Explainer } from './explainer';
 import { reasonMessage } from './messages/reasons';
 import { type Blocked, type Reason, wantOf } from './want';
 
@@ -50,14 +50,14 @@ export function obstaclesOf(
     if (known === undefined) found.set(reason, { want, count: 1 });
     else known.count++;
   }
-  const teller = new Teller({ ...cluster, view }, language);
+  const explainer = new Explainer({ ...cluster, view }, language);
   const all = [...found.values()].reduce((sum, { count }) => sum + count, 0);
   return [...found]
     .sort(([, a], [, b]) => b.count - a.count)
     .map(([reason, { want, count }]) => ({
       reason,
       regions: Math.round((count / all) * sum(lacking.map(({ id }) => world.weightOf(id))) * world.weight),
-      sentence: teller.tell(reasonMessage(want, teller)),
+      sentence: explainer.render(reasonMessage(want, explainer)),
       want,
     }));
 }

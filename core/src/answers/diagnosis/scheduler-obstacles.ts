@@ -2,12 +2,12 @@
 
 import type { Template } from '../../base/messages/message';
 import { schedulerOf } from '../../engines/placement/schedulers/catalogue';
-import { said as assumptions } from '../../model/description/messages';
+import { messages as assumptions } from '../../model/description/messages';
 import type { RunningScheduler } from '../../model/description/settings/schedulers';
 import type { Obstacle } from '../../model/results/why-result';
-import type { Teller } from './explainer';
+import type { Explainer } from './explainer';
 
-const said = {
+const messages = {
   noRegions: {
     en: '{name} does not run: nothing moves Regions to emptier stores, new ones stay empty.',
     'zh-cn': '{name} 未运行：没有调度器会把 Region 移到较空的 store，新增的 store 会一直为空。',
@@ -36,52 +36,56 @@ const said = {
 
 /** Without them nothing is evened out; other defaults of PD come into play with slow stores only. */
 const balancers: ReadonlyMap<string, Template> = new Map([
-  ['balance-region', said.noRegions],
-  ['balance-leader', said.noLeaders],
-  ['hot-region', said.noHot],
+  ['balance-region', messages.noRegions],
+  ['balance-leader', messages.noLeaders],
+  ['hot-region', messages.noHot],
 ]);
 
 /** Each is for the stores that it was given, until somebody takes them from it: a restart that broke off leaves them. */
 const holders: ReadonlyMap<string, Template> = new Map([
-  ['evict-leader', said.evicts],
-  ['grant-leader', said.grants],
+  ['evict-leader', messages.evicts],
+  ['grant-leader', messages.grants],
 ]);
 
-export function schedulerObstacles(teller: Teller): readonly Obstacle[] {
-  const { stopped, running, paused, withUnknownStores } = teller.cluster.schedulers;
+export function schedulerObstacles(explainer: Explainer): readonly Obstacle[] {
+  const { stopped, running, paused, withUnknownStores } = explainer.cluster.schedulers;
   return [
-    ...stopped.flatMap((type) => offObstacle(teller, type)),
+    ...stopped.flatMap((type) => offObstacle(explainer, type)),
     ...paused
       .filter((type) => balancers.has(type))
       .map((type) => {
         const name = schedulerOf(type)?.name ?? type;
-        return { code: 'scheduler-paused', scheduler: name, sentence: teller.say(said.paused, { name }) };
+        return {
+          code: 'scheduler-paused',
+          scheduler: name,
+          sentence: explainer.format(messages.paused, { name }),
+        };
       }),
     ...withUnknownStores.map((type) => ({
       code: 'scheduler-stores-unknown',
       scheduler: `${type}-scheduler`,
-      sentence: teller.say(assumptions.schedulerStores, { type }),
+      sentence: explainer.format(assumptions.schedulerStores, { type }),
     })),
-    ...running.flatMap((one) => held(teller, one)),
+    ...running.flatMap((one) => held(explainer, one)),
   ];
 }
 
-function offObstacle(teller: Teller, type: string): readonly Obstacle[] {
+function offObstacle(explainer: Explainer, type: string): readonly Obstacle[] {
   const template = balancers.get(type);
   const name = schedulerOf(type)?.name;
   if (template === undefined || name === undefined) return [];
-  return [{ code: 'scheduler-off', scheduler: name, sentence: teller.say(template, { name }) }];
+  return [{ code: 'scheduler-off', scheduler: name, sentence: explainer.format(template, { name }) }];
 }
 
-function held(teller: Teller, { type, storeIds }: RunningScheduler): readonly Obstacle[] {
+function held(explainer: Explainer, { type, storeIds }: RunningScheduler): readonly Obstacle[] {
   const template = holders.get(type);
   const name = schedulerOf(type)?.name;
   if (template === undefined || name === undefined) return [];
   return storeIds
-    .filter((id) => teller.cluster.storeById.get(id)?.hasPdId === true)
+    .filter((id) => explainer.cluster.storeById.get(id)?.hasPdId === true)
     .map((id) => {
-      const store = teller.store(id);
-      const sentence = teller.say(template, { name, store: store.address });
+      const store = explainer.store(id);
+      const sentence = explainer.format(template, { name, store: store.address });
       return { code: 'leaders-held', scheduler: `${name}-${id}`, store, sentence };
     });
 }

@@ -27,11 +27,11 @@ import {
 import type { RunningScheduler } from '../../model/description/settings/schedulers';
 import type { SchedulerWhy } from '../../model/results/why-result';
 import { type Evening, evened } from './balance';
-import type { Teller } from './explainer';
+import type { Explainer } from './explainer';
 import { touchedStores } from './messages/operators';
 import type { Circumstances } from './want';
 
-const said = {
+const messages = {
   stopped: { en: 'switched off, so it balances nothing', 'zh-cn': '已停用：不会进行相应的均衡' },
   paused: { en: 'paused', 'zh-cn': '已暂停' },
   halted: {
@@ -55,7 +55,7 @@ interface Balancer extends Evening {
   readonly run: (round: Round) => readonly Operator[];
 }
 
-function balancers({ cluster }: Teller, regions: number): Readonly<Record<string, Balancer>> {
+function balancers({ cluster }: Explainer, regions: number): Readonly<Record<string, Balancer>> {
   return {
     'balance-region': {
       limit: 'regionScheduleLimit',
@@ -92,38 +92,43 @@ const quiet: readonly string[] = [
 
 /** `storeId`: only what it would do with that store counts as a move. */
 export function schedulersWhy(
-  teller: Teller,
+  explainer: Explainer,
   { isHalted, placed }: Pick<Circumstances, 'isHalted' | 'placed'>,
   index: RegionIndex | undefined,
   storeId?: number,
 ): readonly SchedulerWhy[] {
-  const { running, stopped, paused } = teller.cluster.schedulers;
-  const rows = balancers(teller, index?.count ?? 0);
+  const { running, stopped, paused } = explainer.cluster.schedulers;
+  const rows = balancers(explainer, index?.count ?? 0);
   const off = stopped.filter((type) => rows[type] !== undefined);
   return [
-    ...off.map((name) => ({ name, isIdle: true, sentence: teller.say(said.stopped), moves: [] })),
-    ...paused.map((name) => ({ name, isIdle: true, sentence: teller.say(said.paused), moves: [] })),
+    ...off.map((name) => ({ name, isIdle: true, sentence: explainer.format(messages.stopped), moves: [] })),
+    ...paused.map((name) => ({ name, isIdle: true, sentence: explainer.format(messages.paused), moves: [] })),
     ...running
       .filter(({ type }) => !quiet.includes(type))
       .map((scheduler) => {
         const { type: name } = scheduler;
         const row = rows[name];
-        if (isHalted) return { name, isIdle: true, sentence: teller.say(said.halted), moves: [] };
+        if (isHalted) return { name, isIdle: true, sentence: explainer.format(messages.halted), moves: [] };
         return row === undefined
-          ? otherWhy(teller, scheduler)
-          : balancerWhy(teller, name, row, { index, placed }, storeId);
+          ? otherWhy(explainer, scheduler)
+          : balancerWhy(explainer, name, row, { index, placed }, storeId);
       }),
   ];
 }
 
-function otherWhy(teller: Teller, { type: name, storeIds }: RunningScheduler): SchedulerWhy {
+function otherWhy(explainer: Explainer, { type: name, storeIds }: RunningScheduler): SchedulerWhy {
   const stores =
-    storeIds.length === 0 ? message(said.unknownStores) : teller.list(storeIds.map(teller.nameOf));
+    storeIds.length === 0 ? message(messages.unknownStores) : explainer.list(storeIds.map(explainer.nameOf));
   const known: Readonly<Record<string, Template>> = {
-    'evict-leader': said.evict,
-    'grant-leader': said.grant,
+    'evict-leader': messages.evict,
+    'grant-leader': messages.grant,
   };
-  return { name, isIdle: false, sentence: teller.say(known[name] ?? said.other, { stores }), moves: [] };
+  return {
+    name,
+    isIdle: false,
+    sentence: explainer.format(known[name] ?? messages.other, { stores }),
+    moves: [],
+  };
 }
 
 /** With the size that stores report, and never so small that PD leaves them alone for that. */
@@ -145,33 +150,38 @@ interface Seen {
 }
 
 function balancerWhy(
-  teller: Teller,
+  explainer: Explainer,
   name: string,
   row: Balancer,
   { index, placed }: Seen,
   storeId: number | undefined,
 ): SchedulerWhy {
-  const { view } = teller.cluster;
+  const { view } = explainer.cluster;
   if (view.config.schedule[row.limit] === 0) {
-    return { name, isIdle: true, sentence: teller.say(said.limitZero, { key: row.key }), moves: [] };
+    return {
+      name,
+      isIdle: true,
+      sentence: explainer.format(messages.limitZero, { key: row.key }),
+      moves: [],
+    };
   }
-  const made = index === undefined ? [] : row.run(roundOf(teller, index));
+  const made = index === undefined ? [] : row.run(roundOf(explainer, index));
   const moves = made.filter((one) => storeId === undefined || touchedStores(one).has(storeId));
   const [first] = made;
   if (first !== undefined) {
-    const operator = teller.operator(first);
-    const sentence = teller.say(said.next, {
-      operator: teller.sentences(operator.steps),
+    const operator = explainer.operator(first);
+    const sentence = explainer.format(messages.next, {
+      operator: explainer.sentences(operator.steps),
       region: first.regionId,
     });
-    return { name, isIdle: false, sentence, moves: moves.map((one) => teller.operator(one)) };
+    return { name, isIdle: false, sentence, moves: moves.map((one) => explainer.operator(one)) };
   }
   // Of Regions that no dump lists some may be movable.
-  const isWhole = teller.cluster.regions?.isWhole === true;
+  const isWhole = explainer.cluster.regions?.isWhole === true;
   const canMove = () =>
-    placed === undefined || row.run(roundOf(teller, new RegionIndex(sized(view, placed())))).length > 0;
-  const { isIdle, sentence } = evened(teller, row, isWhole && index !== undefined ? index : canMove);
-  return { name, isIdle, sentence: teller.tell(sentence), moves: [] };
+    placed === undefined || row.run(roundOf(explainer, new RegionIndex(sized(view, placed())))).length > 0;
+  const { isIdle, sentence } = evened(explainer, row, isWhole && index !== undefined ? index : canMove);
+  return { name, isIdle, sentence: explainer.render(sentence), moves: [] };
 }
 
 /** One of those that would do is enough for an example. */
@@ -184,7 +194,7 @@ const searchFirst: Search = (regions, choose, attempt) => {
 };
 
 /** No operator is running: dumps tell of none. */
-function roundOf({ cluster }: Teller, regions: RegionIndex): Round {
+function roundOf({ cluster }: Explainer, regions: RegionIndex): Round {
   return {
     view: cluster.view,
     regions,

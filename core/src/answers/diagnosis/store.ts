@@ -18,7 +18,7 @@ import type {
   StoreScores,
   StoreWhy,
 } from '../../model/results/why-result';
-import type { Teller } from './explainer';
+import type { Explainer } from './explainer';
 import { mayLead } from './leading-rules';
 import { constraintText, ruleName } from './messages/constraints';
 import { obstacles } from './obstacles';
@@ -26,7 +26,7 @@ import { schedulersWhy } from './schedulers';
 import { stateOf, usedShare } from './store-state';
 import type { Circumstances } from './want';
 
-const said = {
+const messages = {
   matches: { en: 'may hold its peers', 'zh-cn': '可存放其副本' },
   constraint: {
     en: 'may not: {constraint} does not hold for {labels}',
@@ -71,20 +71,21 @@ export interface StoreAnswer {
 }
 
 export function whyStore(
-  teller: Teller,
+  explainer: Explainer,
   { node, store }: DescribedStore,
   circumstances: Circumstances,
   index: RegionIndex | undefined,
 ): StoreAnswer {
-  const { view, rules } = teller.cluster;
+  const { view, rules } = explainer.cluster;
   const explained = explainStore(view, store);
-  const told = (list: (typeof explained)['takesRegions']) => list.map((refusal) => teller.refusal(refusal));
-  const ofRules = (rules?.rules ?? []).map((rule) => ruleOf(teller, rule, store));
-  const missing = rules === undefined ? [] : missingRules(teller, ofRules, mayLead(rules, store));
+  const told = (list: (typeof explained)['takesRegions']) =>
+    list.map((refusal) => explainer.refusal(refusal));
+  const ofRules = (rules?.rules ?? []).map((rule) => ruleOf(explainer, rule, store));
+  const missing = rules === undefined ? [] : missingRules(explainer, ofRules, mayLead(rules, store));
   const takesPeers = [...missing.filter(({ code }) => code === 'no-rule'), ...told(explained.takesRegions)];
   const takesLeaders = [...missing, ...told(explained.takesLeaders)];
   const why: StoreWhy = {
-    ...teller.store(store.id),
+    ...explainer.store(store.id),
     role: node.role,
     state: stateOf(view, store),
     labels: store.labels.map(({ key, value }) => `${key}=${value}`),
@@ -97,12 +98,12 @@ export function whyStore(
     givesPeers: told(explained.givesRegions),
     givesLeaders: told(explained.givesLeaders),
     rules: ofRules,
-    limits: limitsOf(teller, store, node.role === 'tiflash'),
-    schedulers: schedulersWhy(teller, circumstances, index, store.id),
-    scores: scoresOf(teller),
+    limits: limitsOf(explainer, store, node.role === 'tiflash'),
+    schedulers: schedulersWhy(explainer, circumstances, index, store.id),
+    scores: scoresOf(explainer),
   };
   const leads = node.role === 'tikv';
-  const found = obstacles(teller, circumstances);
+  const found = obstacles(explainer, circumstances);
   const general = found.filter(
     (one) =>
       one.rule === undefined &&
@@ -111,13 +112,15 @@ export function whyStore(
   );
   const [first] = general;
   const takesAll = takesPeers.length === 0 && (!leads || takesLeaders.length === 0);
-  const sentence = verdictOf(teller, why, leads);
+  const sentence = verdictOf(explainer, why, leads);
   const isThough = takesAll && first !== undefined;
   return {
     why,
     obstacles: [...new Set([...found.filter((one) => one.store?.id === store.id), ...general])],
     ok: takesAll && first === undefined,
-    sentence: isThough ? teller.say(said.though, { said: sentence, obstacle: first.sentence }) : sentence,
+    sentence: isThough
+      ? explainer.format(messages.though, { said: sentence, obstacle: first.sentence })
+      : sentence,
   };
 }
 
@@ -140,40 +143,40 @@ function isFelt({ code, scheduler = '' }: Obstacle, leads: boolean): boolean {
 
 /** Without a rule that may use the store none of the filters matters. */
 function missingRules(
-  teller: Teller,
+  explainer: Explainer,
   rules: readonly RuleOfStore[],
   leads: boolean,
 ): readonly RefusalResult[] {
   const usable = rules.filter(({ matches }) => matches);
   const refusal = (code: string, template: Template, args = {}): RefusalResult => {
-    return { code, filter: 'rules', sentence: teller.say(template, args), figures: {} };
+    return { code, filter: 'rules', sentence: explainer.format(template, args), figures: {} };
   };
-  if (usable.length === 0) return [refusal('no-rule', said.noRule)];
+  if (usable.length === 0) return [refusal('no-rule', messages.noRule)];
   if (leads) return [];
   const leading = rules.find(({ role, matches }) => role === 'leader' && !matches)?.rule;
   return leading === undefined || !usable.some(({ role }) => role === 'voter')
-    ? [refusal('no-voter-rule', said.noVoterRule)]
-    : [refusal('no-leader-rule', said.noLeaderRule, { rule: leading })];
+    ? [refusal('no-voter-rule', messages.noVoterRule)]
+    : [refusal('no-leader-rule', messages.noLeaderRule, { rule: leading })];
 }
 
-function verdictOf(teller: Teller, why: StoreWhy, leads: boolean): string {
+function verdictOf(explainer: Explainer, why: StoreWhy, leads: boolean): string {
   const { address: store, takesPeers, takesLeaders } = why;
   const list = (refusals: readonly RefusalResult[]) =>
-    teller.sentences(refusals.map(({ sentence }) => sentence));
+    explainer.sentences(refusals.map(({ sentence }) => sentence));
   const takes = takesPeers.length === 0;
   const peers = takes
-    ? message(said.takes, { store })
-    : message(said.refuses, { store, why: list(takesPeers) });
+    ? message(messages.takes, { store })
+    : message(messages.refuses, { store, why: list(takesPeers) });
   // TiFlash is not expected to lead, and where no rule may use the store all is said.
   if (!leads || takesPeers.some(({ code }) => code === 'no-rule'))
-    return teller.say(said.plain, { said: peers });
-  if (takesLeaders.length === 0 && teller.cluster.schedulers.withUnknownStores.includes('evict-leader'))
-    return teller.say(said.perhapsEvicted, { said: peers });
+    return explainer.format(messages.plain, { said: peers });
+  if (takesLeaders.length === 0 && explainer.cluster.schedulers.withUnknownStores.includes('evict-leader'))
+    return explainer.format(messages.perhapsEvicted, { said: peers });
   if (takesLeaders.length === 0)
-    return teller.say(takes ? said.andLeaders : said.leadersToo, { said: peers });
-  if (takes && takesLeaders.every(isGathering)) return teller.say(said.gathers, { said: peers });
+    return explainer.format(takes ? messages.andLeaders : messages.leadersToo, { said: peers });
+  if (takes && takesLeaders.every(isGathering)) return explainer.format(messages.gathers, { said: peers });
   const args = { said: peers, why: list(takesLeaders) };
-  return teller.say(takes ? said.butNoLeader : said.noLeadersToo, args);
+  return explainer.format(takes ? messages.butNoLeader : messages.noLeadersToo, args);
 }
 
 /** Before v9.0 PD pauses both ways for it, though the scheduler itself sends leaders there. */
@@ -181,7 +184,7 @@ function isGathering({ code, figures }: RefusalResult): boolean {
   return code === 'leader-in-paused' && figures.pausedBy === 'grant-leader-scheduler';
 }
 
-function ruleOf(teller: Teller, rule: Rule, store: Store): RuleOfStore {
+function ruleOf(explainer: Explainer, rule: Rule, store: Store): RuleOfStore {
   const mismatch = mismatchOf(store, rule.labelConstraints);
   const { role, count } = rule;
   return {
@@ -189,28 +192,28 @@ function ruleOf(teller: Teller, rule: Rule, store: Store): RuleOfStore {
     role,
     count,
     matches: mismatch === undefined,
-    sentence: mismatchSentence(teller, mismatch, store),
+    sentence: mismatchSentence(explainer, mismatch, store),
   };
 }
 
 function mismatchSentence(
-  teller: Teller,
+  explainer: Explainer,
   mismatch: ReturnType<typeof mismatchOf>,
   { labels }: Store,
 ): string {
-  if (mismatch === undefined) return teller.say(said.matches);
+  if (mismatch === undefined) return explainer.format(messages.matches);
   if (mismatch.kind === 'exclusive') {
-    return teller.say(said.exclusive, { label: `${mismatch.key}=${mismatch.value}` });
+    return explainer.format(messages.exclusive, { label: `${mismatch.key}=${mismatch.value}` });
   }
   const list = labels.map(({ key, value }) => `${key}=${value}`);
-  return teller.say(said.constraint, {
+  return explainer.format(messages.constraint, {
     constraint: constraintText(mismatch.constraint),
-    labels: list.length === 0 ? message(said.noLabels) : teller.list(list),
+    labels: list.length === 0 ? message(messages.noLabels) : explainer.list(list),
   });
 }
 
 /** Set for each store in `schedule.store-limit`; a store that is drained gives without limit. */
-function limitsOf({ cluster }: Teller, { id, nodeState }: Store, isTiFlash: boolean): StoreWhy['limits'] {
+function limitsOf({ cluster }: Explainer, { id, nodeState }: Store, isTiFlash: boolean): StoreWhy['limits'] {
   const limit = (kind: 'add-peer' | 'remove-peer') => {
     const rate = cluster.storeLimits(id, kind) ?? defaultPeersPerMinute[isTiFlash ? 'tiflash' : 'tikv'];
     return rate > 0 && rate < unlimitedPeersPerMinute ? rate : null;
@@ -218,13 +221,13 @@ function limitsOf({ cluster }: Teller, { id, nodeState }: Store, isTiFlash: bool
   return { addPeer: limit('add-peer'), removePeer: nodeState === 'Removing' ? null : limit('remove-peer') };
 }
 
-function scoresOf(teller: Teller): readonly StoreScores[] {
-  const { view, stores } = teller.cluster;
+function scoresOf(explainer: Explainer): readonly StoreScores[] {
+  const { view, stores } = explainer.cluster;
   return stores
     .map(({ store }): StoreScores => {
       const { leaderScore, regionScore, takesRegions } = explainStore(view, store);
       return {
-        ...teller.store(store.id),
+        ...explainer.store(store.id),
         leaderScore,
         regionScore,
         leaders: store.leaderCount,

@@ -8,7 +8,7 @@ import type { Description } from '../../model/description/describe';
 import type { DescribedStore } from '../../model/description/stores';
 import { ruleRanges } from './rule-ranges';
 
-const said = {
+const messages = {
   noStore: {
     en: 'No store “{name}”{near}. Available: {known}.',
     'zh-cn': '没有 store “{name}”{near}。现有：{known}。',
@@ -48,10 +48,10 @@ export function findStore({ stores }: Description, name: string): Found<Describe
   if (value !== undefined) return { ok: true, value };
   const names = stores.map(({ node }) => node.id);
   const near = nearest(name, names);
-  const hint = near === undefined ? '' : message(said.near, { near });
+  const hint = near === undefined ? '' : message(messages.near, { near });
   const listed = stores.slice(0, listedMost).map(({ node, store }) => `${node.id} (${store.id})`);
   const known = listed.join(', ') + (names.length > listedMost ? ', …' : '');
-  return { ok: false, problem: message(said.noStore, { name, near: hint, known }) };
+  return { ok: false, problem: message(messages.noStore, { name, near: hint, known }) };
 }
 
 /** A Region of the dump by its id, or described: `1*,2,3`, `peers 10.0.1.1:20160*,2+down,3+learner`, `1*,2@pd`. */
@@ -60,7 +60,7 @@ export function findRegion(cluster: Description, text: string): Found<Region> {
   if (!/^\d+$/.test(trimmed)) return describedRegion(cluster, trimmed);
   const value = cluster.regions?.find(Number(trimmed));
   if (value !== undefined) return { ok: true, value };
-  return refuse(said.noRegions, { id: trimmed, example: exampleOf(cluster) });
+  return refuse(messages.noRegions, { id: trimmed, example: exampleOf(cluster) });
 }
 
 function describedRegion(cluster: Description, text: string): Found<Region> {
@@ -70,11 +70,11 @@ function describedRegion(cluster: Description, text: string): Found<Region> {
   const described: DescribedPeer[] = [];
   for (const item of list.split(',')) {
     const found = describedPeer(cluster, item.trim(), described.length + 1);
-    if (found === undefined) return refuse(said.notARegion, { text, example: exampleOf(cluster) });
+    if (found === undefined) return refuse(messages.notARegion, { text, example: exampleOf(cluster) });
     if (!found.ok) return found;
     const { storeId } = found.value.peer;
     if (described.some(({ peer }) => peer.storeId === storeId))
-      return refuse(said.twice, { store: item.trim() });
+      return refuse(messages.twice, { store: item.trim() });
     described.push(found.value);
   }
   const marked = (mark: string) =>
@@ -133,7 +133,7 @@ function rangeOf({ rules }: Description, group: string | undefined): Found<KeyRa
   const found = group === undefined ? ranges[0] : ranges.find((range) => groupsOf(range).includes(group));
   if (found !== undefined) return { ok: true, value: found };
   const known = [...new Set(ranges.flatMap(groupsOf))].join(', ');
-  return refuse(said.noRange, { group: group ?? '', known });
+  return refuse(messages.noRange, { group: group ?? '', known });
 }
 
 /** The first stores of TiKV, as many as copies are wanted. */

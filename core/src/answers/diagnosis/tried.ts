@@ -3,10 +3,10 @@ import type { Message, Template } from '../../base/messages/message';
 import { message } from '../../base/messages/message';
 import type { TraceEntry } from '../../engines/placement/trace';
 import type { TriedStep } from '../../model/results/why-result';
-import type { Teller } from './explainer';
+import type { Explainer } from './explainer';
 import { failures } from './messages/failures';
 
-const said = {
+const messages = {
   addPeer: { en: 'Add the missing peer', 'zh-cn': '补齐缺少的副本' },
   replaceDown: { en: 'Replace the peer on the store that is down', 'zh-cn': '替换宕机 store 上的副本' },
   replaceOffline: {
@@ -37,38 +37,42 @@ const said = {
 } satisfies Record<string, Template>;
 
 const scopes: Readonly<Record<string, Template>> = {
-  'add-rule-peer': said.addPeer,
-  'make-up': said.addPeer,
-  'replace-down': said.replaceDown,
-  down: said.replaceDown,
-  'replace-offline': said.replaceOffline,
-  offline: said.replaceOffline,
-  'replace-swap-fit': said.swapFit,
-  'better-location': said.better,
-  location: said.better,
-  extra: said.orphans,
-  orphans: said.orphans,
+  'add-rule-peer': messages.addPeer,
+  'make-up': messages.addPeer,
+  'replace-down': messages.replaceDown,
+  down: messages.replaceDown,
+  'replace-offline': messages.replaceOffline,
+  offline: messages.replaceOffline,
+  'replace-swap-fit': messages.swapFit,
+  'better-location': messages.better,
+  location: messages.better,
+  extra: messages.orphans,
+  orphans: messages.orphans,
 };
 
 const passes: Readonly<Record<string, Template>> = {
-  'no-leader': said.noLeader,
-  'needs-split': said.needsSplit,
+  'no-leader': messages.noLeader,
+  'needs-split': messages.needsSplit,
 };
 
 /** Entries of one scope in a row are one step; of scores only the outcome is told. */
-export function triedSteps(trace: readonly TraceEntry[], teller: Teller): readonly TriedStep[] {
+export function triedSteps(trace: readonly TraceEntry[], explainer: Explainer): readonly TriedStep[] {
   const steps: { scope: string; sentence: string; steps: TriedStep[] }[] = [];
   for (const entry of trace) {
-    const told = entryMessage(entry, teller);
-    if (told === undefined) continue;
-    const leaf = { scope: entry.scope, sentence: teller.say(told.template, told.args), steps: [] };
+    const message = entryMessage(entry, explainer);
+    if (message === undefined) continue;
+    const leaf = {
+      scope: entry.scope,
+      sentence: explainer.format(message.template, message.args),
+      steps: [],
+    };
     const last = steps.at(-1);
     if (entry.what === 'passed') steps.push(leaf);
     else if (last?.scope === entry.scope || (entry.what === 'failed' && last !== undefined))
       last.steps.push(leaf);
     else {
       const { template, args } = scopeMessage(entry.scope);
-      steps.push({ scope: entry.scope, sentence: teller.say(template, args), steps: [leaf] });
+      steps.push({ scope: entry.scope, sentence: explainer.format(template, args), steps: [leaf] });
     }
   }
   return steps;
@@ -78,24 +82,26 @@ function scopeMessage(scope: string): Message {
   const [, ...rest] = scope.split('/');
   const found = scopes[rest.join('/')];
   if (found !== undefined) return message(found);
-  return rest.length > 1 ? message(said.rule, { rule: rest.join('/') }) : message(said.other, { scope });
+  return rest.length > 1
+    ? message(messages.rule, { rule: rest.join('/') })
+    : message(messages.other, { scope });
 }
 
-function entryMessage(entry: TraceEntry, teller: Teller): Message | undefined {
+function entryMessage(entry: TraceEntry, explainer: Explainer): Message | undefined {
   switch (entry.what) {
     case 'refused': {
-      const why = teller.refusal(entry).sentence;
-      return message(said.refused, { store: teller.nameOf(entry.storeId), why });
+      const why = explainer.refusal(entry).sentence;
+      return message(messages.refused, { store: explainer.nameOf(entry.storeId), why });
     }
     case 'scored':
       return undefined;
     case 'chosen':
-      if (entry.storeIds.length === 0) return message(said.nothing);
-      return message(entry.direction === 'source' ? said.gives : said.takes, {
-        stores: teller.list(entry.storeIds.map(teller.nameOf)),
+      if (entry.storeIds.length === 0) return message(messages.nothing);
+      return message(entry.direction === 'source' ? messages.gives : messages.takes, {
+        stores: explainer.list(entry.storeIds.map(explainer.nameOf)),
       });
     case 'failed':
-      return message(said.failed, { why: message(failures[entry.code]) });
+      return message(messages.failed, { why: message(failures[entry.code]) });
     case 'passed': {
       const template = passes[entry.code];
       return template === undefined ? undefined : message(template);

@@ -82,14 +82,14 @@ function whatBlocks(view: ClusterView, region: Region): Blocked {
   const failed = trace.find((entry) => entry.what === 'failed');
   const wanting = fit?.ruleFits.find(({ rule }) => failed?.scope === `rule-checker/${ruleName(rule)}`);
   const failure = failed?.what === 'failed' ? failed.code : undefined;
-  if (failure !== undefined && !isOfPlaces(failure)) return { ...blocked(failure), rule: wanting?.rule };
+  if (failure !== undefined && !isLackOfStores(failure)) return { ...blocked(failure), rule: wanting?.rule };
   const asked = targets.find(({ rule }) => rule === wanting?.rule);
   // With rules on, a place was sought only where that failed.
   if (asked === undefined || (fit !== undefined && failure === undefined)) return blocked('unexplained');
   return { ...placeRefused(asked, waiting === 'temporary'), rule: asked.rule };
 }
 
-function isOfPlaces(code: FailureCode): code is 'no-store-to-add' | 'no-store-to-replace' {
+function isLackOfStores(code: FailureCode): code is 'no-store-to-add' | 'no-store-to-replace' {
   return code === 'no-store-to-add' || code === 'no-store-to-replace';
 }
 

@@ -11,7 +11,7 @@ import { restartMs } from '../../simulator/simulation/operations';
 import type { Ending } from './ending';
 import { writeAssumptions } from './write-assumptions';
 
-const said = {
+const messages = {
   fill: {
     en: 'Disks are assumed to be {fill} full.',
     'zh-cn': '假设磁盘使用率为 {fill}。',
@@ -79,12 +79,12 @@ export function assumptionsOf(ending: Ending): string[] {
   const { regions, weight, isDumped } = layout;
   const fill = printShare(assumedFill.mid);
   const more = [
-    ...(data.isAssumed ? [message(said.fill, { fill })] : []),
-    ...(dumps.length > 0 && !isDumped ? [message(said.expected)] : []),
-    ...(areSharesAssumed && classes.length > 1 && !isDumped ? [message(said.equalShares)] : []),
-    ...(weight > 1 ? [message(said.weight, { all: data.regions, played: regions.length })] : []),
+    ...(data.isAssumed ? [message(messages.fill, { fill })] : []),
+    ...(dumps.length > 0 && !isDumped ? [message(messages.expected)] : []),
+    ...(areSharesAssumed && classes.length > 1 && !isDumped ? [message(messages.equalShares)] : []),
+    ...(weight > 1 ? [message(messages.weight, { all: data.regions, played: regions.length })] : []),
     ...(healsMs !== undefined && cluster.regions === undefined ? surplusAssumption(version) : []),
-    ...(stage.gaps.all.length > 0 ? [message(said.idle)] : []),
+    ...(stage.gaps.all.length > 0 ? [message(messages.idle)] : []),
     ...ofSteps(ending),
     ...writeAssumptions(ending),
     ...loadAssumptions(cluster),
@@ -109,7 +109,7 @@ function ofSteps({ script, failures, operations, language }: Ending): Message[] 
     write: healthyWriteMs,
     restart: restartMs.process / 1000,
   };
-  return Object.entries(said).flatMap(([kind, template]) =>
+  return Object.entries(messages).flatMap(([kind, template]) =>
     kinds.has(kind) ? [message(template, args)] : [],
   );
 }

@@ -26,7 +26,7 @@ const fails: Readonly<Record<FailureMode['kind'], Template>> = {
   clock: { en: 'has a wrong clock', 'zh-cn': '时钟跳变' },
 };
 
-const said = {
+const messages = {
   slow: { en: 'is marked slow, and PD evicts its leaders', 'zh-cn': '被 PD 判定为慢节点，开始驱逐 leader' },
   fast: { en: 'can take leaders again', 'zh-cn': '可重新承载 leader' },
   handsOver: { en: 'hands its leaders over', 'zh-cn': '让出 leader' },
@@ -101,24 +101,24 @@ export function timeline(
   };
   for (const step of script.steps) if (step.atMs !== 'next') stepEvents(ending, step, step.atMs, add);
   for (const [fromMs, together] of groupBy(electionsOf(ending), (gap) => gap.fromMs)) {
-    add(fromMs + gapMs(together, 0.5), said.half, said.elections[language]);
-    add(fromMs + gapMs(together, 1), said.all, said.elections[language]);
+    add(fromMs + gapMs(together, 0.5), messages.half, messages.elections[language]);
+    add(fromMs + gapMs(together, 1), messages.all, messages.elections[language]);
   }
-  for (const { tMs, what, subject, step } of stage.happenings) add(tMs, said[what], subject, step);
+  for (const { tMs, what, subject, step } of stage.happenings) add(tMs, messages[what], subject, step);
   for (const { tMs, what, step } of recoveryEvents(ending)) add(tMs, what, 'PD', step);
   for (const { tMs, what } of replicationEvents(ending)) add(tMs, what, 'DR auto-sync');
   for (const progress of ending.operations) {
     const { startsMs, endsMs, operation } = progress;
     if (endsMs !== undefined && endsMs !== startsMs)
-      add(endsMs, said.ends, render(operationName(progress), language), operation);
+      add(endsMs, messages.ends, render(operationName(progress), language), operation);
   }
   const { service } = ending.last;
   // Where no file says whether PD or any TiDB is left, no recovery is promised.
   if (served !== null && served.mid > 0 && service.pd !== 'unknown' && service.tidb > 0) {
     add(
       served.mid,
-      message(said.served, { high: printDuration(served.high, language) }),
-      said.applications[language],
+      message(messages.served, { high: printDuration(served.high, language) }),
+      messages.applications[language],
     );
   }
   // Where labels that nobody knows decide, no event is promised.
@@ -132,12 +132,16 @@ function stepEvents({ operations, stage, language }: Ending, step: Step, tMs: nu
       (node) =>
         stage.faults.buried.has(node) && !stage.faults.all.some(({ endedMs }) => endedMs.get(node) === tMs),
     );
-    add(tMs, isBuried ? said.buried : said.heals, step.subject, step);
+    add(tMs, isBuried ? messages.buried : messages.heals, step.subject, step);
   }
   const progress = operations.find(({ operation }) => operation === step);
   if (progress !== undefined) {
     const what =
-      progress.startsMs === undefined ? said.refused : progress.endsMs === tMs ? said.ends : said.begins;
+      progress.startsMs === undefined
+        ? messages.refused
+        : progress.endsMs === tMs
+          ? messages.ends
+          : messages.begins;
     add(tMs, what, render(operationName(progress), language), step);
   }
   if (step.kind !== 'fail') return;
@@ -145,16 +149,20 @@ function stepEvents({ operations, stage, language }: Ending, step: Step, tMs: nu
   const members = nodesIn(step.domains).flatMap(({ role, name }) => (role === 'pd' ? [name] : []));
   if (!silences(step) || members.length === 0) return;
   if (stage.scenes.some((scene) => scene.tMs === tMs && scene.service.pd === 'lost'))
-    add(tMs, said.pd, 'PD', step);
-  else add(tMs, message(said.pdMember, { members: joinList(members, language) }), 'PD', step);
+    add(tMs, messages.pd, 'PD', step);
+  else add(tMs, message(messages.pdMember, { members: joinList(members, language) }), 'PD', step);
 }
 
 function repairEvents(ending: Ending, stores: readonly SimulatedStore[], add: Add): void {
   const { startsMs, endsMs } = repairSoFar(ending);
-  if (startsMs !== undefined) add(startsMs, said.repair, 'PD');
-  for (const { address, fullAtMs } of stores) if (fullAtMs !== null) add(fullAtMs, said.full, address);
+  if (startsMs !== undefined) add(startsMs, messages.repair, 'PD');
+  for (const { address, fullAtMs } of stores) if (fullAtMs !== null) add(fullAtMs, messages.full, address);
   if (endsMs === undefined) return;
-  if (ending.stage.ledger.lacking().length > 0) add(endsMs, said.stopped, 'PD');
+  if (ending.stage.ledger.lacking().length > 0) add(endsMs, messages.stopped, 'PD');
   else
-    add(endsMs, ending.last.noQuorum === 0 ? said.repaired : said.repairedRest, regionsName[ending.language]);
+    add(
+      endsMs,
+      ending.last.noQuorum === 0 ? messages.repaired : messages.repairedRest,
+      regionsName[ending.language],
+    );
 }

@@ -13,7 +13,7 @@ import { type SharePoint, shareAt } from '../../simulator/simulation/shares';
 import type { Ending } from './ending';
 import { gapMs } from './leaderless';
 
-const said = {
+const messages = {
   never: { en: 'never', 'zh-cn': '不会发生' },
   notPlayed: { en: 'not simulated', 'zh-cn': '未模拟' },
   leaderless: { en: 'time without a leader', 'zh-cn': '无 leader 时长' },
@@ -49,9 +49,9 @@ export function expectationResults(
   return script.expectations.map((expectation) => {
     const { text, line, metric, comparison, value, at, fromMs = 0 } = expectation;
     // `rto` in a plan is the application's downtime. Here it is not, so it is shown under another name.
-    const title = metric === 'rto' ? text.replace(metric, said.leaderless[language]) : text;
+    const title = metric === 'rto' ? text.replace(metric, messages.leaderless[language]) : text;
     if ((typeof at === 'number' ? at : fromMs) > (script.untilMs ?? never))
-      return { text, title, got: said.notPlayed[language], ok: false, line };
+      return { text, title, got: messages.notPlayed[language], ok: false, line };
     const holds = (got: number) =>
       holdsFor[comparison].includes(Math.abs(got - value) < 1e-9 ? 0 : Math.sign(got - value));
     const values = valuesOf(ending, expectation, unavailable, written).sort((a, b) =>
@@ -64,7 +64,7 @@ export function expectationResults(
     return {
       text,
       title,
-      got: worst === never ? said.never[language] : print(worst, language),
+      got: worst === never ? messages.never[language] : print(worst, language),
       ok: holds(worst),
       line,
     };
@@ -72,7 +72,7 @@ export function expectationResults(
 }
 
 export function unmetMessages(results: readonly ExpectationResult[]): Message[] {
-  return results.flatMap(({ title, got, ok }) => (ok ? [] : [message(said.unmet, { text: title, got })]));
+  return results.flatMap(({ title, got, ok }) => (ok ? [] : [message(messages.unmet, { text: title, got })]));
 }
 
 /** All values that the expectation must hold for. A share without a time is judged at its peak. */

@@ -20,7 +20,7 @@ import { roleOf, scopeName } from '../../model/sizing/components';
 import type { Scene } from '../../simulator/simulation/stage';
 import type { Ending } from './ending';
 
-const said = {
+const messages = {
   high: {
     en: '{scope} needs {peak} of its {resource} (was {before}) and has little headroom.',
     'zh-cn': '{scope} 的 {resource} 使用率达 {peak}（此前 {before}），余量很小。',
@@ -127,7 +127,7 @@ export function loadMessages(load: readonly LoadResult[], language: Language): M
   return load
     .filter(({ peak }) => peak > busyShare)
     .map(({ scope, resource, before, peak }) =>
-      message(peak > 1 ? said.over : said.high, {
+      message(peak > 1 ? messages.over : messages.high, {
         scope: scopeName(scope),
         resource: message(resourceNames[resource]),
         before: percent(before, language),

@@ -25,7 +25,7 @@ const names: Readonly<Record<Action, Template>> = {
   restart: { en: 'The rolling restart of {subject}', 'zh-cn': '滚动重启 {subject}' },
 };
 
-const said = {
+const messages = {
   instant: { en: '{name} takes effect immediately.', 'zh-cn': '{name} 立即生效。' },
   takes: { en: '{name} is done after {time}.', 'zh-cn': '{name} 在 {time}后完成。' },
   moves: {
@@ -163,13 +163,16 @@ export function operationMessages(ending: Ending): Message[] {
     const name = operationName(progress);
     if (startsMs === undefined || endsMs === undefined) {
       return [
-        message(startsMs === undefined ? said.refused : said.open, { name, why: whyOpen(ending, progress) }),
+        message(startsMs === undefined ? messages.refused : messages.open, {
+          name,
+          why: whyOpen(ending, progress),
+        }),
       ];
     }
     // The sentences on writes say what came of these.
     if (operation.data !== undefined && operation.what !== 'split') return [];
     if (endsMs === startsMs)
-      return operation.what !== 'set' || isAllSettings ? [message(said.instant, { name })] : [];
+      return operation.what !== 'set' || isAllSettings ? [message(messages.instant, { name })] : [];
     const args = {
       name,
       time: printDuration(endsMs, language),
@@ -179,7 +182,7 @@ export function operationMessages(ending: Ending): Message[] {
       timedOut.length === 0
         ? []
         : [
-            message(said.timedOut, {
+            message(messages.timedOut, {
               stores: listed(
                 timedOut.map(({ id }) => id),
                 language,
@@ -188,9 +191,9 @@ export function operationMessages(ending: Ending): Message[] {
           ];
     return [
       limit === undefined
-        ? message(said.takes, args)
-        : message(said.moves, { ...args, limit: limitMessage(limit) }),
-      ...(startsMs > 0 ? [message(said.starts, { time: printDuration(startsMs, language) })] : []),
+        ? message(messages.takes, args)
+        : message(messages.moves, { ...args, limit: limitMessage(limit) }),
+      ...(startsMs > 0 ? [message(messages.starts, { time: printDuration(startsMs, language) })] : []),
       ...late,
     ];
   });
@@ -203,12 +206,12 @@ export function bottleneckOf(
 ): Message | undefined {
   if (limit !== undefined) return limitMessage(limit);
   if (operation.what === 'recover')
-    return stage.recoveries.has(operation) ? message(said.heartbeats) : undefined;
+    return stage.recoveries.has(operation) ? message(messages.heartbeats) : undefined;
   if (operation.what !== 'evictLeader' && operation.nodes.length > 0)
-    return message(leaders === 0 ? said.inTurn : said.restarts);
+    return message(leaders === 0 ? messages.inTurn : messages.restarts);
   return leaders === 0
     ? undefined
-    : message(said.leaders, { value: cluster.view.config.schedule.leaderScheduleLimit });
+    : message(messages.leaders, { value: cluster.view.config.schedule.leaderScheduleLimit });
 }
 
 function whyOpen(ending: Ending, progress: Progress): string {

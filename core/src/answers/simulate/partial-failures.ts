@@ -5,10 +5,10 @@ import { printDuration } from '../../model/results/amounts';
 import { percent } from '../../model/results/percent';
 import type { Hindrance } from '../../simulator/simulation/hindrance';
 import type { Failure } from '../../simulator/simulation/script/script';
-import { perhapsFailed, untoldPlace } from '../survive/unknown-location';
+import { perhapsFailed, unknownLocation } from '../survive/unknown-location';
 import type { Ending } from './ending';
 
-const said = {
+const messages = {
   cut: { en: 'The network link {sides} is cut.', 'zh-cn': '{sides} 之间的网络中断。' },
   perhapsCut: {
     en: 'Whether TiDB servers are behind the cut is not known: {why}.',
@@ -67,8 +67,8 @@ export function partialFailureMessages(ending: Ending): Message[] {
   };
   return [
     ...ending.failures.flatMap((failure) => messagesOf(ending, failure)),
-    ...atPeak('cutOff', isForwarded ? said.forwarded : said.cutOff),
-    ...atPeak('refused', last.refused > 0 ? said.refused : said.refusedFirst),
+    ...atPeak('cutOff', isForwarded ? messages.forwarded : messages.cutOff),
+    ...atPeak('refused', last.refused > 0 ? messages.refused : messages.refusedFirst),
   ];
 }
 
@@ -79,17 +79,17 @@ function messagesOf({ stage, language, cluster }: Ending, failure: Failure): Mes
     const unknown =
       perhaps.length === 0
         ? []
-        : [message(said.perhapsCut, { why: untoldPlace(cluster, perhaps, language) })];
+        : [message(messages.perhapsCut, { why: unknownLocation(cluster, perhaps, language) })];
     return [
-      message(said.cut, { sides: `${how.from ?? subject} ${how.oneWay ? '→' : '↔'} ${how.to}` }),
+      message(messages.cut, { sides: `${how.from ?? subject} ${how.oneWay ? '→' : '↔'} ${how.to}` }),
       ...unknown,
     ];
   }
-  if (how.kind === 'fullDisk') return [message(said.full, { subject })];
+  if (how.kind === 'fullDisk') return [message(messages.full, { subject })];
   if (how.kind === 'slowDisk') {
     const evicted = stage.happenings.find(({ what, step }) => what === 'slow' && step === failure);
     return [
-      message(evicted === undefined ? said.slow : said.evicted, {
+      message(evicted === undefined ? messages.slow : messages.evicted, {
         subject,
         time: printDuration(evicted?.tMs ?? 0, language),
       }),
@@ -98,7 +98,7 @@ function messagesOf({ stage, language, cluster }: Ending, failure: Failure): Mes
   if (how.kind !== 'clock') return [];
   const by = printDuration(Math.abs(how.byMs), language);
   const ofPd = named.some(({ role }) => role === 'pd')
-    ? [message(how.byMs > 0 ? said.ahead : said.behind, { by })]
+    ? [message(how.byMs > 0 ? messages.ahead : messages.behind, { by })]
     : [];
-  return [message(said.clock, { subject, by }), ...ofPd];
+  return [message(messages.clock, { subject, by }), ...ofPd];
 }

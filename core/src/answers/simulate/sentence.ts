@@ -11,7 +11,7 @@ import { sum } from '../../model/sizing/intervals';
 import { togetherMessage, togetherShare } from '../../simulator/pd/together';
 import { nodesIn, silences } from '../../simulator/simulation/script/script';
 import { repairWords } from '../diagnosis/messages/repair';
-import { perhapsFailed, untoldPlace } from '../survive/unknown-location';
+import { perhapsFailed, unknownLocation } from '../survive/unknown-location';
 import { type Ending, regionsAtEnd } from './ending';
 import { electionsOf, rtoOf } from './leaderless';
 import { limitMessage } from './operations';
@@ -19,7 +19,7 @@ import { recoveredOf } from './recovery';
 import { repairSoFar } from './repair-result';
 import { restartCause, scenesHurtByRestart } from './restart-overlap';
 
-const said = {
+const messages = {
   fails: { en: '{failure} fails.', 'zh-cn': '{failure} 故障。' },
   failTogether: { en: '{failure} fail together.', 'zh-cn': '{failure} 同时故障。' },
   inTurn: { en: '{failure} fail one after another.', 'zh-cn': '{failure} 先后故障。' },
@@ -118,7 +118,7 @@ export function lossMessages(
     ...(full === undefined
       ? []
       : [
-          message(said.full, {
+          message(messages.full, {
             address: full.address,
             ratio,
             time: printDuration(full.fullAtMs ?? 0, language),
@@ -136,14 +136,16 @@ function failureMessage({ failures, language }: Ending): Message | undefined {
   const [first] = moments;
   if (first === undefined) return undefined;
   if (moments.length === 1)
-    return message(first.length === 1 ? said.fails : said.failTogether, {
+    return message(first.length === 1 ? messages.fails : messages.failTogether, {
       failure: joinList(first, language),
     });
   const subjects = [...groupBy(moments, (together) => together.join(' + '))].map(
     ([subject, { length: count }]) =>
-      count === 1 ? subject : render(message(said.repeated, { subject, count }), language),
+      count === 1 ? subject : render(message(messages.repeated, { subject, count }), language),
   );
-  return message(subjects.length === 1 ? said.fails : said.inTurn, { failure: joinList(subjects, language) });
+  return message(subjects.length === 1 ? messages.fails : messages.inTurn, {
+    failure: joinList(subjects, language),
+  });
 }
 
 function quorums(ending: Ending): Message[] {
@@ -158,14 +160,16 @@ function quorums(ending: Ending): Message[] {
   const parts = failure === undefined ? [] : [failure];
   if (noQuorum > 0)
     parts.push(
-      message(failure && recoveredOf(ending) === undefined ? said.outage : said.meanwhile, {
+      message(failure && recoveredOf(ending) === undefined ? messages.outage : messages.meanwhile, {
         share: percent(noQuorum, language),
       }),
     );
   else if (failure !== undefined && restart === undefined)
-    parts.push(message(stage.scenes.some(({ degraded }) => degraded > 0) ? said.serves : said.nothing));
+    parts.push(
+      message(stage.scenes.some(({ degraded }) => degraded > 0) ? messages.serves : messages.nothing),
+    );
   if (restart !== undefined) parts.push(restart);
-  if (worst.lost > 0) parts.push(message(said.lost, { share: percent(worst.lost, language) }));
+  if (worst.lost > 0) parts.push(message(messages.lost, { share: percent(worst.lost, language) }));
   const rto = rtoOf(ending);
   if (rto === null) return parts;
   const share = percent(
@@ -173,30 +177,30 @@ function quorums(ending: Ending): Message[] {
     language,
   );
 
-  return [...parts, message(said.leads, { share, max: printDuration(rto.max, language) })];
+  return [...parts, message(messages.leads, { share, max: printDuration(rto.max, language) })];
 }
 
 function services({ worst, cluster, language, stage }: Ending): Message[] {
   const { service, domains, members, serving } = worst;
   const why = (role: 'pd' | 'tidb') => ({
-    why: untoldPlace(cluster, perhapsFailed(domains, role), language),
+    why: unknownLocation(cluster, perhapsFailed(domains, role), language),
   });
   const parts: Message[] = [];
-  if (service.pd === 'lost') parts.push(message(said.pd));
-  if (service.pd === 'unknown') parts.push(message(said.pdUnknown, why('pd')));
+  if (service.pd === 'lost') parts.push(message(messages.pd));
+  if (service.pd === 'unknown') parts.push(message(messages.pdUnknown, why('pd')));
   if (service.tidb === 0)
     parts.push(
-      service.tidbUnknown === undefined ? message(said.tidb) : message(said.tidbUnknown, why('tidb')),
+      service.tidbUnknown === undefined ? message(messages.tidb) : message(messages.tidbUnknown, why('tidb')),
     );
   const isPlaced = !domains.some(({ perhaps }) => perhaps.some(({ role }) => role === 'tiflash'));
   if (service.tiflash !== undefined && service.tiflash < 1 && isPlaced)
-    parts.push(message(said.tiflash, { share: percent(service.tiflash, language) }));
+    parts.push(message(messages.tiflash, { share: percent(service.tiflash, language) }));
   const computes = (nodes: typeof members) => nodes.some(({ tiflashMode }) => tiflashMode === 'compute');
-  if (computes(members) && !computes(serving)) parts.push(message(said.noCompute));
+  if (computes(members) && !computes(serving)) parts.push(message(messages.noCompute));
   const noColumns = stage.scenes.reduce((most, scene) => Math.max(most, scene.noColumns), 0);
   return noColumns === 0
     ? parts
-    : [...parts, message(said.noColumns, { share: percent(noColumns, language) })];
+    : [...parts, message(messages.noColumns, { share: percent(noColumns, language) })];
 }
 
 function healing(ending: Ending): Message[] {
@@ -211,7 +215,7 @@ function healing(ending: Ending): Message[] {
   const hasFailover = obstacles.length > 0 && gone > 0 && cluster.failoverPods >= gone;
   return [
     ...rebuilding(ending),
-    ...(wasAway ? [message(wasGivenUp ? said.backLater : said.back, { time })] : []),
+    ...(wasAway ? [message(wasGivenUp ? messages.backLater : messages.back, { time })] : []),
     ...obstacles.map(({ regions, sentence }) =>
       message(repairWords.stays, { share: percent(regions / regionsAtEnd(ending), language), why: sentence }),
     ),
@@ -225,7 +229,8 @@ function rebuilding(ending: Ending): readonly Message[] {
   const { bytes, startsMs, endsMs } = repairSoFar(ending);
   if (startsMs === undefined) return [];
   const isBlocked = obstacles.length > 0;
-  const template = endsMs === undefined ? said.rebuilding : isBlocked ? said.rebuiltInPart : said.rebuilt;
+  const template =
+    endsMs === undefined ? messages.rebuilding : isBlocked ? messages.rebuiltInPart : messages.rebuilt;
   const args = {
     bytes: printBytes(bytes),
     start: printDuration(startsMs, language),
@@ -235,6 +240,6 @@ function rebuilding(ending: Ending): readonly Message[] {
     isBlocked || ending.healsMs !== undefined ? undefined : stage.pd.pace.limitOf(stage.ledger.made);
   return [
     ...ifIsolationAllows(isBlocked ? undefined : cluster.openIsolation[0], message(template, args)),
-    ...(limit === undefined ? [] : [message(said.limit, { limit: limitMessage(limit) })]),
+    ...(limit === undefined ? [] : [message(messages.limit, { limit: limitMessage(limit) })]),
   ];
 }

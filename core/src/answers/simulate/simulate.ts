@@ -15,19 +15,19 @@ import { type Ending, endingOf } from './ending';
 import { cureOf, cureStep } from './hot-cure';
 import { resultOf } from './result';
 
-export interface PlayRequest {
+export interface SimulationRequest {
   readonly language: Language;
   /** What the plan wants: longest time until applications are served again, in ms. */
   readonly objectives?: { readonly rtoMs?: number };
 }
 
-export interface FailureRequest extends PlayRequest, OneFailure {}
+export interface FailureRequest extends SimulationRequest, OneFailure {}
 
 export type Simulated =
   | { readonly ok: true; readonly result: SimulateResult }
   | { readonly ok: false; readonly problem: Message };
 
-const said = {
+const messages = {
   noStores: {
     en: 'This cluster has no TiKV: there is nothing to simulate.',
     'zh-cn': '此集群没有 TiKV，无可模拟内容。',
@@ -66,7 +66,7 @@ export function* simulating(
 /** The same for any script, such as that of a scenario. */
 export function* simulatingScript(
   script: Script,
-  request: PlayRequest,
+  request: SimulationRequest,
   most?: number,
 ): Generator<unknown, Simulated> {
   const { language, objectives } = request;
@@ -76,10 +76,10 @@ export function* simulatingScript(
   if (untilMs > horizonMaxMs) {
     return {
       ok: false,
-      problem: message(said.tooFar, { until: printDuration(untilMs, language), max: horizonMaxDays }),
+      problem: message(messages.tooFar, { until: printDuration(untilMs, language), max: horizonMaxDays }),
     };
   }
-  const ending = yield* playingOut(script, untilMs, language, most);
+  const ending = yield* runningScript(script, untilMs, language, most);
   if (!ending.ok) return ending;
   const cure = cureOf(ending.value);
   const { horizonMs } = ending.value;
@@ -87,7 +87,7 @@ export function* simulatingScript(
   const cured =
     cure &&
     (yield* retelling(
-      playingOut({ ...cure.script, untilMs: horizonMs }, horizonMs, language, most),
+      runningScript({ ...cure.script, untilMs: horizonMs }, horizonMs, language, most),
       () => undefined,
     ));
   const tried = cure && cured?.ok ? cureStep(cure, ending.value, cured.value) : [];
@@ -95,14 +95,14 @@ export function* simulatingScript(
 }
 
 /** Lays the Regions out and plays the script up to `untilMs` at most. */
-export function* playingOut(
+export function* runningScript(
   script: Script,
   untilMs: number,
   language: Language,
   most = simulatedRegions(script),
 ): Generator<unknown, Resolved<Ending>> {
   if (!script.start.nodes.some(({ role }) => role === 'tikv'))
-    return { ok: false, problem: message(said.noStores) };
+    return { ok: false, problem: message(messages.noStores) };
   const layout = yield* layingOut(script.start, most);
   if (silencesSeveral(script)) yield* preparingOutages(script.start);
   yield doneAfter.layout;
@@ -111,7 +111,8 @@ export function* playingOut(
     (share) => doneAfter.layout + (doneAfter.play - doneAfter.layout) * share,
   );
   const broken = brokenInvariants(played);
-  if (broken.length > 0) return { ok: false, problem: message(said.broken, { names: broken.join(', ') }) };
+  if (broken.length > 0)
+    return { ok: false, problem: message(messages.broken, { names: broken.join(', ') }) };
   const ending = endingOf(played, layout, language);
   yield doneAfter.play;
   return { ok: true, value: ending };

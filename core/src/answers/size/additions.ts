@@ -5,7 +5,7 @@ import type { Addition, Need } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
 import { dateAfter, dateRemark } from './dates';
 
-const said = {
+const messages = {
   now: {
     en: 'Now: {more} {component}, {count} in all',
     'zh-cn': '现在：增加 {more} 个 {component}，共 {count} 个',
@@ -36,7 +36,7 @@ export function additionsOf(needs: readonly Need[], language: Language, today?: 
         count,
         component: componentNames[component],
       };
-      const sentence = render(message(month === 0 ? said.now : said.later, args), language);
+      const sentence = render(message(month === 0 ? messages.now : messages.later, args), language);
       additions.push({ component, month, date, more, count, sentence });
       has = count;
     }

@@ -20,9 +20,9 @@ const regionsPublished = 5e7;
 export function assumptionsOf(described: Description, profile: Profile, sheet: Sheet): Message[] {
   const { subject } = described.demand;
   const { plan, workload, cluster, stores, replicas, measured, domains, shapes, regionBytes } = subject;
-  const said: Message[] = [...workload.assumptions];
+  const messages: Message[] = [...workload.assumptions];
   const add = (condition: boolean, template: Template, args: Message['args'] = {}) => {
-    if (condition) said.push(message(template, args));
+    if (condition) messages.push(message(template, args));
   };
   add(plan === undefined, assumed.noPlan);
   add(plan !== undefined && !workload.knowsData, assumed.noData);
@@ -75,8 +75,8 @@ export function assumptionsOf(described: Description, profile: Profile, sheet: S
   add(isDisaggregated(cluster), assumed.disaggregated);
   const counted = shapes.tiflash.count > 0 && !isDisaggregated(cluster) && !hasTiFlashTables(plan);
   add(counted, assumed.tiflashTables);
-  if (physical) said.push(...computeNotes(subject, sheet));
+  if (physical) messages.push(...computeNotes(subject, sheet));
   add(!physical && plan?.objectives.p99 !== undefined, assumed.noLatency);
   add(profile === 'textbook', assumed.slip);
-  return said;
+  return messages;
 }

@@ -7,7 +7,7 @@ import type { Bottleneck, Use } from '../../model/results/size-result';
 import { roleOf, scopeName } from '../../model/sizing/components';
 import { dateAfter, dateRemark } from './dates';
 
-const said = {
+const messages = {
   never: {
     en: 'Nearest to its limit: {resource} of {scope}, with {use} used.',
     'zh-cn': '{scope} 的 {resource} 最接近上限，已用 {use}。',
@@ -39,7 +39,7 @@ const figures: Readonly<Record<string, string>> = {
 export function bottleneckOf([first]: readonly Use[], language: Language, today?: string): Bottleneck | null {
   if (first === undefined) return null;
   const { scope, resource, use, limit, month } = first;
-  const template = month === null ? said.never : month === 0 ? said.now : said.later;
+  const template = month === null ? messages.never : month === 0 ? messages.now : messages.later;
   const date = dateAfter(today, month);
   const args = {
     date: dateRemark(date, language),

@@ -11,7 +11,7 @@ import type { Subject } from '../../model/sizing/subject';
 import { dateAfter, dateRemark } from './dates';
 import { usableBytes } from './usable';
 
-const said = {
+const messages = {
   already: { en: '{limit}: reached already', 'zh-cn': '{limit}：已达到' },
   soon: { en: '{limit}: within a month', 'zh-cn': '{limit}：一个月内' },
   month: { en: '{limit}: in {month} months{date}', 'zh-cn': '{limit}：{month} 个月后{date}' },
@@ -47,8 +47,8 @@ export function growthOf(cluster: Description): GrowthRow[] {
       const high = monthsUntil(data.low, at.high, growth, 'low');
       const month = Math.floor(mid);
       const earliest = Math.floor(low);
-      const later = earliest < month ? said.range : said.month;
-      const template = mid === 0 ? said.already : month === 0 ? said.soon : later;
+      const later = earliest < month ? messages.range : messages.month;
+      const template = mid === 0 ? messages.already : month === 0 ? messages.soon : later;
       return [
         {
           limit,
@@ -119,10 +119,10 @@ function limitsOf(cluster: Description): Limit[] {
   };
   if (subject.shapes.tikv.diskBytes !== undefined) {
     const atFill = (share: number) => usableBytes(cluster, sheet, share);
-    add('lowSpace', atFill(lowSpace), message(said.lowSpace, { share: printShare(ratio) }));
+    add('lowSpace', atFill(lowSpace), message(messages.lowSpace, { share: printShare(ratio) }));
     // Where the headroom is PD's own line, one row says it.
     if (Math.abs(usable - lowSpace) > 1e-9) {
-      add('headroom', atFill(usable), message(said.headroom, { share: printShare(headroom) }));
+      add('headroom', atFill(usable), message(messages.headroom, { share: printShare(headroom) }));
     }
   }
   const peers = sheet.value('peers_comfortable')?.mid;
@@ -132,7 +132,7 @@ function limitsOf(cluster: Description): Limit[] {
     add(
       'regions',
       { low: bytes / 2, mid: bytes, high: bytes },
-      message(said.regions, { count: printNumber(peers) }),
+      message(messages.regions, { count: printNumber(peers) }),
     );
   }
   return limits;

@@ -28,7 +28,7 @@ const settledBy: Readonly<Record<string, string>> = {
   'formulas.cold_share': 'cold_share',
 };
 
-const said: Template = {
+const narrowsCounts: Template = {
   en: 'Measure {key} and add it to the plan. That narrows the range of {component} from {before} to about {after}.',
   'zh-cn': '实测 {key} 并写入规划文件，可将 {component} 的范围从 {before} 缩小到约 {after}。',
 };
@@ -82,7 +82,7 @@ function narrowed(
   return needs.flatMap(({ component, count: before }, at) => {
     const after = measured[at] ?? before;
     const args = { key, component: componentNames[component], before: textOf(before), after: textOf(after) };
-    const sentence = render(message(said, args), language);
+    const sentence = render(message(narrowsCounts, args), language);
     return widthOf(after) < widthOf(before) ? [{ key, component, before, after, sentence }] : [];
   });
 }

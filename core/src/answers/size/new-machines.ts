@@ -4,7 +4,7 @@ import { groupBy } from '../../base/collections/maps';
 import type { Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
-import { placeOf } from '../../model/description/nodes';
+import { domainOf } from '../../model/description/nodes';
 import type { Component, NewNodes } from '../../model/results/size-result';
 import { instancesOf, roleOf } from '../../model/sizing/components';
 import type { Order } from './order';
@@ -37,7 +37,7 @@ export function newMachinesOf(
     ...(plan?.hosts.keys() ?? []),
     ...usedAddresses,
   ]);
-  const freeName = nameSource(nodes.flatMap(({ name, places }) => [name, ...places.values()]));
+  const freeName = nameSource(nodes.flatMap(({ name, domains }) => [name, ...domains.values()]));
   return orders.flatMap(({ component, add }) => {
     const present = instancesOf(cluster, component);
     const entries = add.map((entry) => ({ ...entry, like: present.find(({ id }) => id === entry.like) }));
@@ -57,7 +57,7 @@ export function newMachinesOf(
         const model =
           hostKey === undefined || hostKey in labels || near === undefined
             ? undefined
-            : placeOf(near, hostKey);
+            : domainOf(near, hostKey);
         const own =
           hostKey === undefined || model === undefined
             ? {}
@@ -80,7 +80,7 @@ export function newMachinesOf(
 function nearestNode({ nodes }: Description, component: Component, labels: NewNodes['labels']) {
   let near = nodes;
   for (const [key, value] of Object.entries(labels)) {
-    const nearer = near.filter((node) => placeOf(node, key) === value);
+    const nearer = near.filter((node) => domainOf(node, key) === value);
     if (nearer.length > 0) near = nearer;
   }
   return (

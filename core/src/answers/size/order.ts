@@ -110,7 +110,7 @@ function orderMessages(need: Need, families: Families, language: Language): Mess
   const { component, present, count, short, larger, each } = need;
   const upgrade = larger === null ? [] : [message(messages.larger, { cores: larger.cores, own: each.cores })];
   if (short === null) return upgrade;
-  const places = newPlaces(need, language);
+  const places = newDomains(need, language);
   return [
     message(present === 0 ? messages.first : messages.more, {
       name: componentNames[component],
@@ -174,7 +174,7 @@ function machineText(
 const placesMost = 5;
 
 /** Where the missing nodes go: `1 in zone=z1 and 2 in zone=z2`. Empty where no label tells. */
-export function newPlaces({ add }: Order, language: Language): string {
+export function newDomains({ add }: Order, language: Language): string {
   const byLabels = groupBy(add, ({ labels }) =>
     pathOf(
       Object.entries(labels)

@@ -20,7 +20,7 @@ import { usualHorizon } from './count-nodes';
 import { countedSheet } from './counted-sheet';
 import { cacheFigures, overcommits } from './figures/cache';
 import { capacityFigures, presentFigures, usableFigure } from './figures/capacity';
-import { figure, type Teller, tellerOf } from './figures/figure';
+import { type FigureContext, figure, figureContextOf } from './figures/figure';
 import type { FigureRow } from './figures/row';
 import { figureRows } from './figures/rows';
 import { tableFigures } from './figures/tables';
@@ -61,16 +61,16 @@ export function sizeCluster(
     ...needOf(order, counters, horizon, language),
     costPerMonth: costOf(order.component, subject, orders),
   }));
-  const teller = tellerOf(described, language);
+  const context = figureContextOf(described, language);
   const caches = machineCaches(cluster);
   const own = [
-    ...figuresOf(teller, sheet, ''),
-    ...presentFigures(teller),
-    ...capacityFigures(teller),
-    ...cacheFigures(teller, caches),
-    ...tableFigures(teller),
+    ...figuresOf(context, sheet, ''),
+    ...presentFigures(context),
+    ...capacityFigures(context),
+    ...cacheFigures(context, caches),
+    ...tableFigures(context),
   ];
-  const figures = [...own, ...figuresOf(teller, second.sheet, `@${other}`)];
+  const figures = [...own, ...figuresOf(context, second.sheet, `@${other}`)];
   const assumptions = [
     ...sizeAssumptions(described, horizon, language, sheet),
     ...(capped === undefined ? [] : [capped]),
@@ -85,7 +85,9 @@ export function sizeCluster(
     cluster: cluster.name,
     path: cluster.path,
     profile,
-    answer: missed ? render(missed.message, language) : orderSentence(needs, uses, teller.families, language),
+    answer: missed
+      ? render(missed.message, language)
+      : orderSentence(needs, uses, context.families, language),
     needs,
     additions: additionsOf(needs, language, today),
     measureNext: measureNext(described, needs, { profile, horizon, language }),
@@ -95,7 +97,7 @@ export function sizeCluster(
     figures,
     growth: growth.map((row) => toGrowthLimit(row, language, today)),
     forecast: forecastOf(subject, sheet, growth),
-    assumptions: [...new Set(assumptions.map((said) => render(said, language)))],
+    assumptions: [...new Set(assumptions.map((message) => render(message, language)))],
   };
   return { ok: true, result };
 }
@@ -111,7 +113,7 @@ export function sizeAssumptions(
   return [
     ...assumptionsOf(described, subject.plan?.profile?.value ?? 'physical', sheet),
     ...assumptions,
-    ...overcommits(tellerOf(described, language), machineCaches(subject.cluster)),
+    ...overcommits(figureContextOf(described, language), machineCaches(subject.cluster)),
   ];
 }
 
@@ -136,20 +138,20 @@ export function judgeOrders(
 }
 
 /** The figures of one profile; `suffix` is put behind their names. */
-export function figuresOf(teller: Teller, sheet: Sheet, suffix: string): Figure[] {
-  const rows = figureRows.flatMap((row) => figureOf(teller, sheet, row, suffix));
-  const usable = usableFigure(teller, sheet, suffix);
+export function figuresOf(context: FigureContext, sheet: Sheet, suffix: string): Figure[] {
+  const rows = figureRows.flatMap((row) => figureOf(context, sheet, row, suffix));
+  const usable = usableFigure(context, sheet, suffix);
   const at = rows.findIndex(({ name }) => name.startsWith('regions.'));
   return usable === undefined ? rows : [...rows.slice(0, at), usable, ...rows.slice(at)];
 }
 
-function figureOf(teller: Teller, sheet: Sheet, row: FigureRow, suffix: string): Figure[] {
-  if (!isKnown(row, teller, sheet)) return [];
-  const derivation = sheet.derivation(row.formula, teller.language);
-  return derivation === undefined ? [] : [figure(teller, `${row.name}${suffix}`, row.scope, derivation)];
+function figureOf(context: FigureContext, sheet: Sheet, row: FigureRow, suffix: string): Figure[] {
+  if (!isKnown(row, context, sheet)) return [];
+  const derivation = sheet.derivation(row.formula, context.language);
+  return derivation === undefined ? [] : [figure(context, `${row.name}${suffix}`, row.scope, derivation)];
 }
 
-function isKnown({ needs }: FigureRow, { subject }: Teller, sheet: Sheet): boolean {
+function isKnown({ needs }: FigureRow, { subject }: FigureContext, sheet: Sheet): boolean {
   if (needs === undefined) return true;
   switch (needs) {
     case 'data':

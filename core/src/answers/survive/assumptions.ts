@@ -1,13 +1,13 @@
 import { type Language, message, render, type Template } from '../../base/messages/message';
 import { loadAssumptions } from '../../model/capacity/load-assumptions';
-import { untoldLabels } from '../../model/description/failures/levels';
-import { type Node, placeOf } from '../../model/description/nodes';
+import { unlistedLabels } from '../../model/description/failures/levels';
+import { domainOf, type Node } from '../../model/description/nodes';
 import type { RulePart } from './copies/rule-parts';
-import { listed, nameOf, type Say } from './messages';
+import { type AddAssumption, listed, nameOf } from './messages';
 import type { SurvivalModel, SurvivalModels } from './model';
-import { sayClasses, sayPlacement } from './placement-assumptions';
+import { noteClasses, notePlacement } from './placement-assumptions';
 
-const said = {
+const messages = {
   missing: {
     en: 'The cluster is incomplete. It has no {missing}.',
     'zh-cn': '集群不完整：缺少 {missing}。',
@@ -93,53 +93,55 @@ several for isolation-level. Here they fail together.',
 /** Everything that the answer takes for granted, a sentence each. */
 export function assumptionsOf(models: SurvivalModels, language: Language): string[] {
   const lines: string[] = [];
-  const say: Say = (template, args = {}) => {
+  const note: AddAssumption = (template, args = {}) => {
     lines.push(render(message(template, args), language));
   };
   const model = models.main;
   const { cluster, where } = model;
-  if (cluster.missing.length > 0) say(said.missing, { missing: cluster.missing.join(', ') });
-  if (cluster.dumps.length > 0) say(said.running, { what: cluster.dumps.join(', ') });
-  else say(cluster.ruleAssumptions.length === 0 ? said.state : said.stateBesideRules);
+  if (cluster.missing.length > 0) note(messages.missing, { missing: cluster.missing.join(', ') });
+  if (cluster.dumps.length > 0) note(messages.running, { what: cluster.dumps.join(', ') });
+  else note(cluster.ruleAssumptions.length === 0 ? messages.state : messages.stateBesideRules);
   lines.push(...cluster.ruleAssumptions.map((assumption) => render(assumption, language)));
-  sayClasses(models, say, language);
-  sayPlacement(model, say, language);
-  sayLabels(model, say, language);
-  sayPlaces(model, say, language);
-  if (where.pd.length === 0) say(said.noPd);
-  say(where.tidb.length === 0 ? said.noTidb : said.balancer);
-  for (const { template, args } of loadAssumptions(cluster)) say(template, args);
-  if (model.refill() === undefined) say(said.room);
+  noteClasses(models, note, language);
+  notePlacement(model, note, language);
+  noteLabels(model, note, language);
+  noteLocations(model, note, language);
+  if (where.pd.length === 0) note(messages.noPd);
+  note(where.tidb.length === 0 ? messages.noTidb : messages.balancer);
+  for (const { template, args } of loadAssumptions(cluster)) note(template, args);
+  if (model.refill() === undefined) note(messages.room);
   const roles = ['tso', 'scheduling'].filter((role) => cluster.nodes.some((node) => node.role === role));
-  if (roles.length > 0) say(said.microservices, { roles: roles.join(', ') });
+  if (roles.length > 0) note(messages.microservices, { roles: roles.join(', ') });
   return lines;
 }
 
-function sayLabels(model: SurvivalModel, say: Say, language: Language): void {
+function noteLabels(model: SurvivalModel, note: AddAssumption, language: Language): void {
   const { cluster, where, levels } = model;
   const locationLabels = cluster.levels;
-  if (cluster.refusedIsolation !== undefined) say(said.isolationIgnored, { level: cluster.refusedIsolation });
-  const untold = untoldLabels(locationLabels, where);
-  if (untold.length > 0) say(said.labelsIgnored, { labels: untold.join(', ') });
+  if (cluster.refusedIsolation !== undefined)
+    note(messages.isolationIgnored, { level: cluster.refusedIsolation });
+  const untold = unlistedLabels(locationLabels, where);
+  if (untold.length > 0) note(messages.labelsIgnored, { labels: untold.join(', ') });
   const pods = where.stores.filter(({ address }) => address === undefined);
-  const unknown = locationLabels.filter((level) => pods.some((node) => placeOf(node, level) === undefined));
-  if (model.labelsUnknown) say(said.podsUnknown, { levels: unknown.join(', '), level: unknown[0] ?? '' });
-  if (pods.length > 0) say(said.pods);
+  const unknown = locationLabels.filter((level) => pods.some((node) => domainOf(node, level) === undefined));
+  if (model.labelsUnknown)
+    note(messages.podsUnknown, { levels: unknown.join(', '), level: unknown[0] ?? '' });
+  if (pods.length > 0) note(messages.pods);
   for (const level of locationLabels) {
     const lacking = where.stores.filter((node) => {
-      return node.address !== undefined && placeOf(node, level) === undefined;
+      return node.address !== undefined && domainOf(node, level) === undefined;
     });
     if (lacking.length === 0) continue;
-    if (lacking.length === where.stores.length) say(said.levelMissing, { level });
-    else say(said.labelMissing, { stores: listed(lacking.map(idOf), language), level });
+    if (lacking.length === where.stores.length) note(messages.levelMissing, { level });
+    else note(messages.labelMissing, { stores: listed(lacking.map(idOf), language), level });
   }
   for (const [store] of model.tornMachines) {
     const machine = where.stores[store ?? -1]?.machineName;
-    if (machine !== undefined) say(said.torn, { machine });
+    if (machine !== undefined) note(messages.torn, { machine });
   }
   for (const part of model.parts) {
     const isolated = levels.find(({ level }) => level === part.locations.levels[part.isolationIndex]);
-    if (isolated !== undefined && hasCaseDrift(part)) say(said.caseDrift, { level: isolated.level });
+    if (isolated !== undefined && hasCaseDrift(part)) note(messages.caseDrift, { level: isolated.level });
   }
 }
 
@@ -150,7 +152,7 @@ function hasCaseDrift({ locations, isolationIndex }: RulePart): boolean {
   return isolationIndex >= 0 && folded.size < new Set(tuples).size;
 }
 
-function sayPlaces({ where, levels }: SurvivalModel, say: Say, language: Language): void {
+function noteLocations({ where, levels }: SurvivalModel, note: AddAssumption, language: Language): void {
   for (const kind of ['pd', 'tidb'] as const) {
     const told = new Set<string>();
     for (const { level, domains } of levels) {
@@ -162,7 +164,7 @@ function sayPlaces({ where, levels }: SurvivalModel, say: Say, language: Languag
       // Who stands in no known zone stands in no known rack either.
       if (unknown.length === 0 || told.has(names)) continue;
       told.add(names);
-      say(said.placeUnknown, { role: kind === 'pd' ? 'PD' : 'TiDB', names, level });
+      note(messages.placeUnknown, { role: kind === 'pd' ? 'PD' : 'TiDB', names, level });
     }
   }
 }

@@ -96,7 +96,7 @@ export function countPairs(footings: readonly Footing[], equivalence: Equivalenc
 function rowsOf(footings: readonly Footing[]): Row[] {
   const rows = new Map<string, Row>();
   footings.forEach((footing, index) => {
-    const { path, part } = placeOf(footing, index);
+    const { path, part } = enclosingDomain(footing, index);
     const isLone = footing.domain.perhaps.stores.length > 0;
     const key = `${footing.key} ${footing.perhaps} ${isLone ? index : ''} ${path.join('/')}`;
     const row = rows.get(key) ?? { path, byPart: new Map<number, Footing[]>(), isLone, count: 0 };
@@ -116,7 +116,7 @@ function rowsOf(footings: readonly Footing[]): Row[] {
 const partsMin = 16;
 
 /** A place of which one part holds the whole domain, and that part. */
-function placeOf(
+function enclosingDomain(
   { chain, parts, partsThere }: Footing,
   index: number,
 ): { readonly path: readonly number[]; readonly part: number } {

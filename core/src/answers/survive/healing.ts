@@ -17,7 +17,7 @@ import type { SurvivalModel } from './model';
 import { ruleWords } from './rule-text';
 
 /** A failure as far as it is judged. */
-export interface Wound {
+export interface JudgedFailure {
   readonly hit: Hit;
   readonly shares: Shares;
   /** The most copies of a Region that are on failed stores. */
@@ -25,7 +25,7 @@ export interface Wound {
   readonly pd: Service['pd'];
 }
 
-const said = {
+const messages = {
   none: { en: 'No copy is lost.', 'zh-cn': '没有副本丢失。' },
   full: {
     en: 'After {after}, PD rebuilds the missing copies, each on its own machine and as far apart as \
@@ -99,24 +99,24 @@ type Repair = Omit<Healing, 'reason'> & Omit<HeldUp, 'outcome'>;
  */
 export function healingOf(
   model: SurvivalModel,
-  wound: Wound,
+  failure: JudgedFailure,
   language: Language,
 ): Healing & Pick<HeldUp, 'usedBytes'> {
   const { placed } = model;
-  const { hit, shares, most, pd } = wound;
+  const { hit, shares, most, pd } = failure;
   const say = (parts: readonly Message[]) =>
     parts.map((part) => render(part, language)).join(language === 'en' ? ' ' : '');
-  if (most === 0) return { outcome: 'not-needed', copies: placed, reason: say([message(said.none)]) };
+  if (most === 0) return { outcome: 'not-needed', copies: placed, reason: say([message(messages.none)]) };
   const fewest = Math.max(0, placed - most);
   const quorum = placed - breaking(placed) + 1;
   if (pd === 'lost') {
     const copies = shares.degraded > 0 ? Math.max(fewest, quorum) : fewest;
-    return { outcome: 'blocked', copies, reason: say([message(said.noPd)]) };
+    return { outcome: 'blocked', copies, reason: say([message(messages.noPd)]) };
   }
-  const noQuorum = shares.unavailable > 0 ? [message(said.noQuorum)] : [];
+  const noQuorum = shares.unavailable > 0 ? [message(messages.noQuorum)] : [];
   if (shares.degraded === 0) return { outcome: 'no-quorum', copies: fewest, reason: say(noQuorum) };
-  const repair = repairByPlaces(model, hit, language);
-  const reason = say([...noQuorum, repair.why, ...(pd === 'unknown' ? [message(said.perhapsPd)] : [])]);
+  const repair = repairByDomains(model, hit, language);
+  const reason = say([...noQuorum, repair.why, ...(pd === 'unknown' ? [message(messages.perhapsPd)] : [])]);
   const outcome = noQuorum.length > 0 ? 'no-quorum' : repair.outcome;
   const { copies, lacking, usedBytes } = repair;
   return { outcome, copies, ...(lacking === undefined ? {} : { lacking }), reason, usedBytes };
@@ -141,7 +141,7 @@ const outcomes: readonly Healing['outcome'][] = [
 ];
 
 /** Places alone do not do it: PD has to be let, and disks have to have room. */
-function repairByPlaces(model: SurvivalModel, hit: Hit, language: Language): Repair {
+function repairByDomains(model: SurvivalModel, hit: Hit, language: Language): Repair {
   const repair = repairOf(model, hit, language);
   if (repair.outcome !== 'blocked') {
     const held = heldUp(model, hit.stores, language);
@@ -150,7 +150,7 @@ function repairByPlaces(model: SurvivalModel, hit: Hit, language: Language): Rep
   }
   const { failoverPods } = model.cluster;
   if (failoverPods === 0 || hit.stores.size > failoverPods) return repair;
-  return { ...repair, outcome: 'unknown', why: message(said.failover, { why: repair.why }) };
+  return { ...repair, outcome: 'unknown', why: message(messages.failover, { why: repair.why }) };
 }
 
 /** The worst of what becomes of each rule's copies. */
@@ -163,20 +163,20 @@ function repairOf(model: SurvivalModel, hit: Hit, language: Language): Repair {
   const worst = repairs.reduce((worse, repair) => (rank(repair) < rank(worse) ? repair : worse), {
     outcome: 'full',
     copies,
-    why: message(said.full, { after }),
+    why: message(messages.full, { after }),
   });
   const wanted = parts.reduce((sum, part) => sum + part.copies, 0);
   const found = copiesWithStores(parts, new Set([...hit.stores, ...model.leaving]));
   if (worst.outcome !== 'blocked' && found < wanted) {
     const args = { copies: found, replicas: wanted };
-    return { outcome: 'blocked', copies: Math.min(copies, found), why: message(said.stores, args) };
+    return { outcome: 'blocked', copies: Math.min(copies, found), why: message(messages.stores, args) };
   }
   if (rank(worst) > outcomes.indexOf('same-machine') && mayMeet(model, parts, hit)) {
-    return { outcome: 'same-machine', copies, why: message(said.acrossRules, { after }) };
+    return { outcome: 'same-machine', copies, why: message(messages.acrossRules, { after }) };
   }
   const part = parts[repairs.indexOf(worst)];
   if (part === undefined || parts.length === 1) return { ...worst, copies };
-  return { ...worst, copies, why: message(said.ofRule, { rule: ruleWords(part.rule), why: worst.why }) };
+  return { ...worst, copies, why: message(messages.ofRule, { rule: ruleWords(part.rule), why: worst.why }) };
 }
 
 /** Two stores of a machine that is left can have copies of two rules. */
@@ -210,10 +210,10 @@ function repairOfRule(
   const level = rule.isolationLevel;
   const isolation = { ...args, level, left: survivors.room };
   if (copies < replicas && survivors.stores >= replicas) {
-    return { outcome: 'blocked', copies, why: message(said.isolation, isolation) };
+    return { outcome: 'blocked', copies, why: message(messages.isolation, isolation) };
   }
   if (copies < replicas) {
-    return { outcome: 'blocked', copies, why: message(said.stores, { ...args, left: survivors.stores }) };
+    return { outcome: 'blocked', copies, why: message(messages.stores, { ...args, left: survivors.stores }) };
   }
   const isRule = ({ groupId, id }: Rule) => groupId === rule.groupId && id === rule.id;
   const [open] = openIsolationMessage(model.cluster.openIsolation.find(isRule));
@@ -223,17 +223,21 @@ function repairOfRule(
   );
   if (together || sharesMachine(spreads, survivors, copies)) {
     const noSpare = knowsMachines(model, locations) || machinesLeft(locations, gone) < replicas;
-    return { outcome: 'same-machine', copies, why: message(noSpare ? said.noSpare : said.untold, args) };
+    return {
+      outcome: 'same-machine',
+      copies,
+      why: message(noSpare ? messages.noSpare : messages.untold, args),
+    };
   }
-  if (model.labelsUnknown) return { outcome: 'full', copies, why: message(said.fullUnlabelled, args) };
+  if (model.labelsUnknown) return { outcome: 'full', copies, why: message(messages.fullUnlabelled, args) };
   const before = spreads.score(tree.root.shape, placed);
   const lowered = loweredLevel(locations, before, spreads.score(survivors, copies));
-  if (lowered === undefined) return { outcome: 'full', copies, why: message(said.full, args) };
+  if (lowered === undefined) return { outcome: 'full', copies, why: message(messages.full, args) };
   const left = placesLeft(locations, members, locations.levels.indexOf(lowered), gone);
   return {
     outcome: 'isolation-lowered',
     copies,
-    why: message(said.lowered, { ...args, level: lowered, left }),
+    why: message(messages.lowered, { ...args, level: lowered, left }),
   };
 }
 

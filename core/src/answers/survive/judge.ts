@@ -217,7 +217,7 @@ function worstOf(failed: readonly FailureDomain[]): (readonly number[])[] {
 }
 
 /** Tells failures apart by their counted shares, where their places do not say which are alike. */
-export function toldApart(model: SurvivalModel): ((failed: Failed) => string) | undefined {
+export function failureKeyOf(model: SurvivalModel): ((failed: Failed) => string) | undefined {
   const copysets = model.copysets ?? (model.isSymmetric ? undefined : model.steady()?.copysets);
   if (copysets === undefined) return undefined;
   return (failed) => {

@@ -4,7 +4,7 @@ import { type Language, type Message, message, render, type Template } from '../
 import { joinList, punctuation } from '../../base/messages/punctuation';
 import type { Node } from '../../model/description/nodes';
 
-export type Say = (template: Template, args?: Message['args']) => unknown;
+export type AddAssumption = (template: Template, args?: Message['args']) => unknown;
 
 /** Names that a sentence lists before it counts the rest. */
 const namesMax = 5;

@@ -131,7 +131,7 @@ function groundOf(cluster: Description, failed: readonly FailedDomain[]): Ground
     cluster,
     where,
     levels: failureLevels(cluster.levels, where),
-    labelsUnknown: cluster.untoldLabels.length > 0,
+    labelsUnknown: cluster.unknownLabels.length > 0,
     down,
     leaving: new Set(tikv.flatMap(({ state }, index) => (state === 'Offline' ? [index] : []))),
     copysets: dumpedCopysets(cluster, tikv, down),

@@ -25,7 +25,7 @@ const names = { stores: 'TiKV', tiflash: 'TiFlash', pd: 'PD', tidb: 'TiDB' };
 export function locationSteps({ cluster, levels }: SurvivalModel, language: Language): NextStep[] {
   const format = formatIn(language);
   if (cluster.isKubernetes)
-    return cluster.untoldLabels.length === 0
+    return cluster.unknownLabels.length === 0
       ? []
       : [{ title: format(messages.sites), commands: ['kubectl get nodes --show-labels'] }];
   const steps = levels.flatMap(({ level, domains }) => {

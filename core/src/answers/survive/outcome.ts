@@ -99,7 +99,7 @@ export function surviveOutcome(
   const level = safety === undefined ? judged[0]?.level : wanted;
   if (level === undefined) return answer('unknown', messages.noAnswer);
   const missing = from < 0 && !['', 'none', 'store'].includes(wanted) ? wanted : undefined;
-  const untold = wanted === '' ? cluster.untoldLabels[0] : undefined;
+  const untold = wanted === '' ? cluster.unknownLabels[0] : undefined;
   const open =
     safety === undefined
       ? (missing ??

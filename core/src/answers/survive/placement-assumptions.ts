@@ -5,11 +5,11 @@ import { percent } from '../../model/results/percent';
 import type { RulePart } from './copies/rule-parts';
 import { spreadOf } from './copies/steady';
 import { countedMax } from './matrix';
-import { listed, nameOf, type Say } from './messages';
+import { type AddAssumption, listed, nameOf } from './messages';
 import type { SurvivalModel, SurvivalModels } from './model';
 import { ruleWords } from './rule-text';
 
-const said = {
+const messages = {
   classes: {
     en: 'Data under {names} is answered separately, each kind as if all data were under it. The levels \
 above are for the other data.',
@@ -96,50 +96,50 @@ loses its last store later, its copies are missing, and balance-region moves no 
 /** Where the copies of one class of data are taken to be. */
 export function placementAssumptions(model: SurvivalModel, language: Language): string[] {
   const lines: string[] = [];
-  const say: Say = (template, args = {}) => lines.push(render(message(template, args), language));
-  sayPlacement(model, say, language);
+  const note: AddAssumption = (template, args = {}) => lines.push(render(message(template, args), language));
+  notePlacement(model, note, language);
   return lines;
 }
 
-export function sayClasses({ main, others }: SurvivalModels, say: Say, language: Language): void {
+export function noteClasses({ main, others }: SurvivalModels, note: AddAssumption, language: Language): void {
   const parts = [main, ...others].flatMap((model) => model.parts);
   const names = others.flatMap(({ data }) => data.names);
-  if (names.length > 0) say(said.classes, { names: listed(names, language) });
-  if (parts.some(({ votes }) => !votes)) say(said.learners);
-  if (parts.some(({ hasData }) => !hasData)) say(said.witnesses);
+  if (names.length > 0) note(messages.classes, { names: listed(names, language) });
+  if (parts.some(({ votes }) => !votes)) note(messages.learners);
+  if (parts.some(({ hasData }) => !hasData)) note(messages.witnesses);
 }
 
 /** Where the Regions are: counted from a dump or a sample, or expected. */
-export function sayPlacement(model: SurvivalModel, say: Say, language: Language): void {
+export function notePlacement(model: SurvivalModel, note: AddAssumption, language: Language): void {
   const { cluster, parts, copysets, down, where, levels, nowhere } = model;
   if (where.stores.length === 0) return;
-  for (const rule of nowhere) say(said.nowhere, { rule: ruleWords(rule) });
+  for (const rule of nowhere) note(messages.nowhere, { rule: ruleWords(rule) });
   const { regions } = cluster;
   const steady = model.steady();
   if (copysets !== undefined && regions !== undefined) {
-    say(said.counted, { count: regions.count });
+    note(messages.counted, { count: regions.count });
     for (const { level, domains } of levels) {
-      if (domains.length > countedMax) say(said.sampled, { level, max: countedMax });
+      if (domains.length > countedMax) note(messages.sampled, { level, max: countedMax });
     }
   } else if (steady !== undefined) {
-    say(said.sample, { count: steady.count, spread: percent(spreadOf(steady, 0.5, 1), language) });
-    if (steady.stuckShare > 0) say(said.stuck, { share: percent(steady.stuckShare, language) });
-    if (model.disks === 'equal') say(said.equalDisks);
-    if (model.disks === 'assumed') say(said.fill, { fill: percent(assumedFill.mid, language) });
+    note(messages.sample, { count: steady.count, spread: percent(spreadOf(steady, 0.5, 1), language) });
+    if (steady.stuckShare > 0) note(messages.stuck, { share: percent(steady.stuckShare, language) });
+    if (model.disks === 'equal') note(messages.equalDisks);
+    if (model.disks === 'assumed') note(messages.fill, { fill: percent(assumedFill.mid, language) });
   } else {
-    say(said.settled);
+    note(messages.settled);
     const isKnown = ({ spreads, tree, placed }: RulePart) => spreads.areLoadsKnown(tree.root.shape, placed);
     if (!parts.every(({ spreads, tree, placed }) => spreads.isEven(tree.root.shape, placed))) {
-      say(said.uneven);
+      note(messages.uneven);
     }
-    if (!parts.every(isKnown)) say(said.loadsUnknown);
+    if (!parts.every(isKnown)) note(messages.loadsUnknown);
   }
-  if (copysets === undefined && !parts.every(({ tree }) => tree.exact)) say(said.inexact);
+  if (copysets === undefined && !parts.every(({ tree }) => tree.exact)) note(messages.inexact);
   if (down.size > 0) {
     const names = [...down].flatMap((index) => nameOf(where.stores[index]));
-    say(said.down, { stores: listed(names, language) });
+    note(messages.down, { stores: listed(names, language) });
   }
   const placed = Math.min(model.placed, steady?.fewest ?? model.placed);
   const { replicas } = model;
-  if (placed < replicas && !model.labelsUnknown) say(said.placed, { placed, replicas });
+  if (placed < replicas && !model.labelsUnknown) note(messages.placed, { placed, replicas });
 }

@@ -2,7 +2,7 @@
 import { type Message, message, type Template } from '../../base/messages/message';
 import type { Rule } from '../../engines/placement/model/rule';
 
-const said = {
+const messages = {
   one: { en: '1 {role} on {stores}{apart}', 'zh-cn': '1 个 {role}，位于{stores}{apart}' },
   several: { en: '{count} {role}s on {stores}{apart}', 'zh-cn': '{count} 个 {role}，位于{stores}{apart}' },
   anywhere: { en: 'any TiKV store', 'zh-cn': '任意 TiKV store' },
@@ -17,13 +17,13 @@ export function ruleWords({ role, count, labelConstraints, locationLabels }: Rul
     ({ key, op, values }) => `${op === 'in' ? '' : '!'}${key}=${values.join('|')}`,
   );
   const labels = locationLabels.join(', ');
-  return message(count === 1 ? said.one : said.several, {
+  return message(count === 1 ? messages.one : messages.several, {
     count,
     role,
     stores:
       constraints.length === 0
-        ? message(said.anywhere)
-        : message(said.matching, { constraints: constraints.join(' ') }),
-    apart: labels === '' || count < 2 ? message(said.none) : message(said.apart, { labels }),
+        ? message(messages.anywhere)
+        : message(messages.matching, { constraints: constraints.join(' ') }),
+    apart: labels === '' || count < 2 ? message(messages.none) : message(messages.apart, { labels }),
   });
 }

@@ -17,12 +17,12 @@ import { percent } from '../../model/results/percent';
 import type { Safety } from '../../model/results/safety';
 import { stopsService } from '../../model/results/state';
 import { Classes } from './classes';
-import { type Damage, damageOf, toldApart } from './judge';
+import { type Damage, damageOf, failureKeyOf } from './judge';
 import type { SurvivalModel } from './model';
 import type { SafetyQuestion } from './question';
-import { untoldPlace } from './unknown-location';
+import { unknownLocation } from './unknown-location';
 
-const said = {
+const messages = {
   safe: {
     en: 'Safe: the cluster survives the loss of any one {level}.',
     'zh-cn': '安全：可承受任意 1 个 {level} 故障。',
@@ -127,7 +127,7 @@ export function safetyOf(
   language: Language,
 ): Safety {
   const domain = troubles[0]?.paths[0] ?? '';
-  const template = answer === 'unsafe' && domain === '' ? said.already : said[answer];
+  const template = answer === 'unsafe' && domain === '' ? messages.already : messages[answer];
   const parts = [message(template, { level: levelWord(level), domain, why: why ?? '' }), ...notes];
   const sentence = joinSentences(parts, language);
   return { answer, sentence, level, down: down.map(({ path }) => path), unsafe, unknown };
@@ -136,8 +136,8 @@ export function safetyOf(
 function gapIn({ cluster, where }: SurvivalModel, { isUntold, level }: SafetyQuestion): Message | undefined {
   const missing = where.stores.length === 0 ? ['TiKV'] : cluster.missing;
   if (missing.length > 0)
-    return message(said.missing, { missing: localized((language) => joinList(missing, language)) });
-  return isUntold ? message(said.untold, { level: levelWord(level) }) : undefined;
+    return message(messages.missing, { missing: localized((language) => joinList(missing, language)) });
+  return isUntold ? message(messages.untold, { level: levelWord(level) }) : undefined;
 }
 
 /** What was given, and the stores that a dump shows as failed. */
@@ -147,7 +147,7 @@ function downMessage({ where, down }: SurvivalModel, question: SafetyQuestion): 
   const names = [...question.down.map(({ path }) => path), ...dumped.map(({ id }) => `store=${id}`)];
   return names.length === 0
     ? []
-    : [message(said.down, { names: localized((language) => joinList(names, language)) })];
+    : [message(messages.down, { names: localized((language) => joinList(names, language)) })];
 }
 
 function* findingTroubles(
@@ -155,7 +155,7 @@ function* findingTroubles(
   { domains }: SafetyQuestion,
   examples: Set<string>,
 ): Generator<void, Trouble[]> {
-  const count = toldApart(model);
+  const count = failureKeyOf(model);
   const classes = new Classes(true);
   for (const domain of domains) {
     const footing = model.equivalence.footing(domain);
@@ -199,9 +199,9 @@ function harmOf(
   const isUntold =
     model.labelsUnknown || [model.gone, ...failed].some(({ perhaps }) => perhaps.stores.length > 0);
   const unavailable = isUntold ? range.low : shares.unavailable;
-  if (shares.lost > 0 && !isUntold) return ofRegions(model, said.lost, shares.lost, language);
-  if (stopsService(service)) return message(service.pd === 'lost' ? said.pd : said.tidb);
-  if (unavailable > 0) return ofRegions(model, said.unavailable, unavailable, language);
+  if (shares.lost > 0 && !isUntold) return ofRegions(model, messages.lost, shares.lost, language);
+  if (stopsService(service)) return message(service.pd === 'lost' ? messages.pd : messages.tidb);
+  if (unavailable > 0) return ofRegions(model, messages.unavailable, unavailable, language);
   const overload = overloadOf(damage);
   return overload && overloadMessage(overload, language);
 }
@@ -213,16 +213,16 @@ function doubtOf(
   language: Language,
 ): Message {
   const { cluster, where, gone } = model;
-  if (range.high > 0) return ofRegions(model, said.upTo, range.high, language);
+  if (range.high > 0) return ofRegions(model, messages.upTo, range.high, language);
   const nodes = (['pd', 'tidb', 'stores'] as const).flatMap((kind) =>
     [gone, ...failed].flatMap(({ perhaps }) => perhaps[kind].flatMap((at) => where[kind][at] ?? [])),
   );
-  return untoldPlace(cluster, nodes, language);
+  return unknownLocation(cluster, nodes, language);
 }
 
 function ofRegions({ data }: SurvivalModel, template: Template, share: number, language: Language): Message {
   const why = message(template, { share: percent(share, language) });
   return data.names.length === 0
     ? why
-    : message(said.ofClass, { why, names: joinList(data.names, language) });
+    : message(messages.ofClass, { why, names: joinList(data.names, language) });
 }

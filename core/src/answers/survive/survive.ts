@@ -9,7 +9,7 @@ import { assumptionsOf } from './assumptions';
 import type { RulePart } from './copies/rule-parts';
 import { cutsOf } from './cuts';
 import { type SurvivalClass, survivalClasses } from './data-classes';
-import { judge, toldApart } from './judge';
+import { failureKeyOf, judge } from './judge';
 import { type Judge, judgingLevel, levelResult, type MatrixOptions } from './matrix';
 import { levelsMax, replicasMax, type SurvivalModel, survivalModels } from './model';
 import { locationSteps } from './next';
@@ -26,7 +26,7 @@ export interface SurviveOptions extends MatrixOptions {
   readonly alone?: boolean;
 }
 
-const said = {
+const messages = {
   replicas: {
     en: 'A Region has {count} copies. Survival can be calculated only for 1 to {max}.',
     'zh-cn': '每个 Region 有 {count} 个副本，仅支持对 1 至 {max} 个副本进行推算。',
@@ -128,7 +128,8 @@ function* judgingModels(
   question: SafetyQuestion,
 ): Generator<unknown, SafetyJudgement> {
   const refused = refusedPart(main);
-  if (refused !== undefined) return unknownSafety(message(said.refused, { rule: ruleWords(refused.rule) }));
+  if (refused !== undefined)
+    return unknownSafety(message(messages.refused, { rule: ruleWords(refused.rule) }));
   // Data under a rule that PD refuses stays under the others.
   const models = [main, ...others.filter((model) => refusedPart(model) === undefined)] as const;
   for (const model of models) yield* model.settling();
@@ -150,13 +151,13 @@ function* answering(model: SurvivalModel, options: SurviveOptions): Generator<un
   const { language, all, top } = options;
   const refused = refusedPart(model);
   if (refused !== undefined) {
-    const verdict = render(message(said.refused, { rule: ruleWords(refused.rule) }), language);
+    const verdict = render(message(messages.refused, { rule: ruleWords(refused.rule) }), language);
     return { verdict, levels: [], cuts: [] };
   }
   yield* model.settling();
   yield* model.refilling();
   yield settledShare;
-  const tell = toldApart(model);
+  const tell = failureKeyOf(model);
   const answer: Judge = (failed, alike) => judge(model, failed, language, alike);
   const judged: JudgedLevel[] = [];
   for (const level of model.levels) {
@@ -164,7 +165,7 @@ function* answering(model: SurvivalModel, options: SurviveOptions): Generator<un
     yield settledShare + ((judgedShare - settledShare) * judged.length) / model.levels.length;
   }
   const alone = options.alone === true ? yield* judgingAlone(model, answer, tell) : undefined;
-  const nowhere = model.nowhere.map((rule) => message(said.nowhere, { rule: ruleWords(rule) }));
+  const nowhere = model.nowhere.map((rule) => message(messages.nowhere, { rule: ruleWords(rule) }));
   const cuts = yield* cutsOf(model, new Map(judged.map(({ level, classes }) => [level, classes])));
   return {
     verdict: joinSentences([...verdictMessages(model, judged, language), ...nowhere], language),
@@ -195,7 +196,7 @@ export function beyondReach(classes: readonly SurvivalClass[]): Message | undefi
   const levels = Math.max(
     ...classes.flatMap(({ rules }) => rules.map(({ locationLabels }) => locationLabels.length)),
   );
-  return tooMany(said.replicas, copies, replicasMax) ?? tooMany(said.levels, levels, levelsMax);
+  return tooMany(messages.replicas, copies, replicasMax) ?? tooMany(messages.levels, levels, levelsMax);
 }
 
 function tooMany(template: Template, count: number, max: number): Message | undefined {

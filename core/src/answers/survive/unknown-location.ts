@@ -25,7 +25,7 @@ const messages = {
 } satisfies Record<string, Template>;
 
 /** Names the coarsest label that all these nodes lack, and how to add it. The caller adds the full stop. */
-export function untoldPlace(
+export function unknownLocation(
   { isKubernetes, view }: Pick<Description, 'isKubernetes' | 'view'>,
   nodes: readonly Node[],
   language: Language,
@@ -34,7 +34,7 @@ export function untoldPlace(
   const names = listed([...new Set(nodes.map(({ name }) => name))], language);
   if (isKubernetes) return message(messages.pods, { names });
   const level = view.config.replication.locationLabels.find((key) =>
-    nodes.every(({ places }) => !places.has(key.toLowerCase())),
+    nodes.every(({ domains }) => !domains.has(key.toLowerCase())),
   );
   return message(level === undefined ? messages.location : messages.plan, {
     names,

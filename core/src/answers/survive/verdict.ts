@@ -10,7 +10,7 @@ import { percent } from '../../model/results/percent';
 import { recoveryOf, stopsService } from '../../model/results/state';
 import type { JudgedClass } from './matrix';
 import type { SurvivalModel } from './model';
-import { untoldPlace } from './unknown-location';
+import { unknownLocation } from './unknown-location';
 
 /** A level with its failures, worst first, single domains before pairs. */
 export interface JudgedLevel {
@@ -123,7 +123,7 @@ function harmOf(
   const unplaced = (['pd', 'tidb'] as const).flatMap((kind) =>
     [gone, ...example].flatMap(({ perhaps }) => perhaps[kind].flatMap((at) => where[kind][at] ?? [])),
   );
-  return message(messages.unknown, { failure, why: untoldPlace(cluster, unplaced, language) });
+  return message(messages.unknown, { failure, why: unknownLocation(cluster, unplaced, language) });
 }
 
 /** Of the finest level that has one, stores last: two small failures are likelier than two large ones. */

@@ -4,7 +4,7 @@ import type { RegionIndex } from '../../engines/placement/schedulers/region-inde
 import { downTimeMs } from '../../engines/placement/store/state';
 import type { OverallWhy } from '../../model/results/why-result';
 import { type Census, censusOf, judged } from '../diagnosis/census';
-import { Teller } from '../diagnosis/explainer';
+import { Explainer } from '../diagnosis/explainer';
 import { type Origin, whyOverall } from '../diagnosis/overall';
 import { type Aftermath, aftermathOf } from './aftermath';
 import { withExamples } from './examples';
@@ -20,7 +20,7 @@ export interface OverallAnswer {
 
 export function answerOverall(
   supposed: Supposed,
-  teller: Teller,
+  explainer: Explainer,
   index: RegionIndex | undefined,
 ): OverallAnswer {
   const { domains, circumstances } = supposed;
@@ -30,12 +30,12 @@ export function answerOverall(
   // All Regions of a dump are looked at under their own ids.
   const isNumbered = after !== undefined || origin === 'made';
   const census = isNumbered ? withExamples(supposed, found) : found;
-  const later = after === undefined ? teller : new Teller(after.cluster, teller.language);
-  const { why, ...verdict } = whyOverall({ teller, later, census, origin, circumstances, index });
+  const later = after === undefined ? explainer : new Explainer(after.cluster, explainer.language);
+  const { why, ...verdict } = whyOverall({ explainer, later, census, origin, circumstances, index });
   if (domains.length === 0) return { why, ...verdict, census };
   const { together = 0, roomUpTo } = after ?? {};
   const outcome = { counts: census.counts, blockedBy: why.blockedBy, together, roomUpTo };
-  return { why, ...verdictAfter(supposed, outcome, teller.language), census };
+  return { why, ...verdictAfter(supposed, outcome, explainer.language), census };
 }
 
 /** Where a failure is asked about, the few Regions that a dump lists tell nothing of the cluster. */

@@ -8,10 +8,10 @@ import { percent } from '../../model/results/percent';
 import type { BlockedBy, RegionCounts, WhyResult } from '../../model/results/why-result';
 import { togetherMessage } from '../../simulator/pd/together';
 import { repairWords } from '../diagnosis/messages/repair';
-import { perhapsFailed, untoldPlace } from '../survive/unknown-location';
+import { perhapsFailed, unknownLocation } from '../survive/unknown-location';
 import type { Supposed } from './supposed';
 
-const said = {
+const messages = {
   noPd: {
     en: 'Without {members}, PD has no majority. It gives out no timestamps and makes no operators, however much room there is.',
     'zh-cn': '失去 {members} 后，PD 没有多数派：无法分配时间戳；无论空间是否充足，都不会产生 operator。',
@@ -56,8 +56,8 @@ export function verdictAfter(supposed: Supposed, outcome: Outcome, language: Lan
     blockedBy
       .filter(({ reason }) => isMeant(reason))
       .map(({ regions, sentence }) => message(template, { share: share(regions), why: sentence }));
-  const quorums = withReason(said.noQuorum, (reason) => reason === 'no-leader');
-  const stays = withReason(said.stays, (reason) => reason !== 'no-leader');
+  const quorums = withReason(messages.noQuorum, (reason) => reason === 'no-leader');
+  const stays = withReason(messages.stays, (reason) => reason !== 'no-leader');
   const parts = [...quorums, ...stays, ...repaired(supposed, outcome, stays.length > 0, language)];
   const verdict = withPd(
     supposed,
@@ -77,10 +77,10 @@ export function withPd({ service, domains, whole }: Supposed, verdict: Verdict, 
       ...domains.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'pd')),
     ];
     const members = joinList([...new Set(lost.map(({ name }) => name))], language);
-    return { ok: false, sentence: render(message(said.noPd, { members }), language) };
+    return { ok: false, sentence: render(message(messages.noPd, { members }), language) };
   }
-  const why = untoldPlace(whole, perhapsFailed(domains, 'pd'), language);
-  const doubt = message(said.perhapsPd, { why });
+  const why = unknownLocation(whole, perhapsFailed(domains, 'pd'), language);
+  const doubt = message(messages.perhapsPd, { why });
   return { ...verdict, sentence: inRow([verdict.sentence, render(doubt, language)], language) };
 }
 
@@ -99,7 +99,7 @@ function repaired(
   const share = percent(counts.helped / Math.max(1, counts.count), language);
   // Without a store that fails PD may still have other work.
   const isHelped = lost.size > 0 && counts.helped > 0;
-  const done = isHelped ? said.helped : said.nothing;
+  const done = isHelped ? messages.helped : messages.nothing;
   const open = isHelped ? whole.openIsolation[0] : undefined;
   return [
     ...(counts.stuck > 0 ? [] : ifIsolationAllows(open, message(done, { failed, share }))),

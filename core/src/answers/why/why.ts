@@ -13,7 +13,7 @@ import { withSetup } from '../diagnosis/advice/next-steps';
 import { obstacleOf } from '../diagnosis/advice/obstacle';
 import { type Reached, stepsFrom } from '../diagnosis/advice/reached';
 import { type Census, censusOf } from '../diagnosis/census';
-import { Teller } from '../diagnosis/explainer';
+import { Explainer } from '../diagnosis/explainer';
 import { whyRegion } from '../diagnosis/region';
 import { whyStore } from '../diagnosis/store';
 import { findRegion, findStore } from '../diagnosis/subject';
@@ -37,7 +37,7 @@ export type WhyAnswer =
   | { readonly ok: true; readonly result: WhyResult }
   | { readonly ok: false; readonly problem: Message };
 
-const said = {
+const messages = {
   store: { en: 'How does PD use store {store}, and why?', 'zh-cn': 'PD 为何这样使用 store {store}？' },
   region: {
     en: 'What does PD do with Region {region}, and why?',
@@ -68,7 +68,7 @@ const indexedMost = 100_000;
 
 export function whyCluster(cluster: Cluster, plan: Plan | undefined, request: WhyRequest): WhyAnswer {
   const whole = describeCluster(cluster, plan);
-  if (whole.stores.length === 0) return { ok: false, problem: message(said.noStores) };
+  if (whole.stores.length === 0) return { ok: false, problem: message(messages.noStores) };
   const failure = request.fail === undefined ? undefined : resolveFailure(whole, request.fail);
   if (failure !== undefined && !failure.ok) return failure;
   return new Question(whole, failure?.domains ?? [], request).answer();
@@ -82,7 +82,7 @@ type Findings = { readonly leaderless?: Region | undefined } & Pick<
 
 class Question {
   private readonly supposed: Supposed;
-  private readonly teller: Teller;
+  private readonly explainer: Explainer;
   private readonly assumptions: Message[];
 
   constructor(
@@ -91,7 +91,7 @@ class Question {
     private readonly request: WhyRequest,
   ) {
     this.supposed = new Supposed(whole, domains);
-    this.teller = new Teller(this.supposed.cluster, request.language);
+    this.explainer = new Explainer(this.supposed.cluster, request.language);
     this.assumptions = [...whole.assumptions];
   }
 
@@ -106,8 +106,8 @@ class Question {
     const found = findStore(cluster, name);
     if (!found.ok) return found;
     const index = this.index();
-    const { why, obstacles, ...verdict } = whyStore(this.teller, found.value, circumstances, index);
-    const question = message(said.store, { store: why.address });
+    const { why, obstacles, ...verdict } = whyStore(this.explainer, found.value, circumstances, index);
+    const question = message(messages.store, { store: why.address });
     return this.result(
       question,
       this.withPd(verdict),
@@ -131,22 +131,22 @@ class Question {
     if (store !== undefined && !store.ok) return store;
     const region = this.supposed.after(found.value);
     const storeId = store?.value.store.id;
-    const { why, want, ...verdict } = whyRegion(this.teller, region, circumstances, storeId);
-    const args = { region: this.teller.region(region), store: store?.value.node.id ?? '' };
-    const question = message(store === undefined ? said.region : said.choice, args);
+    const { why, want, ...verdict } = whyRegion(this.explainer, region, circumstances, storeId);
+    const args = { region: this.explainer.region(region), store: store?.value.node.id ?? '' };
+    const question = message(store === undefined ? messages.region : messages.choice, args);
     const about = new Set(region.peers.map((peer) => peer.storeId));
     const findings = { ...this.findings(censusOf([{ region, want }])), about };
     return this.result(question, this.withPd(verdict), { region: why }, findings);
   }
 
   private overall(): WhyAnswer {
-    const { why, census, ...verdict } = answerOverall(this.supposed, this.teller, this.index());
+    const { why, census, ...verdict } = answerOverall(this.supposed, this.explainer, this.index());
     const findings = this.findings(census);
     const { domains, cluster } = this.supposed;
     // After a failure only what holds copies up matters.
     const others = domains.length > 0 ? [] : why.obstacles.flatMap((one) => namedObstacle(cluster, one));
     return this.result(
-      message(said.overall),
+      message(messages.overall),
       verdict,
       { overall: why },
       {
@@ -180,7 +180,7 @@ class Question {
     const { regions } = this.whole;
     if (regions === undefined) return undefined;
     if (regions.count > indexedMost) {
-      this.assumptions.push(message(said.manyRegions, { count: regions.count }));
+      this.assumptions.push(message(messages.manyRegions, { count: regions.count }));
       return undefined;
     }
     return new RegionIndex([...regions.all()].map((region) => this.supposed.after(region)));
@@ -195,7 +195,7 @@ class Question {
     const { language } = this.request;
     const { domains, service, hasMade } = this.supposed;
     const reached = { cluster: this.whole, domains, service, ...findings };
-    const assumptions = [...this.assumptions, ...(hasMade ? [message(said.made)] : [])];
+    const assumptions = [...this.assumptions, ...(hasMade ? [message(messages.made)] : [])];
     return {
       ok: true,
       result: {

@@ -26,9 +26,9 @@ export function message(template: Template, args: Arguments = {}): Message {
  * Fills the holes; an unknown hole stays as written, so that a slip is seen and not hidden. What comes from a user's
  * file stays text in the sentence: it ends no line and commands no terminal.
  */
-export function render(said: Message, language: Language): string {
-  return said.template[language].replace(/\{(\w+)\}/g, (hole, name: string) => {
-    const value = said.args[name];
+export function render(message: Message, language: Language): string {
+  return message.template[language].replace(/\{(\w+)\}/g, (hole, name: string) => {
+    const value = message.args[name];
     if (value === undefined) return hole;
     if (typeof value === 'object') return render(value, language);
     return typeof value === 'string' ? sanitizeLine(value) : String(value);

@@ -79,7 +79,7 @@ const clusterVersion = kind(
 
 const common = { language: oneOf(['en', 'zh-cn']), clusterVersion };
 const cluster = { ...common, cluster: text };
-const play = { ...cluster, onStep: callback, seed: count, untilMs: time, writes: oneOf([true, false]) };
+const simulation = { ...cluster, onStep: callback, seed: count, untilMs: time, writes: oneOf([true, false]) };
 
 const calls = {
   check: { ...common, today, nowMs: callback },
@@ -91,8 +91,8 @@ const calls = {
     down: texts,
     require: text,
   },
-  failure: { ...play, fail: text, how: oneOf(failureWords), healsMs: time },
-  scenario: { ...play, scenario: text },
+  failure: { ...simulation, fail: text, how: oneOf(failureWords), healsMs: time },
+  scenario: { ...simulation, scenario: text },
   size: { ...cluster, horizon, today },
   why: { ...cluster, store: text, region: text, fail: text },
   design: {

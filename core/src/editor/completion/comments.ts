@@ -38,9 +38,9 @@ export function commentCompletions(
   language: Language,
 ): Completion[] {
   const text = analysis.files.find((file) => file.path === path)?.parsed.text ?? '';
-  const said = comment.exec(text.slice(lineStart(text, offset), offset))?.[1];
-  if (said === undefined) return [];
-  const { typed, words } = wordsFor(said, language, () => toldBelow(analysis, path, text, offset));
+  const sentence = comment.exec(text.slice(lineStart(text, offset), offset))?.[1];
+  if (sentence === undefined) return [];
+  const { typed, words } = wordsFor(sentence, language, () => codesBelow(analysis, path, text, offset));
   const range = { from: offset - typed.length, to: offset };
   return words.map(({ label, detail }) => ({
     ...{ ...range, label, detail, kind: 'value', newText: label, documentation: '' },
@@ -48,19 +48,19 @@ export function commentCompletions(
 }
 
 function wordsFor(
-  said: string,
+  text: string,
   language: Language,
   told: () => readonly string[],
 ): { readonly typed: string; readonly words: readonly Word[] } {
-  const silenced = silence.exec(said);
+  const silenced = silence.exec(text);
   if (silenced !== null) return { typed: silenced[2] ?? '', words: codes(told(), language) };
-  const [, typedVersion] = version.exec(said) ?? [];
+  const [, typedVersion] = version.exec(text) ?? [];
   if (typedVersion !== undefined) {
     return { typed: typedVersion, words: ltsReleases.map((label) => ({ label, detail: '' })) };
   }
-  const [, typedName] = setting.exec(said) ?? [];
+  const [, typedName] = setting.exec(text) ?? [];
   const all = Object.entries(about).map(([label, row]) => ({ label, detail: row[language] }));
-  if (typedName === undefined) return { typed: said, words: all };
+  if (typedName === undefined) return { typed: text, words: all };
   const names = all.filter(({ label }) => label.startsWith('regionwise: '));
   return {
     typed: typedName,
@@ -68,13 +68,16 @@ function wordsFor(
   };
 }
 
-function codes(told: readonly string[], language: Language): Word[] {
+function codes(texts: readonly string[], language: Language): Word[] {
   const known = new Map(documented.map(({ code, title }) => [code, title[language]]));
-  return [...new Set([...told, ...known.keys()])].map((label) => ({ label, detail: known.get(label) ?? '' }));
+  return [...new Set([...texts, ...known.keys()])].map((label) => ({
+    label,
+    detail: known.get(label) ?? '',
+  }));
 }
 
 /** The codes of what is told of the next line that says something, then of all lines further below. */
-function toldBelow({ byFile }: Analysis, path: string, text: string, offset: number): string[] {
+function codesBelow({ byFile }: Analysis, path: string, text: string, offset: number): string[] {
   const comments = /^(?:[ \t]*(?:#.*)?\r?\n)*/.exec(text.slice(lineEnd(text, offset) + 1))?.[0].length ?? 0;
   const from = lineEnd(text, offset) + 1 + comments;
   const to = lineEnd(text, from);

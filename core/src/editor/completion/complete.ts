@@ -2,7 +2,7 @@
 
 import { stringText } from '../../base/text/edit/render';
 import { configHelp } from '../../input/config/help';
-import type { Scene } from '../context/context';
+import type { CursorContext } from '../context/context';
 import { isOperatorsToBe, type ObjectHead, objectAt, operatorSpot } from '../context/operator-spot';
 import { configRoot, keyOf, type Spot, tiupSpot } from '../context/spot';
 import { configKeyOffers, labelMap } from './config-keys';
@@ -16,45 +16,45 @@ import type { Completion } from './own-files';
 import { sectionSnippets, specialInstances } from './section-snippets';
 
 /** The likeliest first. Offsets are of the whole text. */
-export function topologyCompletions(scene: Scene): Completion[] {
-  const isTiUP = scene.cluster?.kind.startsWith('tiup') === true;
-  const head = isTiUP ? undefined : objectAt(scene.text, scene.cursor.from);
+export function topologyCompletions(context: CursorContext): Completion[] {
+  const isTiUP = context.cluster?.kind.startsWith('tiup') === true;
+  const head = isTiUP ? undefined : objectAt(context.text, context.cursor.from);
   const offers =
-    head !== undefined && isOperatorsToBe(head) ? operatorOffers(scene, head) : tiupOffers(scene);
-  const spot = insertionAt(scene);
-  return distinct(offers).map((offer) => placed(offer, scene, spot));
+    head !== undefined && isOperatorsToBe(head) ? operatorOffers(context, head) : tiupOffers(context);
+  const spot = insertionAt(context);
+  return distinct(offers).map((offer) => placed(offer, context, spot));
 }
 
-function tiupOffers(scene: Scene): Offer[] {
-  const { cursor } = scene;
-  const isMeta = scene.cluster?.kind === 'tiup-meta';
+function tiupOffers(context: CursorContext): Offer[] {
+  const { cursor } = context;
+  const isMeta = context.cluster?.kind === 'tiup-meta';
   const spot = tiupSpot(cursor.path, isMeta);
   if (spot === undefined || cursor.toml) return [];
   if (spot.kind === 'value' && cursor.side === 'value') {
-    return fieldValueOffers(scene, spot.section, spot.field, spot.server);
+    return fieldValueOffers(context, spot.section, spot.field, spot.server);
   }
   if (spot.kind === 'config') {
-    return configOffers(scene, spot.component, spot.key, configRoot(cursor.path, isMeta));
+    return configOffers(context, spot.component, spot.key, configRoot(cursor.path, isMeta));
   }
-  return cursor.side === 'key' ? keyOffers(scene, spot) : [];
+  return cursor.side === 'key' ? keyOffers(context, spot) : [];
 }
 
-function keyOffers(scene: Scene, spot: Spot): Offer[] {
-  const { cursor } = scene;
+function keyOffers(context: CursorContext, spot: Spot): Offer[] {
+  const { cursor } = context;
   switch (spot.kind) {
     case 'meta':
-      return metaOffers(scene);
+      return metaOffers(context);
     case 'top':
-      return [...sectionOffers(scene), ...(cursor.isFlow ? [] : sectionSnippets(scene))];
+      return [...sectionOffers(context), ...(cursor.isFlow ? [] : sectionSnippets(context))];
     case 'instances':
-      return cursor.isFlow ? [] : wholeInstances(scene, spot, true);
+      return cursor.isFlow ? [] : wholeInstances(context, spot, true);
     case 'fields': {
-      const fields = fieldOffers(scene, spot.section, spot.fields, spot.server);
+      const fields = fieldOffers(context, spot.section, spot.fields, spot.server);
       const { server } = spot;
       const isNew =
         server !== undefined && cursor.isItem && cursor.present.length === 0 && cursor.path.at(-1) === '[]';
       return isNew
-        ? [...fields.slice(0, 1), ...wholeInstances(scene, { server }, false), ...fields.slice(1)]
+        ? [...fields.slice(0, 1), ...wholeInstances(context, { server }, false), ...fields.slice(1)]
         : fields;
     }
     case 'value':
@@ -64,39 +64,39 @@ function keyOffers(scene: Scene, spot: Spot): Offer[] {
 }
 
 function wholeInstances(
-  scene: Scene,
+  context: CursorContext,
   { server }: Pick<Extract<Spot, { kind: 'instances' }>, 'server'>,
   dash: boolean,
 ): Offer[] {
-  return [...instanceOffers(scene, server, dash), ...specialInstances(scene, server.name, dash)];
+  return [...instanceOffers(context, server, dash), ...specialInstances(context, server.name, dash)];
 }
 
-function operatorOffers(scene: Scene, head: ObjectHead): Offer[] {
-  const { cursor } = scene;
+function operatorOffers(context: CursorContext, head: ObjectHead): Offer[] {
+  const { cursor } = context;
   const spot = operatorSpot(cursor.path, head);
   if (spot?.kind === 'config') {
-    return configOffers(scene, spot.component, keyOf(cursor.path.slice(spot.root)), spot.root);
+    return configOffers(context, spot.component, keyOf(cursor.path.slice(spot.root)), spot.root);
   }
   if (cursor.side === 'value' && cursor.path.length === 1) return topValueOffers(cursor.path[0] ?? '', head);
   if (spot === undefined || cursor.toml) return [];
   const isList = cursor.path.at(-1) === '[]' && spot.schema.fields === undefined;
   return cursor.side === 'value' || isList
-    ? schemaValueOffers(scene, spot.schema)
-    : schemaKeyOffers(scene, spot.schema);
+    ? schemaValueOffers(context, spot.schema)
+    : schemaKeyOffers(context, spot.schema);
 }
 
 function configOffers(
-  scene: Scene,
+  context: CursorContext,
   component: Parameters<typeof configKeyOffers>[1],
   key: string,
   root: number,
 ): Offer[] {
-  const { cursor } = scene;
+  const { cursor } = context;
   // Behind a dash stands an item, which is a value here even before it looks like one.
   const isItem = cursor.path.at(-1) === '[]';
-  if (cursor.side === 'value' || isItem) return configValueOffers(scene, component, key, root);
+  if (cursor.side === 'value' || isItem) return configValueOffers(context, component, key, root);
   const isLeaf = key !== '' && key !== labelMap(component) && configHelp(component, key, '') !== undefined;
-  return isLeaf ? [] : configKeyOffers(scene, component, key, root);
+  return isLeaf ? [] : configKeyOffers(context, component, key, root);
 }
 
 /** What every text at the cursor needs before it, and before each further line of it. */
@@ -105,7 +105,7 @@ interface Insertion {
   readonly indent: string;
 }
 
-function insertionAt({ cursor, text }: Scene): Insertion {
+function insertionAt({ cursor, text }: CursorContext): Insertion {
   const lineStart = cursor.from === 0 ? 0 : text.lastIndexOf('\n', cursor.from - 1) + 1;
   const gap = /[:-]/.test(text.charAt(cursor.from - 1)) && cursor.quote === '' ? ' ' : '';
   // Editors indent the lines of an insertion like the line that it begins in.
@@ -114,9 +114,9 @@ function insertionAt({ cursor, text }: Scene): Insertion {
 }
 
 /** An offer at the word of the cursor, as the language around it wants it written. */
-function placed(offer: Offer, scene: Scene, { gap, indent }: Insertion): Completion {
-  const { cursor } = scene;
-  const newText = gap + written(offer, scene).replaceAll('\n', `\n${indent}`);
+function placed(offer: Offer, context: CursorContext, { gap, indent }: Insertion): Completion {
+  const { cursor } = context;
+  const newText = gap + written(offer, context).replaceAll('\n', `\n${indent}`);
   return {
     label: offer.label,
     kind: offer.kind,
@@ -132,7 +132,7 @@ function placed(offer: Offer, scene: Scene, { gap, indent }: Insertion): Complet
   };
 }
 
-function written({ kind, text, isString }: Offer, { cursor }: Scene): string {
+function written({ kind, text, isString }: Offer, { cursor }: CursorContext): string {
   if (kind === 'key' && (cursor.quote !== '' || cursor.hasColon)) return text.replace(/:\n.*$/s, '');
   if (kind === 'snippet' || text.includes('\n')) return text;
   if (kind === 'key') {

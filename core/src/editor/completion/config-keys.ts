@@ -7,8 +7,8 @@ import { type ConfigHelp, configCandidates } from '../../input/config/help';
 import { judgedBy } from '../../input/config/maps';
 import { type ConfigComponent, configKey } from '../../input/schemas/config/catalogue';
 import { usualKeys } from '../../input/schemas/config/usual-keys';
-import { peers, type Scene } from '../context/context';
-import { say } from '../context/messages';
+import { type CursorContext, peers } from '../context/context';
+import { formatMessage } from '../context/messages';
 import { labelKeyOffers, labelKeys, labelValueOffers } from './labels';
 import { choice, type Offer } from './offer';
 
@@ -24,28 +24,28 @@ export function labelMap(component: ConfigComponent): string {
 
 /** `key` is what the cursor stands below, `root` the step of the path where the configuration begins. */
 export function configKeyOffers(
-  scene: Scene,
+  context: CursorContext,
   component: ConfigComponent,
   key: string,
   root: number,
 ): Offer[] {
-  const { cursor } = scene;
+  const { cursor } = context;
   if (key === labelMap(component))
-    return labelKeyOffers(scene).filter(({ label }) => !cursor.present.includes(label));
+    return labelKeyOffers(context).filter(({ label }) => !cursor.present.includes(label));
   if (isFreeMap(component, key)) return [];
   const prefix = key === '' ? '' : `${key}.`;
   const set = new Set([
     ...(cursor.around[root]?.below ?? []),
     ...cursor.present.map((name) => `${prefix}${name}`),
   ]);
-  const version = versionFor(scene.cluster, component);
+  const version = versionFor(context.cluster, component);
   const keys = candidates(component, version).filter(
     (help) => help.key.startsWith(prefix) && !set.has(help.key),
   );
   // The name of a table of TOML, between its brackets.
   const isHead = cursor.toml && cursor.isFlow && cursor.side === 'key';
-  const leaves = isHead ? [] : keys.map((help) => keyOffer(help, prefix, scene, version));
-  return [...leaves, ...sections(keys, prefix, scene)];
+  const leaves = isHead ? [] : keys.map((help) => keyOffer(help, prefix, context, version));
+  return [...leaves, ...sections(keys, prefix, context)];
 }
 
 function isFreeMap(component: ConfigComponent, key: string): boolean {
@@ -68,25 +68,25 @@ function candidates(component: ConfigComponent, version: string): readonly Confi
   return all;
 }
 
-function keyOffer(help: ConfigHelp, prefix: string, scene: Scene, version: string): Offer {
+function keyOffer(help: ConfigHelp, prefix: string, context: CursorContext, version: string): Offer {
   const { component, key } = help;
   const label = key.slice(prefix.length);
   const offer: Offer = {
     label,
     kind: 'key',
     text: label,
-    detail: detailOf(help, scene),
+    detail: detailOf(help, context),
     config: { component, key, version },
   };
-  return help.type === 'object' && key === labelMap(component) ? withLabels(offer, scene) : offer;
+  return help.type === 'object' && key === labelMap(component) ? withLabels(offer, context) : offer;
 }
 
 /** The labels that the stores around carry, to be filled in. */
-function withLabels(offer: Offer, scene: Scene): Offer {
-  const keys = labelKeys(scene).filter(({ stores }) => stores > 0 || peers(scene).length > 0);
-  if (keys.length === 0 || scene.cursor.toml || scene.cursor.isFlow) return offer;
+function withLabels(offer: Offer, context: CursorContext): Offer {
+  const keys = labelKeys(context).filter(({ stores }) => stores > 0 || peers(context).length > 0);
+  if (keys.length === 0 || context.cursor.toml || context.cursor.isFlow) return offer;
   const parts = keys.map(({ key }, index) => {
-    const values = labelValueOffers(scene, key, new Map()).slice(0, 9);
+    const values = labelValueOffers(context, key, new Map()).slice(0, 9);
     return `${stringText(key)}: ${choice(
       index + 1,
       values.map(({ text }) => stringText(text)),
@@ -95,16 +95,16 @@ function withLabels(offer: Offer, scene: Scene): Offer {
   return { ...offer, kind: 'snippet', isSnippet: true, text: `${offer.label}: { ${parts.join(', ')} }` };
 }
 
-export function detailOf(help: ConfigHelp, { language }: Pick<Scene, 'language'>): string {
+export function detailOf(help: ConfigHelp, { language }: Pick<CursorContext, 'language'>): string {
   const fallback = help.fallback ?? help.derived?.[language];
   const isSaid = fallback !== undefined && fallback !== '' && typeof fallback !== 'object';
-  const value = isSaid ? say('byDefault', language, { value: String(fallback) }) : undefined;
+  const value = isSaid ? formatMessage('byDefault', language, { value: String(fallback) }) : undefined;
   return [help.type, value, help.unit?.[language]].filter((part) => part !== undefined).join(' · ');
 }
 
 /** Tables that hold several keys: for those who nest them. */
-function sections(keys: readonly ConfigHelp[], prefix: string, scene: Scene): Offer[] {
-  const { cursor, language } = scene;
+function sections(keys: readonly ConfigHelp[], prefix: string, context: CursorContext): Offer[] {
+  const { cursor, language } = context;
   const counts = new Map<string, number>();
   for (const { key } of keys) {
     const rest = key.slice(prefix.length);
@@ -118,7 +118,7 @@ function sections(keys: readonly ConfigHelp[], prefix: string, scene: Scene): Of
     .filter(([name]) => !cursor.present.includes(name) && (isHead || !name.includes('.')))
     .sort(([one], [other]) => (one < other ? -1 : 1))
     .map(([name, count]): Offer => {
-      const detail = `${say('table', language)} · ${count}`;
+      const detail = `${formatMessage('table', language)} · ${count}`;
       const text = cursor.toml ? (isHead ? name : `[${prefix}${name}]\n`) : `${name}:\n  `;
       return { label: name, kind: 'snippet', text, detail };
     });

@@ -5,8 +5,8 @@ import { type ConfigHelp, configHelp } from '../../input/config/help';
 import { configMapsOf } from '../../input/config/maps';
 import { configEntries } from '../../input/config/walk';
 import type { ConfigComponent, ConfigType } from '../../input/schemas/config/catalogue';
-import type { Scene } from '../context/context';
-import { say } from '../context/messages';
+import type { CursorContext } from '../context/context';
+import { formatMessage } from '../context/messages';
 import { labelMap, versionFor } from './config-keys';
 import { booleanOffers } from './field-values';
 import { commonKeys, isolationOffers, labelValueOffers, levelOffers } from './labels';
@@ -14,7 +14,7 @@ import { distinct, type Offer } from './offer';
 
 /** `root` is the step of the path where the configuration begins. */
 export function configValueOffers(
-  scene: Scene,
+  context: CursorContext,
   component: ConfigComponent,
   key: string,
   root: number,
@@ -22,23 +22,25 @@ export function configValueOffers(
   const labels = `${labelMap(component)}.`;
   if (key.startsWith(labels)) {
     const name = key.slice(labels.length);
-    return labelValueOffers(scene, name, otherLabels(scene, labels, root));
+    return labelValueOffers(context, name, otherLabels(context, labels, root));
   }
-  if (component === 'pd' && key === 'replication.isolation-level') return isolationOffers(scene);
-  if (component === 'pd' && key === 'replication.location-labels') return locationOffers(scene);
-  const help = configHelp(component, key, versionFor(scene.cluster, component));
+  if (component === 'pd' && key === 'replication.isolation-level') return isolationOffers(context);
+  if (component === 'pd' && key === 'replication.location-labels') return locationOffers(context);
+  const help = configHelp(component, key, versionFor(context.cluster, component));
   if (help === undefined) return [];
-  if (help.type === 'bool') return booleanOffers(help.fallback === true, scene);
+  if (help.type === 'bool') return booleanOffers(help.fallback === true, context);
   return distinct([
-    ...inUnits(help, scene.cursor.typed),
-    ...elsewhere(scene, component, key, help),
-    ...(help.allowed ?? []).map((text): Offer => ({ ...value(text, help), ...isDefault(text, help, scene) })),
-    ...fallbackOffer(help, scene),
+    ...inUnits(help, context.cursor.typed),
+    ...elsewhere(context, component, key, help),
+    ...(help.allowed ?? []).map(
+      (text): Offer => ({ ...value(text, help), ...isDefault(text, help, context) }),
+    ),
+    ...fallbackOffer(help, context),
   ]);
 }
 
 /** The labels that stand beside the one at the cursor, in whatever spelling. */
-function otherLabels({ cursor }: Scene, prefix: string, root: number): ReadonlyMap<string, string> {
+function otherLabels({ cursor }: CursorContext, prefix: string, root: number): ReadonlyMap<string, string> {
   const others = new Map<string, string>();
   for (const [key, text] of cursor.around[root]?.values ?? [])
     if (key.startsWith(prefix)) others.set(key.slice(prefix.length), text);
@@ -47,13 +49,13 @@ function otherLabels({ cursor }: Scene, prefix: string, root: number): ReadonlyM
 }
 
 /** One more level for a list, else the whole list. */
-function locationOffers(scene: Scene): Offer[] {
-  const { cursor, language } = scene;
-  if (cursor.path.at(-1) === '[]') return levelOffers(scene);
-  const keys = commonKeys(scene);
+function locationOffers(context: CursorContext): Offer[] {
+  const { cursor, language } = context;
+  if (cursor.path.at(-1) === '[]') return levelOffers(context);
+  const keys = commonKeys(context);
   if (keys.length === 0) return [];
   const text = cursor.toml ? `[${keys.map((key) => JSON.stringify(key)).join(', ')}]` : flowText(keys);
-  return [{ label: text, kind: 'value', text, detail: say('allLevels', language) }];
+  return [{ label: text, kind: 'value', text, detail: formatMessage('allLevels', language) }];
 }
 
 function value(text: string, { type }: ConfigHelp): Offer {
@@ -66,15 +68,27 @@ function isText(type: ConfigType): boolean {
   );
 }
 
-function isDefault(text: string, { fallback }: ConfigHelp, { language }: Scene): Pick<Offer, 'detail'> {
-  return fallback === text ? { detail: say('defaultValue', language) } : {};
+function isDefault(
+  text: string,
+  { fallback }: ConfigHelp,
+  { language }: CursorContext,
+): Pick<Offer, 'detail'> {
+  return fallback === text ? { detail: formatMessage('defaultValue', language) } : {};
 }
 
-function fallbackOffer({ fallback }: ConfigHelp, scene: Scene): Offer[] {
+function fallbackOffer({ fallback }: ConfigHelp, context: CursorContext): Offer[] {
   if (fallback === null || fallback === '' || typeof fallback === 'object') return [];
   const text = String(fallback);
   const isString = typeof fallback === 'string' ? { isString: true as const } : {};
-  return [{ label: text, kind: 'value', text, ...isString, detail: say('defaultValue', scene.language) }];
+  return [
+    {
+      label: text,
+      kind: 'value',
+      text,
+      ...isString,
+      detail: formatMessage('defaultValue', context.language),
+    },
+  ];
 }
 
 const units: Readonly<Partial<Record<ConfigType, readonly string[]>>> = {
@@ -90,20 +104,25 @@ function inUnits(help: ConfigHelp, typed: string): Offer[] {
 }
 
 /** What the key is set to at other places of the cluster. */
-function elsewhere(scene: Scene, component: ConfigComponent, key: string, help: ConfigHelp): Offer[] {
-  if (scene.cluster === undefined || isSecret(key)) return [];
+function elsewhere(
+  context: CursorContext,
+  component: ConfigComponent,
+  key: string,
+  help: ConfigHelp,
+): Offer[] {
+  if (context.cluster === undefined || isSecret(key)) return [];
   const found = new Map<string, number>();
-  for (const config of configMapsOf(scene.cluster)) {
+  for (const config of configMapsOf(context.cluster)) {
     if (config.component !== component) continue;
     for (const entry of configEntries(config.map)) {
       if (entry.key !== key || entry.value?.kind !== 'scalar' || entry.value.text === '') continue;
       found.set(entry.value.text, (found.get(entry.value.text) ?? 0) + 1);
     }
   }
-  found.delete(scene.cursor.typed);
+  found.delete(context.cursor.typed);
   return [...found.keys()]
     .slice(0, 5)
-    .map((text) => ({ ...value(text, help), detail: say('tuned', scene.language) }));
+    .map((text) => ({ ...value(text, help), detail: formatMessage('tuned', context.language) }));
 }
 
 /** Nothing that opens a door is offered for copying. */

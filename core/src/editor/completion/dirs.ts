@@ -3,8 +3,8 @@
 import { withPort } from '../../input/formats/tiup/dirs';
 import { textOf } from '../../input/formats/tiup/effective';
 import type { ServerSection } from '../../input/schemas/tiup/field';
-import { ownValues, peersOn, type Scene } from '../context/context';
-import { say } from '../context/messages';
+import { type CursorContext, ownValues, peersOn } from '../context/context';
+import { formatMessage } from '../context/messages';
 import { valuesOf } from './habits';
 import type { Offer } from './offer';
 
@@ -15,8 +15,8 @@ export function isDirField(name: string): boolean {
 }
 
 /** The directories that instances on a machine have in force, comma lists apart. */
-function takenDirs(scene: Scene, host: string): ReadonlySet<string> {
-  const dirs = peersOn(scene, host).flatMap(({ values }) =>
+function takenDirs(context: CursorContext, host: string): ReadonlySet<string> {
+  const dirs = peersOn(context, host).flatMap(({ values }) =>
     dirFields.flatMap((name) => textOf(values, name).split(',')),
   );
   return new Set(dirs.map((dir) => dir.trim()));
@@ -24,15 +24,15 @@ function takenDirs(scene: Scene, host: string): ReadonlySet<string> {
 
 /** A field of each neighbour, as it would read for an instance with this port, the commonest first. */
 export function dirsAt(
-  scene: Scene,
+  context: CursorContext,
   server: ServerSection,
   field: string,
   host: string,
   port: number,
 ): string[] {
-  const taken = takenDirs(scene, host);
+  const taken = takenDirs(context, host);
   const counts = new Map<string, number>();
-  for (const { text, port: from, count } of valuesOf(scene, server, field)) {
+  for (const { text, port: from, count } of valuesOf(context, server, field)) {
     const dir = withPort(text, from, port);
     counts.set(dir, (counts.get(dir) ?? 0) + count);
   }
@@ -46,20 +46,20 @@ export function dirsAt(
 }
 
 /** The main port of the instance at the cursor. */
-export function ownPort(scene: Scene, server: ServerSection): number {
-  const written = Number(ownValues(scene).get(server.mainPort));
+export function ownPort(context: CursorContext, server: ServerSection): number {
+  const written = Number(ownValues(context).get(server.mainPort));
   const fallback = server.fields.find(({ name }) => name === server.mainPort)?.fallback;
   return written > 0 ? written : typeof fallback === 'number' ? fallback : 0;
 }
 
-export function dirOffers(scene: Scene, server: ServerSection, field: string): Offer[] {
-  const host = ownValues(scene).get('host') ?? '';
-  const dirs = dirsAt(scene, server, field, host, ownPort(scene, server));
+export function dirOffers(context: CursorContext, server: ServerSection, field: string): Offer[] {
+  const host = ownValues(context).get('host') ?? '';
+  const dirs = dirsAt(context, server, field, host, ownPort(context, server));
   return dirs.slice(0, 8).map((dir) => ({
     label: dir,
     kind: 'value',
     isString: true,
     text: dir,
-    detail: say('asNeighbours', scene.language),
+    detail: formatMessage('asNeighbours', context.language),
   }));
 }

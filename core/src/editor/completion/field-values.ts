@@ -3,8 +3,8 @@
 import { compareNatural, following } from '../../base/collections/natural';
 import { ltsReleases, newestLts } from '../../base/facts/versions';
 import type { Field, ServerSection } from '../../input/schemas/tiup/field';
-import type { Scene } from '../context/context';
-import { say } from '../context/messages';
+import type { CursorContext } from '../context/context';
+import { formatMessage } from '../context/messages';
 import { dirOffers, isDirField } from './dirs';
 import { valuesOf } from './habits';
 import { hostOffers } from './hosts';
@@ -28,53 +28,54 @@ const words: Readonly<Record<string, readonly string[]>> = {
 };
 
 export function fieldValueOffers(
-  scene: Scene,
+  context: CursorContext,
   section: string,
   field: Field,
   server: ServerSection | undefined,
 ): Offer[] {
-  if (field.type === 'bool') return booleanOffers(field.fallback === true, scene);
-  if (section === 'component_versions' && field.type === 'string') return versionOffers(scene);
+  if (field.type === 'bool') return booleanOffers(field.fallback === true, context);
+  if (section === 'component_versions' && field.type === 'string') return versionOffers(context);
   if (server !== undefined) {
-    if (field.name === 'host') return hostOffers(scene, server);
-    if (field.type === 'port' || field.type === 'ng-port') return portOffers(scene, server, field);
+    if (field.name === 'host') return hostOffers(context, server);
+    if (field.type === 'port' || field.type === 'ng-port') return portOffers(context, server, field);
   }
-  const dirs = server !== undefined && isDirField(field.name) ? dirOffers(scene, server, field.name) : [];
+  const dirs = server !== undefined && isDirField(field.name) ? dirOffers(context, server, field.name) : [];
   const known = words[field.name] ?? [];
   const names =
-    server !== undefined && field.derived === 'member-name' ? nextNames(scene, server, field.name) : [];
+    server !== undefined && field.derived === 'member-name' ? nextNames(context, server, field.name) : [];
   const isOwn = field.derived === 'member-name' || field.name === 'password' || field.name === 'manage_host';
-  const used = server === undefined || isOwn || dirs.length > 0 ? [] : peerValues(scene, server, field.name);
+  const used =
+    server === undefined || isOwn || dirs.length > 0 ? [] : peerValues(context, server, field.name);
   return distinct([
     ...dirs,
     ...names,
     ...used,
     ...known.map((word): Offer => ({ label: word, kind: 'value', isString: true, text: word })),
-    ...defaultOffer(field, scene),
+    ...defaultOffer(field, context),
   ]);
 }
 
-function defaultOffer({ fallback }: Field, { language }: Scene): Offer[] {
+function defaultOffer({ fallback }: Field, { language }: CursorContext): Offer[] {
   if (fallback === undefined || fallback === '') return [];
   const text = String(fallback);
   const isString = typeof fallback === 'string' ? { isString: true as const } : {};
-  return [{ label: text, kind: 'value', text, ...isString, detail: say('defaultValue', language) }];
+  return [{ label: text, kind: 'value', text, ...isString, detail: formatMessage('defaultValue', language) }];
 }
 
 /** The one that changes something first. */
-export function booleanOffers(byDefault: boolean, { language }: Pick<Scene, 'language'>): Offer[] {
+export function booleanOffers(byDefault: boolean, { language }: Pick<CursorContext, 'language'>): Offer[] {
   return [!byDefault, byDefault].map((value) => ({
     label: String(value),
     kind: 'value',
     text: String(value),
-    ...(value === byDefault ? { detail: say('defaultValue', language) } : {}),
+    ...(value === byDefault ? { detail: formatMessage('defaultValue', language) } : {}),
   }));
 }
 
 /** What the other instances of the section say in a field, the commonest first. */
-function peerValues(scene: Scene, server: ServerSection, name: string): Offer[] {
+function peerValues(context: CursorContext, server: ServerSection, name: string): Offer[] {
   const counts = new Map<string, number>();
-  for (const { text, count } of valuesOf(scene, server, name)) {
+  for (const { text, count } of valuesOf(context, server, name)) {
     counts.set(text, (counts.get(text) ?? 0) + count);
   }
   const sorted = [...counts].sort((one, other) => other[1] - one[1] || compareNatural(one[0], other[0]));
@@ -83,19 +84,21 @@ function peerValues(scene: Scene, server: ServerSection, name: string): Offer[] 
     kind: 'value',
     isString: true,
     text,
-    detail: say('inUse', scene.language, { count }),
+    detail: formatMessage('inUse', context.language, { count }),
   }));
 }
 
 /** `pd-4` behind `pd-1` to `pd-3`. */
-function nextNames(scene: Scene, server: ServerSection, field: string): Offer[] {
-  const text = following(valuesOf(scene, server, field).map((value) => value.text));
+function nextNames(context: CursorContext, server: ServerSection, field: string): Offer[] {
+  const text = following(valuesOf(context, server, field).map((value) => value.text));
   if (text === undefined) return [];
-  return [{ label: text, kind: 'value', isString: true, text, detail: say('next', scene.language) }];
+  return [
+    { label: text, kind: 'value', isString: true, text, detail: formatMessage('next', context.language) },
+  ];
 }
 
 /** That of the cluster, then the newest of each long-term line. */
-export function versionOffers({ cluster, language }: Scene): Offer[] {
+export function versionOffers({ cluster, language }: CursorContext): Offer[] {
   const stated = cluster?.version.origin === 'default' ? undefined : cluster?.version.value;
   const own: Offer[] =
     stated === undefined || stated === ''
@@ -106,7 +109,7 @@ export function versionOffers({ cluster, language }: Scene): Offer[] {
             kind: 'value',
             isString: true,
             text: stated,
-            detail: say('clusterVersion', language),
+            detail: formatMessage('clusterVersion', language),
           },
         ];
   const releases = ltsReleases.map(
@@ -115,7 +118,7 @@ export function versionOffers({ cluster, language }: Scene): Offer[] {
       kind: 'value',
       isString: true,
       text,
-      detail: say(text === newestLts ? 'newestLts' : 'lts', language),
+      detail: formatMessage(text === newestLts ? 'newestLts' : 'lts', language),
     }),
   );
   return distinct([...own, ...releases]);

@@ -3,8 +3,8 @@ import type { Field, ServerSection } from '../../input/schemas/tiup/field';
 import { meaningOf } from '../../input/schemas/tiup/meanings';
 import { sectionMeaning } from '../../input/schemas/tiup/section-meanings';
 import { mapSections, metaKeys, serverSections } from '../../input/schemas/tiup/topology';
-import type { Scene } from '../context/context';
-import { say } from '../context/messages';
+import type { CursorContext } from '../context/context';
+import { formatMessage } from '../context/messages';
 import { usage } from './habits';
 import type { Offer } from './offer';
 
@@ -16,32 +16,32 @@ const usual = new Set([
 
 /** Below a section: what must be there first, then what the neighbours set, then what is usual. */
 export function fieldOffers(
-  scene: Scene,
+  context: CursorContext,
   section: string,
   fields: readonly Field[],
   server: ServerSection | undefined,
 ): Offer[] {
-  const { present } = scene.cursor;
+  const { present } = context.cursor;
   const open = fields.filter(({ name, managed }) => managed !== true && !present.includes(name));
-  const used = server === undefined ? undefined : usage(scene, server);
+  const used = server === undefined ? undefined : usage(context, server);
   const rank = ({ name, required, deprecated }: Field) => {
     if (deprecated === true) return -1;
     return required === true ? Number.POSITIVE_INFINITY : (used?.get(name) ?? (usual.has(name) ? 0.5 : 0));
   };
   const sorted = [...open].sort((one, other) => (rank(one) === rank(other) ? 0 : rank(other) - rank(one)));
-  return sorted.map((field) => fieldOffer(field, section, scene));
+  return sorted.map((field) => fieldOffer(field, section, context));
 }
 
-function fieldOffer(field: Field, section: string, { language, cursor }: Scene): Offer {
+function fieldOffer(field: Field, section: string, { language, cursor }: CursorContext): Offer {
   const { name, fallback, derived, since, required, deprecated } = field;
   const opens = isMapField(field) && !cursor.isFlow;
   const detail = [
     typeName(field),
-    required === true ? say('required', language) : undefined,
+    required === true ? formatMessage('required', language) : undefined,
     fallback === undefined || fallback === ''
       ? undefined
-      : say('byDefault', language, { value: String(fallback) }),
-    derived === undefined ? undefined : say('derived', language),
+      : formatMessage('byDefault', language, { value: String(fallback) }),
+    derived === undefined ? undefined : formatMessage('derived', language),
     since === undefined ? undefined : `TiUP ≥ ${since}`,
   ];
   const meaning = meaningOf(section, name) ?? sectionMeaning(name);
@@ -84,33 +84,33 @@ const order = [
 ];
 
 /** The sections that a topology has not yet; a file that adds servers has no others. */
-export function sectionOffers(scene: Scene): Offer[] {
-  const isScaleOut = scene.cluster?.kind === 'tiup-scale-out';
+export function sectionOffers(context: CursorContext): Offer[] {
+  const isScaleOut = context.cluster?.kind === 'tiup-scale-out';
   const names = [
     ...(isScaleOut ? [] : mapSections.map(({ name }) => name)),
     ...serverSections.map(({ name }) => name),
   ];
   const rank = (name: string) => (order.includes(name) ? order.indexOf(name) : order.length);
   return names
-    .filter((name) => !scene.cursor.present.includes(name))
+    .filter((name) => !context.cursor.present.includes(name))
     .sort((one, other) => rank(one) - rank(other))
-    .map((name) => sectionOffer(name, scene));
+    .map((name) => sectionOffer(name, context));
 }
 
-export function metaOffers(scene: Scene): Offer[] {
+export function metaOffers(context: CursorContext): Offer[] {
   return metaKeys
-    .filter((name) => !scene.cursor.present.includes(name))
-    .map((name) => ({ ...sectionOffer(name, scene), text: name === 'topology' ? 'topology:\n  ' : name }));
+    .filter((name) => !context.cursor.present.includes(name))
+    .map((name) => ({ ...sectionOffer(name, context), text: name === 'topology' ? 'topology:\n  ' : name }));
 }
 
-function sectionOffer(name: string, { language }: Scene): Offer {
+function sectionOffer(name: string, { language }: CursorContext): Offer {
   const isServers = serverSections.some((section) => section.name === name);
   const meaning = sectionMeaning(name);
   return {
     label: name,
     kind: 'key',
     text: isServers ? `${name}:\n  - host: ` : `${name}:\n  `,
-    detail: say('section', language),
+    detail: formatMessage('section', language),
     ...(meaning === undefined ? {} : { documentation: meaning[language] }),
   };
 }

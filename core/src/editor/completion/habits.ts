@@ -4,7 +4,7 @@ import { rememberedOver } from '../../base/collections/remembered';
 import { asScalar, entries } from '../../base/text/tree/walk';
 import { type EffectiveInstance, numberOf } from '../../input/formats/tiup/effective';
 import type { ServerSection } from '../../input/schemas/tiup/field';
-import { type Scene, sectionPeers } from '../context/context';
+import { type CursorContext, sectionPeers } from '../context/context';
 
 /** A scalar that instances set a field to. */
 export interface HabitValue {
@@ -23,8 +23,8 @@ interface Habits {
   readonly values: Map<string, readonly HabitValue[]>;
 }
 
-function habitsOf(scene: Scene, server: ServerSection): Habits {
-  return habitsOfAll(sectionPeers(scene, server));
+function habitsOf(context: CursorContext, server: ServerSection): Habits {
+  return habitsOfAll(sectionPeers(context, server));
 }
 
 const habitsOfAll = rememberedOver((all: readonly EffectiveInstance[]): Habits => {
@@ -36,20 +36,24 @@ const habitsOfAll = rememberedOver((all: readonly EffectiveInstance[]): Habits =
 });
 
 /** How many instances of the section set each field. */
-export function usage(scene: Scene, server: ServerSection): ReadonlyMap<string, number> {
-  return habitsOf(scene, server).counts;
+export function usage(context: CursorContext, server: ServerSection): ReadonlyMap<string, number> {
+  return habitsOf(context, server).counts;
 }
 
 /** Half of the neighbours set the field, and one at least. */
-export function isUsual(scene: Scene, server: ServerSection, field: string): boolean {
-  const { all, counts } = habitsOf(scene, server);
+export function isUsual(context: CursorContext, server: ServerSection, field: string): boolean {
+  const { all, counts } = habitsOf(context, server);
   const count = counts.get(field) ?? 0;
   return count > 0 && count * 2 >= all.length;
 }
 
 /** What they set it to, by text and main port. */
-export function valuesOf(scene: Scene, server: ServerSection, field: string): readonly HabitValue[] {
-  const { all, values } = habitsOf(scene, server);
+export function valuesOf(
+  context: CursorContext,
+  server: ServerSection,
+  field: string,
+): readonly HabitValue[] {
+  const { all, values } = habitsOf(context, server);
   const before = values.get(field);
   if (before !== undefined) return before;
   const made = countValues(all, server.mainPort, field);

@@ -4,8 +4,8 @@ import { sortedNaturally } from '../../base/collections/natural';
 import { rememberedOver } from '../../base/collections/remembered';
 import type { Instance } from '../../input/cluster/cluster';
 import type { ServerSection } from '../../input/schemas/tiup/field';
-import { peers, type Scene } from '../context/context';
-import { say } from '../context/messages';
+import { type CursorContext, peers } from '../context/context';
+import { formatMessage } from '../context/messages';
 import type { Offer } from './offer';
 
 export interface KnownHost {
@@ -17,9 +17,9 @@ export interface KnownHost {
 }
 
 /** Those of the plan that stand empty, then those in use: with the fewest of the same component first. */
-export function knownHosts(scene: Scene, server: ServerSection | undefined): readonly KnownHost[] {
-  const used = usedHosts(peers(scene), server?.name);
-  const planned = [...(scene.plan?.hosts.keys() ?? [])];
+export function knownHosts(context: CursorContext, server: ServerSection | undefined): readonly KnownHost[] {
+  const used = usedHosts(peers(context), server?.name);
+  const planned = [...(context.plan?.hosts.keys() ?? [])];
   if (planned.length === 0) return used;
   const isUsed = new Set(used.map(({ host }) => host));
   const empty = planned.filter((host) => !isUsed.has(host)).map((host) => ({ host, roles: [], same: 0 }));
@@ -44,11 +44,11 @@ const hostNames = rememberedOver(
 );
 
 /** Behind the last address of the section, where that is one that can be counted on. */
-export function nextHost(scene: Scene, server: ServerSection): string | undefined {
-  const last = peers(scene).findLast(({ section }) => section === server.name)?.host?.value;
+export function nextHost(context: CursorContext, server: ServerSection): string | undefined {
+  const last = peers(context).findLast(({ section }) => section === server.name)?.host?.value;
   const [, lead, digits = ''] = /^(.*?)(\d+)$/.exec(last ?? '') ?? [];
   if (lead === undefined) return undefined;
-  const taken = hostNames(peers(scene));
+  const taken = hostNames(peers(context));
   const isAddress = /^\d+\.\d+\.\d+\.$/.test(lead);
   for (let number = Number(digits) + 1; number < Number(digits) + 250; number++) {
     if (isAddress && number > 254) return undefined;
@@ -58,18 +58,24 @@ export function nextHost(scene: Scene, server: ServerSection): string | undefine
   return undefined;
 }
 
-export function hostOffers(scene: Scene, server: ServerSection): Offer[] {
-  const known = knownHosts(scene, server).map(({ host, roles }): Offer => {
+export function hostOffers(context: CursorContext, server: ServerSection): Offer[] {
+  const known = knownHosts(context, server).map(({ host, roles }): Offer => {
     const detail =
       roles.length === 0
-        ? say('hostPlanned', scene.language)
-        : say('hostHas', scene.language, { roles: roles.join(', ') });
+        ? formatMessage('hostPlanned', context.language)
+        : formatMessage('hostHas', context.language, { roles: roles.join(', ') });
     return { label: host, kind: 'value', isString: true, text: host, detail };
   });
-  const next = nextHost(scene, server);
+  const next = nextHost(context, server);
   if (next === undefined) return known;
   return [
     ...known,
-    { label: next, kind: 'value', isString: true, text: next, detail: say('newHost', scene.language) },
+    {
+      label: next,
+      kind: 'value',
+      isString: true,
+      text: next,
+      detail: formatMessage('newHost', context.language),
+    },
   ];
 }

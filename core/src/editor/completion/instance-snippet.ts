@@ -5,8 +5,8 @@ import { stringText } from '../../base/text/edit/render';
 import { asMap, find } from '../../base/text/tree/walk';
 import { findBelow } from '../../input/formats/keys';
 import type { ServerSection } from '../../input/schemas/tiup/field';
-import { type Scene, sectionPeers } from '../context/context';
-import { say } from '../context/messages';
+import { type CursorContext, sectionPeers } from '../context/context';
+import { formatMessage } from '../context/messages';
 import { dirsAt, isDirField } from './dirs';
 import { isUsual, valuesOf } from './habits';
 import { knownHosts, nextHost } from './hosts';
@@ -19,11 +19,11 @@ import { portFields, takenPorts } from './ports';
 const hostsMost = 4;
 
 /** On a new machine, then on those that are there. `dash` begins the item. */
-export function instanceOffers(scene: Scene, server: ServerSection, dash: boolean): Offer[] {
-  const { language } = scene;
-  const known = knownHosts(scene, server).slice(0, hostsMost);
-  const labels = labelsOf(scene, server);
-  const fresh = snippet(scene, server, labels, undefined, dash);
+export function instanceOffers(context: CursorContext, server: ServerSection, dash: boolean): Offer[] {
+  const { language } = context;
+  const known = knownHosts(context, server).slice(0, hostsMost);
+  const labels = labelsOf(context, server);
+  const fresh = snippet(context, server, labels, undefined, dash);
   const lead = dash ? '- ' : '';
   return [
     {
@@ -31,22 +31,22 @@ export function instanceOffers(scene: Scene, server: ServerSection, dash: boolea
       kind: 'snippet',
       isSnippet: true,
       text: fresh,
-      detail: say('instance', language, { section: server.name }),
+      detail: formatMessage('instance', language, { section: server.name }),
     },
     ...known.map(
       ({ host }): Offer => ({
         label: `${lead}host: ${host}`,
         kind: 'snippet',
         isSnippet: true,
-        text: snippet(scene, server, labels, host, dash),
-        detail: say('instanceOn', language, { host }),
+        text: snippet(context, server, labels, host, dash),
+        detail: formatMessage('instanceOn', language, { host }),
       }),
     ),
   ];
 }
 
 /** Counts the places to fill in. */
-class Places {
+class TabStops {
   private last = 0;
 
   choose(values: readonly string[]): string {
@@ -56,27 +56,27 @@ class Places {
 }
 
 function snippet(
-  scene: Scene,
+  context: CursorContext,
   server: ServerSection,
   labels: Labels | undefined,
   host: string | undefined,
   dash: boolean,
 ): string {
-  const places = new Places();
-  const first = host === undefined ? places.choose([nextHost(scene, server) ?? 'HOST']) : literal(host);
-  const ports = freePorts(scene, server, host ?? '');
-  const lines = [`host: ${first}`, ...fieldLines(scene, server, host ?? '', ports)];
+  const places = new TabStops();
+  const first = host === undefined ? places.choose([nextHost(context, server) ?? 'HOST']) : literal(host);
+  const ports = freePorts(context, server, host ?? '');
+  const lines = [`host: ${first}`, ...fieldLines(context, server, host ?? '', ports)];
   if (labels !== undefined) lines.push(...labelLines(labels, host, places));
   const indent = dash ? '  ' : '';
   return `${dash ? '- ' : ''}${lines.join(`\n${indent}`)}`;
 }
 
 /** The ports to write: what neighbours write themselves, and all where the usual ones are taken. */
-function freePorts(scene: Scene, server: ServerSection, host: string): ReadonlyMap<string, number> {
-  const taken = takenPorts(scene, host);
+function freePorts(context: CursorContext, server: ServerSection, host: string): ReadonlyMap<string, number> {
+  const taken = takenPorts(context, host);
   const fields = portFields(server).map(({ name, fallback }) => ({
     name,
-    ...usualPort(scene, server, name, fallback),
+    ...usualPort(context, server, name, fallback),
   }));
   let shift = 0;
   while (shift < 1000 && fields.some(({ port }) => taken.has(port + shift))) shift++;
@@ -85,10 +85,10 @@ function freePorts(scene: Scene, server: ServerSection, host: string): ReadonlyM
   );
 }
 
-function usualPort(scene: Scene, server: ServerSection, name: string, fallback: number) {
-  const isWritten = isUsual(scene, server, name);
+function usualPort(context: CursorContext, server: ServerSection, name: string, fallback: number) {
+  const isWritten = isUsual(context, server, name);
   const counts = new Map<number, number>();
-  for (const { text, count } of valuesOf(scene, server, name)) {
+  for (const { text, count } of valuesOf(context, server, name)) {
     const port = Number(text);
     if (port > 0) counts.set(port, (counts.get(port) ?? 0) + count);
   }
@@ -98,7 +98,7 @@ function usualPort(scene: Scene, server: ServerSection, name: string, fallback: 
 
 /** Directories, names and other fields that half of the neighbours write, in TiUP's order. */
 function fieldLines(
-  scene: Scene,
+  context: CursorContext,
   server: ServerSection,
   host: string,
   ports: ReadonlyMap<string, number>,
@@ -107,13 +107,13 @@ function fieldLines(
   return server.fields.flatMap(({ name, type, derived }) => {
     const port = ports.get(name);
     if (port !== undefined) return [`${name}: ${port}`];
-    if (!isUsual(scene, server, name) || notCopied.has(name) || type === 'port' || type === 'ng-port')
+    if (!isUsual(context, server, name) || notCopied.has(name) || type === 'port' || type === 'ng-port')
       return [];
     if (isDirField(name)) {
-      const [dir] = dirsAt(scene, server, name, host, main);
+      const [dir] = dirsAt(context, server, name, host, main);
       return dir === undefined ? [] : [`${name}: ${literal(stringText(dir))}`];
     }
-    const values = valuesOf(scene, server, name);
+    const values = valuesOf(context, server, name);
     if (derived === 'member-name') {
       const next = following(values.map(({ text }) => text));
       return next === undefined ? [] : [`${name}: ${literal(stringText(next))}`];
@@ -141,19 +141,23 @@ interface Labels {
   readonly book: LabelBook;
 }
 
-function labelsOf(scene: Scene, server: ServerSection): Labels | undefined {
+function labelsOf(context: CursorContext, server: ServerSection): Labels | undefined {
   if (server.role !== 'tikv' && server.role !== 'tiflash') return undefined;
-  const levels = levelsOf(scene);
-  const keys = labelKeys(scene).flatMap(({ key, stores }) =>
+  const levels = levelsOf(context);
+  const keys = labelKeys(context).flatMap(({ key, stores }) =>
     stores > 0 || levels.includes(key) ? [key] : [],
   );
   const home = server.role === 'tikv' ? 'config' : 'learner_config';
-  const book = new LabelBook(scene, server, keys.at(-1));
-  return keys.length === 0 ? undefined : { home, keys, style: styleOf(scene, server, home), book };
+  const book = new LabelBook(context, server, keys.at(-1));
+  return keys.length === 0 ? undefined : { home, keys, style: styleOf(context, server, home), book };
 }
 
 /** Labels as stores of the section carry them, in the same spelling; the machine's own where it has some. */
-function labelLines({ home, keys, style, book }: Labels, host: string | undefined, places: Places): string[] {
+function labelLines(
+  { home, keys, style, book }: Labels,
+  host: string | undefined,
+  places: TabStops,
+): string[] {
   const labels = keys.map((key) => ({
     key: stringText(key),
     value: places.choose(book.values(key, host).map(stringText)),
@@ -171,8 +175,8 @@ function labelLines({ home, keys, style, book }: Labels, host: string | undefine
   }
 }
 
-function styleOf(scene: Scene, server: ServerSection, home: string): Style {
-  const last = sectionPeers(scene, server).findLast(({ node }) => find(node, home) !== undefined);
+function styleOf(context: CursorContext, server: ServerSection, home: string): Style {
+  const last = sectionPeers(context, server).findLast(({ node }) => find(node, home) !== undefined);
   const found = findBelow(asMap(find(last?.node, home)?.value), 'server.labels')[0];
   if (found === undefined) return 'flow';
   if (found.pair.key.text.includes('.')) return 'dotted';

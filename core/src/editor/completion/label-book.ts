@@ -4,7 +4,7 @@ import { following, sortedNaturally } from '../../base/collections/natural';
 import { rememberedOver } from '../../base/collections/remembered';
 import type { Instance } from '../../input/cluster/cluster';
 import type { ServerSection } from '../../input/schemas/tiup/field';
-import { peers, type Scene } from '../context/context';
+import { type CursorContext, peers } from '../context/context';
 
 /** Values that are offered to choose from. */
 const valuesMost = 9;
@@ -18,7 +18,7 @@ interface Page {
 
 export class LabelBook {
   constructor(
-    private readonly scene: Scene,
+    private readonly scene: CursorContext,
     private readonly server: ServerSection,
     /** The key of which every machine may have a value of its own. */
     private readonly finest: string | undefined,

@@ -3,14 +3,16 @@
 import { compareNatural } from '../../base/collections/natural';
 import { rememberedOver } from '../../base/collections/remembered';
 import { type Instance, isTiKV, type Label } from '../../input/cluster/cluster';
-import { ownValues, peers, type Scene } from '../context/context';
-import { say } from '../context/messages';
+import { type CursorContext, ownValues, peers } from '../context/context';
+import { formatMessage } from '../context/messages';
 import type { Offer } from './offer';
 
 /** Keys that stores carry, those of `location-labels` first and in its order, then by how many carry them. */
-export function labelKeys(scene: Scene): readonly { readonly key: string; readonly stores: number }[] {
-  const levels = levelsOf(scene);
-  const counts = storesByKey(peers(scene));
+export function labelKeys(
+  context: CursorContext,
+): readonly { readonly key: string; readonly stores: number }[] {
+  const levels = levelsOf(context);
+  const counts = storesByKey(peers(context));
   const others = [...counts].filter(([key]) => !levels.includes(key));
   return [
     ...[...new Set(levels)].map((key) => ({ key, stores: counts.get(key) ?? 0 })),
@@ -28,13 +30,13 @@ const storesByKey = rememberedOver((all: readonly Instance[]): ReadonlyMap<strin
 });
 
 /** The keys of `location-labels`; what is being written there, and is empty yet, is none. */
-export function levelsOf({ cluster }: Scene): readonly string[] {
+export function levelsOf({ cluster }: CursorContext): readonly string[] {
   return (cluster?.replication.locationLabels.value ?? []).filter((key) => key !== '');
 }
 
 /** Those that every TiKV store carries, those with few values first: a zone holds several hosts. */
-export function commonKeys(scene: Scene): readonly string[] {
-  const stores = peers(scene).filter(isTiKV);
+export function commonKeys(context: CursorContext): readonly string[] {
+  const stores = peers(context).filter(isTiKV);
   const values = new Map<string, string[]>();
   for (const { labels } of stores)
     for (const { key, value } of labels) values.set(key, [...(values.get(key) ?? []), value]);
@@ -45,42 +47,42 @@ export function commonKeys(scene: Scene): readonly string[] {
 }
 
 /** Keys for `server.labels` and its like. */
-export function labelKeyOffers(scene: Scene): Offer[] {
-  const levels = levelsOf(scene);
-  return labelKeys(scene).map(({ key, stores }) => {
+export function labelKeyOffers(context: CursorContext): Offer[] {
+  const levels = levelsOf(context);
+  return labelKeys(context).map(({ key, stores }) => {
     const level = levels.indexOf(key);
     const detail =
       level < 0
-        ? say('labelOfStores', scene.language, { count: stores })
-        : say('levelOf', scene.language, { level: level + 1 });
+        ? formatMessage('labelOfStores', context.language, { count: stores })
+        : formatMessage('levelOf', context.language, { level: level + 1 });
     return { label: key, kind: 'key', text: key, detail };
   });
 }
 
 /** Keys for `location-labels` that do not stand there yet. */
-export function levelOffers(scene: Scene): Offer[] {
-  const { cursor, text } = scene;
+export function levelOffers(context: CursorContext): Offer[] {
+  const { cursor, text } = context;
   const here = text.slice(cursor.from, cursor.to);
-  const written = levelsOf(scene).filter((key) => key !== here);
-  return labelKeys(scene)
+  const written = levelsOf(context).filter((key) => key !== here);
+  return labelKeys(context)
     .filter(({ key }) => !written.includes(key))
     .map(({ key, stores }) => ({
       label: key,
       kind: 'value',
       isString: true,
       text: key,
-      detail: say('labelOfStores', scene.language, { count: stores }),
+      detail: formatMessage('labelOfStores', context.language, { count: stores }),
     }));
 }
 
 /** Levels for `isolation-level`: those of `location-labels`, coarse to fine. */
-export function isolationOffers(scene: Scene): Offer[] {
-  return levelsOf(scene).map((key, index) => ({
+export function isolationOffers(context: CursorContext): Offer[] {
+  return levelsOf(context).map((key, index) => ({
     label: key,
     kind: 'value',
     isString: true,
     text: key,
-    detail: say('levelOf', scene.language, { level: index + 1 }),
+    detail: formatMessage('levelOf', context.language, { level: index + 1 }),
   }));
 }
 
@@ -98,9 +100,13 @@ interface Candidate {
  * Values that peers give a label: what the same machine says, then what goes with the labels that stand there
  * already, then what machines of near addresses have.
  */
-export function labelValueOffers(scene: Scene, key: string, others: ReadonlyMap<string, string>): Offer[] {
-  const host = ownValues(scene).get('host') ?? '';
-  const candidates = [...carriers(peers(scene), key)].map(([value, all]): Candidate => {
+export function labelValueOffers(
+  context: CursorContext,
+  key: string,
+  others: ReadonlyMap<string, string>,
+): Offer[] {
+  const host = ownValues(context).get('host') ?? '';
+  const candidates = [...carriers(peers(context), key)].map(([value, all]): Candidate => {
     const most = (of: (peer: Instance) => number) => all.reduce((max, peer) => Math.max(max, of(peer)), 0);
     return {
       value,
@@ -123,7 +129,9 @@ export function labelValueOffers(scene: Scene, key: string, others: ReadonlyMap<
     kind: 'value',
     isString: true,
     text: value,
-    detail: sameHost ? say('sameHost', scene.language, { host }) : say('inUse', scene.language, { count }),
+    detail: sameHost
+      ? formatMessage('sameHost', context.language, { host })
+      : formatMessage('inUse', context.language, { count }),
   }));
 }
 

@@ -40,7 +40,7 @@ export function choice(index: number, values: readonly string[]): string {
 }
 
 /** A snippet with its first choices made, for editors without snippets. */
-export function withoutPlaces(text: string): string {
+export function withoutTabStops(text: string): string {
   return text
     .replace(/\$\{\d+\|((?:\\.|[^,|\\])*)(?:,(?:\\.|[^|\\])*)?\|\}/g, '$1')
     .replace(/\$\{\d+:((?:\\.|[^}\\])*)\}/g, '$1')

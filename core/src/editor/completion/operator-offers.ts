@@ -3,8 +3,8 @@
 import { kinds } from '../../input/schemas/operator/generated/schemas';
 import { operatorMeaning } from '../../input/schemas/operator/meanings';
 import { type Schema, schemaRow } from '../../input/schemas/operator/schema';
-import type { Scene } from '../context/context';
-import { say } from '../context/messages';
+import type { CursorContext } from '../context/context';
+import { formatMessage } from '../context/messages';
 import type { ObjectHead } from '../context/operator-spot';
 import { booleanOffers, versionOffers } from './field-values';
 import type { Offer } from './offer';
@@ -44,8 +44,8 @@ const openMaps: Readonly<Record<string, readonly string[]>> = {
   topology: topologyKeys,
 };
 
-export function schemaKeyOffers(scene: Scene, schema: Schema): Offer[] {
-  const { cursor, language } = scene;
+export function schemaKeyOffers(context: CursorContext, schema: Schema): Offer[] {
+  const { cursor, language } = context;
   const { path, present } = cursor;
   const fields = Object.entries(schema.fields ?? {});
   const open = fields.length > 0 ? [] : (openMaps[path.at(-1) ?? ''] ?? []);
@@ -61,10 +61,10 @@ export function schemaKeyOffers(scene: Scene, schema: Schema): Offer[] {
     const meaning = operatorMeaning([...path, name]);
     const detail = [
       field?.type,
-      schema.required?.includes(name) ? say('required', language) : undefined,
+      schema.required?.includes(name) ? formatMessage('required', language) : undefined,
       field?.default === undefined || typeof field.default === 'object'
         ? undefined
-        : say('byDefault', language, { value: String(field.default) }),
+        : formatMessage('byDefault', language, { value: String(field.default) }),
     ];
     return {
       label: name,
@@ -95,10 +95,10 @@ const words: Readonly<Record<string, readonly string[]>> = {
   effect: ['NoSchedule', 'PreferNoSchedule', 'NoExecute'],
 };
 
-export function schemaValueOffers(scene: Scene, schema: Schema): Offer[] {
-  const { cursor, language } = scene;
+export function schemaValueOffers(context: CursorContext, schema: Schema): Offer[] {
+  const { cursor, language } = context;
   const [name = ''] = cursor.path.slice(-1);
-  if (name === 'version') return versionOffers(scene);
+  if (name === 'version') return versionOffers(context);
   if (schema.type === 'boolean') return booleanOffers(schema.default === true, { language });
   const known = words[name === '[]' ? (cursor.path.at(-2) ?? '') : name] ?? [];
   const listed = [...new Set([...(schema.enum ?? []).map(String), ...known])].filter((word) => word !== '');
@@ -107,7 +107,7 @@ export function schemaValueOffers(scene: Scene, schema: Schema): Offer[] {
   const all = isScalar && !listed.includes(String(fallback)) ? [String(fallback), ...listed] : listed;
   return all.map((word) =>
     isScalar && word === String(fallback)
-      ? { ...text(word), detail: say('defaultValue', language) }
+      ? { ...text(word), detail: formatMessage('defaultValue', language) }
       : text(word),
   );
 }

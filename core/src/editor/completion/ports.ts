@@ -4,8 +4,8 @@ import { idOf, numberOf } from '../../input/formats/tiup/effective';
 import type { Field, ServerSection } from '../../input/schemas/tiup/field';
 import { monitored } from '../../input/schemas/tiup/map-sections';
 import { defaultPorts } from '../../input/schemas/tiup/topology';
-import { monitoredValues, ownValues, peersOn, type Scene } from '../context/context';
-import { say } from '../context/messages';
+import { type CursorContext, monitoredValues, ownValues, peersOn } from '../context/context';
+import { formatMessage } from '../context/messages';
 import type { Offer } from './offer';
 
 const portMost = 65_535;
@@ -13,15 +13,15 @@ const portMost = 65_535;
 const shiftMost = 1000;
 
 /** What is taken on a machine, by whom. */
-export function takenPorts(scene: Scene, host: string): ReadonlyMap<number, string> {
+export function takenPorts(context: CursorContext, host: string): ReadonlyMap<number, string> {
   const taken = new Map<number, string>();
-  for (const instance of peersOn(scene, host)) {
+  for (const instance of peersOn(context, host)) {
     for (const field of instance.section.ports) {
       const port = numberOf(instance.values, field);
       if (port > 0) taken.set(port, `${instance.section.component} ${idOf(instance)}`);
     }
   }
-  const inForce = monitoredValues(scene);
+  const inForce = monitoredValues(context);
   for (const { name, type, fallback } of monitored.fields) {
     const port = inForce[name] ?? fallback;
     if (type === 'port' && typeof port === 'number') taken.set(port, 'monitored');
@@ -30,8 +30,8 @@ export function takenPorts(scene: Scene, host: string): ReadonlyMap<number, stri
 }
 
 /** How far all ports of a new instance are moved from their defaults, so that none of them is taken. */
-export function portShift(scene: Scene, server: ServerSection, host: string): number {
-  const taken = takenPorts(scene, host);
+export function portShift(context: CursorContext, server: ServerSection, host: string): number {
+  const taken = takenPorts(context, host);
   for (let shift = 0; shift < shiftMost; shift++) {
     const isFree = portFields(server).every(({ fallback }) => isOpen(fallback + shift, fallback, taken));
     if (isFree) return shift;
@@ -58,12 +58,12 @@ function isOpen(port: number, fallback: number, taken: ReadonlyMap<number, strin
 }
 
 /** For a port of the instance at the cursor: that which goes with its other ports first, then the next free ones. */
-export function portOffers(scene: Scene, server: ServerSection, field: Field): Offer[] {
+export function portOffers(context: CursorContext, server: ServerSection, field: Field): Offer[] {
   const { fallback } = field;
   if (typeof fallback !== 'number') return [];
-  const own = ownValues(scene);
+  const own = ownValues(context);
   const host = own.get('host') ?? '';
-  const taken = new Map(takenPorts(scene, host));
+  const taken = new Map(takenPorts(context, host));
   for (const other of portFields(server)) {
     const written = Number(own.get(other.name));
     if (other.name !== field.name) taken.set(written > 0 ? written : other.fallback, other.name);
@@ -71,16 +71,20 @@ export function portOffers(scene: Scene, server: ServerSection, field: Field): O
   const shifts = portFields(server)
     .map((other) => Number(own.get(other.name)) - other.fallback)
     .filter((shift) => shift > 0 && shift < shiftMost);
-  const wanted = [...shifts, portShift(scene, server, host)].map((shift) => fallback + shift);
+  const wanted = [...shifts, portShift(context, server, host)].map((shift) => fallback + shift);
   for (let port = fallback; wanted.length < 8 && port < fallback + shiftMost; port++) wanted.push(port);
   const free = [...new Set(wanted)].filter((port) => isOpen(port, fallback, taken)).slice(0, 3);
   return free.map((port) => ({
     label: String(port),
     kind: 'value',
     text: String(port),
-    detail: say(host === '' ? 'port' : port === fallback ? 'freeDefault' : 'free', scene.language, {
-      host,
-      owner: taken.get(fallback) ?? '',
-    }),
+    detail: formatMessage(
+      host === '' ? 'port' : port === fallback ? 'freeDefault' : 'free',
+      context.language,
+      {
+        host,
+        owner: taken.get(fallback) ?? '',
+      },
+    ),
   }));
 }

@@ -1,6 +1,6 @@
 /** Whole sections and special instances to begin with. Written by us after TiDB's deployment guides. */
 import type { Template } from '../../base/messages/message';
-import type { Scene } from '../context/context';
+import type { CursorContext } from '../context/context';
 import { choice, type Offer } from './offer';
 
 interface Snippet {
@@ -129,7 +129,7 @@ const instances: readonly Snippet[] = [
 ];
 
 /** Sections that are not there yet, whole. */
-export function sectionSnippets({ cursor, cluster, language }: Scene): Offer[] {
+export function sectionSnippets({ cursor, cluster, language }: CursorContext): Offer[] {
   const isScaleOut = cluster?.kind === 'tiup-scale-out';
   return sections
     .filter(
@@ -139,7 +139,7 @@ export function sectionSnippets({ cursor, cluster, language }: Scene): Offer[] {
 }
 
 /** Instances of a special kind for a section. `dash` begins the item. */
-export function specialInstances({ language }: Scene, section: string, dash: boolean): Offer[] {
+export function specialInstances({ language }: CursorContext, section: string, dash: boolean): Offer[] {
   return instances
     .filter((snippet) => snippet.section === section)
     .map((snippet) =>
@@ -147,6 +147,6 @@ export function specialInstances({ language }: Scene, section: string, dash: boo
     );
 }
 
-function offer({ label, detail }: Snippet, text: string, language: Scene['language']): Offer {
+function offer({ label, detail }: Snippet, text: string, language: CursorContext['language']): Offer {
   return { label: label[language], kind: 'snippet', isSnippet: true, text, detail: detail[language] };
 }

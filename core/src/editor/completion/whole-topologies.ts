@@ -64,7 +64,7 @@ export function wholeTopologies(
       label: label[language],
       kind: 'snippet',
       isSnippet: true,
-      newText: withPlaces(whole),
+      newText: withTabStops(whole),
       from: cursor.from,
       to: offset,
       detail: detail[language],
@@ -90,7 +90,7 @@ function firstWord(text: string): string | undefined {
 }
 
 /** Each address and each name of a zone becomes a place to fill in, which changes wherever it stands. */
-function withPlaces(text: string): string {
+function withTabStops(text: string): string {
   const places: string[] = [];
   return literal(text).replace(/\b10\.0\.\d+\.\d+\b|\bzone-[a-i]\b/g, (example) => {
     if (!places.includes(example)) places.push(example);

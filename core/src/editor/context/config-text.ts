@@ -48,42 +48,42 @@ const names: Readonly<Record<ConfigComponent, string>> = {
 
 /** Paragraphs of Markdown: meaning, facts, what a change takes, source. */
 export function configParagraphs(help: ConfigHelp, version: string, language: Language): string[] {
-  const say = (word: keyof typeof words, args: Arguments = {}) =>
+  const format = (word: keyof typeof words, args: Arguments = {}) =>
     render({ template: words[word], args }, language);
   const component = names[help.component];
   const presence =
     help.presence === 'not-yet'
-      ? [say('notYet', { version })]
+      ? [format('notYet', { version })]
       : help.presence === 'removed'
-        ? [say('gone', { version })]
+        ? [format('gone', { version })]
         : [];
   return [
     ...presence,
     ...(help.meaning === undefined ? [] : [meaningIn(help.meaning, language)]),
-    factsOf(help, language, say).join(' · '),
-    [say(help.change, { component }), ...(help.hidden ? [say('hidden')] : [])].join(' '),
-    say('source', { component }),
+    factsOf(help, language, format).join(' · '),
+    [format(help.change, { component }), ...(help.hidden ? [format('hidden')] : [])].join(' '),
+    format('source', { component }),
   ];
 }
 
 function factsOf(
   help: ConfigHelp,
   language: Language,
-  say: (word: keyof typeof words, args?: Arguments) => string,
+  format: (word: keyof typeof words, args?: Arguments) => string,
 ): string[] {
   const { since, deprecated, removed, replacedBy, derived, bounds, allowed, unit } = help;
   const fallback = literalOf(help.fallback);
   const isDerived = fallback === undefined && derived !== undefined;
   return [
     [help.type, unit?.[language]].filter((part) => part !== undefined).join(', '),
-    ...(fallback === undefined ? [] : [say('fallback', { value: code(fallback) })]),
-    ...(isDerived ? [say('derived', { value: derived[language] })] : []),
-    ...(allowed === undefined ? [] : [say('allowed', { value: allowed.map(code).join(', ') })]),
-    ...(bounds === undefined ? [] : [say('bounds', { value: code(bounds[language]) })]),
-    ...(since === undefined ? [] : [say('since', { version: since })]),
-    ...(deprecated === undefined ? [] : [say('deprecated', { version: deprecated })]),
-    ...(removed === undefined ? [] : [say('removed', { version: removed })]),
-    ...(replacedBy === undefined ? [] : [say('replacedBy', { value: replacedBy[language] })]),
+    ...(fallback === undefined ? [] : [format('fallback', { value: code(fallback) })]),
+    ...(isDerived ? [format('derived', { value: derived[language] })] : []),
+    ...(allowed === undefined ? [] : [format('allowed', { value: allowed.map(code).join(', ') })]),
+    ...(bounds === undefined ? [] : [format('bounds', { value: code(bounds[language]) })]),
+    ...(since === undefined ? [] : [format('since', { version: since })]),
+    ...(deprecated === undefined ? [] : [format('deprecated', { version: deprecated })]),
+    ...(removed === undefined ? [] : [format('removed', { version: removed })]),
+    ...(replacedBy === undefined ? [] : [format('replacedBy', { value: replacedBy[language] })]),
   ];
 }
 

@@ -4,17 +4,17 @@ import type { Analysis } from '../../check/analyse';
 import { isDescribedIn, isIn } from '../../input/cluster/described-in';
 import { mapSections, serverSections } from '../../input/schemas/tiup/topology';
 import { cursorAt } from '../cursor/find';
-import type { Scene } from './context';
+import type { CursorContext } from './context';
 import { isOperators, objectAt } from './operator-spot';
 
 /** The scene at an offset of a file; nothing inside a comment. The cluster is the one whose document holds it. */
-export function sceneAt(
+export function contextAt(
   analysis: Analysis,
   path: string,
   text: string,
   offset: number,
   language: Language,
-): Scene | undefined {
+): CursorContext | undefined {
   const cursor = cursorAt(text, offset);
   if (cursor === undefined) return undefined;
   const own = analysis.clusters.filter((cluster) => isDescribedIn(cluster, path));

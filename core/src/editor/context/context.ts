@@ -10,7 +10,7 @@ import type { ServerSection } from '../../input/schemas/tiup/field';
 import type { FoundCursor } from '../cursor/cursor';
 
 /** What is known where somebody writes: the place, and the cluster around it. */
-export interface Scene {
+export interface CursorContext {
   readonly path: string;
   readonly text: string;
   readonly cursor: FoundCursor;
@@ -21,33 +21,33 @@ export interface Scene {
 }
 
 /** The instances besides the one that is being written. */
-export function peers(scene: Scene): readonly Instance[] {
-  return neighbours(scene).peers;
+export function peers(context: CursorContext): readonly Instance[] {
+  return neighbours(context).peers;
 }
 
 /** The same with TiUP's defaults filled in. */
-export function effectivePeers(scene: Scene): readonly EffectiveInstance[] {
-  return neighbours(scene).effective;
+export function effectivePeers(context: CursorContext): readonly EffectiveInstance[] {
+  return neighbours(context).effective;
 }
 
 /** Those of one section. */
-export function sectionPeers(scene: Scene, server: ServerSection): readonly EffectiveInstance[] {
-  const { bySection } = neighbours(scene);
+export function sectionPeers(context: CursorContext, server: ServerSection): readonly EffectiveInstance[] {
+  const { bySection } = neighbours(context);
   const known = bySection.get(server);
   if (known !== undefined) return known;
-  const found = effectivePeers(scene).filter(({ section }) => section === server);
+  const found = effectivePeers(context).filter(({ section }) => section === server);
   bySection.set(server, found);
   return found;
 }
 
 /** Those on one machine. */
-export function peersOn(scene: Scene, host: string): readonly EffectiveInstance[] {
-  return neighbours(scene).byHost.get(host) ?? [];
+export function peersOn(context: CursorContext, host: string): readonly EffectiveInstance[] {
+  return neighbours(context).byHost.get(host) ?? [];
 }
 
 /** What `monitored` has in force; nothing where no topology of TiUP stands. */
-export function monitoredValues(scene: Scene): Values {
-  return neighbours(scene).monitored;
+export function monitoredValues(context: CursorContext): Values {
+  return neighbours(context).monitored;
 }
 
 interface Neighbours {
@@ -59,12 +59,12 @@ interface Neighbours {
 }
 
 /** Found once for a scene: what is offered asks for them again and again. */
-const known = new WeakMap<Scene, Neighbours>();
+const known = new WeakMap<CursorContext, Neighbours>();
 
-function neighbours(scene: Scene): Neighbours {
-  const before = known.get(scene);
+function neighbours(context: CursorContext): Neighbours {
+  const before = known.get(context);
   if (before !== undefined) return before;
-  const { cluster, cursor, path } = scene;
+  const { cluster, cursor, path } = context;
   const all = (cluster?.instances ?? []).filter(({ place }) => !isBeingWritten(place, path, cursor));
   const topology = cluster?.kind.startsWith('tiup') === true ? topologyOf(cluster) : undefined;
   const effective = (topology?.instances ?? []).filter(({ node }) => !isBeingWritten(node, path, cursor));
@@ -75,7 +75,7 @@ function neighbours(scene: Scene): Neighbours {
     monitored: topology?.monitored ?? {},
     bySection: new Map(),
   };
-  known.set(scene, made);
+  known.set(context, made);
   return made;
 }
 
@@ -99,7 +99,7 @@ function isBeingWritten(place: Place, path: string, { item }: FoundCursor): bool
 }
 
 /** What the item at the cursor says of itself: fields to text. */
-export function ownValues({ cursor }: Scene): ReadonlyMap<string, string> {
+export function ownValues({ cursor }: CursorContext): ReadonlyMap<string, string> {
   const index = cursor.path.indexOf('[]');
   return (index < 0 ? undefined : cursor.around[index + 1]?.values) ?? new Map();
 }

@@ -1,7 +1,7 @@
 /** The words of completion and hover. */
 import { type Arguments, type Language, render, type Template } from '../../base/messages/message';
 
-const words = {
+const messages = {
   port: { en: 'default', 'zh-cn': '默认值' },
   freeDefault: { en: 'default, free on {host}', 'zh-cn': '默认值，{host} 上空闲' },
   free: { en: 'free on {host}', 'zh-cn': '{host} 上空闲' },
@@ -39,6 +39,6 @@ const words = {
   tuned: { en: 'elsewhere in this cluster', 'zh-cn': '本集群其他位置的取值' },
 } as const satisfies Readonly<Record<string, Template>>;
 
-export function say(word: keyof typeof words, language: Language, args: Arguments = {}): string {
-  return render({ template: words[word], args }, language);
+export function formatMessage(word: keyof typeof messages, language: Language, args: Arguments = {}): string {
+  return render({ template: messages[word], args }, language);
 }

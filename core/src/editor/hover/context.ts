@@ -8,7 +8,7 @@ import { isDescribedIn, isIn } from '../../input/cluster/described-in';
 import type { Plan } from '../../input/formats/plan/plan';
 
 /** What is known where somebody points. */
-export interface HoverScene {
+export interface HoverContext {
   readonly parsed: ParsedFile;
   readonly cluster: Cluster | undefined;
   readonly plan: Plan | undefined;
@@ -20,12 +20,12 @@ export interface HoverScene {
 }
 
 /** The scene at an offset of a file; nothing in a file that was not read. */
-export function hoverSceneAt(
+export function hoverContextAt(
   analysis: Analysis,
   path: string,
   offset: number,
   language: Language,
-): HoverScene | undefined {
+): HoverContext | undefined {
   const file = analysis.files.find((candidate) => candidate.path === path);
   if (file === undefined) return undefined;
   const own = analysis.clusters.filter((cluster) => isDescribedIn(cluster, path));

@@ -5,67 +5,67 @@ import { topologyOf } from '../../input/formats/tiup/of-cluster';
 import type { Field } from '../../input/schemas/tiup/field';
 import { meaningOf } from '../../input/schemas/tiup/meanings';
 import { sectionMeaning } from '../../input/schemas/tiup/section-meanings';
-import type { HoverScene } from './context';
-import { derivations, mutabilities, sayIn } from './messages';
+import type { HoverContext } from './context';
+import { derivations, formatIn, mutabilities } from './messages';
 
 /** A field of a section; `item` is the instance that has it. */
 export function fieldHover(
-  scene: HoverScene,
+  context: HoverContext,
   section: string,
   field: Field,
   item: MapNode | undefined,
 ): string[] {
-  const { language } = scene;
-  const meaning = meaningIn(section, field.name, scene);
+  const { language } = context;
+  const meaning = meaningIn(section, field.name, context);
   if (meaning === undefined) return [];
-  const facts = [...factsOf(field, scene), ...valueInForce(scene, field, item)];
-  return [`**${field.name}** — ${meaning}`, facts.join(' · '), sayIn(language)('tiupSource')];
+  const facts = [...factsOf(field, context), ...valueInForce(context, field, item)];
+  return [`**${field.name}** — ${meaning}`, facts.join(' · '), formatIn(language)('tiupSource')];
 }
 
-function meaningIn(section: string, name: string, { language }: HoverScene): string | undefined {
-  const say = sayIn(language);
+function meaningIn(section: string, name: string, { language }: HoverContext): string | undefined {
+  const format = formatIn(language);
   switch (section) {
     case 'component_versions':
-      return say('componentVersion', { component: name });
+      return format('componentVersion', { component: name });
     case 'component_sources':
-      return say('componentSource', { component: name });
+      return format('componentSource', { component: name });
     case 'server_configs':
-      return say('componentConfig', { component: name });
+      return format('componentConfig', { component: name });
     default:
       return meaningOf(section, name)?.[language];
   }
 }
 
 /** A section at the top of a topology, with how much stands in it. */
-export function sectionHover({ cluster, language }: HoverScene, section: string): string[] {
+export function sectionHover({ cluster, language }: HoverContext, section: string): string[] {
   const meaning = sectionMeaning(section)?.[language];
   if (meaning === undefined) return [];
   const here = (cluster?.instances ?? []).filter((instance) => instance.section === section);
   const hosts = new Set(here.map(({ host }) => host?.value));
-  const count = sayIn(language)('instances', { count: here.length, hosts: hosts.size });
+  const count = formatIn(language)('instances', { count: here.length, hosts: hosts.size });
   return [`**${section}** — ${meaning}`, ...(here.length === 0 ? [] : [count])];
 }
 
-function factsOf(field: Field, { language }: HoverScene): string[] {
-  const say = sayIn(language);
+function factsOf(field: Field, { language }: HoverContext): string[] {
+  const format = formatIn(language);
   const { required, deprecated, managed, fallback, derived, mutability, since } = field;
   return [
-    ...(required ? [say('required')] : []),
-    ...(deprecated ? [say('deprecated')] : []),
-    ...(managed ? [say('managed')] : []),
-    ...(fallback === undefined ? [] : [say('fallback', { value: String(fallback) })]),
+    ...(required ? [format('required')] : []),
+    ...(deprecated ? [format('deprecated')] : []),
+    ...(managed ? [format('managed')] : []),
+    ...(fallback === undefined ? [] : [format('fallback', { value: String(fallback) })]),
     mutabilities[mutability][language],
     ...(derived === undefined ? [] : [derivations[derived][language]]),
-    ...(since === undefined ? [] : [say('since', { version: since })]),
+    ...(since === undefined ? [] : [format('since', { version: since })]),
   ];
 }
 
 /** What an instance gets, with TiUP's derived names and directories. Never a password. */
-function valueInForce(scene: HoverScene, { name }: Field, item: MapNode | undefined): string[] {
-  const { cluster, language } = scene;
+function valueInForce(context: HoverContext, { name }: Field, item: MapNode | undefined): string[] {
+  const { cluster, language } = context;
   if (item === undefined || cluster === undefined || name === 'password') return [];
   const instance = topologyOf(cluster).instances.find(({ node }) => node === item);
   const value = instance?.values[name];
   if (value === undefined) return [];
-  return [sayIn(language)('inForce', { value: String(value).replaceAll('`', '') })];
+  return [formatIn(language)('inForce', { value: String(value).replaceAll('`', '') })];
 }

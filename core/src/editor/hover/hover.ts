@@ -10,47 +10,47 @@ import { isOperators, type ObjectHead, operatorSpot } from '../context/operator-
 import { type PathAt, pathAt } from '../context/path-at';
 import { configRoot, keyOf, tiupSpot } from '../context/spot';
 import { configHover } from './config';
-import type { HoverScene } from './context';
+import type { HoverContext } from './context';
 import { fieldHover, sectionHover } from './field';
-import { sayIn } from './messages';
+import { formatIn } from './messages';
 import { hostHover, labelKeyHover, labelValueHover, versionHover } from './names';
 
 /** Paragraphs of Markdown, in the scene's language; nothing where nothing is known. */
-export function topologyHover(scene: HoverScene, offset: number): string[] {
-  const at = pathAt(scene.parsed, offset);
+export function topologyHover(context: HoverContext, offset: number): string[] {
+  const at = pathAt(context.parsed, offset);
   if (at === undefined) return [];
   const object = operatorObject(at);
-  if (object !== undefined) return operatorHover(scene, at, object);
-  return scene.topology === undefined ? [] : tiupHover(scene, at);
+  if (object !== undefined) return operatorHover(context, at, object);
+  return context.topology === undefined ? [] : tiupHover(context, at);
 }
 
-function tiupHover(scene: HoverScene, at: PathAt): string[] {
-  const isMeta = scene.cluster?.kind === 'tiup-meta';
+function tiupHover(context: HoverContext, at: PathAt): string[] {
+  const isMeta = context.cluster?.kind === 'tiup-meta';
   const { path } = at;
   const spot = tiupSpot(path, isMeta);
   if (isMeta && path.length === 1) {
     const [key = ''] = path;
     return key === 'tidb_version' && at.scalar !== undefined
-      ? versionHover(scene, at.scalar.text)
-      : sectionHover(scene, key);
+      ? versionHover(context, at.scalar.text)
+      : sectionHover(context, key);
   }
   const root = configRoot(path, isMeta);
-  if (spot?.kind === 'config' && path.length > root) return inConfig(scene, at, spot.component, root);
-  if (path.length === (isMeta ? 2 : 1)) return at.onKey ? sectionHover(scene, path.at(-1) ?? '') : [];
+  if (spot?.kind === 'config' && path.length > root) return inConfig(context, at, spot.component, root);
+  if (path.length === (isMeta ? 2 : 1)) return at.onKey ? sectionHover(context, path.at(-1) ?? '') : [];
   const above = tiupSpot(path.slice(0, -1), isMeta);
   if (above?.kind !== 'fields') return [];
   const field = above.fields.find(({ name }) => name === path.at(-1));
   if (field === undefined) return [];
   if (!at.onKey && at.scalar === undefined) return [];
   const isHost = field.name === 'host' || field.name === 'manage_host';
-  if (isHost && at.scalar !== undefined) return hostHover(scene, at.scalar.text);
+  if (isHost && at.scalar !== undefined) return hostHover(context, at.scalar.text);
   if (above.section === 'component_versions' && at.scalar !== undefined)
-    return versionHover(scene, at.scalar.text);
-  return fieldHover(scene, above.section, field, above.server === undefined ? undefined : at.maps.at(-1));
+    return versionHover(context, at.scalar.text);
+  return fieldHover(context, above.section, field, above.server === undefined ? undefined : at.maps.at(-1));
 }
 
 /** `root` is the step of the path where the configuration begins. */
-function inConfig(scene: HoverScene, at: PathAt, component: ConfigComponent, root: number): string[] {
+function inConfig(context: HoverContext, at: PathAt, component: ConfigComponent, root: number): string[] {
   const { path, pair, scalar } = at;
   const key = keyOf(path.slice(root));
   const map = mapAt(at, root);
@@ -60,12 +60,12 @@ function inConfig(scene: HoverScene, at: PathAt, component: ConfigComponent, roo
   if (key.startsWith(labels)) {
     const name = key.slice(labels.length);
     return scalar === undefined || !ofStores
-      ? labelKeyHover(scene, name, ofStores)
-      : labelValueHover(scene, name, scalar.text);
+      ? labelKeyHover(context, name, ofStores)
+      : labelValueHover(context, name, scalar.text);
   }
   const isLevel = component === 'pd' && /^replication\.(?:location-labels|isolation-level)$/.test(key);
-  if (isLevel && scalar !== undefined) return labelKeyHover(scene, scalar.text, true);
-  return configHover(scene, component, key, map, pair);
+  if (isLevel && scalar !== undefined) return labelKeyHover(context, scalar.text, true);
+  return configHover(context, component, key, map, pair);
 }
 
 /** The map that holds a step of the path: lists have steps and no map. */
@@ -87,18 +87,18 @@ function operatorObject({ maps, path }: PathAt): Object | undefined {
   return isOperators(head) ? { head, depth: isListed ? 2 : 0 } : undefined;
 }
 
-function operatorHover(scene: HoverScene, at: PathAt, { head, depth }: Object): string[] {
-  const { language } = scene;
+function operatorHover(context: HoverContext, at: PathAt, { head, depth }: Object): string[] {
+  const { language } = context;
   const path = at.path.slice(depth);
   const spot = operatorSpot(path, head);
   if (spot?.kind === 'config' && path.length > spot.root) {
-    return inConfig(scene, at, spot.component, spot.root + depth);
+    return inConfig(context, at, spot.component, spot.root + depth);
   }
   const name = path.at(-1) ?? '';
-  if (name === 'version' && at.scalar !== undefined) return versionHover(scene, at.scalar.text);
+  if (name === 'version' && at.scalar !== undefined) return versionHover(context, at.scalar.text);
   if (!at.onKey && at.scalar === undefined) return [];
   const meaning = operatorMeaning(path)?.[language];
-  const say = sayIn(language);
+  const format = formatIn(language);
   const above = operatorSpot(path.slice(0, -1), head);
   const row = above?.kind === 'schema' ? above.schema.fields?.[name] : undefined;
   const schema = row === undefined ? undefined : schemaRow(row);
@@ -106,11 +106,11 @@ function operatorHover(scene: HoverScene, at: PathAt, { head, depth }: Object): 
   const hasDefault = schema?.default !== undefined && typeof schema.default !== 'object';
   const facts = [
     ...(schema?.type === undefined ? [] : [schema.type]),
-    ...(isRequired ? [say('required')] : []),
-    ...(hasDefault ? [say('fallback', { value: String(schema.default) })] : []),
+    ...(isRequired ? [format('required')] : []),
+    ...(hasDefault ? [format('fallback', { value: String(schema.default) })] : []),
   ];
   if (meaning === undefined && facts.length === 0) return [];
-  const source = say('operatorSource');
+  const source = format('operatorSource');
   const title = meaning === undefined ? `**${name}**` : `**${name}** — ${meaning}`;
   return [title, ...(facts.length === 0 ? [] : [facts.join(' · ')]), source];
 }

@@ -39,7 +39,7 @@ export const derivations: Readonly<Record<Derivation, Template>> = {
   'ng-port': { en: 'default: 12020, since v5.4.0', 'zh-cn': '缺省为 12020（自 v5.4.0 起）' },
 };
 
-const words = {
+const messages = {
   deprecated: { en: 'deprecated', 'zh-cn': '已弃用' },
   since: { en: 'since TiUP {version}', 'zh-cn': '自 TiUP {version} 起' },
   required: { en: 'required', 'zh-cn': '必填' },
@@ -119,8 +119,8 @@ TiProxy say where they are.',
   table: { en: 'A table of {count} known keys.', 'zh-cn': '含 {count} 个已知配置项的表。' },
 } as const satisfies Readonly<Record<string, Template>>;
 
-export type Say = (word: keyof typeof words, args?: Arguments) => string;
+export type Format = (word: keyof typeof messages, args?: Arguments) => string;
 
-export function sayIn(language: Language): Say {
-  return (word, args = {}) => render({ template: words[word], args }, language);
+export function formatIn(language: Language): Format {
+  return (word, args = {}) => render({ template: messages[word], args }, language);
 }

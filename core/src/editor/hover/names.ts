@@ -5,16 +5,16 @@ import { newestLts, parseVersion, releaseOfLine } from '../../base/facts/version
 import { printBytes } from '../../base/units/print';
 import type { Instance } from '../../input/cluster/cluster';
 import { code } from '../context/config-text';
-import type { HoverScene } from './context';
-import { sayIn } from './messages';
+import type { HoverContext } from './context';
+import { formatIn } from './messages';
 
 /** Names that are listed; more are only counted. */
 const listedMost = 8;
 
 /** What else runs on a machine, its labels, and what the plan says of it. */
-export function hostHover({ cluster, plan, language }: HoverScene, host: string): string[] {
+export function hostHover({ cluster, plan, language }: HoverContext, host: string): string[] {
   const here = (cluster?.instances ?? []).filter((instance) => instance.host?.value === host);
-  const say = sayIn(language);
+  const format = formatIn(language);
   const planned = plan?.hosts.get(host);
   if (here.length === 0) return [];
   const labels = [
@@ -27,55 +27,55 @@ export function hostHover({ cluster, plan, language }: HoverScene, host: string)
   ].filter((part) => part !== undefined);
   return [
     `**${host}**`,
-    say('onHost', { list: limited(list) }),
+    format('onHost', { list: limited(list) }),
     ...(labels.length === 0 ? [] : [limited(labels.map(code))]),
-    ...(hardware.length === 0 ? [] : [say('planned', { list: hardware.join(', ') })]),
+    ...(hardware.length === 0 ? [] : [format('planned', { list: hardware.join(', ') })]),
   ];
 }
 
 /** A label's key: which level it is, and its values. */
-export function labelKeyHover(scene: HoverScene, key: string, ofStores: boolean): string[] {
-  const { cluster, language } = scene;
+export function labelKeyHover(context: HoverContext, key: string, ofStores: boolean): string[] {
+  const { cluster, language } = context;
   if (cluster === undefined) return [];
-  const say = sayIn(language);
+  const format = formatIn(language);
   const levels = cluster.replication.locationLabels.value;
   const level = levels.indexOf(key);
-  const values = [...new Set(carriers(scene, key).map(({ value }) => value))].sort(compareNatural);
+  const values = [...new Set(carriers(context, key).map(({ value }) => value))].sort(compareNatural);
   const place =
     level < 0
-      ? say('noLevel')
-      : say('level', { level: level + 1, levels: levels.length, list: levels.join(', ') });
+      ? format('noLevel')
+      : format('level', { level: level + 1, levels: levels.length, list: levels.join(', ') });
   return [
-    `**${key}** — ${say(ofStores ? 'labelKey' : 'labelOfTiDB')}`,
+    `**${key}** — ${format(ofStores ? 'labelKey' : 'labelOfTiDB')}`,
     ...(ofStores ? [place] : []),
-    ...(values.length === 0 ? [] : [say('labelValues', { values: limited(values.map(code)) })]),
+    ...(values.length === 0 ? [] : [format('labelValues', { values: limited(values.map(code)) })]),
   ];
 }
 
 /** A label's value: who else carries it. */
-export function labelValueHover(scene: HoverScene, key: string, value: string): string[] {
-  const stores = carriers(scene, key).filter((label) => label.value === value);
+export function labelValueHover(context: HoverContext, key: string, value: string): string[] {
+  const stores = carriers(context, key).filter((label) => label.value === value);
   if (stores.length === 0) return [];
   const hosts = new Set(stores.map(({ instance }) => instance.host?.value ?? instance.id));
   const list = limited(stores.map(({ instance }) => code(instance.id)));
   const args = { count: stores.length, hosts: hosts.size, key, value, list };
-  return [sayIn(scene.language)('carriers', args)];
+  return [formatIn(context.language)('carriers', args)];
 }
 
-function carriers({ cluster }: HoverScene, key: string): { instance: Instance; value: string }[] {
+function carriers({ cluster }: HoverContext, key: string): { instance: Instance; value: string }[] {
   const stores = (cluster?.instances ?? []).filter(({ role }) => role === 'tikv' || role === 'tiflash');
   return stores.flatMap((instance) =>
     instance.labels.filter((label) => label.key === key).map(({ value }) => ({ instance, value })),
   );
 }
 
-export function versionHover({ language }: HoverScene, version: string): string[] {
-  const say = sayIn(language);
-  if (parseVersion(version) === undefined) return [say('version')];
+export function versionHover({ language }: HoverContext, version: string): string[] {
+  const format = formatIn(language);
+  if (parseVersion(version) === undefined) return [format('version')];
   const newest = releaseOfLine(version);
   const line =
-    newest === undefined ? say('noLts', { version: newestLts }) : say('ltsLine', { version: newest });
-  return [`**${version}** — ${say('version')}`, line];
+    newest === undefined ? format('noLts', { version: newestLts }) : format('ltsLine', { version: newest });
+  return [`**${version}** — ${format('version')}`, line];
 }
 
 function limited(list: readonly string[]): string {

@@ -1,6 +1,6 @@
 /** For a glance: what keeps PD from a store, where there is something. */
 
-import { Teller } from '../../answers/diagnosis/explainer';
+import { Explainer } from '../../answers/diagnosis/explainer';
 import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
 import { explainStore } from '../../engines/placement/explain/explain-store';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
@@ -8,7 +8,7 @@ import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 
-const said = {
+const messages = {
   noPeer: { en: 'PD places no peer on {store}: {why}.', 'zh-cn': 'PD 不会向 {store} 放置副本：{why}。' },
   noLeader: {
     en: 'PD sends no leader to {store}: {why}.',
@@ -31,17 +31,18 @@ export function storeDoubts(
   const { node, store } = described.stores.find((one) => one.node.id === instance.id) ?? {};
   if (store === undefined || node === undefined) return [];
   const { view, rules } = described;
-  const teller = new Teller(described, language);
+  const explainer = new Explainer(described, language);
   const tell = (template: Template, why: string): Message => message(template, { store: node.id, why });
   if (rules?.rules.every(({ labelConstraints }) => !matchesConstraints(store, labelConstraints)) === true) {
     // TiFlash gets its rule from TiDB with the first replica.
-    return node.role === 'tiflash' ? [] : [render(tell(said.noRule, ''), language)];
+    return node.role === 'tiflash' ? [] : [render(tell(messages.noRule, ''), language)];
   }
   const { takesRegions, takesLeaders } = explainStore(view, store);
-  const peers = takesRegions.map((refusal) => tell(said.noPeer, teller.refusal(refusal).sentence));
+  const peers = takesRegions.map((refusal) => tell(messages.noPeer, explainer.refusal(refusal).sentence));
   const known = new Set(takesRegions.map(({ code }) => code));
   const leaders = node.role === 'tikv' ? takesLeaders.filter(({ code }) => !known.has(code)) : [];
-  return [...peers, ...leaders.map((refusal) => tell(said.noLeader, teller.refusal(refusal).sentence))].map(
-    (sentence) => render(sentence, language),
-  );
+  return [
+    ...peers,
+    ...leaders.map((refusal) => tell(messages.noLeader, explainer.refusal(refusal).sentence)),
+  ].map((sentence) => render(sentence, language));
 }

@@ -24,7 +24,7 @@ export interface Example {
   readonly steps: readonly string[];
 }
 
-const said = {
+const messages = {
   copies: {
     en: '{replicas} copies of a Region on {stores} stores; a quorum is {quorum} of {placed}.',
     'zh-cn':
@@ -82,20 +82,20 @@ const stepsMax = 12;
 
 /** How the answer for a cluster is calculated: its placement, and the failure that the verdict names. */
 export function derivationOf(cluster: Description, result: SurviveResult, language: Language): Derivation {
-  const say = sayIn(language);
+  const format = formatIn(language);
   if (result.levels.length === 0) return { placement: [], example: undefined };
   const model = survivalModel(cluster);
   const { placed, replicas } = model;
   const stores = result.stores;
   const steady = model.steady();
   const placement = [
-    say(said.copies, { replicas, stores, placed, quorum: placed - breaking(placed) + 1 }),
-    ...rulesSaid(model, language),
-    ...(steady === undefined ? [] : [say(said.sampled, { count: steady.count })]),
+    format(messages.copies, { replicas, stores, placed, quorum: placed - breaking(placed) + 1 }),
+    ...ruleLines(model, language),
+    ...(steady === undefined ? [] : [format(messages.sampled, { count: steady.count })]),
   ];
   // Counted shares have no steps: they are what the Regions say.
   const hasSteps = model.copysets === undefined && steady === undefined && model.parts.length === 1;
-  const telling = hasSteps ? tellingFailure(result) : undefined;
+  const telling = hasSteps ? exampleFailure(result) : undefined;
   const steps = telling === undefined ? undefined : stepsOf(model, telling.domains, language);
   const example =
     telling === undefined || steps === undefined ? undefined : { domains: telling.domains, steps };
@@ -103,8 +103,8 @@ export function derivationOf(cluster: Description, result: SurviveResult, langua
 }
 
 /** The settings of the one rule that most clusters have, else the rules. */
-function rulesSaid({ parts, placed }: SurvivalModel, language: Language): readonly string[] {
-  const say = sayIn(language);
+function ruleLines({ parts, placed }: SurvivalModel, language: Language): readonly string[] {
+  const format = formatIn(language);
   const [only, second] = parts;
   if (only === undefined || second !== undefined || only.rule.labelConstraints.length > 0) {
     return parts.map(({ rule }) => `${render(ruleWords(rule), language)}${language === 'en' ? '.' : '。'}`);
@@ -112,9 +112,9 @@ function rulesSaid({ parts, placed }: SurvivalModel, language: Language): readon
   const { locationLabels, isolationLevel } = only.rule;
   return [
     locationLabels.length === 0
-      ? say(said.unlabelled, { placed })
-      : say(said.labelled, { labels: locationLabels.join(', ') }),
-    ...(only.isolationIndex < 0 ? [] : [say(said.isolation, { level: isolationLevel })]),
+      ? format(messages.unlabelled, { placed })
+      : format(messages.labelled, { labels: locationLabels.join(', ') }),
+    ...(only.isolationIndex < 0 ? [] : [format(messages.isolation, { level: isolationLevel })]),
   ];
 }
 
@@ -128,7 +128,7 @@ export function deriveFailure(
 }
 
 /** The single failure that takes most Regions, else the pair of the finest level. */
-function tellingFailure({ levels }: SurviveResult): FailureResult | undefined {
+function exampleFailure({ levels }: SurviveResult): FailureResult | undefined {
   for (const size of [1, 2]) {
     for (const { failures } of [...levels].reverse()) {
       const found = failures.find(({ domains, unavailable }) => domains.length === size && unavailable > 0);
@@ -143,7 +143,7 @@ function stepsOf(
   domains: readonly string[],
   language: Language,
 ): readonly string[] | undefined {
-  const say = sayIn(language);
+  const format = formatIn(language);
   const failed: FailureDomain[] = [];
   for (const path of domains) {
     const domain = model.levels.flatMap((level) => level.domains).find((each) => each.path === path);
@@ -155,17 +155,19 @@ function stepsOf(
   const [part] = model.parts;
   // The formula is that of one rule.
   if (part === undefined || chances.length === 0) return steps;
-  placeSteps(part, part.tree.root, part.placed, hitOf(part.tree, hit.stores), say, steps);
+  placeSteps(part, part.tree.root, part.placed, hitOf(part.tree, hit.stores), format, steps);
   const each = chances.flatMap((chance, gone) =>
-    chance === 0 ? [] : [say(said.chance, { gone, chance: fraction(chance, language) })],
+    chance === 0 ? [] : [format(messages.chance, { gone, chance: fraction(chance, language) })],
   );
   const share = percent(shares.unavailable, language);
   steps.push(
-    say(said.chances, { chances: each.join(language === 'en' ? ', ' : '，') }),
-    say(said.unavailable, { breaks: breaking(model.placed), share }),
+    format(messages.chances, { chances: each.join(language === 'en' ? ', ' : '，') }),
+    format(messages.unavailable, { breaks: breaking(model.placed), share }),
   );
   if (range.low < range.high) {
-    steps.push(say(said.range, { low: percent(range.low, language), high: percent(range.high, language) }));
+    steps.push(
+      format(messages.range, { low: percent(range.low, language), high: percent(range.high, language) }),
+    );
   }
   return steps;
 }
@@ -176,17 +178,17 @@ function placeSteps(
   node: PlacementNode,
   copies: number,
   hit: Hit,
-  say: Say,
+  format: Format,
   steps: string[],
 ): void {
   const failed = hit.failed.get(node) ?? 0;
   if (failed === 0 || copies === 0 || steps.length >= stepsMax) return;
   const { shape } = node;
-  const place = node.path === '' ? say(said.cluster) : node.path;
+  const place = node.path === '' ? format(messages.cluster) : node.path;
   if (failed === shape.stores) return;
   if (shape.kind === 'pool') {
     const { stores } = shape;
-    steps.push(say(said.pool, { place, failed, stores, copies, left: stores - failed }));
+    steps.push(format(messages.pool, { place, failed, stores, copies, left: stores - failed }));
     return;
   }
   const { fixed, free } = part.spreads.of(shape, copies);
@@ -198,17 +200,20 @@ function placeSteps(
     const failsWhole = hit.failed.get(child) === child.shape.stores;
     if (more !== undefined)
       steps.push(
-        say(copies === 1 ? said.single : said.chosen, { ...args, chance: fraction(more.chance, 'en') }),
+        format(copies === 1 ? messages.single : messages.chosen, {
+          ...args,
+          chance: fraction(more.chance, 'en'),
+        }),
       );
-    else if (failsWhole && copies > 1) steps.push(say(said.settled, args));
-    placeSteps(part, child, certain, hit, say, steps);
-    if (more !== undefined) placeSteps(part, child, certain + 1, hit, say, steps);
+    else if (failsWhole && copies > 1) steps.push(format(messages.settled, args));
+    placeSteps(part, child, certain, hit, format, steps);
+    if (more !== undefined) placeSteps(part, child, certain + 1, hit, format, steps);
   }
 }
 
-type Say = (template: Template, args?: Readonly<Record<string, string | number>>) => string;
+type Format = (template: Template, args?: Readonly<Record<string, string | number>>) => string;
 
-function sayIn(language: Language): Say {
+function formatIn(language: Language): Format {
   return (template, args = {}) => render(message(template, args), language);
 }
 

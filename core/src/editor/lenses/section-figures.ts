@@ -2,7 +2,7 @@
 
 import { usualHorizon } from '../../answers/size/count-nodes';
 import { countedSheet } from '../../answers/size/counted-sheet';
-import { tellerOf } from '../../answers/size/figures/figure';
+import { figureContextOf } from '../../answers/size/figures/figure';
 import { figuresOf } from '../../answers/size/size';
 import type { SizedRole } from '../../base/facts/hardware';
 import type { Language } from '../../base/messages/message';
@@ -12,7 +12,7 @@ import { describeCluster } from '../../model/description/describe';
 import type { Figure } from '../../model/results/size-result';
 
 /** By name; those that the lens sums up first. */
-const told: Readonly<Record<SizedRole, readonly string[]>> = {
+const figuresByRole: Readonly<Record<SizedRole, readonly string[]>> = {
   tikv: ['storage.usable', 'storage.perStore', 'storage.disk', 'tikv.count', 'tikv.diskUse', 'tikv.cpuUse'],
   tidb: ['tidb.count', 'tidb.use'],
   pd: ['regions.count', 'pd.timestamps', 'pd.timestampUse'],
@@ -28,6 +28,6 @@ export function sectionFigures(
 ): Figure[] {
   const described = describeCluster(cluster, plan);
   const { sheet } = countedSheet(described, described.demand, usualHorizon);
-  const figures = figuresOf(tellerOf(described, language), sheet, '');
-  return told[role].flatMap((name) => figures.find((figure) => figure.name === name) ?? []);
+  const figures = figuresOf(figureContextOf(described, language), sheet, '');
+  return figuresByRole[role].flatMap((name) => figures.find((figure) => figure.name === name) ?? []);
 }

@@ -4,7 +4,7 @@ import type { Absence } from '../../model/results/absences';
 import { conditions } from '../../model/results/absences';
 import { printDuration } from '../../model/results/amounts';
 
-const said = {
+const messages = {
   removed: { en: '✕ scaled in after {time}', 'zh-cn': '✕ {time}后完成缩容' },
   leaving: { en: '▼ its scale-in does not end', 'zh-cn': '▼ 缩容未能完成' },
   back: { en: '✕ gone for {time}, then back', 'zh-cn': '✕ 丢失 {time}后恢复' },
@@ -26,26 +26,28 @@ export function absenceOutcome(
   own: readonly Absence[],
   language: Language,
 ): { readonly state: 'failed' | 'filling' | 'same'; readonly text: string } | undefined {
-  const say = (template: Template, ms = 0, what = '') =>
+  const format = (template: Template, ms = 0, what = '') =>
     render(message(template, { time: printDuration(ms, language), what }), language);
   const lasting = own.filter(({ toMs }) => toMs === null);
   const removed = lasting.find(({ why }) => why === 'removed');
-  if (removed !== undefined) return { state: 'failed', text: say(said.removed, removed.fromMs) };
+  if (removed !== undefined) return { state: 'failed', text: format(messages.removed, removed.fromMs) };
   if (lasting.some(({ why }) => conditions[why] === 'failed')) return undefined;
-  if (lasting.some(({ why }) => why === 'notJoined')) return { state: 'failed', text: say(said.stays) };
-  if (lasting.some(({ why }) => why === 'leaving')) return { state: 'filling', text: say(said.leaving) };
+  if (lasting.some(({ why }) => why === 'notJoined'))
+    return { state: 'failed', text: format(messages.stays) };
+  if (lasting.some(({ why }) => why === 'leaving'))
+    return { state: 'filling', text: format(messages.leaving) };
   const [trouble] = lasting.flatMap(({ why }) => troubles[why] ?? []);
-  if (trouble !== undefined) return { state: 'filling', text: say(trouble) };
+  if (trouble !== undefined) return { state: 'filling', text: format(trouble) };
   const outages = own.filter(({ why }) => conditions[why] === 'failed' && why !== 'restart');
-  if (outages.length > 0) return { state: 'failed', text: say(said.back, durationMs(outages)) };
+  if (outages.length > 0) return { state: 'failed', text: format(messages.back, durationMs(outages)) };
   const [past] = own.flatMap(({ why }) => troubles[why] ?? []);
   if (past !== undefined) {
     const ms = durationMs(own.filter(({ why }) => troubles[why] === past));
-    return { state: 'filling', text: say(said.forSome, ms, say(past)) };
+    return { state: 'filling', text: format(messages.forSome, ms, format(past)) };
   }
   const restart = own.findLast(({ why }) => why === 'restart');
-  if (restart !== undefined) return { state: 'same', text: say(said.restarted, restart.toMs ?? 0) };
-  return own.length === 0 ? undefined : { state: 'same', text: say(said.joins) };
+  if (restart !== undefined) return { state: 'same', text: format(messages.restarted, restart.toMs ?? 0) };
+  return own.length === 0 ? undefined : { state: 'same', text: format(messages.joins) };
 }
 
 /** Of absences that have ended; time in which two overlap counts once. */

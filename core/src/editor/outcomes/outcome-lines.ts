@@ -14,7 +14,7 @@ export interface LineOutcome {
   readonly detail: string;
 }
 
-const said = {
+const messages = {
   all: { en: '✕ all {count} Pods gone', 'zh-cn': '✕ {count} 个 Pod 全部丢失' },
   some: { en: '✕ {gone} of {count} Pods gone', 'zh-cn': '✕ {count} 个 Pod 中丢失 {gone} 个' },
   each: { en: 'each Pod {text}', 'zh-cn': '每个 Pod {text}' },
@@ -59,7 +59,7 @@ function together(outcomes: readonly Outcome[], language: Language): Omit<LineOu
     // The hover has what the mark leaves out.
     return fitMark(text) === text || detail === text ? only : { ...only, detail: `${text}  \n${detail}` };
   }
-  const say = (template: Template, args: Readonly<Record<string, string | number>>) =>
+  const format = (template: Template, args: Readonly<Record<string, string | number>>) =>
     render(message(template, args), language);
   const count = outcomes.length;
   const gone = outcomes.filter(({ state }) => state === 'failed');
@@ -69,7 +69,7 @@ function together(outcomes: readonly Outcome[], language: Language): Omit<LineOu
     .map((each) => `${each.id}: ${each.text === '' ? each.detail : each.text}`)
     .concat(count > listedMost ? ['…'] : [])
     .join('  \n');
-  if (gone.length === count) return { state: 'failed', text: say(said.all, { count }), detail };
+  if (gone.length === count) return { state: 'failed', text: format(messages.all, { count }), detail };
   const text = other?.text ?? '';
   if (gone.length === 0) {
     // What only some Pods go through, such as a slow disk, is not said of each.
@@ -77,14 +77,18 @@ function together(outcomes: readonly Outcome[], language: Language): Omit<LineOu
     if (troubled !== undefined && outcomes.some((each) => each.text[0] !== troubled.text[0])) {
       const named = `${troubled.id} ${troubled.text}`;
       const fits = width(fitMark(named)) <= markColumns;
-      return { state: troubled.state, text: fits ? named : say(said.few, { text: troubled.text }), detail };
+      return {
+        state: troubled.state,
+        text: fits ? named : format(messages.few, { text: troubled.text }),
+        detail,
+      };
     }
     return {
       state: other?.state ?? 'same',
-      text: text === '' ? '' : say(said.each, { text }),
+      text: text === '' ? '' : format(messages.each, { text }),
       detail,
     };
   }
   const state = other?.state === 'full' ? 'full' : 'filling';
-  return { state, text: say(said.some, { gone: gone.length, count }), detail };
+  return { state, text: format(messages.some, { gone: gone.length, count }), detail };
 }

@@ -19,7 +19,7 @@ export interface Outcome {
   readonly detail: string;
 }
 
-const said = {
+const messages = {
   down: {
     en: '✕ {state} · had {peers} peers',
     'zh-cn': '✕ {state} · 原有 {peers} 个 peer',
@@ -92,9 +92,9 @@ export function outcomesOf(
 ): Outcome[] {
   const stores = new Map(result.stores.map((store) => [store.address, store]));
   const failed = idsIn(result.absences, 'failed', endMs);
-  const say = (template: Template, args: Readonly<Record<string, string | number>> = {}) =>
+  const format = (template: Template, args: Readonly<Record<string, string | number>> = {}) =>
     render(message(template, args), language);
-  const serverOutcome = serverOutcomes(instances, result, say, language);
+  const serverOutcome = serverOutcomes(instances, result, format, language);
   return instances.map((instance): Outcome => {
     const { id } = instance;
     const store = stores.get(id);
@@ -106,14 +106,15 @@ export function outcomesOf(
       return past === undefined ? serverOutcome(instance) : { id, ...past, detail: past.text };
     const isKnown = result.lowSpaceRatio !== undefined;
     const args = argumentsOf(store, language);
-    const detail = isKnown ? say(said.store, args) : '';
+    const detail = isKnown ? format(messages.store, args) : '';
     const state = isKnown ? stateOf(store) : stateWithoutDisks(store);
     if (past !== undefined && (past.state === 'failed' || state === 'failed')) {
       const text = state === 'failed' ? `${past.text} · ${store.after.state}` : past.text;
       return { id, state: past.state, text, detail };
     }
     // The play ended before PD missed it.
-    if (failed.has(id) && state !== 'failed') return { id, state: 'failed', text: say(said.gone), detail };
+    if (failed.has(id) && state !== 'failed')
+      return { id, state: 'failed', text: format(messages.gone), detail };
     const written = state === 'failed' ? undefined : writeMark(result, store, language);
     if (written !== undefined) {
       const isFirst = written.state === 'full' || written.state === 'filling';
@@ -125,7 +126,7 @@ export function outcomesOf(
         detail,
       };
     }
-    const change = say(isKnown ? templateOf(store, state) : templateWithoutDisks(store, state), args);
+    const change = format(isKnown ? templateOf(store, state) : templateWithoutDisks(store, state), args);
     const text = [past?.text ?? '', change].filter((part) => part !== '').join(' · ');
     return { id, state: past?.state === 'filling' && state !== 'full' ? 'filling' : state, text, detail };
   });
@@ -135,11 +136,11 @@ export function outcomesOf(
 function serverOutcomes(
   instances: readonly Instance[],
   { absences, perhapsFailed }: SimulateResult,
-  say: (template: Template, args?: Readonly<Record<string, string | number>>) => string,
+  format: (template: Template, args?: Readonly<Record<string, string | number>>) => string,
   language: Language,
 ): (instance: Instance) => Outcome {
   const told = (id: string, state: OutcomeState, text: string): Outcome => {
-    return { id, state, text, detail: text === '' ? say(said.serves) : text };
+    return { id, state, text, detail: text === '' ? format(messages.serves) : text };
   };
   const perhaps = new Set(perhapsFailed);
   const at = (tMs: number) => ({
@@ -160,18 +161,19 @@ function serverOutcomes(
       return told(
         id,
         'failed',
-        name === undefined ? say(said.gone) : say(said.goneOf, { ...countAt(end), role: name }),
+        name === undefined ? format(messages.gone) : format(messages.goneOf, { ...countAt(end), role: name }),
       );
     }
-    if (perhaps.has(id)) return told(id, 'filling', say(said.perhaps));
+    if (perhaps.has(id)) return told(id, 'filling', format(messages.perhaps));
     const counts = times.map(countAt);
     const minority = counts.find(({ left, count }) => left <= count / 2);
-    if (role === 'pd' && minority !== undefined) return told(id, 'full', say(said.noMajority, minority));
+    if (role === 'pd' && minority !== undefined)
+      return told(id, 'full', format(messages.noMajority, minority));
     const before = all.filter((each) => !joining.has(each.id)).length;
     const fewest = Math.min(...counts.map(({ left }) => left));
     if ((role === 'tidb' || role === 'tiproxy') && fewest < before) {
       const args = { before: percent(1 / before, language), after: percent(1 / fewest, language) };
-      return told(id, 'grows', say(said.connections, args));
+      return told(id, 'grows', format(messages.connections, args));
     }
     return told(id, 'same', '');
   };
@@ -192,28 +194,28 @@ function stateWithoutDisks({ before, after }: SimulatedStore): OutcomeState {
 }
 
 function templateWithoutDisks({ before, after }: SimulatedStore, state: OutcomeState): Template {
-  if (state === 'failed') return said.downAlone;
-  if (before.peers === 0) return said.same;
-  if (state === 'grows') return said.moreData;
-  if (after.peers < before.peers * nearlyAll) return said.lessData;
-  if (after.leaders === 0 && before.leaders > 0) return said.noLeaders;
-  return after.leaders > before.leaders * 1.05 ? said.moreLeaders : said.same;
+  if (state === 'failed') return messages.downAlone;
+  if (before.peers === 0) return messages.same;
+  if (state === 'grows') return messages.moreData;
+  if (after.peers < before.peers * nearlyAll) return messages.lessData;
+  if (after.leaders === 0 && before.leaders > 0) return messages.noLeaders;
+  return after.leaders > before.leaders * 1.05 ? messages.moreLeaders : messages.same;
 }
 
 function templateOf(store: SimulatedStore, state: OutcomeState): Template {
   const leads = store.after.leaders > store.before.leaders;
   switch (state) {
     case 'failed':
-      return said.down;
+      return messages.down;
     case 'full':
-      return said.full;
+      return messages.full;
     case 'filling':
     case 'grows':
-      return leads ? said.growsAndLeads : said.grows;
+      return leads ? messages.growsAndLeads : messages.grows;
     case 'same':
-      if (store.after.peers < store.before.peers * nearlyAll) return said.shrinks;
-      if (store.after.leaders === 0 && store.before.leaders > 0) return said.noLeaders;
-      return leads ? said.leads : said.same;
+      if (store.after.peers < store.before.peers * nearlyAll) return messages.shrinks;
+      if (store.after.leaders === 0 && store.before.leaders > 0) return messages.noLeaders;
+      return leads ? messages.leads : messages.same;
   }
 }
 

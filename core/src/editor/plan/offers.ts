@@ -16,7 +16,7 @@ import type { Cursor } from '../cursor/cursor';
 import { cursorAt } from '../cursor/find';
 import { planCompletions } from './formulas';
 
-const said = {
+const messages = {
   workload: { en: 'data, its growth, queries', 'zh-cn': '数据量、增长与查询量' },
   objectives: { en: 'what may fail, and for how long', 'zh-cn': '容忍的故障与中断时间' },
   hardware: { en: 'one machine of each component', 'zh-cn': '各组件的单台机器' },
@@ -99,7 +99,7 @@ function sectionOffers(cluster: Cluster | undefined, language: Language): Offer[
     kind: 'snippet',
     isSnippet: true,
     text: [`${section}:`, ...lines.map((line) => `  ${line}`)].join('\n'),
-    detail: said[section][language],
+    detail: messages[section][language],
   });
   return [
     snippet('workload', [
@@ -133,7 +133,7 @@ function placesOffer(cluster: Cluster | undefined, language: Language): Offer[] 
       `  ${literal(stringText(host))}: { labels: { ${literal(stringText(level))}: ${choice(index + 1, values)} } }`,
   );
   const text = ['hosts:', ...lines].join('\n');
-  return [{ label: 'hosts …', kind: 'snippet', isSnippet: true, text, detail: said.places[language] }];
+  return [{ label: 'hosts …', kind: 'snippet', isSnippet: true, text, detail: messages.places[language] }];
 }
 
 /** Components that the topology has first; behind one, the machine that is recommended for it. */
@@ -147,7 +147,9 @@ function hardwareOffers(
     return sizedRoles.flatMap((role): Offer[] => {
       const count = cluster === undefined ? 0 : countOf(cluster, role);
       if (count === 0 || present.includes(role)) return [];
-      return [{ label: role, kind: 'key', text: `${role}: `, detail: say(said.count, { count }, language) }];
+      return [
+        { label: role, kind: 'key', text: `${role}: `, detail: format(messages.count, { count }, language) },
+      ];
     });
   }
   const role = sizedRoles.find((one) => one === name);
@@ -159,7 +161,7 @@ function hardwareOffers(
     ...(diskBytes === 0 ? {} : { disk: printBytes(diskBytes) }),
   };
   const text = key === undefined ? advisedMachine(role) : texts[key];
-  return text === undefined ? [] : [{ label: text, kind: 'value', text, detail: said.advised[language] }];
+  return text === undefined ? [] : [{ label: text, kind: 'value', text, detail: messages.advised[language] }];
 }
 
 /** The levels of which one domain can fail, coarse to fine. */
@@ -167,7 +169,12 @@ function levelOffers(cluster: Cluster, language: Language): Offer[] {
   const levels = cluster.replication.locationLabels.value.filter((level) => !isMachineLevel(level));
   const named = levels.map((level): Offer => {
     const count = placeOffers(cluster, level).length;
-    return { label: level, kind: 'value', text: level, detail: say(said.domains, { count }, language) };
+    return {
+      label: level,
+      kind: 'value',
+      text: level,
+      detail: format(messages.domains, { count }, language),
+    };
   });
   return [...named, { label: 'host', kind: 'value', text: 'host' }];
 }
@@ -201,6 +208,6 @@ function countOf({ instances }: Cluster, role: SizedRole): number {
   return instances.filter((instance: Instance) => instance.role === role).length;
 }
 
-function say(template: Template, args: Readonly<Record<string, number>>, language: Language): string {
+function format(template: Template, args: Readonly<Record<string, number>>, language: Language): string {
   return render(message(template, args), language);
 }

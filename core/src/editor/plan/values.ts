@@ -51,7 +51,7 @@ const parts: Readonly<Record<string, readonly Part[]>> = {
   prices: [cost],
 };
 
-const said = {
+const messages = {
   here: { en: 'Here: {what}.', 'zh-cn': '在此集群中：{what}。' },
   host: { en: 'Runs {what}.', 'zh-cn': '运行 {what}。' },
   assumed: { en: 'Unknown, and therefore assumed:', 'zh-cn': '以下内容文件中未说明，按假设处理：' },
@@ -64,24 +64,24 @@ export function planHere(
   size: SizeResult,
   language: Language,
 ): string[] {
-  const say = (template: Template, what = '') => render(message(template, { what }), language);
+  const format = (template: Template, what = '') => render(message(template, { what }), language);
   if (key === 'hosts.*') {
     const here = cluster.instances
       .filter(({ host }) => host?.value === name)
       .map(({ role, id }) => `${role} ${id}`);
-    return here.length === 0 ? [] : [say(said.host, here.join(', '))];
+    return here.length === 0 ? [] : [format(messages.host, here.join(', '))];
   }
   if (key === 'workload') {
     return size.assumptions.length === 0
       ? []
-      : [[say(said.assumed), ...size.assumptions.map((one) => `- ${one}`)].join('\n')];
+      : [[format(messages.assumed), ...size.assumptions.map((one) => `- ${one}`)].join('\n')];
   }
   if (key === 'workload.growth') return size.growth.map(({ sentence }) => `${sentence}.`);
   const figures = partsOf(key).flatMap(([figure, template]) => {
     const text = size.figures.find((one) => one.name === figure)?.text;
     return text === undefined ? [] : [render(message(template, { text }), language)];
   });
-  return figures.length === 0 ? [] : [say(said.here, figures.join(language === 'en' ? ', ' : '，'))];
+  return figures.length === 0 ? [] : [format(messages.here, figures.join(language === 'en' ? ', ' : '，'))];
 }
 
 function partsOf(key: string): readonly Part[] {

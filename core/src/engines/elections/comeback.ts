@@ -1,6 +1,6 @@
 import type { RandomStream } from '../../base/random';
 import type { RaftstoreSettings } from '../raft/tikv/settings';
-import type { Played } from './distribution';
+import type { Trial } from './distribution';
 import { RegionGroup } from './region-group';
 
 /** A Region has lost its quorum, and stores come back. */
@@ -19,7 +19,7 @@ export interface Comeback {
  * Plays one Region: how long after the first of the stores runs again a leader can serve; 0 where the Region had its
  * quorum all along. Clients have asked for it meanwhile, so that nobody sleeps. What TiKV takes to start is not in it.
  */
-export function playComeback(comeback: Comeback, random: RandomStream): Played {
+export function simulateComeback(comeback: Comeback, random: RandomStream): Trial {
   const { voters, survivors, returning, settings } = comeback;
   if (survivors > voters / 2) return { ms: 0, events: 0 };
   if (survivors + returning <= voters / 2) return { ms: Number.POSITIVE_INFINITY, events: 0 };

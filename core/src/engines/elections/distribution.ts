@@ -2,7 +2,7 @@ import { type RandomStream, randomStream } from '../../base/random';
 import { evenStreams } from './even-streams';
 
 /** What one play gave. */
-export interface Played {
+export interface Trial {
   /** Infinite where the Region never serves again. */
   readonly ms: number;
   /** What it took: clocks that ticked, messages that arrived. */
@@ -20,11 +20,11 @@ export interface ElectionTimes {
 /** A kind of Region: its share of all, from 0 to 1, and how one is played. */
 export interface Kind {
   readonly share: number;
-  readonly play: (random: RandomStream) => Played;
+  readonly play: (random: RandomStream) => Trial;
 }
 
-const mostPlays = 200;
-const leastPlays = 8;
+const maxTrials = 200;
+const minTrials = 8;
 /** Of a kind, so that long timeouts, which are many ticks, do not cost more than short ones. */
 const mostEvents = 30_000;
 
@@ -32,7 +32,7 @@ const mostEvents = 30_000;
 export function distributionOf(seed: number, kinds: readonly Kind[]): ElectionTimes {
   const samples = kinds.flatMap(({ share, play }, at) => {
     const { ms, events } = play(randomStream(seed, `kind ${at}, first`));
-    const affordable = Math.max(leastPlays, Math.min(mostPlays, mostEvents / Math.max(events, 1)));
+    const affordable = Math.max(minTrials, Math.min(maxTrials, mostEvents / Math.max(events, 1)));
     const plays = Math.ceil(affordable * share);
     // What keeps one from ever serving again, no quorum or no clock, keeps all.
     if (ms === Number.POSITIVE_INFINITY) return Array.from({ length: plays }, () => ms);

@@ -1,6 +1,6 @@
 import type { RandomStream } from '../../base/random';
 import type { RaftstoreSettings } from '../raft/tikv/settings';
-import type { Played } from './distribution';
+import type { Trial } from './distribution';
 import { RegionGroup } from './region-group';
 
 /** A Region loses its leader's store, and perhaps others. Times in milliseconds. */
@@ -25,7 +25,7 @@ export interface Failover {
 }
 
 /** Plays one Region by real Raft nodes as TiKV drives them: how long after the loss a new leader can serve. */
-export function playFailover(failover: Failover, random: RandomStream): Played {
+export function simulateFailover(failover: Failover, random: RandomStream): Trial {
   const { voters, survivors, settings, noticedMs } = failover;
   if (survivors <= voters / 2) return { ms: Number.POSITIVE_INFINITY, events: 0 };
   const group = new RegionGroup(voters, settings, random, failover.latencyMs);

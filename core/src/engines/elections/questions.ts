@@ -1,9 +1,9 @@
 /** What can be asked about elections, and the answers from Raft groups that run message by message. */
 
 import type { RaftstoreSettings } from '../raft/tikv/settings';
-import { playComeback } from './comeback';
+import { simulateComeback } from './comeback';
 import { distributionOf, type ElectionTimes } from './distribution';
-import { playFailover } from './failover';
+import { simulateFailover } from './failover';
 
 /**
  * How stores are lost:
@@ -85,8 +85,8 @@ function failoverTimes({
     isPowerCut: how === 'power',
   };
   return distributionOf(seed, [
-    { share: 1 - quietShare, play: (random) => playFailover({ ...failover, written: true }, random) },
-    { share: quietShare, play: (random) => playFailover({ ...failover, written: false }, random) },
+    { share: 1 - quietShare, play: (random) => simulateFailover({ ...failover, written: true }, random) },
+    { share: quietShare, play: (random) => simulateFailover({ ...failover, written: false }, random) },
   ]);
 }
 
@@ -102,7 +102,7 @@ function comebackTimes({
   isPowerCut = false,
 }: ReturnQuestion): ElectionTimes {
   const comeback = { settings, voters, survivors, returning, isPowerCut };
-  return distributionOf(seed, [{ share: 1, play: (random) => playComeback(comeback, random) }]);
+  return distributionOf(seed, [{ share: 1, play: (random) => simulateComeback(comeback, random) }]);
 }
 
 /** Runs Raft groups for a question. */

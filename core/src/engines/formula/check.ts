@@ -4,7 +4,7 @@ import { type Exponents, sameExponents } from '../../base/units/dimension';
 import { dimensionOf, unitText } from './dimensions';
 import { type Expression, namesIn, type ReadExpression, readExpression } from './expression';
 import { type Formula, type Input, unitOf } from './formula';
-import { type FormulaProblem, problem, said } from './problem';
+import { type FormulaProblem, messages, problem } from './problem';
 
 /** Names with what they measure. */
 export function scopeOf(
@@ -36,7 +36,7 @@ export function checkExpression(
   const wanted = scope.get(name);
   if (wanted !== undefined && !sameExponents(wanted, measured.exponents)) {
     const args = { name, wanted: unitText(wanted), got: unitText(measured.exponents) };
-    return { ok: false, problem: problem({ from: 0, to: text.length }, said.result, args) };
+    return { ok: false, problem: problem({ from: 0, to: text.length }, messages.result, args) };
   }
   return { ok: true, expression };
 }
@@ -52,8 +52,8 @@ function firstUnknown(
   const { name } = at;
   const [near] = nearestWords(name, [...scope.keys()]);
   return near === undefined
-    ? problem(at, said.unknownName, { name })
-    : problem(at, said.unknownNameNear, { name, near });
+    ? problem(at, messages.unknownName, { name })
+    : problem(at, messages.unknownNameNear, { name, near });
 }
 
 /** The names of a circle through `name`, in order; nothing where there is none. */

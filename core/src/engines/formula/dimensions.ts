@@ -5,7 +5,7 @@ import { combine, dimensionless, type Exponents, raise, sameExponents } from '..
 import type { Expression } from './expression';
 import { mathjs } from './mathjs';
 import type { Operand } from './operands';
-import { type FormulaProblem, problem, said } from './problem';
+import { type FormulaProblem, messages, problem } from './problem';
 
 /** What a name stands for; nothing where there is no such name. */
 export type Scope = (name: string) => Exponents | undefined;
@@ -28,11 +28,11 @@ export function dimensionOf({ tree, operands }: Expression, scope: Scope): Measu
 }
 
 function ofOperand(operand: Operand | undefined, scope: Scope): Measured {
-  if (operand === undefined) return { ok: false, problem: problem({ from: 0, to: 0 }, said.empty) };
+  if (operand === undefined) return { ok: false, problem: problem({ from: 0, to: 0 }, messages.empty) };
   if ('value' in operand) return { ok: true, exponents: operand.exponents };
   const exponents = scope(operand.name);
   return exponents === undefined
-    ? { ok: false, problem: problem(operand, said.unknownName, { name: operand.name }) }
+    ? { ok: false, problem: problem(operand, messages.unknownName, { name: operand.name }) }
     : { ok: true, exponents };
 }
 
@@ -45,7 +45,8 @@ function ofNode(node: MathNode, context: Context): Measured {
     const test = ofTest(node.condition, context);
     return test.ok ? allAlike(node, [node.trueExpr, node.falseExpr], '? :', context) : test;
   }
-  if (!math.isOperatorNode(node) || comparisons.includes(node.op)) return refuse(node, context, said.truth);
+  if (!math.isOperatorNode(node) || comparisons.includes(node.op))
+    return refuse(node, context, messages.truth);
   const [first, second] = node.args;
   if (first === undefined || second === undefined || node.op === '+' || node.op === '-') {
     return allAlike(node, node.args, node.op, context);
@@ -62,7 +63,7 @@ function ofTest(node: MathNode, context: Context): Measured {
   if (math.isParenthesisNode(node)) return ofTest(node.content, context);
   return math.isOperatorNode(node) && comparisons.includes(node.op)
     ? allAlike(node, node.args, node.op, context)
-    : refuse(node, context, said.noTruth);
+    : refuse(node, context, messages.noTruth);
 }
 
 function ofPower(base: MathNode, exponent: MathNode, context: Context): Measured {
@@ -70,10 +71,10 @@ function ofPower(base: MathNode, exponent: MathNode, context: Context): Measured
   const by = context.operands.get(written.replace(/^-/, ''));
   const isPlain = by !== undefined && 'value' in by && sameExponents(by.exponents, dimensionless);
   if (!isPlain || !Number.isInteger(by.value) || by.value > exponentMax)
-    return refuse(exponent, context, said.exponent);
+    return refuse(exponent, context, messages.exponent);
   const bare = context.operands.get(base.toString());
   if (bare !== undefined && 'value' in bare && !sameExponents(bare.exponents, dimensionless)) {
-    return refuse(base, context, said.unitPower);
+    return refuse(base, context, messages.unitPower);
   }
   const measured = ofNode(base, context);
   if (!measured.ok) return measured;
@@ -85,12 +86,12 @@ function ofCall(node: FunctionNode, context: Context): Measured {
   const got = node.args.length;
   const takesMany = name === 'min' || name === 'max';
   if (takesMany ? got < 2 : got !== 1)
-    return refuse(node, context, said.arity, { name, wanted: takesMany ? '2+' : 1, got });
+    return refuse(node, context, messages.arity, { name, wanted: takesMany ? '2+' : 1, got });
   const measured = allAlike(node, node.args, name, context);
   if (!measured.ok || name !== 'sqrt') return measured;
   const root = raise(measured.exponents, 0.5);
   if (Object.values(root).every((power) => Number.isInteger(power))) return { ok: true, exponents: root };
-  return refuse(node, context, said.root, { unit: unitText(measured.exponents) });
+  return refuse(node, context, messages.root, { unit: unitText(measured.exponents) });
 }
 
 function allAlike(at: MathNode, parts: readonly MathNode[], operator: string, context: Context): Measured {
@@ -99,7 +100,7 @@ function allAlike(at: MathNode, parts: readonly MathNode[], operator: string, co
     const measured = ofNode(part, context);
     if (!measured.ok) return measured;
     if (first !== undefined && !sameExponents(first, measured.exponents)) {
-      return refuse(at, context, said.mixed, {
+      return refuse(at, context, messages.mixed, {
         left: unitText(first),
         right: unitText(measured.exponents),
         operator,

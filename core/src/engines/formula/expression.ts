@@ -3,7 +3,7 @@ import type { MathNode } from 'mathjs/number';
 import type { Column } from './columns';
 import { mathjs } from './mathjs';
 import { type Operand, type Symbolic, withSymbols } from './operands';
-import { type FormulaProblem, problem, said } from './problem';
+import { type FormulaProblem, messages, problem } from './problem';
 
 /** Also bounds the depth and the time of a formula: there are no loops. */
 export const charactersMax = 500;
@@ -42,8 +42,8 @@ export function namesIn(text: string): readonly string[] {
 function read(text: string): ReadExpression {
   const whole = { from: 0, to: text.length };
   if (text.length > charactersMax)
-    return { ok: false, problem: problem(whole, said.tooLong, { limit: charactersMax }) };
-  if (text.trim() === '') return { ok: false, problem: problem(whole, said.empty) };
+    return { ok: false, problem: problem(whole, messages.tooLong, { limit: charactersMax }) };
+  if (text.trim() === '') return { ok: false, problem: problem(whole, messages.empty) };
   const symbolic = withSymbols(text);
   if ('message' in symbolic) return { ok: false, problem: symbolic };
   const { operands } = symbolic;
@@ -92,6 +92,6 @@ function bySample(node: MathNode): MathNode {
 function syntaxProblem(written: string, { text, origins }: Symbolic, index: number): FormulaProblem {
   const at = index < text.length ? origins[index] : undefined;
   return at === undefined
-    ? problem(origins.at(-1) ?? { from: 0, to: written.length }, said.endsEarly)
-    : problem(at, said.unexpected, { text: written.slice(at.from, at.to) });
+    ? problem(origins.at(-1) ?? { from: 0, to: written.length }, messages.endsEarly)
+    : problem(at, messages.unexpected, { text: written.slice(at.from, at.to) });
 }

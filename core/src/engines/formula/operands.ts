@@ -6,7 +6,7 @@ import { dimensionless, type Exponents } from '../../base/units/dimension';
 import { numberPattern, scaleExactly } from '../../base/units/exact';
 import { type Unit, units } from '../../base/units/unit';
 import { functionNames } from './columns';
-import { type FormulaProblem, problem, type Span, said } from './problem';
+import { type FormulaProblem, messages, problem, type Span } from './problem';
 
 /** A quantity in bytes, seconds, cores and US dollars, or the name of a formula or an input. */
 export type Operand = Span &
@@ -40,9 +40,10 @@ export function withSymbols(written: string): Symbolic | FormulaProblem {
     const { digits, unit, word, call, sign } = groups;
     const at = { from, to: from + (word ?? whole).length };
     if ((digits ?? word ?? sign) === undefined)
-      return problem(at, said.character, { text: whole, functions });
+      return problem(at, messages.character, { text: whole, functions });
     if (word !== undefined && call !== undefined) {
-      if (!functionNames.includes(word)) return problem(at, said.unknownFunction, { name: word, functions });
+      if (!functionNames.includes(word))
+        return problem(at, messages.unknownFunction, { name: word, functions });
       text += `${word}(`;
     } else if (sign === undefined) {
       const symbol = `v${operands.size}`;

@@ -15,7 +15,7 @@ export function problem(at: Span, template: Template, args: Arguments = {}): For
   return { from: at.from, to: at.to, message: message(template, args) };
 }
 
-export const said = {
+export const messages = {
   empty: { en: 'Expected an expression', 'zh-cn': '此处应为表达式' },
   tooLong: {
     en: 'The expression has more than {limit} characters',

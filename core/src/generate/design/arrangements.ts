@@ -11,12 +11,12 @@ import { type Role, roles } from './catalogue';
 import { mayShare } from './sharing';
 import { hasPrices, levelOf, type Wish } from './wish';
 
-export type Place = Pick<Site, 'zone' | 'region'> & { readonly rack?: string };
+export type Domain = Pick<Site, 'zone' | 'region'> & { readonly rack?: string };
 
 export interface Arrangement {
   /** What the copies are spread over. For hosts there is one place. */
   readonly level: 'host' | 'rack' | 'zone' | 'region';
-  readonly places: readonly Place[];
+  readonly places: readonly Domain[];
   readonly replicas: number;
   /** PD runs on machines of TiDB. */
   readonly isPdShared?: boolean;
@@ -48,7 +48,7 @@ export function spreadLevel(wish: Wish): Arrangement['level'] | undefined {
 }
 
 /** One place for each domain of the level that may be used. Zones of one region are preferred: writes wait for another zone. */
-export function placesOf(wish: Wish, level: Arrangement['level']): readonly Place[] {
+export function domainsOf(wish: Wish, level: Arrangement['level']): readonly Domain[] {
   const sites = sitesInOrder(wish);
   if (sites.length === 0)
     return exampleZones(wish, level === 'host' ? 1 : replicas).map((zone, at) => ({
@@ -67,7 +67,7 @@ export function placesOf(wish: Wish, level: Arrangement['level']): readonly Plac
 /** The simplest first. Empty where there are too few places for a majority to outlive one of them. */
 export function arrangementsOf(wish: Wish, copies: readonly number[]): Arrangement[] {
   const level = spreadLevel(wish) ?? 'host';
-  const places = level === 'rack' ? racksOf(wish) : placesOf(wish, level).slice(0, placesMost);
+  const places = level === 'rack' ? racksOf(wish) : domainsOf(wish, level).slice(0, placesMost);
   const counts = places.map((_, at) => at + 1).filter((count) => level === 'host' || count >= replicas);
   const analytics = tiflashOf(wish).map((tiflash) => ({ tiflash }));
   const kinds = [{}, ...(mayShare(wish, 'pd') ? [{ isPdShared: true }] : [])].flatMap((kind) =>
@@ -81,8 +81,8 @@ export function arrangementsOf(wish: Wish, copies: readonly number[]): Arrangeme
 }
 
 /** Three racks in the first site. */
-function racksOf(wish: Wish): Place[] {
-  return placesOf(wish, 'host').flatMap((site) =>
+function racksOf(wish: Wish): Domain[] {
+  return domainsOf(wish, 'host').flatMap((site) =>
     Array.from({ length: replicas }, (_, at) => ({ ...site, rack: `rack${at + 1}` })),
   );
 }

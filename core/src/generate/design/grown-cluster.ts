@@ -15,7 +15,7 @@ import { filesOf } from '../../input/cluster/described-in';
 import { rankOf } from '../../input/cluster/level-names';
 import type { CatalogueMachine, Plan } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
-import { placeOf } from '../../model/description/nodes';
+import { domainOf } from '../../model/description/nodes';
 import type { DesignNodes } from '../../model/results/design-result';
 import type { Need } from '../../model/results/size-result';
 import { componentNames, componentOf, instancesOf, roleOf } from '../../model/sizing/components';
@@ -240,7 +240,7 @@ function nodesOf(
   const zoneKey = cluster.levels.find(isZone) ?? 'zone';
   return size.needs.map(({ component, present, each }) => {
     const zones = cluster.nodes.flatMap(
-      (node) => (componentOf(node) === component && placeOf(node, zoneKey)) || [],
+      (node) => (componentOf(node) === component && domainOf(node, zoneKey)) || [],
     );
     return {
       component,

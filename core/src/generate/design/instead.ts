@@ -8,7 +8,7 @@ import type { Steps } from '../../base/steps';
 import { flowText } from '../../base/text/edit/render';
 import { sum } from '../../model/sizing/intervals';
 import { replicas } from '../new/wishes';
-import { placesOf } from './arrangements';
+import { domainsOf } from './arrangements';
 import { type Attempt, costMessage, type Found, type Rejection, type Search } from './attempt';
 import { genericCatalogue } from './catalogue';
 import type { PlanChanges } from './plan-lines';
@@ -132,7 +132,7 @@ function p99Ms({ cluster }: Found): number {
 
 function withThreeSites(wish: Wish): Loosened {
   const level = levelOf(wish) === 'region' ? 'region' : 'zone';
-  const places = placesOf(wish, level);
+  const places = domainsOf(wish, level);
   const more = Array.from({ length: replicas - places.length }, (_, at) => {
     const name = `another-${'abc'.charAt(at)}`;
     return { zone: name, region: level === 'region' ? name : places[0]?.region };
@@ -159,9 +159,9 @@ function lowerLevel(wish: Wish): Loosened | undefined {
   const wanted = levelOf(wish);
   if (wanted !== 'region' && wanted !== 'zone') return undefined;
   // Zones of other regions would be as far away.
-  const hasZones = new Set(placesOf(wish, 'zone').map(({ region }) => region)).size === 1;
+  const hasZones = new Set(domainsOf(wish, 'zone').map(({ region }) => region)).size === 1;
   const level =
-    wanted === 'region' && hasZones && placesOf(wish, 'zone').length >= replicas ? 'zone' : 'host';
+    wanted === 'region' && hasZones && domainsOf(wish, 'zone').length >= replicas ? 'zone' : 'host';
   return {
     wish: changed(wish, { 'objectives.survive': level }),
     changes: () => [message(messages.level, { level })],

@@ -7,7 +7,7 @@ import { asMap, find } from '../../base/text/tree/walk';
 import { sum } from '../../model/sizing/intervals';
 import { share } from '../new/layout';
 import { accept, type Refused } from './accept';
-import { arrangementsOf, placesOf, spreadLevel } from './arrangements';
+import { arrangementsOf, domainsOf, spreadLevel } from './arrangements';
 import { type Accepted, type Attempt, costMessage, type Found, overBudget, type Rejection } from './attempt';
 import { choicesOf, groupsOf } from './candidate';
 import { type Role, roles } from './catalogue';
@@ -163,7 +163,7 @@ function tooFewSites(wish: Wish): Rejection {
   const level = spreadLevel(wish) === 'region' ? 'region' : 'zone';
   const reason = message(level === levelOf(wish) ? messages.few : messages.fewForPods, {
     level,
-    count: placesOf(wish, level).length,
+    count: domainsOf(wish, level).length,
   });
   return { cause: 'sites', what: message(messages[level]), reason };
 }

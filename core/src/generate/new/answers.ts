@@ -16,7 +16,7 @@ export type Read<T> =
 export const machinesMost = 300;
 const zonesMost = 9;
 
-const said = {
+const messages = {
   platform: { en: 'Answer tiup or kubernetes.', 'zh-cn': '请回答 tiup 或 kubernetes。' },
   survive: { en: 'Answer zone, machine or nothing.', 'zh-cn': '请回答 zone、machine 或 nothing。' },
   number: {
@@ -54,22 +54,22 @@ function refused(template: Template, args: Message['args'] = {}): Read<never> {
 
 export function readPlatform(text: string): Read<Wishes['platform']> {
   const value = platforms.find((platform) => platform === text.trim().toLowerCase());
-  return value === undefined ? refused(said.platform) : { ok: true, value };
+  return value === undefined ? refused(messages.platform) : { ok: true, value };
 }
 
 /** A number, or the addresses themselves; on Kubernetes the Nodes have names of their own. */
 export function readMachines(text: string, platform: Wishes['platform']): Read<Names> {
   const isName = (name: string) =>
     platform === 'tiup' && isNameFor('host', name) && /[A-Za-z:]|\d+\.\d+\.\d+\.\d+/.test(name);
-  const wrong = platform === 'tiup' ? said.address : said.number;
+  const wrong = platform === 'tiup' ? messages.address : messages.number;
   return readNames(text, { most: machinesMost, isName, wrong });
 }
 
 export function readZones(text: string, machines: Names): Read<Names> {
   const isName = (name: string) => isNameFor('label-value', name);
-  const read = readNames(text, { most: zonesMost, isName, wrong: said.zone });
+  const read = readNames(text, { most: zonesMost, isName, wrong: messages.zone });
   if (!read.ok || read.value.count <= machines.count) return read;
-  return refused(said.moreZones, { machines: machines.count, zones: read.value.count });
+  return refused(messages.moreZones, { machines: machines.count, zones: read.value.count });
 }
 
 interface NameKind {
@@ -84,25 +84,25 @@ function readNames(text: string, { most, isName, wrong }: NameKind): Read<Names>
   if (given.length < 2 && !/[A-Za-z.:]/.test(first)) {
     const count = /^\d{1,4}$/.test(first) ? Number(first) : 0;
     return count < 1 || count > most
-      ? refused(said.number, { text: first, most })
+      ? refused(messages.number, { text: first, most })
       : { ok: true, value: { count } };
   }
   const odd = given.find((name) => !isName(name));
   if (odd !== undefined) return refused(wrong, { text: odd, most });
   const twice = given.find((name, at) => given.indexOf(name) !== at);
-  if (twice !== undefined) return refused(said.twice, { text: twice });
-  if (given.length > most) return refused(said.number, { text: given.length, most });
+  if (twice !== undefined) return refused(messages.twice, { text: twice });
+  if (given.length > most) return refused(messages.number, { text: given.length, most });
   return { ok: true, value: { count: given.length, given } };
 }
 
 /** What so many machines and zones cannot survive is refused, with what they can. */
 export function readSurvival(text: string, machines: Names, zones: Names): Read<Survival> {
   const value = survivals.find((survival) => survival === text.trim().toLowerCase());
-  if (value === undefined) return refused(said.survive);
+  if (value === undefined) return refused(messages.survive);
   if (value !== 'nothing' && machines.count < replicas) {
-    return refused(said.fewMachines, { machines: machines.count });
+    return refused(messages.fewMachines, { machines: machines.count });
   }
-  if (value === 'zone' && zones.count < replicas) return refused(said.fewZones, { zones: zones.count });
+  if (value === 'zone' && zones.count < replicas) return refused(messages.fewZones, { zones: zones.count });
   // With three machines the loss of one is borne at no further cost.
   return { ok: true, value: value === 'nothing' && machines.count >= replicas ? 'machine' : value };
 }
@@ -111,5 +111,5 @@ export function readSurvival(text: string, machines: Names, zones: Names): Read<
 export function readData(text: string): Read<string> {
   const read = parseQuantity(text, 'bytes');
   const isAmount = read.ok && read.value.mid > 0 && read.value.mid <= 1e18;
-  return isAmount ? { ok: true, value: text.trim() } : refused(said.data, { text });
+  return isAmount ? { ok: true, value: text.trim() } : refused(messages.data, { text });
 }

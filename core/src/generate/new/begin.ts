@@ -49,7 +49,7 @@ export type NewFiles = readonly [StarterFile, StarterFile];
 
 export type Beginning = { readonly question: Question } | { readonly files: NewFiles };
 
-const said = {
+const messages = {
   beyond: {
     en: '{data} need more than {machines} machines. Check the amount.',
     'zh-cn': '{data} 需要超过 {machines} 台机器，请检查数据量。',
@@ -83,7 +83,7 @@ export function beginCluster(answers: Answers, options: StarterOptions): Beginni
   const made = starterFiles(wishes, name, language);
   if (made.ok) return { files: [made.topology, made.plan] };
   return ask('data', {
-    problem: message(made.machines === undefined ? said.beyond : said.tooMuch, {
+    problem: message(made.machines === undefined ? messages.beyond : messages.tooMuch, {
       data: data.value,
       machines: made.machines ?? machinesMost,
     }),

@@ -17,7 +17,7 @@ import { describeCluster } from '../../model/description/describe';
 import { domainsOf } from '../../model/sizing/domains';
 import { zonesBySubnet } from '../../rules/labels/subnet-zones';
 
-const said = {
+const messages = {
   title: {
     en: 'Plan for the cluster in {topology}: its workload, objectives and hardware.',
     'zh-cn': '{topology} 中集群的规划：负载、目标与硬件。',
@@ -51,48 +51,48 @@ const said = {
 
 /** The text of a first plan. Workload and hardware are left open, so that no answer rests on made-up numbers. */
 export function planDraft(cluster: Cluster, language: Language): string {
-  const say = (template: Template, args: Arguments = {}) => render(message(template, args), language);
+  const format = (template: Template, args: Arguments = {}) => render(message(template, args), language);
   const topology = cluster.path.split('/').at(-1) ?? cluster.path;
   const sections = [
-    [`# ${say(said.title, { topology })}`, `# ${say(said.assumed)}`],
+    [`# ${format(messages.title, { topology })}`, `# ${format(messages.assumed)}`],
     [
       'workload:',
-      `  # data: 500 GB # ${say(said.data)}`,
-      `  # growth: 20 %/year # ${say(said.growth)}`,
-      `  # qps: 5000 # ${say(said.qps)}`,
+      `  # data: 500 GB # ${format(messages.data)}`,
+      `  # growth: 20 %/year # ${format(messages.growth)}`,
+      `  # qps: 5000 # ${format(messages.qps)}`,
     ],
     [
       'objectives:',
-      surviveLine(cluster, say),
-      `  rto: 1 min # ${say(said.rto)}`,
-      `  headroom: 20 % # ${say(said.headroom)}`,
+      surviveLine(cluster, format),
+      `  rto: 1 min # ${format(messages.rto)}`,
+      `  headroom: 20 % # ${format(messages.headroom)}`,
     ],
-    titled(`hardware: # ${say(said.hardware)}`, hardwareLines(cluster, say)),
-    titled(`hosts: # ${say(said.hosts)}`, hostLines(cluster, say)),
+    titled(`hardware: # ${format(messages.hardware)}`, hardwareLines(cluster, format)),
+    titled(`hosts: # ${format(messages.hosts)}`, hostLines(cluster, format)),
     cluster.kubernetes?.podSets.some(unnamedZoneSpread)
-      ? [`# sites: [{ zone: zone-a }, { zone: zone-b }, { zone: zone-c }] # ${say(said.sites)}`]
+      ? [`# sites: [{ zone: zone-a }, { zone: zone-b }, { zone: zone-c }] # ${format(messages.sites)}`]
       : [],
   ];
   return `${sections.flat().join('\n')}\n`;
 }
 
-type Say = (template: Template, args?: Arguments) => string;
+type Format = (template: Template, args?: Arguments) => string;
 
 function titled(title: string, lines: readonly string[]): readonly string[] {
   return lines.length === 0 ? [] : [title, ...lines];
 }
 
 /** The widest failure that the cluster is built for; a wish that it misses would be an error at once. */
-function surviveLine(cluster: Cluster, say: Say): string {
+function surviveLine(cluster: Cluster, format: Format): string {
   const described = describeCluster(cluster, undefined);
   const isMissed = (require: string) => {
     const asked = safetyQuestion(described, { require });
     return asked.ok && toEnd(examiningSafety(described, asked.question)).answer === 'unsafe';
   };
-  if (isMissed('host')) return `  # survive: host # ${say(said.cannot)}`;
+  if (isMissed('host')) return `  # survive: host # ${format(messages.cannot)}`;
   const levels = cluster.replication.locationLabels.value;
   const level = levels.find((name) => isSpreadOver(cluster, name) && !isMissed(name)) ?? 'host';
-  return `  survive: ${stringText(level)} # ${say(said.survive, { level })}`;
+  return `  survive: ${stringText(level)} # ${format(messages.survive, { level })}`;
 }
 
 /** Three places or more for the stores, the TiDB servers not all in one, nor most of PD's members. */
@@ -114,17 +114,17 @@ function isSpreadOver(cluster: Cluster, name: string): boolean {
   );
 }
 
-function hardwareLines(cluster: Cluster, say: Say): string[] {
+function hardwareLines(cluster: Cluster, format: Format): string[] {
   return sizedRoles.flatMap((role) => {
     const nodes = ofRole(cluster, role);
     const isTold = nodes.every(({ resources }) => resources.cpuCores !== undefined);
     if (nodes.length === 0 || isTold) return [];
-    return [`  # ${role}: ${advisedMachine(role)} # ${say(said.count, { count: nodes.length })}`];
+    return [`  # ${role}: ${advisedMachine(role)} # ${format(messages.count, { count: nodes.length })}`];
   });
 }
 
 /** One line a machine, since each stands somewhere else. */
-function hostLines(cluster: Cluster, say: Say): string[] {
+function hostLines(cluster: Cluster, format: Format): string[] {
   const levels = cluster.replication.locationLabels.value.filter((name) => !isMachineLevel(name));
   const level = levels.find((name) => domainsOf(cluster, name).level === name) ?? levels[0];
   if (level === undefined) return [];
@@ -132,7 +132,7 @@ function hostLines(cluster: Cluster, say: Say): string[] {
     const start = `${stringText(host)}: { labels: { ${stringText(level)}:`;
     return zone === undefined
       ? `  # ${start} } }`
-      : `  ${start} ${stringText(zone)} } } # ${say(said.subnet)}`;
+      : `  ${start} ${stringText(zone)} } } # ${format(messages.subnet)}`;
   });
 }
 

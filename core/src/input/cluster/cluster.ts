@@ -67,7 +67,7 @@ export interface Instance {
   readonly name?: Sourced<string>;
   readonly labels: readonly Label[];
   /** Where the plan says that a TiFlash store is. It fails with that place, but PD does not know of it. */
-  readonly plannedPlaces?: readonly Label[];
+  readonly plannedDomains?: readonly Label[];
   /** Labels that stand where the component does not read them (TiFlash's under `config`). */
   readonly misplacedLabels: readonly Label[];
   readonly tiflashMode?: TiFlashMode;

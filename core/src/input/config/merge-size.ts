@@ -14,7 +14,7 @@ export function mergeBytes(cluster: Cluster): number | undefined {
   const text = (key: string) =>
     maps
       .map((map) => asScalar(findPath(map, `schedule.${key}`)?.value)?.text)
-      .find((said) => said !== undefined);
+      .find((text) => text !== undefined);
   if (booleanOf(text('enable-cross-table-merge') ?? 'true') === false) return undefined;
   const stated = text('max-merge-region-size');
   const bytes = stated === undefined ? Number.NaN : Number(stated) * mib;

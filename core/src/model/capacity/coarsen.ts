@@ -20,7 +20,7 @@ export const coarsened = remembered((fleet: Fleet): Fleet => {
   const parents = [...groupBy(groups, ({ place }) => pathOf(without(place))).values()];
   const matters = (rule: CopyRule, index: number) =>
     rule.isolationLevel.toLowerCase() === key ||
-    parents.some((own) => hasLargePlace(own, key, index, rule.count));
+    parents.some((own) => hasLargeDomain(own, key, index, rule.count));
   if (rules.some(matters)) return fleet;
   const kindOf = ({ kind, processes }: Group) =>
     `${kind} ${processes.map(({ labels }) => pathOf(without(labels)))}`;
@@ -40,7 +40,7 @@ export const coarsened = remembered((fleet: Fleet): Fleet => {
 });
 
 /** Whether one value of the label has so much of a rule's stores or disks that it would get more than a copy, once another fails. */
-function hasLargePlace(groups: readonly Group[], key: string, rule: number, copies: number): boolean {
+function hasLargeDomain(groups: readonly Group[], key: string, rule: number, copies: number): boolean {
   const places = [...groupBy(groups, ({ place }) => place.get(key)).values()];
   return [false, true].some((byDisk) => {
     const weightOf = ({ count, processes }: Group) =>

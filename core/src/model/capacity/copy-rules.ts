@@ -30,12 +30,18 @@ const leadOrder: Readonly<Record<RuleRole, number>> = {
 };
 
 /** Rules that choose among the same stores become one, since a store takes only one copy of a Region. */
-export function copyRulesOf({ classes, stores, view, openIsolation, untoldLabels }: Description): CopyRule[] {
+export function copyRulesOf({
+  classes,
+  stores,
+  view,
+  openIsolation,
+  unknownLabels,
+}: Description): CopyRule[] {
   const tikv = stores.filter(({ node }) => node.role === 'tikv');
   // Labels that only Kubernetes knows cannot choose among the stores of a manifest.
   const known = (rule: Rule): Rule => ({
     ...rule,
-    labelConstraints: rule.labelConstraints.filter(({ key }) => !untoldLabels.includes(key)),
+    labelConstraints: rule.labelConstraints.filter(({ key }) => !unknownLabels.includes(key)),
     isolationLevel: (
       openIsolation.find(({ groupId, id }) => groupId === rule.groupId && id === rule.id) ?? rule
     ).isolationLevel,

@@ -15,7 +15,7 @@ export interface SingleFailure {
 /** Two failures are of one kind if they take alike machines out of alike places. The widest come first. */
 export function singleFailures({ groups, tolerance: { unit, keys, application } }: Fleet): SingleFailure[] {
   if (unit === 'nothing') return [];
-  const kindInPlace = kindsInPlace(groups);
+  const kindInPlace = kindsInDomain(groups);
   const kindOf = (group: Group) =>
     kindInPlace(group) + (application && isAt(group.place, application) ? ' near' : '');
   const domains = [...groupBy(groups, ({ place }) => domainOf(place, keys))].flatMap(([domain, lost]) =>
@@ -59,7 +59,7 @@ function oneOfEach<Item>(items: readonly Item[], kindOf: (item: Item) => string)
 }
 
 /** The kind of a machine together with the contents of each place around it. */
-function kindsInPlace(groups: readonly Group[]): (group: Group) => string {
+function kindsInDomain(groups: readonly Group[]): (group: Group) => string {
   const kinds = new Map(groups.map((group) => [group, group.kind]));
   const numbers = new Map<string, number>();
   const visit = (inside: readonly Group[], depth: number) => {

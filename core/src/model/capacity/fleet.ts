@@ -162,8 +162,8 @@ function labelReader(members: readonly Member[], levels: readonly string[], cons
   const unnamed = levels.length > 1 && rankOf(levels.at(-1) ?? '') === undefined ? levels.at(-1) : undefined;
   const hostKey = levels.find(isMachineLevel) ?? unnamed ?? '';
   const path = levels.slice(0, levels.indexOf(hostKey) + 1);
-  const named = members.filter(({ node }) => node.places.has(hostKey));
-  const hosts = groupBy(named, ({ node }) => path.map((key) => node.places.get(key)).join());
+  const named = members.filter(({ node }) => node.domains.has(hostKey));
+  const hosts = groupBy(named, ({ node }) => path.map((key) => node.domains.get(key)).join());
   const shared = new Set(
     [...hosts.values()]
       .filter(
@@ -173,7 +173,7 @@ function labelReader(members: readonly Member[], levels: readonly string[], cons
       .flat(),
   );
   return (member: Member, key: string, isPlace: boolean): string => {
-    const value = isPlace ? (member.node.places.get(key) ?? '') : labelValueIn(member.labels, key);
+    const value = isPlace ? (member.node.domains.get(key) ?? '') : labelValueIn(member.labels, key);
     return key === hostKey && value !== '' && !shared.has(member) ? ownValue : value;
   };
 }

@@ -23,18 +23,18 @@ export function toleranceOf(cluster: Description): Tolerance {
   return { ...wantedTolerance(cluster), ...(application && { application }) };
 }
 
-function wantedTolerance({ demand, nodes, levels, untoldLabels }: Description): Tolerance {
+function wantedTolerance({ demand, nodes, levels, unknownLabels }: Description): Tolerance {
   const wanted = demand.subject.plan?.objectives.survive?.value.toLowerCase() ?? 'store';
   if (wanted === 'none') return { unit: 'nothing', keys: [] };
   if (wanted === 'store') return { unit: 'process', keys: [] };
   const isWanted = (key = '') => [key, levelWord(key)].some((name) => name.toLowerCase() === wanted);
-  const untold = untoldLabels.find((key) => isWanted(key) && !isMachineLevel(key));
+  const untold = unknownLabels.find((key) => isWanted(key) && !isMachineLevel(key));
   if (untold !== undefined) return { unit: 'machine', keys: [untold.toLowerCase()] };
   const where = whereabouts(nodes);
   const keys = (levelKeys(levels, where).find((path) => isWanted(path.at(-1))) ?? []).map((key) =>
     key.toLowerCase(),
   );
-  const domains = new Set(where.stores.flatMap(({ places }) => domainOf(places, keys) ?? []));
+  const domains = new Set(where.stores.flatMap(({ domains: places }) => domainOf(places, keys) ?? []));
   return domains.size >= 2 || isMachineLevel(wanted)
     ? { unit: 'machine', keys }
     : { unit: 'machine', keys: [], missingLevel: wanted };

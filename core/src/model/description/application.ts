@@ -16,22 +16,22 @@ export function applicationOf(
 ): Application | undefined {
   const zone = plan?.workload.zone?.value.toLowerCase();
   if (zone === undefined) return undefined;
-  const isNear = ({ places }: Node) =>
-    [...places].some(([key, value]) => isZoneLevel(key) && value.toLowerCase() === zone);
+  const isNear = ({ domains }: Node) =>
+    [...domains].some(([key, value]) => isZoneLevel(key) && value.toLowerCase() === zone);
   const server = nodes.find((node) => node.role === 'tidb' && isNear(node));
   if (server === undefined) return undefined;
   const stores = nodes.filter(({ role }) => role === 'tikv');
   const isLedNear = ({ rules }: DataClass) => {
     const own = rules.filter((rule) => !isForTiflash(rule));
     const role = own.some((rule) => rule.role === 'leader') ? 'leader' : 'voter';
-    const leading = stores.filter(({ places }) => {
-      const store = { ...blankStore, labels: [...places].map(([key, value]) => ({ key, value })) };
+    const leading = stores.filter(({ domains }) => {
+      const store = { ...blankStore, labels: [...domains].map(([key, value]) => ({ key, value })) };
       return own.some((rule) => rule.role === role && matchesConstraints(store, rule.labelConstraints));
     });
     return leading.length > 0 && leading.every(isNear);
   };
   return {
-    place: new Map([...server.places].filter(([key]) => rankOf(key) !== undefined && !isWithinZone(key))),
+    place: new Map([...server.domains].filter(([key]) => rankOf(key) !== undefined && !isWithinZone(key))),
     areLeadersNear:
       nodes.some((node) => node.role === 'pd' && isNear(node)) &&
       classes.every((one) => one.share === 0 || isLedNear(one)),

@@ -26,7 +26,7 @@ import { classesOf, type DataClass } from './classes';
 import { copiesOf, type Data, dataOf, tiflashCopiesOf } from './data';
 import { hardwareOf, type NodeHardware } from './hardware';
 import { withDumpedMembers } from './members';
-import { said } from './messages';
+import { messages } from './messages';
 import { type Node, nodesOf } from './nodes';
 import { type RegionSource, regionSource } from './regions';
 import { rulesOf } from './rules';
@@ -40,7 +40,7 @@ import { snapshotBytesPerSecond } from './settings/snapshots';
 import { type StoreLimits, storeLimitsOf } from './settings/store-limits';
 import { type DescribedStore, storesOf } from './stores';
 import { tablesOf } from './tables';
-import { toldIsolation, untoldLabels, untoldLabelsMessage } from './unknown-labels';
+import { knownIsolation, unknownLabels, unknownLabelsMessage } from './unknown-labels';
 
 export interface Description {
   readonly name: string;
@@ -63,7 +63,7 @@ export interface Description {
   /** The location labels in force, coarse to fine. */
   readonly levels: readonly string[];
   /** Those of them that Kubernetes' Nodes have, and no file. */
-  readonly untoldLabels: readonly string[];
+  readonly unknownLabels: readonly string[];
   /** Rules whose isolation level depends on them: PD's decisions are worked out without it. */
   readonly openIsolation: readonly Rule[];
   /** PD's settings, stores and rules, as its decisions see them. */
@@ -119,10 +119,10 @@ function make(cluster: Cluster, plan: Plan | undefined): Description {
   const version = cluster.version.value;
   const schedulers = schedulersOf(cluster);
   const nodes = nodesOf(cluster);
-  const untold = untoldLabels(cluster, nodes);
+  const untold = unknownLabels(cluster, nodes);
   const tables = tablesOf(cluster, plan, (table) => tableBytes(table)?.mid);
   const ruled = rulesOf(cluster, tables, asked);
-  const { config, rules, open } = toldIsolation(asked, ruled.set, untold);
+  const { config, rules, open } = knownIsolation(asked, ruled.set, untold);
   const { classes, areSharesAssumed } = classesOf(
     rules,
     config,
@@ -177,7 +177,7 @@ function make(cluster: Cluster, plan: Plan | undefined): Description {
     missing: cluster.missing,
     nodes,
     levels: config.replication.locationLabels,
-    untoldLabels: untold,
+    unknownLabels: untold,
     openIsolation: open,
     view,
     stores: at.stores,
@@ -204,18 +204,18 @@ function make(cluster: Cluster, plan: Plan | undefined): Description {
       ...(dump === undefined ? [] : surplusAssumption(version)),
       ...at.assumptions,
       ...ruled.assumptions,
-      ...untoldLabelsMessage(untold),
+      ...unknownLabelsMessage(untold),
     ],
   };
 }
 
 /** Matters where Regions have more peers than rules ask for: in dumps, and when stores return. */
 export function surplusAssumption(version: string): readonly Message[] {
-  return repairsSurplusAsNow(version) ? [] : [message(said.surplus, { version })];
+  return repairsSurplusAsNow(version) ? [] : [message(messages.surplus, { version })];
 }
 
 function partOfRegions({ count }: RunningRegions): Message {
-  return message(said.partOfRegions, { count });
+  return message(messages.partOfRegions, { count });
 }
 
 function dumpsOf({ running, placement }: Cluster): readonly string[] {
@@ -231,12 +231,12 @@ function stateAssumptions(cluster: Cluster, schedulers: Schedulers): readonly Me
   const what = dumpsOf(cluster).join(', ');
   const names = schedulers.running.map(({ type }) => type).join(', ');
   return [
-    ...(what === '' ? [] : [message(said.running, { what })]),
-    ...(running?.state.config === undefined ? [message(said.settings)] : []),
-    ...(schedulers.isAssumed ? [message(said.schedulersDefault, { names })] : []),
-    ...schedulers.withUnknownStores.map((type) => message(said.schedulerStores, { type })),
-    ...(members.some(({ isHealthy }) => isHealthy === undefined) ? [message(said.membersAlive)] : []),
-    ...(dead.length === 0 ? [] : [message(said.membersDead, { names: dead.join(', ') })]),
+    ...(what === '' ? [] : [message(messages.running, { what })]),
+    ...(running?.state.config === undefined ? [message(messages.settings)] : []),
+    ...(schedulers.isAssumed ? [message(messages.schedulersDefault, { names })] : []),
+    ...schedulers.withUnknownStores.map((type) => message(messages.schedulerStores, { type })),
+    ...(members.some(({ isHealthy }) => isHealthy === undefined) ? [message(messages.membersAlive)] : []),
+    ...(dead.length === 0 ? [] : [message(messages.membersDead, { names: dead.join(', ') })]),
   ];
 }
 

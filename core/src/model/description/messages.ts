@@ -1,5 +1,5 @@
 /** What is assumed where neither files nor dumps tell PD's state. */
-export const said = {
+export const messages = {
   settings: {
     en: 'PD uses the settings of this file: no dump of its configuration was given.',
     'zh-cn': '假设 PD 使用此文件中的配置：未提供 PD 配置的转储。',

@@ -22,7 +22,7 @@ export interface Node {
   readonly isHealthy?: boolean;
   readonly labels: readonly StoreLabel[];
   /** What is known of its places by the label's key in lower case. */
-  readonly places: ReadonlyMap<string, string>;
+  readonly domains: ReadonlyMap<string, string>;
 }
 
 /** Finest labels that name a machine. */
@@ -36,7 +36,7 @@ export function nodesOf(cluster: Cluster): readonly Node[] {
     const machine = machines.get(instance) ?? '';
     neighbours.set(machine, [...(neighbours.get(machine) ?? []), instance]);
   }
-  const shared = new Map([...neighbours].map(([machine, stores]) => [machine, sharedPlaces(stores)]));
+  const shared = new Map([...neighbours].map(([machine, stores]) => [machine, sharedDomains(stores)]));
   return cluster.instances.map((instance): Node => {
     const { id, role, tiflashMode, name, host, labels } = instance;
     const machine = machines.get(instance) ?? '';
@@ -51,7 +51,7 @@ export function nodesOf(cluster: Cluster): readonly Node[] {
       machineName: host?.value ?? id,
       ...(host === undefined ? {} : { address: host.value }),
       labels: labels.map(({ key, value }) => ({ key, value })),
-      places: new Map([...(shared.get(machine) ?? []), ...ownPlaces(instance)]),
+      domains: new Map([...(shared.get(machine) ?? []), ...ownDomains(instance)]),
     };
   });
 }
@@ -62,14 +62,14 @@ export function deadMembers(nodes: readonly Node[]): readonly Node[] {
 }
 
 /** The value of a label: its own, else that of the stores on the same machine; undefined where nothing says it. */
-export function placeOf({ places }: Node, key: string): string | undefined {
-  return places.get(key.toLowerCase());
+export function domainOf({ domains }: Node, key: string): string | undefined {
+  return domains.get(key.toLowerCase());
 }
 
 /** As PD reads labels: without case, and the first of two counts. */
-function ownPlaces({ labels, plannedPlaces = [] }: Instance): ReadonlyMap<string, string> {
+function ownDomains({ labels, plannedDomains = [] }: Instance): ReadonlyMap<string, string> {
   return new Map(
-    [...labels, ...plannedPlaces]
+    [...labels, ...plannedDomains]
       .reverse()
       .filter(({ value }) => value !== '')
       .map(({ key, value }) => [key.toLowerCase(), value]),
@@ -77,8 +77,8 @@ function ownPlaces({ labels, plannedPlaces = [] }: Instance): ReadonlyMap<string
 }
 
 /** The one value that the stores of a machine have; nothing where they contradict one another. */
-function sharedPlaces(stores: readonly Instance[]): ReadonlyMap<string, string> {
-  const places = stores.map(ownPlaces);
+function sharedDomains(stores: readonly Instance[]): ReadonlyMap<string, string> {
+  const places = stores.map(ownDomains);
   const keys = new Set(places.flatMap((own) => [...own.keys()]));
   return new Map(
     [...keys].flatMap((key) => {
@@ -94,12 +94,12 @@ function sharedPlaces(stores: readonly Instance[]): ReadonlyMap<string, string> 
 function machineOf(instance: Instance, { replication }: Cluster): string {
   if (instance.host !== undefined) return `address ${instance.host.value.toLowerCase()}`;
   const levels = replication.locationLabels.value;
-  const places = ownPlaces(instance);
+  const domains = ownDomains(instance);
   const finest = levels.at(-1);
-  if (finest !== undefined && hostKeys.test(finest) && places.has(finest.toLowerCase())) {
-    const values = levels.map((level) => places.get(level.toLowerCase())?.toLowerCase() ?? '');
+  if (finest !== undefined && hostKeys.test(finest) && domains.has(finest.toLowerCase())) {
+    const values = levels.map((level) => domains.get(level.toLowerCase())?.toLowerCase() ?? '');
     return `labels ${JSON.stringify(values)}`;
   }
-  const node = places.get('kubernetes.io/hostname');
+  const node = domains.get('kubernetes.io/hostname');
   return node === undefined ? `pod ${instance.id}` : `node ${node}`;
 }

@@ -14,7 +14,7 @@ import { type RuleSet, ruleSet } from '../../engines/placement/rules/rule-set';
 import type { RuleContext } from '../../engines/placement/rules/validate';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { PlacementPolicy, RuleFile } from '../../input/cluster/placement';
-import { said } from './messages';
+import { messages } from './messages';
 import { ruleErrors } from './rule-errors';
 import { tableRange } from './table-range';
 import type { TableAtHand } from './tables';
@@ -35,7 +35,7 @@ export function rulesOf(cluster: Cluster, tables: readonly TableAtHand[], config
   if (!config.replication.enablePlacementRules) {
     const isOff =
       ruleFiles.length + policies.length > 0 || cluster.replication.enablePlacementRules.origin !== 'default';
-    return { set: undefined, assumptions: isOff ? [message(said.rulesOff)] : [] };
+    return { set: undefined, assumptions: isOff ? [message(messages.rulesOff)] : [] };
   }
   const dumped = ruleFiles.filter(({ isDump }) => isDump === true);
   const builder = new Builder(config);
@@ -45,7 +45,7 @@ export function rulesOf(cluster: Cluster, tables: readonly TableAtHand[], config
     return builder.answer([]);
   }
   for (const file of ruleFiles) {
-    if (builder.load(changesOf(file), file.path)) builder.assume(said.rulesFile, { path: file.path });
+    if (builder.load(changesOf(file), file.path)) builder.assume(messages.rulesFile, { path: file.path });
   }
   const global = globalPolicy(cluster);
   if (global !== undefined)
@@ -62,9 +62,9 @@ export function rulesOf(cluster: Cluster, tables: readonly TableAtHand[], config
     return isTaken && own.some(({ isAssumed }) => isAssumed);
   });
   if (assumed.length > 0) {
-    builder.assume(said.policies, { names: assumed.map(([{ name }]) => name).join(', ') });
+    builder.assume(messages.policies, { names: assumed.map(([{ name }]) => name).join(', ') });
   }
-  return builder.answer([message(said.rulesDefault)]);
+  return builder.answer([message(messages.rulesDefault)]);
 }
 
 /** TiDB's rules for the tables of a policy: they override what stands before them. */
@@ -148,7 +148,7 @@ class Builder {
       if (set === undefined) return false;
       const changed = changeRules(set, change, this.context);
       if (!changed.ok) {
-        this.assume(said.rulesRefused, { path, reason: message(ruleErrors[changed.error.code]) });
+        this.assume(messages.rulesRefused, { path, reason: message(ruleErrors[changed.error.code]) });
         return false;
       }
       set = changed.value;
@@ -168,7 +168,7 @@ class Builder {
       { do: 'batch', steps },
     ];
     this.load(changes, 'TiFlash');
-    this.assume(said.tiflash, { names: tables.map(({ name }) => name).join(', ') });
+    this.assume(messages.tiflash, { names: tables.map(({ name }) => name).join(', ') });
   }
 
   assume(template: Template, args: Arguments): void {

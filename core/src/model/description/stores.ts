@@ -8,7 +8,7 @@ import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { RunningStore, RunningStoreState } from '../../input/cluster/running';
 import { disksOf } from '../../input/cluster/shared-disks';
 import type { Data } from './data';
-import { said } from './messages';
+import { messages } from './messages';
 import { hostKeys, type Node } from './nodes';
 import type { RunningScheduler } from './settings/schedulers';
 import { evictedAsSlow } from './settings/slow-stores';
@@ -243,12 +243,16 @@ function assumptionsOf(
   data: Data,
 ): readonly Message[] {
   const unknown = stores.filter(({ store }) => store.capacityBytes === 0).length;
-  const disk = unknown === 0 ? [] : [message(said.diskUnknown, { count: unknown, all: stores.length })];
+  const disk = unknown === 0 ? [] : [message(messages.diskUnknown, { count: unknown, all: stores.length })];
   if (dumped > 0) {
-    return [...(heartbeats === 0 ? [message(said.noHeartbeat)] : []), ...disk, message(said.limitsOpen)];
+    return [
+      ...(heartbeats === 0 ? [message(messages.noHeartbeat)] : []),
+      ...disk,
+      message(messages.limitsOpen),
+    ];
   }
-  if (data.isAssumed) return [message(said.allUp), message(said.fillUnknown)];
+  if (data.isAssumed) return [message(messages.allUp), message(messages.fillUnknown)];
   const tikv = stores.find(({ node }) => node.role === 'tikv');
   const used = printBytes(tikv?.store.usedBytes ?? 0);
-  return [message(said.allUp), ...disk, message(said.evenFill, { used })];
+  return [message(messages.allUp), ...disk, message(messages.evenFill, { used })];
 }

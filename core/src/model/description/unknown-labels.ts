@@ -9,12 +9,12 @@ import type { Rule } from '../../engines/placement/model/rule';
 import { defaultRules } from '../../engines/placement/rules/default-rules';
 import { type RuleSet, ruleSet } from '../../engines/placement/rules/rule-set';
 import type { Cluster } from '../../input/cluster/cluster';
-import { hostKeys, type Node, placeOf } from './nodes';
+import { domainOf, hostKeys, type Node } from './nodes';
 
 /** What an isolation level asks for, and by which labels. */
 type Isolation = Pick<Rule, 'isolationLevel' | 'locationLabels'>;
 
-const said = {
+const messages = {
   labels: {
     en: 'The labels {labels} come from the Kubernetes Nodes and are unknown, so copies are assumed to be placed without them. `kubectl get nodes --show-labels` shows them. List the zones under `sites` in the plan.',
     'zh-cn':
@@ -29,14 +29,14 @@ const said = {
 } satisfies Record<string, Template>;
 
 /** Those that some TiKV Pod lacks, coarse to fine; none where a dump has the stores. */
-export function untoldLabels(cluster: Cluster, nodes: readonly Node[]): readonly string[] {
+export function unknownLabels(cluster: Cluster, nodes: readonly Node[]): readonly string[] {
   const known = new Set([...(cluster.running?.storeOf.keys() ?? [])].map(({ id }) => id));
   const pods = nodes.filter(
     ({ id, role, address }) => role === 'tikv' && address === undefined && !known.has(id),
   );
   const levels = cluster.replication.locationLabels.value;
   return levels.filter(
-    (level) => !isOwnHost(level, levels) && pods.some((pod) => placeOf(pod, level) === undefined),
+    (level) => !isOwnHost(level, levels) && pods.some((pod) => domainOf(pod, level) === undefined),
   );
 }
 
@@ -45,33 +45,35 @@ function isOwnHost(level: string, levels: readonly string[]): boolean {
   return level === levels.at(-1) && hostKeys.test(level);
 }
 
-export function untoldLabelsMessage(labels: readonly string[]): readonly Message[] {
-  return labels.length === 0 ? [] : [message(said.labels, { labels: labels.join(', ') })];
+export function unknownLabelsMessage(labels: readonly string[]): readonly Message[] {
+  return labels.length === 0 ? [] : [message(messages.labels, { labels: labels.join(', ') })];
 }
 
 /** Nothing where no isolation level depends on such labels. */
 export function openIsolationMessage(rule: Isolation | undefined): readonly Message[] {
-  return rule === undefined ? [] : [message(said.isolation, { level: rule.isolationLevel })];
+  return rule === undefined ? [] : [message(messages.isolation, { level: rule.isolationLevel })];
 }
 
 /** What PD rebuilds where such an isolation level leaves places, after the doubt whether it does. */
 export function ifIsolationAllows(rule: Isolation | undefined, rebuilt: Message): readonly Message[] {
-  return rule === undefined ? [rebuilt] : [...openIsolationMessage(rule), message(said.allowed, { rebuilt })];
+  return rule === undefined
+    ? [rebuilt]
+    : [...openIsolationMessage(rule), message(messages.allowed, { rebuilt })];
 }
 
 /** PD's settings and rules as far as they are known. */
-export interface ToldIsolation {
+export interface KnownIsolation {
   readonly config: Config;
   readonly rules: RuleSet | undefined;
   /** The rules whose isolation level was left out, as they were. */
   readonly open: readonly Rule[];
 }
 
-export function toldIsolation(
+export function knownIsolation(
   config: Config,
   rules: RuleSet | undefined,
   untold: readonly string[],
-): ToldIsolation {
+): KnownIsolation {
   const isOpen = ({ isolationLevel, locationLabels }: Isolation) => {
     if (isolationLevel === '' || isOwnHost(isolationLevel, locationLabels)) return false;
     const upTo = locationLabels.slice(0, Math.max(0, locationLabels.indexOf(isolationLevel)) + 1);

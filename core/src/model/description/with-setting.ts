@@ -16,7 +16,7 @@ import type { Description } from './describe';
 import { scheduleRows } from './settings/pd-config';
 import { snapshotKeys } from './settings/snapshots';
 
-const said = {
+const messages = {
   unknown: { en: 'PD {version} has no setting {key}.', 'zh-cn': 'PD {version} 没有配置项 {key}。' },
   near: {
     en: 'PD {version} has no setting {key}. Did you mean {near}?',
@@ -71,7 +71,7 @@ const replicationRows = new Map<string, (text: string) => Partial<ReplicationCon
 /** `key` is a path, or its last part as pd-ctl takes it. Refuses what the cluster's PD refuses. */
 export function withSetting(cluster: Description, key: string, text: string): Changed {
   const { view, version } = cluster;
-  const badValue: Changed = { ok: false, problem: message(said.value, { key, text }) };
+  const badValue: Changed = { ok: false, problem: message(messages.value, { key, text }) };
   const changed = (part: Partial<Description>): Changed => ({ ok: true, cluster: { ...cluster, ...part } });
   if (storeLimitKey.test(key))
     return Number(text) > 0 ? changed({ storeLimits: () => Number(text) }) : badValue;
@@ -79,7 +79,7 @@ export function withSetting(cluster: Description, key: string, text: string): Ch
     const gcLifeMs = parseGoDuration(text.replaceAll(' ', '').replace(/min$/, 'm')) ?? 0;
     return gcLifeMs >= 10 * 60_000
       ? changed({ gcLifeMs })
-      : { ok: false, problem: message(said.gcLife, { text }) };
+      : { ok: false, problem: message(messages.gcLife, { text }) };
   }
   if (snapshotKeys.includes(key)) {
     const bytes = parseReadableSize(text);
@@ -105,12 +105,12 @@ export function withSetting(cluster: Description, key: string, text: string): Ch
   }
   const row = Object.entries(scheduleRows).find(([, [name]]) => path === `schedule.${name}`);
   if (row === undefined)
-    return changed({ assumptions: [...cluster.assumptions, message(said.idle, { key })] });
+    return changed({ assumptions: [...cluster.assumptions, message(messages.idle, { key })] });
   const [field, [, parse]] = row;
   const value = parse(text);
   const schedule = { ...view.config.schedule, [field]: value };
   if (schedule.lowSpaceRatio <= schedule.highSpaceRatio && path.endsWith('-space-ratio'))
-    return { ok: false, problem: message(said.ratios) };
+    return { ok: false, problem: message(messages.ratios) };
   return value === undefined
     ? badValue
     : changed({ view: { ...view, config: { ...view.config, schedule } } });
@@ -126,8 +126,8 @@ function unknownSetting(key: string, version: string): Message {
   const known = [...configKeys('pd').keys(), 'store-limit', gcLifeKey].filter((other) => other !== key);
   const [near] = nearestWords(key, known);
   return near === undefined
-    ? message(said.unknown, { key, version })
-    : message(said.near, { key, version, near });
+    ? message(messages.unknown, { key, version })
+    : message(messages.near, { key, version, near });
 }
 
 function withReplication(cluster: Description, part: Partial<ReplicationConfig>, key: string): Changed {
@@ -137,7 +137,9 @@ function withReplication(cluster: Description, part: Partial<ReplicationConfig>,
   if (!change.ok) {
     return {
       ok: false,
-      problem: message(change.refusal === 'isolation-level-unknown' ? said.level : said.rule, { key }),
+      problem: message(change.refusal === 'isolation-level-unknown' ? messages.level : messages.rule, {
+        key,
+      }),
     };
   }
   const set = rules && ruleSet(change.rules, rules.groups);

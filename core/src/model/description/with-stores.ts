@@ -3,7 +3,7 @@ import { clusterView } from '../../engines/placement/model/cluster-view';
 import { blankStore, type Store } from '../../engines/placement/model/store';
 import { assumedDiskBytes, copiesOf, type Data } from './data';
 import type { Description } from './describe';
-import { said } from './messages';
+import { messages } from './messages';
 import { type DescribedStore, filled, plannedFill } from './stores';
 
 /** The same cluster with these stores. */
@@ -75,7 +75,7 @@ export function withAmount(
       ? { ...one, store: { ...one.store, ...filled(capacityOf(one), held, sharing(one)) } }
       : one,
   );
-  const outdated: readonly unknown[] = fill === undefined ? [] : [said.fillUnknown, said.evenFill];
+  const outdated: readonly unknown[] = fill === undefined ? [] : [messages.fillUnknown, messages.evenFill];
   const assumptions = cluster.assumptions.filter(({ template }) => !outdated.includes(template));
   const dumps = cluster.dumps.filter((dump) => dump !== 'store' && dump !== 'region');
   return withStores({ ...cluster, data, dumps, assumptions, regions: undefined }, stores);

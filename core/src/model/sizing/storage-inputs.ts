@@ -10,7 +10,7 @@ import { type Inputs, value } from './given';
 import { sum } from './intervals';
 import type { Subject } from './subject';
 
-const said = {
+const messages = {
   settings: { en: 'TiKV’s settings', 'zh-cn': 'TiKV 配置' },
   model: { en: 'model of RocksDB with TiKV’s settings', 'zh-cn': '按 TiKV 配置计算的 RocksDB 模型' },
   titan: {
@@ -27,12 +27,12 @@ export function storageInputs(subject: Subject): Inputs {
     ['block_caches', subject.blockCacheBytes, sources.topology],
     ['tikv_disk_iops', diskIops, sources.plan],
     ['tikv_disk_bandwidth', diskBytesPerSecond, sources.plan],
-    ['log_work', engine.logBytes, said.settings],
-    ['flush_work', engine.flushBytes, said.model],
-    ['random_compaction_work', engine.compactionBytes, said.model],
-    ['steady_space', engine.space, said.model],
-    ['codec_loss', engine.codecLoss, said.settings],
-    ['purge_setting', engine.purgeBytes, said.settings],
+    ['log_work', engine.logBytes, messages.settings],
+    ['flush_work', engine.flushBytes, messages.model],
+    ['random_compaction_work', engine.compactionBytes, messages.model],
+    ['steady_space', engine.space, messages.model],
+    ['codec_loss', engine.codecLoss, messages.settings],
+    ['purge_setting', engine.purgeBytes, messages.settings],
     ['compute_caches', computeCaches(subject), sources.topology],
     ['disk_write_speed', writeSpeed(diskBytesPerSecond, diskIops), sources.plan],
   ];
@@ -40,7 +40,8 @@ export function storageInputs(subject: Subject): Inputs {
     given: rows.flatMap(([name, known, source]) =>
       known === undefined ? [] : [[name, value(known, source)] as const],
     ),
-    assumptions: engine.titanShare > 0 ? [message(said.titan, { share: printShare(engine.titanShare) })] : [],
+    assumptions:
+      engine.titanShare > 0 ? [message(messages.titan, { share: printShare(engine.titanShare) })] : [],
   };
 }
 

@@ -1,6 +1,6 @@
 /** The summary of `size`: one row for each component. */
 
-import { newPlaces } from '../../answers/size/order';
+import { newDomains } from '../../answers/size/order';
 import { formatIn, type Language, type Template } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printNumber } from '../../base/units/print';
@@ -146,7 +146,7 @@ function nextSteps({ needs, measureNext, outcome, answer }: SizeResult, language
   const orders = needs
     .filter(({ short }) => short !== null)
     .map((need) => {
-      const places = newPlaces(need, language);
+      const places = newDomains(need, language);
       const args = { count: need.count.mid - need.present, name: componentNames[need.component], places };
       return format(places === '' ? messages.add : messages.addAt, args);
     });

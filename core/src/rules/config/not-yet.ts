@@ -7,7 +7,7 @@ import { removalFixes } from './value-fixes';
 /** Of Write and Compute Nodes `tiflash/s3-version` says as a whole from when on they are there. */
 const ofDisaggregation = /^(?:disaggregated-tiflash|storage\.remote\..+|use-autoscaler|autoscaler-.+)$/;
 
-const told = {
+const messages = {
   unknown: {
     en: '{program} {version} does not have {key} yet.',
     'zh-cn': '{program} {version} 尚没有 {key}。',
@@ -23,7 +23,7 @@ const told = {
   },
 } as const;
 
-function originOf(since: string | undefined, version: string): keyof typeof told {
+function originOf(since: string | undefined, version: string): keyof typeof messages {
   if (since === undefined || since === 'master') return 'unknown';
   return atLeast(version, since) ? 'patch' : 'later';
 }
@@ -55,7 +55,7 @@ information.',
     if (key.presence(config.version) !== 'not-yet' || ofDisaggregation.test(entry.key)) return undefined;
     return {
       at: entry.pair.key,
-      template: told[originOf(key.since, config.version)],
+      template: messages[originOf(key.since, config.version)],
       args: {
         program: programName(config.component),
         version: config.version,

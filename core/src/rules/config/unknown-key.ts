@@ -82,7 +82,7 @@ function namesOf(component: ConfigComponent): string[] {
   return component === 'tiflash-learner' ? [...own, ...configKeys('tikv').keys()] : own;
 }
 
-const told = {
+const messages = {
   refused: {
     en: '{program} has no key {key}, and refuses to start with it when TiUP lets it check its file.',
     'zh-cn': '{program} 没有配置项 {key}；TiUP 检查配置时会拒绝启动。',
@@ -118,9 +118,9 @@ function violation(config: ConfigMap, entry: ConfigEntry): Violation | undefined
       ? undefined
       : configComponents.find((each) => each !== component && configKeys(each).has(key));
   const refused = refusesUnknown(config, key);
-  const said = refused ? (component === 'tiflash' ? told.profile : told.refused) : told.ignored;
+  const said = refused ? (component === 'tiflash' ? messages.profile : messages.refused) : messages.ignored;
   const more =
-    other !== undefined ? told.elsewhere : meant !== undefined ? told.meant : { en: '', 'zh-cn': '' };
+    other !== undefined ? messages.elsewhere : meant !== undefined ? messages.meant : { en: '', 'zh-cn': '' };
   const isThere = configEntries(config.map).some((each) => each.key === meant);
   const make = sectioned !== undefined || (meant !== undefined && surely(key, meant)) ? safeFix : choiceFix;
   const edits =
@@ -140,6 +140,6 @@ function violation(config: ConfigMap, entry: ConfigEntry): Violation | undefined
         ? other === undefined
           ? removalFixes({ entry }, config)
           : []
-        : [make(told.rename, { key, meant: meant ?? '' }, edits)],
+        : [make(messages.rename, { key, meant: meant ?? '' }, edits)],
   };
 }

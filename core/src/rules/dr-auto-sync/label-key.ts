@@ -31,7 +31,7 @@ forever, so a failed DR site stops all writes.',
     if (mode === undefined || !isTiUP(cluster) || context.tikv.length === 0) return;
     const { labelKey: key } = mode;
     if (key === undefined) {
-      yield { at: mode.at, template: told.unset };
+      yield { at: mode.at, template: messages.unset };
       return;
     }
     const without = context.tikv.filter((store) => labelOf(store, key.text) === undefined);
@@ -40,21 +40,21 @@ forever, so a failed DR site stops all writes.',
     yield {
       at: key.at,
       ...(none ? {} : { severity: 'warning' as const }),
-      template: none ? told.none : told.some,
+      template: none ? messages.none : messages.some,
       args: { key: key.text, count: without.length, first: without[0]?.id ?? '' },
       related: none
-        ? [related(mode.at, told.mode)]
+        ? [related(mode.at, messages.mode)]
         : relatedAll(
             without,
             ({ head }) => head,
-            told.without,
+            messages.without,
             ({ id }) => ({ store: id, key: key.text }),
           ),
     };
   },
 };
 
-const told = {
+const messages = {
   unset: {
     en: 'dr-auto-sync has no label-key: PD cannot tell the primary site from the DR site, and never leaves sync. \
 Set `label-key`, `primary` and `dr`.',

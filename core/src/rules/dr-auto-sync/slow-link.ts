@@ -59,13 +59,13 @@ interface Shortcoming {
 function shortcomings({ zone, bandwidth }: Network): Shortcoming[] {
   const found: Shortcoming[] = [];
   if (zone?.at !== undefined && zone.value.mid > roundTripMaxMs)
-    found.push({ at: zone.at, template: told.roundTrip, value: printQuantity(zone.value) });
+    found.push({ at: zone.at, template: messages.roundTrip, value: printQuantity(zone.value) });
   if (bandwidth?.at !== undefined && bandwidth.value.mid < bandwidthMinBytes)
-    found.push({ at: bandwidth.at, template: told.bandwidth, value: printQuantity(bandwidth.value) });
+    found.push({ at: bandwidth.at, template: messages.bandwidth, value: printQuantity(bandwidth.value) });
   return found;
 }
 
-const told = {
+const messages = {
   roundTrip: {
     en: 'A round trip of {value} between the zones: DR auto-sync is made for 1.5 ms or less, and every write waits for it.',
     'zh-cn': '可用区之间往返延迟为 {value}：DR Auto-Sync 要求不超过 1.5 ms，且每次写入都要等待。',

@@ -36,17 +36,22 @@ in `sync`, and when the DR site fails, writes wait for it forever.',
     if (labelled.length === 0) return;
     for (const name of ['primary', 'dr'] as const) {
       const site = mode[name];
-      if (site === undefined) yield { at: mode.at, template: told.unset, args: { name, key: key.text } };
+      if (site === undefined) yield { at: mode.at, template: messages.unset, args: { name, key: key.text } };
       else if (storesOf(labelled, key.text, site.text).length === 0) yield nobody(name, site, key, labelled);
     }
     if (mode.primary !== undefined && mode.primary.text === mode.dr?.text) {
       const args = { site: mode.dr.text };
-      yield { at: mode.dr.at, template: told.same, args, related: [related(mode.primary.at, told.primary)] };
+      yield {
+        at: mode.dr.at,
+        template: messages.same,
+        args,
+        related: [related(mode.primary.at, messages.primary)],
+      };
     }
   },
 };
 
-const told = {
+const messages = {
   unset: {
     en: 'dr-auto-sync does not say which {key} is `{name}`: that site has no store for PD. Set it.',
     'zh-cn': 'dr-auto-sync 没有设置 `{name}` 对应的 {key}：对 PD 而言该区域没有 TiKV。请设置。',
@@ -72,12 +77,13 @@ function nobody(name: string, site: Setting, key: Setting, stores: readonly Inst
   const example = labels.find(({ value }) => value === (meant ?? values[0]));
   return {
     at: site.at,
-    template: told.nobody,
+    template: messages.nobody,
     args: { name, site: site.text, key: key.text, values: listed(values) },
-    related: example === undefined ? [] : [related(example.valueAt, told.value, { value: example.value })],
+    related:
+      example === undefined ? [] : [related(example.valueAt, messages.value, { value: example.value })],
     fixes:
       meant === undefined
         ? []
-        : [safeFix(told.rename, { value: meant }, [replaceWord(site.at, site.text, meant)])],
+        : [safeFix(messages.rename, { value: meant }, [replaceWord(site.at, site.text, meant)])],
   };
 }

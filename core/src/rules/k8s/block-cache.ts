@@ -50,7 +50,7 @@ the limit it is a warning. By default TiKV uses 45 % of the Pod’s limit.',
       yield {
         at,
         ...(share < 1 ? { severity: 'warning' as const } : {}),
-        template: share < 1 ? told.much : told.all,
+        template: share < 1 ? messages.much : messages.all,
         args: {
           cache: at.text,
           limit: limit.text,
@@ -63,7 +63,7 @@ the limit it is a warning. By default TiKV uses 45 % of the Pod’s limit.',
   },
 };
 
-const told = {
+const messages = {
   all: {
     en: 'The block cache of {cache} does not fit into the {limit} that the Pod may use: TiKV is killed once it has filled up. {wanted} \
 (45 %) is the usual size.',

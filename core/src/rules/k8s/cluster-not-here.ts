@@ -24,16 +24,16 @@ gate，以及对部分集群而言所有需要整个集群的检查。它可能�
     // Only what found its cluster is no fragment any more; one that joins itself has a finding of its own.
     const isSelf = joins?.name.value === cluster.name && joins.namespace === namespace;
     if (joins?.name.at !== undefined && !isSelf) {
-      yield { at: joins.name.at, template: told, args: { name: joins.name.value } };
+      yield { at: joins.name.at, template: messages, args: { name: joins.name.value } };
     }
     if (cluster.kind !== 'operator-v2' || cluster.root !== undefined) return;
     const [first] = podSetsOf(cluster);
     const at = asScalar(find(asMap(find(first?.spec, 'cluster')?.value), 'name')?.value);
-    if (at !== undefined) yield { at, template: told, args: { name: cluster.name } };
+    if (at !== undefined) yield { at, template: messages, args: { name: cluster.name } };
   },
 };
 
-const told = {
+const messages = {
   en: 'No file here has the cluster “{name}”, so references to it are not checked. Add its file.',
   'zh-cn': '所给文件中没有集群“{name}”：依赖于它的内容未检查。请同时给出它的文件。',
 };

@@ -52,16 +52,16 @@ all Pods stay Pending. Anti-affinity over such a label has no effect.',
     const all = podSetsOf(cluster).map(({ scheduling }) => scheduling);
     yield* strangeKeys(
       all.flatMap(({ spread }) => spread),
-      said.pending,
+      messages.pending,
     );
     yield* strangeKeys(
       all.flatMap(({ avoided }) => avoided ?? []),
-      said.together,
+      messages.together,
     );
   },
 };
 
-const said = {
+const messages = {
   pending: {
     en: 'Nodes do not have the label {key} unless you set it, and without it all these Pods stay Pending. \
 Use {meant}.',

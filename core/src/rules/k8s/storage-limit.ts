@@ -47,7 +47,7 @@ which kind a volume is.',
       yield {
         at: limit,
         ...(told * 2 < claimed ? {} : { severity: 'information' as const }),
-        template: said.less,
+        template: messages.less,
         args: { limit: limit.text, request: request.text },
         fixes: [valueFix(limit, request.text)],
         related: [related(request, { en: 'The volume.', 'zh-cn': '卷的大小。' })],
@@ -66,13 +66,13 @@ function sharesDisk(request: ScalarNode, storageClass: ScalarNode): Violation {
   return {
     at: request,
     severity: 'information',
-    template: said.shared,
+    template: messages.shared,
     args: { request: request.text, class: storageClass.text },
     related: [related(storageClass, { en: 'The class.', 'zh-cn': '存储类。' })],
   };
 }
 
-const said = {
+const messages = {
   shared: {
     en: 'Volumes of {class} are folders on a disk of the Node, and their size counts for nothing: TiKV tells PD that it has all of that disk. Set \
 limits.storage to the part of the disk that this store may fill.',

@@ -78,7 +78,7 @@ function labelled(store: Instance, label: Label | undefined): readonly Labelled[
   return label === undefined ? [] : [{ store, label }];
 }
 
-const told = {
+const messages = {
   reused: {
     en: '{count} machines ({machines}) have {key}: {value} in one place, so PD treats them as one machine. \
 Give each its own value.',
@@ -98,7 +98,7 @@ function* violation(finest: Level, machines: readonly Labelled[]): Generator<Vio
   const elsewhere = [first, ...rest].filter(({ label }) => label.valueAt !== at);
   yield {
     at,
-    template: told.reused,
+    template: messages.reused,
     args: {
       count: machines.length,
       machines: listed(machines.map(address)),
@@ -108,7 +108,7 @@ function* violation(finest: Level, machines: readonly Labelled[]): Generator<Vio
     related: relatedAll(
       elsewhere,
       ({ label }) => label.valueAt,
-      told.other,
+      messages.other,
       (each) => ({ machine: address(each) }),
     ),
   };

@@ -56,7 +56,7 @@ Where there are fewer places than `max-replicas`, some copies are never made.',
     if (domains.length >= replicas || isolationLevel.at === undefined) return;
     yield {
       at: isolationLevel.at,
-      template: told.few,
+      template: messages.few,
       args: {
         level: isolationLevel.value,
         count: domains.length,
@@ -64,11 +64,11 @@ Where there are fewer places than `max-replicas`, some copies are never made.',
         missing: replicas - domains.length,
       },
       related: [
-        ...(maxReplicas.at === undefined ? [] : [related(maxReplicas.at, told.replicas, { replicas })]),
+        ...(maxReplicas.at === undefined ? [] : [related(maxReplicas.at, messages.replicas, { replicas })]),
         ...relatedAll(
           domains,
           (domain) => domain.stores[0].labels[level]?.valueAt ?? domain.stores[0].instance.head,
-          told.domain,
+          messages.domain,
           (domain) => ({ domain: domainName(context.locations, domain) }),
         ),
       ],
@@ -76,7 +76,7 @@ Where there are fewer places than `max-replicas`, some copies are never made.',
   },
 };
 
-const told = {
+const messages = {
   few: {
     en: 'isolation-level {level} allows one copy a {level}, and there are {count} for {replicas} replicas: \
 {missing} of the copies of every Region will always be missing. Add places, or take a finer level.',

@@ -53,15 +53,15 @@ export const isolationLevelUnknown: Rule = {
     const at: Place | undefined = locationLabels.at;
     yield {
       at: scalar,
-      template: none ? told.none : meant === undefined ? told.unknown : told.misspelt,
+      template: none ? messages.none : meant === undefined ? messages.unknown : messages.misspelt,
       args,
-      related: at === undefined ? [] : [related(at, told.levels)],
-      fixes: meant === undefined ? [] : [safeFix(told.rename, args, [replaceWord(scalar, level, meant)])],
+      related: at === undefined ? [] : [related(at, messages.levels)],
+      fixes: meant === undefined ? [] : [safeFix(messages.rename, args, [replaceWord(scalar, level, meant)])],
     };
   },
 };
 
-const told = {
+const messages = {
   none: {
     en: 'isolation-level is {level}, but location-labels is not set: PD does not start. List the levels, \
 coarse to fine, or remove isolation-level.',

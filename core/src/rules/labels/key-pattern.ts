@@ -85,10 +85,10 @@ letters, digits, and inside also `-`, `_`, `.` and `/`.',
       const edits = places.map((place) => replaceWord(place, key, meant ?? ''));
       yield {
         at,
-        template: meant === undefined ? told.refused : told.meant,
+        template: meant === undefined ? messages.refused : messages.meant,
         args: { key, meant: meant ?? '' },
         related: relatedAll(others, (place) => place, { en: 'Here too.', 'zh-cn': '此处相同。' }),
-        fixes: meant === undefined ? [] : [safeFix(told.replace, { key, meant }, edits)],
+        fixes: meant === undefined ? [] : [safeFix(messages.replace, { key, meant }, edits)],
       };
     }
   },
@@ -112,7 +112,7 @@ const refusal = {
   'zh-cn': '“{key}”不能用作标签名，TiKV 和 PD 会拒绝启动。',
 };
 
-const told = {
+const messages = {
   refused: {
     en: `${refusal.en} Use letters and digits, with - _ . / inside.`,
     'zh-cn': `${refusal['zh-cn']}请使用字母和数字，中间可用 - _ . /。`,

@@ -6,7 +6,7 @@ import { related } from '../messages';
 import type { Violation } from '../rule';
 import { countPlace, findSetting, sectionKey } from '../settings';
 
-const told = {
+const messages = {
   spread: {
     en: 'TiKV Pods are spread over {keys}, but PD has no `replication.location-labels`: TiDB Operator \
 labels no store, and PD may put two copies of a Region into one of these places.',
@@ -49,18 +49,18 @@ export function missingOnKubernetes(cluster: Cluster, context: RuleContext): Vio
     return {
       at,
       severity: 'warning',
-      template: told.spread,
+      template: messages.spread,
       args: { keys: [...new Set(spread.map(({ topologyKey }) => topologyKey))].join(', ') },
-      related: [related(first.at, told.constraint)],
+      related: [related(first.at, messages.constraint)],
       topic,
     };
   }
   return {
     at,
     severity: count > replicas ? 'warning' : 'information',
-    template: count > replicas ? told.several : told.few,
+    template: count > replicas ? messages.several : messages.few,
     args: { count, replicas },
-    related: [related(countPlace(cluster, 'tikv'), told.stores)],
+    related: [related(countPlace(cluster, 'tikv'), messages.stores)],
     topic,
   };
 }

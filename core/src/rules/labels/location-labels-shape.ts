@@ -53,7 +53,7 @@ form with commas.',
   },
 };
 
-const told = {
+const messages = {
   list: {
     en: 'location-labels must be a list, coarse to fine: TiUP crashes on this, and PD does not start with it.',
     'zh-cn': 'location-labels 应为从粗到细的列表：TiUP 会因此崩溃，PD 也无法启动。',
@@ -73,14 +73,14 @@ const told = {
 function notAList(cluster: Cluster, node: YamlNode, tikv: readonly Instance[]): Violation {
   const scalar = asScalar(node);
   const block = scalar?.style === 'literal' || scalar?.style === 'folded';
-  if (scalar === undefined || block || !isTiUP(cluster)) return { at: node, template: told.list };
+  if (scalar === undefined || block || !isTiUP(cluster)) return { at: node, template: messages.list };
   const names = namesIn(scalar.text, tikv);
-  if (!names.every(isLabelKey)) return { at: node, template: told.list };
+  if (!names.every(isLabelKey)) return { at: node, template: messages.list };
   const levels = `[${names.map(stringText).join(', ')}]`;
   return {
     at: scalar,
-    template: told.list,
-    fixes: [safeFix(told.write, { levels }, [{ at: scalar, newText: levels }])],
+    template: messages.list,
+    fixes: [safeFix(messages.write, { levels }, [{ at: scalar, newText: levels }])],
   };
 }
 
@@ -96,13 +96,13 @@ function namesIn(text: string, tikv: readonly Instance[]): readonly string[] {
 function* checkItems(cluster: Cluster, items: readonly YamlNode[]): Generator<Violation> {
   for (const item of items) {
     const scalar = asScalar(item);
-    if (scalar === undefined) yield { at: item, template: told.itemShape };
+    if (scalar === undefined) yield { at: item, template: messages.itemShape };
     else if (isTiUP(cluster) && !isString(scalar)) yield notAString(scalar);
   }
 }
 
 function notAString(scalar: ScalarNode): Violation {
   const value = scalar.block.text.slice(scalar.from, scalar.to);
-  const fix = safeFix(told.quote, { value }, [{ at: scalar, newText: JSON.stringify(value) }]);
-  return { at: scalar, template: told.item, args: { value }, fixes: value === '' ? [] : [fix] };
+  const fix = safeFix(messages.quote, { value }, [{ at: scalar, newText: JSON.stringify(value) }]);
+  return { at: scalar, template: messages.item, args: { value }, fixes: value === '' ? [] : [fix] };
 }

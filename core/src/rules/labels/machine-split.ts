@@ -96,7 +96,7 @@ function isPart(level: string, levels: readonly string[], stores: readonly Insta
   return levels.some((other) => other !== level && coarserByMachines(other, level, stores));
 }
 
-const told = {
+const messages = {
   split: {
     en: '{store} has {key}: {value}, but {other} on the same machine ({machine}) has {expected}: PD may put \
 two copies of a Region there.',
@@ -163,12 +163,12 @@ function violation({ store, label, other, usual }: Split, all: readonly Split[])
   };
   return {
     at: label.valueAt,
-    template: told.split,
+    template: messages.split,
     args,
-    related: [related(usual.valueAt, told.other, args)],
+    related: [related(usual.valueAt, messages.other, args)],
     fixes: [
       choiceFix(
-        told.set,
+        messages.set,
         { labels: all.map((each) => `${each.label.key}: ${each.usual.value}`).join(', '), other: other.id },
         all.map((each) => setValue(each.label, each.usual.value)),
       ),

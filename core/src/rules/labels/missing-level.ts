@@ -99,7 +99,7 @@ function hasNoMap({ config }: Instance): boolean {
   return written !== undefined && written.kind !== 'map';
 }
 
-const told = {
+const messages = {
   some: {
     en: '{store} has no {levels}: PD treats it as in the same place as every other store. Give it a value.',
     'zh-cn': '{store} 没有 {levels} 标签：PD 会把它视为与所有其他节点处于同一位置。请为其设置该标签。',
@@ -115,11 +115,11 @@ function violation(store: Instance, missing: readonly Level[], stores: readonly 
   });
   return {
     at: store.head,
-    template: told.some,
+    template: messages.some,
     args: { store: store.id, levels: listed(missing.map((level) => level.name)) },
     related: [
       ...examples.map(({ at, label }) =>
-        related(label.valueAt, told.place, { store: at.id, key: label.key, value: label.value }),
+        related(label.valueAt, messages.place, { store: at.id, key: label.key, value: label.value }),
       ),
       ...missing.map((level) => related(level.at, { en: 'The level.', 'zh-cn': '该级标签。' })),
     ],
@@ -144,7 +144,7 @@ function inferred(store: Instance, missing: readonly Level[], stores: readonly I
   const edits = addLabels(store, labels);
   const written = Object.entries(labels).map(([key, value]) => `${key}: ${value}`);
   const args = { labels: written.join(', '), other: beside[0]?.id ?? '' };
-  return edits.length === 0 ? [] : [safeFix(told.add, args, edits)];
+  return edits.length === 0 ? [] : [safeFix(messages.add, args, edits)];
 }
 
 /** A store that has the level: one of the same machine if there is one. */

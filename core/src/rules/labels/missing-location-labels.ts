@@ -70,7 +70,7 @@ const ignored = {
   'zh-cn': 'PD 会忽略 {count} 个 TiKV 的标签（{keys}）：未设置 `replication.location-labels`。',
 };
 
-const told = {
+const messages = {
   suggest: {
     en: `${ignored.en} Copies of a Region may stand together in one of these places. Set it to {levels}.`,
     'zh-cn': `${ignored['zh-cn']}Region 的多个副本可能位于同一处。请将其设置为 {levels}。`,
@@ -101,15 +101,18 @@ function violation(
   const levels = suggestedLevels(keys, context.tikv);
   // With no more stores than copies each store has one, and PD has nothing to choose.
   const isChosen = context.tikv.length > cluster.replication.maxReplicas.value;
-  const suggestion = isChosen ? told.suggest : told.few;
+  const suggestion = isChosen ? messages.suggest : messages.few;
   return {
     at: keyPlace(first),
-    template: levels.length > 0 ? suggestion : told.unnamed,
+    template: levels.length > 0 ? suggestion : messages.unnamed,
     args: { keys: listed(keys), count: others.length + 1, levels: `[${levels.join(', ')}]` },
-    related: [related(sectionKey(cluster, 'pd'), told.pd), ...relatedAll(others, keyPlace, told.more)],
+    related: [
+      related(sectionKey(cluster, 'pd'), messages.pd),
+      ...relatedAll(others, keyPlace, messages.more),
+    ],
     fixes:
       levels.length > 0
-        ? [choiceFix(told.set, { levels: `[${levels.join(', ')}]` }, setLocationLabels(cluster, levels))]
+        ? [choiceFix(messages.set, { levels: `[${levels.join(', ')}]` }, setLocationLabels(cluster, levels))]
         : [],
   };
 }

@@ -47,19 +47,19 @@ does not start with it.',
       const [meant] = known;
       yield {
         at: first,
-        template: meant === undefined ? told.text : told.meant,
+        template: meant === undefined ? messages.text : messages.meant,
         args: {
           key,
           meant: meant?.map ?? '',
-          kind: message(first.kind === 'sequence' ? told.list : told.plain),
+          kind: message(first.kind === 'sequence' ? messages.list : messages.plain),
         },
-        related: relatedAll(others, (at) => at, told.more),
+        related: relatedAll(others, (at) => at, messages.more),
         fixes:
           known.length < maps.length
             ? []
             : [
                 safeFix(
-                  told.write,
+                  messages.write,
                   { count: maps.length },
                   maps.map(({ text, map = '' }) => ({ at: text, newText: map })),
                 ),
@@ -87,7 +87,7 @@ function mapOf(text: YamlNode): string | undefined {
   return flowText(Object.fromEntries(labels.map(({ key, value }) => [key, value])));
 }
 
-const told = {
+const messages = {
   text: {
     en: '{key} must be a map of keys and values, and this is {kind}: the server does not start with it.',
     'zh-cn': '{key} 应为键值映射，此处是{kind}，服务无法以此启动。',

@@ -65,7 +65,7 @@ order makes PD move Regions.',
   },
 };
 
-const told = {
+const messages = {
   names: {
     en: '{fine} comes before {coarse}, so PD prefers another {fine} to another {coarse}. Write the coarse \
 level first: {levels}.',
@@ -107,13 +107,13 @@ function violation(cluster: Cluster, tikv: readonly Instance[], fine: Level, coa
     at: fine.at,
     template: wordsFor(coarse.name, fine.name, tikv),
     args,
-    related: [related(coarse.at, told.coarse, args)],
-    fixes: fixable ? [choiceFix(told.reorder, args, edits)] : [],
+    related: [related(coarse.at, messages.coarse, args)],
+    fixes: fixable ? [choiceFix(messages.reorder, args, edits)] : [],
     topic: 'labels/order',
   };
 }
 
 function wordsFor(coarse: string, fine: string, tikv: readonly Instance[]) {
-  if (coarserByMachines(coarse, fine, tikv)) return told.machines;
-  return coarserByName(coarse, fine) ? told.names : told.stores;
+  if (coarserByMachines(coarse, fine, tikv)) return messages.machines;
+  return coarserByName(coarse, fine) ? messages.names : messages.stores;
 }

@@ -67,7 +67,7 @@ warning: after the loss of a place, PD may rebuild two copies on one machine.',
 
 const newLevel = 'host';
 
-const told = {
+const messages = {
   label: {
     en: 'Label every TiKV with its address as host, and tell PD',
     'zh-cn': '以地址作为 host 标签标记每个 TiKV，并设置 location-labels',
@@ -101,16 +101,16 @@ Region on one machine. Add `host` labels and `replication.location-labels`.',
 function* inFragment(cluster: Cluster, context: RuleContext): Generator<Violation> {
   if (cluster.replication.locationLabels.value.length > 0) return;
   const groups = sharing(context.tikv).filter((group) => group.some(({ labels }) => labels.length === 0));
-  const found = violation(groups, told.none, {});
+  const found = violation(groups, messages.none, {});
   if (found !== undefined) yield found;
 }
 
 /** With `location-labels` the finding on stores without labels says it already. */
 function withoutLabels(cluster: Cluster, context: RuleContext): Violation | undefined {
   if (cluster.replication.locationLabels.value.length > 0) return undefined;
-  const found = violation(sharing(context.tikv), told.none, {});
+  const found = violation(sharing(context.tikv), messages.none, {});
   const edits = [...hostLabels(context.tikv), ...setLocationLabels(cluster, [newLevel])];
-  return found === undefined ? undefined : { ...found, fixes: [choiceFix(told.label, {}, edits)] };
+  return found === undefined ? undefined : { ...found, fixes: [choiceFix(messages.label, {}, edits)] };
 }
 
 /** Labels that end above the machine: within the finest domain PD cannot tell machines apart. */
@@ -128,12 +128,12 @@ function withoutMachineLevel(cluster: Cluster, context: RuleContext): Violation 
     .filter(isMixed)
     .flatMap(({ stores }) => sharing(stores.map(({ instance }) => instance)));
   const args = { level: finest.name, replicas, domains: groups.length };
-  const found = violation(shared, enough ? told.later : told.coarse, args);
+  const found = violation(shared, enough ? messages.later : messages.coarse, args);
   if (found === undefined) return undefined;
   const list = findSetting(cluster, context, 'pd', 'replication.location-labels');
   const levelEdits = list.length === 1 ? appendLevel(list[0]?.value, newLevel) : [];
   const edits = [...hostLabels(context.tikv), ...levelEdits];
-  const fixes = levelEdits.length === 0 ? [] : [choiceFix(told.label, {}, edits)];
+  const fixes = levelEdits.length === 0 ? [] : [choiceFix(messages.label, {}, edits)];
   return enough ? { ...found, fixes, severity: 'warning' } : { ...found, fixes };
 }
 
@@ -171,8 +171,8 @@ function violation(
     template,
     args: { ...args, count: rest.length + 2 },
     related: [
-      ...relatedAll([first], ({ head }) => head, told.other, id),
-      ...relatedAll(rest, ({ head }) => head, told.shared, id),
+      ...relatedAll([first], ({ head }) => head, messages.other, id),
+      ...relatedAll(rest, ({ head }) => head, messages.shared, id),
     ],
   };
 }

@@ -59,8 +59,8 @@ export function subnetFix(
 
 const subnetOfInstance = remembered(({ host }: Instance) => subnetOf(host?.value ?? ''));
 
-function zoneOf({ plannedPlaces }: Instance, standing: Standing, level: string): string | undefined {
-  return standing.value(level) ?? plannedPlaces?.find(({ key }) => key === level)?.value;
+function zoneOf({ plannedDomains }: Instance, standing: Standing, level: string): string | undefined {
+  return standing.value(level) ?? plannedDomains?.find(({ key }) => key === level)?.value;
 }
 
 function subnetEdits(cluster: Cluster, plan: Plan | undefined, level: string): readonly Edit[] {

@@ -88,7 +88,7 @@ function unknownByKey(stores: readonly Instance[], locations: Locations): readon
 
 const eachStore = rememberedEach<Instance, boolean>();
 
-const told = {
+const messages = {
   unknown: {
     en: 'Label {key} is not among the location-labels ({levels}): TiUP refuses it, and PD does not place \
 copies by it.',
@@ -118,7 +118,7 @@ function violation(
   const at = levels[0]?.at;
   const violation: Violation = {
     at: keyPlace(first.label),
-    template: meant === undefined ? told.unknown : told.misspelt,
+    template: meant === undefined ? messages.unknown : messages.misspelt,
     args: {
       key,
       levels: listed(levels.map(({ name }) => name)),
@@ -126,11 +126,11 @@ function violation(
       meant: meant?.name ?? '',
     },
     related: [
-      ...(at === undefined ? [] : [related(at, told.levels)]),
+      ...(at === undefined ? [] : [related(at, messages.levels)]),
       ...relatedAll(
         others,
         ({ label }) => keyPlace(label),
-        told.more,
+        messages.more,
         ({ store }) => ({ store: store.id }),
       ),
     ],
@@ -155,7 +155,7 @@ function synonymFixes(owned: readonly Owned[], levels: readonly Level[]): Fix[] 
 function renameKeys(owned: readonly Owned[], meant: string, make: typeof safeFix): Fix {
   const key = owned[0]?.label.key ?? '';
   return make(
-    told.rename,
+    messages.rename,
     { key, meant },
     owned.map(({ label }) => renameKey(label, meant)),
   );

@@ -55,10 +55,10 @@ warning.',
       at: level.at,
       args: { count: context.tikv.length },
       ...(isWritten(cluster)
-        ? { template: told.notYet }
+        ? { template: messages.notYet }
         : {
-            template: isolated ? told.isolated : told.unlabelled,
-            related: [related(sectionKey(cluster, 'tikv'), told.stores)],
+            template: isolated ? messages.isolated : messages.unlabelled,
+            related: [related(sectionKey(cluster, 'tikv'), messages.stores)],
           }),
     };
   },
@@ -74,7 +74,7 @@ function isText(node: YamlNode | undefined): boolean {
   return scalar !== undefined && scalar.text !== '';
 }
 
-const told = {
+const messages = {
   unlabelled: {
     en: 'None of the {count} TiKV has a label, so location-labels isolates nothing. Set `server.labels` on \
 each of them.',

@@ -57,7 +57,7 @@ TiKV 会被视为同一处，PD 将不再补齐副本。如果 TiKV 使用的是
   },
 };
 
-const told = {
+const messages = {
   unused: {
     en: 'No TiKV has the label {level}: PD skips the level, and isolates nothing by it. Label the stores, \
 or remove it.',
@@ -80,13 +80,13 @@ function violation(level: Level, locations: Locations, tikv: readonly Instance[]
   const owner = tikv.find((store) => store.labels.some((label) => label.key === key));
   const label = owner?.labels.find((candidate) => candidate.key === key);
   if (key === undefined || owner === undefined || label === undefined) {
-    return { at: level.at, template: told.unused, args: { level: level.name }, fixes: [] };
+    return { at: level.at, template: messages.unused, args: { level: level.name }, fixes: [] };
   }
   return {
     at: level.at,
-    template: told.renamed,
+    template: messages.renamed,
     args: { level: level.name, key },
-    related: [related(label.keyAt, told.key, { store: owner.id, key })],
-    fixes: [safeFix(told.rename, { level: level.name, key }, [replaceWord(level.at, level.name, key)])],
+    related: [related(label.keyAt, messages.key, { store: owner.id, key })],
+    fixes: [safeFix(messages.rename, { level: level.name, key }, [replaceWord(level.at, level.name, key)])],
   };
 }

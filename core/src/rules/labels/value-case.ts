@@ -94,7 +94,7 @@ const capitals = rememberedEach<Instance, readonly string[]>();
 /** Shared by the many instances that have none. */
 const none: readonly string[] = [];
 
-const told = {
+const messages = {
   mixed: {
     en: '{key} is {value} on {count} of its instances and {usual} on the others: one place where PD scores \
 copies, two for isolation-level and placement rules. Write it one way.',
@@ -123,20 +123,20 @@ function* checkGroup(group: readonly Owned[]): Generator<Violation> {
     const args = { key: first.label.key, value, usual: usual.label.value, count: owned.length };
     yield {
       at: first.label.valueAt,
-      template: told.mixed,
+      template: messages.mixed,
       args,
       related: [
-        related(usual.label.valueAt, told.usual, { usual: usual.label.value, store: usual.store.id }),
+        related(usual.label.valueAt, messages.usual, { usual: usual.label.value, store: usual.store.id }),
         ...relatedAll(
           others,
           ({ label }) => label.valueAt,
-          told.more,
+          messages.more,
           ({ store }) => ({ value, store: store.id }),
         ),
       ],
       fixes: [
         safeFix(
-          told.rename,
+          messages.rename,
           args,
           owned.map(({ label }) => setValue(label, usual.label.value)),
         ),

@@ -44,15 +44,15 @@ TiKV could not read them: its labels are strings.',
     if (first === undefined) return;
     yield {
       at: first.valueAt,
-      template: told.message,
+      template: messages.message,
       args: { key: first.key, value: first.value, count: labels.length },
-      related: relatedAll(others, (label) => label.valueAt, told.more),
-      fixes: [safeFix(told.quote, { count: labels.length }, labels.map(quote))],
+      related: relatedAll(others, (label) => label.valueAt, messages.more),
+      fixes: [safeFix(messages.quote, { count: labels.length }, labels.map(quote))],
     };
   },
 };
 
-const told = {
+const messages = {
   message: {
     en: 'The value {value} of label {key} is not a string here, and TiUP refuses it. Put it in quotes: \
 "{value}".',

@@ -52,7 +52,7 @@ Rules 匹配不到的主机。\n\n当一个值与两个以上同级位置都使�
     const { levels } = context.locations;
     for (const role of ['tikv', 'tiflash'] as const) {
       const stores = context.located(role);
-      const places = placesOf(
+      const places = locationsOf(
         stores,
         '',
         ({ instance, domainKeys }) => `${machineOf(instance)} ${domainKeys.at(-1)}`,
@@ -68,7 +68,7 @@ Rules 匹配不到的主机。\n\n当一个值与两个以上同级位置都使�
 };
 
 /** Most keystrokes change no address and no label. The list of places is then the same, and so is the verdict. */
-const placesOf = rememberedEach<Located, string>();
+const locationsOf = rememberedEach<Located, string>();
 const withoutSlips = new WeakSet<readonly string[]>();
 
 /** A value below its parent, without case, and the stores that have it. */
@@ -136,7 +136,7 @@ function machineOf({ host, id }: Instance): string {
   return host?.value ?? id;
 }
 
-const told = {
+const messages = {
   slip: {
     en: 'The {key} {value} occurs nowhere else, and is one letter off from {meant}. Did you mean {meant}?',
     'zh-cn': '{key} 的值 {value} 未在别处出现，与 {meant} 只差一个字符。是否应为 {meant}？',
@@ -156,12 +156,12 @@ function violation(value: Value, meant: Value): Violation | undefined {
   const args = { key: label.key, value: label.value, meant: usual.value };
   return {
     at: label.valueAt,
-    template: told.slip,
+    template: messages.slip,
     args,
-    related: [related(usual.valueAt, told.meant, args)],
+    related: [related(usual.valueAt, messages.meant, args)],
     fixes: [
       choiceFix(
-        told.rename,
+        messages.rename,
         args,
         labelsOf(value).map((each) => setValue(each, usual.value)),
       ),

@@ -66,7 +66,7 @@ they are. On Kubernetes, the plan’s `sites` names the zones.',
     if (first === undefined) return;
     yield {
       at: sectionKey(cluster, first.role),
-      template: told.unknown,
+      template: messages.unknown,
       args: {
         level: level.name,
         count: unknown.length,
@@ -76,14 +76,14 @@ they are. On Kubernetes, the plan’s `sites` names the zones.',
       related: relatedAll(
         unknown,
         ({ head }) => head,
-        told.instance,
+        messages.instance,
         ({ id }) => ({ instance: id }),
       ),
     };
   },
 };
 
-const told = {
+const messages = {
   unknown: {
     en: 'The {level} of {count} PD and TiDB is unknown, so the loss of a {level} may stop the cluster. Give \
 their hosts labels in the plan: {instances}.',

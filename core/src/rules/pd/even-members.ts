@@ -39,15 +39,15 @@ that can fail, and an even split of the network stops PD on both sides.',
     if (last === undefined || count % 2 === 1 || spansKubernetesClusters(cluster)) return;
     yield {
       at: countPlace(cluster, 'pd'),
-      template: count === 2 ? told.two : told.even,
+      template: count === 2 ? messages.two : messages.even,
       args: { count, quorum: count / 2 + 1, losses: count / 2 - 1, fewer: count - 1, more: count + 1 },
-      related: last.host === undefined ? [] : [related(last.head, told.last, { count })],
+      related: last.host === undefined ? [] : [related(last.head, messages.last, { count })],
       topic: 'pd/even-members',
     };
   },
 };
 
-const told = {
+const messages = {
   two: {
     en: 'Two PD members survive no failure: both are needed for a majority. Use 3.',
     'zh-cn': '2 个 PD 成员不能容忍任何故障：多数派需要两个都存活。请使用 3 个。',

@@ -62,11 +62,11 @@ Rules 也指定了 leader 的位置，两者会相互矛盾。\n\nPD 只在首�
         yield {
           at: pair.key,
           ...(origin === 'default' ? { severity: 'information' as const } : {}),
-          template: unknown === undefined ? told.deprecated : told.nobody,
+          template: unknown === undefined ? messages.deprecated : messages.nobody,
           args: { property: rest, version, target: unknown?.name ?? '' },
           related: [
             ...(at === undefined ? [] : [related(at, { en: 'The version.', 'zh-cn': '版本。' })]),
-            ...(unknown === undefined ? [] : [related(unknown.at, told.target)]),
+            ...(unknown === undefined ? [] : [related(unknown.at, messages.target)]),
           ],
           fixes: unknown === undefined ? insteadOfRejectLeader(cluster, map) : [],
           tags: ['deprecated'],
@@ -76,7 +76,7 @@ Rules 也指定了 leader 的位置，两者会相互矛盾。\n\nPD 只在首�
   },
 };
 
-const told = {
+const messages = {
   deprecated: {
     en: 'label-property ({property}) has been deprecated since v5.2 ({version} here). Use a placement rule \
 with the role follower for these stores.',

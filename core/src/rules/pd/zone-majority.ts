@@ -68,7 +68,7 @@ Kubernetes 上由清单中 PD 可运行的节点得知，此时为警告。',
   },
 };
 
-const told = {
+const messages = {
   majority: {
     en: '{count} of {members} PD members are in {domain}. If it fails, PD has fewer than the {quorum} that \
 it needs, and the whole cluster stops although every Region keeps its quorum. Spread them over three places.',
@@ -120,7 +120,7 @@ function violation(
   const label = neighbour?.labels[level];
   return {
     at: second.head,
-    template: told.majority,
+    template: messages.majority,
     args: {
       count: group.length,
       members: members.length,
@@ -131,10 +131,10 @@ function violation(
       ...relatedAll(
         [first, ...rest],
         ({ head }) => head,
-        told.member,
+        messages.member,
         ({ id }) => ({ member: id, domain }),
       ),
-      ...(label === undefined ? [] : [related(label.valueAt, told.label)]),
+      ...(label === undefined ? [] : [related(label.valueAt, messages.label)]),
     ],
     topic: 'pd/zone-majority',
   };

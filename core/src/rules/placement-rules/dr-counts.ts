@@ -62,7 +62,7 @@ differ, one of them is wrong, and the cluster survives another number of failed 
       const countsLearners = count + learners === replicas.value;
       yield {
         at: replicas.at,
-        template: countsLearners ? told.learner : told.other,
+        template: countsLearners ? messages.learner : messages.other,
         fixes: [valueFix(replicas.at, String(count), countsLearners ? safeFix : choiceFix)],
         args: { replicas: replicas.value, count, key, site: site.text },
         related: relatedAll(
@@ -76,7 +76,7 @@ differ, one of them is wrong, and the cluster survives another number of failed 
   },
 };
 
-const told = {
+const messages = {
   learner: {
     en: 'The rules place {count} voters in {key}={site}, and this number includes the learners, which have \
 no vote and which PD ignores. Write {count}.',

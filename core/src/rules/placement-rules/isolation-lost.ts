@@ -34,20 +34,20 @@ machine.',
       if (lost === undefined) continue;
       yield {
         at: own[0] ?? at,
-        template: own.length === 0 ? told.none : told.other,
+        template: own.length === 0 ? messages.none : messages.other,
         args: {
           ...lost,
           count: rule.count,
           has: rule.locationLabels.join(', '),
           labels: locationLabels.value.map((label) => JSON.stringify(label)).join(', '),
         },
-        related: locationLabels.at === undefined ? [] : [related(locationLabels.at, told.labels)],
+        related: locationLabels.at === undefined ? [] : [related(locationLabels.at, messages.labels)],
       };
     }
   },
 };
 
-const told = {
+const messages = {
   none: {
     en: 'This rule has no location_labels, and PD’s own apply only to its own rule: several of {count} \
 peers may be in one {level}, although there are {places}. Add "location_labels": [{labels}].',

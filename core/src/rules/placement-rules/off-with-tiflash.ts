@@ -49,7 +49,7 @@ misleads readers of the file.',
     if (enablePlacementRules.origin === 'state') {
       yield {
         at: enablePlacementRules.at,
-        template: told.running,
+        template: messages.running,
         topic: 'placement-rules/off-with-tiflash',
       };
       return;
@@ -74,7 +74,7 @@ run time against this file. Remove the setting.',
   },
 };
 
-const told = {
+const messages = {
   running: {
     en: 'PD has placement rules switched off: TiFlash gets no copy. Switch them on with `pd-ctl config placement-rules enable`.',
     'zh-cn':

@@ -46,24 +46,24 @@ that PD refuses to change them.',
       if (maxReplicas.at !== undefined && maxReplicas.value !== rule.count) {
         yield {
           at: countAt,
-          template: told.count,
+          template: messages.count,
           args: { count: rule.count, wanted: maxReplicas.value },
-          related: [related(maxReplicas.at, told.here)],
+          related: [related(maxReplicas.at, messages.here)],
         };
       }
       if (isolationLevel.at !== undefined && isolationLevel.value !== rule.isolationLevel) {
         yield {
           at,
-          template: told.isolation,
+          template: messages.isolation,
           args: { level: isolationLevel.value, own: rule.isolationLevel },
-          related: [related(isolationLevel.at, told.here)],
+          related: [related(isolationLevel.at, messages.here)],
         };
       }
     }
   },
 };
 
-const told = {
+const messages = {
   count: {
     en: 'This rule places {count} replicas, and max-replicas is {wanted}. The rule decides, and the \
 setting has no effect. To get {wanted}, change the rule with `pd-ctl config placement-rules save`.',

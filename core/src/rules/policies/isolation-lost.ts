@@ -41,7 +41,7 @@ the replicas of such tables on any stores that match, several in one zone or on 
       const has = policy.survivalPreferences.map(({ text }) => text);
       yield {
         at: policy.survivalPreferences[0]?.at ?? policy.at,
-        template: !knows ? told.notYet : has.length === 0 ? told.none : told.other,
+        template: !knows ? messages.notYet : has.length === 0 ? messages.none : messages.other,
         args: {
           name: policy.name,
           level,
@@ -52,14 +52,14 @@ the replicas of such tables on any stores that match, several in one zone or on 
           version: cluster.version.value,
           since: survivalPreferencesSince,
         },
-        related: locationLabels.at === undefined ? [] : [related(locationLabels.at, told.labels)],
+        related: locationLabels.at === undefined ? [] : [related(locationLabels.at, messages.labels)],
         fixes: has.length === 0 && knows ? [addPreferences(policy, locationLabels.value)] : [],
       };
     }
   },
 };
 
-const told = {
+const messages = {
   notYet: {
     en: 'location-labels do not apply to {name}: several of {count} replicas may be in one {level}, \
 although there are {places}. In TiDB {version} only constraints can keep them apart. Since {since}, \
@@ -89,5 +89,5 @@ to policies: several of {count} replicas may be in one {level}, although there a
 
 function addPreferences({ end }: PlacementPolicy, labels: readonly string[]) {
   const text = `SURVIVAL_PREFERENCES="[${labels.join(', ')}]"`;
-  return choiceFix(told.add, { text }, [{ at: end, newText: ` ${text}` }]);
+  return choiceFix(messages.add, { text }, [{ at: end, newText: ` ${text}` }]);
 }

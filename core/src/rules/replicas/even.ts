@@ -58,7 +58,7 @@ Two survive no loss: three are the smallest number that does.',
 function two(at: Place, stores: number): Violation {
   return {
     at,
-    template: stores < 3 ? told.addStore : told.three,
+    template: stores < 3 ? messages.addStore : messages.three,
     args: { stores },
     fixes: stores < 3 ? [] : [use(at, 3)],
   };
@@ -68,7 +68,7 @@ function even(at: Place, replicas: number, stores: number): Violation {
   const [fewer, more] = [replicas - 1, replicas + 1];
   return {
     at,
-    template: more <= stores ? told.even : told.fewer,
+    template: more <= stores ? messages.even : messages.fewer,
     args: { replicas, losses: replicas / 2 - 1, fewer, more },
     fixes: [use(at, fewer)],
   };
@@ -80,7 +80,7 @@ function use(at: Place, count: number) {
   ]);
 }
 
-const told = {
+const messages = {
   even: {
     en: '{replicas} replicas survive the loss of {losses}, no more than {fewer} would. Use {fewer} or {more}.',
     'zh-cn': '{replicas} 个副本能容忍 {losses} 个失效，与 {fewer} 个副本相同。请改为 {fewer} 或 {more}。',

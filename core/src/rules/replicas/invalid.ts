@@ -34,19 +34,19 @@ negative number. It silently treats 0 as the default of 3 (a warning).',
       const node = resolve(pair.value);
       if (node === undefined || (node.kind === 'scalar' && (isNull(node) || node.template))) continue;
       if (node.kind !== 'scalar') {
-        yield { at: node, template: told.notNumber, args: { value: '…' } };
+        yield { at: node, template: messages.notNumber, args: { value: '…' } };
         continue;
       }
       const value = node.text.startsWith('-') || node.text.includes('.') ? undefined : decodeInt(node);
-      if (value === 0) yield { at: node, template: told.zero, severity: 'warning' };
+      if (value === 0) yield { at: node, template: messages.zero, severity: 'warning' };
       else if (value === undefined) {
-        yield { at: node, template: told.notNumber, args: { value: node.text }, fixes: unquoted(node) };
+        yield { at: node, template: messages.notNumber, args: { value: node.text }, fixes: unquoted(node) };
       }
     }
   },
 };
 
-const told = {
+const messages = {
   zero: {
     en: 'max-replicas 0 means PD’s default, 3. Write the number that you want.',
     'zh-cn': 'max-replicas 为 0 时，PD 会使用默认值 3。请写出需要的副本数。',
@@ -61,6 +61,6 @@ const told = {
 function unquoted(node: ScalarNode) {
   const quoted = node.style === 'single' || node.style === 'double';
   return quoted && /^[1-9][0-9]*$/.test(node.text)
-    ? [safeFix(told.unquote, {}, [{ at: node, newText: node.text }])]
+    ? [safeFix(messages.unquote, {}, [{ at: node, newText: node.text }])]
     : [];
 }

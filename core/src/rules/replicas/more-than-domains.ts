@@ -45,14 +45,14 @@ a lost place in the others, which need the room.',
     if (isolationIndex(cluster, context) === top) return;
     yield {
       at: maxReplicas.at,
-      template: Math.floor((replicas - 1) / 2) > held ? told.room : told.exact,
+      template: Math.floor((replicas - 1) / 2) > held ? messages.room : messages.exact,
       args: { replicas, count, level: level.name, held },
       related: [related(level.at, { en: 'The top level.', 'zh-cn': '顶层标签。' })],
     };
   },
 };
 
-const told = {
+const messages = {
   exact: {
     en: '{replicas} replicas in {count} places by {level}: one place holds up to {held} copies of a Region. Any one place \
 may fail; a place and one machine elsewhere, or two places, not without Regions that lose their quorum.',

@@ -45,15 +45,15 @@ never become available.\n\nWhere `max-replicas` is not set, or there is a single
     yield {
       at,
       ...(written === undefined || stores === 1 ? { severity: 'warning' } : {}),
-      template: written === undefined ? told.byDefault : told.written,
+      template: written === undefined ? messages.byDefault : messages.written,
       args: { replicas, stores, missing: replicas - stores },
-      related: at === place ? [] : [related(place, told.stores, { stores })],
+      related: at === place ? [] : [related(place, messages.stores, { stores })],
       topic: 'replicas/more-than-stores',
     };
   },
 };
 
-const told = {
+const messages = {
   written: {
     en: '{replicas} replicas need {replicas} TiKV, but the cluster has {stores}: every Region lacks {missing} of its \
 copies. Add stores, or use fewer replicas.',

@@ -57,7 +57,7 @@ a whole zone. A third place, even a small one, or DR auto-sync does.\n\nIt is an
     yield {
       at: level.at,
       ...(must ? {} : { severity: 'warning' as const }),
-      template: told.few,
+      template: messages.few,
       args: {
         count: domains.length,
         level: level.name,
@@ -66,12 +66,12 @@ a whole zone. A third place, even a small one, or DR auto-sync does.\n\nIt is an
         held,
       },
       related: [
-        ...(must && cluster.survive?.at !== undefined ? [related(cluster.survive.at, told.plan)] : []),
-        ...(maxReplicas.at === undefined ? [] : [related(maxReplicas.at, told.replicas, { replicas })]),
+        ...(must && cluster.survive?.at !== undefined ? [related(cluster.survive.at, messages.plan)] : []),
+        ...(maxReplicas.at === undefined ? [] : [related(maxReplicas.at, messages.replicas, { replicas })]),
         ...relatedAll(
           domains,
           ({ stores: [first] }) => first.labels[top]?.valueAt ?? first.instance.head,
-          told.domain,
+          messages.domain,
           (domain) => ({ domain: domainName(locations, domain), count: domain.stores.length }),
         ),
       ],
@@ -79,7 +79,7 @@ a whole zone. A third place, even a small one, or DR auto-sync does.\n\nIt is an
   },
 };
 
-const told = {
+const messages = {
   few: {
     en: 'By {level} the stores are in only {count} places ({domains}). One of them has {held} of the \
 {replicas} copies of a Region, and if it fails, such Regions lose their quorum. Add another place.',

@@ -17,7 +17,7 @@ ${pdAndTiDB}tikv_servers:
 ${[[1, 2], [1, 2], third].flatMap((hosts, index) => hosts.map((host) => store(index + 1, host))).join('')}`;
 
 /** Smaller differences are part of growing a cluster store by store. */
-const ratioWorthTelling = 1.2;
+const minReportedRatio = 1.2;
 
 export const unequalDomains: Rule = {
   code: 'replicas/unequal-domains',
@@ -53,7 +53,7 @@ stores.',
     const sizeOf = (domain: Domain) => (known ? (bytes[domains.indexOf(domain)] ?? 0) : domain.stores.length);
     const [small, large] = extremes(domains, sizeOf);
     if (small === undefined || large === undefined) return;
-    if (sizeOf(large) / sizeOf(small) <= ratioWorthTelling) return;
+    if (sizeOf(large) / sizeOf(small) <= minReportedRatio) return;
     const first = ({ stores: [store] }: Domain) => store.labels[top]?.valueAt ?? store.instance.head;
     const args = {
       small: domainName(locations, small),
@@ -64,9 +64,9 @@ stores.',
     };
     yield {
       at: first(small),
-      template: known ? told.bytes : told.unequal,
+      template: known ? messages.bytes : messages.unequal,
       args,
-      related: [related(first(large), known ? told.largeBytes : told.large, args)],
+      related: [related(first(large), known ? messages.largeBytes : messages.large, args)],
     };
   },
 };
@@ -87,7 +87,7 @@ function extremes(
   return [bySize[0], bySize.at(-1)];
 }
 
-const told = {
+const messages = {
   unequal: {
     en: '{small} fills up first: it has {few} TiKV and {large} has {many}, but each holds one of the {replicas} \
 copies of every Region. With disks of equal size, the rest of {large} stays empty.',

@@ -47,7 +47,7 @@ Raft 日志和请求需要其余内存，超出限制的进程会被终止。未
       yield {
         at,
         ...(isAll ? {} : { severity: 'warning' as const }),
-        template: isAll ? said.all : said.much,
+        template: isAll ? messages.all : messages.much,
         args: {
           cache: at.text,
           limit: printBytes(limit.value, 'binary'),
@@ -67,7 +67,7 @@ function cacheOf(cluster: Cluster, store: Instance): ScalarNode | undefined {
   return asScalar(found?.value);
 }
 
-const said = {
+const messages = {
   all: {
     en: 'The block cache of {cache} does not fit into memory_limit ({limit}): TiKV does not start. {wanted} (45 %) is the usual size.',
     'zh-cn': 'block cache {cache} 超出 memory_limit（{limit}）：TiKV 无法启动。通常为 {wanted}（45%）。',

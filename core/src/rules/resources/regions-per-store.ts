@@ -66,7 +66,7 @@ comes from PD if there is a dump of the stores, otherwise from the plan.',
     });
     if (counted.length > 0) {
       const most = counted.reduce((one, other) => (other.regions > one.regions ? other : one));
-      const violation = told(most.instance.head, most.regions, said.counted);
+      const violation = violationOf(most.instance.head, most.regions, messages.counted);
       if (violation !== undefined)
         yield { ...violation, args: { ...violation.args, store: most.instance.id } };
       return;
@@ -75,12 +75,12 @@ comes from PD if there is a dump of the stores, otherwise from the plan.',
     const peers =
       sized && (usageToday(sized, 'tikv', 'regions')?.use ?? 0) * (sized.sheet.value('peers_most')?.mid ?? 0);
     if (sized === undefined || peers === undefined) return;
-    const violation = told(sectionKey(cluster, 'tikv'), peers, said.planned);
+    const violation = violationOf(sectionKey(cluster, 'tikv'), peers, messages.planned);
     if (violation !== undefined) yield { ...violation, related: dataRelated(sized) };
   },
 };
 
-function told(at: Place, peers: number, template: Template): Violation | undefined {
+function violationOf(at: Place, peers: number, template: Template): Violation | undefined {
   const band = bands.find(({ above }) => peers > above);
   if (band === undefined) return undefined;
   const args = {
@@ -91,7 +91,7 @@ function told(at: Place, peers: number, template: Template): Violation | undefin
   return { at, severity: band.severity, template, args };
 }
 
-const said = {
+const messages = {
   planned: {
     en: 'A store will hold up to about {count} Regions: above {above}, {effect}. Make Regions larger or add stores.',
     'zh-cn': '每个 store 将承载约 {count} 个 Region：超过 {above} 时，{effect}。请调大 Region 或增加 store。',

@@ -56,7 +56,7 @@ export function shortageOf(cluster: Description): Shortage | undefined {
   if (doubtful.length === 0) return undefined;
   const key = keyOf(cluster);
   if (answers.has(key)) return answers.get(key);
-  const shortage = play(cluster, doubtful.slice(0, playsMost));
+  const shortage = simulateShortage(cluster, doubtful.slice(0, playsMost));
   answers.set(key, shortage);
   for (const oldest of answers.keys()) {
     if (answers.size <= answersMost) break;
@@ -65,7 +65,7 @@ export function shortageOf(cluster: Description): Shortage | undefined {
   return shortage;
 }
 
-function play(cluster: Description, machines: readonly Machine[]): Shortage | undefined {
+function simulateShortage(cluster: Description, machines: readonly Machine[]): Shortage | undefined {
   const most = Math.max(regionsLeast, cluster.stores.length * regionsPerStore);
   const refill = new Refill(cluster, toEnd(layingOut(cluster, most)));
   const classes = new Set(cluster.classes.keys());

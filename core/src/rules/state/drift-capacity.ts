@@ -40,15 +40,15 @@ is more, the plan is old, or several stores count one disk.',
       yield {
         at: planned.at,
         ...(share < 1 ? {} : { severity: 'information' as const }),
-        template: share < 1 ? said.less : said.more,
+        template: share < 1 ? messages.less : messages.more,
         args: { id: written.id, found: printBytes(found.value), planned: printBytes(planned.value) },
-        related: [related(found.at, said.store, { id: store?.id ?? 0 })],
+        related: [related(found.at, messages.store, { id: store?.id ?? 0 })],
       };
     }
   },
 };
 
-const said = {
+const messages = {
   less: {
     en: '{id} has {found} and not {planned}: it is short of space sooner than planned.',
     'zh-cn': '{id} 的容量为 {found}，而不是 {planned}：空间会比计划更早不足。',

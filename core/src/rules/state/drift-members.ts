@@ -38,13 +38,13 @@ that the file does not list still counts for the majority, even when its process
     const found = pds.map((pd) => memberOf(cluster, pd));
     for (const [index, pd] of pds.entries()) {
       if (found[index] !== undefined || cluster.kind === 'tiup-scale-out') continue;
-      yield { at: pd.head, template: said.noMember, args: { id: pd.id } };
+      yield { at: pd.head, template: messages.noMember, args: { id: pd.id } };
     }
     for (const member of members) {
       if (found.includes(member)) continue;
       yield {
         at: sectionKey(cluster, 'pd'),
-        template: said.unlisted,
+        template: messages.unlisted,
         args: { name: member.name, address: member.address },
         related: [related(member.at, { en: 'The member.', 'zh-cn': '该成员。' })],
       };
@@ -52,7 +52,7 @@ that the file does not list still counts for the majority, even when its process
   },
 };
 
-const said = {
+const messages = {
   noMember: {
     en: 'PD has no member {id}: start it, or remove it from the file.',
     'zh-cn': 'PD 中没有成员 {id}：请启动它，或将其从文件中移除。',

@@ -61,14 +61,14 @@ function* writtenOtherwise({ entry, key }: Setting, now: YamlNode, map: ConfigMa
   const shown = now.kind === 'scalar' && entry.value?.kind === 'scalar' ? found : undefined;
   yield {
     at,
-    template: isPersisted ? said.persisted : said.restart,
+    template: isPersisted ? messages.persisted : messages.restart,
     ...(isPersisted ? {} : { severity: 'information' as const }),
     args: { key: entry.key, found: found === '' ? '""' : found, wanted, name: commandName(entry.key) },
-    related: [related(now, said.inPd)],
+    related: [related(now, messages.inPd)],
     fixes:
       shown === undefined || shown === '' || map.deployer !== 'tiup'
         ? []
-        : [choiceFix(said.take, { found: shown }, [{ at, newText: shown }])],
+        : [choiceFix(messages.take, { found: shown }, [{ at, newText: shown }])],
   };
 }
 
@@ -97,9 +97,9 @@ function* leftToDefaults(cluster: Cluster, written: Replication, config: MapNode
     yield {
       at: sectionKey(cluster, 'pd'),
       severity: 'information',
-      template: said.unwritten,
+      template: messages.unwritten,
       args: { key, found },
-      related: [related(value, said.inPd)],
+      related: [related(value, messages.inPd)],
     };
   }
 }
@@ -112,7 +112,7 @@ function isFromState(setting: Replication[keyof Replication]): boolean {
   return setting !== undefined && 'origin' in setting && setting.origin === 'state';
 }
 
-const said = {
+const messages = {
   persisted: {
     en: 'PD uses {key} {found}, not the file’s {wanted}: it read the file only at its first start. Change \
 PD with `pd-ctl config set {name} {wanted}`, or write PD’s value here.',

@@ -59,8 +59,8 @@ function changed(at: Place, old: string, version: string): Fix {
 }
 
 /** By a minor version: a patch of the same line may be a slip. */
-function isNewer({ version }: RunningStore, said: string): boolean {
-  const [found, told] = [parseVersion(version ?? ''), parseVersion(said)];
+function isNewer({ version }: RunningStore, text: string): boolean {
+  const [found, told] = [parseVersion(version ?? ''), parseVersion(text)];
   if (version === undefined || found === undefined || told === undefined) return false;
-  return !atLeast(said, version) && (found.major !== told.major || found.minor !== told.minor);
+  return !atLeast(text, version) && (found.major !== told.major || found.minor !== told.minor);
 }

@@ -7,7 +7,7 @@ import { stateSources, storeDump, threeStores, topologyOf } from './example';
 
 const full = threeStores.map((store) => (store.id === 3 ? { ...store, available: '100GiB' } : store));
 
-const said = {
+const messages = {
   full: {
     en: '{id} is {used} full: beyond {ratio} PD puts no more copies there. Add stores, or make room.',
     'zh-cn': '{id} 的使用率为 {used}：超过 {ratio} 后 PD 不再向其放置副本。请增加 store 或清理空间。',
@@ -55,7 +55,7 @@ stores of a place, Regions that lose a copy there stay with one less; TiKV refus
       if (store.state === 'Tombstone' || used <= replication.lowSpaceRatio.value) continue;
       const reserve = instance.role === 'tikv' ? diskReserve : () => undefined;
       const refusing = reserve({ capacityBytes: capacity, availableBytes: available.value });
-      const { full, refusing: some, refusingAll: all } = said;
+      const { full, refusing: some, refusingAll: all } = messages;
       yield {
         at: instance.head,
         template: refusing === undefined ? full : refusing.isForAll ? all : some,

@@ -41,7 +41,7 @@ copies are needed, Offline is a warning.',
       const store = running?.storeOf.get(instance);
       if (store === undefined || running?.unlisted.has(instance)) continue;
       const isStuck = store.state === 'Offline' && !store.isTiFlash && up.length < copies;
-      const said = isStuck ? stuck : told[store.state];
+      const said = isStuck ? stuck : messages[store.state];
       if (said === undefined) continue;
       yield {
         at: instance.head,
@@ -60,13 +60,13 @@ copies are needed, Offline is a warning.',
   },
 };
 
-interface Told {
+interface StateMessage {
   readonly severity: Severity;
   readonly template: Template;
 }
 
 /** PD takes no copy off it before another store has one. */
-const stuck: Told = {
+const stuck: StateMessage = {
   severity: 'warning',
   template: {
     en: '{id} is Offline and stays so: {up} other stores are up, and {copies} copies are needed. Add a \
@@ -76,7 +76,7 @@ store, or cancel the removal.',
   },
 };
 
-const told: Readonly<Record<RunningStoreState, Told | undefined>> = {
+const messages: Readonly<Record<RunningStoreState, StateMessage | undefined>> = {
   Up: undefined,
   Disconnected: {
     severity: 'warning',

@@ -49,7 +49,7 @@ TiDB 之前无法提供服务。\n\n如果规划的 `objectives.survive` 要求�
   },
 };
 
-const told = {
+const messages = {
   single: {
     en: 'The only TiDB: when {machine} fails, the cluster keeps its data but serves nobody. Add one on \
 another machine.',
@@ -76,7 +76,7 @@ function onOneMachine(context: RuleContext): Violation | undefined {
   const servers = context.ofRole('tidb');
   const machine = servers[0]?.host?.value;
   if (machine === undefined || servers.some(({ host }) => host?.value !== machine)) return undefined;
-  return violation(servers, servers.length === 1 ? told.single : told.machine, { machine });
+  return violation(servers, servers.length === 1 ? messages.single : messages.machine, { machine });
 }
 
 function inOneZone(cluster: Cluster, context: RuleContext): Violation | undefined {
@@ -89,7 +89,7 @@ function inOneZone(cluster: Cluster, context: RuleContext): Violation | undefine
   const value = servers[0] && zoneOf(servers[0]);
   if (value === undefined) return undefined;
   if (servers.some((server) => zoneOf(server)?.toLowerCase() !== value.toLowerCase())) return undefined;
-  return violation(servers, told.zone, { level: locations.levels[top]?.name ?? '', value });
+  return violation(servers, messages.zone, { level: locations.levels[top]?.name ?? '', value });
 }
 
 function violation(
@@ -106,7 +106,7 @@ function violation(
     related: relatedAll(
       others,
       ({ head }) => head,
-      told.other,
+      messages.other,
       ({ id }) => ({ server: id }),
     ),
   };

@@ -63,11 +63,11 @@ have it without effect because PD’s location-labels lack `zone`. It is a warni
         yield {
           at: label.keyAt,
           severity: 'information',
-          template: told.inVain,
-          related: at === undefined ? [] : [related(at, told.levels)],
+          template: messages.inVain,
+          related: at === undefined ? [] : [related(at, messages.levels)],
         };
       } else if (intent?.at !== undefined && at !== undefined) {
-        yield { at, template: told.noLevel, related: [related(intent.at, told.plan)] };
+        yield { at, template: messages.noLevel, related: [related(intent.at, messages.plan)] };
       }
       return;
     }
@@ -93,7 +93,7 @@ function spansZones({ tikv }: RuleContext): boolean {
   return new Set(tikv.map((store) => labelOf(store, 'zone')?.value.toLowerCase())).size > 1;
 }
 
-const told = {
+const messages = {
   missing: {
     en: '{server} has no label zone, but other TiDB have one: with closest-replicas it still reads from \
 leaders in any zone. Set `labels.zone`.',
@@ -122,20 +122,20 @@ them: it does nothing.',
 };
 
 function unlabelled(server: Instance, example: Label | undefined, intent: Cluster['replicaRead']): Violation {
-  const others = example === undefined ? [] : [related(example.valueAt, told.other)];
+  const others = example === undefined ? [] : [related(example.valueAt, messages.other)];
   if (intent === undefined) {
     return {
       at: server.head,
       severity: 'information',
-      template: told.missing,
+      template: messages.missing,
       args: { server: server.id },
       related: others,
     };
   }
-  const plan = intent.at === undefined ? [] : [related(intent.at, told.plan)];
+  const plan = intent.at === undefined ? [] : [related(intent.at, messages.plan)];
   return {
     at: server.head,
-    template: told.planned,
+    template: messages.planned,
     args: { server: server.id, read: intent.value },
     related: [...plan, ...others],
   };

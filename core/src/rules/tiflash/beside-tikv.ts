@@ -46,7 +46,7 @@ directory of the root, they share a disk by all appearances.',
     const disk = commonDisk(tiflash, tikv);
     yield {
       at: tiflash.head,
-      template: disk === undefined ? said.machine : said.disk,
+      template: disk === undefined ? messages.machine : messages.disk,
       args: { tiflash: tiflash.id, tikv: tikv.id, count: shared.length, disk: disk ?? '' },
       related: [related(tikv.head, { en: 'The TiKV.', 'zh-cn': '该 TiKV。' })],
     };
@@ -65,7 +65,7 @@ function commonDisk(one: Instance, other: Instance): string | undefined {
   return diskOf(a) === diskOf(b) ? diskOf(a) : undefined;
 }
 
-const said = {
+const messages = {
   machine: {
     en: '{tiflash} and {tikv} are on one machine (pairs like this: {count}): large queries of TiFlash slow \
 TiKV down. Give TiFlash its own machines, or limits.',

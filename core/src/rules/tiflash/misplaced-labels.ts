@@ -57,7 +57,7 @@ PD 不知道该 TiFlash 的位置，TiFlash 副本的 `LOCATION LABELS` 也找�
       const shared = first.where === 'server-configs';
       yield {
         at: keyPlace(first),
-        template: shared ? told.shared : told.own,
+        template: shared ? messages.shared : messages.own,
         args: { store: instance.id },
         fixes: shared ? [] : moved(instance),
         related: relatedAll(others, keyPlace, { en: 'Not read either.', 'zh-cn': '同样不会生效。' }),
@@ -66,7 +66,7 @@ PD 不知道该 TiFlash 的位置，TiFlash 副本的 `LOCATION LABELS` 也找�
   },
 };
 
-const told = {
+const messages = {
   move: { en: 'Move the labels to learner_config', 'zh-cn': '将标签移至 learner_config' },
   own: {
     en: '{store} does not read labels under `config`, so PD will not know where it is. Move them to \
@@ -93,9 +93,9 @@ function moved(instance: Instance): Fix[] {
   if (home?.value?.kind !== 'map' || home.value.pairs.length !== misplacedLabels.length) return [];
   const hasLearner = node.pairs.some(({ key }) => key.text === 'learner_config');
   if (config.pairs.length === 1 && !hasLearner) {
-    return [safeFix(told.move, {}, [{ at: pair.key, newText: 'learner_config' }])];
+    return [safeFix(messages.move, {}, [{ at: pair.key, newText: 'learner_config' }])];
   }
   const moving = Object.fromEntries(misplacedLabels.map(({ key, value }) => [key, value]));
   const added = addLabels(instance, moving);
-  return added.length === 0 ? [] : [safeFix(told.move, {}, [...added, ...removeBranch(config, home)])];
+  return added.length === 0 ? [] : [safeFix(messages.move, {}, [...added, ...removeBranch(config, home)])];
 }

@@ -31,16 +31,18 @@ another word. Without the setting a node is a coupled one.',
       const args = { mode: scalar.text, meant: meant ?? '' };
       yield {
         at: scalar,
-        template: meant === undefined ? told.unknown : told.misspelt,
+        template: meant === undefined ? messages.unknown : messages.misspelt,
         args,
         fixes:
-          meant === undefined ? [] : [safeFix(told.rename, args, [replaceWord(scalar, scalar.text, meant)])],
+          meant === undefined
+            ? []
+            : [safeFix(messages.rename, args, [replaceWord(scalar, scalar.text, meant)])],
       };
     }
   },
 };
 
-const told = {
+const messages = {
   unknown: {
     en: '{mode} is not a TiFlash mode: the node does not start. Use tiflash_write or tiflash_compute.',
     'zh-cn': '{mode} 不是有效的 TiFlash 模式，节点无法启动。请使用 tiflash_write 或 tiflash_compute。',

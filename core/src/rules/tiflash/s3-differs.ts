@@ -47,17 +47,19 @@ same on every node. Otherwise queries find no data.',
         };
         yield {
           at: scalar,
-          template: told.differs,
+          template: messages.differs,
           args,
-          related: [related(usual, told.usual, args)],
-          fixes: onKubernetes(cluster) ? [] : [choiceFix(told.set, args, replaceScalar(scalar, usual.text))],
+          related: [related(usual, messages.usual, args)],
+          fixes: onKubernetes(cluster)
+            ? []
+            : [choiceFix(messages.set, args, replaceScalar(scalar, usual.text))],
         };
       }
     }
   },
 };
 
-const told = {
+const messages = {
   differs: {
     en: '{store} has {key} {value}, other nodes of the cluster have {usual}: Compute Nodes will not find \
 what Write Nodes put on S3. Use one value for all.',

@@ -30,18 +30,18 @@ only the scheme is missing it is a warning.',
         yield {
           at: scalar,
           severity: 'warning',
-          template: told.noScheme,
+          template: messages.noScheme,
           args: { endpoint: withoutSecrets(scalar.text) },
           fixes: ['https', 'http'].map((scheme) => withScheme(scalar, scheme)),
         };
       } else {
-        yield { at: scalar, template: told.noUrl, args: { endpoint: withoutSecrets(scalar.text) } };
+        yield { at: scalar, template: messages.noUrl, args: { endpoint: withoutSecrets(scalar.text) } };
       }
     }
   },
 };
 
-const told = {
+const messages = {
   noScheme: {
     en: 'The S3 endpoint {endpoint} has no scheme. Write https://{endpoint}, or http:// within a private \
 network.',

@@ -33,7 +33,7 @@ is, it is a mapping in YAML, and TiFlash gets a table instead of a string; in th
         }
         yield {
           at: value,
-          template: value.kind === 'scalar' ? told.text : told.mapping,
+          template: value.kind === 'scalar' ? messages.text : messages.mapping,
           args: { key: `storage.s3.${key}` },
         };
       }
@@ -41,7 +41,7 @@ is, it is a mapping in YAML, and TiFlash gets a table instead of a string; in th
   },
 };
 
-const told = {
+const messages = {
   text: {
     en: '{key} still holds a placeholder of an example. Fill it in.',
     'zh-cn': '{key} 中仍是示例的占位符，请填写实际的值。',

@@ -25,14 +25,14 @@ v7.0 至 v7.3 为警告。',
     yield {
       at: first.modeNode,
       ...(experimental ? { severity: 'warning' as const } : {}),
-      template: experimental ? told.experimental : told.unknown,
+      template: experimental ? messages.experimental : messages.unknown,
       args: { version },
       related: at === undefined ? [] : [related(at, { en: 'The version.', 'zh-cn': '版本。' })],
     };
   },
 };
 
-const told = {
+const messages = {
   unknown: {
     en: 'TiFlash {version} knows no Write and Compute Nodes: they came with v7.0.0, and for production with \
 v7.4.0.',

@@ -39,14 +39,14 @@ v4.0.5 it must not be, and has to go when you upgrade (a warning).',
     if (!atLeast(version, 'v4.0.5')) {
       const [pods] = podSetsOf(cluster, 'tiflash');
       if (set.length > 0 || pods === undefined) return;
-      yield { at: configPlace(pods), template: told.needed, args, topic };
+      yield { at: configPlace(pods), template: messages.needed, args, topic };
       return;
     }
     for (const { pair } of set) {
       yield {
         at: pair.key,
         severity: origin === 'default' ? 'information' : 'warning',
-        template: told.remove,
+        template: messages.remove,
         args,
         related: at === undefined ? [] : [related(at, { en: 'The version.', 'zh-cn': '版本。' })],
         fixes: withoutLine(pair),
@@ -56,7 +56,7 @@ v4.0.5 it must not be, and has to go when you upgrade (a warning).',
   },
 };
 
-const told = {
+const messages = {
   needed: {
     en: 'TiFlash {version} needs flash.service_addr = \
 "CLUSTER-tiflash-POD_NUM.CLUSTER-tiflash-peer.NAMESPACE.svc:3930".',

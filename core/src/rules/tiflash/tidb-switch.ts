@@ -41,13 +41,13 @@ reload TiDB。（文档示例的缩进有误：该项应位于 `tidb:` 之下。
     if (node === undefined) yield* switchedOn(cluster, context);
     else if (nodes.every(({ mode }) => mode !== 'coupled')) {
       for (const found of switchedOff(cluster, context)) {
-        yield { ...found, related: [related(node.modeNode ?? node.instance.head, told.node)] };
+        yield { ...found, related: [related(node.modeNode ?? node.instance.head, messages.node)] };
       }
     }
   },
 };
 
-const told = {
+const messages = {
   missing: {
     en: 'TiDB has no `disaggregated-tiflash: true`, but TiFlash runs as Write and Compute Nodes: queries \
 that need TiFlash fail. Set it under `server_configs.tidb` and reload TiDB.',
@@ -84,10 +84,10 @@ function* switchedOff(cluster: Cluster, context: RuleContext): Generator<Violati
     if (booleanOf(scalar?.text) === true || scalar?.template || seen.has(found?.pair)) continue;
     seen.add(found?.pair);
     if (scalar === undefined || scalar.text === '') {
-      yield { at: sectionKey(cluster, 'tidb'), template: told.missing, fixes: setting(cluster) };
+      yield { at: sectionKey(cluster, 'tidb'), template: messages.missing, fixes: setting(cluster) };
     } else {
-      const fixes = isTiUP(cluster) ? [safeFix(told.set, {}, replaceScalar(scalar, true))] : [];
-      yield { at: scalar, template: told.off, args: { value: scalar.text }, fixes };
+      const fixes = isTiUP(cluster) ? [safeFix(messages.set, {}, replaceScalar(scalar, true))] : [];
+      yield { at: scalar, template: messages.off, args: { value: scalar.text }, fixes };
     }
   }
 }
@@ -98,15 +98,15 @@ function* switchedOn(cluster: Cluster, context: RuleContext): Generator<Violatio
     const scalar = asScalar(settingOf(cluster, server, key)?.value);
     if (scalar === undefined || booleanOf(scalar.text) !== true || seen.has(scalar)) continue;
     seen.add(scalar);
-    const fixes = isTiUP(cluster) ? [choiceFix(told.unset, {}, replaceScalar(scalar, false))] : [];
-    yield { at: scalar, template: told.on, fixes };
+    const fixes = isTiUP(cluster) ? [choiceFix(messages.unset, {}, replaceScalar(scalar, false))] : [];
+    yield { at: scalar, template: messages.on, fixes };
   }
 }
 
 function setting(cluster: Cluster): Fix[] {
   const root = asMap(cluster.root);
   if (root === undefined || !isTiUP(cluster)) return [];
-  return [safeFix(told.set, {}, setShared(root, 'tidb', [key], true))];
+  return [safeFix(messages.set, {}, setShared(root, 'tidb', [key], true))];
 }
 
 /** `tidb:` beside `server_configs`, or the key beside `tidb:`: TiUP refuses the file, which is told there. */

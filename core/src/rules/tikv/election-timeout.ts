@@ -22,7 +22,7 @@ const topology = (min: number, max: number) => `${pdAndTiDB}tikv_servers:
  * The documentation raises it to 50–60 ticks of a second for a distant store; more than a minute is no
  * election.
  */
-const secondsWorthTelling = 60;
+const minReportedSeconds = 60;
 
 export const electionTimeout: Rule = {
   code: 'tikv/election-timeout',
@@ -59,7 +59,7 @@ Region 在整个超时期间不可用：1000 个 tick（每个 1 秒）约 17 �
       const tickMs = base === undefined ? 1000 : parseGoDuration(base.text);
       if (tickMs === undefined) continue;
       const seconds = Math.round((Number(scalar.text.replaceAll('_', '')) * tickMs) / 1000);
-      if (seconds <= secondsWorthTelling) continue;
+      if (seconds <= minReportedSeconds) continue;
       yield {
         at: scalar,
         template: {

@@ -105,7 +105,7 @@ function* missing(bound: readonly Bound[]): Iterable<Violation> {
     const plan = { en: 'The plan.', 'zh-cn': '规划在此设置。' };
     yield {
       at,
-      template: told.missing,
+      template: messages.missing,
       args: { node: last, host: store.host?.value ?? '', count: numaNodes.value },
       related: numaNodes.at === undefined ? [] : [related(numaNodes.at, plan)],
     };
@@ -131,18 +131,18 @@ function crowded(bound: readonly Bound[]): Violation | undefined {
   return {
     at: one.at,
     severity: 'information',
-    template: told.crowded,
+    template: messages.crowded,
     args: { count: crowd.length, all: bound.length, node, host: first.store.host?.value ?? '' },
     related: relatedAll(
       others,
       ({ at }) => at,
-      told.other,
+      messages.other,
       ({ store }) => ({ store: store.id }),
     ),
   };
 }
 
-const told = {
+const messages = {
   crowded: {
     en: '{count} of {all} TiKV on {host} are bound to NUMA node {node}: they compete for it while the other nodes are \
 idle. Spread them.',

@@ -49,13 +49,13 @@ Titan、EBS 卷快照备份以及失去多数派后的在线恢复。与 TiFlash
     ];
     const [first] = clashing;
     yield first === undefined
-      ? { at: engine, severity: 'information', template: told.alone, args: { engine: engine.text } }
+      ? { at: engine, severity: 'information', template: messages.alone, args: { engine: engine.text } }
       : {
           at: engine,
-          template: told.clash,
+          template: messages.clash,
           args: { engine: engine.text, other: first.name },
           fixes: [valueFix(engine, 'raft-kv')],
-          related: clashing.map(({ name, at }) => related(at, told.other, { name })),
+          related: clashing.map(({ name, at }) => related(at, messages.other, { name })),
         };
   },
 };
@@ -63,7 +63,7 @@ Titan、EBS 卷快照备份以及失去多数派后的在线恢复。与 TiFlash
 /** Both names of the one engine. */
 const names = new Set(['partitioned-raft-kv', 'raft-kv2']);
 
-const told = {
+const messages = {
   clash: {
     en: '{engine} is experimental and does not work with {other}. Use raft-kv; once the cluster has data, the engine cannot be changed.',
     'zh-cn': '{engine} 是实验特性，且不支持 {other}。请使用 raft-kv；集群有数据后不能再更换引擎。',

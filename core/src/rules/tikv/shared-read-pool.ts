@@ -97,7 +97,7 @@ function oversubscribed(cluster: Cluster, stores: readonly Instance[]): Violatio
   const each = Math.max(1, Math.floor((cores.value * share) / stores.length));
   return {
     at,
-    template: told.known,
+    template: messages.known,
     args: { host, count: stores.length, threads, cores: cores.value, each },
     related: [
       ...(cores.at === undefined ? [] : [related(cores.at, { en: 'The cores.', 'zh-cn': '核数。' })]),
@@ -116,7 +116,7 @@ function threadsOf(setting: ScalarNode | undefined, cores: number): number {
   return Number.isInteger(own) && own > 0 ? own : Math.max(least, Math.floor(cores * share));
 }
 
-const told = {
+const messages = {
   known: {
     en: 'The {count} TiKV on {host} have {threads} threads for reads on {cores} cores. Set \
 `readpool.unified.max-thread-count` to {each} each. Machines like this: {machines}.',

@@ -52,11 +52,11 @@ anything else.',
         const args = { field, value: at.text, scheme };
         const found = /^(\w+):\/\//.exec(at.text)?.[1]?.toLowerCase();
         if (found === undefined)
-          yield { at, template: told.bare, args, fixes: withScheme(at, at.text, scheme) };
+          yield { at, template: messages.bare, args, fixes: withScheme(at, at.text, scheme) };
         else if (found !== scheme && tls !== undefined) {
           yield {
             at,
-            template: told.scheme,
+            template: messages.scheme,
             args,
             related: [related(tls, { en: 'TLS.', 'zh-cn': '是否启用 TLS。' })],
           };
@@ -65,7 +65,7 @@ anything else.',
       for (const field of section.component === 'tikv' ? addresses : []) {
         const at = Object.hasOwn(values, field) ? writtenIn(node, field) : undefined;
         if (at === undefined || /^(?:\[[\da-fA-F:.]+\]|[^\s:/]+):\d+$/.test(at.text)) continue;
-        yield { at, template: told.address, args: { field, value: at.text } };
+        yield { at, template: messages.address, args: { field, value: at.text } };
       }
     }
   },
@@ -82,7 +82,7 @@ function withScheme(at: Violation['at'], text: string, scheme: string): readonly
   return [choiceFix(title, { scheme }, [{ at, newText: `${scheme}://${text}` }])];
 }
 
-const told = {
+const messages = {
   bare: {
     en: '{field} {value} lacks its scheme: PD does not start. Write {scheme}://{value}.',
     'zh-cn': '{field} {value} 缺少协议：PD 无法启动。请写成 {scheme}://{value}。',

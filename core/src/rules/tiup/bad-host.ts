@@ -37,10 +37,10 @@ const ofInstances = eachInstance(({ node }) => judge(writtenIn(node, 'host')));
 function* judge(at: ScalarNode | undefined): Iterable<Violation> {
   const flaw = at === undefined ? undefined : flawOf(at.text);
   if (at === undefined || flaw === undefined) return;
-  yield { at, template: told[flaw], args: { host: at.text }, fixes: fixesOf(at) };
+  yield { at, template: messages[flaw], args: { host: at.text }, fixes: fixesOf(at) };
 }
 
-type Flaw = keyof typeof told;
+type Flaw = keyof typeof messages;
 
 function flawOf(host: string): Flaw | undefined {
   if (/^[a-z][a-z0-9+.-]*:\/\//i.test(host)) return 'scheme';
@@ -60,7 +60,7 @@ function fixesOf(at: ScalarNode): readonly Fix[] {
   return [(port === undefined ? safeFix : choiceFix)(title, { host }, edits)];
 }
 
-const told = {
+const messages = {
   scheme: {
     en: '{host} is a URL, and TiUP needs only an address: it cannot connect to it.',
     'zh-cn': '{host} 是 URL，而 TiUP 只需要地址：无法连接。',

@@ -55,7 +55,7 @@ function* judge(component: string, at: ScalarNode, cluster: Cluster): Iterable<V
   if (minorOf(own) === minorOf(whole)) return;
   yield {
     at,
-    template: older ? told.older : told.newer,
+    template: older ? messages.older : messages.newer,
     args: { component, own: at.text, version },
     related: said === undefined ? [] : [related(said, { en: 'The cluster.', 'zh-cn': '集群版本。' })],
   };
@@ -63,7 +63,7 @@ function* judge(component: string, at: ScalarNode, cluster: Cluster): Iterable<V
 
 const minorOf = ({ major, minor }: Version): number => major * 1000 + minor;
 
-const told = {
+const messages = {
   older: {
     en: '{component} {own} next to a cluster of {version}: the two are not tested together, and PD does \
 not accept older stores. Remove it.',

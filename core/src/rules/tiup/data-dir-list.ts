@@ -40,7 +40,8 @@ all.',
   },
   check: function* (cluster, context) {
     const shared = writtenIn(mapOf(cluster, context, 'global'), 'data_dir');
-    if (shared !== undefined && partsOf(shared.text).length > 1) yield { at: shared, template: told.global };
+    if (shared !== undefined && partsOf(shared.text).length > 1)
+      yield { at: shared, template: messages.global };
     yield* ofInstances(instancesOf(cluster, context));
   },
 };
@@ -50,7 +51,7 @@ const ofInstances = eachInstance(function* ({ section, node }) {
   if (own === undefined || section.role === 'tiflash') return;
   const [first, second] = partsOf(own.text);
   if (first === undefined || second === undefined) return;
-  yield { at: own, template: told.own, args: { first, second, section: section.name } };
+  yield { at: own, template: messages.own, args: { first, second, section: section.name } };
 });
 
 const partsOf = (text: string): string[] =>
@@ -59,7 +60,7 @@ const partsOf = (text: string): string[] =>
     .map((part) => part.trim())
     .filter((part) => part !== '');
 
-const told = {
+const messages = {
   global: {
     en: 'A list in `global.data_dir` gives every instance the same first directory. Write one directory here, and the \
 list in each TiFlash instance.',

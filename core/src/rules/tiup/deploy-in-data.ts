@@ -45,7 +45,7 @@ is in it: the binaries and scripts of the inner instance, which goes on running 
       const used = data.get(machineOf(instance)) ?? [];
       if (used.every((one) => one.instance === instance)) continue;
       const deploy = absDir(user, textOf(instance.values, 'deploy_dir'));
-      const holder = used.find((one) => isInside(deploy, one.dir) && !isTold(instance, deploy, one));
+      const holder = used.find((one) => isInside(deploy, one.dir) && !isReported(instance, deploy, one));
       if (holder === undefined) continue;
       const args = { deploy, data: holder.dir, other: idOf(holder.instance) };
       yield {
@@ -74,7 +74,7 @@ function isInside(dir: string, other: string): boolean {
 }
 
 /** Its own, the same directory for both, or the logs inside as well: TiUP refuses that, and it is told. */
-function isTold(instance: EffectiveInstance, deploy: string, holder: UsedDir): boolean {
+function isReported(instance: EffectiveInstance, deploy: string, holder: UsedDir): boolean {
   if (holder.instance === instance || shareDir(holder.instance, instance)) return true;
   return isInside(below(deploy, textOf(instance.values, 'log_dir') || 'log'), holder.dir);
 }

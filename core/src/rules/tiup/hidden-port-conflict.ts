@@ -63,7 +63,7 @@ grafana_servers:
         const at = placeOf(instance, field);
         const args = { port, field, host: hostOf(instance), section: instance.section.name };
         if (prometheus !== undefined) yield taken(at, args, prometheus);
-        else yield { at, template: told.ssh, args };
+        else yield { at, template: messages.ssh, args };
       }
     }
   },
@@ -102,13 +102,13 @@ function taken(
 ): Violation {
   return {
     at,
-    template: told.ng,
+    template: messages.ng,
     args,
-    related: [related(placeOf(prometheus, 'host'), told.prometheus, { id: idOf(prometheus) })],
+    related: [related(placeOf(prometheus, 'host'), messages.prometheus, { id: idOf(prometheus) })],
   };
 }
 
-const told = {
+const messages = {
   ssh: {
     en: '{field} {port} of this {section} entry is the SSH port of {host}: the process cannot start. Give it another port.',
     'zh-cn': '此 {section} 条目的 {field} {port} 是 {host} 的 SSH 端口：进程无法启动。请改用其他端口。',

@@ -49,9 +49,11 @@ scheduling_servers:
       yield {
         at: mode,
         severity: 'warning',
-        template: told.unknown,
+        template: messages.unknown,
         args: { mode: mode.text },
-        fixes: /^m.?s.?$/i.test(mode.text) ? [safeFix(told.rename, {}, [{ at: mode, newText: 'ms' }])] : [],
+        fixes: /^m.?s.?$/i.test(mode.text)
+          ? [safeFix(messages.rename, {}, [{ at: mode, newText: 'ms' }])]
+          : [],
       };
       return;
     }
@@ -59,8 +61,8 @@ scheduling_servers:
     const [first] = services;
     const at = mode ?? first?.key;
     if (at === undefined) return;
-    if (mode === undefined) yield { at, template: told.noMode, args: { section: first?.name ?? '' } };
-    else if (!services.some(({ name }) => name === 'tso_servers')) yield { at, template: told.noTso };
+    if (mode === undefined) yield { at, template: messages.noMode, args: { section: first?.name ?? '' } };
+    else if (!services.some(({ name }) => name === 'tso_servers')) yield { at, template: messages.noTso };
     yield* tooOld(cluster, context, at);
   },
 };
@@ -73,13 +75,13 @@ function* tooOld(cluster: Cluster, _: RuleContext, at: Violation['at']): Iterabl
   const version = { en: 'The version.', 'zh-cn': '版本。' };
   yield {
     at,
-    template: told.old,
+    template: messages.old,
     args: { version: value },
     related: said === undefined ? [] : [related(said, version)],
   };
 }
 
-const told = {
+const messages = {
   unknown: {
     en: 'pd_mode {mode} means nothing: TiUP knows only ms, and starts an ordinary PD. Write ms, or remove it.',
     'zh-cn': 'pd_mode {mode} 没有意义：TiUP 只识别 ms，此时会启动普通 PD。请改为 ms 或删除。',

@@ -34,16 +34,16 @@ If a size is set, the start script does not pass the time (information).',
       const time = writtenIn(node, 'storage_retention');
       const size = writtenIn(node, 'storage_retention_size');
       if (time !== undefined && retentionTime(time.text) !== time.text.trim()) {
-        yield { at: time, template: told.time, args: { value: time.text } };
+        yield { at: time, template: messages.time, args: { value: time.text } };
       }
       if (size === undefined) continue;
       if (retentionSize(size.text) === '')
-        yield { at: size, template: told.size, args: { value: size.text } };
+        yield { at: size, template: messages.size, args: { value: size.text } };
       else if (time !== undefined) {
         yield {
           at: time,
           severity: 'information',
-          template: told.both,
+          template: messages.both,
           fixes: removalFix(node, 'storage_retention'),
           related: [related(size, { en: 'The size.', 'zh-cn': '大小限制。' })],
         };
@@ -52,7 +52,7 @@ If a size is set, the start script does not pass the time (information).',
   },
 };
 
-const told = {
+const messages = {
   time: {
     en: 'TiUP takes only whole days, and keeps 30 days instead of {value}. Write it in days, as 15d.',
     'zh-cn': 'TiUP 只接受整天数，会按 30 天而不是 {value} 保留。请以天为单位，例如 15d。',

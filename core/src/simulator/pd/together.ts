@@ -5,7 +5,7 @@ import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';
 import { percent } from '../../model/results/percent';
 
-const said: Template = {
+const messages: Template = {
   en: 'After that, {share} of the Regions have two copies on one machine.',
   'zh-cn': '此后 {share} 的 Region 有两个副本位于同一台机器。',
 };
@@ -29,5 +29,5 @@ export function togetherShare(
 
 /** Nothing where it is none. */
 export function togetherMessage(share: number, language: Language): readonly Message[] {
-  return share > 0 ? [message(said, { share: percent(share, language) })] : [];
+  return share > 0 ? [message(messages, { share: percent(share, language) })] : [];
 }

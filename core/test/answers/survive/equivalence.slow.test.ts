@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { Classes, countPairs, everyPair } from '#core/answers/survive/classes';
-import { type Judgement, judge, toldApart } from '#core/answers/survive/judge';
+import { failureKeyOf, type Judgement, judge } from '#core/answers/survive/judge';
 import { judgingLevel } from '#core/answers/survive/matrix';
 import { type SurvivalModel, survivalModel } from '#core/answers/survive/model';
 import { toEnd } from '#core/base/steps';
@@ -83,7 +83,7 @@ describe('equivalent failures', () => {
             expected.push([one], ...level.domains.slice(index + 1).map((other) => [one, other]));
           });
           const classes = toEnd(
-            judgingLevel(level, model.equivalence, judgeOne, { all: true }, toldApart(model)),
+            judgingLevel(level, model.equivalence, judgeOne, { all: true }, failureKeyOf(model)),
           );
           assert.equal(
             classes.reduce((sum, { count }) => sum + count, 0),

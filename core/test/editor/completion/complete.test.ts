@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { analyse } from '#core/check/analyse';
 import { commentCompletions } from '#core/editor/completion/comments';
 import { topologyCompletions } from '#core/editor/completion/complete';
-import { withoutPlaces } from '#core/editor/completion/offer';
-import { sceneAt } from '#core/editor/context/context-at';
+import { withoutTabStops } from '#core/editor/completion/offer';
+import { contextAt } from '#core/editor/context/context-at';
 import { type FixtureCommand, runFixtures } from '../../fixtures';
 
 const mark = '‸';
@@ -23,17 +23,17 @@ const complete: FixtureCommand = ({ args, files }) => {
     files.map((file) => (file === marked ? { ...file, text } : file)),
     { language },
   );
-  const scene = sceneAt(analysis, marked.path, text, offset, language);
+  const context = contextAt(analysis, marked.path, text, offset, language);
   const comments = commentCompletions(analysis, marked.path, offset, language);
-  if (scene === undefined && comments.length === 0) return '(nothing)';
+  if (context === undefined && comments.length === 0) return '(nothing)';
   const only = args.get('only')?.split(',');
-  const all = scene === undefined || comments.length > 0 ? comments : topologyCompletions(scene);
+  const all = context === undefined || comments.length > 0 ? comments : topologyCompletions(context);
   const wanted = all.filter(({ label }) => only === undefined || only.includes(label));
   const lineStart = text.lastIndexOf('\n', offset - 1) + 1;
   const lines = wanted.slice(0, Number(args.get('top') ?? 40)).map((completion) => {
     const { label, newText, from, end = offset, detail, isSnippet } = completion;
     assert.ok(from >= lineStart && end >= offset, 'a range around the cursor, in its line');
-    const inserted = args.has('places') || isSnippet !== true ? newText : withoutPlaces(newText);
+    const inserted = args.has('places') || isSnippet !== true ? newText : withoutTabStops(newText);
     const line = text.slice(lineStart, from) + inserted;
     return `${label} → ${line.trim().replaceAll('\n', '⏎')}${detail === '' ? '' : ` · ${detail}`}`;
   });

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { join } from 'node:path';
 import { analyse } from '#core/check/analyse';
-import { hoverSceneAt } from '#core/editor/hover/context';
+import { hoverContextAt } from '#core/editor/hover/context';
 import { topologyHover } from '#core/editor/hover/hover';
 import { type FixtureCommand, runFixtures } from '../../fixtures';
 
@@ -18,8 +18,8 @@ const hover: FixtureCommand = ({ args, files }) => {
     files.map((file) => (file === marked ? { ...file, text } : file)),
     { language },
   );
-  const scene = hoverSceneAt(analysis, marked.path, offset, language);
-  const paragraphs = scene === undefined ? [] : topologyHover(scene, offset);
+  const context = hoverContextAt(analysis, marked.path, offset, language);
+  const paragraphs = context === undefined ? [] : topologyHover(context, offset);
   return paragraphs.length === 0 ? '(nothing)' : paragraphs.join('\n');
 };
 

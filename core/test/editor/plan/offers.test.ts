@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { analyse } from '#core/check/analyse';
-import { withoutPlaces } from '#core/editor/completion/offer';
+import { withoutTabStops } from '#core/editor/completion/offer';
 import type { Completion } from '#core/editor/completion/own-files';
 import { planOffers } from '#core/editor/plan/offers';
 
@@ -52,7 +52,7 @@ describe('completion in a plan, from its topology', () => {
 
   it('writes whole sections, with the components and machines that are there', () => {
     const found = offers('|').filter(({ kind }) => kind === 'snippet');
-    const text = found.map(({ newText }) => withoutPlaces(newText)).join('\n');
+    const text = found.map(({ newText }) => withoutTabStops(newText)).join('\n');
     assert.deepEqual(text.split('\n'), [
       'workload:',
       '  data: 500 GB',

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { evenStreams } from '#core/engines/elections/even-streams';
-import { type Failover, playFailover } from '#core/engines/elections/failover';
+import { type Failover, simulateFailover } from '#core/engines/elections/failover';
 import { raftstoreDefaults } from '#core/engines/raft/tikv/settings';
 
 const second = 1000;
@@ -11,7 +11,7 @@ const written: Failover = { voters: 3, survivors: 2, settings, written: true, no
 const asleep: Failover = { ...written, written: false };
 
 function times(failover: Failover, plays: number): readonly number[] {
-  const all = evenStreams(1, 'test', plays).map((random) => playFailover(failover, random).ms);
+  const all = evenStreams(1, 'test', plays).map((random) => simulateFailover(failover, random).ms);
   return all.sort((one, other) => one - other);
 }
 

@@ -13,7 +13,7 @@ import { readRevision, revisionOf } from '../files/revision';
 import { readStateFiles } from '../files/state';
 import { clusterFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
 import { changeText } from '../output/change-text';
-import { tellWarnings } from '../output/warnings';
+import { printWarnings } from '../output/warnings';
 import { Progress } from '../progress';
 
 const needsTwo: Template = {
@@ -86,7 +86,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   );
   if (!answer.ok) return refuse(answer.problem);
   const result = { ...answer.result, from, to };
-  tellWarnings(result, call);
+  printWarnings(result, call);
   const addressOf = (path: string) =>
     (flags.text('link-base') ?? '') + path.split('/').map(encodeURIComponent).join('/');
   const format = flags.text('format');

@@ -22,7 +22,7 @@ import {
 import { words } from '../messages';
 import { checkFormats } from '../output/check';
 import { deliver, destinations } from '../output/deliver';
-import { tellWarnings } from '../output/warnings';
+import { printWarnings } from '../output/warnings';
 import { heldAgainst, openBaseline, refuseBaseline, staleEntries, writeBaseline } from './check-baseline';
 import { type Fixing, fix, refuseFix } from './check-fix';
 
@@ -111,7 +111,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const found = withNotUnderstood(answer.result, input);
   const ms = Math.round(terminal.nowMs() - before);
   const whole = withFixed({ ...found, summary: { ...found.summary, ms } }, fixing);
-  const complain = (said: Message) => terminal.err(`regionwise: ${render(said, language)}\n`);
+  const complain = (message: Message) => terminal.err(`regionwise: ${render(message, language)}\n`);
   const unread = [...input.refusals, ...input.unread];
   if (flags.has('write-baseline') && unread.length === 0) {
     const written = await writeBaseline(whole, input, call);
@@ -120,7 +120,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     return exitCode.clean;
   }
   const result = heldAgainst(baseline, whole, input, call);
-  if (flags.text('format') !== 'json') tellWarnings(result, { ...call, language });
+  if (flags.text('format') !== 'json') printWarnings(result, { ...call, language });
   const problems = await deliver(result, targets, {
     texts: new Map(input.files.map(({ path, text }) => [path, text])),
     print: { style: call.style, language },

@@ -23,7 +23,7 @@ import { AnswerPrinter } from '../output/print-answer';
 import { Progress } from '../progress';
 import { timeOf } from '../time-flag';
 
-const said = {
+const messages = {
   noFailure: {
     en: 'nothing fails: give a failure domain, such as --fail zone=z1 or --fail machine=10.0.0.1, or a scenario file',
     'zh-cn': '未指定故障：请给出故障域，例如 --fail zone=z1 或 --fail machine=10.0.0.1，或给出场景文件',
@@ -189,9 +189,9 @@ function answerOf(
   const flag = ['fail', 'how', 'for', 'at'].find((name) => flags.text(name) !== undefined);
   if (scenario === undefined && flag === undefined && options.writes)
     return play(input.files, { ...options, writes: true });
-  if (scenario === undefined) return refuse(message(said.noFailure));
-  if (more.length > 0) return refuse(message(said.several, { names: [scenario, ...more].join(', ') }));
-  if (flag !== undefined) return refuse(message(said.notWithScenario, { flag }));
+  if (scenario === undefined) return refuse(message(messages.noFailure));
+  if (more.length > 0) return refuse(message(messages.several, { names: [scenario, ...more].join(', ') }));
+  if (flag !== undefined) return refuse(message(messages.notWithScenario, { flag }));
   return play(input.files, { ...options, scenario });
 }
 

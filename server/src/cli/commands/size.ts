@@ -9,10 +9,10 @@ import { allFlag, clusterFlag, clusterVersionFlag, formatFlag, stateFlag } from 
 import { words } from '../messages';
 import { derivationText } from '../output/derivation-text';
 import { printAnswer } from '../output/print-answer';
-import { tellWarnings } from '../output/warnings';
+import { printWarnings } from '../output/warnings';
 import { horizonFlag, horizonOf } from '../time-flag';
 
-const said = {
+const messages = {
   noFigure: { en: 'no figure "{name}"{near}', 'zh-cn': '没有名为“{name}”的数值{near}' },
   near: { en: '. Did you mean {near}?', 'zh-cn': '。您是指 {near} 吗？' },
 } as const;
@@ -79,7 +79,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const { result } = answer;
   const name = flags.text('explain');
   if (name !== undefined) {
-    tellWarnings(result, call);
+    printWarnings(result, call);
     // A component alone stands for the number of its nodes.
     const wanted = [name, `${name}.count`].map((one) => one.toLowerCase());
     const figures = result.figures.filter((figure) => wanted.includes(figure.name.toLowerCase()));
@@ -101,6 +101,6 @@ function noFigure(name: string, names: readonly string[], { language }: Call): R
     (one) => one.startsWith(`${name.toLowerCase()}.`) && !one.includes('@'),
   );
   const near = family.length > 0 ? family.slice(0, 4).join(', ') : nearest(name, names);
-  const hint = near === undefined ? '' : said.near[language].replace('{near}', near);
-  return refuse(message(said.noFigure, { name, near: hint }));
+  const hint = near === undefined ? '' : messages.near[language].replace('{near}', near);
+  return refuse(message(messages.noFigure, { name, near: hint }));
 }

@@ -13,7 +13,7 @@ import { reasonOf } from '../files/reason';
 import { replaceFile } from '../files/replace';
 import { writeNewFiles } from '../files/write-new';
 import { words } from '../messages';
-import { tellWarnings } from '../output/warnings';
+import { printWarnings } from '../output/warnings';
 import { messages } from './messages';
 
 const planName = 'topology.plan.yaml';
@@ -62,7 +62,7 @@ export async function updateFolder(
   const files = [path, ...dumps.map((dump) => join(folder, dump.path))];
   const warnings = [...imported.result.warnings, ...update.warnings.map((one) => render(one, language))];
   const result = { ...imported.result, files, warnings };
-  tellWarnings(result, call);
+  printWarnings(result, call);
   const updated = (name: string) => render(message(messages.updated, { path: name }), language);
   const lines = [
     updated(path),

@@ -2,7 +2,7 @@ import { shellWord } from '#core/answers';
 import { type Language, message, render, sanitizeLine } from '#core/base';
 import type { CollectResult } from '#core/model';
 
-const said = {
+const messages = {
   head: {
     en: 'Dumps of {cluster} for `regionwise … --state {folder}`. These commands only read.',
     'zh-cn': '导出 {cluster} 的状态，供 `regionwise … --state {folder}` 使用。以下命令均为只读。',
@@ -16,17 +16,17 @@ const said = {
 
 /** A script for a POSIX shell, with what each dump is for. */
 export function collectText({ cluster, folder, dumps }: CollectResult, language: Language): string {
-  const about = cluster ?? said.any[language];
+  const about = cluster ?? messages.any[language];
   const comment = (text: string) => `# ${sanitizeLine(text)}`;
   const blanks = new Set(dumps.flatMap(({ command }) => command.match(/(?<=\$\{)\w+(?=\})/g) ?? []));
   const [first = ''] = blanks;
   return [
-    comment(render(message(said.head, { cluster: about, folder }), language)),
+    comment(render(message(messages.head, { cluster: about, folder }), language)),
     'set -eu',
     ...(blanks.size === 0
       ? []
       : [
-          comment(render(message(said.fill, { name: first }), language)),
+          comment(render(message(messages.fill, { name: first }), language)),
           ...[...blanks].map((name) => `: "\${${name}:?}"`),
         ]),
     `mkdir -p ${shellWord(folder)}`,

@@ -2,7 +2,7 @@ import { toJson, type Warned } from '#core/model';
 import type { Summary, SummaryOptions } from '#core/present';
 import type { Call } from '../command';
 import { summaryHead, summaryText } from './summary-text';
-import { tellWarnings } from './warnings';
+import { printWarnings } from './warnings';
 
 /** The flags that say which cluster is meant. */
 const inputFlags = ['state', 'cluster', 'cluster-version'];
@@ -33,14 +33,14 @@ export class AnswerPrinter<Result extends Warned> {
   preview(result: Result): void {
     const { call, all } = this;
     if (call.flags.text('format') === 'json') return;
-    tellWarnings(result, call);
+    printWarnings(result, call);
     this.head = summaryHead(this.summaryOf(result), { ...call, all });
     call.terminal.out(this.head);
   }
 
   finish(result: Result): void {
     const { call, all, head } = this;
-    if (head === '') tellWarnings(result, call);
+    if (head === '') printWarnings(result, call);
     const text =
       call.flags.text('format') === 'json'
         ? toJson(result)

@@ -4,7 +4,7 @@ import type { Call } from '../command';
 import { words } from './messages';
 
 /** Says what an answer leaves out, on standard error and before the answer; the JSON has it too. */
-export function tellWarnings(
+export function printWarnings(
   { warnings = [] }: Pick<Warned, 'warnings'>,
   { terminal, language }: Call,
 ): void {

@@ -1,5 +1,5 @@
 import type { MessageActionItem } from 'vscode-languageserver';
-import { texts } from '../messages';
+import { messages } from '../messages';
 import { languageOfAll, type Session } from '../session';
 
 /** More answers than this fill the screen of a terminal; the rest is behind *More…*. */
@@ -15,7 +15,7 @@ export async function choose(
   titles: readonly string[],
 ): Promise<string | undefined> {
   if (titles.length <= 1) return titles[0];
-  const more = texts.more[languageOfAll(session)];
+  const more = messages.more[languageOfAll(session)];
   for (let from = 0; from < titles.length; from += shownMost) {
     const shown = titles.slice(from, from + shownMost);
     const isLast = from + shownMost >= titles.length;

@@ -6,11 +6,11 @@ import { deployedChoices } from '../documents/deployed';
 import { changePlan } from '../requests/change-plan';
 import { languageOf, type Session } from '../session';
 import { pick } from './choose';
-import { tell } from './show-message';
+import { showMessage } from './show-message';
 import { fileStem, showPage } from './show-page';
 import { topologyOf } from './topology';
 
-const said = {
+const messages = {
   which: { en: 'Where is the deployed version?', 'zh-cn': '已部署的版本在哪里？' },
   none: {
     en: 'No deployed version was found. Commit it to git, or put TiUP’s meta.yaml or a folder `state` with PD’s dumps beside this file.',
@@ -31,7 +31,7 @@ export async function compareDeployed(
   const deployed = readDeployed(given) ?? (await chooseDeployed(session, uri));
   const answer = deployed && (await changePlan(session, { uri, deployed }, token));
   if (!answer) return;
-  if ('problem' in answer) return tell(session, 'error', answer.problem);
+  if ('problem' in answer) return showMessage(session, 'error', answer.problem);
   // A name of its own: an earlier plan may have ticks in it.
   const name = `${fileStem(path)}-change-${crypto.randomUUID().slice(0, 8)}.md`;
   await showPage(session, { name, text: answer.markdown, external: false });
@@ -40,6 +40,6 @@ export async function compareDeployed(
 async function chooseDeployed(session: Session, uri: string): Promise<Deployed | undefined> {
   const language = languageOf(session, uri);
   const { choices } = await deployedChoices(session, { uri });
-  if (choices.length === 0) tell(session, 'warning', said.none[language]);
-  return (await pick(session, said.which[language], choices))?.deployed;
+  if (choices.length === 0) showMessage(session, 'warning', messages.none[language]);
+  return (await pick(session, messages.which[language], choices))?.deployed;
 }

@@ -1,9 +1,9 @@
 import { render } from '#core/base';
 import { planPath } from '#core/workspace';
-import { texts } from '../messages';
+import { messages } from '../messages';
 import { createFile, newPlan } from '../requests/new-plan';
 import { languageOf, type Session } from '../session';
-import { tell } from './show-message';
+import { showMessage } from './show-message';
 import { openFile } from './show-page';
 import { topologyOf } from './topology';
 
@@ -19,8 +19,8 @@ export async function createPlan(session: Session, [uri]: readonly unknown[]): P
       ? await session.connection.workspace.applyEdit(edit)
       : { applied: false };
     if (!applied) {
-      const template = texts.notCreated;
-      tell(session, 'error', render({ template, args: { path } }, languageOf(session, document.uri)));
+      const template = messages.notCreated;
+      showMessage(session, 'error', render({ template, args: { path } }, languageOf(session, document.uri)));
       return;
     }
   }

@@ -1,9 +1,9 @@
 import { documented } from '#core/rules';
-import { texts } from '../messages';
+import { messages } from '../messages';
 import { explain } from '../requests/explain';
 import { languageOfAll, type Session } from '../session';
 import { choose } from './choose';
-import { tell } from './show-message';
+import { showMessage } from './show-message';
 import { showPage } from './show-page';
 
 const codes = new Set(documented.map(({ code }) => code));
@@ -12,11 +12,11 @@ const codes = new Set(documented.map(({ code }) => code));
 export async function explainRule(session: Session, [given]: readonly unknown[]): Promise<void> {
   const language = languageOfAll(session);
   const offered = typeof given === 'string' ? [given] : found(session);
-  const code = await choose(session, texts.whichRule[language], offered);
+  const code = await choose(session, messages.whichRule[language], offered);
   if (code === undefined && offered.length > 0) return;
   const page = code === undefined ? null : await explain(session, { code });
   if (code === undefined || page === null) {
-    tell(session, 'warning', texts.noRule[language]);
+    showMessage(session, 'warning', messages.noRule[language]);
     return;
   }
   await showPage(session, { name: `${code.replaceAll('/', '-')}.md`, text: page.markdown, external: false });

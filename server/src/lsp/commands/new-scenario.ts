@@ -1,11 +1,11 @@
 import { formatIn } from '#core/base';
-import { texts } from '../messages';
+import { messages } from '../messages';
 import { toWorkspaceEdit } from '../methods/fixes';
 import { createFile } from '../requests/new-plan';
 import { newScenario as draftsFor } from '../requests/new-scenario';
 import { languageOf, type Session } from '../session';
 import { pick } from './choose';
-import { tell } from './show-message';
+import { showMessage } from './show-message';
 import { openFile } from './show-page';
 import { topologyOf } from './topology';
 
@@ -16,8 +16,8 @@ export async function newScenario(session: Session, [uri]: readonly unknown[]): 
   if (document === undefined) return;
   const format = formatIn(languageOf(session, document.uri));
   const { drafts } = await draftsFor(session, document);
-  if (drafts.length === 0) return tell(session, 'warning', format(texts.noTopology));
-  const draft = await pick(session, format(texts.whichDraft), drafts);
+  if (drafts.length === 0) return showMessage(session, 'warning', format(messages.noTopology));
+  const draft = await pick(session, format(messages.whichDraft), drafts);
   if (draft === undefined) return;
   const { workspace } = session.connection;
   if (draft.uri === document.uri) {
@@ -32,5 +32,5 @@ export async function newScenario(session: Session, [uri]: readonly unknown[]): 
   const isMade =
     session.client.createsFiles && (await workspace.applyEdit(createFile(draft.uri, draft.text))).applied;
   if (isMade) await openFile(session, { uri: draft.uri, path, external: false });
-  else tell(session, 'error', format(texts.notCreated, { path }));
+  else showMessage(session, 'error', format(messages.notCreated, { path }));
 }

@@ -6,14 +6,14 @@ import type { NewFile, NewTopologyParams, TopologyQuestion } from '../../protoco
 import { withNonce } from '../../report/page';
 import type { OpenDocument } from '../documents/document';
 import { resolveUri } from '../documents/neighbours';
-import { texts } from '../messages';
+import { messages } from '../messages';
 import { toWorkspaceEdit } from '../methods/fixes';
 import { design as search } from '../requests/design';
 import { createFile } from '../requests/new-plan';
 import { newTopology as next } from '../requests/new-topology';
 import { languageOfAll, type Session } from '../session';
 import { choose, pick } from './choose';
-import { tell } from './show-message';
+import { showMessage } from './show-message';
 import { fileStem, openFile, showPage } from './show-page';
 
 /** `regionwise.newTopology [uri]`: asks a few questions, fills the empty document, and creates the plan beside it. */
@@ -23,7 +23,8 @@ export async function newTopology(
   token: CancellationToken,
 ): Promise<void> {
   const document = candidates(session, uri).find((open) => invitesTopology(open.path, open.getText()));
-  if (document === undefined) return tell(session, 'warning', texts.openEmpty[languageOfAll(session)]);
+  if (document === undefined)
+    return showMessage(session, 'warning', messages.openEmpty[languageOfAll(session)]);
   const name = document.path.split('/').at(-1) ?? document.path;
   const files = await askForFiles(session, document, { name }, token);
   if (files !== undefined) await write(session, document, files, name);
@@ -36,7 +37,8 @@ export async function design(
   token: CancellationToken,
 ): Promise<void> {
   const document = candidates(session, uri).find((open) => session.documents.read(open).kind === 'plan');
-  if (document === undefined) return tell(session, 'warning', texts.openPlan[languageOfAll(session)]);
+  if (document === undefined)
+    return showMessage(session, 'warning', messages.openPlan[languageOfAll(session)]);
   const files = await askForFiles(session, document, { plan: document.uri }, token);
   if (files !== undefined) await write(session, document, await freePaths(session, document, files));
 }
@@ -62,7 +64,7 @@ async function askForFiles(
     }
     const { question } = step;
     if (question.problem !== undefined) {
-      tell(session, 'warning', question.problem);
+      showMessage(session, 'warning', question.problem);
       return undefined;
     }
     const answer = await ask(session, question);
@@ -93,13 +95,13 @@ async function chooseDesign(
   const answer = await search(session, wish, token);
   if (answer === null) return undefined;
   if ('problem' in answer) {
-    tell(session, 'error', answer.problem);
+    showMessage(session, 'error', answer.problem);
     return undefined;
   }
   const text = withNonce(answer.html, crypto.randomUUID());
   await showPage(session, { name: `${fileStem(path)}-designs.html`, text, external: true });
-  if (answer.designs.length === 0) tell(session, 'warning', answer.summary);
-  return (await pick(session, texts.whichDesign[languageOfAll(session)], answer.designs))?.files;
+  if (answer.designs.length === 0) showMessage(session, 'warning', answer.summary);
+  return (await pick(session, messages.whichDesign[languageOfAll(session)], answer.designs))?.files;
 }
 
 function freePaths({ documents }: Session, { uri }: OpenDocument, files: readonly NewFile[], empty?: string) {
@@ -127,7 +129,8 @@ async function write(session: Session, document: OpenDocument, files: readonly N
       client.createsFiles &&
       uri !== undefined &&
       (await connection.workspace.applyEdit(createFile(uri, text))).applied;
-    if (!isCreated) return tell(session, 'error', formatIn(language)(texts.notCreated, { path: name }));
+    if (!isCreated)
+      return showMessage(session, 'error', formatIn(language)(messages.notCreated, { path: name }));
   }
   const [topology] = files;
   const uri = topology && resolveUri(document.uri, topology.name);

@@ -1,10 +1,10 @@
 import type { CancellationToken } from 'vscode-languageserver';
 import type { Session } from '../session';
-import { chooseScenario, playAndShow } from './simulate-failure';
+import { chooseScenario, simulateAndShow } from './simulate-failure';
 import { topologyOf } from './topology';
 
 /** `regionwise.playScenario [uri]`: plays a scenario file, or one that the reader chooses for a topology. */
-export async function playScenario(
+export async function runScenario(
   session: Session,
   [uri]: readonly unknown[],
   token: CancellationToken,
@@ -14,5 +14,5 @@ export async function playScenario(
   const document = isScenario ? named : await topologyOf(session, uri);
   if (document === undefined) return;
   const run = await chooseScenario(session, document);
-  if (run !== undefined) await playAndShow(session, document, run, token);
+  if (run !== undefined) await simulateAndShow(session, document, run, token);
 }

@@ -8,6 +8,6 @@ const types = {
 } as const;
 
 /** Shows a message. The library's own functions send a question without answers, which some clients make a prompt of. */
-export function tell({ connection }: Session, type: keyof typeof types, message: string): void {
+export function showMessage({ connection }: Session, type: keyof typeof types, message: string): void {
   void connection.sendNotification('window/showMessage', { type: types[type], message });
 }

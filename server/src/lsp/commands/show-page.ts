@@ -1,8 +1,8 @@
 import { render } from '#core/base';
 import type { WrittenPage } from '../host';
-import { texts } from '../messages';
+import { messages } from '../messages';
 import { languageOfAll, type Session } from '../session';
-import { tell } from './show-message';
+import { showMessage } from './show-message';
 
 export interface Page {
   /** The name of the file, with its ending. */
@@ -16,7 +16,7 @@ export interface Page {
 export async function showPage(session: Session, { name, text, external }: Page): Promise<void> {
   const { host } = session;
   if (host.writePage === undefined) {
-    tell(session, 'error', texts.noFiles[languageOfAll(session)]);
+    showMessage(session, 'error', messages.noFiles[languageOfAll(session)]);
     return;
   }
   await openFile(session, { ...(await host.writePage(name, text)), external });
@@ -32,10 +32,10 @@ export async function openFile(
     const shown = await session.connection.window.showDocument(params).catch(() => undefined);
     if (shown?.success) return;
   }
-  tell(
+  showMessage(
     session,
     'information',
-    render({ template: texts.pageWritten, args: { path } }, languageOfAll(session)),
+    render({ template: messages.pageWritten, args: { path } }, languageOfAll(session)),
   );
 }
 

@@ -2,13 +2,13 @@ import type { CancellationToken } from 'vscode-languageserver';
 import { completeRun } from '../../protocol/complete-run';
 import type { FailureChoice, Run } from '../../protocol/requests';
 import type { OpenDocument } from '../documents/document';
-import { texts } from '../messages';
+import { messages } from '../messages';
 import { failureChoices } from '../requests/failure-choices';
 import { scenarioChoices } from '../requests/scenario-choices';
 import { simulateFailure as play } from '../requests/simulate';
 import { languageOf, type Session } from '../session';
 import { choose, pick } from './choose';
-import { tell } from './show-message';
+import { showMessage } from './show-message';
 import { showReportPage } from './show-report';
 import { topologyOf } from './topology';
 
@@ -23,11 +23,11 @@ export async function simulateFailure(
 ): Promise<void> {
   const document = await topologyOf(session, uri);
   const run = document && (typeof given === 'string' ? { fail: given } : await chooseRun(session, document));
-  if (document !== undefined && run !== undefined) await playAndShow(session, document, run, token);
+  if (document !== undefined && run !== undefined) await simulateAndShow(session, document, run, token);
 }
 
 /** Plays a run, tells its verdict and shows its report. */
-export async function playAndShow(
+export async function simulateAndShow(
   session: Session,
   document: OpenDocument,
   run: Run,
@@ -36,17 +36,17 @@ export async function playAndShow(
   const answer = await play(session, { uri: document.uri, ...run }, token);
   if (answer === null) return;
   if (answer.problem !== undefined) {
-    tell(session, 'error', answer.problem);
+    showMessage(session, 'error', answer.problem);
     return;
   }
-  tell(session, answer.ok ? 'information' : 'warning', answer.summary ?? answer.sentence);
+  showMessage(session, answer.ok ? 'information' : 'warning', answer.summary ?? answer.sentence);
   await showReportPage(session, document, answer.html);
 }
 
 /** One of the scenarios of a document, and what it happens to. */
 export async function chooseScenario(session: Session, document: OpenDocument): Promise<Run | undefined> {
   const { scenarios } = await scenarioChoices(session, document);
-  const scenario = await pick(session, texts.whichScenario[languageOf(session, document.uri)], scenarios);
+  const scenario = await pick(session, messages.whichScenario[languageOf(session, document.uri)], scenarios);
   const picked = scenario && (await pick(session, scenario.label, scenario.runs));
   return picked && completeRun(picked.run, scenario, ({ title, choices }) => choose(session, title, choices));
 }
@@ -54,7 +54,7 @@ export async function chooseScenario(session: Session, document: OpenDocument): 
 /** The first list also leads to the scenarios. */
 async function chooseRun(session: Session, document: OpenDocument): Promise<Run | undefined> {
   const language = languageOf(session, document.uri);
-  const [question, scenarios] = [texts.whatFails[language], texts.scenarios[language]];
+  const [question, scenarios] = [messages.whatFails[language], messages.scenarios[language]];
   const { domains } = failureChoices(session, document);
   const isLong = domains.length >= choicesMost;
   const offered = isLong ? [...new Set(domains.map(({ level }) => level))] : domains.map(titleOf);

@@ -1,8 +1,8 @@
 import type { OpenDocument } from '../documents/document';
-import { texts } from '../messages';
+import { messages } from '../messages';
 import { languageOfAll, type Session } from '../session';
 import { choose } from './choose';
-import { tell } from './show-message';
+import { showMessage } from './show-message';
 
 /**
  * The document that a command is about: the one of its argument, else the only open one with a cluster, else the one
@@ -15,11 +15,11 @@ export async function topologyOf(session: Session, argument: unknown): Promise<O
   const candidates = named === undefined ? documents.all().filter(hasCluster) : [named].filter(hasCluster);
   const language = languageOfAll(session);
   if (candidates.length === 0) {
-    tell(session, 'warning', texts.openTopology[language]);
+    showMessage(session, 'warning', messages.openTopology[language]);
     return undefined;
   }
   const paths = candidates.map(({ path }) => path);
-  const path = await choose(session, texts.whichFile[language], paths);
+  const path = await choose(session, messages.whichFile[language], paths);
   const document = candidates.find((candidate) => candidate.path === path);
   // The plan and the dumps beside it belong to the answer.
   if (document !== undefined) await documents.settled(document);

@@ -4,7 +4,7 @@ import type { Session } from '../session';
 import { warmUp } from '../warm-up';
 import { documentDiagnostics } from './document-diagnostics';
 import { firstScreen } from './first-screen';
-import { tellStatus } from './status';
+import { sendStatus } from './status';
 
 /**
  * A client that offers to pull diagnostics asks for them right after it opens a document. One that offers
@@ -34,7 +34,7 @@ export function deliver(session: Session, document: OpenDocument, again: boolean
   } else {
     publish(session, document, shown.diagnostics);
   }
-  tellStatus(session, document);
+  sendStatus(session, document);
   if (document.kind !== 'none') warmUp(session, document);
   return shown.againAfterMs;
 }

@@ -3,7 +3,7 @@ import { DocumentDiagnosticReportKind } from '../protocol-values';
 import type { Session } from '../session';
 import { startPulling } from './delivery';
 import { documentDiagnostics } from './document-diagnostics';
-import { tellStatus } from './status';
+import { sendStatus } from './status';
 
 /** `textDocument/diagnostic`: the diagnostics of a document for a client that asks for them. */
 export function pullDiagnostics(
@@ -14,7 +14,7 @@ export function pullDiagnostics(
   const document = session.documents.get(params.textDocument.uri);
   if (document === undefined || session.documents.read(document).kind === 'none') return noDiagnostics();
   const { diagnostics } = documentDiagnostics(session, document);
-  tellStatus(session, document);
+  sendStatus(session, document);
   return { kind: DocumentDiagnosticReportKind.Full, items: [...diagnostics] };
 }
 

@@ -6,7 +6,7 @@ import { lastAnswer } from '../idle-answer';
 import { languageOf, type Session } from '../session';
 
 /** Tells the client what a document was recognised as and how it stands; the same is said once. */
-export function tellStatus(session: Session, document: OpenDocument): void {
+export function sendStatus(session: Session, document: OpenDocument): void {
   const { uri } = document;
   const { analysis, kind, clusters, findings } = session.documents.read(document);
   const unread = kind === 'none' ? whyNoTopology(document.path, document.getText()) : undefined;
@@ -29,9 +29,9 @@ export function tellStatus(session: Session, document: OpenDocument): void {
     ...(plan === undefined ? {} : { plan: sanitizeLine(plan.split('/').at(-1) ?? plan) }),
     ...(unread === undefined ? {} : { unread: unread[languageOf(session, uri)] }),
   };
-  const said = JSON.stringify(status);
-  if (session.statusSent.get(uri) === said) return;
-  session.statusSent.set(uri, said);
+  const text = JSON.stringify(status);
+  if (session.statusSent.get(uri) === text) return;
+  session.statusSent.set(uri, text);
   void session.connection.sendNotification(statusNotification, status);
 }
 

@@ -2,7 +2,7 @@ import { type Finding, message } from '#core/base';
 import type { Analysis } from '#core/check';
 import { scriptCodes } from '#core/input';
 import { isLocalYaml, resolvePath } from '#core/workspace';
-import { texts } from '../messages';
+import { messages } from '../messages';
 
 /**
  * Where nobody reads files for the server, it sees open documents alone. That the base of a scale-out file, or the topology
@@ -22,6 +22,6 @@ export function baseNotOpen(
   return {
     ...finding,
     severity: 'information',
-    message: message(isOfScenario ? texts.topologyNotOpen : texts.baseNotOpen, args),
+    message: message(isOfScenario ? messages.topologyNotOpen : messages.baseNotOpen, args),
   };
 }

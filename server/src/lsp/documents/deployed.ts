@@ -11,7 +11,7 @@ import type { OpenDocument } from './document';
 import { folderLister } from './file-reader';
 import { folderUri } from './folders';
 
-const said = {
+const messages = {
   revision: { en: 'the last commit', 'zh-cn': '最近一次提交' },
   file: { en: 'what TiUP has deployed', 'zh-cn': 'TiUP 已部署的拓扑' },
   dumps: { en: 'the dumps of PD', 'zh-cn': 'PD 转储' },
@@ -45,7 +45,7 @@ export async function deployedChoices(session: Session, { uri }: ChangeParams): 
   const choices = [];
   for (const deployed of new Map([document.deployed, ...usual].map((one) => [one.at, one])).values()) {
     if (deployed.at === uri || !(await readToday(session, document, deployed)).ok) continue;
-    const detail = usual.includes(deployed) ? said[deployed.kind][languageOf(session, uri)] : '';
+    const detail = usual.includes(deployed) ? messages[deployed.kind][languageOf(session, uri)] : '';
     choices.push({ label: deployedName(session, deployed), detail, deployed });
   }
   return { choices };
@@ -65,7 +65,7 @@ export async function readToday(
   if (kind === 'revision') return inRevision(session, document, at);
   if (kind === 'dumps') return withDumps(session, document, at.replace(/\/?$/, '/'));
   const files = await session.documents.borrow(at, async ({ inputs }) => inputs);
-  return files === undefined ? refuse(said.unreadable, session, at) : { ok: true, value: { files } };
+  return files === undefined ? refuse(messages.unreadable, session, at) : { ok: true, value: { files } };
 }
 
 /** What was last read from git for a document, by the id of the content. */
@@ -78,7 +78,7 @@ async function inRevision(
 ): Promise<Resolved<Today>> {
   const { uri, path } = document;
   if (host.gitIn === undefined || !isTrusted || !uri.startsWith('file:'))
-    return { ok: false, problem: message(said.noGit) };
+    return { ok: false, problem: message(messages.noGit) };
   const nameOf = (file: string) => file.slice(file.lastIndexOf('/') + 1);
   try {
     const git = host.gitIn(folderUri(uri));
@@ -95,7 +95,10 @@ async function inRevision(
   } catch (error) {
     return {
       ok: false,
-      problem: message(said.notInGit, { at, reason: error instanceof Error ? error.message : String(error) }),
+      problem: message(messages.notInGit, {
+        at,
+        reason: error instanceof Error ? error.message : String(error),
+      }),
     };
   }
 }
@@ -108,11 +111,11 @@ async function withDumps(
 ): Promise<Resolved<Today>> {
   const listed = (await folderLister(session)?.(folder).catch(() => undefined)) ?? [];
   const names = listed.filter((name) => /^(?!regions?\.).*\.json$/i.test(name)).sort();
-  if (names.length === 0) return refuse(said.noDumps, session, folder);
+  if (names.length === 0) return refuse(messages.noDumps, session, folder);
   const files = inputs.filter(({ state }) => state !== true);
   for (const uri of names.map((name) => folder + encodeURIComponent(name))) {
     const text = await session.documents.textOf(uri);
-    if (text === undefined) return refuse(said.unreadable, session, uri);
+    if (text === undefined) return refuse(messages.unreadable, session, uri);
     files.push({ path: session.documents.pathOf(uri), text, state: true, companion: true });
   }
   return { ok: true, value: { files } };

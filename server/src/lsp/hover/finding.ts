@@ -4,7 +4,7 @@ import { describedBy } from '#core/rules';
 import type { Client } from '../client';
 import { toRange, touches } from '../convert';
 import type { OpenDocument } from '../documents/document';
-import { texts } from '../messages';
+import { messages } from '../messages';
 import { rulePage } from '../rule-page';
 import { languageOf, type Session } from '../session';
 
@@ -23,8 +23,8 @@ export function findingHover(session: Session, document: OpenDocument, position:
 /** The first paragraph says why; the others are on the page of the rule, since a hover is small. */
 function reason(rule: Described, client: Client, language: Language): string {
   const title = `**${rule.title[language]}** · \`${rule.code}\``;
-  const sources = rule.sources.map((source) => `${texts.source[language]}: ${source}`);
-  const link = `[${texts.ruleLink[language]}](${rulePage(rule.code, client, language)})`;
+  const sources = rule.sources.map((source) => `${messages.source[language]}: ${source}`);
+  const link = `[${messages.ruleLink[language]}](${rulePage(rule.code, client, language)})`;
   const [why = ''] = rule.why[language].split('\n\n');
   return [title, why, sources.join('  \n'), link].join('\n\n');
 }

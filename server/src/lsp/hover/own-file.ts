@@ -7,7 +7,7 @@ import type { ObjectiveCost } from '#core/model';
 import type { OpenDocument } from '../documents/document';
 import { ownFileOf } from '../documents/own-file';
 import { answerAtRest } from '../idle-answer';
-import { texts } from '../messages';
+import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
 import { subjectsOf } from '../work/subjects';
 import { plain } from './markdown';
@@ -50,7 +50,7 @@ async function costOf(
   ]);
   const cost = costs?.find((one) => one.objective === objective)?.text;
   const format = formatIn(languageOf(session, document.uri));
-  return cost === undefined ? [] : [plain(format(texts.costInDesign, { cost }))];
+  return cost === undefined ? [] : [plain(format(messages.costInDesign, { cost }))];
 }
 
 async function inCluster(

@@ -4,7 +4,7 @@ import type { Analysis } from '#core/check';
 import { type Cluster, isIn, type Replication, type Sourced } from '#core/input';
 import { toRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
-import { originTexts, texts } from '../messages';
+import { messages, originTexts } from '../messages';
 import { languageOf, type Session } from '../session';
 
 interface SettingText {
@@ -64,11 +64,11 @@ function inForce(
   const lines = analysis.lines.get(path);
   const line = at === undefined || lines === undefined ? '?' : toRange(at, lines).start.line + 1;
   const isElsewhere = path !== document.path && sourced.origin === 'file';
-  const template = isElsewhere ? texts.lineElsewhere : originTexts[sourced.origin];
+  const template = isElsewhere ? messages.lineElsewhere : originTexts[sourced.origin];
   const origin = render({ template, args: { line, file: path.split('/').at(-1) ?? path } }, language);
   const list = Array.isArray(sourced.value) ? sourced.value.join(', ') : String(sourced.value);
-  const value = list === '' ? texts.none[language] : `\`${list.replaceAll('`', '')}\``;
-  return render({ template: texts.inForce, args: { value, origin } }, language);
+  const value = list === '' ? messages.none[language] : `\`${list.replaceAll('`', '')}\``;
+  return render({ template: messages.inForce, args: { value, origin } }, language);
 }
 
 /** The cluster whose document holds the position; a file mostly has one. */

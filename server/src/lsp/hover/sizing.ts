@@ -8,7 +8,7 @@ import { toRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import { answerAtRest } from '../idle-answer';
 import { sizeSections } from '../lenses/sizing';
-import { texts } from '../messages';
+import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
 import { plain } from './markdown';
 
@@ -44,7 +44,7 @@ export async function sizingHover(
     const summary = answer?.markdown ?? `**${plain(here.titles[0] ?? '')}**`;
     const trees = figures.map((figure) => tree(figure, language));
     return [
-      [summary, ...(trees.length > 0 ? [`**${texts.calculated[language]}**`] : []), ...trees].join('\n\n'),
+      [summary, ...(trees.length > 0 ? [`**${messages.calculated[language]}**`] : []), ...trees].join('\n\n'),
     ];
   }
   return [];
@@ -54,7 +54,7 @@ export async function sizingHover(
 function tree({ derivation }: Figure, language: Language): string {
   return derivationLines(derivation, language, undefined, depthMost)
     .map((text) =>
-      text.replace(/^( *)(.*)$/, (_, indent: string, said: string) => `${indent}- ${plain(said)}`),
+      text.replace(/^( *)(.*)$/, (_, indent: string, text: string) => `${indent}- ${plain(text)}`),
     )
     .join('\n');
 }

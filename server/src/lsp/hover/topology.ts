@@ -1,5 +1,5 @@
 import type { Position } from 'vscode-languageserver';
-import { hoverSceneAt, topologyHover } from '#core/editor';
+import { hoverContextAt, topologyHover } from '#core/editor';
 import type { OpenDocument } from '../documents/document';
 import { languageOf, type Session } from '../session';
 
@@ -7,7 +7,7 @@ import { languageOf, type Session } from '../session';
 export function topologyHoverPart(session: Session, document: OpenDocument, position: Position): string[] {
   const { analysis } = session.documents.read(document);
   const offset = document.offsetAt(position);
-  const scene = hoverSceneAt(analysis, document.path, offset, languageOf(session, document.uri));
-  const paragraphs = scene === undefined ? [] : topologyHover(scene, offset);
+  const context = hoverContextAt(analysis, document.path, offset, languageOf(session, document.uri));
+  const paragraphs = context === undefined ? [] : topologyHover(context, offset);
   return paragraphs.length === 0 ? [] : [paragraphs.join('\n\n')];
 }

@@ -6,7 +6,7 @@ import { commands, type Deployed } from '../../protocol/requests';
 import { toRange } from '../convert';
 import { deployedName, readToday } from '../documents/deployed';
 import type { OpenDocument, Reading } from '../documents/document';
-import { texts } from '../messages';
+import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
 import type { LensDraft } from './lens-line';
 
@@ -33,7 +33,7 @@ export function changeLenses(session: Session, document: OpenDocument, reading: 
     if (line === undefined) return [];
     const own = phrases.filter((_, at) => lines[at] === line).map(({ text }) => text);
     const name = deployedName(session, deployed).split('/').at(-1);
-    const count = format(own.length === 1 ? texts.oneChange : texts.changes, { count: own.length });
+    const count = format(own.length === 1 ? messages.oneChange : messages.changes, { count: own.length });
     const start = { line, character: 0 };
     return {
       range: { start, end: start },

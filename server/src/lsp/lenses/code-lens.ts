@@ -4,10 +4,10 @@ import { type Cluster, isIn } from '#core/input';
 import { isScenarioName } from '#core/workspace';
 import { commands } from '../../protocol/requests';
 import { toRange } from '../convert';
-import { tellStatus } from '../diagnostics/status';
+import { sendStatus } from '../diagnostics/status';
 import { carry } from '../documents/carry';
 import type { LastGood, OpenDocument, Reading } from '../documents/document';
-import { texts } from '../messages';
+import { messages } from '../messages';
 import { withoutPlan } from '../requests/new-plan';
 import { languageOf, type Session } from '../session';
 import type { PlanQuestion } from '../work/plan';
@@ -72,7 +72,7 @@ export async function resolveCodeLens(
     return resolvePlanLens(session, document, lens, { question: data.plan, room: data.room }, token);
   const survival = await survivalOf(session, document, data.cluster, token);
   if (survival === undefined) return lens;
-  tellStatus(session, document);
+  sendStatus(session, document);
   const title = fitTitle(survival.titles, data.room);
   return { ...lens, command: { title, command: commands.showReport, arguments: [data.uri, survival.tab] } };
 }
@@ -89,7 +89,7 @@ function topLens(
   name: 'newTopology' | 'newScenario' | 'playScenario',
 ): CodeLens {
   const start = { line: 0, character: 0 };
-  const title = texts[name][languageOf(session, uri)];
+  const title = messages[name][languageOf(session, uri)];
   return {
     range: { start, end: start },
     command: { title, command: commands[name], arguments: [uri] },
@@ -129,8 +129,8 @@ function readingLenses(session: Session, document: OpenDocument, reading: Readin
     return [
       { range, data: { uri, cluster: index }, columns: verdictColumns },
       ...sizings,
-      action(texts.simulate[language], commands.simulateFailure),
-      ...(lacksPlan ? [action(texts.createPlan[language], commands.createPlan)] : []),
+      action(messages.simulate[language], commands.simulateFailure),
+      ...(lacksPlan ? [action(messages.createPlan[language], commands.createPlan)] : []),
     ];
   });
 }

@@ -4,7 +4,7 @@ import { commands } from '../../protocol/requests';
 import { toRange } from '../convert';
 import type { OpenDocument, Reading } from '../documents/document';
 import { answerAtRest, lastAnswer } from '../idle-answer';
-import { texts } from '../messages';
+import { messages } from '../messages';
 import { CancellationTokenSource } from '../protocol-values';
 import { languageOf, type Session } from '../session';
 import type { LensDraft } from './lens-line';
@@ -26,7 +26,7 @@ export function designLenses(session: Session, document: OpenDocument, reading: 
   findCosts(session, document).catch((fault: unknown) => session.log.tell('costs', fault));
   const start = { line: 0, character: 0 };
   return [
-    { range: { start, end: start }, titles: [texts.design[languageOf(session, uri)]], command },
+    { range: { start, end: start }, titles: [messages.design[languageOf(session, uri)]], command },
     ...costs,
   ];
 }

@@ -2,7 +2,7 @@ import type { CodeAction, CodeActionParams, Diagnostic, Range } from 'vscode-lan
 import { type Finding, render, safeFixes } from '#core/base';
 import { toRange, touches } from '../convert';
 import type { OpenDocument } from '../documents/document';
-import { texts } from '../messages';
+import { messages } from '../messages';
 import { CodeActionKind } from '../protocol-values';
 import { newPlanAction, newPlanEdit, planKeyActions } from '../requests/new-plan';
 import { languageOf, type Session } from '../session';
@@ -123,7 +123,7 @@ function fixAll(session: Session, document: OpenDocument): CodeAction[] {
   const count = safeFixes(reading.findings).length;
   if (count === 0) return [];
   const language = languageOf(session, document.uri);
-  const title = render({ template: texts.fixAll, args: { count } }, language);
+  const title = render({ template: messages.fixAll, args: { count } }, language);
   const data: Reference = { uri: document.uri, revision: document.revision };
   return [
     {

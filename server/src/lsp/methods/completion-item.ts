@@ -1,6 +1,6 @@
 import type { CompletionItem } from 'vscode-languageserver';
 import { type Language, sanitizeLine } from '#core/base';
-import { type Completion, withoutPlaces } from '#core/editor';
+import { type Completion, withoutTabStops } from '#core/editor';
 import type { CompletionClient } from '../client';
 import type { OpenDocument } from '../documents/document';
 import { CompletionItemKind, CompletionItemTag, InsertTextFormat, InsertTextMode } from '../protocol-values';
@@ -69,7 +69,7 @@ function textFor(
 ): string {
   // A value right behind its colon would make a key of both.
   const gap = document.getText().charAt(from - 1) === ':' && !newText.startsWith(' ') ? ' ' : '';
-  const text = gap + (isSnippet === true && !asSnippet ? withoutPlaces(newText) : newText);
+  const text = gap + (isSnippet === true && !asSnippet ? withoutTabStops(newText) : newText);
   if (!text.includes('\n')) return text;
   const { line } = document.positionAt(from);
   const indent = adjustsIndentation ? '' : (/^ */.exec(document.lineText(line))?.[0] ?? '');

@@ -3,8 +3,8 @@ import type { Language } from '#core/base';
 import {
   type Completion,
   commentCompletions,
+  contextAt,
   isTopologyToBe,
-  sceneAt,
   topologyCompletions,
   wholeTopologies,
 } from '#core/editor';
@@ -81,8 +81,8 @@ function completionsAt(
   if (document.kind === 'none' && !isTopologyToBe(document.path, text)) return whole;
   const comments = commentCompletions(analysis, document.path, offset, language);
   if (comments.length > 0) return comments;
-  const scene = sceneAt(analysis, document.path, text, offset, language);
-  return scene === undefined ? whole : [...whole, ...topologyCompletions(scene)];
+  const context = contextAt(analysis, document.path, text, offset, language);
+  return context === undefined ? whole : [...whole, ...topologyCompletions(context)];
 }
 
 /** All keys of a list are of one component and stand below one key. */

@@ -5,7 +5,7 @@ import { createPlan } from '../commands/create-plan';
 import { explainRule } from '../commands/explain-rule';
 import { newScenario } from '../commands/new-scenario';
 import { design, newTopology } from '../commands/new-topology';
-import { playScenario } from '../commands/run-scenario';
+import { runScenario } from '../commands/run-scenario';
 import { showReport } from '../commands/show-report';
 import { simulateFailure } from '../commands/simulate-failure';
 import type { Session } from '../session';
@@ -15,7 +15,7 @@ type Run = (session: Session, args: readonly unknown[], token: CancellationToken
 const runs: Readonly<Record<(typeof commands)[keyof typeof commands], Run>> = {
   [commands.showReport]: showReport,
   [commands.simulateFailure]: simulateFailure,
-  [commands.playScenario]: playScenario,
+  [commands.playScenario]: runScenario,
   [commands.explainRule]: explainRule,
   [commands.createPlan]: createPlan,
   [commands.newTopology]: newTopology,

@@ -11,7 +11,7 @@ import { renameRefusal } from '#core/editor';
 import { isNameFor, nameWithin, renamedText } from '#core/workspace';
 import { toRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
-import { texts } from '../messages';
+import { messages } from '../messages';
 import { LSPErrorCodes, ResponseError } from '../protocol-values';
 import { languageOf, type Session } from '../session';
 import { toWorkspaceEdit } from './fixes';
@@ -47,7 +47,7 @@ export async function rename(
   if ('problem' in found) return refuse(session, document, found.problem);
   const { scope, uses } = found;
   if (!isNameFor(uses.here.kind, newName)) {
-    return refuse(session, document, message(texts.badName, { name: newName }));
+    return refuse(session, document, message(messages.badName, { name: newName }));
   }
   const byUri = new Map<string, TextEdit[]>();
   for (const use of uses.all) {
@@ -77,7 +77,7 @@ async function renamable(
   if (uses === undefined) return undefined;
   const refusal = renameRefusal(uses.here, uses.all, uses.cluster, scope.analysis);
   if (refusal !== undefined) return { problem: refusal };
-  if (scope.leftOut > 0) return { problem: message(texts.folderTooLarge, { most: scopeMost }) };
+  if (scope.leftOut > 0) return { problem: message(messages.folderTooLarge, { most: scopeMost }) };
   return { scope, uses };
 }
 

@@ -3,7 +3,7 @@ import { type Finding, render } from '#core/base';
 import { describedBy } from '#core/rules';
 import { commands } from '../../protocol/requests';
 import type { OpenDocument } from '../documents/document';
-import { texts } from '../messages';
+import { messages } from '../messages';
 import { CodeActionKind } from '../protocol-values';
 import { languageOf, type Session } from '../session';
 
@@ -15,7 +15,7 @@ export function ruleAction(
   diagnostics: Diagnostic[],
 ): CodeAction[] {
   if (describedBy(code) === undefined) return [];
-  const title = render({ template: texts.openRule, args: { code } }, languageOf(session, document.uri));
+  const title = render({ template: messages.openRule, args: { code } }, languageOf(session, document.uri));
   const command = { title, command: commands.explainRule, arguments: [code] };
   return [{ title, kind: CodeActionKind.QuickFix, diagnostics, command }];
 }

@@ -1,7 +1,7 @@
 import type { CodeAction, Diagnostic, Range } from 'vscode-languageserver';
 import { type Finding, isSql, render, type Template } from '#core/base';
 import type { OpenDocument } from '../documents/document';
-import { texts } from '../messages';
+import { messages } from '../messages';
 import { CodeActionKind } from '../protocol-values';
 import { languageOf, type Session } from '../session';
 import { toWorkspaceEdit } from './fixes';
@@ -29,7 +29,7 @@ export function suppressActions(
     return { title, kind: CodeActionKind.QuickFix, diagnostics, edit: toWorkspaceEdit(session, edits) };
   };
   return [
-    action(texts.suppress, range.start.line, `${indent}${sign} regionwise-disable-next-line ${code}`),
-    action(texts.suppressFile, 0, `${sign} regionwise-disable-file ${code}`),
+    action(messages.suppress, range.start.line, `${indent}${sign} regionwise-disable-next-line ${code}`),
+    action(messages.suppressFile, 0, `${sign} regionwise-disable-file ${code}`),
   ];
 }

@@ -5,7 +5,7 @@ import type { DomainsAnswer, DomainsParams, FailureChoice } from '../../protocol
 import type { Session } from '../session';
 
 /** Roles that a person wants to know of when they fall, in this order. */
-const told: readonly (readonly [role: Role, name: string])[] = [
+const shownRoles: readonly (readonly [role: Role, name: string])[] = [
   ['tikv', 'TiKV'],
   ['tiflash', 'TiFlash'],
   ['pd', 'PD'],
@@ -27,7 +27,7 @@ export function domainsOf(clusters: readonly Cluster[], roles?: readonly Role[])
       nodes: nodesOf(cluster),
       levels: cluster.replication.locationLabels.value,
     }).map(({ path, level, nodes }) => {
-      const parts = told.flatMap(([role, name]) => {
+      const parts = shownRoles.flatMap(([role, name]) => {
         const count = nodes.filter((node) => node.role === role).length;
         return count === 0 || roles?.includes(role) === false ? [] : [`${count} ${name}`];
       });

@@ -7,7 +7,7 @@ import { commands, type NewPlanAnswer, type NewPlanParams } from '../../protocol
 import { toRange, touches } from '../convert';
 import type { OpenDocument, Reading } from '../documents/document';
 import { resolveUri } from '../documents/neighbours';
-import { texts } from '../messages';
+import { messages } from '../messages';
 import { toWorkspaceEdit } from '../methods/fixes';
 import { CodeActionKind } from '../protocol-values';
 import { languageOf, type Session } from '../session';
@@ -53,7 +53,7 @@ export async function newPlanAction(
     ({ key }) => isIn(key, document.path) && touches(toRange(key, reading.lines), range),
   );
   if (!isOnSection && context.only === undefined) return [];
-  const title = texts.createPlan[languageOf(session, document.uri)];
+  const title = messages.createPlan[languageOf(session, document.uri)];
   const action = { title, kind: CodeActionKind.Refactor };
   if (session.client.runsCommands)
     return [{ ...action, command: { title, command: commands.createPlan, arguments: [document.uri] } }];

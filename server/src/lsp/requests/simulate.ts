@@ -7,17 +7,17 @@ import type { OutcomeLine, Run, SimulateAnswer, SimulateParams } from '../../pro
 import { runName } from '../../protocol/run-name';
 import { toRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
-import { progressTexts, texts } from '../messages';
+import { messages, progressTexts } from '../messages';
 import { withProgress } from '../progress';
 import { languageOf, type Session } from '../session';
-import type { PlayedAnswer } from '../work/failure';
+import type { SimulatedAnswer } from '../work/failure';
 import type { ReportMade } from '../work/report';
 import { filesOf, makeReport, type Waiting } from './report';
 
 const nothing: SimulateAnswer = { sentence: '', ok: false, lines: [], html: '', title: '' };
 
 /** How much of the time the play takes; the rest goes to the report. */
-const playShare = 0.8;
+const simulationShare = 0.8;
 
 /** Someone who keeps typing still gets an answer after so many reports, without outcomes for the lines. */
 const reportTries = 3;
@@ -32,13 +32,13 @@ export async function simulateFailure(
   if (scenario === undefined && session.documents.get(uri) === undefined) return null;
   // A file that is not open has a language too.
   if (session.documents.get(uri) === undefined) await session.settings.learn(uri);
-  const said =
+  const note =
     fail === undefined
       ? message(progressTexts.run, { name: runName(params) })
       : message(progressTexts.failure, { fail });
-  const title = render(said, languageOf(session, uri));
+  const title = render(note, languageOf(session, uri));
   const answer = await withProgress(session, { title, params, token }, (...waiting) =>
-    onDocument(session, uri, params, (document) => playAndReport(session, document, params, waiting)),
+    onDocument(session, uri, params, (document) => simulateAndReport(session, document, params, waiting)),
   );
   return answer === undefined ? notFound(session, uri, params) : answer;
 }
@@ -46,7 +46,7 @@ export async function simulateFailure(
 function notFound(session: Session, uri: string, run: Run): SimulateAnswer {
   return {
     ...nothing,
-    problem: render(message(texts.notFound, { name: runName(run) }), languageOf(session, uri)),
+    problem: render(message(messages.notFound, { name: runName(run) }), languageOf(session, uri)),
   };
 }
 
@@ -61,7 +61,7 @@ async function onDocument<T>(
   return open === undefined ? documents.borrow(scenario ?? uri, use) : use(open);
 }
 
-async function playAndReport(
+async function simulateAndReport(
   session: Session,
   document: OpenDocument,
   { uri, withoutReport = false, workDoneToken: _, ...shown }: SimulateParams,
@@ -69,8 +69,8 @@ async function playAndReport(
 ): Promise<SimulateAnswer | null> {
   const { compared, ...run } = shown;
   const language = languageOf(session, uri);
-  const share = withoutReport ? 1 : playShare / (compared === undefined ? 1 : 2);
-  const play = async (on: OpenDocument, what: Run, from: number): Promise<PlayedAnswer | null> => {
+  const share = withoutReport ? 1 : simulationShare / (compared === undefined ? 1 : 2);
+  const play = async (on: OpenDocument, what: Run, from: number): Promise<SimulatedAnswer | null> => {
     session.documents.read(on);
     const asked = { ...what, path: on.path, language };
     const purpose = withoutReport ? 'verdict' : 'report';
@@ -108,7 +108,7 @@ async function playAndReport(
     language,
     ...(other && { compared: other.played }),
   };
-  const onMade = (share: number) => onShare(playShare + (1 - playShare) * share);
+  const onMade = (share: number) => onShare(simulationShare + (1 - simulationShare) * share);
   let made: ReportMade | undefined;
   let revision: number;
   let tries = 0;

@@ -1,6 +1,6 @@
 import { type Simulated, simulatingScript } from '#core/answers';
 import { type Language, message, render } from '#core/base';
-import { type Analysis, playable } from '#core/check';
+import { type Analysis, runnableScenario } from '#core/check';
 import { simulatingOn, withObjectives } from '#core/commands';
 import { missingKey } from '#core/generate';
 import { type Cluster, clusterId, type Plan } from '#core/input';
@@ -8,7 +8,7 @@ import { type Description, describeCluster, toJson } from '#core/model';
 import { failureScript, failureWords, operationScript, type Resolved, type Script } from '#core/simulator';
 import { unanswerable } from '#core/workspace';
 import type { Run } from '../../protocol/requests';
-import { texts } from '../messages';
+import { messages } from '../messages';
 import type { Asked } from './asked';
 import { basisOf } from './basis';
 import { Lately } from './lately';
@@ -22,7 +22,7 @@ export interface FailureAsked extends Asked, Run {}
 export type FailureAnswer = { readonly played: string } | { readonly problem: string };
 
 /** With the id of the cluster in which it was played. */
-export type PlayedAnswer =
+export type SimulatedAnswer =
   | { readonly played: string; readonly cluster: string }
   | { readonly problem: string };
 
@@ -32,10 +32,10 @@ const answers = new Lately<FailureAnswer>(4);
 export function* failure(
   analysis: Analysis,
   { path, cluster: wanted, ...request }: FailureAsked,
-): Generator<unknown, PlayedAnswer | undefined> {
+): Generator<unknown, SimulatedAnswer | undefined> {
   const { language } = request;
   if (request.scenario !== undefined) return yield* scenario(analysis, path, language, request.seed);
-  let refused: PlayedAnswer | undefined;
+  let refused: SimulatedAnswer | undefined;
   for (const cluster of subjectsOf(analysis, path)) {
     if (cluster.fragment || !isWanted(cluster, wanted)) continue;
     const template = unanswerable(cluster, analysis);
@@ -62,8 +62,8 @@ function* scenario(
   path: string,
   language: Language,
   seed: number | undefined,
-): Generator<unknown, PlayedAnswer> {
-  const found = playable(analysis, path);
+): Generator<unknown, SimulatedAnswer> {
+  const found = runnableScenario(analysis, path);
   if (!found.ok) return { problem: render(found.problem, language) };
   const { script, cluster } = found.value;
   const basis = JSON.stringify([
@@ -84,13 +84,16 @@ function* scenario(
 function scriptOf(cluster: Description, plan: Plan | undefined, run: Run): Resolved<Script> {
   const { operation, fail = '', how: word = 'crash', seed = 1, ...rest } = run;
   const key = operation === 'growth' ? missingKey(plan, 'growth') : run.writes && missingKey(plan, 'load');
-  if (key) return { ok: false, problem: message(texts.needsKey, { key }) };
+  if (key) return { ok: false, problem: message(messages.needsKey, { key }) };
   if (operation === 'growth' || operation === 'write') return writesScript(cluster, run);
   if (operation === 'restart' || operation === 'scaleIn')
     return operationScript(cluster, { ...rest, operation, seed });
   const how = failureWords.find((known) => known === word);
   if (how === undefined)
-    return { ok: false, problem: message(texts.unknownHow, { how: word, known: failureWords.join(', ') }) };
+    return {
+      ok: false,
+      problem: message(messages.unknownHow, { how: word, known: failureWords.join(', ') }),
+    };
   return failureScript(cluster, { ...rest, fail, how, seed });
 }
 

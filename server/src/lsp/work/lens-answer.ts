@@ -4,7 +4,7 @@ import type { Cluster } from '#core/input';
 import { inlineMarkdown } from '#core/present';
 import { unanswerable, unfilled } from '#core/workspace';
 import type { ReportTab } from '../../protocol/requests';
-import { texts } from '../messages';
+import { messages } from '../messages';
 
 /** An answer as a lens and its hover show it. */
 export interface LensAnswer {
@@ -24,6 +24,6 @@ export function refusalOf(
   const problem = unanswerable(cluster, analysis);
   if (problem === undefined) return undefined;
   const sentence = render(problem, language);
-  const title = (unfilled(cluster, analysis) ? texts.notFilledIn : texts.tooLarge)[language];
+  const title = (unfilled(cluster, analysis) ? messages.notFilledIn : messages.tooLarge)[language];
   return { titles: [title, '?'], markdown: inlineMarkdown(sentence), tab: 'overview', sentence };
 }

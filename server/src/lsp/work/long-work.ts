@@ -55,8 +55,8 @@ export class LongWork {
    * document came. Rejects where the work has a fault.
    */
   do<W extends Work>(order: Order<W>): Promise<AnswerOf<W> | undefined> {
-    const place = placeOf(order);
-    for (const [id, { order: older }] of this.waiting) if (placeOf(older) === place) this.giveUp(id);
+    const place = slotOf(order);
+    for (const [id, { order: older }] of this.waiting) if (slotOf(older) === place) this.giveUp(id);
     const id = ++this.lastId;
     return new Promise<unknown>((settle, fail) => {
       this.waiting.set(id, { order, settle, fail });
@@ -165,7 +165,7 @@ export class LongWork {
 }
 
 /** Of two questions of one place the newer one makes the older one pointless. */
-function placeOf({ work, asked, document, purpose }: Order<Work>): string {
+function slotOf({ work, asked, document, purpose }: Order<Work>): string {
   const part = ['cluster' in asked && asked.cluster, 'question' in asked && asked.question];
   return JSON.stringify([work, document.uri, part, purpose]);
 }

@@ -1,20 +1,20 @@
 import { message, render } from '#core/base';
-import { tell } from '../commands/show-message';
-import { texts, workTexts } from '../messages';
+import { showMessage } from '../commands/show-message';
+import { messages, workTexts } from '../messages';
 import { languageOf, type Session } from '../session';
 import type { Order } from './long-work';
 import type { Work } from './works';
 
 /** Tells the user that a worker ended with work in its hands; what others wanted of it is asked for again. */
-export function tellLoss(session: Session, why: string, lost: readonly Order<Work>[]): void {
+export function reportLoss(session: Session, why: string, lost: readonly Order<Work>[]): void {
   const { connection, client } = session;
   const blamed = lost.find(({ work }) => !isForLens(work)) ?? lost[0];
   if (blamed === undefined) return;
   session.log.tell(`worker, at ${blamed.work}`, why);
   const language = languageOf(session, blamed.document.uri);
-  const template = /memory/i.test(why) ? texts.outOfMemory : texts.workLost;
+  const template = /memory/i.test(why) ? messages.outOfMemory : messages.workLost;
   const what = workTexts[blamed.work][language];
-  tell(session, 'error', render(message(template, { what }), language));
+  showMessage(session, 'error', render(message(template, { what }), language));
   if (!isForLens(blamed.work) && client.refreshesCodeLenses)
     void connection.sendRequest('workspace/codeLens/refresh');
 }

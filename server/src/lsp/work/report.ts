@@ -9,7 +9,7 @@ import type { OutcomeLine, ReportTab, Shown } from '../../protocol/requests';
 import { reportPage } from '../../report/page';
 import { version } from '../../version';
 import { toRange } from '../convert';
-import { texts } from '../messages';
+import { messages } from '../messages';
 import type { Asked } from './asked';
 
 export interface ReportAsked extends Asked {
@@ -43,7 +43,7 @@ export function* report(
   analysis: Analysis,
   { path, language, played, playedIn, compared, shown, tab, links }: ReportAsked,
 ): Generator<unknown, ReportMade> {
-  const title = `${texts.report[language]} · ${path.split('/').at(-1)}`;
+  const title = `${messages.report[language]} · ${path.split('/').at(-1)}`;
   const data = yield* reporting({ ...analysis, language }, { title, madeBy: { version } });
   const options = { tab, ...(links && { hrefOf: (file: string) => links[file] }) };
   if (played === undefined) return { title, html: reportPage(data, options) };

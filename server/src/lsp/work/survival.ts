@@ -11,7 +11,7 @@ import {
   statusMarks,
 } from '#core/model';
 import { inlineMarkdown, summaryMarkdown, surviveSummary } from '#core/present';
-import { texts } from '../messages';
+import { messages } from '../messages';
 import type { Asked } from './asked';
 import { basisOf } from './basis';
 import { Lately } from './lately';
@@ -52,7 +52,7 @@ export function* survival(
   const { outcome } = result;
   const summary = summaryMarkdown(surviveSummary(result, { language }), { language });
   return {
-    titles: [formatShortOutcome(outcome), `${statusMarks[outcome.status]} ${texts.seeReport[language]}`],
+    titles: [formatShortOutcome(outcome), `${statusMarks[outcome.status]} ${messages.seeReport[language]}`],
     tab: outcome === found.result.outcome ? 'failures' : 'findings',
     headline: formatOutcome(outcome),
     sentence: result.verdict,
@@ -65,7 +65,8 @@ function exampleMarkdown({ placement, example }: Derivation, language: Language)
   if (placement.length === 0) return [];
   const format = formatIn(language);
   const failure = example?.domains.map(shortName).join(' + ');
-  const title = failure === undefined ? format(texts.calculated) : format(texts.calculatedFor, { failure });
+  const title =
+    failure === undefined ? format(messages.calculated) : format(messages.calculatedFor, { failure });
   const steps = [...placement, ...(example?.steps ?? [])];
   return [
     `**${inlineMarkdown(title)}**`,

@@ -5,7 +5,7 @@ import type { Description } from '#core/model';
 import { type Resolved, type Script, scenarioScript } from '#core/simulator';
 import { analyseFile } from '#core/workspace';
 import type { Run } from '../../protocol/requests';
-import { texts } from '../messages';
+import { messages } from '../messages';
 
 /** It is read as a scenario, so that a table, a rate or a duration is refused with the same words as in a file. */
 export function writesScript(cluster: Description, run: Run): Resolved<Script> {
@@ -16,7 +16,7 @@ export function writesScript(cluster: Description, run: Run): Resolved<Script> {
     read.scenario && scenarioScript(read.scenario, cluster, { targets: new Map(), lineOf: () => 0 });
   const error = [...read.findings, ...(made?.findings ?? [])].find(({ severity }) => severity === 'error');
   if (error !== undefined || made === undefined)
-    return { ok: false, problem: error?.message ?? message(texts.notFound, { name: operation ?? '' }) };
+    return { ok: false, problem: error?.message ?? message(messages.notFound, { name: operation ?? '' }) };
   const { file: _, steps, ...script } = made.script;
   return { ok: true, value: { ...script, seed, steps: steps.map(({ line: _, ...step }) => step) } };
 }

@@ -7,7 +7,7 @@ import { objectKey } from '../../actions/kubectl-objects';
 import type { Difference } from './difference';
 import { changesPlacement } from './placement';
 
-const said = {
+const messages = {
   adds: { en: 'adds {nodes}', 'zh-cn': '新增 {nodes}' },
   removes: { en: 'removes {nodes}', 'zh-cn': '移除 {nodes}' },
   redeploys: { en: 'redeploys {nodes}', 'zh-cn': '重新部署 {nodes}' },
@@ -34,7 +34,7 @@ export function countedNodes({ after }: Difference, instances: readonly Instance
   const [top, finer] = after.replication.locationLabels.value;
   const places = [...new Set(instances.map(({ labels }) => labels.find(({ key }) => key === top)?.value))];
   const isPlaced = finer !== undefined && places.length <= 3 && !places.includes(undefined);
-  return message(isPlaced ? said.placed : said.counted, {
+  return message(isPlaced ? messages.placed : messages.counted, {
     count: instances.length,
     role: roleName(instances[0]?.role ?? 'other'),
     places: places.join('/'),
@@ -51,25 +51,25 @@ export function phrasesOf(difference: Difference, language: Language): Phrase[] 
   ]);
   const [from, to] = [before.version.value, after.version.value];
   const whole = [
-    ...(from === to ? [] : [message(said.version, { from, to })]),
-    ...(changesPlacement(placement) ? [message(said.placement)] : []),
-    ...(keys.size === 0 ? [] : [message(said.changesAll, { keys: named(keys) })]),
+    ...(from === to ? [] : [message(messages.version, { from, to })]),
+    ...(changesPlacement(placement) ? [message(messages.placement)] : []),
+    ...(keys.size === 0 ? [] : [message(messages.changesAll, { keys: named(keys) })]),
   ];
   const roles = new Set([...after.instances, ...before.instances].map(({ role }) => role));
   return [
-    ...whole.map((told) => ({ role: undefined, isShared: false, text: render(told, language) })),
+    ...whole.map((message) => ({ role: undefined, isShared: false, text: render(message, language) })),
     ...[...roles].flatMap((role) =>
-      messagesOf(difference, role).map((told) => ({
+      messagesOf(difference, role).map((message) => ({
         role,
-        isShared: told.template === said.changes && areShared(difference, role),
-        text: render(told, language),
+        isShared: message.template === messages.changes && areShared(difference, role),
+        text: render(message, language),
       })),
     ),
   ];
 }
 
 function named(keys: ReadonlySet<string>): Message | string {
-  return keys.size > 2 ? message(said.several, { count: keys.size }) : [...keys].join(', ');
+  return keys.size > 2 ? message(messages.several, { count: keys.size }) : [...keys].join(', ');
 }
 
 function areShared({ settings, fields }: Difference, role: Role): boolean {
@@ -95,13 +95,13 @@ function messagesOf(difference: Difference, role: Role): Message[] {
     ),
   ]);
   return [
-    ...about(said.adds, added),
-    ...about(said.removes, removed),
+    ...about(messages.adds, added),
+    ...about(messages.removes, removed),
     ...about(
-      said.redeploys,
+      messages.redeploys,
       redeployed.map(([, now]) => now),
     ),
-    ...about(said.relabels, relabelled),
-    ...(keys.size === 0 ? [] : [message(said.changes, { keys: named(keys), role: roleName(role) })]),
+    ...about(messages.relabels, relabelled),
+    ...(keys.size === 0 ? [] : [message(messages.changes, { keys: named(keys), role: roleName(role) })]),
   ];
 }

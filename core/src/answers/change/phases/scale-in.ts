@@ -5,7 +5,7 @@ import { message, type Template } from '../../../base/messages/message';
 import type { Instance } from '../../../input/cluster/cluster';
 import { isForTiflash } from '../../../model/description/classes';
 import type { Description } from '../../../model/description/describe';
-import { type Node, placeOf } from '../../../model/description/nodes';
+import { domainOf, type Node } from '../../../model/description/nodes';
 import type { Action } from '../../actions/action';
 import { transferPdLeader } from '../../actions/pd-settings';
 import { drainedRoles } from '../../actions/tiup';
@@ -179,7 +179,7 @@ function leaderAway(book: Runbook): Action[] {
 function wavesOf(book: Runbook, instances: readonly Instance[]): (readonly Instance[])[] {
   const role = instances[0]?.role;
   if (book.cluster.isKubernetes || (role !== 'tikv' && role !== 'pd')) return [instances];
-  const placeFor = role === 'tikv' ? separatingPlace(book) : undefined;
+  const placeFor = role === 'tikv' ? separatingDomain(book) : undefined;
   const waves = new Map<string, Instance[]>();
   for (const instance of instances) {
     const [node] = book.nodesOf([instance]);
@@ -194,7 +194,7 @@ function wavesOf(book: Runbook, instances: readonly Instance[]): (readonly Insta
 }
 
 /** By the coarsest label that has a place for each copy, today and in the wanted cluster. None under rules of your own. */
-function separatingPlace({ sides: { today, wanted } }: Runbook): ((node: Node) => string) | undefined {
+function separatingDomain({ sides: { today, wanted } }: Runbook): ((node: Node) => string) | undefined {
   const both = [today.description, wanted.description];
   const rules = both
     .flatMap(({ classes }) => classes.flatMap((one) => one.rules))
@@ -211,7 +211,7 @@ function separatingPlace({ sides: { today, wanted } }: Runbook): ((node: Node) =
   return levels
     .map(
       (_, depth) => (node: Node) =>
-        `/${levels.slice(0, depth + 1).map((level) => placeOf(node, level)?.toLowerCase())}`,
+        `/${levels.slice(0, depth + 1).map((level) => domainOf(node, level)?.toLowerCase())}`,
     )
     .find((place) => new Set(nodes.filter(({ role }) => role === 'tikv').map(place)).size >= copies);
 }

@@ -48,7 +48,7 @@ const images: StepKind = {
   title: { en: 'Change the version of {roles}', 'zh-cn': '更换 {roles} 的版本' },
 };
 
-const said = {
+const messages = {
   defaults: {
     en: 'These defaults of {role} change with the upgrade. Set them before it to keep them: {list}.',
     'zh-cn': '{role} 的以下默认值随升级改变，如需保持请在升级前显式设置：{list}。',
@@ -116,7 +116,9 @@ function changedDefaults({ before, after }: Difference): Message[] {
     );
     return [false, true].flatMap((stays) => {
       const list = changed.flatMap((one) => (one.stays === stays ? [one.text] : [])).join(', ');
-      return list === '' ? [] : [message(stays ? said.kept : said.defaults, { role: roleName(role), list })];
+      return list === ''
+        ? []
+        : [message(stays ? messages.kept : messages.defaults, { role: roleName(role), list })];
     });
   });
 }

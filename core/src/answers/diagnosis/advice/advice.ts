@@ -11,7 +11,7 @@ export interface Advice {
 }
 
 /** What every case looks at. */
-export interface Scene {
+export interface Situation {
   readonly trouble: Trouble;
   readonly language: Language;
   /** Names for a sentence: the first few, and how many more. */
@@ -19,7 +19,7 @@ export interface Scene {
 }
 
 /** One kind of trouble, and what helps; nothing where it is not there. */
-export type Case = (scene: Scene) => readonly Advice[];
+export type Case = (situation: Situation) => readonly Advice[];
 
 /** The action for some nodes; none where there are none. */
 export function forAny<One>(nodes: readonly One[], action: (nodes: readonly One[]) => Action): Action[] {
@@ -30,7 +30,7 @@ const andMore = { en: '{names} and {count} more', 'zh-cn': '{names} 等共 {all}
 
 const namedMost = 3;
 
-export function sceneOf(trouble: Trouble, language: Language): Scene {
+export function sceneOf(trouble: Trouble, language: Language): Situation {
   return {
     trouble,
     language,

@@ -47,7 +47,7 @@ answers then assume that the Regions are spread as PD balances them.',
 /** In the order in which PD should be asked: the Regions last, since they take longest. */
 export function dumpCommands(subject: Subject, folder: string): readonly DumpCommand[] {
   const pdCtl = pdCtlOf(subject);
-  const dump = (file: string, command: string, told: Template, ...harmless: string[]): DumpCommand => {
+  const dump = (file: string, command: string, template: Template, ...harmless: string[]): DumpCommand => {
     const path = shellWord(`${folder}/${file}`);
     const expected = shellWord([jsonLine, ...harmless].join('|'));
     return {
@@ -55,7 +55,7 @@ export function dumpCommands(subject: Subject, folder: string): readonly DumpCom
       // pd-ctl reads a piped input as more arguments, and would swallow the rest of a piped script.
       command: `${pdCtl(command)} </dev/null > ${path}`,
       check: `head -c 999 ${path} | grep -Eq ${expected} || { cat ${path} >&2; false; }`,
-      about: told,
+      about: template,
     };
   };
   // Rule bundles, `--state` and `--status` came with v5.0 (tools/pd-ctl/pdctl/command of tikv/pd).

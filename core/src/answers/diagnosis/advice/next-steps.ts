@@ -49,8 +49,8 @@ const cases: readonly Case[] = [
 
 /** What to do now, in order; nothing where nothing is wrong. */
 export function adviceFor(trouble: Trouble, language: Language): readonly Advice[] {
-  const scene = sceneOf({ ...trouble, obstacles: joinedObstacles(trouble) }, language);
-  return (isAllLost(trouble) ? [allLost] : cases).flatMap((one) => one(scene));
+  const situation = sceneOf({ ...trouble, obstacles: joinedObstacles(trouble) }, language);
+  return (isAllLost(trouble) ? [allLost] : cases).flatMap((one) => one(situation));
 }
 
 /** The advice as text and commands. */

@@ -1,12 +1,12 @@
 /** Why a Region does not get what it wants, as a sentence that names the figures and the way out. */
 import { type Message, message, type Template } from '../../../base/messages/message';
 import { matchesConstraints } from '../../../engines/placement/label-constraint';
-import type { Teller } from '../explainer';
+import type { Explainer } from '../explainer';
 import type { Blocked, Reason } from '../want';
 import { constraintsText, ruleName } from './constraints';
 import { failures } from './failures';
 
-const said = {
+const messages = {
   place: {
     en: 'PD finds no store for a peer of {rule}. {stores}: {why}.',
     'zh-cn': '{rule} 的副本无处放置。{stores}：{why}。',
@@ -60,17 +60,17 @@ const said = {
 /** Stores that are named; more are only counted. */
 const namedMost = 3;
 
-export function reasonMessage(blocked: Blocked, teller: Teller): Message {
+export function reasonMessage(blocked: Blocked, explainer: Explainer): Message {
   const { reason, rule, stores } = blocked;
   if (reason in standing) return message(standing[reason as keyof typeof standing]);
   if (reason in failures)
-    return message(said.failed, { why: message(failures[reason as keyof typeof failures]) });
+    return message(messages.failed, { why: message(failures[reason as keyof typeof failures]) });
   if (rule !== undefined && (reason === 'label-constraint' || reason === 'fitting-have-one')) {
-    const all = teller.cluster.view.stores;
+    const all = explainer.cluster.view.stores;
     const found = all.filter((store) => matchesConstraints(store, rule.labelConstraints)).length;
     const constraints = constraintsText(rule);
-    const few = constraints === '' ? said.exclusive : said.nobodyFits;
-    const template = reason === 'fitting-have-one' ? said.fittingHaveOne : few;
+    const few = constraints === '' ? messages.exclusive : messages.nobodyFits;
+    const template = reason === 'fitting-have-one' ? messages.fittingHaveOne : few;
     return message(template, {
       rule: ruleName(rule),
       count: rule.count,
@@ -80,27 +80,27 @@ export function reasonMessage(blocked: Blocked, teller: Teller): Message {
     });
   }
   const sentences = stores.map(({ refusals }) =>
-    refusals[0] === undefined ? '' : teller.refusal(refusals[0]).sentence,
+    refusals[0] === undefined ? '' : explainer.refusal(refusals[0]).sentence,
   );
   const [why = ''] = sentences;
-  if (why === '') return message(said.unexplained);
+  if (why === '') return message(messages.unexplained);
   const alike = stores.filter((_, at) => sentences[at] === why).slice(0, namedMost);
-  const names = teller.list(alike.map(({ storeId }) => teller.nameOf(storeId)));
+  const names = explainer.list(alike.map(({ storeId }) => explainer.nameOf(storeId)));
   const count = stores.length - alike.length;
-  return message(said.place, {
-    rule: rule === undefined ? message(said.replication) : ruleName(rule),
-    stores: count === 0 ? names : message(said.likewise, { stores: names, count }),
+  return message(messages.place, {
+    rule: rule === undefined ? message(messages.replication) : ruleName(rule),
+    stores: count === 0 ? names : message(messages.likewise, { stores: names, count }),
     why,
   });
 }
 
 /** Reasons that need no figures. */
 export const standing = {
-  'every-store-has-one': said.everyStore,
-  'no-leader': said.noLeader,
-  halted: said.halted,
-  'no-pd': said.noPd,
-  'replica-limit-zero': said.limitZero,
-  'not-down-long-enough': said.notYet,
-  unexplained: said.unexplained,
+  'every-store-has-one': messages.everyStore,
+  'no-leader': messages.noLeader,
+  halted: messages.halted,
+  'no-pd': messages.noPd,
+  'replica-limit-zero': messages.limitZero,
+  'not-down-long-enough': messages.notYet,
+  unexplained: messages.unexplained,
 } satisfies Partial<Record<Reason, Template>>;

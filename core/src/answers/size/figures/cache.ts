@@ -10,7 +10,7 @@ import type { Figure } from '../../../model/results/size-result';
 import { assumed, sources } from '../../../model/sizing/assumptions';
 import type { BlockCache, MachineCaches } from '../../../model/sizing/memory/block-cache';
 import { memoryFormulas, partitionedShare } from '../../../model/sizing/memory/cache-bytes';
-import { computed, figure, type Teller } from './figure';
+import { computed, type FigureContext, figure } from './figure';
 import { processFigures } from './memory';
 
 const titles = {
@@ -21,18 +21,18 @@ const titles = {
 } as const satisfies Readonly<Record<string, Template>>;
 
 /** The block caches, and the processes that they are a part of. */
-export function cacheFigures(teller: Teller, machines: readonly MachineCaches[]): Figure[] {
-  return [...blockCacheFigures(teller, machines), ...processFigures(teller)];
+export function cacheFigures(context: FigureContext, machines: readonly MachineCaches[]): Figure[] {
+  return [...blockCacheFigures(context, machines), ...processFigures(context)];
 }
 
 /**
  * Derivations of block caches by what they depend on, since a thousand stores share a few kinds of machines.
  */
-function blockCacheFigures(teller: Teller, machines: readonly MachineCaches[]): Figure[] {
+function blockCacheFigures(context: FigureContext, machines: readonly MachineCaches[]): Figure[] {
   const known = new Map<string, Derivation | undefined>();
   const derivationOf = (cache: BlockCache) => {
     const kind = `${cache.configuredBytes} ${cache.memoryBytes} ${cache.isPartitioned} ${cache.instance.resources.memoryBytes?.origin}`;
-    if (!known.has(kind)) known.set(kind, cacheDerivation(teller, cache));
+    if (!known.has(kind)) known.set(kind, cacheDerivation(context, cache));
     return known.get(kind);
   };
   return machines.flatMap(({ machine, caches, memoryBytes }) => {
@@ -40,12 +40,12 @@ function blockCacheFigures(teller: Teller, machines: readonly MachineCaches[]): 
       const derivation = derivationOf(cache);
       return derivation === undefined ? [] : [{ id: cache.instance.id, derivation }];
     });
-    const figures = each.map(({ id, derivation }) => figure(teller, 'memory.blockCache', id, derivation));
+    const figures = each.map(({ id, derivation }) => figure(context, 'memory.blockCache', id, derivation));
     if (each.length < 2 || each.length < caches.length) return figures;
     return [
       ...figures,
       ...machineFigures(
-        teller,
+        context,
         machine,
         each.map(({ derivation }) => derivation),
         memoryBytes,
@@ -55,12 +55,12 @@ function blockCacheFigures(teller: Teller, machines: readonly MachineCaches[]): 
 }
 
 function cacheDerivation(
-  teller: Teller,
+  context: FigureContext,
   { configuredBytes, memoryBytes, instance, isPartitioned }: BlockCache,
 ): Derivation | undefined {
   if (configuredBytes !== undefined) {
     const value = exactly(configuredBytes);
-    return computed(teller, 'block_cache', titles.configured, value, 'B', '', sources.topology);
+    return computed(context, 'block_cache', titles.configured, value, 'B', '', sources.topology);
   }
   if (memoryBytes === undefined) return undefined;
   const planned = instance.resources.memoryBytes?.origin === 'plan';
@@ -73,12 +73,12 @@ function cacheDerivation(
   };
   return new Sheet(memoryFormulas, allInputs, given, isPartitioned === true ? [smaller] : []).derivation(
     'block_cache',
-    teller.language,
+    context.language,
   );
 }
 
 function machineFigures(
-  teller: Teller,
+  context: FigureContext,
   machine: string,
   caches: readonly Derivation[],
   memoryBytes: number | undefined,
@@ -86,7 +86,7 @@ function machineFigures(
   const scope = `machine=${machine}`;
   const sum = exactly(caches.reduce((total, { mid }) => total + mid, 0));
   const all = computed(
-    teller,
+    context,
     'machine_block_cache',
     titles.machineCache,
     sum,
@@ -95,10 +95,10 @@ function machineFigures(
     sources.topology,
     caches,
   );
-  const figures = [figure(teller, 'memory.blockCache', scope, all)];
+  const figures = [figure(context, 'memory.blockCache', scope, all)];
   if (memoryBytes === undefined) return figures;
   const memory = computed(
-    teller,
+    context,
     'machine_memory',
     titles.memory,
     exactly(memoryBytes),
@@ -107,7 +107,7 @@ function machineFigures(
     sources.plan,
   );
   const use = computed(
-    teller,
+    context,
     'block_cache_use',
     titles.cacheUse,
     exactly(sum.mid / memoryBytes),
@@ -116,7 +116,7 @@ function machineFigures(
     sources.topology,
     [all, memory],
   );
-  return [...figures, figure(teller, 'memory.blockCacheUse', scope, use)];
+  return [...figures, figure(context, 'memory.blockCacheUse', scope, use)];
 }
 
 /**
@@ -124,10 +124,10 @@ function machineFigures(
  */
 export const cacheShareMax = 0.6;
 
-export function overcommits(teller: Teller, machines: readonly MachineCaches[]): Message[] {
+export function overcommits(context: FigureContext, machines: readonly MachineCaches[]): Message[] {
   return machines.flatMap(({ machine, caches, memoryBytes }) => {
     if (caches.length < 2 || memoryBytes === undefined) return [];
-    const sizes = caches.map((cache) => cacheDerivation(teller, cache)?.mid ?? 0);
+    const sizes = caches.map((cache) => cacheDerivation(context, cache)?.mid ?? 0);
     const cache = sizes.reduce((sum, size) => sum + size, 0);
     if (cache <= memoryBytes * cacheShareMax) return [];
     const args = {

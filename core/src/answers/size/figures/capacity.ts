@@ -11,7 +11,7 @@ import type { Figure } from '../../../model/results/size-result';
 import { sources } from '../../../model/sizing/assumptions';
 import { diskParts } from '../../../model/sizing/disk-parts';
 import { usableBytes } from '../usable';
-import { computed, figure, type Teller } from './figure';
+import { computed, type FigureContext, figure } from './figure';
 
 const titles = {
   usable: { en: 'Data that fits', 'zh-cn': '可容纳的数据量' },
@@ -24,8 +24,8 @@ const usableSource: Template = {
   'zh-cn': 'PD：每个故障域放置 Region 的一个副本；磁盘不等时填充不均',
 };
 
-export function usableFigure(teller: Teller, sheet: Sheet, suffix: string): Figure | undefined {
-  const { subject, cluster, language } = teller;
+export function usableFigure(context: FigureContext, sheet: Sheet, suffix: string): Figure | undefined {
+  const { subject, cluster, language } = context;
   const share = sheet.value('usable_share')?.mid;
   if (share === undefined) return undefined;
   const usable = usableBytes(cluster, sheet, share);
@@ -35,7 +35,7 @@ export function usableFigure(teller: Teller, sheet: Sheet, suffix: string): Figu
   );
   const expression = 'copies that fit on the disks * usable_share / disk_per_byte';
   const derivation = computed(
-    teller,
+    context,
     'storage_usable',
     titles.usable,
     usable,
@@ -44,28 +44,28 @@ export function usableFigure(teller: Teller, sheet: Sheet, suffix: string): Figu
     usableSource,
     [
       capacity(
-        teller,
+        context,
         subject.cluster.instances.filter(({ role }) => role === 'tikv'),
       ),
       ...children,
     ],
   );
-  return figure(teller, `storage.usable${suffix}`, 'cluster', derivation);
+  return figure(context, `storage.usable${suffix}`, 'cluster', derivation);
 }
 
 const diskOf = remembered(diskParts);
 
-function capacity(teller: Teller, stores: readonly Instance[]): Derivation | undefined {
-  const { cluster, shapes } = teller.subject;
+function capacity(context: FigureContext, stores: readonly Instance[]): Derivation | undefined {
+  const { cluster, shapes } = context.subject;
   const usual = shapes.tikv.diskBytes;
   if (usual === undefined) return undefined;
   const bytes = stores.reduce((sum, store) => sum + (diskOf(cluster)(store) ?? usual), 0);
-  return computed(teller, 'storage_capacity', titles.capacity, exactly(bytes), 'B', '', sources.topology);
+  return computed(context, 'storage_capacity', titles.capacity, exactly(bytes), 'B', '', sources.topology);
 }
 
 /** The disks: of the cluster, of each failure domain, of each store. */
-export function capacityFigures(teller: Teller): Figure[] {
-  const { subject } = teller;
+export function capacityFigures(context: FigureContext): Figure[] {
+  const { subject } = context;
   const { level, domains } = subject.domains;
   const stores = domains.flatMap(({ machines }) => machines.flat());
   const named = [
@@ -76,18 +76,18 @@ export function capacityFigures(teller: Teller): Figure[] {
     ...stores.map((store) => ({ scope: store.id, stores: [store] })),
   ];
   return named.flatMap(({ scope, stores: held }) => {
-    const derivation = held.length === 0 ? undefined : capacity(teller, held);
-    return derivation === undefined ? [] : [figure(teller, 'storage.capacity', scope, derivation)];
+    const derivation = held.length === 0 ? undefined : capacity(context, held);
+    return derivation === undefined ? [] : [figure(context, 'storage.capacity', scope, derivation)];
   });
 }
 
 /** The nodes that the topology has, beside those that are needed. */
-export function presentFigures(teller: Teller): Figure[] {
+export function presentFigures(context: FigureContext): Figure[] {
   return sizedRoles.flatMap((role) => {
-    const { count } = teller.subject.shapes[role];
+    const { count } = context.subject.shapes[role];
     if (count === 0) return [];
     const name = `${role}_present`;
-    const derivation = computed(teller, name, titles.present, exactly(count), 'count', '', sources.topology);
-    return [figure(teller, `${role}.present`, 'cluster', derivation)];
+    const derivation = computed(context, name, titles.present, exactly(count), 'count', '', sources.topology);
+    return [figure(context, `${role}.present`, 'cluster', derivation)];
   });
 }

@@ -11,20 +11,20 @@ import { familiesOf } from '../../../model/sizing/families';
 import type { Subject } from '../../../model/sizing/subject';
 
 /** Whom and how to tell of one cluster. */
-export interface Teller {
+export interface FigureContext {
   readonly subject: Subject;
   readonly language: Language;
   readonly families: Families;
   readonly cluster: Description;
 }
 
-export function tellerOf(cluster: Description, language: Language): Teller {
+export function figureContextOf(cluster: Description, language: Language): FigureContext {
   const { subject } = cluster.demand;
   return { cluster, subject, language, families: familiesOf(subject.cluster, subject.plan) };
 }
 
 /** Counts and bytes are whole; shares and rates keep twelve digits, less the noise of the way there. */
-export function figure(teller: Teller, name: string, scope: string, derivation: Derivation): Figure {
+export function figure(context: FigureContext, name: string, scope: string, derivation: Derivation): Figure {
   const { unit } = derivation;
   const clean = (value: number) =>
     unit === 'B' || unit === 'count' ? Math.round(value) : Number(value.toPrecision(12));
@@ -41,14 +41,14 @@ export function figure(teller: Teller, name: string, scope: string, derivation: 
     unit,
     low: interval.low,
     high: interval.high,
-    text: printFigureInterval(interval, unit, familyOf(teller, name)),
+    text: printFigureInterval(interval, unit, familyOf(context, name)),
     derivation,
   };
 }
 
 /** A derivation that no expression of the catalogue tells. */
 export function computed(
-  teller: Teller,
+  context: FigureContext,
   name: string,
   title: Template,
   value: Interval,
@@ -57,7 +57,7 @@ export function computed(
   source: Template,
   children: readonly (Derivation | undefined)[] = [],
 ): Derivation {
-  const { language } = teller;
+  const { language } = context;
   return {
     name,
     ...value,
@@ -71,7 +71,7 @@ export function computed(
 }
 
 /** Region sizes are always powers of two; memory has a family of its own. */
-function familyOf({ families }: Teller, name: string): ByteFamily {
+function familyOf({ families }: FigureContext, name: string): ByteFamily {
   if (name.startsWith('regions.')) return 'binary';
   return /memory/i.test(name) ? families.memory : families.data;
 }

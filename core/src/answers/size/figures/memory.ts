@@ -5,22 +5,22 @@ import type { Figure } from '../../../model/results/size-result';
 import { sources } from '../../../model/sizing/assumptions';
 import { sum } from '../../../model/sizing/intervals';
 import { machineMemories } from '../../../model/sizing/memory/process-memory';
-import { computed, figure, type Teller } from './figure';
+import { computed, type FigureContext, figure } from './figure';
 
 const titles = {
   process: { en: 'Memory that the process may take', 'zh-cn': '进程最多可占用的内存' },
   use: { en: 'Processes against the machine’s memory', 'zh-cn': '各进程占整机内存的比例' },
 } as const satisfies Readonly<Record<string, Template>>;
 
-export function processFigures(teller: Teller): Figure[] {
-  return machineMemories(teller.subject.cluster).flatMap(({ machine, memoryBytes, processes }) => {
+export function processFigures(context: FigureContext): Figure[] {
+  return machineMemories(context.subject.cluster).flatMap(({ machine, memoryBytes, processes }) => {
     const each = processes.map(({ instance, bytes, parts }) =>
       figure(
-        teller,
+        context,
         'memory.process',
         instance.id,
         computed(
-          teller,
+          context,
           `${instance.role}_process_memory`,
           titles.process,
           exactly(bytes),
@@ -34,7 +34,7 @@ export function processFigures(teller: Teller): Figure[] {
     const share = exactly(sum(processes.map(({ bytes }) => bytes)) / memoryBytes);
     const children = each.map(({ derivation }) => derivation);
     const use = computed(
-      teller,
+      context,
       'machine_memory_use',
       titles.use,
       share,
@@ -43,6 +43,6 @@ export function processFigures(teller: Teller): Figure[] {
       sources.plan,
       children,
     );
-    return [...each, figure(teller, 'memory.machineUse', `machine=${machine}`, use)];
+    return [...each, figure(context, 'memory.machineUse', `machine=${machine}`, use)];
   });
 }

@@ -5,7 +5,7 @@ import type { Figure } from '../../../model/results/size-result';
 import { sources } from '../../../model/sizing/assumptions';
 import { indexCount } from '../../../model/sizing/tables/bytes';
 import { hotTables } from '../../../model/sizing/tables/hot-table';
-import { computed, figure, type Teller } from './figure';
+import { computed, type FigureContext, figure } from './figure';
 
 const split = 'max(bytes / region-split-size, keys / region-split-keys, partitions that are not merged)';
 
@@ -33,14 +33,14 @@ const kinds = {
 } as const satisfies Readonly<Record<string, { title: Template; unit: string; how: string }>>;
 
 /** Their scope is `table=NAME`. */
-export function tableFigures(teller: Teller): Figure[] {
-  const { tables } = teller.subject.workload;
+export function tableFigures(context: FigureContext): Figure[] {
+  const { tables } = context.subject.workload;
   const hot = new Map(hotTables(tables).map(({ table, share }) => [table, share]));
   return tables.flatMap(({ table, name, rows, indexes }) => {
     const told = (kind: keyof typeof kinds, value: Interval): Figure[] => {
       const { title, unit, how } = kinds[kind];
-      const derivation = computed(teller, `table.${kind}`, title, value, unit, how, sources.plan);
-      return value.mid > 0 ? [figure(teller, `table.${kind}`, `table=${name}`, derivation)] : [];
+      const derivation = computed(context, `table.${kind}`, title, value, unit, how, sources.plan);
+      return value.mid > 0 ? [figure(context, `table.${kind}`, `table=${name}`, derivation)] : [];
     };
     return [
       ...told('keys', exactly((rows.keys ?? 0) + (indexes.keys ?? 0))),

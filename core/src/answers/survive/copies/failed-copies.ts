@@ -1,6 +1,6 @@
 import type { Hit } from './hit';
 import type { PlacementNode } from './placement-tree';
-import { type Lots, waysToTake } from './selection';
+import { combinationsOf, type Lots } from './selection';
 import type { Pool, Split } from './shape';
 import type { Spread, Spreads } from './spread';
 
@@ -88,7 +88,7 @@ function choose(
   { free, take }: Spread,
   { weights, ways }: Lots,
 ): number[] {
-  const others = waysToTake(
+  const others = combinationsOf(
     free.map(({ group }, i) => ({ count: untouched[group] ?? 0, weight: weights[i] ?? 0 })),
     take,
   );

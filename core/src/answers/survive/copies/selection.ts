@@ -48,7 +48,7 @@ export interface Lots {
 
 export function lotsOf(candidates: readonly Candidates[], take: number, even: boolean): Lots {
   const weights = even ? candidates.map(() => 1) : weightsFor(candidates, take);
-  return { weights, ways: waysToTake(weighted(candidates, weights), take)[take] ?? 0 };
+  return { weights, ways: combinationsOf(weighted(candidates, weights), take)[take] ?? 0 };
 }
 
 function weighted(candidates: readonly Candidates[], weights: readonly number[]) {
@@ -90,11 +90,11 @@ function weightsFor(candidates: readonly Candidates[], take: number): number[] {
   let weights = candidates.map(({ chance }) => chance / (1 - chance));
   for (let round = 0; round < 500 && take > 0; round++) {
     const groups = weighted(candidates, weights);
-    const all = waysToTake(groups, take)[take] ?? 0;
+    const all = combinationsOf(groups, take)[take] ?? 0;
     let worst = 0;
     const next = weights.map((weight, i) => {
       const others = groups.map((group, j) => (i === j ? { ...group, count: group.count - 1 } : group));
-      const got = (weight * (waysToTake(others, take - 1)[take - 1] ?? 0)) / all;
+      const got = (weight * (combinationsOf(others, take - 1)[take - 1] ?? 0)) / all;
       const wanted = candidates[i]?.chance ?? 0;
       worst = Math.max(worst, Math.abs(got - wanted));
       return (weight * wanted) / got;
@@ -108,7 +108,7 @@ function weightsFor(candidates: readonly Candidates[], take: number): number[] {
 /**
  * For each number of chosen domains up to `take`, the sum over all choices of the product of their weights.
  */
-export function waysToTake(
+export function combinationsOf(
   groups: readonly { readonly count: number; readonly weight: number }[],
   take: number,
 ): number[] {

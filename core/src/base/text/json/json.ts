@@ -15,7 +15,7 @@ import type {
   SyntaxProblem,
   YamlNode,
 } from '../tree/node';
-import { tellable } from '../tree/quotable';
+import { quotable } from '../tree/quotable';
 
 /** What is wrong at a place of `json/syntax`. */
 export type JsonReason =
@@ -268,7 +268,7 @@ class JsonReader {
 
   private tell(reason: JsonReason, from: number, to: number, repair?: Edit): void {
     if (this.problems.length >= limits.problems) return;
-    const found = tellable(this.text.slice(from, to));
+    const found = quotable(this.text.slice(from, to));
     this.problems.push({
       code: 'json/syntax',
       at: this.place(from, to),

@@ -22,7 +22,7 @@ import type {
   SyntaxProblem,
   YamlNode,
 } from '../tree/node';
-import { tellable } from '../tree/quotable';
+import { quotable } from '../tree/quotable';
 import { isMerge, mergesOf, resolve } from '../tree/walk';
 import { isRepaired, type Repair } from './repair';
 import { isTemplate } from './templates';
@@ -103,7 +103,7 @@ function convertAlias(into: Conversion, value: Alias): AliasNode {
   const alias = { kind: 'alias', block: into.block, from, to, name: value.source } as const;
   into.aliases = true;
   if (found === undefined) {
-    into.problems.push({ code: 'yaml/undefined-alias', at: alias, args: { name: tellable(value.source) } });
+    into.problems.push({ code: 'yaml/undefined-alias', at: alias, args: { name: quotable(value.source) } });
     return { ...alias, target: undefined };
   }
   if (into.expanded + found.size > limits.expandedNodes) {

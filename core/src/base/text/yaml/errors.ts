@@ -55,16 +55,16 @@ function faultAt(reason: SyntaxFault['reason'], from: number, text: string): Syn
 }
 
 function reasonOf(error: YAMLError, text: string): SyntaxFault['reason'] {
-  const said = error.message;
+  const sentence = error.message;
   switch (error.code) {
     case 'MISSING_CHAR':
-      return missing(said, firstLine(text, error.pos[0]));
+      return missing(sentence, firstLine(text, error.pos[0]));
     case 'MULTILINE_IMPLICIT_KEY':
       return /:\S/.test(firstLine(text, error.pos[0])) ? 'missing-space' : 'missing-colon';
     case 'BLOCK_AS_IMPLICIT_KEY':
       return 'nested-mapping';
     case 'BAD_INDENT':
-      return /end with a/.test(said) ? 'unclosed-bracket' : 'indentation';
+      return /end with a/.test(sentence) ? 'unclosed-bracket' : 'indentation';
     case 'BAD_SCALAR_START':
       return 'reserved-character';
     case 'BAD_DQ_ESCAPE':
@@ -92,16 +92,16 @@ function reasonOf(error: YAMLError, text: string): SyntaxFault['reason'] {
   }
 }
 
-function missing(said: string, found: string): SyntaxFault['reason'] {
-  if (/closing/.test(said)) return 'unclosed-quote';
-  if (/must end with/.test(said)) return 'unclosed-bracket';
-  if (/followed by map values/.test(said))
+function missing(text: string, found: string): SyntaxFault['reason'] {
+  if (/closing/.test(text)) return 'unclosed-quote';
+  if (/must end with/.test(text)) return 'unclosed-bracket';
+  if (/followed by map values/.test(text))
     return /^[\w.-]+:\S/.test(found) ? 'missing-space' : 'missing-colon';
-  if (/Missing space after/.test(said)) return 'missing-space';
-  if (/Missing ,/.test(said)) return 'missing-comma';
-  if (/without - indicator/.test(said)) return 'missing-dash';
-  if (/Comments must be separated/.test(said)) return 'comment-space';
-  if (/Tags and anchors/.test(said)) return 'property';
+  if (/Missing space after/.test(text)) return 'missing-space';
+  if (/Missing ,/.test(text)) return 'missing-comma';
+  if (/without - indicator/.test(text)) return 'missing-dash';
+  if (/Comments must be separated/.test(text)) return 'comment-space';
+  if (/Tags and anchors/.test(text)) return 'property';
   return 'unexpected';
 }
 

@@ -1,7 +1,7 @@
 import { isCollection, isMap, isScalar, isSeq, type Node, Scalar } from 'yaml';
 import { limits } from '../tree/limits';
 import type { Block, SyntaxProblem } from '../tree/node';
-import { tellable } from '../tree/quotable';
+import { quotable } from '../tree/quotable';
 import { type Attempt, attempt } from './attempt';
 import type { SyntaxFault } from './errors';
 import { classify, Lexical, lineEnd, lineStart } from './lexical';
@@ -248,7 +248,7 @@ function problemOf(
   const wanted = start === fault.from ? current.original(fault.to) : from + 1;
   const to = Math.min(block.text.length, Math.max(from + 1, wanted));
   const at = { block, from: Math.min(from, to), to };
-  const found = tellable(block.text.slice(at.from, at.to));
+  const found = quotable(block.text.slice(at.from, at.to));
   const change = repairs === undefined ? {} : { repair: repairs.map((repair) => editOf(block, repair)) };
   if (fault.reason === 'tab') return { code: 'yaml/tab', at, args: {}, ...change };
   if (fault.reason === 'too-deep') return { code: 'yaml/too-deep', at, args: { limit: limits.depth } };

@@ -18,7 +18,7 @@ import {
   lastingFilters,
   lastingState,
   strictFilter,
-  type WantedPlace,
+  type WantedLocation,
 } from './target-filters';
 import { targetTable } from './target-table';
 
@@ -28,7 +28,7 @@ export interface Strategy {
   /** Who asks, for the trace. */
   readonly scope: string;
   readonly choose: Choose;
-  readonly wanted: WantedPlace;
+  readonly wanted: WantedLocation;
   /** The new copy is a witness: no snapshot is sent, and the operator is urgent. */
   readonly fastFailover: boolean;
 }
@@ -118,7 +118,7 @@ export function judgeTargets(strategy: Strategy, coStores: readonly Store[]): re
 }
 
 function isolation(
-  { locationLabels, isolationLevel }: WantedPlace,
+  { locationLabels, isolationLevel }: WantedLocation,
   coStores: readonly Store[],
 ): readonly StoreFilter[] {
   if (locationLabels.length === 0 || isolationLevel === '') return [];

@@ -5,7 +5,7 @@ import { storeStateFilter } from '../filter/store-state';
 import type { LabelConstraint } from '../model/rule';
 
 /** Where copies are wanted: a rule says it, or the configuration where rules are off. */
-export interface WantedPlace {
+export interface WantedLocation {
   readonly locationLabels: readonly string[];
   readonly isolationLevel: string;
   /** Where there are none not even exclusive labels count. */
@@ -24,7 +24,7 @@ export const lastingFilters: readonly StoreFilter[] = [
   lastingState,
 ];
 
-export function constraintFilters({ labelConstraints }: WantedPlace): readonly StoreFilter[] {
+export function constraintFilters({ labelConstraints }: WantedLocation): readonly StoreFilter[] {
   return labelConstraints === undefined ? [] : [labelConstraintFilter(labelConstraints)];
 }
 

@@ -12,7 +12,7 @@ import { remembered } from '../remembered';
 import { restingRegionScore } from '../score/region';
 import { valuesOf } from '../store/label';
 import { ApartTargets, type Candidate } from './apart-targets';
-import { constraintFilters, lastingFilters, strictFilter, type WantedPlace } from './target-filters';
+import { constraintFilters, lastingFilters, strictFilter, type WantedLocation } from './target-filters';
 
 export class TargetTable {
   /** Those that no lasting reason refuses. */
@@ -34,7 +34,7 @@ export class TargetTable {
 
   constructor(
     view: ClusterView,
-    private readonly wanted: WantedPlace,
+    private readonly wanted: WantedLocation,
     isWitness: boolean,
   ) {
     const { locationLabels, isolationLevel } = wanted;
@@ -180,16 +180,18 @@ export class TargetTable {
 
 /** A level that is no location label counts as the coarsest. */
 const isolatedPlace = remembered(
-  ({ locationLabels, isolationLevel }: WantedPlace, labels: readonly StoreLabel[]): string =>
+  ({ locationLabels, isolationLevel }: WantedLocation, labels: readonly StoreLabel[]): string =>
     isolationKey(valuesOf(locationLabels, labels), Math.max(locationLabels.indexOf(isolationLevel), 0)),
 );
 
-const tables = remembered((view: ClusterView, wanted: WantedPlace) => new TargetTable(view, wanted, false));
+const tables = remembered(
+  (view: ClusterView, wanted: WantedLocation) => new TargetTable(view, wanted, false),
+);
 const witnessTables = remembered(
-  (view: ClusterView, wanted: WantedPlace) => new TargetTable(view, wanted, true),
+  (view: ClusterView, wanted: WantedLocation) => new TargetTable(view, wanted, true),
 );
 
 /** Made once for a view and a rule. */
-export function targetTable(view: ClusterView, wanted: WantedPlace, isWitness: boolean): TargetTable {
+export function targetTable(view: ClusterView, wanted: WantedLocation, isWitness: boolean): TargetTable {
   return isWitness ? witnessTables(view, wanted) : tables(view, wanted);
 }

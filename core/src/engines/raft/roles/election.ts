@@ -46,7 +46,7 @@ export function campaignNow(node: RaftNode, campaign: Campaign): void {
     message.logTerm = lastTerm;
     message.context = campaign === 'transfer' ? campaignTransfer : null;
     message.priority = settings.priority;
-    if (settings.commitByVote) tellCommit(node, message);
+    if (settings.commitByVote) sendCommit(node, message);
     send(node, message);
   }
 }
@@ -71,7 +71,7 @@ export function answerVote(node: RaftNode, message: Message): void {
   // A granted pre-vote has the term that the candidate asked for: it would ignore an older one.
   answer.term = granted ? message.term : term;
   answer.reject = !granted;
-  if (!granted && settings.commitByVote) tellCommit(node, answer);
+  if (!granted && settings.commitByVote) sendCommit(node, answer);
   send(node, answer);
   if (!granted) {
     if (settings.commitByVote) commitByVote(node, message);
@@ -109,7 +109,7 @@ export function countVote(node: RaftNode, message: Message): VoteResult {
   return jointVote(configuration.voters, configuration.votersOutgoing, votes);
 }
 
-function tellCommit(node: RaftNode, message: Message): void {
+function sendCommit(node: RaftNode, message: Message): void {
   message.commit = node.log.committed;
   message.commitTerm = node.log.termOrZero(message.commit);
 }

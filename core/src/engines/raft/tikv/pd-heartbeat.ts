@@ -13,14 +13,14 @@ export type RegionEvent =
   | 'applied';
 
 /** Told at once, or with the next tick for PD, at most `pd-heartbeat-tick-interval` from then on. */
-export type Telling = 'at once' | 'by interval';
+export type ReportTiming = 'at once' | 'by interval';
 
 /**
  * When a leader tells PD of its Region. A Region that hibernates tells nothing between the checks for stale peers.
  * Source: tikv/tikv components/raftstore/src/store/fsm/peer.rs, the callers of heartbeat_pd, on_pd_heartbeat_tick and
  * register_pd_heartbeat_tick.
  */
-export const regionTelling: Readonly<Record<RegionEvent, Telling>> = {
+export const reportTimings: Readonly<Record<RegionEvent, ReportTiming>> = {
   elected: 'at once',
   'membership changed': 'at once',
   split: 'at once',
@@ -45,7 +45,7 @@ export class RegionHeartbeat {
   constructor(private readonly intervalMs: number) {}
 
   on(event: RegionEvent, nowMs: number): void {
-    if (regionTelling[event] === 'at once') this.urgent = true;
+    if (reportTimings[event] === 'at once') this.urgent = true;
     else this.dueMs ??= nowMs + this.intervalMs;
   }
 

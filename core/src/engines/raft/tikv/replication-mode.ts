@@ -30,13 +30,13 @@ export function chooseGroupCommit(
       return { enabled: false, tells: 'simple majority' };
     case 'sync':
     case 'async-wait':
-      return { enabled: true, tells: toldOf(consistent) };
+      return { enabled: true, tells: replicationOf(consistent) };
     case 'sync-recover':
-      return { enabled: consistent === true, tells: toldOf(consistent) };
+      return { enabled: consistent === true, tells: replicationOf(consistent) };
   }
 }
 
-function toldOf(consistent: boolean | undefined): RegionReplication {
+function replicationOf(consistent: boolean | undefined): RegionReplication {
   if (consistent === undefined) return 'unknown';
   return consistent ? 'integrity over label' : 'simple majority';
 }

@@ -5,7 +5,7 @@ import type { MapNode } from '../../../base/text/tree/node';
 import { asScalar, find } from '../../../base/text/tree/walk';
 import { lineStart } from '../../../base/text/yaml/lexical';
 import { kindOf } from './kind';
-import * as said from './messages';
+import * as messages from './messages';
 import { edit, lineBreak, problem } from './problem';
 
 /** `wanted` is the one version that TiDB Operator serves of the kind. */
@@ -17,13 +17,13 @@ export function checkApiVersion(root: MapNode, wanted: string): Finding[] {
   const code = 'operator/api-version';
   const args = { kind: kindOf(root), api: wanted };
   if (scalar === undefined || scalar.text === '') {
-    const found = message(said.apiVersionFound.missing);
+    const found = message(messages.apiVersionFound.missing);
     const fix = scalar === undefined ? addApiVersion(root, wanted) : [];
-    return [problem(code, kind, said.apiVersion, { ...args, found }, 'apiVersion', fix)];
+    return [problem(code, kind, messages.apiVersion, { ...args, found }, 'apiVersion', fix)];
   }
-  const found = message(said.apiVersionFound.other, { text: scalar.text });
-  const fix = edit(message(said.fixes.replace, { text: wanted }), false, scalar, wanted);
-  return [problem(code, scalar, said.apiVersion, { ...args, found }, 'apiVersion', [fix])];
+  const found = message(messages.apiVersionFound.other, { text: scalar.text });
+  const fix = edit(message(messages.fixes.replace, { text: wanted }), false, scalar, wanted);
+  return [problem(code, scalar, messages.apiVersion, { ...args, found }, 'apiVersion', [fix])];
 }
 
 /** A line above the first one, for manifests in block style. */
@@ -33,5 +33,5 @@ function addApiVersion(root: MapNode, wanted: string): Fix[] {
   const at = { block: first.block, from: first.from, to: first.from };
   const indent = ' '.repeat(first.from - lineStart(first.block.text, first.from));
   const line = `apiVersion: ${wanted}${lineBreak(first.block)}${indent}`;
-  return [edit(message(said.fixes.addApiVersion), true, at, line)];
+  return [edit(message(messages.fixes.addApiVersion), true, at, line)];
 }

@@ -9,7 +9,7 @@ import { components } from '../../schemas/operator/tidb-cluster';
 import { detectTidbClusters, textAt } from './detect';
 import { risk } from './risk';
 
-const told = {
+const messages = {
   statefulSet: {
     en: 'TiDB Operator sets the replicas of {name} itself, from its TidbCluster, so the two undo each \
 other’s work again and again. Remove the autoscaler, and change “replicas” in the TidbCluster.',
@@ -65,9 +65,10 @@ function judge(target: MapNode, statefulSets: ReadonlySet<string>): Finding[] {
   const code = 'k8s/autoscaler';
   const args = { kind, name };
   if (kind === 'StatefulSet' && statefulSets.has(name))
-    return [risk(code, { at, template: told.statefulSet, args })];
+    return [risk(code, { at, template: messages.statefulSet, args })];
   if (group !== groupsApi.split('/')[0]) return [];
-  if (kind === 'PDGroup' || kind === 'TiKVGroup') return [risk(code, { at, template: told.stores, args })];
+  if (kind === 'PDGroup' || kind === 'TiKVGroup')
+    return [risk(code, { at, template: messages.stores, args })];
   if (kind !== 'TiFlashGroup') return [];
-  return [risk(code, { at, template: told.compute, args, severity: 'information' })];
+  return [risk(code, { at, template: messages.compute, args, severity: 'information' })];
 }

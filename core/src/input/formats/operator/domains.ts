@@ -9,7 +9,7 @@ import { isZoneKey, isZoneSpread } from './scheduling';
  * Pod (pkg/manager/member/node.go; v2: pkg/controllers/tikv/tasks/store_labels.go); below the zone a Pod is taken to have
  * a Node of its own. Where a level is neither, nothing is known and the cluster stays as it is.
  */
-export function withPlaces(cluster: Cluster): Cluster {
+export function withDomains(cluster: Cluster): Cluster {
   return placePods(cluster, new Map());
 }
 

@@ -12,7 +12,7 @@ import { checkConfig } from './config/shape';
 import { fieldSchema } from './json';
 import { kindOf } from './kind';
 import { checkManagedKeys } from './managed-keys';
-import * as said from './messages';
+import * as messages from './messages';
 import { checkReleases, untypedMounts } from './needs-release';
 import { problem } from './problem';
 import { checkSchema } from './schema/check';
@@ -61,7 +61,7 @@ function templateFields(schema: Schema): string[] {
 function besideTemplate(finding: Finding, ofPods: ReadonlySet<string>): Finding {
   const key = /^spec\.(\w+)$/.exec(finding.upstreamPath ?? '')?.[1] ?? '';
   if (finding.code !== 'operator/unknown-field' || !ofPods.has(key)) return finding;
-  return { ...finding, message: message(said.inTemplate, { key }), fixes: [] };
+  return { ...finding, message: message(messages.inTemplate, { key }), fixes: [] };
 }
 
 /** A required field that stands two levels too high: to say both would tell one mistake twice. */

@@ -7,7 +7,7 @@ import type { MapNode, ParsedFile, YamlNode } from '../../../base/text/tree/node
 import { asMap, asScalar, asSequence, find } from '../../../base/text/tree/walk';
 import { kindsByGroup } from '../../schemas/operator/kinds';
 import { components } from '../../schemas/operator/tidb-cluster';
-import * as said from './messages';
+import * as messages from './messages';
 import { edit, problem } from './problem';
 
 /** The objects of a document: itself, or the items of a `List`. */
@@ -68,10 +68,10 @@ export interface UnknownKind {
 }
 
 export function unknownKinds(parsed: ParsedFile): UnknownKind[] {
-  return parsed.documents.flatMap(({ root }) => objectsOf(root)).flatMap((map) => tell(map) ?? []);
+  return parsed.documents.flatMap(({ root }) => objectsOf(root)).flatMap((map) => unknownKindOf(map) ?? []);
 }
 
-function tell(map: MapNode): UnknownKind | undefined {
+function unknownKindOf(map: MapNode): UnknownKind | undefined {
   const known = unknownIn(map);
   if (known === undefined) return undefined;
   const group = groupOf(map);
@@ -79,12 +79,12 @@ function tell(map: MapNode): UnknownKind | undefined {
   const scalar = asScalar(find(map, 'kind')?.value);
   const near = kindOf(map) || (kind === '' ? undefined : meantBy(kind, known)[0]);
   const args = { kind, group, near: near ?? '', known: known.join(', ') };
-  const sentences = kind === '' ? said.noKind : said.unknownKind;
+  const sentences = kind === '' ? messages.noKind : messages.unknownKind;
   const at = kind === '' ? (find(map, 'kind') ?? find(map, 'apiVersion'))?.key : scalar;
   const fixes =
     near === undefined || scalar === undefined || kind === ''
       ? []
-      : [edit(message(said.fixes.replace, { text: near }), false, scalar, near)];
+      : [edit(message(messages.fixes.replace, { text: near }), false, scalar, near)];
   const template = near === undefined ? sentences.unknown : sentences.nearest;
   return { group, finding: problem('operator/unknown-kind', at ?? map, template, args, 'kind', fixes) };
 }

@@ -8,7 +8,7 @@ import { fieldSince } from '../../schemas/operator/field-releases';
 import { findPath } from '../keys';
 import { itemsOf } from './validate/component';
 
-const said: Record<'kind' | 'needs' | 'more' | 'mount', Template> = {
+const messages: Record<'kind' | 'needs' | 'more' | 'mount', Template> = {
   kind: {
     en: '{key} needs TiDB Operator {since}: older releases do not have this kind.',
     'zh-cn': '{key} 需要 TiDB Operator {since}：更早的版本没有此类资源。',
@@ -40,7 +40,7 @@ export function checkReleases(kind: string, root: MapNode): readonly Finding[] {
       {
         code: 'operator/needs-release',
         severity: 'information',
-        message: message(said.kind, args),
+        message: message(messages.kind, args),
         at: named.value ?? named.key,
         related: [],
         fixes: [],
@@ -57,11 +57,11 @@ export function checkReleases(kind: string, root: MapNode): readonly Finding[] {
       {
         code: 'operator/needs-release',
         severity: 'information',
-        message: message(said.needs, { key: first.key, since }),
+        message: message(messages.needs, { key: first.key, since }),
         at: first.pair.key,
         related: others.map(({ key, pair }) => ({
           at: pair.key,
-          message: message(said.more, { key, since }),
+          message: message(messages.more, { key, since }),
         })),
         fixes: [],
       },
@@ -77,7 +77,7 @@ export function untypedMounts(root: MapNode): Finding[] {
     .map(({ map }) => ({
       code: 'operator/needs-release',
       severity: 'information',
-      message: message(said.mount),
+      message: message(messages.mount),
       at: map.pairs[0]?.key ?? map,
       related: [],
       fixes: [],

@@ -13,7 +13,7 @@ import { checkDotted } from './config/dotted';
 import { checkDropped } from './config/dropped';
 import { checkConfig } from './config/shape';
 import { decodeReplicas, jsonType } from './decode';
-import * as said from './messages';
+import * as messages from './messages';
 import { edit, lineBreak, problem } from './problem';
 import { checkSchema } from './schema/check';
 
@@ -28,20 +28,22 @@ export function checkTidbCluster(root: MapNode, old?: MapNode): Finding[] {
     if (componentsByKey.has(pair.key.text)) findings.push(beside(pair, specPair, spec));
   }
   if (specPair === undefined) {
-    findings.push(problem('operator/missing-spec', find(root, 'kind') ?? root, said.missingSpec, {}, 'spec'));
+    findings.push(
+      problem('operator/missing-spec', find(root, 'kind') ?? root, messages.missingSpec, {}, 'spec'),
+    );
   }
   const schema = schemaOf('pingcap.com/v1alpha1', 'TidbCluster');
   if (schema !== undefined) {
     const head = find(root, 'kind')?.key ?? root;
     const refused = checkSchema({ kind: 'TidbCluster', path: '', schema, head, node: root, old });
-    findings.push(...refused.filter((finding) => !toldElsewhere(finding)));
+    findings.push(...refused.filter((finding) => !isReportedElsewhere(finding)));
   }
   if (spec !== undefined) findings.push(...checkComponents(spec));
   return findings;
 }
 
 /** What `missing-spec`, `beside-spec` and `replicas` say in words of their own. */
-function toldElsewhere({ code, upstreamPath }: Finding): boolean {
+function isReportedElsewhere({ code, upstreamPath }: Finding): boolean {
   if (upstreamPath === undefined) return false;
   if (code === 'operator/required' && upstreamPath === 'spec') return true;
   if (code === 'operator/unknown-field' && componentsByKey.has(upstreamPath)) return true;
@@ -92,28 +94,30 @@ function checkReplicas(head: Place, map: MapNode, path: string): Finding[] {
   const type = jsonType(pair?.value);
   const code = 'operator/replicas';
   if (pair === undefined || type === undefined || type === 'null') {
-    return [problem(code, pair?.key ?? head, said.replicas.missing, { where: path }, where)];
+    return [problem(code, pair?.key ?? head, messages.replicas.missing, { where: path }, where)];
   }
   const scalar = asScalar(pair.value);
   if (scalar === undefined) {
-    return [problem(code, pair.key, said.replicas.notScalar, { found: message(said.types[type]) }, where)];
+    return [
+      problem(code, pair.key, messages.replicas.notScalar, { found: message(messages.types[type]) }, where),
+    ];
   }
   if (decodeReplicas(scalar) !== undefined || scalar.template) return [];
   const quoted = scalar.style === 'double' || scalar.style === 'single';
   const fix =
     quoted && /^[0-9]+$/.test(scalar.text)
-      ? [edit(message(said.fixes.unquote), true, scalar, scalar.text)]
+      ? [edit(message(messages.fixes.unquote), true, scalar, scalar.text)]
       : [];
-  return [problem(code, scalar, said.replicas.wrong, { text: scalar.text }, where, fix)];
+  return [problem(code, scalar, messages.replicas.wrong, { text: scalar.text }, where, fix)];
 }
 
 /** A component at the root; moving it is safe where `spec` has none of that name. */
 function beside(pair: Pair, specPair: Pair | undefined, spec: MapNode | undefined): Finding {
   const key = pair.key.text;
   const related =
-    specPair === undefined ? [] : [{ at: specPair.key, message: message(said.besideSpecRelated) }];
+    specPair === undefined ? [] : [{ at: specPair.key, message: message(messages.besideSpecRelated) }];
   const fix = spec === undefined || find(spec, key) !== undefined ? [] : moveUnder(pair, spec);
-  return { ...problem('operator/beside-spec', pair.key, said.besideSpec, { key }, key, fix), related };
+  return { ...problem('operator/beside-spec', pair.key, messages.besideSpec, { key }, key, fix), related };
 }
 
 /** Takes the lines of `pair` and puts them, indented, behind the last one of `spec`. Only for block style. */
@@ -132,7 +136,7 @@ function moveUnder(pair: Pair, spec: MapNode): Fix[] {
   const newText = `${lead}${moved.endsWith('\n') ? moved : `${moved}${eol}`}`;
   return [
     {
-      title: message(said.fixes.moveUnderSpec, { key: pair.key.text }),
+      title: message(messages.fixes.moveUnderSpec, { key: pair.key.text }),
       safe: false,
       edits: [
         { at: { block: spec.block, from: target, to: target }, newText },

@@ -11,7 +11,7 @@ import type { RunningMember, RunningRegions, RunningStore } from '../../cluster/
 import { readConfig } from './config';
 import { contentOf, type DumpKind, dumpCommands, jsonStart, kindByName } from './kind';
 import { readMembers } from './members';
-import { dumpCode, said, tellDump } from './messages';
+import { dumpCode, dumpFinding, messages } from './messages';
 import { readRegions } from './regions';
 import { readSchedulerDump, type SchedulerDump } from './schedulers';
 import { readStores } from './stores';
@@ -60,7 +60,7 @@ export function readDump(path: string, text: string, whole = wholeText(text)): D
     wanted === undefined || wanted === content
       ? []
       : [
-          tellDump([dumpCode.wrongFile, 'warning'], place, said.otherDump, {
+          dumpFinding([dumpCode.wrongFile, 'warning'], place, messages.otherDump, {
             wanted: dumpCommands[wanted],
             command: dumpCommands[content],
           }),
@@ -92,17 +92,17 @@ function refusal(
   const { text } = block;
   const command = dumpCommands[wanted ?? 'stores'];
   const at = { block, from, to: Math.min(from + 1, text.length) };
-  if (content === 'one') return tellDump([dumpCode.wrongFile, 'error'], at, said.oneOnly, { command });
+  if (content === 'one') return dumpFinding([dumpCode.wrongFile, 'error'], at, messages.oneOnly, { command });
   if (wanted === undefined) return undefined;
   const first = text.slice(from).trimStart();
   if (first === '') {
-    return tellDump([dumpCode.empty, 'error'], { block, from: 0, to: 0 }, said.emptyFile, { command });
+    return dumpFinding([dumpCode.empty, 'error'], { block, from: 0, to: 0 }, messages.emptyFile, { command });
   }
   // PD's errors begin like a list: `[500] "…"`, `[PD:apiutil:…]`.
   if (!/^[[{]/.test(first) || /^\[(?:\d{3}\] |PD:)/.test(first)) {
     const line = first.split('\n', 1)[0] ?? '';
     const args = { text: line.slice(0, 160).trim(), command };
-    return tellDump(
+    return dumpFinding(
       [dumpCode.broken, 'error'],
       { block, from, to: from + line.length },
       replyMessage(line),
@@ -113,14 +113,14 @@ function refusal(
   if (fault !== undefined) return broken(block, fault, wanted);
   const isEmpty = /^(?:\[\s*\]|\{\s*\})\s*$/.test(first);
   return isEmpty
-    ? tellDump([dumpCode.empty, 'warning'], at, said.emptyList)
-    : tellDump([dumpCode.wrongFile, 'error'], at, said.noDump, { command });
+    ? dumpFinding([dumpCode.empty, 'warning'], at, messages.emptyList)
+    : dumpFinding([dumpCode.wrongFile, 'error'], at, messages.noDump, { command });
 }
 
 /** Taking the dump again does not help with these two: the cluster has to change first. */
 function replyMessage(line: string): Template {
-  if (line.includes('ErrNotBootstrapped')) return said.notBootstrapped;
-  return /ErrRedirectNoLeader|no leader/.test(line) ? said.noLeader : said.answer;
+  if (line.includes('ErrNotBootstrapped')) return messages.notBootstrapped;
+  return /ErrRedirectNoLeader|no leader/.test(line) ? messages.noLeader : messages.answer;
 }
 
 /** The first place where the text stops being JSON. */
@@ -132,10 +132,10 @@ function faultOf(text: string, from: number): JsonFault | undefined {
 }
 
 function broken(block: Block, { kind, from, to }: JsonFault, content: DumpKind): Finding {
-  const template = kind === 'cut' ? said.cut : said.stray;
+  const template = kind === 'cut' ? messages.cut : messages.stray;
   // At the end of the text its last character is shown.
   const at = { block, from: Math.max(0, Math.min(from, to - 1)), to };
-  return tellDump([dumpCode.broken, 'error'], at, template, { command: dumpCommands[content] });
+  return dumpFinding([dumpCode.broken, 'error'], at, template, { command: dumpCommands[content] });
 }
 
 interface Contents {

@@ -5,7 +5,7 @@ import type { YamlNode } from '../../../base/text/tree/node';
 import { booleanOf } from '../../../base/text/tree/scalar';
 import { asMap, asScalar, asSequence, find } from '../../../base/text/tree/walk';
 import type { RunningMember } from '../../cluster/running';
-import { dumpCode, said, tellDump } from './messages';
+import { dumpCode, dumpFinding, messages } from './messages';
 
 export interface ReadMembers {
   readonly members: readonly RunningMember[];
@@ -31,6 +31,8 @@ export function readMembers(root: YamlNode): ReadMembers {
     ];
   });
   const findings =
-    members.length > 0 ? [] : [tellDump([dumpCode.empty, 'warning'], pair?.key ?? root, said.emptyList)];
+    members.length > 0
+      ? []
+      : [dumpFinding([dumpCode.empty, 'warning'], pair?.key ?? root, messages.emptyList)];
   return { members, findings };
 }

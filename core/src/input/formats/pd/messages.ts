@@ -3,7 +3,7 @@ import type { Finding, Severity } from '../../../base/findings/finding';
 import { type Arguments, message, type Template } from '../../../base/messages/message';
 import type { Place } from '../../../base/text/tree/node';
 
-export const said = {
+export const messages = {
   cut: {
     en: 'This dump breaks off before its end, and nothing of it is used. Take it again with `{command}`.',
     'zh-cn': '此转储不完整，末尾被截断，其内容不予使用。请重新执行 `{command}`。',
@@ -120,7 +120,7 @@ export const dumpCode = {
   noCluster: 'state/other-cluster',
 } as const;
 
-export function tellDump(
+export function dumpFinding(
   [code, severity]: readonly [string, Severity],
   at: Place,
   template: Template,

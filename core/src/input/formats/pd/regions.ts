@@ -8,7 +8,7 @@ import { Column } from '../../cluster/column';
 import { type PeerRole, peerRoles, type RunningRegions } from '../../cluster/running';
 import { IdSet } from './id-set';
 import { dumpCommands } from './kind';
-import { dumpCode, said, tellDump } from './messages';
+import { dumpCode, dumpFinding, messages } from './messages';
 import { type DumpedPeer, numberAt, readPeer } from './peer';
 
 export interface ReadRegions {
@@ -40,14 +40,14 @@ export function readRegions(block: Block, from: number, text: LongText): ReadReg
   const command = dumpCommands.regions;
   const findings: Finding[] = [];
   const { listed, twice } = table;
-  if (listed === 0) findings.push(tellDump([dumpCode.empty, 'warning'], place, said.emptyList));
+  if (listed === 0) findings.push(dumpFinding([dumpCode.empty, 'warning'], place, messages.emptyList));
   else if (count !== undefined && count.value !== listed) {
     const args = { count: count.value, found: listed, command };
-    findings.push(tellDump([dumpCode.count, 'warning'], count.at, said.count, args));
+    findings.push(dumpFinding([dumpCode.count, 'warning'], count.at, messages.count, args));
   }
   if (twice !== undefined) {
     const args = { count: table.repeats, id: twice, command };
-    findings.push(tellDump([dumpCode.duplicate, 'warning'], place, said.sameRegion, args));
+    findings.push(dumpFinding([dumpCode.duplicate, 'warning'], place, messages.sameRegion, args));
   }
   return { regions: listed === 0 ? undefined : table.columns(place, text), fault: undefined, findings };
 }

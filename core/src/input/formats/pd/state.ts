@@ -4,7 +4,7 @@ import type { Finding } from '../../../base/findings/finding';
 import type { RunningRegions, RunningState, RunningStore } from '../../cluster/running';
 import type { Dump, DumpContents } from './dump';
 import { dumpCommands, kindByName } from './kind';
-import { dumpCode, said, tellDump } from './messages';
+import { dumpCode, dumpFinding, messages } from './messages';
 
 export interface ReadState {
   /** Absent where none of the files tells anything. */
@@ -25,7 +25,7 @@ export function stateOf(dumps: readonly Dump[]): ReadState {
     // All rule groups that are dumped one by one count.
     else if (dump.contents.kind !== 'rules-off' && !isOneGroup(dump)) {
       const args = { other: before.path };
-      findings.push(tellDump([dumpCode.wrongFile, 'warning'], dump.place, said.twice, args));
+      findings.push(dumpFinding([dumpCode.wrongFile, 'warning'], dump.place, messages.twice, args));
     }
   }
   const head = dumps.find(({ contents }) => contents !== undefined);
@@ -75,7 +75,7 @@ export function replacedRuleDumps(dumps: readonly Dump[]): readonly Dump[] {
 /** Stores with peers that `pd-ctl store` does not list; it leaves out those that are Tombstone. */
 function regionFindings(regions: RunningRegions, stores: readonly RunningStore[] | undefined): Finding[] {
   if (stores === undefined) {
-    return [tellDump([dumpCode.orphan, 'warning'], regions.place, said.needsStores)];
+    return [dumpFinding([dumpCode.orphan, 'warning'], regions.place, messages.needsStores)];
   }
   const known = new Set(stores.map(({ id }) => id));
   const peers = new Map<number, number>();
@@ -84,6 +84,10 @@ function regionFindings(regions: RunningRegions, stores: readonly RunningStore[]
   }
   const command = dumpCommands.stores;
   return [...peers].map(([store, count]) =>
-    tellDump([dumpCode.orphan, 'warning'], regions.place, said.unknownStore, { store, count, command }),
+    dumpFinding([dumpCode.orphan, 'warning'], regions.place, messages.unknownStore, {
+      store,
+      count,
+      command,
+    }),
   );
 }

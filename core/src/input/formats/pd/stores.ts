@@ -8,7 +8,7 @@ import type { Label } from '../../cluster/label';
 import type { RunningStore, RunningStoreState } from '../../cluster/running';
 import type { Sourced } from '../../cluster/source';
 import { dumpCommands } from './kind';
-import { dumpCode, said, tellDump } from './messages';
+import { dumpCode, dumpFinding, messages } from './messages';
 import { readStatus } from './store-status';
 
 export interface ReadStores {
@@ -25,12 +25,14 @@ export function readStores(root: MapNode): ReadStores {
     const store = readStore(asMap(item), item, findings);
     if (store === undefined) continue;
     if (byId.has(store.id)) {
-      findings.push(tellDump([dumpCode.duplicate, 'warning'], store.at, said.sameStore, { id: store.id }));
+      findings.push(
+        dumpFinding([dumpCode.duplicate, 'warning'], store.at, messages.sameStore, { id: store.id }),
+      );
     }
     byId.set(store.id, store);
   }
   const at = find(root, 'stores')?.key ?? root;
-  if (items.length === 0) findings.push(tellDump([dumpCode.empty, 'warning'], at, said.emptyList));
+  if (items.length === 0) findings.push(dumpFinding([dumpCode.empty, 'warning'], at, messages.emptyList));
   else findings.push(...countFindings(root, items.length));
   const stores = [...byId.values()];
   if (
@@ -38,7 +40,7 @@ export function readStores(root: MapNode): ReadStores {
     stores.every(hasNotReported)
   ) {
     const args = { command: dumpCommands.stores };
-    return { stores: [], findings: [tellDump([dumpCode.broken, 'error'], at, said.noReports, args)] };
+    return { stores: [], findings: [dumpFinding([dumpCode.broken, 'error'], at, messages.noReports, args)] };
   }
   return { stores, findings: [...findings, ...sameAddresses(stores)] };
 }
@@ -53,7 +55,7 @@ function countFindings(root: MapNode, found: number): Finding[] {
   const count = asScalar(find(root, 'count')?.value);
   if (count === undefined || Number(count.text) === found) return [];
   const args = { count: count.text, found, command: dumpCommands.stores };
-  return [tellDump([dumpCode.count, 'warning'], count, said.count, args)];
+  return [dumpFinding([dumpCode.count, 'warning'], count, messages.count, args)];
 }
 
 function sameAddresses(stores: readonly RunningStore[]): Finding[] {
@@ -67,9 +69,9 @@ function sameAddresses(stores: readonly RunningStore[]): Finding[] {
       continue;
     }
     const args = { one: before.id, other: store.id, address: store.address };
-    const told = tellDump([dumpCode.address, 'error'], store.at, said.sameAddress, args);
-    const message = { template: said.firstStore, args: { id: before.id } };
-    findings.push({ ...told, related: [{ at: before.at, message }] });
+    const finding = dumpFinding([dumpCode.address, 'error'], store.at, messages.sameAddress, args);
+    const message = { template: messages.firstStore, args: { id: before.id } };
+    findings.push({ ...finding, related: [{ at: before.at, message }] });
   }
   return findings;
 }
@@ -85,7 +87,7 @@ function readStore(
   const address = asScalar(find(meta, 'address')?.value);
   if (!Number.isSafeInteger(id) || address === undefined || address.text === '') {
     const what = address === undefined || address.text === '' ? 'address' : 'id';
-    findings.push(tellDump([dumpCode.value, 'warning'], firstToken(whole), said.noId, { what }));
+    findings.push(dumpFinding([dumpCode.value, 'warning'], firstToken(whole), messages.noId, { what }));
     return undefined;
   }
   const size = (key: string) => sizeOf(asScalar(find(status, key)?.value), findings);
@@ -127,8 +129,8 @@ function sizeOf(scalar: ScalarNode | undefined, findings: Finding[]): Sourced<nu
   if (scalar === undefined || scalar.text === 'null') return undefined;
   const value = parseReadableSize(scalar.text);
   if (value !== undefined) return { value, origin: 'state', at: scalar };
-  const args = { text: scalar.text, what: { template: said.size, args: {} } };
-  findings.push(tellDump([dumpCode.value, 'warning'], scalar, said.badValue, args));
+  const args = { text: scalar.text, what: { template: messages.size, args: {} } };
+  findings.push(dumpFinding([dumpCode.value, 'warning'], scalar, messages.badValue, args));
   return undefined;
 }
 
@@ -177,8 +179,8 @@ function stateOf(
     const text = scalar.text.toLowerCase();
     const state = key.startsWith('node') ? byNodeState[text] : (states[text] ?? byNumber[Number(text)]);
     if (state !== undefined) return { state, stateAt: scalar };
-    const args = { text: scalar.text, what: { template: said.state, args: {} } };
-    findings.push(tellDump([dumpCode.value, 'warning'], scalar, said.badValue, args));
+    const args = { text: scalar.text, what: { template: messages.state, args: {} } };
+    findings.push(dumpFinding([dumpCode.value, 'warning'], scalar, messages.badValue, args));
   }
   return { state: 'Up', stateAt: address };
 }

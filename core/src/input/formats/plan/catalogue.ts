@@ -3,7 +3,7 @@ import type { Finding } from '../../../base/findings/finding';
 import type { Template } from '../../../base/messages/message';
 import type { MapNode } from '../../../base/text/tree/node';
 import { asMap, asScalar, asSequence, find, resolve } from '../../../base/text/tree/walk';
-import { type Codes, tell } from '../schema/messages';
+import { type Codes, schemaError } from '../schema/messages';
 
 const messages = {
   empty: {
@@ -28,17 +28,19 @@ export function checkCatalogue(root: MapNode | undefined, codes: Codes): Finding
   const value = resolve(pair.value);
   if (value?.kind === 'map' || asScalar(value)?.text) return [];
   const machines = (asSequence(value)?.items ?? []).flatMap((item) => asMap(item) ?? []);
-  if (machines.length === 0) return [tell(codes.value, pair.key, messages.empty)];
+  if (machines.length === 0) return [schemaError(codes.value, pair.key, messages.empty)];
   const isPriced = machines.some((machine) => find(machine, 'price') !== undefined);
   const names = new Set<string>();
   return machines.flatMap((machine): Finding[] => {
     const name = asScalar(find(machine, 'name')?.value);
     const at = name ?? machine.pairs[0]?.key ?? machine;
     const key = ['name', 'cpu', 'memory'].find((one) => find(machine, one) === undefined);
-    if (key !== undefined) return [tell(codes.value, at, messages.missing, { key })];
+    if (key !== undefined) return [schemaError(codes.value, at, messages.missing, { key })];
     if (name === undefined) return [];
-    if (names.has(name.text)) return [tell(codes.value, at, messages.twice, { name: name.text })];
+    if (names.has(name.text)) return [schemaError(codes.value, at, messages.twice, { name: name.text })];
     names.add(name.text);
-    return isPriced && find(machine, 'price') === undefined ? [tell(codes.value, at, messages.noPrice)] : [];
+    return isPriced && find(machine, 'price') === undefined
+      ? [schemaError(codes.value, at, messages.noPrice)]
+      : [];
   });
 }

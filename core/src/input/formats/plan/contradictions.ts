@@ -1,7 +1,7 @@
 /** Keys of a plan that are right alone, and cannot hold together. */
 import type { Finding } from '../../../base/findings/finding';
 import type { Template } from '../../../base/messages/message';
-import { type Codes, tell } from '../schema/messages';
+import { type Codes, schemaError } from '../schema/messages';
 import type { Plan } from './plan';
 
 const messages = {
@@ -22,12 +22,14 @@ export function checkContradictions(plan: Plan, codes: Codes): Finding[] {
   const zones = sites.map(({ zone }) => zone);
   const { zone } = workload;
   if (zone?.at && zones.length > 0 && !zones.some((one) => one.toLowerCase() === zone.value.toLowerCase()))
-    findings.push(tell(codes.value, zone.at, messages.zone, { zone: zone.value, zones: zones.join(', ') }));
+    findings.push(
+      schemaError(codes.value, zone.at, messages.zone, { zone: zone.value, zones: zones.join(', ') }),
+    );
   const isUnpriced =
     catalogueName?.value === 'generic' ||
     (catalogue.length > 0 && catalogue.every(({ price }) => price === undefined));
   // `design --from` takes the prices of today's nodes from `prices`.
   if (objectives.budget?.at && isUnpriced && prices.nodes.size === 0)
-    findings.push(tell(codes.value, objectives.budget.at, messages.budget));
+    findings.push(schemaError(codes.value, objectives.budget.at, messages.budget));
   return findings;
 }

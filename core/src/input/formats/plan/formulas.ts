@@ -13,11 +13,11 @@ import {
   profiles,
 } from '../../../engines/formula/catalogue';
 import { checkExpression, findCycle, scopeOf } from '../../../engines/formula/check';
-import { type FormulaProblem, said as saidOfFormulas } from '../../../engines/formula/problem';
-import { fixTo, tell } from '../schema/messages';
+import { type FormulaProblem, messages as formulaMessages } from '../../../engines/formula/problem';
+import { fixTo, schemaError } from '../schema/messages';
 import type { PlannedFormula } from './plan';
 
-const said = {
+const messages = {
   unknown: {
     plain: {
       en: 'There is no formula “{name}”; `regionwise size` lists the names',
@@ -73,7 +73,7 @@ export function checkFormulas(written: readonly WrittenFormula[]): Finding[] {
     if (formula.node === undefined || asScalar(formula.node)?.text === '') return [];
     if (!names.includes(formula.name)) return [unknownFormula(formula, names)];
     if (formula.scalars.length !== 1 && formula.scalars.length !== 3) {
-      return [tell('plan/bad-formula', formula.node ?? formula.key, said.shape)];
+      return [schemaError('plan/bad-formula', formula.node ?? formula.key, messages.shape)];
     }
     const found = formula.scalars.flatMap((scalar) => checkScalar(scalar, formula.name));
     return found.length > 0 ? found : circle(formula, written);
@@ -81,10 +81,10 @@ export function checkFormulas(written: readonly WrittenFormula[]): Finding[] {
 }
 
 function unknownFormula({ name, key }: WrittenFormula, names: readonly string[]): Finding {
-  if (allInputs.has(name)) return tell('plan/unknown-formula', key, said.unknown.input, { name });
+  if (allInputs.has(name)) return schemaError('plan/unknown-formula', key, messages.unknown.input, { name });
   const near = nearest(name, names);
-  if (near === undefined) return tell('plan/unknown-formula', key, said.unknown.plain, { name });
-  const finding = tell('plan/unknown-formula', key, said.unknown.near, { name, near });
+  if (near === undefined) return schemaError('plan/unknown-formula', key, messages.unknown.plain, { name });
+  const finding = schemaError('plan/unknown-formula', key, messages.unknown.near, { name, near });
   return { ...finding, fixes: [fixTo(key, near)] };
 }
 
@@ -134,7 +134,7 @@ function circle(formula: WrittenFormula, written: readonly WrittenFormula[]): Fi
     const cycle = findCycle(formula.name, expressions);
     if (cycle !== undefined) {
       const [at = formula.key] = formula.scalars;
-      return [tell('plan/bad-formula', at, saidOfFormulas.cycle, { names: cycle.join(' → ') })];
+      return [schemaError('plan/bad-formula', at, formulaMessages.cycle, { names: cycle.join(' → ') })];
     }
   }
   return [];

@@ -1,10 +1,10 @@
 /** Shares that must add up. */
 import type { Finding } from '../../../base/findings/finding';
 import { printShare } from '../../../base/units/print';
-import { type Codes, tell } from '../schema/messages';
+import { type Codes, schemaError } from '../schema/messages';
 import type { Plan } from './plan';
 
-const said = {
+const messages = {
   sum: {
     en: 'The statements add up to {sum}, not to 100 %',
     'zh-cn': '各类语句占比之和为 {sum}，而不是 100 %',
@@ -26,9 +26,10 @@ export function checkStatements({ workload }: Plan, codes: Codes): Finding[] {
   const [first] = all;
   if (first?.at === undefined || all.some(({ value }) => value.low !== value.high)) return [];
   const sum = all.reduce((total, { value }) => total + value.mid, 0);
-  if (Math.abs(sum - 1) > slack) return [tell(codes.value, first.at, said.sum, { sum: printShare(sum) })];
+  if (Math.abs(sum - 1) > slack)
+    return [schemaError(codes.value, first.at, messages.sum, { sum: printShare(sum) })];
   const reading = 1 - (write?.value.mid ?? 0);
   if (reads?.at === undefined || Math.abs(reads.value.mid - reading) <= slack) return [];
   const args = { reads: printShare(reads.value.mid), sum: printShare(reading) };
-  return [tell(codes.value, reads.at, said.reads, args)];
+  return [schemaError(codes.value, reads.at, messages.reads, args)];
 }

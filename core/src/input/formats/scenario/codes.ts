@@ -25,18 +25,18 @@ export const scriptCodes = {
   incomplete: { code: 'scenario/incomplete-operation', severity: 'error' },
 } as const;
 
-const cannotPlay = {
+const cannotRun = {
   en: 'The event cannot be simulated as it is written, so the result would not answer your question.',
   'zh-cn': '该事件无法按所写内容模拟，结果也就回答不了你的问题。',
 } as const;
 
 /** `bad` and `good`: an event an hour after the failure. */
-function unplayable(kind: keyof typeof scriptCodes, title: Template, bad: string, good: string): Described {
+function unrunnable(kind: keyof typeof scriptCodes, title: Template, bad: string, good: string): Described {
   const later = (event: string) => scenario(`  - { at: 1 h, ${event} }\n`);
   return {
     ...scriptCodes[kind],
     title,
-    why: cannotPlay,
+    why: cannotRun,
     sources,
     example: { bad: later(bad), good: later(good) },
   };
@@ -54,25 +54,25 @@ ${zones.map((zone) => `  - { host: 10.0.${zone}.3, config: { server.labels: { zo
 `;
 
 const described: readonly Described[] = [
-  unplayable(
+  unrunnable(
     'noFile',
     { en: 'A scenario names a topology that is not there', 'zh-cn': '场景所指的拓扑文件不存在' },
     'do: apply, topology: topolgy.yaml',
     'do: apply, topology: topology.yaml',
   ),
-  unplayable(
+  unrunnable(
     'unknownName',
     { en: 'A store or a domain that the cluster does not have', 'zh-cn': '集群中没有的 store 或故障域' },
     'fail: zone=z4',
     'fail: zone=z2',
   ),
-  unplayable(
+  unrunnable(
     'notDown',
     { en: '`heal` names something that has not failed', 'zh-cn': '恢复了并未故障的对象' },
     'heal: zone=z2',
     'heal: zone=z3',
   ),
-  unplayable(
+  unrunnable(
     'overlap',
     {
       en: 'An event overlaps another, or comes after the end',
@@ -81,13 +81,13 @@ const described: readonly Described[] = [
     'fail: host=h3',
     'fail: host=h2',
   ),
-  unplayable(
+  unrunnable(
     'badSetting',
     { en: 'A setting that PD refuses', 'zh-cn': 'PD 会拒绝的配置' },
     'do: set, config: { store-limt: 30 }',
     'do: set, config: { store-limit: 30 }',
   ),
-  unplayable(
+  unrunnable(
     'incomplete',
     { en: 'An operation without anything to work on', 'zh-cn': '操作缺少对象' },
     'do: evictLeader',

@@ -9,7 +9,7 @@ import { asMap, asScalar, asSequence, entries, find, resolve } from '../../../ba
 import type { DimensionName } from '../../../base/units/dimension';
 import { parseQuantity } from '../../../base/units/parse-quantity';
 import type { Sourced } from '../../cluster/source';
-import { codesOf, tell } from '../schema/messages';
+import { codesOf, schemaError } from '../schema/messages';
 import { validate } from '../schema/validate';
 import { actions, metrics, scenarioTree } from './keys';
 import {
@@ -25,7 +25,7 @@ import { writeMetrics } from './write-keys';
 
 export const scenarioCodes = codesOf('scenario');
 
-const said = {
+const messages = {
   tooMany: {
     en: 'The scenario has {count} events. Regionwise simulates at most {limit}. Split it into several files',
     'zh-cn': '场景包含 {count} 个事件，而 Regionwise 最多模拟 {limit} 个。请拆分为多个文件',
@@ -91,12 +91,12 @@ export function readScenario(parsed: ParsedFile): ScenarioFile {
   if (isTooLong) {
     const at = find(root, 'events')?.key ?? place;
     const args = { count: items.length, limit: limits.events };
-    return { scenario, findings: [tell(scenarioCodes.value, at, said.tooMany, args)] };
+    return { scenario, findings: [schemaError(scenarioCodes.value, at, messages.tooMany, args)] };
   }
   const findings = [
     ...validate(document?.root, scenarioTree, scenarioCodes, 'scenario'),
     ...(scenario.topology === undefined && root !== undefined
-      ? [tell(scenarioCodes.value, root.pairs[0]?.key ?? root, said.noTopology)]
+      ? [schemaError(scenarioCodes.value, root.pairs[0]?.key ?? root, messages.noTopology)]
       : []),
     ...events.flatMap((read) => read.findings),
     ...expectations.flatMap((read) => read.findings),
@@ -156,13 +156,13 @@ function readEvent(map: MapNode): ReadEvent {
   const at = map.pairs[0]?.key ?? map;
   const whats = ['fail', 'heal', 'do'].filter((key) => find(map, key) !== undefined);
   const findings: Finding[] = [];
-  if (find(map, 'at') === undefined) findings.push(tell(scenarioCodes.value, at, said.noTime));
-  if (whats.length === 0) findings.push(tell(scenarioCodes.value, at, said.noWhat));
-  if (whats.length > 1) findings.push(tell(scenarioCodes.value, at, said.twoWhats));
+  if (find(map, 'at') === undefined) findings.push(schemaError(scenarioCodes.value, at, messages.noTime));
+  if (whats.length === 0) findings.push(schemaError(scenarioCodes.value, at, messages.noWhat));
+  if (whats.length > 1) findings.push(schemaError(scenarioCodes.value, at, messages.twoWhats));
   for (const key of ['fail', 'heal']) {
     const scalar = asScalar(find(map, key)?.value);
     if (scalar !== undefined && scalar.text !== '' && !isDomain(scalar)) {
-      findings.push(tell(scenarioCodes.value, scalar, said.domain, { text: scalar.text }));
+      findings.push(schemaError(scenarioCodes.value, scalar, messages.domain, { text: scalar.text }));
     }
   }
   const atMs = quantityAt(map, 'at', 'duration')?.value;
@@ -249,7 +249,7 @@ function readExpectations(map: MapNode): ReadExpectation[] {
   return [
     {
       expectation: undefined,
-      findings: [tell(scenarioCodes.value, map.pairs[0]?.key ?? map, said.noMetric, { known })],
+      findings: [schemaError(scenarioCodes.value, map.pairs[0]?.key ?? map, messages.noMetric, { known })],
     },
   ];
 }
@@ -264,7 +264,9 @@ function readExpectation(map: MapNode, metric: (typeof metrics)[number]): ReadEx
   if (at === undefined && when !== undefined && /^\d/.test(when)) {
     return {
       expectation: undefined,
-      findings: [tell(scenarioCodes.value, find(map, 'at')?.value ?? map, said.noMoment, { text: when })],
+      findings: [
+        schemaError(scenarioCodes.value, find(map, 'at')?.value ?? map, messages.noMoment, { text: when }),
+      ],
     };
   }
   const written = [metric.name, 'store', 'percentile', 'from', 'at'].flatMap((key) => {

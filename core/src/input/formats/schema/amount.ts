@@ -8,7 +8,7 @@ import { parseQuantity, type QuantityProblem } from '../../../base/units/parse-q
 import { printValue } from '../../../base/units/print';
 import type { Quantity } from '../../../base/units/quantity';
 import type { QuantityType } from './key-spec';
-import { type Codes, fixTo, said, tell } from './messages';
+import { type Codes, fixTo, messages, schemaError } from './messages';
 
 export type Amount =
   | { readonly ok: true; readonly value: Quantity }
@@ -23,7 +23,7 @@ export function readAmount(node: YamlNode | undefined, type: QuantityType, codes
   if (found.kind === 'scalar') return readScalar(found, type, codes);
   if (found.kind === 'map' && type.interval) return readInterval(found, type, codes);
   const wanted = { example: dimensions[type.dimension].example };
-  return { ok: false, findings: [tell(codes.quantity, found, said.notAQuantity, wanted)] };
+  return { ok: false, findings: [schemaError(codes.quantity, found, messages.notAQuantity, wanted)] };
 }
 
 function readScalar(node: ScalarNode, type: QuantityType, codes: Codes): Amount {
@@ -57,8 +57,8 @@ function problemFinding(
     near: problem.suggestions.map((text) => `“${text}”`).join(', '),
   };
   const code = problem.kind === 'wrong-dimension' ? codes.dimension : codes.quantity;
-  const template = said[problem.kind][problem.suggestions.length > 0 ? 'near' : 'plain'];
-  const finding = tell(code, node, template, args);
+  const template = messages[problem.kind][problem.suggestions.length > 0 ? 'near' : 'plain'];
+  const finding = schemaError(code, node, template, args);
   return { ...finding, fixes: problem.suggestions.map((text) => fixTo(node, text)) };
 }
 
@@ -67,17 +67,17 @@ function bounded(node: ScalarNode, value: Quantity, type: QuantityType, codes: C
   const min = parseQuantity(type.min, value.dimension);
   const max = parseQuantity(type.max, value.dimension);
   if (min.ok && value.mid < min.value.mid) {
-    const template = value.mid < 0 && min.value.mid >= 0 ? said.negative : said.tooSmall;
+    const template = value.mid < 0 && min.value.mid >= 0 ? messages.negative : messages.tooSmall;
     return {
       ok: false,
-      findings: [tell(codes.quantity, node, template, { text: node.text, least: type.min })],
+      findings: [schemaError(codes.quantity, node, template, { text: node.text, least: type.min })],
     };
   }
   if (max.ok && value.mid > max.value.mid) {
     const asShare =
       value.dimension === 'share' && value.mid <= 100 ? parseQuantity(`${node.text} %`, 'share') : undefined;
     const fixes = asShare?.ok ? [fixTo(node, `${node.text} %`)] : [];
-    const finding = tell(codes.quantity, node, said.tooLarge, { text: node.text, most: type.max });
+    const finding = schemaError(codes.quantity, node, messages.tooLarge, { text: node.text, most: type.max });
     return { ok: false, findings: [{ ...finding, fixes }] };
   }
   return { ok: true, value };
@@ -88,13 +88,13 @@ function readInterval(map: MapNode, type: QuantityType, codes: Codes): Amount {
   for (const { key } of entries(map)) {
     if (ends.some((end) => end === key.text)) continue;
     const near = nearest(key.text, ends);
-    const finding = tell(codes.interval, key, said.intervalKey, { key: key.text });
+    const finding = schemaError(codes.interval, key, messages.intervalKey, { key: key.text });
     findings.push({ ...finding, fixes: near === undefined ? [] : [fixTo(key, near)] });
   }
   const missing = ends.filter((end) => find(map, end) === undefined);
   if (missing.length > 0 && findings.length === 0) {
     const at = entries(map)[0]?.key ?? map;
-    findings.push(tell(codes.interval, at, said.intervalMissing, { missing: missing.join(', ') }));
+    findings.push(schemaError(codes.interval, at, messages.intervalMissing, { missing: missing.join(', ') }));
   }
   const values = ends.map((end) => readEnd(map, end, type, codes));
   for (const value of values) if (value !== undefined && !value.ok) findings.push(...value.findings);
@@ -103,7 +103,7 @@ function readInterval(map: MapNode, type: QuantityType, codes: Codes): Amount {
     return { ok: false, findings };
   }
   if (low.dimension !== mid.dimension || mid.dimension !== high.dimension) {
-    return { ok: false, findings: [tell(codes.interval, map, said.intervalMixed)] };
+    return { ok: false, findings: [schemaError(codes.interval, map, messages.intervalMixed)] };
   }
   if (low.mid > mid.mid || mid.mid > high.mid)
     return { ok: false, findings: [disordered(map, [low, mid, high], codes)] };
@@ -115,12 +115,19 @@ function readEnd(map: MapNode, end: string, type: QuantityType, codes: Codes): A
   if (scalar !== undefined) return readScalar(scalar, type, codes);
   const pair = find(map, end);
   if (pair === undefined) return undefined;
-  return { ok: false, findings: [tell(codes.interval, pair.key, said.intervalMissing, { missing: end })] };
+  return {
+    ok: false,
+    findings: [schemaError(codes.interval, pair.key, messages.intervalMissing, { missing: end })],
+  };
 }
 
 function disordered(map: MapNode, values: readonly Quantity[], codes: Codes): Finding {
   const [low, mid, high] = values.map((value) => printValue(value.mid, value.dimension, value.family));
   const first = (values[0]?.mid ?? 0) > (values[1]?.mid ?? 0) ? 'low' : 'high';
   const at = find(map, first)?.value ?? map;
-  return tell(codes.interval, at, said.intervalOrder, { low: `${low}`, mid: `${mid}`, high: `${high}` });
+  return schemaError(codes.interval, at, messages.intervalOrder, {
+    low: `${low}`,
+    mid: `${mid}`,
+    high: `${high}`,
+  });
 }

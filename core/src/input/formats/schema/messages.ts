@@ -25,10 +25,10 @@ export function codesOf(file: 'plan' | 'scenario' | 'settings'): Codes {
 }
 
 /** Our own files are errors or right: what we cannot read we would silently leave out. */
-export function tell(code: string, at: Place, template: Template, args: Arguments = {}): Finding {
+export function schemaError(code: string, at: Place, template: Template, args: Arguments = {}): Finding {
   const shown = Object.entries(args).map(([name, value]) => [name, clipped(value)] as const);
-  const said = message(template, Object.fromEntries(shown));
-  return { code, severity: 'error', message: said, at, related: [], fixes: [] };
+  const note = message(template, Object.fromEntries(shown));
+  return { code, severity: 'error', message: note, at, related: [], fixes: [] };
 }
 
 /** Nobody reads more of a wrong value than this; lists of words are ours and stay whole. */
@@ -44,7 +44,7 @@ export function fixTo(at: Place, text: string, safe = false): Fix {
   return { title: message(changeTo, { text }), safe, edits: [{ at, newText: text }] };
 }
 
-export const said = {
+export const messages = {
   'no-number': {
     plain: {
       en: '“{text}” is not a quantity; write a number with its unit, such as {example}',

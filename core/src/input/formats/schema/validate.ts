@@ -7,13 +7,13 @@ import { dimensions } from '../../../base/units/dimension';
 import { parseQuantity } from '../../../base/units/parse-quantity';
 import { readAmount } from './amount';
 import { childOf, type KeyNode, type ValueType } from './key-spec';
-import { type Codes, fixTo, said, tell } from './messages';
+import { type Codes, fixTo, messages, schemaError } from './messages';
 
 /** Everything that the rows find wrong below `root`, in the order of the file. */
 export function validate(root: YamlNode | undefined, tree: KeyNode, codes: Codes, name: string): Finding[] {
   const map = asMap(root);
   if (map !== undefined) return validateMap(map, tree, codes, name);
-  return root === undefined ? [] : [tell(codes.type, root, said.wantedMap, { where: name })];
+  return root === undefined ? [] : [schemaError(codes.type, root, messages.wantedMap, { where: name })];
 }
 
 function validateMap(map: MapNode, node: KeyNode, codes: Codes, where: string): Finding[] {
@@ -31,8 +31,8 @@ function unknownKey(map: MapNode, pair: Pair, node: KeyNode, codes: Codes, where
   const near = nearest(key, free);
   const known = [...node.children.keys()].join(', ');
   if (near === undefined)
-    return tell(codes.unknownKey, pair.key, said.unknownKey.plain, { key, where, known });
-  const finding = tell(codes.unknownKey, pair.key, said.unknownKey.near, { key, where, near });
+    return schemaError(codes.unknownKey, pair.key, messages.unknownKey.plain, { key, where, known });
+  const finding = schemaError(codes.unknownKey, pair.key, messages.unknownKey.near, { key, where, near });
   return { ...finding, fixes: [fixTo(pair.key, near)] };
 }
 
@@ -45,7 +45,7 @@ function validateValue(pair: Pair, value: YamlNode | undefined, node: KeyNode, c
   if (isEmpty) {
     // A section without keys is a section that was just begun.
     if (type.kind === 'map' || type.kind === 'list' || type.kind === 'any') return [];
-    return [tell(codes.value, pair.key, said.empty, { key, example: exampleOf(node) })];
+    return [schemaError(codes.value, pair.key, messages.empty, { key, example: exampleOf(node) })];
   }
   switch (type.kind) {
     case 'any':
@@ -57,11 +57,12 @@ function validateValue(pair: Pair, value: YamlNode | undefined, node: KeyNode, c
     }
     case 'map':
       if (found.kind === 'map') return validateMap(found, node, codes, key);
-      return [tell(codes.type, found, said.wantedMap, { where: key })];
+      return [schemaError(codes.type, found, messages.wantedMap, { where: key })];
     case 'list':
       if (found.kind === 'scalar' && type.words !== undefined)
         return type.words.includes(found.text) ? [] : [badWord(found, type.words, codes)];
-      if (found.kind !== 'sequence') return [tell(codes.type, found, said.wantedList, { where: key })];
+      if (found.kind !== 'sequence')
+        return [schemaError(codes.type, found, messages.wantedList, { where: key })];
       return found.items.flatMap((item) => validateItem(pair, item, node, codes));
     case 'word-or-map':
       if (found.kind === 'map') return validateMap(found, node, codes, key);
@@ -85,7 +86,7 @@ function validateScalar(
   codes: Codes,
   where: string,
 ): Finding[] {
-  if (scalar === undefined) return [tell(codes.type, at, said.wantedScalar, { where })];
+  if (scalar === undefined) return [schemaError(codes.type, at, messages.wantedScalar, { where })];
   const { text } = scalar;
   switch (type.kind) {
     case 'word':
@@ -93,20 +94,25 @@ function validateScalar(
       return type.words.includes(text) ? [] : [badWord(scalar, type.words, codes)];
     case 'text':
       if (type.pattern === undefined || type.pattern.test(text)) return [];
-      return [tell(codes.value, scalar, said.badText, { text, example: exampleOf(node) })];
+      return [schemaError(codes.value, scalar, messages.badText, { text, example: exampleOf(node) })];
     case 'boolean':
-      return /^(true|false)$/.test(text) ? [] : [tell(codes.value, scalar, said.badBoolean, { text })];
+      return /^(true|false)$/.test(text)
+        ? []
+        : [schemaError(codes.value, scalar, messages.badBoolean, { text })];
     case 'integer': {
       const good = /^-?[0-9]{1,15}$/.test(text) && Number(text) >= type.min && Number(text) <= type.max;
       if (good) return [];
-      return [tell(codes.value, scalar, said.badInteger, { text, min: type.min, max: type.max })];
+      return [schemaError(codes.value, scalar, messages.badInteger, { text, min: type.min, max: type.max })];
     }
     case 'comparison': {
       const compared = /^\s*(<=|>=|<|>|=|!=)?\s*(.*)$/.exec(text);
       const { dimension } = type;
       if (parseQuantity(compared?.[2] ?? '', dimension).ok) return [];
       return [
-        tell(codes.value, scalar, said.badComparison, { text, example: dimensions[dimension].example }),
+        schemaError(codes.value, scalar, messages.badComparison, {
+          text,
+          example: dimensions[dimension].example,
+        }),
       ];
     }
   }
@@ -116,9 +122,9 @@ function badWord(scalar: ScalarNode, words: readonly string[], codes: Codes): Fi
   const { text } = scalar;
   const near = nearest(text, words);
   const known = words.join(', ');
-  if (near === undefined) return tell(codes.value, scalar, said.badWord.plain, { text, known });
+  if (near === undefined) return schemaError(codes.value, scalar, messages.badWord.plain, { text, known });
   return {
-    ...tell(codes.value, scalar, said.badWord.near, { text, known, near }),
+    ...schemaError(codes.value, scalar, messages.badWord.near, { text, known, near }),
     fixes: [fixTo(scalar, near)],
   };
 }

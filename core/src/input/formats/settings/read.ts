@@ -3,7 +3,7 @@ import type { Finding, Severity } from '../../../base/findings/finding';
 import type { Template } from '../../../base/messages/message';
 import type { MapNode, ParsedFile, ScalarNode } from '../../../base/text/tree/node';
 import { asMap, asScalar, asSequence, find } from '../../../base/text/tree/walk';
-import { codesOf, tell } from '../schema/messages';
+import { codesOf, schemaError } from '../schema/messages';
 import { validate } from '../schema/validate';
 import { settingsTree } from './keys';
 import type { Ignore, Settings } from './settings';
@@ -61,9 +61,9 @@ function readIgnore(map: MapNode): ReadIgnore {
   const until = validText(map, 'until', 'ignore[].until');
   const findings: Finding[] = [];
   if (find(map, 'code') === undefined)
-    findings.push(tell(settingsCodes.value, map.pairs[0]?.key ?? map, words.noCode));
+    findings.push(schemaError(settingsCodes.value, map.pairs[0]?.key ?? map, words.noCode));
   const noDay = until !== undefined && !isDay(until.text);
-  if (noDay) findings.push(tell(settingsCodes.value, until, words.noDate, { text: until.text }));
+  if (noDay) findings.push(schemaError(settingsCodes.value, until, words.noDate, { text: until.text }));
   const broken = (key: string, value: ScalarNode | undefined) =>
     find(map, key) !== undefined && value === undefined;
   if (code === undefined || broken('path', path) || broken('until', until) || noDay)

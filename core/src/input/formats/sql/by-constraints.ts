@@ -10,7 +10,7 @@ import type { Translated } from './by-regions';
 import { type PolicyConstraint, readConstraints, together } from './constraint';
 import { type ConstraintText, type DictionaryEntry, readConstraintText } from './constraint-list';
 import type { Draft } from './draft';
-import { said, tellPolicy, writeFix } from './messages';
+import { messages, policyFinding, writeFix } from './messages';
 import { constraintOptions, followersDefault, type OptionName, regionOptions } from './options';
 import type { PolicySettings } from './settings';
 
@@ -40,7 +40,7 @@ export function byConstraints(settings: PolicySettings, head: Place): Translated
   const counted = counts.get('FOLLOWERS');
   if (isDictionary && !texts.has('FOLLOWER_CONSTRAINTS')) {
     if (counted !== undefined)
-      findings.push(tellPolicy(['bad-count', 'error'], counted.name.at, said.followersAlone));
+      findings.push(policyFinding(['bad-count', 'error'], counted.name.at, messages.followersAlone));
   } else if (followers.drafts.length > 0) {
     drafts.push(...followers.drafts);
     // Beside a dictionary TiDB compares with its own two followers where no number is given.
@@ -57,7 +57,8 @@ export function byConstraints(settings: PolicySettings, head: Place): Translated
   findings.push(...checkLearners(settings, learners));
   const whole = drafts.map((draft) => withCommon(draft, isDictionary ? [] : common.list, findings));
   const leads = whole.some(({ role }) => role === 'leader' || role === 'voter');
-  if (!leads && findings.length === 0) findings.push(tellPolicy(['no-leader', 'error'], head, said.noLeader));
+  if (!leads && findings.length === 0)
+    findings.push(policyFinding(['no-leader', 'error'], head, messages.noLeader));
   return { drafts: whole, findings };
 }
 
@@ -74,13 +75,13 @@ function readOption(settings: PolicySettings, name: OptionName, role: RuleRole, 
   if (option === undefined) return { list: [], drafts: [], findings: [] };
   const read = readConstraintText(option.literal);
   const wrong = (): ReadOption => {
-    const template = role === 'leader' ? said.listOnly : said.listOrDictionary;
+    const template = role === 'leader' ? messages.listOnly : messages.listOrDictionary;
     const args = { option: name, example: role === 'leader' ? listExample : dictionaryExample };
     const at = option.literal.place(0, option.literal.text.length);
     return {
       list: [],
       drafts: [],
-      findings: [tellPolicy(['bad-constraint', 'error'], at, template, { args })],
+      findings: [policyFinding(['bad-constraint', 'error'], at, template, { args })],
     };
   };
   switch (read.kind) {
@@ -126,11 +127,13 @@ function checkCount({ key, count, swallowed }: DictionaryEntry): Finding[] {
     const fixed = key.text.replace(/:(\d+)$/, ': $1');
     const args = { text: key.text, example: fixed };
     const fixes = [writeFix(key.at, fixed)];
-    return [tellPolicy(['bad-constraint', 'error'], key.at, said.noSpace, { args, fixes })];
+    return [policyFinding(['bad-constraint', 'error'], key.at, messages.noSpace, { args, fixes })];
   }
   if (count !== undefined && count.value > 0) return [];
   const args = { text: key.text, example: `{${key.text}: 1}` };
-  return [tellPolicy(['bad-constraint', 'error'], count?.at ?? key.at, said.dictionaryCount, { args })];
+  return [
+    policyFinding(['bad-constraint', 'error'], count?.at ?? key.at, messages.dictionaryCount, { args }),
+  ];
 }
 
 /** `fallback`: what TiDB compares with where no number is given. */
@@ -148,14 +151,14 @@ function checkSum(
   if (wanted === undefined || wanted === sum || at === undefined) return [];
   const args = { option, counter, sum, count: wanted };
   const fixes = counted === undefined ? [] : [writeFix(at, String(sum))];
-  return [tellPolicy(['bad-count', 'error'], at, said.sum, { args, fixes })];
+  return [policyFinding(['bad-count', 'error'], at, messages.sum, { args, fixes })];
 }
 
 function checkLearners(settings: PolicySettings, { drafts, list }: ReadOption): Finding[] {
   const option = settings.texts.get('LEARNER_CONSTRAINTS');
   if (drafts.length > 0) return checkSum(settings, drafts, 'LEARNER');
   if (option === undefined || list.length === 0 || settings.counts.has('LEARNERS')) return [];
-  return [tellPolicy(['bad-count', 'error'], option.name.at, said.learnersMissing)];
+  return [policyFinding(['bad-count', 'error'], option.name.at, messages.learnersMissing)];
 }
 
 function uncountedLearners(settings: PolicySettings, { drafts, list }: ReadOption): Draft[] {
@@ -172,8 +175,8 @@ function checkMixed({ texts, counts }: PolicySettings): Finding[] {
   const at = other === undefined ? undefined : (texts.get(other) ?? counts.get(other))?.name.at;
   if (option === undefined || other === undefined || found === undefined || at === undefined) return [];
   const args = { option, other };
-  const related = [{ at, message: message(said.other, args) }];
-  return [tellPolicy(['mixed-options', 'error'], found, said.mixed, { args, related })];
+  const related = [{ at, message: message(messages.other, args) }];
+  return [policyFinding(['mixed-options', 'error'], found, messages.mixed, { args, related })];
 }
 
 /** `CONSTRAINTS` as a list holds for every role. */

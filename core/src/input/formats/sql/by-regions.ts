@@ -10,7 +10,7 @@ import type { PlacedWord } from '../../cluster/placement';
 import type { PolicyConstraint } from './constraint';
 import { type Piece, split } from './constraint-list';
 import type { Draft } from './draft';
-import { said, tellPolicy, writeFix } from './messages';
+import { messages, policyFinding, writeFix } from './messages';
 import { followersDefault, schedules } from './options';
 import type { PolicySettings, TextOption } from './settings';
 
@@ -33,7 +33,7 @@ export function byRegions(settings: PolicySettings, head: Place): Translated {
     const findings =
       schedule === undefined
         ? []
-        : [tellPolicy(['useless-schedule', 'warning'], schedule.name.at, said.scheduleAlone)];
+        : [policyFinding(['useless-schedule', 'warning'], schedule.name.at, messages.scheduleAlone)];
     return { drafts: [{ role: 'voter', count: replicas, constraints: [], at: head, countAt }], findings };
   }
   const wrong = [...checkPrimary(primary, regions, settings), ...checkSchedule(schedule)];
@@ -57,7 +57,7 @@ export function byRegions(settings: PolicySettings, head: Place): Translated {
 function checkMajority(primary: Piece, atHome: number, replicas: number): Finding[] {
   if (atHome === replicas || atHome <= replicas / 2) return [];
   const args = { primary: primary.text, atHome, replicas };
-  return [tellPolicy(['majority-in-primary', 'information'], primary.at, said.majority, { args })];
+  return [policyFinding(['majority-in-primary', 'information'], primary.at, messages.majority, { args })];
 }
 
 function trimmed(option: TextOption | undefined): Piece | undefined {
@@ -79,16 +79,19 @@ function checkPrimary(
   const option = texts.get('REGIONS') ?? texts.get('PRIMARY_REGION');
   if (primary === undefined || regions.length === 0) {
     if (option === undefined) return [];
-    const template = primary === undefined ? said.primaryMissing : said.regionsMissing;
+    const template = primary === undefined ? messages.primaryMissing : messages.regionsMissing;
     const args = { primary: primary?.text ?? '' };
-    return [tellPolicy(['primary-not-in-regions', 'error'], option.name.at, template, { args })];
+    return [policyFinding(['primary-not-in-regions', 'error'], option.name.at, template, { args })];
   }
   if (names.includes(primary.text)) return [];
   const near = nearest(primary.text, names);
   const args = { primary: primary.text, regions: names.join(', ') };
   const fixes = near === undefined ? [] : [writeFix(primary.at, near)];
   return [
-    tellPolicy(['primary-not-in-regions', 'error'], primary.at, said.primaryNotInRegions, { args, fixes }),
+    policyFinding(['primary-not-in-regions', 'error'], primary.at, messages.primaryNotInRegions, {
+      args,
+      fixes,
+    }),
   ];
 }
 
@@ -99,7 +102,7 @@ function checkSchedule(schedule: TextOption | undefined): Finding[] {
   const near = nearest(text, schedules);
   const at = schedule.literal.place(0, text.length);
   const fixes = near === undefined ? [] : [writeFix(at, near)];
-  return [tellPolicy(['bad-schedule', 'error'], at, said.schedule, { args: { text }, fixes })];
+  return [policyFinding(['bad-schedule', 'error'], at, messages.schedule, { args: { text }, fixes })];
 }
 
 /** No regions are no constraint: the rest of a majority may then be anywhere. */

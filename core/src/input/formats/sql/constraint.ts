@@ -8,7 +8,7 @@ import { message } from '../../../base/messages/message';
 import type { LabelConstraint } from '../../../engines/placement/model/rule';
 import type { ConstraintPlaces } from '../../cluster/placement';
 import { type Piece, slice, split } from './constraint-list';
-import { said, tellPolicy } from './messages';
+import { messages, policyFinding } from './messages';
 
 export interface PolicyConstraint {
   readonly constraint: LabelConstraint;
@@ -38,19 +38,19 @@ const example = '+zone=z1';
 /** What a constraint says, or why it is none. */
 export function readConstraint(piece: Piece): PolicyConstraint | Finding {
   const wrong = () =>
-    tellPolicy(['bad-constraint', 'error'], piece.at, said.constraint, {
+    policyFinding(['bad-constraint', 'error'], piece.at, messages.constraint, {
       args: { text: piece.text, example },
     });
   const { text } = piece;
   if (text.startsWith('#'))
-    return tellPolicy(['bad-constraint', 'error'], piece.at, said.attribute, { args: { text } });
+    return policyFinding(['bad-constraint', 'error'], piece.at, messages.attribute, { args: { text } });
   const sign = text[0];
   const [key, value, ...more] = split(slice(piece, 1, text.length), '=');
   if ((sign !== '+' && sign !== '-') || key === undefined || value === undefined || more.length > 0)
     return wrong();
   if (key.text === '' || value.text === '') return wrong();
   if (sign === '+' && key.text === 'engine' && value.text.toLowerCase() === 'tiflash')
-    return tellPolicy(['bad-constraint', 'error'], piece.at, said.tiflash);
+    return policyFinding(['bad-constraint', 'error'], piece.at, messages.tiflash);
   const values = value.text.split(',');
   return {
     text,
@@ -68,8 +68,10 @@ export function together(all: readonly PolicyConstraint[]): ReadConstraints {
     const clash = constraints[relations.indexOf('contradicts')];
     if (clash !== undefined) {
       const args = { text: added.text, other: clash.text };
-      const related = [{ at: clash.places.at, message: message(said.other, args) }];
-      findings.push(tellPolicy(['conflict', 'error'], added.places.at, said.conflict, { args, related }));
+      const related = [{ at: clash.places.at, message: message(messages.other, args) }];
+      findings.push(
+        policyFinding(['conflict', 'error'], added.places.at, messages.conflict, { args, related }),
+      );
     } else if (!relations.includes('same')) constraints.push(added);
   }
   return { constraints, findings };

@@ -6,7 +6,7 @@ import type { Finding } from '../../../base/findings/finding';
 import { message } from '../../../base/messages/message';
 import type { Block } from '../../../base/text/tree/node';
 import { visible } from '../../../base/text/tree/visible';
-import { said, tellPolicy } from './messages';
+import { messages, policyFinding } from './messages';
 import type { PolicyStatement } from './statements';
 import { tokensOf } from './tokens';
 
@@ -109,7 +109,7 @@ function closingQuote(text: string, from: number, quote: string): number | undef
 }
 
 /** What is told of them: those of statements on policies alone. A wide space behind another sign is one to TiDB, too. */
-export function tellLookAlikes(
+export function lookAlikeFindings(
   written: Block,
   read: Block,
   replaced: readonly number[],
@@ -131,7 +131,9 @@ export function tellLookAlikes(
     const wanted = read.text[from] ?? '';
     const at = { block: written, from, to: from + 1 };
     const args = { found: visible(found), wanted: visible(wanted) };
-    const fixes = [{ title: message(said.writeSign, args), safe: true, edits: [{ at, newText: wanted }] }];
-    return [tellPolicy(['full-width', 'error'], at, said.fullWidth, { args, fixes })];
+    const fixes = [
+      { title: message(messages.writeSign, args), safe: true, edits: [{ at, newText: wanted }] },
+    ];
+    return [policyFinding(['full-width', 'error'], at, messages.fullWidth, { args, fixes })];
   });
 }

@@ -3,7 +3,7 @@ import type { Finding, Fix, Severity } from '../../../base/findings/finding';
 import { type Arguments, message, type Template } from '../../../base/messages/message';
 import type { Place } from '../../../base/text/tree/node';
 
-export const said = {
+export const messages = {
   noName: {
     en: 'The name of the policy is missing.',
     'zh-cn': '缺少策略名称。',
@@ -156,21 +156,21 @@ entry.',
   takeOut: { en: 'Take {text} out', 'zh-cn': '删去 {text}' },
 } as const satisfies Readonly<Record<string, Template>>;
 
-export interface Told {
+export interface PolicyMessage {
   readonly args?: Arguments;
   readonly fixes?: readonly Fix[];
   readonly related?: Finding['related'];
 }
 
-export function tellPolicy(
+export function policyFinding(
   [code, severity]: readonly [code: string, severity: Severity],
   at: Place,
   template: Template,
-  { args = {}, fixes = [], related = [] }: Told = {},
+  { args = {}, fixes = [], related = [] }: PolicyMessage = {},
 ): Finding {
   return { code: `policies/${code}`, severity, message: message(template, args), at, related, fixes };
 }
 
 export function writeFix(at: Place, near: string, safe = false): Fix {
-  return { title: message(said.rename, { near }), safe, edits: [{ at, newText: near }] };
+  return { title: message(messages.rename, { near }), safe, edits: [{ at, newText: near }] };
 }

@@ -19,8 +19,8 @@ import { byRegions } from './by-regions';
 import { readConstraintText } from './constraint-list';
 import { type Draft, tidy } from './draft';
 import { labelWords } from './label-words';
-import { asAscii, tellLookAlikes } from './look-alikes';
-import { said, tellPolicy, writeFix } from './messages';
+import { asAscii, lookAlikeFindings } from './look-alikes';
+import { messages, policyFinding, writeFix } from './messages';
 import { type OptionName, optionNames } from './options';
 import { type PolicySettings, readSettings } from './settings';
 import { type PolicyStatement, placementStatements, type Word } from './statements';
@@ -52,7 +52,7 @@ export function readSql(written: Block): ReadSql {
   return {
     file: { path: block.path, policies, attachments, words: labelWords(statements) },
     findings: [
-      ...tellLookAlikes(written, block, replaced, statements),
+      ...lookAlikeFindings(written, block, replaced, statements),
       ...read.findings,
       ...attachments.flatMap(({ policy }) => (policy === undefined ? [] : checkAttachment(policy, names))),
     ],
@@ -90,7 +90,7 @@ function readPolicies(statements: readonly PolicyStatement[]): {
   for (const statement of statements) {
     const { name, kind, head } = statement;
     if (name === undefined) {
-      findings.push(tellPolicy(['bad-statement', 'error'], head, said.noName));
+      findings.push(policyFinding(['bad-statement', 'error'], head, messages.noName));
       continue;
     }
     const key = name.text.toLowerCase();
@@ -112,11 +112,11 @@ function readPolicies(statements: readonly PolicyStatement[]): {
 function checkName(statement: PolicyStatement, name: Word, before: Known | undefined): Finding[] {
   const { kind, orReplace, ifExists } = statement;
   if (kind === 'create' && name.text.toLowerCase() === 'default')
-    return [tellPolicy(['reserved-name', 'error'], name.at, said.reserved)];
+    return [policyFinding(['reserved-name', 'error'], name.at, messages.reserved)];
   if (kind !== 'create' || before === undefined || orReplace || ifExists) return [];
-  const related = [{ at: before.name.at, message: message(said.first) }];
+  const related = [{ at: before.name.at, message: message(messages.first) }];
   const args = { name: name.text };
-  return [tellPolicy(['duplicate', 'error'], name.at, said.duplicate, { args, related })];
+  return [policyFinding(['duplicate', 'error'], name.at, messages.duplicate, { args, related })];
 }
 
 interface MadePolicy {
@@ -128,7 +128,7 @@ interface MadePolicy {
 function readPolicy(statement: PolicyStatement, name: Word): MadePolicy {
   const settings = readSettings(statement);
   const isEmpty = statement.options.length === 0 && statement.strays.length === 0;
-  const empty = isEmpty ? [tellPolicy(['bad-statement', 'error'], name.at, said.noOptions)] : [];
+  const empty = isEmpty ? [policyFinding(['bad-statement', 'error'], name.at, messages.noOptions)] : [];
   const preferences = survivalPreferences(settings);
   const { drafts, findings } = saysConstraints(settings)
     ? byConstraints(settings, name.at)
@@ -172,7 +172,7 @@ function survivalPreferences({ texts }: PolicySettings): {
   if (read.kind === 'list') return { labels: read.items, findings: [] };
   const at = option.literal.place(0, option.literal.text.length);
   const args = { example: '"[zone, host]"' };
-  return { labels: [], findings: [tellPolicy(['bad-value', 'error'], at, said.survival, { args })] };
+  return { labels: [], findings: [policyFinding(['bad-value', 'error'], at, messages.survival, { args })] };
 }
 
 /** The group and the keys are the table's, which only the cluster knows. */
@@ -206,8 +206,8 @@ function checkLost(name: Word, before: Known, after: PolicySettings): Finding[] 
   const lost = optionNames.filter((option) => has(before.settings, option) && !has(after, option));
   if (lost.length === 0) return [];
   const args = { name: name.text, lost: lost.join(', ') };
-  const related = [{ at: before.name.at, message: message(said.before, args) }];
-  return [tellPolicy(['alter-replaces', 'warning'], name.at, said.alterDrops, { args, related })];
+  const related = [{ at: before.name.at, message: message(messages.before, args) }];
+  return [policyFinding(['alter-replaces', 'warning'], name.at, messages.alterDrops, { args, related })];
 }
 
 /** The policy may be in the cluster already: only what looks like a slip of one of the file is told. */
@@ -217,7 +217,7 @@ function checkAttachment(policy: Word, names: readonly string[]): Finding[] {
   if (near === undefined) return [];
   const args = { name: policy.text, near };
   const fixes = [writeFix(policy.at, near)];
-  return [tellPolicy(['unknown-policy', 'warning'], policy.at, said.unknownPolicy, { args, fixes })];
+  return [policyFinding(['unknown-policy', 'warning'], policy.at, messages.unknownPolicy, { args, fixes })];
 }
 
 /** `p1` and `p2` are two policies, and no slip. */

@@ -3,7 +3,7 @@ import type { Finding } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
 import { message } from '../../../base/messages/message';
 import type { Literal } from './literal';
-import { said, tellPolicy, writeFix } from './messages';
+import { messages, policyFinding, writeFix } from './messages';
 import { followersMost, type OptionName, optionNames, policyOptions } from './options';
 import type { PolicyStatement, Word, WrittenOption } from './statements';
 
@@ -72,36 +72,38 @@ function unknownOption(word: Word): Finding {
   const near = nearest(word.text, optionNames);
   const args = { text: word.text, near: near ?? '', known: optionNames.join(', ') };
   if (near === undefined)
-    return tellPolicy(['unknown-option', 'error'], word.at, said.unknownOption, { args });
+    return policyFinding(['unknown-option', 'error'], word.at, messages.unknownOption, { args });
   const fixes = [writeFix(word.at, near)];
-  return tellPolicy(['unknown-option', 'error'], word.at, said.unknownOptionNear, { args, fixes });
+  return policyFinding(['unknown-option', 'error'], word.at, messages.unknownOptionNear, { args, fixes });
 }
 
 function twice(option: OptionName, again: Word, first: Word): Finding {
-  const related = [{ at: first.at, message: message(said.first) }];
-  return tellPolicy(['option-twice', 'warning'], again.at, said.twice, { args: { option }, related });
+  const related = [{ at: first.at, message: message(messages.first) }];
+  return policyFinding(['option-twice', 'warning'], again.at, messages.twice, { args: { option }, related });
 }
 
 function wrongValue({ name: { at }, value }: WrittenOption, name: OptionName): Finding {
   const wantsText = policyOptions[name] === 'text';
   const args = { option: name, example: examples[name] };
   if (value === undefined)
-    return tellPolicy(['bad-value', 'error'], at, wantsText ? said.wantsText : said.wantsCount, { args });
+    return policyFinding(['bad-value', 'error'], at, wantsText ? messages.wantsText : messages.wantsCount, {
+      args,
+    });
   if (wantsText) {
     const word = 'count' in value ? value.count : 'other' in value ? value.other : undefined;
     const fixes = word === undefined ? [] : [writeFix(word.at, `"${word.text}"`)];
-    return tellPolicy(['bad-value', 'error'], word?.at ?? at, said.wantsText, { args, fixes });
+    return policyFinding(['bad-value', 'error'], word?.at ?? at, messages.wantsText, { args, fixes });
   }
   const isNumber = 'whole' in value && /^\d+$/.test(value.text);
   const fixes = isNumber ? [writeFix(value.whole, value.text, true)] : [];
   const place = 'whole' in value ? value.whole : 'other' in value ? value.other.at : at;
-  return tellPolicy(['bad-value', 'error'], place, said.wantsCount, { args, fixes });
+  return policyFinding(['bad-value', 'error'], place, messages.wantsCount, { args, fixes });
 }
 
 function checkFollowers(name: OptionName, { value, count }: CountOption): Finding[] {
   if (name !== 'FOLLOWERS') return [];
-  if (value === 0) return [tellPolicy(['bad-count', 'error'], count.at, said.followersZero)];
+  if (value === 0) return [policyFinding(['bad-count', 'error'], count.at, messages.followersZero)];
   if (value <= followersMost) return [];
   const args = { most: followersMost, count: value };
-  return [tellPolicy(['bad-count', 'error'], count.at, said.followersMany, { args })];
+  return [policyFinding(['bad-count', 'error'], count.at, messages.followersMany, { args })];
 }

@@ -2,10 +2,10 @@
 import { type Message, message } from '../../../base/messages/message';
 import { fullLevelName } from '../../../input/cluster/level-names';
 import { isZoneKey } from '../../../input/formats/operator/scheduling';
-import { hostKeys, type Node, placeOf } from '../nodes';
+import { domainOf, hostKeys, type Node } from '../nodes';
 
 /** The nodes of a cluster and its location labels, coarse to fine. */
-export interface Places {
+export interface Layout {
   readonly nodes: readonly Node[];
   readonly levels: readonly string[];
 }
@@ -26,7 +26,7 @@ export type ResolvedFailure =
 /** Kinds of domain that every cluster has, beside its location labels. */
 const fixedKinds = ['machine', 'store', 'pd', 'tidb', 'tiflash', 'tiproxy'] as const;
 
-const said = {
+const messages = {
   ambiguous: {
     en: 'Several things have the name “{value}”. Choose one: {known}.',
     'zh-cn': '有多个对象名为“{value}”，请指定其中之一：{known}。',
@@ -54,12 +54,12 @@ const said = {
 } as const;
 
 /** Reads a list of failure domains. A label alone names all that carry it, wherever it stands among the location labels. */
-export function resolveFailure(places: Places, expression: string): ResolvedFailure {
+export function resolveFailure(places: Layout, expression: string): ResolvedFailure {
   const parts = expression
     .split(',')
     .map((part) => part.trim())
     .filter((part) => part !== '');
-  if (parts.length === 0) return refuse(message(said.empty, { example: exampleOf(places) }));
+  if (parts.length === 0) return refuse(message(messages.empty, { example: exampleOf(places) }));
   const domains: FailedDomain[] = [];
   for (const part of parts) {
     const found = resolveOne(places, part);
@@ -73,13 +73,13 @@ function refuse(problem: Message): ResolvedFailure {
   return { ok: false, problem };
 }
 
-function resolveOne(places: Places, path: string): ResolvedFailure {
+function resolveOne(places: Layout, path: string): ResolvedFailure {
   const { nodes, levels } = places;
-  const kinds = [...levels, ...untoldKeys(places), ...fixedKinds];
+  const kinds = [...levels, ...unlistedKeys(places), ...fixedKinds];
   const [named, ...namesakes] = path.includes('=') ? [] : pathsNamed(places, path);
   if (named !== undefined) {
     if (namesakes.length === 0) return resolveOne(places, named);
-    return refuse(message(said.ambiguous, { value: path, known: listed([named, ...namesakes]) }));
+    return refuse(message(messages.ambiguous, { value: path, known: listed([named, ...namesakes]) }));
   }
   const written = splitPath(path, kinds);
   const steps = written.map(({ kind, value }) => ({ kind: fullLevelName(kind, kinds), value }));
@@ -93,17 +93,17 @@ function resolveOne(places: Places, path: string): ResolvedFailure {
     const [example, ...others] = alone === undefined ? [] : valuesOf(nodes, alone);
     if (alone !== undefined && example !== undefined) {
       const args = { kind: alone, example, known: listed([example, ...others]) };
-      return refuse(message(said.noValue, args));
+      return refuse(message(messages.noValue, args));
     }
-    return refuse(message(said.noKind, { kind, known: [...new Set(kinds)].join(', ') }));
+    return refuse(message(messages.noKind, { kind, known: [...new Set(kinds)].join(', ') }));
   }
   const inside = nodes.filter((node) => steps.every((step) => isIn(node, step)));
   if (inside.length === 0) {
     const values = valuesOf(nodes, last.kind);
     const arePods = nodes.every(({ address }) => address === undefined);
-    if (values.length === 0 && arePods && isZoneKey(last.kind)) return refuse(message(said.noZones));
+    if (values.length === 0 && arePods && isZoneKey(last.kind)) return refuse(message(messages.noZones));
     const known = listed(values);
-    return refuse(message(said.noDomain, { kind: last.kind, value: last.value, known }));
+    return refuse(message(messages.noDomain, { kind: last.kind, value: last.value, known }));
   }
   const perhaps = nodes.filter((node) => !inside.includes(node) && mayStandIn(node, steps));
   const isShort = steps.some(({ kind }, index) => kind !== written[index]?.kind);
@@ -112,7 +112,7 @@ function resolveOne(places: Places, path: string): ResolvedFailure {
 }
 
 /** The domains with a name such as `us-east-1a`. Those that hold the same nodes count as one. */
-function pathsNamed(places: Places, name: string): string[] {
+function pathsNamed(places: Layout, name: string): string[] {
   const byNodes = new Map<string, string>();
   for (const { path, nodes } of listDomains(places)) {
     if (!path.toLowerCase().endsWith(`=${name.toLowerCase()}`)) continue;
@@ -132,7 +132,7 @@ export function mayStandIn(node: Node, steps: readonly Step[]): boolean {
   if (steps.some(({ kind }) => isFixed(kind)) || (hostKeys.test(finest) && node.address !== undefined)) {
     return false;
   }
-  return steps.every((step) => placeOf(node, step.kind) === undefined || isIn(node, step));
+  return steps.every((step) => domainOf(node, step.kind) === undefined || isIn(node, step));
 }
 
 function isFixed(kind: string): boolean {
@@ -147,7 +147,7 @@ export interface DomainChoice {
 }
 
 /** All single failure domains: those of the labels coarse to fine, machines, stores, PD members, TiDB servers. */
-export function listDomains(places: Places): DomainChoice[] {
+export function listDomains(places: Layout): DomainChoice[] {
   const { nodes, levels } = places;
   const found = new Map<string, { readonly level: string; readonly nodes: Node[] }>();
   const put = (level: string, path: string | undefined, node: Node) => {
@@ -159,7 +159,7 @@ export function listDomains(places: Places): DomainChoice[] {
   levels.forEach((level, index) => {
     for (const node of nodes) put(level, domainPath(levels.slice(0, index + 1), node), node);
   });
-  for (const kind of [...untoldKeys(places), ...fixedKinds]) {
+  for (const kind of [...unlistedKeys(places), ...fixedKinds]) {
     for (const node of nodes) {
       const value = valueFor(node, kind);
       if (value !== undefined) put(kind, `${kind}=${value}`, node);
@@ -169,7 +169,7 @@ export function listDomains(places: Places): DomainChoice[] {
 }
 
 /** Labels of stores that PD was not told of: places that fail all the same. */
-function untoldKeys({ nodes, levels }: Places): string[] {
+function unlistedKeys({ nodes, levels }: Layout): string[] {
   const told = new Set(levels.map((level) => level.toLowerCase()));
   const stores = nodes.filter(({ role }) => role === 'tikv');
   const keys = new Map(
@@ -228,7 +228,7 @@ function valueFor(node: Node, kind: string): string | undefined {
     case 'tiproxy':
       return node.role === role ? node.id : undefined;
     default:
-      return placeOf(node, kind);
+      return domainOf(node, kind);
   }
 }
 
@@ -238,19 +238,19 @@ function valuesOf(nodes: readonly Node[], kind: string): string[] {
 
 /** The whole path of a domain, coarse to fine: `zone=z1/host=h2`. Levels without a value are left out, but for the last. */
 function domainPath(levels: readonly string[], node: Node): string | undefined {
-  if (placeOf(node, levels.at(-1) ?? '') === undefined) return undefined;
+  if (domainOf(node, levels.at(-1) ?? '') === undefined) return undefined;
   return levels
     .flatMap((key) => {
-      const value = placeOf(node, key);
+      const value = domainOf(node, key);
       return value === undefined ? [] : [`${key}=${value}`];
     })
     .join('/');
 }
 
-function exampleOf({ nodes, levels }: Places): string {
+function exampleOf({ nodes, levels }: Layout): string {
   const [level] = levels;
   const store = nodes.find(({ role }) => role === 'tikv');
-  const value = level === undefined || store === undefined ? undefined : placeOf(store, level);
+  const value = level === undefined || store === undefined ? undefined : domainOf(store, level);
   if (value !== undefined) return `${level}=${value}`;
   return `machine=${store?.machineName ?? '10.0.0.1'}`;
 }

@@ -1,6 +1,6 @@
 import { rankOf as rankByName } from '../../../input/cluster/level-names';
 import { processDomain } from '../../../input/cluster/location';
-import { hostKeys, type Node, placeOf } from '../nodes';
+import { domainOf, hostKeys, type Node } from '../nodes';
 import type { Whereabouts } from './whereabouts';
 
 /** TiKV and TiFlash stores, PD members and TiDB servers, as indexes into the lists of `Whereabouts`. */
@@ -45,9 +45,9 @@ const placeKeys = [
  * of, and always the machines. Where the domains of a label are the machines, that level stands for both,
  * with the machines that hold no store beside. Stores are a level where machines hold several.
  */
-export function failureLevels(told: readonly string[], where: Whereabouts): FailureLevel[] {
+export function failureLevels(texts: readonly string[], where: Whereabouts): FailureLevel[] {
   const machines = machineDomains(where);
-  const labels = labelLevels(told, where);
+  const labels = labelLevels(texts, where);
   const standIn = [...labels].reverse().find(({ domains }) => areMachines(domains, where));
   const levels = labels.map((level) => (level === standIn ? withMachines(level, machines, where) : level));
   if (standIn === undefined && machines.length > 0) {
@@ -60,16 +60,16 @@ export function failureLevels(told: readonly string[], where: Whereabouts): Fail
   return levels;
 }
 
-function labelLevels(told: readonly string[], where: Whereabouts): FailureLevel[] {
-  return levelKeys(told, where).flatMap((keys) => labelLevel(keys.at(-1) ?? '', keys, where));
+function labelLevels(texts: readonly string[], where: Whereabouts): FailureLevel[] {
+  return levelKeys(texts, where).flatMap((keys) => labelLevel(keys.at(-1) ?? '', keys, where));
 }
 
 /** For each level of labels, coarse to fine, the keys that name one of its domains. Its own is the last. */
-export function levelKeys(told: readonly string[], where: Whereabouts): string[][] {
+export function levelKeys(texts: readonly string[], where: Whereabouts): string[][] {
   const isCoarser = (key: string, level: string) => rankOf(key) >= 0 && rankOf(key) < rankOf(level);
   // Labels in the wrong order: a room is lost with all of its racks, whatever PD was told.
-  const levels = told.map((level, index) => [
-    ...told
+  const levels = texts.map((level, index) => [
+    ...texts
       .slice(0, index)
       .filter(
         (key) =>
@@ -78,10 +78,10 @@ export function levelKeys(told: readonly string[], where: Whereabouts): string[]
       ),
     level,
   ]);
-  const untold = untoldLabels(told, where);
+  const untold = unlistedLabels(texts, where);
   for (const level of untold) {
     // Values may repeat, as rack names do: they are told apart by all coarser labels.
-    const coarser = [...told, ...untold].filter((key) => isCoarser(key, level));
+    const coarser = [...texts, ...untold].filter((key) => isCoarser(key, level));
     const finer = levels.findIndex((known) => rankOf(known.at(-1) ?? '') > rankOf(level));
     levels.splice(finer < 0 ? levels.length : finer, 0, [
       ...coarser.sort((a, b) => rankOf(a) - rankOf(b)),
@@ -96,7 +96,7 @@ function standsIn(inner: string, outer: string, { stores }: Whereabouts): boolea
   const outers = new Map<string, Set<string>>();
   const all = new Set<string>();
   for (const store of stores) {
-    const [one, other] = [placeOf(store, inner)?.toLowerCase(), placeOf(store, outer)?.toLowerCase()];
+    const [one, other] = [domainOf(store, inner)?.toLowerCase(), domainOf(store, outer)?.toLowerCase()];
     if (one === undefined || other === undefined) return false;
     outers.set(one, (outers.get(one) ?? new Set()).add(other));
     all.add(other);
@@ -105,15 +105,15 @@ function standsIn(inner: string, outer: string, { stores }: Whereabouts): boolea
 }
 
 /** Labels of places that every store has and that are no location labels, coarse to fine. */
-export function untoldLabels(levels: readonly string[], { stores }: Whereabouts): string[] {
+export function unlistedLabels(levels: readonly string[], { stores }: Whereabouts): string[] {
   const told = new Set(levels.map((key) => key.toLowerCase()));
   const [first] = stores;
   // A plan may say where Pods run, although their stores have no labels.
   const isBarePod = first?.address === undefined && first?.labels.length === 0;
-  const keys = isBarePod ? [...first.places.keys()] : (first?.labels.map(({ key }) => key) ?? []);
+  const keys = isBarePod ? [...first.domains.keys()] : (first?.labels.map(({ key }) => key) ?? []);
   return keys
     .filter((key, index) => keys.indexOf(key) === index && !told.has(key.toLowerCase()) && rankOf(key) >= 0)
-    .filter((key) => stores.every((store) => placeOf(store, key) !== undefined))
+    .filter((key) => stores.every((store) => domainOf(store, key) !== undefined))
     .sort((a, b) => rankOf(a) - rankOf(b));
 }
 
@@ -140,7 +140,7 @@ function labelDomains(keys: readonly string[], where: Whereabouts): FailureDomai
     [];
   for (const kind of kinds) {
     where[kind].forEach((node, index) => {
-      const values = keys.map((key) => placeOf(node, key));
+      const values = keys.map((key) => domainOf(node, key));
       const whole = values.filter((value) => value !== undefined);
       if (whole.length < keys.length) {
         // A machine of another address is none of the hosts that a label names.
@@ -204,14 +204,14 @@ function machineDomains(where: Whereabouts): FailureDomain[] {
 
 /** Each domain has the stores of one machine, and each machine's stores are in one domain. */
 function areMachines(domains: readonly FailureDomain[], where: Whereabouts): boolean {
-  const domainOf = new Map<string, FailureDomain>();
+  const listedDomain = new Map<string, FailureDomain>();
   for (const domain of domains) {
     const machines = new Set(domain.stores.map((store) => where.stores[store]?.machine ?? ''));
     const [machine] = machines;
     if (machines.size > 1 || domain.perhaps.stores.length > 0) return false;
     if (machine === undefined) continue;
-    if (domainOf.has(machine)) return false;
-    domainOf.set(machine, domain);
+    if (listedDomain.has(machine)) return false;
+    listedDomain.set(machine, domain);
   }
   return domains.length > 0;
 }

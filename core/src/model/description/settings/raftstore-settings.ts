@@ -13,7 +13,7 @@ import { amountOf, faultOf, resolved } from '../../../input/config/value';
 import { type ConfigEntry, configEntries } from '../../../input/config/walk';
 import { configKey } from '../../../input/schemas/config/catalogue';
 
-type Said = Partial<RaftstoreSettings>;
+type Stated = Partial<RaftstoreSettings>;
 type Field = keyof RaftstoreSettings;
 type Read = (entry: ConfigEntry, config: ConfigMap) => number | boolean | undefined;
 
@@ -65,14 +65,14 @@ const byKey: ReadonlyMap<string, { readonly field: string; readonly read: Read }
 );
 
 /** What one map says. A value that TiKV would refuse counts as not said. */
-function saidIn(config: ConfigMap): Said {
+function statedIn(config: ConfigMap): Stated {
   const said = configEntries(config.map).flatMap((entry) => {
     const row = byKey.get(entry.key);
     const value = row?.read(entry, config);
     return row === undefined || value === undefined ? [] : [[row.field, value] as const];
   });
   // Every row is read as its field's type.
-  return Object.fromEntries(said) as Said;
+  return Object.fromEntries(said) as Stated;
 }
 
 /**
@@ -82,8 +82,8 @@ function saidIn(config: ConfigMap): Said {
  */
 export function raftstoreOf(cluster: Cluster): RaftstoreSettings {
   const judge = judgedBy(cluster, 'tikv');
-  const saidBy = (map: MapNode | undefined): Said =>
-    map === undefined ? {} : saidIn({ component: 'tikv', map, ...judge });
+  const saidBy = (map: MapNode | undefined): Stated =>
+    map === undefined ? {} : statedIn({ component: 'tikv', map, ...judge });
   const defaults = raftstoreDefaults(judge.version);
   const stores = cluster.instances.filter(({ role }) => role === 'tikv');
   const own = mostCommon(stores.map(({ config }) => saidBy(asMap(config))));
@@ -91,8 +91,8 @@ export function raftstoreOf(cluster: Cluster): RaftstoreSettings {
   return raftstoreProblems(settings).length > 0 ? defaults : settings;
 }
 
-function mostCommon(all: readonly Said[]): Said {
-  const counts = new Map<string, { readonly said: Said; count: number }>();
+function mostCommon(all: readonly Stated[]): Stated {
+  const counts = new Map<string, { readonly said: Stated; count: number }>();
   for (const said of all) {
     const name = JSON.stringify(said);
     const known = counts.get(name);

@@ -11,7 +11,7 @@ import { indexedRowBytes, isClustered, tableBytes } from './bytes';
 import { hotTables } from './hot-table';
 import type { SizedTable } from './regions';
 
-const said = {
+const messages = {
   hotRowId: {
     en: 'Inserts into {table} all go to its last Region, since its hidden row IDs rise. SHARD_ROW_ID_BITS spreads them.',
     'zh-cn': '{table} 的隐式 _tidb_rowid 递增，插入全部落在最后一个 Region。可用 SHARD_ROW_ID_BITS 打散。',
@@ -39,8 +39,8 @@ export function tableInputs(tables: readonly SizedTable[], regionBytes: number):
     assumptions: [
       ...(hot === undefined
         ? []
-        : [message(isClustered(hot.table) ? assumed.hotRegion : said.hotRowId, { table: hot.name })]),
-      ...(unsized === undefined ? [] : [message(said.unsized, { table: unsized.name })]),
+        : [message(isClustered(hot.table) ? assumed.hotRegion : messages.hotRowId, { table: hot.name })]),
+      ...(unsized === undefined ? [] : [message(messages.unsized, { table: unsized.name })]),
     ],
   };
 }

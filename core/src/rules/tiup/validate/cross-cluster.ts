@@ -14,7 +14,7 @@ import { dataDirs, expandRelativeDirs, logDir } from '../../../input/formats/tiu
 import type { Refusal } from './refusal';
 import { related } from './related';
 
-const said = {
+const messages = {
   port: {
     en: '{other} of the cluster {cluster} already uses port {port} of {host}: {field} of this {section} \
 entry needs another one. TiUP refuses to deploy if it knows both clusters.',
@@ -85,7 +85,7 @@ export function* crossClusterNesting(
   ];
   for (const [mine, their] of inside) {
     const found = refuse('cross-cluster-dir-conflict', mine, their, { dir: mine.what, cluster });
-    yield { ...found, template: said.nested, args: { ...found.args, otherDir: their.what } };
+    yield { ...found, template: messages.nested, args: { ...found.args, otherDir: their.what } };
   }
 }
 
@@ -184,8 +184,8 @@ function refuse<T extends string | number>(
   return {
     kind,
     at: mine.at,
-    template: kind === 'cross-cluster-port-conflict' ? said.port : said.dir,
+    template: kind === 'cross-cluster-port-conflict' ? messages.port : messages.dir,
     args: { ...args, field, section, host: machine, other: `${theirs.section} (${theirs.field})` },
-    related: [related(theirs.at, said.other)],
+    related: [related(theirs.at, messages.other)],
   };
 }

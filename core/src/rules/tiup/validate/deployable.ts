@@ -10,7 +10,7 @@ import {
 } from '../../../input/formats/tiup/version-gates';
 import type { Refusal, Validator } from './refusal';
 
-const said = {
+const messages = {
   tls: {
     en: 'TiFlash {version} cannot run with “enable_tls”, and TiUP refuses to deploy. It needs v4.0.5 or newer.',
     'zh-cn': 'TiFlash {version} 不能与“enable_tls”同时使用，TiUP 会拒绝部署。需要 v4.0.5 及以上版本。',
@@ -43,7 +43,7 @@ export function* tiflashWithTls(topology: EffectiveTopology, version: string): I
   if (topology.global.enable_tls !== true || instance === undefined || tiflashSupportsTls(version)) return;
   const at = find(asMap(find(topology.root, 'global')?.value), 'enable_tls')?.value;
   const args = { version };
-  yield { kind: 'tls-unsupported', at: at ?? placeOf(instance, 'host'), template: said.tls, args };
+  yield { kind: 'tls-unsupported', at: at ?? placeOf(instance, 'host'), template: messages.tls, args };
 }
 
 /** Found out when configurations are written, after the machines have been touched. */
@@ -55,15 +55,15 @@ export function* versionGates(topology: EffectiveTopology, version: string): Ite
     const gate = (field: string, template: Refusal['template']): Refusal => {
       return { kind: 'version-gate', at: placeOf(instance, field), template, args };
     };
-    if (section.component === 'tikv-cdc' && !supportsTiKVCdc(version)) yield gate('host', said.kvcdc);
+    if (section.component === 'tikv-cdc' && !supportsTiKVCdc(version)) yield gate('host', messages.kvcdc);
     if (section.component !== 'cdc') continue;
     const config = find(node, 'config');
     const configured = Object.keys({ ...plainMap(shared), ...plainMap(config?.value) }).length > 0;
     if (configured && !supportsCdcConfig(version)) {
-      yield { ...gate('host', said.cdcConfig), at: config?.key ?? placeOf(instance, 'host') };
+      yield { ...gate('host', messages.cdcConfig), at: config?.key ?? placeOf(instance, 'host') };
     }
     if (Object.hasOwn(values, 'ticdc_cluster_id') && !supportsCdcClusterId(version)) {
-      yield gate('ticdc_cluster_id', said.clusterId);
+      yield gate('ticdc_cluster_id', messages.clusterId);
     }
   }
 }
@@ -71,5 +71,5 @@ export function* versionGates(topology: EffectiveTopology, version: string): Ite
 export const grafanaHasPrometheus: Validator = function* ({ instances }) {
   const grafana = instances.find(({ section }) => section.component === 'grafana');
   if (grafana === undefined || instances.some(({ section }) => section.component === 'prometheus')) return;
-  yield { kind: 'grafana-without-prometheus', at: placeOf(grafana, 'host'), template: said.grafana };
+  yield { kind: 'grafana-without-prometheus', at: placeOf(grafana, 'host'), template: messages.grafana };
 };

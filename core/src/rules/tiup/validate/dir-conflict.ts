@@ -12,7 +12,7 @@ import { tiflashDataDir } from '../../../input/formats/tiup/tiflash-dirs';
 import type { Refusal, Validator } from './refusal';
 import { related } from './related';
 
-const said = {
+const messages = {
   conflict: {
     en: '{dir} on {host} is used twice: {field} of this {section} entry and {other} of {owner}. TiUP \
 refuses the file. Give each its own directory.',
@@ -83,7 +83,7 @@ function conflict({ instance, field, dir }: Owner, first: Owner): Refusal {
   return {
     kind: 'directory-conflict',
     at: placeOf(instance, field),
-    template: said.conflict,
+    template: messages.conflict,
     args: {
       dir,
       field,
@@ -92,7 +92,7 @@ function conflict({ instance, field, dir }: Owner, first: Owner): Refusal {
       other: first.field,
       owner: `${first.instance.section.name} ${idOf(first.instance)}`,
     },
-    related: [related(placeOf(first.instance, first.field), said.other, { dir })],
+    related: [related(placeOf(first.instance, first.field), messages.other, { dir })],
   };
 }
 
@@ -102,8 +102,14 @@ export const storageTwice: Validator = function* ({ instances }) {
     if (section.role !== 'tiflash') continue;
     for (const { kind, list, dir, at, first } of tiflashDataDir(node).faults) {
       if (kind !== 'twice') continue;
-      const others = first === undefined ? [] : [related(first, said.other, { dir })];
-      yield { kind: 'directory-conflict', at, template: said.twice, args: { dir, list }, related: others };
+      const others = first === undefined ? [] : [related(first, messages.other, { dir })];
+      yield {
+        kind: 'directory-conflict',
+        at,
+        template: messages.twice,
+        args: { dir, list },
+        related: others,
+      };
     }
   }
 };

@@ -18,7 +18,7 @@ import { areTwins, shareDir } from './dir-conflict';
 import type { Refusal, Validator } from './refusal';
 import { related } from './related';
 
-const said = {
+const messages = {
   same: {
     en: '{dir} on {host} is {kind} of this {section} entry and {otherKind} of {owner}: they overlap, and TiUP refuses to \
 deploy. Give one of them another directory.',
@@ -129,17 +129,17 @@ function overlap(one: Used, other: Used, host: string, topology: EffectiveTopolo
   return {
     kind: 'dir-overlap',
     at: placeOfDir(one, topology),
-    template: one.dir === other.dir ? said.same : said.nested,
+    template: one.dir === other.dir ? messages.same : messages.nested,
     args: {
       dir: one.dir,
       host,
-      kind: { template: said[one.kind], args: {} },
+      kind: { template: messages[one.kind], args: {} },
       section: one.section,
       otherDir: other.dir,
-      otherKind: { template: said[other.kind], args: {} },
+      otherKind: { template: messages[other.kind], args: {} },
       owner: other.section === 'monitored' ? other.section : `${other.section} ${idOf(other.instance)}`,
     },
-    related: [related(placeOfDir(other, topology), said.other, { dir: other.dir })],
+    related: [related(placeOfDir(other, topology), messages.other, { dir: other.dir })],
   };
 }
 

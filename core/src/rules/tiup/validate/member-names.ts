@@ -9,7 +9,7 @@ import { type EffectiveInstance, idOf, placeOf, textOf } from '../../../input/fo
 import type { Validator } from './refusal';
 import { related } from './related';
 
-const said = {
+const messages = {
   duplicate: {
     en: '“{name}” is already the name of {other}; names of {section} must differ, and TiUP refuses the file. Choose \
 another one, or leave it out: TiUP makes one of address and port.',
@@ -37,9 +37,9 @@ export const memberNames: Validator = function* ({ instances }) {
     yield {
       kind: 'name-duplicate',
       at: placeOf(instance, 'name'),
-      template: said.duplicate,
+      template: messages.duplicate,
       args: { name, other: idOf(first), section: instance.section.name },
-      related: [related(placeOf(first, 'name'), said.first)],
+      related: [related(placeOf(first, 'name'), messages.first)],
       fixes: otherNames(instance, instances),
     };
   }
@@ -55,9 +55,10 @@ function otherNames({ node, section }: EffectiveInstance, all: readonly Effectiv
     .filter((other) => other.section === section)
     .flatMap((other) => asScalar(find(other.node, 'name')?.value)?.text ?? []);
   const next = following(taken);
-  const rename = next === undefined ? [] : [fix(said.rename, replaceScalar(scalar, next), { name: next })];
+  const rename =
+    next === undefined ? [] : [fix(messages.rename, replaceScalar(scalar, next), { name: next })];
   const without = removePair(node, pair);
-  return [...rename, ...(without.length === 0 ? [] : [fix(said.remove, without)])];
+  return [...rename, ...(without.length === 0 ? [] : [fix(messages.remove, without)])];
 }
 
 function fix(template: Template, edits: readonly Edit[], args: Arguments = {}): Fix {

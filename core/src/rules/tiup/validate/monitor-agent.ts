@@ -3,7 +3,7 @@ import { type EffectiveInstance, hostOf, placeOf, sharingHosts } from '../../../
 import type { Validator } from './refusal';
 import { related } from './related';
 
-const said = {
+const messages = {
   mismatch: {
     en: '“ignore_exporter” is {value} for this {section} entry and {other} for {owner} on the same host, so TiUP refuses \
 the file. Set it alike for all instances of {host}.',
@@ -35,9 +35,9 @@ export const monitorAgent: Validator = function* ({ instances }) {
     yield {
       kind: 'ignore_exporter-mismatch',
       at: placeOf(instance, 'ignore_exporter'),
-      template: known ? said.mismatch : said.without,
+      template: known ? messages.mismatch : messages.without,
       args: { host, section: name, owner: other.section.name, value: `${value}`, other: `${before}` },
-      related: [related(placeOf(other, 'ignore_exporter'), said.other, { host })],
+      related: [related(placeOf(other, 'ignore_exporter'), messages.other, { host })],
     };
   }
 };

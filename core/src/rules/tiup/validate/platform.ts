@@ -9,7 +9,7 @@ import {
 import type { Refusal, Validator } from './refusal';
 import { related } from './related';
 
-const said = {
+const messages = {
   mismatch: {
     en: '{host} is {found} here and {other} at the “{section}” entry before: one machine has one platform, and TiUP \
 refuses the file. Set “os” and “arch” alike for all its instances, or leave them out: TiUP asks the machine.',
@@ -35,14 +35,14 @@ function mismatch(instance: EffectiveInstance, other: EffectiveInstance): Refusa
   return {
     kind: 'platform-mismatch',
     at: platformPlace(instance),
-    template: said.mismatch,
+    template: messages.mismatch,
     args: {
       host: hostOf(instance),
       section: other.section.name,
       found: shown(instance),
       other: shown(other),
     },
-    related: [related(platformPlace(other), said.first)],
+    related: [related(platformPlace(other), messages.first)],
   };
 }
 
@@ -52,7 +52,7 @@ function platformOf({ values }: EffectiveInstance): string {
 
 function shown({ values }: EffectiveInstance) {
   const names = [textOf(values, 'os'), textOf(values, 'arch')].filter((name) => name !== '');
-  return names.length === 0 ? { template: said.unset, args: {} } : names.join('/');
+  return names.length === 0 ? { template: messages.unset, args: {} } : names.join('/');
 }
 
 function platformPlace(instance: EffectiveInstance) {

@@ -22,7 +22,7 @@ import { freePorts } from './free-port';
 import type { Refusal, Validator } from './refusal';
 import { related } from './related';
 
-const said = {
+const messages = {
   conflict: {
     en: 'Port {port} of {host} is used twice: {field} of this {section} entry and {other} of {owner}. TiUP \
 refuses the file. Give one of them a free port.',
@@ -119,8 +119,8 @@ function listedTwice({ owner, first }: Clash, clashes: readonly Clash[]): Refusa
   );
   const edits = clashes.flatMap(({ fixes }) => fixes[0]?.edits ?? []);
   const canFix = !isElsewhere && clashes.every(({ fixes }) => fixes.length > 0);
-  const fixes = canFix ? [{ title: message(said.ownPorts), safe: false, edits }] : [];
-  return { ...conflict(owner, first), template: said.twice, fixes };
+  const fixes = canFix ? [{ title: message(messages.ownPorts), safe: false, edits }] : [];
+  return { ...conflict(owner, first), template: messages.twice, fixes };
 }
 
 function labelsOf({ node }: EffectiveInstance): readonly Label[] {
@@ -150,7 +150,7 @@ function conflict(owner: Owner, first: Owner): Refusal {
   return {
     kind: 'port-conflict',
     at: placeOf(instance, field),
-    template: port <= 0 ? said.ngPort : said.conflict,
+    template: port <= 0 ? messages.ngPort : messages.conflict,
     args: {
       host: hostOf(instance),
       section: instance.section.name,
@@ -159,7 +159,7 @@ function conflict(owner: Owner, first: Owner): Refusal {
       other: first.field,
       owner: `${first.instance.section.name} ${idOf(first.instance)}`,
     },
-    related: [related(placeOf(first.instance, first.field), said.other, { field: first.field, port })],
+    related: [related(placeOf(first.instance, first.field), messages.other, { field: first.field, port })],
   };
 }
 
@@ -169,9 +169,9 @@ function withExporter({ instance, field, port }: Owner, exporter: Exporter): Ref
   return {
     kind: 'port-conflict',
     at: placeOf(instance, field),
-    template: said.exporter,
+    template: messages.exporter,
     args,
-    related: exporter.at === undefined ? [] : [related(exporter.at, said.other, other)],
+    related: exporter.at === undefined ? [] : [related(exporter.at, messages.other, other)],
   };
 }
 
@@ -194,8 +194,9 @@ function* amongExporters([one, other]: readonly Exporter[], topology: EffectiveT
   yield {
     kind: 'port-conflict',
     at,
-    template: said.exporters,
+    template: messages.exporters,
     args: { port: one.port, field: one.field, other: other.field },
-    related: first === undefined ? [] : [related(first, said.other, { field: one.field, port: one.port })],
+    related:
+      first === undefined ? [] : [related(first, messages.other, { field: one.field, port: one.port })],
   };
 }

@@ -5,7 +5,7 @@ import { rememberedEach } from '../../../base/collections/remembered';
 import { type EffectiveInstance, placeOf, textOf } from '../../../input/formats/tiup/effective';
 import type { Refusal, Validator } from './refusal';
 
-const said = {
+const messages = {
   en: '“{field}” is “{path}”, which is not an absolute path, so TiUP refuses the file. Write the whole \
 path on the machine that runs TiUP, beginning with “/”.',
   'zh-cn': '“{field}”的值“{path}”不是绝对路径，TiUP 会拒绝此文件。请写出中控机上的完整路径，以“/”开头。',
@@ -21,6 +21,6 @@ function refusalsOf(instance: EffectiveInstance): Refusal[] {
   return fields.flatMap((field) => {
     const path = textOf(instance.values, field);
     if (path === '' || path.startsWith('/')) return [];
-    return { kind: 'relative-path', at: placeOf(instance, field), template: said, args: { field, path } };
+    return { kind: 'relative-path', at: placeOf(instance, field), template: messages, args: { field, path } };
   });
 }

@@ -4,7 +4,7 @@ import { asMap, entries, find } from '../../../base/text/tree/walk';
 import { plain, stringList } from '../../../input/formats/tiup/values';
 import type { Refusal, Validator } from './refusal';
 
-const said = {
+const messages = {
   dataDir: {
     en: '“{key}” in the configuration of TiFlash is not for users, and TiUP refuses the file. Set “data_dir” of the \
 instance instead.',
@@ -35,7 +35,7 @@ export const tiflashConfig: Validator = function* ({ root, instances }) {
   yield* misplaced(shared);
   for (const key of [main, latest, 'storage.raft.dir']) {
     const pair = find(shared, key);
-    if (pair !== undefined) yield refuse(pair, said.shared);
+    if (pair !== undefined) yield refuse(pair, messages.shared);
   }
   for (const { node } of tiflash) {
     const config = asMap(find(node, 'config')?.value);
@@ -48,7 +48,7 @@ function* misplaced(config: MapNode | undefined): Iterable<Refusal> {
   for (const key of ['data_dir', 'path']) {
     const pair = find(config, key);
     const value = plain(pair?.value);
-    if (pair !== undefined && typeof value === 'string' && value !== '') yield refuse(pair, said.dataDir);
+    if (pair !== undefined && typeof value === 'string' && value !== '') yield refuse(pair, messages.dataDir);
   }
 }
 
@@ -58,12 +58,12 @@ function* storage(config: MapNode | undefined): Iterable<Refusal> {
   if (mainPair === undefined) {
     if (config === undefined) return;
     const needing = entries(config).find(({ key }) => /^storage\.(?:latest|raft)/.test(key.text));
-    if (needing !== undefined) yield refuse(needing, said.needsMain);
+    if (needing !== undefined) yield refuse(needing, messages.needsMain);
     return;
   }
-  if ((stringList(plain(mainPair.value)) ?? []).length === 0) yield refuse(mainPair, said.list);
+  if ((stringList(plain(mainPair.value)) ?? []).length === 0) yield refuse(mainPair, messages.list);
   if (latestPair !== undefined && stringList(plain(latestPair.value)) === undefined) {
-    yield refuse(latestPair, said.list);
+    yield refuse(latestPair, messages.list);
   }
 }
 

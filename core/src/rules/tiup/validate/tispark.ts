@@ -3,7 +3,7 @@ import { type EffectiveInstance, hostOf, placeOf } from '../../../input/formats/
 import type { Refusal, Validator } from './refusal';
 import { related } from './related';
 
-const said = {
+const messages = {
   noMaster: {
     en: 'TiSpark workers need a master, and TiUP refuses the file. Add “tispark_masters”, or remove the workers.',
     'zh-cn': 'TiSpark worker 需要 master，TiUP 会拒绝此文件。请添加“tispark_masters”，或删除 worker。',
@@ -25,12 +25,13 @@ export const tispark: Validator = function* ({ instances }) {
   const [master, ...more] = masters;
   const [worker] = workers;
   if (master === undefined) {
-    if (worker !== undefined) yield { kind: 'tispark', at: placeOf(worker, 'host'), template: said.noMaster };
+    if (worker !== undefined)
+      yield { kind: 'tispark', at: placeOf(worker, 'host'), template: messages.noMaster };
     return;
   }
   for (const extra of more) {
-    const others = [related(placeOf(master, 'host'), said.first)];
-    yield { kind: 'tispark', at: placeOf(extra, 'host'), template: said.masters, related: others };
+    const others = [related(placeOf(master, 'host'), messages.first)];
+    yield { kind: 'tispark', at: placeOf(extra, 'host'), template: messages.masters, related: others };
   }
   yield* oneWorkerAHost(workers);
 };
@@ -44,11 +45,11 @@ function* oneWorkerAHost(workers: readonly EffectiveInstance[]): Iterable<Refusa
       seen.set(host, worker);
       continue;
     }
-    const others = [related(placeOf(first, 'host'), said.first)];
+    const others = [related(placeOf(first, 'host'), messages.first)];
     yield {
       kind: 'tispark',
       at: placeOf(worker, 'host'),
-      template: said.workers,
+      template: messages.workers,
       args: { host },
       related: others,
     };

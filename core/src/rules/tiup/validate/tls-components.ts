@@ -3,7 +3,7 @@ import { asMap, find } from '../../../base/text/tree/walk';
 import { placeOf } from '../../../input/formats/tiup/effective';
 import type { Validator } from './refusal';
 
-const said = {
+const messages = {
   en: '“{section}” cannot run with “enable_tls”: TiSpark does not encrypt, and TiUP refuses the file. Remove the \
 section, or switch TLS off.',
   'zh-cn':
@@ -21,7 +21,7 @@ export const tlsComponents: Validator = function* (topology) {
     yield {
       kind: 'tls-unsupported',
       at: at ?? placeOf(instance, 'host'),
-      template: said,
+      template: messages,
       args: { section: name },
     };
   }

@@ -8,7 +8,7 @@ const patterns = {
   group: /^[a-z_][a-z0-9_-]{0,15}$/,
 } as const;
 
-const said = {
+const messages = {
   user: {
     en: '“{name}” is not a user name that TiUP accepts: up to 32 lowercase letters, digits, “_” and “-”, \
 with a letter or “_” first. Choose another one.',
@@ -28,6 +28,6 @@ export const userAndGroup: Validator = function* (topology) {
     const name = textOf(topology.global, field);
     if (name === '' || patterns[field].test(name)) continue;
     const at = find(asMap(find(topology.root, 'global')?.value), field)?.value ?? topology.place;
-    yield { kind: 'user-group-invalid', at, template: said[field], args: { name } };
+    yield { kind: 'user-group-invalid', at, template: messages[field], args: { name } };
   }
 };

@@ -5,7 +5,7 @@ import { type FailureMode, usualSlowness } from '../../../input/formats/scenario
 import type { Description } from '../../../model/description/describe';
 import {
   type FailedDomain,
-  type Places,
+  type Layout,
   resolveFailure,
 } from '../../../model/description/failures/failure-domain';
 import type { Node } from '../../../model/description/nodes';
@@ -28,7 +28,7 @@ const modes: Readonly<Record<(typeof failureWords)[number], FailureMode>> = {
   'full-disk': { kind: 'fullDisk' },
 };
 
-const said = {
+const messages = {
   bothSides: {
     en: '{node} is on both sides of the partition. Name sides that do not overlap.',
     'zh-cn': '{node} 同时位于网络分区的两侧。请指定互不重叠的两侧。',
@@ -72,7 +72,7 @@ export function failureScript(cluster: Description, asked: OneFailure): Resolved
 }
 
 /** The failure of `subject` at time 0; or which name in it the cluster does not have. */
-export function failureStep(places: Places, subject: string, how: FailureMode): Resolved<Failure> {
+export function failureStep(places: Layout, subject: string, how: FailureMode): Resolved<Failure> {
   const found = resolveFailure(places, subject);
   if (!found.ok) return found;
   const step: Failure = {
@@ -87,7 +87,7 @@ export function failureStep(places: Places, subject: string, how: FailureMode): 
     (how.kind === 'slowDisk' || how.kind === 'fullDisk') &&
     !step.named.some(({ role }) => role === 'tikv' || role === 'tiflash')
   ) {
-    return { ok: false, problem: message(said.noDisk, { subject }) };
+    return { ok: false, problem: message(messages.noDisk, { subject }) };
   }
   if (how.kind !== 'partition') return { ok: true, value: step };
   const from = resolveFailure(places, how.from ?? subject);
@@ -97,7 +97,7 @@ export function failureStep(places: Places, subject: string, how: FailureMode): 
   return partition(places, step, from.domains, to?.domains ?? [restOf(places, from.domains)], how.oneWay);
 }
 
-function restOf({ nodes }: Places, domains: readonly FailedDomain[]): FailedDomain {
+function restOf({ nodes }: Layout, domains: readonly FailedDomain[]): FailedDomain {
   const perhaps = domains.flatMap((domain) => domain.perhaps);
   const taken = new Set([...nodesIn(domains), ...perhaps]);
   return { path: '', nodes: nodes.filter((node) => !taken.has(node)), perhaps };
@@ -106,7 +106,7 @@ function restOf({ nodes }: Places, domains: readonly FailedDomain[]): FailedDoma
 type Side = readonly FailedDomain[];
 
 function partition(
-  { nodes }: Places,
+  { nodes }: Layout,
   step: Failure,
   one: Side,
   other: Side,
@@ -114,7 +114,7 @@ function partition(
 ): Resolved<Failure> {
   const [from, to] = [new Set(nodesIn(one)), new Set(nodesIn(other))];
   const both = nodes.find((node) => from.has(node) && to.has(node));
-  if (both !== undefined) return { ok: false, problem: message(said.bothSides, { node: both.id }) };
+  if (both !== undefined) return { ok: false, problem: message(messages.bothSides, { node: both.id }) };
   const perhaps = new Set([...one, ...other].flatMap((domain) => domain.perhaps));
   const isThird = (node: Node) =>
     ['tikv', 'pd', 'tidb'].includes(node.role) && !from.has(node) && !to.has(node) && !perhaps.has(node);

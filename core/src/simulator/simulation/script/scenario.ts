@@ -8,9 +8,9 @@ import { scriptCodes } from '../../../input/formats/scenario/codes';
 import { scenarioCodes } from '../../../input/formats/scenario/read';
 import type { DoEvent, Expectation, Scenario, ScenarioEvent } from '../../../input/formats/scenario/scenario';
 import { writeMetrics } from '../../../input/formats/scenario/write-keys';
-import { tell } from '../../../input/formats/schema/messages';
+import { schemaError } from '../../../input/formats/schema/messages';
 import type { Description } from '../../../model/description/describe';
-import { type Places, resolveFailure } from '../../../model/description/failures/failure-domain';
+import { type Layout, resolveFailure } from '../../../model/description/failures/failure-domain';
 import type { Node } from '../../../model/description/nodes';
 import { gcLifeKey, storeLimitKey, withSetting } from '../../../model/description/with-setting';
 import { withAmount, withNodesOf } from '../../../model/description/with-stores';
@@ -27,7 +27,7 @@ import {
   usualGrowthMs,
 } from './script';
 
-const said = {
+const messages = {
   notDown: {
     en: '{subject} is not down at this time, so `heal` has no effect. Check the name and the time.',
     'zh-cn': '{subject} 此时并未故障，无法恢复。请检查名称与时间。',
@@ -86,7 +86,7 @@ export function scenarioScript(
   const untilMs =
     scenario.untilMs?.value ?? (isPlanned && scenario.events.length === 0 ? usualGrowthMs : undefined);
   const shifted = (ms: number, place: Place) => {
-    if (untilMs !== undefined && ms > untilMs) walk.tell('overlap', place, message(said.late));
+    if (untilMs !== undefined && ms > untilMs) walk.tell('overlap', place, message(messages.late));
     return ms - firstMs;
   };
   const steps = scenario.events.flatMap((event): Step[] => {
@@ -121,7 +121,7 @@ export function scenarioScript(
   const days = daysMost(script);
   if ((untilMs ?? 0) > days * 86_400_000)
     walk.findings.push(
-      tell(scenarioCodes.quantity, scenario.untilMs?.at ?? scenario.place, said.tooFar, { days }),
+      schemaError(scenarioCodes.quantity, scenario.untilMs?.at ?? scenario.place, messages.tooFar, { days }),
     );
   return { script, findings: walk.findings };
 }
@@ -189,11 +189,11 @@ class Walk {
     return [...new Set(nodes)];
   }
 
-  tell(kind: keyof typeof scriptCodes, at: Place, told: Message): undefined {
-    this.findings.push({ ...scriptCodes[kind], message: told, at, related: [], fixes: [] });
+  tell(kind: keyof typeof scriptCodes, at: Place, message: Message): undefined {
+    this.findings.push({ ...scriptCodes[kind], message: message, at, related: [], fixes: [] });
   }
 
-  private get places(): Places {
+  private get places(): Layout {
     return { levels: this.settings.levels, nodes: [...this.joined] };
   }
 
@@ -203,12 +203,12 @@ class Walk {
 
   private checkFailed(subject: string, at: Place): void {
     if (this.nodesOf(subject, at).some((node) => this.failed.has(node))) return;
-    this.tell('notDown', at, message(said.notDown, { subject }));
+    this.tell('notDown', at, message(messages.notDown, { subject }));
   }
 
   private checkUp(nodes: readonly Node[], subject: string, at: Place): void {
     if (nodes.length > 0 && nodes.every((node) => this.down.has(node)))
-      this.tell('overlap', at, message(said.down, { subject }));
+      this.tell('overlap', at, message(messages.down, { subject }));
   }
 
   private operation(event: DoEvent): Operation | undefined {
@@ -222,7 +222,7 @@ class Walk {
       leaves: [],
       nodes: [],
     };
-    const lacks = (key: string) => this.tell('incomplete', place, message(said.needs, { action, key }));
+    const lacks = (key: string) => this.tell('incomplete', place, message(messages.needs, { action, key }));
     const data = dataChangeOf(event, this.settings, this.dropped);
     if (data !== undefined) {
       if ('lacks' in data) return lacks(data.lacks);
@@ -251,7 +251,7 @@ class Walk {
   private recover(plain: Operation, named: readonly Node[], at: Place): Operation {
     const nodes = this.settings.stores.flatMap(({ node }) => (named.includes(node) ? node : []));
     if (named.length > 0 && nodes.length === 0)
-      this.tell('unknownName', at, message(said.noStore, { subject: plain.subject }));
+      this.tell('unknownName', at, message(messages.noStore, { subject: plain.subject }));
     if (nodes.every((node) => this.failed.has(node))) for (const node of nodes) this.scaledIn.add(node);
     return { ...plain, nodes };
   }
@@ -279,7 +279,7 @@ class Walk {
     const joins = this.settings.nodes.filter((node) => target.listed.has(node.id) && !members.has(node));
     const leaves = plain.what === 'apply' ? [...members].filter(({ id }) => !wanted.has(id)) : [];
     if (plain.what === 'scaleOut' && joins.length === 0)
-      return this.tell('incomplete', at ?? place, message(said.nothingNew, { file }));
+      return this.tell('incomplete', at ?? place, message(messages.nothingNew, { file }));
     for (const node of joins) {
       this.joined.add(node);
       this.scaledIn.delete(node);

@@ -2,7 +2,7 @@ import { message, type Template } from '../../../../base/messages/message';
 import { mysql } from '../../../actions/mysql';
 import type { Case } from '../advice';
 
-const said = {
+const messages = {
   drop: {
     en: 'Drop or truncate unused tables. Only the reserve space is left on {stores}, so other writes are refused.',
     'zh-cn': 'DROP 或 TRUNCATE 不再使用的表。{stores} 只剩预留空间，会拒绝其他写入。',
@@ -21,10 +21,10 @@ export const diskFull: Case = ({ trouble, names }) =>
   trouble.obstacles
     .filter(({ reason }) => reason === 'disk-full')
     .map(({ stores }) => ({
-      title: message(said.drop, { stores: names(stores) }),
+      title: message(messages.drop, { stores: names(stores) }),
       commands: [
         mysql(trouble.tidbAddress, largest),
         mysql(trouble.tidbAddress, `DROP TABLE \${DATABASE}.\${TABLE}`),
       ],
-      unless: message(said.later),
+      unless: message(messages.later),
     }));

@@ -2,7 +2,7 @@ import { message, type Template } from '../../../../base/messages/message';
 import { showNodes } from '../../../actions/processes';
 import type { Case } from '../advice';
 
-const said = {
+const messages = {
   node: {
     en: 'Add a Kubernetes Node with room. TiDB Operator’s failover Pods for {stores} are Pending.',
     'zh-cn': '增加有空闲资源的 Kubernetes Node。TiDB Operator 为 {stores} 新建的故障转移 Pod 处于 Pending。',
@@ -19,7 +19,7 @@ export const failoverRoom: Case = ({ trouble, names }) =>
     : trouble.obstacles
         .filter(({ reason }) => reason === 'failover-room')
         .map(({ stores }) => ({
-          title: message(said.node, { stores: names(stores) }),
+          title: message(messages.node, { stores: names(stores) }),
           commands: [showNodes(trouble)],
-          unless: message(said.volumes),
+          unless: message(messages.volumes),
         }));

@@ -2,7 +2,7 @@ import { message, type Template } from '../../../../base/messages/message';
 import { pdRead } from '../../../actions/pd-ctl';
 import type { Case } from '../advice';
 
-const said = {
+const messages = {
   apart: {
     en: 'For planned work, stop {stores} one at a time. Together they hold the majority of some Regions.',
     'zh-cn': '若为计划内维护，请逐个停止 {stores}。它们合起来持有部分 Region 的多数派。',
@@ -17,6 +17,6 @@ const said = {
 export const oneByOne: Case = ({ trouble, names }) => {
   const { together = [] } = trouble;
   if (together.length < 2) return [];
-  const title = message(said.apart, { stores: names(together) });
-  return [{ title, commands: [pdRead(trouble, 'store')], unless: message(said.wait) }];
+  const title = message(messages.apart, { stores: names(together) });
+  return [{ title, commands: [pdRead(trouble, 'store')], unless: message(messages.wait) }];
 };

@@ -4,7 +4,7 @@ import { pdRead } from '../../../actions/pd-ctl';
 import { evictLeaders } from '../../../actions/pd-scheduling';
 import type { Case } from '../advice';
 
-const said = {
+const messages = {
   cut: {
     en: 'Repair the network. Until then, use only TiDB servers that reach all stores and the PD leader.',
     'zh-cn': '修复网络。在此之前，只让应用连接能访问全部 store 与 PD leader 的 TiDB server。',
@@ -41,13 +41,14 @@ export const partialFailures: Case = ({ trouble, names }) =>
         unless: message(unless),
       },
     ];
-    if (reason === 'line-cut') return step(said.cut, [pdRead(trouble, 'member leader show')], said.noStop);
-    if (reason === 'hanging') return step(said.hang, [], said.noEvict);
+    if (reason === 'line-cut')
+      return step(messages.cut, [pdRead(trouble, 'member leader show')], messages.noStop);
+    if (reason === 'hanging') return step(messages.hang, [], messages.noEvict);
     return reason === 'slow-leaders'
       ? step(
-          said.slow,
+          messages.slow,
           stores.map((address) => evictLeaders({ address })),
-          said.oneByOne,
+          messages.oneByOne,
         )
       : [];
   });

@@ -2,7 +2,7 @@ import { message, type Template } from '../../../../base/messages/message';
 import { bringBack, showNodes } from '../../../actions/processes';
 import type { Case } from '../advice';
 
-const said = {
+const messages = {
   start: {
     en: 'Bring back PD on {members}. Nothing else works without its majority.',
     'zh-cn': '恢复 {members} 上的 PD。PD 失去多数派时，其他操作都无法进行。',
@@ -22,8 +22,8 @@ export const pdMajority: Case = ({ trouble, names }) => {
   const { pd, pdFailed } = trouble;
   if (pd === 'quorum') return [];
   if (pd === 'lost' && pdFailed.length > 0) {
-    const title = message(said.start, { members: names(pdFailed) });
-    return [{ title, commands: [bringBack(pdFailed)], unless: message(said.refused) }];
+    const title = message(messages.start, { members: names(pdFailed) });
+    return [{ title, commands: [bringBack(pdFailed)], unless: message(messages.refused) }];
   }
-  return [{ title: message(said.look), commands: [showNodes(trouble, 'pd')] }];
+  return [{ title: message(messages.look), commands: [showNodes(trouble, 'pd')] }];
 };

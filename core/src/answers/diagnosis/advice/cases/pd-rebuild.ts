@@ -9,7 +9,7 @@ import {
   startEmptyPd,
 } from '../../../actions/pd-recover';
 import { idsOf, type NodeName, startNodes, stopNodes } from '../../../actions/processes';
-import { type Advice, type Case, forAny, type Scene } from '../advice';
+import { type Advice, type Case, forAny, type Situation } from '../advice';
 import { isStore, type Trouble } from '../trouble';
 
 const messages = {
@@ -70,13 +70,13 @@ export function clientsOf({ liveNodes }: Trouble): NodeName[] {
 }
 
 /** TiDB cannot start while Regions lack their quorum: then a later step starts it. */
-export const pdRebuild: Case = (scene) => {
-  const { trouble } = scene;
+export const pdRebuild: Case = (situation) => {
+  const { trouble } = situation;
   const isTiup = trouble.platform === 'tiup';
   const stores = trouble.liveNodes.filter(isStore);
   const dropped = droppedMembers(trouble);
   const others = trouble.liveNodes.filter((node) => dropped.includes(node));
-  const step = rebuild(scene);
+  const step = rebuild(situation);
   return [
     {
       ...step,
@@ -93,7 +93,7 @@ export const pdRebuild: Case = (scene) => {
   ];
 };
 
-function rebuild({ trouble, names }: Scene): Advice {
+function rebuild({ trouble, names }: Situation): Advice {
   const survivor = survivorOf(trouble);
   if (survivor !== undefined) {
     return {

@@ -2,7 +2,7 @@ import { message, type Template } from '../../../../base/messages/message';
 import { bringBack } from '../../../actions/processes';
 import type { Case } from '../advice';
 
-const said = {
+const messages = {
   start: {
     en: 'Bring back PD on {members}.',
     'zh-cn': '恢复 {members} 上的 PD。',
@@ -16,6 +16,6 @@ const said = {
 export const pdSpare: Case = ({ trouble, names }) => {
   const { pd, pdFailed } = trouble;
   if (pd === 'lost' || pdFailed.length === 0) return [];
-  const title = message(said.start, { members: names(pdFailed) });
-  return [{ title, commands: [bringBack(pdFailed)], unless: message(said.others) }];
+  const title = message(messages.start, { members: names(pdFailed) });
+  return [{ title, commands: [bringBack(pdFailed)], unless: message(messages.others) }];
 };

@@ -3,7 +3,7 @@ import { printDuration } from '../../../../model/results/amounts';
 import { setPdSetting } from '../../../actions/pd-settings';
 import type { Case } from '../advice';
 
-const said = {
+const messages = {
   wait: {
     en: 'For planned work, raise max-store-down-time first, so that PD does not copy the data.',
     'zh-cn': '若为计划内维护，请先调大 max-store-down-time，避免 PD 多余地复制数据。',
@@ -25,9 +25,9 @@ export const plannedWork: Case = ({ trouble, language }) => {
   const minutes = Math.ceil((away.forMs * margin) / tenMinutesMs) * 10;
   return [
     {
-      title: message(said.wait),
+      title: message(messages.wait),
       commands: [setPdSetting('schedule.max-store-down-time', `${minutes}m`)],
-      unless: message(said.setBack, { down: printDuration(away.downMs, language) }),
+      unless: message(messages.setBack, { down: printDuration(away.downMs, language) }),
     },
   ];
 };

@@ -4,7 +4,7 @@ import { bringBack } from '../../../actions/processes';
 import type { Case } from '../advice';
 import { forgottenStores, silentStores } from '../silent-stores';
 
-const said = {
+const messages = {
   start: {
     en: 'Bring back {stores} to restore the quorum.',
     'zh-cn': '恢复 {stores}，使 Region 重获多数派。',
@@ -22,16 +22,16 @@ const said = {
 export const quorums: Case = ({ trouble, names }) => {
   if (trouble.noQuorum === 0) return [];
   const silent = silentStores(trouble).map(({ address }) => address);
-  const unless = message(said.keep);
+  const unless = message(messages.keep);
   if (silent.length > 0) {
     return [
       {
-        title: message(said.start, { stores: names(silent) }),
+        title: message(messages.start, { stores: names(silent) }),
         commands: [bringBack(silent, forgottenStores(trouble))],
         unless,
       },
     ];
   }
   if (trouble.pd === 'lost') return [];
-  return [{ title: message(said.look), commands: [pdRead(trouble, 'region check down-peer')], unless }];
+  return [{ title: message(messages.look), commands: [pdRead(trouble, 'region check down-peer')], unless }];
 };

@@ -6,7 +6,7 @@ import { saveBundles } from '../../../actions/pd-rules';
 import { setPdSetting } from '../../../actions/pd-settings';
 import { bringBack, idsOf } from '../../../actions/processes';
 import { restoreBackup } from '../../../actions/restore';
-import { type Advice, type Case, forAny, type Scene } from '../advice';
+import { type Advice, type Case, forAny, type Situation } from '../advice';
 import { silentStores } from '../silent-stores';
 import type { Trouble } from '../trouble';
 import { droppedMembers, pdRebuild, survivorOf } from './pd-rebuild';
@@ -95,29 +95,29 @@ export const allLost: Case = ({ trouble }) => [
   },
 ];
 
-export const recovery: Case = (scene) => {
-  const { trouble } = scene;
+export const recovery: Case = (situation) => {
+  const { trouble } = situation;
   const needsPd = trouble.pd === 'lost' && trouble.pdFailed.length > 0;
   const needsRegions = trouble.noQuorum > 0 && silentStores(trouble).length > 0;
   if (!needsPd && !needsRegions)
-    return trouble.isRecovered ? [...lostSite(scene, messages.siteLeft), checkTables(trouble)] : [];
+    return trouble.isRecovered ? [...lostSite(situation, messages.siteLeft), checkTables(trouble)] : [];
   const isUnknown =
     trouble.platform === 'kubernetes' &&
     ((needsPd && trouble.operator === 'v2') || (needsRegions && !recoversOnline(trouble)));
   if (isUnknown) return [{ title: message(messages.noProcedure), commands: [] }];
-  const regions = needsRegions ? [...lostSite(scene), ...unsafeRecovery(scene)] : [];
+  const regions = needsRegions ? [...lostSite(situation), ...unsafeRecovery(situation)] : [];
   // The check of the tables comes last: it may need a new TiDB server.
   return [
     ...(needsRegions && trouble.isDrSiteLost ? [{ title: message(messages.drState), commands: [] }] : []),
-    ...(needsPd ? pdRebuild(scene) : []),
+    ...(needsPd ? pdRebuild(situation) : []),
     ...regions.slice(0, -1),
-    ...successors(scene),
+    ...successors(situation),
     ...regions.slice(-1),
   ];
 };
 
 /** Under DR auto-sync a write waits for both sites, and PD leaves that state only while most voters are up. */
-function lostSite({ trouble, names }: Scene, title: Template = messages.site): Advice[] {
+function lostSite({ trouble, names }: Situation, title: Template = messages.site): Advice[] {
   const { siteRules, isDrSiteLost } = trouble;
   const commands = [
     ...(siteRules === undefined ? [] : [saveBundles(siteRules.groups, siteRules.set)]),
@@ -130,7 +130,7 @@ function lostSite({ trouble, names }: Scene, title: Template = messages.site): A
 }
 
 /** PD has given up or forgotten the dead stores, so they leave by force, and scale-out meets no dead machine. */
-function successors({ trouble, names }: Scene): Advice[] {
+function successors({ trouble, names }: Situation): Advice[] {
   const isRebuilt = trouble.pd === 'lost';
   const dead = trouble.deadNodes.filter(({ role }) => !isRebuilt || role !== 'pd');
   const members = isRebuilt ? droppedMembers(trouble) : [];

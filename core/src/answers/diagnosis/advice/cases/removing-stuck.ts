@@ -1,11 +1,11 @@
 import { message, type Template } from '../../../../base/messages/message';
 import { addNodes } from '../../../actions/dead-nodes';
 import { cancelRemoval } from '../../../actions/pd-ctl';
-import type { Advice, Case, Scene } from '../advice';
+import type { Advice, Case, Situation } from '../advice';
 import { leavingStores } from '../silent-stores';
 import type { TroubledStore } from '../trouble';
 
-const said = {
+const messages = {
   add: {
     en: 'Add a store. No other store can take the copies that are left on {stores}.',
     'zh-cn': '增加 store。目前没有其他 store 可以接收 {stores} 上的剩余副本。',
@@ -33,8 +33,8 @@ const said = {
 } satisfies Record<string, Template>;
 
 /** A store that leaves stays `Offline` until its last Region has moved. */
-export const removingStuck: Case = (scene) => {
-  const { trouble, names } = scene;
+export const removingStuck: Case = (situation) => {
+  const { trouble, names } = situation;
   const { pd, noQuorum, missing, obstacles } = trouble;
   if (pd === 'lost') return [];
   const leaving = leavingStores(trouble);
@@ -42,23 +42,23 @@ export const removingStuck: Case = (scene) => {
   const stuck = obstacles.filter(({ reason }) => reason === 'removing-stuck');
   return [
     ...stuck.map(({ stores, tiflash }) => ({
-      title: message(tiflash === undefined ? said.add : said.addTiflash, { stores: names(stores) }),
+      title: message(tiflash === undefined ? messages.add : messages.addTiflash, { stores: names(stores) }),
       commands: [addNodes(tiflash === undefined ? 'tikv' : 'tiflash')],
-      unless: message(stores.some(answers) ? said.force : said.forceInVain),
+      unless: message(stores.some(answers) ? messages.force : messages.forceInVain),
     })),
     // Whatever keeps it from being emptied: without the removal nothing has to move.
-    ...(noQuorum === 0 && (missing > 0 || stuck.length > 0) ? cancelled(scene, leaving) : []),
+    ...(noQuorum === 0 && (missing > 0 || stuck.length > 0) ? cancelled(situation, leaving) : []),
   ];
 };
 
 /** On Kubernetes the operator would remove it again. */
-function cancelled({ trouble, names }: Scene, stores: readonly TroubledStore[]): readonly Advice[] {
+function cancelled({ trouble, names }: Situation, stores: readonly TroubledStore[]): readonly Advice[] {
   if (trouble.platform === 'kubernetes' || stores.length === 0) return [];
   return [
     {
-      title: message(said.cancel, { stores: names(stores.map(({ address }) => address)) }),
+      title: message(messages.cancel, { stores: names(stores.map(({ address }) => address)) }),
       commands: stores.flatMap((store) => cancelRemoval(trouble, store)),
-      unless: message(said.tooLate),
+      unless: message(messages.tooLate),
     },
   ];
 }

@@ -8,7 +8,7 @@ import { failedStores } from '../silent-stores';
 import { isStore, type TroubledStore } from '../trouble';
 import { addsStore } from './room';
 
-const said = {
+const messages = {
   replace: {
     en: 'Only if {nodes} can never start again, list new machines in replacements.yaml and deploy them.',
     'zh-cn': '仅当 {nodes} 确定无法再启动时，将新机器写入 replacements.yaml 并部署。',
@@ -78,19 +78,19 @@ export const replacement: Case = ({ trouble, names }) => {
   };
   const pruned = addresses(failed.filter(({ isForgotten }) => !isForgotten));
   const replace: Advice = {
-    title: message(said.replace, {
+    title: message(messages.replace, {
       nodes: names([...idsOf(servers), ...(isAdded ? [] : addresses(stores))]),
     }),
     commands: [...forAny(servers, dropNodes), addNodes('tikv', 'replacements.yaml')],
-    unless: message(pruned.length === 0 ? said.canReturn : said.endsWithError),
+    unless: message(pruned.length === 0 ? messages.canReturn : messages.endsWithError),
   };
   return [
-    ...removal(forgotten, said.forgotten, said.notInFile),
-    ...removal(emptied, said.emptied, said.orBack),
+    ...removal(forgotten, messages.forgotten, messages.notInFile),
+    ...removal(emptied, messages.emptied, messages.orBack),
     ...(needsNew ? [replace] : []),
-    ...removal(stores, said.takeOut, said.canReturn),
+    ...removal(stores, messages.takeOut, messages.canReturn),
     ...(pruned.length === 0
       ? []
-      : [{ title: message(said.prune, { nodes: names(pruned) }), commands: [prune(true)] }]),
+      : [{ title: message(messages.prune, { nodes: names(pruned) }), commands: [prune(true)] }]),
   ];
 };

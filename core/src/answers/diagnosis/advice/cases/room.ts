@@ -3,7 +3,7 @@ import type { Access } from '../../../actions/action';
 import { addNodes } from '../../../actions/dead-nodes';
 import { pdRead } from '../../../actions/pd-ctl';
 import { shellWord } from '../../../actions/shell';
-import type { Advice, Case, Scene } from '../advice';
+import type { Advice, Case, Situation } from '../advice';
 import type { ObstacleReason, TroubleObstacle } from '../trouble';
 
 interface Row {
@@ -60,8 +60,8 @@ const another = {
   tiflash: { en: 'a TiFlash node', 'zh-cn': ' TiFlash 节点' },
 } satisfies Record<string, Template>;
 
-export const room: Case = (scene) =>
-  scene.trouble.pd === 'lost' ? [] : scene.trouble.obstacles.flatMap((one) => roomOf(scene, one));
+export const room: Case = (situation) =>
+  situation.trouble.pd === 'lost' ? [] : situation.trouble.obstacles.flatMap((one) => roomOf(situation, one));
 
 /** Whether one of the steps adds a store already. */
 export function addsStore(obstacles: readonly TroubleObstacle[]): boolean {
@@ -69,7 +69,7 @@ export function addsStore(obstacles: readonly TroubleObstacle[]): boolean {
 }
 
 function roomOf(
-  { trouble, names }: Scene,
+  { trouble, names }: Situation,
   { reason, stores, level, rule, tiflash }: TroubleObstacle,
 ): Advice[] {
   const row = rows[reason];

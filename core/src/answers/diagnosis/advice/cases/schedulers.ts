@@ -2,7 +2,7 @@ import { message, type Template } from '../../../../base/messages/message';
 import { addScheduler, removeScheduler, setStoreWeight } from '../../../actions/pd-scheduling';
 import type { Case } from '../advice';
 
-const said = {
+const messages = {
   add: {
     en: 'Start {name} again. No other scheduler does its work.',
     'zh-cn': '重新启用 {name}，没有其他调度器能代替它。',
@@ -34,14 +34,14 @@ export const schedulers: Case = ({ trouble, names }) => {
   return trouble.obstacles.flatMap(({ reason, stores, setting: name = '' }) => {
     if (reason === 'scheduler-off') {
       const commands = [addScheduler(name)];
-      return [{ title: message(said.add, { name }), commands, unless: message(said.onPurpose) }];
+      return [{ title: message(messages.add, { name }), commands, unless: message(messages.onPurpose) }];
     }
     if (reason === 'weight-zero') {
-      const title = message(said.weigh, { stores: names(stores) });
-      return [{ title, commands: [setStoreWeight(name)], unless: message(said.emptied) }];
+      const title = message(messages.weigh, { stores: names(stores) });
+      return [{ title, commands: [setStoreWeight(name)], unless: message(messages.emptied) }];
     }
     if (reason !== 'leaders-held') return [];
-    const title = message(said.remove, { stores: names(stores), name });
-    return [{ title, commands: [removeScheduler(name)], unless: message(said.underWay) }];
+    const title = message(messages.remove, { stores: names(stores), name });
+    return [{ title, commands: [removeScheduler(name)], unless: message(messages.underWay) }];
   });
 };

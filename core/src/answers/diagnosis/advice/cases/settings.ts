@@ -5,7 +5,7 @@ import { setStoreLimit } from '../../../actions/pd-scheduling';
 import { setPdSetting } from '../../../actions/pd-settings';
 import type { Advice, Case } from '../advice';
 
-const said = {
+const messages = {
   halted: {
     en: 'Turn off halt-scheduling, so that PD can repair.',
     'zh-cn': '关闭 halt-scheduling，让 PD 恢复调度与修复。',
@@ -57,7 +57,7 @@ function toDefault(setting: string, version: string): Action | undefined {
 export const settings: Case = ({ trouble, names }) => {
   if (trouble.pd === 'lost') return [];
   const step = (title: Message, command: Action): Advice => {
-    return { title, commands: [command], unless: message(said.onPurpose) };
+    return { title, commands: [command], unless: message(messages.onPurpose) };
   };
   const halted = trouble.obstacles.filter(({ reason }) => reason === 'halted');
   const apart = trouble.obstacles.filter(({ reason }) => reason === 'merge-within-tables');
@@ -65,21 +65,21 @@ export const settings: Case = ({ trouble, names }) => {
   const off = trouble.obstacles.filter(({ reason }) => reason === 'rules-off');
   const limits = trouble.obstacles.filter(({ reason }) => reason === 'limit-zero');
   return [
-    ...halted.map(() => step(message(said.halted), setPdSetting('schedule.halt-scheduling', 'false'))),
+    ...halted.map(() => step(message(messages.halted), setPdSetting('schedule.halt-scheduling', 'false'))),
     ...ratios.map(({ stores }) => ({
-      title: message(said.ratio, { stores: names(stores) }),
+      title: message(messages.ratio, { stores: names(stores) }),
       commands: [setPdSetting('schedule.low-space-ratio', '0.8')],
-      unless: message(said.keptEmpty),
+      unless: message(messages.keptEmpty),
     })),
     ...off.map(() =>
-      step(message(said.rulesOff), setPdSetting('replication.enable-placement-rules', 'true')),
+      step(message(messages.rulesOff), setPdSetting('replication.enable-placement-rules', 'true')),
     ),
     ...apart.map(() =>
-      step(message(said.acrossTables), setPdSetting('schedule.enable-cross-table-merge', 'true')),
+      step(message(messages.acrossTables), setPdSetting('schedule.enable-cross-table-merge', 'true')),
     ),
     ...limits.flatMap(({ setting = 'replica-schedule-limit' }) => {
       const command = toDefault(setting, trouble.version);
-      return command === undefined ? [] : [step(message(said.limit, { setting }), command)];
+      return command === undefined ? [] : [step(message(messages.limit, { setting }), command)];
     }),
   ];
 };

@@ -2,7 +2,7 @@ import { message, type Template } from '../../../../base/messages/message';
 import { pdRead } from '../../../actions/pd-ctl';
 import type { Case } from '../advice';
 
-const said = {
+const messages = {
   look: {
     en: 'Check the slow disk of {stores}. PD moves the leaders back once slow_score has been 1 for a while.',
     'zh-cn': '检查 {stores} 的慢盘。slow_score 恢复为 1 并保持一段时间后，PD 会自动迁回 leader。',
@@ -18,7 +18,7 @@ export const slowStores: Case = ({ trouble, names }) =>
   trouble.obstacles
     .filter(({ reason }) => reason === 'slow-store')
     .map(({ stores }) => ({
-      title: message(said.look, { stores: names(stores) }),
+      title: message(messages.look, { stores: names(stores) }),
       commands: [pdRead(trouble, 'store')],
-      unless: message(said.force),
+      unless: message(messages.force),
     }));

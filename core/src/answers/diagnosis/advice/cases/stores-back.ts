@@ -3,7 +3,7 @@ import { bringBack } from '../../../actions/processes';
 import type { Case } from '../advice';
 import { failedStores } from '../silent-stores';
 
-const said = {
+const messages = {
   missing: {
     en: 'Bring back {stores}.',
     'zh-cn': '恢复 {stores}。',
@@ -27,6 +27,6 @@ export const storesBack: Case = ({ trouble, names }) => {
   const commands = [bringBack(silent)];
   const args = { stores: names(silent) };
   return trouble.missing > 0
-    ? [{ title: message(said.missing, args), commands, unless: message(said.others) }]
-    : [{ title: message(said.replaced, args), commands }];
+    ? [{ title: message(messages.missing, args), commands, unless: message(messages.others) }]
+    : [{ title: message(messages.replaced, args), commands }];
 };

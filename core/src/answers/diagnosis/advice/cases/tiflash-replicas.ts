@@ -4,7 +4,7 @@ import { mysql } from '../../../actions/mysql';
 import { setTiflashReplicas } from '../../../actions/sql';
 import type { Case } from '../advice';
 
-const said = {
+const messages = {
   fewer: {
     en: 'Reduce the TiFlash replicas of tables to {nodes}, the number of TiFlash nodes that remain.',
     'zh-cn': '将表的 TiFlash 副本数降至不超过 {nodes}，即剩余的 TiFlash 节点数。',
@@ -33,7 +33,7 @@ export const tiflashReplicas: Case = ({ trouble }) => {
   if (nodes === undefined || trouble.pd === 'lost') return [];
   return [
     {
-      title: message(nodes === 0 ? said.none : said.fewer, { nodes }),
+      title: message(nodes === 0 ? messages.none : messages.fewer, { nodes }),
       commands: [
         mysql(
           trouble.tidbAddress,
@@ -41,10 +41,10 @@ export const tiflashReplicas: Case = ({ trouble }) => {
         ),
         setTiflashReplicas(undefined, nodes),
       ],
-      unless: message(said.queries),
+      unless: message(messages.queries),
     },
     ...(short?.reason === 'too-few-stores'
-      ? [{ title: message(said.add), commands: [addNodes('tiflash')] }]
+      ? [{ title: message(messages.add), commands: [addNodes('tiflash')] }]
       : []),
   ];
 };

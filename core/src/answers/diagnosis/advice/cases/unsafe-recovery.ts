@@ -12,7 +12,7 @@ import {
   removeUnknownStores,
   showStoreIds,
 } from '../../../actions/unsafe-recovery';
-import { type Advice, type Case, forAny, type Scene } from '../advice';
+import { type Advice, type Case, forAny, type Situation } from '../advice';
 import { silentStores } from '../silent-stores';
 import { isStore, type Trouble } from '../trouble';
 import { clientsOf } from './pd-rebuild';
@@ -74,11 +74,11 @@ export function recoversOnline({ version, pd }: Trouble): boolean {
 }
 
 /** The last resort for Regions without a quorum. */
-export const unsafeRecovery: Case = (scene) => {
-  const { trouble } = scene;
+export const unsafeRecovery: Case = (situation) => {
+  const { trouble } = situation;
   const clients = trouble.pd === 'lost' ? forAny(clientsOf(trouble), startNodes) : [];
   return [
-    ...(recoversOnline(trouble) ? online(scene, clients) : offline(scene, clients)),
+    ...(recoversOnline(trouble) ? online(situation, clients) : offline(situation, clients)),
     checkTables(trouble),
   ];
 };
@@ -98,35 +98,35 @@ function lostStores(trouble: Trouble): StoreName[] {
   }));
 }
 
-function titleOf({ trouble, names }: Scene, title: Template, withoutCopies: Template): Message {
+function titleOf({ trouble, names }: Situation, title: Template, withoutCopies: Template): Message {
   const loss =
     trouble.lost > 0 ? withoutCopies : trouble.isDrSiteLost ? messages.bySync : messages.lastWrites;
   const stores = names(silentStores(trouble).map(({ address }) => address));
   return message(title, { stores, loss: message(loss) });
 }
 
-function online(scene: Scene, clients: readonly Command[]): Advice[] {
-  const { trouble } = scene;
+function online(situation: Situation, clients: readonly Command[]): Advice[] {
+  const { trouble } = situation;
   const isRebuilt = trouble.pd === 'lost';
   const remove = isRebuilt
     ? removeUnknownStores(trouble.liveNodes.filter(isStore).length)
     : removeFailedStores(lostStores(trouble));
   return [
     {
-      title: titleOf(scene, messages.online, messages.empty),
+      title: titleOf(situation, messages.online, messages.empty),
       commands: [remove, ...clients],
       unless: message(isRebuilt ? messages.afterRebuild : messages.canReturn),
     },
   ];
 }
 
-function offline(scene: Scene, clients: readonly Command[]): Advice[] {
-  const { trouble } = scene;
+function offline(situation: Situation, clients: readonly Command[]): Advice[] {
+  const { trouble } = situation;
   const left = trouble.liveNodes.filter(({ role }) => role === 'tikv');
   const lost = lostStores(trouble);
   return [
     {
-      title: titleOf(scene, messages.stop, messages.stayLost),
+      title: titleOf(situation, messages.stop, messages.stayLost),
       commands: [...(trouble.pd === 'lost' ? [] : showStoreIds(trouble, lost)), stopNodes(left)],
     },
     {

@@ -5,7 +5,7 @@ import type { MapNode, Pair, YamlNode } from '../../../../base/text/tree/node';
 import { resolve } from '../../../../base/text/tree/walk';
 import { tomlOf } from './config';
 
-const said: Record<'dotted' | 'more', Template> = {
+const messages: Record<'dotted' | 'more', Template> = {
   dotted: {
     en: 'TiDB Operator 1.x reads no dotted keys in TOML: with {key} it cannot read this config, nor any list that the cluster is in. Write \
 [{table}] and {name} below it.',
@@ -28,13 +28,13 @@ export function checkDotted(node: YamlNode | undefined, path: string): readonly 
     {
       code: 'operator/config-dotted',
       severity: 'error',
-      message: message(said.dotted, {
+      message: message(messages.dotted, {
         key: first.pair.key.text,
         table: key.slice(0, dot),
         name: key.slice(dot + 1),
       }),
       at: first.pair.key,
-      related: others.map(({ pair }) => ({ at: pair.key, message: message(said.more) })),
+      related: others.map(({ pair }) => ({ at: pair.key, message: message(messages.more) })),
       fixes: [],
       upstreamPath: path,
     },

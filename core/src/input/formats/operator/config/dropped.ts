@@ -60,7 +60,7 @@ export function keptConfig(node: YamlNode | undefined, component: ConfigComponen
   return map?.kind === 'map' ? keptIn(map, component).map : configTree(node);
 }
 
-const said: Record<'dropped' | 'otherName' | 'rename' | 'more', Template> = {
+const messages: Record<'dropped' | 'otherName' | 'rename' | 'more', Template> = {
   dropped: {
     en: 'TiDB Operator drops {key}: of a config that is a map it keeps old fields only, and no dotted keys. Write the config as text \
 (config: |) in TOML.',
@@ -90,10 +90,14 @@ export function checkDropped(
     {
       code: 'operator/config-dropped',
       severity: 'warning',
-      message: field === undefined ? message(said.dropped, { key }) : message(said.otherName, { key, field }),
+      message:
+        field === undefined
+          ? message(messages.dropped, { key })
+          : message(messages.otherName, { key, field }),
       at: pair.key,
-      related: others.map(({ key, pair }) => ({ at: pair.key, message: message(said.more, { key }) })),
-      fixes: field === undefined ? [] : [edit(message(said.rename, { key, field }), false, pair.key, field)],
+      related: others.map(({ key, pair }) => ({ at: pair.key, message: message(messages.more, { key }) })),
+      fixes:
+        field === undefined ? [] : [edit(message(messages.rename, { key, field }), false, pair.key, field)],
       upstreamPath: path,
     },
   ];

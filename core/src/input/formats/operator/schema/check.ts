@@ -17,7 +17,7 @@ import { type Json, type Schema, schemaRow } from '../../../schemas/operator/sch
 import { findPath } from '../../keys';
 import { jsonType } from '../decode';
 import { asObject, effectiveJson, fieldSchema, sameJson } from '../json';
-import * as said from '../messages';
+import * as messages from '../messages';
 import { edit, problem } from '../problem';
 import { celHolds, isTransition } from './cel';
 import { type At, checkValue } from './value';
@@ -51,17 +51,22 @@ function wrongType(at: At, node: Exclude<YamlNode, { kind: 'alias' }>): Finding 
     if (Number.isInteger(effectiveJson(node, undefined))) return undefined;
   }
   const place = node.kind === 'scalar' ? node : at.head;
-  const args = { key: at.path, wanted: message(said.types[wanted]), found: message(said.types[type]) };
+  const args = {
+    key: at.path,
+    wanted: message(messages.types[wanted]),
+    found: message(messages.types[type]),
+  };
   const fixes = node.kind === 'scalar' ? requoted(node, wanted) : [];
-  return problem('operator/wrong-type', place, said.wrongType, args, at.path, fixes);
+  return problem('operator/wrong-type', place, messages.wrongType, args, at.path, fixes);
 }
 
 /** Quotes are all that stands between the value and its type. */
 function requoted(node: ScalarNode, wanted: NonNullable<Schema['type']>): Fix[] {
-  if (wanted === 'string') return [edit(message(said.fixes.quote), true, node, JSON.stringify(node.text))];
+  if (wanted === 'string')
+    return [edit(message(messages.fixes.quote), true, node, JSON.stringify(node.text))];
   const plain: ScalarNode = { ...node, style: 'plain' };
   if (node.style === 'plain' || jsonType(plain) !== wanted) return [];
-  return [edit(message(said.fixes.unquote), true, node, node.text)];
+  return [edit(message(messages.fixes.unquote), true, node, node.text)];
 }
 
 function checkFields(at: At, map: MapNode): Finding[] {
@@ -95,18 +100,18 @@ function checkFields(at: At, map: MapNode): Finding[] {
     if (!missing || fieldSchema(schema, name)?.default !== undefined) continue;
     const where = path === '' ? name : `${path}.${name}`;
     const args = { where: path === '' ? at.kind : path, name };
-    findings.push(problem('operator/required', pair?.key ?? at.head, said.required, args, where));
+    findings.push(problem('operator/required', pair?.key ?? at.head, messages.required, args, where));
   }
   const count = entries(map).length;
   const { minProperties, maxProperties } = schema;
   if (minProperties !== undefined && count < minProperties) {
     findings.push(
-      problem('operator/out-of-range', at.head, said.tooFew, { key: path, count: minProperties }, path),
+      problem('operator/out-of-range', at.head, messages.tooFew, { key: path, count: minProperties }, path),
     );
   }
   if (maxProperties !== undefined && count > maxProperties) {
     findings.push(
-      problem('operator/out-of-range', at.head, said.tooMany, { key: path, count: maxProperties }, path),
+      problem('operator/out-of-range', at.head, messages.tooMany, { key: path, count: maxProperties }, path),
     );
   }
   return findings;
@@ -124,12 +129,12 @@ export function unknownField(
   const upstream = path === '' ? key : `${path}.${key}`;
   const near = nearest(key, names);
   if (near === undefined) {
-    return problem('operator/unknown-field', pair.key, said.unknown.unknown, { key, where }, upstream);
+    return problem('operator/unknown-field', pair.key, messages.unknown.unknown, { key, where }, upstream);
   }
-  const title = message(said.fixes.rename, { name: near });
+  const title = message(messages.fixes.rename, { name: near });
   const fix = find(map, near) === undefined ? [edit(title, surely(key, near), pair.key, near)] : [];
   const args = { key, where, nearest: near };
-  return problem('operator/unknown-field', pair.key, said.unknown.nearest, args, upstream, fix);
+  return problem('operator/unknown-field', pair.key, messages.unknown.nearest, args, upstream, fix);
 }
 
 function checkItems(at: At, list: SequenceNode): Finding[] {
@@ -138,11 +143,11 @@ function checkItems(at: At, list: SequenceNode): Finding[] {
   const count = list.items.length;
   if (schema.minItems !== undefined && count < schema.minItems) {
     const args = { key: path, count: schema.minItems };
-    findings.push(problem('operator/out-of-range', head, said.tooFew, args, path));
+    findings.push(problem('operator/out-of-range', head, messages.tooFew, args, path));
   }
   if (schema.maxItems !== undefined && count > schema.maxItems) {
     const args = { key: path, count: schema.maxItems };
-    findings.push(problem('operator/out-of-range', head, said.tooMany, args, path));
+    findings.push(problem('operator/out-of-range', head, messages.tooMany, args, path));
   }
   if (schema.items === undefined) return findings;
   const items = schemaRow(schema.items);
@@ -158,7 +163,7 @@ function checkItems(at: At, list: SequenceNode): Finding[] {
     if (identity !== undefined) {
       if (seen.some((known) => sameJson(known, identity))) {
         findings.push(
-          problem('operator/duplicate-item', tokenOf(item, schema), said.duplicate, { key: path }, where),
+          problem('operator/duplicate-item', tokenOf(item, schema), messages.duplicate, { key: path }, where),
         );
       }
       seen.push(identity);

@@ -7,7 +7,7 @@ import type { Place, ScalarNode, YamlNode } from '../../../../base/text/tree/nod
 import { resolveScalar } from '../../../../base/text/tree/scalar';
 import type { Schema } from '../../../schemas/operator/schema';
 import { sameJson } from '../json';
-import * as said from '../messages';
+import * as messages from '../messages';
 import { edit, problem } from '../problem';
 
 /** One value on the way down: where it stands and what stood there before the update. */
@@ -34,20 +34,20 @@ export function checkValue({ schema, path }: At, scalar: ScalarNode): Finding[] 
     const words = schema.enum.map(String).filter((word) => word !== '');
     const near = nearest(text, words);
     const fixes =
-      near === undefined ? [] : [edit(message(said.fixes.replace, { text: near }), false, scalar, near)];
+      near === undefined ? [] : [edit(message(messages.fixes.replace, { text: near }), false, scalar, near)];
     const args = { key, text, wanted: words.map((word) => `“${word}”`).join(', ') };
-    return [problem('operator/unsupported-value', scalar, said.unsupported, args, path, fixes)];
+    return [problem('operator/unsupported-value', scalar, messages.unsupported, args, path, fixes)];
   }
   if (typeof value === 'number') {
     const limits = boundsOf(schema.format, schema.minimum, schema.maximum);
     if (limits.min !== undefined && value < limits.min) {
       return [
-        problem('operator/out-of-range', scalar, said.tooSmall, { key, text, limit: limits.min }, path),
+        problem('operator/out-of-range', scalar, messages.tooSmall, { key, text, limit: limits.min }, path),
       ];
     }
     if (limits.max !== undefined && value > limits.max) {
       return [
-        problem('operator/out-of-range', scalar, said.tooLarge, { key, text, limit: limits.max }, path),
+        problem('operator/out-of-range', scalar, messages.tooLarge, { key, text, limit: limits.max }, path),
       ];
     }
   }
@@ -55,18 +55,20 @@ export function checkValue({ schema, path }: At, scalar: ScalarNode): Finding[] 
   if (typeof value === 'string') {
     if (schema.minLength !== undefined && length < schema.minLength) {
       return [
-        problem('operator/out-of-range', scalar, said.tooShort, { key, limit: schema.minLength }, path),
+        problem('operator/out-of-range', scalar, messages.tooShort, { key, limit: schema.minLength }, path),
       ];
     }
     if (schema.maxLength !== undefined && length > schema.maxLength) {
-      return [problem('operator/out-of-range', scalar, said.tooLong, { key, limit: schema.maxLength }, path)];
+      return [
+        problem('operator/out-of-range', scalar, messages.tooLong, { key, limit: schema.maxLength }, path),
+      ];
     }
     if (schema.pattern !== undefined && !patternOf(schema.pattern).test(value)) {
       const args = { key, text, pattern: schema.pattern };
       const fixes = (schema.pattern.startsWith(quantity) ? quantitySpellings(text) : []).map((spelling) =>
-        edit(message(said.fixes.replace, { text: spelling }), false, scalar, spelling),
+        edit(message(messages.fixes.replace, { text: spelling }), false, scalar, spelling),
       );
-      return [problem('operator/pattern', scalar, saidOfPattern(schema.pattern), args, path, fixes)];
+      return [problem('operator/pattern', scalar, patternMessage(schema.pattern), args, path, fixes)];
     }
   }
   return [];
@@ -81,10 +83,10 @@ function quantitySpellings(text: string): string[] {
 }
 
 /** A pattern is read by few: what it asks for, where it is one of the three that all kinds share. */
-function saidOfPattern(pattern: string): Template {
-  if (pattern.startsWith(quantity)) return said.noQuantity;
-  if (pattern.startsWith('^(v)?(0|[1-9]')) return said.noVersion;
-  return pattern.startsWith('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(') ? said.noName : said.pattern;
+function patternMessage(pattern: string): Template {
+  if (pattern.startsWith(quantity)) return messages.noQuantity;
+  if (pattern.startsWith('^(v)?(0|[1-9]')) return messages.noVersion;
+  return pattern.startsWith('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(') ? messages.noName : messages.pattern;
 }
 
 function patternOf(source: string): RegExp {

@@ -9,7 +9,7 @@ import { effectiveJson, sameJson } from '../json';
 import { risk } from '../risk';
 import { itemsOf, textOf } from '../validate/component';
 
-const told = {
+const messages = {
   removed: {
     en: 'This removes the volume “{name}”: the Pods no longer mount it, and its data cannot be reached. \
 Put it back.',
@@ -40,7 +40,7 @@ function removedVolumes(now: MapNode, was: MapNode): Finding[] {
   return itemsOf(was, 'volumes').flatMap(({ map }) => {
     const name = textOf(map, 'name');
     if (name === undefined || names.includes(name)) return [];
-    return [risk('k8s/storage-claims-removed', { at, template: told.removed, args: { name } })];
+    return [risk('k8s/storage-claims-removed', { at, template: messages.removed, args: { name } })];
   });
 }
 
@@ -57,7 +57,7 @@ function movedData(root: MapNode, now: MapNode, was: MapNode): Finding[] {
   const at = find(volume, 'mounts')?.key ?? volume;
   const kind = textOf(root, 'kind') ?? '';
   const name = textOf(asMap(find(root, 'metadata')?.value), 'name') ?? '';
-  return [risk('k8s/data-subdir-changed', { at, template: told.moved, args: { kind, name } })];
+  return [risk('k8s/data-subdir-changed', { at, template: messages.moved, args: { kind, name } })];
 }
 
 function changedPolicy(root: MapNode, old: MapNode): Finding[] {
@@ -67,5 +67,7 @@ function changedPolicy(root: MapNode, old: MapNode): Finding[] {
   if (pair === undefined || count === '0') return [];
   const [now, was] = [pair, policies(old)].map((each) => effectiveJson(each?.value, undefined) ?? null);
   if (sameJson(now, was)) return [];
-  return [risk('k8s/policy-moves-nothing', { at: pair.key, template: told.policy, severity: 'information' })];
+  return [
+    risk('k8s/policy-moves-nothing', { at: pair.key, template: messages.policy, severity: 'information' }),
+  ];
 }

@@ -16,7 +16,7 @@ import { risk } from '../risk';
 import { type Component, componentOf, textOf, valuePlace } from '../validate/component';
 import { replicasOf } from './compare';
 
-const told = {
+const messages = {
   notLoaded: {
     en: 'The configuration of {name} changes, but configUpdateStrategy is {strategy}: running Pods keep \
 the old one until you restart them. Set RollingUpdate, or restart them.',
@@ -76,7 +76,7 @@ function fixedAtStart(spec: MapNode, before: MapNode): Finding[] {
     const off = (text: string | undefined) =>
       text === undefined || booleanOf(text, 'kubernetes') === false ? '' : text;
     if (pair === undefined || off(textOf(spec, key)) === off(textOf(before, key))) return [];
-    return [risk('k8s/fixed-at-start', { at: valuePlace(pair), template: told.atStart, args: { key } })];
+    return [risk('k8s/fixed-at-start', { at: valuePlace(pair), template: messages.atStart, args: { key } })];
   });
 }
 
@@ -100,7 +100,7 @@ function notLoaded(spec: MapNode, now: Component, was: Component): Finding[] {
   };
   if (sameJson(values(now), values(was))) return [];
   const args = { name: now.name, strategy };
-  return [risk('k8s/config-not-loaded', { at: pair.key, template: told.notLoaded, args })];
+  return [risk('k8s/config-not-loaded', { at: pair.key, template: messages.notLoaded, args })];
 }
 
 function together(now: Component, was: Component): Finding[] {
@@ -113,7 +113,7 @@ function together(now: Component, was: Component): Finding[] {
   const count = replicasOf(now.map);
   if (size.value <= sizeBefore.value || count === undefined || count === replicasOf(was.map)) return [];
   return [
-    risk('k8s/resize-and-scale', { at: size.scalar, template: told.together, args: { name: now.name } }),
+    risk('k8s/resize-and-scale', { at: size.scalar, template: messages.together, args: { name: now.name } }),
   ];
 }
 
@@ -122,7 +122,12 @@ function fewerTiFlash(now: Component, was: Component): Finding[] {
   const [count, before] = [replicasOf(now.map), replicasOf(was.map)];
   if (at === undefined || count === undefined || before === undefined || count >= before) return [];
   return [
-    risk('k8s/tiflash-scale-in', { at, template: told.tiflash, args: { count }, severity: 'information' }),
+    risk('k8s/tiflash-scale-in', {
+      at,
+      template: messages.tiflash,
+      args: { count },
+      severity: 'information',
+    }),
   ];
 }
 
@@ -133,5 +138,5 @@ function storageClass(spec: MapNode, before: MapNode, now: Component, was: Compo
   const old = textOf(was.map, key) ?? textOf(before, key);
   if (pair === undefined || text === undefined || old === undefined || text === old) return [];
   const args = { text, before: old };
-  return [risk('k8s/storage-class-changed', { at: valuePlace(pair), template: told.storageClass, args })];
+  return [risk('k8s/storage-class-changed', { at: valuePlace(pair), template: messages.storageClass, args })];
 }

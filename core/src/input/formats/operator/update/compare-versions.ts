@@ -15,7 +15,7 @@ import { quantityAt } from '../resources';
 import { risk } from '../risk';
 import { componentOf, textOf } from '../validate/component';
 
-const told = {
+const messages = {
   downgrade: {
     en: '{text} is older than {before}, which runs now. PD accepts no store that is older than the \
 cluster, and the data cannot go back. Stay at {before}, or restore a backup into a new cluster.',
@@ -124,8 +124,8 @@ function downgrade({ component, version: now }: Part, { version: was }: Part): F
   const isPatch = to.major === from.major && to.minor === from.minor;
   const args = { text: now.text, before: was.text };
   if (isPatch || !stores.includes(component))
-    return [risk('k8s/downgrade', { at: now, template: told.unsupported, args })];
-  return [risk('k8s/downgrade', { at: now, template: told.downgrade, args, severity: 'error' })];
+    return [risk('k8s/downgrade', { at: now, template: messages.unsupported, args })];
+  return [risk('k8s/downgrade', { at: now, template: messages.downgrade, args, severity: 'error' })];
 }
 
 /** A template or a name like `latest` is no version to compare. */
@@ -141,7 +141,7 @@ function regionSize({ component, version: now, pods }: Part, { version: was }: P
   if (findPath(config, 'coprocessor.region-split-size') !== undefined) return [];
   const args = { text: now.text, before: was.text };
   return [
-    risk('k8s/region-size-grows', { at: now, template: told.regionSize, args, severity: 'information' }),
+    risk('k8s/region-size-grows', { at: now, template: messages.regionSize, args, severity: 'information' }),
   ];
 }
 
@@ -157,7 +157,7 @@ function moreOnLocal(now: Part, was: Part): Finding[] {
     if (wanted.value <= before.value) continue;
     const text = (place: typeof at) => place.block.text.slice(place.from, place.to);
     const args = { name, what, class: storageClass, text: text(at), before: text(old) };
-    return [risk('k8s/local-asks-more', { at, template: told.local, args, severity: 'information' })];
+    return [risk('k8s/local-asks-more', { at, template: messages.local, args, severity: 'information' })];
   }
   return [];
 }

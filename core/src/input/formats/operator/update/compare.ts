@@ -12,7 +12,7 @@ import { decodeReplicas } from '../decode';
 import { effectiveJson, sameJson } from '../json';
 import { risk } from '../risk';
 import { componentOf, itemsOf, textOf } from '../validate/component';
-import { told } from './messages';
+import { messages } from './messages';
 
 /** The mistakes in the step from `old` to `root`, both TidbClusters. */
 export function compareTidbClusters(root: MapNode, old: MapNode): Finding[] {
@@ -39,8 +39,10 @@ function removedComponents(spec: MapNode, before: MapNode): Finding[] {
     const was = componentOf(before, key);
     if (was === undefined || find(spec, key) !== undefined || replicasOf(was.map) === 0) return [];
     if (key === 'tiflash')
-      return [risk('k8s/tiflash-removed-early', { at: was.head, template: told.tiflash })];
-    return [risk('k8s/component-removed', { at: was.head, template: told.component, args: { name: key } })];
+      return [risk('k8s/tiflash-removed-early', { at: was.head, template: messages.tiflash })];
+    return [
+      risk('k8s/component-removed', { at: was.head, template: messages.component, args: { name: key } }),
+    ];
   });
 }
 
@@ -48,7 +50,7 @@ function subDirectory(name: string, now: MapNode, was: MapNode, head: Place): Fi
   if (name !== 'tikv' && name !== 'pd') return [];
   if ((textOf(now, 'dataSubDir') ?? '') === (textOf(was, 'dataSubDir') ?? '')) return [];
   const at = asScalar(find(now, 'dataSubDir')?.value) ?? asScalar(find(now, 'replicas')?.value) ?? head;
-  return [risk('k8s/data-subdir-changed', { at: at, template: told.subDirectory, args: { name } })];
+  return [risk('k8s/data-subdir-changed', { at: at, template: messages.subDirectory, args: { name } })];
 }
 
 function shrunkRequest(now: MapNode, was: MapNode): Finding[] {
@@ -62,7 +64,7 @@ function shrunk(now: YamlNode | undefined, was: YamlNode | undefined): Finding[]
   const [bytes, bytesBefore] = [scalar, before].map(({ text }) => parseKubernetesQuantity(text));
   if (bytes === undefined || bytesBefore === undefined || bytes >= bytesBefore) return [];
   const args = { text: scalar.text, before: before.text };
-  return [risk('k8s/storage-shrunk', { at: scalar, template: told.shrunk, args })];
+  return [risk('k8s/storage-shrunk', { at: scalar, template: messages.shrunk, args })];
 }
 
 function volumeLists(name: string, now: MapNode, was: MapNode): Finding[] {
@@ -76,13 +78,13 @@ function volumeLists(name: string, now: MapNode, was: MapNode): Finding[] {
   if (items.length > before.length) {
     const first = firstToken(at?.[before.length]) ?? pair?.key ?? now;
     return [
-      risk('k8s/storage-claims-appended', { at: first, template: told.appended, args: { where, count } }),
+      risk('k8s/storage-claims-appended', { at: first, template: messages.appended, args: { where, count } }),
     ];
   }
   if (items.length < before.length) {
     const place = firstToken(at?.[0]) ?? asScalar(find(now, 'replicas')?.value) ?? now;
     return [
-      risk('k8s/storage-claims-removed', { at: place, template: told.removed, args: { where, count } }),
+      risk('k8s/storage-claims-removed', { at: place, template: messages.removed, args: { where, count } }),
     ];
   }
   const values = (nodes: readonly YamlNode[]) => nodes.map((node) => effectiveJson(node, undefined) ?? null);
@@ -91,7 +93,9 @@ function volumeLists(name: string, now: MapNode, was: MapNode): Finding[] {
   const permuted = moved >= 0 && list1.map(canonical).sort().join() === list2.map(canonical).sort().join();
   if (permuted && name === 'tiflash') {
     const place = firstToken(at?.[moved]) ?? now;
-    return [risk('k8s/storage-claims-reordered', { at: place, template: told.reordered, args: { where } })];
+    return [
+      risk('k8s/storage-claims-reordered', { at: place, template: messages.reordered, args: { where } }),
+    ];
   }
   return permuted ? [] : shrunkItems(name, now, was, list);
 }

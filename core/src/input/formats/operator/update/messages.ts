@@ -1,7 +1,7 @@
 /** What is said of an update of a TidbCluster that breaks something. */
 import type { Template } from '../../../../base/messages/message';
 
-export const told = {
+export const messages = {
   appended: {
     en: '{where} has {count} more volumes than before. The StatefulSet cannot get them while it exists: TiDB Operator refuses \
 every update of the component, and all that comes after it waits. Delete the StatefulSet with --cascade=orphan first.',

@@ -5,7 +5,7 @@ import { message } from '../../../../base/messages/message';
 import { asSequence } from '../../../../base/text/tree/walk';
 import { headOf } from './decode';
 import { field } from './field';
-import { said, tellRule, writeWord } from './messages';
+import { messages, ruleFinding, writeWord } from './messages';
 import type { RawConstraint, RawRule } from './raw-rule';
 
 export function checkEffect(raw: RawRule): Finding[] {
@@ -16,22 +16,22 @@ export function checkEffect(raw: RawRule): Finding[] {
 function checkConstraint({ map, key, op, values, valuesAt }: RawConstraint): Finding[] {
   const code: readonly [string, Severity] = ['bad-constraint', 'error'];
   const isKeyless = key === undefined ? field(map, 'key')?.value === undefined : key.text === '';
-  const keyless = isKeyless ? [tellRule(code, key ?? headOf(map), said.noKey)] : [];
+  const keyless = isKeyless ? [ruleFinding(code, key ?? headOf(map), messages.noKey)] : [];
   if (op === undefined) return keyless;
   const args = { op: op.text };
   // Values of another type were told already.
   const isEmpty = valuesAt === undefined || asSequence(field(map, 'values')?.value)?.items.length === 0;
   if ((op.text === 'in' || op.text === 'notIn') && isEmpty) {
-    const effect = message(op.text === 'in' ? said.matchesNone : said.matchesAll);
+    const effect = message(op.text === 'in' ? messages.matchesNone : messages.matchesAll);
     const instead = op.text === 'in' ? 'exists' : 'notExists';
     return [
       ...keyless,
-      tellRule(code, valuesAt ?? op, said.noValues, { args: { ...args, effect, instead } }),
+      ruleFinding(code, valuesAt ?? op, messages.noValues, { args: { ...args, effect, instead } }),
     ];
   }
   const [first] = values;
   if ((op.text !== 'exists' && op.text !== 'notExists') || first === undefined) return keyless;
-  return [...keyless, tellRule(['useless-values', 'warning'], first, said.uselessValues, { args })];
+  return [...keyless, ruleFinding(['useless-values', 'warning'], first, messages.uselessValues, { args })];
 }
 
 function checkIsolation({ isolationLevel, locationLabels }: RawRule): Finding[] {
@@ -43,10 +43,10 @@ function checkIsolation({ isolationLevel, locationLabels }: RawRule): Finding[] 
   const code = ['isolation-level', 'warning'] as const;
   if (first === undefined) {
     const args = { labels: JSON.stringify(level) };
-    return [tellRule(code, isolationLevel, said.isolationAlone, { args })];
+    return [ruleFinding(code, isolationLevel, messages.isolationAlone, { args })];
   }
   const near = nearest(level, labels);
   const fixes = near === undefined ? [] : [writeWord(isolationLevel, near)];
   const args = { level, labels: labels.join(', '), first };
-  return [tellRule(code, isolationLevel, said.isolation, { args, fixes })];
+  return [ruleFinding(code, isolationLevel, messages.isolation, { args, fixes })];
 }

@@ -8,7 +8,7 @@ import type { RuleError, RuleErrorCode } from '../../../../engines/placement/rul
 import { type RuleDraft, validateRule } from '../../../../engines/placement/rules/validate';
 import { headOf } from './decode';
 import { field } from './field';
-import { said, tellRule, writeWord } from './messages';
+import { messages, ruleFinding, writeWord } from './messages';
 import type { RawRule } from './raw-rule';
 
 export interface CheckedRule {
@@ -28,7 +28,7 @@ export function checkRule(raw: RawRule): CheckedRule {
   for (;;) {
     const result = validateRule(draft, context);
     if (result.ok) return { rule: findings.length === 0 ? result.value : undefined, findings };
-    findings.push(tellError(result.error, raw));
+    findings.push(errorFinding(result.error, raw));
     draft = without(draft, result.error, raw);
   }
 }
@@ -63,8 +63,8 @@ function draftOf(raw: RawRule, isDeletion: boolean): RuleDraft {
 /** In a list for `pd-ctl` a count of 0 deletes, and a negative one is left out; only bundles are PD's to refuse. */
 function checkDeletion({ count, bundle }: RawRule): Finding | undefined {
   if (count === undefined || count.value > 0 || bundle !== undefined) return undefined;
-  if (count.value === 0) return tellRule(['deletes-rule', 'information'], count.at, said.deletes);
-  return tellRule(['bad-count', 'error'], count.at, said.skipped, { args: { count: count.value } });
+  if (count.value === 0) return ruleFinding(['deletes-rule', 'information'], count.at, messages.deletes);
+  return ruleFinding(['bad-count', 'error'], count.at, messages.skipped, { args: { count: count.value } });
 }
 
 const codes: Readonly<Partial<Record<RuleErrorCode, string>>> = {
@@ -80,53 +80,56 @@ const codes: Readonly<Partial<Record<RuleErrorCode, string>>> = {
   'witness-on-tiflash': 'witness-on-tiflash',
 };
 
-function tellError(error: RuleError, raw: RawRule): Finding {
+function errorFinding(error: RuleError, raw: RawRule): Finding {
   const at = placeOf(error, raw);
-  const { template, args, fixes } = saidOf(error, raw, at ?? raw.head);
+  const { template, args, fixes } = errorMessageOf(error, raw, at ?? raw.head);
   const code = codes[error.code] ?? 'bad-constraint';
-  return tellRule([code, 'error'], at ?? raw.head, template, {
+  return ruleFinding([code, 'error'], at ?? raw.head, template, {
     args: { ...error.figures, key: error.field ?? '', ...args },
     fixes: fixes ?? [],
   });
 }
 
-interface Saying {
+interface ErrorMessage {
   readonly template: Template;
   readonly args?: Parameters<typeof message>[1];
   readonly fixes?: readonly Fix[];
 }
 
-function saidOf({ code, figures }: RuleError, raw: RawRule, at: Place): Saying {
+function errorMessageOf({ code, figures }: RuleError, raw: RawRule, at: Place): ErrorMessage {
   switch (code) {
     case 'hex': {
       const isHex = /^[\da-f]*$/i.test(String(figures.key));
-      return { template: said.hex, args: { fault: message(isHex ? said.oddLength : said.notHex) } };
+      return {
+        template: messages.hex,
+        args: { fault: message(isHex ? messages.oddLength : messages.notHex) },
+      };
     }
     case 'end-before-start':
-      return { template: said.endBeforeStart };
+      return { template: messages.endBeforeStart };
     case 'group-mismatch': {
       const { groupId = '', wanted = '' } = figures;
       const fixes = [writeWord(at, String(wanted))];
-      return { template: said.groupMismatch, args: { own: groupId, bundle: wanted }, fixes };
+      return { template: messages.groupMismatch, args: { own: groupId, bundle: wanted }, fixes };
     }
     case 'role':
       return raw.role === undefined
-        ? { template: said.noRole }
-        : { template: said.role, fixes: nearWord(raw.role.text, at, ruleRoles) };
+        ? { template: messages.noRole }
+        : { template: messages.role, fixes: nearWord(raw.role.text, at, ruleRoles) };
     case 'count':
-      return { template: raw.count === undefined ? said.noCount : said.count };
+      return { template: raw.count === undefined ? messages.noCount : messages.count };
     case 'many-leaders': {
-      const one = { title: message(said.writeCount), safe: false, edits: [{ at, newText: '1' }] };
-      return { template: said.manyLeaders, args: { others: Number(figures.count) - 1 }, fixes: [one] };
+      const one = { title: message(messages.writeCount), safe: false, edits: [{ at, newText: '1' }] };
+      return { template: messages.manyLeaders, args: { others: Number(figures.count) - 1 }, fixes: [one] };
     }
     case 'operator':
       return figures.op === ''
-        ? { template: said.noOperator }
-        : { template: said.operator, fixes: nearWord(String(figures.op), at, constraintOperators) };
+        ? { template: messages.noOperator }
+        : { template: messages.operator, fixes: nearWord(String(figures.op), at, constraintOperators) };
     case 'witness-on-tiflash':
-      return { template: said.witnessOnTiFlash };
+      return { template: messages.witnessOnTiFlash };
     default:
-      return { template: said.noId };
+      return { template: messages.noId };
   }
 }
 

@@ -9,28 +9,28 @@ import { compareRules, type Groups } from '../../../../engines/placement/rules/o
 import type { RuleError } from '../../../../engines/placement/rules/rule-error';
 import { type RuleList, ruleList } from '../../../../engines/placement/rules/rule-list';
 import type { RuleFile, WrittenRule } from '../../../cluster/placement';
-import { said, tellRule } from './messages';
+import { messages, ruleFinding } from './messages';
 
 /** The ranges of more rules than this take too long while somebody types; each rule is still checked. */
 const rangesMax = 1000;
 
 /** `complete`: every rule of the file could be read, so that what is missing in a range is missing. */
 export function checkTogether(file: RuleFile, complete: boolean): Finding[] {
-  const told = [...twice(file)];
-  if (!complete || file.rules.length > rangesMax) return told;
-  return [...told, ...scopesOf(file).flatMap((scope) => checkRanges(file, scope))];
+  const findings = [...twice(file)];
+  if (!complete || file.rules.length > rangesMax) return findings;
+  return [...findings, ...scopesOf(file).flatMap((scope) => checkRanges(file, scope))];
 }
 
 function twice({ rules, groups }: RuleFile): Finding[] {
   const sameRules = later(rules, ({ rule }) => `${rule.groupId}/${rule.id}`).map(({ first, again }) => {
     const args = { group: again.rule.groupId, id: again.rule.id };
-    const related = [{ at: first.at, message: message(said.first) }];
-    return tellRule(['duplicate', 'warning'], again.at, said.twice, { args, related });
+    const related = [{ at: first.at, message: message(messages.first) }];
+    return ruleFinding(['duplicate', 'warning'], again.at, messages.twice, { args, related });
   });
   const sameGroups = later(groups, ({ group }) => group.id).map(({ first, again }) => {
     const args = { group: again.group.id };
-    const related = [{ at: first.at, message: message(said.first) }];
-    return tellRule(['duplicate', 'warning'], again.at, said.groupTwice, { args, related });
+    const related = [{ at: first.at, message: message(messages.first) }];
+    return ruleFinding(['duplicate', 'warning'], again.at, messages.groupTwice, { args, related });
   });
   return [...sameRules, ...sameGroups];
 }
@@ -94,18 +94,18 @@ function refusal(error: RuleError, { rules, groups }: Scope): Finding[] {
     .sort((a, b) => compareRules(groups, a.rule, b.rule));
   const range = rangeName(start, String(error.figures.endKey ?? ''));
   const tell = (code: string, at: Place | undefined, template: Template, count = 0) =>
-    at === undefined ? [] : [tellRule([code, 'error'], at, template, { args: { range, count } })];
+    at === undefined ? [] : [ruleFinding([code, 'error'], at, template, { args: { range, count } })];
   switch (error.code) {
     case 'range-many-leaders': {
       const leaders = covering.filter(({ rule }) => rule.role === 'leader');
       const count = leaders.reduce((sum, { rule }) => sum + rule.count, 0);
-      return tell('many-leaders', leaders.at(-1)?.at, said.rangeManyLeaders, count);
+      return tell('many-leaders', leaders.at(-1)?.at, messages.rangeManyLeaders, count);
     }
     case 'range-without-voter':
-      return tell('no-voter', covering.at(-1)?.at, said.rangeWithoutVoter);
+      return tell('no-voter', covering.at(-1)?.at, messages.rangeWithoutVoter);
     case 'range-without-rule': {
       const before = rules.find(({ rule }) => rule.endKey === start);
-      return tell('range-without-rule', (before ?? rules[0])?.at, said.rangeWithoutRule);
+      return tell('range-without-rule', (before ?? rules[0])?.at, messages.rangeWithoutRule);
     }
     default:
       return [];
@@ -127,17 +127,17 @@ function withoutEffect(list: RuleList, rules: readonly WrittenRule[], { shape }:
     );
     if (by === undefined) return [];
     const args = { by: `${by.rule.groupId}/${by.rule.id}` };
-    const related = [{ at: by.at, message: message(said.overrides, args) }];
-    return [tellRule(['never-applies', 'warning'], at, said.neverApplies, { args, related })];
+    const related = [{ at: by.at, message: message(messages.overrides, args) }];
+    return [ruleFinding(['never-applies', 'warning'], at, messages.neverApplies, { args, related })];
   });
 }
 
 /** The range as a reader can find it in the file; long keys are cut. */
 function rangeName(start: string, end: string): Message {
-  if (start === '' && end === '') return message(said.wholeRange);
+  if (start === '' && end === '') return message(messages.wholeRange);
   const short = (key: string) => (key.length > 20 ? `${key.slice(0, 20)}…` : key);
-  return message(said.keyRange, {
-    start: start === '' ? message(said.noStart) : short(start),
-    end: end === '' ? message(said.noEnd) : short(end),
+  return message(messages.keyRange, {
+    start: start === '' ? message(messages.noStart) : short(start),
+    end: end === '' ? message(messages.noEnd) : short(end),
   });
 }

@@ -13,7 +13,7 @@ import {
   groupFields,
   ruleFields,
 } from './fields';
-import { said, tellRule, writeWord } from './messages';
+import { messages, ruleFinding, writeWord } from './messages';
 
 type Where = 'rule' | 'constraint' | 'bundle' | 'group';
 
@@ -64,8 +64,8 @@ function unknownKey(key: ScalarNode, where: Where): Finding {
   const known = Object.keys(fieldsOf[where]);
   const near = nearest(key.text, known);
   const args = { key: key.text, where: message(names[where]), known: known.join(', '), near: near ?? '' };
-  if (near === undefined) return tellRule(['unknown-key', 'warning'], key, said.unknownKey, { args });
-  return tellRule(['unknown-key', 'warning'], key, said.unknownKeyNear, {
+  if (near === undefined) return ruleFinding(['unknown-key', 'warning'], key, messages.unknownKey, { args });
+  return ruleFinding(['unknown-key', 'warning'], key, messages.unknownKeyNear, {
     args,
     fixes: [writeWord(key, near)],
   });
@@ -107,8 +107,8 @@ function wrongType({ key }: Pair, value: YamlNode, type: FieldType): Finding {
   const fixes =
     bare === undefined
       ? []
-      : [{ title: message(said.unquote), safe: true, edits: [{ at: value, newText: bare }] }];
-  return tellRule(['wrong-type', 'error'], headOf(value), said.wrongType, { args, fixes });
+      : [{ title: message(messages.unquote), safe: true, edits: [{ at: value, newText: bare }] }];
+  return ruleFinding(['wrong-type', 'error'], headOf(value), messages.wrongType, { args, fixes });
 }
 
 function foundIn(value: YamlNode): Template {

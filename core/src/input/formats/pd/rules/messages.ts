@@ -3,7 +3,7 @@ import type { Finding, Fix, Severity } from '../../../../base/findings/finding';
 import { type Arguments, message, type Template } from '../../../../base/messages/message';
 import type { Place } from '../../../../base/text/tree/node';
 
-export const said = {
+export const messages = {
   unknownKey: {
     en: '“{key}” is not a key of {where}: PD silently ignores it. The keys are {known}.',
     'zh-cn': '“{key}”不是{where}的键，PD 会默默忽略。可用的键：{known}。',
@@ -158,22 +158,22 @@ file.',
   writeCount: { en: 'Set count to 1', 'zh-cn': '将 count 改为 1' },
 } as const satisfies Readonly<Record<string, Template>>;
 
-export interface Told {
+export interface RuleMessage {
   readonly args?: Arguments;
   readonly fixes?: readonly Fix[];
   readonly related?: Finding['related'];
 }
 
-export function tellRule(
+export function ruleFinding(
   [code, severity]: readonly [code: string, severity: Severity],
   at: Place,
   template: Template,
-  { args = {}, fixes = [], related = [] }: Told = {},
+  { args = {}, fixes = [], related = [] }: RuleMessage = {},
 ): Finding {
   return { code: `placement-rules/${code}`, severity, message: message(template, args), at, related, fixes };
 }
 
 /** Writes a word in the place of another, in double quotes. */
 export function writeWord(at: Place, near: string, safe = false): Fix {
-  return { title: message(said.rename, { near }), safe, edits: [{ at, newText: JSON.stringify(near) }] };
+  return { title: message(messages.rename, { near }), safe, edits: [{ at, newText: JSON.stringify(near) }] };
 }

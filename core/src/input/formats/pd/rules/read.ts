@@ -20,7 +20,7 @@ import { checkRule } from './check-rule';
 import { checkTogether } from './check-together';
 import { checkFields, headOf, integerOf, isTrue, mapsOf, textOf } from './decode';
 import { field } from './field';
-import { said, tellRule } from './messages';
+import { messages, ruleFinding } from './messages';
 import { type RawRule, rawRule } from './raw-rule';
 
 export interface ReadRules {
@@ -60,7 +60,7 @@ function strangers(root: YamlNode): Finding[] {
   const items = asSequence(root)?.items ?? [];
   return items
     .filter((item) => asMap(item) === undefined)
-    .map((item) => tellRule(['wrong-type', 'error'], headOf(item), said.notAnObject));
+    .map((item) => ruleFinding(['wrong-type', 'error'], headOf(item), messages.notAnObject));
 }
 
 interface Part {
@@ -94,14 +94,14 @@ function readBundle(map: MapNode): Part {
   const findings = [...checkFields(map, 'bundle'), ...rules.flatMap((part) => part.findings)];
   if (node === undefined || node.text === '') {
     const at = node ?? headOf(map);
-    findings.push(tellRule(['missing-id', 'error'], at, said.noId, { args: { key: 'group_id' } }));
+    findings.push(ruleFinding(['missing-id', 'error'], at, messages.noId, { args: { key: 'group_id' } }));
   } else if (asSequence(field(map, 'rules')?.value)?.items.length === 0) {
     const override = {
-      template: isTrue(map, 'group_override') ? said.overridesNothing : said.nothing,
+      template: isTrue(map, 'group_override') ? messages.overridesNothing : messages.nothing,
       args: {},
     };
     const args = { group: node.text, override };
-    findings.push(tellRule(['empty-group', 'hint'], node, said.emptyBundle, { args }));
+    findings.push(ruleFinding(['empty-group', 'hint'], node, messages.emptyBundle, { args }));
   }
   return {
     rules: rules.flatMap((part) => part.rules),
@@ -181,10 +181,10 @@ function bareKey(name: string, key: Key, at: ScalarNode | undefined): PlacedWord
 }
 
 /** The findings of keys that are not encoded, where the cluster wants them so, or is not known. */
-export function tellBareKeys({ rules }: RuleFile): Finding[] {
+export function bareKeyFindings({ rules }: RuleFile): Finding[] {
   return rules.flatMap(({ bareKeys = [] }) =>
     bareKeys.map(({ text, at }) =>
-      tellRule(['bad-range', 'error'], at, said.keyNotEncoded, { args: { key: text } }),
+      ruleFinding(['bad-range', 'error'], at, messages.keyNotEncoded, { args: { key: text } }),
     ),
   );
 }
