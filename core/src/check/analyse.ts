@@ -1,3 +1,4 @@
+import { groupBy } from '../base/collections/maps';
 import { remembered } from '../base/collections/remembered';
 import type { Finding } from '../base/findings/finding';
 import { encodingFinding, syntaxFindings } from '../base/findings/syntax';
@@ -117,12 +118,7 @@ function sortOut(
   lines: ReadonlyMap<string, LineIndex>,
   today: string | undefined,
 ): Pick<Analysis, 'byFile' | 'silenced'> {
-  const byPath = new Map<string, Finding[]>();
-  for (const finding of all) {
-    const list = byPath.get(finding.at.block.path);
-    if (list === undefined) byPath.set(finding.at.block.path, [finding]);
-    else list.push(finding);
-  }
+  const byPath = groupBy(all, (finding) => finding.at.block.path);
   const byFile = new Map<string, readonly Finding[]>();
   let silenced = 0;
   for (const file of workspace.files) {

@@ -1,5 +1,6 @@
 /** Clusters given together that want the same ports or directories of a machine. */
 
+import { append } from '../base/collections/maps';
 import type { Finding } from '../base/findings/finding';
 import { message } from '../base/messages/message';
 import type { Cluster } from '../input/cluster/cluster';
@@ -27,11 +28,7 @@ export function crossClusterFindings(clusters: readonly Cluster[]): Finding[] {
   for (const one of known) {
     const found = firstClash(one, neighbours(one, onMachine));
     if (found !== undefined) findings.push(found);
-    for (const machine of one.machines) {
-      const list = onMachine.get(machine);
-      if (list === undefined) onMachine.set(machine, [one]);
-      else list.push(one);
-    }
+    for (const machine of one.machines) append(onMachine, machine, one);
   }
   return findings;
 }

@@ -1,3 +1,4 @@
+import { groupBy } from '../base/collections/maps';
 import type { Edit } from '../base/findings/finding';
 import { safeFixes } from '../base/findings/safe-fixes';
 import { render } from '../base/messages/message';
@@ -49,13 +50,10 @@ function fixOnce(files: readonly InputFile[], options: AnalysisOptions): FixedFi
   const mending = safe.filter(({ fix }) => fix.edits.every(({ at }) => at.from < at.to));
   // What stands there is mended before anything is added: a misspelt key may be the one that is missing.
   const chosen = mending.length > 0 ? mending : safe;
-  const edits = new Map<string, Edit[]>();
-  for (const edit of chosen.flatMap(({ fix }) => fix.edits)) {
-    const { path } = edit.at.block;
-    const list = edits.get(path);
-    if (list === undefined) edits.set(path, [edit]);
-    else list.push(edit);
-  }
+  const edits = groupBy(
+    chosen.flatMap(({ fix }) => fix.edits),
+    (edit) => edit.at.block.path,
+  );
   return {
     files: files.map((file) => {
       const own = edits.get(file.path);

@@ -1,4 +1,6 @@
 /** Clusters on Kubernetes that several documents make together. */
+
+import { append } from '../base/collections/maps';
 import type { Cluster } from '../input/cluster/cluster';
 import { withDomains } from '../input/formats/operator/domains';
 import { joinGroups } from '../input/formats/operator/groups/cluster';
@@ -21,9 +23,7 @@ function joinOperatorV2(clusters: readonly Cluster[]): Cluster[] {
   for (const cluster of clusters) {
     if (cluster.kind !== 'operator-v2') continue;
     const key = `${cluster.kubernetes?.namespace ?? ''}/${cluster.name}`;
-    const known = byName.get(key);
-    if (known === undefined) byName.set(key, [cluster]);
-    else known.push(cluster);
+    append(byName, key, cluster);
   }
   const joined = new Map<Cluster, Cluster | undefined>();
   for (const parts of byName.values()) {

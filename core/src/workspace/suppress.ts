@@ -1,4 +1,6 @@
 /** Comments that silence findings: `# regionwise-disable-next-line CODE`, `# regionwise-disable-file CODE`. */
+
+import { append } from '../base/collections/maps';
 import type { Finding } from '../base/findings/finding';
 import type { LineIndex } from '../base/text/tree/lines';
 import type { ParsedFile } from '../base/text/tree/node';
@@ -15,9 +17,7 @@ export function readSuppressions(parsed: ParsedFile, lines: LineIndex): Silenced
     if (directive.name === 'disable-file') wholeFile.push(codes);
     if (directive.name !== 'disable-next-line') continue;
     const line = nextLine(parsed.text, lines, lines.position(absolute(directive).from).line);
-    const list = byLine.get(line);
-    if (list === undefined) byLine.set(line, [codes]);
-    else list.push(codes);
+    append(byLine, line, codes);
   }
   if (wholeFile.length === 0 && byLine.size === 0) return () => false;
   return (finding) => {

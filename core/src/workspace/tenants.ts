@@ -1,12 +1,12 @@
 /** What clusters that run on the same machines take of them. */
 
 import { groupBy } from '../base/collections/maps';
+import { sum } from '../base/collections/sum';
 import type { Cluster, Tenants } from '../input/cluster/cluster';
 import { exceededLimits } from '../input/formats/count-limits';
 import type { Plan } from '../input/formats/plan/plan';
 import { describeCluster } from '../model/description/describe';
 import { componentOf } from '../model/sizing/components';
-import { sum } from '../model/sizing/intervals';
 import { machineCaches } from '../model/sizing/memory/block-cache';
 import { cacheBytes } from '../model/sizing/memory/cache-bytes';
 import { coexisting } from './coexisting';

@@ -1,9 +1,9 @@
 /** What keeps PD from making the copies that are missing, by its own filters. */
 
+import { sum } from '../../base/collections/sum';
 import type { Language } from '../../base/messages/message';
 import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';
-import { sum } from '../../model/sizing/intervals';
 import type { World } from '../../simulator/pd/world';
 import { Explainer } from './explainer';
 import { reasonMessage } from './messages/reasons';

@@ -1,13 +1,13 @@
 /** Sentences on lost nodes and copies: first the service, then the repair. Times count from the first event. */
 
 import { groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
 import { type Message, message, render, type Template } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import { ifIsolationAllows } from '../../model/description/unknown-labels';
 import { printBytes, printDuration } from '../../model/results/amounts';
 import { percent } from '../../model/results/percent';
 import type { SimulatedStore } from '../../model/results/results';
-import { sum } from '../../model/sizing/intervals';
 import { togetherMessage, togetherShare } from '../../simulator/pd/together';
 import { nodesIn, silences } from '../../simulator/simulation/script/script';
 import { repairWords } from '../diagnosis/messages/repair';

@@ -1,6 +1,7 @@
 /** The edits that add ordered nodes to a topology and its plan. */
 
 import { groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
 import { copyInFlow, copyLines, type Replace } from '../../base/text/edit/copy-yaml';
 import { appendYaml, replaceScalar, setPath } from '../../base/text/edit/edit';
 import { flowText, stringText } from '../../base/text/edit/render';
@@ -12,7 +13,6 @@ import type { Description } from '../../model/description/describe';
 import type { Component } from '../../model/results/size-result';
 import { instancesOf, roleOf } from '../../model/sizing/components';
 import { coresOf } from '../../model/sizing/core-pools';
-import { sum } from '../../model/sizing/intervals';
 import { type NewMachine, type NewProcess, newMachinesOf, type Ordered } from './new-machines';
 
 /**

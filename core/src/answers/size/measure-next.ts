@@ -1,6 +1,7 @@
 /** Which measurement narrows the counts most: each is tried by holding what it would settle at its middle value. */
 
 import { groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
 import { type Language, message, render, type Template } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
 import { exactly, type Interval } from '../../base/units/quantity';
@@ -10,7 +11,6 @@ import type { Description } from '../../model/description/describe';
 import type { Measurement, Need } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
 import { demandOf } from '../../model/sizing/demand';
-import { sum } from '../../model/sizing/intervals';
 import type { Subject } from '../../model/sizing/subject';
 import { countersOf } from './count-nodes';
 

@@ -1,6 +1,7 @@
 /** What to order, in sentences: the same on the command line, above the lines of a file and in the report. */
 
 import { groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
 import {
   formatIn,
   type Language,
@@ -17,7 +18,6 @@ import { resourceNames } from '../../model/results/resource';
 import type { Need, NodeMachine, Use } from '../../model/results/size-result';
 import { componentNames, scopeName } from '../../model/sizing/components';
 import type { Families } from '../../model/sizing/families';
-import { sum } from '../../model/sizing/intervals';
 
 /** A need without what only the answer of `size` shows. */
 export type Order = Omit<Need, 'sentence' | 'byMonth' | 'costPerMonth'>;

@@ -2,11 +2,11 @@
 
 import { fewest } from '../../base/collections/fewest';
 import { cached, groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
 import { type Fleet, processesOf } from '../../model/capacity/fleet';
 import { judgeCapacity, needsNodes, type Shortfall, type TooFew } from '../../model/capacity/judge';
 import type { Component } from '../../model/results/size-result';
 import { type Demand, knowsLoad, type Outlook } from '../../model/sizing/demand';
-import { sum } from '../../model/sizing/intervals';
 import { type Counts, resized, type Site, sitesOf } from './sites';
 
 /** Machines of one component. No published cluster comes near it. */

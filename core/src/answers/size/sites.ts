@@ -1,6 +1,7 @@
 /** Where the machines of a component can be added or taken away: a site is one tier in one zone. */
 
 import { cached, groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { rulesFor } from '../../model/capacity/copy-rules';
 import {
@@ -15,7 +16,6 @@ import {
 import { poolsOf } from '../../model/capacity/pools';
 import type { Component } from '../../model/results/size-result';
 import { roleOf } from '../../model/sizing/components';
-import { sum } from '../../model/sizing/intervals';
 
 export interface Site {
   readonly component: Component;

@@ -1,3 +1,4 @@
+import { append } from '../../base/collections/maps';
 import type { FailureDomain } from '../../model/description/failures/levels';
 import type { Equivalence, Footing } from './equivalence';
 
@@ -100,9 +101,7 @@ function rowsOf(footings: readonly Footing[]): Row[] {
     const isLone = footing.domain.perhaps.stores.length > 0;
     const key = `${footing.key} ${footing.perhaps} ${isLone ? index : ''} ${path.join('/')}`;
     const row = rows.get(key) ?? { path, byPart: new Map<number, Footing[]>(), isLone, count: 0 };
-    const there = row.byPart.get(part);
-    if (there === undefined) row.byPart.set(part, [footing]);
-    else there.push(footing);
+    append(row.byPart, part, footing);
     row.count++;
     rows.set(key, row);
   });

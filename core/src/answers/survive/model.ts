@@ -1,3 +1,4 @@
+import { once } from '../../base/collections/remembered';
 import { limits } from '../../base/text/tree/limits';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
 import type { Rule } from '../../engines/placement/model/rule';
@@ -214,14 +215,6 @@ function withStores(
   const rules = all.filter(hasStore);
   if (!rules.some(({ role }) => role !== 'learner')) return { rules: all, nowhere: [] };
   return { rules, nowhere: all.filter((rule) => !hasStore(rule)) };
-}
-
-function once<T>(make: () => T): () => T {
-  let made: { readonly value: T } | undefined;
-  return () => {
-    made ??= { value: make() };
-    return made.value;
-  };
 }
 
 /**

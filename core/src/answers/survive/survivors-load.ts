@@ -1,5 +1,6 @@
 /** The load on the nodes that a failure leaves. */
 
+import { sum } from '../../base/collections/sum';
 import {
   byScope,
   isHardLimit,
@@ -14,7 +15,6 @@ import { kinds } from '../../model/description/failures/levels';
 import { fillOf, otherBytesOf } from '../../model/description/fill';
 import type { DescribedStore } from '../../model/description/stores';
 import type { Healing, Overload } from '../../model/results/results';
-import { sum } from '../../model/sizing/intervals';
 import type { SurvivalModel } from './model';
 
 /** Every resource with a known load, however little. TiKV's disks are left to `diskSpaceWithout`, unless they are too small anyway. */

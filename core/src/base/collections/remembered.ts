@@ -1,3 +1,12 @@
+/** A lazy value: `make` runs at the first call only. */
+export function once<Value>(make: () => Value): () => Value {
+  let made: { readonly value: Value } | undefined;
+  return () => {
+    made ??= { value: make() };
+    return made.value;
+  };
+}
+
 /**
  * A pure function that remembers what it made of an object, for as long as the object lives. Nodes of text that did
  * not change, and what is made of them alone, outlive a keystroke: of a thousand instances one is looked at anew.
@@ -12,6 +21,32 @@ export function remembered<Key extends object, Value>(
     if (before !== undefined && before.given === given) return before.value;
     const value = make(key, given);
     known.set(key, { given, value });
+    return value;
+  };
+}
+
+/** Memoizes a function of two objects, for as long as both live. Neither object may change. */
+export function rememberedPair<
+  A extends object,
+  B extends object,
+  Value extends object | string | number | boolean,
+>(make: (a: A, b: B) => Value): (a: A, b: B) => Value {
+  const known = new WeakMap<A, WeakMap<B, Value>>();
+  // Most callers pass many `b` in a row for one `a`.
+  let last: A | undefined;
+  let ofLast = new WeakMap<B, Value>();
+  return (a, b) => {
+    if (a !== last) {
+      ofLast = known.get(a) ?? new WeakMap();
+      known.set(a, ofLast);
+      last = a;
+    }
+    const before = ofLast.get(b);
+    if (before !== undefined) return before;
+    // `make` may call this function with another `a`.
+    const ofA = ofLast;
+    const value = make(a, b);
+    ofA.set(b, value);
     return value;
   };
 }

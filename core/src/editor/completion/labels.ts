@@ -1,5 +1,6 @@
 /** Labels as the stores around have them. */
 
+import { append } from '../../base/collections/maps';
 import { compareNatural } from '../../base/collections/natural';
 import { rememberedOver } from '../../base/collections/remembered';
 import { type Instance, isTiKV, type Label } from '../../input/cluster/cluster';
@@ -141,9 +142,7 @@ const carriers = rememberedOver((all: readonly Instance[], key: string) => {
   for (const instance of all) {
     const value = instance.labels.find((label) => label.key === key)?.value ?? '';
     if (value === '') continue;
-    const list = byValue.get(value);
-    if (list === undefined) byValue.set(value, [instance]);
-    else list.push(instance);
+    append(byValue, value, instance);
   }
   return byValue;
 });

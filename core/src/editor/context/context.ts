@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/collections/maps';
 import { rememberedOver } from '../../base/collections/remembered';
 import type { Language } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
@@ -81,16 +82,7 @@ function neighbours(context: CursorContext): Neighbours {
 
 type ByHost = ReadonlyMap<string, readonly EffectiveInstance[]>;
 
-const groupedByHost = rememberedOver((all: readonly EffectiveInstance[]): ByHost => {
-  const groups = new Map<string, EffectiveInstance[]>();
-  for (const instance of all) {
-    const host = hostOf(instance);
-    const group = groups.get(host);
-    if (group === undefined) groups.set(host, [instance]);
-    else group.push(instance);
-  }
-  return groups;
-});
+const groupedByHost = rememberedOver((all: readonly EffectiveInstance[]): ByHost => groupBy(all, hostOf));
 
 function isBeingWritten(place: Place, path: string, { item }: FoundCursor): boolean {
   if (item === undefined || place.block.path !== path) return false;

@@ -1,7 +1,8 @@
 /** Which stores a rule may use. Source: tikv/pd pkg/schedule/placement/label_constraint.go. */
+
+import { rememberedPair } from '../../base/collections/remembered';
 import type { LabelConstraint } from './model/rule';
 import type { Store, StoreLabel } from './model/store';
-import { remembered } from './remembered';
 import { labelValueIn } from './store/label';
 
 /** One constraint alone: the key without case, the values with case; a missing label is the empty value. */
@@ -9,26 +10,28 @@ export function matchesConstraint(store: Store, constraint: LabelConstraint): bo
   return matches(constraint, store.labels);
 }
 
-const matches = remembered(({ key, op, values }: LabelConstraint, labels: readonly StoreLabel[]): boolean => {
-  const value = labelValueIn(labels, key);
-  switch (op) {
-    case 'in':
-      return value !== '' && values.includes(value);
-    case 'notIn':
-      return value === '' || !values.includes(value);
-    case 'exists':
-      return value !== '';
-    case 'notExists':
-      return value === '';
-  }
-});
+const matches = rememberedPair(
+  ({ key, op, values }: LabelConstraint, labels: readonly StoreLabel[]): boolean => {
+    const value = labelValueIn(labels, key);
+    switch (op) {
+      case 'in':
+        return value !== '' && values.includes(value);
+      case 'notIn':
+        return value === '' || !values.includes(value);
+      case 'exists':
+        return value !== '';
+      case 'notExists':
+        return value === '';
+    }
+  },
+);
 
 /** A store with such a label is used only by rules that name the label; the case of the key counts. */
 export function isExclusiveLabel(key: string): boolean {
   return key === 'engine' || key === 'exclusive' || key.startsWith('$');
 }
 
-const listMatches = remembered(
+const listMatches = rememberedPair(
   (constraints: readonly LabelConstraint[], labels: readonly StoreLabel[]): boolean => {
     const named = (key: string) => constraints.some((constraint) => constraint.key === key);
     return (

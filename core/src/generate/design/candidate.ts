@@ -1,9 +1,9 @@
 /** A new cluster that may be proposed: its machines, the nodes on them, and what they cost. */
 
 import { scheduledNodes } from '../../answers/size/machines';
+import { sum } from '../../base/collections/sum';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 import type { Component } from '../../model/results/size-result';
-import { sum } from '../../model/sizing/intervals';
 import type { Arrangement } from './arrangements';
 import { costOf, type Role, roles } from './catalogue';
 import { nodesOn } from './sharing';

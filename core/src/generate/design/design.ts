@@ -3,6 +3,7 @@
 import { usualHorizon } from '../../answers/size/count-nodes';
 import { sizeAssumptions } from '../../answers/size/size';
 import { groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
 import { localized, type Message, message, render, type Template } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import type { Answer } from '../../base/result';
@@ -10,7 +11,6 @@ import { Preview, type Steps } from '../../base/steps';
 import type { Design, DesignResult, ObjectiveCost } from '../../model/results/design-result';
 import { type OutcomeStatus, outcomeOf } from '../../model/results/outcome';
 import { componentNames, roleOf } from '../../model/sizing/components';
-import { sum } from '../../model/sizing/intervals';
 import type { InputFile } from '../../workspace/files';
 import { alternativesOf } from './alternatives';
 import { type Attempt, costMessage, type Found, type Search } from './attempt';

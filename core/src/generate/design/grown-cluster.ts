@@ -3,6 +3,7 @@
 import { addNodes } from '../../answers/size/add-nodes';
 import { ordersOf } from '../../answers/size/needs';
 import { groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
 import { type Message, message, type Template } from '../../base/messages/message';
 import type { Answer } from '../../base/result';
 import type { Steps } from '../../base/steps';
@@ -19,7 +20,6 @@ import { domainOf } from '../../model/description/nodes';
 import type { DesignNodes } from '../../model/results/design-result';
 import type { Need } from '../../model/results/size-result';
 import { componentNames, componentOf, instancesOf, roleOf } from '../../model/sizing/components';
-import { sum } from '../../model/sizing/intervals';
 import { chooseCluster } from '../../workspace/choose-cluster';
 import type { InputFile } from '../../workspace/files';
 import { openWorkspace } from '../../workspace/workspace';

@@ -2,11 +2,11 @@
 
 import { modelledLatency } from '../../answers/objectives/latency';
 import { groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
 import { localized, type Message, message, render, type Template } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import type { Steps } from '../../base/steps';
 import { flowText } from '../../base/text/edit/render';
-import { sum } from '../../model/sizing/intervals';
 import { replicas } from '../new/wishes';
 import { domainsOf } from './arrangements';
 import { type Attempt, costMessage, type Found, type Rejection, type Search } from './attempt';

@@ -1,9 +1,9 @@
 /** The design that costs the least over all futures, with the nodes that it may lack. */
 
 import { usualHorizon } from '../../answers/size/count-nodes';
+import { sum } from '../../base/collections/sum';
 import type { Template } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
-import { sum } from '../../model/sizing/intervals';
 import { confirm } from './accept';
 import type { Found, Search } from './attempt';
 import { holdsOf, missingNodes, reserveFor } from './futures';

@@ -1,10 +1,10 @@
 /** The cheapest new cluster for a wish: the proposers suggest, and the other commands accept. */
 
 import { groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
 import { type Message, message, type Template } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { asMap, find } from '../../base/text/tree/walk';
-import { sum } from '../../model/sizing/intervals';
 import { share } from '../new/layout';
 import { accept, type Refused } from './accept';
 import { arrangementsOf, domainsOf, spreadLevel } from './arrangements';

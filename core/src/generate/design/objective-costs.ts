@@ -1,11 +1,11 @@
 /** What each objective costs: the cheapest design against the cheapest without it. */
 
+import { sum } from '../../base/collections/sum';
 import { formatIn, type Template } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { printDuration, printShare } from '../../base/units/print';
 import type { ObjectiveCost } from '../../model/results/design-result';
 import { componentNames } from '../../model/sizing/components';
-import { sum } from '../../model/sizing/intervals';
 import type { Found, Search } from './attempt';
 import { changed, levelOf, type Wish } from './wish';
 

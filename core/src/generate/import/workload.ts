@@ -1,12 +1,13 @@
 /** Imported tables as the plan's `workload`. */
 
+import { sum } from '../../base/collections/sum';
 import { formatIn, type Language, type Message, message, type Template } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import { printBytes } from '../../base/units/print';
 import { exactly, type Interval } from '../../base/units/quantity';
 import { otherSizes } from '../../input/formats/plan/other-sizes';
 import type { ImportedTable } from '../../input/import/inventory';
-import { add, sum, times } from '../../model/sizing/intervals';
+import { add, times } from '../../model/sizing/intervals';
 import { indexEntryBytes, isClustered, type TableKey } from '../../model/sizing/tables/bytes';
 import { shardsOf } from '../../model/sizing/tables/hot-table';
 

@@ -1,3 +1,4 @@
+import { append } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import type { Role } from '../../base/facts/roles';
 import type { Cluster, Instance } from './cluster';
@@ -50,9 +51,7 @@ export const standings = remembered(
     const byHost = new Map<string, Instance[]>();
     for (const instance of instances.filter(isStore)) {
       if (instance.host === undefined) continue;
-      const list = byHost.get(instance.host.value);
-      if (list === undefined) byHost.set(instance.host.value, [instance]);
-      else list.push(instance);
+      append(byHost, instance.host.value, instance);
     }
     return new Map(instances.map((instance) => [instance, standingOf(instance, levels, byHost)]));
   },

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
-import { sum } from '../sizing/intervals';
+import { sum } from '../../base/collections/sum';
 import type { CopyRule } from './copy-rules';
 import { type Fleet, type Group, type Labels, pathOf } from './fleet';
 

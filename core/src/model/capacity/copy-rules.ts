@@ -1,6 +1,7 @@
 /** The placement rules of a cluster, reduced to what decides how much each store holds and leads. */
 
 import { groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
 import type { Rule, RuleRole } from '../../engines/placement/model/rule';
 import { blankStore, type StoreLabel } from '../../engines/placement/model/store';
@@ -8,7 +9,6 @@ import { defaultRules } from '../../engines/placement/rules/default-rules';
 import { isForTiflash } from '../description/classes';
 import type { Description } from '../description/describe';
 import type { Component } from '../results/size-result';
-import { sum } from '../sizing/intervals';
 
 /** Some copies of one class of data. */
 export interface CopyRule

@@ -5,6 +5,7 @@
 
 import { cached, groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
+import { sum } from '../../base/collections/sum';
 import { isExclusiveLabel } from '../../engines/placement/label-constraint';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import { labelValueIn } from '../../engines/placement/store/label';
@@ -14,7 +15,6 @@ import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
 import type { Component } from '../results/size-result';
 import { componentOf, roleOf } from '../sizing/components';
-import { sum } from '../sizing/intervals';
 import { type CopyRule, copyRulesOf, rulesFor } from './copy-rules';
 import { type Equipped, type Pool, poolsOf } from './pools';
 import { type Tolerance, toleranceOf } from './tolerance';

@@ -2,9 +2,9 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
+import { sum } from '../../base/collections/sum';
 import type { Component } from '../results/size-result';
 import type { Demand, Outlook } from '../sizing/demand';
-import { sum } from '../sizing/intervals';
 import { coarsened } from './coarsen';
 import type { CopyRule } from './copy-rules';
 import { type SingleFailure, singleFailures } from './failures';

@@ -1,11 +1,11 @@
 /** What the processes of one machine draw on, and which of it they share. */
 
+import { sum } from '../../base/collections/sum';
 import type { Role } from '../../base/facts/roles';
 import type { Observed } from '../../input/formats/plan/plan';
 import type { NodeHardware } from '../description/hardware';
 import type { Node } from '../description/nodes';
 import type { Resource } from '../results/resource';
-import { sum } from '../sizing/intervals';
 
 /** One resource that some processes of a machine share, in the unit of its `Work`. */
 export interface Pool {

@@ -1,7 +1,7 @@
 /** The part of its component's work that each process gets. It does not depend on how much work there is. */
 
+import { sum } from '../../base/collections/sum';
 import type { Component } from '../results/size-result';
-import { sum } from '../sizing/intervals';
 import type { CopyRule } from './copy-rules';
 import type { Group } from './fleet';
 import { type Holding, spreadCopies, spreadLeaders } from './spread';

@@ -1,7 +1,7 @@
 /** How much of the data each store holds and leads once PD has balanced. Amounts are in copies of all data. */
 
 import { groupBy } from '../../base/collections/maps';
-import { sum } from '../sizing/intervals';
+import { sum } from '../../base/collections/sum';
 import type { CopyRule } from './copy-rules';
 import { type Group, ownValue, type Process } from './fleet';
 import { levelOut } from './level-out';

@@ -1,5 +1,6 @@
 /** Data that one list of placement rules governs: the cluster's own, and that of each policy or range beside it. */
 
+import { sum } from '../../base/collections/sum';
 import type { RuleView } from '../../engines/placement/model/cluster-view';
 import type { Config } from '../../engines/placement/model/config';
 import type { Rule } from '../../engines/placement/model/rule';
@@ -83,7 +84,7 @@ function sharesOf(
     const at = classOf.get(tableRange(table.id).startKey) ?? 0;
     bytes[at] = (bytes[at] ?? 0) + table.bytes;
   }
-  const listed = bytes.reduce((sum, part) => sum + part, 0);
+  const listed = sum(bytes);
   // The data that the tables leave over is in the main class.
   const rest = Math.max(0, dataBytes - listed);
   return listed === 0 ? undefined : bytes.map((part, at) => (part + (at === 0 ? rest : 0)) / (listed + rest));

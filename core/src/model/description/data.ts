@@ -1,5 +1,6 @@
 /** How much the cluster holds: as sizing has it, from dumps or the plan; else an assumption. */
 
+import { sum } from '../../base/collections/sum';
 import { assumedFill } from '../../base/facts/assumed-fill';
 import type { Role } from '../../input/cluster/cluster';
 import type { Demand } from '../sizing/demand';
@@ -62,7 +63,7 @@ export function assumedData(
   splitBytes: number,
   fill: number,
 ): Data {
-  const bytes = diskBytes.reduce((sum, disk) => sum + disk, 0) * fill;
+  const bytes = sum(diskBytes) * fill;
   const regions = Math.max(1, Math.round(bytes / Math.max(1, copies) / splitBytes));
   return { regions, copyBytes: splitBytes, isAssumed: true };
 }

@@ -1,3 +1,4 @@
+import { sum } from '../../base/collections/sum';
 import type { Description } from './describe';
 import type { DescribedStore } from './stores';
 
@@ -11,7 +12,7 @@ export function fillOf(
   const disks = new Map(known.map(({ disk, store }) => [disk, store.capacityBytes]));
   return shareOf(
     known.reduce((sum, store) => sum + usedBytes(store), 0),
-    [...disks.values()].reduce((sum, bytes) => sum + bytes, 0),
+    sum([...disks.values()]),
   );
 }
 

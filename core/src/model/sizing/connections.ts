@@ -1,4 +1,6 @@
 /** How many connections of clients the TiDB servers accept. */
+
+import { sum } from '../../base/collections/sum';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { instanceSettings } from '../../input/config/instance-settings';
 
@@ -18,5 +20,5 @@ export function connectionLimits(cluster: Cluster): (server: Instance) => number
 export function meanConnectionLimit(cluster: Cluster): number | undefined {
   const limits = cluster.instances.filter(({ role }) => role === 'tidb').map(connectionLimits(cluster));
   if (limits.length === 0 || !limits.every((limit) => limit !== undefined)) return undefined;
-  return limits.reduce((sum, limit) => sum + limit, 0) / limits.length;
+  return sum(limits) / limits.length;
 }

@@ -2,10 +2,10 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
+import { sum } from '../../base/collections/sum';
 import type { YamlNode } from '../../base/text/tree/node';
 import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
-import { sum } from './intervals';
 
 /** Cores that all processes of a machine with the same key share. */
 export interface CorePool {

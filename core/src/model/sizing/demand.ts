@@ -2,6 +2,7 @@
 
 import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
+import { sum } from '../../base/collections/sum';
 import type { SizedRole } from '../../base/facts/hardware';
 import { exactly, type Interval } from '../../base/units/quantity';
 import type { Profile } from '../../engines/formula/catalogue';
@@ -14,7 +15,6 @@ import type { Component } from '../results/size-result';
 import { instancesOf } from './components';
 import { coresOf } from './core-pools';
 import { type End, type Grower, type Growing, growingOf, grown } from './growing';
-import { sum } from './intervals';
 import type { Growth } from './months';
 import { type FilledSheet, fillSheet } from './sheet';
 import { storageInputs } from './storage-inputs';

@@ -1,10 +1,10 @@
 /** What RocksDB, Titan and Raft Engine make of the written bytes, by the settings of the cluster's TiKV. */
 
 import { remembered } from '../../base/collections/remembered';
+import { sum } from '../../base/collections/sum';
 import { atLeast } from '../../base/facts/versions';
 import { booleanOf } from '../../base/text/tree/scalar';
 import type { InstanceSettings } from '../../input/config/instance-settings';
-import { sum } from './intervals';
 import type { LsmSettings } from './lsm/levels';
 import { steadyLsm } from './lsm/steady';
 import type { Subject } from './subject';

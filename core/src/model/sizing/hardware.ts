@@ -1,12 +1,12 @@
 /** What machines the topology has, as far as plan and topology say it. */
 
 import { groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
 import type { SizedRole } from '../../base/facts/hardware';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import { coresOf } from './core-pools';
 import { diskParts } from './disk-parts';
-import { sum } from './intervals';
 
 /** What one node of a role has; absent where nothing says it. Bytes and cores. */
 export interface StatedShape {

@@ -1,4 +1,6 @@
 /** Sums and products of intervals, end by end. */
+
+import { sum } from '../../base/collections/sum';
 import type { Interval } from '../../base/units/quantity';
 
 export function times(a: Interval, b: Interval): Interval {
@@ -11,8 +13,4 @@ export function add(all: readonly Interval[]): Interval {
     mid: sum(all.map(({ mid }) => mid)),
     high: sum(all.map(({ high }) => high)),
   };
-}
-
-export function sum(values: readonly number[]): number {
-  return values.reduce((total, value) => total + value, 0);
 }

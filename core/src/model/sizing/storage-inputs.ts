@@ -1,5 +1,6 @@
 /** What the formulas of storage take from the topology and the plan. */
 
+import { sum } from '../../base/collections/sum';
 import { message, type Template } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { instanceSettings } from '../../input/config/instance-settings';
@@ -7,7 +8,6 @@ import { sources } from './assumptions';
 import { instancesOf } from './components';
 import { engineOf } from './engine';
 import { type Inputs, value } from './given';
-import { sum } from './intervals';
 import type { Subject } from './subject';
 
 const messages = {

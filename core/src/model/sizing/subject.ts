@@ -1,5 +1,6 @@
 /** What sizing reads out of a cluster and its plan, the same for both profiles. */
 
+import { sum } from '../../base/collections/sum';
 import type { SizedRole } from '../../base/facts/hardware';
 import type { Cluster } from '../../input/cluster/cluster';
 import { mergeBytes } from '../../input/config/merge-size';
@@ -7,7 +8,6 @@ import { regionSplitBytes, statedSplitBytes } from '../../input/config/region-si
 import type { Plan } from '../../input/formats/plan/plan';
 import { type Domains, domainsOf, type WantedDomains, wantedDomains } from './domains';
 import { type StatedShape, statedShapes } from './hardware';
-import { sum } from './intervals';
 import { type Measured, measuredOf } from './measured';
 import { machineCaches } from './memory/block-cache';
 import { cacheBytes } from './memory/cache-bytes';

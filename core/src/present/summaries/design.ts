@@ -1,6 +1,7 @@
 /** The summary of `design`: what to buy, where it stands and what it costs. */
 
 import { shellWord } from '../../answers/actions/shell';
+import { sum } from '../../base/collections/sum';
 import { type Format, formatIn, type Language, type Template } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printNumber } from '../../base/units/print';
@@ -8,7 +9,6 @@ import { printDuration } from '../../model/results/amounts';
 import type { Design, DesignNodes, DesignResult } from '../../model/results/design-result';
 import type { NextStep } from '../../model/results/next-step';
 import { componentNames } from '../../model/sizing/components';
-import { sum } from '../../model/sizing/intervals';
 import type { Section, Summary, Table } from '../summary';
 import { comparisonOf, designNames } from './design-comparison';
 import { left, right, type SummaryOptions, summaryOf } from './parts';

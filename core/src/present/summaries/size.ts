@@ -1,6 +1,7 @@
 /** The summary of `size`: one row for each component. */
 
 import { newDomains } from '../../answers/size/order';
+import { sum } from '../../base/collections/sum';
 import { formatIn, type Language, type Template } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printNumber } from '../../base/units/print';
@@ -8,7 +9,6 @@ import type { NextStep } from '../../model/results/next-step';
 import { resourceNames } from '../../model/results/resource';
 import type { Figure, Need, SizeResult } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
-import { sum } from '../../model/sizing/intervals';
 import type { Cell, Section, Summary, Table, Value } from '../summary';
 import { detailSection, left, right, type SummaryOptions, summaryOf } from './parts';
 

@@ -3,11 +3,11 @@
 import { addNodes } from '../../answers/size/add-nodes';
 import { ordersOf } from '../../answers/size/needs';
 import type { Order } from '../../answers/size/order';
+import { sum } from '../../base/collections/sum';
 import type { Fix } from '../../base/findings/finding';
 import { message, type Template } from '../../base/messages/message';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { componentNames } from '../../model/sizing/components';
-import { sum } from '../../model/sizing/intervals';
 import type { RuleContext } from '../context';
 import type { Rule } from '../rule';
 import { threeZones } from './example';

@@ -1,8 +1,8 @@
 /** Gives the simulated Regions of a layout to the tables. */
 
 import { groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
 import type { RandomStream } from '../../base/random';
-import { sum } from '../../model/sizing/intervals';
 import type { Layout } from '../pd/layout/regions';
 import type { World } from '../pd/world';
 import { everywhere } from './parts';

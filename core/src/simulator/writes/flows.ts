@@ -4,8 +4,8 @@
  */
 
 import { cached } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
 import type { WriteLimit } from '../../model/results/writes-result';
-import { sum } from '../../model/sizing/intervals';
 import type { World } from '../pd/world';
 import type { Costs } from './costs';
 import type { Piece, Range } from './pieces';

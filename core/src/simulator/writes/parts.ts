@@ -1,9 +1,9 @@
 /** The key ranges that writes go to: the rows and the indexes of the plan's tables, and the data that no table describes. */
 
 import { groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
 import { classOfTable } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
-import { sum } from '../../model/sizing/intervals';
 import { indexCount, indexEntryBytes, isClustered } from '../../model/sizing/tables/bytes';
 import { shardsOf } from '../../model/sizing/tables/hot-table';
 import type { SizedTable } from '../../model/sizing/tables/regions';

@@ -1,10 +1,10 @@
 /** `SPLIT TABLE`: cuts the rows of a table evenly, and has PD scatter the new Regions. */
 
+import { sum } from '../../base/collections/sum';
 import type { Choose } from '../../engines/placement/choice';
 import { applyOperator } from '../../engines/placement/operator/apply';
 import { scatterRegion } from '../../engines/placement/schedulers/scatter';
 import { noCounts } from '../../engines/placement/schedulers/scatter-counts';
-import { sum } from '../../model/sizing/intervals';
 import type { Pace } from '../pd/pace';
 import type { Done } from '../pd/patrol';
 import type { World } from '../pd/world';

@@ -1,7 +1,7 @@
 /** What was offered, accepted and refused in all, and which Region was hot. */
 
+import { sum } from '../../base/collections/sum';
 import type { SeriesPoint, WriteLimit, WritesResult } from '../../model/results/writes-result';
-import { sum } from '../../model/sizing/intervals';
 import type { World } from '../pd/world';
 import type { Costs } from './costs';
 import type { Disk } from './disk';

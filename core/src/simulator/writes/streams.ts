@@ -1,8 +1,8 @@
 /** What applications send: the writes of the plan, and those of the scenario. */
 
 import { groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
 import type { Description } from '../../model/description/describe';
-import { sum } from '../../model/sizing/intervals';
 import type { Costs } from './costs';
 import type { Pieces, Range } from './pieces';
 

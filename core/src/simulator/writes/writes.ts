@@ -1,8 +1,8 @@
 /** The writes of a simulation. They flow at constant rates from one step to the next, and no single row is simulated. */
 
+import { sum } from '../../base/collections/sum';
 import { randomStream } from '../../base/random';
 import type { Description } from '../../model/description/describe';
-import { sum } from '../../model/sizing/intervals';
 import type { Layout } from '../pd/layout/regions';
 import type { Move, Pace } from '../pd/pace';
 import type { World } from '../pd/world';

@@ -1,9 +1,10 @@
 /** The printed figures of what each process may take, and the processes of a shared machine together. */
+
+import { sum } from '../../../base/collections/sum';
 import type { Template } from '../../../base/messages/message';
 import { exactly } from '../../../base/units/quantity';
 import type { Figure } from '../../../model/results/size-result';
 import { sources } from '../../../model/sizing/assumptions';
-import { sum } from '../../../model/sizing/intervals';
 import { machineMemories } from '../../../model/sizing/memory/process-memory';
 import { computed, type FigureContext, figure } from './figure';
 

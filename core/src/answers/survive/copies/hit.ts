@@ -1,3 +1,4 @@
+import { append } from '../../../base/collections/maps';
 import type { PlacementNode, PlacementTree } from './placement-tree';
 import type { MachineStores, Part, Shape } from './shape';
 
@@ -27,11 +28,7 @@ export function hitOf(tree: PlacementTree, stores: ReadonlySet<number>): Hit {
     for (const node of tree.chains[store] ?? []) {
       const before = failed.get(node) ?? 0;
       failed.set(node, before + 1);
-      if (before === 0 && above !== undefined) {
-        const list = children.get(above);
-        if (list === undefined) children.set(above, [node]);
-        else list.push(node);
-      }
+      if (before === 0 && above !== undefined) append(children, above, node);
       above = node;
     }
   }

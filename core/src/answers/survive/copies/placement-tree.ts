@@ -1,3 +1,4 @@
+import { append, groupBy } from '../../../base/collections/maps';
 import { isolationKey } from '../../../engines/placement/location';
 import { type MachineStores, type Shape, Shapes } from './shape';
 
@@ -101,7 +102,7 @@ class Builder {
     for (const store of members) {
       const value = this.value(store, level).toLowerCase();
       if (value === '') unnamed.push(store);
-      else push(named, value, store);
+      else append(named, value, store);
     }
     if (named.size <= 1) return this.domain(members, level, standing, [...named.values()][0]?.[0]);
     const inside = { ...standing, single: false, unnamedWorth: undefined };
@@ -125,8 +126,7 @@ class Builder {
     const path = standing.path === '' ? step : `${standing.path}/${step}`;
     const inside = named === undefined ? standing : { ...standing, path };
     if (level !== this.stores.isolationIndex) return this.split(members, level + 1, inside);
-    const written = new Map<string, number[]>();
-    for (const store of members) push(written, isolationKey(this.stores.values[store] ?? [], level), store);
+    const written = groupBy(members, (store) => isolationKey(this.stores.values[store] ?? [], level));
     if (written.size <= 1) return this.split(members, level + 1, { ...inside, single: true });
     if (!this.areApart([...written.values()], level + 1)) this.exact = false;
     const variants = [...written.values()].map((group) =>
@@ -145,8 +145,7 @@ class Builder {
   }
 
   private pool(members: readonly number[], { path, single, unnamedWorth }: Standing): PlacementNode {
-    const byMachine = new Map<string, number[]>();
-    for (const store of members) push(byMachine, this.stores.machines[store] ?? '', store);
+    const byMachine = groupBy(members, (store) => this.stores.machines[store] ?? '');
     const machines = [...byMachine.values()];
     const sizes = machines.map(
       (on): MachineStores => ({ stores: on.length, mark: this.stores.marks[on[0] ?? 0] ?? '' }),
@@ -184,10 +183,4 @@ class Builder {
     }
     return 0;
   }
-}
-
-function push<K>(map: Map<K, number[]>, key: K, store: number): void {
-  const list = map.get(key);
-  if (list === undefined) map.set(key, [store]);
-  else list.push(store);
 }

@@ -1,3 +1,4 @@
+import { cached } from '../../../base/collections/maps';
 import { type Candidates, type Lots, lotsOf, type Member, selectionOf } from './selection';
 import type { Group, Shape, Split } from './shape';
 
@@ -34,7 +35,7 @@ export class Spreads {
   private readonly known = new Map<string, boolean>();
 
   of(split: Split, copies: number): Spread {
-    return memo(this.spreads, `${split.id} ${copies}`, () => spread(split, copies, this));
+    return cached(this.spreads, `${split.id} ${copies}`, () => spread(split, copies, this));
   }
 
   /**
@@ -42,7 +43,7 @@ export class Spreads {
    * for.
    */
   lotsOf(split: Split, copies: number): Lots {
-    return memo(this.lots, `${split.id} ${copies}`, () => {
+    return cached(this.lots, `${split.id} ${copies}`, () => {
       const { free, take, even } = this.of(split, copies);
       return lotsOf(free, take, even);
     });
@@ -51,7 +52,7 @@ export class Spreads {
   /** PD's isolation score of that many copies in a domain. */
   score(shape: Shape, copies: number): number {
     if (shape.kind === 'pool' || copies <= 1) return 0;
-    return memo(this.scores, `${shape.id} ${copies}`, () => this.scoreOf(shape, copies));
+    return cached(this.scores, `${shape.id} ${copies}`, () => this.scoreOf(shape, copies));
   }
 
   /** No choice among unequal domains is involved anywhere below, so that what is worked out is exact. */
@@ -88,7 +89,7 @@ export class Spreads {
     there: (inside: Shape, count: number) => boolean,
   ): boolean {
     if (shape.kind === 'pool') return true;
-    return memo(table, `${shape.id} ${copies}`, () => {
+    return cached(table, `${shape.id} ${copies}`, () => {
       const spread = this.of(shape, copies);
       const counts = spread.free.map(({ group }) => [group, (spread.fixed[group] ?? 0) + 1] as const);
       const all = [...spread.fixed.entries(), ...counts];
@@ -127,14 +128,6 @@ export class Spreads {
     });
     return inside + split.worth * (pairs(named) - together) + unnamedWorth * named * unnamed;
   }
-}
-
-function memo<T>(table: Map<string, T>, key: string, make: () => T): T {
-  const known = table.get(key);
-  if (known !== undefined) return known;
-  const made = make();
-  table.set(key, made);
-  return made;
 }
 
 /** All stores are alike: domains of one shape on every level. */

@@ -2,13 +2,14 @@
  * The stores of a view that could take a copy, with all that does not depend on the Region worked out once. It finds what
  * the filters and rankings of `strategy.ts` find, and cannot say why.
  */
+
+import { rememberedPair } from '../../../base/collections/remembered';
 import { selectStores } from '../filter/store-filter';
 import { isolationKey } from '../location';
 import { type LocationCode, type LocationCodes, locationCodes } from '../location-codes';
 import type { ClusterView } from '../model/cluster-view';
 import type { Region } from '../model/region';
 import type { Store, StoreLabel } from '../model/store';
-import { remembered } from '../remembered';
 import { restingRegionScore } from '../score/region';
 import { valuesOf } from '../store/label';
 import { ApartTargets, type Candidate } from './apart-targets';
@@ -179,15 +180,15 @@ export class TargetTable {
 }
 
 /** A level that is no location label counts as the coarsest. */
-const isolatedPlace = remembered(
+const isolatedPlace = rememberedPair(
   ({ locationLabels, isolationLevel }: WantedLocation, labels: readonly StoreLabel[]): string =>
     isolationKey(valuesOf(locationLabels, labels), Math.max(locationLabels.indexOf(isolationLevel), 0)),
 );
 
-const tables = remembered(
+const tables = rememberedPair(
   (view: ClusterView, wanted: WantedLocation) => new TargetTable(view, wanted, false),
 );
-const witnessTables = remembered(
+const witnessTables = rememberedPair(
   (view: ClusterView, wanted: WantedLocation) => new TargetTable(view, wanted, true),
 );
 

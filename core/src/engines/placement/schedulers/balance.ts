@@ -1,8 +1,9 @@
 /** Whether moving a resource between two stores brings them nearer, with what runs already in mind. */
+
+import { rememberedPair } from '../../../base/collections/remembered';
 import { type StoreFilter, selectStores } from '../filter/store-filter';
 import type { ClusterView } from '../model/cluster-view';
 import type { Store } from '../model/store';
-import { remembered } from '../remembered';
 import {
   type Balance,
   resourceScore,
@@ -23,7 +24,7 @@ export interface Ends {
   readonly targets: ReadonlySet<Store>;
 }
 
-const ends = remembered(
+const ends = rememberedPair(
   (view: ClusterView, filters: readonly StoreFilter[]): Ends => endsOf(view, filters, ''),
 );
 

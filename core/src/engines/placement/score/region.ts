@@ -1,6 +1,6 @@
+import { rememberedPair } from '../../../base/collections/remembered';
 import type { Config } from '../model/config';
 import type { Store } from '../model/store';
-import { remembered } from '../remembered';
 import { regionScoreV1 } from './region-v1';
 import { regionScoreV2 } from './region-v2';
 
@@ -25,6 +25,6 @@ export function regionScore(store: Store, { schedule }: Config, deltaMib: number
 }
 
 /** The same with nothing under way, which is what checkers ask for again and again. */
-export const restingRegionScore = remembered((config: Config, store: Store): number =>
+export const restingRegionScore = rememberedPair((config: Config, store: Store): number =>
   regionScore(store, config, 0),
 );

@@ -1,8 +1,9 @@
 /** Labels of a store as PD looks them up. Source: tikv/pd pkg/core/store.go and store_option.go. */
+
+import { rememberedPair } from '../../../base/collections/remembered';
 import type { Location } from '../location';
 import type { Store, StoreLabel } from '../model/store';
 import type { Profile } from '../profile';
-import { remembered } from '../remembered';
 
 export const engineKey = 'engine';
 
@@ -18,7 +19,7 @@ export function labelValueIn(labels: readonly StoreLabel[], key: string): string
 }
 
 /** The values of a store's labels for location labels, looked up once for all stores with the same. */
-export const valuesOf = remembered(
+export const valuesOf = rememberedPair(
   (locationLabels: readonly string[], labels: readonly StoreLabel[]): Location =>
     locationLabels.map((key) => labelValueIn(labels, key)),
 );

@@ -3,6 +3,7 @@
  * as `Specification.UnmarshalYAML` leaves it. Free maps (`config`) stay in the tree and are read where wanted.
  */
 
+import { groupBy } from '../../../base/collections/maps';
 import { remembered, rememberedEach } from '../../../base/collections/remembered';
 import type { MapNode, Place, YamlNode } from '../../../base/text/tree/node';
 import { asMap, asScalar, entries, find } from '../../../base/text/tree/walk';
@@ -248,9 +249,9 @@ export function placeOf({ node }: EffectiveInstance, field: string): Place {
 export const machinesOf = remembered((instances: readonly EffectiveInstance[]) =>
   instances.every(({ host, machine }) => host === machine)
     ? hostsOf(instances)
-    : grouped(instances, machineOf),
+    : groupBy(instances, machineOf),
 );
-export const hostsOf = remembered((instances: readonly EffectiveInstance[]) => grouped(instances, hostOf));
+export const hostsOf = remembered((instances: readonly EffectiveInstance[]) => groupBy(instances, hostOf));
 
 /** For each whether no other is on its host. */
 function areAlone(instances: readonly EffectiveInstance[]): readonly boolean[] {
@@ -281,17 +282,4 @@ export function comparable(
 ): readonly EffectiveInstance[] {
   const alone = areAlone(instances);
   return instances.filter((_, at) => !alone[at] || !tidy[at]);
-}
-
-function grouped(
-  instances: readonly EffectiveInstance[],
-  nameOf: (instance: EffectiveInstance) => string,
-): ReadonlyMap<string, readonly EffectiveInstance[]> {
-  const groups = new Map<string, EffectiveInstance[]>();
-  for (const instance of instances) {
-    const group = groups.get(nameOf(instance));
-    if (group === undefined) groups.set(nameOf(instance), [instance]);
-    else group.push(instance);
-  }
-  return groups;
 }

@@ -1,5 +1,6 @@
 /** The machines of TiDB and TiKV, as their metrics show them now. */
 
+import { sum } from '../../../base/collections/sum';
 import { printBytes } from '../../../base/units/print';
 import type { ImportedNode } from '../inventory';
 import { messages } from './messages';
@@ -78,8 +79,7 @@ function byHost(values: ReadonlyMap<string, number>): Map<string, number[]> {
 /** An instance without a limit reports its whole machine, so quotas add up only as far as the machine goes. */
 function usable(quotas: readonly number[] | undefined, machine: readonly number[] | undefined): number {
   if (quotas === undefined) return machine?.[0] ?? 0;
-  const sum = quotas.reduce((all, quota) => all + quota, 0);
-  return Math.min(sum, machine?.[0] ?? Math.max(...quotas));
+  return Math.min(sum(quotas), machine?.[0] ?? Math.max(...quotas));
 }
 
 function addSmallest(

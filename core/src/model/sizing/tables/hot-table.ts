@@ -1,4 +1,4 @@
-import { sum } from '../intervals';
+import { sum } from '../../../base/collections/sum';
 import { isClustered, type TableKey } from './bytes';
 import type { SizedTable } from './regions';
 

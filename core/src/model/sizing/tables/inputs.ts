@@ -1,12 +1,13 @@
 /** What the formulas take from the plan's tables. */
 
+import { sum } from '../../../base/collections/sum';
 import { message, type Template } from '../../../base/messages/message';
 import { exactly, type Interval } from '../../../base/units/quantity';
 import type { GivenValue } from '../../../engines/formula/sheet';
 import type { Table } from '../../../input/formats/plan/plan';
 import { assumed, sources } from '../assumptions';
 import { type Inputs, value } from '../given';
-import { add, sum, times } from '../intervals';
+import { add, times } from '../intervals';
 import { indexedRowBytes, isClustered, tableBytes } from './bytes';
 import { hotTables } from './hot-table';
 import type { SizedTable } from './regions';

@@ -1,6 +1,7 @@
 /** The keys and Regions of each table's rows and of its indexes. */
+
+import { sum } from '../../../base/collections/sum';
 import type { Table } from '../../../input/formats/plan/plan';
-import { sum } from '../intervals';
 import { indexCount, indexEntryBytes, tableBytes } from './bytes';
 
 export interface RegionLimits {
