@@ -5,7 +5,13 @@ import { dirname, join } from 'node:path';
 const architecture = readFileSync('ARCHITECTURE.md', 'utf8');
 const paths = [...architecture.matchAll(/`((?:core|server)\/[\w/.-]+)`/g)].map((match) => match[1] ?? '');
 
-const pages = ['ARCHITECTURE.md', 'CONTRIBUTING.md', 'docs/raft.md', 'docs/survival.md', 'samples/README.md'];
+const pages = [
+  'ARCHITECTURE.md',
+  'CONTRIBUTING.md',
+  'docs/internals/raft.md',
+  'docs/internals/survival.md',
+  'samples/README.md',
+];
 
 describe('the map of the code', () => {
   for (const layer of ['core/src', 'server/src']) {

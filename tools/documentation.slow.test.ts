@@ -76,14 +76,13 @@ describe('the documentation', () => {
     assert.deepEqual(dead, []);
   });
 
-  it('has every page of docs in the table of the README', () => {
-    const readme = pages.find(({ path }) => path === 'README.md')?.text ?? '';
-    const missing = pages.filter(
-      ({ path }) => /^docs\/[^/]+\.md$/.test(path) && !readme.includes(`](${path})`),
-    );
-    assert.deepEqual(
-      missing.map(({ path }) => path),
-      [],
-    );
+  it('has every page of the manual in its index', () => {
+    const index = 'docs/README.md';
+    const text = readFileSync(index, 'utf8');
+    const missing = pages
+      .map(({ path }) => path)
+      .filter((path) => path.startsWith('docs/') && path !== index)
+      .filter((path) => !text.includes(`](${path.slice('docs/'.length)})`));
+    assert.deepEqual(missing, []);
   });
 });

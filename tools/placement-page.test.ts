@@ -2,8 +2,8 @@ import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { type SchedulerRow, schedulerCatalogue } from '#core/engines/placement/schedulers/catalogue';
 
-/** docs/placement.md lists PD's default schedulers as the catalogue has them. */
-const page = readFileSync('docs/placement.md', 'utf8');
+/** docs/internals/placement.md lists PD's default schedulers as the catalogue has them. */
+const page = readFileSync('docs/internals/placement.md', 'utf8');
 const listed = page.split('\n').flatMap((line) => /^\| `.*?` \|.*?\|/.exec(line) ?? []);
 
 function unasked({ defaults }: SchedulerRow): string {

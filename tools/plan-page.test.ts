@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { analyse } from '#core/check/analyse';
 import { planKeys } from '#core/input/formats/plan/keys';
 
-/** docs/plan.md describes every key of a plan, and its example is one. */
-const page = readFileSync('docs/plan.md', 'utf8');
+/** docs/reference/plan.md describes every key of a plan, and its example is one. */
+const page = readFileSync('docs/reference/plan.md', 'utf8');
 
 describe('the page about plans', () => {
   it('has every key', () => {

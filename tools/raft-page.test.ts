@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { etcdSettings, tikvSettings } from '#core/engines/raft/settings';
 import { type RaftstoreSettings, raftstoreDefaults } from '#core/engines/raft/tikv/settings';
 
-/** docs/raft.md tells the settings as the code has them. */
-const page = readFileSync('docs/raft.md', 'utf8');
+/** docs/internals/raft.md tells the settings as the code has them. */
+const page = readFileSync('docs/internals/raft.md', 'utf8');
 
 /** The first `columns` cells of each row of the table below a head. */
 function rowsBelow(head: string, columns: number): readonly string[] {

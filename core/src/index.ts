@@ -1,6 +1,6 @@
 /**
  * The library: files in, the results of `--format json` out. Every function is synchronous and reads nothing but its
- * arguments. Input that cannot be used gives `{ ok: false, problem }`. See docs/library.md.
+ * arguments. Input that cannot be used gives `{ ok: false, problem }`. See docs/reference/library.md.
  */
 
 import { toEnd } from './base/steps';

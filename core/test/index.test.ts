@@ -21,7 +21,7 @@ describe('the library', () => {
 
   it('prints what the example of its page says', () => {
     const [, example = '', expected] =
-      /```js\n(.*?)```.*?```text\n(.*?)\n```/s.exec(readFileSync('docs/library.md', 'utf8')) ?? [];
+      /```js\n(.*?)```.*?```text\n(.*?)\n```/s.exec(readFileSync('docs/reference/library.md', 'utf8')) ?? [];
     const lines: string[] = [];
     runInNewContext(transformSync(example, { format: 'cjs' }).code, {
       require: (name: string) => ({ regionwise: library, 'node:fs': { readFileSync: readSample } })[name],

@@ -2,7 +2,7 @@
 import { planKeys, planTree } from '#core/input/formats/plan/keys';
 import type { KeyNode, KeySpec } from '#core/input/formats/schema/key-spec';
 
-export const planPage = 'docs/plan.md';
+export const planPage = 'docs/reference/plan.md';
 
 /** The page with the reference between its two marks. */
 export function withKeys(page: string): string {

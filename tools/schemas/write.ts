@@ -1,4 +1,4 @@
-/** `npm run schemas`: writes the JSON Schemas of plans, scenarios and settings, and the keys in docs/plan.md. */
+/** `npm run schemas`: writes the JSON Schemas of plans, scenarios and settings, and the keys in docs/reference/plan.md. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { planPage, withKeys } from './plan-page';

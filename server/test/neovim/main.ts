@@ -1,4 +1,4 @@
-/** The language server in a real Neovim, set up as docs/install.md says: `npm run build && npm run test:neovim`. */
+/** The language server in a real Neovim, set up as docs/guide/install.md says: `npm run build && npm run test:neovim`. */
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -8,10 +8,10 @@ import { Neovim } from './neovim';
 
 /** The Lua of the page, by the sentence that stands before it. */
 function documentedSetup(sentence: string): string {
-  const page = readFileSync('docs/install.md', 'utf8');
+  const page = readFileSync('docs/guide/install.md', 'utf8');
   const block = page.slice(page.indexOf(sentence)).match(/```lua\n([^`]*)```/)?.[1];
   if (!page.includes(sentence) || block === undefined)
-    throw new Error(`docs/install.md has no Lua after “${sentence}”`);
+    throw new Error(`docs/guide/install.md has no Lua after “${sentence}”`);
   return block;
 }
 

@@ -1,4 +1,4 @@
-/** List prices of AWS in USD, each with its source, and the instances that suit TiDB. `docs/design.md` credits the sources. */
+/** List prices of AWS in USD, each with its source, and the instances that suit TiDB. `docs/reference/design.md` credits the sources. */
 
 /** Where a price was read, and when it held. */
 export interface PriceOrigin {

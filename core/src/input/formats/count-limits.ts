@@ -1,4 +1,4 @@
-/** Counts that are too large to model. `docs/limits.md` states them. */
+/** Counts that are too large to model. `docs/reference/limits.md` states them. */
 import { type Message, message } from '../../base/messages/message';
 import { limits } from '../../base/text/tree/limits';
 import type { Place } from '../../base/text/tree/node';

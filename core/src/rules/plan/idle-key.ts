@@ -25,7 +25,7 @@ that it belongs to is missing. It is a warning for `objectives.survive`, since e
     'zh-cn':
       '写下价格或目标，是期望它起作用。但在此集群中它不起作用：缺少对应的组件、标签或另一个键。对于 `objectives.survive` 为警告，因为所有结果都会退回到单台机器失效。',
   },
-  sources: ['Regionwise: docs/plan.md'],
+  sources: ['Regionwise: docs/reference/plan.md'],
   example: {
     path: 'topology.plan.yaml',
     bad: 'prices: { node: 1 USD/h, s3: 0.02 USD/GB/month }\n',

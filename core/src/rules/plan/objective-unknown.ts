@@ -20,7 +20,7 @@ export const objectiveUnknown: Rule = {
     'zh-cn':
       '该目标取决于文件中没有的信息：节点所在的可用区、硬件或负载。补全之前，检查没有警告并不代表目标已达到。',
   },
-  sources: ['Regionwise: docs/plan.md'],
+  sources: ['Regionwise: docs/reference/plan.md'],
   example: {
     path: 'topology.plan.yaml',
     bad: 'objectives: { headroom: 30 % }\nworkload: { data: 1 TB }\n',

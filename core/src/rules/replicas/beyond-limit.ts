@@ -23,7 +23,7 @@ export const beyondLimit: Rule = {
     en: 'A number this large is usually a typing mistake. Until you lower it, Regionwise runs no other rule on the cluster, and the other commands refuse it.',
     'zh-cn': '这么大的数值通常是笔误。调小之前，Regionwise 不会对该集群运行其他规则，其他命令也会拒绝处理。',
   },
-  sources: ['Regionwise: docs/limits.md'],
+  sources: ['Regionwise: docs/reference/limits.md'],
   example: { bad: topology(333), good: topology(3) },
   check: (cluster) => exceededLimits(cluster).map(({ at, message }) => ({ at, ...message })),
 };

@@ -1,6 +1,6 @@
 /**
  * What a file may cost. A topology of 10,000 instances has 1 to 3 MB and six levels, its plan 1 MB; all limits lie far
- * above anything that people write, and below what would freeze an editor. `docs/limits.md` states them.
+ * above anything that people write, and below what would freeze an editor. `docs/reference/limits.md` states them.
  */
 export const limits = {
   /** Longer files (in UTF-16 units) are not read at all; the only answer is `yaml/too-large`. */
