@@ -4,12 +4,8 @@ import { append } from '../base/collections/maps';
 import type { Finding } from '../base/findings/finding';
 import { message } from '../base/messages/message';
 import type { Cluster } from '../input/cluster/cluster';
-import {
-  crossClusterDirs,
-  crossClusterNesting,
-  crossClusterPorts,
-} from '../rules/tiup/validate/cross-cluster';
-import type { Refusal } from '../rules/tiup/validate/refusal';
+import type { Violation } from '../rules/rule';
+import { crossClusterDirs, crossClusterNesting, crossClusterPorts } from '../rules/tiup/cross-cluster';
 import { type Known, knownOf, neighbours } from '../workspace/coexisting';
 
 /**
@@ -49,7 +45,7 @@ function firstClash(one: Known, others: Iterable<Known>): Finding | undefined {
  * Where the base of a scale-out clashes, the base is told. Of a lone one the base may be the other cluster, and the
  * exporters of a machine those of both.
  */
-function isOwn({ at, args }: Refusal, one: Known, other: Known): boolean {
+function isOwn({ at, args }: Violation, one: Known, other: Known): boolean {
   const ofMachine = args?.section === 'monitored';
   return at.block.path === one.cluster.path && !(ofMachine && isLone(one, other));
 }
@@ -65,7 +61,7 @@ function isLone(one: Known, other: Known): boolean {
   return one.cluster.fragment || other.cluster.fragment;
 }
 
-function toFinding({ at, template, args = {}, related = [] }: Refusal, one: Known, other: Known): Finding {
+function toFinding({ at, template, args = {}, related = [] }: Violation, one: Known, other: Known): Finding {
   const isDeployed = one.cluster.kind === 'tiup-meta' || other.cluster.kind === 'tiup-meta';
   return {
     code: 'tiup/cross-cluster-conflict',

@@ -5,7 +5,7 @@ import type { Rule } from '../rule';
 import { dataByMachine, type UsedDir } from './disks';
 import { instancesOf } from './instances';
 import { members } from './members';
-import { shareDir } from './validate/dir-conflict';
+import { shareDir } from './shared-dirs';
 
 const topology = (dir: string) => `${members}  - host: 10.0.3.1
     deploy_dir: ${dir}

@@ -1,7 +1,33 @@
-import type { Rule } from '../rule';
+import { rememberedEach } from '../../base/collections/remembered';
+import {
+  comparable,
+  type EffectiveInstance,
+  type EffectiveTopology,
+  hostOf,
+  idOf,
+  placeOf,
+  textOf,
+} from '../../input/formats/tiup/effective';
+import { tiflashDataDir } from '../../input/formats/tiup/tiflash-dirs';
+import { related } from '../messages';
+import type { Rule, Violation } from '../rule';
+import { onTopology } from './instances';
 import { members } from './members';
-import { refusalsOf } from './refusals';
-import { dirConflict, storageTwice } from './validate/dir-conflict';
+import { areTwins, hasDistinctDirs } from './shared-dirs';
+
+const messages = {
+  conflict: {
+    en: '{dir} on {host} is used twice: {field} of this {section} entry and {other} of {owner}. TiUP \
+refuses the file. Give each its own directory.',
+    'zh-cn':
+      '{host} 上的 {dir} 被占用两次：此 {section} 条目的 {field} 与 {owner} 的 {other}。TiUP 会拒绝此文件，请为它们分别设置目录。',
+  },
+  twice: {
+    en: '{dir} occurs twice in “{list}”, and TiUP refuses the file. Remove one of them.',
+    'zh-cn': '{dir} 在“{list}”中出现了两次，TiUP 会拒绝此文件，请删除其中之一。',
+  },
+  other: { en: '{dir} is used here', 'zh-cn': '{dir} 已在此处使用' },
+} as const;
 
 /** Two instances of a host share a data or deploy directory. */
 export const directoryConflict: Rule = {
@@ -37,5 +63,64 @@ tiflash_servers:
     data_dir: /data2
 `,
   },
-  check: refusalsOf(dirConflict, storageTwice),
+  check: onTopology(dirConflict, storageTwice),
 };
+
+interface Owner {
+  readonly instance: EffectiveInstance;
+  readonly field: string;
+  readonly dir: string;
+}
+
+/** Relative directories are left to the check for overlaps, and so are `/a` and `/a/`. */
+function* dirConflict({ instances }: EffectiveTopology): Iterable<Violation> {
+  const taken = new Map<string, Owner>();
+  const tidy = areTidy(instances, '', (instance) => hasDistinctDirs(instance));
+  for (const instance of comparable(instances, tidy)) {
+    for (const field of ['data_dir', 'deploy_dir']) {
+      for (const part of textOf(instance.values, field).split(',')) {
+        const dir = part.trim();
+        if (!dir.startsWith('/')) continue;
+        const key = `${hostOf(instance)} ${dir}`;
+        const first = taken.get(key);
+        if (first === undefined) taken.set(key, { instance, field, dir });
+        else if (!areTwins(instance, first.instance)) yield conflict({ instance, field, dir }, first);
+      }
+    }
+  }
+}
+
+const areTidy = rememberedEach<EffectiveInstance, boolean>();
+
+function conflict({ instance, field, dir }: Owner, first: Owner): Violation {
+  return {
+    at: placeOf(instance, field),
+    template: messages.conflict,
+    args: {
+      dir,
+      field,
+      host: hostOf(instance),
+      section: instance.section.name,
+      other: first.field,
+      owner: `${first.instance.section.name} ${idOf(first.instance)}`,
+    },
+    related: [related(placeOf(first.instance, first.field), messages.other, { dir })],
+  };
+}
+
+/** The same directory twice in one list of a TiFlash; TiUP sees it while it decodes. */
+function* storageTwice({ instances }: EffectiveTopology): Iterable<Violation> {
+  for (const { section, node } of instances) {
+    if (section.role !== 'tiflash') continue;
+    for (const { kind, list, dir, at, first } of tiflashDataDir(node).faults) {
+      if (kind !== 'twice') continue;
+      const others = first === undefined ? [] : [related(first, messages.other, { dir })];
+      yield {
+        at,
+        template: messages.twice,
+        args: { dir, list },
+        related: others,
+      };
+    }
+  }
+}

@@ -1,6 +1,24 @@
+import { following } from '../../base/collections/natural';
+import type { Edit, Fix } from '../../base/findings/finding';
+import { type Arguments, message, type Template } from '../../base/messages/message';
+import { removePair, replaceScalar } from '../../base/text/edit/edit';
+import { asScalar, find } from '../../base/text/tree/walk';
+import { type EffectiveInstance, idOf, placeOf, textOf } from '../../input/formats/tiup/effective';
+import { related } from '../messages';
 import type { Rule } from '../rule';
-import { refusalsOf } from './refusals';
-import { memberNames } from './validate/member-names';
+import { onTopology } from './instances';
+
+const messages = {
+  duplicate: {
+    en: '“{name}” is already the name of {other}; names of {section} must differ, and TiUP refuses the file. Choose \
+another one, or leave it out: TiUP makes one of address and port.',
+    'zh-cn':
+      '“{name}”已是 {other} 的名称；{section} 的名称不能重复，TiUP 会拒绝此文件。请另取名称，或省略：TiUP 会用地址和端口生成。',
+  },
+  rename: { en: 'Name it {name}', 'zh-cn': '改名为 {name}' },
+  remove: { en: 'Leave the name to TiUP', 'zh-cn': '由 TiUP 生成名称' },
+  first: { en: 'The same name is here', 'zh-cn': '相同的名称在此处' },
+} as const;
 
 /** PD members know each other by name; TiUP requires the same of PD's services. */
 export const duplicateName: Rule = {
@@ -36,5 +54,46 @@ tidb_servers:
   - host: 10.0.1.1
 `,
   },
-  check: refusalsOf(memberNames),
+  check: onTopology(function* ({ instances }) {
+    const taken = new Map<string, EffectiveInstance>();
+    for (const instance of instances) {
+      const name = textOf(instance.values, 'name');
+      if (name === '') continue;
+      const key = `${instance.section.name} ${name}`;
+      const first = taken.get(key);
+      if (first === undefined) {
+        taken.set(key, instance);
+        continue;
+      }
+      // `tiup/port-conflict` reports the same address and port.
+      if (idOf(first) === idOf(instance)) continue;
+      yield {
+        at: placeOf(instance, 'name'),
+        template: messages.duplicate,
+        args: { name, other: idOf(first), section: instance.section.name },
+        related: [related(placeOf(first, 'name'), messages.first)],
+        fixes: otherNames(instance, instances),
+      };
+    }
+  }),
 };
+
+/** Two fixes: the next name of the series, or no name. */
+function otherNames({ node, section }: EffectiveInstance, all: readonly EffectiveInstance[]): Fix[] {
+  const pair = find(node, 'name');
+  const scalar = asScalar(pair?.value);
+  if (pair === undefined || scalar === undefined) return [];
+  // Only written names form the series; TiUP derives the others from addresses.
+  const taken = all
+    .filter((other) => other.section === section)
+    .flatMap((other) => asScalar(find(other.node, 'name')?.value)?.text ?? []);
+  const next = following(taken);
+  const rename =
+    next === undefined ? [] : [fix(messages.rename, replaceScalar(scalar, next), { name: next })];
+  const without = removePair(node, pair);
+  return [...rename, ...(without.length === 0 ? [] : [fix(messages.remove, without)])];
+}
+
+function fix(template: Template, edits: readonly Edit[], args: Arguments = {}): Fix {
+  return { title: message(template, args), safe: false, edits };
+}

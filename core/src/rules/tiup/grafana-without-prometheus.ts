@@ -1,7 +1,12 @@
+import { placeOf } from '../../input/formats/tiup/effective';
 import type { Rule } from '../rule';
+import { onTopology } from './instances';
 import { members } from './members';
-import { refusalsOf } from './refusals';
-import { grafanaHasPrometheus } from './validate/deployable';
+
+const messages = {
+  en: 'Grafana has no Prometheus to show, and the deployment fails halfway. Add “monitoring_servers”.',
+  'zh-cn': 'Grafana 没有可用的 Prometheus，部署会中途失败。请添加“monitoring_servers”。',
+} as const;
 
 /** Grafana with nothing to show. */
 export const grafanaWithoutPrometheus: Rule = {
@@ -24,5 +29,9 @@ grafana_servers:
   - host: 10.0.4.1
 `,
   },
-  check: refusalsOf(grafanaHasPrometheus),
+  check: onTopology(function* ({ instances }) {
+    const grafana = instances.find(({ section }) => section.component === 'grafana');
+    if (grafana === undefined || instances.some(({ section }) => section.component === 'prometheus')) return;
+    yield { at: placeOf(grafana, 'host'), template: messages };
+  }),
 };

@@ -3,10 +3,21 @@
 import type { MapNode, ScalarNode } from '../../base/text/tree/node';
 import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
-import type { EffectiveInstance } from '../../input/formats/tiup/effective';
+import type { EffectiveInstance, EffectiveTopology } from '../../input/formats/tiup/effective';
 import type { RuleContext } from '../context';
+import type { Rule, Violation } from '../rule';
 import { isTiUP } from '../settings';
 import { sweeper } from '../sweep';
+
+type TopologyCheck = (topology: EffectiveTopology, version: string) => Iterable<Violation>;
+
+/** The `check` of a rule on the topology with TiUP's defaults filled in. It finds nothing on Kubernetes. */
+export function onTopology(...checks: readonly TopologyCheck[]): Rule['check'] {
+  return function* (cluster, context) {
+    if (!isTiUP(cluster)) return;
+    for (const check of checks) yield* check(context.topology(), cluster.version.value);
+  };
+}
 
 /** None on Kubernetes. */
 export function instancesOf(cluster: Cluster, context: RuleContext): readonly EffectiveInstance[] {

@@ -1,6 +1,72 @@
-import type { Rule } from '../rule';
-import { refusalsOf } from './refusals';
-import { portConflict as conflicts } from './validate/port-conflict';
+import { rememberedEach } from '../../base/collections/remembered';
+import type { Fix } from '../../base/findings/finding';
+import { message } from '../../base/messages/message';
+import type { Place } from '../../base/text/tree/node';
+import { asMap, find } from '../../base/text/tree/walk';
+import type { Label } from '../../input/cluster/label';
+import { rankOf } from '../../input/cluster/level-names';
+import {
+  comparable,
+  type EffectiveInstance,
+  type EffectiveTopology,
+  hostOf,
+  idOf,
+  numberOf,
+  placeOf,
+} from '../../input/formats/tiup/effective';
+import { readLabels } from '../../input/formats/tiup/labels';
+import { monitored } from '../../input/schemas/tiup/map-sections';
+import { related } from '../messages';
+import type { Rule, Violation } from '../rule';
+import { freePorts } from './free-port';
+import { onTopology } from './instances';
+
+const messages = {
+  conflict: {
+    en: 'Port {port} of {host} is used twice: {field} of this {section} entry and {other} of {owner}. TiUP \
+refuses the file. Give one of them a free port.',
+    'zh-cn':
+      '{host} 的端口 {port} 被占用两次：此 {section} 条目的 {field} 与 {owner} 的 {other}。TiUP 会拒绝此文件，请将其中之一改为空闲端口。',
+  },
+  twice: {
+    en: '{owner} is listed twice. TiUP refuses the file. Correct the address, or give a second instance on this machine its own ports.',
+    'zh-cn':
+      '{owner} 重复出现，TiUP 会拒绝此文件。请修正地址；如果确实要在这台机器上部署第二个实例，请为其设置不同的端口。',
+  },
+  ngPort: {
+    en: 'ng_port counts as {port} for both Prometheus of {host}: TiUP compares it like any port, even where it is not set \
+or off, and refuses the file. Give each an “ng_port” of its own.',
+    'zh-cn':
+      '{host} 上两个 Prometheus 的 ng_port 都按 {port} 计算：即使未设置或已关闭，TiUP 也会像其他端口一样比较，从而拒绝此文件。请为每个设置不同的“ng_port”。',
+  },
+  exporter: {
+    en: 'Port {port} of {host} is used twice: {field} of this {section} entry and {other} of “monitored”, \
+which TiUP runs on every machine. TiUP refuses the file. Give one of them a free port.',
+    'zh-cn':
+      '{host} 的端口 {port} 被占用两次：此 {section} 条目的 {field} 与“monitored”的 {other}（TiUP 会在每台机器上运行）。TiUP 会拒绝此文件，请将其中之一改为空闲端口。',
+  },
+  exporters: {
+    en: '{field} and {other} are both {port}, on every machine of the cluster. TiUP refuses the file. Give one of them a \
+free port.',
+    'zh-cn':
+      '{field} 与 {other} 都是 {port}，且会在集群的每台机器上运行。TiUP 会拒绝此文件，请将其中之一改为空闲端口。',
+  },
+  ownPorts: { en: 'Give this second instance free ports', 'zh-cn': '为第二个实例分配空闲端口' },
+  other: { en: '{field} {port} is used here', 'zh-cn': '此处的 {field} 占用了 {port}' },
+} as const;
+
+interface Owner {
+  readonly instance: EffectiveInstance;
+  readonly field: string;
+  readonly port: number;
+}
+
+interface Exporter {
+  readonly field: string;
+  readonly port: number;
+  /** Where it is written; absent for a default. */
+  readonly at?: Place;
+}
 
 /** Two processes on one address want one port, defaults included; addresses are compared as text, as TiUP does. */
 export const portConflict: Rule = {
@@ -42,5 +108,135 @@ tidb_servers:
     status_port: 10081
 `,
   },
-  check: refusalsOf(conflicts),
+  check: onTopology(function* (topology) {
+    const taken = new Map<string, Owner>();
+    const free = freePorts(topology);
+    const exporters = exportersOf(topology);
+    const exporterPorts = exporters.map(({ port }) => port).join('\n');
+    const tidy = areTidy(topology.instances, exporterPorts, (instance) => isTidy(instance, exporters));
+    for (const instance of comparable(topology.instances, tidy)) {
+      const host = hostOf(instance);
+      if (host === '') continue;
+      const clashes: Clash[] = [];
+      for (const owner of owned(instance)) {
+        const first = taken.get(`${host} ${owner.port}`);
+        if (first === undefined) taken.set(`${host} ${owner.port}`, owner);
+        else clashes.push({ owner, first, fixes: free(owner) });
+      }
+      const copy = clashes.find(isSameEntry);
+      const ofCopy = clashes.filter(({ first }) => first.instance === copy?.first.instance);
+      if (copy !== undefined) yield listedTwice(copy, ofCopy);
+      for (const clash of clashes) {
+        if (!ofCopy.includes(clash)) yield { ...conflict(clash.owner, clash.first), fixes: clash.fixes };
+      }
+    }
+    yield* amongExporters(exporters, topology);
+    for (const owner of taken.values()) {
+      const exporter = exporters.find(({ port }) => port === owner.port);
+      if (exporter !== undefined) yield { ...withExporter(owner, exporter), fixes: free(owner) };
+    }
+  }),
 };
+
+interface Clash {
+  readonly owner: Owner;
+  readonly first: Owner;
+  readonly fixes: readonly Fix[];
+}
+
+/** Two entries of one section have one address and one main port. */
+function isSameEntry({ owner, first }: Clash): boolean {
+  const { section } = owner.instance;
+  const isOther = first.instance !== owner.instance && first.instance.section === section;
+  return isOther && owner.field === section.mainPort && first.field === section.mainPort;
+}
+
+/** One violation for all ports of a copied entry. Other labels show that another machine was meant: then new ports are no fix. */
+function listedTwice({ owner, first }: Clash, clashes: readonly Clash[]): Violation {
+  const [own, other] = [owner, first].map(({ instance }) => labelsOf(instance));
+  const isElsewhere = own?.some(({ key, value }) =>
+    other?.some((label) => label.key === key && label.value !== value && rankOf(key) !== undefined),
+  );
+  const edits = clashes.flatMap(({ fixes }) => fixes[0]?.edits ?? []);
+  const canFix = !isElsewhere && clashes.every(({ fixes }) => fixes.length > 0);
+  const fixes = canFix ? [{ title: message(messages.ownPorts), safe: false, edits }] : [];
+  return { ...conflict(owner, first), template: messages.twice, fixes };
+}
+
+function labelsOf({ node }: EffectiveInstance): readonly Label[] {
+  return ['config', 'learner_config'].flatMap((home) =>
+    ['server.labels', 'labels'].flatMap((path) => readLabels(asMap(find(node, home)?.value), path, 'config')),
+  );
+}
+
+function owned(instance: EffectiveInstance): readonly Owner[] {
+  const owners = instance.section.ports.map((field) => {
+    return { instance, field, port: numberOf(instance.values, field) };
+  });
+  // An unreadable port is 0 and is ignored. TiUP compares ng_port even at 0.
+  return owners.filter(({ field, port }) => port !== 0 || field === 'ng_port');
+}
+
+/** Whether the ports of an instance differ from one another and from the exporters'. */
+function isTidy(instance: EffectiveInstance, exporters: readonly Exporter[]): boolean {
+  const ports = [...owned(instance), ...exporters].map(({ port }) => port);
+  return new Set(ports).size === ports.length;
+}
+
+const areTidy = rememberedEach<EffectiveInstance, boolean>();
+
+function conflict(owner: Owner, first: Owner): Violation {
+  const { instance, field, port } = owner;
+  return {
+    at: placeOf(instance, field),
+    template: port <= 0 ? messages.ngPort : messages.conflict,
+    args: {
+      host: hostOf(instance),
+      section: instance.section.name,
+      port,
+      field,
+      other: first.field,
+      owner: `${first.instance.section.name} ${idOf(first.instance)}`,
+    },
+    related: [related(placeOf(first.instance, first.field), messages.other, { field: first.field, port })],
+  };
+}
+
+function withExporter({ instance, field, port }: Owner, exporter: Exporter): Violation {
+  const args = { host: hostOf(instance), section: instance.section.name, port, field, other: exporter.field };
+  const other = { field: exporter.field, port };
+  return {
+    at: placeOf(instance, field),
+    template: messages.exporter,
+    args,
+    related: exporter.at === undefined ? [] : [related(exporter.at, messages.other, other)],
+  };
+}
+
+function exportersOf({ root, monitored: values }: EffectiveTopology): Exporter[] {
+  const map = asMap(find(root, 'monitored')?.value);
+  return monitored.fields
+    .filter(({ type }) => type === 'port')
+    .map(({ name }) => {
+      const at = find(map, name)?.value;
+      return { field: name, port: numberOf(values, name), ...(at === undefined ? {} : { at }) };
+    });
+}
+
+/** A clash between the two exporters, reported once for the cluster. */
+function* amongExporters(
+  [one, other]: readonly Exporter[],
+  topology: EffectiveTopology,
+): Iterable<Violation> {
+  if (one === undefined || other === undefined || one.port !== other.port) return;
+  if (topology.instances.length === 0 || one.port === 0) return;
+  const [at, first] = other.at === undefined ? [one.at, undefined] : [other.at, one.at];
+  if (at === undefined) return;
+  yield {
+    at,
+    template: messages.exporters,
+    args: { port: one.port, field: one.field, other: other.field },
+    related:
+      first === undefined ? [] : [related(first, messages.other, { field: one.field, port: one.port })],
+  };
+}

@@ -1,7 +1,19 @@
-import type { Rule } from '../rule';
+import { concat } from '../../base/collections/concat';
+import { rememberedEach } from '../../base/collections/remembered';
+import { type EffectiveInstance, placeOf, textOf } from '../../input/formats/tiup/effective';
+import type { Rule, Violation } from '../rule';
+import { onTopology } from './instances';
 import { members } from './members';
-import { refusalsOf } from './refusals';
-import { relativePaths } from './validate/relative-path';
+
+const messages = {
+  en: '“{field}” is “{path}”, which is not an absolute path, so TiUP refuses the file. Write the whole \
+path on the machine that runs TiUP, beginning with “/”.',
+  'zh-cn': '“{field}”的值“{path}”不是绝对路径，TiUP 会拒绝此文件。请写出中控机上的完整路径，以“/”开头。',
+} as const;
+
+const fields = ['rule_dir', 'dashboard_dir', 'config_file'];
+
+const eachInstance = rememberedEach<EffectiveInstance, readonly Violation[]>();
 
 /** A file of the control machine named by a relative path. */
 export const relativePath: Rule = {
@@ -24,5 +36,13 @@ export const relativePath: Rule = {
     config_file: /home/tidb/alerts.yml
 `,
   },
-  check: refusalsOf(relativePaths),
+  check: onTopology(({ instances }) => concat(eachInstance(instances, '', relativePathsOf))),
 };
+
+function relativePathsOf(instance: EffectiveInstance): Violation[] {
+  return fields.flatMap((field) => {
+    const path = textOf(instance.values, field);
+    if (path === '' || path.startsWith('/')) return [];
+    return { at: placeOf(instance, field), template: messages, args: { field, path } };
+  });
+}

@@ -11,7 +11,7 @@ import { related } from '../messages';
 import type { Rule } from '../rule';
 import { instancesOf } from './instances';
 import { members } from './members';
-import { areTwins } from './validate/dir-conflict';
+import { areTwins } from './shared-dirs';
 
 const topology = (second: string) => `${members}  - host: 10.0.4.1
     deploy_dir: tidb

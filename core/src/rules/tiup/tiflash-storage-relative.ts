@@ -1,7 +1,12 @@
+import { tiflashDataDir } from '../../input/formats/tiup/tiflash-dirs';
 import type { Rule } from '../rule';
+import { onTopology } from './instances';
 import { members } from './members';
-import { refusalsOf } from './refusals';
-import { storageRelative } from './validate/storage-relative';
+
+const messages = {
+  en: '“{dir}” in “{list}” is not an absolute path, so TiUP refuses the file. Begin it with “/”.',
+  'zh-cn': '“{list}”中的“{dir}”不是绝对路径，TiUP 会拒绝此文件。请以“/”开头。',
+} as const;
 
 /** A relative directory in a storage list of TiFlash. */
 export const tiflashStorageRelative: Rule = {
@@ -34,5 +39,14 @@ tiflash_servers:
       storage.main.dir: [/ssd/tiflash]
 `,
   },
-  check: refusalsOf(storageRelative),
+  check: onTopology(function* ({ instances }) {
+    for (const { section, node } of instances) {
+      if (section.role !== 'tiflash') continue;
+      for (const { kind, list, dir, at } of tiflashDataDir(node).faults) {
+        if (kind === 'relative') {
+          yield { at, template: messages, args: { dir, list } };
+        }
+      }
+    }
+  }),
 };

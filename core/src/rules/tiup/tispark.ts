@@ -1,7 +1,24 @@
-import type { Rule } from '../rule';
+import { type EffectiveInstance, hostOf, placeOf } from '../../input/formats/tiup/effective';
+import { related } from '../messages';
+import type { Rule, Violation } from '../rule';
+import { onTopology } from './instances';
 import { members } from './members';
-import { refusalsOf } from './refusals';
-import { tispark as spark } from './validate/tispark';
+
+const messages = {
+  noMaster: {
+    en: 'TiSpark workers need a master, and TiUP refuses the file. Add “tispark_masters”, or remove the workers.',
+    'zh-cn': 'TiSpark worker 需要 master，TiUP 会拒绝此文件。请添加“tispark_masters”，或删除 worker。',
+  },
+  masters: {
+    en: 'TiUP takes one TiSpark master only, and refuses the file. Remove this one.',
+    'zh-cn': 'TiUP 只支持一个 TiSpark master，会拒绝此文件。请删除此条目。',
+  },
+  workers: {
+    en: '{host} has a TiSpark worker already: Spark takes one on a machine, and TiUP refuses the file. Move this one.',
+    'zh-cn': '{host} 上已有 TiSpark worker：Spark 每台机器只支持一个，TiUP 会拒绝此文件。请移到其他机器。',
+  },
+  first: { en: 'The other one is here', 'zh-cn': '另一个在此处' },
+} as const;
 
 /** TiSpark has one master, and one worker a host. */
 export const tispark: Rule = {
@@ -24,5 +41,38 @@ tispark_workers:
   - host: 10.0.4.1
 `,
   },
-  check: refusalsOf(spark),
+  check: onTopology(function* ({ instances }) {
+    const masters = instances.filter(({ section }) => section.name === 'tispark_masters');
+    const workers = instances.filter(({ section }) => section.name === 'tispark_workers');
+    const [master, ...more] = masters;
+    const [worker] = workers;
+    if (master === undefined) {
+      if (worker !== undefined) yield { at: placeOf(worker, 'host'), template: messages.noMaster };
+      return;
+    }
+    for (const extra of more) {
+      const others = [related(placeOf(master, 'host'), messages.first)];
+      yield { at: placeOf(extra, 'host'), template: messages.masters, related: others };
+    }
+    yield* oneWorkerAHost(workers);
+  }),
 };
+
+function* oneWorkerAHost(workers: readonly EffectiveInstance[]): Iterable<Violation> {
+  const seen = new Map<string, EffectiveInstance>();
+  for (const worker of workers) {
+    const host = hostOf(worker);
+    const first = seen.get(host);
+    if (first === undefined) {
+      seen.set(host, worker);
+      continue;
+    }
+    const others = [related(placeOf(first, 'host'), messages.first)];
+    yield {
+      at: placeOf(worker, 'host'),
+      template: messages.workers,
+      args: { host },
+      related: others,
+    };
+  }
+}

@@ -1,7 +1,33 @@
-import type { Rule } from '../rule';
+import { asMap, find } from '../../base/text/tree/walk';
+import { placeOf } from '../../input/formats/tiup/effective';
+import { plainMap } from '../../input/formats/tiup/values';
+import {
+  supportsCdcClusterId,
+  supportsCdcConfig,
+  supportsTiKVCdc,
+} from '../../input/formats/tiup/version-gates';
+import type { Rule, Template, Violation } from '../rule';
+import { onTopology } from './instances';
 import { members } from './members';
-import { refusalsOf } from './refusals';
-import { versionGates } from './validate/deployable';
+
+const messages = {
+  cdcConfig: {
+    en: 'TiCDC {version} takes no configuration, and the deployment fails halfway. It needs v4.0.13 or \
+newer; otherwise remove “config”.',
+    'zh-cn': 'TiCDC {version} 不支持配置文件，部署会中途失败。需要 v4.0.13 及以上版本，否则请删除“config”。',
+  },
+  clusterId: {
+    en: 'TiCDC {version} does not have “ticdc_cluster_id”, and the deployment fails halfway. It needs \
+v6.2.0 or newer; otherwise remove it.',
+    'zh-cn': 'TiCDC {version} 不支持“ticdc_cluster_id”，部署会中途失败。需要 v6.2.0 及以上版本，否则请删除。',
+  },
+  kvcdc: {
+    en: 'TiKV-CDC needs a cluster of v6.2.0 or newer, and this one is {version}: the deployment fails \
+halfway. Remove “kvcdc_servers”.',
+    'zh-cn':
+      'TiKV-CDC 需要 v6.2.0 及以上版本的集群，而此集群为 {version}：部署会中途失败。请删除“kvcdc_servers”。',
+  },
+} as const;
 
 /** Something that this version of the cluster does not have yet. */
 export const versionGate: Rule = {
@@ -23,5 +49,24 @@ deployment stops halfway.',
   - host: 10.0.4.1
 `,
   },
-  check: refusalsOf(versionGates),
+  check: onTopology(function* (topology, version) {
+    const args = { version };
+    const shared = asMap(find(asMap(find(topology.root, 'server_configs')?.value), 'cdc')?.value);
+    for (const instance of topology.instances) {
+      const { section, node, values } = instance;
+      const gate = (field: string, template: Template): Violation => {
+        return { at: placeOf(instance, field), template, args };
+      };
+      if (section.component === 'tikv-cdc' && !supportsTiKVCdc(version)) yield gate('host', messages.kvcdc);
+      if (section.component !== 'cdc') continue;
+      const config = find(node, 'config');
+      const configured = Object.keys({ ...plainMap(shared), ...plainMap(config?.value) }).length > 0;
+      if (configured && !supportsCdcConfig(version)) {
+        yield { ...gate('host', messages.cdcConfig), at: config?.key ?? placeOf(instance, 'host') };
+      }
+      if (Object.hasOwn(values, 'ticdc_cluster_id') && !supportsCdcClusterId(version)) {
+        yield gate('ticdc_cluster_id', messages.clusterId);
+      }
+    }
+  }),
 };

@@ -1,6 +1,6 @@
 /** Clusters that one control machine knows do not take each other's ports and directories. */
-import type { Place } from '../../../base/text/tree/node';
-import { absDir, withParents } from '../../../input/formats/tiup/dirs';
+import type { Place } from '../../base/text/tree/node';
+import { absDir, withParents } from '../../input/formats/tiup/dirs';
 import {
   type EffectiveInstance,
   type EffectiveTopology,
@@ -9,10 +9,10 @@ import {
   numberOf,
   placeOf,
   textOf,
-} from '../../../input/formats/tiup/effective';
-import { dataDirs, expandRelativeDirs, logDir } from '../../../input/formats/tiup/expand';
-import type { Refusal } from './refusal';
-import { related } from './related';
+} from '../../input/formats/tiup/effective';
+import { dataDirs, expandRelativeDirs, logDir } from '../../input/formats/tiup/expand';
+import { related } from '../messages';
+import type { Template, Violation } from '../rule';
 
 const messages = {
   port: {
@@ -54,9 +54,9 @@ export function* crossClusterPorts(
   topology: EffectiveTopology,
   other: EffectiveTopology,
   cluster: string,
-): Iterable<Refusal> {
+): Iterable<Violation> {
   for (const [mine, theirs] of clashes(usedPorts(topology), usedPorts(other), eitherIsExporter)) {
-    yield refuse('cross-cluster-port-conflict', mine, theirs, { port: mine.what, cluster });
+    yield refuse(messages.port, mine, theirs, { port: mine.what, cluster });
   }
 }
 
@@ -65,9 +65,9 @@ export function* crossClusterDirs(
   topology: EffectiveTopology,
   other: EffectiveTopology,
   cluster: string,
-): Iterable<Refusal> {
+): Iterable<Violation> {
   for (const [mine, theirs] of clashes(usedDirs(topology), usedDirs(other), bothAreExporters)) {
-    yield refuse('cross-cluster-dir-conflict', mine, theirs, { dir: mine.what, cluster });
+    yield refuse(messages.dir, mine, theirs, { dir: mine.what, cluster });
   }
 }
 
@@ -76,7 +76,7 @@ export function* crossClusterNesting(
   topology: EffectiveTopology,
   other: EffectiveTopology,
   cluster: string,
-): Iterable<Refusal> {
+): Iterable<Violation> {
   const own = [...usedDirs(topology)].filter(({ section }) => section !== exporters);
   const theirs = [...usedDirs(other)].filter(({ section }) => section !== exporters);
   const inside = [
@@ -84,8 +84,7 @@ export function* crossClusterNesting(
     ...within(theirs, own).map(([one, holder]) => [holder, one] as const),
   ];
   for (const [mine, their] of inside) {
-    const found = refuse('cross-cluster-dir-conflict', mine, their, { dir: mine.what, cluster });
-    yield { ...found, template: messages.nested, args: { ...found.args, otherDir: their.what } };
+    yield refuse(messages.nested, mine, their, { dir: mine.what, otherDir: their.what, cluster });
   }
 }
 
@@ -175,16 +174,15 @@ function firstOfHosts({ instances }: EffectiveTopology): Iterable<EffectiveInsta
 }
 
 function refuse<T extends string | number>(
-  kind: Refusal['kind'],
+  template: Template,
   mine: Used<T>,
   theirs: Used<T>,
-  args: NonNullable<Refusal['args']>,
-): Refusal {
+  args: NonNullable<Violation['args']>,
+): Violation {
   const { field, section, machine } = mine;
   return {
-    kind,
     at: mine.at,
-    template: kind === 'cross-cluster-port-conflict' ? messages.port : messages.dir,
+    template,
     args: { ...args, field, section, host: machine, other: `${theirs.section} (${theirs.field})` },
     related: [related(theirs.at, messages.other)],
   };

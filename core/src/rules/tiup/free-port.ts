@@ -1,10 +1,10 @@
 /** The fix of a port that is taken: the next one that nobody has on the machine, not even by default. */
 
-import type { Edit, Fix } from '../../../base/findings/finding';
-import { message } from '../../../base/messages/message';
-import { insertKey, replaceScalar } from '../../../base/text/edit/edit';
-import { asScalar, find } from '../../../base/text/tree/walk';
-import { withPort } from '../../../input/formats/tiup/dirs';
+import type { Edit, Fix } from '../../base/findings/finding';
+import { message } from '../../base/messages/message';
+import { insertKey, replaceScalar } from '../../base/text/edit/edit';
+import { asScalar, find } from '../../base/text/tree/walk';
+import { withPort } from '../../input/formats/tiup/dirs';
 import {
   type EffectiveInstance,
   type EffectiveTopology,
@@ -12,9 +12,9 @@ import {
   idOf,
   numberOf,
   textOf,
-} from '../../../input/formats/tiup/effective';
-import { monitored } from '../../../input/schemas/tiup/map-sections';
-import { defaultPorts } from '../../../input/schemas/tiup/topology';
+} from '../../input/formats/tiup/effective';
+import { monitored } from '../../input/schemas/tiup/map-sections';
+import { defaultPorts } from '../../input/schemas/tiup/topology';
 
 const title = { en: 'Give {field} the free port {port}', 'zh-cn': '将 {field} 改为空闲端口 {port}' };
 
