@@ -1,37 +1,46 @@
 /** PD's decisions: every case is played, and its outcome held against PD's. */
 import type { PdCase } from './pd/case';
 import { judges } from './pd/judges';
-import type { CaseResult, Suite } from './suite';
+import type { CaseResult, Skipped, Suite } from './suite';
 
-/** Checkers, schedulers, filters and builders that no command runs, by their names in the cases. */
-const unshipped = [
-  'merge-checker',
+/** Schedulers and builders of PD that Regionwise does not have, by their names in the cases. */
+const absent = [
   'balanceWitnessScheduler',
   'grantLeaderScheduler',
   'labelScheduler',
   'shuffleLeaderScheduler',
   'shuffleRegionScheduler',
   'transferWitnessLeaderScheduler',
-  'engine',
-  'hot-region-evicted-target',
   'CreateForceTransferLeaderOperator',
-  'CreateMergeRegionOperator',
-  'CreateMoveLeaderOperator',
   'CreateMoveRegionOperator',
   'CreateMoveWitnessOperator',
+  'CreateTransferWitnessOperator',
+];
+
+/** Checkers, filters and builders of the core that no command runs, by their names in the cases. */
+const unshipped = [
+  'merge-checker',
+  'engine',
+  'hot-region-evicted-target',
+  'CreateMergeRegionOperator',
+  'CreateMoveLeaderOperator',
   'CreateNonAdminScatterRegionOperator',
   'CreateScatterRegionOperator',
-  'CreateTransferWitnessOperator',
 ];
 
 export const pd: Suite = {
   kind: 'cases',
   endings: ['.json'],
-  *run({ text }): Iterable<CaseResult> {
+  *run({ text }): Iterable<CaseResult | Skipped> {
     const { cases }: { readonly cases?: readonly PdCase[] } = JSON.parse(text);
     const contradicted = contradictions(cases ?? []);
     for (const found of cases ?? []) {
       const names = [found.kind, found.scheduler, found.filter, found.fn];
+      const missing = absent.find((name) => names.includes(name));
+      if (missing !== undefined) {
+        yield { id: found.id, skipped: `${missing} (not implemented: no command needs it)` };
+        continue;
+      }
       yield {
         ...runCase(contradicted.has(found) ? { ...found, isContradicted: true } : found),
         unshipped: unshipped.find((name) => names.includes(name)),

@@ -2,8 +2,10 @@ import { strict as assert } from 'node:assert';
 import * as fc from 'fast-check';
 import type { ClusterView } from '#core/engines/placement/model/cluster-view';
 import { isLearner, type Peer, type Region } from '#core/engines/placement/model/region';
+import { peerRoleOf, type RuleRole } from '#core/engines/placement/model/rule';
 import type { Step } from '#core/engines/placement/model/step';
 import {
+  build,
   createAddPeer,
   createDemoteLearnerAndRemovePeer,
   createDemoteVoter,
@@ -20,11 +22,6 @@ import {
 import type { BuildResult } from '#core/engines/placement/operator/build-result';
 import { buildOperator } from '#core/engines/placement/operator/builder';
 import { profileOf } from '#core/engines/placement/profile';
-import {
-  createForceTransferLeader,
-  createMoveRegion,
-  createTransferWitness,
-} from '../../../../tools/conformance/pd/unshipped/builders';
 import { config, region, store, told, view } from './sketch';
 
 const stores = [1, 2, 3, 4, 5].map((id) => store(`${id} zone=z${id}`));
@@ -37,6 +34,12 @@ const witness = (storeId: number): Peer => ({ ...voter(storeId), isWitness: true
 type Call = (order: Order) => BuildResult;
 
 /** To peers as they are written, witnesses among them. */
+/** Moves a whole Region. `roles` has the final role of its peer on each store. */
+function moveRegion(order: Order, roles: ReadonlyMap<number, RuleRole>): BuildResult {
+  const peers = [...roles].map(([storeId, role]) => ({ ...voter(storeId), role: peerRoleOf(role) }));
+  return build(order, { changes: [{ do: 'setPeers', peers }], expectedRoles: roles });
+}
+
 function become(order: Order, peers: readonly Peer[]): BuildResult {
   const { view: cluster, region: found, description } = order;
   return buildOperator(cluster, found, { description, kinds: [], changes: [{ do: 'setPeers', peers }] });
@@ -93,7 +96,13 @@ describe('the operator builder', () => {
       'exchanges a witness',
       joint,
       '1* 2 3w',
-      (o) => createTransferWitness(o, 3, 2),
+      (o) =>
+        build(o, {
+          changes: [
+            { do: 'becomeNonWitness', storeId: 3 },
+            { do: 'becomeWitness', storeId: 2 },
+          ],
+        }),
       'Enter -3, Switch w2 v3, Enter +3',
     ],
     [
@@ -136,7 +145,7 @@ describe('the operator builder', () => {
     const roles = new Map([[3, 'leader'] as const, [4, 'follower'] as const, [5, 'voter'] as const]);
     const order = { view: joint, region: region('1* 2 3'), description: 'test' };
     assert.equal(
-      told(createMoveRegion(order, roles)),
+      told(moveRegion(order, roles)),
       'AddLearner 4, AddLearner 5, 1→3, Enter +4 +5 -1 -2, Leave +4 +5 -1 -2, RemovePeer 1, RemovePeer 2',
     );
   });
@@ -145,7 +154,8 @@ describe('the operator builder', () => {
     const paused = view([stores[0], store('2', { pauseLeaderIn: true }), stores[2]].flatMap((s) => s ?? []));
     const order = { view: paused, region: region('1* 2 3'), description: 'test' };
     assert.equal(told(createTransferLeader(order, 2)), '!leader-not-allowed 2');
-    assert.equal(told(createForceTransferLeader(order, 2)), '1→2');
+    const forced = build(order, { changes: [{ do: 'setLeader', storeId: 2 }], forcesLeader: true });
+    assert.equal(told(forced), '1→2');
   });
 
   it('scatters to a store that leads nobody only where an administrator asks for it', () => {
@@ -219,7 +229,7 @@ describe('every way from one set of peers to another', () => {
           // Without joint consensus PD may add the learner while the voter is still there: its old ways are kept.
           fc.pre(cluster === joint || !demotes(start, roles));
           const wanted = new Map(Object.entries(roles).map(([id, found]) => [Number(id), found]));
-          const result = createMoveRegion({ view: cluster, region: start, description: 'test' }, wanted);
+          const result = moveRegion({ view: cluster, region: start, description: 'test' }, wanted);
           if (!result.ok) {
             const changes = [...wanted].some(([id, found]) => play(start, []).peers.get(id) !== found);
             const hasVoter = [...wanted.values()].includes('voter');

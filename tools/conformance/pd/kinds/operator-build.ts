@@ -29,7 +29,6 @@ import type { JsonObject, PdCase, PeerJson } from '../case';
 import { different, type Judge, same, type Verdict } from '../judge';
 import { loadPeer, loadRegion, loadView } from '../load';
 import { operatorJson } from '../operator-json';
-import { createForceTransferLeader, createMoveRegion, createTransferWitness } from '../unshipped/builders';
 
 interface BuildCase extends PdCase {
   readonly fn: string;
@@ -44,8 +43,6 @@ interface Arguments {
   readonly storeID?: number;
   readonly targetStoreID?: number;
   readonly targetStoreIDs?: readonly number[];
-  readonly sourceStoreID?: number;
-  readonly roles?: Readonly<Record<string, RuleRole>>;
   readonly policy?: SplitPolicy;
   readonly keys?: readonly string[] | null;
   readonly targetPeers?: readonly PeerJson[] | Readonly<Record<string, MetaPeer>>;
@@ -98,24 +95,15 @@ const calls: Readonly<Record<string, Call>> = {
     createReplaceLeaderPeer(order, args.oldStore ?? 0, peer(args.peer), peer(args.leader)),
   CreateTransferLeaderOperator: (order, args) =>
     createTransferLeader(order, args.targetStoreID ?? 0, args.targetStoreIDs ?? []),
-  CreateForceTransferLeaderOperator: (order, args) =>
-    createForceTransferLeader(order, args.targetStoreID ?? 0),
-  CreateMoveRegionOperator: (order, args) => createMoveRegion(order, roles(args.roles)),
   CreateLeaveJointStateOperator: (order) => createLeaveJointState(order),
   CreateWitnessPeerOperator: (order, args) => createWitnessPeer(witnessOrder(order), peer(args.peer)),
   CreateNonWitnessPeerOperator: (order, args) => createNonWitnessPeer(witnessOrder(order), peer(args.peer)),
-  CreateTransferWitnessOperator: transferWitness,
-  CreateMoveWitnessOperator: transferWitness,
   CreateSplitRegionOperator: (order, args) =>
     createSplitRegion(order, args.policy ?? 'SCAN', (args.keys ?? []).map(hexOfBase64)),
   CreateScatterRegionOperator: (order, args) => scatter({ ...order, kinds: ['admin'] }, args),
   CreateNonAdminScatterRegionOperator: (order, args) => scatter({ ...order, kinds: ['split-scatter'] }, args),
   'Builder.Build': (order, args) => buildWhole(order, args),
 };
-
-function transferWitness(order: Order, { sourceStoreID = 0, targetStoreID = 0 }: Arguments): BuildResult {
-  return createTransferWitness(witnessOrder(order), sourceStoreID, targetStoreID);
-}
 
 function witnessOrder(order: Order): Order {
   return { ...order, kinds: ['witness'] };

@@ -12,12 +12,6 @@ import type { Json, JsonObject, PdCase, RegionJson } from '../case';
 import { different, type Judge, mayRepeatFirst, same, type Verdict } from '../judge';
 import { loadRegion, loadView } from '../load';
 import { operatorJson } from '../operator-json';
-import { balanceWitness } from '../unshipped/balance-witness';
-import { grantLeader } from '../unshipped/grant-leader';
-import { rejectLeader } from '../unshipped/label';
-import { shuffleLeader } from '../unshipped/shuffle-leader';
-import { type ShuffledRole, shuffleRegion } from '../unshipped/shuffle-region';
-import { transferWitnessLeader } from '../unshipped/transfer-witness-leader';
 
 interface RangeJson {
   readonly 'start-key': string;
@@ -28,7 +22,6 @@ interface SchedulerConfig {
   readonly ranges?: readonly RangeJson[];
   readonly 'store-id-ranges'?: Readonly<Record<string, readonly RangeJson[]>>;
   readonly batch?: number;
-  readonly roles?: readonly ShuffledRole[];
 }
 
 interface SchedulerCase extends PdCase {
@@ -51,16 +44,8 @@ type Round = (scheduling: Scheduling, config: SchedulerConfig) => readonly Opera
 const rounds: Readonly<Record<string, Round>> = {
   balanceLeaderScheduler: (scheduling, { batch }) => balanceLeader(scheduling, batch ?? 4),
   balanceRegionScheduler: balanceRegion,
-  balanceWitnessScheduler: balanceWitness,
   evictLeaderScheduler: (scheduling, config) =>
     evictLeader(scheduling, storeRanges(config), config.batch ?? 3),
-  grantLeaderScheduler: (scheduling, config) => grantLeader(scheduling, storeRanges(config)),
-  labelScheduler: rejectLeader,
-  shuffleLeaderScheduler: shuffleLeader,
-  shuffleRegionScheduler: (scheduling, { roles }) =>
-    shuffleRegion(scheduling, new Set(roles ?? ['leader', 'follower', 'learner'])),
-  transferWitnessLeaderScheduler: (scheduling) =>
-    transferWitnessLeader(scheduling, scheduling.regions.regions),
 };
 
 function loadRange(json: RangeJson): KeyRange {
@@ -72,11 +57,7 @@ function storeRanges(config: SchedulerConfig): ReadonlyMap<number, readonly KeyR
   return new Map(entries.map(([store, ranges]) => [Number(store), ranges.map(loadRange)]));
 }
 
-/**
- * The cases leave witnesses out of the influence. What adds data to a store and no Region is a witness that will be
- * none, and the reverse.
- */
-function loadInfluence(json: SchedulerCase['opInfluence'], averageSizeMib: number): Influence {
+function loadInfluence(json: SchedulerCase['opInfluence']): Influence {
   return new Influence(
     Object.entries(json ?? {}).map(([store, found]) => [
       Number(store),
@@ -86,7 +67,6 @@ function loadInfluence(json: SchedulerCase['opInfluence'], averageSizeMib: numbe
         leaderSizeMib: found.leaderSize,
         regionCount: found.regionCount,
         regionSizeMib: found.regionSize,
-        witnessCount: found.regionCount === 0 && averageSizeMib > 0 ? -found.regionSize / averageSizeMib : 0,
       },
     ]),
   );
@@ -109,7 +89,7 @@ export const scheduler: Judge = (testCase) => {
           regions,
           choose,
           search: searchAll,
-          influence: loadInfluence(found.opInfluence, averageRegionSizeMib),
+          influence: loadInfluence(found.opInfluence),
           averageRegionSizeMib,
           ranges,
         },

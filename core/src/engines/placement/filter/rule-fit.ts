@@ -61,7 +61,7 @@ export function leaderSafeguard(
   return [ruleLeaderFitFilter(region, fitRegion(view, region), source.id, allowMoveLeader)];
 }
 
-export function replacementFigures(fit: RegionFit, source: number, store: Store): Figures {
+function replacementFigures(fit: RegionFit, source: number, store: Store): Figures {
   const own = ruleFitOfStore(fit, source);
   if (own === undefined) return { rule: null };
   return {

@@ -70,7 +70,7 @@ function isPaused(store: Store, direction: 'in' | 'out', byDirection: boolean): 
 }
 
 /** A label of the store, key and value exactly, is in the label property `reject-leader`. */
-export function rejectsLeader({ config }: ClusterView, store: Store): boolean {
+function rejectsLeader({ config }: ClusterView, store: Store): boolean {
   const rejecting = config.labelProperty['reject-leader'] ?? [];
   if (rejecting.length === 0) return false;
   return store.labels.some((label) =>

@@ -49,7 +49,7 @@ function evictOnce(scheduling: Scheduling, storeId: number, description: string)
 }
 
 /** To one of the followers at random; all are named, for versions of TiKV that choose themselves. */
-export function transferToAny(
+function transferToAny(
   { view, choose }: Scheduling,
   region: Region,
   filters: readonly StoreFilter[],
