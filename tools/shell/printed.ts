@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { setupLines } from '#core/answers/actions/shell';
-import type { Answer } from '#core/base/result';
+import type { Result } from '#core/base/result';
 import { collect } from '#core/commands/collect';
 import { simulate } from '#core/commands/simulate';
 import { why } from '#core/commands/why';
@@ -53,7 +53,7 @@ function sample(name: string, isWanted = (_: string) => true): Record<string, st
   );
 }
 
-function nextScripts(answer: Answer<WhyResult | SimulateResult>): string[] {
+function nextScripts(answer: Result<WhyResult | SimulateResult>): string[] {
   if (!answer.ok) return [];
   const { next } = 'next' in answer.result ? answer.result : answer.result.verdict;
   return next.flatMap(({ commands }) => scriptOf(commands));

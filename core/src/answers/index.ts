@@ -5,5 +5,5 @@ export { differenceOf } from './change/difference/difference';
 export { type Phrase, phrasesOf } from './change/difference/phrases';
 export { type Judgement, judgedOutcome } from './objectives/judgement';
 export { judgingObjectives } from './objectives/objectives';
-export { type Simulated, simulatingScript } from './simulate/simulate';
+export { simulatingScript } from './simulate/simulate';
 export { surviving } from './survive/survive';

@@ -24,6 +24,7 @@ export {
 } from './messages/message';
 export { joinList, punctuation } from './messages/punctuation';
 export { sanitize, sanitizeLine } from './messages/sanitize';
+export type { Result } from './result';
 export { Preview, toEnd } from './steps';
 export { limits } from './text/tree/limits';
 export { LineIndex, type Position, type Range } from './text/tree/lines';

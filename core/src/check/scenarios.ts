@@ -3,6 +3,7 @@
 import type { Finding } from '../base/findings/finding';
 import { syntaxFinding } from '../base/findings/syntax';
 import { message, type Template } from '../base/messages/message';
+import type { Result } from '../base/result';
 import { LineIndex } from '../base/text/tree/lines';
 import type { Place } from '../base/text/tree/node';
 import { absolute } from '../base/text/tree/place';
@@ -16,7 +17,6 @@ import type { Scenario } from '../input/formats/scenario/scenario';
 import { schemaError } from '../input/formats/schema/messages';
 import { joinScaleOut } from '../input/formats/tiup/scale-out';
 import { describeCluster } from '../model/description/describe';
-import type { Resolved } from '../simulator/simulation/script/failure';
 import { scenarioScript, type Target } from '../simulator/simulation/script/scenario';
 import type { Script } from '../simulator/simulation/script/script';
 import type { InputFile } from '../workspace/files';
@@ -61,7 +61,7 @@ export function runnableScenario(
   path: string,
   cluster?: Cluster,
   writes = false,
-): Resolved<RunnableScenario> {
+): Result<RunnableScenario> {
   const none = { ok: false, problem: message(messages.noScenario, { path }) } as const;
   const file = workspace.files.find((each) => each.path === path);
   if (file === undefined) return none;
@@ -78,7 +78,7 @@ export function runnableScenario(
   if (value === undefined || (value.script.steps.length === 0 && !value.script.writing?.isPlanned))
     return none;
   const problem = unanswerable(value.cluster, workspace);
-  return problem === undefined ? { ok: true, value } : { ok: false, problem };
+  return problem === undefined ? { ok: true, result: value } : { ok: false, problem };
 }
 
 function linesOf({ parsed }: AnalysedFile): (place: Place) => number {

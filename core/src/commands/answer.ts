@@ -1,7 +1,7 @@
 /** The way from files to what a command says of one cluster. */
 
 import { type Language, render } from '../base/messages/message';
-import type { Answer } from '../base/result';
+import type { Result } from '../base/result';
 import type { OnStep } from '../base/steps';
 import { withErrors } from '../check/errors-first';
 import type { Cluster } from '../input/cluster/cluster';
@@ -24,23 +24,23 @@ export interface AnswerOptions<Early = never> extends VersionOptions {
  * Asks about the one cluster of the files. What the answer had to leave out of them stands in its `warnings`; a
  * dump that cannot be read refuses it, since the rest may tell the opposite.
  */
-export function answerFrom<Result extends Warned>(
+export function answerFrom<T extends Warned>(
   files: readonly InputFile[],
   options: AnswerOptions,
-  ask: (cluster: Cluster, plan: Plan | undefined) => Answer<Result>,
-): Answer<Result> {
+  ask: (cluster: Cluster, plan: Plan | undefined) => Result<T>,
+): Result<T> {
   const workspace = openWorkspace(files, options);
   const chosen = chooseCluster(workspace, options.cluster);
-  return chosen.ok ? answerOn(workspace, chosen.cluster, options.language, ask) : chosen;
+  return chosen.ok ? answerOn(workspace, chosen.result, options.language, ask) : chosen;
 }
 
 /** The same for a cluster that is chosen already. */
-export function answerOn<Result extends Warned>(
+export function answerOn<T extends Warned>(
   workspace: Workspace,
   cluster: Cluster,
   language: Language,
-  ask: (cluster: Cluster, plan: Plan | undefined) => Answer<Result>,
-): Answer<Result> {
+  ask: (cluster: Cluster, plan: Plan | undefined) => Result<T>,
+): Result<T> {
   const problem = brokenDump(workspace);
   if (problem !== undefined) return { ok: false, problem };
   const answer = ask(cluster, workspace.plans.get(cluster));

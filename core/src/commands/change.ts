@@ -7,7 +7,7 @@ import type { Side, Sides } from '../answers/change/sides';
 import { atLeast, newestLts, parseVersion } from '../base/facts/versions';
 import { syntaxFinding } from '../base/findings/syntax';
 import { type Language, type Message, message, render, type Template } from '../base/messages/message';
-import type { Answer } from '../base/result';
+import type { Result } from '../base/result';
 import { toEnd } from '../base/steps';
 import { LineIndex } from '../base/text/tree/lines';
 import type { ParsedFile, Place } from '../base/text/tree/node';
@@ -21,7 +21,6 @@ import { describeCluster } from '../model/description/describe';
 import type { ChangeResult } from '../model/results/change-result';
 import { catalogue } from '../rules/catalogue';
 import { runRulesOn } from '../rules/run';
-import type { Resolved } from '../simulator/simulation/script/failure';
 import { chooseCluster } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
 import { plannedBy } from '../workspace/plans';
@@ -94,7 +93,7 @@ interface Both {
 }
 
 /** A refused change is a result; input that cannot be used is a problem. `clusterVersion` is today's. */
-export function change(files: ChangeFiles, options: AnswerOptions): Answer<ChangeResult> {
+export function change(files: ChangeFiles, options: AnswerOptions): Result<ChangeResult> {
   return toEnd(changing(files, options), options.onStep);
 }
 
@@ -102,13 +101,13 @@ export function change(files: ChangeFiles, options: AnswerOptions): Answer<Chang
 export function* changing(
   files: ChangeFiles,
   options: AnswerOptions,
-): Generator<unknown, Answer<ChangeResult>> {
+): Generator<unknown, Result<ChangeResult>> {
   const both = openBoth(files, options);
   if (!both.ok) return both;
-  const { today, wanted, sides } = both.value;
+  const { today, wanted, sides } = both.result;
   const { language } = options;
   const planned = yield* planning(sides, {
-    ...runbookRequest(both.value, language),
+    ...runbookRequest(both.result, language),
     lineOf: linesOf(wanted.workspace),
   });
   if (!planned.ok) return planned;
@@ -122,10 +121,10 @@ export function* changing(
   return {
     ok: true,
     result: {
-      ...planned.value,
-      outcome: planned.value.ok
-        ? errorsFirst(planned.value.outcome, wanted.cluster, wanted.workspace, language)
-        : planned.value.outcome,
+      ...planned.result,
+      outcome: planned.result.ok
+        ? errorsFirst(planned.result.outcome, wanted.cluster, wanted.workspace, language)
+        : planned.result.outcome,
       ...(warnings.length === 0 ? {} : { warnings }),
     },
   };
@@ -140,7 +139,7 @@ export function runbookRequest(
 }
 
 /** The two states of one cluster, or why the files are not that. Nothing is played. */
-export function openBoth(files: ChangeFiles, options: AnswerOptions): Resolved<Both> {
+export function openBoth(files: ChangeFiles, options: AnswerOptions): Result<Both> {
   const isDump = ({ state }: InputFile) => state === true;
   const { clusterVersion: _, ...ofWanted } = options;
   const today = open(
@@ -153,18 +152,18 @@ export function openBoth(files: ChangeFiles, options: AnswerOptions): Resolved<B
     ofWanted,
   );
   if (!wanted.ok) return wanted;
-  const sides = sidesOf(today.value, wanted.value);
+  const sides = sidesOf(today.result, wanted.result);
   const problem = mismatch(sides.today.cluster, sides.wanted.cluster);
   return problem === undefined
-    ? { ok: true, value: { today: today.value, wanted: wanted.value, sides } }
+    ? { ok: true, result: { today: today.result, wanted: wanted.result, sides } }
     : { ok: false, problem };
 }
 
-function open(files: readonly InputFile[], options: AnswerOptions): Resolved<Opened> {
+function open(files: readonly InputFile[], options: AnswerOptions): Result<Opened> {
   const workspace = openWorkspace(files, options);
   const chosen = chooseCluster(workspace, options.cluster);
   if (!chosen.ok) return chosen;
-  const { cluster } = chosen;
+  const cluster = chosen.result;
   const [error] = workspace.files
     .filter(({ path, read }) => filesOf(cluster).includes(path) || read.kind === 'pd-json')
     .flatMap(({ parsed }) =>
@@ -177,7 +176,7 @@ function open(files: readonly InputFile[], options: AnswerOptions): Resolved<Ope
       ? message(messages.broken, { path: line.path, line: line.line + 1, problem: error.message })
       : brokenDump(workspace);
   return problem === undefined
-    ? { ok: true, value: { workspace, cluster, plan: workspace.plans.get(cluster) } }
+    ? { ok: true, result: { workspace, cluster, plan: workspace.plans.get(cluster) } }
     : { ok: false, problem };
 }
 

@@ -1,6 +1,6 @@
 import { dumpCommands } from '../answers/diagnosis/advice/collect';
 import { type Subject, subjectOf } from '../answers/diagnosis/advice/subject';
-import type { Answer } from '../base/result';
+import type { Result } from '../base/result';
 import { describeCluster } from '../model/description/describe';
 import type { CollectResult } from '../model/results/collect-result';
 import { chooseCluster } from '../workspace/choose-cluster';
@@ -17,12 +17,12 @@ export interface CollectOptions extends AnswerOptions {
 const anyCluster: Subject = { platform: 'tiup', cluster: '', version: '', pdFailed: [], pdUnknown: [] };
 
 /** `collect` of the command line: how to fill a folder for `--state`; without files, for any cluster of TiUP. */
-export function collect(files: readonly InputFile[], options: CollectOptions): Answer<CollectResult> {
+export function collect(files: readonly InputFile[], options: CollectOptions): Result<CollectResult> {
   if (files.length === 0) return { ok: true, result: resultFor(anyCluster, options) };
   const workspace = openWorkspace(files, options);
   const chosen = chooseCluster(workspace, options.cluster);
   if (!chosen.ok) return chosen;
-  const { cluster } = chosen;
+  const cluster = chosen.result;
   const subject = subjectOf(describeCluster(cluster, workspace.plans.get(cluster)), []);
   return { ok: true, result: { ...resultFor(subject, options), cluster: cluster.name, path: cluster.path } };
 }

@@ -60,7 +60,7 @@ export function* reporting(analysis: Analysis, options: ReportOptions): Generato
 
 function runsOn(cluster: Cluster, scenario: string, analysis: Analysis): boolean {
   const found = runnableScenario(analysis, scenario);
-  return found.ok && found.value.cluster === cluster;
+  return found.ok && found.result.cluster === cluster;
 }
 
 function* clusterReport(

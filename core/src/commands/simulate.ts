@@ -5,7 +5,7 @@ import {
   simulatingScript,
 } from '../answers/simulate/simulate';
 import type { Language } from '../base/messages/message';
-import type { Answer } from '../base/result';
+import type { Result } from '../base/result';
 import { Preview, retelling, type Steps, toEnd } from '../base/steps';
 import { runnableScenario } from '../check/scenarios';
 import type { Cluster } from '../input/cluster/cluster';
@@ -22,12 +22,12 @@ import { type AnswerOptions, answerOn } from './answer';
 export function simulate(
   files: readonly InputFile[],
   options: FailureRequest & AnswerOptions<SimulateResult>,
-): Answer<SimulateResult> {
+): Result<SimulateResult> {
   const workspace = openWorkspace(files, options);
   const chosen = chooseCluster(workspace, options.cluster);
   if (!chosen.ok) return chosen;
-  const steps = simulatingOn(workspace, chosen.cluster, options.language, (plan) =>
-    simulating(describeCluster(chosen.cluster, plan), withObjectives(options, plan)),
+  const steps = simulatingOn(workspace, chosen.result, options.language, (plan) =>
+    simulating(describeCluster(chosen.result, plan), withObjectives(options, plan)),
   );
   return toEnd(steps, options.onStep);
 }
@@ -46,22 +46,22 @@ export interface ScenarioRequest extends AnswerOptions<SimulateResult> {
 export function simulateScenario(
   files: readonly InputFile[],
   request: ScenarioRequest,
-): Answer<SimulateResult> {
+): Result<SimulateResult> {
   const workspace = openWorkspace(files, request);
   const chosen = chooseCluster(workspace, request.cluster);
   if (!chosen.ok && request.cluster !== undefined) return chosen;
   const isGiven =
     chosen.ok &&
     (request.cluster !== undefined ||
-      files.some(({ path, companion }) => path === chosen.cluster.path && companion !== true));
+      files.some(({ path, companion }) => path === chosen.result.path && companion !== true));
   const found = runnableScenario(
     workspace,
     request.scenario,
-    isGiven ? chosen.cluster : undefined,
+    isGiven ? chosen.result : undefined,
     request.writes,
   );
   if (!found.ok) return found;
-  const { script, cluster } = found.value;
+  const { script, cluster } = found.result;
   const { seed = script.seed, untilMs = script.untilMs } = request;
   const steps = simulatingOn(workspace, cluster, request.language, (plan) =>
     simulatingScript({ ...script, seed, untilMs }, withObjectives(request, plan)),
@@ -74,11 +74,11 @@ export function* simulatingOn(
   workspace: Workspace,
   cluster: Cluster,
   language: Language,
-  start: (plan: Plan | undefined) => Steps<Answer<SimulateResult>>,
-): Steps<Answer<SimulateResult>> {
+  start: (plan: Plan | undefined) => Steps<Result<SimulateResult>>,
+): Steps<Result<SimulateResult>> {
   const problem = brokenDump(workspace);
   if (problem !== undefined) return { ok: false, problem };
-  const finish = (answer: Answer<SimulateResult>) => answerOn(workspace, cluster, language, () => answer);
+  const finish = (answer: Result<SimulateResult>) => answerOn(workspace, cluster, language, () => answer);
   return finish(
     yield* retelling(start(workspace.plans.get(cluster)), (step) => {
       if (!(step instanceof Preview)) return step;

@@ -1,6 +1,6 @@
 import { type SizeOptions, sizeCluster } from '../answers/size/size';
 import type { Language } from '../base/messages/message';
-import type { Answer } from '../base/result';
+import type { Result } from '../base/result';
 import type { Cluster } from '../input/cluster/cluster';
 import type { Plan } from '../input/formats/plan/plan';
 import { describeCluster } from '../model/description/describe';
@@ -16,7 +16,7 @@ export interface SizeAsked extends AnswerOptions, Outlook {}
  * `size` of the library: what one cluster holds and needs, with the plan beside its topology
  * (`topology.plan.yaml` for `topology.yaml`) where the files hold one.
  */
-export function size(files: readonly InputFile[], options: SizeAsked): Answer<SizeResult> {
+export function size(files: readonly InputFile[], options: SizeAsked): Result<SizeResult> {
   return answerFrom(files, options, (cluster, plan) =>
     sizeDescribed(cluster, plan, options.language, options),
   );
@@ -28,6 +28,6 @@ export function sizeDescribed(
   plan: Plan | undefined,
   language: Language,
   outlook: Outlook = {},
-): Answer<SizeResult> {
+): Result<SizeResult> {
   return sizeCluster(describeCluster(cluster, plan), { ...outlook, language });
 }

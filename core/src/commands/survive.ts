@@ -1,6 +1,6 @@
 import { type SafetyRequest, safetyQuestion } from '../answers/survive/question';
 import { type SurviveOptions, surviving } from '../answers/survive/survive';
-import type { Answer } from '../base/result';
+import type { Result } from '../base/result';
 import { toEnd } from '../base/steps';
 import { describeCluster } from '../model/description/describe';
 import type { SurviveResult } from '../model/results/results';
@@ -11,12 +11,12 @@ import { type AnswerOptions, answerFrom } from './answer';
 export function survive(
   files: readonly InputFile[],
   options: SurviveOptions & SafetyRequest & AnswerOptions,
-): Answer<SurviveResult> {
+): Result<SurviveResult> {
   return answerFrom(files, options, (cluster, plan) => {
     const described = describeCluster(cluster, plan);
     const isAsked = options.require !== undefined || (options.down ?? []).length > 0;
     const asked = isAsked ? safetyQuestion(described, options) : undefined;
     if (asked?.ok === false) return asked;
-    return { ok: true, result: toEnd(surviving(described, options, asked?.question), options.onStep) };
+    return { ok: true, result: toEnd(surviving(described, options, asked?.result), options.onStep) };
   });
 }

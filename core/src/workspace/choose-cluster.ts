@@ -1,12 +1,9 @@
 import { type Message, message } from '../base/messages/message';
+import type { Result } from '../base/result';
 import type { Cluster } from '../input/cluster/cluster';
 import { unanswerable } from './unanswerable';
 import { unread } from './unread';
 import type { Workspace } from './workspace';
-
-export type ChosenCluster =
-  | { readonly ok: true; readonly cluster: Cluster }
-  | { readonly ok: false; readonly problem: Message };
 
 const messages = {
   none: { en: 'None of the files describes a TiDB cluster.', 'zh-cn': '所给文件中没有 TiDB 集群。' },
@@ -37,7 +34,7 @@ export function wholeClusters(workspace: Workspace): readonly Cluster[] {
  * The one cluster that a command is about, by name or by path; several without a name are an answer that lists
  * them.
  */
-export function chooseCluster(workspace: Workspace, name: string | undefined): ChosenCluster {
+export function chooseCluster(workspace: Workspace, name: string | undefined): Result<Cluster> {
   const clusters = wholeClusters(workspace);
   const [part] = askedFor(workspace);
   if (clusters.length === 0 && part !== undefined) {
@@ -54,7 +51,7 @@ export function chooseCluster(workspace: Workspace, name: string | undefined): C
     return refuse(message(messages.unknown, { name: name ?? '', names: listed(clusters) }));
   if (second !== undefined) return refuse(message(messages.several, { names: listed(fitting) }));
   const problem = unanswerable(first, workspace);
-  return problem === undefined ? { ok: true, cluster: first } : refuse(problem);
+  return problem === undefined ? { ok: true, result: first } : refuse(problem);
 }
 
 /** Where only a plan, rules or a part was given, those are asked about whose files were found beside it. */
@@ -64,7 +61,7 @@ function askedFor({ files, clusters }: Workspace): readonly Cluster[] {
   return given.length > 0 ? given : clusters;
 }
 
-function refuse(problem: Message): ChosenCluster {
+function refuse(problem: Message): Result<Cluster> {
   return { ok: false, problem };
 }
 

@@ -21,9 +21,9 @@ const unknown = zoneUnknown.code;
 function failed(files: readonly InputFile[], expression: string) {
   const [cluster] = analyse(files, { language: 'en' }).clusters;
   assert.ok(cluster);
-  const result = resolveFailure(describeCluster(cluster), expression);
-  return result.ok
-    ? result.domains
+  const failure = resolveFailure(describeCluster(cluster), expression);
+  return failure.ok
+    ? failure.result
         .flatMap(({ nodes }) => nodes.map(({ role }) => role))
         .sort()
         .join(' ')

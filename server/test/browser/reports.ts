@@ -148,7 +148,7 @@ async function clickEverything(page: Page, files: Files): Promise<void> {
     const resolved = resolveFailure({ nodes: nodesOf(cluster), levels }, fail);
     assert.ok(resolved.ok, `${fail} is a failure that can be simulated`);
     // Monitoring fails with its machine, and is not in the drawing.
-    const expected = resolved.domains
+    const expected = resolved.result
       .flatMap(({ nodes }) => nodes.map(({ id }) => id))
       .filter((id) => drawn.includes(id));
     assert.deepEqual([failed.sort(), answers], [expected.sort(), 1], fail);

@@ -132,7 +132,7 @@ function sides(today: string, wanted: string, version: string): Parameters<typeo
 function isEdit({ base = '', yaml, version }: Request): boolean {
   const both = openBoth(...sides(base, yaml, version));
   if (!both.ok) throw new Error(render(both.problem, 'en'));
-  const { today, wanted } = both.value.sides;
+  const { today, wanted } = both.result.sides;
   const { added, removed, redeployed, fields } = differenceOf(today.cluster, wanted.cluster);
   return (
     added.length + removed.length + redeployed.length === 0 && fields.every(({ isEditable }) => isEditable)

@@ -68,7 +68,7 @@ export function setPdSetting(key: string, text: string, secretName = key): Actio
       const changed = withSetting(state.cluster, key, text);
       return changed.ok
         ? {
-            state: { ...state, cluster: changed.cluster, pdSettings: withEntry(state.pdSettings, key, text) },
+            state: { ...state, cluster: changed.result, pdSettings: withEntry(state.pdSettings, key, text) },
           }
         : { refusal: changed.problem };
     },

@@ -1,11 +1,11 @@
 /** From today's cluster and the wanted one to a runbook that has been played. */
 
 import { type Language, message, render, type Template } from '../../base/messages/message';
+import type { Result } from '../../base/result';
 import type { Place } from '../../base/text/tree/node';
 import { printMinutes } from '../../model/results/amounts';
 import type { ChangedLine, ChangeResult } from '../../model/results/change-result';
 import { add } from '../../model/sizing/intervals';
-import type { Resolved } from '../../simulator/simulation/script/failure';
 import { setupLines } from '../actions/shell';
 import { assumptionsOf } from '../simulate/assumptions';
 import type { Ending } from '../simulate/ending';
@@ -67,7 +67,7 @@ export function writeRunbook(
 }
 
 /** In steps of some milliseconds, most of which tell the share that is done. */
-export function* planning(sides: Sides, request: ChangeRequest): Generator<unknown, Resolved<ChangeResult>> {
+export function* planning(sides: Sides, request: ChangeRequest): Generator<unknown, Result<ChangeResult>> {
   const { language } = request;
   const book = writeRunbook(sides, request);
   if (book.refusals.length === 0) yield* judgingSurvival(book);
@@ -77,8 +77,8 @@ export function* planning(sides: Sides, request: ChangeRequest): Generator<unkno
       ? yield* runningScript(script, horizonMs, language)
       : undefined;
   if (played?.ok === false) return played;
-  if (played !== undefined) judgeSimulation(book, played.value);
-  return { ok: true, value: resultOf(book, played?.value, request) };
+  if (played !== undefined) judgeSimulation(book, played.result);
+  return { ok: true, result: resultOf(book, played?.result, request) };
 }
 
 function resultOf(

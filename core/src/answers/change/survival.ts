@@ -67,5 +67,5 @@ function* safetyOf(
   level: string,
 ): Generator<unknown, Safety | undefined> {
   const asked = safetyQuestion(cluster, { require: level });
-  return asked.ok ? yield* answeringSafety(cluster, asked.question, language) : undefined;
+  return asked.ok ? yield* answeringSafety(cluster, asked.result, language) : undefined;
 }

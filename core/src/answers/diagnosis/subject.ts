@@ -1,7 +1,8 @@
 /** Which store or Region is asked about, as the user names it. */
 
 import { nearest } from '../../base/findings/nearest';
-import { type Arguments, type Message, message, type Template } from '../../base/messages/message';
+import { type Arguments, message, type Template } from '../../base/messages/message';
+import type { Result } from '../../base/result';
 import type { Peer, PeerRole, Region } from '../../engines/placement/model/region';
 import type { KeyRange } from '../../engines/placement/ranges';
 import type { Description } from '../../model/description/describe';
@@ -35,17 +36,13 @@ const messages = {
   },
 } satisfies Record<string, Template>;
 
-export type Found<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly problem: Message };
-
 /** Names that are listed; more are no help. */
 const listedMost = 12;
 
 /** `10.0.1.1:20160`, or PD's id. */
-export function findStore({ stores }: Description, name: string): Found<DescribedStore> {
+export function findStore({ stores }: Description, name: string): Result<DescribedStore> {
   const value = stores.find(({ node, store }) => node.id === name || String(store.id) === name);
-  if (value !== undefined) return { ok: true, value };
+  if (value !== undefined) return { ok: true, result: value };
   const names = stores.map(({ node }) => node.id);
   const near = nearest(name, names);
   const hint = near === undefined ? '' : message(messages.near, { near });
@@ -55,15 +52,15 @@ export function findStore({ stores }: Description, name: string): Found<Describe
 }
 
 /** A Region of the dump by its id, or described: `1*,2,3`, `peers 10.0.1.1:20160*,2+down,3+learner`, `1*,2@pd`. */
-export function findRegion(cluster: Description, text: string): Found<Region> {
+export function findRegion(cluster: Description, text: string): Result<Region> {
   const trimmed = text.trim();
   if (!/^\d+$/.test(trimmed)) return describedRegion(cluster, trimmed);
   const value = cluster.regions?.find(Number(trimmed));
-  if (value !== undefined) return { ok: true, value };
+  if (value !== undefined) return { ok: true, result: value };
   return refuse(messages.noRegions, { id: trimmed, example: exampleOf(cluster) });
 }
 
-function describedRegion(cluster: Description, text: string): Found<Region> {
+function describedRegion(cluster: Description, text: string): Result<Region> {
   const [, list = '', group] = /^(?:peers\s+)?(.*?)(?:@([^@]+))?$/.exec(text) ?? [];
   const range = rangeOf(cluster, group);
   if (!range.ok) return range;
@@ -72,18 +69,18 @@ function describedRegion(cluster: Description, text: string): Found<Region> {
     const found = describedPeer(cluster, item.trim(), described.length + 1);
     if (found === undefined) return refuse(messages.notARegion, { text, example: exampleOf(cluster) });
     if (!found.ok) return found;
-    const { storeId } = found.value.peer;
+    const { storeId } = found.result.peer;
     if (described.some(({ peer }) => peer.storeId === storeId))
       return refuse(messages.twice, { store: item.trim() });
-    described.push(found.value);
+    described.push(found.result);
   }
   const marked = (mark: string) =>
     described.filter(({ marks }) => marks.includes(mark)).map(({ peer }) => peer);
   return {
     ok: true,
-    value: {
+    result: {
       id: 0,
-      ...range.value,
+      ...range.result,
       peers: described.map(({ peer }) => peer),
       leader: marked('*')[0] ?? likelyLeader(described),
       pendingPeers: marked('pending').map(({ id }) => id),
@@ -101,7 +98,7 @@ interface DescribedPeer {
 }
 
 /** `ADDR:PORT`, an id, each perhaps with `store=` before, a star and words behind. */
-function describedPeer(cluster: Description, item: string, id: number): Found<DescribedPeer> | undefined {
+function describedPeer(cluster: Description, item: string, id: number): Result<DescribedPeer> | undefined {
   const [, name, star = '', words = ''] =
     /^(?:store=)?([^\s*+]+)(\*?)((?:\+(?:down|pending|learner|witness))*)$/.exec(item) ?? [];
   if (name === undefined) return undefined;
@@ -109,8 +106,8 @@ function describedPeer(cluster: Description, item: string, id: number): Found<De
   if (!store.ok) return store;
   const marks = [star, ...words.split('+')].filter((mark) => mark !== '');
   const role: PeerRole = marks.includes('learner') ? 'learner' : 'voter';
-  const peer = { id, storeId: store.value.store.id, role, isWitness: marks.includes('witness') };
-  return { ok: true, value: { peer, marks } };
+  const peer = { id, storeId: store.result.store.id, role, isWitness: marks.includes('witness') };
+  return { ok: true, result: { peer, marks } };
 }
 
 /** Where no star says who leads, the first voter that is up, with a majority of such; without one nobody leads. */
@@ -126,12 +123,12 @@ function downSecondsOf({ view }: Description): number {
 }
 
 /** Without a group the first range: that of the rules which most Regions have. */
-function rangeOf({ rules }: Description, group: string | undefined): Found<KeyRange> {
+function rangeOf({ rules }: Description, group: string | undefined): Result<KeyRange> {
   const ranges = ruleRanges(rules);
   const groupsOf = ({ startKey }: KeyRange) =>
     (rules?.list.find((range) => range.startKey === startKey)?.applied ?? []).map(({ groupId }) => groupId);
   const found = group === undefined ? ranges[0] : ranges.find((range) => groupsOf(range).includes(group));
-  if (found !== undefined) return { ok: true, value: found };
+  if (found !== undefined) return { ok: true, result: found };
   const known = [...new Set(ranges.flatMap(groupsOf))].join(', ');
   return refuse(messages.noRange, { group: group ?? '', known });
 }
@@ -145,6 +142,6 @@ function exampleOf({ stores, view }: Description): string {
     .join(',');
 }
 
-function refuse<T>(template: Template, args: Arguments): Found<T> {
+function refuse<T>(template: Template, args: Arguments): Result<T> {
   return { ok: false, problem: message(template, args) };
 }

@@ -76,10 +76,10 @@ function* judgingFailures(
   const question = safetyQuestion(cluster, { require: level });
   const bound = rto && judgeRecoveryBound(cluster, rto.value.mid);
   if (depth === 'capacity')
-    return { survive: question.ok ? judgeService(cluster, question.question) : undefined, rto: bound };
+    return { survive: question.ok ? judgeService(cluster, question.result) : undefined, rto: bound };
   if (!question.ok)
     return all({ status: 'unknown', missing: 'places', message: message(messages.noLevel, { level }) });
-  const safety = yield* examiningSafety(cluster, question.question);
+  const safety = yield* examiningSafety(cluster, question.result);
   const word = levelWord(level);
   return {
     survive: judgeSurvival(safety, word),

@@ -1,13 +1,14 @@
 /** A failure or a scenario, played from beginning to end. */
 
-import { type Language, type Message, message } from '../../base/messages/message';
+import { type Language, message } from '../../base/messages/message';
+import type { Result } from '../../base/result';
 import { Preview, retelling, toEnd } from '../../base/steps';
 import type { Description } from '../../model/description/describe';
 import { printDuration } from '../../model/results/amounts';
 import type { SimulateResult } from '../../model/results/results';
 import { layingOut } from '../../simulator/pd/layout/regions';
 import { brokenInvariants } from '../../simulator/simulation/invariants';
-import { failureScript, type OneFailure, type Resolved } from '../../simulator/simulation/script/failure';
+import { failureScript, type OneFailure } from '../../simulator/simulation/script/failure';
 import { daysMost, nodesIn, type Script, silences } from '../../simulator/simulation/script/script';
 import { playing, simulatedRegions } from '../../simulator/simulation/simulation';
 import { expectedOutage, preparingOutages } from '../survive/outage';
@@ -22,10 +23,6 @@ export interface SimulationRequest {
 }
 
 export interface FailureRequest extends SimulationRequest, OneFailure {}
-
-export type Simulated =
-  | { readonly ok: true; readonly result: SimulateResult }
-  | { readonly ok: false; readonly problem: Message };
 
 const messages = {
   noStores: {
@@ -46,7 +43,11 @@ const messages = {
 const doneAfter = { layout: 0.2, play: 0.85 };
 
 /** Plays a failure from beginning to end. `most`: Regions that are played one by one. */
-export function simulateCluster(cluster: Description, request: FailureRequest, most?: number): Simulated {
+export function simulateCluster(
+  cluster: Description,
+  request: FailureRequest,
+  most?: number,
+): Result<SimulateResult> {
   return toEnd(simulating(cluster, request, most));
 }
 
@@ -58,9 +59,9 @@ export function* simulating(
   cluster: Description,
   request: FailureRequest,
   most?: number,
-): Generator<unknown, Simulated> {
+): Generator<unknown, Result<SimulateResult>> {
   const script = failureScript(cluster, request);
-  return script.ok ? yield* simulatingScript(script.value, request, most) : script;
+  return script.ok ? yield* simulatingScript(script.result, request, most) : script;
 }
 
 /** The same for any script, such as that of a scenario. */
@@ -68,7 +69,7 @@ export function* simulatingScript(
   script: Script,
   request: SimulationRequest,
   most?: number,
-): Generator<unknown, Simulated> {
+): Generator<unknown, Result<SimulateResult>> {
   const { language, objectives } = request;
   const horizonMaxDays = daysMost(script);
   const horizonMaxMs = horizonMaxDays * 86_400_000;
@@ -81,17 +82,17 @@ export function* simulatingScript(
   }
   const ending = yield* runningScript(script, untilMs, language, most);
   if (!ending.ok) return ending;
-  const cure = cureOf(ending.value);
-  const { horizonMs } = ending.value;
-  if (cure !== undefined) yield new Preview(resultOf(ending.value, objectives?.rtoMs));
+  const cure = cureOf(ending.result);
+  const { horizonMs } = ending.result;
+  if (cure !== undefined) yield new Preview(resultOf(ending.result, objectives?.rtoMs));
   const cured =
     cure &&
     (yield* retelling(
       runningScript({ ...cure.script, untilMs: horizonMs }, horizonMs, language, most),
       () => undefined,
     ));
-  const tried = cure && cured?.ok ? cureStep(cure, ending.value, cured.value) : [];
-  return { ok: true, result: resultOf(ending.value, objectives?.rtoMs, tried) };
+  const tried = cure && cured?.ok ? cureStep(cure, ending.result, cured.result) : [];
+  return { ok: true, result: resultOf(ending.result, objectives?.rtoMs, tried) };
 }
 
 /** Lays the Regions out and plays the script up to `untilMs` at most. */
@@ -100,7 +101,7 @@ export function* runningScript(
   untilMs: number,
   language: Language,
   most = simulatedRegions(script),
-): Generator<unknown, Resolved<Ending>> {
+): Generator<unknown, Result<Ending>> {
   if (!script.start.nodes.some(({ role }) => role === 'tikv'))
     return { ok: false, problem: message(messages.noStores) };
   const layout = yield* layingOut(script.start, most);
@@ -115,7 +116,7 @@ export function* runningScript(
     return { ok: false, problem: message(messages.broken, { names: broken.join(', ') }) };
   const ending = endingOf(played, layout, language);
   yield doneAfter.play;
-  return { ok: true, value: ending };
+  return { ok: true, result: ending };
 }
 
 function silencesSeveral({ steps }: Script): boolean {

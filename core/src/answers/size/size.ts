@@ -1,6 +1,7 @@
 /** What a workload needs of a cluster, and what the cluster has: the figures of `size`. */
 
 import { type Language, type Message, render } from '../../base/messages/message';
+import type { Result } from '../../base/result';
 import { toEnd } from '../../base/steps';
 import { profiles } from '../../engines/formula/catalogue';
 import type { Sheet } from '../../engines/formula/sheet';
@@ -42,10 +43,7 @@ export interface SizeOptions {
 }
 
 /** Sizes one cluster; without a plan it tells what the disks take, and the counts of the topology. Refuses where no count is enough. */
-export function sizeCluster(
-  described: Description,
-  options: SizeOptions,
-): { readonly ok: true; readonly result: SizeResult } | { readonly ok: false; readonly problem: Message } {
+export function sizeCluster(described: Description, options: SizeOptions): Result<SizeResult> {
   const { language, today, horizon = usualHorizon } = options;
   const { demand } = described;
   const { subject } = demand;

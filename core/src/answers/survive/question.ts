@@ -1,6 +1,7 @@
 /** "Is it safe now?": what is gone already and what else may fail, read against a cluster. */
 
-import { type Message, message, type Template } from '../../base/messages/message';
+import { message, type Template } from '../../base/messages/message';
+import type { Result } from '../../base/result';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
 import { type FailedDomain, resolveFailure } from '../../model/description/failures/failure-domain';
@@ -32,20 +33,18 @@ const noLevel: Template = {
 export function safetyQuestion(
   cluster: Description,
   { down = [], require: wanted = 'machine' }: SafetyRequest,
-):
-  | { readonly ok: true; readonly question: SafetyQuestion }
-  | { readonly ok: false; readonly problem: Message } {
+): Result<SafetyQuestion> {
   const gone: FailedDomain[] = [];
   for (const expression of down) {
     const found = resolveFailure(cluster, expression);
     if (!found.ok) return found;
-    gone.push(...found.domains);
+    gone.push(...found.result);
   }
   const choices = levelChoices(cluster);
   const chosen = choices.find(({ level }) =>
     [level, levelWord(level)].some((name) => name.toLowerCase() === wanted.toLowerCase()),
   );
-  if (chosen !== undefined) return { ok: true, question: { ...chosen, down: gone } };
+  if (chosen !== undefined) return { ok: true, result: { ...chosen, down: gone } };
   const known = [...new Set(choices.map(({ level }) => level))].join(', ');
   return { ok: false, problem: message(noLevel, { level: wanted, known }) };
 }

@@ -1,6 +1,7 @@
 /** `why`: a question about PD's decisions on one cluster, answered with the engine. */
 
 import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
+import type { Result } from '../../base/result';
 import type { Region } from '../../engines/placement/model/region';
 import { RegionIndex } from '../../engines/placement/schedulers/region-index';
 import type { Cluster } from '../../input/cluster/cluster';
@@ -33,10 +34,6 @@ export interface WhyRequest {
   readonly fail?: string;
 }
 
-export type WhyAnswer =
-  | { readonly ok: true; readonly result: WhyResult }
-  | { readonly ok: false; readonly problem: Message };
-
 const messages = {
   store: { en: 'How does PD use store {store}, and why?', 'zh-cn': 'PD 为何这样使用 store {store}？' },
   region: {
@@ -66,12 +63,12 @@ at each.',
 /** Beyond it the schedulers' search through Regions would take minutes. */
 const indexedMost = 100_000;
 
-export function whyCluster(cluster: Cluster, plan: Plan | undefined, request: WhyRequest): WhyAnswer {
+export function whyCluster(cluster: Cluster, plan: Plan | undefined, request: WhyRequest): Result<WhyResult> {
   const whole = describeCluster(cluster, plan);
   if (whole.stores.length === 0) return { ok: false, problem: message(messages.noStores) };
   const failure = request.fail === undefined ? undefined : resolveFailure(whole, request.fail);
   if (failure !== undefined && !failure.ok) return failure;
-  return new Question(whole, failure?.domains ?? [], request).answer();
+  return new Question(whole, failure?.result ?? [], request).answer();
 }
 
 /** What an answer found, as the next steps need it. */
@@ -95,18 +92,18 @@ class Question {
     this.assumptions = [...whole.assumptions];
   }
 
-  answer(): WhyAnswer {
+  answer(): Result<WhyResult> {
     const { store, region } = this.request;
     if (region !== undefined) return this.ofRegion(region, store);
     return store === undefined ? this.overall() : this.ofStore(store);
   }
 
-  private ofStore(name: string): WhyAnswer {
+  private ofStore(name: string): Result<WhyResult> {
     const { cluster, circumstances } = this.supposed;
     const found = findStore(cluster, name);
     if (!found.ok) return found;
     const index = this.index();
-    const { why, obstacles, ...verdict } = whyStore(this.explainer, found.value, circumstances, index);
+    const { why, obstacles, ...verdict } = whyStore(this.explainer, found.result, circumstances, index);
     const question = message(messages.store, { store: why.address });
     return this.result(
       question,
@@ -123,23 +120,23 @@ class Question {
     );
   }
 
-  private ofRegion(text: string, storeName: string | undefined): WhyAnswer {
+  private ofRegion(text: string, storeName: string | undefined): Result<WhyResult> {
     const { cluster, circumstances } = this.supposed;
     const found = findRegion(cluster, text);
     if (!found.ok) return found;
     const store = storeName === undefined ? undefined : findStore(cluster, storeName);
     if (store !== undefined && !store.ok) return store;
-    const region = this.supposed.after(found.value);
-    const storeId = store?.value.store.id;
+    const region = this.supposed.after(found.result);
+    const storeId = store?.result.store.id;
     const { why, want, ...verdict } = whyRegion(this.explainer, region, circumstances, storeId);
-    const args = { region: this.explainer.region(region), store: store?.value.node.id ?? '' };
+    const args = { region: this.explainer.region(region), store: store?.result.node.id ?? '' };
     const question = message(store === undefined ? messages.region : messages.choice, args);
     const about = new Set(region.peers.map((peer) => peer.storeId));
     const findings = { ...this.findings(censusOf([{ region, want }])), about };
     return this.result(question, this.withPd(verdict), { region: why }, findings);
   }
 
-  private overall(): WhyAnswer {
+  private overall(): Result<WhyResult> {
     const { why, census, ...verdict } = answerOverall(this.supposed, this.explainer, this.index());
     const findings = this.findings(census);
     const { domains, cluster } = this.supposed;
@@ -191,7 +188,7 @@ class Question {
     verdict: WhyResult['verdict'],
     part: Pick<WhyResult, 'overall' | 'store' | 'region'>,
     findings: Findings,
-  ): WhyAnswer {
+  ): Result<WhyResult> {
     const { language } = this.request;
     const { domains, service, hasMade } = this.supposed;
     const reached = { cluster: this.whole, domains, service, ...findings };

@@ -1,5 +1,5 @@
 import { type Language, render } from '../../base/messages/message';
-import type { Answer } from '../../base/result';
+import type { Result } from '../../base/result';
 import type { CommonOptions, Outcome } from './types';
 import { type CallName, validate } from './validate';
 
@@ -9,12 +9,12 @@ type Given<Options> = { [Name in keyof Options]: Exclude<Options[Name], undefine
 };
 
 /** Runs one call of the library: checks its arguments, fills in defaults and puts a problem into words. */
-export function call<Options extends CommonOptions, Result>(
+export function call<Options extends CommonOptions, T>(
   name: CallName,
   fileLists: readonly unknown[],
   options: Options,
-  run: (options: Given<Options>) => Answer<Result>,
-): Outcome<Result> {
+  run: (options: Given<Options>) => Result<T>,
+): Outcome<T> {
   const language = options?.language === 'zh-cn' ? 'zh-cn' : 'en';
   const problem = validate(name, fileLists, { ...options });
   if (problem !== undefined) return { ok: false, problem: render(problem, language) };

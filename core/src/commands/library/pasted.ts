@@ -2,7 +2,7 @@
 
 import { remembered } from '../../base/collections/remembered';
 import { type Language, message, render, type Template } from '../../base/messages/message';
-import type { Answer } from '../../base/result';
+import type { Result } from '../../base/result';
 import type { OnStep } from '../../base/steps';
 import { parseFile } from '../../base/text/parse';
 import { absolute } from '../../base/text/tree/place';
@@ -64,7 +64,7 @@ export function pastedIn(file: InputFile): Pasted | undefined {
   // A schema may have placement policies too.
   const read = kind === 'none' || kind === 'sql' ? readPasted(file.text) : undefined;
   if (read === undefined || (kind === 'sql' && !read.ok)) return undefined;
-  return { file, parts: read.ok ? read.parts : [] };
+  return { file, parts: read.ok ? read.result : [] };
 }
 
 /** The files of an import, each as one text. */
@@ -88,12 +88,12 @@ export function importWarnings({ warnings, missing }: ImportResult, language: La
  * and what the import misses is among the result's `warnings`. Output that breaks off is a problem. `finish` sees only results on
  * imported files.
  */
-export function withPasted<Result extends object>(
+export function withPasted<T extends object>(
   given: readonly InputFile[],
   options: Options,
-  ask: (files: readonly InputFile[]) => Answer<Result>,
-  finish?: (result: Result, sources: readonly InputFile[]) => Result,
-): Answer<Result> {
+  ask: (files: readonly InputFile[]) => Result<T>,
+  finish?: (result: T, sources: readonly InputFile[]) => T,
+): Result<T> {
   const files = linkFiles(given);
   const named = files.filter((_, index) => isNamed(given[index]));
   if (files.some(isPlainTopology) || !named.some(({ text }) => looksPasted(text))) return ask(files);
@@ -125,7 +125,7 @@ export function withPasted<Result extends object>(
   const { made, notes } = place(wholeFiles(imported.result), { first, pasted, plan, others });
   const answer = ask([...made.map(({ file }) => file), ...others]);
   if (!answer.ok) return { ok: false, problem: withOrigins(answer.problem, made) };
-  const result: Result & { readonly warnings?: readonly string[] } = withOrigins(answer.result, made);
+  const result: T & { readonly warnings?: readonly string[] } = withOrigins(answer.result, made);
   const warnings = [
     ...(result.warnings ?? []),
     ...[...notes, ...foreign.map(({ path }) => message(messages.leftOut, { path }))].map((note) =>
@@ -225,12 +225,12 @@ function joinPlans(own: string, imported: string): { text: string; leftOut: read
 }
 
 /** `withPasted` for work with a preview, which gets the same paths and warnings as the result. */
-export function withPastedSteps<Result extends object>(
+export function withPastedSteps<T extends object>(
   given: readonly InputFile[],
-  options: Options & { readonly onStep?: OnStep<Result> },
-  ask: (files: readonly InputFile[], onStep: OnStep<Result>) => Answer<Result>,
-): Answer<Result> {
-  const onStep: OnStep<Result> = (share, result) => {
+  options: Options & { readonly onStep?: OnStep<T> },
+  ask: (files: readonly InputFile[], onStep: OnStep<T>) => Result<T>,
+): Result<T> {
+  const onStep: OnStep<T> = (share, result) => {
     const preview = result && withPasted(given, options, () => ({ ok: true, result }));
     options.onStep?.(share, preview?.ok ? preview.result : undefined);
   };

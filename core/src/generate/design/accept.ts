@@ -61,7 +61,7 @@ export function* accept(
   yield;
   const chosen = chooseCluster(analysis, undefined);
   if (!chosen.ok) return { cause: 'other', reason: chosen.problem };
-  const cluster = describeCluster(chosen.cluster, analysis.plans.get(chosen.cluster));
+  const cluster = describeCluster(chosen.result, analysis.plans.get(chosen.result));
   const counters = countersOf(cluster, cluster.demand);
   const problem = outOfReach(counters, cluster.demand, { month: horizon, end: 'mid' });
   if (problem !== undefined) return { cause: 'other', reason: problem };
@@ -128,11 +128,11 @@ function* failuresToSimulate(cluster: Description): Steps<readonly string[] | Re
   if (level.toLowerCase() === 'none') return [];
   const asked = safetyQuestion(cluster, { require: level });
   if (!asked.ok) return { cause: 'other', reason: asked.problem };
-  const safety = yield* withoutShares(examiningSafety(cluster, asked.question));
+  const safety = yield* withoutShares(examiningSafety(cluster, asked.result));
   const judged = judgeSurvival(safety, levelWord(level));
   if (judged.status !== 'met') return { cause: 'other', reason: judged.message };
   const rest = ({ pd, tidb }: FailureDomain) => pd.length + tidb.length;
-  const [largest] = asked.question.domains.toSorted(
+  const [largest] = asked.result.domains.toSorted(
     (a, b) => b.stores.length - a.stores.length || rest(b) - rest(a),
   );
   return [...new Set([...(largest ? [largest.path] : []), ...(rto === undefined ? [] : safety.examples)])];

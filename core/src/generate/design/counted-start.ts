@@ -45,27 +45,27 @@ export function countedStart(
   if (!platform.ok) return { flag: 'platform', problem: platform.problem };
   const zones = readZones(answers.zones ?? questions.zones.suggested({}), machines);
   if (!zones.ok) return { flag: 'zones', problem: zones.problem };
-  const hasZones = zones.value.count >= replicas;
+  const hasZones = zones.result.count >= replicas;
   // The search spreads Pods over named zones, and they would stay Pending in a cluster without those.
-  if (platform.value === 'kubernetes' && !hasZones) return notCounted(messages.zones);
-  const survive = readSurvival(answers.survive ?? 'machine', machines, zones.value);
+  if (platform.result === 'kubernetes' && !hasZones) return notCounted(messages.zones);
+  const survive = readSurvival(answers.survive ?? 'machine', machines, zones.result);
   if (!survive.ok) return { flag: 'survive', problem: survive.problem };
   const data = readData(answers.data ?? questions.data.suggested({}));
   if (!data.ok) return { flag: 'data', problem: data.problem };
 
-  const { count, given = Array.from({ length: count }, (_, at) => exampleZone(platform.value, at)) } =
-    zones.value;
+  const { count, given = Array.from({ length: count }, (_, at) => exampleZone(platform.result, at)) } =
+    zones.result;
   // Without `sites` there are three zones, and the manifest says that their names are examples.
-  const hasSites = hasZones && (count > replicas || zones.value.given !== undefined);
+  const hasSites = hasZones && (count > replicas || zones.result.given !== undefined);
   const text = hasSites ? `sites: ${flowText(given.map((zone) => ({ zone })))}\n` : '';
   const wish = readWish(
     { path: 'new.plan.yaml', text },
     {
       language,
-      platform: platform.value,
-      name: name ?? usualNames[platform.value],
+      platform: platform.result,
+      name: name ?? usualNames[platform.result],
       // Only a design for the loss of a zone is spread over zones.
-      flags: { data: data.value, qps, survive: hasZones ? 'zone' : 'host' },
+      flags: { data: data.result, qps, survive: hasZones ? 'zone' : 'host' },
     },
   );
   if (!wish.ok) return { problem: wish.problem };

@@ -6,7 +6,7 @@ import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { localized, type Message, message, render, type Template } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
-import type { Answer } from '../../base/result';
+import type { Result } from '../../base/result';
 import { Preview, type Steps } from '../../base/steps';
 import type { Design, DesignResult, ObjectiveCost } from '../../model/results/design-result';
 import { type OutcomeStatus, outcomeOf } from '../../model/results/outcome';
@@ -70,7 +70,7 @@ export interface Designed {
  * Without `plan`, that of `options.from` is used, or the flags alone. A wish that nothing meets is a result, not a problem.
  * A step that is a number tells the share that is done, and a `Preview` has the result with the cheapest design alone.
  */
-export function* designing(plan: InputFile | undefined, options: DesignOptions): Steps<Answer<Designed>> {
+export function* designing(plan: InputFile | undefined, options: DesignOptions): Steps<Result<Designed>> {
   const task = readTask(plan, options);
   return task.ok ? { ok: true, result: yield* answer(task.result) } : task;
 }
@@ -79,7 +79,7 @@ export function* designing(plan: InputFile | undefined, options: DesignOptions):
 export function* costingObjectives(
   plan: InputFile | undefined,
   options: DesignOptions,
-): Steps<Answer<ObjectiveCost[]>> {
+): Steps<Result<ObjectiveCost[]>> {
   const task = readTask(plan, options);
   if (!task.ok) return task;
   const { wish, search } = task.result;
@@ -92,7 +92,7 @@ interface Task {
   readonly search: Search;
 }
 
-function readTask(plan: InputFile | undefined, options: DesignOptions): Answer<Task> {
+function readTask(plan: InputFile | undefined, options: DesignOptions): Result<Task> {
   const today = options.from && readToday(options.from);
   if (today?.ok === false) return today;
   const read = readWish(plan ?? options.from?.find(({ path }) => path === today?.result.plan?.path), options);

@@ -5,7 +5,7 @@ import { ordersOf } from '../../answers/size/needs';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { type Message, message, type Template } from '../../base/messages/message';
-import type { Answer } from '../../base/result';
+import type { Result } from '../../base/result';
 import type { Steps } from '../../base/steps';
 import { copyInFlow } from '../../base/text/edit/copy-yaml';
 import { applyEdits } from '../../base/text/edit/edit';
@@ -75,11 +75,11 @@ export interface Today {
 }
 
 /** Refuses files with errors, or without exactly one cluster. */
-export function readToday(given: readonly InputFile[]): Answer<Today> {
+export function readToday(given: readonly InputFile[]): Result<Today> {
   const analysis = analyse(given, { language: 'en' });
   const chosen = chooseCluster(analysis, undefined);
   if (!chosen.ok) return chosen;
-  const { cluster } = chosen;
+  const cluster = chosen.result;
   const plan = analysis.plans.get(cluster);
   const own = analysis.files.filter(
     ({ path, read }) => filesOf(cluster).includes(path) || read.kind === 'sql' || read.rules !== undefined,
@@ -188,7 +188,7 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
 function describeFiles(files: readonly InputFile[]): Description | undefined {
   const workspace = openWorkspace(files);
   const chosen = chooseCluster(workspace, undefined);
-  return chosen.ok ? describeCluster(chosen.cluster, workspace.plans.get(chosen.cluster)) : undefined;
+  return chosen.ok ? describeCluster(chosen.result, workspace.plans.get(chosen.result)) : undefined;
 }
 
 /** The cheapest machine of the catalogue with the hardware of today's nodes, else one that stands for them. */

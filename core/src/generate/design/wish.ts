@@ -3,7 +3,7 @@
 import type { Finding } from '../../base/findings/finding';
 import { syntaxFindings } from '../../base/findings/syntax';
 import { type Language, type Message, message, type Template } from '../../base/messages/message';
-import type { Answer } from '../../base/result';
+import type { Result } from '../../base/result';
 import { doubleQuoted } from '../../base/text/edit/render';
 import { parseFile } from '../../base/text/parse';
 import { LineIndex } from '../../base/text/tree/lines';
@@ -84,7 +84,7 @@ const messages = {
 } satisfies Record<string, Template>;
 
 /** Refuses a plan or a flag with an error: a design for half of a plan would be for another cluster. */
-export function readWish(file: InputFile | undefined, options: DesignOptions): Answer<Wish> {
+export function readWish(file: InputFile | undefined, options: DesignOptions): Result<Wish> {
   const parsed = parseFile(file?.path ?? 'topology.plan.yaml', file?.text ?? '');
   if (readParsed(parsed).clusters.length > 0)
     return { ok: false, problem: message(messages.topology, { path: parsed.path }) };

@@ -139,7 +139,7 @@ export function askWorkload(
   }
   const platform = readPlatform(answers.platform ?? '');
   return {
-    wish: { platform: platform.ok ? platform.value : 'tiup', ...(!hasPlan && { plan: planText(changes) }) },
+    wish: { platform: platform.ok ? platform.result : 'tiup', ...(!hasPlan && { plan: planText(changes) }) },
   };
 }
 

@@ -11,7 +11,7 @@ import {
   type Template,
 } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
-import type { Answer } from '../../base/result';
+import type { Result } from '../../base/result';
 import type { ImportedDump, Inventory } from '../../input/import/inventory';
 import { readPasted } from '../../input/import/read';
 import type { ImportResult } from '../../model/results/import-result';
@@ -74,17 +74,17 @@ export interface Imported {
 }
 
 /** Refuses a file of no known kind and one that breaks off: half of a cluster would give wrong answers. */
-export function importFiles(files: readonly InputFile[], options: ImportOptions): Answer<Imported> {
+export function importFiles(files: readonly InputFile[], options: ImportOptions): Result<Imported> {
   const { language, today } = options;
   const parts: Dumped[] = [];
   const sources = [
     ...(options.parts === undefined
       ? []
-      : [{ path: options.sources?.join(', ') ?? 'PD', read: { ok: true, parts: options.parts } as const }]),
+      : [{ path: options.sources?.join(', ') ?? 'PD', read: { ok: true, result: options.parts } as const }]),
     ...files.map(({ path, text }) => ({ path, read: readPasted(text) })),
   ];
   const allDumps = sources.flatMap(({ read }) =>
-    read?.ok ? read.parts.flatMap(({ dumps = [] }) => dumps) : [],
+    read?.ok ? read.result.flatMap(({ dumps = [] }) => dumps) : [],
   );
   const isBest = ({ kind, isDerived }: ImportedDump) =>
     !isDerived || allDumps.every((other) => other.kind !== kind || other.isDerived);
@@ -96,7 +96,7 @@ export function importFiles(files: readonly InputFile[], options: ImportOptions)
       }) as const;
     if (read === undefined) return { ok: false, problem: message(messages.unknown, { path }) };
     if (!read.ok) return refuse(read.problem, read.line);
-    const own = read.parts.map((part) => ({ ...part, dumps: (part.dumps ?? []).filter(isBest) }));
+    const own = read.result.map((part) => ({ ...part, dumps: (part.dumps ?? []).filter(isBest) }));
     const dumped = own.flatMap(({ dumps = [] }) => dumps.map(fromDump));
     const problem = dumped.find((one) => one.problem !== undefined)?.problem;
     if (problem !== undefined) return refuse(problem);

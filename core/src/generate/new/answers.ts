@@ -1,16 +1,13 @@
 /** Answers to the questions about a new cluster, read one by one. */
 
 import { type Message, message, type Template } from '../../base/messages/message';
+import type { Result } from '../../base/result';
 import { parseQuantity } from '../../base/units/parse-quantity';
 import { isNameFor } from '../../workspace/names';
 import { type Names, platforms, replicas, type Survival, survivals, type Wishes } from './wishes';
 
 /** By the name of the question, as typed or chosen; what is not there is still to be asked. */
 export type Answers = Readonly<Partial<Record<keyof Wishes, string>>>;
-
-export type Read<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly problem: Message };
 
 /** More are not made up by hand. */
 export const machinesMost = 300;
@@ -48,28 +45,28 @@ const messages = {
   },
 } satisfies Readonly<Record<string, Template>>;
 
-function refused(template: Template, args: Message['args'] = {}): Read<never> {
+function refused(template: Template, args: Message['args'] = {}): Result<never> {
   return { ok: false, problem: message(template, args) };
 }
 
-export function readPlatform(text: string): Read<Wishes['platform']> {
+export function readPlatform(text: string): Result<Wishes['platform']> {
   const value = platforms.find((platform) => platform === text.trim().toLowerCase());
-  return value === undefined ? refused(messages.platform) : { ok: true, value };
+  return value === undefined ? refused(messages.platform) : { ok: true, result: value };
 }
 
 /** A number, or the addresses themselves; on Kubernetes the Nodes have names of their own. */
-export function readMachines(text: string, platform: Wishes['platform']): Read<Names> {
+export function readMachines(text: string, platform: Wishes['platform']): Result<Names> {
   const isName = (name: string) =>
     platform === 'tiup' && isNameFor('host', name) && /[A-Za-z:]|\d+\.\d+\.\d+\.\d+/.test(name);
   const wrong = platform === 'tiup' ? messages.address : messages.number;
   return readNames(text, { most: machinesMost, isName, wrong });
 }
 
-export function readZones(text: string, machines: Names): Read<Names> {
+export function readZones(text: string, machines: Names): Result<Names> {
   const isName = (name: string) => isNameFor('label-value', name);
   const read = readNames(text, { most: zonesMost, isName, wrong: messages.zone });
-  if (!read.ok || read.value.count <= machines.count) return read;
-  return refused(messages.moreZones, { machines: machines.count, zones: read.value.count });
+  if (!read.ok || read.result.count <= machines.count) return read;
+  return refused(messages.moreZones, { machines: machines.count, zones: read.result.count });
 }
 
 interface NameKind {
@@ -78,25 +75,25 @@ interface NameKind {
   readonly wrong: Template;
 }
 
-function readNames(text: string, { most, isName, wrong }: NameKind): Read<Names> {
+function readNames(text: string, { most, isName, wrong }: NameKind): Result<Names> {
   const given = text.split(/[\s,;，；、]+/).filter((name) => name !== '');
   const [first = ''] = given;
   if (given.length < 2 && !/[A-Za-z.:]/.test(first)) {
     const count = /^\d{1,4}$/.test(first) ? Number(first) : 0;
     return count < 1 || count > most
       ? refused(messages.number, { text: first, most })
-      : { ok: true, value: { count } };
+      : { ok: true, result: { count } };
   }
   const odd = given.find((name) => !isName(name));
   if (odd !== undefined) return refused(wrong, { text: odd, most });
   const twice = given.find((name, at) => given.indexOf(name) !== at);
   if (twice !== undefined) return refused(messages.twice, { text: twice });
   if (given.length > most) return refused(messages.number, { text: given.length, most });
-  return { ok: true, value: { count: given.length, given } };
+  return { ok: true, result: { count: given.length, given } };
 }
 
 /** What so many machines and zones cannot survive is refused, with what they can. */
-export function readSurvival(text: string, machines: Names, zones: Names): Read<Survival> {
+export function readSurvival(text: string, machines: Names, zones: Names): Result<Survival> {
   const value = survivals.find((survival) => survival === text.trim().toLowerCase());
   if (value === undefined) return refused(messages.survive);
   if (value !== 'nothing' && machines.count < replicas) {
@@ -104,12 +101,12 @@ export function readSurvival(text: string, machines: Names, zones: Names): Read<
   }
   if (value === 'zone' && zones.count < replicas) return refused(messages.fewZones, { zones: zones.count });
   // With three machines the loss of one is borne at no further cost.
-  return { ok: true, value: value === 'nothing' && machines.count >= replicas ? 'machine' : value };
+  return { ok: true, result: value === 'nothing' && machines.count >= replicas ? 'machine' : value };
 }
 
 /** Kept as it is written, for the plan. */
-export function readData(text: string): Read<string> {
+export function readData(text: string): Result<string> {
   const read = parseQuantity(text, 'bytes');
   const isAmount = read.ok && read.value.mid > 0 && read.value.mid <= 1e18;
-  return isAmount ? { ok: true, value: text.trim() } : refused(messages.data, { text });
+  return isAmount ? { ok: true, result: text.trim() } : refused(messages.data, { text });
 }

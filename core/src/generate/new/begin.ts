@@ -1,9 +1,9 @@
 /** A new cluster from answers: the next question, or the files once all are answered. */
 import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
+import type { Result } from '../../base/result';
 import {
   type Answers,
   machinesMost,
-  type Read,
   readData,
   readMachines,
   readPlatform,
@@ -68,23 +68,23 @@ export function beginCluster(answers: Answers, options: StarterOptions): Beginni
   });
   const platform = read(answers.platform, readPlatform);
   if (!platform.ok) return ask('platform', platform);
-  const machines = read(answers.machines, (text) => readMachines(text, platform.value));
-  if (!machines.ok) return ask('machines', machines, { platform: platform.value });
-  const zones = read(answers.zones, (text) => readZones(text, machines.value));
-  if (!zones.ok) return ask('zones', zones, { machines: machines.value });
-  const places = { machines: machines.value, zones: zones.value };
+  const machines = read(answers.machines, (text) => readMachines(text, platform.result));
+  if (!machines.ok) return ask('machines', machines, { platform: platform.result });
+  const zones = read(answers.zones, (text) => readZones(text, machines.result));
+  if (!zones.ok) return ask('zones', zones, { machines: machines.result });
+  const places = { machines: machines.result, zones: zones.result };
   const survive = read(answers.survive, (text) => readSurvival(text, places.machines, places.zones));
   if (!survive.ok) return ask('survive', survive, places);
   const data = read(answers.data, readData);
   if (!data.ok) return ask('data', data);
 
-  const name = options.name ?? freeName(usualNames[platform.value], options.taken ?? []);
-  const wishes = { platform: platform.value, ...places, survive: survive.value, data: data.value };
+  const name = options.name ?? freeName(usualNames[platform.result], options.taken ?? []);
+  const wishes = { platform: platform.result, ...places, survive: survive.result, data: data.result };
   const made = starterFiles(wishes, name, language);
   if (made.ok) return { files: [made.topology, made.plan] };
   return ask('data', {
     problem: message(made.machines === undefined ? messages.beyond : messages.tooMuch, {
-      data: data.value,
+      data: data.result,
       machines: made.machines ?? machinesMost,
     }),
   });
@@ -97,8 +97,8 @@ interface Unread {
 
 function read<T>(
   text: string | undefined,
-  reader: (text: string) => Read<T>,
-): Read<T> | ({ ok: false } & Unread) {
+  reader: (text: string) => Result<T>,
+): Result<T> | ({ ok: false } & Unread) {
   return text === undefined ? { ok: false } : reader(text);
 }
 

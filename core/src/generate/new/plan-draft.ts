@@ -87,7 +87,7 @@ function surviveLine(cluster: Cluster, format: Format): string {
   const described = describeCluster(cluster, undefined);
   const isMissed = (require: string) => {
     const asked = safetyQuestion(described, { require });
-    return asked.ok && toEnd(examiningSafety(described, asked.question)).answer === 'unsafe';
+    return asked.ok && toEnd(examiningSafety(described, asked.result)).answer === 'unsafe';
   };
   if (isMissed('host')) return `  # survive: host # ${format(messages.cannot)}`;
   const levels = cluster.replication.locationLabels.value;

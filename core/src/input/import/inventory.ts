@@ -1,6 +1,7 @@
 /** What pasted output, a schema or a running cluster says. Each source gives a part; what it does not say is absent. */
 
 import type { Message } from '../../base/messages/message';
+import type { Result } from '../../base/result';
 import type { Role } from '../cluster/cluster';
 import type { DumpKind } from '../formats/pd/kind';
 
@@ -84,8 +85,5 @@ export interface Measurement {
   readonly source: Message;
 }
 
-/** Undefined where the text is not of this kind. A text that is of it and breaks off is a problem; `line` is from 1. */
-export type Read =
-  | { readonly ok: true; readonly parts: readonly Inventory[] }
-  | { readonly ok: false; readonly problem: Message; readonly line?: number }
-  | undefined;
+/** What a reader found in a text; undefined if the text is of another kind. `line` locates a problem, counting from 1. */
+export type Read = (Result<readonly Inventory[]> & { readonly line?: number }) | undefined;

@@ -47,7 +47,7 @@ export function readPasted(text: string): Read {
     }
     if (block !== undefined) {
       if (block.read === undefined) unknown.push(line.number);
-      else for (const part of block.read.parts) parts.push(part);
+      else for (const part of block.read.result) parts.push(part);
       command = '';
     } else if (isPrompt(line.text)) {
       command = line.text;
@@ -59,10 +59,10 @@ export function readPasted(text: string): Read {
   }
   const schema = readRest(rest);
   if (schema?.ok === false) return schema;
-  const all = [...parts, ...(schema?.parts ?? [])];
+  const all = [...parts, ...(schema?.result ?? [])];
   if (all.length === 0) return schema;
   const warnings = unknown.map((line) => message(messages.leftOut, { line }));
-  return { ok: true, parts: warnings.length === 0 ? all : [...all, { warnings }] };
+  return { ok: true, result: warnings.length === 0 ? all : [...all, { warnings }] };
 }
 
 function readBlock(position: Position, usedDatabase: string): Block | undefined {
@@ -109,9 +109,9 @@ function readStatements({ rows }: Table, command: string, usedDatabase: string):
     const read = readDdl(`${use}${cells.get('create table')};`);
     if (read === undefined) return refused(message(messages.badRow), line);
     if (!read.ok) return refused(read.problem, line);
-    parts.push(...read.parts);
+    parts.push(...read.result);
   }
-  return { ok: true, parts };
+  return { ok: true, result: parts };
 }
 
 /** What is not other output may be a schema. */

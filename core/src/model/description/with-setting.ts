@@ -2,6 +2,7 @@
 
 import { type Message, message, type Template } from '../../base/messages/message';
 import { nearestWords } from '../../base/messages/nearest';
+import type { Result } from '../../base/result';
 import { booleanOf } from '../../base/text/tree/scalar';
 import { parseReadableSize } from '../../base/units/bytes';
 import { parseGoDuration } from '../../base/units/duration';
@@ -48,10 +49,6 @@ const messages = {
   },
 } satisfies Record<string, Template>;
 
-type Changed =
-  | { readonly ok: true; readonly cluster: Description }
-  | { readonly ok: false; readonly problem: Message };
-
 /** Not a path of PD's configuration: it stands for `pd-ctl store limit all N`. */
 export const storeLimitKey = /^(?:schedule\.)?store-limit$/;
 
@@ -69,10 +66,13 @@ const replicationRows = new Map<string, (text: string) => Partial<ReplicationCon
 ]);
 
 /** `key` is a path, or its last part as pd-ctl takes it. Refuses what the cluster's PD refuses. */
-export function withSetting(cluster: Description, key: string, text: string): Changed {
+export function withSetting(cluster: Description, key: string, text: string): Result<Description> {
   const { view, version } = cluster;
-  const badValue: Changed = { ok: false, problem: message(messages.value, { key, text }) };
-  const changed = (part: Partial<Description>): Changed => ({ ok: true, cluster: { ...cluster, ...part } });
+  const badValue: Result<Description> = { ok: false, problem: message(messages.value, { key, text }) };
+  const changed = (part: Partial<Description>): Result<Description> => ({
+    ok: true,
+    result: { ...cluster, ...part },
+  });
   if (storeLimitKey.test(key))
     return Number(text) > 0 ? changed({ storeLimits: () => Number(text) }) : badValue;
   if (key === gcLifeKey) {
@@ -130,7 +130,11 @@ function unknownSetting(key: string, version: string): Message {
     : message(messages.near, { key, version, near });
 }
 
-function withReplication(cluster: Description, part: Partial<ReplicationConfig>, key: string): Changed {
+function withReplication(
+  cluster: Description,
+  part: Partial<ReplicationConfig>,
+  key: string,
+): Result<Description> {
   const { view, rules } = cluster;
   const replication = { ...view.config.replication, ...part };
   const change = changeReplication(rules?.rules ?? [], view.config.replication, replication);
@@ -146,5 +150,5 @@ function withReplication(cluster: Description, part: Partial<ReplicationConfig>,
   const after = set?.ok ? set.value : rules;
   const config = { ...view.config, replication };
   const seen = { ...view, config, rules: after === undefined ? view.rules : ruleView(after.list) };
-  return { ok: true, cluster: { ...cluster, view: seen, rules: after, levels: replication.locationLabels } };
+  return { ok: true, result: { ...cluster, view: seen, rules: after, levels: replication.locationLabels } };
 }

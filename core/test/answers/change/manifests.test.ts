@@ -13,7 +13,7 @@ import { filesOf, type Generation, type Manifests, objectsOf, v1, v2, yamlOf } f
 function runbook(from: readonly Json[], to: readonly Json[]): Runbook {
   const both = openBoth({ today: filesOf(yamlOf(from)), wanted: filesOf(yamlOf(to)) }, { language: 'en' });
   if (!both.ok) assert.fail(render(both.problem, 'en'));
-  return writeRunbook(both.value.sides, { language: 'en', check: () => undefined, read: readTopology });
+  return writeRunbook(both.result.sides, { language: 'en', check: () => undefined, read: readTopology });
 }
 
 /** The commands that change something, the rollback and the risks on one line; or the refusals. */

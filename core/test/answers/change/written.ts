@@ -19,7 +19,7 @@ export function inputFiles(files: Files) {
 export function runbookOf(today: Files, wanted: Files): Runbook {
   const both = openBoth({ today: inputFiles(today), wanted: inputFiles(wanted) }, { language: 'en' });
   if (!both.ok) throw new Error(render(both.problem, 'en'));
-  return writeRunbook(both.value.sides, runbookRequest(both.value, 'en'));
+  return writeRunbook(both.result.sides, runbookRequest(both.result, 'en'));
 }
 
 export function commandsOf({ steps }: Runbook): string[] {

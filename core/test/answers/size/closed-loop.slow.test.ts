@@ -75,7 +75,7 @@ function safetyOf(files: readonly InputFile[], level: string): Safety {
   const cluster = described(files);
   const asked = safetyQuestion(cluster, { require: level });
   assert.ok(asked.ok);
-  return toEnd(answeringSafety(cluster, asked.question, 'en'));
+  return toEnd(answeringSafety(cluster, asked.result, 'en'));
 }
 
 function withNodes(files: readonly InputFile[], needs: readonly Order[]): InputFile[] {

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import type { Answer } from '#core/base/result';
+import type { Result } from '#core/base/result';
 import type { InputFile } from '#core/workspace/files';
 
 const zones = [1, 2, 3];
@@ -27,7 +27,7 @@ export const placed = `hosts:\n${zones
   .flatMap((zone) => [1, 2].map((last) => `  10.0.${zone}.${last}: { labels: { zone: z${zone} } }\n`))
   .join('')}`;
 
-export function resultOf<Result>(answer: Answer<Result>): Result {
+export function resultOf<T>(answer: Result<T>): T {
   assert.ok(answer.ok);
   return answer.result;
 }

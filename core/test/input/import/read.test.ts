@@ -21,7 +21,7 @@ function partsOf(text: string): readonly Inventory[] {
   const read = readPasted(text);
   assert.ok(read?.ok, read?.ok === false ? `${read.line}: ${render(read.problem, 'en')}` : 'not recognised');
   assert.ok(looksPasted(text));
-  return read.parts;
+  return read.result;
 }
 const nodesOf = (text: string) => partsOf(text).flatMap(({ nodes = [] }) => nodes);
 const dumpsOf = (text: string) => partsOf(text).flatMap(({ dumps = [] }) => dumps);

@@ -73,7 +73,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (!live.ok) return refuse(live.problem);
   const sources = ['PD', 'Prometheus'].filter((name) => flags.has(name.toLowerCase()));
   if (paths.length + sources.length === 0) return refuse(message(messages.noFiles));
-  const running = sources.length > 0 && { parts: live.parts, sources };
+  const running = sources.length > 0 && { parts: live.result, sources };
   const answer = importFiles(files, { language, today: today(), ...running });
   if (!answer.ok) return refuse(answer.problem);
   const output = flags.text('output');

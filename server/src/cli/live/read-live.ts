@@ -58,7 +58,7 @@ export async function readLive(call: LiveCall, files: readonly InputFile[]): Pro
         ...(await visit(prometheus, (client, progress) => readPrometheus(client, progress, wanted))),
       );
     }
-    return { ok: true, parts };
+    return { ok: true, result: parts };
   } catch (error) {
     if (error instanceof LiveError) return { ok: false, problem: error.problem };
     throw error;
@@ -69,7 +69,7 @@ export async function readLive(call: LiveCall, files: readonly InputFile[]): Pro
 function hasTidb({ text }: InputFile): boolean {
   const read = readPasted(text);
   return (
-    read?.ok === true && read.parts.some(({ nodes }) => nodes?.some((node) => node.component === 'tidb'))
+    read?.ok === true && read.result.some(({ nodes }) => nodes?.some((node) => node.component === 'tidb'))
   );
 }
 
@@ -124,5 +124,5 @@ async function readPrometheus(
     step = work.next(series);
   }
   if (!step.value.ok) throw new LiveError(step.value.problem);
-  return step.value.parts;
+  return step.value.result;
 }

@@ -1,7 +1,6 @@
 /** Finds and reads the deployed version of a document's cluster. */
 
-import { message, type Template } from '#core/base';
-import type { Resolved } from '#core/simulator';
+import { message, type Result, type Template } from '#core/base';
 import { type InputFile, resolvePath, toReadWith } from '#core/workspace';
 import { decodeText } from '../../cli/files/decode';
 import type { ChangeParams, Deployed, DeployedAnswer } from '../../protocol/requests';
@@ -61,11 +60,11 @@ export async function readToday(
   session: Session,
   document: OpenDocument,
   { kind, at }: Deployed,
-): Promise<Resolved<Today>> {
+): Promise<Result<Today>> {
   if (kind === 'revision') return inRevision(session, document, at);
   if (kind === 'dumps') return withDumps(session, document, at.replace(/\/?$/, '/'));
   const files = await session.documents.borrow(at, async ({ inputs }) => inputs);
-  return files === undefined ? refuse(messages.unreadable, session, at) : { ok: true, value: { files } };
+  return files === undefined ? refuse(messages.unreadable, session, at) : { ok: true, result: { files } };
 }
 
 /** What was last read from git for a document, by the id of the content. */
@@ -75,7 +74,7 @@ async function inRevision(
   { host, isTrusted }: Session,
   document: OpenDocument,
   at: string,
-): Promise<Resolved<Today>> {
+): Promise<Result<Today>> {
   const { uri, path } = document;
   if (host.gitIn === undefined || !isTrusted || !uri.startsWith('file:'))
     return { ok: false, problem: message(messages.noGit) };
@@ -91,7 +90,7 @@ async function inRevision(
       folder.push({ path: resolvePath(path, nameOf(file.path)), text });
     }
     committed.set(document, texts);
-    return { ok: true, value: { folder } };
+    return { ok: true, result: { folder } };
   } catch (error) {
     return {
       ok: false,
@@ -104,11 +103,7 @@ async function inRevision(
 }
 
 /** The document itself, overruled by the dumps. That of the Regions is left out for its size: a change plan does not play it. */
-async function withDumps(
-  session: Session,
-  { inputs }: OpenDocument,
-  folder: string,
-): Promise<Resolved<Today>> {
+async function withDumps(session: Session, { inputs }: OpenDocument, folder: string): Promise<Result<Today>> {
   const listed = (await folderLister(session)?.(folder).catch(() => undefined)) ?? [];
   const names = listed.filter((name) => /^(?!regions?\.).*\.json$/i.test(name)).sort();
   if (names.length === 0) return refuse(messages.noDumps, session, folder);
@@ -118,9 +113,9 @@ async function withDumps(
     if (text === undefined) return refuse(messages.unreadable, session, uri);
     files.push({ path: session.documents.pathOf(uri), text, state: true, companion: true });
   }
-  return { ok: true, value: { files } };
+  return { ok: true, result: { files } };
 }
 
-function refuse(template: Template, { documents }: Session, uri: string): Resolved<never> {
+function refuse(template: Template, { documents }: Session, uri: string): Result<never> {
   return { ok: false, problem: message(template, { path: documents.pathOf(uri) }) };
 }

@@ -90,7 +90,7 @@ async function compare(
   const { deployed, path, uri, inputs: wanted } = document;
   const today = await readToday(session, document, deployed);
   const asked = today.ok
-    ? { path, language: languageOf(session, uri), today: today.value, wanted }
+    ? { path, language: languageOf(session, uri), today: today.result, wanted }
     : undefined;
   const basis = JSON.stringify([deployed, asked]);
   if (!isLatest() || basis === comparison.basis) return;

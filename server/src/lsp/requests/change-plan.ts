@@ -26,7 +26,7 @@ export async function changePlan(
   const today = await readToday(session, document, deployed);
   if (!today.ok) return { problem: render(today.problem, language) };
   if (token.isCancellationRequested) return null;
-  const asked = { path, language, today: today.value, wanted: document.inputs };
+  const asked = { path, language, today: today.result, wanted: document.inputs };
   const planned = await withProgress(
     session,
     { title: progressTexts.change[language], params, token },

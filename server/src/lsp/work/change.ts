@@ -30,7 +30,7 @@ export function* difference(_: Analysis, asked: ChangeAsked): Generator<unknown,
   const both = openBoth(sidesOf(asked), { language });
   if (!both.ok) return [];
   yield;
-  const { today, wanted } = both.value.sides;
+  const { today, wanted } = both.result.sides;
   return phrasesOf(differenceOf(today.cluster, wanted.cluster), language);
 }
 

@@ -1,11 +1,11 @@
-import { type Simulated, simulatingScript } from '#core/answers';
-import { type Language, message, render } from '#core/base';
+import { simulatingScript } from '#core/answers';
+import { type Language, message, type Result, render } from '#core/base';
 import { type Analysis, runnableScenario } from '#core/check';
 import { simulatingOn, withObjectives } from '#core/commands';
 import { missingKey } from '#core/generate';
 import { type Cluster, clusterId, type Plan } from '#core/input';
-import { type Description, describeCluster, toJson } from '#core/model';
-import { failureScript, failureWords, operationScript, type Resolved, type Script } from '#core/simulator';
+import { type Description, describeCluster, type SimulateResult, toJson } from '#core/model';
+import { failureScript, failureWords, operationScript, type Script } from '#core/simulator';
 import { unanswerable } from '#core/workspace';
 import type { Run } from '../../protocol/requests';
 import { messages } from '../messages';
@@ -47,7 +47,7 @@ export function* failure(
     const answer = yield* answers.answer(basisOf(cluster, plan, request), function* () {
       const simulated = yield* simulatingOn(analysis, cluster, language, function* () {
         const script = scriptOf(describeCluster(cluster, plan), plan, request);
-        return script.ok ? yield* simulatingScript(script.value, withObjectives(request, plan)) : script;
+        return script.ok ? yield* simulatingScript(script.result, withObjectives(request, plan)) : script;
       });
       return toAnswer(simulated, language);
     });
@@ -65,7 +65,7 @@ function* scenario(
 ): Generator<unknown, SimulatedAnswer> {
   const found = runnableScenario(analysis, path);
   if (!found.ok) return { problem: render(found.problem, language) };
-  const { script, cluster } = found.value;
+  const { script, cluster } = found.result;
   const basis = JSON.stringify([
     path,
     language,
@@ -81,7 +81,7 @@ function* scenario(
   return 'played' in answer ? { ...answer, cluster: clusterId(cluster) } : answer;
 }
 
-function scriptOf(cluster: Description, plan: Plan | undefined, run: Run): Resolved<Script> {
+function scriptOf(cluster: Description, plan: Plan | undefined, run: Run): Result<Script> {
   const { operation, fail = '', how: word = 'crash', seed = 1, ...rest } = run;
   const key = operation === 'growth' ? missingKey(plan, 'growth') : run.writes && missingKey(plan, 'load');
   if (key) return { ok: false, problem: message(messages.needsKey, { key }) };
@@ -97,7 +97,7 @@ function scriptOf(cluster: Description, plan: Plan | undefined, run: Run): Resol
   return failureScript(cluster, { ...rest, fail, how, seed });
 }
 
-function toAnswer(simulated: Simulated, language: Language): FailureAnswer {
+function toAnswer(simulated: Result<SimulateResult>, language: Language): FailureAnswer {
   return simulated.ok
     ? { played: toJson(simulated.result) }
     : { problem: render(simulated.problem, language) };

@@ -20,7 +20,7 @@ tikv_servers:
 function basis(text: string): string {
   const chosen = chooseCluster(openWorkspace([{ path: 'topology.yaml', text }], {}), undefined);
   assert.ok(chosen.ok);
-  return basisOf(chosen.cluster, undefined, {});
+  return basisOf(chosen.result, undefined, {});
 }
 
 describe('an answer that the server has kept', () => {

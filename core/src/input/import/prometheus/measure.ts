@@ -49,5 +49,5 @@ export function* measureCluster({
     ...(cluster.name === undefined ? {} : { name: cluster.name }),
     ...(namespace === undefined ? {} : { namespace }),
   };
-  return { ok: true, parts: [{ measured, warnings, ...(nodes.length === 0 ? {} : { nodes, ...names }) }] };
+  return { ok: true, result: [{ measured, warnings, ...(nodes.length === 0 ? {} : { nodes, ...names }) }] };
 }

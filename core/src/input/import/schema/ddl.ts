@@ -88,7 +88,7 @@ export function readDdl(source: string): Read {
   if (!isSchema) return undefined;
   const tables = [...schema.tables].map(([name, one]) => (one === undefined ? { name } : tableOf(name, one)));
   const warnings = lacksEnd ? [message(messages.noEnd)] : [];
-  return { ok: true, parts: [{ tables, warnings }] };
+  return { ok: true, result: [{ tables, warnings }] };
 }
 
 function unescaped(line: string): string {

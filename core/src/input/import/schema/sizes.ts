@@ -57,7 +57,7 @@ export function readTableSizes(rows: readonly Row[]): Read {
   if (first.has('data_length') && !first.has('index_length')) warnings.push(message(messages.noIndexLength));
   const compressed = own.find(isCompressed);
   if (compressed !== undefined) warnings.push(message(messages.compressed, { table: nameOf(compressed) }));
-  return { ok: true, parts: [{ tables: [...tables.values()], warnings }] };
+  return { ok: true, result: [{ tables: [...tables.values()], warnings }] };
 }
 
 function cell(row: Row, column: string): string | undefined {

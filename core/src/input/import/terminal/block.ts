@@ -26,7 +26,7 @@ export type BlockReader = (position: Position) => Block | undefined;
 export type Row = ReadonlyMap<string, string>;
 
 export function found(...parts: Inventory[]): Read {
-  return { ok: true, parts };
+  return { ok: true, result: parts };
 }
 
 export function refused(problem: Message, line: number | undefined): Read {
@@ -46,7 +46,7 @@ export function withOpenEnd(lines: readonly Line[], block: Block): Block {
   if (!read?.ok || end < lines.length || last === undefined || last.text.trim() === '') return block;
   return {
     end,
-    read: found(...read.parts, { warnings: [message(messages.openEnd, { line: last.number })] }),
+    read: found(...read.result, { warnings: [message(messages.openEnd, { line: last.number })] }),
   };
 }
 

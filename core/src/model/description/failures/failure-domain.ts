@@ -1,5 +1,6 @@
 /** What a user means to fail: `zone=z1/host=h2,pd=pd-3`, read against the nodes of a cluster. */
 import { type Message, message } from '../../../base/messages/message';
+import type { Result } from '../../../base/result';
 import { fullLevelName } from '../../../input/cluster/level-names';
 import { isZoneKey } from '../../../input/formats/operator/scheduling';
 import { domainOf, hostKeys, type Node } from '../nodes';
@@ -18,10 +19,6 @@ export interface FailedDomain {
   /** Nodes that may stand here too, since nothing says where they stand. */
   readonly perhaps: readonly Node[];
 }
-
-export type ResolvedFailure =
-  | { readonly ok: true; readonly domains: readonly FailedDomain[] }
-  | { readonly ok: false; readonly problem: Message };
 
 /** Kinds of domain that every cluster has, beside its location labels. */
 const fixedKinds = ['machine', 'store', 'pd', 'tidb', 'tiflash', 'tiproxy'] as const;
@@ -54,7 +51,7 @@ const messages = {
 } as const;
 
 /** Reads a list of failure domains. A label alone names all that carry it, wherever it stands among the location labels. */
-export function resolveFailure(places: Layout, expression: string): ResolvedFailure {
+export function resolveFailure(places: Layout, expression: string): Result<readonly FailedDomain[]> {
   const parts = expression
     .split(',')
     .map((part) => part.trim())
@@ -64,16 +61,16 @@ export function resolveFailure(places: Layout, expression: string): ResolvedFail
   for (const part of parts) {
     const found = resolveOne(places, part);
     if (!found.ok) return found;
-    domains.push(...found.domains);
+    domains.push(...found.result);
   }
-  return { ok: true, domains };
+  return { ok: true, result: domains };
 }
 
-function refuse(problem: Message): ResolvedFailure {
+function refuse(problem: Message): Result<readonly FailedDomain[]> {
   return { ok: false, problem };
 }
 
-function resolveOne(places: Layout, path: string): ResolvedFailure {
+function resolveOne(places: Layout, path: string): Result<readonly FailedDomain[]> {
   const { nodes, levels } = places;
   const kinds = [...levels, ...unlistedKeys(places), ...fixedKinds];
   const [named, ...namesakes] = path.includes('=') ? [] : pathsNamed(places, path);
@@ -108,7 +105,7 @@ function resolveOne(places: Layout, path: string): ResolvedFailure {
   const perhaps = nodes.filter((node) => !inside.includes(node) && mayStandIn(node, steps));
   const isShort = steps.some(({ kind }, index) => kind !== written[index]?.kind);
   const fullPath = isShort ? steps.map(({ kind, value }) => `${kind}=${value}`).join('/') : path;
-  return { ok: true, domains: [{ path: fullPath, nodes: inside, perhaps }] };
+  return { ok: true, result: [{ path: fullPath, nodes: inside, perhaps }] };
 }
 
 /** The domains with a name such as `us-east-1a`. Those that hold the same nodes count as one. */

@@ -1,6 +1,7 @@
 /** One failure as a step, and as the script that `simulate --fail` plays. */
 
-import { type Message, message, type Template } from '../../../base/messages/message';
+import { message, type Template } from '../../../base/messages/message';
+import type { Result } from '../../../base/result';
 import { type FailureMode, usualSlowness } from '../../../input/formats/scenario/scenario';
 import type { Description } from '../../../model/description/describe';
 import {
@@ -11,10 +12,6 @@ import {
 import type { Node } from '../../../model/description/nodes';
 import { noPlannedWrites } from './data-change';
 import { type Failure, nodesIn, type Script, usualGrowthMs } from './script';
-
-export type Resolved<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly problem: Message };
 
 /** The values of `--how`. */
 export const failureWords = ['crash', 'power', 'hang', 'partition', 'slow-disk', 'full-disk'] as const;
@@ -53,26 +50,26 @@ export interface OneFailure {
 }
 
 /** The short form of a scenario with one failure, and perhaps its end. */
-export function failureScript(cluster: Description, asked: OneFailure): Resolved<Script> {
+export function failureScript(cluster: Description, asked: OneFailure): Result<Script> {
   const { fail, how = 'crash', healsMs, untilMs, seed } = asked;
   const problem = asked.writes === true ? noPlannedWrites(cluster) : undefined;
   if (problem !== undefined) return { ok: false, problem };
   const writing = asked.writes === true ? { writing: { isPlanned: true, tables: new Set<string>() } } : {};
   const script = { start: cluster, cluster, untilMs, expectations: [], seed, ...writing };
   if (fail === '' && asked.writes === true)
-    return { ok: true, value: { ...script, steps: [], untilMs: untilMs ?? usualGrowthMs } };
+    return { ok: true, result: { ...script, steps: [], untilMs: untilMs ?? usualGrowthMs } };
   const failure = failureStep(cluster, fail, modes[how]);
   if (!failure.ok) return failure;
-  const nodes = failure.value.named;
+  const nodes = failure.result.named;
   const heals = healsMs === undefined ? [] : [{ kind: 'heal', atMs: healsMs, subject: fail, nodes } as const];
   return {
     ok: true,
-    value: { ...script, steps: [failure.value, ...heals] },
+    result: { ...script, steps: [failure.result, ...heals] },
   };
 }
 
 /** The failure of `subject` at time 0; or which name in it the cluster does not have. */
-export function failureStep(places: Layout, subject: string, how: FailureMode): Resolved<Failure> {
+export function failureStep(places: Layout, subject: string, how: FailureMode): Result<Failure> {
   const found = resolveFailure(places, subject);
   if (!found.ok) return found;
   const step: Failure = {
@@ -80,8 +77,8 @@ export function failureStep(places: Layout, subject: string, how: FailureMode): 
     atMs: 0,
     subject,
     how,
-    domains: found.domains,
-    named: nodesIn(found.domains),
+    domains: found.result,
+    named: nodesIn(found.result),
   };
   if (
     (how.kind === 'slowDisk' || how.kind === 'fullDisk') &&
@@ -89,12 +86,12 @@ export function failureStep(places: Layout, subject: string, how: FailureMode): 
   ) {
     return { ok: false, problem: message(messages.noDisk, { subject }) };
   }
-  if (how.kind !== 'partition') return { ok: true, value: step };
+  if (how.kind !== 'partition') return { ok: true, result: step };
   const from = resolveFailure(places, how.from ?? subject);
   if (!from.ok) return from;
   const to = how.to === undefined ? undefined : resolveFailure(places, how.to);
   if (to?.ok === false) return to;
-  return partition(places, step, from.domains, to?.domains ?? [restOf(places, from.domains)], how.oneWay);
+  return partition(places, step, from.result, to?.result ?? [restOf(places, from.result)], how.oneWay);
 }
 
 function restOf({ nodes }: Layout, domains: readonly FailedDomain[]): FailedDomain {
@@ -111,7 +108,7 @@ function partition(
   one: Side,
   other: Side,
   isOneWay: boolean,
-): Resolved<Failure> {
+): Result<Failure> {
   const [from, to] = [new Set(nodesIn(one)), new Set(nodesIn(other))];
   const both = nodes.find((node) => from.has(node) && to.has(node));
   if (both !== undefined) return { ok: false, problem: message(messages.bothSides, { node: both.id }) };
@@ -119,11 +116,11 @@ function partition(
   const isThird = (node: Node) =>
     ['tikv', 'pd', 'tidb'].includes(node.role) && !from.has(node) && !to.has(node) && !perhaps.has(node);
   if (nodes.some(isThird))
-    return { ok: true, value: { ...step, domains: [...one, ...other], cut: { from, to } } };
+    return { ok: true, result: { ...step, domains: [...one, ...other], cut: { from, to } } };
   // Nothing is served without timestamps, so the side with PD's majority goes on, if it has stores.
   const members = nodes.filter(({ role }) => role === 'pd');
   const goesOn =
     members.filter((member) => from.has(member)).length * 2 > members.length &&
     [...from].some(({ role }) => role === 'tikv');
-  return { ok: true, value: { ...step, domains: goesOn ? other : one, isDeaf: goesOn && isOneWay } };
+  return { ok: true, result: { ...step, domains: goesOn ? other : one, isDeaf: goesOn && isOneWay } };
 }

@@ -1,7 +1,8 @@
 /** A usual operation as a script, for those who have no scenario file. */
+
+import type { Result } from '../../../base/result';
 import type { Description } from '../../../model/description/describe';
 import { resolveFailure } from '../../../model/description/failures/failure-domain';
-import type { Resolved } from './failure';
 import { nodesIn, type Operation, type Script } from './script';
 
 export interface OneOperation {
@@ -15,11 +16,11 @@ export interface OneOperation {
 export function operationScript(
   cluster: Description,
   { operation, store, seed }: OneOperation,
-): Resolved<Script> {
+): Result<Script> {
   const found = store === undefined ? undefined : resolveFailure(cluster, `store=${store}`);
   if (found?.ok === false) return found;
   const nodes =
-    found === undefined ? cluster.nodes.filter(({ role }) => role === 'tikv') : nodesIn(found.domains);
+    found === undefined ? cluster.nodes.filter(({ role }) => role === 'tikv') : nodesIn(found.result);
   const step: Operation = {
     kind: 'do',
     atMs: 0,
@@ -31,6 +32,6 @@ export function operationScript(
   };
   return {
     ok: true,
-    value: { start: cluster, cluster, steps: [step], untilMs: undefined, expectations: [], seed },
+    result: { start: cluster, cluster, steps: [step], untilMs: undefined, expectations: [], seed },
   };
 }

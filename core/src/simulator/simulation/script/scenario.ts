@@ -166,12 +166,12 @@ class Walk {
     }
     const failure = failureStep(this.places, subject, event.how);
     if (!failure.ok) return this.tell('unknownName', at, failure.problem);
-    const { named } = failure.value;
+    const { named } = failure.result;
     this.checkUp(named, subject, at);
     for (const node of named) this.failed.add(node);
-    if (silences(failure.value) && event.how.kind !== 'partition')
+    if (silences(failure.result) && event.how.kind !== 'partition')
       for (const node of named) this.down.add(node);
-    return failure.value;
+    return failure.result;
   }
 
   /** Ids of nodes or failure domains, with commas between. None, and a finding, where one is unknown. */
@@ -183,7 +183,7 @@ class Walk {
       const named = resolveFailure(places, part);
       const found = named.ok || part.includes('=') ? named : resolveFailure(places, `store=${part}`);
       if (node !== undefined) nodes.push(node);
-      else if (found.ok) nodes.push(...nodesIn(found.domains));
+      else if (found.ok) nodes.push(...nodesIn(found.result));
       else return this.tell('unknownName', at, found.problem) ?? [];
     }
     return [...new Set(nodes)];
@@ -259,7 +259,7 @@ class Walk {
   private set(plain: Operation, { config }: DoEvent): Operation {
     for (const { key, value, at } of config) {
       const changed = withSetting(this.settings, key, value);
-      if (changed.ok) this.settings = changed.cluster;
+      if (changed.ok) this.settings = changed.result;
       else this.tell('badSetting', at, changed.problem);
     }
     const subject = config.map(({ key, value }) => `${key}: ${value}`).join(', ');

@@ -102,13 +102,13 @@ function failed(text: string, version: string, failure: string, loss: Loss): [Cl
   const described = describeCluster(file);
   const found = resolveFailure(described, failure);
   assert.ok(found.ok, failure);
-  const dead = new Set(found.domains.flatMap(({ nodes }) => nodes.map(({ id }) => id)));
+  const dead = new Set(found.result.flatMap(({ nodes }) => nodes.map(({ id }) => id)));
   const empty = { pdSettings: new Map(), sql: new Map(), objects: new Map() };
   const plain = { ...empty, cluster: described, topology: storedTopologyOf(file), dead };
   const state = text === twoSites ? withSiteRules(plain) : plain;
   const trouble = troubleOf({
     cluster: state.cluster,
-    domains: found.domains,
+    domains: found.result,
     service: { pd: pdServes(state) ? 'quorum' : 'lost', tidb: 1 },
     noQuorum: loss === 'none' ? 0 : 0.5,
     lost: loss === 'copies' ? 0.1 : 0,

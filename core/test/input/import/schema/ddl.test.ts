@@ -4,7 +4,7 @@ import { readDdl } from '#core/input/import/schema/ddl';
 function partOf(text: string) {
   const read = readDdl(text);
   assert.ok(read?.ok, JSON.stringify(read));
-  return read.parts[0] ?? {};
+  return read.result[0] ?? {};
 }
 
 const tablesOf = (text: string) => partOf(text).tables ?? [];

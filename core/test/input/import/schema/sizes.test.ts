@@ -6,9 +6,9 @@ const read = (...rows: Record<string, string>[]) =>
   readTableSizes(rows.map((row) => new Map(Object.entries({ table_name: 't', ...row }))));
 
 function partOf(...rows: Record<string, string>[]) {
-  const result = read(...rows);
-  assert.ok(result?.ok);
-  return result.parts[0] ?? {};
+  const sizes = read(...rows);
+  assert.ok(sizes?.ok);
+  return sizes.result[0] ?? {};
 }
 
 describe('readTableSizes', () => {

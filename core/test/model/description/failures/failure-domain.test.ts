@@ -39,7 +39,7 @@ describe('a label that PD was not told of', () => {
     const found = resolveFailure(untold, 'zone=z2');
     assert.ok(found.ok);
     assert.deepEqual(
-      found.domains.flatMap(({ nodes }) => nodes.map(({ id }) => id)),
+      found.result.flatMap(({ nodes }) => nodes.map(({ id }) => id)),
       ['10.0.0.2:20160'],
     );
   });
@@ -56,7 +56,7 @@ describe('failure domains', () => {
         return;
       }
       assert.ok(found.ok, found.ok ? '' : render(found.problem, 'en'));
-      const nodes = found.domains.flatMap((domain) => domain.nodes);
+      const nodes = found.result.flatMap((domain) => domain.nodes);
       assert.equal(
         nodes
           .map(({ role, id }) => `${role} ${id}`)
