@@ -20,6 +20,7 @@ import { Disk, type Tail, type Write } from './disk';
 import type { Call, History } from './history';
 import { applyEntry, commandOf, firstState, type MachineState } from './machine';
 import { after, writeMembership } from './membership';
+import type { Network } from './network';
 import { fail, type Oracle } from './oracle';
 import { Reads } from './reads';
 import { tickTime } from './scenario';
@@ -31,6 +32,7 @@ export interface Surroundings {
   readonly now: number;
   readonly oracle: Oracle;
   readonly history: History;
+  readonly network: Pick<Network, 'announce'>;
   readonly seed: number;
   readonly durableMachine: boolean;
   readonly leaseReads: boolean;
@@ -290,6 +292,7 @@ export class Member {
     this.world.oracle.watchReady(node, ready);
     for (const { index, context } of ready.readStates) this.readConfirmed(node, context, index);
     if (this.settings.asyncStorageWrites) {
+      this.world.network.announce(ready.messages);
       for (const message of ready.messages) this.route(message);
       return;
     }
@@ -301,6 +304,7 @@ export class Member {
   }
 
   private finish(node: RaftNode, { messages, committedEntries }: Ready): void {
+    this.world.network.announce(messages);
     for (const message of messages) this.send(message);
     this.apply(node, committedEntries);
     if (this.node !== node) return;

@@ -1,3 +1,4 @@
+import { groupBy } from '#core/base/collections/maps';
 import { type RandomStream, randomStream } from '#core/base/random';
 import { type Message, MessageType } from '#core/engines/raft/message';
 import type { Weather } from './scenario';
@@ -10,6 +11,9 @@ export interface Delivery {
 
 const lost: readonly Delivery[] = [{ delay: 1, arrives: false }];
 
+/** Appends to one member that leave together and may still overtake one another. */
+export const shuffledMost = 8;
+
 /** Loses, doubles, delays and thereby reorders messages; nothing sets out across a cut. Each sender has its own chance. */
 export class Network {
   private readonly chances: readonly RandomStream[];
@@ -18,6 +22,8 @@ export class Network {
   /** Who cuts heals first, so that this number tells whether a cut is still the last one. */
   heals = 0;
   private calmed = false;
+  /** The delays of the appends that are about to leave in a burst. */
+  private readonly bursts = new Map<Message, number>();
 
   constructor(
     seed: number,
@@ -54,14 +60,33 @@ export class Network {
     return (((this.cuts[from] ?? 0) >> to) & 1) === 1;
   }
 
-  send({ from, to, type }: Message): readonly Delivery[] {
+  /**
+   * These messages of one sender leave now. A long burst of appends stays in order, as on the stream that etcd keeps to
+   * each peer; any of them may still be lost or doubled. Raft counts on that for its speed: in a shuffled window nearly
+   * every append is rejected, and each late acknowledgement between two rejections has the whole window sent again.
+   * Sources: etcd-io/etcd rafthttp/peer.go, pick; etcd-io/raft tracker/progress.go, MaybeDecrTo.
+   */
+  announce(messages: readonly Message[]): void {
+    if (messages.length <= shuffledMost) return;
+    const appends = messages.filter(({ type }) => type === MessageType.App);
+    for (const burst of groupBy(appends, ({ to }) => to).values()) {
+      if (burst.length <= shuffledMost) continue;
+      const delay = 1 + (this.chances[burst[0]?.from ?? 0]?.below(this.weather.delay) ?? 0);
+      for (const message of burst) this.bursts.set(message, delay);
+    }
+  }
+
+  send(message: Message): readonly Delivery[] {
+    const { from, to, type } = message;
+    const shared = this.bursts.get(message);
+    this.bursts.delete(message);
     const chance = this.chances[from];
     if (chance === undefined) return [];
     const { weather } = this;
     if (this.isCut(from, to) || chance.below(1000) < weather.lost) return lost;
-    const first = { delay: 1 + chance.below(weather.delay), arrives: true };
+    const first = { delay: shared ?? 1 + chance.below(weather.delay), arrives: true };
     // A proposal that came twice would be two proposals: applications send them over ordered connections.
     if (type === MessageType.Prop || chance.below(1000) >= weather.doubled) return [first];
-    return [first, { delay: 1 + chance.below(weather.delay * 2), arrives: true }];
+    return [first, { delay: (shared ?? 0) + 1 + chance.below(weather.delay * 2), arrives: true }];
   }
 }

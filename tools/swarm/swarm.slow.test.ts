@@ -20,6 +20,14 @@ describe('the swarm', () => {
     for (const [name, count] of Object.entries(done)) assert.ok(count >= 200, `${count} ${name}`);
   });
 
+  it('brings a member that is far behind up to date without a storm of appends', () => {
+    for (const seed of [19_787, 19_997]) {
+      const { counts, found } = playSeed(seed);
+      assert.equal(found, undefined);
+      assert.ok(counts.steps < 30_000, `seed ${seed}: ${counts.steps} steps`);
+    }
+  });
+
   it('plays a seed the same way every time', () => {
     const tell = (seed: number) => {
       const lines: string[] = [];
