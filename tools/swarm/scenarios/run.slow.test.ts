@@ -5,6 +5,7 @@ describe('drawn scenarios keep what every result must keep', () => {
   for (const [name, seed, count] of [
     ['the first few', 1, 8],
     ['a hot Region moves onto a disk that is full', 264, 1],
+    ['copies wait for busy senders, and others overtake them', 471, 1],
   ] as const) {
     it(name, () => {
       const lines: string[] = [];

@@ -13,13 +13,26 @@ export interface RepairOutcome {
   readonly bytes: number;
 }
 
+type Figures = Omit<Sample, 'tMs'>;
+
+/** An operator, and its Region as it found it. */
+interface Noted {
+  readonly before: Region;
+  readonly done: Done;
+}
+
+/** What rounding leaves of a share from which all its parts were taken. */
+const roundingError = 1e-12;
+
 export class Ledger {
   /** By place: when the store crossed the low-space line, NaN where it did not. */
   readonly fullAtMs: Float64Array;
   /** The copies that replaced missing ones. */
   readonly made: Done[] = [];
-  private readonly curve = new Curve<Omit<Sample, 'tMs'>>();
+  private readonly curve = new Curve<Figures>();
   private readonly wanted: number[];
+  /** Operators that had not ended at the last count, and all since. */
+  private underWay: Noted[] = [];
   private startsMs: number | undefined;
   private endsMs: number | undefined;
   /** Simulated Regions that lack a copy, and their weight. */
@@ -37,8 +50,11 @@ export class Ledger {
 
   /** Stores failed or came back: missing copies are counted anew. */
   recount(): void {
+    const { nowMs } = this.world;
     this.countMissing();
-    this.curve.pin({ tMs: this.world.nowMs, ...this.sample() });
+    this.underWay = this.underWay.filter(({ done }) => done.toMs > nowMs);
+    this.curve.amend(nowMs, ({ tMs }) => this.sampleAt(tMs));
+    this.curve.pin({ tMs: nowMs, ...this.sampleAt(nowMs) });
   }
 
   /** A new Region wants as many copies as the one that it was split off. Returns whether it lacks one. */
@@ -77,6 +93,10 @@ export class Ledger {
     const more = this.lacks(after) - this.lacks(before);
     this.missing += more;
     this.missingWeight += more * world.weightOf(after.id);
+    const noted = { before, done };
+    this.underWay.push(noted);
+    // A copy that waits for a busy sender takes the curve ahead of those that begin after it and arrive before it.
+    this.curve.amend(toMs, (figures) => this.shifted(figures, [noted], 1));
     if (isRepair && target >= 0 && world.copiesOf(after) > world.copiesOf(before)) {
       this.made.push(done);
       this.startsMs = Math.min(this.startsMs ?? fromMs, fromMs);
@@ -102,6 +122,30 @@ export class Ledger {
     return this.curve.finish(this.world.nowMs, () => this.sample());
   }
 
+  /** The figures without the operators that end after `tMs`: the world has all steps of one as soon as it begins. */
+  private sampleAt(tMs: number): Figures {
+    const later = this.underWay.filter(({ done }) => done.toMs > tMs);
+    return this.shifted(this.sample(), later, -1);
+  }
+
+  /** The figures with these operators done, or undone. */
+  private shifted(figures: Figures, operators: readonly Noted[], by: 1 | -1): Figures {
+    const { world } = this;
+    const usedBytes = [...figures.usedBytes];
+    const add = (place: number, copies: number) => {
+      if (place >= 0)
+        usedBytes[place] = Math.max(0, (usedBytes[place] ?? 0) + world.copyBytesAt(place) * copies);
+    };
+    let share = figures.underReplicated;
+    for (const { before, done } of operators) {
+      const more = this.lacks(done.after) - this.lacks(before);
+      share += (by * more * world.weightOf(before.id)) / world.totalWeight;
+      add(done.target, by * done.size.bytes);
+      add(done.source, -by * done.size.bytes);
+    }
+    return { underReplicated: share < roundingError ? 0 : Math.min(1, share), usedBytes };
+  }
+
   private countMissing(): void {
     [this.missing, this.missingWeight] = [0, 0];
     for (const region of this.world.regions) {
@@ -115,7 +159,7 @@ export class Ledger {
     return this.world.copiesOf(region) < (this.wanted[region.id - 1] ?? 0) ? 1 : 0;
   }
 
-  private sample(): Omit<Sample, 'tMs'> {
+  private sample(): Figures {
     const { world } = this;
     return {
       underReplicated: this.missingShare,

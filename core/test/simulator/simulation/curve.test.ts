@@ -15,4 +15,17 @@ describe('the curve of a play', () => {
       [9000, 0],
     ]);
   });
+
+  it('takes what it learns late into all later samples, and ends with the end even where that is pinned', () => {
+    const curve = new Curve<{ copies: number }>();
+    curve.offer(1000, () => ({ copies: 1 }));
+    curve.offer(5000, () => ({ copies: 2 }));
+    curve.pin({ tMs: 6000, copies: 2 });
+    curve.amend(3000, ({ copies }) => ({ copies: copies + 1 }));
+    curve.pin({ tMs: 7000, copies: 3 });
+    assert.deepEqual(
+      curve.finish(7000, () => ({ copies: 4 })).map(({ copies }) => copies),
+      [1, 3, 3, 4],
+    );
+  });
 });

@@ -299,6 +299,26 @@ describe('a disk', () => {
 });
 
 describe('the curve', () => {
+  for (const seconds of [1830, 1900, 2000]) {
+    it(`shows each copy when it arrives, also across an event at ${seconds} s`, () => {
+      // Few stores send, and only their bandwidth limits them: PD has begun far more than has arrived.
+      const { curve } = play([
+        '0 s, do: set, config: { store-limit: 200 }',
+        '0 s, do: evictLeader, store: "10.0.2.1:20160,10.0.2.2:20160,10.0.2.3:20160,10.0.3.2:20160"',
+        '10 s, fail: "store=10.0.1.3:20160"',
+        `${seconds} s, do: set, config: { leader-schedule-limit: 0 }`,
+      ]);
+      const repair = curve.filter(({ tMs }) => tMs > 10 * minute);
+      for (const [at, to] of repair.entries()) {
+        const from = repair[at - 1] ?? to;
+        const copies = (from.underReplicated - to.underReplicated) * 900;
+        // Two stores take about one copy a second each.
+        const most = (2.2 * (to.tMs - from.tMs)) / 1000 + 6;
+        assert.ok(copies > -1e-6 && copies <= most, `${copies} copies from ${from.tMs} to ${to.tMs} ms`);
+      }
+    });
+  }
+
   it('shows a full disk as full, until it is freed', () => {
     const { curve } = play([
       '0 s, fail: "store=10.0.1.3:20160", how: fullDisk',
