@@ -7,6 +7,8 @@ export interface Invocation {
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly stdin?: Uint8Array;
+  /** Told of each write to standard output. */
+  readonly onOut?: (text: string) => void;
 }
 
 export interface Outcome {
@@ -22,6 +24,7 @@ export async function runInProcess({
   cwd,
   env,
   stdin = new Uint8Array(),
+  onOut,
 }: Invocation): Promise<Outcome> {
   const out: string[] = [];
   const err: string[] = [];
@@ -30,7 +33,10 @@ export async function runInProcess({
     env,
     interactive: false,
     columns: 120,
-    out: (text) => void out.push(printable(text)),
+    out: (text) => {
+      out.push(printable(text));
+      onOut?.(text);
+    },
     err: (text) => void err.push(printable(text)),
     copy: (text) => void out.push(text),
     readStdin: async () => stdin,

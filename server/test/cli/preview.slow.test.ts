@@ -2,25 +2,15 @@ import { strict as assert } from 'node:assert';
 import { readdirSync, readFileSync } from 'node:fs';
 import { simulate } from '#core/index';
 import type { SimulateResult } from '#core/model/results/results';
-import { run } from '#server/cli/run';
+import { runInProcess } from './in-process';
 
 const scenario = 'samples/writes/auto-increment.scenario.yaml';
 
 /** What each write to standard output had. */
 async function writesOf(line: string): Promise<string[]> {
   const writes: string[] = [];
-  await run(line.split(' '), {
-    cwd: process.cwd(),
-    env: { LC_ALL: 'C' },
-    interactive: false,
-    columns: 120,
-    out: (text) => void writes.push(text),
-    err: () => {},
-    copy: () => {},
-    readStdin: async () => new Uint8Array(),
-    today: () => '2027-01-01',
-    nowMs: () => 0,
-  });
+  const onOut = (text: string) => void writes.push(text);
+  await runInProcess({ args: line.split(' '), cwd: process.cwd(), env: { LC_ALL: 'C' }, onOut });
   return writes;
 }
 

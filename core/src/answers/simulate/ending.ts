@@ -8,6 +8,7 @@ import { withStores } from '../../model/description/with-stores';
 import type { StoreState } from '../../model/results/results';
 import { stopsService } from '../../model/results/state';
 import type { Layout } from '../../simulator/pd/layout/regions';
+import { togetherShare } from '../../simulator/pd/together';
 import type { Progress } from '../../simulator/simulation/operations';
 import type { Failure, Script } from '../../simulator/simulation/script/script';
 import type { Played } from '../../simulator/simulation/simulation';
@@ -30,6 +31,8 @@ export interface Ending extends Played {
   readonly obstacles: readonly Obstacle[];
   /** What keeps PD from emptying the stores that an operation scales in. */
   readonly stuck: ReadonlyMap<Progress, readonly Obstacle[]>;
+  /** Share of the Regions that have come to have two copies on one machine. */
+  readonly together: number;
 }
 
 /** Regions that are asked what they lack. */
@@ -66,6 +69,7 @@ export function endingOf(played: Played, layout: Layout, language: Language): En
     stuck: new Map(
       operations.filter(({ endsMs }) => endsMs === undefined).map((one) => [one, obstaclesFor(leftOn(one))]),
     ),
+    together: togetherShare(cluster, layout.regions, world.regions),
   };
 }
 

@@ -3,7 +3,6 @@
 import { assumedFill } from '../../base/facts/assumed-fill';
 import type { Description } from '../../model/description/describe';
 import type { RepairResult } from '../../model/results/results';
-import { togetherShare } from '../../simulator/pd/together';
 import type { RepairOutcome as Repair } from '../../simulator/simulation/ledger';
 import type { Ending } from './ending';
 
@@ -16,7 +15,7 @@ export function repairSoFar({ stage, isCutShort }: Ending): Repair {
 
 /** `roomUpTo`: how full disks may be for all copies to find room, where the amount of data is assumed. */
 export function repairOf(ending: Ending, roomUpTo: number | undefined): RepairResult | null {
-  const { cluster, obstacles, worst } = ending;
+  const { cluster, obstacles, worst, together } = ending;
   const repair = repairSoFar(ending);
   if (worst.service.pd === 'lost' && repair.startsMs === undefined) return null;
   return {
@@ -25,7 +24,7 @@ export function repairOf(ending: Ending, roomUpTo: number | undefined): RepairRe
     bytes: repair.bytes,
     regions: Math.round(repair.regions),
     blockedBy: obstacles.map(({ reason, regions }) => ({ reason, regions })),
-    together: togetherShare(cluster, ending.layout.regions, ending.stage.world.regions),
+    together,
     ...rangePart(cluster, repair, roomUpTo),
   };
 }

@@ -8,7 +8,7 @@ import { ifIsolationAllows } from '../../model/description/unknown-labels';
 import { printBytes, printDuration } from '../../model/results/amounts';
 import { percent } from '../../model/results/percent';
 import type { SimulatedStore } from '../../model/results/results';
-import { togetherMessage, togetherShare } from '../../simulator/pd/together';
+import { togetherMessage } from '../../simulator/pd/together';
 import { nodesIn, silences } from '../../simulator/simulation/script/script';
 import { repairWords } from '../diagnosis/messages/repair';
 import { perhapsFailed, unknownLocation } from '../survive/unknown-location';
@@ -204,7 +204,7 @@ function services({ worst, cluster, language, stage }: Ending): Message[] {
 }
 
 function healing(ending: Ending): Message[] {
-  const { cluster, stage, obstacles, healsMs, language, last, layout } = ending;
+  const { cluster, stage, obstacles, healsMs, language, last, together } = ending;
   const time = printDuration(healsMs ?? 0, language);
   const wasAway =
     healsMs !== undefined &&
@@ -220,7 +220,7 @@ function healing(ending: Ending): Message[] {
       message(repairWords.stays, { share: percent(regions / regionsAtEnd(ending), language), why: sentence }),
     ),
     ...(hasFailover ? [message(repairWords.failover)] : []),
-    ...togetherMessage(togetherShare(cluster, layout.regions, stage.world.regions), language),
+    ...togetherMessage(together, language),
   ];
 }
 

@@ -1,6 +1,7 @@
 import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
 import { joinSentences } from '../../base/messages/punctuation';
 import { toEnd } from '../../base/steps';
+import { voterCount } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 import type { DataClassResult, SurviveResult } from '../../model/results/results';
 import type { Safety } from '../../model/results/safety';
@@ -70,7 +71,7 @@ export function* surviving(
   const classes = survivalClasses(cluster);
   const beyond = beyondReach(classes);
   if (beyond !== undefined) {
-    const replicas = votersOf(classes[0]);
+    const replicas = voterCount(classes[0]?.rules ?? []);
     const safety = question && safetyOf(unknownSafety(beyond), question, language);
     return {
       schema,
@@ -184,10 +185,6 @@ function* classResult(model: SurvivalModel, options: SurviveOptions): Generator<
     ...(yield* answering(model, { ...options, alone: false })),
     assumptions: refusedPart(model) === undefined ? placementAssumptions(model, options.language) : [],
   };
-}
-
-function votersOf(data: SurvivalClass | undefined): number {
-  return (data?.rules ?? []).reduce((sum, { role, count }) => (role === 'learner' ? sum : sum + count), 0);
 }
 
 /** Why an answer is not worked out. */

@@ -121,3 +121,8 @@ export function isForTiflash({ labelConstraints }: Rule): boolean {
     ({ key, op, values }) => key === 'engine' && op === 'in' && !values.includes('tikv'),
   );
 }
+
+/** The copies of a Region that vote under these rules. */
+export function voterCount(rules: readonly Rule[]): number {
+  return rules.reduce((sum, { role, count }) => (role === 'learner' ? sum : sum + count), 0);
+}

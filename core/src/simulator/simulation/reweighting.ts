@@ -4,6 +4,7 @@
  */
 
 import type { Region } from '../../engines/placement/model/region';
+import { voterCount } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import { withStores } from '../../model/description/with-stores';
@@ -183,9 +184,5 @@ export class Reweighting {
 
 /** Of any class of data. */
 function fewestVoters({ classes }: Description): number {
-  return Math.min(
-    ...classes.map(({ rules }) =>
-      rules.reduce((sum, { role, count }) => (role === 'learner' ? sum : sum + count), 0),
-    ),
-  );
+  return Math.min(...classes.map(({ rules }) => voterCount(rules)));
 }
