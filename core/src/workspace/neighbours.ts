@@ -1,10 +1,10 @@
 /** Which files belong to another one. The command line and the editor both ask here, and so read the same cluster. */
 
 import type { Directive } from '../base/text/tree/node';
+import type { Cluster } from '../input/cluster/cluster';
 import type { Scenario } from '../input/formats/scenario/scenario';
 import { isSettings } from '../input/formats/settings/read';
 import { mayBeManifest, mayBeOurs } from '../input/formats/sniff';
-import { clusterNames } from './cluster-names';
 import type { ReadFile } from './join';
 import { resolvePath, sameFolder } from './paths';
 import { planPath } from './plans';
@@ -165,5 +165,20 @@ export function toReadWith<F extends { readonly path: string }>(path: string, fo
   const fitting = folder.filter((file) => file.path === path || mayBelong(file.path));
   return fitting.filter(
     (file) => fitting.length <= neighboursMost || [path, planPath(path)].includes(file.path),
+  );
+}
+
+/**
+ * The names that join a file's Kubernetes clusters with those of other files: their own, and that of a TidbCluster whose
+ * PD they share. Files with no name in common are unrelated.
+ */
+function clusterNames(clusters: readonly Cluster[]): ReadonlySet<string> {
+  return new Set(
+    clusters.flatMap(({ kind, name, kubernetes }) => {
+      if (kubernetes === undefined) return [];
+      const { namespace, joins } = kubernetes;
+      const own = `${kind} ${namespace}/${name}`;
+      return joins === undefined ? [own] : [own, `${kind} ${joins.namespace}/${joins.name.value}`];
+    }),
   );
 }

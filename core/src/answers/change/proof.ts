@@ -5,13 +5,15 @@ import type { Config } from '../../engines/placement/model/config';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import { engineKey, labelValueIn } from '../../engines/placement/store/label';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
+import { objectChanges } from '../../input/formats/operator/update/stored-object';
 import { pdConfigOf, scheduleRows } from '../../model/description/settings/pd-config';
 import { holdsRegions } from '../../model/description/stores';
 import type { ClusterState } from '../actions/action';
+import { objectKey } from '../actions/kubectl-objects';
 import { policyEntry, targetEntry } from '../actions/sql';
 import { labelsKey, topologyText, type Values } from '../actions/stored-topology';
-import { differenceOf } from './difference/difference';
-import { objectLeftovers } from './kubernetes-proof';
+import { type Difference, differenceOf } from './difference/difference';
+import { fullPath, type ManifestChange, objectsIn } from './difference/manifests';
 import { unwrittenLabels } from './phases/labels';
 import { type RefusalKind, type Runbook, refusedCommand } from './runbook';
 import { ruleTexts, sqlEntries, writtenRules } from './state';
@@ -157,4 +159,27 @@ function validateJoins(book: Runbook, read: TopologyReader): void {
   );
   const error = errors.find(({ code }) => !known.has(code));
   if (error !== undefined) book.refuse(refusedCommand, error.code, { problem: error.message });
+}
+
+/** The Kubernetes objects and fields that differ from the wanted manifests after the last command. */
+function objectLeftovers({ state, difference }: Runbook): string[] {
+  const wanted = objectsIn(difference.after);
+  const nameOf = (key: string, path: readonly string[]) => `${key} > ${path.join('.')}`;
+  const respelled = difference.manifests
+    .filter((change) => isRespelled(change, difference))
+    .map((change) => nameOf(objectKey(change.manifest), fullPath(change)));
+  return [
+    ...[...wanted].flatMap(([key, object]) => {
+      const end = state.objects.get(key);
+      return end === undefined ? key : objectChanges(end, object).map(([path]) => nameOf(key, path));
+    }),
+    // The Cluster may just stand in a file that was not given.
+    ...[...state.objects].flatMap(([key, { kind }]) => (wanted.has(key) || kind === 'Cluster' ? [] : key)),
+  ].filter((name) => !respelled.includes(name));
+}
+
+/** Whether a configuration changes only its spelling, which needs no restart. */
+function isRespelled({ what, sets: [set] }: ManifestChange, { settings, kept }: Difference): boolean {
+  const isOwn = ({ id }: { readonly id: string }) => set?.instances.includes(id);
+  return what === 'config' && kept.some(isOwn) && !settings.some(({ instances }) => instances.some(isOwn));
 }

@@ -4,6 +4,7 @@ import { storageThresholdFilter } from '../../engines/placement/filter/simple';
 import { refusals } from '../../engines/placement/filter/store-filter';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
 import { mismatchOf } from '../../engines/placement/label-mismatch';
+import type { ClusterView } from '../../engines/placement/model/cluster-view';
 import type { ScheduleConfig } from '../../engines/placement/model/config';
 import type { Rule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
@@ -12,7 +13,6 @@ import { isSlow } from '../../engines/placement/store/state';
 import { printBytes } from '../../model/results/amounts';
 import type { Obstacle } from '../../model/results/why-result';
 import type { Explainer } from './explainer';
-import { mergeObstacles } from './merge-obstacles';
 import { constraintsText, ruleName } from './messages/constraints';
 import { schedulerObstacles } from './scheduler-obstacles';
 import { stateOf } from './store-state';
@@ -89,6 +89,12 @@ isolation-level forbids the rest.',
       '{rule} 需要 {count} 个副本按 {level} 隔离，而符合条件的 store 只分布在 {found} 个中：isolation-level 不允许放置其余副本。',
   },
   anyStore: { en: 'any without an exclusive label', 'zh-cn': '任意无专属标签的 store' },
+  mergeOff: { en: '{key} is 0: Regions are not merged.', 'zh-cn': '{key} 为 0：不会合并 Region。' },
+  tablesApart: {
+    en: 'enable-cross-table-merge is false: each table keeps its own Region, even one that was dropped or \
+is empty.',
+    'zh-cn': 'enable-cross-table-merge 为 false：每张表各保留一个 Region，已删除的表和空表也是如此。',
+  },
 } satisfies Record<string, Template>;
 
 export function obstacles(explainer: Explainer, { isHalted, supposed }: Circumstances): readonly Obstacle[] {
@@ -223,4 +229,29 @@ function fullObstacle(explainer: Explainer, store: Store): readonly Obstacle[] {
     reserve: printBytes(full.reserveBytes),
   });
   return [{ code: full.isForAll ? 'disk-full-for-all' : 'disk-full', store: name, sentence }];
+}
+
+/** What keeps PD from merging small or empty Regions. */
+function mergeObstacles(explainer: Explainer): readonly Obstacle[] {
+  const { view } = explainer.cluster;
+  const { mergeScheduleLimit, maxMergeRegionSizeMib, enableCrossTableMerge } = view.config.schedule;
+  const off = [
+    ...(mergeScheduleLimit === 0 ? ['merge-schedule-limit'] : []),
+    ...(maxMergeRegionSizeMib === 0 ? ['max-merge-region-size'] : []),
+  ];
+  if (off.length > 0) {
+    return off.map((key) => ({
+      code: `${key}-zero`,
+      sentence: explainer.format(messages.mergeOff, { key }),
+    }));
+  }
+  const isApart = view.config.keyType === 'table' && !enableCrossTableMerge && areMostlySmall(view);
+  return isApart ? [{ code: 'merge-within-tables', sentence: explainer.format(messages.tablesApart) }] : [];
+}
+
+/** Whether the mean Region is small enough to merge. Otherwise few Regions wait for a merge. */
+function areMostlySmall({ stores, config }: ClusterView): boolean {
+  const regions = stores.reduce((sum, { regionCount }) => sum + regionCount, 0);
+  const sizeMib = stores.reduce((sum, { regionSizeMib }) => sum + regionSizeMib, 0);
+  return regions > 0 && sizeMib / regions <= config.schedule.maxMergeRegionSizeMib;
 }

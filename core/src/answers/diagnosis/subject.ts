@@ -3,11 +3,12 @@
 import { nearest } from '../../base/findings/nearest';
 import { type Arguments, message, type Template } from '../../base/messages/message';
 import type { Result } from '../../base/result';
+import type { Key } from '../../engines/placement/model/key';
 import type { Peer, PeerRole, Region } from '../../engines/placement/model/region';
 import type { KeyRange } from '../../engines/placement/ranges';
+import type { RuleSet } from '../../engines/placement/rules/rule-set';
 import type { Description } from '../../model/description/describe';
 import type { DescribedStore } from '../../model/description/stores';
-import { ruleRanges } from './rule-ranges';
 
 const messages = {
   noStore: {
@@ -144,4 +145,18 @@ function exampleOf({ stores, view }: Description): string {
 
 function refuse<T>(template: Template, args: Arguments): Result<T> {
   return { ok: false, problem: message(template, args) };
+}
+
+/** The key ranges whose placement rules differ; the whole key space if rules are off. */
+function ruleRanges(rules: RuleSet | undefined): readonly KeyRange[] {
+  if (rules === undefined) return [{ startKey: '', endKey: '' }];
+  const { list } = rules;
+  const seen = new Set<string>();
+  return list.flatMap(({ startKey, applied }, at) => {
+    const key = JSON.stringify(applied.map(({ groupId, id }) => [groupId, id]));
+    if (seen.has(key)) return [];
+    seen.add(key);
+    const endKey: Key = list[at + 1]?.startKey ?? '';
+    return [{ startKey, endKey }];
+  });
 }

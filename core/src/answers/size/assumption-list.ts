@@ -2,7 +2,9 @@
 
 import { type Message, message, type Template } from '../../base/messages/message';
 import { printBytes, printNumber } from '../../base/units/print';
+import type { Interval } from '../../base/units/quantity';
 import type { Profile } from '../../engines/formula/catalogue';
+import { printFigure, printFigureInterval } from '../../engines/formula/derivation';
 import type { Sheet } from '../../engines/formula/sheet';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { domainOf } from '../../model/capacity/tolerance';
@@ -10,8 +12,7 @@ import type { Description } from '../../model/description/describe';
 import { levelWord } from '../../model/results/names';
 import { assumed } from '../../model/sizing/assumptions';
 import { instancesOf } from '../../model/sizing/components';
-import { hasTiFlashTables, isDisaggregated } from '../../model/sizing/subject';
-import { computeNotes } from './compute-notes';
+import { hasTiFlashTables, isDisaggregated, type Subject } from '../../model/sizing/subject';
 import { otherMachines } from './machines';
 
 /** TiDB's documentation speaks of tens of millions of Regions, and of none beyond. */
@@ -79,4 +80,35 @@ export function assumptionsOf(described: Description, profile: Profile, sheet: S
   add(!physical && plan?.objectives.p99 !== undefined, assumed.noLatency);
   add(profile === 'textbook', assumed.slip);
   return messages;
+}
+
+/** Notes on the model of CPU and latency, and on its corrections by measurements. `sheet` has the physical profile. */
+function computeNotes(subject: Subject, sheet: Sheet): Message[] {
+  const { plan, workload } = subject;
+  if (plan === undefined) return [];
+  const { tidbCpu, tikvCpu } = plan.observed;
+  const wanted = plan.objectives.p99?.value;
+  const notes: Message[] = [];
+  if (workload.knowsQueries && (tidbCpu === undefined || tikvCpu === undefined))
+    notes.push(message(assumed.statements));
+  if (tidbCpu !== undefined) notes.push(...correction(sheet, 'TiDB'));
+  if (tikvCpu !== undefined) notes.push(...correction(sheet, 'TiKV'));
+  const latency = subject.application?.areLeadersNear ? assumed.nearLatency : assumed.latency;
+  return wanted === undefined || !workload.knowsQueries ? notes : [...notes, message(latency)];
+}
+
+function correction(sheet: Sheet, role: 'TiDB' | 'TiKV'): Message[] {
+  const modelled = sheet.value(`${role.toLowerCase()}_cores_modelled`);
+  const measured = sheet.value(`${role.toLowerCase()}_cores_needed`);
+  if (!modelled?.mid || !measured?.mid) return [];
+  const width = ({ low, mid, high }: Interval) => Math.round((50 * (high - low)) / mid);
+  return [
+    message(assumed.measuredCpu, {
+      role,
+      measured: printFigureInterval(measured, 'count'),
+      modelled: printFigure(modelled.mid, 'count'),
+      before: width(modelled),
+      after: width(measured),
+    }),
+  ];
 }

@@ -6,11 +6,13 @@ import type { Interval } from '../../base/units/quantity';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import type { Description } from '../../model/description/describe';
 import type { Resource } from '../../model/results/resource';
-import type { Component, Need } from '../../model/results/size-result';
-import { instancesOf } from '../../model/sizing/components';
+import type { Component, Need, NodeMachine } from '../../model/results/size-result';
+import { instancesOf, roleOf } from '../../model/sizing/components';
+import { coresOf } from '../../model/sizing/core-pools';
 import { type Demand, knowsLoad } from '../../model/sizing/demand';
+import { diskParts } from '../../model/sizing/disk-parts';
+import { median, memoryOf } from '../../model/sizing/hardware';
 import { type Counter, countedInputs, countersOf, usualHorizon } from './count-nodes';
-import { eachOf } from './each';
 import { newNodesOf, withMore } from './new-nodes';
 import { needSentence, type Order } from './order';
 import { type Counts, sitesOf } from './sites';
@@ -152,4 +154,28 @@ export function needOf(
   };
   const byMonth = [...between(0, horizon), countIn(horizon)].map((count, month) => ({ month, count }));
   return { ...order, count: { ...order.count }, byMonth, sentence: needSentence(order, language) };
+}
+
+/**
+ * The hardware of one node: of the node with the id `like`, else the median. It comes from the plan or the topology, else
+ * from TiDB's documentation. Nodes of a component that share a machine get a part of it each.
+ */
+function eachOf(
+  { subject: { cluster }, sheet }: Demand,
+  component: Component,
+  like?: string | null,
+): NodeMachine {
+  const role = roleOf(component);
+  const nodes = instancesOf(cluster, component);
+  const at = nodes.findIndex(({ id }) => id === like);
+  const stated = (values: readonly (number | undefined)[]) => values[at] ?? median(values);
+
+  const usual = (name: string) => sheet.value(name)?.mid ?? 0;
+  const disk =
+    stated(nodes.map(diskParts(cluster))) ?? usual(role === 'tikv' ? 'store_disk' : `${role}_node_disk`);
+  return {
+    cores: stated(coresOf(nodes)) ?? usual(`${role}_node_cores`),
+    memoryBytes: Math.round(stated(memoryOf(nodes)) ?? usual(`${role}_node_memory`)),
+    diskBytes: role === 'tidb' ? 0 : Math.round(disk),
+  };
 }

@@ -7,7 +7,6 @@ import { type Census, censusOf, judged } from '../diagnosis/census';
 import { Explainer } from '../diagnosis/explainer';
 import { type Origin, whyOverall } from '../diagnosis/overall';
 import { type Aftermath, aftermathOf } from './aftermath';
-import { withExamples } from './examples';
 import type { Supposed } from './supposed';
 import { verdictAfter } from './verdict';
 
@@ -71,4 +70,17 @@ function* regionsNow(supposed: Supposed, origin: Origin): Generator<Region, void
   });
   const silent = new Set([...failed, ...down]);
   for (const region of supposed.layout.regions) yield supposed.after(region, silent);
+}
+
+/** The census with the dump's Region ids in its examples. A Region that is not from the dump has no id. */
+function withExamples({ whole: { regions }, layout }: Supposed, census: Census): Census {
+  const idOf = ({ id, startKey }: Region): number => {
+    if (regions === undefined || !layout.isDumped) return 0;
+    const found = regions.at(Math.floor(((id - 0.5) * regions.count) / layout.regions.length));
+    return found?.startKey === startKey ? found.id : 0;
+  };
+  const stuck = census.stuck.map((group) => {
+    return { ...group, example: { ...group.example, id: idOf(group.example) } };
+  });
+  return { ...census, stuck };
 }

@@ -3,10 +3,14 @@
 import { fewest } from '../../base/collections/fewest';
 import type { Language } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
+import { placedFleetOf } from '../../model/capacity/assumed-domains';
+import { judgeCapacity, needsNodes } from '../../model/capacity/judge';
+import { describeCluster } from '../../model/description/describe';
+import type { End } from '../../model/sizing/growing';
 import type { InputFile } from '../../workspace/files';
+import { openWorkspace } from '../../workspace/workspace';
 import { machinesMost } from './answers';
 import { clusterFiles } from './cluster-files';
-import { diskFor } from './disks';
 import { usualPods } from './kubernetes-file';
 import { type Layout, layOut } from './layout';
 import { comment } from './messages';
@@ -24,6 +28,10 @@ export type StarterFiles =
   | { readonly ok: true; readonly topology: StarterFile; readonly plan: StarterFile }
   /** The data need more machines: so many are enough. Undefined above `machinesMost`. */
   | { readonly ok: false; readonly machines: number | undefined };
+
+/** TiDB's documentation advises no larger disk for one store. */
+const largestDiskBytes = 4e12;
+const usualDiskBytes = [500e9, 750e9, 1e12, 1.5e12, 2e12, 3e12, largestDiskBytes];
 
 /** `name`: of the topology; that of its plan follows from it. */
 export function starterFiles(wishes: Wishes, name: string, language: Language): StarterFiles {
@@ -98,4 +106,22 @@ function machinesFor(wishes: Wishes): number | undefined {
     given,
     machinesMost,
   );
+}
+
+/**
+ * The smallest usual disk that is enough even if the data compresses badly, else the largest if it is enough at the
+ * usual compression. Bytes; undefined where the cluster needs more stores.
+ */
+function diskFor(filesWith: (diskBytes: number) => readonly InputFile[]): number | undefined {
+  const isEnough = (diskBytes: number, end: End) => {
+    const { clusters, plans } = openWorkspace(filesWith(diskBytes));
+    return clusters.every((cluster) => {
+      const described = describeCluster(cluster, plans.get(cluster));
+      const { shortfalls } = judgeCapacity(placedFleetOf(described), described.demand, { month: 0, end });
+      return !shortfalls.some((one) => needsNodes(one) && (end === 'mid' || one.resource === 'disk-space'));
+    });
+  };
+  return isEnough(largestDiskBytes, 'mid')
+    ? (usualDiskBytes.find((bytes) => isEnough(bytes, 'high')) ?? largestDiskBytes)
+    : undefined;
 }

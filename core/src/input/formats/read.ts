@@ -1,5 +1,6 @@
 import type { Finding } from '../../base/findings/finding';
-import type { ParsedFile } from '../../base/text/tree/node';
+import { syntaxFinding } from '../../base/findings/syntax';
+import type { ParsedFile, ScalarNode, YamlNode } from '../../base/text/tree/node';
 import { isSql } from '../../base/text/yaml/directives';
 import { isGenerated } from '../../base/text/yaml/templates';
 import type { Cluster, DocumentKind } from '../cluster/cluster';
@@ -17,7 +18,6 @@ import { readRules } from './pd/rules/read';
 import { isPlan } from './plan/detect';
 import type { Plan } from './plan/plan';
 import { readPlan } from './plan/read';
-import { quotedTemplates } from './quoted-templates';
 import { isScenario, readScenario } from './scenario/read';
 import type { Scenario } from './scenario/scenario';
 import { isSettings, readSettings } from './settings/read';
@@ -142,4 +142,40 @@ function withoutDefinitions(text: string): string {
   return documents
     .filter((each) => !/^[ "{]*kind["']?[ \t]*:[ \t]*["']?CustomResourceDefinition/m.test(each))
     .join('---');
+}
+
+/**
+ * One finding at the first template within quotes, which parses although its value is unknown. None if the parser has
+ * reported a template already.
+ */
+function quotedTemplates({ documents, problems, text }: ParsedFile): Finding[] {
+  if (!/\{\{|\{%|<%|\$\{/.test(text) || problems.some(({ code }) => code === 'yaml/template')) return [];
+  const found = documents.flatMap(({ root }) => [...templatesIn(root)]);
+  const [first] = found;
+  if (first === undefined) return [];
+  const args = {
+    found: first.text.length > 40 ? `${first.text.slice(0, 39)}…` : first.text,
+    count: found.length,
+  };
+  const { block, from, to } = first;
+  return [syntaxFinding({ code: 'yaml/template', at: { block, from, to }, args })];
+}
+
+function* templatesIn(node: YamlNode | undefined): Iterable<ScalarNode> {
+  switch (node?.kind) {
+    case 'scalar':
+      if (node.template === true) yield node;
+      return;
+    case 'sequence':
+      for (const item of node.items) yield* templatesIn(item);
+      return;
+    case 'map':
+      for (const { key, value } of node.pairs) {
+        yield* templatesIn(key);
+        yield* templatesIn(value);
+      }
+      return;
+    default:
+      return;
+  }
 }

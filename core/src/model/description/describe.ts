@@ -15,6 +15,8 @@ import type { RaftstoreSettings } from '../../engines/raft/tikv/settings';
 import { asRunning, partsOf } from '../../input/cluster/as-running';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { RunningRegions } from '../../input/cluster/running';
+import { unlistedInstance } from '../../input/formats/pd/apply';
+import { memberOf } from '../../input/formats/pd/match';
 import type { Plan } from '../../input/formats/plan/plan';
 import { repairsSurplusAsNow } from '../facts/pd-versions';
 import { type Demand, demandOf } from '../sizing/demand';
@@ -25,7 +27,6 @@ import { applicationOf } from './application';
 import { classesOf, type DataClass } from './classes';
 import { copiesOf, type Data, dataOf, tiflashCopiesOf } from './data';
 import { hardwareOf, type NodeHardware } from './hardware';
-import { withDumpedMembers } from './members';
 import { messages } from './messages';
 import { type Node, nodesOf } from './nodes';
 import { type RegionSource, regionSource } from './regions';
@@ -248,4 +249,24 @@ function hasTls({ root, parts = [], kubernetes }: Cluster): boolean {
       kubernetes ? 'kubernetes' : 'tiup',
     ) === true
   );
+}
+
+/**
+ * The cluster with the PD members of its dump. The file's stay if the dump has as many, or none of them: then the two
+ * more likely spell the same members differently.
+ */
+function withDumpedMembers(cluster: Cluster): Cluster {
+  const members = cluster.running?.state.members;
+  if (members === undefined || cluster.kind === 'tiup-scale-out') return cluster;
+  const listed = cluster.instances.filter(({ role }) => role === 'pd');
+  const matched = new Set(listed.flatMap((instance) => memberOf(cluster, instance) ?? []));
+  if (matched.size === 0 || listed.length === members.length) return cluster;
+  const kept = cluster.instances.filter((instance) => instance.role !== 'pd' || memberOf(cluster, instance));
+  const added = members
+    .filter((member) => !matched.has(member))
+    .map((member) => ({
+      ...unlistedInstance('pd', member, cluster),
+      name: { value: member.name, origin: 'state' as const, at: member.at },
+    }));
+  return { ...cluster, instances: [...kept, ...added] };
 }

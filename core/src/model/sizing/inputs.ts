@@ -8,12 +8,13 @@ import type { Interval } from '../../base/units/quantity';
 import type { Profile } from '../../engines/formula/catalogue';
 import { printFigure } from '../../engines/formula/derivation';
 import type { GivenValue } from '../../engines/formula/sheet';
-import { isWithinZone } from '../../input/cluster/level-names';
+import { isWithinZone, rankOf } from '../../input/cluster/level-names';
+import { standings } from '../../input/cluster/location';
 import { assumed, sources } from './assumptions';
 import { meanConnectionLimit } from './connections';
-import { failureInputs } from './failure-rate';
 import { type Inputs, value } from './given';
 import type { StatedShape } from './hardware';
+import { add, times } from './intervals';
 import { roundTripInputs } from './round-trips';
 import { storageInputs } from './storage-inputs';
 import type { Subject } from './subject';
@@ -142,4 +143,33 @@ function priceInputs({ plan, wanted, application }: Subject): [string, GivenValu
     ['crossing_share', value((zones - 1) / Math.max(1, zones), sources.topology)],
     ['crossing_reads', value(isLocal ? 0 : 1, isLocal ? sources.plan : sources.assumption)],
   ];
+}
+
+/** The cluster's failure rate, from the plan's rates for one domain or disk. Empty if none of them applies. */
+function failureInputs({ cluster, plan }: Subject): [string, GivenValue][] {
+  const { levels, repair } = plan?.failures ?? {};
+  const rates = [...(levels ?? [])].map(([level, rate]): Interval => {
+    const count = countOf(cluster, level);
+    return times(rate.value, { low: count, mid: count, high: count });
+  });
+  const all = add(rates);
+  if (all.high <= 0) return [];
+  const given = (value: Interval): GivenValue => ({ value, source: sources.plan });
+  const hours = ({ low, mid, high }: Interval) => times({ low, mid, high }, perMs);
+  return [
+    ['failures_of_all', given(all)],
+    ...(repair === undefined ? [] : [['repair_time', given(hours(repair.value))] as [string, GivenValue]]),
+  ];
+}
+
+const perMs: Interval = { low: 1 / 3_600_000, mid: 1 / 3_600_000, high: 1 / 3_600_000 };
+
+function countOf(cluster: Subject['cluster'], level: string): number {
+  const { instances, replication } = cluster;
+  if (level === 'disk') return instances.filter(({ role }) => role === 'tikv' || role === 'tiflash').length;
+  const where = [...standings(cluster).values()];
+  if (level === 'host') return new Set(where.map(({ machine }) => machine)).size;
+  const label = replication.locationLabels.value.find((name) => rankOf(name) === rankOf(level));
+  if (label === undefined) return 0;
+  return new Set(where.flatMap(({ value }) => value(label) ?? [])).size;
 }

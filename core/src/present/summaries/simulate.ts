@@ -10,7 +10,6 @@ import type { SimulateResult } from '../../model/results/results';
 import type { WritesResult } from '../../model/results/writes-result';
 import { scopeName } from '../../model/sizing/components';
 import type { Summary, SummaryFigure, Value } from '../summary';
-import { blockReason } from './block-reasons';
 import { type SummaryOptions, summaryOf } from './parts';
 import { expectationValues, simulateSections } from './simulate-sections';
 import { writeFigures } from './simulate-writes';
@@ -80,6 +79,33 @@ const figuresMost = 4;
 
 /** The figures of the writes tell what became of these. */
 const dataOperations: readonly string[] = ['write', 'delete', 'drop', 'split'];
+
+const noStore: Template = {
+  en: 'no store is left for the missing copies',
+  'zh-cn': '没有可放置缺失副本的 store',
+};
+const noMatch: Template = {
+  en: 'no other store matches the placement rules',
+  'zh-cn': '没有其他满足放置规则的 store',
+};
+
+/** By `repair.blockedBy[].reason`. */
+const reasons: Readonly<Record<string, Template>> = {
+  'isolation-level': {
+    en: 'isolation-level allows no other place for the copies',
+    'zh-cn': 'isolation-level 不允许将副本放到其他位置',
+  },
+  'too-few-stores': noStore,
+  'low-space': { en: 'the disks that are left are too full', 'zh-cn': '剩余磁盘空间不足' },
+  'label-constraint': noMatch,
+  'rule-fit': noMatch,
+  halted: { en: 'scheduling is halted', 'zh-cn': '调度已暂停' },
+  'replica-limit-zero': { en: 'replica-schedule-limit is 0', 'zh-cn': 'replica-schedule-limit 为 0' },
+  'add-limit': { en: 'the store limit allows no new peer', 'zh-cn': 'store limit 不允许添加 peer' },
+  'no-pd': { en: 'PD has no majority', 'zh-cn': 'PD 失去多数派' },
+};
+
+const other: Template = { en: 'PD finds no store for the copies', 'zh-cn': 'PD 找不到可放置副本的 store' };
 
 /** Four figures of a simulated failure or scenario. All times count from its first event. */
 export function simulateSummary(result: SimulateResult, options: SummaryOptions): Summary {
@@ -300,4 +326,9 @@ function notesOf(result: SimulateResult, language: Language): Value[] {
       : [{ text: format(messages.met, counts) }, ...unmet.slice(0, expectationsMost - 1)]),
     ...(isAssumed ? [{ text: format(messages.assumedData) }] : []),
   ];
+}
+
+/** Why PD cannot make a missing copy, in a few words. */
+function blockReason(reason: string): Template {
+  return reasons[reason] ?? other;
 }

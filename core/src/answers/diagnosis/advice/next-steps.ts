@@ -22,8 +22,8 @@ import { slowStores } from './cases/slow-stores';
 import { storesBack } from './cases/stores-back';
 import { tidb } from './cases/tidb';
 import { tiflashReplicas } from './cases/tiflash-replicas';
-import { joinedObstacles } from './joined-obstacles';
-import type { Trouble } from './trouble';
+import { silentStores } from './silent-stores';
+import type { Trouble, TroubleObstacle } from './trouble';
 
 /** In the order of doing: first what serves, then what makes it safe again. */
 const cases: readonly Case[] = [
@@ -46,6 +46,8 @@ const cases: readonly Case[] = [
   removingStuck,
   replacement,
 ];
+
+const ofDisks: ReadonlySet<string> = new Set(['low-space', 'low-space-ratio', 'disk-full']);
 
 /** What to do now, in order; nothing where nothing is wrong. */
 export function adviceFor(trouble: Trouble, language: Language): readonly Advice[] {
@@ -75,4 +77,21 @@ export function withSetup(steps: readonly NextStep[]): NextStep[] {
     for (const line of setup) asked.add(line);
     return setup.length === 0 ? step : { ...step, setup };
   });
+}
+
+/** The obstacles, merged into one for each remedy, with all the stores that it concerns. */
+function joinedObstacles(trouble: Trouble): readonly TroubleObstacle[] {
+  // The disk of a store that does not answer is no place, however empty.
+  const silent = new Set(silentStores(trouble).map(({ address }) => address));
+  const felt = trouble.obstacles.filter(
+    ({ reason, stores }) => !ofDisks.has(reason) || stores.some((store) => !silent.has(store)),
+  );
+  const found = new Map<string, TroubleObstacle>();
+  for (const obstacle of felt) {
+    const { reason, level, rule, setting, tiflash } = obstacle;
+    const key = JSON.stringify([reason, level, rule, setting, tiflash !== undefined]);
+    const stores = new Set([...(found.get(key)?.stores ?? []), ...obstacle.stores]);
+    found.set(key, { ...obstacle, stores: [...stores] });
+  }
+  return [...found.values()];
 }

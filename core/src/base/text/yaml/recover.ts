@@ -4,9 +4,11 @@ import type { Block, SyntaxProblem } from '../tree/node';
 import { quotable } from '../tree/quotable';
 import { type Attempt, attempt } from './attempt';
 import type { SyntaxFault } from './errors';
-import { classify, Lexical, lineEnd, lineStart } from './lexical';
-import { looseFlowRepairs } from './loose-flow';
+import { classify, indentOf, Lexical, lineEnd, lineStart } from './lexical';
 import { editOf, type Repair, withRepair } from './repair';
+
+/** How many characters are searched for a closing bracket. */
+const flowLengthMost = 4096;
 
 /**
  * Mends a block that does not parse, one broken place after the other, until the rest can be read: an open
@@ -267,4 +269,36 @@ export function tabRepairs(text: string, width: number): readonly Repair[] {
     repairs.push({ from, to: from + run.length, text: run.replaceAll('\t', ' '.repeat(width)) });
   }
   return repairs;
+}
+
+/**
+ * A flow collection over several lines whose lines are not indented deeper than its key. YAML 1.2 forbids
+ * that, but the deployers' decoders take it, so it is no fault of the file: the repairs indent those lines for
+ * the parser. Nothing where the bracket at `start` is not closed.
+ */
+function looseFlowRepairs(text: string, start: number): readonly Repair[] {
+  const close = closingBracket(text, start);
+  if (close === undefined) return [];
+  const from = lineStart(text, start);
+  const lead = /^[ ]*(?:- +)*/.exec(text.slice(from, start))?.[0].length ?? 0;
+  const repairs: Repair[] = [];
+  for (let at = lineEnd(text, start) + 1; at <= close; at = lineEnd(text, at) + 1) {
+    const missing = lead + 1 - indentOf(text, at, lineEnd(text, at));
+    if (missing > 0) repairs.push({ from: at, to: at, text: ' '.repeat(missing) });
+  }
+  return repairs;
+}
+
+function closingBracket(text: string, start: number): number | undefined {
+  let depth = 0;
+  const token = /"(?:[^"\\]|\\.)*"|'[^']*'|(?<=\s)#[^\n]*|[[\]{}]/gs;
+  token.lastIndex = start;
+  for (let found = token.exec(text); found !== null; found = token.exec(text)) {
+    if (found.index > start + flowLengthMost) return undefined;
+    const [c] = found;
+    if (c === '[' || c === '{') depth++;
+    else if (c === ']' || c === '}') depth--;
+    if (depth === 0) return found.index;
+  }
+  return undefined;
 }
