@@ -41,16 +41,16 @@ export function countedStart(
   if (answers.machines !== undefined || (answers.data ?? qps) === undefined)
     return notCounted(messages.machines);
   const machines = { count: machinesMost };
-  const platform = readPlatform(answers.platform ?? questions.platform.suggested({}));
+  const platform = readPlatform(answers.platform ?? questions.platform({}).suggested);
   if (!platform.ok) return { flag: 'platform', problem: platform.problem };
-  const zones = readZones(answers.zones ?? questions.zones.suggested({}), machines);
+  const zones = readZones(answers.zones ?? questions.zones({}).suggested, machines);
   if (!zones.ok) return { flag: 'zones', problem: zones.problem };
   const hasZones = zones.result.count >= replicas;
   // The search spreads Pods over named zones, and they would stay Pending in a cluster without those.
   if (platform.result === 'kubernetes' && !hasZones) return notCounted(messages.zones);
   const survive = readSurvival(answers.survive ?? 'machine', machines, zones.result);
   if (!survive.ok) return { flag: 'survive', problem: survive.problem };
-  const data = readData(answers.data ?? questions.data.suggested({}));
+  const data = readData(answers.data ?? questions.data({}).suggested);
   if (!data.ok) return { flag: 'data', problem: data.problem };
 
   const { count, given = Array.from({ length: count }, (_, at) => exampleZone(platform.result, at)) } =

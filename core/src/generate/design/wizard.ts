@@ -1,63 +1,47 @@
 /** The questions that lead from a workload to a plan for `design`. */
 
-import { type Language, type Message, render, type Template } from '../../base/messages/message';
+import type { Message } from '../../base/messages/message';
 import { doubleQuoted } from '../../base/text/edit/render';
 import { parseFile } from '../../base/text/parse';
 import { readPlan } from '../../input/formats/plan/read';
 import { readData, readPlatform } from '../new/answers';
-import { beginCluster, type NewFiles, type Question, type StarterOptions } from '../new/begin';
-import { type ChoiceRow, questions } from '../new/questions';
+import { beginCluster, type NewFiles, type StarterOptions } from '../new/begin';
+import { choice, type Question, type QuestionRow, toQuestion } from '../new/question';
+import { questions } from '../new/questions';
 import type { Platform } from '../new/wishes';
 import { type PlanChanges, planLines } from './plan-lines';
 
-export type WizardQuestion = Omit<Question, 'id'> & { readonly id: string };
-
 export type WizardStep =
-  | { readonly question: WizardQuestion }
+  | { readonly question: Question }
   /** For somebody who knows the number of machines. */
   | { readonly files: NewFiles }
   /** What to design. `plan` is its text, absent where the user has a plan. */
   | { readonly wish: { readonly platform: Platform; readonly plan?: string } };
 
-interface Row {
-  readonly id: string;
-  readonly title: Template;
-  readonly choices: readonly ChoiceRow[];
-  readonly suggested: string;
-  readonly hint?: Template | undefined;
+interface Row extends QuestionRow {
   /** The keys of the plan that an answer sets. */
   readonly changes: (answer: string) => PlanChanges;
   readonly problem?: (answer: string) => Message | undefined;
 }
 
-const none: Template = { en: '', 'zh-cn': '' };
-const choice = (value: string, en = value, chinese = en, detail = none): ChoiceRow => ({
-  value,
-  label: { en, 'zh-cn': chinese },
-  detail,
-});
-
 const platformRow: Row = {
   id: 'platform',
-  title: questions.platform.title,
-  choices: questions.platform.choices({}),
-  suggested: questions.platform.suggested({}),
+  ...questions.platform({}),
   changes: () => ({}),
   problem: (answer) => problemOf(readPlatform(answer)),
 };
 
 const dataRow: Row = {
   id: 'workload.data',
-  title: questions.data.title,
+  ...questions.data({}),
   choices: [
-    ...questions.data.choices({}),
-    choice('machines', 'I know the number of machines', '我已确定机器数量', {
-      en: 'lay the cluster out on them',
-      'zh-cn': '直接在这些机器上布置集群',
-    }),
+    ...questions.data({}).choices,
+    choice(
+      'machines',
+      { en: 'I know the number of machines', 'zh-cn': '我已确定机器数量' },
+      { en: 'lay the cluster out on them', 'zh-cn': '直接在这些机器上布置集群' },
+    ),
   ],
-  suggested: questions.data.suggested({}),
-  hint: questions.data.hint?.({}),
   changes: (answer) => ({ 'workload.data': scalar(answer) }),
   problem: (answer) => problemOf(readData(answer)),
 };
@@ -70,10 +54,11 @@ const rows: readonly Row[] = [
     title: { en: 'How many QPS at the peak?', 'zh-cn': '峰值 QPS 是多少？' },
     choices: [
       ...['2k', '10k', '40k', '200k'].map((qps) => choice(qps)),
-      choice('unknown', 'I do not know', '不确定', {
-        en: 'only the data decides the counts',
-        'zh-cn': '节点数仅由数据量决定',
-      }),
+      choice(
+        'unknown',
+        { en: 'I do not know', 'zh-cn': '不确定' },
+        { en: 'only the data decides the counts', 'zh-cn': '节点数仅由数据量决定' },
+      ),
     ],
     suggested: '10k',
     hint: { en: 'Choose, or type another number: 25k', 'zh-cn': '选择，或输入其他数值：25k' },
@@ -83,8 +68,10 @@ const rows: readonly Row[] = [
     id: 'workload.growth',
     title: { en: 'How fast do the data and the QPS grow?', 'zh-cn': '数据量和 QPS 增长多快？' },
     choices: [
-      choice('0 %/year', 'No growth', '不增长'),
-      ...[20, 50, 100].map((share) => choice(`${share} %/year`, `${share} % a year`, `每年 ${share} %`)),
+      choice('0 %/year', { en: 'No growth', 'zh-cn': '不增长' }),
+      ...[20, 50, 100].map((share) =>
+        choice(`${share} %/year`, { en: `${share} % a year`, 'zh-cn': `每年 ${share} %` }),
+      ),
     ],
     suggested: '20 %/year',
     hint: { en: 'Choose, or type another share a year: 30 %', 'zh-cn': '选择，或输入其他年增长率：30 %' },
@@ -95,17 +82,19 @@ const rows: readonly Row[] = [
   },
   {
     id: 'objectives.survive',
-    title: questions.survive.title,
+    title: questions.survive({}).title,
     choices: [
-      choice('host', 'Any one machine', '任意 1 台机器'),
-      choice('zone', 'Any one zone', '任意 1 个可用区', {
-        en: 'takes three zones',
-        'zh-cn': '需要三个可用区',
-      }),
-      choice('region', 'Any one region', '任意 1 个地域', {
-        en: 'takes three regions',
-        'zh-cn': '需要三个地域',
-      }),
+      choice('host', { en: 'Any one machine', 'zh-cn': '任意 1 台机器' }),
+      choice(
+        'zone',
+        { en: 'Any one zone', 'zh-cn': '任意 1 个可用区' },
+        { en: 'takes three zones', 'zh-cn': '需要三个可用区' },
+      ),
+      choice(
+        'region',
+        { en: 'Any one region', 'zh-cn': '任意 1 个地域' },
+        { en: 'takes three regions', 'zh-cn': '需要三个地域' },
+      ),
     ],
     suggested: 'zone',
     changes: (answer) => ({ 'objectives.survive': scalar(answer) }),
@@ -124,45 +113,23 @@ export function askWorkload(
   if (answers[dataRow.id] === 'machines') {
     const next = beginCluster(answers, options);
     if ('files' in next) return next;
-    // The choice of this way was a step too.
+    // Choosing `machines` was a step too.
     const { step, steps } = next.question;
     return { question: { ...next.question, step: step + 1, steps: steps + 1 } };
   }
   const asked = hasPlan ? [platformRow] : rows;
+  const ids = asked.map(({ id }) => id);
   let changes: PlanChanges = {};
   for (const row of asked) {
     const answer = answers[row.id]?.trim();
-    if (answer === undefined) return { question: toQuestion(row, asked, undefined, language) };
+    if (answer === undefined) return { question: toQuestion(row, ids, undefined, language) };
     changes = { ...changes, ...row.changes(answer) };
     const problem = row.problem?.(answer) ?? firstError(planText(changes));
-    if (problem !== undefined) return { question: toQuestion(row, asked, problem, language) };
+    if (problem !== undefined) return { question: toQuestion(row, ids, problem, language) };
   }
   const platform = readPlatform(answers.platform ?? '');
   return {
     wish: { platform: platform.ok ? platform.result : 'tiup', ...(!hasPlan && { plan: planText(changes) }) },
-  };
-}
-
-function toQuestion(
-  row: Row,
-  asked: readonly Row[],
-  problem: Message | undefined,
-  language: Language,
-): WizardQuestion {
-  const { id, title, choices, suggested, hint } = row;
-  return {
-    id,
-    title: title[language],
-    choices: choices.map(({ value, label, detail }) => ({
-      value,
-      label: label[language],
-      detail: detail[language],
-    })),
-    suggested,
-    ...(hint && { hint: hint[language] }),
-    ...(problem && { problem: render(problem, language) }),
-    step: asked.indexOf(row) + 1,
-    steps: asked.length,
   };
 }
 

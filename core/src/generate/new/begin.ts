@@ -1,5 +1,6 @@
 /** A new cluster from answers: the next question, or the files once all are answered. */
-import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
+
+import { type Language, type Message, message, type Template } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import {
   type Answers,
@@ -12,7 +13,8 @@ import {
 } from './answers';
 import { type StarterFile, starterFiles, usualNames } from './files';
 import { freeName } from './free-name';
-import { type QuestionRow, questions } from './questions';
+import { type Question, toQuestion } from './question';
+import { questions } from './questions';
 import type { Wishes } from './wishes';
 
 export interface StarterOptions {
@@ -21,27 +23,6 @@ export interface StarterOptions {
   readonly name?: string;
   /** Files that are there already. */
   readonly taken?: readonly string[];
-}
-
-export interface Question {
-  readonly id: keyof Wishes;
-  readonly title: string;
-  readonly choices: readonly Choice[];
-  /** Of the choices, what is taken where nobody says otherwise. */
-  readonly suggested: string;
-  /** What else may be typed; absent where only the choices count. */
-  readonly hint?: string;
-  /** Why the answer that was given is none. */
-  readonly problem?: string;
-  /** From 1. */
-  readonly step: number;
-  readonly steps: number;
-}
-
-export interface Choice {
-  readonly value: string;
-  readonly label: string;
-  readonly detail: string;
 }
 
 /** The topology, then its plan. */
@@ -64,7 +45,7 @@ const messages = {
 export function beginCluster(answers: Answers, options: StarterOptions): Beginning {
   const { language } = options;
   const ask = (id: keyof Wishes, { problem }: Unread, known: Partial<Wishes> = {}) => ({
-    question: toQuestion(id, known, problem, language),
+    question: toQuestion({ id, ...questions[id](known) }, Object.keys(questions), problem, language),
   });
   const platform = read(answers.platform, readPlatform);
   if (!platform.ok) return ask('platform', platform);
@@ -100,28 +81,4 @@ function read<T>(
   reader: (text: string) => Result<T>,
 ): Result<T> | ({ ok: false } & Unread) {
   return text === undefined ? { ok: false } : reader(text);
-}
-
-function toQuestion(
-  id: keyof Wishes,
-  known: Partial<Wishes>,
-  problem: Message | undefined,
-  language: Language,
-): Question {
-  const row: QuestionRow = questions[id];
-  const choices = row.choices(known);
-  return {
-    id,
-    title: row.title[language],
-    choices: choices.map(({ value, label, detail }) => ({
-      value,
-      label: label[language],
-      detail: detail[language],
-    })),
-    suggested: row.suggested(known),
-    ...(row.hint === undefined ? {} : { hint: row.hint(known)[language] }),
-    ...(problem === undefined ? {} : { problem: render(problem, language) }),
-    step: Object.keys(questions).indexOf(id) + 1,
-    steps: Object.keys(questions).length,
-  };
 }

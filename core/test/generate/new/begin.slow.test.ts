@@ -5,7 +5,8 @@ import { analyse } from '#core/check/analyse';
 import { size } from '#core/commands/size';
 import { survive } from '#core/commands/survive';
 import type { Answers } from '#core/generate/new/answers';
-import { type Beginning, beginCluster, type Question } from '#core/generate/new/begin';
+import { type Beginning, beginCluster } from '#core/generate/new/begin';
+import type { Question } from '#core/generate/new/question';
 import { isExhaustive, runs } from '../../../../tools/mocha/runs';
 
 const begin = (answers: Answers, more = {}): Beginning => beginCluster(answers, { language: 'en', ...more });

@@ -1,0 +1,60 @@
+/** A question with choices, as `new` and `design` define it and as a client shows it. */
+import { type Language, type Message, render, type Template } from '../../base/messages/message';
+
+/** `Text` is `Template` in a definition, and `string` once the language is chosen. */
+export interface Choice<Text = Template> {
+  readonly value: string;
+  readonly label: Text;
+  readonly detail: Text;
+}
+
+export interface QuestionRow<Text = Template> {
+  /** The key of the answer. */
+  readonly id: string;
+  readonly title: Text;
+  readonly choices: readonly Choice<Text>[];
+  /** The value of the default choice. */
+  readonly suggested: string;
+  /** What else may be typed; absent if only the choices are valid. */
+  readonly hint?: Text;
+}
+
+export interface Question extends QuestionRow<string> {
+  /** Why the last answer was refused. */
+  readonly problem?: string;
+  /** The number of this question. Invariant: 1 <= step <= steps. */
+  readonly step: number;
+  readonly steps: number;
+}
+
+/** A choice. Without a label, it shows its value. */
+export function choice(
+  value: string,
+  label: Template = { en: value, 'zh-cn': value },
+  detail: Template = { en: '', 'zh-cn': '' },
+): Choice {
+  return { value, label, detail };
+}
+
+/** Renders a row. `ids` are those of all questions, in the order in which they are asked. */
+export function toQuestion(
+  { id, title, choices, suggested, hint }: QuestionRow,
+  ids: readonly string[],
+  problem: Message | undefined,
+  language: Language,
+): Question {
+  return {
+    id,
+    title: title[language],
+    choices: choices.map(({ value, label, detail }) => ({
+      value,
+      label: label[language],
+      detail: detail[language],
+    })),
+    suggested,
+    ...(hint && { hint: hint[language] }),
+    ...(problem && { problem: render(problem, language) }),
+    step: ids.indexOf(id) + 1,
+    steps: ids.length,
+  };
+}
