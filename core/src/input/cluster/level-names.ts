@@ -1,10 +1,10 @@
-/** Levels whose place in a hierarchy is known by their names. */
+/** The usual names of location labels, from the coarsest level to the finest. This is the only such table. */
 
 const ranks: readonly (readonly string[])[] = [
   ['region', 'city', 'country'],
   ['zone', 'az', 'dc', 'idc', 'datacenter', 'data-center', 'site', 'campus'],
-  ['room', 'hall', 'floor'],
-  ['rack', 'cabinet'],
+  ['room', 'hall', 'floor', 'row'],
+  ['rack', 'cabinet', 'chassis'],
   ['host', 'hostname', 'machine', 'server', 'node', 'physical-host'],
 ];
 

@@ -3,6 +3,7 @@
 import type { Role } from '../../base/facts/roles';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import type { Cluster, Instance, TiFlashMode } from '../../input/cluster/cluster';
+import { isMachineLevel } from '../../input/cluster/level-names';
 import { memberOf } from '../../input/formats/pd/match';
 
 export interface Node {
@@ -21,12 +22,9 @@ export interface Node {
   /** Of a PD member, from the dump of `pd-ctl health`. Absent without that dump. */
   readonly isHealthy?: boolean;
   readonly labels: readonly StoreLabel[];
-  /** What is known of its places by the label's key in lower case. */
+  /** The known failure domains of the node: label values by their key in lower case. */
   readonly domains: ReadonlyMap<string, string>;
 }
-
-/** Finest labels that name a machine. */
-export const hostKeys = /^(?:host|hostname|machine|kubernetes\.io\/hostname)$/i;
 
 export function nodesOf(cluster: Cluster): readonly Node[] {
   const machines = new Map(cluster.instances.map((instance) => [instance, machineOf(instance, cluster)]));
@@ -96,7 +94,7 @@ function machineOf(instance: Instance, { replication }: Cluster): string {
   const levels = replication.locationLabels.value;
   const domains = ownDomains(instance);
   const finest = levels.at(-1);
-  if (finest !== undefined && hostKeys.test(finest) && domains.has(finest.toLowerCase())) {
+  if (finest !== undefined && isMachineLevel(finest) && domains.has(finest.toLowerCase())) {
     const values = levels.map((level) => domains.get(level.toLowerCase())?.toLowerCase() ?? '');
     return `labels ${JSON.stringify(values)}`;
   }

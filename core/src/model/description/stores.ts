@@ -5,11 +5,12 @@ import { printBytes } from '../../base/units/print';
 import { blankStore, type NodeState, type Store, type StoreLabel } from '../../engines/placement/model/store';
 import { disconnectedAfterMs } from '../../engines/placement/store/state';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
+import { isMachineLevel } from '../../input/cluster/level-names';
 import type { RunningStore, RunningStoreState } from '../../input/cluster/running';
 import { disksOf } from '../../input/cluster/shared-disks';
 import type { Data } from './data';
 import { messages } from './messages';
-import { hostKeys, type Node } from './nodes';
+import type { Node } from './nodes';
 import type { RunningScheduler } from './settings/schedulers';
 import { evictedAsSlow } from './settings/slow-stores';
 
@@ -128,7 +129,7 @@ function withHost(
 ): readonly StoreLabel[] {
   const finest = replication.locationLabels.value.at(-1);
   const isTold = labels.some(({ key }) => key.toLowerCase() === finest?.toLowerCase());
-  if (node.address !== undefined || finest === undefined || isTold || !hostKeys.test(finest)) return labels;
+  if (node.address !== undefined || finest === undefined || isTold || !isMachineLevel(finest)) return labels;
   return [...labels, { key: finest, value: node.machine }];
 }
 

@@ -9,7 +9,8 @@ import type { Rule } from '../../engines/placement/model/rule';
 import { defaultRules } from '../../engines/placement/rules/default-rules';
 import { type RuleSet, ruleSet } from '../../engines/placement/rules/rule-set';
 import type { Cluster } from '../../input/cluster/cluster';
-import { domainOf, hostKeys, type Node } from './nodes';
+import { isMachineLevel } from '../../input/cluster/level-names';
+import { domainOf, type Node } from './nodes';
 
 /** What an isolation level asks for, and by which labels. */
 type Isolation = Pick<Rule, 'isolationLevel' | 'locationLabels'>;
@@ -42,7 +43,7 @@ export function unknownLabels(cluster: Cluster, nodes: readonly Node[]): readonl
 
 /** A Pod is taken to have a Node of its own, so that the finest label tells it from all others. */
 function isOwnHost(level: string, levels: readonly string[]): boolean {
-  return level === levels.at(-1) && hostKeys.test(level);
+  return level === levels.at(-1) && isMachineLevel(level);
 }
 
 export function unknownLabelsMessage(labels: readonly string[]): readonly Message[] {

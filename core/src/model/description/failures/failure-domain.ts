@@ -1,9 +1,13 @@
 /** What a user means to fail: `zone=z1/host=h2,pd=pd-3`, read against the nodes of a cluster. */
+
+import { groupBy } from '../../../base/collections/maps';
 import { type Message, message } from '../../../base/messages/message';
 import type { Result } from '../../../base/result';
-import { fullLevelName } from '../../../input/cluster/level-names';
+import { fullLevelName, isMachineLevel } from '../../../input/cluster/level-names';
 import { isZoneKey } from '../../../input/formats/operator/scheduling';
-import { domainOf, hostKeys, type Node } from '../nodes';
+import { domainOf, type Node } from '../nodes';
+import { levelKeys, nodesByDomain } from './levels';
+import { whereabouts } from './whereabouts';
 
 /** The nodes of a cluster and its location labels, coarse to fine. */
 export interface Layout {
@@ -51,15 +55,15 @@ const messages = {
 } as const;
 
 /** Reads a list of failure domains. A label alone names all that carry it, wherever it stands among the location labels. */
-export function resolveFailure(places: Layout, expression: string): Result<readonly FailedDomain[]> {
+export function resolveFailure(layout: Layout, expression: string): Result<readonly FailedDomain[]> {
   const parts = expression
     .split(',')
     .map((part) => part.trim())
     .filter((part) => part !== '');
-  if (parts.length === 0) return refuse(message(messages.empty, { example: exampleOf(places) }));
+  if (parts.length === 0) return refuse(message(messages.empty, { example: exampleOf(layout) }));
   const domains: FailedDomain[] = [];
   for (const part of parts) {
-    const found = resolveOne(places, part);
+    const found = resolveOne(layout, part);
     if (!found.ok) return found;
     domains.push(...found.result);
   }
@@ -70,12 +74,12 @@ function refuse(problem: Message): Result<readonly FailedDomain[]> {
   return { ok: false, problem };
 }
 
-function resolveOne(places: Layout, path: string): Result<readonly FailedDomain[]> {
-  const { nodes, levels } = places;
-  const kinds = [...levels, ...unlistedKeys(places), ...fixedKinds];
-  const [named, ...namesakes] = path.includes('=') ? [] : pathsNamed(places, path);
+function resolveOne(layout: Layout, path: string): Result<readonly FailedDomain[]> {
+  const { nodes, levels } = layout;
+  const kinds = [...levels, ...unlistedKeys(layout), ...fixedKinds];
+  const [named, ...namesakes] = path.includes('=') ? [] : pathsNamed(layout, path);
   if (named !== undefined) {
-    if (namesakes.length === 0) return resolveOne(places, named);
+    if (namesakes.length === 0) return resolveOne(layout, named);
     return refuse(message(messages.ambiguous, { value: path, known: listed([named, ...namesakes]) }));
   }
   const written = splitPath(path, kinds);
@@ -109,9 +113,9 @@ function resolveOne(places: Layout, path: string): Result<readonly FailedDomain[
 }
 
 /** The domains with a name such as `us-east-1a`. Those that hold the same nodes count as one. */
-function pathsNamed(places: Layout, name: string): string[] {
+function pathsNamed(layout: Layout, name: string): string[] {
   const byNodes = new Map<string, string>();
-  for (const { path, nodes } of listDomains(places)) {
+  for (const { path, nodes } of listDomains(layout)) {
     if (!path.toLowerCase().endsWith(`=${name.toLowerCase()}`)) continue;
     const ids = nodes.map(({ id }) => id).join();
     if (!byNodes.has(ids)) byNodes.set(ids, path);
@@ -126,7 +130,7 @@ function isIn(node: Node, { kind, value }: Step): boolean {
 /** Nothing that is known of the node speaks against it. A machine of another address is none of the hosts that a label names. */
 export function mayStandIn(node: Node, steps: readonly Step[]): boolean {
   const finest = steps.at(-1)?.kind ?? '';
-  if (steps.some(({ kind }) => isFixed(kind)) || (hostKeys.test(finest) && node.address !== undefined)) {
+  if (steps.some(({ kind }) => isFixed(kind)) || (isMachineLevel(finest) && node.address !== undefined)) {
     return false;
   }
   return steps.every((step) => domainOf(node, step.kind) === undefined || isIn(node, step));
@@ -144,35 +148,29 @@ export interface DomainChoice {
 }
 
 /** All single failure domains: those of the labels coarse to fine, machines, stores, PD members, TiDB servers. */
-export function listDomains(places: Layout): DomainChoice[] {
-  const { nodes, levels } = places;
-  const found = new Map<string, { readonly level: string; readonly nodes: Node[] }>();
-  const put = (level: string, path: string | undefined, node: Node) => {
-    if (path === undefined) return;
-    const known = found.get(path);
-    if (known === undefined) found.set(path, { level, nodes: [node] });
-    else known.nodes.push(node);
-  };
-  levels.forEach((level, index) => {
-    for (const node of nodes) put(level, domainPath(levels.slice(0, index + 1), node), node);
-  });
-  for (const kind of [...unlistedKeys(places), ...fixedKinds]) {
-    for (const node of nodes) {
-      const value = valueFor(node, kind);
-      if (value !== undefined) put(kind, `${kind}=${value}`, node);
-    }
-  }
-  return [...found].map(([path, { level, nodes: inside }]) => ({ path, level, nodes: inside }));
+export function listDomains(layout: Layout): DomainChoice[] {
+  const { nodes, levels } = layout;
+  const ofLevels = levelKeys(levels, whereabouts(nodes));
+  const others = unlistedKeys(layout).filter((key) => !ofLevels.some((keys) => keys.at(-1) === key));
+  const labelled = [...ofLevels, ...others.map((key) => [key])].flatMap((keys) =>
+    nodesByDomain(keys, nodes).map(({ path, nodes }) => ({ path, level: keys.at(-1) ?? '', nodes })),
+  );
+  const fixed = fixedKinds.flatMap((level) =>
+    [...groupBy(nodes, (node) => valueFor(node, level))].flatMap(([value, nodes]) =>
+      value === undefined ? [] : [{ path: `${level}=${value}`, level, nodes }],
+    ),
+  );
+  return [...labelled, ...fixed];
 }
 
-/** Labels of stores that PD was not told of: places that fail all the same. */
+/** All labels of stores that `location-labels` lacks. The stores that share a value of any of them can fail together. */
 function unlistedKeys({ nodes, levels }: Layout): string[] {
-  const told = new Set(levels.map((level) => level.toLowerCase()));
+  const known = new Set(levels.map((level) => level.toLowerCase()));
   const stores = nodes.filter(({ role }) => role === 'tikv');
   const keys = new Map(
     stores.flatMap(({ labels }) => labels.map(({ key }) => [key.toLowerCase(), key] as const)),
   );
-  return [...keys].filter(([lower]) => !told.has(lower) && lower !== 'engine').map(([, key]) => key);
+  return [...keys].filter(([lower]) => !known.has(lower) && lower !== 'engine').map(([, key]) => key);
 }
 
 /** `kind=value` of a path. */
@@ -231,17 +229,6 @@ function valueFor(node: Node, kind: string): string | undefined {
 
 function valuesOf(nodes: readonly Node[], kind: string): string[] {
   return [...new Set(nodes.flatMap((node) => valueFor(node, kind) ?? []))];
-}
-
-/** The whole path of a domain, coarse to fine: `zone=z1/host=h2`. Levels without a value are left out, but for the last. */
-function domainPath(levels: readonly string[], node: Node): string | undefined {
-  if (domainOf(node, levels.at(-1) ?? '') === undefined) return undefined;
-  return levels
-    .flatMap((key) => {
-      const value = domainOf(node, key);
-      return value === undefined ? [] : [`${key}=${value}`];
-    })
-    .join('/');
 }
 
 function exampleOf({ nodes, levels }: Layout): string {

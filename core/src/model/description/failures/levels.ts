@@ -1,6 +1,10 @@
-import { rankOf as rankByName } from '../../../input/cluster/level-names';
+/** The failure domains of a cluster, level by level. `survive`, `simulate` and the editor's choices all come from here. */
+
+import { groupBy } from '../../../base/collections/maps';
+import { remembered } from '../../../base/collections/remembered';
+import { isMachineLevel, rankOf } from '../../../input/cluster/level-names';
 import { processDomain } from '../../../input/cluster/location';
-import { domainOf, hostKeys, type Node } from '../nodes';
+import { domainOf, type Node } from '../nodes';
 import type { Whereabouts } from './whereabouts';
 
 /** TiKV and TiFlash stores, PD members and TiDB servers, as indexes into the lists of `Whereabouts`. */
@@ -32,22 +36,15 @@ function nobodyYet(): Found {
   return { stores: [], tiflash: [], pd: [], tidb: [] };
 }
 
-/** Keys of labels that say where a store stands, coarse to fine. */
-const placeKeys = [
-  ['region', 'dc', 'datacenter', 'idc'],
-  ['az', 'zone', 'room'],
-  ['row', 'rack'],
-  ['chassis', 'host', 'hostname', 'machine'],
-];
-
 /**
- * The levels on which a cluster can lose a domain: the location labels, labels of places that PD was not told
- * of, and always the machines. Where the domains of a label are the machines, that level stands for both,
- * with the machines that hold no store beside. Stores are a level where machines hold several.
+ * The levels on which a cluster can lose a domain: its location labels, the stores' other labels that name a level, and
+ * always the machines. A label whose domains are the machines stands for both. Stores are a level where a machine has several.
  */
-export function failureLevels(texts: readonly string[], where: Whereabouts): FailureLevel[] {
+export function failureLevels(locationLabels: readonly string[], where: Whereabouts): FailureLevel[] {
   const machines = machineDomains(where);
-  const labels = labelLevels(texts, where);
+  const labels = levelKeys(locationLabels, where)
+    .map((keys) => ({ level: keys.at(-1) ?? '', domains: labelDomains(keys, where), isMachine: false }))
+    .filter(({ domains }) => domains.length > 0);
   const standIn = [...labels].reverse().find(({ domains }) => areMachines(domains, where));
   const levels = labels.map((level) => (level === standIn ? withMachines(level, machines, where) : level));
   if (standIn === undefined && machines.length > 0) {
@@ -60,38 +57,35 @@ export function failureLevels(texts: readonly string[], where: Whereabouts): Fai
   return levels;
 }
 
-function labelLevels(texts: readonly string[], where: Whereabouts): FailureLevel[] {
-  return levelKeys(texts, where).flatMap((keys) => labelLevel(keys.at(-1) ?? '', keys, where));
-}
-
-/** For each level of labels, coarse to fine, the keys that name one of its domains. Its own is the last. */
-export function levelKeys(texts: readonly string[], where: Whereabouts): string[][] {
-  const isCoarser = (key: string, level: string) => rankOf(key) >= 0 && rankOf(key) < rankOf(level);
-  // Labels in the wrong order: a room is lost with all of its racks, whatever PD was told.
-  const levels = texts.map((level, index) => [
-    ...texts
+/** For each level of labels, coarse to fine, the keys that name one of its domains. Its own key is the last. */
+export function levelKeys(locationLabels: readonly string[], where: Whereabouts): string[][] {
+  const rank = (key: string) => rankOf(key) ?? Number.POSITIVE_INFINITY;
+  // Labels may be listed in the wrong order. A room still fails with all of its racks.
+  const levels = locationLabels.map((level, index) => [
+    ...locationLabels
       .slice(0, index)
-      .filter(
-        (key) =>
-          (rankByName(key) ?? Number.POSITIVE_INFINITY) < (rankByName(level) ?? Number.POSITIVE_INFINITY) ||
-          !standsIn(key, level, where),
-      ),
+      .filter((key) => rank(key) < rank(level) || !standsIn(key, level, where)),
     level,
   ]);
-  const untold = unlistedLabels(texts, where);
-  for (const level of untold) {
-    // Values may repeat, as rack names do: they are told apart by all coarser labels.
-    const coarser = [...texts, ...untold].filter((key) => isCoarser(key, level));
-    const finer = levels.findIndex((known) => rankOf(known.at(-1) ?? '') > rankOf(level));
-    levels.splice(finer < 0 ? levels.length : finer, 0, [
-      ...coarser.sort((a, b) => rankOf(a) - rankOf(b)),
-      level,
-    ]);
+  // Names of one rank, such as `dc` and `zone`, are ordered by how the stores nest.
+  const isCoarser = (key: string, level: string) =>
+    rankOf(level) !== undefined &&
+    (rank(key) < rank(level) || (rank(key) === rank(level) && standsIn(level, key, where)));
+  const unlisted = unlistedLabels(locationLabels, where);
+  for (const level of unlisted) {
+    // Values may repeat, as rack names do, so a domain's name includes all coarser labels.
+    const coarser = [...locationLabels, ...unlisted].filter((key) => isCoarser(key, level));
+    const finer = levels.findIndex((known) => isCoarser(level, known.at(-1) ?? ''));
+    levels.splice(finer < 0 ? levels.length : finer, 0, [...coarser.sort(byRank), level]);
   }
   return levels;
 }
 
-/** Whether each place of the one label is within one of the other, of which some hold several. */
+function byRank(a: string, b: string): number {
+  return (rankOf(a) ?? 0) - (rankOf(b) ?? 0);
+}
+
+/** Whether each domain of `inner` lies within one domain of `outer`, and some of those hold several. */
 function standsIn(inner: string, outer: string, { stores }: Whereabouts): boolean {
   const outers = new Map<string, Set<string>>();
   const all = new Set<string>();
@@ -104,68 +98,58 @@ function standsIn(inner: string, outer: string, { stores }: Whereabouts): boolea
   return outers.size > all.size && [...outers.values()].every(({ size }) => size === 1);
 }
 
-/** Labels of places that every store has and that are no location labels, coarse to fine. */
-export function unlistedLabels(levels: readonly string[], { stores }: Whereabouts): string[] {
-  const told = new Set(levels.map((key) => key.toLowerCase()));
+/** The labels that every store has and that name a level, but that `location-labels` lacks. Coarse to fine. */
+export function unlistedLabels(locationLabels: readonly string[], { stores }: Whereabouts): string[] {
+  const listed = new Set(locationLabels.map((key) => key.toLowerCase()));
   const [first] = stores;
   // A plan may say where Pods run, although their stores have no labels.
   const isBarePod = first?.address === undefined && first?.labels.length === 0;
   const keys = isBarePod ? [...first.domains.keys()] : (first?.labels.map(({ key }) => key) ?? []);
-  return keys
-    .filter((key, index) => keys.indexOf(key) === index && !told.has(key.toLowerCase()) && rankOf(key) >= 0)
+  return [...new Set(keys)]
+    .filter((key) => !listed.has(key.toLowerCase()) && rankOf(key) !== undefined)
     .filter((key) => stores.every((store) => domainOf(store, key) !== undefined))
-    .sort((a, b) => rankOf(a) - rankOf(b));
+    .sort(byRank);
 }
 
-/** -1 for a key that names no place. */
-function rankOf(key: string): number {
-  const word = key.toLowerCase().split('/').at(-1) ?? '';
-  return placeKeys.findIndex((keys) => keys.includes(word));
-}
-
-function labelLevel(level: string, keys: readonly string[], where: Whereabouts): FailureLevel[] {
-  const domains = labelDomains(keys, where);
-  return domains.length === 0 ? [] : [{ level, domains, isMachine: false }];
-}
-
-interface Building extends Found {
+/** The nodes of one domain of labels. */
+export interface LabelDomain {
+  /** `zone=z1/rack=r1`, spelled as by the first node. */
   readonly path: string;
-  readonly values: readonly string[];
+  readonly values: Values;
+  readonly nodes: readonly Node[];
+}
+
+/** Groups the nodes that have a value for every key. Values compare without case, as in PD. */
+export function nodesByDomain(keys: readonly string[], nodes: readonly Node[]): LabelDomain[] {
+  const located = nodes.filter((node) => !valuesOf(node, keys).includes(undefined));
+  const groups = groupBy(located, (node) => JSON.stringify(valuesOf(node, keys)).toLowerCase());
+  return [...groups.values()].map((inside) => {
+    const values = valuesOf(inside[0], keys);
+    return { path: keys.map((key, at) => `${key}=${values[at]}`).join('/'), values, nodes: inside };
+  });
+}
+
+function valuesOf(node: Node, keys: readonly string[]): Values {
+  return keys.map((key) => domainOf(node, key));
 }
 
 function labelDomains(keys: readonly string[], where: Whereabouts): FailureDomain[] {
-  const found = new Map<string, Building>();
-  const isHost = hostKeys.test(keys.at(-1) ?? '');
-  const open: { readonly kind: (typeof kinds)[number]; readonly index: number; readonly values: Values }[] =
-    [];
-  for (const kind of kinds) {
-    where[kind].forEach((node, index) => {
-      const values = keys.map((key) => domainOf(node, key));
-      const whole = values.filter((value) => value !== undefined);
-      if (whole.length < keys.length) {
-        // A machine of another address is none of the hosts that a label names.
-        if (!(isHost && node.address !== undefined)) open.push({ kind, index, values });
-        return;
-      }
-      const folded = JSON.stringify(whole.map((value) => value.toLowerCase()));
-      const path = keys.map((key, i) => `${key}=${whole[i] ?? ''}`).join('/');
-      const domain = found.get(folded) ?? { path, values: whole, ...nobodyYet() };
-      domain[kind].push(index);
-      found.set(folded, domain);
-    });
-  }
-  return [...found.values()].map((domain): FailureDomain => {
-    const perhaps = nobodyYet();
-    for (const { kind, index, values } of open) if (mayBe(values, domain.values)) perhaps[kind].push(index);
-    const { values: _, ...members } = domain;
-    return { ...members, perhaps };
+  const all = kinds.flatMap((kind) => where[kind]);
+  const isHost = isMachineLevel(keys.at(-1) ?? '');
+  // A machine of another address is none of the hosts that a label names.
+  const unlocated = all
+    .map((node) => ({ node, known: valuesOf(node, keys) }))
+    .filter(({ node, known }) => known.includes(undefined) && !(isHost && node.address !== undefined));
+  return nodesByDomain(keys, all).map(({ path, values, nodes }) => {
+    const perhaps = unlocated.filter(({ known }) => mayBe(known, values)).map(({ node }) => node);
+    return { path, ...membersAmong(where, nodes), perhaps: membersAmong(where, perhaps) };
   });
 }
 
 type Values = readonly (string | undefined)[];
 
-/** Nothing that is known of it speaks against it. */
-function mayBe(known: Values, domain: readonly string[]): boolean {
+/** Whether no known value contradicts the domain's. */
+function mayBe(known: Values, domain: Values): boolean {
   return known.every((value, i) => value === undefined || value.toLowerCase() === domain[i]?.toLowerCase());
 }
 
@@ -182,36 +166,45 @@ export function loneDomains(levels: readonly FailureLevel[], where: Whereabouts)
   return [...new Map(all.map((domain) => [domain.path, domain])).values()];
 }
 
-/** These nodes as indexes. */
+const indexesOf = remembered(
+  (where: Whereabouts) =>
+    new Map(kinds.flatMap((kind) => where[kind].map((node, index) => [node, { kind, index }] as const))),
+);
+
+/** These nodes as ascending indexes. */
 export function membersAmong(where: Whereabouts, nodes: readonly Node[]): Members {
-  const wanted = new Set(nodes);
-  const of = (list: readonly Node[]) => list.flatMap((node, index) => (wanted.has(node) ? [index] : []));
-  return { stores: of(where.stores), tiflash: of(where.tiflash), pd: of(where.pd), tidb: of(where.tidb) };
+  const members = nobodyYet();
+  const indexes = indexesOf(where);
+  for (const node of new Set(nodes)) {
+    const found = indexes.get(node);
+    if (found !== undefined) members[found.kind].push(found.index);
+  }
+  for (const kind of kinds) members[kind].sort((a, b) => a - b);
+  return members;
 }
 
 function machineDomains(where: Whereabouts): FailureDomain[] {
-  const found = new Map<string, Building>();
-  for (const kind of kinds) {
-    where[kind].forEach(({ machine, machineName }, index) => {
-      const path = `machine=${machineName}`;
-      const domain = found.get(machine) ?? { path, values: [], ...nobodyYet() };
-      domain[kind].push(index);
-      found.set(machine, domain);
-    });
-  }
-  return [...found.values()].map(({ values: _, ...domain }) => ({ ...domain, perhaps: nobody }));
+  const machines = groupBy(
+    kinds.flatMap((kind) => where[kind]),
+    ({ machine }) => machine,
+  );
+  return [...machines.values()].map((nodes) => ({
+    path: `machine=${nodes[0].machineName}`,
+    ...membersAmong(where, nodes),
+    perhaps: nobody,
+  }));
 }
 
 /** Each domain has the stores of one machine, and each machine's stores are in one domain. */
 function areMachines(domains: readonly FailureDomain[], where: Whereabouts): boolean {
-  const listedDomain = new Map<string, FailureDomain>();
+  const seen = new Set<string>();
   for (const domain of domains) {
     const machines = new Set(domain.stores.map((store) => where.stores[store]?.machine ?? ''));
     const [machine] = machines;
     if (machines.size > 1 || domain.perhaps.stores.length > 0) return false;
     if (machine === undefined) continue;
-    if (listedDomain.has(machine)) return false;
-    listedDomain.set(machine, domain);
+    if (seen.has(machine)) return false;
+    seen.add(machine);
   }
   return domains.length > 0;
 }

@@ -1,6 +1,8 @@
 import { strict as assert } from 'node:assert';
 import { render } from '#core/base/messages/message';
-import { resolveFailure } from '#core/model/description/failures/failure-domain';
+import { listDomains, resolveFailure } from '#core/model/description/failures/failure-domain';
+import { failureLevels } from '#core/model/description/failures/levels';
+import { whereabouts } from '#core/model/description/failures/whereabouts';
 import { describedBy } from '../../../cluster-of';
 
 const text = `server_configs:
@@ -63,6 +65,42 @@ describe('failure domains', () => {
           .sort()
           .join(', '),
         ids,
+      );
+    });
+  }
+});
+
+describe('the name of a level', () => {
+  const labelled = (key: string) =>
+    describedBy(
+      [
+        'server_configs: { pd: { replication.location-labels: [zone, host] } }',
+        'tikv_servers:',
+        ...[0, 1, 2, 3, 4, 5, 6, 7].map(
+          (at) =>
+            `  - { host: 10.0.0.${at}, config: { server.labels: { zone: z${at >> 2}, ${key}: r${(at >> 1) % 2}, host: h${at} } } }`,
+        ),
+      ].join('\n'),
+    );
+
+  for (const key of ['room', 'hall', 'floor', 'row', 'rack', 'cabinet', 'chassis', 'example.com/Cabinet']) {
+    it(`${key} fails in the same domains for survive and for the choice of a failure`, () => {
+      const cluster = labelled(key);
+      const levels = failureLevels(cluster.levels, whereabouts(cluster.nodes));
+      const paths = ['z0/r0', 'z0/r1', 'z1/r0', 'z1/r1'].map(
+        (path) => `zone=${path.replace('/', `/${key}=`)}`,
+      );
+      assert.deepEqual(
+        levels.map(({ level }) => level),
+        ['zone', key, 'host'],
+      );
+      assert.deepEqual(
+        levels[1]?.domains.map(({ path }) => path),
+        paths,
+      );
+      assert.deepEqual(
+        listDomains(cluster).flatMap(({ level, path }) => (level === key ? [path] : [])),
+        paths,
       );
     });
   }
