@@ -36,7 +36,8 @@ export function* judgingSurvival(book: Runbook): Generator<unknown, void> {
     !settings.some(({ key }) => key.startsWith('replication.'))
   )
     return;
-  const objective = wanted.plan?.objectives.survive;
+  const stated = wanted.plan?.objectives.survive;
+  const objective = stated?.unit === 'nothing' ? undefined : stated;
   // What the plan observed was measured on today's nodes.
   const afterChange = {
     ...wanted.description,

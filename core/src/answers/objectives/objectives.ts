@@ -1,6 +1,7 @@
 /** Whether a cluster meets the objectives of its plan. Every command, lens and finding asks here. */
 
 import { message, type Template } from '../../base/messages/message';
+import { unstatedSurvival } from '../../input/cluster/survive-objective';
 import { type JudgedObjective, judgedObjectives } from '../../input/formats/plan/judged-objectives';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { judgeCapacity } from '../../model/capacity/judge';
@@ -71,8 +72,8 @@ function* judgingFailures(
   const rtoMs = depth === 'simulation' && asked.includes('rto') ? rto?.value.mid : undefined;
   if (!asked.includes('survive') && !asked.includes('rpo') && rtoMs === undefined) return {};
   const all = (judgement: Judgement) => ({ survive: judgement, rpo: judgement, rto: judgement });
-  const level = survive?.value ?? (cluster.isKubernetes ? 'store' : 'host');
-  if (level.toLowerCase() === 'none') return all({ status: 'met', message: message(messages.nothing) });
+  const { value: level, unit } = survive ?? unstatedSurvival[cluster.isKubernetes ? 'pods' : 'machines'];
+  if (unit === 'nothing') return all({ status: 'met', message: message(messages.nothing) });
   const question = safetyQuestion(cluster, { require: level });
   const bound = rto && judgeRecoveryBound(cluster, rto.value.mid);
   if (depth === 'capacity')

@@ -2,6 +2,7 @@
 
 import { type Arguments, type Language, message, type Template } from '../../base/messages/message';
 import { isMachineLevel } from '../../input/cluster/level-names';
+import { surviveLevel } from '../../input/cluster/survive-objective';
 import { mayBeOverloaded, overfullDisks } from '../../model/capacity/serving-load';
 import type { Description } from '../../model/description/describe';
 import { levelSummary } from '../../model/results/level-summary';
@@ -65,13 +66,14 @@ export function surviveOutcome(
   const answer = (status: OutcomeStatus, template: Template, args: Arguments = {}) =>
     outcomeOf(status, language, message(template, args));
   if (overfullDisks(cluster).length > 0) return answer('failed', messages.overfull);
-  const wanted = levelWord(safety?.level ?? cluster.demand.subject.plan?.objectives.survive?.value ?? '');
+  const objective = safety ? surviveLevel(safety.level) : cluster.demand.subject.plan?.objectives.survive;
+  const wanted = levelWord(objective?.value ?? '');
   const from = levels.findIndex(
     ({ level }) =>
       levelWord(level).toLowerCase() === wanted.toLowerCase() ||
-      (isMachineLevel(wanted) && isMachineLevel(level)),
+      (objective?.unit === 'machine' && isMachineLevel(level)),
   );
-  const judged = levels.slice(wanted === 'store' ? -1 : Math.max(0, from)).map((own) => {
+  const judged = levels.slice(objective?.unit === 'process' ? -1 : Math.max(0, from)).map((own) => {
     const others = classes.flatMap(
       (data) => data.levels.find(({ level }) => level === own.level)?.failures ?? [],
     );
@@ -98,7 +100,8 @@ export function surviveOutcome(
   if (safety?.answer === 'unsafe') return answer('failed', messages.unsafe, { level: wanted });
   const level = safety === undefined ? judged[0]?.level : wanted;
   if (level === undefined) return answer('unknown', messages.noAnswer);
-  const missing = from < 0 && !['', 'none', 'store'].includes(wanted) ? wanted : undefined;
+  const missing =
+    from < 0 && (objective?.unit === 'machine' || objective?.unit === 'domain') ? wanted : undefined;
   const untold = wanted === '' ? cluster.unknownLabels[0] : undefined;
   const open =
     safety === undefined

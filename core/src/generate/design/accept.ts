@@ -1,7 +1,7 @@
 /** Reads the files of a design back, and asks of them what `size`, `survive`, `check` and `simulate` ask. */
 
-import { judgeSurvival } from '../../answers/objectives/failures';
 import { judgeLatency, modelledLatency } from '../../answers/objectives/latency';
+import { judgingObjectives } from '../../answers/objectives/objectives';
 import { simulating } from '../../answers/simulate/simulate';
 import { bottleneckOf } from '../../answers/size/bottleneck';
 import { countersOf, usualHorizon } from '../../answers/size/count-nodes';
@@ -10,21 +10,20 @@ import type { Order } from '../../answers/size/order';
 import { outOfReach } from '../../answers/size/out-of-reach';
 import { judgeOrders } from '../../answers/size/size';
 import { safetyQuestion } from '../../answers/survive/question';
-import { examiningSafety } from '../../answers/survive/survive';
 import type { Finding } from '../../base/findings/finding';
 import { localized, type Message, message, type Template } from '../../base/messages/message';
 import { retelling, type Steps } from '../../base/steps';
 import { printDuration } from '../../base/units/print';
 import { analyse } from '../../check/analyse';
+import type { SurviveLevel } from '../../input/cluster/survive-objective';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { FailureDomain } from '../../model/description/failures/levels';
 import type { Design } from '../../model/results/design-result';
-import { levelWord } from '../../model/results/names';
 import { chooseCluster } from '../../workspace/choose-cluster';
 import type { InputFile } from '../../workspace/files';
 import type { Accepted, Found, Rejection } from './attempt';
 import type { Role } from './catalogue';
-import type { Wish } from './wish';
+import { survivalOf, type Wish } from './wish';
 
 export interface Refused extends Pick<Rejection, 'cause' | 'reason'> {
   /** The role for which another machine may help. */
@@ -40,10 +39,6 @@ const messages = {
   slow: {
     en: 'Its p99 is about {got}, and the goal is {wanted}',
     'zh-cn': 'p99 约为 {got}，而目标为 {wanted}',
-  },
-  late: {
-    en: 'If {failure} fails, recovery takes up to {got}, and the goal is {wanted}',
-    'zh-cn': '若 {failure} 故障，恢复最长需要 {got}，而目标为 {wanted}',
   },
 } satisfies Record<string, Template>;
 
@@ -85,11 +80,11 @@ export function* accept(
   );
   // `survive` gives the better reason for a cluster that does not survive, but it takes longer.
   if (finding?.code.startsWith('resources/')) return refusalOf(finding);
-  const failures = wish.isTrial ? [] : yield* failuresToSimulate(cluster);
-  if ('cause' in failures) return failures;
+  const missed = wish.isTrial ? undefined : yield* missedSurvival(cluster);
+  if (missed !== undefined) return missed;
   if (finding !== undefined) return refusalOf(finding);
   if (size.outcome.status === 'failed') return { cause: 'other', reason: ordered };
-  const simulated = yield* simulateWorst(cluster, failures, wish);
+  const simulated = wish.isTrial ? null : yield* simulateWorst(cluster, wish);
   return simulated !== null && 'cause' in simulated
     ? simulated
     : { files, cluster, size, simulated, findings };
@@ -121,51 +116,43 @@ function refusalOf({ code, message: problem }: Finding): Refused {
   return { cause: 'other', reason };
 }
 
-/** Where any one domain may fail: the one with the most nodes, and with `objectives.rto` one of each kind. */
-function* failuresToSimulate(cluster: Description): Steps<readonly string[] | Refused> {
-  const { survive, rto } = cluster.demand.subject.plan?.objectives ?? {};
-  const level = survive?.value ?? 'host';
-  if (level.toLowerCase() === 'none') return [];
-  const asked = safetyQuestion(cluster, { require: level });
-  if (!asked.ok) return { cause: 'other', reason: asked.problem };
-  const safety = yield* withoutShares(examiningSafety(cluster, asked.result));
-  const judged = judgeSurvival(safety, levelWord(level));
-  if (judged.status !== 'met') return { cause: 'other', reason: judged.message };
-  const rest = ({ pd, tidb }: FailureDomain) => pd.length + tidb.length;
-  const [largest] = asked.result.domains.toSorted(
-    (a, b) => b.stores.length - a.stores.length || rest(b) - rest(a),
+function* missedSurvival(cluster: Description): Steps<Refused | undefined> {
+  const [judged] = yield* withoutShares(
+    judgingObjectives(cluster, 0, { only: ['survive'], depth: 'quorums' }),
   );
-  return [...new Set([...(largest ? [largest.path] : []), ...(rto === undefined ? [] : safety.examples)])];
+  const isMissed = judged?.status === 'missed' || judged?.missing === 'places';
+  return isMissed ? { cause: 'other', reason: judged.message } : undefined;
 }
 
 /** How far a part is says nothing of the whole search. */
-function withoutShares<T>(steps: Steps<T>): Steps<T> {
+function withoutShares<T>(steps: Generator<unknown, T>): Steps<T> {
   return retelling(steps, () => undefined);
 }
 
-function* simulateWorst(
-  cluster: Description,
-  failures: readonly string[],
-  { plan, options: { language } }: Wish,
-): Steps<Design['simulated'] | Refused> {
-  let worst: Design['simulated'] = null;
-  for (const failure of failures) {
-    const run = yield* withoutShares(
-      simulating(cluster, { fail: failure, how: 'crash', untilMs, seed: 1, language }),
-    );
-    if (!run.ok) return { cause: 'other', reason: run.problem };
-    const { verdict, client } = run.result;
-    if (!verdict.ok || client.longestMs === null)
-      return { cause: 'other', reason: localized(() => verdict.sentence) };
-    if (worst === null || client.longestMs > worst.downtimeMs)
-      worst = { failure, downtimeMs: client.longestMs };
-  }
-  const wanted = plan.objectives.rto?.value.mid;
-  if (worst === null || wanted === undefined || worst.downtimeMs <= wanted) return worst;
-  const args = {
-    failure: worst.failure,
-    got: printDuration(worst.downtimeMs),
-    wanted: printDuration(wanted),
-  };
-  return { cause: 'rto', reason: message(messages.late, args) };
+/** Simulates the failure with the slowest recovery if the plan has `objectives.rto`, else that of the largest domain. */
+function* simulateWorst(cluster: Description, wish: Wish): Steps<Design['simulated'] | Refused> {
+  const [rto] = wish.plan.objectives.rto
+    ? yield* withoutShares(judgingObjectives(cluster, 0, { only: ['rto'] }))
+    : [];
+  if (rto !== undefined && rto.status !== 'met')
+    return { cause: rto.cause === 'time' ? 'rto' : 'other', reason: rto.message };
+  const failure = rto?.failure ?? largestDomain(cluster, survivalOf(wish));
+  if (failure === undefined) return null;
+  const { language } = wish.options;
+  const run = yield* withoutShares(
+    simulating(cluster, { fail: failure, how: 'crash', untilMs, seed: 1, language }),
+  );
+  if (!run.ok) return { cause: 'other', reason: run.problem };
+  const { verdict, client } = run.result;
+  return verdict.ok && client.longestMs !== null
+    ? { failure, downtimeMs: client.longestMs }
+    : { cause: 'other', reason: localized(() => verdict.sentence) };
+}
+
+function largestDomain(cluster: Description, { value, unit }: SurviveLevel): string | undefined {
+  const asked = unit === 'nothing' ? undefined : safetyQuestion(cluster, { require: value });
+  if (!asked?.ok) return undefined;
+  const rest = ({ pd, tidb }: FailureDomain) => pd.length + tidb.length;
+  return asked.result.domains.toSorted((a, b) => b.stores.length - a.stores.length || rest(b) - rest(a))[0]
+    ?.path;
 }

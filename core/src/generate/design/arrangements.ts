@@ -2,14 +2,13 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { atLeast, newestLts } from '../../base/facts/versions';
-import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Site } from '../../input/formats/plan/plan';
 import { hasTiFlashTables } from '../../model/sizing/subject';
 import { replicas } from '../new/wishes';
 import { exampleZones, sitesInOrder } from './application-zone';
 import { type Role, roles } from './catalogue';
 import { mayShare } from './sharing';
-import { hasPrices, levelOf, type Wish } from './wish';
+import { hasPrices, levelOf, survivalOf, type Wish } from './wish';
 
 export type Domain = Pick<Site, 'zone' | 'region'> & { readonly rack?: string };
 
@@ -42,7 +41,7 @@ export function spreadLevel(wish: Wish): Arrangement['level'] | undefined {
   const level = levelOf(wish);
   if (level === 'zone' || level === 'region') return level;
   if (level === 'rack' && wish.options.platform !== 'kubernetes') return level;
-  if (level !== 'none' && level !== 'store' && !isMachineLevel(level)) return undefined;
+  if (survivalOf(wish).unit === 'domain') return undefined;
   // `survive` can tell where Pods are only if they are spread over named zones.
   return wish.options.platform === 'kubernetes' ? 'zone' : 'host';
 }

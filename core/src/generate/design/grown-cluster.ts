@@ -14,6 +14,7 @@ import { analyse } from '../../check/analyse';
 import type { Cluster } from '../../input/cluster/cluster';
 import { filesOf } from '../../input/cluster/described-in';
 import { rankOf } from '../../input/cluster/level-names';
+import { unstatedSurvival } from '../../input/cluster/survive-objective';
 import type { CatalogueMachine, Plan } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { domainOf } from '../../model/description/nodes';
@@ -108,7 +109,10 @@ export function wishFor(wish: Wish, { plan }: Today): Wish {
     return value === undefined || find(wish.plan.root, key) ? [] : [[key, copyInFlow(value)] as const];
   });
   const survive = wish.plan.objectives.survive ?? plan?.objectives.survive;
-  return changed(wish, { ...Object.fromEntries(taken), 'objectives.survive': survive?.value ?? 'host' });
+  return changed(wish, {
+    ...Object.fromEntries(taken),
+    'objectives.survive': (survive ?? unstatedSurvival.machines).value,
+  });
 }
 
 export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {

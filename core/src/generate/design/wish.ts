@@ -9,9 +9,11 @@ import { parseFile } from '../../base/text/parse';
 import { LineIndex } from '../../base/text/tree/lines';
 import type { Place } from '../../base/text/tree/node';
 import { absolute } from '../../base/text/tree/place';
+import { type SurviveLevel, unstatedSurvival } from '../../input/cluster/survive-objective';
 import type { CatalogueMachine, Plan } from '../../input/formats/plan/plan';
 import { readPlan } from '../../input/formats/plan/read';
 import { readParsed } from '../../input/formats/read';
+import { levelWord } from '../../model/results/names';
 import type { Demand } from '../../model/sizing/demand';
 import { hasTiFlashTables } from '../../model/sizing/subject';
 import type { InputFile } from '../../workspace/files';
@@ -121,7 +123,7 @@ export function readWish(file: InputFile | undefined, options: DesignOptions): R
   const machines = plan.catalogue.length > 0 ? plan.catalogue : builtIn();
   const asked = { plan, machines, options, problemAt };
   const wish = options.from === undefined ? withListPrices(asked) : asked;
-  if (levelOf(wish) === 'none' && plan.objectives.rto !== undefined)
+  if (survivalOf(wish).unit === 'nothing' && plan.objectives.rto !== undefined)
     return { ok: false, problem: problemAt(({ objectives }) => objectives.rto?.at, message(messages.rto)) };
   return plan.objectives.budget === undefined || hasPrices(wish) || options.from !== undefined
     ? { ok: true, result: wish }
@@ -159,9 +161,14 @@ export function hasPrices({ machines }: Pick<Wish, 'machines'>): boolean {
   return machines.some(({ price }) => price !== undefined);
 }
 
-/** `objectives.survive` without the prefix that Kubernetes has. One machine where the plan says nothing. */
-export function levelOf({ plan }: Wish): string {
-  return (plan.objectives.survive?.value ?? 'host').replace(/^.*\//, '').toLowerCase();
+/** The failure that a design must survive. */
+export function survivalOf({ plan }: Pick<Wish, 'plan'>): SurviveLevel {
+  return plan.objectives.survive ?? unstatedSurvival.machines;
+}
+
+/** The level of that failure in lower case, without the prefix that Kubernetes has. */
+export function levelOf(wish: Wish): string {
+  return levelWord(survivalOf(wish).value).toLowerCase();
 }
 
 function reread({ root, path, catalogue }: Plan, changes: PlanChanges) {

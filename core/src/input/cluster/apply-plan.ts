@@ -1,7 +1,7 @@
 import { asMap, asScalar, find } from '../../base/text/tree/walk';
-
 import type { Cluster, Instance, Label, Resources } from './cluster';
 import type { Sourced } from './source';
+import type { SurviveObjective } from './survive-objective';
 
 /** What a plan says of the machines and of their use, in the model's own words. Bytes and cores. */
 export interface PlannedHardware {
@@ -12,7 +12,7 @@ export interface PlannedHardware {
   /** For what neither says. */
   readonly otherHosts?: PlannedHost;
   readonly replicaRead?: Sourced<string>;
-  readonly survive?: Sourced<string>;
+  readonly survive?: SurviveObjective;
 }
 
 export interface PlannedHost {

@@ -5,6 +5,7 @@ import type { Placement } from './placement';
 import type { PodSet } from './pod-set';
 import type { RunningState, RunningStore } from './running';
 import type { Sourced } from './source';
+import type { SurviveObjective } from './survive-objective';
 
 /** What a file is, by its content. */
 export type DocumentKind =
@@ -151,8 +152,8 @@ export interface Cluster {
   readonly place: Place;
   /** Where reads go, as `tidb_replica_read` has it; only a plan tells. */
   readonly replicaRead?: Sourced<string>;
-  /** The level of which any one failure must be served through: a location label or `host`; only a plan tells. */
-  readonly survive?: Sourced<string>;
+  /** The failure that the cluster must survive, from its plan. */
+  readonly survive?: SurviveObjective;
   /** Only on Kubernetes. */
   readonly kubernetes?: KubernetesIdentity;
   readonly parts?: readonly ClusterPart[];

@@ -10,7 +10,7 @@ import { hasTiFlashTables, isDisaggregated, type Subject } from '../sizing/subje
  */
 export const leastNodes = remembered(
   ({ cluster, plan, shapes, workload, replicas }: Subject): ReadonlyMap<Component, number> => {
-    const spare = plan?.objectives.survive?.value.toLowerCase() === 'none' ? 0 : 1;
+    const spare = plan?.objectives.survive?.unit === 'nothing' ? 0 : 1;
     const least = new Map<Component, number>([
       ['tikv', workload.knowsData ? 1 : shapes.tikv.count || Math.ceil(replicas)],
       ['tidb', 1 + spare],

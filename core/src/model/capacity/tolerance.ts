@@ -1,6 +1,7 @@
 /** The failures that a cluster must have room for. */
 
 import { isMachineLevel } from '../../input/cluster/level-names';
+import { unstatedSurvival } from '../../input/cluster/survive-objective';
 import type { Description } from '../description/describe';
 import { levelKeys } from '../description/failures/levels';
 import { whereabouts } from '../description/failures/whereabouts';
@@ -24,18 +25,18 @@ export function toleranceOf(cluster: Description): Tolerance {
 }
 
 function wantedTolerance({ demand, nodes, levels, unknownLabels }: Description): Tolerance {
-  const wanted = demand.subject.plan?.objectives.survive?.value.toLowerCase() ?? 'store';
-  if (wanted === 'none') return { unit: 'nothing', keys: [] };
-  if (wanted === 'store') return { unit: 'process', keys: [] };
+  const { value, unit } = demand.subject.plan?.objectives.survive ?? unstatedSurvival.capacity;
+  if (unit === 'nothing' || unit === 'process') return { unit, keys: [] };
+  const wanted = value.toLowerCase();
   const isWanted = (key = '') => [key, levelWord(key)].some((name) => name.toLowerCase() === wanted);
-  const untold = unknownLabels.find((key) => isWanted(key) && !isMachineLevel(key));
-  if (untold !== undefined) return { unit: 'machine', keys: [untold.toLowerCase()] };
+  const unknown = unknownLabels.find((key) => isWanted(key) && !isMachineLevel(key));
+  if (unknown !== undefined) return { unit: 'machine', keys: [unknown.toLowerCase()] };
   const where = whereabouts(nodes);
   const keys = (levelKeys(levels, where).find((path) => isWanted(path.at(-1))) ?? []).map((key) =>
     key.toLowerCase(),
   );
-  const domains = new Set(where.stores.flatMap(({ domains: places }) => domainOf(places, keys) ?? []));
-  return domains.size >= 2 || isMachineLevel(wanted)
+  const domains = new Set(where.stores.flatMap((store) => domainOf(store.domains, keys) ?? []));
+  return domains.size >= 2 || unit === 'machine'
     ? { unit: 'machine', keys }
     : { unit: 'machine', keys: [], missingLevel: wanted };
 }

@@ -51,10 +51,9 @@ export interface WantedDomains {
 
 /** By `objectives.survive`, where it names a level above the machine with at least two domains; else the widest level. */
 export function wantedDomains(cluster: Cluster, plan: Plan | undefined, widest: Domains): WantedDomains {
-  const level = plan?.objectives.survive?.value;
-  if (level === undefined || level === 'none' || level === 'store' || isMachineLevel(level)) {
-    return { domains: widest, survives: false };
-  }
+  const objective = plan?.objectives.survive;
+  if (objective?.unit !== 'domain') return { domains: widest, survives: false };
+  const level = objective.value;
   const domains = domainsOf(cluster, level);
   const isLevel = domains.level?.toLowerCase() === level.toLowerCase() && domains.domains.length >= 2;
   return isLevel ? { domains, survives: true } : { domains: widest, survives: false };

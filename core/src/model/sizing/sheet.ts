@@ -75,7 +75,7 @@ function unknown({ plan, shapes, workload }: Subject): Override[] {
       overrides.push({ name: 'write_rate', expression: '0 B/s', source: sources.assumption });
     }
   }
-  if ((plan === undefined || plan.objectives.survive?.value === 'none') && shapes.pd.count > 0) {
+  if ((plan === undefined || plan.objectives.survive?.unit === 'nothing') && shapes.pd.count > 0) {
     overrides.push({ name: 'pd_count', expression: `${shapes.pd.count}`, source: sources.topology });
   }
   return overrides;

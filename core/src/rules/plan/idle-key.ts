@@ -125,9 +125,9 @@ function idleKeys({ plan, has, hasS3, hasLevel }: Facts): IdleKey[] {
   add(!hasS3, 'prices', 's3', reasons.s3);
   add(!hasS3, 'schedule', 'computeNodes', reasons.compute);
   add(!hasLevel('zone') && !hasLevel('region'), 'prices', 'traffic', reasons.traffic);
-  const survive = objectives.survive?.value;
-  const isWord = survive === undefined || survive === 'none' || survive === 'store';
-  add(!isWord && !hasLevel(survive), 'objectives', 'survive', reasons.survive);
+  const { survive } = objectives;
+  const namesLevel = survive?.unit === 'machine' || survive?.unit === 'domain';
+  add(namesLevel && !hasLevel(survive.value), 'objectives', 'survive', reasons.survive);
   for (const level of failures.levels.keys()) {
     add(level !== 'disk' && !hasLevel(level), 'failures', level, reasons.level);
   }

@@ -7,7 +7,6 @@ import { remembered } from '../../base/collections/remembered';
 import { toEnd } from '../../base/steps';
 import type { Place } from '../../base/text/tree/node';
 import type { Cluster } from '../../input/cluster/cluster';
-import { isMachineLevel } from '../../input/cluster/level-names';
 import { judgedObjectives } from '../../input/formats/plan/judged-objectives';
 import type { Plan } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
@@ -54,8 +53,8 @@ export function openObjectives(cluster: Cluster, plan: Plan | undefined): Placed
 }
 
 function mayLoseQuorum(cluster: Description): boolean {
-  const wanted = cluster.demand.subject.plan?.objectives.survive?.value;
-  if (wanted === undefined) return false;
-  const level = isMachineLevel(wanted) ? undefined : levelNamed(cluster.levels, wanted);
+  const wanted = cluster.demand.subject.plan?.objectives.survive;
+  if (wanted === undefined || wanted.unit === 'nothing') return false;
+  const level = wanted.unit === 'domain' ? levelNamed(cluster.levels, wanted.value) : undefined;
   return votersBy(cluster, level).some(({ all, inOne }) => inOne > all - quorumOf(all));
 }

@@ -1,4 +1,4 @@
-import { isMachineLevel } from '../../input/cluster/level-names';
+import { unstatedSurvival } from '../../input/cluster/survive-objective';
 import { describeCluster } from '../../model/description/describe';
 import { drAutoSyncOf } from '../dr-auto-sync/mode';
 import { quorumOf } from '../majority';
@@ -31,11 +31,11 @@ Auto-Sync。',
     const { rpo, survive } = context.plan?.objectives ?? {};
     if (context.plan === undefined || rpo?.at === undefined || rpo.value.mid > 0) return;
     if (drAutoSyncOf(cluster, context) !== undefined) return;
-    const wanted = survive?.value ?? 'host';
+    const { value: wanted, unit } = survive ?? unstatedSurvival.machines;
     const described = describeCluster(cluster, context.plan);
     const level = levelNamed(described.levels, wanted);
-    if (level === undefined && !isMachineLevel(wanted)) return;
-    const byMachine = isMachineLevel(wanted);
+    const byMachine = unit === 'machine';
+    if (level === undefined && !byMachine) return;
     const worst = votersBy(described, byMachine ? undefined : level).find(
       ({ all, inOne }) => inOne > all - quorumOf(all),
     );

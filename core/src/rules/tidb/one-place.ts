@@ -42,10 +42,7 @@ TiDB 之前无法提供服务。\n\n如果规划的 `objectives.survive` 要求�
     const machine = onOneMachine(context);
     const found = machine ?? inOneZone(cluster, context);
     if (found === undefined) return;
-    const must = cluster.survive?.value.toLowerCase();
-    const asked =
-      must !== undefined && (machine !== undefined || must === String(found.args?.level).toLowerCase());
-    yield asked ? found : { ...found, severity: 'information' };
+    yield breaksObjective(cluster, context, found) ? found : { ...found, severity: 'information' };
   },
 };
 
@@ -71,6 +68,13 @@ nobody. Put one in another {level}.',
   },
   other: { en: '{server} is there too.', 'zh-cn': '{server} 也在该处。' },
 };
+
+/** Whether `objectives.survive` covers the failure that the finding is about. */
+function breaksObjective({ survive }: Cluster, context: RuleContext, { args }: Violation): boolean {
+  if (survive === undefined || survive.unit === 'nothing') return false;
+  if (survive.unit === 'process') return context.ofRole('tidb').length === 1;
+  return args?.level === undefined || survive.value.toLowerCase() === String(args.level).toLowerCase();
+}
 
 function onOneMachine(context: RuleContext): Violation | undefined {
   const servers = context.ofRole('tidb');

@@ -5,6 +5,7 @@ import type { DimensionName } from '../../../base/units/dimension';
 import type { Quantity } from '../../../base/units/quantity';
 import type { Profile } from '../../../engines/formula/catalogue';
 import type { Sourced } from '../../cluster/source';
+import type { SurviveObjective } from '../../cluster/survive-objective';
 
 /** A quantity of the plan. Its origin is always `plan`. */ import type { OtherSizeKey } from './other-sizes';
 
@@ -93,8 +94,7 @@ export interface Observed {
 }
 
 export interface Objectives {
-  /** A location label, `host`, or `machine`. */
-  readonly survive?: Sourced<string>;
+  readonly survive?: SurviveObjective;
   readonly rto?: Planned<'duration'>;
   readonly rpo?: Planned<'duration'>;
   readonly p99?: Planned<'duration'>;

@@ -10,6 +10,7 @@ import { printShare } from '../../../base/units/print';
 import type { Quantity } from '../../../base/units/quantity';
 import { type Profile, profiles } from '../../../engines/formula/catalogue';
 import type { Sourced } from '../../cluster/source';
+import { surviveLevel } from '../../cluster/survive-objective';
 import { readAmount } from '../schema/amount';
 import { childOf, type KeyNode } from '../schema/key-spec';
 import { type Codes, codesOf, schemaError } from '../schema/messages';
@@ -256,8 +257,9 @@ function readObserved(at: Reader): Plan['observed'] {
 }
 
 function readObjectives(at: Reader): Plan['objectives'] {
+  const survive = at.text('survive');
   return present<Plan['objectives']>({
-    survive: at.text('survive'),
+    survive: survive && { ...survive, ...surviveLevel(survive.value) },
     rto: at.quantity('rto', 'duration'),
     rpo: at.quantity('rpo', 'duration'),
     p99: at.quantity('p99', 'duration'),
