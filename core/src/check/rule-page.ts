@@ -52,7 +52,7 @@ const ignored: Template = {
   'zh-cn': 'JSON 没有注释。请在该目录或上级目录的 `.regionwise.yaml` 中添加：',
 };
 
-export function rulePage(rule: Described, language: Language): string {
+function rulePage(rule: Described, language: Language): string {
   const findings = findingsOf(rule);
   const fixes = [
     ...new Set(findings.flatMap((found) => found.fixes.map(({ title }) => render(title, language)))),

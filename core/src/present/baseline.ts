@@ -6,7 +6,7 @@ import { groupBy } from '../base/collections/maps';
 import type { BaselineEntry, CheckedFile, CheckResult, FindingResult } from '../model/results/results';
 import { countBySeverity } from '../model/results/severity';
 
-export const baselineSchema = 'regionwise/baseline/1';
+const baselineSchema = 'regionwise/baseline/1';
 
 export interface Baseline {
   readonly schema: typeof baselineSchema;

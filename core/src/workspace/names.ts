@@ -27,7 +27,7 @@ export interface NameUse {
 }
 
 /** All uses in a cluster and its plan, each place once, those that define a name before the others. */
-export function namesOf(cluster: Cluster, plan: Plan | undefined): NameUse[] {
+function namesOf(cluster: Cluster, plan: Plan | undefined): NameUse[] {
   const uses = [
     ...planHosts(plan),
     ...levels(cluster),

@@ -170,7 +170,7 @@ function onPods({ object }: Workload, command: (access: Access) => string): Acti
 }
 
 /** A graceful rolling restart. TiDB Operator v2 ignores the annotations of `overlay.pod` (pkg/reloadable, convertOverlay). */
-export function restartPods(pods: Workload): Action {
+function restartPods(pods: Workload): Action {
   const above = pods.path.length > 0 ? pods.path : ['template', 'metadata'];
   const patch = flowPatch([...above, 'annotations', restartAnnotation], "'$(date +%FT%T)'");
   return onPods(pods, (access) => about(access, 'patch', pods.object, ` --type merge -p ${patch}`));

@@ -17,7 +17,7 @@ const messages = {
 } satisfies Record<string, Template>;
 
 /** A name in SQL: `db.table` with each part in backticks. Without `parts`, the name is split at its dots. */
-export function sqlName(name: string, parts: readonly string[] = name.split('.')): string {
+function sqlName(name: string, parts: readonly string[] = name.split('.')): string {
   return parts.map((part) => `\`${part.replaceAll('`', '``')}\``).join('.');
 }
 

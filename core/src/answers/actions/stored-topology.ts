@@ -23,7 +23,7 @@ const topLevel = ['global', 'monitored', 'component_versions', 'component_source
 const configMaps = ['config', 'learner_config'];
 export const labelsKey = 'server.labels';
 
-export const noTopology: StoredTopology = { servers: new Map(), maps: new Map(), leaving: new Set() };
+const noTopology: StoredTopology = { servers: new Map(), maps: new Map(), leaving: new Set() };
 
 export function storedTopologyOf({ root, instances, kubernetes }: Cluster): StoredTopology {
   if (kubernetes !== undefined) return noTopology;

@@ -18,7 +18,7 @@ import { unwrittenLabels } from './phases/labels';
 import { type RefusalKind, type Runbook, refusedCommand } from './runbook';
 import { ruleTexts, sqlEntries, writtenRules } from './state';
 
-export const notPlanned: RefusalKind = {
+const notPlanned: RefusalKind = {
   reason: {
     en: 'Not planned: Regionwise knows no safe procedure for {subject}.',
     'zh-cn': '未纳入计划：Regionwise 没有变更 {subject} 的安全步骤。',

@@ -5,7 +5,7 @@ const keysKept = 10_000;
 const keys = new Map<string, string>();
 
 /** A text that sorts as the name counts: `h2` before `h10`. */
-export function naturalKey(name: string): string {
+function naturalKey(name: string): string {
   const before = keys.get(name);
   if (before !== undefined) return before;
   const key = name.replace(/\d+/g, (digits) => digits.padStart(12, '0'));

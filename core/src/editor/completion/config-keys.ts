@@ -95,7 +95,7 @@ function withLabels(offer: Offer, context: CursorContext): Offer {
   return { ...offer, kind: 'snippet', isSnippet: true, text: `${offer.label}: { ${parts.join(', ')} }` };
 }
 
-export function detailOf(help: ConfigHelp, { language }: Pick<CursorContext, 'language'>): string {
+function detailOf(help: ConfigHelp, { language }: Pick<CursorContext, 'language'>): string {
   const fallback = help.fallback ?? help.derived?.[language];
   const isSaid = fallback !== undefined && fallback !== '' && typeof fallback !== 'object';
   const value = isSaid ? formatMessage('byDefault', language, { value: String(fallback) }) : undefined;

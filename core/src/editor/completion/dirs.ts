@@ -46,7 +46,7 @@ export function dirsAt(
 }
 
 /** The main port of the instance at the cursor. */
-export function ownPort(context: CursorContext, server: ServerSection): number {
+function ownPort(context: CursorContext, server: ServerSection): number {
   const written = Number(ownValues(context).get(server.mainPort));
   const fallback = server.fields.find(({ name }) => name === server.mainPort)?.fallback;
   return written > 0 ? written : typeof fallback === 'number' ? fallback : 0;

@@ -30,7 +30,7 @@ export function takenPorts(context: CursorContext, host: string): ReadonlyMap<nu
 }
 
 /** How far all ports of a new instance are moved from their defaults, so that none of them is taken. */
-export function portShift(context: CursorContext, server: ServerSection, host: string): number {
+function portShift(context: CursorContext, server: ServerSection, host: string): number {
   const taken = takenPorts(context, host);
   for (let shift = 0; shift < shiftMost; shift++) {
     const isFree = portFields(server).every(({ fallback }) => isOpen(fallback + shift, fallback, taken));

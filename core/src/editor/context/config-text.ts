@@ -88,7 +88,7 @@ function factsOf(
 }
 
 /** A default as it would be written; nothing where none is known. */
-export function literalOf(fallback: ConfigDefault): string | undefined {
+function literalOf(fallback: ConfigDefault): string | undefined {
   if (fallback === null) return undefined;
   if (typeof fallback === 'object') return Array.isArray(fallback) ? JSON.stringify(fallback) : undefined;
   return fallback === '' ? '""' : String(fallback);

@@ -27,7 +27,7 @@ export function peers(context: CursorContext): readonly Instance[] {
 }
 
 /** The same with TiUP's defaults filled in. */
-export function effectivePeers(context: CursorContext): readonly EffectiveInstance[] {
+function effectivePeers(context: CursorContext): readonly EffectiveInstance[] {
   return neighbours(context).effective;
 }
 

@@ -43,7 +43,7 @@ export function operatorSpot(path: readonly string[], head: ObjectHead): Operato
 }
 
 /** The component whose configuration a path leads into, and the step at which it begins. */
-export function configAt(
+function configAt(
   path: readonly string[],
   kind: string,
 ): { readonly component: ConfigComponent; readonly root: number } | undefined {

@@ -22,7 +22,7 @@ const messages = {
 } satisfies Record<string, Template>;
 
 /** Columns that a mark may take behind its line. */
-export const markColumns = 40;
+const markColumns = 40;
 
 /** Pods that a hover lists by name. */
 const listedMost = 12;

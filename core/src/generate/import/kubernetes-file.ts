@@ -16,7 +16,7 @@ const about: Template = {
 const components = ['pd', 'tidb', 'tiproxy', 'tikv', 'tiflash', 'ticdc', 'pump'] as const;
 
 /** TiDB Operator 1 calls a Pod CLUSTER-COMPONENT-NUMBER. */
-export function clusterNameOf({ name, nodes }: Found): string {
+function clusterNameOf({ name, nodes }: Found): string {
   const [fromPod] = nodes.flatMap(
     ({ address, component }) => new RegExp(`^(.+)-${component}-\\d+$`).exec(address)?.[1] ?? [],
   );

@@ -26,7 +26,7 @@ export interface Found extends Pick<Inventory, 'name' | 'namespace' | 'version' 
 
 /** Of a Node's labels, those that say where it is. */
 const placeKeys = ['topology.kubernetes.io/region', 'topology.kubernetes.io/zone'];
-export const nodeKey = 'kubernetes.io/hostname';
+const nodeKey = 'kubernetes.io/hostname';
 
 /** TiUP names a TiFlash by the first port, PD and SQL by the second. */
 export const tiflashPorts = { tcp: 9000, service: 3930 };

@@ -18,7 +18,7 @@ const messages = {
 } satisfies Record<string, Template>;
 
 /** The value of a key with the comment beside it. */
-export function measuredText({ value, source }: Measurement, language: Language): string {
+function measuredText({ value, source }: Measurement, language: Language): string {
   return `${value} ${commentLine(render(source, language))}`;
 }
 

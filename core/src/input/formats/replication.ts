@@ -9,7 +9,7 @@ import { byDefault, fromFile, type Sourced } from '../cluster/source';
 import { findPath } from './keys';
 
 /** PD's own defaults (pkg/schedule/config). */
-export const pdDefaults = {
+const pdDefaults = {
   maxReplicas: 3,
   maxStoreDownTimeMs: 30 * 60_000,
   lowSpaceRatio: 0.8,

@@ -57,12 +57,7 @@ export function dataOf(
 }
 
 /** Disks that are full to a share. */
-export function assumedData(
-  diskBytes: readonly number[],
-  copies: number,
-  splitBytes: number,
-  fill: number,
-): Data {
+function assumedData(diskBytes: readonly number[], copies: number, splitBytes: number, fill: number): Data {
   const bytes = sum(diskBytes) * fill;
   const regions = Math.max(1, Math.round(bytes / Math.max(1, copies) / splitBytes));
   return { regions, copyBytes: splitBytes, isAssumed: true };

@@ -15,7 +15,7 @@ export function width(text: string): number {
 }
 
 /** A text without its colour codes. */
-export function plain(text: string): string {
+function plain(text: string): string {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: the escape character is what colours start with
   return text.replace(/\u001b\[\d*m/g, '');
 }

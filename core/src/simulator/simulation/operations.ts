@@ -40,7 +40,7 @@ export interface Progress {
 }
 
 /** How long a restart waits for leaders: TiUP's `--transfer-timeout`, TiDB Operator's `evictLeaderTimeout`. */
-export const transferTimeoutMs = { tiup: 600_000, kubernetes: 1500 * 60_000 };
+const transferTimeoutMs = { tiup: 600_000, kubernetes: 1500 * 60_000 };
 
 /** From the stop of a process until it serves again; TiKV opens each of its peers. Our assumption. */
 export const restartMs = { process: 30_000, peer: 1 };

@@ -33,7 +33,7 @@ const totals: readonly FigureRow[] = [
 ];
 
 /** Shares of a limit; the largest is the bottleneck. */
-export const uses: readonly FigureRow[] = [
+const uses: readonly FigureRow[] = [
   { name: 'tikv.diskUse', formula: 'tikv_disk_use', scope: 'tikv', needs: 'data' },
   { name: 'tikv.cpuUse', formula: 'tikv_cpu_use', scope: 'tikv', needs: 'queries' },
   { name: 'tikv.regionUse', formula: 'tikv_region_use', scope: 'tikv', needs: 'data' },

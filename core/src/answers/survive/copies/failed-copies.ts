@@ -30,7 +30,7 @@ function poolChances({ stores }: Pool, failed: number, copies: number): number[]
 }
 
 /** n over k; 0 where k is more than n. */
-export function binomial(n: number, k: number): number {
+function binomial(n: number, k: number): number {
   let value = k > n ? 0 : 1;
   for (let i = 0; i < k; i++) value = (value * (n - i)) / (i + 1);
   return value;

@@ -59,7 +59,7 @@ function weighted(candidates: readonly Candidates[], weights: readonly number[])
  * Chances that even out the copies a store: each domain wants its share of all copies by its stores, less
  * what it has, within 0 and 1. The level that makes them sum to `take` lies between two of the bounds.
  */
-export function balancedChances(members: readonly Member[], take: number): number[] {
+function balancedChances(members: readonly Member[], take: number): number[] {
   const at = (fill: number) =>
     members.map(({ stores, fixed }) => Math.min(1, Math.max(0, fill * stores - fixed)));
   const total = (fill: number) =>

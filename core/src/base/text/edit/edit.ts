@@ -264,7 +264,7 @@ function columnOf({ block, from }: Place): number {
 }
 
 /** The start of the line that holds `at`, behind a byte order mark. */
-export function lineFrom(text: string, at: number): number {
+function lineFrom(text: string, at: number): number {
   const from = lineStart(text, at);
   return text.charCodeAt(from) === 0xfeff ? from + 1 : from;
 }

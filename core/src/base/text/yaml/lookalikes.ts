@@ -36,7 +36,7 @@ const ascii: Readonly<Record<string, string>> = {
 /** Longer lines are not written by hand, and each candidate costs a look at its line. */
 const longestLine = 2000;
 
-export function mayHoldLookalikes(text: string): boolean {
+function mayHoldLookalikes(text: string): boolean {
   return lookalike.test(text);
 }
 

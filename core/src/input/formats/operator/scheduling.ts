@@ -90,7 +90,7 @@ export function selectedZone(map: MapNode | undefined): Zones | undefined {
 }
 
 /** A single zone under its Node label. */
-export function oneZone({ key, value }: Pair): Zones | undefined {
+function oneZone({ key, value }: Pair): Zones | undefined {
   const scalar = asScalar(value);
   if (scalar === undefined || scalar.template) return undefined;
   const values = [{ name: scalar.text, at: scalar, weight: 1 }];

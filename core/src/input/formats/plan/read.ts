@@ -33,7 +33,7 @@ import type {
   Workload,
 } from './plan';
 
-export const planCodes = codesOf('plan');
+const planCodes = codesOf('plan');
 
 export interface PlanFile {
   readonly plan: Plan;

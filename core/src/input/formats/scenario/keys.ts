@@ -12,7 +12,7 @@ const time: QuantityType = {
   interval: false,
 };
 
-export const failureKinds = ['crash', 'hang', 'power', 'partition', 'slowDisk', 'fullDisk', 'clock'] as const;
+const failureKinds = ['crash', 'hang', 'power', 'partition', 'slowDisk', 'fullDisk', 'clock'] as const;
 export const actions = [
   'set',
   'scaleIn',
@@ -273,7 +273,7 @@ const expectation: readonly KeySpec[] = [
   },
 ];
 
-export const scenarioKeys: readonly KeySpec[] = [
+const scenarioKeys: readonly KeySpec[] = [
   {
     path: 'topology',
     type: { kind: 'text' },

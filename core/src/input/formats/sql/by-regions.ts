@@ -66,7 +66,7 @@ function trimmed(option: TextOption | undefined): Piece | undefined {
   return split({ text: literal.text, at: literal.place(0, literal.text.length) }, '\n')[0];
 }
 
-export function isMajority(schedule: TextOption | undefined): boolean {
+function isMajority(schedule: TextOption | undefined): boolean {
   return schedule?.literal.text.toLowerCase() === 'majority_in_primary';
 }
 

@@ -22,7 +22,7 @@ const distinctive = new Set(['tikv_servers', 'tidb_servers', 'pd_servers', 'tifl
 const foreign = ['master_servers', 'worker_servers', 'em_cluster_servers', 'apiVersion'];
 
 /** How much a map looks like a topology; from 3 on it is one. */
-export function topologyScore(map: MapNode | undefined): number {
+function topologyScore(map: MapNode | undefined): number {
   if (map === undefined || foreign.some((key) => find(map, key) !== undefined)) return 0;
   let score = 0;
   // Variables of Ansible have lists of names, beside others of their own.

@@ -3,7 +3,7 @@ import type { MapNode, Place } from '../../../base/text/tree/node';
 import { asMap, asSequence, find } from '../../../base/text/tree/walk';
 import { plain, stringList } from './values';
 
-export const storageLists = ['storage.main.dir', 'storage.latest.dir'] as const;
+const storageLists = ['storage.main.dir', 'storage.latest.dir'] as const;
 
 export interface StorageFault {
   readonly kind: 'relative' | 'twice';

@@ -42,7 +42,7 @@ function plainScalar(node: ScalarNode): Plain {
   return found.type === 'null' ? null : found.value;
 }
 
-export function isPlainMap(value: Plain | undefined): value is PlainMap {
+function isPlainMap(value: Plain | undefined): value is PlainMap {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 

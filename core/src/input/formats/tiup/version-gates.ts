@@ -30,7 +30,7 @@ function comparePart(one: string, other: string): number {
   return one < other ? -1 : 1;
 }
 
-export function isNightly(version: string): boolean {
+function isNightly(version: string): boolean {
   return version === 'nightly' || version.includes('-nightly');
 }
 

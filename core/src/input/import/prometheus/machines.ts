@@ -7,7 +7,7 @@ import { messages } from './messages';
 import { type Asking, valuesBy } from './query';
 import type { Survey } from './survey';
 
-export const measuredRoles = ['tidb', 'tikv'] as const;
+const measuredRoles = ['tidb', 'tikv'] as const;
 export type MeasuredRole = (typeof measuredRoles)[number];
 
 /** The cores that a process may use. Only that component has the metric, so it also finds the component's instances. */

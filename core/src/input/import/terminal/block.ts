@@ -20,9 +20,6 @@ export interface Block {
   readonly read: Read;
 }
 
-/** Undefined where no such output begins at the position. */
-export type BlockReader = (position: Position) => Block | undefined;
-
 export type Row = ReadonlyMap<string, string>;
 
 export function found(...parts: Inventory[]): Read {

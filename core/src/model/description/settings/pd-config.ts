@@ -69,7 +69,7 @@ export const scheduleRows = {
 } as const satisfies { readonly [K in keyof Schedule]: readonly [string, Parse] };
 
 /** PD's maps in the order of precedence. */
-export function pdMaps(cluster: Cluster): readonly MapNode[] {
+function pdMaps(cluster: Cluster): readonly MapNode[] {
   const running = cluster.running?.state.config;
   return [...(running === undefined ? [] : [running]), ...componentMaps(cluster, 'pd')];
 }

@@ -71,7 +71,7 @@ function readCluster(parsed: ParsedFile, objects: readonly GroupObject[], first:
 }
 
 /** What describes the Pods of a group. */
-export function templateOf(spec: MapNode | undefined): MapNode | undefined {
+function templateOf(spec: MapNode | undefined): MapNode | undefined {
   return asMap(find(asMap(find(spec, 'template')?.value), 'spec')?.value);
 }
 

@@ -118,7 +118,7 @@ function checkFields(at: At, map: MapNode): Finding[] {
 }
 
 /** A key that the schema does not have, with the name that was likely meant. */
-export function unknownField(
+function unknownField(
   pair: Pair,
   map: MapNode,
   names: readonly string[],
