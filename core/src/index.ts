@@ -44,7 +44,7 @@ export type {
   WhyResult,
 };
 
-/** Finds mistakes in the files. A broken file is a finding; only pasted output that breaks off is a problem. */
+/** Finds mistakes in the files. A malformed file gives findings; only truncated pasted output gives a `problem`. */
 export function check(files: readonly InputFile[], options: CheckOptions = {}): Outcome<CheckResult> {
   return call('check', [files], options, (given) =>
     withPasted(
@@ -56,14 +56,14 @@ export function check(files: readonly InputFile[], options: CheckOptions = {}): 
   );
 }
 
-/** Says which failures a cluster serves through, and what the others cost. */
+/** Reports which failures a cluster survives, and the impact of the others. */
 export function survive(files: readonly InputFile[], options: SurviveOptions = {}): Outcome<SurviveResult> {
   return call('survive', [files], options, (given) =>
     withPasted(files, given, (all) => surviveFiles(all, given)),
   );
 }
 
-/** Plays one failure or a scenario file on virtual time. The same seed gives the same result. */
+/** Simulates one failure or a scenario file in virtual time. The same seed gives the same result. */
 export function simulate(files: readonly InputFile[], options: SimulateOptions): Outcome<SimulateResult> {
   return options?.scenario === undefined
     ? call('failure', [files], options, (given) =>
@@ -76,7 +76,7 @@ export function simulate(files: readonly InputFile[], options: SimulateOptions):
       );
 }
 
-/** Says how many machines the workload in the cluster's plan needs. */
+/** Calculates how many machines the workload in the cluster's plan needs. */
 export function size(files: readonly InputFile[], options: SizeOptions = {}): Outcome<SizeResult> {
   return call('size', [files], options, (given) => withPasted(files, given, (all) => sizeFiles(all, given)));
 }
@@ -87,8 +87,9 @@ export function why(files: readonly InputFile[], options: WhyOptions = {}): Outc
 }
 
 /**
- * Finds the cheapest cluster for a plan, and up to two others. `files` has the plan, or nothing where the options say what is
- * wanted. The result's `files` has those of each design. A plan that nothing meets is a result, not a problem.
+ * Finds the cheapest cluster for a plan, and up to two alternatives. `files` holds the plan; it may be empty if the options
+ * state the requirements. The result's `files` holds the files of each design. A plan that no design meets gives a
+ * result, not a `problem`.
  */
 export function design(
   files: readonly InputFile[],
@@ -101,7 +102,7 @@ export function design(
   });
 }
 
-/** Plans the steps from today's cluster to the wanted one. A refused change is a result, not a problem. */
+/** Plans the steps from today's cluster to the wanted one. A refused change gives a result, not a `problem`. */
 export function change(
   today: readonly InputFile[],
   wanted: readonly InputFile[],

@@ -23,15 +23,15 @@ export function toEnd<T, Early = unknown>(steps: Generator<unknown, T>, onStep?:
   }
 }
 
-/** An engine whose steps tell something else: how far a longer work is with them. */
-export function* retelling<Told, Other, T>(
-  steps: Generator<Told, T>,
-  tell: (told: Told) => Other,
-): Generator<Other, T> {
+/** Maps each progress value of a generator. */
+export function* mapProgress<From, To, T>(
+  steps: Generator<From, T>,
+  map: (progress: From) => To,
+): Generator<To, T> {
   for (;;) {
     const { done, value } = steps.next();
     if (done === true) return value;
-    yield tell(value);
+    yield map(value);
   }
 }
 

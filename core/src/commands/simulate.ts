@@ -6,7 +6,7 @@ import {
 } from '../answers/simulate/simulate';
 import type { Language } from '../base/messages/message';
 import type { Result } from '../base/result';
-import { Preview, retelling, type Steps, toEnd } from '../base/steps';
+import { mapProgress, Preview, type Steps, toEnd } from '../base/steps';
 import { runnableScenario } from '../check/scenarios';
 import type { Cluster } from '../input/cluster/cluster';
 import type { Plan } from '../input/formats/plan/plan';
@@ -80,7 +80,7 @@ export function* simulatingOn(
   if (problem !== undefined) return { ok: false, problem };
   const finish = (answer: Result<SimulateResult>) => answerOn(workspace, cluster, language, () => answer);
   return finish(
-    yield* retelling(start(workspace.plans.get(cluster)), (step) => {
+    yield* mapProgress(start(workspace.plans.get(cluster)), (step) => {
       if (!(step instanceof Preview)) return step;
       const early = finish({ ok: true, result: step.result });
       return early.ok ? new Preview(early.result) : undefined;

@@ -9,7 +9,7 @@ const pauseMs = 150;
 /** What editors ask for by themselves. */
 type Unasked = 'survival' | 'plan' | 'costs';
 
-/** What a question says besides what all say. */
+/** A request without its path and language. */
 type Own<W extends Unasked> = Omit<AskedOf<W>, 'path' | 'language'>;
 
 /**

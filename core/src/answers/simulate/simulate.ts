@@ -2,7 +2,7 @@
 
 import { type Language, message } from '../../base/messages/message';
 import type { Result } from '../../base/result';
-import { Preview, retelling, toEnd } from '../../base/steps';
+import { mapProgress, Preview, toEnd } from '../../base/steps';
 import type { Description } from '../../model/description/describe';
 import { printDuration } from '../../model/results/amounts';
 import type { SimulateResult } from '../../model/results/results';
@@ -87,7 +87,7 @@ export function* simulatingScript(
   if (cure !== undefined) yield new Preview(resultOf(ending.result, objectives?.rtoMs));
   const cured =
     cure &&
-    (yield* retelling(
+    (yield* mapProgress(
       runningScript({ ...cure.script, untilMs: horizonMs }, horizonMs, language, most),
       () => undefined,
     ));
@@ -107,7 +107,7 @@ export function* runningScript(
   const layout = yield* layingOut(script.start, most);
   if (silencesSeveral(script)) yield* preparingOutages(script.start);
   yield doneAfter.layout;
-  const played = yield* retelling(
+  const played = yield* mapProgress(
     playing(script, layout, untilMs, expectedOutage),
     (share) => doneAfter.layout + (doneAfter.play - doneAfter.layout) * share,
   );

@@ -5,7 +5,7 @@ import type { DesignResult } from '../../model/results/design-result';
 import type { SimulateResult } from '../../model/results/results';
 import type { InputFile } from '../../workspace/files';
 
-/** The result, or a sentence that says why the files or options cannot be used. */
+/** The result, or a message that explains why the files or options cannot be used. */
 export type Outcome<Result> =
   | { readonly ok: true; readonly result: Result }
   | { readonly ok: false; readonly problem: string };
@@ -13,7 +13,7 @@ export type Outcome<Result> =
 export interface CommonOptions {
   /** The language of all messages. Default: `en`. */
   readonly language?: Language | undefined;
-  /** The version of TiDB that runs today, such as `v8.5.0`. It outranks the files. */
+  /** The version of TiDB that runs today, such as `v8.5.0`. It overrides the version in the files. */
   readonly clusterVersion?: string | undefined;
 }
 
@@ -24,8 +24,8 @@ export interface ClusterOptions extends CommonOptions {
 
 export interface ProgressOptions<Result = never> {
   /**
-   * Called every few milliseconds with the share that is done, from 0 to 1, if that is known. Once the answer stands
-   * and only extras are left to work out, one call has the result so far as `preview`.
+   * Called every few milliseconds with the share that is done, from 0 to 1, if that is known. Once the main result is final
+   * and only optional parts remain, one call passes it as `preview`.
    */
   readonly onStep?: ((share?: number, preview?: Result) => void) | undefined;
 }
@@ -38,22 +38,22 @@ export interface CheckOptions extends CommonOptions {
 }
 
 export interface SurviveOptions extends ClusterOptions, ProgressOptions {
-  /** List every failure, not one for all that are alike. */
+  /** List every failure, instead of one for each group of equivalent failures. */
   readonly all?: boolean | undefined;
   /** List only this many failures of each level, the worst first. */
   readonly top?: number | undefined;
   /** Domains that have failed already, such as `zone=z2`. */
   readonly down?: readonly string[] | undefined;
-  /** A level such as `host`. The result's `safety` says whether any one of its domains may fail. */
+  /** A level such as `host`. The result's `safety` reports whether any one of its domains may fail. */
   readonly require?: string | undefined;
 }
 
 export interface PlayOptions extends ClusterOptions, ProgressOptions<SimulateResult> {
   /** A whole number from 1. Default: the scenario's seed, or 1. */
   readonly seed?: number | undefined;
-  /** How far to play. Default: 10 minutes after the last event. */
+  /** The virtual time at which the simulation ends. Default: 10 minutes after the last event. */
   readonly untilMs?: number | undefined;
-  /** The plan's writes and growth go on during the simulation. */
+  /** The plan's writes and growth continue during the simulation. */
   readonly writes?: boolean | undefined;
 }
 
@@ -73,7 +73,7 @@ export interface ScenarioOptions extends PlayOptions {
   readonly fail?: undefined;
 }
 
-/** The plan's writes and growth alone, for a year unless `untilMs` is given. */
+/** Simulates the plan's writes and growth without a failure, for a year unless `untilMs` is given. */
 export interface GrowthOptions extends PlayOptions {
   readonly writes: true;
   readonly fail?: undefined;
@@ -94,7 +94,7 @@ export interface WhyOptions extends ClusterOptions {
   readonly store?: string | undefined;
   /** A Region's id in the dump, or its stores, such as `1*,2,3+down`. */
   readonly region?: string | undefined;
-  /** Domains that have been gone for longer than `max-store-down-time`. */
+  /** Domains that have been down for longer than `max-store-down-time`. */
   readonly fail?: string | undefined;
 }
 

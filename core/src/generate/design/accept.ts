@@ -12,7 +12,7 @@ import { judgeOrders } from '../../answers/size/size';
 import { safetyQuestion } from '../../answers/survive/question';
 import type { Finding } from '../../base/findings/finding';
 import { localized, type Message, message, type Template } from '../../base/messages/message';
-import { retelling, type Steps } from '../../base/steps';
+import { mapProgress, type Steps } from '../../base/steps';
 import { printDuration } from '../../base/units/print';
 import { analyse } from '../../check/analyse';
 import type { SurviveLevel } from '../../input/cluster/survive-objective';
@@ -126,7 +126,7 @@ function* missedSurvival(cluster: Description): Steps<Refused | undefined> {
 
 /** How far a part is says nothing of the whole search. */
 function withoutShares<T>(steps: Generator<unknown, T>): Steps<T> {
-  return retelling(steps, () => undefined);
+  return mapProgress(steps, () => undefined);
 }
 
 /** Simulates the failure with the slowest recovery if the plan has `objectives.rto`, else that of the largest domain. */

@@ -12,7 +12,7 @@ import { Patrol } from './patrol';
 import { SureRoom } from './sure-room';
 import { World } from './world';
 
-/** What is left to be wished for once PD is done. */
+/** The Regions that still lack a copy after the repair. */
 export interface Shortfall {
   readonly world: World;
   /** Regions that keep their quorum and have fewer copies than before. */

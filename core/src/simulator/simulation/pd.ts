@@ -2,7 +2,7 @@
 
 import { cached } from '../../base/collections/maps';
 import { randomStream } from '../../base/random';
-import { retelling } from '../../base/steps';
+import { mapProgress } from '../../base/steps';
 import type { Choose } from '../../engines/placement/choice';
 import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';
@@ -146,7 +146,7 @@ export class Pd {
     pace.open(world.nowMs, endMs);
     world.renewLimits();
     this.enlisted = Math.max(this.enlisted, patrol.left);
-    const isRepairing = yield* retelling(patrol.running(), (left) => 1 - left / this.enlisted);
+    const isRepairing = yield* mapProgress(patrol.running(), (left) => 1 - left / this.enlisted);
     if (isRepairing) [this.areRegionsEven, this.settled] = [false, undefined];
     const mayBalance = (patrol.isIdle || this.hasNewStores) && !this.areRegionsEven && this.balancesRegions;
     const isBalancing =

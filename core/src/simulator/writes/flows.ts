@@ -128,7 +128,7 @@ export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, 
   };
 }
 
-/** The share of the rows of which every entry has this luck. */
+/** The share of rows whose entries all pass. */
 function allOf(targets: Flow['targets'], shareOf: (spread: Spread) => number): number {
   let all = 1;
   for (const { range, spread } of targets)

@@ -10,7 +10,7 @@ import type { Families } from '../../../model/sizing/families';
 import { familiesOf } from '../../../model/sizing/families';
 import type { Subject } from '../../../model/sizing/subject';
 
-/** Whom and how to tell of one cluster. */
+/** The cluster and the language of the figures. */
 export interface FigureContext {
   readonly subject: Subject;
   readonly language: Language;
