@@ -2,6 +2,7 @@
 
 import { cached, groupBy } from '../../base/collections/maps';
 import { processDomain } from '../../input/cluster/location';
+import type { Node } from '../description/nodes';
 import { isAssumedValue } from './assumed-domains';
 import { type Fleet, type Group, partOf, pathOf } from './fleet';
 import { domainOf, isAt } from './tolerance';
@@ -54,11 +55,18 @@ export function singleFailures({ groups, tolerance: { unit, keys, application } 
   return [...wide, ...narrow];
 }
 
+/** The machines by kind, each as its nodes. The failure of one stands for that of all others of its kind. */
+export function machinesByKind({ groups }: Fleet): (readonly Node[])[][] {
+  return [...groupBy(groups, kindsInDomain(groups)).values()].map((alike) =>
+    alike.flatMap(({ machines }) => machines),
+  );
+}
+
 function oneOfEach<Item>(items: readonly Item[], kindOf: (item: Item) => string): Item[] {
   return [...groupBy(items, kindOf).values()].map(([first]) => first);
 }
 
-/** The kind of a machine together with the contents of each place around it. */
+/** The kind of a machine, together with the contents of each domain around it. */
 function kindsInDomain(groups: readonly Group[]): (group: Group) => string {
   const kinds = new Map(groups.map((group) => [group, group.kind]));
   const numbers = new Map<string, number>();

@@ -35,7 +35,7 @@ Region 会一直缺少一个副本，直到扩容；而剩余磁盘已处于空�
     const shortage = shortageOf(described);
     if (shortage === undefined) return;
     const { machine, share } = shortage;
-    const ids = new Set(machine.places.map((place) => described.stores[place]?.node.id));
+    const ids = new Set(machine.storeIndexes.map((place) => described.stores[place]?.node.id));
     const store = context.tikv.find(({ id }) => ids.has(id));
     if (store === undefined) return;
     const used = sized.sheet.value('storage_per_store');
@@ -43,7 +43,7 @@ Region 会一直缺少一个副本，直到扩容；而剩余磁盘已处于空�
     yield {
       at: store.head,
       // By what is known of compression there may be room.
-      ...(least < 1 && new SureRoom(described, least).isLeftBy(machine.places)
+      ...(least < 1 && new SureRoom(described, least).isLeftBy(machine.storeIndexes)
         ? { severity: 'information' as const }
         : {}),
       template: {

@@ -1,22 +1,27 @@
 /**
- * The machine after whose loss most Regions stay one copy short for lack of room: PD's checkers tell, played over a
- * sample. That takes a tenth of a second, so that answers are kept by all that they depend on.
+ * Finds the machine after whose loss most Regions stay one copy short for lack of room. It runs PD's checkers over a
+ * sample. That takes a tenth of a second, so the answers are cached by their inputs.
  */
 
 import { obstaclesOf } from '../../answers/diagnosis/repair-obstacles';
+import { groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
 import { toEnd } from '../../base/steps';
 import { labelValue } from '../../engines/placement/store/label';
+import { machinesByKind } from '../../model/capacity/failures';
+import { fleetOf } from '../../model/capacity/fleet';
 import type { Description } from '../../model/description/describe';
+import type { Node } from '../../model/description/nodes';
 import type { RegionSource } from '../../model/description/regions';
 import type { DescribedStore } from '../../model/description/stores';
 import { layingOut } from '../../simulator/pd/layout/regions';
 import { Refill } from '../../simulator/pd/refill';
 import { SureRoom } from '../../simulator/pd/sure-room';
 
-/** TiKV and TiFlash stores that fail together, by their places in the description. */
+/** TiKV and TiFlash stores that fail together, as indexes into the description. */
 interface Machine {
   readonly name: string;
-  readonly places: readonly number[];
+  readonly storeIndexes: readonly number[];
 }
 
 export interface Shortage {
@@ -25,13 +30,13 @@ export interface Shortage {
   readonly share: number;
 }
 
-/** With more a play takes too long for a keystroke. */
+/** With more stores, a simulation takes too long for a keystroke. */
 const storesMost = 200;
 /** Regions of the sample: each store has enough copies to tell how full it gets to a few hundredths. */
 const regionsLeast = 256;
 const regionsPerStore = 16;
-/** Machines that are played: those that hold most of each kind. */
-const playsMost = 4;
+/** How many machines are tried. */
+const machinesMost = 4;
 /** Fewer Regions are within the error of a sample. */
 const shareLeast = 0.01;
 
@@ -50,13 +55,13 @@ export function shortageOf(cluster: Description): Shortage | undefined {
     node.address !== undefined || levels.every((level) => labelValue(store, level) !== '');
   if (!tikv.every(isPlaced)) return undefined;
   const room = new SureRoom(cluster);
-  const doubtful = kindsOf(cluster, machinesOf(cluster)).filter(
-    (machine) => room.hasPlacesWithout(machine.places) && !room.isLeftBy(machine.places),
+  const doubtful = fullestMachines(cluster).filter(
+    (machine) => room.hasPlacesWithout(machine.storeIndexes) && !room.isLeftBy(machine.storeIndexes),
   );
   if (doubtful.length === 0) return undefined;
   const key = keyOf(cluster);
   if (answers.has(key)) return answers.get(key);
-  const shortage = simulateShortage(cluster, doubtful.slice(0, playsMost));
+  const shortage = simulateShortage(cluster, doubtful.slice(0, machinesMost));
   answers.set(key, shortage);
   for (const oldest of answers.keys()) {
     if (answers.size <= answersMost) break;
@@ -71,7 +76,7 @@ function simulateShortage(cluster: Description, machines: readonly Machine[]): S
   const classes = new Set(cluster.classes.keys());
   let worst: Shortage | undefined;
   for (const machine of machines) {
-    const { world, lacking, regions } = refill.after(machine.places, classes);
+    const { world, lacking, regions } = refill.after(machine.storeIndexes, classes);
     if (lacking.length < regions * shareLeast) continue;
     const obstacle = obstaclesOf(cluster, world, lacking, 'en', 1).find(
       ({ want }) => want.reason === 'low-space',
@@ -82,42 +87,20 @@ function simulateShortage(cluster: Description, machines: readonly Machine[]): S
   return worst;
 }
 
-/** Those with TiKV. */
-function machinesOf({ stores }: Description): readonly Machine[] {
-  const places = new Map<string, number[]>();
-  stores.forEach(({ node }, place) => {
-    places.set(node.machine, [...(places.get(node.machine) ?? []), place]);
-  });
-  return [...places]
-    .filter(([, own]) => own.some((place) => stores[place]?.node.role === 'tikv'))
-    .map(([name, own]) => ({ name, places: own }));
-}
-
-/** One of each kind, the fullest first: machines are alike where their stores are, and places of equal size. */
-function kindsOf(cluster: Description, machines: readonly Machine[]): readonly Machine[] {
-  const { stores, levels } = cluster;
-  const sizes = new Map<string, number>();
-  const pathsOf = (place: number) => {
-    const store = stores[place]?.store;
-    const values = levels.map((level) => (store === undefined ? '' : labelValue(store, level)));
-    return values.map((_, depth) => JSON.stringify(values.slice(0, depth + 1)));
+/** The fullest machine of each kind that has TiKV, the fullest first. */
+function fullestMachines(cluster: Description): readonly Machine[] {
+  const { stores } = cluster;
+  const byMachine = groupBy(stores.keys(), (index) => stores[index]?.node.machine);
+  const bytesOf = ({ storeIndexes }: Machine) =>
+    sum(storeIndexes.map((at) => stores[at]?.store.usedBytes ?? 0));
+  const fullestFirst = (a: Machine, b: Machine) => bytesOf(b) - bytesOf(a);
+  const machineOf = (nodes: readonly Node[]): Machine[] => {
+    const name = nodes.find(({ role }) => role === 'tikv')?.machine;
+    return name === undefined ? [] : [{ name, storeIndexes: byMachine.get(name) ?? [] }];
   };
-  for (const place of stores.keys()) {
-    for (const path of pathsOf(place)) sizes.set(path, (sizes.get(path) ?? 0) + 1);
-  }
-  const bytesOf = ({ places }: Machine) =>
-    places.reduce((sum, place) => sum + (stores[place]?.store.usedBytes ?? 0), 0);
-  const kinds = new Map<string, Machine>();
-  for (const machine of [...machines].sort((a, b) => bytesOf(b) - bytesOf(a))) {
-    const kind = machine.places.map((place) => [
-      stores[place]?.node.role,
-      stores[place]?.store.capacityBytes.toPrecision(2),
-      pathsOf(place).map((path) => sizes.get(path)),
-    ]);
-    const name = JSON.stringify(kind);
-    if (!kinds.has(name)) kinds.set(name, machine);
-  }
-  return [...kinds.values()];
+  return machinesByKind(fleetOf(cluster))
+    .flatMap((alike) => alike.flatMap(machineOf).sort(fullestFirst).slice(0, 1))
+    .sort(fullestFirst);
 }
 
 /** Regions of a dump are too many for a key. */

@@ -3,27 +3,21 @@
  * PD's rules, and counted as those of a dump are.
  */
 
-import { randomStream } from '../../../base/random';
 import { toEnd } from '../../../base/steps';
-import { clusterView } from '../../../engines/placement/model/cluster-view';
 import type { Config } from '../../../engines/placement/model/config';
 import type { Rule } from '../../../engines/placement/model/rule';
-import type { Store } from '../../../engines/placement/model/store';
 import { kindOf } from '../../../engines/placement/settle/load';
 import { noPlace } from '../../../engines/placement/settle/rows';
-import { type Sample, sampling } from '../../../engines/placement/settle/sample';
+import type { Sample } from '../../../engines/placement/settle/sample';
 import { peerRoles } from '../../../input/cluster/running';
+import { type EmptyStores, samplingOf } from '../../../simulator/pd/layout/sampled';
 import { Copysets } from './copysets';
 import { Gathered } from './gathered';
 
 /** Stores in the order of the model, as they were with nothing of the data on them. */
-export interface SteadySpec {
+export interface SteadySpec extends Omit<EmptyStores, 'disks'> {
   readonly config: Config;
-  readonly stores: readonly Store[];
   readonly rules: readonly Rule[];
-  readonly dataBytes: number;
-  /** Copies that PD has counted on each store, where dumps tell. */
-  readonly peers?: readonly number[] | undefined;
   /** Stores that fail with whatever else does. */
   readonly down: ReadonlySet<number>;
 }
@@ -50,7 +44,6 @@ export const sampledStoresMax = 2000;
 /** Regions counted between two yields. */
 const slice = 2048;
 
-const seed = 1;
 /** The last few, by all that they depend on: a cluster is asked about again and again while it is edited. */
 const kept = new Map<string, Steady>();
 /** Regions of all that is kept: some tens of MiB. */
@@ -81,17 +74,10 @@ function keyOf({ config, stores, rules, dataBytes, peers, down }: SteadySpec): s
   return JSON.stringify([config.schedule, config.labelProperty, placed, rules, dataBytes, peers, [...down]]);
 }
 
-function* makeSteady({ config, stores, rules, dataBytes, peers, down }: SteadySpec): Generator<void, Steady> {
+function* makeSteady(spec: SteadySpec): Generator<void, Steady> {
+  const { config, stores, rules, down } = spec;
   const count = Math.min(regionsMax, Math.max(regionsMin, stores.length * regionsPerStore));
-  const dice = randomStream(seed, 'steady');
-  const sample = yield* sampling({
-    view: clusterView({ stores, config }),
-    rules,
-    dataBytes,
-    count,
-    dice,
-    peers,
-  });
+  const sample = yield* samplingOf(config, spec, rules, count);
   const { stuckShare } = sample;
   return { ...(yield* counted(sample, config.schedule.enableWitness, down)), count, stuckShare };
 }

@@ -62,7 +62,7 @@ function* newLayout(cluster: Description, count: number): Generator<void, Layout
     const before = Math.round(share * count);
     share += own.share;
     const part = Math.max(1, Math.round(share * count) - before);
-    const placed = yield* samplingOf(cluster, stores, own.rules, part);
+    const placed = yield* samplingOf(cluster.view.config, stores, own.rules, part);
     for (let row = 0; row < part; row++) {
       classes.push(index);
       made.push(regionOf(cluster, own, placed, row, made.length + 1, () => ++peerId));

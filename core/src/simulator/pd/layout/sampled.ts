@@ -1,11 +1,12 @@
 /**
  * Where the copies are that no dump lists: a sample of Regions for each class of data, placed and balanced by PD's rules.
- * `survive` counts it, `simulate` plays it.
+ * `survive` counts the sample, and `simulate` starts from it.
  */
 
 import { assumedFill } from '../../../base/facts/assumed-fill';
 import { randomStream } from '../../../base/random';
 import { clusterView } from '../../../engines/placement/model/cluster-view';
+import type { Config } from '../../../engines/placement/model/config';
 import type { Rule } from '../../../engines/placement/model/rule';
 import { blankStore, type Store } from '../../../engines/placement/model/store';
 import { type Sample, sampling } from '../../../engines/placement/settle/sample';
@@ -17,7 +18,7 @@ const anyDiskBytes = 1e12;
 
 /** What samples are made with. */
 export interface EmptyStores {
-  /** Up and without the data that is placed; their ids are their places, from 1 on. */
+  /** Up and without the data that is placed; their ids are their indexes plus 1. */
   readonly stores: readonly Store[];
   /** Of all copies. */
   readonly dataBytes: number;
@@ -70,14 +71,13 @@ function emptied(store: Store, id: number, knowsDisks: boolean): Store {
 
 const seed = 1;
 
-/** `count` Regions under these rules, in steps of some milliseconds. */
+/** Places `count` Regions under these rules, in steps of some milliseconds. */
 export function samplingOf(
-  { view }: Description,
-  { stores, dataBytes, peers }: EmptyStores,
+  config: Config,
+  { stores, dataBytes, peers }: Omit<EmptyStores, 'disks'>,
   rules: readonly Rule[],
   count: number,
 ): Generator<void, Sample> {
   const dice = randomStream(seed, 'steady');
-  const { config } = view;
   return sampling({ view: clusterView({ stores, config }), rules, dataBytes, count, dice, peers });
 }
