@@ -1,28 +1,15 @@
 /** What is told of files that stand together, and of none by itself, described for the pages. */
 import type { Described } from '../base/findings/described';
-import { pdAndTiDB } from './example';
+import { exampleTopology, ports, serverAt } from './example';
 
-const stores = (last: string, port = 20160) => `${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: ${last}
-    port: ${port}
-    status_port: ${port + 20}
-`;
+const stores = (last: string, port = 20160) =>
+  exampleTopology({ tikv: ['10.0.1.1', '10.0.2.1', serverAt(last, ports(port))] });
 
-const other = `pd_servers:
-  - host: 10.9.0.1
-  - host: 10.9.0.2
-  - host: 10.9.0.3
-tidb_servers:
-  - host: 10.9.0.1
-  - host: 10.9.0.2
-tikv_servers:
-  - host: 10.9.1.1
-  - host: 10.9.2.1
-  - host: 10.0.3.1
-    deploy_dir: /other/tikv
-monitored:
+const other = `${exampleTopology({
+  pd: ['10.9.0.1', '10.9.0.2', '10.9.0.3'],
+  tidb: ['10.9.0.1', '10.9.0.2'],
+  tikv: ['10.9.1.1', '10.9.2.1', serverAt('10.0.3.1', 'deploy_dir: /other/tikv')],
+})}monitored:
   node_exporter_port: 19100
   blackbox_exporter_port: 19115
   deploy_dir: /other/monitored

@@ -1,9 +1,113 @@
-/** The part of the examples that is not about their fault: three PD and two TiDB on the stores' machines. */
-export const pdAndTiDB = `pd_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-tidb_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-`;
+/** Builds the TiUP topologies of the rules' examples. */
+
+/** An item of a `*_servers` list: its host, alone or with further lines from `serverAt`. */
+type Server = string;
+
+/** What an example changes in a topology of three PD, two TiDB and three TiKV on three machines. */
+interface Parts {
+  readonly version?: string;
+  /** The items of `replication.location-labels`, which is then PD's first setting. */
+  readonly levels?: string;
+  /** Lines of `server_configs`. Empty lines are left out. */
+  readonly pdConfig?: readonly string[];
+  readonly tikvConfig?: readonly string[];
+  /** An empty list leaves its section out. */
+  readonly pd?: readonly Server[];
+  readonly tidb?: readonly Server[];
+  readonly tikv?: readonly Server[];
+  readonly tiflash?: readonly Server[];
+}
+
+export const hosts = ['10.0.1.1', '10.0.2.1', '10.0.3.1'] as const;
+
+export function exampleTopology(parts: Parts = {}): string {
+  const { version, levels, pdConfig = [], tikvConfig = [] } = parts;
+  const { pd = hosts, tidb = hosts.slice(0, 2), tikv = hosts, tiflash = [] } = parts;
+  const locationLabels = levels === undefined ? '' : `replication.location-labels: [${levels}]`;
+  const configs = [block('pd', [locationLabels, ...pdConfig]), block('tikv', tikvConfig)];
+  const head = [
+    version === undefined ? '' : `# regionwise: version=${version}`,
+    block('server_configs', configs),
+  ];
+  return (
+    linesOf(head)
+      .map((line) => `${line}\n`)
+      .join('') + sections({ pd, tidb, tikv, tiflash })
+  );
+}
+
+/** Lists of servers, each by its name without `_servers`. */
+export function sections(lists: Readonly<Record<string, readonly Server[]>>): string {
+  return Object.entries(lists)
+    .filter(([, servers]) => servers.length > 0)
+    .map(
+      ([name, servers]) =>
+        `${block(
+          `${name}_servers`,
+          servers.map((item) => `- host: ${item}`),
+        )}\n`,
+    )
+    .join('');
+}
+
+/** PD and TiDB alone, for examples that write their other sections as text. */
+export const pdAndTiDB = exampleTopology({ tikv: [] });
+
+export function serverAt(host: string, ...fields: readonly string[]): Server {
+  return linesOf([host, ...fields]).join('\n  ');
+}
+
+/** The `config` field of a server. */
+export function withConfig(...settings: readonly string[]): string {
+  return block('config', settings);
+}
+
+/** The `config` field of a store with labels such as `zone: z1, host: h1`. */
+export function withLabels(pairs: string, ...settings: readonly string[]): string {
+  return withConfig(`server.labels: { ${pairs} }`, ...settings);
+}
+
+/** Stores from their labels by host. */
+export function storesAt(byHost: Readonly<Record<string, string>>): Server[] {
+  return Object.entries(byHost).map(([host, pairs]) => serverAt(host, withLabels(pairs)));
+}
+
+/** One store on each machine `10.0.<zone>.<machine>`. Both numbers count from 1. */
+export function grid(labelsOf: (zone: number, machine: number) => string, zones = 3, machines = 1): Server[] {
+  return upTo(zones).flatMap((zone) =>
+    upTo(machines).map((machine) => serverAt(`10.0.${zone}.${machine}`, withLabels(labelsOf(zone, machine)))),
+  );
+}
+
+export const byZone = (zone: number) => `zone: z${zone}`;
+export const byZoneAndHost = (zone: number) => `zone: z${zone}, host: h${zone}`;
+
+/** Two stores, on the ports 20160 and 20161, on each machine `10.0.<machine>.1`. */
+export function twoPerMachine(
+  fieldsOf: (machine: number, port: number) => readonly string[],
+  machines = 3,
+): Server[] {
+  return upTo(machines).flatMap((machine) =>
+    [20160, 20161].map((port) => serverAt(`10.0.${machine}.1`, ports(port), ...fieldsOf(machine, port))),
+  );
+}
+
+/** The `port` and `status_port` of a TiKV. */
+export function ports(port: number): string {
+  return `port: ${port}\nstatus_port: ${port + 20}`;
+}
+
+/** 1, 2, …, count. */
+export function upTo(count: number): number[] {
+  return Array.from({ length: count }, (_, index) => index + 1);
+}
+
+/** A key with indented lines below it; empty if there are none. */
+function block(key: string, texts: readonly string[]): string {
+  const lines = linesOf(texts);
+  return lines.length === 0 ? '' : [`${key}:`, ...lines].join('\n  ');
+}
+
+function linesOf(texts: readonly string[]): string[] {
+  return texts.flatMap((text) => text.split('\n')).filter((line) => line !== '');
+}

@@ -1,17 +1,11 @@
 /** The cluster of the examples on placement: six stores on six machines in three zones. */
-import { pdAndTiDB } from './example';
-
-const store = (zone: number, host: number, more: string): string => `  - host: 10.0.${zone}.${host}
-    config:
-      server.labels: { zone: z${zone}, host: h${zone}${host}${more} }
-`;
+import { exampleTopology, grid } from './example';
 
 /** `pd`: further settings of PD, a line each. `labels`: what every store has beside zone and host. */
 export const placementCluster = (pd = '', labels = ''): string => `server_configs:
   pd:
     replication.location-labels: [zone, host]
-${pd}${pdAndTiDB}tikv_servers:
-${[1, 2, 3].map((zone) => store(zone, 1, labels) + store(zone, 2, labels)).join('')}`;
+${pd}${exampleTopology({ tikv: grid((zone, n) => `zone: z${zone}, host: h${zone}${n}${labels}`, 3, 2) })}`;
 
 export const policyPath = 'policies.sql';
 export const rulePath = 'rules.json';

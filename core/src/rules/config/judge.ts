@@ -5,7 +5,7 @@ import { type ConfigMap, configMapsOf } from '../../input/config/maps';
 import { type Setting, settingsOf } from '../../input/config/setting';
 import type { ConfigComponent } from '../../input/schemas/config/catalogue';
 import { refusesUnknown } from '../../input/schemas/config/reactions';
-import { pdAndTiDB } from '../example';
+import { exampleTopology } from '../example';
 import type { Rule, Violation } from '../rule';
 import { sweeper } from '../sweep';
 
@@ -53,9 +53,5 @@ export function exampleWith(version: string, settings: string): string {
   const lines = settings.split('\n').map((line) => `  ${line}\n`);
   return `# regionwise: version=${version}
 server_configs:
-${lines.join('')}${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`;
+${lines.join('')}${exampleTopology()}`;
 }

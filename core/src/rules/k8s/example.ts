@@ -53,6 +53,66 @@ ${indented(withMemory(tikv), 4)}    config: {}
 `;
 }
 
+interface SmallParts {
+  readonly name?: string;
+  /** Location labels below the zone. */
+  readonly levels?: readonly string[];
+  readonly stores?: number;
+  /** One line of TiDB's configuration, in TOML. */
+  readonly tidb?: string;
+}
+
+/** A TidbCluster without a fault and without a namespace, for the examples on labels and TiFlash. */
+export function smallCluster({ name = 'orders', levels = [], stores = 3, tidb = '' }: SmallParts): string {
+  const keys = ['topology.kubernetes.io/zone', ...levels].map((key) => `"${key}"`);
+  return `apiVersion: pingcap.com/v1alpha1
+kind: TidbCluster
+metadata:
+  name: ${name}
+spec:
+  version: v8.5.0
+  topologySpreadConstraints:
+    - topologyKey: topology.kubernetes.io/zone
+  pd:
+    baseImage: pingcap/pd
+    replicas: 3
+    requests:
+      storage: 20Gi
+    config: |
+      [replication]
+      location-labels = [${keys.join(', ')}]
+  tikv:
+    baseImage: pingcap/tikv
+    replicas: ${stores}
+    maxFailoverCount: 0
+    requests:
+      storage: 1Ti
+    limits:
+      memory: 32Gi
+    config: {}
+  tidb:
+    baseImage: pingcap/tidb
+    replicas: 2
+    service:
+      type: ClusterIP
+    config: ${tidb === '' ? '{}' : `|\n      ${tidb}`}
+`;
+}
+
+/** The same with TiFlash. `toml` is its configuration. */
+export function withTiFlash(toml: string, parts: SmallParts = {}): string {
+  return `${smallCluster(parts)}  tiflash:
+    baseImage: pingcap/tiflash
+    replicas: 2
+    storageClaims:
+      - resources:
+          requests:
+            storage: 500Gi
+    config:
+      config: |
+${indented(toml, 8)}`;
+}
+
 /** Every TiKV should have a limit: what an example says of limits itself counts. */
 function withMemory(lines: string): string {
   return lines.includes('limits:') ? lines : `${memoryLimit}${lines === '' ? '' : `\n${lines}`}`;

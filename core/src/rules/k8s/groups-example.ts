@@ -22,7 +22,7 @@ const dataVolume = `- name: data
   storage: 1Ti`;
 
 export function groups({ cluster = own, volumes = dataVolume, stores = 6 }: Parts): string {
-  return `${cluster}${group('PDGroup', 'pd', 3)}      config: |
+  return `${cluster}${groupOf('PDGroup', 'pd', 3)}      config: |
         [replication]
         location-labels = ["zone", "host"]
       volumes:
@@ -31,15 +31,24 @@ export function groups({ cluster = own, volumes = dataVolume, stores = 6 }: Part
             - type: data
           storage: 20Gi
 ---
-${group('TiKVGroup', 'kv', stores)}      resources:
+${groupOf('TiKVGroup', 'kv', stores)}      resources:
         memory: 32Gi
       volumes:
 ${volumes.replace(/^/gm, '        ')}
 ---
-${group('TiDBGroup', 'db', 3)}`;
+${groupOf('TiDBGroup', 'db', 3)}`;
 }
 
-function group(kind: string, name: string, replicas: number): string {
+/** A group whose Pods are spread evenly over `zones`. */
+export function groupOf(
+  kind: string,
+  name: string,
+  replicas: number,
+  zones = ['eu-1a', 'eu-1b', 'eu-1c'],
+): string {
+  const topologies = zones.map(
+    (zone) => `          - topology:\n              topology.kubernetes.io/zone: ${zone}\n`,
+  );
   return `apiVersion: core.pingcap.com/v1alpha1
 kind: ${kind}
 metadata:
@@ -53,13 +62,7 @@ spec:
     - type: EvenlySpread
       evenlySpread:
         topologies:
-          - topology:
-              topology.kubernetes.io/zone: eu-1a
-          - topology:
-              topology.kubernetes.io/zone: eu-1b
-          - topology:
-              topology.kubernetes.io/zone: eu-1c
-  template:
+${topologies.join('')}  template:
     spec:
       version: v8.5.0
 `;

@@ -1,6 +1,7 @@
 /** What is told of the step from one state of a manifest to the next, described for the pages. */
 import type { Described } from '../../base/findings/described';
 import { tidbCluster } from './example';
+import { groupOf } from './groups-example';
 import type { UpdateRow } from './update-row';
 import { versionUpdates } from './update-version-codes';
 
@@ -18,23 +19,7 @@ ${claims.map((size) => `    - resources:\n        requests:\n          storage: 
 const two = tiflash(['500Gi', '900Gi']);
 
 /** A group of TiDB Operator v2 in two zones. */
-const group = (zones: readonly string[]) => `apiVersion: core.pingcap.com/v1alpha1
-kind: TiDBGroup
-metadata:
-  name: db
-  namespace: shop
-spec:
-  cluster:
-    name: orders
-  replicas: 2
-  schedulePolicies:
-    - type: EvenlySpread
-      evenlySpread:
-        topologies:
-${zones.map((zone) => `          - topology:\n              topology.kubernetes.io/zone: ${zone}\n`).join('')}  template:
-    spec:
-      version: v8.5.0
-`;
+const group = (zones: string[]) => groupOf('TiDBGroup', 'db', 2, zones);
 
 const rows: readonly UpdateRow[] = [
   {

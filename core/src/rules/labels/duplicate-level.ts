@@ -1,25 +1,12 @@
 import type { Fix } from '../../base/findings/finding';
 import type { YamlNode } from '../../base/text/tree/node';
 import { asSequence } from '../../base/text/tree/walk';
-import { pdAndTiDB } from '../example';
+import { byZoneAndHost, exampleTopology, grid } from '../example';
 import { related, safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { findSetting } from '../settings';
 
-const topology = (levels: string) => `server_configs:
-  pd:
-    replication.location-labels: [${levels}]
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { zone: z1, host: h1 }
-  - host: 10.0.2.1
-    config:
-      server.labels: { zone: z2, host: h2 }
-  - host: 10.0.3.1
-    config:
-      server.labels: { zone: z3, host: h3 }
-`;
+const topology = (levels: string) => exampleTopology({ levels, tikv: grid(byZoneAndHost) });
 
 export const duplicateLevel: Rule = {
   code: 'labels/duplicate-level',

@@ -1,33 +1,22 @@
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
-import { pdAndTiDB } from '../example';
+import { exampleTopology, storesAt } from '../example';
 import { byMachine, domainsOf, type Level, type Located } from '../locations';
 import { listed, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
 
-const topology = (fourth: string) => `server_configs:
-  pd:
-    replication.location-labels: [zone, host]
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { zone: z1, host: h1 }
-  - host: 10.0.2.1
-    config:
-      server.labels: { zone: z2, host: h1 }
-  - host: 10.0.3.1
-    config:
-      server.labels: { zone: z3, host: h1 }
-  - host: 10.0.1.2
-    config:
-      server.labels: { zone: z1, host: ${fourth} }
-  - host: 10.0.2.2
-    config:
-      server.labels: { zone: z2, host: h2 }
-  - host: 10.0.3.2
-    config:
-      server.labels: { zone: z3, host: h2 }
-`;
+const topology = (fourth: string) =>
+  exampleTopology({
+    levels: 'zone, host',
+    tikv: storesAt({
+      '10.0.1.1': 'zone: z1, host: h1',
+      '10.0.2.1': 'zone: z2, host: h1',
+      '10.0.3.1': 'zone: z3, host: h1',
+      '10.0.1.2': `zone: z1, host: ${fourth}`,
+      '10.0.2.2': 'zone: z2, host: h2',
+      '10.0.3.2': 'zone: z3, host: h2',
+    }),
+  });
 
 export const hostReused: Rule = {
   code: 'labels/host-reused',

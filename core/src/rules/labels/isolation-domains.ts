@@ -1,31 +1,18 @@
-import { pdAndTiDB } from '../example';
+import { byZone, exampleTopology, grid, serverAt, withLabels } from '../example';
 import { domainName } from '../locations';
 import { related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
 import { isolationIndex, placedByLabels } from './levels';
 
-const topology = (replicas: number) => `server_configs:
-  pd:
-    replication.max-replicas: ${replicas}
-    replication.location-labels: [zone]
-    replication.isolation-level: zone
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { zone: z1 }
-  - host: 10.0.2.1
-    config:
-      server.labels: { zone: z2 }
-  - host: 10.0.3.1
-    config:
-      server.labels: { zone: z3 }
-  - host: 10.0.4.1
-    config:
-      server.labels: { zone: z4 }
-  - host: 10.0.4.2
-    config:
-      server.labels: { zone: z4 }
-`;
+const topology = (replicas: number) =>
+  exampleTopology({
+    pdConfig: [
+      `replication.max-replicas: ${replicas}`,
+      'replication.location-labels: [zone]',
+      'replication.isolation-level: zone',
+    ],
+    tikv: [...grid(byZone, 4), serverAt('10.0.4.2', withLabels('zone: z4'))],
+  });
 
 export const isolationDomains: Rule = {
   code: 'labels/isolation-domains',

@@ -1,29 +1,17 @@
 import { stringText } from '../../base/text/edit/render';
 import type { SequenceNode } from '../../base/text/tree/node';
 import { asScalar, resolve } from '../../base/text/tree/walk';
-import { pdAndTiDB } from '../example';
+import { byZoneAndHost, exampleTopology, grid } from '../example';
 import { safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
 
-const topology = (level: string) => `server_configs:
-  pd:
-    replication.location-labels: [zone, host]
-    replication.isolation-level: ${level}
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { zone: z1, host: h1 }
-  - host: 10.0.2.1
-    config:
-      server.labels: { zone: z2, host: h2 }
-  - host: 10.0.3.1
-    config:
-      server.labels: { zone: z3, host: h3 }
-  - host: 10.0.4.1
-    config:
-      server.labels: { zone: z4, host: h4 }
-`;
+const topology = (level: string) =>
+  exampleTopology({
+    levels: 'zone, host',
+    pdConfig: [`replication.isolation-level: ${level}`],
+    tikv: grid(byZoneAndHost, 4),
+  });
 
 export const isolationLevelList: Rule = {
   code: 'labels/isolation-level-list',

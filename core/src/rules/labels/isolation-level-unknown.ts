@@ -1,29 +1,17 @@
 import { nearest } from '../../base/findings/nearest';
 import type { Place } from '../../base/text/tree/node';
 import { asScalar } from '../../base/text/tree/walk';
-import { pdAndTiDB } from '../example';
+import { byZoneAndHost, exampleTopology, grid } from '../example';
 import { replaceWord } from '../label-edits';
 import { listed, related, safeFix } from '../messages';
 import type { Rule } from '../rule';
 
-const topology = (level: string) => `server_configs:
-  pd:
-    replication.location-labels: [zone, host]
-    replication.isolation-level: ${level}
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { zone: z1, host: h1 }
-  - host: 10.0.2.1
-    config:
-      server.labels: { zone: z2, host: h2 }
-  - host: 10.0.3.1
-    config:
-      server.labels: { zone: z3, host: h3 }
-  - host: 10.0.4.1
-    config:
-      server.labels: { zone: z4, host: h4 }
-`;
+const topology = (level: string) =>
+  exampleTopology({
+    levels: 'zone, host',
+    pdConfig: [`replication.isolation-level: ${level}`],
+    tikv: grid(byZoneAndHost, 4),
+  });
 
 export const isolationLevelUnknown: Rule = {
   code: 'labels/isolation-level-unknown',

@@ -1,22 +1,13 @@
-import { pdAndTiDB } from '../example';
+import { byZone, exampleTopology, grid } from '../example';
 import type { Rule } from '../rule';
 import { isolationIndex, placedByLabels } from './levels';
 
-const topology = (fourth: string) => `server_configs:
-  pd:
-    replication.location-labels: [zone]
-    replication.isolation-level: zone
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { zone: z1 }
-  - host: 10.0.2.1
-    config:
-      server.labels: { zone: z2 }
-  - host: 10.0.3.1
-    config:
-      server.labels: { zone: z3 }
-${fourth}`;
+const topology = (zones: number) =>
+  exampleTopology({
+    levels: 'zone',
+    pdConfig: ['replication.isolation-level: zone'],
+    tikv: grid(byZone, zones),
+  });
 
 export const isolationNoSpare: Rule = {
   code: 'labels/isolation-no-spare',
@@ -38,10 +29,7 @@ then takes the quorum. This may be what you want, because nothing is copied eith
     'tikv/pd: pkg/schedule/filter/filters.go, isolationFilter',
   ],
   liveCheck: 'pd-ctl region check miss-peer',
-  example: {
-    bad: topology(''),
-    good: topology('  - host: 10.0.4.1\n    config:\n      server.labels: { zone: z4 }\n'),
-  },
+  example: { bad: topology(3), good: topology(4) },
   check: function* (cluster, context) {
     const level = isolationIndex(cluster, context);
     if (level === undefined || !placedByLabels(cluster, context)) return;

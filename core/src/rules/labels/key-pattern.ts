@@ -2,25 +2,13 @@ import { rememberedEach } from '../../base/collections/remembered';
 import type { Place } from '../../base/text/tree/node';
 import { isTemplate } from '../../base/text/yaml/templates';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { pdAndTiDB } from '../example';
+import { exampleTopology, grid } from '../example';
 import { keyPlace, replaceWord } from '../label-edits';
 import { relatedAll, safeFix } from '../messages';
 import type { Rule } from '../rule';
 
-const topology = (level: string) => `server_configs:
-  pd:
-    replication.location-labels: [${level}, host]
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { ${level}: z1, host: h1 }
-  - host: 10.0.2.1
-    config:
-      server.labels: { ${level}: z2, host: h2 }
-  - host: 10.0.3.1
-    config:
-      server.labels: { ${level}: z3, host: h3 }
-`;
+const topology = (level: string) =>
+  exampleTopology({ levels: `${level}, host`, tikv: grid((n) => `${level}: z${n}, host: h${n}`) });
 
 /** TiKV's pattern of a label key; PD checks location labels and store labels by the same one. */
 export function isLabelKey(key: string): boolean {

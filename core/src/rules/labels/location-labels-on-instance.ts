@@ -5,23 +5,11 @@ import { asMap } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { findAll } from '../../input/formats/keys';
 import type { RuleContext } from '../context';
-import { pdAndTiDB } from '../example';
+import { byZone, exampleTopology, grid, serverAt, withConfig } from '../example';
 import { setLocationLabels } from '../label-edits';
 import { choiceFix } from '../messages';
 import type { Rule } from '../rule';
 import { findSetting, isTiUP } from '../settings';
-
-const stores = `tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { zone: z1 }
-  - host: 10.0.2.1
-    config:
-      server.labels: { zone: z2 }
-  - host: 10.0.3.1
-    config:
-      server.labels: { zone: z3 }
-`;
 
 export const locationLabelsOnInstance: Rule = {
   code: 'labels/location-labels-on-instance',
@@ -38,11 +26,11 @@ an instance.',
   },
   sources: ['pingcap/tiup: pkg/cluster/spec/spec.go, LocationLabels'],
   example: {
-    bad: `${pdAndTiDB.replace(
-      'pd_servers:\n  - host: 10.0.1.1\n',
-      'pd_servers:\n  - host: 10.0.1.1\n    config:\n      replication.location-labels: [zone]\n',
-    )}${stores}`,
-    good: `server_configs:\n  pd:\n    replication.location-labels: [zone]\n${pdAndTiDB}${stores}`,
+    bad: exampleTopology({
+      pd: [serverAt('10.0.1.1', withConfig('replication.location-labels: [zone]')), '10.0.2.1', '10.0.3.1'],
+      tikv: grid(byZone),
+    }),
+    good: exampleTopology({ levels: 'zone', tikv: grid(byZone) }),
   },
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;

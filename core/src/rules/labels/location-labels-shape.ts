@@ -4,26 +4,14 @@ import type { ScalarNode, YamlNode } from '../../base/text/tree/node';
 import { asScalar, resolve } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isString } from '../../input/formats/tiup/decode';
-import { pdAndTiDB } from '../example';
+import { byZoneAndHost, exampleTopology, grid } from '../example';
 import { safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { findSetting, isTiUP } from '../settings';
 import { isLabelKey } from './key-pattern';
 
-const topology = (levels: string) => `server_configs:
-  pd:
-    replication.location-labels: ${levels}
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { zone: z1, host: h1 }
-  - host: 10.0.2.1
-    config:
-      server.labels: { zone: z2, host: h2 }
-  - host: 10.0.3.1
-    config:
-      server.labels: { zone: z3, host: h3 }
-`;
+const topology = (levels: string) =>
+  exampleTopology({ pdConfig: [`replication.location-labels: ${levels}`], tikv: grid(byZoneAndHost) });
 
 export const locationLabelsShape: Rule = {
   code: 'labels/location-labels-shape',

@@ -1,34 +1,21 @@
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { rankOf } from '../../input/cluster/level-names';
-import { pdAndTiDB } from '../example';
+import { exampleTopology, ports, serverAt, storesAt, withLabels } from '../example';
 import { setValue } from '../label-edits';
 import { byMachine, type Level, labelOf } from '../locations';
 import { choiceFix, related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { coarserByMachines } from './nesting';
 
-const topology = (second: string) => `server_configs:
-  pd:
-    replication.location-labels: [host]
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { host: h1 }
-  - host: 10.0.1.1
-    port: 20161
-    status_port: 20181
-    config:
-      server.labels: { host: ${second} }
-  - host: 10.0.2.1
-    config:
-      server.labels: { host: h2 }
-  - host: 10.0.3.1
-    config:
-      server.labels: { host: h3 }
-  - host: 10.0.3.2
-    config:
-      server.labels: { host: h4 }
-`;
+const topology = (second: string) =>
+  exampleTopology({
+    levels: 'host',
+    tikv: [
+      serverAt('10.0.1.1', withLabels('host: h1')),
+      serverAt('10.0.1.1', ports(20161), withLabels(`host: ${second}`)),
+      ...storesAt({ '10.0.2.1': 'host: h2', '10.0.3.1': 'host: h3', '10.0.3.2': 'host: h4' }),
+    ],
+  });
 
 export const machineSplit: Rule = {
   code: 'labels/machine-split',

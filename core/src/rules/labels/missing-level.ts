@@ -3,7 +3,7 @@ import { asMap, resolve } from '../../base/text/tree/walk';
 import { isTemplate } from '../../base/text/yaml/templates';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { findPath } from '../../input/formats/keys';
-import { pdAndTiDB } from '../example';
+import { byZoneAndHost, exampleTopology, grid, ports, serverAt, storesAt, withLabels } from '../example';
 import { addLabels } from '../label-edits';
 import { type Level, type Located, labelOf } from '../locations';
 import { listed, related, safeFix } from '../messages';
@@ -13,31 +13,15 @@ import { isLabelKey } from './key-pattern';
 import { likelyLabelFixes } from './likely-labels';
 import { misspeltKey } from './misspelt';
 
-const topology = (fourth: string) => `server_configs:
-  pd:
-    replication.location-labels: [zone, host]
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { zone: z1, host: h1 }
-  - host: 10.0.2.1
-    config:
-      server.labels: { zone: z2, host: h2 }
-  - host: 10.0.3.1
-    config:
-      server.labels: { zone: z3, host: h3 }
-  - host: 10.0.3.1
-    port: 20161
-    status_port: 20181
-    config:
-      server.labels: ${fourth}
-  - host: 10.0.1.2
-    config:
-      server.labels: { zone: z1, host: h4 }
-  - host: 10.0.2.2
-    config:
-      server.labels: { zone: z2, host: h5 }
-`;
+const topology = (fourth: string) =>
+  exampleTopology({
+    levels: 'zone, host',
+    tikv: [
+      ...grid(byZoneAndHost),
+      serverAt('10.0.3.1', ports(20161), withLabels(fourth)),
+      ...storesAt({ '10.0.1.2': 'zone: z1, host: h4', '10.0.2.2': 'zone: z2, host: h5' }),
+    ],
+  });
 
 export const missingLevel: Rule = {
   code: 'labels/missing-level',
@@ -64,7 +48,7 @@ LABELS`.',
     'https://github.com/pingcap/tiup/issues/800',
   ],
   liveCheck: "pd-ctl store | jq '.stores[].store | {address, labels}'",
-  example: { bad: topology('{ zone: z3 }'), good: topology('{ zone: z3, host: h3 }') },
+  example: { bad: topology('zone: z3'), good: topology('zone: z3, host: h3') },
   check: function* (cluster, context) {
     // Pods get their labels from their Nodes.
     if (onKubernetes(cluster)) return;

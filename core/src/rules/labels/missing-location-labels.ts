@@ -1,7 +1,7 @@
 import type { Cluster, Instance, Label } from '../../input/cluster/cluster';
 import { rankOf } from '../../input/cluster/level-names';
 import type { RuleContext } from '../context';
-import { pdAndTiDB } from '../example';
+import { byZoneAndHost, exampleTopology, grid } from '../example';
 import { keyPlace, setLocationLabels } from '../label-edits';
 import { labelOf } from '../locations';
 import { choiceFix, listed, related, relatedAll } from '../messages';
@@ -9,18 +9,6 @@ import type { Rule, Violation } from '../rule';
 import { findSetting, isTiUP, onKubernetes, sectionKey } from '../settings';
 import { missingOnKubernetes } from './kubernetes-levels';
 import { coarseToFine } from './nesting';
-
-const topology = (pd: string) => `${pd}${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { zone: z1, host: h1 }
-  - host: 10.0.2.1
-    config:
-      server.labels: { zone: z2, host: h2 }
-  - host: 10.0.3.1
-    config:
-      server.labels: { zone: z3, host: h3 }
-`;
 
 export const missingLocationLabels: Rule = {
   code: 'labels/missing-location-labels',
@@ -51,8 +39,8 @@ are more Pods than replicas, otherwise information.',
   ],
   liveCheck: 'pd-ctl config show replication',
   example: {
-    bad: topology(''),
-    good: topology('server_configs:\n  pd:\n    replication.location-labels: [zone, host]\n'),
+    bad: exampleTopology({ tikv: grid(byZoneAndHost) }),
+    good: exampleTopology({ levels: 'zone, host', tikv: grid(byZoneAndHost) }),
   },
   check: function* (cluster, context) {
     const found = onKubernetes(cluster) ? missingOnKubernetes(cluster, context) : undefined;

@@ -1,29 +1,17 @@
 import type { Instance, Label } from '../../input/cluster/cluster';
-import { pdAndTiDB } from '../example';
+import { byZoneAndHost, exampleTopology, grid, serverAt } from '../example';
 import { keyPlace, renameKey } from '../label-edits';
 import type { Level } from '../locations';
 import { related, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { misspeltKey } from './misspelt';
 
-const topology = (key: string) => `server_configs:
-  pd:
-    replication.location-labels: [zone, host]
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { zone: z1, host: h1 }
-  - host: 10.0.2.1
-    config:
-      server.labels: { zone: z2, host: h2 }
-  - host: 10.0.3.1
-    config:
-      server.labels: { zone: z3, host: h3 }
-tiflash_servers:
-  - host: 10.0.1.2
-    learner_config:
-      server.labels: { ${key}: z1, host: h4 }
-`;
+const topology = (key: string) =>
+  exampleTopology({
+    levels: 'zone, host',
+    tikv: grid(byZoneAndHost),
+    tiflash: [serverAt('10.0.1.2', 'learner_config:', `  server.labels: { ${key}: z1, host: h4 }`)],
+  });
 
 export const misspeltLabel: Rule = {
   code: 'labels/misspelt-key',

@@ -7,16 +7,16 @@ import { resolve } from '../../base/text/tree/walk';
 import type { Role } from '../../input/cluster/cluster';
 import { configEntries } from '../../input/config/walk';
 import { textLabels } from '../../input/formats/tiup/text-labels';
-import { pdAndTiDB } from '../example';
+import { exampleTopology, hosts, serverAt, withConfig } from '../example';
 import { relatedAll, safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { configMaps, isTiUP } from '../settings';
 
-const topology = (labels: (zone: string) => string) => `server_configs:
-  pd:
-    replication.location-labels: [zone]
-${pdAndTiDB}tikv_servers:
-${[1, 2, 3].map((n) => `  - host: 10.0.${n}.1\n    config:\n      server.labels: ${labels(`z${n}`)}\n`).join('')}`;
+const topology = (labelsOf: (zone: string) => string) =>
+  exampleTopology({
+    levels: 'zone',
+    tikv: hosts.map((host, at) => serverAt(host, withConfig(`server.labels: ${labelsOf(`z${at + 1}`)}`))),
+  });
 
 const settings: readonly (readonly [Role, string])[] = [
   ['tikv', 'server.labels'],

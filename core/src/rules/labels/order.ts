@@ -1,33 +1,12 @@
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { pdAndTiDB } from '../example';
+import { exampleTopology, grid } from '../example';
 import type { Level } from '../locations';
 import { choiceFix, related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { belongsBefore, coarserByMachines, coarserByName, coarseToFine, isOrdered } from './nesting';
 
-const topology = (levels: string) => `server_configs:
-  pd:
-    replication.location-labels: [${levels}]
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { zone: z1, host: h1 }
-  - host: 10.0.1.2
-    config:
-      server.labels: { zone: z1, host: h2 }
-  - host: 10.0.2.1
-    config:
-      server.labels: { zone: z2, host: h3 }
-  - host: 10.0.2.2
-    config:
-      server.labels: { zone: z2, host: h4 }
-  - host: 10.0.3.1
-    config:
-      server.labels: { zone: z3, host: h5 }
-  - host: 10.0.3.2
-    config:
-      server.labels: { zone: z3, host: h6 }
-`;
+const topology = (levels: string) =>
+  exampleTopology({ levels, tikv: grid((zone, n) => `zone: z${zone}, host: h${2 * (zone - 1) + n}`, 3, 2) });
 
 export const order: Rule = {
   code: 'labels/order',

@@ -1,15 +1,10 @@
 import { isMachineLevel } from '../../input/cluster/level-names';
-import { pdAndTiDB } from '../example';
+import { byZone, exampleTopology, grid } from '../example';
 import { keyPlace } from '../label-edits';
 import type { Located } from '../locations';
 import { listed, related } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
-
-const store = (address: string, zone: string) => `  - host: ${address}
-    config:
-      server.labels: { zone: ${zone} }
-`;
 
 export const sharedForAll: Rule = {
   code: 'labels/shared-for-all',
@@ -28,21 +23,8 @@ for PD: the labels isolate nothing, and an `isolation-level` allows a single cop
   sources: ['https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels'],
   liveCheck: "pd-ctl store | jq '.stores[].store | {address, labels}'",
   example: {
-    bad: `server_configs:
-  pd:
-    replication.location-labels: [zone]
-  tikv:
-    server.labels: { zone: z1 }
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`,
-    good: `server_configs:
-  pd:
-    replication.location-labels: [zone]
-${pdAndTiDB}tikv_servers:
-${store('10.0.1.1', 'z1')}${store('10.0.2.1', 'z2')}${store('10.0.3.1', 'z3')}`,
+    bad: exampleTopology({ levels: 'zone', tikvConfig: ['server.labels: { zone: z1 }'] }),
+    good: exampleTopology({ levels: 'zone', tikv: grid(byZone) }),
   },
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;

@@ -2,22 +2,12 @@ import type { Edit } from '../../base/findings/finding';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { RuleContext } from '../context';
-import { pdAndTiDB } from '../example';
+import { exampleTopology, twoPerMachine, withLabels } from '../example';
 import { addLabels, appendLevel, setLocationLabels } from '../label-edits';
 import { byMachine, type Domain, labelOf } from '../locations';
 import { choiceFix, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { findSetting, isTiUP } from '../settings';
-
-const store = (address: string, port: number, label: string) => `  - host: ${address}
-    port: ${port}
-    status_port: ${port + 20}${label}
-`;
-
-const topology = (pd: string, label: (host: string) => string) => `${pd}${pdAndTiDB}tikv_servers:
-${[1, 2, 3, 4]
-  .flatMap((zone) => [20160, 20161].map((port) => store(`10.0.${zone}.1`, port, label(`h${zone}`))))
-  .join('')}`;
 
 export const sharedMachine: Rule = {
   code: 'labels/shared-machine',
@@ -47,11 +37,8 @@ warning: after the loss of a place, PD may rebuild two copies on one machine.',
   ],
   liveCheck: "pd-ctl store | jq '.stores[].store | {address, labels}'",
   example: {
-    bad: topology('', () => ''),
-    good: topology(
-      'server_configs:\n  pd:\n    replication.location-labels: [host]\n',
-      (host) => `\n    config:\n      server.labels: { host: ${host} }`,
-    ),
+    bad: exampleTopology({ tikv: twoPerMachine(() => [], 4) }),
+    good: exampleTopology({ levels: 'host', tikv: twoPerMachine((n) => [withLabels(`host: h${n}`)], 4) }),
   },
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;

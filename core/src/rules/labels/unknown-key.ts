@@ -2,7 +2,7 @@ import { rememberedEach } from '../../base/collections/remembered';
 import type { Fix } from '../../base/findings/finding';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { rankOf } from '../../input/cluster/level-names';
-import { pdAndTiDB } from '../example';
+import { exampleTopology, grid } from '../example';
 import { keyPlace, renameKey } from '../label-edits';
 import { type Level, type Locations, labelOf } from '../locations';
 import { choiceFix, listed, related, relatedAll, safeFix } from '../messages';
@@ -10,20 +10,11 @@ import type { Rule, Violation } from '../rule';
 import { isLabelKey } from './key-pattern';
 import { misspeltKey, replacementLevel } from './misspelt';
 
-const topology = (key: string) => `server_configs:
-  pd:
-    replication.location-labels: [zone, host]
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { zone: z1, host: h1 }
-  - host: 10.0.2.1
-    config:
-      server.labels: { zone: z2, host: h2 }
-  - host: 10.0.3.1
-    config:
-      server.labels: { zone: z3, ${key}: h3 }
-`;
+const topology = (key: string) =>
+  exampleTopology({
+    levels: 'zone, host',
+    tikv: grid((n) => `zone: z${n}, ${n === 3 ? key : 'host'}: h${n}`),
+  });
 
 export const unknownKey: Rule = {
   code: 'labels/unknown-key',

@@ -1,38 +1,8 @@
+import { smallCluster } from '../k8s/example';
 import type { Rule } from '../rule';
 import { onKubernetes } from '../settings';
 
-const manifest = (level: string) => `apiVersion: pingcap.com/v1alpha1
-kind: TidbCluster
-metadata:
-  name: orders
-spec:
-  version: v8.5.0
-  topologySpreadConstraints:
-    - topologyKey: topology.kubernetes.io/zone
-  pd:
-    baseImage: pingcap/pd
-    replicas: 3
-    requests:
-      storage: 20Gi
-    config: |
-      [replication]
-      location-labels = ["topology.kubernetes.io/zone", "${level}"]
-  tikv:
-    baseImage: pingcap/tikv
-    replicas: 6
-    maxFailoverCount: 0
-    requests:
-      storage: 1Ti
-    limits:
-      memory: 32Gi
-    config: {}
-  tidb:
-    baseImage: pingcap/tidb
-    replicas: 2
-    service:
-      type: ClusterIP
-    config: {}
-`;
+const manifest = (level: string) => smallCluster({ levels: [level], stores: 6 });
 
 /**
  * Labels that Kubernetes or the cloud puts on every Node, and the short names that TiDB Operator translates.

@@ -1,19 +1,10 @@
 import type { YamlNode } from '../../base/text/tree/node';
 import { asScalar } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
-import { pdAndTiDB } from '../example';
+import { byZone, exampleTopology, grid } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { findSetting, isTiUP, sectionKey } from '../settings';
-
-const topology = (label: (zone: string) => string) => `server_configs:
-  pd:
-    replication.location-labels: [zone]
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1${label('z1')}
-  - host: 10.0.2.1${label('z2')}
-  - host: 10.0.3.1${label('z3')}
-`;
 
 export const unlabelledStores: Rule = {
   code: 'labels/unlabelled-stores',
@@ -38,8 +29,8 @@ warning.',
   ],
   liveCheck: "pd-ctl store | jq '.stores[].store | {address, labels}'",
   example: {
-    bad: topology(() => ''),
-    good: topology((zone) => `\n    config:\n      server.labels: { zone: ${zone} }`),
+    bad: exampleTopology({ levels: 'zone' }),
+    good: exampleTopology({ levels: 'zone', tikv: grid(byZone) }),
   },
   check: function* (cluster, context) {
     const [level] = context.locations.levels;

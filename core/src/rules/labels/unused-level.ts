@@ -1,5 +1,5 @@
 import type { Instance } from '../../input/cluster/cluster';
-import { pdAndTiDB } from '../example';
+import { exampleTopology, grid } from '../example';
 import { replaceWord } from '../label-edits';
 import type { Level, Locations } from '../locations';
 import { related, safeFix } from '../messages';
@@ -8,20 +8,8 @@ import { isTiUP } from '../settings';
 import { isLabelKey } from './key-pattern';
 import { replacementLevel, unusedLevels } from './misspelt';
 
-const topology = (level: string) => `server_configs:
-  pd:
-    replication.location-labels: [${level}, host]
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { az: az1, host: h1 }
-  - host: 10.0.2.1
-    config:
-      server.labels: { az: az2, host: h2 }
-  - host: 10.0.3.1
-    config:
-      server.labels: { az: az3, host: h3 }
-`;
+const topology = (level: string) =>
+  exampleTopology({ levels: `${level}, host`, tikv: grid((n) => `az: az${n}, host: h${n}`) });
 
 export const unusedLevel: Rule = {
   code: 'labels/unused-level',

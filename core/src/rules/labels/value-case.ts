@@ -1,35 +1,24 @@
 import { rememberedEach } from '../../base/collections/remembered';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
-import { pdAndTiDB } from '../example';
+import { exampleTopology, storesAt } from '../example';
 import { setValue } from '../label-edits';
 import { labelOf } from '../locations';
 import { related, relatedAll, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 
-const topology = (zone: string) => `server_configs:
-  pd:
-    replication.location-labels: [zone]
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { zone: east }
-  - host: 10.0.1.2
-    config:
-      server.labels: { zone: ${zone} }
-  - host: 10.0.2.1
-    config:
-      server.labels: { zone: west }
-  - host: 10.0.2.2
-    config:
-      server.labels: { zone: west }
-  - host: 10.0.3.1
-    config:
-      server.labels: { zone: north }
-  - host: 10.0.3.2
-    config:
-      server.labels: { zone: north }
-`;
+const topology = (zone: string) =>
+  exampleTopology({
+    levels: 'zone',
+    tikv: storesAt({
+      '10.0.1.1': 'zone: east',
+      '10.0.1.2': `zone: ${zone}`,
+      '10.0.2.1': 'zone: west',
+      '10.0.2.2': 'zone: west',
+      '10.0.3.1': 'zone: north',
+      '10.0.3.2': 'zone: north',
+    }),
+  });
 
 export const valueCase: Rule = {
   code: 'labels/value-case',

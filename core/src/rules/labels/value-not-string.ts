@@ -1,24 +1,12 @@
 import type { Edit } from '../../base/findings/finding';
 import type { Label } from '../../input/cluster/cluster';
-import { pdAndTiDB } from '../example';
+import { exampleTopology, grid } from '../example';
 import { relatedAll, safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
 
-const topology = (quote: string) => `server_configs:
-  pd:
-    replication.location-labels: [rack]
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { rack: ${quote}01${quote} }
-  - host: 10.0.2.1
-    config:
-      server.labels: { rack: r2 }
-  - host: 10.0.3.1
-    config:
-      server.labels: { rack: r3 }
-`;
+const topology = (first: string) =>
+  exampleTopology({ levels: 'rack', tikv: grid((n) => `rack: ${n === 1 ? first : `r${n}`}`) });
 
 export const valueNotString: Rule = {
   code: 'labels/value-not-string',
@@ -33,7 +21,7 @@ TiKV could not read them: its labels are strings.',
 是字符串。',
   },
   sources: ['pingcap/tiup: pkg/cluster/spec/tikv.go, Labels', 'tikv/tikv: src/server/config.rs, labels'],
-  example: { bad: topology(''), good: topology('"') },
+  example: { bad: topology('01'), good: topology('"01"') },
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
     const labels: Label[] = [];

@@ -2,23 +2,14 @@ import { concat } from '../../base/collections/concat';
 import { rememberedEach } from '../../base/collections/remembered';
 import { isTemplate } from '../../base/text/yaml/templates';
 import type { Instance, Label } from '../../input/cluster/cluster';
-import { pdAndTiDB } from '../example';
+import { exampleTopology, storesAt } from '../example';
 import type { Rule } from '../rule';
 
-const topology = (zone: string) => `server_configs:
-  pd:
-    replication.location-labels: [zone]
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { zone: north }
-  - host: 10.0.2.1
-    config:
-      server.labels: { zone: south }
-  - host: 10.0.3.1
-    config:
-      server.labels: { zone: ${zone} }
-`;
+const topology = (zone: string) =>
+  exampleTopology({
+    levels: 'zone',
+    tikv: storesAt({ '10.0.1.1': 'zone: north', '10.0.2.1': 'zone: south', '10.0.3.1': `zone: ${zone}` }),
+  });
 
 /** TiKV's pattern of a label value. The empty value passes, and counts as none. */
 function isLabelValue(value: string): boolean {

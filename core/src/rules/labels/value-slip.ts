@@ -1,36 +1,18 @@
 import { groupBy } from '../../base/collections/maps';
 import { rememberedEach } from '../../base/collections/remembered';
 import type { Instance, Label } from '../../input/cluster/cluster';
-import { pdAndTiDB } from '../example';
+import { exampleTopology, grid } from '../example';
 import { setValue } from '../label-edits';
 import { type Domain, domainsOf, type Located } from '../locations';
 import { choiceFix, related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { isPlainSlip, isSlip, shapeOf } from './slip';
 
-const topology = (host: string) => `server_configs:
-  pd:
-    replication.location-labels: [zone, host]
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { zone: z1, host: h1 }
-  - host: 10.0.1.2
-    config:
-      server.labels: { zone: z1, host: h2 }
-  - host: 10.0.2.1
-    config:
-      server.labels: { zone: z2, host: h1 }
-  - host: 10.0.2.2
-    config:
-      server.labels: { zone: z2, host: h2 }
-  - host: 10.0.3.1
-    config:
-      server.labels: { zone: z3, host: h1 }
-  - host: 10.0.3.2
-    config:
-      server.labels: { zone: z3, host: ${host} }
-`;
+const topology = (last: string) =>
+  exampleTopology({
+    levels: 'zone, host',
+    tikv: grid((zone, n) => `zone: z${zone}, host: ${zone === 3 && n === 2 ? last : `h${n}`}`, 3, 2),
+  });
 
 export const valueSlip: Rule = {
   code: 'labels/value-slip',

@@ -1,5 +1,6 @@
 import type { Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
+import { byZone, exampleTopology, grid } from '../example';
 import { survivesOne, topLevel } from '../locations';
 import { quorumOf } from '../majority';
 import { listed, relatedAll } from '../messages';
@@ -9,24 +10,7 @@ import { placedByLabels } from './levels';
 import { subnetFix } from './subnet-zones';
 import { unnamedZones } from './unnamed-zones';
 
-const topology = (pd: readonly string[]) => `server_configs:
-  pd:
-    replication.location-labels: [zone]
-pd_servers:
-${pd.map((host) => `  - host: ${host}\n`).join('')}tidb_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { zone: z1 }
-  - host: 10.0.2.1
-    config:
-      server.labels: { zone: z2 }
-  - host: 10.0.3.1
-    config:
-      server.labels: { zone: z3 }
-`;
+const topology = (pd: readonly string[]) => exampleTopology({ levels: 'zone', pd, tikv: grid(byZone) });
 
 export const zoneUnknown: Rule = {
   code: 'labels/zone-unknown',

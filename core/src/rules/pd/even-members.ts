@@ -1,13 +1,7 @@
-import { pdAndTiDB } from '../example';
+import { exampleTopology, hosts } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { countPlace, spansKubernetesClusters } from '../settings';
-
-const stores = `tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`;
 
 export const evenMembers: Rule = {
   code: 'pd/even-members',
@@ -27,10 +21,7 @@ that can fail, and an even split of the network stops PD on both sides.',
     'https://etcd.io/docs/v3.5/faq/',
   ],
   liveCheck: 'pd-ctl member',
-  example: {
-    bad: `${pdAndTiDB.replace('tidb_servers', '  - host: 10.0.4.1\ntidb_servers')}${stores}`,
-    good: `${pdAndTiDB}${stores}`,
-  },
+  example: { bad: exampleTopology({ pd: [...hosts, '10.0.4.1'] }), good: exampleTopology({ pd: hosts }) },
   needs: ['pd'],
   check: function* (cluster, context) {
     const members = context.ofRole('pd');

@@ -3,28 +3,20 @@ import { asMap, asScalar } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
 import { findPath } from '../../input/formats/keys';
 import type { RuleContext } from '../context';
+import { exampleTopology, grid, serverAt, withConfig } from '../example';
 import { placedByLabels } from '../labels/levels';
 import { type Domain, domainName, topLevel } from '../locations';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 
-const store = (address: string, dc: string, config: string) => `  - host: ${address}
-    config:
-${config}      server.labels: { dc: ${dc} }
-`;
-
-const topology = (third: string) => `server_configs:
-  pd:
-    replication.location-labels: [dc]
-pd_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-tidb_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-tikv_servers:
-${store('10.0.1.1', 'dc1', '')}${store('10.0.2.1', 'dc2', '')}${store('10.0.3.1', 'dc3', third)}`;
+const topology = (...third: readonly string[]) =>
+  exampleTopology({
+    levels: 'dc',
+    tikv: [
+      ...grid((n) => `dc: dc${n}`, 2),
+      serverAt('10.0.3.1', withConfig(...third, 'server.labels: { dc: dc3 }')),
+    ],
+  });
 
 export const farMember: Rule = {
   code: 'pd/far-member',
@@ -51,9 +43,10 @@ leader 位于远端时，每个事务都要两次从远端获取时间戳。可�
   liveCheck: 'pd-ctl member leader show',
   example: {
     bad: topology(
-      '      raftstore.raft-min-election-timeout-ticks: 50\n      raftstore.raft-max-election-timeout-ticks: 60\n',
+      'raftstore.raft-min-election-timeout-ticks: 50',
+      'raftstore.raft-max-election-timeout-ticks: 60',
     ),
-    good: topology(''),
+    good: topology(),
   },
   check: function* (cluster, context) {
     if (!placedByLabels(cluster, context)) return;

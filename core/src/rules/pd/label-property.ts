@@ -3,28 +3,15 @@ import type { YamlNode } from '../../base/text/tree/node';
 import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { findBelow } from '../../input/formats/keys';
-import { pdAndTiDB } from '../example';
+import { byZone, exampleTopology, grid } from '../example';
 import { labelOf } from '../locations';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { configMaps, onKubernetes } from '../settings';
 import { insteadOfRejectLeader } from './instead-of-label-property';
 
-const topology = (property: string) => `# regionwise: version=v8.5.0
-server_configs:
-  pd:
-    replication.location-labels: [zone]
-${property}${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { zone: z1 }
-  - host: 10.0.2.1
-    config:
-      server.labels: { zone: z2 }
-  - host: 10.0.3.1
-    config:
-      server.labels: { zone: z3 }
-`;
+const topology = (property: string) =>
+  exampleTopology({ version: 'v8.5.0', levels: 'zone', pdConfig: [property], tikv: grid(byZone) });
 
 export const labelProperty: Rule = {
   code: 'pd/label-property',
@@ -50,7 +37,7 @@ Rules 也指定了 leader 的位置，两者会相互矛盾。\n\nPD 只在首�
   ],
   liveCheck: 'pd-ctl config show label-property',
   example: {
-    bad: topology('    label-property:\n      reject-leader:\n        - key: zone\n          value: z3\n'),
+    bad: topology('label-property:\n  reject-leader:\n    - key: zone\n      value: z3'),
     good: topology(''),
   },
   check: function* (cluster, context) {

@@ -1,3 +1,4 @@
+import { exampleTopology, serverAt } from '../example';
 import { placedByLabels } from '../labels/levels';
 import { survivesOne } from '../locations';
 import { majorityGroup, quorumOf } from '../majority';
@@ -5,17 +6,7 @@ import { relatedAll } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
 
-const topology = (second: string) => `pd_servers:
-  - host: 10.0.1.1
-${second}  - host: 10.0.3.1
-tidb_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`;
+const topology = (second: string) => exampleTopology({ pd: ['10.0.1.1', second, '10.0.3.1'] });
 
 export const machineMajority: Rule = {
   code: 'pd/machine-majority',
@@ -33,8 +24,8 @@ trials and is not checked.',
   sources: ['https://docs.pingcap.com/tidb/stable/hardware-and-software-requirements'],
   liveCheck: 'pd-ctl member',
   example: {
-    bad: topology('  - host: 10.0.1.1\n    client_port: 2381\n    peer_port: 2382\n'),
-    good: topology('  - host: 10.0.2.1\n'),
+    bad: topology(serverAt('10.0.1.1', 'client_port: 2381', 'peer_port: 2382')),
+    good: topology('10.0.2.1'),
   },
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;

@@ -1,18 +1,12 @@
 import { booleanOf } from '../../base/text/tree/scalar';
 import { asScalar } from '../../base/text/tree/walk';
-import { pdAndTiDB } from '../example';
+import { exampleTopology } from '../example';
 import { choiceFix, valueFix } from '../messages';
 import type { Rule } from '../rule';
 import { findSetting } from '../settings';
 
-const topology = (limit: number) => `server_configs:
-  pd:
-    schedule.merge-schedule-limit: ${limit}
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`;
+const topology = (limit: number) =>
+  exampleTopology({ pdConfig: [`schedule.merge-schedule-limit: ${limit}`] });
 
 /** Any of these at 0 stops merging. Defaults: tikv/pd pkg/schedule/config. */
 const switches = [

@@ -4,7 +4,7 @@ import type { ScalarNode } from '../../base/text/tree/node';
 import { asScalar } from '../../base/text/tree/walk';
 import { regionSplitBytes } from '../../input/config/region-size';
 import { findPath } from '../../input/formats/keys';
-import { pdAndTiDB } from '../example';
+import { exampleTopology } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { findSetting, sectionKey } from '../settings';
@@ -12,15 +12,8 @@ import { findSetting, sectionKey } from '../settings';
 /** The default before v8.4.0, in MiB; from then on it is 54, but only for clusters founded since. */
 const oldDefaultMib = 20;
 
-const topology = (size: number) => `# regionwise: version=v8.5.0
-server_configs:
-  pd:
-    schedule.max-merge-region-size: ${size}
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`;
+const topology = (size: number) =>
+  exampleTopology({ version: 'v8.5.0', pdConfig: [`schedule.max-merge-region-size: ${size}`] });
 
 export const mergeSizeBehind: Rule = {
   code: 'pd/merge-size-behind',

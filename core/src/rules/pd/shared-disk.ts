@@ -1,4 +1,5 @@
 import { idOf, placeOf, textOf } from '../../input/formats/tiup/effective';
+import { exampleTopology, sections, serverAt } from '../example';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { dataByMachine, diskOf, type UsedDir } from '../tiup/disks';
@@ -10,23 +11,11 @@ const noDisks = new Set(['/', '/home', '/opt', '/usr', '/var', '/root', '/tmp'])
 /** Those that write so much that PD waits for them. */
 const busy = new Set(['tikv', 'tiflash', 'prometheus', 'pump', 'cdc']);
 
-const topology = (disk: string) => `pd_servers:
-  - host: 10.0.1.1
-    data_dir: ${disk}/pd
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-tidb_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-tikv_servers:
-  - host: 10.0.1.1
-    data_dir: /data1/tikv
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-monitoring_servers:
-  - host: 10.0.1.1
-    data_dir: /data2/prometheus
-`;
+const topology = (disk: string) =>
+  exampleTopology({
+    pd: [serverAt('10.0.1.1', `data_dir: ${disk}/pd`), '10.0.2.1', '10.0.3.1'],
+    tikv: [serverAt('10.0.1.1', 'data_dir: /data1/tikv'), '10.0.2.1', '10.0.3.1'],
+  }) + sections({ monitoring: [serverAt('10.0.1.1', 'data_dir: /data2/prometheus')] });
 
 export const sharedDisk: Rule = {
   code: 'pd/shared-disk',

@@ -1,18 +1,11 @@
 import { printDuration } from '../../base/units/print';
-import { pdAndTiDB } from '../example';
+import { exampleTopology } from '../example';
 import type { Rule } from '../rule';
 
 /** A restart with its checks, a kernel update, a failed switch: shorter than most of them. */
 const leastMs = 10 * 60_000;
 
-const topology = (time: string) => `server_configs:
-  pd:
-    schedule.max-store-down-time: ${time}
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`;
+const topology = (time: string) => exampleTopology({ pdConfig: [`schedule.max-store-down-time: ${time}`] });
 
 export const shortDownTime: Rule = {
   code: 'pd/short-down-time',

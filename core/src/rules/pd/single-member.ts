@@ -1,17 +1,8 @@
+import { exampleTopology, hosts } from '../example';
 import { placedByLabels } from '../labels/levels';
 import { survivesOne, topLevel } from '../locations';
 import type { Rule } from '../rule';
 import { countPlace, spansKubernetesClusters } from '../settings';
-
-const topology = (members: readonly string[]) => `pd_servers:
-${members.map((host) => `  - host: ${host}\n`).join('')}tidb_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`;
 
 export const singleMember: Rule = {
   code: 'pd/single-member',
@@ -28,7 +19,7 @@ they are for trials.',
   },
   sources: ['https://docs.pingcap.com/tidb/stable/hardware-and-software-requirements'],
   liveCheck: 'pd-ctl member',
-  example: { bad: topology(['10.0.1.1']), good: topology(['10.0.1.1', '10.0.2.1', '10.0.3.1']) },
+  example: { bad: exampleTopology({ pd: ['10.0.1.1'] }), good: exampleTopology({ pd: hosts }) },
   check: function* (cluster, context) {
     const members = context.ofRole('pd');
     if (members.length !== 1 || spansKubernetesClusters(cluster)) return;

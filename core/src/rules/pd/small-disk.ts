@@ -1,15 +1,9 @@
 import { printBytes } from '../../base/units/print';
-import { pdAndTiDB } from '../example';
+import { exampleTopology } from '../example';
 import type { Rule } from '../rule';
 
 /** What PD’s data, the logs of its writes and its own logs may come to. */
 const leastBytes = 20e9;
-
-const topology = `${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`;
 
 const plan = (disk: string) => `hardware:\n  pd: { disk: ${disk} }\n`;
 
@@ -34,7 +28,7 @@ GB are enough for all of it.',
     path: 'topology.plan.yaml',
     bad: plan('8 GB'),
     good: plan('100 GB'),
-    beside: { 'topology.yaml': topology },
+    beside: { 'topology.yaml': exampleTopology() },
   },
   check: function* (_, context) {
     const [small] = context.ofRole('pd').flatMap(({ id, resources: { diskBytes: disk } }) => {

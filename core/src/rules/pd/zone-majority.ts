@@ -1,5 +1,6 @@
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
+import { exampleTopology, storesAt } from '../example';
 import { placedByLabels } from '../labels/levels';
 import { survivesOne } from '../locations';
 import { majorityGroup, quorumOf } from '../majority';
@@ -8,36 +9,19 @@ import type { Rule, Violation } from '../rule';
 import { onKubernetes } from '../settings';
 import { pdZonesOnKubernetes } from './kubernetes-zones';
 
-const topology = (third: string) => `server_configs:
-  pd:
-    replication.location-labels: [zone, host]
-pd_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: ${third}
-tidb_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { zone: z1, host: h1 }
-  - host: 10.0.2.1
-    config:
-      server.labels: { zone: z2, host: h2 }
-  - host: 10.0.2.2
-    config:
-      server.labels: { zone: z2, host: h3 }
-  - host: 10.0.1.2
-    config:
-      server.labels: { zone: z1, host: h4 }
-  - host: 10.0.3.1
-    config:
-      server.labels: { zone: z3, host: h5 }
-  - host: 10.0.3.2
-    config:
-      server.labels: { zone: z3, host: h6 }
-`;
+const topology = (third: string) =>
+  exampleTopology({
+    levels: 'zone, host',
+    pd: ['10.0.1.1', '10.0.2.1', third],
+    tikv: storesAt({
+      '10.0.1.1': 'zone: z1, host: h1',
+      '10.0.2.1': 'zone: z2, host: h2',
+      '10.0.2.2': 'zone: z2, host: h3',
+      '10.0.1.2': 'zone: z1, host: h4',
+      '10.0.3.1': 'zone: z3, host: h5',
+      '10.0.3.2': 'zone: z3, host: h6',
+    }),
+  });
 
 export const zoneMajority: Rule = {
   code: 'pd/zone-majority',

@@ -1,24 +1,10 @@
+import { exampleTopology } from '../example';
 import { related, safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
 
-const topology = (value: string) => `server_configs:
-  pd:
-    replication.enable-placement-rules: ${value}
-pd_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-tidb_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-tiflash_servers:
-  - host: 10.0.1.9
-`;
+const topology = (value: string) =>
+  exampleTopology({ pdConfig: [`replication.enable-placement-rules: ${value}`], tiflash: ['10.0.1.9'] });
 
 export const offWithTiFlash: Rule = {
   code: 'placement-rules/off-with-tiflash',

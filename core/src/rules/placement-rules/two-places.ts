@@ -1,22 +1,15 @@
 import type { Rule as PdRule } from '../../engines/placement/model/rule';
-import { pdAndTiDB } from '../example';
+import { exampleTopology, grid } from '../example';
 import { domainName, topLevel } from '../locations';
 import { listed } from '../messages';
 import { ruleFile, rulePath } from '../placement-example';
 import type { Rule } from '../rule';
 
-const topology = `server_configs:
-  pd:
-    replication.location-labels: [az, host]
-    replication.max-replicas: 4
-${pdAndTiDB}tikv_servers:
-${[1, 2]
-  .flatMap((az) => [1, 2, 3].map((host) => ({ az, host })))
-  .map(
-    ({ az, host }) =>
-      `  - host: 10.0.${az}.${host}\n    config:\n      server.labels: { az: az${az}, host: h${az}${host} }\n`,
-  )
-  .join('')}`;
+const topology = exampleTopology({
+  levels: 'az, host',
+  pdConfig: ['replication.max-replicas: 4'],
+  tikv: grid((az, n) => `az: az${az}, host: h${az}${n}`, 2, 3),
+});
 
 const rules = (constraints: string) =>
   ruleFile({

@@ -1,15 +1,9 @@
 import { exceededLimits } from '../../input/formats/count-limits';
-import { pdAndTiDB } from '../example';
+import { exampleTopology } from '../example';
 import type { Rule } from '../rule';
 
-const topology = (replicas: number) => `server_configs:
-  pd:
-    replication.max-replicas: ${replicas}
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`;
+const topology = (replicas: number) =>
+  exampleTopology({ pdConfig: [`replication.max-replicas: ${replicas}`] });
 
 export const beyondLimit: Rule = {
   code: 'replicas/beyond-limit',

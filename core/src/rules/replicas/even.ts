@@ -1,30 +1,14 @@
 import type { Place } from '../../base/text/tree/node';
-import { pdAndTiDB } from '../example';
+import { exampleTopology, grid } from '../example';
 import { hasReplicationMode } from '../labels/levels';
 import { choiceFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 
-const topology = (replicas: number) => `server_configs:
-  pd:
-    replication.max-replicas: ${replicas}
-    replication.location-labels: [host]
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { host: h1 }
-  - host: 10.0.2.1
-    config:
-      server.labels: { host: h2 }
-  - host: 10.0.3.1
-    config:
-      server.labels: { host: h3 }
-  - host: 10.0.4.1
-    config:
-      server.labels: { host: h4 }
-  - host: 10.0.5.1
-    config:
-      server.labels: { host: h5 }
-`;
+const topology = (replicas: number) =>
+  exampleTopology({
+    pdConfig: [`replication.max-replicas: ${replicas}`, 'replication.location-labels: [host]'],
+    tikv: grid((n) => `host: h${n}`, 5),
+  });
 
 export const evenReplicas: Rule = {
   code: 'replicas/even',

@@ -1,19 +1,13 @@
 import type { ScalarNode } from '../../base/text/tree/node';
 import { resolve } from '../../base/text/tree/walk';
 import { decodeInt, isNull } from '../../input/formats/tiup/decode';
-import { pdAndTiDB } from '../example';
+import { exampleTopology } from '../example';
 import { safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { findSetting } from '../settings';
 
-const topology = (replicas: string) => `server_configs:
-  pd:
-    replication.max-replicas: ${replicas}
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`;
+const topology = (replicas: string) =>
+  exampleTopology({ pdConfig: [`replication.max-replicas: ${replicas}`] });
 
 export const invalidReplicas: Rule = {
   code: 'replicas/invalid',

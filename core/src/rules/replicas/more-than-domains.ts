@@ -1,20 +1,14 @@
-import { pdAndTiDB } from '../example';
+import { exampleTopology, grid } from '../example';
 import { isolationIndex, placedByLabels } from '../labels/levels';
 import { survivesOne, topLevel } from '../locations';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 
-const store = (zone: number, host: number) => `  - host: 10.0.${zone}.${host}
-    config:
-      server.labels: { zone: z${zone}, host: h${host} }
-`;
-
-const topology = (replicas: number) => `server_configs:
-  pd:
-    replication.max-replicas: ${replicas}
-    replication.location-labels: [zone, host]
-${pdAndTiDB}tikv_servers:
-${[1, 2, 3].flatMap((zone) => [1, 2].map((host) => store(zone, host))).join('')}`;
+const topology = (replicas: number) =>
+  exampleTopology({
+    pdConfig: [`replication.max-replicas: ${replicas}`, 'replication.location-labels: [zone, host]'],
+    tikv: grid((zone, n) => `zone: z${zone}, host: h${n}`, 3, 2),
+  });
 
 export const moreThanDomains: Rule = {
   code: 'replicas/more-than-domains',

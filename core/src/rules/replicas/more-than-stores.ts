@@ -1,17 +1,11 @@
-import { pdAndTiDB } from '../example';
+import { exampleTopology } from '../example';
 import { hasReplicationMode } from '../labels/levels';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { countPlace, onKubernetes, spansKubernetesClusters } from '../settings';
 
-const topology = (replicas: number) => `server_configs:
-  pd:
-    replication.max-replicas: ${replicas}
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`;
+const topology = (replicas: number) =>
+  exampleTopology({ pdConfig: [`replication.max-replicas: ${replicas}`] });
 
 export const moreThanStores: Rule = {
   code: 'replicas/more-than-stores',

@@ -1,19 +1,13 @@
 import type { Place } from '../../base/text/tree/node';
 import type { Cluster } from '../../input/cluster/cluster';
-import { pdAndTiDB } from '../example';
+import { exampleTopology } from '../example';
 import { hasReplicationMode } from '../labels/levels';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
 
-const topology = (replicas: number) => `server_configs:
-  pd:
-    replication.max-replicas: ${replicas}
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`;
+const topology = (replicas: number) =>
+  exampleTopology({ pdConfig: [`replication.max-replicas: ${replicas}`] });
 
 /** Where one copy is asked for: in `max-replicas`, or in `pd/default` if no other rule adds voters to all its keys. */
 function singleCopyAt({ replication, placement }: Cluster): Place | undefined {

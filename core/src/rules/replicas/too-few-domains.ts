@@ -1,19 +1,14 @@
-import { pdAndTiDB } from '../example';
+import { exampleTopology, grid } from '../example';
 import { isolationIndex, placedByLabels } from '../labels/levels';
 import { domainName, survivesOne, topLevel } from '../locations';
 import { listed, related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
 
-const store = (address: string, zone: string, host: string) => `  - host: ${address}
-    config:
-      server.labels: { zone: ${zone}, host: ${host} }
-`;
-
-const topology = (zones: readonly string[]) => `server_configs:
-  pd:
-    replication.location-labels: [zone, host]
-${pdAndTiDB}tikv_servers:
-${zones.map((zone, index) => store(`10.0.${index + 1}.1`, zone, `h${index}`)).join('')}`;
+const topology = (zones: readonly string[]) =>
+  exampleTopology({
+    levels: 'zone, host',
+    tikv: grid((n) => `zone: ${zones[n - 1]}, host: h${n - 1}`, zones.length),
+  });
 
 export const tooFewDomains: Rule = {
   code: 'replicas/too-few-domains',

@@ -1,20 +1,15 @@
 import { printBytes } from '../../base/units/print';
-import { pdAndTiDB } from '../example';
+import { exampleTopology, grid } from '../example';
 import { placedByLabels } from '../labels/levels';
 import { type Domain, domainName, topLevel } from '../locations';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 
-const store = (zone: number, host: number) => `  - host: 10.0.${zone}.${host}
-    config:
-      server.labels: { zone: z${zone}, host: h${host} }
-`;
-
-const topology = (third: readonly number[]) => `server_configs:
-  pd:
-    replication.location-labels: [zone, host]
-${pdAndTiDB}tikv_servers:
-${[[1, 2], [1, 2], third].flatMap((hosts, index) => hosts.map((host) => store(index + 1, host))).join('')}`;
+const topology = (stores: number) =>
+  exampleTopology({
+    levels: 'zone, host',
+    tikv: grid((zone, n) => `zone: z${zone}, host: h${n}`, 3, 2).slice(0, stores),
+  });
 
 /** Smaller differences are part of growing a cluster store by store. */
 const minReportedRatio = 1.2;
@@ -37,7 +32,7 @@ stores.',
   },
   sources: ['https://docs.pingcap.com/tidb/stable/pd-scheduling-best-practices'],
   liveCheck: "pd-ctl store | jq '.stores[] | {labels: .store.labels, used: .status.used_size}'",
-  example: { bad: topology([1]), good: topology([1, 2]) },
+  example: { bad: topology(5), good: topology(6) },
   check: function* (cluster, context) {
     if (!placedByLabels(cluster, context)) return;
     const { locations } = context;

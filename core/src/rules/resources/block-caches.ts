@@ -3,20 +3,16 @@ import { message, type Template } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { type MachineCaches, machineCaches } from '../../model/sizing/memory/block-cache';
 import { cacheBytes } from '../../model/sizing/memory/cache-bytes';
-import { pdAndTiDB } from '../example';
+import { exampleTopology, twoPerMachine, withLabels } from '../example';
 import { relatedAll } from '../messages';
 import type { Rule } from '../rule';
 
-const store = (host: number, port: number) =>
-  `  - host: 10.0.${host}.1\n    port: ${port}\n    status_port: ${port + 20}\n    config:\n      server.labels: { host: h${host} }\n`;
-
-const topology = (cache: string) => `server_configs:
-  pd:
-    replication.location-labels: [host]
-  tikv:
-    storage.block-cache.capacity: ${cache}
-${pdAndTiDB}tikv_servers:
-${[1, 2, 3].map((host) => store(host, 20160) + store(host, 20161)).join('')}`;
+const topology = (cache: string) =>
+  exampleTopology({
+    levels: 'host',
+    tikvConfig: [`storage.block-cache.capacity: ${cache}`],
+    tikv: twoPerMachine((n) => [withLabels(`host: h${n}`)]),
+  });
 
 const withOthers: Template = {
   en: '{machine} ({others} of other clusters)',

@@ -2,26 +2,17 @@ import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
 import { sharedConfig } from '../../input/config/component-maps';
 import { findPath } from '../../input/formats/keys';
-import { pdAndTiDB } from '../example';
+import { exampleTopology, twoPerMachine, withLabels } from '../example';
 import { byMachine } from '../locations';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
 
-const store = (host: number, port: number, more: string) =>
-  `  - host: 10.0.${host}.1
-    port: ${port}
-    status_port: ${port + 20}
-    data_dir: /data1/tikv-${port}
-    config:
-      server.labels: { host: h${host} }
-${more}`;
-
-const topology = (more: string) => `server_configs:
-  pd:
-    replication.location-labels: [host]
-${pdAndTiDB}tikv_servers:
-${[1, 2, 3].map((host) => store(host, 20160, more) + store(host, 20161, more)).join('')}`;
+const topology = (setting: string) =>
+  exampleTopology({
+    levels: 'host',
+    tikv: twoPerMachine((n, port) => [`data_dir: /data1/tikv-${port}`, withLabels(`host: h${n}`, setting)]),
+  });
 
 const disk = [1, 2, 3]
   .map((host) => `  10.0.${host}.1: { disks: [{ path: /data1, size: 3 TB }] }\n`)
@@ -47,7 +38,7 @@ its part.\n\nWhich directories share a disk, the plan says.',
   liveCheck: 'df <data_dir>; pd-ctl store',
   example: {
     bad: topology(''),
-    good: topology('      raftstore.capacity: 1.3TiB\n'),
+    good: topology('raftstore.capacity: 1.3TiB'),
     beside: { 'topology.plan.yaml': `hosts:\n${disk}` },
   },
   check: function* (cluster, context) {

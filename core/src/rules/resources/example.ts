@@ -1,20 +1,12 @@
 /** Stores on machines and in zones of their own, and a plan beside them. */
-import { pdAndTiDB } from '../example';
+import { byZone, exampleTopology, grid } from '../example';
 
 /** Three zones with so many machines each, one TiKV a machine. */
 export function storesIn(machines: number, settings = ''): string {
-  const stores = [1, 2, 3].flatMap((zone) =>
-    Array.from(
-      { length: machines },
-      (_, index) =>
-        `  - host: 10.0.${zone}.${index + 1}\n    config:\n      server.labels: { zone: z${zone} }\n`,
-    ),
-  );
   return `server_configs:
   pd:
     replication.location-labels: [zone]
-${settings}${pdAndTiDB}tikv_servers:
-${stores.join('')}`;
+${settings}${exampleTopology({ tikv: grid(byZone, 3, machines) })}`;
 }
 
 export function planned(data: string, disk: string, more = ''): Readonly<Record<string, string>> {
@@ -32,12 +24,5 @@ export const storageSources = [
 export function cachesWithin(limit: string, cache: string): string {
   return `global:
   resource_control: { memory_limit: ${limit} }
-server_configs:
-  tikv:
-    storage.block-cache.capacity: ${cache}
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`;
+${exampleTopology({ tikvConfig: [`storage.block-cache.capacity: ${cache}`] })}`;
 }

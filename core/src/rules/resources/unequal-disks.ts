@@ -1,6 +1,6 @@
 import { printBytes } from '../../base/units/print';
 import type { Instance } from '../../input/cluster/cluster';
-import { pdAndTiDB } from '../example';
+import { exampleTopology, hosts, serverAt, withConfig } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { storageSources } from './example';
@@ -8,17 +8,12 @@ import { storageSources } from './example';
 /** PD's score makes up for less. */
 const spreadMax = 2;
 
-const topology = (third: string) => `${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-    config:
-      raftstore.capacity: 2TiB
-  - host: 10.0.2.1
-    config:
-      raftstore.capacity: 2TiB
-  - host: 10.0.3.1
-    config:
-      raftstore.capacity: ${third}
-`;
+const topology = (third: string) =>
+  exampleTopology({
+    tikv: hosts.map((host, at) =>
+      serverAt(host, withConfig(`raftstore.capacity: ${at === 2 ? third : '2TiB'}`)),
+    ),
+  });
 
 export const unequalDisks: Rule = {
   code: 'resources/unequal-disks',

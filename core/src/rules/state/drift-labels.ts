@@ -19,11 +19,7 @@ PD may move many Regions.',
   sources: [...stateSources, 'https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels'],
   liveCheck: 'pd-ctl store',
   example: {
-    bad: topologyOf([
-      ['10.0.1.1', 'z1'],
-      ['10.0.2.1', 'z2'],
-      ['10.0.3.1', 'z4'],
-    ]),
+    bad: topologyOf(['z1', 'z2', 'z4']),
     good: topologyOf(),
     beside: { 'state/store.json': storeDump(threeStores) },
   },

@@ -18,17 +18,8 @@ the file skips it.',
   sources: stateSources,
   liveCheck: 'pd-ctl store',
   example: {
-    bad: topologyOf([
-      ['10.0.1.1', 'z1'],
-      ['10.0.2.1', 'z2'],
-      ['10.0.3.1', 'z3'],
-    ]),
-    good: topologyOf([
-      ['10.0.1.1', 'z1'],
-      ['10.0.2.1', 'z2'],
-      ['10.0.3.1', 'z3'],
-      ['10.0.4.1', 'z4'],
-    ]),
+    bad: topologyOf(['z1', 'z2', 'z3']),
+    good: topologyOf(['z1', 'z2', 'z3', 'z4']),
     beside: {
       'state/store.json': storeDump([...threeStores, { id: 4, address: '10.0.4.1:20160', zone: 'z4' }]),
     },

@@ -1,5 +1,5 @@
 /** A topology of three stores, and what `pd-ctl` says of the cluster made from it. */
-import { pdAndTiDB } from '../example';
+import { exampleTopology, grid } from '../example';
 
 interface StoreShown {
   readonly id: number;
@@ -32,23 +32,13 @@ export const threeStores: readonly StoreShown[] = [1, 2, 3].map((index) => ({
   zone: `z${index}`,
 }));
 
-/** Stores by host and zone. */
-export function topologyOf(
-  stores: readonly (readonly [host: string, zone: string])[] = [
-    ['10.0.1.1', 'z1'],
-    ['10.0.2.1', 'z2'],
-    ['10.0.3.1', 'z3'],
-  ],
-  pd = '',
-): string {
-  const items = stores.map(
-    ([host, zone]) => `  - host: ${host}\n    config:\n      server.labels: { zone: ${zone} }\n`,
-  );
+/** One store in each zone. `settings` are further lines of `server_configs`, with their indentation. */
+export function topologyOf(zones = ['z1', 'z2', 'z3'], settings = ''): string {
+  const tikv = grid((n) => `zone: ${zones[n - 1]}`, zones.length);
   return `server_configs:
   pd:
     replication.location-labels: [zone]
-${pd}${pdAndTiDB}tikv_servers:
-${items.join('')}`;
+${settings}${exampleTopology({ tikv })}`;
 }
 
 /** What all rules on the state have in common. */

@@ -25,12 +25,7 @@ copies are needed, Offline is a warning.',
   sources: [...stateSources, 'https://docs.pingcap.com/tidb/stable/tidb-scheduling'],
   liveCheck: 'pd-ctl store',
   example: {
-    bad: topologyOf([
-      ['10.0.1.1', 'z1'],
-      ['10.0.2.1', 'z2'],
-      ['10.0.3.1', 'z3'],
-      ['10.0.4.1', 'z4'],
-    ]),
+    bad: topologyOf(['z1', 'z2', 'z3', 'z4']),
     good: topologyOf(),
     beside: { 'state/store.json': storeDump(gone) },
   },

@@ -1,32 +1,19 @@
 import type { Cluster, Instance, Label } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
+import { byZone, exampleTopology, grid, serverAt, withConfig } from '../example';
 import { labelOf } from '../locations';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
 
-const topology = (second: string) => `server_configs:
-  pd:
-    replication.location-labels: [zone]
-pd_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-tidb_servers:
-  - host: 10.0.1.1
-    config:
-      labels: { zone: z1 }
-  - host: 10.0.2.1
-${second}tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { zone: z1 }
-  - host: 10.0.2.1
-    config:
-      server.labels: { zone: z2 }
-  - host: 10.0.3.1
-    config:
-      server.labels: { zone: z3 }
-`;
+const topology = (second: string) =>
+  exampleTopology({
+    levels: 'zone',
+    tidb: [
+      serverAt('10.0.1.1', withConfig('labels: { zone: z1 }')),
+      serverAt('10.0.2.1', withConfig(second)),
+    ],
+    tikv: grid(byZone),
+  });
 
 export const zoneLabel: Rule = {
   code: 'tidb/zone-label',
@@ -46,10 +33,7 @@ have it without effect because PD’s location-labels lack `zone`. It is a warni
   },
   sources: ['https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels'],
   liveCheck: "mysql -e \"SHOW CONFIG WHERE type = 'tidb' AND name LIKE 'labels%'\"",
-  example: {
-    bad: topology(''),
-    good: topology('    config:\n      labels: { zone: z2 }\n'),
-  },
+  example: { bad: topology(''), good: topology('labels: { zone: z2 }') },
   check: function* (cluster, context) {
     const servers = context.ofRole('tidb');
     const labels = servers.flatMap((server) => ownZone(server) ?? []);

@@ -1,6 +1,6 @@
 import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
-import { pdAndTiDB } from '../example';
+import { exampleTopology } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
@@ -9,14 +9,7 @@ import { diskOf } from '../tiup/disks';
 /** A cluster on one or two machines is for trials. */
 const machinesLeast = 3;
 
-const topology = (host: string) => `${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-tiflash_servers:
-  - host: ${host}
-  - host: 10.0.4.2
-`;
+const topology = (host: string) => exampleTopology({ tiflash: [host, '10.0.4.2'] });
 
 export const besideTiKV: Rule = {
   code: 'tiflash/beside-tikv',

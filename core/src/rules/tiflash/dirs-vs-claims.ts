@@ -3,9 +3,9 @@ import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
 import { findPath } from '../../input/formats/keys';
 import { configValues } from '../../input/formats/operator/config/values';
 import { type Item, itemsOf } from '../../input/formats/operator/validate/component';
+import { withTiFlash } from '../k8s/example';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { withTiFlash } from './kubernetes-example';
 
 const keys = ['storage.main.dir', 'storage.latest.dir', 'storage.raft.dir'] as const;
 

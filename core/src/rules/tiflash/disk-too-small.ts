@@ -1,14 +1,9 @@
-import { pdAndTiDB } from '../example';
+import { exampleTopology, upTo } from '../example';
 import { dataRelated, sizedOf, usageToday } from '../resources/sized';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
 
-const topology = (nodes: number) => `${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-tiflash_servers:
-${Array.from({ length: nodes }, (_, index) => `  - host: 10.0.4.${index + 1}\n`).join('')}`;
+const topology = (nodes: number) => exampleTopology({ tiflash: upTo(nodes).map((n) => `10.0.4.${n}`) });
 
 export const diskTooSmall: Rule = {
   code: 'tiflash/disk-too-small',

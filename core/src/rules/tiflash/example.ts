@@ -1,4 +1,4 @@
-import { pdAndTiDB } from '../example';
+import { exampleTopology } from '../example';
 
 /** What an example of a disaggregated cluster changes; the rest is as it should be. */
 interface Parts {
@@ -35,11 +35,7 @@ export function disaggregated(parts: Parts = {}): string {
   return `# regionwise: version=${parts.version ?? 'v8.5.0'}
 server_configs:
 ${tidb}  tiflash:
-${parts.s3 ?? s3}${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-tiflash_servers:
+${parts.s3 ?? s3}${exampleTopology()}tiflash_servers:
 ${parts.write ?? write}${parts.compute ?? compute}${parts.more ?? ''}`;
 }
 

@@ -1,5 +1,5 @@
 import type { Table } from '../../input/formats/plan/plan';
-import { pdAndTiDB } from '../example';
+import { exampleTopology } from '../example';
 import type { Rule } from '../rule';
 
 /** More replicated tables than this are beyond what TiDB’s documentation advises. */
@@ -35,15 +35,7 @@ fewer partitions.',
     path: 'topology.plan.yaml',
     bad: plan(2000),
     good: plan(200),
-    beside: {
-      'topology.yaml': `${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-tiflash_servers:
-  - host: 10.0.4.1
-`,
-    },
+    beside: { 'topology.yaml': exampleTopology({ tiflash: ['10.0.4.1'] }) },
   },
   check: function* (_, context) {
     const tables = context.plan?.workload.tables.filter(({ tiflash }) => (tiflash?.value ?? 0) > 0) ?? [];

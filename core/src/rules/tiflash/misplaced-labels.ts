@@ -1,30 +1,18 @@
 import type { Fix } from '../../base/findings/finding';
 import { removeBranch } from '../../base/text/edit/remove-branch';
 import type { Instance, Label } from '../../input/cluster/cluster';
-import { pdAndTiDB } from '../example';
+import { byZone, exampleTopology, grid, serverAt } from '../example';
 import { addLabels, keyPlace } from '../label-edits';
 import { relatedAll, safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
 
-const topology = (home: string) => `server_configs:
-  pd:
-    replication.location-labels: [zone]
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-    config:
-      server.labels: { zone: z1 }
-  - host: 10.0.2.1
-    config:
-      server.labels: { zone: z2 }
-  - host: 10.0.3.1
-    config:
-      server.labels: { zone: z3 }
-tiflash_servers:
-  - host: 10.0.1.9
-    ${home}:
-      server.labels: { zone: z1 }
-`;
+const topology = (home: string) =>
+  exampleTopology({
+    levels: 'zone',
+    tikv: grid(byZone),
+    tiflash: [serverAt('10.0.1.9', `${home}:`, '  server.labels: { zone: z1 }')],
+  });
 
 export const misplacedLabels: Rule = {
   code: 'tiflash/misplaced-labels',

@@ -2,58 +2,19 @@ import type { ScalarNode } from '../../base/text/tree/node';
 import { asScalar } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import { type RuleContext, ruleContext } from '../context';
+import { withTiFlash } from '../k8s/example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { disaggregatedNodes, settingOf } from './disaggregation';
 
-const cluster = (name: string, root: string) => `apiVersion: pingcap.com/v1alpha1
-kind: TidbCluster
-metadata:
-  name: ${name}
-spec:
-  version: v8.5.0
-  topologySpreadConstraints:
-    - topologyKey: topology.kubernetes.io/zone
-  pd:
-    baseImage: pingcap/pd
-    replicas: 3
-    requests:
-      storage: 20Gi
-    config: |
-      [replication]
-      location-labels = ["topology.kubernetes.io/zone"]
-  tikv:
-    baseImage: pingcap/tikv
-    replicas: 3
-    maxFailoverCount: 0
-    requests:
-      storage: 1Ti
-    limits:
-      memory: 32Gi
-    config: {}
-  tidb:
-    baseImage: pingcap/tidb
-    replicas: 2
-    service:
-      type: ClusterIP
-    config: |
-      disaggregated-tiflash = true
-  tiflash:
-    baseImage: pingcap/tiflash
-    replicas: 2
-    storageClaims:
-      - resources:
-          requests:
-            storage: 500Gi
-    config:
-      config: |
-        [flash]
-        disaggregated_mode = "tiflash_write"
-        [storage.s3]
-        endpoint = "https://s3.eu-central-1.example.com"
-        bucket = "analytics"
-        root = "${root}"
-`;
+const writeNode = (root: string) => `[flash]
+disaggregated_mode = "tiflash_write"
+[storage.s3]
+endpoint = "https://s3.eu-central-1.example.com"
+bucket = "analytics"
+root = "${root}"`;
+const cluster = (name: string, root: string) =>
+  withTiFlash(writeNode(root), { name, tidb: 'disaggregated-tiflash = true' });
 
 export const s3SharedRoot: Rule = {
   code: 'tiflash/s3-shared-root',

@@ -2,10 +2,10 @@ import { atLeast } from '../../base/facts/versions';
 import type { Pair } from '../../base/text/tree/node';
 import { asMap } from '../../base/text/tree/walk';
 import { findAll } from '../../input/formats/keys';
+import { withTiFlash } from '../k8s/example';
 import { configPlace, podSetsOf } from '../k8s/pod-sets';
 import { related, safeFix } from '../messages';
 import type { Fix, Rule } from '../rule';
-import { withTiFlash } from './kubernetes-example';
 
 const address = 'service_addr = "orders-tiflash-POD_NUM.orders-tiflash-peer.shop.svc:3930"';
 

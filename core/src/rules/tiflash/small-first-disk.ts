@@ -4,7 +4,7 @@ import { isUnder } from '../../input/cluster/apply-plan';
 import { findPath } from '../../input/formats/keys';
 import type { Disk, Plan } from '../../input/formats/plan/plan';
 import { type EffectiveInstance, hostOf, idOf, placeOf, textOf } from '../../input/formats/tiup/effective';
-import { pdAndTiDB } from '../example';
+import { exampleTopology, serverAt } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { instancesOf } from '../tiup/instances';
@@ -12,12 +12,7 @@ import { instancesOf } from '../tiup/instances';
 /** Of all that a node has: what TiDB’s hardware requirements ask of the first disk. */
 const shareMin = 0.1;
 
-const topology = `${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-tiflash_servers:
-`;
+const topology = (dirs: string) => exampleTopology({ tiflash: [serverAt('10.0.4.1', `data_dir: ${dirs}`)] });
 
 export const smallFirstDisk: Rule = {
   code: 'tiflash/small-first-disk',
@@ -34,8 +29,8 @@ accepts no more data, however empty the others are.',
   sources: ['https://docs.pingcap.com/tidb/stable/hardware-and-software-requirements'],
   liveCheck: 'df -h',
   example: {
-    bad: `${topology}  - host: 10.0.4.1\n    data_dir: /nvme0/tiflash,/ssd1/tiflash,/ssd2/tiflash\n`,
-    good: `${topology}  - host: 10.0.4.1\n    data_dir: /ssd1/tiflash,/nvme0/tiflash,/ssd2/tiflash\n`,
+    bad: topology('/nvme0/tiflash,/ssd1/tiflash,/ssd2/tiflash'),
+    good: topology('/ssd1/tiflash,/nvme0/tiflash,/ssd2/tiflash'),
     beside: {
       'topology.plan.yaml': `hosts:
   10.0.4.1:

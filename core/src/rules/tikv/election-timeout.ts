@@ -4,19 +4,25 @@ import { parseGoDuration } from '../../base/units/duration';
 import type { Instance } from '../../input/cluster/cluster';
 import { sharedConfig } from '../../input/config/component-maps';
 import { type Found, findPath } from '../../input/formats/keys';
-import { pdAndTiDB } from '../example';
+import { exampleTopology, serverAt, withConfig } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { findSetting } from '../settings';
 
-const topology = (min: number, max: number) => `${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-    config:
-      raftstore.raft-min-election-timeout-ticks: ${min}
-      raftstore.raft-max-election-timeout-ticks: ${max}
-`;
+const topology = (min: number, max: number) =>
+  exampleTopology({
+    tikv: [
+      '10.0.1.1',
+      '10.0.2.1',
+      serverAt(
+        '10.0.3.1',
+        withConfig(
+          `raftstore.raft-min-election-timeout-ticks: ${min}`,
+          `raftstore.raft-max-election-timeout-ticks: ${max}`,
+        ),
+      ),
+    ],
+  });
 
 /**
  * The documentation raises it to 50–60 ticks of a second for a distant store; more than a minute is no

@@ -1,23 +1,18 @@
 import { asScalar } from '../../base/text/tree/walk';
 import { cleanDir } from '../../input/formats/tiup/dirs';
 import { idOf } from '../../input/formats/tiup/effective';
-import { pdAndTiDB } from '../example';
+import { exampleTopology, serverAt } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { findSetting } from '../settings';
 import { diskOf } from '../tiup/disks';
 import { eachInstance, instancesOf, writtenIn } from '../tiup/instances';
 
-const topology = (limit: string) => `server_configs:
-  tikv:
-    log.file.max-size: 300
-${limit}${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-    data_dir: /data1/tikv
-    log_dir: /data1/log
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`;
+const topology = (limit: string) =>
+  exampleTopology({
+    tikvConfig: ['log.file.max-size: 300', limit],
+    tikv: [serverAt('10.0.1.1', 'data_dir: /data1/tikv', 'log_dir: /data1/log'), '10.0.2.1', '10.0.3.1'],
+  });
 
 const limits = ['log.file.max-backups', 'log.file.max-days'];
 
@@ -40,7 +35,7 @@ data a burst of errors takes the room that PD counts on: from 80 % on it places 
     'https://github.com/pingcap/tidb-map/blob/master/maps/diagnose-case-study/case801.md',
   ],
   liveCheck: 'du -sh <log_dir>',
-  example: { bad: topology(''), good: topology('    log.file.max-backups: 20\n') },
+  example: { bad: topology(''), good: topology('log.file.max-backups: 20') },
   check: function* (cluster, context) {
     if (limits.some((key) => isLimited(cluster, context, key))) return;
     // Machines are alike, mostly: the first tells of all.

@@ -2,34 +2,21 @@ import { rememberedEach, rememberedOver } from '../../base/collections/remembere
 import type { ScalarNode } from '../../base/text/tree/node';
 import { asMap } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
+import { exampleTopology, twoPerMachine, withLabels } from '../example';
 import { related, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { isTiUP } from '../settings';
 import { writtenIn } from '../tiup/instances';
 
-const store = (host: number, port: number, node: number) => `  - host: 10.0.${host}.1
-    port: ${port}
-    status_port: ${port + 20}
-    numa_node: "${node}"
-    config:
-      server.labels: { host: h${host} }
-`;
-
-const topology = (second: number) => `server_configs:
-  pd:
-    replication.location-labels: [host]
-  tikv:
-    storage.block-cache.capacity: 16GiB
-    readpool.unified.max-thread-count: 8
-pd_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-tidb_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-tikv_servers:
-${[1, 2, 3].map((host) => store(host, 20160, 0) + store(host, 20161, host === 1 ? second : 1)).join('')}`;
+const topology = (second: number) =>
+  exampleTopology({
+    levels: 'host',
+    tikvConfig: ['storage.block-cache.capacity: 16GiB', 'readpool.unified.max-thread-count: 8'],
+    tikv: twoPerMachine((n, port) => [
+      `numa_node: "${n === 1 && port === 20161 ? second : port - 20160}"`,
+      withLabels(`host: h${n}`),
+    ]),
+  });
 
 export const numaNode: Rule = {
   code: 'tikv/numa-node',

@@ -1,21 +1,12 @@
 import { booleanOf } from '../../base/text/tree/scalar';
 import { asScalar } from '../../base/text/tree/walk';
-import { pdAndTiDB } from '../example';
+import { exampleTopology } from '../example';
 import { related, valueFix } from '../messages';
 import type { Rule } from '../rule';
 import { findSetting, sectionKey } from '../settings';
 
-const topology = (engine: string) => `# regionwise: version=v8.5.0
-server_configs:
-  tikv:
-    storage.engine: ${engine}
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-tiflash_servers:
-  - host: 10.0.4.1
-`;
+const topology = (engine: string) =>
+  exampleTopology({ version: 'v8.5.0', tikvConfig: [`storage.engine: ${engine}`], tiflash: ['10.0.4.1'] });
 
 export const partitionedEngine: Rule = {
   code: 'tikv/partitioned-engine',

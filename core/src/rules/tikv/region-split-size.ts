@@ -2,21 +2,15 @@ import type { Severity } from '../../base/findings/finding';
 import type { Template } from '../../base/messages/message';
 import { asScalar } from '../../base/text/tree/walk';
 import { parseReadableSize } from '../../base/units/bytes';
-import { pdAndTiDB } from '../example';
+import { exampleTopology } from '../example';
 import type { Rule } from '../rule';
 import { findSetting } from '../settings';
 
 const mib = 1024 ** 2;
 const gib = 1024 * mib;
 
-const topology = (size: string) => `server_configs:
-  tikv:
-    coprocessor.region-split-size: ${size}
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`;
+const topology = (size: string) =>
+  exampleTopology({ tikvConfig: [`coprocessor.region-split-size: ${size}`] });
 
 /** From the largest. */
 const bands: readonly { readonly above: number; readonly severity: Severity; readonly template: Template }[] =

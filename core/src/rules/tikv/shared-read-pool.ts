@@ -3,6 +3,7 @@ import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { sharedConfig } from '../../input/config/component-maps';
 import { findPath } from '../../input/formats/keys';
+import { exampleTopology, twoPerMachine, withLabels } from '../example';
 import { byMachine } from '../locations';
 import { related, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
@@ -13,27 +14,12 @@ const key = 'readpool.unified.max-thread-count';
 const share = 0.8;
 const least = 4;
 
-const store = (host: number, port: number) => `  - host: 10.0.${host}.1
-    port: ${port}
-    status_port: ${port + 20}
-    config:
-      server.labels: { host: h${host} }
-`;
-
-const topology = (settings: string) => `server_configs:
-  pd:
-    replication.location-labels: [host]
-  tikv:
-    storage.block-cache.capacity: 16GiB
-${settings}pd_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-tidb_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-tikv_servers:
-${[1, 2, 3].map((host) => store(host, 20160) + store(host, 20161)).join('')}`;
+const topology = (setting: string) =>
+  exampleTopology({
+    levels: 'host',
+    tikvConfig: ['storage.block-cache.capacity: 16GiB', setting],
+    tikv: twoPerMachine((n) => [withLabels(`host: h${n}`)]),
+  });
 
 export const sharedReadPool: Rule = {
   code: 'tikv/shared-read-pool',
@@ -60,7 +46,7 @@ the cores. Instances that are bound to a NUMA node or have a CPU quota see fewer
   example: {
     beside: { 'topology.plan.yaml': 'hardware:\n  tikv: { cpu: 32 }\n' },
     bad: topology(''),
-    good: topology(`    ${key}: 12\n`),
+    good: topology(`${key}: 12`),
   },
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;

@@ -1,17 +1,10 @@
 import { booleanOf } from '../../base/text/tree/scalar';
 import { asScalar } from '../../base/text/tree/walk';
-import { pdAndTiDB } from '../example';
+import { exampleTopology } from '../example';
 import type { Rule } from '../rule';
 import { findSetting } from '../settings';
 
-const topology = (enabled: boolean) => `server_configs:
-  tikv:
-    rocksdb.titan.enabled: ${enabled}
-${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`;
+const topology = (enabled: boolean) => exampleTopology({ tikvConfig: [`rocksdb.titan.enabled: ${enabled}`] });
 
 export const titan: Rule = {
   code: 'tikv/titan',

@@ -1,17 +1,9 @@
 import { booleanOf } from '../../base/text/tree/scalar';
 import { asScalar } from '../../base/text/tree/walk';
-import { pdAndTiDB } from '../example';
+import { exampleTopology } from '../example';
 import { related, valueFix } from '../messages';
 import type { Rule } from '../rule';
 import { findSetting, sectionKey } from '../settings';
-
-const topology = (settings: string) => `server_configs:
-  tikv:
-${settings}${pdAndTiDB}tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`;
 
 export const ttlWithoutApiV2: Rule = {
   code: 'tikv/ttl-without-api-v2',
@@ -32,8 +24,8 @@ tables have nothing to do with it.',
   liveCheck:
     "mysql -e \"SHOW CONFIG WHERE type = 'tikv' AND name IN ('storage.enable-ttl', 'storage.api-version')\"",
   example: {
-    bad: topology('    storage.enable-ttl: true\n'),
-    good: topology('    storage.enable-ttl: true\n    storage.api-version: 2\n'),
+    bad: exampleTopology({ tikvConfig: ['storage.enable-ttl: true'] }),
+    good: exampleTopology({ tikvConfig: ['storage.enable-ttl: true', 'storage.api-version: 2'] }),
   },
   check: function* (cluster, context) {
     const [tidb] = context.ofRole('tidb');

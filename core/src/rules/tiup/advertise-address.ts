@@ -1,18 +1,15 @@
 import { rememberedEach } from '../../base/collections/remembered';
 import type { EffectiveInstance } from '../../input/formats/tiup/effective';
+import { exampleTopology, serverAt } from '../example';
 import { choiceFix, related } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
 import { instancesOf, mapOf, writtenIn } from './instances';
 
-const topology = (address: string) => `pd_servers:
-  - host: 10.0.1.1
-    advertise_client_addr: ${address}
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-tidb_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-`;
+const topology = (address: string) =>
+  exampleTopology({
+    pd: [serverAt('10.0.1.1', `advertise_client_addr: ${address}`), '10.0.2.1', '10.0.3.1'],
+    tikv: [],
+  });
 
 const urls = ['advertise_client_addr', 'advertise_peer_addr'];
 const addresses = ['advertise_addr', 'advertise_status_addr'];

@@ -1,14 +1,10 @@
 import type { ScalarNode } from '../../base/text/tree/node';
+import { exampleTopology } from '../example';
 import { choiceFix, safeFix } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
 import { eachInstance, instancesOf, writtenIn } from './instances';
-import { members } from './members';
 
-const topology = (host: string) => `${members}tikv_servers:
-  - host: 10.0.1.2
-  - host: 10.0.2.2
-  - host: ${host}
-`;
+const topology = (host: string) => exampleTopology({ tikv: ['10.0.1.2', '10.0.2.2', host] });
 
 export const badHost: Rule = {
   code: 'tiup/bad-host',

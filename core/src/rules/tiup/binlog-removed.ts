@@ -1,11 +1,11 @@
 import { atLeast } from '../../base/facts/versions';
+import { pdAndTiDB } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
-import { members } from './members';
 
 const topology = (version: string) => `# regionwise: version=${version}
-${members}pump_servers:
+${pdAndTiDB}pump_servers:
   - host: 10.0.1.1
 `;
 

@@ -1,16 +1,12 @@
 import { rememberedEach } from '../../base/collections/remembered';
 import { isBlank } from '../../base/text/yaml/blanks';
 import type { Instance } from '../../input/cluster/cluster';
-import { pdAndTiDB } from '../example';
+import { exampleTopology } from '../example';
 import { relatedAll } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
 
-const topology = (host: string) => `${pdAndTiDB}tikv_servers:
-  - host: ${host}
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`;
+const topology = (host: string) => exampleTopology({ tikv: [host, '10.0.2.1', '10.0.3.1'] });
 
 function blankOf({ host }: Instance) {
   return host?.at !== undefined && isBlank(host.value) ? { value: host.value, at: host.at } : undefined;

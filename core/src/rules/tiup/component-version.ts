@@ -1,16 +1,16 @@
 import { parseVersion, type Version } from '../../base/facts/versions';
 import type { ScalarNode } from '../../base/text/tree/node';
 import type { Cluster } from '../../input/cluster/cluster';
+import { pdAndTiDB } from '../example';
 import { related, removalFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { mapOf, writtenIn } from './instances';
-import { members } from './members';
 
 /** Those that are released and tested as one version. */
 const core = ['pd', 'tidb', 'tikv', 'tiflash', 'tso', 'scheduling'];
 
 const topology = (version: string) => `# regionwise: version=v8.5.1
-${members}component_versions:
+${pdAndTiDB}component_versions:
   tikv: ${version}
 `;
 

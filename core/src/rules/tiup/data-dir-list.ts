@@ -1,6 +1,9 @@
+import { exampleTopology, serverAt } from '../example';
 import type { Rule } from '../rule';
 import { eachInstance, instancesOf, mapOf, writtenIn } from './instances';
-import { members } from './members';
+
+const topology = (dirs: string) =>
+  exampleTopology({ tikv: [serverAt('10.0.1.1', `data_dir: ${dirs}`), '10.0.2.1', '10.0.3.1'] });
 
 export const dataDirList: Rule = {
   code: 'tiup/data-dir-list',
@@ -24,20 +27,7 @@ all.',
   ],
   liveCheck: 'ps -ef | grep -- --data-dir',
   onFragments: true,
-  example: {
-    bad: `${members}tikv_servers:
-  - host: 10.0.1.1
-    data_dir: /data1/tikv,/data2/tikv
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`,
-    good: `${members}tikv_servers:
-  - host: 10.0.1.1
-    data_dir: /data1/tikv
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`,
-  },
+  example: { bad: topology('/data1/tikv,/data2/tikv'), good: topology('/data1/tikv') },
   check: function* (cluster, context) {
     const shared = writtenIn(mapOf(cluster, context, 'global'), 'data_dir');
     if (shared !== undefined && partsOf(shared.text).length > 1)

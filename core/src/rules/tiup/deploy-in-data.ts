@@ -1,21 +1,17 @@
 import { absDir, below } from '../../input/formats/tiup/dirs';
 import { type EffectiveInstance, idOf, machineOf, placeOf, textOf } from '../../input/formats/tiup/effective';
+import { exampleTopology, serverAt } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { dataByMachine, type UsedDir } from './disks';
 import { instancesOf } from './instances';
-import { members } from './members';
 import { shareDir } from './shared-dirs';
 
-const topology = (dir: string) => `${members}  - host: 10.0.3.1
-    deploy_dir: ${dir}
-    log_dir: /logs/tidb
-tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-    data_dir: /data1
-`;
+const topology = (dir: string) =>
+  exampleTopology({
+    tidb: ['10.0.1.1', '10.0.2.1', serverAt('10.0.3.1', `deploy_dir: ${dir}`, 'log_dir: /logs/tidb')],
+    tikv: ['10.0.1.1', '10.0.2.1', serverAt('10.0.3.1', 'data_dir: /data1')],
+  });
 
 export const deployInData: Rule = {
   code: 'tiup/deploy-in-data',

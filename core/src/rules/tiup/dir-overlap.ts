@@ -12,10 +12,10 @@ import {
   placeOf,
   textOf,
 } from '../../input/formats/tiup/effective';
+import { pdAndTiDB, sections, serverAt } from '../example';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { onTopology } from './instances';
-import { members } from './members';
 import { areTwins, shareDir } from './shared-dirs';
 
 const messages = {
@@ -45,6 +45,9 @@ interface Used {
   readonly instance: EffectiveInstance;
 }
 
+const topology = (log: string) =>
+  pdAndTiDB + sections({ cdc: [serverAt('10.0.1.2', 'data_dir: /data/cdc', `log_dir: ${log}`), '10.0.2.2'] });
+
 /** A data or log directory lies in another one. */
 export const dirOverlap: Rule = {
   code: 'tiup/dir-overlap',
@@ -57,20 +60,7 @@ same machine, or is inside it, and if logs are below the data: removing one woul
       '如果一个实例的数据目录或日志目录与同一机器上另一个实例的相同或相互包含，或者日志位于数据目录之下，TiUP 会拒绝部署：清理其中之一会破坏另一个。',
   },
   sources: ['pingcap/tiup pkg/cluster/spec/validate.go, CheckClusterDirOverlap', 'pingcap/tiup issue 1047'],
-  example: {
-    bad: `${members}cdc_servers:
-  - host: 10.0.1.2
-    data_dir: /data/cdc
-    log_dir: /data/cdc/log
-  - host: 10.0.2.2
-`,
-    good: `${members}cdc_servers:
-  - host: 10.0.1.2
-    data_dir: /data/cdc
-    log_dir: /data/cdc-log
-  - host: 10.0.2.2
-`,
-  },
+  example: { bad: topology('/data/cdc/log'), good: topology('/data/cdc-log') },
   // Takes the topology with its directories as they are written, and expands them itself.
   check: onTopology(function* (topology) {
     const user = textOf(topology.global, 'user');

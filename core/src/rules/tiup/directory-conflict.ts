@@ -9,10 +9,10 @@ import {
   textOf,
 } from '../../input/formats/tiup/effective';
 import { tiflashDataDir } from '../../input/formats/tiup/tiflash-dirs';
+import { exampleTopology, serverAt } from '../example';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { onTopology } from './instances';
-import { members } from './members';
 import { areTwins, hasDistinctDirs } from './shared-dirs';
 
 const messages = {
@@ -29,6 +29,12 @@ refuses the file. Give each its own directory.',
   other: { en: '{dir} is used here', 'zh-cn': '{dir} 已在此处使用' },
 } as const;
 
+const topology = (dir: string) =>
+  exampleTopology({
+    tikv: [serverAt('10.0.1.2', 'data_dir: /data1'), '10.0.2.2', '10.0.3.2'],
+    tiflash: [serverAt('10.0.1.2', 'resource_control: { memory_limit: 32G }', `data_dir: ${dir}`)],
+  });
+
 /** Two instances of a host share a data or deploy directory. */
 export const directoryConflict: Rule = {
   code: 'tiup/directory-conflict',
@@ -41,28 +47,7 @@ export const directoryConflict: Rule = {
   },
   sources: ['pingcap/tiup pkg/cluster/spec/validate.go, dirConflictsDetect'],
   onFragments: true,
-  example: {
-    bad: `${members}tikv_servers:
-  - host: 10.0.1.2
-    data_dir: /data1
-  - host: 10.0.2.2
-  - host: 10.0.3.2
-tiflash_servers:
-  - host: 10.0.1.2
-    resource_control: { memory_limit: 32G }
-    data_dir: /data1
-`,
-    good: `${members}tikv_servers:
-  - host: 10.0.1.2
-    data_dir: /data1
-  - host: 10.0.2.2
-  - host: 10.0.3.2
-tiflash_servers:
-  - host: 10.0.1.2
-    resource_control: { memory_limit: 32G }
-    data_dir: /data2
-`,
-  },
+  example: { bad: topology('/data1'), good: topology('/data2') },
   check: onTopology(dirConflict, storageTwice),
 };
 

@@ -4,6 +4,7 @@ import { type Arguments, message, type Template } from '../../base/messages/mess
 import { removePair, replaceScalar } from '../../base/text/edit/edit';
 import { asScalar, find } from '../../base/text/tree/walk';
 import { type EffectiveInstance, idOf, placeOf, textOf } from '../../input/formats/tiup/effective';
+import { sections, serverAt } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { onTopology } from './instances';
@@ -20,6 +21,12 @@ another one, or leave it out: TiUP makes one of address and port.',
   first: { en: 'The same name is here', 'zh-cn': '相同的名称在此处' },
 } as const;
 
+const topology = (second: string) =>
+  sections({
+    pd: [serverAt('10.0.1.1', 'name: pd-1'), serverAt('10.0.2.1', `name: ${second}`), '10.0.3.1'],
+    tidb: ['10.0.1.1'],
+  });
+
 /** PD members know each other by name; TiUP requires the same of PD's services. */
 export const duplicateName: Rule = {
   code: 'tiup/duplicate-name',
@@ -34,26 +41,7 @@ compares names in each section after it has filled in the missing ones.',
   sources: ['pingcap/tiup pkg/cluster/spec/validate.go, validatePDNames', 'pingcap/tiup issue 764'],
   liveCheck: 'pd-ctl member',
   onFragments: true,
-  example: {
-    bad: `pd_servers:
-  - host: 10.0.1.1
-    name: pd-1
-  - host: 10.0.2.1
-    name: pd-1
-  - host: 10.0.3.1
-tidb_servers:
-  - host: 10.0.1.1
-`,
-    good: `pd_servers:
-  - host: 10.0.1.1
-    name: pd-1
-  - host: 10.0.2.1
-    name: pd-2
-  - host: 10.0.3.1
-tidb_servers:
-  - host: 10.0.1.1
-`,
-  },
+  example: { bad: topology('pd-1'), good: topology('pd-2') },
   check: onTopology(function* ({ instances }) {
     const taken = new Map<string, EffectiveInstance>();
     for (const instance of instances) {

@@ -1,11 +1,11 @@
 import { readInteger } from '../../base/text/tree/scalar';
 import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
+import { pdAndTiDB } from '../example';
 import { valueFix } from '../messages';
 import type { Rule } from '../rule';
 import { eachInstance, instancesOf } from './instances';
-import { members } from './members';
 
-const topology = (port: string) => `${members}monitoring_servers:
+const topology = (port: string) => `${pdAndTiDB}monitoring_servers:
   - host: 10.0.1.1
     external_alertmanagers:
       - host: 10.0.9.1

@@ -1,7 +1,7 @@
 import { placeOf } from '../../input/formats/tiup/effective';
+import { pdAndTiDB, sections } from '../example';
 import type { Rule } from '../rule';
 import { onTopology } from './instances';
-import { members } from './members';
 
 const messages = {
   en: 'Grafana has no Prometheus to show, and the deployment fails halfway. Add “monitoring_servers”.',
@@ -20,14 +20,8 @@ export const grafanaWithoutPrometheus: Rule = {
   },
   sources: ['pingcap/tiup pkg/cluster/spec/grafana.go, InitConfig'],
   example: {
-    bad: `${members}grafana_servers:
-  - host: 10.0.4.1
-`,
-    good: `${members}monitoring_servers:
-  - host: 10.0.4.1
-grafana_servers:
-  - host: 10.0.4.1
-`,
+    bad: pdAndTiDB + sections({ grafana: ['10.0.4.1'] }),
+    good: pdAndTiDB + sections({ monitoring: ['10.0.4.1'], grafana: ['10.0.4.1'] }),
   },
   check: onTopology(function* ({ instances }) {
     const grafana = instances.find(({ section }) => section.component === 'grafana');

@@ -9,12 +9,15 @@ import {
   placeOf,
   textOf,
 } from '../../input/formats/tiup/effective';
+import { pdAndTiDB, sections, serverAt } from '../example';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { instancesOf } from './instances';
-import { members } from './members';
 
 const ngPort = 12020;
+
+const topology = (port: number) =>
+  pdAndTiDB + sections({ monitoring: ['10.0.4.1'], grafana: [serverAt('10.0.4.1', `port: ${port}`)] });
 
 export const hiddenPortConflict: Rule = {
   code: 'tiup/hidden-port-conflict',
@@ -37,20 +40,7 @@ on the port does not start.',
   ],
   liveCheck: 'ss -lntp',
   onFragments: true,
-  example: {
-    bad: `${members}monitoring_servers:
-  - host: 10.0.4.1
-grafana_servers:
-  - host: 10.0.4.1
-    port: 12020
-`,
-    good: `${members}monitoring_servers:
-  - host: 10.0.4.1
-grafana_servers:
-  - host: 10.0.4.1
-    port: 3000
-`,
-  },
+  example: { bad: topology(12020), good: topology(3000) },
   check: function* (cluster, context) {
     const instances = instancesOf(cluster, context);
     const ng = ngOf(cluster, instances);

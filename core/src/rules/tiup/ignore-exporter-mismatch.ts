@@ -1,8 +1,8 @@
 import { type EffectiveInstance, hostOf, placeOf, sharingHosts } from '../../input/formats/tiup/effective';
+import { exampleTopology, serverAt } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { onTopology } from './instances';
-import { members } from './members';
 
 const messages = {
   mismatch: {
@@ -20,6 +20,9 @@ refuses the file. Remove it there.',
   other: { en: 'The other instance of {host}', 'zh-cn': '{host} 的另一个实例' },
 } as const;
 
+const topology = (host: string) =>
+  exampleTopology({ tikv: [serverAt(host, 'ignore_exporter: true'), '10.0.2.2', '10.0.3.2'] });
+
 /** The exporters run for all instances of a host, or for none. */
 export const ignoreExporterMismatch: Rule = {
   code: 'tiup/ignore-exporter-mismatch',
@@ -35,20 +38,7 @@ export const ignoreExporterMismatch: Rule = {
   },
   sources: ['pingcap/tiup pkg/cluster/spec/validate.go, validateMonitorAgent'],
   onFragments: true,
-  example: {
-    bad: `${members}tikv_servers:
-  - host: 10.0.1.1
-    ignore_exporter: true
-  - host: 10.0.2.2
-  - host: 10.0.3.2
-`,
-    good: `${members}tikv_servers:
-  - host: 10.0.1.2
-    ignore_exporter: true
-  - host: 10.0.2.2
-  - host: 10.0.3.2
-`,
-  },
+  example: { bad: topology('10.0.1.1'), good: topology('10.0.1.2') },
   check: onTopology(function* ({ instances }) {
     const first = new Map<string, EffectiveInstance>();
     for (const instance of sharingHosts(instances)) {

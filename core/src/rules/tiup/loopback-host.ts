@@ -1,5 +1,6 @@
 import type { Role } from '../../input/cluster/cluster';
 import { hostOf, idOf } from '../../input/formats/tiup/effective';
+import { exampleTopology } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { instancesOf, writtenIn } from './instances';
@@ -9,14 +10,7 @@ const reached: ReadonlySet<Role> = new Set(['pd', 'tikv', 'tiflash', 'tidb', 'ti
 /** With one of these the address that others are told is another. */
 const advertised = ['advertise_addr', 'advertise_client_addr', 'advertise_address'];
 
-const topology = (third: string) => `pd_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: ${third}
-tidb_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-`;
+const topology = (third: string) => exampleTopology({ pd: ['10.0.1.1', '10.0.2.1', third], tikv: [] });
 
 export const loopbackHost: Rule = {
   code: 'tiup/loopback-host',

@@ -1,22 +1,24 @@
 import { type EffectiveInstance, hostOf, numberOf, textOf } from '../../input/formats/tiup/effective';
+import { exampleTopology, serverAt } from '../example';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { instancesOf, writtenIn } from './instances';
 import { isLoopback } from './loopback-host';
 
-const topology = (second: string) => `pd_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-tidb_servers:
-  - host: 10.0.1.1
-    manage_host: 192.168.0.1
-  - host: ${second}
-    manage_host: 192.168.0.1
-    port: 4001
-    status_port: 10081
-    deploy_dir: /deploy/tidb-4001
-`;
+const topology = (second: string) =>
+  exampleTopology({
+    tidb: [
+      serverAt('10.0.1.1', 'manage_host: 192.168.0.1'),
+      serverAt(
+        second,
+        'manage_host: 192.168.0.1',
+        'port: 4001',
+        'status_port: 10081',
+        'deploy_dir: /deploy/tidb-4001',
+      ),
+    ],
+    tikv: [],
+  });
 
 export const machineTwoNames: Rule = {
   code: 'tiup/machine-two-names',

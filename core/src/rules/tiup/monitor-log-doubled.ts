@@ -1,11 +1,11 @@
 import { textOf } from '../../input/formats/tiup/effective';
 import { expandRelativeDirs } from '../../input/formats/tiup/expand';
+import { pdAndTiDB } from '../example';
 import { settingFix } from '../messages';
 import type { Rule } from '../rule';
 import { mapOf, writtenIn } from './instances';
-import { members } from './members';
 
-const topology = (dir: string) => `global:\n  deploy_dir: ${dir}\n${members}`;
+const topology = (dir: string) => `global:\n  deploy_dir: ${dir}\n${pdAndTiDB}`;
 
 export const monitorLogDoubled: Rule = {
   code: 'tiup/monitor-log-doubled',

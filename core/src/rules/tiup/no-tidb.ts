@@ -1,18 +1,10 @@
+import { exampleTopology } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP, sectionKey } from '../settings';
 
-const topology = (tidb: string) => `pd_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-${tidb}tikv_servers:
-  - host: 10.0.1.2
-  - host: 10.0.2.2
-  - host: 10.0.3.2
-tiflash_servers:
-  - host: 10.0.4.2
-`;
+const topology = (tidb: readonly string[]) =>
+  exampleTopology({ tidb, tikv: ['10.0.1.2', '10.0.2.2', '10.0.3.2'], tiflash: ['10.0.4.2'] });
 
 export const noTiDB: Rule = {
   code: 'tiup/no-tidb',
@@ -30,10 +22,7 @@ only TiDB creates replicas on TiFlash and reads them, and TiProxy forwards conne
     'https://docs.pingcap.com/tidb/stable/tiproxy-overview',
   ],
   liveCheck: 'tiup cluster display <name>',
-  example: {
-    bad: topology(''),
-    good: topology('tidb_servers:\n  - host: 10.0.1.1\n  - host: 10.0.2.1\n'),
-  },
+  example: { bad: topology([]), good: topology(['10.0.1.1', '10.0.2.1']) },
   check: function* (cluster, context) {
     if (!isTiUP(cluster) || context.tikv.length === 0 || context.ofRole('tidb').length > 0) return;
     for (const role of ['tiflash', 'tiproxy'] as const) {

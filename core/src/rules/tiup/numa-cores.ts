@@ -1,14 +1,10 @@
+import { exampleTopology, serverAt } from '../example';
 import { removalFix } from '../messages';
 import type { Rule } from '../rule';
 import { eachInstance, instancesOf, writtenIn } from './instances';
-import { members } from './members';
 
-const topology = (node: string) => `${members}tikv_servers:
-  - host: 10.0.1.1
-${node}    numa_cores: 0-15
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`;
+const topology = (node: string) =>
+  exampleTopology({ tikv: [serverAt('10.0.1.1', node, 'numa_cores: 0-15'), '10.0.2.1', '10.0.3.1'] });
 
 export const numaCores: Rule = {
   code: 'tiup/numa-cores',
@@ -26,7 +22,7 @@ and the process runs on all cores of the machine.',
   ],
   liveCheck: 'taskset -cp <pid>',
   onFragments: true,
-  example: { bad: topology(''), good: topology('    numa_node: "0"\n') },
+  example: { bad: topology(''), good: topology('numa_node: "0"') },
   check: function* (cluster, context) {
     yield* ofInstances(instancesOf(cluster, context));
   },

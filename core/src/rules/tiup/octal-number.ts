@@ -1,17 +1,11 @@
 import { decodeInt } from '../../input/formats/tiup/decode';
+import { exampleTopology, serverAt } from '../example';
 import { choiceFix } from '../messages';
 import type { Rule } from '../rule';
 import { eachInstance, instancesOf, writtenIn } from './instances';
 
-const topology = (port: string) => `pd_servers:
-  - host: 10.0.1.1
-    client_port: ${port}
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-tidb_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-`;
+const topology = (port: string) =>
+  exampleTopology({ pd: [serverAt('10.0.1.1', `client_port: ${port}`), '10.0.2.1', '10.0.3.1'], tikv: [] });
 
 export const octalNumber: Rule = {
   code: 'tiup/octal-number',

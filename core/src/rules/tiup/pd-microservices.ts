@@ -1,11 +1,11 @@
 import { atLeast } from '../../base/facts/versions';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
+import { pdAndTiDB } from '../example';
 import { related, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { isTiUP } from '../settings';
 import { mapOf, writtenIn } from './instances';
-import { members } from './members';
 
 const since = 'v7.3.0';
 
@@ -31,8 +31,8 @@ gives out timestamps, and without the mode they do not start. Both need v7.3 or 
   ],
   liveCheck: 'tiup cluster display <cluster>',
   example: {
-    bad: `global:\n  pd_mode: ms\n${members}`,
-    good: `# regionwise: version=v8.5.0\nglobal:\n  pd_mode: ms\n${members}tso_servers:
+    bad: `global:\n  pd_mode: ms\n${pdAndTiDB}`,
+    good: `# regionwise: version=v8.5.0\nglobal:\n  pd_mode: ms\n${pdAndTiDB}tso_servers:
   - host: 10.0.1.1
   - host: 10.0.2.1
 scheduling_servers:

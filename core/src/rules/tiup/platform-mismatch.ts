@@ -5,10 +5,10 @@ import {
   sharingHosts,
   textOf,
 } from '../../input/formats/tiup/effective';
+import { exampleTopology, serverAt } from '../example';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { onTopology } from './instances';
-import { members } from './members';
 
 const messages = {
   mismatch: {
@@ -20,6 +20,9 @@ refuses the file. Set “os” and “arch” alike for all its instances, or le
   unset: { en: 'no platform', 'zh-cn': '未设置平台' },
   first: { en: 'The other entry is here', 'zh-cn': '前一条目在此处' },
 } as const;
+
+const topology = (field: string) =>
+  exampleTopology({ tikv: [serverAt('10.0.1.1', field), '10.0.2.1', '10.0.3.1'] });
 
 /** One machine, two platforms. */
 export const platformMismatch: Rule = {
@@ -36,19 +39,7 @@ export const platformMismatch: Rule = {
   },
   sources: ['pingcap/tiup pkg/cluster/spec/validate.go, platformConflictsDetect'],
   onFragments: true,
-  example: {
-    bad: `${members}tikv_servers:
-  - host: 10.0.1.1
-    arch: arm64
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`,
-    good: `${members}tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`,
-  },
+  example: { bad: topology('arch: arm64'), good: topology('') },
   check: onTopology(function* ({ instances }) {
     const before = new Map<string, EffectiveInstance>();
     for (const instance of sharingHosts(instances)) {

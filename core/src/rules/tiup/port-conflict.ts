@@ -16,6 +16,7 @@ import {
 } from '../../input/formats/tiup/effective';
 import { readLabels } from '../../input/formats/tiup/labels';
 import { monitored } from '../../input/schemas/tiup/map-sections';
+import { exampleTopology, serverAt } from '../example';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { freePorts } from './free-port';
@@ -68,6 +69,9 @@ interface Exporter {
   readonly at?: Place;
 }
 
+const topology = (...fields: readonly string[]) =>
+  exampleTopology({ tidb: ['10.0.1.1', '10.0.2.1', serverAt('10.0.2.1', ...fields)], tikv: [] });
+
 /** Two processes on one address want one port, defaults included; addresses are compared as text, as TiUP does. */
 export const portConflict: Rule = {
   code: 'tiup/port-conflict',
@@ -85,29 +89,7 @@ first clash. The second process could not start.',
   sources: ['pingcap/tiup pkg/cluster/spec/validate.go, portConflictsDetect', 'pingcap/tiup issue 379'],
   liveCheck: 'ss -lnt',
   onFragments: true,
-  example: {
-    bad: `pd_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-tidb_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.2.1
-    port: 4001
-`,
-    good: `pd_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-tidb_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.2.1
-    port: 4001
-    status_port: 10081
-`,
-  },
+  example: { bad: topology('port: 4001'), good: topology('port: 4001', 'status_port: 10081') },
   check: onTopology(function* (topology) {
     const taken = new Map<string, Owner>();
     const free = freePorts(topology);

@@ -1,9 +1,9 @@
 import { concat } from '../../base/collections/concat';
 import { rememberedEach } from '../../base/collections/remembered';
 import { type EffectiveInstance, placeOf, textOf } from '../../input/formats/tiup/effective';
+import { pdAndTiDB, sections, serverAt } from '../example';
 import type { Rule, Violation } from '../rule';
 import { onTopology } from './instances';
-import { members } from './members';
 
 const messages = {
   en: '“{field}” is “{path}”, which is not an absolute path, so TiUP refuses the file. Write the whole \
@@ -14,6 +14,9 @@ path on the machine that runs TiUP, beginning with “/”.',
 const fields = ['rule_dir', 'dashboard_dir', 'config_file'];
 
 const eachInstance = rememberedEach<EffectiveInstance, readonly Violation[]>();
+
+const topology = (file: string) =>
+  pdAndTiDB + sections({ alertmanager: [serverAt('10.0.4.1', `config_file: ${file}`)] });
 
 /** A file of the control machine named by a relative path. */
 export const relativePath: Rule = {
@@ -26,16 +29,7 @@ export const relativePath: Rule = {
   },
   sources: ['pingcap/tiup pkg/cluster/spec/validate.go, RelativePathDetect'],
   onFragments: true,
-  example: {
-    bad: `${members}alertmanager_servers:
-  - host: 10.0.4.1
-    config_file: alerts.yml
-`,
-    good: `${members}alertmanager_servers:
-  - host: 10.0.4.1
-    config_file: /home/tidb/alerts.yml
-`,
-  },
+  example: { bad: topology('alerts.yml'), good: topology('/home/tidb/alerts.yml') },
   check: onTopology(({ instances }) => concat(eachInstance(instances, '', relativePathsOf))),
 };
 

@@ -1,10 +1,10 @@
 import type { MapNode } from '../../base/text/tree/node';
 import { asMap, find } from '../../base/text/tree/walk';
 import { parseCpuQuota, parseSystemdSize } from '../../base/units/bytes';
+import { pdAndTiDB } from '../example';
 import { valueFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { eachInstance, instancesOf, mapOf, writtenIn } from './instances';
-import { members } from './members';
 
 interface Form {
   readonly field: string;
@@ -52,8 +52,8 @@ one CPU, not a count of cores.',
   liveCheck: 'systemctl show <component>-<port> -p MemoryLimit -p CPUQuotaPerSecUSec',
   onFragments: true,
   example: {
-    bad: `global:\n  resource_control:\n    cpu_quota: "8"\n${members}`,
-    good: `global:\n  resource_control:\n    cpu_quota: 800%\n${members}`,
+    bad: `global:\n  resource_control:\n    cpu_quota: "8"\n${pdAndTiDB}`,
+    good: `global:\n  resource_control:\n    cpu_quota: 800%\n${pdAndTiDB}`,
   },
   check: function* (cluster, context) {
     yield* judge(mapOf(cluster, context, 'global'));

@@ -1,10 +1,10 @@
 import { retentionSize, retentionTime } from '../../input/formats/tiup/retention';
+import { pdAndTiDB } from '../example';
 import { related, removalFix } from '../messages';
 import type { Rule } from '../rule';
 import { instancesOf, writtenIn } from './instances';
-import { members } from './members';
 
-const topology = (retention: string) => `${members}monitoring_servers:
+const topology = (retention: string) => `${pdAndTiDB}monitoring_servers:
   - host: 10.0.4.1
     storage_retention: ${retention}
 `;

@@ -1,10 +1,10 @@
 import { idOf, placeOf } from '../../input/formats/tiup/effective';
+import { pdAndTiDB } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { instancesOf } from './instances';
-import { members } from './members';
 
-const topology = (second: string) => `${members}monitoring_servers:
+const topology = (second: string) => `${pdAndTiDB}monitoring_servers:
   - host: 10.0.4.1
 ${second}`;
 

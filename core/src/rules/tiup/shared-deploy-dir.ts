@@ -7,13 +7,13 @@ import {
   placeOf,
   textOf,
 } from '../../input/formats/tiup/effective';
+import { pdAndTiDB } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { instancesOf } from './instances';
-import { members } from './members';
 import { areTwins } from './shared-dirs';
 
-const topology = (second: string) => `${members}  - host: 10.0.4.1
+const topology = (second: string) => `${pdAndTiDB}  - host: 10.0.4.1
     deploy_dir: tidb
     log_dir: /logs/tidb-4000
   - host: 10.0.4.1

@@ -1,9 +1,9 @@
 import type { MapNode, Pair } from '../../base/text/tree/node';
 import { asMap, entries, find } from '../../base/text/tree/walk';
 import { plain, stringList } from '../../input/formats/tiup/values';
+import { exampleTopology, serverAt, withConfig } from '../example';
 import type { Rule, Template, Violation } from '../rule';
 import { onTopology } from './instances';
-import { members } from './members';
 
 const messages = {
   dataDir: {
@@ -29,6 +29,12 @@ instance.',
 const main = 'storage.main.dir';
 const latest = 'storage.latest.dir';
 
+const topology = (...settings: readonly string[]) =>
+  exampleTopology({
+    tikv: ['10.0.1.2', '10.0.2.2', '10.0.3.2'],
+    tiflash: [serverAt('10.0.4.1', withConfig(...settings))],
+  });
+
 /** Directories of TiFlash where TiUP does not take them. */
 export const tiflashConfig: Rule = {
   code: 'tiup/tiflash-config',
@@ -42,25 +48,8 @@ export const tiflashConfig: Rule = {
   sources: ['pingcap/tiup pkg/cluster/spec/tiflash.go, CheckIncorrectConfigs'],
   onFragments: true,
   example: {
-    bad: `${members}tikv_servers:
-  - host: 10.0.1.2
-  - host: 10.0.2.2
-  - host: 10.0.3.2
-tiflash_servers:
-  - host: 10.0.4.1
-    config:
-      storage.latest.dir: [/ssd/tiflash]
-`,
-    good: `${members}tikv_servers:
-  - host: 10.0.1.2
-  - host: 10.0.2.2
-  - host: 10.0.3.2
-tiflash_servers:
-  - host: 10.0.4.1
-    config:
-      storage.main.dir: [/hdd/tiflash]
-      storage.latest.dir: [/ssd/tiflash]
-`,
+    bad: topology('storage.latest.dir: [/ssd/tiflash]'),
+    good: topology('storage.main.dir: [/hdd/tiflash]', 'storage.latest.dir: [/ssd/tiflash]'),
   },
   check: onTopology(function* ({ root, instances }) {
     const tiflash = instances.filter(({ section }) => section.role === 'tiflash');

@@ -2,20 +2,14 @@ import type { MapNode } from '../../base/text/tree/node';
 import { asMap } from '../../base/text/tree/walk';
 import { sharedConfig } from '../../input/config/component-maps';
 import { findAll } from '../../input/formats/keys';
+import { exampleTopology, serverAt, withConfig } from '../example';
 import type { Rule, Violation } from '../rule';
 import { instancesOf } from './instances';
-import { members } from './members';
 
 const lists = ['storage.main.dir', 'storage.latest.dir'];
 
-const topology = (config: string) => `${members}tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-tiflash_servers:
-  - host: 10.0.4.1
-    config:
-${config}`;
+const topology = (setting: string) =>
+  exampleTopology({ tiflash: [serverAt('10.0.4.1', withConfig(setting))] });
 
 export const tiflashNestedStorage: Rule = {
   code: 'tiup/tiflash-nested-storage',
@@ -39,8 +33,8 @@ them.',
   ],
   onFragments: true,
   example: {
-    bad: topology('      storage:\n        main:\n          dir: [/data1/tiflash]\n'),
-    good: topology('      storage.main.dir: [/data1/tiflash]\n'),
+    bad: topology('storage:\n  main:\n    dir: [/data1/tiflash]'),
+    good: topology('storage.main.dir: [/data1/tiflash]'),
   },
   check: function* (cluster, context) {
     const instances = instancesOf(cluster, context).filter(({ section }) => section.role === 'tiflash');

@@ -1,12 +1,18 @@
 import { tiflashDataDir } from '../../input/formats/tiup/tiflash-dirs';
+import { exampleTopology, serverAt, withConfig } from '../example';
 import type { Rule } from '../rule';
 import { onTopology } from './instances';
-import { members } from './members';
 
 const messages = {
   en: '“{dir}” in “{list}” is not an absolute path, so TiUP refuses the file. Begin it with “/”.',
   'zh-cn': '“{list}”中的“{dir}”不是绝对路径，TiUP 会拒绝此文件。请以“/”开头。',
 } as const;
+
+const topology = (dir: string) =>
+  exampleTopology({
+    tikv: ['10.0.1.2', '10.0.2.2', '10.0.3.2'],
+    tiflash: [serverAt('10.0.4.1', withConfig(`storage.main.dir: [${dir}]`))],
+  });
 
 /** A relative directory in a storage list of TiFlash. */
 export const tiflashStorageRelative: Rule = {
@@ -19,26 +25,7 @@ export const tiflashStorageRelative: Rule = {
   },
   sources: ['pingcap/tiup pkg/cluster/spec/tiflash.go, GetOverrideDataDir'],
   onFragments: true,
-  example: {
-    bad: `${members}tikv_servers:
-  - host: 10.0.1.2
-  - host: 10.0.2.2
-  - host: 10.0.3.2
-tiflash_servers:
-  - host: 10.0.4.1
-    config:
-      storage.main.dir: [tiflash]
-`,
-    good: `${members}tikv_servers:
-  - host: 10.0.1.2
-  - host: 10.0.2.2
-  - host: 10.0.3.2
-tiflash_servers:
-  - host: 10.0.4.1
-    config:
-      storage.main.dir: [/ssd/tiflash]
-`,
-  },
+  example: { bad: topology('tiflash'), good: topology('/ssd/tiflash') },
   check: onTopology(function* ({ instances }) {
     for (const { section, node } of instances) {
       if (section.role !== 'tiflash') continue;

@@ -1,14 +1,10 @@
 import { numberOf, placeOf } from '../../input/formats/tiup/effective';
+import { exampleTopology, serverAt } from '../example';
 import type { Rule } from '../rule';
 import { eachInstance, instancesOf, writtenIn } from './instances';
-import { members } from './members';
 
-const topology = (port: number) => `${members}tikv_servers:
-  - host: 10.0.1.1
-    port: ${port}
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`;
+const topology = (port: number) =>
+  exampleTopology({ tikv: [serverAt('10.0.1.1', `port: ${port}`), '10.0.2.1', '10.0.3.1'] });
 
 export const tikvPort80: Rule = {
   code: 'tiup/tikv-port-80',

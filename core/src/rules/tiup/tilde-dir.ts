@@ -1,9 +1,9 @@
 import { replaceScalar } from '../../base/text/edit/edit';
 import type { MapNode, ScalarNode } from '../../base/text/tree/node';
+import { pdAndTiDB } from '../example';
 import { choiceFix } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
 import { eachInstance, instancesOf, mapOf, writtenIn } from './instances';
-import { members } from './members';
 
 const fields = ['deploy_dir', 'data_dir', 'log_dir'];
 
@@ -25,8 +25,8 @@ relative to the home.',
   ],
   liveCheck: "ls -d '/home/tidb/~'",
   example: {
-    bad: `global:\n  deploy_dir: ~/tidb\nmonitored:\n  log_dir: log\n${members}`,
-    good: `global:\n  deploy_dir: tidb\nmonitored:\n  log_dir: log\n${members}`,
+    bad: `global:\n  deploy_dir: ~/tidb\nmonitored:\n  log_dir: log\n${pdAndTiDB}`,
+    good: `global:\n  deploy_dir: tidb\nmonitored:\n  log_dir: log\n${pdAndTiDB}`,
   },
   check: function* (cluster, context) {
     yield* tildes(mapOf(cluster, context, 'global'));

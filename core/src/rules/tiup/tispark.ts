@@ -1,8 +1,8 @@
 import { type EffectiveInstance, hostOf, placeOf } from '../../input/formats/tiup/effective';
+import { pdAndTiDB } from '../example';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { onTopology } from './instances';
-import { members } from './members';
 
 const messages = {
   noMaster: {
@@ -32,10 +32,10 @@ refuses everything else.',
   },
   sources: ['pingcap/tiup pkg/cluster/spec/validate.go, validateTiSparkSpec'],
   example: {
-    bad: `${members}tispark_workers:
+    bad: `${pdAndTiDB}tispark_workers:
   - host: 10.0.4.1
 `,
-    good: `${members}tispark_masters:
+    good: `${pdAndTiDB}tispark_masters:
   - host: 10.0.4.1
 tispark_workers:
   - host: 10.0.4.1

@@ -2,9 +2,9 @@ import { groupBy } from '../../base/collections/maps';
 import { asMap, find } from '../../base/text/tree/walk';
 import { placeOf } from '../../input/formats/tiup/effective';
 import { tiflashSupportsTls } from '../../input/formats/tiup/version-gates';
+import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 import { onTopology } from './instances';
-import { members } from './members';
 
 const messages = {
   tiflash: {
@@ -19,6 +19,9 @@ section, or switch TLS off.',
   },
 } as const;
 
+const topology = (tls: boolean) =>
+  `${pdAndTiDB}global:\n  enable_tls: ${tls}\ntispark_masters:\n  - host: 10.0.4.1\n`;
+
 /** TLS with a component that cannot encrypt. */
 export const tlsUnsupported: Rule = {
   code: 'tiup/tls-unsupported',
@@ -32,18 +35,7 @@ refuses them.',
   },
   sources: ['pingcap/tiup pkg/cluster/spec/validate.go, validateTLSEnabled'],
   onFragments: true,
-  example: {
-    bad: `${members}global:
-  enable_tls: true
-tispark_masters:
-  - host: 10.0.4.1
-`,
-    good: `${members}global:
-  enable_tls: false
-tispark_masters:
-  - host: 10.0.4.1
-`,
-  },
+  example: { bad: topology(true), good: topology(false) },
   check: onTopology(function* ({ global, root, instances }, version) {
     if (global.enable_tls !== true) return;
     const at = find(asMap(find(root, 'global')?.value), 'enable_tls')?.value;

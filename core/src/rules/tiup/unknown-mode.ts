@@ -1,8 +1,8 @@
 import { nearest } from '../../base/findings/nearest';
+import { pdAndTiDB } from '../example';
 import { safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { mapOf, writtenIn } from './instances';
-import { members } from './members';
 
 const modes = {
   ssh_type: ['builtin', 'system', 'none'],
@@ -26,8 +26,8 @@ the services belong to another user than intended.',
     'https://docs.pingcap.com/tidb/stable/tiup-cluster-topology-reference',
   ],
   example: {
-    bad: `global:\n  ssh_type: buildin\n${members}`,
-    good: `global:\n  ssh_type: builtin\n${members}`,
+    bad: `global:\n  ssh_type: buildin\n${pdAndTiDB}`,
+    good: `global:\n  ssh_type: builtin\n${pdAndTiDB}`,
   },
   check: function* (cluster, context) {
     const global = mapOf(cluster, context, 'global');

@@ -1,9 +1,9 @@
 import { nearest } from '../../base/findings/nearest';
 import type { MapNode, ScalarNode } from '../../base/text/tree/node';
+import { pdAndTiDB } from '../example';
 import { choiceFix } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
 import { eachInstance, instancesOf, mapOf, writtenIn } from './instances';
-import { members } from './members';
 
 /** What a repository of TiUP has packages for; the last two are what machines call the first two. */
 const platforms = {
@@ -31,8 +31,8 @@ With another word there is no such package, and the deployment stops.',
   liveCheck: 'uname -sm',
   onFragments: true,
   example: {
-    bad: `global:\n  arch: x86\n${members}`,
-    good: `global:\n  arch: x86_64\n${members}`,
+    bad: `global:\n  arch: x86\n${pdAndTiDB}`,
+    good: `global:\n  arch: x86_64\n${pdAndTiDB}`,
   },
   check: function* (cluster, context) {
     yield* unknown(mapOf(cluster, context, 'global'));

@@ -1,13 +1,13 @@
 import { parseVersion } from '../../base/facts/versions';
 import { entries } from '../../base/text/tree/walk';
+import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 import { mapOf, writtenIn } from './instances';
-import { members } from './members';
 
 /** What TiUP has names for, beside numbers. */
 const names = new Set(['latest', 'nightly']);
 
-const topology = (version: string) => `${members}component_versions:
+const topology = (version: string) => `${pdAndTiDB}component_versions:
   prometheus: ${version}
 `;
 

@@ -1,8 +1,8 @@
 import { asMap, find } from '../../base/text/tree/walk';
 import { textOf } from '../../input/formats/tiup/effective';
+import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 import { onTopology } from './instances';
-import { members } from './members';
 
 const patterns = {
   user: /^[a-z_](?:[a-z0-9_-]{0,31}|[a-z0-9_-]{0,30}\$)$/,
@@ -24,6 +24,8 @@ with a letter or “_” first. Choose another one.',
   },
 } as const;
 
+const topology = (user: string) => `${pdAndTiDB}global:\n  user: ${user}\n`;
+
 /** A user or group that Linux would not create. */
 export const userGroupInvalid: Rule = {
   code: 'tiup/user-group-invalid',
@@ -38,14 +40,7 @@ for a group.',
   },
   sources: ['pingcap/tiup pkg/cluster/spec/validate.go, validateUserGroup'],
   onFragments: true,
-  example: {
-    bad: `${members}global:
-  user: TiDB
-`,
-    good: `${members}global:
-  user: tidb
-`,
-  },
+  example: { bad: topology('TiDB'), good: topology('tidb') },
   check: onTopology(function* (topology) {
     for (const field of ['user', 'group'] as const) {
       const name = textOf(topology.global, field);

@@ -6,9 +6,9 @@ import {
   supportsCdcConfig,
   supportsTiKVCdc,
 } from '../../input/formats/tiup/version-gates';
+import { exampleTopology, sections, serverAt } from '../example';
 import type { Rule, Template, Violation } from '../rule';
 import { onTopology } from './instances';
-import { members } from './members';
 
 const messages = {
   cdcConfig: {
@@ -29,6 +29,9 @@ halfway. Remove “kvcdc_servers”.',
   },
 } as const;
 
+const topology = (field: string) =>
+  exampleTopology({ version: 'v6.1.0', tikv: [] }) + sections({ cdc: [serverAt('10.0.4.1', field)] });
+
 /** Something that this version of the cluster does not have yet. */
 export const versionGate: Rule = {
   code: 'tiup/version-gate',
@@ -40,15 +43,7 @@ deployment stops halfway.',
     'zh-cn': 'TiUP 在生成配置时才会发现，此时已对机器进行了操作：部署会中途停止。',
   },
   sources: ['pingcap/tiup pkg/tidbver/tidbver.go', 'pingcap/tiup pkg/cluster/spec/cdc.go'],
-  example: {
-    bad: `# regionwise: version=v6.1.0\n${members}cdc_servers:
-  - host: 10.0.4.1
-    ticdc_cluster_id: one
-`,
-    good: `# regionwise: version=v6.1.0\n${members}cdc_servers:
-  - host: 10.0.4.1
-`,
-  },
+  example: { bad: topology('ticdc_cluster_id: one'), good: topology('') },
   check: onTopology(function* (topology, version) {
     const args = { version };
     const shared = asMap(find(asMap(find(topology.root, 'server_configs')?.value), 'cdc')?.value);

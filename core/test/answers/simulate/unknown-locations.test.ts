@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { simulate } from '#core/index';
-import { topologyOf } from '#core/rules/state/example';
+import { exampleTopology, serverAt, withLabels } from '#core/rules/example';
 
 describe('the timeline of a zone failure', () => {
   // PD and TiDB are at 10.0.*.1. Only a store on the same machine tells their zone.
@@ -9,7 +9,8 @@ describe('the timeline of a zone failure', () => {
     ['10.9', false],
   ] as const) {
     it(`${isPromised ? 'has' : 'promises no'} recovery with the stores in ${network}`, () => {
-      const text = topologyOf([1, 2, 3].map((zone) => [`${network}.${zone}.1`, `z${zone}`]));
+      const tikv = [1, 2, 3].map((zone) => serverAt(`${network}.${zone}.1`, withLabels(`zone: z${zone}`)));
+      const text = exampleTopology({ levels: 'zone', tikv });
       const answer = simulate([{ path: 'a.yaml', text }], { fail: 'zone=z1' });
       assert.ok(answer.ok);
       assert.equal(

@@ -136,11 +136,7 @@ describe('replies of PD', () => {
     ['host: 10.0.1.1\n    advertise_addr: kv-1.example:20160', 'kv-1.example:20160'],
   ] as const) {
     it(`finds the store ${address} in the file`, () => {
-      const text = topologyOf([
-        ['first', 'z1'],
-        ['10.0.2.1', 'z2'],
-        ['10.0.3.1', 'z3'],
-      ]).replace('host: first', entry);
+      const text = topologyOf().replace('tikv_servers:\n  - host: 10.0.1.1', `tikv_servers:\n  - ${entry}`);
       const dump = storeDump([{ id: 1, address, zone: 'z1', state: 'Down' }, ...threeStores.slice(1)]);
       const answer = check([
         { path: 'topology.yaml', text },
