@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
@@ -25,6 +26,20 @@ describe('the map of the code', () => {
   it('names no folder that is not there', () => {
     assert.deepEqual(
       paths.filter((path) => !existsSync(path)),
+      [],
+    );
+  });
+
+  it('names only types that the core has in its glossary', () => {
+    const types = [...architecture.matchAll(/^\|.*\| `([A-Z]\w+)` \|$/gm)].map((match) => match[1]);
+    const exported = execFileSync(
+      'git',
+      ['grep', '-hoE', '^export (interface|class|type) \\w+', 'core/src'],
+      { encoding: 'utf8' },
+    ).split(/\s/);
+    assert.ok(types.length >= 20);
+    assert.deepEqual(
+      types.filter((type = '') => !exported.includes(type)),
       [],
     );
   });

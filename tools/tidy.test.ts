@@ -1,6 +1,8 @@
 import { strict as assert } from 'node:assert';
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { groupBy } from '#core/base/collections/maps';
 
 /** The style as a test: what a reviewer would have to say again and again. */
 const files = execFileSync('git', ['ls-files', '*.ts', '*.mts'], { encoding: 'utf8' })
@@ -67,6 +69,13 @@ describe('tidiness', () => {
       .map(({ path, text }) => ({ path, lines: text.split('\n').length }))
       .filter(({ lines }) => lines > 400);
     assert.deepEqual(long, []);
+  });
+
+  it('has at most 30 files in a folder, except a family of rules', () => {
+    const crowded = [...groupBy(files, (path) => dirname(path))]
+      .filter(([folder, inside]) => inside.length > 30 && dirname(folder) !== 'core/src/rules')
+      .map(([folder]) => folder);
+    assert.deepEqual(crowded, []);
   });
 
   it('names no file by a shape that nobody would look for', () => {
