@@ -1,3 +1,5 @@
+import { append } from '../base/collections/maps';
+import { once } from '../base/collections/remembered';
 import type { Cluster, Instance } from '../input/cluster/cluster';
 import { type Standing, standingOf } from '../input/cluster/location';
 import type { Plan } from '../input/formats/plan/plan';
@@ -31,8 +33,8 @@ export function ruleContext(cluster: Cluster, clusters: readonly Cluster[], plan
   const byRole = new Map<Instance['role'], Instance[]>();
   const byHost = new Map<string, Instance[]>();
   for (const instance of cluster.instances) {
-    push(byRole, instance.role, instance);
-    if (instance.host !== undefined) push(byHost, instance.host.value, instance);
+    append(byRole, instance.role, instance);
+    if (instance.host !== undefined) append(byHost, instance.host.value, instance);
   }
   const ofRole = (role: Instance['role']) => byRole.get(role) ?? [];
   const tikv = ofRole('tikv');
@@ -50,18 +52,4 @@ export function ruleContext(cluster: Cluster, clusters: readonly Cluster[], plan
     clusters,
     plan,
   };
-}
-
-function once<T>(make: () => T): () => T {
-  let made: { readonly value: T } | undefined;
-  return () => {
-    made ??= { value: make() };
-    return made.value;
-  };
-}
-
-function push<K, V>(map: Map<K, V[]>, key: K, value: V): void {
-  const list = map.get(key);
-  if (list === undefined) map.set(key, [value]);
-  else list.push(value);
 }

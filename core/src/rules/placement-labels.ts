@@ -1,5 +1,6 @@
 /** Labels in constraints that no store has: the same for files of PD's rules and for policies. */
 
+import { remembered } from '../base/collections/remembered';
 import { nearest } from '../base/findings/nearest';
 import type { Template } from '../base/messages/message';
 import type { Place } from '../base/text/tree/node';
@@ -66,13 +67,7 @@ export function hasUnknownLabel({ rule }: WrittenRule, stores: readonly RuleStor
   });
 }
 
-const labelsOf = new WeakMap<readonly RuleStore[], KnownLabels>();
-
-function knownLabels(stores: readonly RuleStore[]): KnownLabels {
-  const known = labelsOf.get(stores) ?? collectLabels(stores);
-  labelsOf.set(stores, known);
-  return known;
-}
+const knownLabels = remembered(collectLabels);
 
 function collectLabels(stores: readonly RuleStore[]): KnownLabels {
   const known = new Map<string, { key: string; values: Set<string> }>();

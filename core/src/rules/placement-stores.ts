@@ -1,5 +1,7 @@
 /** The stores of a cluster as PD's placement rules see them. */
 
+import { cached } from '../base/collections/maps';
+import { remembered } from '../base/collections/remembered';
 import { matchesConstraints } from '../engines/placement/label-constraint';
 import { mismatchOf } from '../engines/placement/label-mismatch';
 import type { Rule } from '../engines/placement/model/rule';
@@ -41,15 +43,11 @@ export function keptByExclusiveLabel(
 }
 
 /** By the stores that were asked for, then by the constraints: tables by the thousand share a policy's. */
-const matches = new WeakMap<readonly RuleStore[], Map<string, readonly RuleStore[]>>();
+const matches = remembered((_: readonly RuleStore[]) => new Map<string, readonly RuleStore[]>());
 
 /** The stores that a rule may use, in the order of the file. */
 export function storesFor(rule: Rule, stores: readonly RuleStore[]): readonly RuleStore[] {
-  const known = matches.get(stores) ?? new Map<string, readonly RuleStore[]>();
-  matches.set(stores, known);
-  const key = JSON.stringify(rule.labelConstraints);
-  const found =
-    known.get(key) ?? stores.filter(({ store }) => matchesConstraints(store, rule.labelConstraints));
-  known.set(key, found);
-  return found;
+  return cached(matches(stores), JSON.stringify(rule.labelConstraints), () =>
+    stores.filter(({ store }) => matchesConstraints(store, rule.labelConstraints)),
+  );
 }

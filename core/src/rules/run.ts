@@ -1,11 +1,11 @@
 import type { Finding } from '../base/findings/finding';
 import { message } from '../base/messages/message';
+import type { Place } from '../base/text/tree/node';
 import type { Cluster } from '../input/cluster/cluster';
 import { exceededLimits } from '../input/formats/count-limits';
 import type { Plan } from '../input/formats/plan/plan';
 import { catalogue } from './catalogue';
 import { type RuleContext, ruleContext } from './context';
-import { ruleFailed } from './failed';
 import { beyondLimit } from './replicas/beyond-limit';
 import type { Rule, Violation } from './rule';
 
@@ -73,5 +73,26 @@ function toFinding(rule: Rule, found: Violation): Finding {
     ...(found.upstreamPath === undefined ? {} : { upstreamPath: found.upstreamPath }),
     ...(found.topic === undefined ? {} : { topic: found.topic }),
     ...(found.tags === undefined ? {} : { tags: found.tags }),
+  };
+}
+
+const messages = {
+  en: 'The rule {code} failed on this file and was skipped; all other findings are valid. This is a fault \
+of Regionwise, please report it with the file ({reason}).',
+  'zh-cn':
+    '规则 {code} 在此文件上执行失败，已跳过；其他结果不受影响。这是 Regionwise 的缺陷，请附上此文件反馈（\
+{reason}）。',
+} as const;
+
+/** A rule that throws must not take the others down: it becomes one finding at the start of the file. */
+function ruleFailed(code: string, thrown: unknown, cluster: Place): Finding {
+  const reason = thrown instanceof Error ? thrown.message : String(thrown);
+  return {
+    code: 'internal/rule-failed',
+    severity: 'information',
+    message: message(messages, { code, reason: reason.split('\n', 1)[0] ?? '' }),
+    at: { block: cluster.block, from: cluster.from, to: cluster.from },
+    related: [],
+    fixes: [],
   };
 }

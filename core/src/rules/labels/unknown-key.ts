@@ -1,3 +1,4 @@
+import { append } from '../../base/collections/maps';
 import { rememberedEach } from '../../base/collections/remembered';
 import type { Fix } from '../../base/findings/finding';
 import type { Instance, Label } from '../../input/cluster/cluster';
@@ -69,9 +70,7 @@ function unknownByKey(stores: readonly Instance[], locations: Locations): readon
     for (const label of store.labels) {
       if (names.has(label.key) || label.where !== 'config' || !isLabelKey(label.key)) continue;
       if (replacementLevel(locations) === label.key) continue;
-      const known = byKey.get(label.key);
-      if (known === undefined) byKey.set(label.key, [{ store, label }]);
-      else known.push({ store, label });
+      append(byKey, label.key, { store, label });
     }
   }
   return [...byKey.values()];

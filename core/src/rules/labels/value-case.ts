@@ -1,3 +1,4 @@
+import { append, groupBy } from '../../base/collections/maps';
 import { rememberedEach } from '../../base/collections/remembered';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
@@ -65,9 +66,7 @@ function sameButForCase(context: RuleContext): readonly (readonly Owned[])[] {
     const level = levels.indexOf(label.key.toLowerCase());
     const parents = levels.slice(0, Math.max(0, level)).map((name) => labelOf(store, name)?.value ?? '');
     const key = [label.key, ...parents, label.value].join('\n').toLowerCase();
-    const known = groups.get(key);
-    if (known === undefined) groups.set(key, [owned]);
-    else known.push(owned);
+    append(groups, key, owned);
   }
   return [...groups.values()];
 }
@@ -97,12 +96,7 @@ isolation-level 和 Placement Rules 则视为两处。请统一写法。',
 };
 
 function* checkGroup(group: readonly Owned[]): Generator<Violation> {
-  const spellings = new Map<string, Owned[]>();
-  for (const owned of group) {
-    const known = spellings.get(owned.label.value);
-    if (known === undefined) spellings.set(owned.label.value, [owned]);
-    else known.push(owned);
-  }
+  const spellings = groupBy(group, ({ label }) => label.value);
   if (spellings.size < 2) return;
   const most = Math.max(...[...spellings.values()].map((owned) => owned.length));
   const usual = [...spellings.values()].find((owned) => owned.length === most)?.[0];

@@ -1,14 +1,18 @@
-import type { Instance } from '../../input/cluster/cluster';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
+import { isRegionKey, unnamedZoneSpread } from '../../input/formats/operator/domains';
+import { isZoneKey } from '../../input/formats/operator/scheduling';
+import { setPlanKey } from '../../input/formats/plan/edit';
+import type { Plan } from '../../input/formats/plan/plan';
 import { byZone, exampleTopology, grid } from '../example';
+import { podSetsOf } from '../k8s/pod-sets';
 import { survivesOne, topLevel } from '../locations';
 import { quorumOf } from '../majority';
-import { listed, relatedAll } from '../messages';
-import type { Rule } from '../rule';
+import { choiceFix, listed, relatedAll } from '../messages';
+import type { Rule, Violation } from '../rule';
 import { sectionKey } from '../settings';
 import { placedByLabels } from './levels';
 import { subnetFix } from './subnet-zones';
-import { unnamedZones } from './unnamed-zones';
 
 const topology = (pd: readonly string[]) => exampleTopology({ levels: 'zone', pd, tikv: grid(byZone) });
 
@@ -68,6 +72,14 @@ they are. On Kubernetes, the plan’s `sites` names the zones.',
 };
 
 const messages = {
+  unnamed: {
+    en: 'The plan asks to survive the loss of a zone, but no file names the zones. List them under `sites` in the plan.',
+    'zh-cn': '规划要求容忍一个可用区故障，但没有文件给出可用区。请在规划文件的 `sites` 中列出。',
+  },
+  listSites: {
+    en: 'The Nodes are in three zones: list them in the plan',
+    'zh-cn': 'Node 分布在三个可用区：写入规划文件',
+  },
   unknown: {
     en: 'The {level} of {count} PD and TiDB is unknown, so the loss of a {level} may stop the cluster. Give \
 their hosts labels in the plan: {instances}.',
@@ -98,4 +110,22 @@ function undecided(
   const left = instances.length - most;
   const few = tooFew(instances.length);
   return left > few && left - unknown.length <= few ? unknown : [];
+}
+
+/** A manifest that must survive the loss of a zone and names none. The fix adds `sites` to the plan. */
+function unnamedZones(cluster: Cluster, plan: Plan | undefined): Violation[] {
+  const levels = cluster.replication.locationLabels.value;
+  if (!isZoneKey(cluster.survive?.value ?? '') || !levels.some(isZoneKey)) return [];
+  const [spread] = podSetsOf(cluster, 'tikv').flatMap((set) => unnamedZoneSpread(set) ?? []);
+  if (spread === undefined) return [];
+  const region = levels.some(isRegionKey) ? { region: 'region-1' } : {};
+  const sites = ['zone-a', 'zone-b', 'zone-c'].map((zone) => ({ zone, ...region }));
+  const edits = setPlanKey(cluster.path, plan, 'sites', sites);
+  return [
+    {
+      at: spread.at,
+      template: messages.unnamed,
+      fixes: edits.length === 0 ? [] : [choiceFix(messages.listSites, {}, edits)],
+    },
+  ];
 }

@@ -4,10 +4,9 @@ import { exampleTopology, storesAt } from '../example';
 import { placedByLabels } from '../labels/levels';
 import { survivesOne } from '../locations';
 import { majorityGroup, quorumOf } from '../majority';
-import { related, relatedAll } from '../messages';
+import { listed, related, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { onKubernetes } from '../settings';
-import { pdZonesOnKubernetes } from './kubernetes-zones';
 
 const topology = (third: string) =>
   exampleTopology({
@@ -120,6 +119,27 @@ function violation(
       ),
       ...(label === undefined ? [] : [related(label.valueAt, messages.label)]),
     ],
+    topic: 'pd/zone-majority',
+  };
+}
+
+/** A manifest that allows PD's Pods only one or two zones, so that one zone has the majority. */
+function pdZonesOnKubernetes(cluster: Cluster, context: RuleContext): Violation | undefined {
+  const members = context.ofRole('pd').length;
+  const sets = cluster.kubernetes?.podSets.filter(({ role }) => role === 'pd') ?? [];
+  const zones = sets.length === 1 ? sets[0]?.scheduling.zones : undefined;
+  if (members < 3 || zones === undefined || zones.values.length > 2) return undefined;
+  return {
+    at: zones.at,
+    severity: 'warning',
+    template: {
+      en: 'All {members} PD may run in {zones} only: losing one zone can take the majority, and then the \
+whole cluster stops. Let them run in three zones.',
+      'zh-cn':
+        '全部 {members} 个 PD 只能运行在 {zones}：失去一个可用区就可能失去多数派，整个集群停止服务。请让其\
+分布到三个可用区。',
+    },
+    args: { members, zones: listed(zones.values.map(({ name }) => name)) },
     topic: 'pd/zone-majority',
   };
 }

@@ -1,3 +1,4 @@
+import { sum } from '../../base/collections/sum';
 import type { WrittenRule } from '../../input/cluster/placement';
 import { drExample } from '../dr-auto-sync/example';
 import { drAutoSyncOf } from '../dr-auto-sync/mode';
@@ -54,9 +55,9 @@ differ, one of them is wrong, and the cluster survives another number of failed 
     ] as const) {
       if (site === undefined || replicas === undefined) continue;
       const own = voters.filter((rule) => siteOf(rule, key) === site.text);
-      const count = sum(own);
+      const count = copiesOf(own);
       if (own.length === 0 || count === replicas.value) continue;
-      const learners = sum(
+      const learners = copiesOf(
         rules.filter((rule) => rule.rule.role === 'learner' && siteOf(rule, key) === site.text),
       );
       const countsLearners = count + learners === replicas.value;
@@ -103,6 +104,6 @@ function siteOf({ rule }: WrittenRule, key: string): string | undefined {
   return named.length === 1 && only?.values.length === 1 ? only.values[0] : undefined;
 }
 
-function sum(rules: readonly WrittenRule[]): number {
-  return rules.reduce((all, { rule }) => all + rule.count, 0);
+function copiesOf(rules: readonly WrittenRule[]): number {
+  return sum(rules.map(({ rule }) => rule.count));
 }

@@ -1,3 +1,4 @@
+import { sum } from '../../base/collections/sum';
 import { printBytes } from '../../base/units/print';
 import { exampleTopology, grid } from '../example';
 import { placedByLabels } from '../labels/levels';
@@ -42,7 +43,7 @@ stores.',
     const replicas = cluster.replication.maxReplicas.value;
     if (domains.length !== replicas) return;
     const bytes = domains.map(({ stores }) =>
-      sum(stores.map(({ instance }) => instance.resources.diskBytes?.value)),
+      sumIfKnown(stores.map(({ instance }) => instance.resources.diskBytes?.value)),
     );
     const known = bytes.every((size) => size !== undefined);
     const sizeOf = (domain: Domain) => (known ? (bytes[domains.indexOf(domain)] ?? 0) : domain.stores.length);
@@ -67,11 +68,8 @@ stores.',
 };
 
 /** Nothing where one is not known. */
-function sum(values: readonly (number | undefined)[]): number | undefined {
-  return values.reduce<number | undefined>(
-    (all, value) => (all === undefined || value === undefined ? undefined : all + value),
-    0,
-  );
+function sumIfKnown(values: readonly (number | undefined)[]): number | undefined {
+  return values.every((value) => value !== undefined) ? sum(values) : undefined;
 }
 
 function extremes(

@@ -1,4 +1,5 @@
 import { cacheShareMax } from '../../answers/size/figures/cache';
+import { sum } from '../../base/collections/sum';
 import { message, type Template } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { type MachineCaches, machineCaches } from '../../model/sizing/memory/block-cache';
@@ -96,5 +97,5 @@ after.\n\nAbove 60 % of the machine it is a warning, above all of it an error. T
 /** Of all TiKV of a machine; nothing where one is not known. */
 function allBytes({ caches }: MachineCaches): number | undefined {
   const each = caches.map(cacheBytes);
-  return each.every((bytes) => bytes !== undefined) ? each.reduce((sum, bytes) => sum + bytes, 0) : undefined;
+  return each.every((bytes) => bytes !== undefined) ? sum(each) : undefined;
 }

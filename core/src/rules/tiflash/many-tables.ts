@@ -1,3 +1,4 @@
+import { sum } from '../../base/collections/sum';
 import type { Table } from '../../input/formats/plan/plan';
 import { exampleTopology } from '../example';
 import type { Rule } from '../rule';
@@ -39,7 +40,7 @@ fewer partitions.',
   },
   check: function* (_, context) {
     const tables = context.plan?.workload.tables.filter(({ tiflash }) => (tiflash?.value ?? 0) > 0) ?? [];
-    const count = tables.reduce((sum, table) => sum + rulesOf(table), 0);
+    const count = sum(tables.map(rulesOf));
     const [most] = [...tables].sort((one, other) => rulesOf(other) - rulesOf(one));
     const at = most?.partitions?.at ?? most?.tiflash?.at;
     if (at === undefined || count <= tablesMax || context.ofRole('tiflash').length === 0) return;

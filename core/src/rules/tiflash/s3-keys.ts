@@ -1,3 +1,4 @@
+import { append } from '../../base/collections/maps';
 import type { Cluster } from '../../input/cluster/cluster';
 import { listed, relatedAll } from '../messages';
 import type { Rule } from '../rule';
@@ -60,11 +61,7 @@ function byMissing(
       const value = settingOf(cluster, node.instance, path)?.value;
       return value === undefined || (value.kind === 'scalar' && value.text === '');
     });
-    if (missing.length === 0) continue;
-    const key = missing.join(', ');
-    const known = groups.get(key);
-    if (known === undefined) groups.set(key, [node]);
-    else known.push(node);
+    if (missing.length > 0) append(groups, missing.join(', '), node);
   }
   return groups;
 }

@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/collections/maps';
 import { rememberedEach, rememberedOver } from '../../base/collections/remembered';
 import type { ScalarNode } from '../../base/text/tree/node';
 import { asMap } from '../../base/text/tree/walk';
@@ -104,11 +105,7 @@ function crowded(bound: readonly Bound[]): Violation | undefined {
   const [first] = bound;
   if (first === undefined || bound.length < 2 || bound.some(({ nodes }) => nodes.length > 1))
     return undefined;
-  const byNode = new Map<number, Bound[]>();
-  for (const one of bound) {
-    const node = one.nodes[0] ?? 0;
-    byNode.set(node, [...(byNode.get(node) ?? []), one]);
-  }
+  const byNode = groupBy(bound, ({ nodes }) => nodes[0] ?? 0);
   const known = first.store.resources.numaNodes?.value;
   const sizes = [...byNode.values()].map(({ length }) => length);
   const least = byNode.size < (known ?? 2) ? 0 : Math.min(...sizes);

@@ -1,3 +1,4 @@
+import { sum } from '../../base/collections/sum';
 import type { ScalarNode } from '../../base/text/tree/node';
 import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
@@ -77,7 +78,7 @@ function oversubscribed(cluster: Cluster, stores: readonly Instance[]): Violatio
   const cores = stores[0]?.resources.cpuCores;
   const host = stores[0]?.host?.value ?? '';
   if (cores === undefined) return undefined;
-  const threads = settings.reduce((sum, each) => sum + threadsOf(each, cores.value), 0);
+  const threads = sum(settings.map((each) => threadsOf(each, cores.value)));
   const at = settings.find((each) => each !== undefined) ?? stores[0]?.head;
   if (threads <= cores.value || at === undefined) return undefined;
   const each = Math.max(1, Math.floor((cores.value * share) / stores.length));

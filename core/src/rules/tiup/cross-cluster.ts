@@ -1,4 +1,5 @@
 /** Clusters that one control machine knows do not take each other's ports and directories. */
+import { groupBy } from '../../base/collections/maps';
 import type { Place } from '../../base/text/tree/node';
 import { absDir, withParents } from '../../input/formats/tiup/dirs';
 import {
@@ -115,11 +116,7 @@ function* clashes<T>(
   theirs: Iterable<Used<T>>,
   sparesExporters: Pairing,
 ): Iterable<readonly [Used<T>, Used<T>]> {
-  const taken = new Map<string, Used<T>[]>();
-  for (const used of theirs) {
-    const key = `${used.machine} ${used.what}`;
-    taken.set(key, [...(taken.get(key) ?? []), used]);
-  }
+  const taken = groupBy(theirs, ({ machine, what }) => `${machine} ${what}`);
   for (const used of mine) {
     const other = (taken.get(`${used.machine} ${used.what}`) ?? []).find(
       (found) => !(sparesExporters(used, found) && (used.ignoresExporter || found.ignoresExporter)),
