@@ -7,6 +7,7 @@ export const inChinese: Readonly<Record<string, string>> = {
   'pd-majority': '可用区故障后 Region 仍可用，PD 却失去多数派',
   'dr-primary': 'DR auto-sync：主站点在同步与不同步时分别损毁，由灾备站点接管',
   'slip-of-the-hand': '八个 TiKV、六个 TiFlash，有一个主机名多打了一个字母',
+  'one-letter': '配置项少写一个字母，PD 因此忽略了可用区',
   policies: '拓扑旁边有 SQL 放置策略和 PD 放置规则，其中有些与集群不符',
   'full-disk': '副本为什么没有补齐：PD 的状态显示，唯一能接收副本的 TiKV 磁盘已满',
   'one-story': '坏了一台机器，其余磁盘又放不下它的副本：五个命令，同一个答案',

@@ -13,10 +13,11 @@ import { htmlFlag } from '../flags';
 import { words } from '../messages';
 import { demoText } from '../output/demo-text';
 import { reportTitle, writtenTo } from '../output/messages';
+import { tour } from './demo-tour';
 
 /**
- * `regionwise demo FOLDER --html FILE`: the main job on every cluster of a folder, findings wanted. What
- * `npm start` runs.
+ * `regionwise demo FOLDER --html FILE`: the verdict of every cluster of a folder. Findings do not fail it.
+ * `npm start` runs it with `--tour`.
  */
 export const demo: Command = {
   name: 'demo',
@@ -29,6 +30,14 @@ export const demo: Command = {
   examples: [],
   flags: [
     htmlFlag,
+    {
+      name: 'tour',
+      type: 'switch',
+      about: {
+        en: 'show one cluster: a mistake, its fix, a failure and its size',
+        'zh-cn': '以一个集群为例：发现错误、修复、模拟故障、评估容量',
+      },
+    },
     {
       name: 'without',
       type: 'text',
@@ -52,18 +61,24 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     ({ path }) => without === undefined || !path.startsWith(posix.join(without, '/')),
   );
   const file = flags.text('html');
-  const analysis = analyse(files, { language, today: call.terminal.today() });
+  const toured = flags.has('tour') ? tour(files, call) : undefined;
+  if (isRefusal(toured)) return toured;
+  const analysis = analyse(toured?.files ?? files, { language, today: call.terminal.today() });
   const command = commandLine([
     'demo',
     ...paths,
+    ...(toured === undefined ? [] : ['--tour']),
     ...(without === undefined ? [] : ['--without', without]),
     ...(file === undefined ? [] : ['--html', file]),
   ]);
   const data = report(analysis, { title: reportTitle[language], madeBy: { version, command } });
   if (data.clusters.length === 0) return refuse(message(words.noCluster, { path: paths.join(', ') }));
-  terminal.out(demoText(data, { style, language }));
+  terminal.out(toured?.text ?? demoText(data, { style, language }));
   if (file === undefined) return exitCode.clean;
-  const problem = await writeReport(data, file, terminal.cwd);
+  const clusters = data.clusters.map((cluster) =>
+    toured === undefined ? cluster : { ...cluster, simulations: toured.simulations },
+  );
+  const problem = await writeReport({ ...data, clusters }, file, terminal.cwd);
   if (problem !== undefined) return refuse(problem);
   const url = pathToFileURL(resolve(terminal.cwd, file)).href;
   terminal.out(`\n${render(message(writtenTo, { path: style.strong(file), url }), language)}\n`);

@@ -12,6 +12,16 @@ export function unifiedDiff(path: string, before: string, after: string): string
   return `--- ${named(`a/${path}`)}\n+++ ${named(`b/${path}`)}\n${formatPatch(patch, OMIT_HEADERS)}`;
 }
 
+/** Only the lines that go (`-`) and come (`+`), safe to print. */
+export function changedLines(before: string, after: string): string[] {
+  const patch =
+    structuredPatch('', '', before, after, '', '', { context: 0, maxEditLength }) ?? wholeFile(before, after);
+  return patch.hunks
+    .flatMap(({ lines }) => lines)
+    .filter((line) => /^[+-]/.test(line))
+    .map((line) => sanitizeLine(line.trimEnd()));
+}
+
 /** One hunk that removes all old lines and adds all new ones. */
 function wholeFile(before: string, after: string): StructuredPatch {
   const removal = structuredPatch('', '', before, '');

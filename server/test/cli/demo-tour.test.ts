@@ -1,0 +1,59 @@
+import { strict as assert } from 'node:assert';
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { runInProcess } from './in-process';
+
+describe('the tour of `npm start`', () => {
+  const topology = 'samples/one-letter/topology.yaml';
+  const { scripts }: { scripts: { start: string } } = JSON.parse(readFileSync('package.json', 'utf8'));
+  const start = scripts.start.slice(scripts.start.indexOf(' demo ') + 1);
+  let cwd: string;
+  const run = (line: string) => runInProcess({ args: line.split(' '), cwd, env: {} });
+  const read = (path: string) => readFileSync(join(cwd, path), 'utf8');
+
+  beforeEach(() => {
+    cwd = mkdtempSync(join(tmpdir(), 'regionwise-tour-'));
+    for (const sample of ['samples/one-letter', 'samples/six-stores'])
+      cpSync(sample, join(cwd, sample), { recursive: true });
+  });
+  afterEach(() => rmSync(cwd, { recursive: true }));
+
+  it('shows a mistake, its fix, the loss of a zone and the size, and changes no file', async () => {
+    const { code, out, err } = await run(start);
+    assert.deepEqual({ code, err }, { code: 0, err: '' });
+    assert.match(out, /1\. A mistake\n.*config\/unknown-key.*✕ Losing one zone.*\n2\. /s);
+    assert.match(
+      out,
+      /- +replication\.location-label: .*\n +\+ +replication\.location-labels: .*\n✓ Survives/,
+    );
+    assert.match(out, /3\. A failure\n.*--fail zone=z1\n✓ Survives the loss of zone z1.*4\. The size\n/s);
+    assert.ok(out.split('\n').length <= 50, out);
+    assert.match(read('out/report.html'), /Survives the loss of zone z1/);
+    assert.equal(read(topology), readFileSync(topology, 'utf8'));
+  });
+
+  it('shows the answers of the commands that it names', async () => {
+    const steps = (await run(start)).out.split(/^(?:\d\. |Try it ).*\n/m).slice(1, -1);
+    assert.equal(steps.length, 4);
+    for (const step of steps) {
+      const [command = '', ...lines] = step.trimEnd().split('\n');
+      const { out } = await run(command.replace('$ npx regionwise ', ''));
+      if (command.endsWith('--fix')) assert.match(read(topology), /location-labels:/);
+      // The last line of the first step is the headline of `survive`.
+      else assert.ok(out.startsWith(lines.slice(0, -1).join('\n')), `${step}\n${out}`);
+    }
+  });
+
+  it('says so when no mistake has a safe fix', async () => {
+    const { code, out } = await run('demo samples/six-stores --tour');
+    assert.equal(code, 0);
+    assert.match(out, /^1\. No mistake with a safe fix\n.*\n✕ Losing one machine/);
+  });
+
+  it('refuses several clusters', async () => {
+    const { code, err } = await run('demo samples --tour');
+    assert.equal(code, 2);
+    assert.match(err, /--tour shows one cluster/);
+  });
+});
