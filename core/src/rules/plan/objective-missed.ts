@@ -29,7 +29,7 @@ export const objectiveMissed: Rule = {
     'zh-cn':
       '将规划中的数据和负载分配到各节点，分别检查全部在线时和每种须容忍的故障之后的情况。快速修复会添加 `regionwise size` 给出的节点，地址为示例。\n\n若只是预留量不足、一年内因增长才不达标，或涉及估算的时间，则为信息级别。',
   },
-  sources: ['Regionwise: docs/internals/sizing.md'],
+  sources: ['Regionwise: docs/reference/size.md'],
   example: {
     path: 'topology.plan.yaml',
     bad: 'objectives: { survive: host }\nobserved: { tidbCpu: 78 % }\n',
