@@ -16,10 +16,16 @@ interface Shown {
   readonly output: string;
 }
 
+/** A block begins with its command. On the extension's page, a comment above the block names it. */
+const blocks = [
+  /```\n\$ npx regionwise ([^\n]+)\n([^`]*)```/g,
+  /<!-- regionwise ([^\n]+) -->\n```\n([^`]*)```/g,
+];
+
 const shown: readonly Shown[] = pages.flatMap(({ path, text }) =>
-  [...text.matchAll(/```\n\$ npx regionwise ([^\n]+)\n([^`]*)```/g)].map(
-    ([, command = '', output = '']): Shown => ({ path, command, output }),
-  ),
+  blocks
+    .flatMap((block) => [...text.matchAll(block)])
+    .map(([, command = '', output = '']): Shown => ({ path, command, output })),
 );
 
 /** Wrapped lines and the places of an ellipsis do not count. */
@@ -74,6 +80,12 @@ describe('the documentation', () => {
         .map((link) => `${path}: ${link}`),
     );
     assert.deepEqual(dead, []);
+  });
+
+  it('has no image on the page of the extension, where VS Code would need a network for it', () => {
+    const own = pages.filter(({ path }) => path.startsWith('extension/README'));
+    assert.equal(own.length, 2);
+    for (const { text } of own) assert.doesNotMatch(text, /!\[|<img/);
   });
 
   it('has every page of the manual in its index', () => {
