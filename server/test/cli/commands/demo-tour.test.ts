@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { runInProcess } from './in-process';
+import { runInProcess } from '../in-process';
 
 describe('the tour of `npm start`', () => {
   const topology = 'samples/one-letter/topology.yaml';
