@@ -88,7 +88,7 @@ export type TraceEntry =
   | {
       readonly what: 'scored';
       readonly scope: string;
-      readonly score: 'distinct' | 'region' | 'leader' | 'witness';
+      readonly score: 'distinct' | 'region' | 'leader';
       readonly storeId: number;
       readonly value: number;
     }

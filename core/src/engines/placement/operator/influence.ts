@@ -40,7 +40,6 @@ export class Influence {
   on(storeId: number, { resource, policy }: Balance): number {
     const influence = this.of(storeId);
     if (resource === 'region') return influence.regionSizeMib;
-    if (resource === 'witness') return influence.witnessCount;
     return policy === 'size' ? influence.leaderSizeMib : influence.leaderCount;
   }
 

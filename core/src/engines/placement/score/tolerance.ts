@@ -4,12 +4,12 @@
  */
 import type { Config, LeaderPolicy } from '../model/config';
 import type { Store } from '../model/store';
-import { leaderScore, witnessScore } from './leader';
+import { leaderScore } from './leader';
 import { regionScore } from './region';
 
-export type Resource = 'leader' | 'region' | 'witness';
+export type Resource = 'leader' | 'region';
 
-/** A leader counts by `policy`; Regions count by size, witnesses by number. */
+/** A leader counts by `policy`, and a Region by its size. */
 export interface Balance {
   readonly resource: Resource;
   readonly policy: LeaderPolicy;
@@ -28,10 +28,9 @@ export function tolerantRatio(config: Config, balance: Balance, maxRegionCount: 
   return Math.max(1, maxRegionCount * sizePerRegion);
 }
 
-/** Leaders and witnesses by count, else MiB. Truncated, as PD's integers are. */
+/** A number of leaders, or MiB. Truncated, as PD's integers are. */
 export function tolerantResource(balance: Balance, ratio: number, averageRegionSizeMib: number): number {
-  const byCount =
-    balance.resource === 'witness' || (balance.resource === 'leader' && balance.policy === 'count');
+  const byCount = balance.resource === 'leader' && balance.policy === 'count';
   return Math.trunc(byCount ? ratio : averageRegionSizeMib * ratio);
 }
 
@@ -79,12 +78,7 @@ export function scoreOnceMoved(
 
 /** The score by which a resource is balanced. */
 export function resourceScore(config: Config, balance: Balance, store: Store, delta: number): number {
-  switch (balance.resource) {
-    case 'leader':
-      return leaderScore(store, balance.policy, delta);
-    case 'region':
-      return regionScore(store, config, delta);
-    case 'witness':
-      return witnessScore(store, delta);
-  }
+  return balance.resource === 'leader'
+    ? leaderScore(store, balance.policy, delta)
+    : regionScore(store, config, delta);
 }

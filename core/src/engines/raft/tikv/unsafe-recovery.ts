@@ -27,12 +27,8 @@ export const onlineRecoverySince = 'v6.1.0';
 /** A store is not removed while PD has heard of it within this time. */
 export const failedStoreSilenceMs = 20_000;
 
-/** A plan that its store does not report on is sent again; the whole recovery fails at its own timeout. */
-export const planTimeoutMs = 60_000;
+/** The whole recovery fails after this time. */
 export const recoveryTimeoutMs = 300_000;
-
-/** A leader by force that gets no further gives up; looked at with the check for stale peers, every 5 min. */
-export const forceLeaderTimeoutMs = 60_000;
 
 /**
  * The stages in their order; those with nothing to do are passed over, but whoever was forced is always let go again.
