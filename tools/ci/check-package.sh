@@ -23,7 +23,7 @@ du -sh lib/node_modules/regionwise
 # To Node and TypeScript, lib is a project with this one package installed.
 cd lib
 cp "$root/samples/three-zones/"*.yaml .
-block() { sed -n "/^\`\`\`$1\$/,/^\`\`\`\$/p" "$root/docs/library.md" | sed '1d;$d'; }
+block() { sed -n "/^\`\`\`$1\$/,/^\`\`\`\$/p" "$root/docs/reference/library.md" | sed '1d;$d'; }
 block js >example.mjs
 node example.mjs | diff - <(block text)
 
