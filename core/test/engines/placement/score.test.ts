@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import type { Store } from '#core/engines/placement/model/store';
 import { distinctScore } from '#core/engines/placement/score/distinct';
-import { leaderScore, witnessScore } from '#core/engines/placement/score/leader';
+import { leaderScore } from '#core/engines/placement/score/leader';
 import { regionScore } from '#core/engines/placement/score/region';
 import { regionScoreV1 } from '#core/engines/placement/score/region-v1';
 import { shouldBalance, tolerantRatio, tolerantResource } from '#core/engines/placement/score/tolerance';
@@ -23,8 +23,6 @@ describe('the leader score', () => {
   it('divides by a weight of 0 as by a millionth', () => {
     assert.equal(leaderScore({ ...one, leaderWeight: 0 }, 'count', 0), 1e7);
   });
-  it('of witnesses is their number', () =>
-    assert.equal(witnessScore(store(1, '', { witnessCount: 3 }), 2), 5));
 });
 
 describe('the distinct score', () => {

@@ -9,7 +9,3 @@ export function leaderScore(store: Store, policy: LeaderPolicy, delta: number): 
   const amount = policy === 'size' ? store.leaderSizeMib : store.leaderCount;
   return (amount + delta) / Math.max(store.leaderWeight, minWeight);
 }
-
-export function witnessScore(store: Store, delta: number): number {
-  return store.witnessCount + delta;
-}
