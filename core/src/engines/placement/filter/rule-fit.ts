@@ -1,6 +1,6 @@
 /** Whether a target keeps the rules as well as the source does. Source: filters.go, ruleFitFilter and its kin. */
 import { fitRegion } from '../fit/fit-region';
-import { canReplace, type RegionFit, replacedScore, ruleFitOfStore } from '../fit/region-fit';
+import { canReplace, type RegionFit, replaceableBy, replacedScore, ruleFitOfStore } from '../fit/region-fit';
 import { type ClusterView, regionStores } from '../model/cluster-view';
 import { peerOnStore, type Region } from '../model/region';
 import type { Store } from '../model/store';
@@ -10,10 +10,11 @@ import { anySource, type StoreFilter } from './store-filter';
 
 /** For moving a peer. */
 export function ruleFitFilter(fit: RegionFit, source: number): StoreFilter {
+  const canTake = replaceableBy(fit, source);
   return {
     name: 'rule-fit',
     source: anySource,
-    target: (_, store) => (canReplace(fit, source, store) ? undefined : 'rule-fit'),
+    target: (_, store) => (canTake(store) ? undefined : 'rule-fit'),
     figures: (_, store) => replacementFigures(fit, source, store),
   };
 }

@@ -27,7 +27,7 @@ export function passes(
   scope: string,
 ): boolean {
   for (const filter of filters) {
-    const code = filter[direction](view, store);
+    const code = direction === 'source' ? filter.source(view, store) : filter.target(view, store);
     if (code === undefined) continue;
     view.trace?.({
       what: 'refused',

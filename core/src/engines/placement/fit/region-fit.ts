@@ -3,7 +3,7 @@ import { matchesConstraints } from '../label-constraint';
 import type { Peer } from '../model/region';
 import type { Rule } from '../model/rule';
 import type { Store } from '../model/store';
-import { isolationScore } from '../score/distinct';
+import { isolationScoreWith } from '../score/distinct';
 
 export interface RuleFit {
   readonly rule: Rule;
@@ -47,16 +47,25 @@ export function ruleFitOfPeer(fit: RegionFit, peerId: number): RuleFit | undefin
 
 /** Whether the peer on `source` could be on `target` instead without a rule broken or copies nearer together. */
 export function canReplace(fit: RegionFit, source: number, target: Store | undefined): boolean {
+  return target !== undefined && replaceableBy(fit, source)(target);
+}
+
+/** The same for one target after the other. */
+export function replaceableBy(fit: RegionFit, source: number): (target: Store) => boolean {
   const own = ruleFitOfStore(fit, source);
-  if (own === undefined || target === undefined) return false;
-  if (own.peers.some(({ storeId }) => storeId === target.id)) return true;
-  const other = ruleFitOfStore(fit, target.id);
-  if (other !== undefined && other.rule.role === own.rule.role) return true;
-  if (!matchesConstraints(target, own.rule.labelConstraints)) return false;
-  return own.isolationScore <= replacedScore(own, source, target);
+  if (own === undefined) return () => false;
+  const { role, labelConstraints, locationLabels } = own.rule;
+  const scoreWith = isolationScoreWith(own.stores, locationLabels, source);
+  // A store that has a peer in the same role can always take over.
+  const alike: number[] = [];
+  for (const { rule, peers } of fit.ruleFits)
+    if (rule.role === role) for (const { storeId } of peers) alike.push(storeId);
+  return (target) =>
+    alike.includes(target.id) ||
+    (own.isolationScore <= scoreWith(target) && matchesConstraints(target, labelConstraints));
 }
 
 /** The isolation score of a rule's stores with one of them replaced. */
 export function replacedScore({ stores, rule }: RuleFit, source: number, target: Store): number {
-  return isolationScore(stores, rule.locationLabels, source, target);
+  return isolationScoreWith(stores, rule.locationLabels, source)(target);
 }

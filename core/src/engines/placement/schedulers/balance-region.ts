@@ -126,10 +126,8 @@ function moveFrom(round: Round, source: Store): Operator | undefined {
 /** The stores to which a move is worth it, the emptiest first, in groups of equals. They are the same for every Region. */
 function worthyTargets({ worth, byFill, targets }: Round, source: Store): readonly (readonly Store[])[] {
   const groups: Store[][] = [];
-  for (const group of byFill) {
-    const worthy = group.filter((target) => targets.has(target) && worth.ofMove(source, target));
-    if (worthy.length > 0) groups.push(worthy);
-  }
+  const isWorthy = (target: Store) => worth.ofMove(source, target) && targets.has(target);
+  for (const group of byFill) if (group.some(isWorthy)) groups.push(group.filter(isWorthy));
   return groups;
 }
 

@@ -43,8 +43,9 @@ function endsOf(view: ClusterView, filters: readonly StoreFilter[], scope: strin
 /** What moves are worth. `forget` keeps it right when an operator is added to the influence. */
 export class Worth {
   private readonly tolerance: number;
-  private readonly giving = new Map<number, number>();
-  private readonly taking = new Map<number, number>();
+  /** By the id of a store. */
+  private readonly giving: (number | undefined)[] = [];
+  private readonly taking: (number | undefined)[] = [];
   private leastTaking: number | undefined;
   private mostGiving: number | undefined;
 
@@ -61,8 +62,8 @@ export class Worth {
   /** The influence on these stores has changed. */
   forget(storeIds: Iterable<number>): void {
     for (const id of storeIds) {
-      this.giving.delete(id);
-      this.taking.delete(id);
+      this.giving[id] = undefined;
+      this.taking[id] = undefined;
     }
     [this.leastTaking, this.mostGiving] = [undefined, undefined];
   }
@@ -110,11 +111,8 @@ export class Worth {
 
   private scoreOf(store: Store, sign: 1 | -1): number {
     const known = sign === 1 ? this.taking : this.giving;
-    let score = known.get(store.id);
-    if (score === undefined) {
-      score = this.workOut(store, sign);
-      known.set(store.id, score);
-    }
+    const score = known[store.id] ?? this.workOut(store, sign);
+    known[store.id] = score;
     return score;
   }
 
