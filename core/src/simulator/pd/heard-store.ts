@@ -18,22 +18,6 @@ export function heardStore(
   sizeMib: number,
   { lastHeartbeatMs, peers, usedBytes, availableBytes }: Heartbeat,
 ): Store {
-  return Object.assign(heardAt(store, lastHeartbeatMs), {
-    // Leaders are balanced by number: a played one counts as one.
-    leaderCount: held.leaders,
-    leaderSizeMib: held.leaders * sizeMib,
-    regionCount: peers,
-    learnerCount: held.learners,
-    witnessCount: held.witnesses,
-    regionSizeMib: held.bytes * sizeMib,
-    usedBytes,
-    availableBytes,
-    averageAvailableBytes: availableBytes,
-  });
-}
-
-/** The same record with another time of the last heartbeat. */
-export function heardAt(store: Store, lastHeartbeatMs: number): Store {
   // Each field by name: a spread takes many times as long here.
   return {
     id: store.id,
@@ -49,15 +33,16 @@ export function heardAt(store: Store, lastHeartbeatMs: number): Store {
     evictedAsStopping: store.evictedAsStopping,
     slowScore: store.slowScore,
     limit: store.limit,
-    leaderCount: store.leaderCount,
-    leaderSizeMib: store.leaderSizeMib,
-    regionCount: store.regionCount,
-    learnerCount: store.learnerCount,
-    witnessCount: store.witnessCount,
-    regionSizeMib: store.regionSizeMib,
-    usedBytes: store.usedBytes,
-    availableBytes: store.availableBytes,
-    averageAvailableBytes: store.averageAvailableBytes,
+    // Leaders are balanced by number: a played one counts as one.
+    leaderCount: held.leaders,
+    leaderSizeMib: held.leaders * sizeMib,
+    regionCount: peers,
+    learnerCount: held.learners,
+    witnessCount: held.witnesses,
+    regionSizeMib: held.bytes * sizeMib,
+    usedBytes,
+    availableBytes,
+    averageAvailableBytes: availableBytes,
     lastHeartbeatMs,
     // What held the store up when the dump was made has passed.
     isBusy: false,

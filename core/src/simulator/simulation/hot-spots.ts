@@ -1,12 +1,10 @@
 /** PD's hot-region scheduler on the Regions that take a large part of the writes. */
 
-import { type ClusterView, clusterView, revisedView } from '../../engines/placement/model/cluster-view';
-import { noLoads, reportSeconds } from '../../engines/placement/schedulers/hot-region/dimension';
+import { type Loads, noLoads, reportSeconds } from '../../engines/placement/schedulers/hot-region/dimension';
 import { HotPeerCache, steadyFlow } from '../../engines/placement/schedulers/hot-region/hot-peer-cache';
 import { firstHotRegionState, hotRegionFor } from '../../engines/placement/schedulers/hot-region/hot-region';
 import type { StoreFlows } from '../../engines/placement/schedulers/hot-region/load';
 import { withEnd } from '../../engines/placement/schedulers/hot-region/pending';
-import { heardAt } from '../pd/heard-store';
 import { run } from '../pd/patrol';
 import type { Flows } from '../writes/flows';
 import type { Piece } from '../writes/pieces';
@@ -64,7 +62,9 @@ function* levelling(stage: Stage, steps: WriteSteps): Process {
       pd.pace.open(stage.nowMs, stage.nowMs + reportMs / 2);
       world.renewLimits();
       const input = {
-        view: atTime(world.now, stage.nowMs),
+        view: world.now,
+        // The view's clock stands still, and this scheduler needs one that runs.
+        nowMs: stage.nowMs,
         choose: pd.choose,
         regionOf: (id: number) => world.regions[id - 1],
         flows: storeFlows(stage, flows, entryBytes),
@@ -110,24 +110,16 @@ function rateOf({ inserts, updates }: Piece): number {
 }
 
 /** Each row is taken to be one request. */
-function loadsOf(bytes: number, entryBytes: number) {
-  return { ...noLoads, byte: bytes, key: bytes / entryBytes, query: bytes / entryBytes };
+function loadsOf(bytes: number, entryBytes: number, ledBytes = bytes): Loads {
+  return { byte: bytes, key: bytes / entryBytes, query: ledBytes / entryBytes, cpu: 0 };
 }
 
 /** A store counts the bytes and keys of all its peers, and the requests of its leaders. */
 function storeFlows({ world }: Stage, { copies, leads }: Flows, entryBytes: number): Map<number, StoreFlows> {
   return new Map(
     world.now.stores.flatMap(({ id, nodeState }, place) => {
-      const write = { ...loadsOf(copies[place] ?? 0, entryBytes), query: (leads[place] ?? 0) / entryBytes };
+      const write = loadsOf(copies[place] ?? 0, entryBytes, leads[place] ?? 0);
       return world.isUp(id) && nodeState !== 'Removed' ? [[id, { read: noLoads, write }] as const] : [];
     }),
   );
-}
-
-/** The world's clock stands still for PD, and this scheduler needs one that runs. */
-function atTime(view: ClusterView, nowMs: number): ClusterView {
-  const stores = view.stores.map((store) =>
-    heardAt(store, (store.lastHeartbeatMs ?? 0) - view.nowMs + nowMs),
-  );
-  return revisedView(clusterView({ ...view, stores, nowMs }), { isHot: view.isHot });
 }

@@ -29,6 +29,7 @@ export function sourcesOf(problem: Problem): readonly LoadDetail[] {
 
 /** Stores below it that may have the peer, or the leader. */
 export function targetsOf(problem: Problem, source: LoadDetail, move: HotMove): readonly LoadDetail[] {
+  if (belowExpected(problem).length === 0) return [];
   const { candidates, filters } = possibleTargets(problem, source, move);
   return candidates.filter(({ store }) => passes(problem.view, filters, 'target', store, schedulerName));
 }

@@ -15,7 +15,14 @@ export function mapLoads(make: (dimension: Dimension) => number): Loads {
 }
 
 export function sumLoads(list: readonly Loads[]): Loads {
-  return mapLoads((dimension) => list.reduce((sum, loads) => sum + loads[dimension], 0));
+  const sum = { byte: 0, key: 0, query: 0, cpu: 0 };
+  for (const { byte, key, query, cpu } of list) {
+    sum.byte += byte;
+    sum.key += key;
+    sum.query += query;
+    sum.cpu += cpu;
+  }
+  return sum;
 }
 
 /** What PD moves for one kind of flow: a peer, or the leader. */

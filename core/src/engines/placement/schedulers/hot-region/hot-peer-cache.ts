@@ -31,6 +31,7 @@ const peerTtlReports = 3;
 export class HotPeerCache {
   private readonly byStore = new Map<number, Map<number, HotPeer>>();
   private readonly thresholds = new Map<number, { readonly atMs: number; readonly loads: Loads }>();
+  private expiredMs: number | undefined;
 
   constructor(readonly kind: FlowKind) {}
 
@@ -161,7 +162,7 @@ export class HotPeerCache {
   }
 
   private storesOf(regionId: number): readonly number[] {
-    return [...this.byStore].filter(([, peers]) => peers.has(regionId)).map(([storeId]) => storeId);
+    return [...this.byStore.keys()].filter((storeId) => this.of(regionId, storeId) !== undefined);
   }
 
   private put(peer: HotPeer): void {
@@ -174,6 +175,9 @@ export class HotPeerCache {
   }
 
   private expire(nowMs: number): void {
+    // Many Regions report at one time.
+    if (nowMs === this.expiredMs) return;
+    this.expiredMs = nowMs;
     const ttlMs = peerTtlReports * reportSeconds[this.kind] * 1000;
     for (const { regionId, storeId, updatedMs } of this.records) {
       if (nowMs - updatedMs > ttlMs) this.remove(regionId, storeId);

@@ -33,6 +33,8 @@ export interface HotRegionState {
 export const firstHotRegionState: HotRegionState = { pendings: [], searchesReverts: {}, histories: {} };
 
 export interface HotRegionInput extends Pick<ProblemParts, 'view' | 'choose' | 'regionOf' | 'bucketsOf'> {
+  /** The time of the reports and of what is pending, where that is not the view's. */
+  readonly nowMs?: number;
   readonly settings?: HotRegionSettings;
   /** By store; one that has not reported takes no part. */
   readonly flows: ReadonlyMap<number, StoreFlows>;
@@ -57,7 +59,8 @@ export function hotRegionFor(
   input: HotRegionInput,
   drawn: HotResource,
 ): HotRegionRound {
-  const round = new Round({ ...state, pendings: remembered(state.pendings, input.view.nowMs) }, input);
+  const { nowMs = input.view.nowMs } = input;
+  const round = new Round({ ...state, pendings: remembered(state.pendings, nowMs) }, input, nowMs);
   const resources: readonly HotResource[] = flowOf(drawn) === 'read' ? ['read-leader', 'read-peer'] : [drawn];
   const tried = resources.map((resource) => round.solve(resource));
   for (const { problem, found } of inOrder(tried)) {
@@ -87,6 +90,7 @@ class Round {
   constructor(
     public state: HotRegionState,
     private readonly input: HotRegionInput,
+    private readonly nowMs: number,
   ) {}
 
   solve(resource: HotResource): Tried {
@@ -129,16 +133,13 @@ class Round {
       },
       resource,
     );
-    const sampled = [...details].map(([id, { current }]): readonly [number, LoadHistory] => [
-      id,
-      withSample(history.get(id) ?? noHistory, current.loads, view.nowMs),
-    ]);
-    this.state = {
-      ...this.state,
-      histories: { ...this.state.histories, [resource]: new Map([...history, ...sampled]) },
-    };
+    const sampled = new Map(history);
+    for (const { store, current } of details.values())
+      sampled.set(store.id, withSample(history.get(store.id) ?? noHistory, current.loads, this.nowMs));
+    this.state = { ...this.state, histories: { ...this.state.histories, [resource]: sampled } };
     return problemOf({
       view,
+      nowMs: this.nowMs,
       choose,
       settings,
       resource,

@@ -2,6 +2,7 @@
  * What each store has to do now, what it will have once pending moves are done, and what it should have.
  * Source: tikv/pd pkg/statistics/store_hot_peers_infos.go, store_load.go and collector.go.
  */
+import { groupBy } from '../../../../base/collections/maps';
 import type { Store } from '../../model/store';
 import type { Profile } from '../../profile';
 import { engineOf } from '../../store/label';
@@ -61,23 +62,34 @@ export interface LoadInput {
 
 type Part = Omit<LoadDetail, 'expected' | 'deviation' | 'expectedHistory'>;
 
+const noPeers: readonly HotPeer[] = [];
+
 /** By store. TiKV and TiFlash are expected to be level each among its own. */
 export function loadDetails(input: LoadInput, resource: HotResource): ReadonlyMap<number, LoadDetail> {
-  const parts = input.stores.flatMap((store) => partOf(input, resource, store) ?? []);
-  const details = [false, true].flatMap((isTiflash) =>
-    withExpectation(parts.filter((part) => part.isTiflash === isTiflash)),
+  const peers = groupBy(
+    input.peers.filter(({ isLeader }) => isLeader || !movesLeader(resource)),
+    ({ storeId }) => storeId,
   );
-  return new Map(details.map((detail) => [detail.store.id, detail]));
+  const parts = input.stores
+    .map((store) => partOf(input, resource, store, peers.get(store.id) ?? noPeers))
+    .filter((part) => part !== undefined);
+  const details = new Map<number, LoadDetail>();
+  for (const isTiflash of [false, true])
+    for (const detail of withExpectation(parts.filter((part) => part.isTiflash === isTiflash)))
+      details.set(detail.store.id, detail);
+  return details;
 }
 
-function partOf(input: LoadInput, resource: HotResource, store: Store): Part | undefined {
+function partOf(
+  input: LoadInput,
+  resource: HotResource,
+  store: Store,
+  peers: readonly HotPeer[],
+): Part | undefined {
   const flows = input.flows.get(store.id);
   const engine = engineOf(store, input.profile);
   const isTiflash = engine === 'tiflash' || engine === 'tiflash_compute';
   if (flows === undefined || !takesPart(store, isTiflash, resource)) return undefined;
-  const peers = input.peers.filter(
-    (peer) => peer.storeId === store.id && (peer.isLeader || !movesLeader(resource)),
-  );
   const ofPeers = sumLoads(peers.map(({ loads }) => loads));
   const current = { loads: currentLoads(flows, ofPeers, isTiflash, resource), hotPeers: peers.length };
   const future = withPending(current, input, resource, store.id);
@@ -96,19 +108,22 @@ function takesPart(store: Store, isTiflash: boolean, resource: HotResource): boo
 /** Where leaders write, the store's own figure counts all peers: the hot leaders stand for it, but for queries. */
 function currentLoads(flows: StoreFlows, ofPeers: Loads, isTiflash: boolean, resource: HotResource): Loads {
   if (flowOf(resource) === 'read') return isTiflash ? noLoads : flows.read;
-  if (resource === 'write-leader') return { ...ofPeers, query: flows.write.query, cpu: 0 };
+  if (resource === 'write-leader')
+    return { byte: ofPeers.byte, key: ofPeers.key, query: flows.write.query, cpu: 0 };
   const { byte, key } = isTiflash ? (flows.regionsWrite ?? ofPeers) : flows.write;
-  return { ...noLoads, byte, key };
+  return { byte, key, query: 0, cpu: 0 };
 }
 
 function withPending(
-  { loads, hotPeers }: StoreLoad,
+  current: StoreLoad,
   { pendings, pendingWeight }: LoadInput,
   resource: HotResource,
   storeId: number,
 ): StoreLoad {
   const kind = flowOf(resource);
   const shares = pendingOf(pendings, storeId);
+  if (shares.length === 0) return current;
+  const { loads, hotPeers } = current;
   const sum = (of: (share: (typeof shares)[number]) => number) =>
     shares.reduce((total, share) => total + share.sign * of(share) * pendingWeight, 0);
   return {
@@ -118,6 +133,7 @@ function withPending(
 }
 
 function extreme(pick: (a: number, b: number) => number, a: StoreLoad, b: StoreLoad): StoreLoad {
+  if (a === b) return a;
   return {
     loads: mapLoads((dimension) => pick(a.loads[dimension], b.loads[dimension])),
     hotPeers: pick(a.hotPeers, b.hotPeers),
@@ -130,19 +146,40 @@ function withExpectation(parts: readonly Part[]): readonly LoadDetail[] {
     const sum = sumLoads(list);
     return mapLoads((dimension) => sum[dimension] / count);
   };
-  const expected = mean(parts.map(({ current }) => current.loads));
+  const loads = parts.map(({ current }) => current.loads);
+  const expected = mean(loads);
   const samples = Math.max(0, ...parts.map(({ history }) => history.length));
   const expectedHistory = Array.from({ length: samples }, (_, at) =>
     mean(parts.map(({ history }) => history[at] ?? noLoads)),
   );
   const hasHotPeer = parts.some(({ peers }) => peers.length > 0);
-  const deviation = mapLoads((dimension) => {
-    if (!hasHotPeer || expected[dimension] === 0) return 0;
-    const squares = parts.reduce((sum, { current }) => {
-      const difference = current.loads[dimension] - expected[dimension];
-      return sum + difference * difference;
-    }, 0);
-    return Math.sqrt(squares / count) / expected[dimension];
+  const variance = mean(loads.map((own) => squaredDistance(own, expected)));
+  const deviation = mapLoads((dimension) =>
+    !hasHotPeer || expected[dimension] === 0 ? 0 : Math.sqrt(variance[dimension]) / expected[dimension],
+  );
+  return parts.map(({ store, isTiflash, peers, current, future, low, high, history }) => {
+    return {
+      store,
+      isTiflash,
+      peers,
+      current,
+      future,
+      low,
+      high,
+      history,
+      expected,
+      deviation,
+      expectedHistory,
+    };
   });
-  return parts.map((part) => Object.assign(part, { expected, deviation, expectedHistory }));
+}
+
+function squaredDistance(a: Loads, b: Loads): Loads {
+  const square = (difference: number) => difference * difference;
+  return {
+    byte: square(a.byte - b.byte),
+    key: square(a.key - b.key),
+    query: square(a.query - b.query),
+    cpu: square(a.cpu - b.cpu),
+  };
 }

@@ -38,21 +38,23 @@ export interface Problem {
 export type ProblemParts = Omit<Problem, 'movable' | 'tenth' | 'step'> & {
   /** Regions that have a move pending. */
   readonly pendingRegions: ReadonlySet<number>;
+  readonly nowMs?: number;
 };
 
 const tenthPlace = 10;
 
-export function problemOf({ pendingRegions, ...parts }: ProblemParts): Problem {
+export function problemOf({ pendingRegions, nowMs, ...parts }: ProblemParts): Problem {
   const { details, settings, priorities } = parts;
   const list = [...details.values()];
+  const hot = list.filter(({ peers }) => peers.length > 0);
   const highest = (of: (detail: LoadDetail) => number) => Math.max(0, ...list.map(of));
   const hottest = ({ peers }: LoadDetail) => mostLoaded(peers, priorities, settings.maxPeerNumber);
-  const mayMove = (peer: HotPeer) => !pendingRegions.has(peer.regionId) && !isCoolingDown(parts, peer);
+  const mayMove = (peer: HotPeer) => !pendingRegions.has(peer.regionId) && !isCoolingDown(parts, peer, nowMs);
   return {
     ...parts,
-    movable: new Map(list.map((detail) => [detail.store.id, hottest(detail).filter(mayMove)])),
+    movable: new Map(hot.map((detail) => [detail.store.id, hottest(detail).filter(mayMove)])),
     tenth: new Map(
-      list
+      hot
         .filter(({ peers }) => peers.length >= tenthPlace)
         .map(({ store, peers }) => [store.id, tenthOf(peers, priorities)]),
     ),
@@ -69,10 +71,11 @@ export function problemOf({ pendingRegions, ...parts }: ProblemParts): Problem {
 function isCoolingDown(
   { view, resource }: Pick<Problem, 'view' | 'resource'>,
   { leaderTransferMs }: HotPeer,
+  nowMs = view.nowMs,
 ): boolean {
   if (leaderTransferMs === null) return false;
   const seconds = view.config.schedule.hotRegionCacheHitsThreshold * reportSeconds[flowOf(resource)];
-  return view.nowMs - leaderTransferMs < seconds * 1000;
+  return nowMs - leaderTransferMs < seconds * 1000;
 }
 
 function byLoad(dimension: Dimension): (a: HotPeer, b: HotPeer) => number {
