@@ -118,13 +118,15 @@ export class Pace implements Timing {
   private readonly runs = { replica: 0, region: 0 };
   /** Peers a minute of each store. */
   private rates: readonly Readonly<Record<LimitKind, number>>[] = [];
-  private nowMs = 0;
-  private endMs = 0;
+  /** Set in the constructor, for the same reason as the time of `World`. */
+  private nowMs: number;
+  private endMs: number;
 
   constructor(
     private cluster: Description,
     private readonly weight: number,
   ) {
+    [this.nowMs, this.endMs] = [0, 0];
     const { stores } = cluster;
     const placesIn = (...states: string[]) =>
       new Set(stores.flatMap(({ state }, place) => (states.includes(state) ? [place] : [])));

@@ -167,14 +167,10 @@ export function run(
   const target = added !== undefined && 'toStore' in added ? world.place(added.toStore) : -1;
   const source = removed === undefined ? -1 : world.place(removed.fromStore);
   if ((target >= 0 && !pace.hasRoom(target)) || !pace.canGive(source)) return undefined;
-  const move = {
-    kind,
-    target,
-    source,
-    size: world.sizeOf(region.id),
-    sender: region.leader === null ? -1 : world.place(region.leader.storeId),
-  };
+  const size = world.sizeOf(region.id);
+  const sender = region.leader === null ? -1 : world.place(region.leader.storeId);
   const after = applyOperator(region, operator);
   world.put(after);
-  return { after, ...move, ...pace.move(move) };
+  const { fromMs, toMs } = pace.move({ kind, target, source, size, sender });
+  return { after, kind, target, source, size, sender, fromMs, toMs };
 }

@@ -59,7 +59,8 @@ export class World {
   /** Bytes that something else than the store has put on its disk. */
   private readonly foreignBytes = new Map<number, number>();
   private view: ClusterView;
-  private timeMs = 0;
+  /** Set in the constructor: V8 takes a field that starts as 0 for an int32, and compiles all anew after 25 days of ms. */
+  private timeMs: number;
   private index: DrawnRegions | undefined;
 
   /** Without `limits` every store takes and gives any number of copies. */
@@ -70,6 +71,7 @@ export class World {
   ) {
     const { stores } = cluster;
     this.weight = weight;
+    this.timeMs = 0;
     this.sizeMib = Math.max(2, regionMib(cluster) * weight);
     for (const [place, { store }] of stores.entries()) this.placeOf[store.id] = place;
     this.otherBytes = cluster.stores.map((store) => otherBytesOf(cluster, store));
@@ -349,7 +351,8 @@ export class World {
   isFull(place: number): boolean {
     const store = this.stores[place];
     if (store === undefined) return false;
-    return isLowSpace(this.withFigures(place, store), this.view.config.schedule.lowSpaceRatio);
+    const latest = this.changed.has(place) ? this.withFigures(place, store) : store;
+    return isLowSpace(latest, this.view.config.schedule.lowSpaceRatio);
   }
 
   private count(region: Region, by: 1 | -1): void {
@@ -385,7 +388,7 @@ export class World {
     const silentSinceMs = this.silentSinceMs.get(place);
     const { peers, usedBytes } = this.momentOf(place);
     const availableBytes = store.capacityBytes === 0 ? 0 : Math.max(0, this.freeBytes(place));
-    const lastHeartbeatMs = nowMs - (this.timeMs - (silentSinceMs ?? this.timeMs));
+    const lastHeartbeatMs = silentSinceMs === undefined ? nowMs : nowMs - (this.timeMs - silentSinceMs);
     return heardStore(store, held, this.sizeMib, { lastHeartbeatMs, peers, usedBytes, availableBytes });
   }
 }

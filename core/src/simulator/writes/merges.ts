@@ -20,6 +20,8 @@ export class Merges {
   count = 0;
   /** When there is more to merge; infinite where nothing is small, or PD merges none of it. */
   nextMs = Number.POSITIVE_INFINITY;
+  /** Until something is deleted or split ahead, no piece needs a look. */
+  private isAnyAllowed = false;
 
   constructor(
     private readonly world: World,
@@ -30,12 +32,13 @@ export class Merges {
   allow(pieces: readonly Piece[], fromMs: number): void {
     for (const piece of pieces) piece.mergesFromMs = Math.max(piece.mergesFromMs ?? 0, fromMs);
     this.nextMs = Math.min(this.nextMs, fromMs);
+    this.isAnyAllowed = true;
   }
 
   /** Merges what PD had time for since `sinceMs`. `cluster` has the settings in force. */
   run(cluster: Description, sinceMs: number, isWorking: boolean): void {
     const { nowMs } = this.world;
-    const limit = isWorking ? cluster.view.config.schedule.mergeScheduleLimit : 0;
+    const limit = isWorking && this.isAnyAllowed ? cluster.view.config.schedule.mergeScheduleLimit : 0;
     let seconds = (nowMs - sinceMs) / 1000;
     this.nextMs = Number.POSITIVE_INFINITY;
     for (const { pieces } of limit === 0 ? [] : this.pieces.ranges) {

@@ -101,8 +101,22 @@ export class Pieces {
 
   /** Gives a Region of the world its content, after the piece `after` or at the end of the range. */
   put(range: Range, id: number, content: Content, after?: Piece): Piece {
-    const idle = { behind: undefined, mergesFromMs: undefined, inserts: 0, updates: 0 };
-    const piece = { id, range, ...content, bytes: 0, origin: content.regions, splitsAtBytes: 0, ...idle };
+    const { regions, share, tails } = content;
+    // Each field by name: every step goes over all pieces, and V8 is slow to read what was made by a spread.
+    const piece: Piece = {
+      id,
+      range,
+      bytes: 0,
+      regions,
+      share,
+      tails,
+      origin: regions,
+      splitsAtBytes: 0,
+      behind: undefined,
+      mergesFromMs: undefined,
+      inserts: 0,
+      updates: 0,
+    };
     range.pieces.splice(
       after === undefined ? range.pieces.length : range.pieces.indexOf(after) + 1,
       0,

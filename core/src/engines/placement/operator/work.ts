@@ -146,8 +146,9 @@ function difference(origin: Peers, target: Map<number, Peer>, isJoint: boolean):
     const wanted = target.get(before.storeId);
     if (wanted === undefined) todo.remove.set(before.storeId, before);
     else {
-      const meanwhile = compare(before, { ...wanted, id: before.id }, todo, isJoint);
-      if (wanted.id === before.id) target.set(before.storeId, meanwhile);
+      const isSame = wanted.id === before.id;
+      const meanwhile = compare(before, isSame ? wanted : { ...wanted, id: before.id }, todo, isJoint);
+      if (isSame) target.set(before.storeId, meanwhile);
     }
   }
   for (const [storeId, peer] of target) {
