@@ -11,7 +11,7 @@ import { type SingleFailure, singleFailures } from './failures';
 import { type Fleet, nodeCount } from './fleet';
 import { leastNodes } from './least-nodes';
 import { situationOf } from './shares';
-import { loadsOf, type Usage, usagesOf } from './usage';
+import { isBeyond, loadsOf, type Usage, usagesBeyond, usagesOf } from './usage';
 
 /** A resource beyond its limit. */
 export interface Shortfall extends Usage {
@@ -53,12 +53,14 @@ export function usagesAllUp(fleet: Fleet, { works }: Demand, outlook: Outlook): 
 export function judgeCapacity(fleet: Fleet, demand: Demand, outlook: Outlook): Capacity {
   const loads = loadsOf(demand.works, coarsened(fleet).groups, outlook);
   const usages = usagesOf(allUp(fleet), loads);
-  const beyond = (found: readonly Usage[], failure?: string) =>
-    found.filter(({ use, limit }) => use > limit + 1e-9).map((usage) => ({ ...usage, failure }));
   const failures = demand.subject.plan === undefined ? [] : afterFailures(fleet);
   const shortfalls = [
-    ...beyond(usages),
-    ...failures.flatMap(({ domain, situation }) => beyond(usagesOf(situation, loads), domain)),
+    ...usages
+      .filter(({ use, limit }) => isBeyond(use, limit))
+      .map((usage) => ({ ...usage, failure: undefined })),
+    ...failures.flatMap(({ domain, situation }) =>
+      usagesBeyond(situation, loads).map((usage) => ({ ...usage, failure: domain })),
+    ),
   ];
   return {
     usages,
@@ -69,7 +71,7 @@ export function judgeCapacity(fleet: Fleet, demand: Demand, outlook: Outlook): C
 
 /** Whether more nodes of the component would remove the shortfall. */
 export function needsNodes({ scalable, limit }: Usage): boolean {
-  return scalable > limit + 1e-9;
+  return isBeyond(scalable, limit);
 }
 
 function tooFewOf(fleet: Fleet, { subject }: Demand, failures: readonly SingleFailure[]): TooFew[] {

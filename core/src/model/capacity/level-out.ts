@@ -10,12 +10,19 @@ export interface Taker {
   readonly most: number;
 }
 
+interface Part {
+  readonly taker: Taker;
+  wanted: number;
+  given: number;
+}
+
 /**
  * What one of each kind gets, so that `(held + its part) / weight` is equal for all that are not at a bound.
  * Source: the variable-fixing method of Bitran and Hax, 1981.
  */
 export function levelOut(takers: readonly Taker[], amount: number): number[] {
-  const parts = takers.map((taker) => ({ taker, wanted: 0, given: 0 }));
+  const parts: Part[] = [];
+  for (const taker of takers) parts.push({ taker, wanted: Number.NaN, given: Number.NaN });
   let free = parts;
   let left = amount;
   while (free.length > 0) {
@@ -34,8 +41,7 @@ export function levelOut(takers: readonly Taker[], amount: number): number[] {
     }
     if (!(Math.abs(excess) > 1e-14)) break;
     // The level now moves in one direction, so those at the bound on that side stay there.
-    const isFixed = ({ wanted, given }: (typeof parts)[number]) =>
-      excess > 0 ? wanted > given : wanted < given;
+    const isFixed = ({ wanted, given }: Part) => (excess > 0 ? wanted > given : wanted < given);
     for (const part of free) if (isFixed(part)) left -= part.taker.count * part.given;
     free = free.filter((part) => !isFixed(part));
   }

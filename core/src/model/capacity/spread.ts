@@ -130,7 +130,8 @@ function pour({ children, leaf }: Branch, copies: number, rule: CopyRule, isCrow
   }
   // With 1.25 copies, a quarter of the Regions have two here.
   const whole = Math.floor(copies);
-  const [fewer, more] = [deepest(children, whole), deepest(children, whole + 1)];
+  const fewer = deepest(children, whole);
+  const more = deepest(children, whole + 1);
   const bound = (slots: number, less: number) =>
     (1 + whole - copies) * Math.min(slots, Math.max(0, fewer - less)) +
     (copies - whole) * Math.min(slots, Math.max(0, more - less));
@@ -142,7 +143,8 @@ function pour({ children, leaf }: Branch, copies: number, rule: CopyRule, isCrow
     most: isCrowded ? slots : bound(slots, 0),
   }));
   const parts = levelOut(takers, copies);
-  for (const [at, child] of children.entries()) pour(child, parts[at] ?? 0, rule, isCrowded);
+  let at = 0;
+  for (const child of children) pour(child, parts[at++] ?? 0, rule, isCrowded);
 }
 
 /**

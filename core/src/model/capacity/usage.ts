@@ -66,19 +66,46 @@ export function loadsOf(works: readonly Work[], groups: readonly Group[], outloo
 
 /** One usage for each load whose nodes serve and have a known capacity. */
 export function usagesOf(situation: Situation, loads: readonly Load[]): Usage[] {
+  return peaksOf(situation, loads).map(usageOf);
+}
+
+/** Those of them that are beyond their limits. A search asks for thousands, and few are. */
+export function usagesBeyond(situation: Situation, loads: readonly Load[]): Usage[] {
+  return peaksOf(situation, loads)
+    .filter(({ use, drawer }) => isBeyond(rounded(use), drawer.work.limit))
+    .map(usageOf);
+}
+
+export function isBeyond(use: number, limit: number): boolean {
+  return use > limit + 1e-9;
+}
+
+const byResource = remembered((loads: readonly Load[]) => groupBy(loads, ({ work }) => work.resource));
+
+function peaksOf(situation: Situation, loads: readonly Load[]): Peak[] {
   const rows = rowsOf(situation);
-  const byResource = groupBy(loads, ({ work }) => work.resource);
-  const usagesAt = (resource: Resource, fullness: number) => {
-    const own = rows.get(resource) ?? [];
-    const drawers = (byResource.get(resource) ?? []).map((load) => drawerOf(load, own, fullness));
-    return drawers.flatMap((drawer) => usageOf(drawer, drawers) ?? []);
-  };
-  const disks = usagesAt('disk-space', 1);
-  const tikv = disks.find(({ component }) => component === 'tikv');
-  const fullness = tikv === undefined || !(tikv.limit > 0) ? 0 : Math.min(1, tikv.use / tikv.limit);
-  return [...byResource.keys()].flatMap((resource) =>
-    resource === 'disk-space' ? disks : usagesAt(resource, fullness),
-  );
+  const own = byResource(loads);
+  const disks = peaksOn(rows.get('disk-space') ?? [], own.get('disk-space') ?? [], 1);
+  const tikv = disks.find(({ drawer }) => drawer.work.component === 'tikv');
+  const limit = tikv?.drawer.work.limit ?? 0;
+  const fullness = tikv === undefined || !(limit > 0) ? 0 : Math.min(1, rounded(tikv.use) / limit);
+  const peaks: Peak[] = [];
+  own.forEach((sharing, resource) => {
+    peaks.push(...(resource === 'disk-space' ? disks : peaksOn(rows.get(resource) ?? [], sharing, fullness)));
+  });
+  return peaks;
+}
+
+/** Of the loads on one resource. */
+function peaksOn(rows: readonly Row[], loads: readonly Load[], fullness: number): Peak[] {
+  const drawers: Drawer[] = [];
+  for (const load of loads) drawers.push(drawerOf(load, rows, fullness));
+  const peaks: Peak[] = [];
+  for (const drawer of drawers) {
+    const peak = peakOf(drawer, drawers);
+    if (peak !== undefined) peaks.push(peak);
+  }
+  return peaks;
 }
 
 /** A load on the processes of its component. */
@@ -89,32 +116,44 @@ interface Drawer {
   readonly mean: number;
 }
 
+/** The same process on `count` machines, and its part of the smallest pool that it draws on. */
+interface Sized {
+  readonly share: Share;
+  readonly count: number;
+  readonly size: number;
+  /** It is in the place where the queries arrive. */
+  readonly isNear: boolean;
+}
+
 function drawerOf({ work, amount, perNode }: Load, all: readonly Row[], fullness: number): Drawer {
   const { component, resource, copied, copies, usual, place } = work;
   const rows: Row[] = [];
-  const sizes = new Map<Share, { readonly count: number; readonly size: number }>();
+  const sizes = new Map<Share, Sized>();
+  let isAnyNear = false;
   for (const row of all) {
     const own = row.users.filter((share) => share.component === component);
     const size = (row.pool.capacity ?? usual ?? 0) / own.length;
     if (own.length === 0 || size <= 0) continue;
     rows.push(row);
-    for (const share of own)
-      sizes.set(share, { count: row.group.count, size: Math.min(size, sizes.get(share)?.size ?? size) });
+    const isNear = place !== undefined && isAt(row.group.place, place);
+    isAnyNear ||= isNear;
+    for (const share of own) {
+      const least = Math.min(size, sizes.get(share)?.size ?? size);
+      sizes.set(share, { share, count: row.group.count, size: least, isNear });
+    }
   }
   let capacity = 0;
-  for (const { count, size } of sizes.values()) capacity += count * size;
-  const near = place === undefined ? [] : rows.filter(({ group }) => isAt(group.place, place));
-  const asked =
-    near.length === 0
-      ? sizes
-      : new Map([...sizes].filter(([share]) => near.some(({ users }) => users.includes(share))));
   let askedCapacity = 0;
-  for (const { count, size } of asked.values()) askedCapacity += count * size;
+  for (const { count, size, isNear } of sizes.values()) {
+    capacity += count * size;
+    if (isNear === isAnyNear) askedCapacity += count * size;
+  }
   const drawn = (share: Share) => {
     // Any member of PD may be the one that leads. Servers without Regions get queries by their size.
     if (component === 'pd') return amount;
-    const queries =
-      component === 'tikv' ? share.leaders : (asked.get(share)?.size ?? 0) / (askedCapacity || 1);
+    const sized = sizes.get(share);
+    const asked = sized?.isNear === isAnyNear ? sized.size : 0;
+    const queries = component === 'tikv' ? share.leaders : asked / (askedCapacity || 1);
     const held =
       resource === 'disk-space'
         ? share.room
@@ -122,14 +161,25 @@ function drawerOf({ work, amount, perNode }: Load, all: readonly Row[], fullness
     return perNode + amount * ((copied * held) / copies + (1 - copied) * queries);
   };
   let total = 0;
-  for (const [share, { count }] of sizes) total += count * drawn(share);
+  for (const { share, count } of sizes.values()) total += count * drawn(share);
   return { work, rows, drawn, mean: total / capacity };
 }
 
-function usageOf({ work, rows, mean }: Drawer, drawers: readonly Drawer[]): Usage | undefined {
-  const { component, resource, limit, usual = 0 } = work;
-  let scalable = component === 'pd' ? 0 : mean;
-  const uses = rows.map(({ pool, users }) => {
+/** The use of each of a drawer's rows, and the highest. */
+interface Peak {
+  readonly drawer: Drawer;
+  readonly uses: readonly number[];
+  readonly use: number;
+  readonly worst: Row;
+  readonly scalable: number;
+}
+
+function peakOf(drawer: Drawer, drawers: readonly Drawer[]): Peak | undefined {
+  const { component, resource, limit, usual = 0 } = drawer.work;
+  let scalable = component === 'pd' ? 0 : drawer.mean;
+  let use = Number.NEGATIVE_INFINITY;
+  const uses: number[] = [];
+  for (const { pool, users } of drawer.rows) {
     const capacity = pool.capacity ?? usual;
     // What the neighbours may take of the memory is lowered by their limits, and not by more stores.
     const apart = resource === 'memory' ? pool.foreign : 0;
@@ -141,11 +191,18 @@ function usageOf({ work, rows, mean }: Drawer, drawers: readonly Drawer[]): Usag
       else if (component !== 'pd') variable += drawn;
     }
     if (fixed < limit * capacity) scalable = Math.max(scalable, (fixed + variable) / capacity);
-    return (fixed + variable + apart) / capacity;
-  });
-  const use = Math.max(...uses);
-  const worst = rows[uses.indexOf(use)];
-  if (worst === undefined) return undefined;
+    const own = (fixed + variable + apart) / capacity;
+    uses.push(own);
+    use = Math.max(use, own);
+  }
+  const at = uses.indexOf(use);
+  const worst = at < 0 ? undefined : drawer.rows[at];
+  return worst && { drawer, uses, use, worst, scalable };
+}
+
+function usageOf({ drawer: { work, rows, mean }, uses, use, worst, scalable }: Peak): Usage {
+  const { component, resource, limit } = work;
+  const busiest = rows.filter((_, at) => (uses[at] ?? 0) > use * (1 - 1e-6));
   return {
     component,
     resource,
@@ -153,12 +210,7 @@ function usageOf({ work, rows, mean }: Drawer, drawers: readonly Drawer[]): Usag
     use: rounded(use),
     mean: rounded(mean),
     scalable: rounded(scalable),
-    scope: scopeOf(
-      component,
-      worst,
-      rows.filter((_, at) => (uses[at] ?? 0) > use * (1 - 1e-6)),
-      rows,
-    ),
+    scope: scopeOf(component, worst, busiest, rows),
     isAssumed: worst.pool.capacity === undefined && work.isUsualAssumed === true,
   };
 }
