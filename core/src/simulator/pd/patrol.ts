@@ -5,7 +5,7 @@ import { toEnd } from '../../base/steps';
 import type { Choose } from '../../engines/placement/choice';
 import { checkRegion } from '../../engines/placement/controller/check-region';
 import { type ClusterView, clusterView } from '../../engines/placement/model/cluster-view';
-import type { Operator } from '../../engines/placement/model/operator';
+import type { Operator, OperatorKind } from '../../engines/placement/model/operator';
 import type { Region } from '../../engines/placement/model/region';
 import { applyOperator } from '../../engines/placement/operator/apply';
 import { AlikeRegions } from './alike-regions';
@@ -18,7 +18,10 @@ const operatorsMost = 40;
 /** Regions looked at in a step. */
 const looksAtOnce = 64;
 
-const noMerges = Number.POSITIVE_INFINITY;
+/** Merges are simulated apart, so their limit counts as used up. */
+const running = (kind: OperatorKind) => (kind === 'merge' ? Number.POSITIVE_INFINITY : 0);
+const neighbours = { previous: undefined, next: undefined };
+const memory = { merge: { recentlySplit: new Set<number>(), runningMs: 0 } };
 
 const withoutLimits = remembered((view: ClusterView) => {
   const limit = { addPeer: true, removePeer: true, sendSnapshot: true };
@@ -35,6 +38,10 @@ export class Patrol {
   private readonly well = new AlikeRegions();
   /** How often chance has decided. */
   private draws = 0;
+  private readonly draw: Choose = (equals) => {
+    if (equals.length > 1) this.draws++;
+    return this.choose(equals);
+  };
 
   constructor(
     private readonly world: World,
@@ -135,17 +142,7 @@ export class Patrol {
   }
 
   private check(region: Region, view: ClusterView) {
-    return checkRegion({
-      view,
-      region,
-      neighbours: { previous: undefined, next: undefined },
-      choose: (equals) => {
-        if (equals.length > 1) this.draws++;
-        return this.choose(equals);
-      },
-      running: (kind) => (kind === 'merge' ? noMerges : 0),
-      memory: { merge: { recentlySplit: new Set(), runningMs: 0 } },
-    });
+    return checkRegion({ view, region, neighbours, choose: this.draw, running, memory });
   }
 }
 

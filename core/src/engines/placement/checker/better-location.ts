@@ -1,6 +1,7 @@
 /** Moves a peer of a rule to where it is further from the others. Source: checker/rule_checker.go, getBetterLocation. */
 import type { RuleFit } from '../fit/region-fit';
 import { matchesConstraints } from '../label-constraint';
+import { locationCodes } from '../location-codes';
 import { regionStores } from '../model/cluster-view';
 import type { Store } from '../model/store';
 import { createMovePeer } from '../operator/build';
@@ -12,6 +13,8 @@ import { selectStoreToImprove, selectStoreToRemoveEvenIfBlocked } from './strate
 export function improveLocation(check: RuleCheck, ruleFit: RuleFit): Attempt {
   const { rule } = ruleFit;
   if (rule.locationLabels.length === 0) return undefined;
+  // Most Regions stand as far apart as can be. Whoever listens is still told how PD finds that out.
+  if (check.view.trace === undefined && isFurthestApart(check, ruleFit)) return undefined;
   const isWitness = rule.isWitness && check.isWitnessEnabled;
   const strategy = strategyFor(check, rule, 'better-location', isWitness);
   const removal = selectStoreToRemoveEvenIfBlocked(strategy, storesOf(check, ruleFit));
@@ -28,6 +31,15 @@ export function improveLocation(check: RuleCheck, ruleFit: RuleFit): Attempt {
   }
   const order = orderFor(check, 'move-to-better-location', ['replica']);
   return attemptOf(createMovePeer(order, old.id, plannedPeer(selection.id, rule, isWitness)));
+}
+
+/** Whether each copy differs from every other in the coarsest label, so that no store can be further away. */
+function isFurthestApart({ region }: RuleCheck, { rule, stores, isolationScore }: RuleFit): boolean {
+  const pairs = (stores.length * (stores.length - 1)) / 2;
+  return (
+    stores.length === region.peers.length &&
+    isolationScore >= pairs * locationCodes(rule.locationLabels).maxScore
+  );
 }
 
 /** The Region's stores of the same engine that some rule with the same role could use: copies are kept apart from all. */

@@ -10,7 +10,7 @@ import { type LocationCode, type LocationCodes, locationCodes } from '../locatio
 import type { ClusterView } from '../model/cluster-view';
 import type { Region } from '../model/region';
 import type { Store, StoreLabel } from '../model/store';
-import { restingRegionScore } from '../score/region';
+import { regionScore } from '../score/region';
 import { valuesOf } from '../store/label';
 import { ApartTargets, type Candidate } from './apart-targets';
 import { constraintFilters, lastingFilters, strictFilter, type WantedLocation } from './target-filters';
@@ -54,7 +54,7 @@ export class TargetTable {
         this.codes[at * code.length + level] = code[level] ?? 0;
       }
       if (state.target(view, store) !== undefined) continue;
-      const load = restingRegionScore(view.config, store);
+      const load = regionScore(store, view.config, 0);
       this.loads[at] = load;
       candidates.push({ store, code, load });
     }
@@ -111,7 +111,8 @@ export class TargetTable {
     const equals: Store[] = [];
     let least = Number.POSITIVE_INFINITY;
     for (const at of this.byLoad) {
-      const [store, load = 0] = [this.stores[at], loads[at]];
+      const store = this.stores[at];
+      const load = loads[at] ?? 0;
       if (load > least) break;
       if (store === undefined || !this.hasRoom(store) || this.holdsPeer(at, region)) continue;
       let distance = 0;

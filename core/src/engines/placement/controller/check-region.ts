@@ -2,12 +2,12 @@
  * What PD does for a Region that its patrol comes to: one checker after the other, until one has something to do.
  * Source: tikv/pd pkg/schedule/checker/checker_controller.go.
  */
-import type { Waiting } from '../checker/check-result';
+import type { CheckResult, Waiting } from '../checker/check-result';
 import { checkJointState } from '../checker/joint-state-checker';
 import { checkLearners } from '../checker/learner-checker';
 import { checkMerge, type MergeMemory, type Neighbours } from '../checker/merge-checker';
 import { checkReplicas } from '../checker/replica-checker';
-import type { RuleCheckerMemory } from '../checker/rule-check';
+import { noMemory, type RuleCheckerMemory } from '../checker/rule-check';
 import { checkRules } from '../checker/rule-checker';
 import { checkSplit } from '../checker/split-checker';
 import type { Choose } from '../choice';
@@ -36,9 +36,8 @@ export interface RegionCheckResult {
 
 export function checkRegion(check: RegionCheck): RegionCheckResult {
   const { view, region } = check;
-  for (const first of [checkJointState(view, region), checkSplit(view, region)]) {
-    if (first.operator !== undefined) return { operators: [first.operator] };
-  }
+  const first = checkJointState(view, region).operator ?? checkSplit(view, region).operator;
+  if (first !== undefined) return { operators: [first] };
   const repair = repairOf(check);
   if (repair.operators.length > 0 || isSchedulingDenied(view.labels, region)) return repair;
   const { mergeScheduleLimit } = view.config.schedule;
@@ -50,13 +49,21 @@ function repairOf({ view, region, choose, running, memory }: RegionCheck): Regio
   const isFull = running('replica') >= view.config.schedule.replicaScheduleLimit;
   if (view.config.replication.enablePlacementRules) {
     if (isFull) return { operators: [], waiting: 'replica-limit' };
-    const rules = memory.rules === undefined ? {} : { memory: memory.rules };
-    const { operator, ...rest } = checkRules({ view, region, choose, ...rules });
-    return { operators: operator === undefined ? [] : [operator], ...rest };
+    return resultOf(checkRules({ view, region, choose, memory: memory.rules ?? noMemory }));
   }
   const promoted = checkLearners(view, region).operator;
   if (promoted !== undefined) return { operators: [promoted] };
   if (isFull) return { operators: [], waiting: 'replica-limit' };
-  const { operator, ...rest } = checkReplicas(view, region, choose);
-  return { operators: operator === undefined ? [] : [operator], ...rest };
+  return resultOf(checkReplicas(view, region, choose));
+}
+
+/** Field by field: a rest pattern takes V8 as long as the fit of the Region. */
+function resultOf({ operator, waiting, offlineLeaderTo }: CheckResult): RegionCheckResult {
+  const operators = operator === undefined ? [] : [operator];
+  if (waiting === undefined && offlineLeaderTo === undefined) return { operators };
+  return {
+    operators,
+    ...(waiting && { waiting }),
+    ...(offlineLeaderTo !== undefined && { offlineLeaderTo }),
+  };
 }

@@ -75,7 +75,18 @@ function sortedPeers(region: Region): readonly Peer[] {
     if (isDown(region, peer)) return 0;
     return isPending(region, peer) ? 1 : 2;
   };
-  return [...peers].sort((a, b) => health(b) - health(a) || a.id - b.id);
+  // By insertion: for so few, `sort` takes longer to start than this takes to end.
+  const sorted = peers.slice();
+  for (let next = 1; next < sorted.length; next++) {
+    for (let at = next; at > 0; at--) {
+      const before = sorted[at - 1];
+      const peer = sorted[at];
+      if (!before || !peer || (health(peer) - health(before) || before.id - peer.id) <= 0) break;
+      sorted[at - 1] = peer;
+      sorted[at] = before;
+    }
+  }
+  return sorted;
 }
 
 /** Tells the search what the peers are to the rule with this number. */

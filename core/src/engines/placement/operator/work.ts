@@ -27,7 +27,8 @@ const noPeers: readonly Peer[] = [];
 export function ordered(peers: Peers): readonly Peer[] {
   // Most of what there could be to do is not.
   if (peers.size === 0) return noPeers;
-  return [...peers.values()].sort((a, b) => a.storeId - b.storeId);
+  const all = [...peers.values()];
+  return all.length === 1 ? all : all.sort((a, b) => a.storeId - b.storeId);
 }
 
 /** How many changes are left. */
