@@ -1,5 +1,6 @@
 /** PD's balance-region and balance-leader, while there is something to even out. */
 
+import { mapped } from '../../base/collections/mapped';
 import { remembered } from '../../base/collections/remembered';
 import type { Choose } from '../../engines/placement/choice';
 import { type ClusterView, revisedView } from '../../engines/placement/model/cluster-view';
@@ -142,7 +143,7 @@ function leadersTooMany(world: World): number {
 
 /** The simulated leaders by place, and their mean over the stores that are up. */
 function leadersOf(world: World): { readonly leaders: readonly number[]; readonly mean: number } {
-  const leaders = Array.from(world.alive, (_, place) => world.leadersOn(place));
+  const leaders = mapped(world.now.stores, (_, place) => world.leadersOn(place));
   const all = leaders.reduce((sum, count) => sum + count, 0);
   return { leaders, mean: all / Math.max(1, leaders.filter((_, place) => world.alive[place] === 1).length) };
 }

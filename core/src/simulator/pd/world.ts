@@ -317,11 +317,10 @@ export class World {
 
   /** What PD counted in a dump, else what was placed, and what has changed since. */
   momentOf(place: number): Moment {
-    const [held, before, described] = [this.held[place], this.atStart[place], this.cluster.stores[place]];
-    if (held === undefined || before === undefined || described === undefined) {
-      return { leaders: 0, peers: 0, usedBytes: 0 };
-    }
-    const { store } = described;
+    const held = this.held[place];
+    const before = this.atStart[place];
+    const store = this.cluster.stores[place]?.store;
+    if (!held || !before || !store) return { leaders: 0, peers: 0, usedBytes: 0 };
     const { weight } = this;
     const copyBytes = this.copyBytesAt(place);
     const isCounted = this.cluster.dumps.includes('store');

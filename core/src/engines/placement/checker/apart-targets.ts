@@ -2,6 +2,7 @@
  * Stores that could take a copy, the emptiest first. No store is further away than one whose coarsest location label has
  * another value than those of all copies, so that the first such store is mostly the answer, without a look at the rest.
  */
+import { mapped } from '../../../base/collections/mapped';
 import type { LocationCode } from '../location-codes';
 import type { Peer, Region } from '../model/region';
 import type { Store } from '../model/store';
@@ -38,7 +39,7 @@ export class ApartTargets {
   /** The emptiest that are apart from all of `taken`, in the order of their ids; none where that takes a closer look. */
   find({ peers }: Region, taken: readonly LocationCode[]): readonly Store[] {
     if (taken.length === 0 || !taken.every(isKnown)) return [];
-    const key = taken.map((code) => code[0]).join();
+    const key = mapped(taken, (code) => code[0]).join();
     let known = this.answers.get(key);
     if (known === undefined || !known.stores.every(this.hasRoom)) {
       known = this.emptiest(taken, []);
@@ -59,7 +60,7 @@ export class ApartTargets {
       stores.push(store);
       least = load;
     }
-    return { stores, ids: stores.map(({ id }) => id) };
+    return { stores, ids: mapped(stores, ({ id }) => id) };
   }
 }
 

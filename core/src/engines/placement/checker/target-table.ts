@@ -3,6 +3,7 @@
  * the filters and rankings of `strategy.ts` find, and cannot say why.
  */
 
+import { mapped } from '../../../base/collections/mapped';
 import { rememberedPair } from '../../../base/collections/remembered';
 import { selectStores } from '../filter/store-filter';
 import { isolationKey } from '../location';
@@ -72,7 +73,7 @@ export class TargetTable {
     // Most Regions stand as far apart as can be.
     if (floor >= coStores.length * this.labels.maxScore) return undefined;
     if (this.places !== undefined && coStores.length === 0) return undefined;
-    const others = coStores.map((store) => this.labels.of(store));
+    const others = mapped(coStores, (store) => this.labels.of(store));
     const apart = this.apart.find(region, others);
     if (apart.length > 0) return apart;
     const bound = this.boundOf(others);
@@ -86,7 +87,7 @@ export class TargetTable {
 
   /** No store is further from `others` than this. It is the same for all Regions of a class of placement. */
   private boundOf(others: readonly LocationCode[]): number {
-    const tops = others.map((code) => code[0] ?? 0);
+    const tops = mapped(others, (code) => code[0] ?? 0);
     const key = tops.join();
     let bound = this.bounds.get(key);
     if (bound !== undefined) return bound;

@@ -2,6 +2,7 @@
  * The best way to give a Region's peers to its rules, as PD finds it.
  * Source: tikv/pd pkg/schedule/placement/fit.go, fitRegion.
  */
+import { mapped } from '../../../base/collections/mapped';
 import { matchesConstraints } from '../label-constraint';
 import { type LocationCode, locationCodes } from '../location-codes';
 import { type ClusterView, regionStores } from '../model/cluster-view';
@@ -46,7 +47,7 @@ export function fitPeers({ region, rules, stores, supportsWitness }: FitInput): 
     if (rule !== undefined) fillIn(at, rule, region, peers, own, supportsWitness);
   }
   search.run();
-  const ruleFits = rules.map((rule, at) => ruleFitOf(at, rule, peers, own));
+  const ruleFits = mapped(rules, (rule, at) => ruleFitOf(at, rule, peers, own));
   const orphanPeers: Peer[] = [];
   for (let at = 0; at < search.orphanCount; at++) {
     const peer = peers[search.orphans[at] ?? 0];

@@ -1,4 +1,5 @@
 /** What an operator makes of its Region once all of its steps are done. */
+import { mapped } from '../../../base/collections/mapped';
 import type { Operator } from '../model/operator';
 import { type Peer, type PeerRole, peerOnStore, type Region, withLeader } from '../model/region';
 import type { Step } from '../model/step';
@@ -61,7 +62,7 @@ function changed(
   stores: readonly number[],
   change: Partial<Pick<Peer, 'role' | 'isWitness'>>,
 ): Region {
-  const peers = region.peers.map((each) =>
+  const peers = mapped(region.peers, (each) =>
     stores.includes(each.storeId)
       ? peer(each.id, each.storeId, change.role ?? each.role, change.isWitness ?? each.isWitness)
       : each,

@@ -2,6 +2,7 @@
  * What a Region is to become: its peers and its leader after every change of an intent, before it is known in which
  * steps. Source: tikv/pd pkg/schedule/operator/builder.go, NewBuilder and the calls that record changes.
  */
+import { mapped } from '../../../base/collections/mapped';
 import type { ClusterView } from '../model/cluster-view';
 import { isInJointState, isLearner, type Peer, type Region } from '../model/region';
 import type { Rule, RuleRole } from '../model/rule';
@@ -84,7 +85,7 @@ const noStores: ReadonlySet<number> = new Set();
 
 function unhealthyStores({ peers, pendingPeers, downPeers }: Region): ReadonlySet<number> {
   if (pendingPeers.length === 0 && downPeers.length === 0) return noStores;
-  const down = downPeers.map(({ peerId }) => peerId);
+  const down = mapped(downPeers, ({ peerId }) => peerId);
   const ids = new Set([...pendingPeers, ...down]);
   return new Set(peers.filter(({ id }) => ids.has(id)).map(({ storeId }) => storeId));
 }

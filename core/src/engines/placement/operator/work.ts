@@ -2,6 +2,7 @@
  * An operator while it is built: what is still to be done to the peers, what they are by then, and the steps so far.
  * Source: tikv/pd pkg/schedule/operator/builder.go, prepareBuild and the exec functions.
  */
+import { mapped } from '../../../base/collections/mapped';
 import type { ClusterView } from '../model/cluster-view';
 import type { OperatorKind } from '../model/operator';
 import { isLearner, type Peer } from '../model/region';
@@ -46,7 +47,7 @@ export function changesLeft({
 }
 
 export function storesOf(peers: Peers): readonly number[] {
-  return ordered(peers).map(({ storeId }) => storeId);
+  return mapped(ordered(peers), ({ storeId }) => storeId);
 }
 
 export class Work {

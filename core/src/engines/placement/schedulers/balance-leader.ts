@@ -2,6 +2,7 @@
  * Moves leaders from stores with many to stores with few, by turns out of the fullest and into the emptiest.
  * Source: tikv/pd pkg/schedule/schedulers/balance_leader.go.
  */
+import { mapped } from '../../../base/collections/mapped';
 import { regionDownFilter, regionPendingFilter, regionRefusal } from '../filter/region-filter';
 import { leaderSafeguard } from '../filter/rule-fit';
 import { specialUseFilter } from '../filter/simple';
@@ -69,8 +70,8 @@ function note({ scheduling, used, lists, worth }: Round, operator: Operator): vo
   const moved: number[] = [];
   for (const step of operator.steps)
     if (step.type === 'TransferLeader') moved.push(step.fromStore, step.toStore);
-  const stores = moved.map((id) => scheduling.view.store(id)).filter((store) => store !== undefined);
-  const positions = lists.map((list) => list.positionsOf(stores));
+  const stores = mapped(moved, (id) => scheduling.view.store(id)).filter((store) => store !== undefined);
+  const positions = mapped(lists, (list) => list.positionsOf(stores));
   if (region !== undefined) worth.forget(scheduling.influence.add(operator, region));
   used.add(operator.regionId);
   for (const [at, list] of lists.entries()) list.resort(stores, positions[at] ?? []);

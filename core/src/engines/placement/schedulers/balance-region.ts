@@ -1,6 +1,7 @@
 /**
  * Moves peers from full stores to empty ones. Source: tikv/pd pkg/schedule/schedulers/balance_region.go.
  */
+import { mapped } from '../../../base/collections/mapped';
 import {
   type RegionFilter,
   regionDownFilter,
@@ -57,7 +58,7 @@ export class RegionBalancer {
     const ends = selectEnds(scheduling.view, storeFilters, name);
     this.worth = new Worth(scheduling, balance, ends);
     this.targets = ends.targets;
-    this.scored = ends.sources.map((item) => ({ item, score: orderScore(scheduling, balance, item) }));
+    this.scored = mapped(ends.sources, (item) => ({ item, score: orderScore(scheduling, balance, item) }));
     this.sort();
   }
 
@@ -75,7 +76,8 @@ export class RegionBalancer {
       const fullest = byFill.at(-1) ?? [];
       const source = choose(fullest);
       if (source === undefined) break;
-      fullest.splice(fullest.indexOf(source), 1);
+      if (fullest.length === 1) fullest.pop();
+      else fullest.splice(fullest.indexOf(source), 1);
       if (fruitless?.has(source.id) || !worth.ofGiving(source, emptiest)) continue;
       const operator = moveFrom(round, source);
       if (operator !== undefined) return operator;
@@ -100,6 +102,8 @@ export class RegionBalancer {
 }
 
 function moveFrom(round: Round, source: Store): Operator | undefined {
+  const targets = worthyTargets(round, source);
+  if (targets.length === 0) return undefined;
   const { scheduling } = round;
   const filters: readonly RegionFilter[] = [
     regionDownFilter,
@@ -110,8 +114,6 @@ function moveFrom(round: Round, source: Store): Operator | undefined {
     regionWitnessFilter(source.id),
   ];
   const { view, regions, ranges } = scheduling;
-  const targets = worthyTargets(round, source);
-  if (targets.length === 0) return undefined;
   for (const peerClass of classes) {
     const asked = peerClass === 'pending' ? filters : [...filters, regionPendingFilter];
     const isMovable = (region: Region) => regionRefusal(view, region, asked) === undefined;
@@ -141,8 +143,8 @@ function transferPeer(
 ): readonly Operator[] {
   const old = peerOnStore(region, source.id);
   if (old === undefined || region.leader === null || view.isHot(region)) return [];
-  const excluded = new Set(region.peers.map(({ storeId }) => storeId));
-  const filters = [excludedFilter(new Set(), excluded), placementSafeguard(view, region, source)];
+  const excluded = new Set(mapped(region.peers, ({ storeId }) => storeId));
+  const filters = [excludedFilter(excluded, excluded), placementSafeguard(view, region, source)];
   const isAllowed = (target: Store) => passes(view, filters, 'target', target, name);
   const best = targets.find((group) => group.some(isAllowed));
   if (best === undefined || !isMovable(region)) return [];

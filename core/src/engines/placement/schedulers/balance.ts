@@ -111,14 +111,14 @@ export class Worth {
 
   private scoreOf(store: Store, sign: 1 | -1): number {
     const known = sign === 1 ? this.taking : this.giving;
-    const score = known[store.id] ?? this.workOut(store, sign);
-    known[store.id] = score;
-    return score;
+    return known[store.id] ?? this.workOut(store, sign, known);
   }
 
-  private workOut(store: Store, sign: 1 | -1): number {
+  private workOut(store: Store, sign: 1 | -1, known: (number | undefined)[]): number {
     const { view, influence } = this.scheduling;
     const moved = influence.on(store.id, this.balance);
-    return scoreOnceMoved(view.config, this.balance, store, sign, moved, this.tolerance);
+    const score = scoreOnceMoved(view.config, this.balance, store, sign, moved, this.tolerance);
+    known[store.id] = score;
+    return score;
   }
 }

@@ -87,7 +87,8 @@ export class CandidateStores {
   }
 
   private swap(a: number, b: number): void {
-    const [left, right] = [this.stores[a], this.stores[b]];
+    const left = this.stores[a];
+    const right = this.stores[b];
     if (left === undefined || right === undefined) return;
     this.stores[a] = right;
     this.stores[b] = left;

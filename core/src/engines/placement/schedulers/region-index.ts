@@ -1,4 +1,5 @@
 /** The Regions of a cluster by store and by what their peer there is. Source: tikv/pd pkg/core/region.go, RegionsInfo. */
+import { mapped } from '../../../base/collections/mapped';
 import { beforeEnd, endsWithin } from '../model/key';
 import { isLearner, type Region } from '../model/region';
 import type { KeyRange } from '../ranges';
@@ -112,7 +113,7 @@ export class RegionIndex {
 
   protected regionsAt(places: readonly number[]): readonly Region[] {
     const { regions } = this;
-    return places.map((place) => regions[place]).filter((region) => region !== undefined);
+    return mapped(places, (place) => regions[place]).filter((region) => region !== undefined);
   }
 
   /** The most peers that any store has, which widens PD's tolerance. */

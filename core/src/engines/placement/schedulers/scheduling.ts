@@ -1,7 +1,8 @@
 /** What every scheduler looks at, and how it finds a Region among those of equal right. */
+import { mapped } from '../../../base/collections/mapped';
 import type { Choose } from '../choice';
 import { type RegionFilter, regionRefusal } from '../filter/region-filter';
-import type { ClusterView } from '../model/cluster-view';
+import { type ClusterView, storesOfPeers } from '../model/cluster-view';
 import type { Operator } from '../model/operator';
 import { isLearner, type Region } from '../model/region';
 import type { Store } from '../model/store';
@@ -78,10 +79,8 @@ export function searchOn(
 
 /** The stores of the voters that do not lead. */
 export function followerStores(view: ClusterView, region: Region): readonly Store[] {
-  return region.peers
-    .filter((peer) => !isLearner(peer) && peer.id !== region.leader?.id)
-    .map((peer) => view.store(peer.storeId))
-    .filter((store) => store !== undefined);
+  const followers = region.peers.filter((peer) => !isLearner(peer) && peer.id !== region.leader?.id);
+  return storesOfPeers(view, followers);
 }
 
 /** The stores whose peer is pending or down. */
@@ -97,7 +96,7 @@ export function tiers<T>(
   order: 'ascending' | 'descending',
 ): T[][] {
   const sign = order === 'ascending' ? 1 : -1;
-  const scored = items.map((item) => ({ item, score: score(item) }));
+  const scored = mapped(items, (item) => ({ item, score: score(item) }));
   scored.sort((a, b) => sign * (a.score - b.score));
   return equalsOf(scored);
 }

@@ -1,4 +1,5 @@
 /** How well stores are kept apart. Source: tikv/pd pkg/core/store.go and pkg/schedule/placement/fit.go. */
+import { mapped } from '../../../base/collections/mapped';
 import { type LocationCode, type LocationCodes, locationCodes } from '../location-codes';
 import type { Store } from '../model/store';
 
@@ -28,7 +29,7 @@ export function isolationScoreWith(
   replaced: number,
 ): (replacement: Store) => number {
   const codes = locationCodes(labels);
-  const places = stores.map((store) => codes.of(store));
+  const places = mapped(stores, (store) => codes.of(store));
   const at = stores.findIndex(({ id }) => id === replaced);
   return (replacement) => {
     if (at >= 0) places[at] = codes.of(replacement);

@@ -2,6 +2,7 @@
  * The hot peers of a cluster for one kind of flow, fed by heartbeats. What it knows is plain records.
  * Source: tikv/pd pkg/statistics/hot_peer_cache.go.
  */
+import { mapped } from '../../../../base/collections/mapped';
 import type { Region } from '../../model/region';
 import {
   type Dimension,
@@ -66,7 +67,10 @@ export class HotPeerCache {
       if (!region.peers.some((peer) => peer.storeId === storeId)) this.remove(region.id, storeId);
     }
     // As PD does, all are judged by what was known before the report.
-    const next = storeIds.map((storeId) => ({ storeId, peer: this.reported(region, storeId, flow, nowMs) }));
+    const next = mapped(storeIds, (storeId) => ({
+      storeId,
+      peer: this.reported(region, storeId, flow, nowMs),
+    }));
     for (const { storeId, peer } of next) {
       if (peer === 'unknown') continue;
       if (peer === undefined) this.remove(region.id, storeId);
@@ -109,7 +113,7 @@ export class HotPeerCache {
     nowMs: number,
   ): HotPeer | undefined | 'unknown' {
     const leader = region.leader?.storeId;
-    const regionStores = region.peers.map((peer) => peer.storeId);
+    const regionStores = mapped(region.peers, (peer) => peer.storeId);
     const peer = { regionId: region.id, storeId, isLeader: leader === storeId, regionStores, flow, nowMs };
     const own = this.of(region.id, storeId);
     const from = own ?? this.heritageOf(region);

@@ -2,6 +2,7 @@
  * What each store has to do now, what it will have once pending moves are done, and what it should have.
  * Source: tikv/pd pkg/statistics/store_hot_peers_infos.go, store_load.go and collector.go.
  */
+import { mapped } from '../../../../base/collections/mapped';
 import { groupBy } from '../../../../base/collections/maps';
 import type { Store } from '../../model/store';
 import type { Profile } from '../../profile';
@@ -70,9 +71,9 @@ export function loadDetails(input: LoadInput, resource: HotResource): ReadonlyMa
     input.peers.filter(({ isLeader }) => isLeader || !movesLeader(resource)),
     ({ storeId }) => storeId,
   );
-  const parts = input.stores
-    .map((store) => partOf(input, resource, store, peers.get(store.id) ?? noPeers))
-    .filter((part) => part !== undefined);
+  const parts = mapped(input.stores, (store) =>
+    partOf(input, resource, store, peers.get(store.id) ?? noPeers),
+  ).filter((part) => part !== undefined);
   const details = new Map<number, LoadDetail>();
   for (const isTiflash of [false, true])
     for (const detail of withExpectation(parts.filter((part) => part.isTiflash === isTiflash)))
@@ -90,7 +91,7 @@ function partOf(
   const engine = engineOf(store, input.profile);
   const isTiflash = engine === 'tiflash' || engine === 'tiflash_compute';
   if (flows === undefined || !takesPart(store, isTiflash, resource)) return undefined;
-  const ofPeers = sumLoads(peers.map(({ loads }) => loads));
+  const ofPeers = sumLoads(mapped(peers, ({ loads }) => loads));
   const current = { loads: currentLoads(flows, ofPeers, isTiflash, resource), hotPeers: peers.length };
   const future = withPending(current, input, resource, store.id);
   const history = (input.history.get(store.id) ?? noHistory).samples;
@@ -146,18 +147,18 @@ function withExpectation(parts: readonly Part[]): readonly LoadDetail[] {
     const sum = sumLoads(list);
     return mapLoads((dimension) => sum[dimension] / count);
   };
-  const loads = parts.map(({ current }) => current.loads);
+  const loads = mapped(parts, ({ current }) => current.loads);
   const expected = mean(loads);
-  const samples = Math.max(0, ...parts.map(({ history }) => history.length));
+  const samples = Math.max(0, ...mapped(parts, ({ history }) => history.length));
   const expectedHistory = Array.from({ length: samples }, (_, at) =>
-    mean(parts.map(({ history }) => history[at] ?? noLoads)),
+    mean(mapped(parts, ({ history }) => history[at] ?? noLoads)),
   );
   const hasHotPeer = parts.some(({ peers }) => peers.length > 0);
-  const variance = mean(loads.map((own) => squaredDistance(own, expected)));
+  const variance = mean(mapped(loads, (own) => squaredDistance(own, expected)));
   const deviation = mapLoads((dimension) =>
     !hasHotPeer || expected[dimension] === 0 ? 0 : Math.sqrt(variance[dimension]) / expected[dimension],
   );
-  return parts.map(({ store, isTiflash, peers, current, future, low, high, history }) => {
+  return mapped(parts, ({ store, isTiflash, peers, current, future, low, high, history }) => {
     return {
       store,
       isTiflash,

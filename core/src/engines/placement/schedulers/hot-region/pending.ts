@@ -2,6 +2,7 @@
  * What operators of this scheduler will move from store to store, and what those that have ended have moved that the
  * stores' figures do not show yet. Source: tikv/pd pkg/schedule/schedulers/hot_region.go, calcPendingInfluence.
  */
+import { mapped } from '../../../../base/collections/mapped';
 import type { FlowKind, Loads } from './dimension';
 
 export interface PendingMove {
@@ -26,7 +27,7 @@ export function withEnd(
   atMs: number,
   isSuccess: boolean,
 ): readonly PendingMove[] {
-  return pendings.map((pending) =>
+  return mapped(pendings, (pending) =>
     pending.regionId === regionId && pending.end === null
       ? { ...pending, end: { atMs, isSuccess } }
       : pending,
