@@ -121,8 +121,8 @@ export function isOfPolicy({ rules }: Placed): boolean {
 }
 
 /** Puts the parts without a policy under the rules that PD holds now. Isolation by labels that no file has is left out. */
-export function followRules(parts: readonly Part[], cluster: Description, untold: readonly string[]): void {
-  const { config, rules } = knownIsolation(cluster.view.config, cluster.rules, untold);
+export function followRules(parts: readonly Part[], cluster: Description, unknown: readonly string[]): void {
+  const { config, rules } = knownIsolation(cluster.view.config, cluster.rules, unknown);
   for (const part of parts) {
     const held =
       rules === undefined

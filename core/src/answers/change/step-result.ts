@@ -103,7 +103,7 @@ function effectOf(
   const [fromMs = 0, toMs = 0] = [played[0]?.startsMs, played.at(-1)?.endsMs];
   const during = <T extends { readonly tMs: number }>(points: readonly T[] = []) =>
     points.filter(({ tMs }) => tMs >= fromMs && tMs < toMs);
-  const scenes = during(ending?.stage.scenes);
+  const periods = during(ending?.stage.periods);
   const curve = ending === undefined ? [] : unavailableOf(ending);
   const sum = (figure: (one: Progress) => number) => played.reduce((all, one) => all + figure(one), 0);
   const { regions = [] } = ending?.stage.world ?? {};
@@ -111,14 +111,14 @@ function effectOf(
   const figures = {
     // Elections for a store that died before are not the step's doing.
     unavailable: !played.some(({ operation }) => operation.what === 'restart')
-      ? Math.max(0, ...scenes.map(({ noQuorum }) => noQuorum))
+      ? Math.max(0, ...periods.map(({ noQuorum }) => noQuorum))
       : Math.max(shareAt(curve, fromMs), ...during(curve).map(({ share }) => share)),
-    degraded: Math.max(0, ...scenes.map(({ degraded }) => degraded)),
+    degraded: Math.max(0, ...periods.map(({ degraded }) => degraded)),
     leadersMoved: Math.min(1, sum(({ leaders }) => leaders) / Math.max(1, regions.length)),
     bytesMoved,
     fill: bytesMoved > 0 && ending !== undefined && knowsFill(ending) ? (played.at(-1)?.fill ?? null) : null,
   };
-  const stops = scenes.some(({ service }) => stopsService(service));
+  const stops = periods.some(({ service }) => stopsService(service));
   const told: readonly (readonly [Template | undefined, number | boolean | null])[] = [
     [templates.stops, stops],
     [templates.serves, !stops && figures.unavailable === 0],

@@ -77,7 +77,7 @@ export function judgeSimulation(book: Runbook, ending: Ending): void {
       stores: storesNeeded(book),
     });
   const open = operations.findIndex(({ endsMs }) => endsMs === undefined);
-  const outage = stage.scenes.find(({ noQuorum }) => noQuorum > (stage.scenes[0]?.noQuorum ?? 0));
+  const outage = stage.periods.find(({ noQuorum }) => noQuorum > (stage.periods[0]?.noQuorum ?? 0));
   const lastRules = operations.findLastIndex(({ operation }) => operation.what === 'apply');
   const [unmet] =
     lastRules < 0 ? [] : obstaclesOf(ending.cluster, stage.world, stage.world.regions, language, askedMost);
@@ -133,12 +133,12 @@ function judgeRoom(book: Runbook, ending: Ending): void {
       stores: storesNeeded(book),
     });
   }
-  const rising = (scenes: typeof stage.scenes) =>
-    loadOf(ending, scenes).filter((one) => one.resource !== 'disk-space' && one.peak > one.before + 0.001);
+  const rising = (periods: typeof stage.periods) =>
+    loadOf(ending, periods).filter((one) => one.resource !== 'disk-space' && one.peak > one.before + 0.001);
   for (const why of loadMessages(
     rising([last]).filter(({ peak }) => peak > 1),
     language,
   ))
     book.refuse(refusals.load, String(why.args.scope), { why });
-  book.risks.push(...loadMessages(rising(stage.scenes), language));
+  book.risks.push(...loadMessages(rising(stage.periods), language));
 }

@@ -117,7 +117,7 @@ export function* judgingRecovery(
 /** What can be said of `objectives.survive` without placing any copy. Undefined where PD and TiDB survive. */
 export function judgeService(
   cluster: Description,
-  { domains, level: key, isUntold }: SafetyQuestion,
+  { domains, level: key, isUnknown }: SafetyQuestion,
 ): Judgement | undefined {
   const where = whereabouts(cluster.nodes);
   const broken = domains
@@ -137,7 +137,7 @@ export function judgeService(
       }),
     };
   }
-  if (isMachineLevel(key) || (!isUntold && broken.length === 0)) return undefined;
+  if (isMachineLevel(key) || (!isUnknown && broken.length === 0)) return undefined;
   const level = levelWord(key);
   const why = message(messages.unplaced, { level, key: cluster.isKubernetes ? 'sites' : 'hosts' });
   return { status: 'unknown', missing: 'places', message: message(messages.unknown, { level, why }) };

@@ -11,11 +11,11 @@ import type { Layout } from '../../simulator/pd/layout/regions';
 import { togetherShare } from '../../simulator/pd/together';
 import type { Progress } from '../../simulator/simulation/operations';
 import type { Failure, Script } from '../../simulator/simulation/script/script';
-import type { Played } from '../../simulator/simulation/simulation';
-import type { Scene } from '../../simulator/simulation/stage';
+import type { SimulationRun } from '../../simulator/simulation/simulation';
+import type { Period } from '../../simulator/simulation/stage';
 import { type Obstacle, obstaclesOf } from '../diagnosis/repair-obstacles';
 
-export interface Ending extends Played {
+export interface Ending extends SimulationRun {
   readonly script: Script;
   readonly layout: Layout;
   readonly language: Language;
@@ -23,8 +23,8 @@ export interface Ending extends Played {
   readonly cluster: Description;
   readonly failures: readonly Failure[];
   /** The scene in which least was served, and the last one. */
-  readonly worst: Scene;
-  readonly last: Scene;
+  readonly worst: Period;
+  readonly last: Period;
   /** When the last failure was over; undefined where one lasts, or there was none. */
   readonly healsMs: number | undefined;
   /** What keeps PD from making the missing copies. */
@@ -38,12 +38,12 @@ export interface Ending extends Played {
 /** Regions that are asked what they lack. */
 const askedMost = 60;
 
-export function endingOf(played: Played, layout: Layout, language: Language): Ending {
-  const { stage, operations } = played;
-  const { script, scenes, faults, world, ledger, pd } = stage;
-  const last = scenes.at(-1);
+export function endingOf(run: SimulationRun, layout: Layout, language: Language): Ending {
+  const { stage, operations } = run;
+  const { script, periods, faults, world, ledger, pd } = stage;
+  const last = periods.at(-1);
   if (last === undefined) throw new Error('every play ends with a scene');
-  const stores = pd.cluster.stores.map((one, place) => ({ ...one, state: stateOf(played, one, place) }));
+  const stores = pd.cluster.stores.map((one, place) => ({ ...one, state: stateOf(run, one, place) }));
   const cluster = withStores({ ...pd.cluster, nodes: last.members }, stores);
   const failed = faults.all.filter(({ isPlanned }) => !isPlanned);
   const isOver = failed.length > 0 && failed.every(({ nodes }) => nodes.size === 0);
@@ -56,13 +56,13 @@ export function endingOf(played: Played, layout: Layout, language: Language): En
     );
   };
   return {
-    ...played,
+    ...run,
     script,
     layout,
     language,
     cluster,
     failures: failed.map(({ failure }) => failure),
-    worst: scenes.toSorted(worstFirst)[0] ?? last,
+    worst: periods.toSorted(worstFirst)[0] ?? last,
     last,
     healsMs: isOver ? Math.max(...failed.flatMap(({ endedMs }) => [...endedMs.values()])) : undefined,
     obstacles: obstaclesFor(ledger.lacking()),
@@ -74,12 +74,12 @@ export function endingOf(played: Played, layout: Layout, language: Language): En
 }
 
 /** The Regions of the cluster, after all splits and merges. */
-export function regionsAtEnd({ stage: { world } }: Played): number {
+export function regionsAtEnd({ stage: { world } }: SimulationRun): number {
   return Math.round(world.totalWeight * world.weight);
 }
 
-function worstFirst(a: Scene, b: Scene): number {
-  const stops = ({ service }: Scene) => Number(stopsService(service));
+function worstFirst(a: Period, b: Period): number {
+  const stops = ({ service }: Period) => Number(stopsService(service));
   return (
     b.lost - a.lost ||
     stops(b) - stops(a) ||
@@ -89,7 +89,7 @@ function worstFirst(a: Scene, b: Scene): number {
   );
 }
 
-function stateOf({ stage, horizonMs }: Played, { store }: DescribedStore, place: number): StoreState {
+function stateOf({ stage, horizonMs }: SimulationRun, { store }: DescribedStore, place: number): StoreState {
   const { world } = stage;
   const nodeState = world.now.stores[place]?.nodeState;
   if (nodeState === 'Removed') return 'Tombstone';

@@ -148,7 +148,7 @@ function stepEvents({ operations, stage, language }: Ending, step: Step, tMs: nu
   add(tMs, fails[step.how.kind], step.subject, step);
   const members = nodesIn(step.domains).flatMap(({ role, name }) => (role === 'pd' ? [name] : []));
   if (!silences(step) || members.length === 0) return;
-  if (stage.scenes.some((scene) => scene.tMs === tMs && scene.service.pd === 'lost'))
+  if (stage.periods.some((period) => period.tMs === tMs && period.service.pd === 'lost'))
     add(tMs, messages.pd, 'PD', step);
   else add(tMs, message(messages.pdMember, { members: joinList(members, language) }), 'PD', step);
 }

@@ -3,10 +3,10 @@
 import type { SimulateResult } from '../../model/results/results';
 import type { Gap } from '../../simulator/simulation/gaps';
 import { type SharePoint, shareCurve } from '../../simulator/simulation/shares';
-import type { Played } from '../../simulator/simulation/simulation';
+import type { SimulationRun } from '../../simulator/simulation/simulation';
 
 /** The share of the Regions without a quorum or a leader. Elections under way at the end are followed to theirs. */
-export function unavailableOf({ stage }: Played): SharePoint[] {
+export function unavailableOf({ stage }: SimulationRun): SharePoint[] {
   return shareCurve([[...stage.gaps.all, ...stage.gaps.corrections]]);
 }
 
@@ -17,11 +17,11 @@ export function gapMs(gaps: readonly Gap[], share: number): number {
 }
 
 /** Of the Regions that lost their leader and kept their quorum. */
-export function electionsOf({ stage }: Played): Gap[] {
+export function electionsOf({ stage }: SimulationRun): Gap[] {
   return stage.gaps.all.filter(({ isElection, toMs }) => isElection && Number.isFinite(toMs));
 }
 
-export function rtoOf(played: Played): SimulateResult['rtoMs'] {
-  const gaps = electionsOf(played);
+export function rtoOf(run: SimulationRun): SimulateResult['rtoMs'] {
+  const gaps = electionsOf(run);
   return gaps.length === 0 ? null : { p50: gapMs(gaps, 0.5), p99: gapMs(gaps, 0.99), max: gapMs(gaps, 1) };
 }

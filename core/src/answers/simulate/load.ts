@@ -17,7 +17,7 @@ import { percent } from '../../model/results/percent';
 import { resourceNames } from '../../model/results/resource';
 import type { LoadResult } from '../../model/results/results';
 import { roleOf, scopeName } from '../../model/sizing/components';
-import type { Scene } from '../../simulator/simulation/stage';
+import type { Period } from '../../simulator/simulation/stage';
 import type { Ending } from './ending';
 
 const messages = {
@@ -32,7 +32,7 @@ const messages = {
 } satisfies Record<string, Template>;
 
 /** One entry for each resource of a component whose load is known. */
-export function loadOf(ending: Ending, scenes: readonly Scene[] = ending.stage.scenes): LoadResult[] {
+export function loadOf(ending: Ending, periods: readonly Period[] = ending.stage.periods): LoadResult[] {
   const overfull = overfullDisks(ending.script.start).map(({ scope, resource, use }) => ({
     scope,
     resource,
@@ -40,22 +40,22 @@ export function loadOf(ending: Ending, scenes: readonly Scene[] = ending.stage.s
     peak: use,
     atMs: 0,
   }));
-  const all = [...work(ending, scenes), ...overfull, ...diskSpace(ending)];
+  const all = [...work(ending, periods), ...overfull, ...diskSpace(ending)];
   // The components on one machine name it alike.
   return [...groupBy(all, ({ scope, resource }) => `${scope} ${resource}`).values()].map(([first]) => first);
 }
 
 /** One entry for each component, and one for its busiest part where that gets busy before the rest. */
-function work({ script: { start, cluster }, last }: Ending, scenes: readonly Scene[]): LoadResult[] {
+function work({ script: { start, cluster }, last }: Ending, periods: readonly Period[]): LoadResult[] {
   const usual = usualLoad(start).filter(isHardLimit);
   if (usual.length === 0) return [];
   const returning = new Set(last.serving);
   const awaySince = new Map<Node, number>();
-  const points = scenes.map(({ tMs, members, serving }, at) => {
+  const points = periods.map(({ tMs, members, serving }, at) => {
     const up = new Set(serving);
     for (const node of serving) awaySince.delete(node);
     // PD rebuilds nothing of a store that is back before it is marked Down.
-    const untilMs = scenes[at + 1]?.tMs ?? tMs;
+    const untilMs = periods[at + 1]?.tMs ?? tMs;
     const away = members.filter(
       (node) =>
         !up.has(node) &&
@@ -105,7 +105,7 @@ function diskSpace({ cluster, script, stage, curve }: Ending): LoadResult[] {
     const before = shareOf(script.start.nodes, atStart);
     const points = curve.map(({ tMs, usedBytes }) => ({
       tMs,
-      share: shareOf(stage.scenes.findLast((scene) => scene.tMs <= tMs)?.serving ?? [], usedBytes),
+      share: shareOf(stage.periods.findLast((period) => period.tMs <= tMs)?.serving ?? [], usedBytes),
     }));
     return peakOf({ scope, resource: 'disk-space' }, before, points);
   });

@@ -136,7 +136,7 @@ function lossOf({ script, failures: [failure, other] }: Ending): string[] {
 /** The components with nodes of unknown location, whose failure with the rest would change the answer. */
 export function undecidedRoles({ stage, script }: Ending): Role[] {
   const roles = new Set<Role>();
-  for (const { service, domains, serving } of stage.scenes) {
+  for (const { service, domains, serving } of stage.periods) {
     const perhaps = new Set(domains.flatMap((domain) => domain.perhaps));
     if (service.pd === 'unknown') roles.add('pd');
     if (perhaps.size === 0) continue;

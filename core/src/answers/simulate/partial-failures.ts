@@ -62,7 +62,7 @@ export function partialFailureMessages(ending: Ending): Message[] {
   const { stage, last, language, cluster } = ending;
   const { isForwarded } = cluster.requests;
   const atPeak = (kind: keyof Hindrance, template: Template) => {
-    const peak = stage.scenes.reduce((most, scene) => Math.max(most, scene[kind]), 0);
+    const peak = stage.periods.reduce((most, period) => Math.max(most, period[kind]), 0);
     return peak === 0 ? [] : [message(template, { share: percent(last[kind] || peak, language) })];
   };
   return [

@@ -103,11 +103,11 @@ export function replicationMessages(ending: Ending): Message[] {
 }
 
 /** Of the first time that writes wait. */
-function waitMessages({ stage: { scenes }, language }: Ending, states: readonly Exposure[]): Message[] {
-  const at = scenes.findIndex(({ unsynced }) => unsynced > 0);
-  const first = scenes[at];
+function waitMessages({ stage: { periods }, language }: Ending, states: readonly Exposure[]): Message[] {
+  const at = periods.findIndex(({ unsynced }) => unsynced > 0);
+  const first = periods[at];
   if (first === undefined) return [];
-  const endMs = scenes.slice(at).find(({ unsynced }) => unsynced === 0)?.tMs;
+  const endMs = periods.slice(at).find(({ unsynced }) => unsynced === 0)?.tMs;
   return endMs !== undefined && states.findLast(({ tMs }) => tMs <= endMs)?.state === 'async'
     ? [message(messages.waits, { time: printDuration(endMs - first.tMs, language) })]
     : [message(messages.waitsForCopies, { share: percent(first.unsynced, language) })];

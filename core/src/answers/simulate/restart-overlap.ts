@@ -4,7 +4,7 @@ import { type Language, type Message, message, type Template } from '../../base/
 import { percent } from '../../model/results/percent';
 import type { Fault } from '../../simulator/simulation/faults';
 import { silences } from '../../simulator/simulation/script/script';
-import type { Scene, Stage } from '../../simulator/simulation/stage';
+import type { Period, Stage } from '../../simulator/simulation/stage';
 
 const messages = {
   overlap: {
@@ -22,24 +22,24 @@ function lastsAt({ fromMs, nodes, endedMs }: Fault, tMs: number): boolean {
   return fromMs <= tMs && (nodes.size > 0 || [...endedMs.values()].some((toMs) => toMs > tMs));
 }
 
-/** The scenes in which more Regions have no quorum than just before the restart of a store, or just after it. */
-export function scenesHurtByRestart({ faults, scenes }: Stage): Scene[] {
-  if (scenes.every(({ noQuorum }) => noQuorum === 0)) return [];
+/** The periods in which more Regions have no quorum than just before the restart of a store, or just after it. */
+export function periodsHurtByRestart({ faults, periods }: Stage): Period[] {
+  if (periods.every(({ noQuorum }) => noQuorum === 0)) return [];
   return faults.all.flatMap((fault) => {
     const isOfStore = fault.failure.named.some(({ role }) => role === 'tikv');
     if (!fault.isPlanned || !isOfStore) return [];
-    const first = scenes.findIndex(({ tMs }) => lastsAt(fault, tMs));
-    const last = scenes.findLastIndex(({ tMs }) => lastsAt(fault, tMs));
-    const share = (at: number) => scenes[at]?.noQuorum ?? 0;
+    const first = periods.findIndex(({ tMs }) => lastsAt(fault, tMs));
+    const last = periods.findLastIndex(({ tMs }) => lastsAt(fault, tMs));
+    const share = (at: number) => periods[at]?.noQuorum ?? 0;
     const isCause =
-      share(first) > share(first - 1) || (last + 1 < scenes.length && share(last) > share(last + 1));
-    return isCause ? scenes.slice(first, last + 1) : [];
+      share(first) > share(first - 1) || (last + 1 < periods.length && share(last) > share(last + 1));
+    return isCause ? periods.slice(first, last + 1) : [];
   });
 }
 
 /** Names the restart as the cause of an outage; nothing where it is none. */
 export function restartCause(stage: Stage, language: Language): Message | undefined {
-  const [worst] = scenesHurtByRestart(stage).sort((a, b) => b.noQuorum - a.noQuorum);
+  const [worst] = periodsHurtByRestart(stage).sort((a, b) => b.noQuorum - a.noQuorum);
   if (worst === undefined) return undefined;
   const overlaps = stage.faults.all.some(
     (fault) => !fault.isPlanned && silences(fault.failure) && lastsAt(fault, worst.tMs),

@@ -17,7 +17,7 @@ import { electionsOf, rtoOf } from './leaderless';
 import { limitMessage } from './operations';
 import { recoveredOf } from './recovery';
 import { repairSoFar } from './repair-result';
-import { restartCause, scenesHurtByRestart } from './restart-overlap';
+import { periodsHurtByRestart, restartCause } from './restart-overlap';
 
 const messages = {
   fails: { en: '{failure} fails.', 'zh-cn': '{failure} 故障。' },
@@ -152,9 +152,9 @@ function quorums(ending: Ending): Message[] {
   const { worst, language, stage } = ending;
   const failure = failureMessage(ending);
   const restart = restartCause(stage, language);
-  const ofRestart = new Set(scenesHurtByRestart(stage));
-  const noQuorum = stage.scenes.reduce(
-    (most, scene) => (ofRestart.has(scene) ? most : Math.max(most, scene.noQuorum)),
+  const ofRestart = new Set(periodsHurtByRestart(stage));
+  const noQuorum = stage.periods.reduce(
+    (most, period) => (ofRestart.has(period) ? most : Math.max(most, period.noQuorum)),
     0,
   );
   const parts = failure === undefined ? [] : [failure];
@@ -166,7 +166,7 @@ function quorums(ending: Ending): Message[] {
     );
   else if (failure !== undefined && restart === undefined)
     parts.push(
-      message(stage.scenes.some(({ degraded }) => degraded > 0) ? messages.serves : messages.nothing),
+      message(stage.periods.some(({ degraded }) => degraded > 0) ? messages.serves : messages.nothing),
     );
   if (restart !== undefined) parts.push(restart);
   if (worst.lost > 0) parts.push(message(messages.lost, { share: percent(worst.lost, language) }));
@@ -197,7 +197,7 @@ function services({ worst, cluster, language, stage }: Ending): Message[] {
     parts.push(message(messages.tiflash, { share: percent(service.tiflash, language) }));
   const computes = (nodes: typeof members) => nodes.some(({ tiflashMode }) => tiflashMode === 'compute');
   if (computes(members) && !computes(serving)) parts.push(message(messages.noCompute));
-  const noColumns = stage.scenes.reduce((most, scene) => Math.max(most, scene.noColumns), 0);
+  const noColumns = stage.periods.reduce((most, period) => Math.max(most, period.noColumns), 0);
   return noColumns === 0
     ? parts
     : [...parts, message(messages.noColumns, { share: percent(noColumns, language) })];
@@ -209,7 +209,7 @@ function healing(ending: Ending): Message[] {
   const wasAway =
     healsMs !== undefined &&
     ending.failures.some(silences) &&
-    stage.scenes.some(({ degraded }) => degraded > 0);
+    stage.periods.some(({ degraded }) => degraded > 0);
   const wasGivenUp = stage.ledger.made.length > 0 || stage.happenings.some(({ what }) => what === 'down');
   const gone = stage.storesOf(nodesIn(last.domains)).length;
   const hasFailover = obstacles.length > 0 && gone > 0 && cluster.failoverPods >= gone;

@@ -10,7 +10,7 @@ import { layingOut } from '../../simulator/pd/layout/regions';
 import { brokenInvariants } from '../../simulator/simulation/invariants';
 import { failureScript, type OneFailure } from '../../simulator/simulation/script/failure';
 import { daysMost, nodesIn, type Script, silences } from '../../simulator/simulation/script/script';
-import { playing, simulatedRegions } from '../../simulator/simulation/simulation';
+import { runningSimulation, simulatedRegions } from '../../simulator/simulation/simulation';
 import { expectedOutage, preparingOutages } from '../survive/outage';
 import { type Ending, endingOf } from './ending';
 import { cureOf, cureStep } from './hot-cure';
@@ -107,14 +107,14 @@ export function* runningScript(
   const layout = yield* layingOut(script.start, most);
   if (silencesSeveral(script)) yield* preparingOutages(script.start);
   yield doneAfter.layout;
-  const played = yield* mapProgress(
-    playing(script, layout, untilMs, expectedOutage),
+  const run = yield* mapProgress(
+    runningSimulation(script, layout, untilMs, expectedOutage),
     (share) => doneAfter.layout + (doneAfter.play - doneAfter.layout) * share,
   );
-  const broken = brokenInvariants(played);
+  const broken = brokenInvariants(run);
   if (broken.length > 0)
     return { ok: false, problem: message(messages.broken, { names: broken.join(', ') }) };
-  const ending = endingOf(played, layout, language);
+  const ending = endingOf(run, layout, language);
   yield doneAfter.play;
   return { ok: true, result: ending };
 }

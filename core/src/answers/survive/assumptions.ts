@@ -120,8 +120,8 @@ function noteLabels(model: SurvivalModel, note: AddAssumption, language: Languag
   const locationLabels = cluster.levels;
   if (cluster.refusedIsolation !== undefined)
     note(messages.isolationIgnored, { level: cluster.refusedIsolation });
-  const untold = unlistedLabels(locationLabels, where);
-  if (untold.length > 0) note(messages.labelsIgnored, { labels: untold.join(', ') });
+  const unlisted = unlistedLabels(locationLabels, where);
+  if (unlisted.length > 0) note(messages.labelsIgnored, { labels: unlisted.join(', ') });
   const pods = where.stores.filter(({ address }) => address === undefined);
   const unknown = locationLabels.filter((level) => pods.some((node) => domainOf(node, level) === undefined));
   if (model.labelsUnknown)

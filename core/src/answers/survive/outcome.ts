@@ -102,11 +102,11 @@ export function surviveOutcome(
   if (level === undefined) return answer('unknown', messages.noAnswer);
   const missing =
     from < 0 && (objective?.unit === 'machine' || objective?.unit === 'domain') ? wanted : undefined;
-  const untold = wanted === '' ? cluster.unknownLabels[0] : undefined;
+  const unknown = wanted === '' ? cluster.unknownLabels[0] : undefined;
   const open =
     safety === undefined
       ? (missing ??
-        untold ??
+        unknown ??
         judged.find(({ failures }) => failures.some(({ service }) => !service.ok))?.level)
       : undefined;
   const isOpen = open !== undefined || safety?.answer === 'unknown' || mayBeOverloaded(cluster);

@@ -21,7 +21,7 @@ export interface SafetyQuestion {
   readonly level: string;
   readonly domains: readonly FailureDomain[];
   /** The files do not say what fails together on this level: `domains` are Pods, or none. */
-  readonly isUntold: boolean;
+  readonly isUnknown: boolean;
 }
 
 const noLevel: Template = {
@@ -59,14 +59,14 @@ function levelChoices(cluster: Description): Omit<SafetyQuestion, 'down'>[] {
       level,
       // A host label does not name the machines without a store, and may split one machine in two.
       domains: isMachineLevel(level) && !isMachine ? [...domains, ...machines] : domains,
-      isUntold: isMachine && ofPods,
+      isUnknown: isMachine && ofPods,
     })),
     ...[...cluster.levels, 'host', 'machine'].map((level) =>
       isMachineLevel(level)
-        ? { level, domains: machines, isUntold: ofPods }
-        : { level, domains: [], isUntold: true },
+        ? { level, domains: machines, isUnknown: ofPods }
+        : { level, domains: [], isUnknown: true },
     ),
-    ...(ofPods ? [{ level: 'Pod', domains: machines, isUntold: false }] : []),
-    { level: 'store', domains: storeDomains(where), isUntold: false },
+    ...(ofPods ? [{ level: 'Pod', domains: machines, isUnknown: false }] : []),
+    { level: 'store', domains: storeDomains(where), isUnknown: false },
   ];
 }

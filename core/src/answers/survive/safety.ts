@@ -133,11 +133,11 @@ export function safetyOf(
   return { answer, sentence, level, down: down.map(({ path }) => path), unsafe, unknown };
 }
 
-function gapIn({ cluster, where }: SurvivalModel, { isUntold, level }: SafetyQuestion): Message | undefined {
+function gapIn({ cluster, where }: SurvivalModel, { isUnknown, level }: SafetyQuestion): Message | undefined {
   const missing = where.stores.length === 0 ? ['TiKV'] : cluster.missing;
   if (missing.length > 0)
     return message(messages.missing, { missing: localized((language) => joinList(missing, language)) });
-  return isUntold ? message(messages.untold, { level: levelWord(level) }) : undefined;
+  return isUnknown ? message(messages.untold, { level: levelWord(level) }) : undefined;
 }
 
 /** What was given, and the stores that a dump shows as failed. */
@@ -196,10 +196,10 @@ function harmOf(
   language: Language,
 ): Message | undefined {
   const { shares, range, service } = damage;
-  const isUntold =
+  const isUnknown =
     model.labelsUnknown || [model.gone, ...failed].some(({ perhaps }) => perhaps.stores.length > 0);
-  const unavailable = isUntold ? range.low : shares.unavailable;
-  if (shares.lost > 0 && !isUntold) return ofRegions(model, messages.lost, shares.lost, language);
+  const unavailable = isUnknown ? range.low : shares.unavailable;
+  if (shares.lost > 0 && !isUnknown) return ofRegions(model, messages.lost, shares.lost, language);
   if (stopsService(service)) return message(service.pd === 'lost' ? messages.pd : messages.tidb);
   if (unavailable > 0) return ofRegions(model, messages.unavailable, unavailable, language);
   const overload = overloadOf(damage);

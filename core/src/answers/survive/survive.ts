@@ -158,14 +158,14 @@ function* answering(model: SurvivalModel, options: SurviveOptions): Generator<un
   yield* model.settling();
   yield* model.refilling();
   yield settledShare;
-  const tell = failureKeyOf(model);
+  const keyOf = failureKeyOf(model);
   const answer: Judge = (failed, alike) => judge(model, failed, language, alike);
   const judged: JudgedLevel[] = [];
   for (const level of model.levels) {
-    judged.push({ level, classes: yield* judgingLevel(level, model.equivalence, answer, options, tell) });
+    judged.push({ level, classes: yield* judgingLevel(level, model.equivalence, answer, options, keyOf) });
     yield settledShare + ((judgedShare - settledShare) * judged.length) / model.levels.length;
   }
-  const alone = options.alone === true ? yield* judgingAlone(model, answer, tell) : undefined;
+  const alone = options.alone === true ? yield* judgingAlone(model, answer, keyOf) : undefined;
   const nowhere = model.nowhere.map((rule) => message(messages.nowhere, { rule: ruleWords(rule) }));
   const cuts = yield* cutsOf(model, new Map(judged.map(({ level, classes }) => [level, classes])));
   return {

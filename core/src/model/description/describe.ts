@@ -120,10 +120,10 @@ function make(cluster: Cluster, plan: Plan | undefined): Description {
   const version = cluster.version.value;
   const schedulers = schedulersOf(cluster);
   const nodes = nodesOf(cluster);
-  const untold = unknownLabels(cluster, nodes);
+  const unknown = unknownLabels(cluster, nodes);
   const tables = tablesOf(cluster, plan, (table) => tableBytes(table)?.mid);
   const ruled = rulesOf(cluster, tables, asked);
-  const { config, rules, open } = knownIsolation(asked, ruled.set, untold);
+  const { config, rules, open } = knownIsolation(asked, ruled.set, unknown);
   const { classes, areSharesAssumed } = classesOf(
     rules,
     config,
@@ -178,7 +178,7 @@ function make(cluster: Cluster, plan: Plan | undefined): Description {
     missing: cluster.missing,
     nodes,
     levels: config.replication.locationLabels,
-    unknownLabels: untold,
+    unknownLabels: unknown,
     openIsolation: open,
     view,
     stores: at.stores,
@@ -205,7 +205,7 @@ function make(cluster: Cluster, plan: Plan | undefined): Description {
       ...(dump === undefined ? [] : surplusAssumption(version)),
       ...at.assumptions,
       ...ruled.assumptions,
-      ...unknownLabelsMessage(untold),
+      ...unknownLabelsMessage(unknown),
     ],
   };
 }

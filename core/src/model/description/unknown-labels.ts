@@ -73,12 +73,12 @@ export interface KnownIsolation {
 export function knownIsolation(
   config: Config,
   rules: RuleSet | undefined,
-  untold: readonly string[],
+  unknown: readonly string[],
 ): KnownIsolation {
   const isOpen = ({ isolationLevel, locationLabels }: Isolation) => {
     if (isolationLevel === '' || isOwnHost(isolationLevel, locationLabels)) return false;
     const upTo = locationLabels.slice(0, Math.max(0, locationLabels.indexOf(isolationLevel)) + 1);
-    return upTo.some((label) => untold.includes(label));
+    return upTo.some((label) => unknown.includes(label));
   };
   const told = <T extends Isolation>(one: T): T => (isOpen(one) ? { ...one, isolationLevel: '' } : one);
   const { replication, schedule } = config;

@@ -20,8 +20,8 @@ export function roomUpTo(
   after: readonly Moment[],
 ): number | undefined {
   if (!data.isAssumed) return undefined;
-  const growth = before.map(({ usedBytes }, place) =>
-    usedBytes === 0 ? 1 : (after[place]?.usedBytes ?? 0) / usedBytes,
+  const growth = before.map(({ usedBytes }, storeIndex) =>
+    usedBytes === 0 ? 1 : (after[storeIndex]?.usedBytes ?? 0) / usedBytes,
   );
   const most = Math.max(1, ...growth);
   return most > 1.001 ? view.config.schedule.lowSpaceRatio / most : undefined;

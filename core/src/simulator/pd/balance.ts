@@ -33,7 +33,7 @@ export function balanceRegions(
 ): boolean {
   let moved = false;
   const fruitless = new Set<number>(settled);
-  const balancer = new RegionBalancer({ ...roundOf(world, withPlayedTolerance(world), choose), fruitless });
+  const balancer = new RegionBalancer({ ...roundOf(world, withSampleTolerance(world), choose), fruitless });
   for (let quiet = 0; quiet < quietRounds && pace.canRun('region'); ) {
     const operator = balancer.next();
     const region = world.regions[(operator?.regionId ?? 0) - 1];
@@ -54,7 +54,7 @@ export function balanceRegions(
 }
 
 /** PD tolerates a difference of so many Regions; a played Region stands for several of them. */
-function withPlayedTolerance({ now, weight, grain }: World): ClusterView {
+function withSampleTolerance({ now, weight, grain }: World): ClusterView {
   const most = now.stores.reduce((count, { regionCount }) => Math.max(count, regionCount), 0);
   const tolerantSizeRatio = Math.max(
     1,
@@ -104,12 +104,12 @@ export function* balancingLeaders(world: World, choose: Choose, most: number): G
 }
 
 /** PD's evict-leader moves up to `most` played leaders off a store; returns how many could go. */
-export function evictLeaders(world: World, choose: Choose, place: number, most: number): number {
-  const stores = new Map([[world.now.stores[place]?.id ?? 0, allKeys]]);
+export function evictLeaders(world: World, choose: Choose, storeIndex: number, most: number): number {
+  const stores = new Map([[world.now.stores[storeIndex]?.id ?? 0, allKeys]]);
   const round = roundOf(world, world.now, choose);
   let moved = 0;
   // It draws one Region at a time, and many may have no follower that can lead.
-  for (let misses = 0; moved < most && misses < 3 * world.leadersOn(place); ) {
+  for (let misses = 0; moved < most && misses < 3 * world.leadersOn(storeIndex); ) {
     const more = transfer(world, evictLeader(round, stores, 1));
     moved += more;
     misses = more === 0 ? misses + 1 : 0;
@@ -143,9 +143,12 @@ function leadersTooMany(world: World): number {
 
 /** The simulated leaders by place, and their mean over the stores that are up. */
 function leadersOf(world: World): { readonly leaders: readonly number[]; readonly mean: number } {
-  const leaders = mapped(world.now.stores, (_, place) => world.leadersOn(place));
+  const leaders = mapped(world.now.stores, (_, storeIndex) => world.leadersOn(storeIndex));
   const all = leaders.reduce((sum, count) => sum + count, 0);
-  return { leaders, mean: all / Math.max(1, leaders.filter((_, place) => world.alive[place] === 1).length) };
+  return {
+    leaders,
+    mean: all / Math.max(1, leaders.filter((_, storeIndex) => world.alive[storeIndex] === 1).length),
+  };
 }
 
 function roundOf(world: World, view: ClusterView, choose: Choose): Scheduling {

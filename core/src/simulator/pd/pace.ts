@@ -51,9 +51,9 @@ export interface Timing {
   /** A moment, or a slice of time, for which limits are open anew. */
   open(nowMs: number): void;
   /** Whether a store takes one more copy now. */
-  hasRoom(place: number): boolean;
+  hasRoom(storeIndex: number): boolean;
   /** Whether one more copy may leave a store now. */
-  canGive(place: number): boolean;
+  canGive(storeIndex: number): boolean;
   canRun(kind: Kind): boolean;
   move(move: Move): Trip;
   /** Regions in a row that no store can take at the moment: the slice ends with them. */
@@ -78,8 +78,8 @@ export class InTurns implements Timing {
     this.taken.clear();
   }
 
-  hasRoom(place: number): boolean {
-    return (this.taken.get(place) ?? 0) < this.takesMost;
+  hasRoom(storeIndex: number): boolean {
+    return (this.taken.get(storeIndex) ?? 0) < this.takesMost;
   }
 
   canRun(): boolean {
@@ -129,7 +129,7 @@ export class Pace implements Timing {
     [this.nowMs, this.endMs] = [0, 0];
     const { stores } = cluster;
     const placesIn = (...states: string[]) =>
-      new Set(stores.flatMap(({ state }, place) => (states.includes(state) ? [place] : [])));
+      new Set(stores.flatMap(({ state }, storeIndex) => (states.includes(state) ? [storeIndex] : [])));
     this.drained = placesIn('Offline');
     this.down = placesIn('Down', 'Disconnected');
     this.spareBytesPerSecond = new Float64Array(stores.length).fill(Number.POSITIVE_INFINITY);
@@ -152,14 +152,14 @@ export class Pace implements Timing {
       return { 'add-peer': rateOf('add-peer'), 'remove-peer': rateOf('remove-peer') };
     });
     const held = (data.regions * 3) / Math.max(1, stores.length * this.weight);
-    const quickestMs = Math.min(...stores.map((_, place) => this.takeMs(place, usualSize)));
+    const quickestMs = Math.min(...stores.map((_, storeIndex) => this.takeMs(storeIndex, usualSize)));
     this.sliceMs = Math.ceil(Math.max(operatorMs, quickestMs * Math.max(1, Math.floor(held / slicesMost))));
   }
 
   /** A copy on a store that is down costs a fifth of its limit. */
-  setDown(place: number, isDown: boolean): void {
-    if (isDown) this.down.add(place);
-    else this.down.delete(place);
+  setDown(storeIndex: number, isDown: boolean): void {
+    if (isDown) this.down.add(storeIndex);
+    else this.down.delete(storeIndex);
   }
 
   open(nowMs: number, endMs = nowMs + this.sliceMs): void {
@@ -167,7 +167,8 @@ export class Pace implements Timing {
     this.endMs = endMs;
     for (const kind of ['replica', 'region'] as const) this.runs[kind] = Math.max(this.runs[kind], nowMs);
     for (const times of [this.takes, this.gives, this.sends]) {
-      for (let place = 0; place < times.length; place++) times[place] = Math.max(times[place] ?? 0, nowMs);
+      for (let storeIndex = 0; storeIndex < times.length; storeIndex++)
+        times[storeIndex] = Math.max(times[storeIndex] ?? 0, nowMs);
     }
   }
 
@@ -176,12 +177,12 @@ export class Pace implements Timing {
     this.endMs = Number.POSITIVE_INFINITY;
   }
 
-  hasRoom(place: number): boolean {
-    return (this.takes[place] ?? 0) < this.endMs;
+  hasRoom(storeIndex: number): boolean {
+    return (this.takes[storeIndex] ?? 0) < this.endMs;
   }
 
-  canGive(place: number): boolean {
-    return (this.gives[place] ?? 0) < this.endMs;
+  canGive(storeIndex: number): boolean {
+    return (this.gives[storeIndex] ?? 0) < this.endMs;
   }
 
   canRun(kind: Kind): boolean {
@@ -203,7 +204,7 @@ export class Pace implements Timing {
 
   /** Whether a limit is used up for now: what waits for it will be helped later. */
   get isUsedUp(): boolean {
-    const isFull = (_: number, place: number) => !this.hasRoom(place) || !this.canGive(place);
+    const isFull = (_: number, storeIndex: number) => !this.hasRoom(storeIndex) || !this.canGive(storeIndex);
     return !this.canRun('replica') || !this.canRun('region') || this.takes.some(isFull);
   }
 
@@ -218,13 +219,13 @@ export class Pace implements Timing {
       const most = Math.max(...counts.values());
       // Balancing touches other stores too, a little.
       const stores = [...counts.values()].filter((count) => count > most / 4).length;
-      return [...counts].map(([place, count]) => ({
+      return [...counts].map(([storeIndex, count]) => ({
         limit: {
           name,
-          value: isRate ? this.rateOf(place, name) : this.snapshotRateAt(place),
+          value: isRate ? this.rateOf(storeIndex, name) : this.snapshotRateAt(storeIndex),
           stores,
         },
-        busyMs: count * (isRate ? this.limitMs(place, name) : this.copyMsAt(place)),
+        busyMs: count * (isRate ? this.limitMs(storeIndex, name) : this.copyMsAt(storeIndex)),
       }));
     };
     const ofPd = (['replica', 'region'] as const).map((kind) => ({
@@ -241,30 +242,30 @@ export class Pace implements Timing {
     return all.sort((a, b) => b.busyMs - a.busyMs).find(({ busyMs }) => busyMs > 0)?.limit;
   }
 
-  private snapshotRateAt(place: number): number {
+  private snapshotRateAt(storeIndex: number): number {
     return Math.min(
       this.cluster.snapshotBytesPerSecond,
-      this.spareBytesPerSecond[place] ?? Number.POSITIVE_INFINITY,
+      this.spareBytesPerSecond[storeIndex] ?? Number.POSITIVE_INFINITY,
     );
   }
 
-  private copyMsAt(place: number): number {
-    return (this.cluster.data.copyBytes * this.weight * 1000) / this.snapshotRateAt(place);
+  private copyMsAt(storeIndex: number): number {
+    return (this.cluster.data.copyBytes * this.weight * 1000) / this.snapshotRateAt(storeIndex);
   }
 
-  private rateOf(place: number, kind: LimitKind): number {
-    const rate = this.rates[place]?.[kind] ?? Number.POSITIVE_INFINITY;
+  private rateOf(storeIndex: number, kind: LimitKind): number {
+    const rate = this.rates[storeIndex]?.[kind] ?? Number.POSITIVE_INFINITY;
     if (kind === 'add-peer') return rate;
-    if (this.drained.has(place)) return Number.POSITIVE_INFINITY;
-    return this.down.has(place) ? rate / downStoreCost : rate;
+    if (this.drained.has(storeIndex)) return Number.POSITIVE_INFINITY;
+    return this.down.has(storeIndex) ? rate / downStoreCost : rate;
   }
 
-  private limitMs(place: number, kind: LimitKind): number {
-    return (60_000 / this.rateOf(place, kind)) * this.weight;
+  private limitMs(storeIndex: number, kind: LimitKind): number {
+    return (60_000 / this.rateOf(storeIndex, kind)) * this.weight;
   }
 
-  private takeMs(place: number, { regions, bytes }: Size): number {
-    return Math.max(this.copyMsAt(place) * bytes, this.limitMs(place, 'add-peer') * regions);
+  private takeMs(storeIndex: number, { regions, bytes }: Size): number {
+    return Math.max(this.copyMsAt(storeIndex) * bytes, this.limitMs(storeIndex, 'add-peer') * regions);
   }
 
   private operatorsOf(kind: Kind): number {

@@ -46,7 +46,7 @@ export class Refill {
     const dice = randomStream(1, 'refill');
     const choose: Choose = (equals) => equals[equals.length <= 1 ? 0 : dice.below(equals.length)];
     const wanted = world.regions.map((region) => world.copiesOf(region));
-    for (const place of failed) world.switch(place, false);
+    for (const storeIndex of failed) world.switch(storeIndex, false);
     elect(world, dice);
     const downMs = cluster.view.config.schedule.maxStoreDownMs + 1;
     world.hear(downMs);
@@ -77,7 +77,7 @@ export class Refill {
 }
 
 function hasFullDisk(world: World): boolean {
-  return world.alive.some((isUp, place) => isUp === 1 && world.isFull(place));
+  return world.alive.some((isUp, storeIndex) => isUp === 1 && world.isFull(storeIndex));
 }
 
 export function* refilling(cluster: Description): Generator<void, Refill> {

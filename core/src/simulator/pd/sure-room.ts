@@ -30,7 +30,7 @@ export class SureRoom {
   /** Whether it is sure that all copies of lost stores find room. Stores go by their places in the description. */
   isLeftBy(lost: readonly number[]): boolean {
     const { cluster, scale, copies, unevenness } = this;
-    const gone = new Set(lost.map((place) => cluster.stores[place]?.disk));
+    const gone = new Set(lost.map((storeIndex) => cluster.stores[storeIndex]?.disk));
     const left = this.disks.filter(({ disk }) => !gone.has(disk));
     // A store has at most one copy of a Region: it never fills where all data find room on it.
     const all = cluster.data.regions * cluster.data.copyBytes * scale * slack;
@@ -38,9 +38,10 @@ export class SureRoom {
       return true;
     }
     if (copies === undefined) return false;
-    const lostBytes = lost.reduce((sum, place) => sum + usedBytes(cluster.stores[place]), 0) * scale;
+    const lostBytes =
+      lost.reduce((sum, storeIndex) => sum + usedBytes(cluster.stores[storeIndex]), 0) * scale;
     const level = cluster.view.config.replication.isolationLevel;
-    const [own, ...more] = new Set(lost.map((place) => placeValue(cluster.stores[place], level)));
+    const [own, ...more] = new Set(lost.map((storeIndex) => placeValue(cluster.stores[storeIndex], level)));
     if (more.length > 0) return false;
     const takers = level === '' ? left : left.filter(({ first }) => placeValue(first, level) === own);
     const rooms = takers.map(({ room, used }) => Math.max(0, room - used * unevenness)).sort((a, b) => a - b);
@@ -55,7 +56,7 @@ export class SureRoom {
     if (copies === undefined) return true;
     const gone = new Set(lost);
     const left = cluster.stores.filter(
-      ({ node, state }, place) => node.role === 'tikv' && state === 'Up' && !gone.has(place),
+      ({ node, state }, storeIndex) => node.role === 'tikv' && state === 'Up' && !gone.has(storeIndex),
     );
     const level = cluster.view.config.replication.isolationLevel;
     if (level === '') return left.length >= copies;

@@ -73,9 +73,9 @@ export class World {
     this.weight = weight;
     this.timeMs = 0;
     this.sizeMib = Math.max(2, regionMib(cluster) * weight);
-    for (const [place, { store }] of stores.entries()) this.placeOf[store.id] = place;
+    for (const [storeIndex, { store }] of stores.entries()) this.placeOf[store.id] = storeIndex;
     this.otherBytes = cluster.stores.map((store) => otherBytesOf(cluster, store));
-    const byDisk = groupBy(stores.keys(), (place) => stores[place]?.disk);
+    const byDisk = groupBy(stores.keys(), (storeIndex) => stores[storeIndex]?.disk);
     this.onDisk = stores.map(({ disk }) => byDisk.get(disk) ?? []);
     this.alive = Uint8Array.from(stores, ({ state }) =>
       state === 'Down' || state === 'Disconnected' ? 0 : 1,
@@ -88,11 +88,14 @@ export class World {
     this.regions = regions.map((region) => revised(region, size));
     for (const region of this.regions) this.count(region, 1);
     this.atStart = this.held.map((held) => ({ ...held }));
-    this.stores = stores.map(({ store }, place) => ({ ...store, limit: new LimitRoom(place, limits) }));
-    for (const [place, { store }] of stores.entries()) {
-      this.changed.add(place);
-      if (this.alive[place] === 0)
-        this.silentSinceMs.set(place, (store.lastHeartbeatMs ?? 0) - cluster.view.nowMs);
+    this.stores = stores.map(({ store }, storeIndex) => ({
+      ...store,
+      limit: new LimitRoom(storeIndex, limits),
+    }));
+    for (const [storeIndex, { store }] of stores.entries()) {
+      this.changed.add(storeIndex);
+      if (this.alive[storeIndex] === 0)
+        this.silentSinceMs.set(storeIndex, (store.lastHeartbeatMs ?? 0) - cluster.view.nowMs);
     }
     this.view = this.viewNow();
   }
@@ -110,7 +113,7 @@ export class World {
   /** PD hears of all stores that are up. Its clock stands still: what grows is how long the others have been silent. */
   hear(timeMs: number = this.timeMs): void {
     this.timeMs = timeMs;
-    for (const place of this.silentSinceMs.keys()) this.changed.add(place);
+    for (const storeIndex of this.silentSinceMs.keys()) this.changed.add(storeIndex);
     if (this.changed.size > 0) this.view = this.viewNow();
   }
 
@@ -128,11 +131,11 @@ export class World {
   }
 
   /** The store goes silent, or is heard of again. */
-  switch(place: number, isUp: boolean): void {
-    this.alive[place] = isUp ? 1 : 0;
-    if (isUp) this.silentSinceMs.delete(place);
-    else this.silentSinceMs.set(place, this.timeMs);
-    this.changed.add(place);
+  switch(storeIndex: number, isUp: boolean): void {
+    this.alive[storeIndex] = isUp ? 1 : 0;
+    if (isUp) this.silentSinceMs.delete(storeIndex);
+    else this.silentSinceMs.set(storeIndex, this.timeMs);
+    this.changed.add(storeIndex);
   }
 
   /** For how long a store, by its id, has been silent. */
@@ -141,42 +144,42 @@ export class World {
   }
 
   /** What an operator or a scheduler changes of a store in PD. */
-  change(place: number, part: Partial<Store>): void {
-    const store = this.stores[place];
-    if (store !== undefined) this.stores[place] = { ...store, ...part };
-    this.changed.add(place);
+  change(storeIndex: number, part: Partial<Store>): void {
+    const store = this.stores[storeIndex];
+    if (store !== undefined) this.stores[storeIndex] = { ...store, ...part };
+    this.changed.add(storeIndex);
     this.hear();
   }
 
   /** Something else takes all free space of the store's disk, or gives it back. */
-  fillDisk(place: number, isFull: boolean): void {
-    const taken = (this.foreignBytes.get(place) ?? 0) + (this.stores[place]?.availableBytes ?? 0);
-    this.foreignBytes.set(place, isFull ? taken : 0);
-    this.change(place, {});
+  fillDisk(storeIndex: number, isFull: boolean): void {
+    const taken = (this.foreignBytes.get(storeIndex) ?? 0) + (this.stores[storeIndex]?.availableBytes ?? 0);
+    this.foreignBytes.set(storeIndex, isFull ? taken : 0);
+    this.change(storeIndex, {});
   }
 
   /** Other settings, rules, labels and disks for the same stores. */
   configure(cluster: Description): void {
     this.cluster = cluster;
-    for (const [place, { store }] of cluster.stores.entries()) {
-      this.change(place, { labels: store.labels, capacityBytes: store.capacityBytes });
+    for (const [storeIndex, { store }] of cluster.stores.entries()) {
+      this.change(storeIndex, { labels: store.labels, capacityBytes: store.capacityBytes });
     }
   }
 
   /** Played copies on a store. */
-  peersOn(place: number): number {
-    return this.held[place]?.peers ?? 0;
+  peersOn(storeIndex: number): number {
+    return this.held[storeIndex]?.peers ?? 0;
   }
 
-  leadersOn(place: number): number {
-    return this.held[place]?.leaders ?? 0;
+  leadersOn(storeIndex: number): number {
+    return this.held[storeIndex]?.leaders ?? 0;
   }
 
   /** Where no disk is known, one is assumed for the figures. */
-  capacityOf(place: number): number {
+  capacityOf(storeIndex: number): number {
     return (
-      this.stores[place]?.capacityBytes ||
-      Math.max(assumedDiskBytes, (this.cluster.stores[place]?.store.usedBytes ?? 0) / assumedFill.mid)
+      this.stores[storeIndex]?.capacityBytes ||
+      Math.max(assumedDiskBytes, (this.cluster.stores[storeIndex]?.store.usedBytes ?? 0) / assumedFill.mid)
     );
   }
 
@@ -216,30 +219,35 @@ export class World {
   }
 
   /** Bytes that the simulated copies on a store take. */
-  copiesBytesOn(place: number): number {
-    return (this.held[place]?.bytes ?? 0) * this.copyBytesAt(place);
+  copiesBytesOn(storeIndex: number): number {
+    return (this.held[storeIndex]?.bytes ?? 0) * this.copyBytesAt(storeIndex);
   }
 
   /** Of a simulated copy of the usual size. */
-  copyBytesAt(place: number): number {
-    return copyBytesOn(this.cluster.data, this.cluster.stores[place]?.node.role ?? 'tikv') * this.weight;
+  copyBytesAt(storeIndex: number): number {
+    return copyBytesOn(this.cluster.data, this.cluster.stores[storeIndex]?.node.role ?? 'tikv') * this.weight;
   }
 
   /** Bytes of the store's data, and of whatever else has filled its disk. */
-  takenBytes(place: number): number {
+  takenBytes(storeIndex: number): number {
     return (
-      this.momentOf(place).usedBytes + (this.otherBytes[place] ?? 0) + (this.foreignBytes.get(place) ?? 0)
+      this.momentOf(storeIndex).usedBytes +
+      (this.otherBytes[storeIndex] ?? 0) +
+      (this.foreignBytes.get(storeIndex) ?? 0)
     );
   }
 
   /** The same as a share of the disk. */
-  usedShare(place: number): number {
-    return this.takenBytes(place) / this.capacityOf(place);
+  usedShare(storeIndex: number): number {
+    return this.takenBytes(storeIndex) / this.capacityOf(storeIndex);
   }
 
   /** The disk as PD last heard of it. */
-  diskOf(place: number): Pick<Store, 'capacityBytes' | 'availableBytes'> {
-    return { capacityBytes: this.capacityOf(place), availableBytes: this.stores[place]?.availableBytes ?? 0 };
+  diskOf(storeIndex: number): Pick<Store, 'capacityBytes' | 'availableBytes'> {
+    return {
+      capacityBytes: this.capacityOf(storeIndex),
+      availableBytes: this.stores[storeIndex]?.availableBytes ?? 0,
+    };
   }
 
   /** The Regions by store, as PD's schedulers draw them. */
@@ -286,7 +294,7 @@ export class World {
 
   /** PD hears of every store anew. */
   renewStores(): void {
-    for (const place of this.stores.keys()) this.changed.add(place);
+    for (const storeIndex of this.stores.keys()) this.changed.add(storeIndex);
     this.hear();
   }
 
@@ -296,16 +304,16 @@ export class World {
   }
 
   /** Bytes that are free on the store's disk now; below 0 where its data does not fit. */
-  freeBytes(place: number): number {
-    const store = this.cluster.stores[place]?.store;
+  freeBytes(storeIndex: number): number {
+    const store = this.cluster.stores[storeIndex]?.store;
     const isCounted = this.cluster.dumps.includes('store');
     let free = (isCounted ? store?.availableBytes : store?.capacityBytes) ?? 0;
     // Other stores may share the disk.
-    for (const neighbour of this.onDisk[place] ?? []) {
+    for (const neighbour of this.onDisk[storeIndex] ?? []) {
       const usedBefore = isCounted ? (this.cluster.stores[neighbour]?.store.usedBytes ?? 0) : 0;
       free -= this.momentOf(neighbour).usedBytes - usedBefore;
     }
-    return free - (this.foreignBytes.get(place) ?? 0);
+    return free - (this.foreignBytes.get(storeIndex) ?? 0);
   }
 
   /** Copies on stores that are up. */
@@ -316,13 +324,13 @@ export class World {
   }
 
   /** What PD counted in a dump, else what was placed, and what has changed since. */
-  momentOf(place: number): Moment {
-    const held = this.held[place];
-    const before = this.atStart[place];
-    const store = this.cluster.stores[place]?.store;
+  momentOf(storeIndex: number): Moment {
+    const held = this.held[storeIndex];
+    const before = this.atStart[storeIndex];
+    const store = this.cluster.stores[storeIndex]?.store;
     if (!held || !before || !store) return { leaders: 0, peers: 0, usedBytes: 0 };
     const { weight } = this;
-    const copyBytes = this.copyBytesAt(place);
+    const copyBytes = this.copyBytesAt(storeIndex);
     const isCounted = this.cluster.dumps.includes('store');
     const leaders = isCounted ? store.leaderCount : before.leaderRegions * weight;
     const peers = isCounted ? store.regionCount : before.peerRegions * weight;
@@ -332,7 +340,7 @@ export class World {
       peers: Math.max(0, Math.round(peers + (held.peerRegions - before.peerRegions) * weight)),
       usedBytes: Math.max(
         0,
-        usedBytes + (held.bytes - before.bytes) * copyBytes + (this.extraBytes[place] ?? 0),
+        usedBytes + (held.bytes - before.bytes) * copyBytes + (this.extraBytes[storeIndex] ?? 0),
       ),
     };
   }
@@ -341,16 +349,19 @@ export class World {
   get hasTaker(): boolean {
     const { lowSpaceRatio } = this.view.config.schedule;
     return this.view.stores.some(
-      (store, place) =>
-        this.alive[place] === 1 && isUp(store) && store.limit.addPeer && !isLowSpace(store, lowSpaceRatio),
+      (store, storeIndex) =>
+        this.alive[storeIndex] === 1 &&
+        isUp(store) &&
+        store.limit.addPeer &&
+        !isLowSpace(store, lowSpaceRatio),
     );
   }
 
   /** Beyond the line from which on PD puts nothing more there. */
-  isFull(place: number): boolean {
-    const store = this.stores[place];
+  isFull(storeIndex: number): boolean {
+    const store = this.stores[storeIndex];
     if (store === undefined) return false;
-    const latest = this.changed.has(place) ? this.withFigures(place, store) : store;
+    const latest = this.changed.has(storeIndex) ? this.withFigures(storeIndex, store) : store;
     return isLowSpace(latest, this.view.config.schedule.lowSpaceRatio);
   }
 
@@ -365,9 +376,9 @@ export class World {
   }
 
   private viewNow(): ClusterView {
-    for (const place of this.changed) {
-      const store = this.stores[place];
-      if (store !== undefined) this.stores[place] = this.withFigures(place, store);
+    for (const storeIndex of this.changed) {
+      const store = this.stores[storeIndex];
+      if (store !== undefined) this.stores[storeIndex] = this.withFigures(storeIndex, store);
     }
     this.changed.clear();
     const { placeOf } = this;
@@ -379,14 +390,14 @@ export class World {
     });
   }
 
-  private withFigures(place: number, store: Store): Store {
-    const held = this.held[place];
-    const described = this.cluster.stores[place];
+  private withFigures(storeIndex: number, store: Store): Store {
+    const held = this.held[storeIndex];
+    const described = this.cluster.stores[storeIndex];
     if (held === undefined || described === undefined) return store;
     const { nowMs } = this.cluster.view;
-    const silentSinceMs = this.silentSinceMs.get(place);
-    const { peers, usedBytes } = this.momentOf(place);
-    const availableBytes = store.capacityBytes === 0 ? 0 : Math.max(0, this.freeBytes(place));
+    const silentSinceMs = this.silentSinceMs.get(storeIndex);
+    const { peers, usedBytes } = this.momentOf(storeIndex);
+    const availableBytes = store.capacityBytes === 0 ? 0 : Math.max(0, this.freeBytes(storeIndex));
     const lastHeartbeatMs = silentSinceMs === undefined ? nowMs : nowMs - (this.timeMs - silentSinceMs);
     return heardStore(store, held, this.sizeMib, { lastHeartbeatMs, peers, usedBytes, availableBytes });
   }

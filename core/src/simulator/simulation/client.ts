@@ -8,7 +8,7 @@ import { stopsService } from '../../model/results/state';
 import { servedMs } from './retries';
 import { nodesIn, silences } from './script/script';
 import { type SharePoint, shareCurve, thinned } from './shares';
-import type { Scene, Stage } from './stage';
+import type { Period, Stage } from './stage';
 
 /** A share of the requests fails from a moment on; when that ends is known within a range. */
 interface Disturbance {
@@ -40,16 +40,16 @@ const asBefore = 0.01;
  * before `sinceMs` are left out.
  */
 export function clientOf(stage: Stage, sinceMs = 0): ClientResult {
-  const { scenes } = stage;
+  const { periods } = stage;
   const { isForwarded } = stage.pd.cluster.requests;
   const causes = [
     withoutLeader(stage),
     lostServers(stage, 'tidb', tidbLost),
     lostServers(stage, 'pd', pdLost(stage)),
-    whileLasting(scenes, ({ service }) => Number(stopsService(service)), restart),
-    whileLasting(scenes, ({ cutOff }) => cutOff, retry, isForwarded ? reconnect.mid : never),
-    whileLasting(scenes, ({ refused }) => refused, retry),
-    whileLasting(scenes, ({ unsynced }) => unsynced, retry),
+    whileLasting(periods, ({ service }) => Number(stopsService(service)), restart),
+    whileLasting(periods, ({ cutOff }) => cutOff, retry, isForwarded ? reconnect.mid : never),
+    whileLasting(periods, ({ refused }) => refused, retry),
+    whileLasting(periods, ({ unsynced }) => unsynced, retry),
   ];
   const curveOf = (end: keyof TimeRange) =>
     shareCurve(
@@ -115,17 +115,17 @@ function withoutLeader({ gaps, script }: Stage): Disturbance[] {
 
 /** A share of each scene, and `tail` longer. The cluster finds a way around it `mostMs` after it began. */
 function whileLasting(
-  scenes: readonly Scene[],
-  shareOf: (scene: Scene) => number,
+  periods: readonly Period[],
+  shareOf: (period: Period) => number,
   tail: TimeRange,
   mostMs = never,
 ): Disturbance[] {
   let sinceMs = never;
-  return scenes.flatMap((scene, at) => {
-    const share = shareOf(scene);
-    sinceMs = share === 0 ? never : Math.min(sinceMs, scene.tMs);
-    const toMs = Math.min(scenes[at + 1]?.tMs ?? never, sinceMs + mostMs);
-    return share === 0 || toMs <= scene.tMs ? [] : [{ fromMs: scene.tMs, toMs: after(toMs, tail), share }];
+  return periods.flatMap((period, at) => {
+    const share = shareOf(period);
+    sinceMs = share === 0 ? never : Math.min(sinceMs, period.tMs);
+    const toMs = Math.min(periods[at + 1]?.tMs ?? never, sinceMs + mostMs);
+    return share === 0 || toMs <= period.tMs ? [] : [{ fromMs: period.tMs, toMs: after(toMs, tail), share }];
   });
 }
 
@@ -136,10 +136,10 @@ type Lost = (
   isPlanned: boolean,
 ) => { readonly share: number; readonly lasts: TimeRange }[];
 
-function lostServers({ faults, scenes, script }: Stage, role: Node['role'], effect: Lost): Disturbance[] {
+function lostServers({ faults, periods, script }: Stage, role: Node['role'], effect: Lost): Disturbance[] {
   return faults.all.flatMap(({ failure, fromMs, isPlanned }) => {
     if (!silences(failure)) return [];
-    const before = scenes.findLast(({ tMs }) => tMs < fromMs)?.serving ?? script.start.nodes;
+    const before = periods.findLast(({ tMs }) => tMs < fromMs)?.serving ?? script.start.nodes;
     const servers = before.filter((node) => node.role === role);
     const shareIn = (nodes: readonly Node[]) =>
       servers.filter((node) => nodes.includes(node)).length / Math.max(1, servers.length);

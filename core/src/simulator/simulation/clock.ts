@@ -1,6 +1,6 @@
 /** PD's timestamps while a clock is wrong, and after it is set right. Raft counts ticks and notices nothing. */
 import { defaultTso, startTso, updateTso } from '../../engines/placement/member/tso';
-import type { Process } from './agenda';
+import type { Process } from './event-queue';
 import type { Fault } from './faults';
 import type { Stage } from './stage';
 

@@ -5,29 +5,29 @@ import { disconnectedAfterMs } from '../../engines/placement/store/state';
 import type { Node } from '../../model/description/nodes';
 import { patienceMs } from '../../model/description/patience';
 import { reportDown } from '../pd/outage';
-import type { Process } from './agenda';
 import { wrongClock } from './clock';
+import type { Process } from './event-queue';
 import type { Fault } from './faults';
 import { type Failure, type Heal, silences } from './script/script';
 import { raisesSlowScore, slowDisk } from './slow-disk';
-import type { Happening, Stage } from './stage';
+import type { SimulatedEvent, Stage } from './stage';
 
 export function fail(stage: Stage, failure: Failure): void {
-  const { agenda, faults, pd } = stage;
+  const { queue, faults, pd } = stage;
   const { how } = failure;
   const fault = faults.begin(failure, stage.nowMs);
   stage.update(lossOf(failure));
   const stores = stage.storesOf(fault.nodes);
   if (silences(failure) && stores.length > 0) {
-    agenda.start(noticing(stage, fault, 'disconnected', disconnectedAfterMs));
-    agenda.start(noticing(stage, fault, 'reported', pd.cluster.raftstore.maxPeerDownMs));
-    agenda.start(givingUp(stage, fault.fromMs, () => isSettled(stage, fault), failure));
+    queue.start(noticing(stage, fault, 'disconnected', disconnectedAfterMs));
+    queue.start(noticing(stage, fault, 'reported', pd.cluster.raftstore.maxPeerDownMs));
+    queue.start(givingUp(stage, fault.fromMs, () => isSettled(stage, fault), failure));
   }
-  if (how.kind === 'clock') agenda.start(wrongClock(stage, fault, how.byMs));
+  if (how.kind === 'clock') queue.start(wrongClock(stage, fault, how.byMs));
   for (const { node, place } of stores) {
-    if (how.kind === 'fullDisk') agenda.start(fullDisk(stage, fault, node, place));
+    if (how.kind === 'fullDisk') queue.start(fullDisk(stage, fault, node, place));
     if (node.role === 'tikv' && raisesSlowScore(stage, failure))
-      agenda.start(slowDisk(stage, fault, node, place));
+      queue.start(slowDisk(stage, fault, node, place));
   }
 }
 
@@ -50,7 +50,7 @@ function lossOf({ how, isDeaf }: Failure): Loss {
   return isDeaf === true ? 'deaf' : 'silence';
 }
 
-function* noticing(stage: Stage, fault: Fault, what: Happening['what'], afterMs: number): Process {
+function* noticing(stage: Stage, fault: Fault, what: SimulatedEvent['what'], afterMs: number): Process {
   yield { atMs: fault.fromMs + afterMs, until: () => fault.nodes.size === 0 };
   if (!isSettled(stage, fault) && (what === 'reported' || stage.pd.hasMajority))
     stage.note(what, fault.failure);
@@ -78,24 +78,24 @@ export function* givingUp(stage: Stage, fromMs: number, isBack: () => boolean, f
  * Something else takes all free space. TiKV hands its leaders to stores that can write, without PD; the store writes
  * again once PD has moved enough copies away to free the disk's reserve.
  */
-function* fullDisk(stage: Stage, fault: Fault, node: Node, place: number): Process {
+function* fullDisk(stage: Stage, fault: Fault, node: Node, storeIndex: number): Process {
   const { pd, world, faults } = stage;
   const { steps } = stage.script;
   const isOver = () => !fault.nodes.has(node);
-  world.fillDisk(place, true);
+  world.fillDisk(storeIndex, true);
   stage.ledger.recount();
-  pd.keepLeadersOff(place, true, 'filled');
+  pd.keepLeadersOff(storeIndex, true, 'filled');
   pd.reconsider();
   yield { ...stage.after(pd.cluster.raftstore.storeHeartbeatMs), until: isOver };
-  if (!isOver() && pd.evict(place, world.leadersOn(place)) > 0)
+  if (!isOver() && pd.evict(storeIndex, world.leadersOn(storeIndex)) > 0)
     stage.note('handsOver', fault.failure, node.id);
   stage.update();
   const hasSpace = () => {
-    const disk = world.diskOf(place);
+    const disk = world.diskOf(storeIndex);
     return disk.availableBytes > 0 && pd.cluster.diskReserve(disk) === undefined;
   };
   yield { until: () => isOver() || hasSpace() };
-  pd.keepLeadersOff(place, false, 'filled');
+  pd.keepLeadersOff(storeIndex, false, 'filled');
   pd.reconsiderLeaders();
   if (!isOver()) {
     faults.end(fault, [node], stage.nowMs);
@@ -107,6 +107,6 @@ function* fullDisk(stage: Stage, fault: Fault, node: Node, place: number): Proce
     .find((step) => step.kind === 'heal' && step.nodes.includes(node))?.atMs;
   if (typeof atMs !== 'number') return;
   yield { atMs };
-  world.fillDisk(place, false);
+  world.fillDisk(storeIndex, false);
   stage.ledger.recount();
 }

@@ -58,9 +58,9 @@ export function hindranceOf(
       unsynced += world.weightOf(id);
   }
   const all = world.totalWeight || 1;
-  const leaders = cluster.stores.map(({ node }, place) => ({
+  const leaders = cluster.stores.map(({ node }, storeIndex) => ({
     node,
-    share: world.leadersOn(place) / Math.max(1, world.regions.length),
+    share: world.leadersOn(storeIndex) / Math.max(1, world.regions.length),
   }));
   return {
     cutOff: cutOffShare(faults, serving, leaders),

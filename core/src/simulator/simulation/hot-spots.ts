@@ -8,7 +8,7 @@ import { withEnd } from '../../engines/placement/schedulers/hot-region/pending';
 import { run } from '../pd/patrol';
 import type { Flows } from '../writes/flows';
 import type { Piece } from '../writes/pieces';
-import type { Process } from './agenda';
+import type { Process } from './event-queue';
 import type { Stage } from './stage';
 import type { WriteSteps } from './writing';
 
@@ -117,8 +117,8 @@ function loadsOf(bytes: number, entryBytes: number, ledBytes = bytes): Loads {
 /** A store counts the bytes and keys of all its peers, and the requests of its leaders. */
 function storeFlows({ world }: Stage, { copies, leads }: Flows, entryBytes: number): Map<number, StoreFlows> {
   return new Map(
-    world.now.stores.flatMap(({ id, nodeState }, place) => {
-      const write = loadsOf(copies[place] ?? 0, entryBytes, leads[place] ?? 0);
+    world.now.stores.flatMap(({ id, nodeState }, storeIndex) => {
+      const write = loadsOf(copies[storeIndex] ?? 0, entryBytes, leads[storeIndex] ?? 0);
       return world.isUp(id) && nodeState !== 'Removed' ? [[id, { read: noLoads, write }] as const] : [];
     }),
   );

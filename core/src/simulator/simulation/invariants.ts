@@ -1,21 +1,22 @@
 /** What holds at the end of every play. A play that breaks one is a bug of ours, and gives no answer. */
-import type { Played } from './simulation';
+import type { SimulationRun } from './simulation';
 
 /** The names of the invariants that are broken. */
-export function brokenInvariants({ stage }: Played): string[] {
+export function brokenInvariants({ stage }: SimulationRun): string[] {
   const { world } = stage;
   const counted = Array.from(world.alive, () => 0);
   for (const { peers } of world.regions) {
     for (const { storeId } of peers) counted[world.place(storeId)] = (counted[world.place(storeId)] ?? 0) + 1;
   }
   const invariants = {
-    'peers-conserved': counted.every((peers, place) => peers === world.peersOn(place)),
+    'peers-conserved': counted.every((peers, storeIndex) => peers === world.peersOn(storeIndex)),
     'one-copy-per-store': world.regions.every(
       ({ peers }) => new Set(peers.map(({ storeId }) => storeId)).size === peers.length,
     ),
     'leader-is-up': world.regions.every(({ leader }) => leader === null || world.isUp(leader.storeId)),
     'only-members-hold-copies': stage.script.cluster.stores.every(
-      ({ node }, place) => stage.members.has(node) || stage.faults.buried.has(node) || counted[place] === 0,
+      ({ node }, storeIndex) =>
+        stage.members.has(node) || stage.faults.buried.has(node) || counted[storeIndex] === 0,
     ),
     'bytes-conserved': stage.writing?.writes.isConserved ?? true,
     'limits-kept': stage.pd.pace.overruns === 0,

@@ -41,9 +41,9 @@ export class Ledger {
 
   constructor(private readonly world: World) {
     this.fullAtMs = new Float64Array(world.alive.length).fill(Number.NaN);
-    for (const place of world.alive.keys()) {
+    for (const storeIndex of world.alive.keys()) {
       // What was full before did not fill up.
-      if (world.isFull(place)) this.fullAtMs[place] = Number.POSITIVE_INFINITY;
+      if (world.isFull(storeIndex)) this.fullAtMs[storeIndex] = Number.POSITIVE_INFINITY;
     }
     this.wanted = world.regions.map((region) => world.copiesOf(region));
   }
@@ -68,8 +68,9 @@ export class Ledger {
   followWrites(): void {
     const { world } = this;
     if (this.missing > 0) this.countMissing();
-    for (const place of world.alive.keys())
-      if (Number.isNaN(this.fullAtMs[place]) && world.isFull(place)) this.fullAtMs[place] = world.nowMs;
+    for (const storeIndex of world.alive.keys())
+      if (Number.isNaN(this.fullAtMs[storeIndex]) && world.isFull(storeIndex))
+        this.fullAtMs[storeIndex] = world.nowMs;
     this.curve.offer(world.nowMs, () => this.sample());
   }
 
@@ -132,9 +133,12 @@ export class Ledger {
   private shifted(figures: Figures, operators: readonly Noted[], by: 1 | -1): Figures {
     const { world } = this;
     const usedBytes = [...figures.usedBytes];
-    const add = (place: number, copies: number) => {
-      if (place >= 0)
-        usedBytes[place] = Math.max(0, (usedBytes[place] ?? 0) + world.copyBytesAt(place) * copies);
+    const add = (storeIndex: number, copies: number) => {
+      if (storeIndex >= 0)
+        usedBytes[storeIndex] = Math.max(
+          0,
+          (usedBytes[storeIndex] ?? 0) + world.copyBytesAt(storeIndex) * copies,
+        );
     };
     let share = figures.underReplicated;
     for (const { before, done } of operators) {
@@ -163,7 +167,7 @@ export class Ledger {
     const { world } = this;
     return {
       underReplicated: this.missingShare,
-      usedBytes: Array.from(world.alive, (_, place) => world.takenBytes(place)),
+      usedBytes: Array.from(world.alive, (_, storeIndex) => world.takenBytes(storeIndex)),
     };
   }
 }

@@ -5,8 +5,8 @@ import type { FailedDomain } from '../../model/description/failures/failure-doma
 import type { Node } from '../../model/description/nodes';
 import type { Limit } from '../pd/pace';
 import type { Done } from '../pd/patrol';
-import type { Process } from './agenda';
 import { changeData } from './data-operations';
+import type { Process } from './event-queue';
 import { evicting } from './eviction';
 import type { Listener } from './pd';
 import { type RecoveryRefusal, recovering } from './recovery';
@@ -113,8 +113,8 @@ function refusalOf(stage: Stage, { joins, leaves, settings }: Operation): Progre
   if (members.length > 0 && members.every((member) => leaves.includes(member))) return 'last-pd';
   const { config, profile } = (settings ?? stage.pd.cluster).view;
   const joining = new Set(stage.storesOf(joins).map(({ place }) => place));
-  const stores = stage.world.now.stores.map((store, place) =>
-    joining.has(place) ? { ...store, nodeState: 'Serving' as const } : store,
+  const stores = stage.world.now.stores.map((store, storeIndex) =>
+    joining.has(storeIndex) ? { ...store, nodeState: 'Serving' as const } : store,
   );
   const evicted = new Set(stores.filter(({ pauseLeaderIn }) => pauseLeaderIn).map(({ id }) => id));
   for (const { place } of stage.storesOf(leaves)) {
@@ -158,18 +158,18 @@ function* scaling(stage: Stage, progress: Progress): Process<number> {
   pd.listeners.add(listener);
   stage.faults.heal(joins, stage.nowMs);
   for (const node of joins) members.add(node);
-  for (const place of joining) {
-    world.change(place, { nodeState: 'Serving' });
-    pd.pace.drained.delete(place);
+  for (const storeIndex of joining) {
+    world.change(storeIndex, { nodeState: 'Serving' });
+    pd.pace.drained.delete(storeIndex);
   }
-  for (const node of leaves) stage.agenda.start(removing(stage, progress.operation, node, () => lastMs));
+  for (const node of leaves) stage.queue.start(removing(stage, progress.operation, node, () => lastMs));
   const movesData = joining.length + leaving.length > 0 || progress.operation.settings !== undefined;
   if (movesData) pd.reconsider();
   if (joining.length > 0) pd.hasNewStores = true;
   stage.update();
   yield { until: () => leaves.every((node) => !members.has(node)) };
   // A new store that nothing fills has not taken its share.
-  const isFilled = () => pd.balancesRegions || joining.every((place) => world.peersOn(place) > 0);
+  const isFilled = () => pd.balancesRegions || joining.every((storeIndex) => world.peersOn(storeIndex) > 0);
   if (what !== 'scaleIn' && movesData && progress.operation.endsAtOnce !== true)
     yield { until: () => pd.isSettled && isFilled() };
   yield { atMs: lastMs };
@@ -181,14 +181,14 @@ function* scaling(stage: Stage, progress: Progress): Process<number> {
 /** A store is Offline until it is empty, and PD lifts its limit for copies that leave. Other nodes go at once. */
 function* removing(stage: Stage, operation: Operation, node: Node, lastMoveMs: () => number): Process {
   const { world, pd } = stage;
-  const place = stage.placeOf(node);
-  if (place !== undefined) {
-    world.change(place, { nodeState: 'Removing' });
-    pd.pace.drained.add(place);
-    yield { until: () => world.peersOn(place) === 0 };
+  const storeIndex = stage.storeIndexOf(node);
+  if (storeIndex !== undefined) {
+    world.change(storeIndex, { nodeState: 'Removing' });
+    pd.pace.drained.add(storeIndex);
+    yield { until: () => world.peersOn(storeIndex) === 0 };
     const atMs = lastMoveMs();
     yield { atMs };
-    world.change(place, { nodeState: 'Removed' });
+    world.change(storeIndex, { nodeState: 'Removed' });
     stage.note('tombstone', operation, node.id, atMs);
   }
   stage.members.delete(node);
@@ -206,15 +206,15 @@ function* restarting(stage: Stage, progress: Progress, node: Node): Process {
   yield { until: () => !stage.isSilent(node) || !stage.members.has(node) };
   progress.waitsFor = undefined;
   if (!stage.members.has(node)) return;
-  const place = stage.placeOf(node);
-  if (place !== undefined) {
-    pd.keepLeadersOff(place, true);
+  const storeIndex = stage.storeIndexOf(node);
+  if (storeIndex !== undefined) {
+    pd.keepLeadersOff(storeIndex, true);
     progress.leaders += yield* evicting(
       stage,
-      place,
+      storeIndex,
       stage.after(transferTimeoutMs[pd.cluster.isKubernetes ? 'kubernetes' : 'tiup']),
     );
-    if (world.leadersOn(place) > 0) {
+    if (world.leadersOn(storeIndex) > 0) {
       progress.timedOut.push(node);
       stage.note('timeout', operation, node.id);
     }
@@ -231,10 +231,10 @@ function* restarting(stage: Stage, progress: Progress, node: Node): Process {
   const fault = faults.begin(stop, stage.nowMs, true);
   stage.update('crash');
   yield stage.after(
-    restartMs.process + (place === undefined ? 0 : world.momentOf(place).peers * restartMs.peer),
+    restartMs.process + (storeIndex === undefined ? 0 : world.momentOf(storeIndex).peers * restartMs.peer),
   );
   faults.end(fault, [node], stage.nowMs);
-  if (place !== undefined) pd.keepLeadersOff(place, false);
+  if (storeIndex !== undefined) pd.keepLeadersOff(storeIndex, false);
   pd.reconsiderLeaders();
   stage.update();
   stage.note('restarted', operation, node.id);

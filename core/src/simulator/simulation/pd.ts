@@ -119,24 +119,24 @@ export class Pd {
 
   /** Each cause ends by itself. evict-leader-scheduler lists a store once, whoever has added it. */
   keepLeadersOff(
-    place: number,
+    storeIndex: number,
     isPaused: boolean,
     cause: 'evicted' | 'filled' | 'written' = 'evicted',
   ): void {
     const causes = cached(
       this.leadersOff,
-      place,
-      () => new Set(this.world.now.stores[place]?.pauseLeaderIn ? ['evicted'] : []),
+      storeIndex,
+      () => new Set(this.world.now.stores[storeIndex]?.pauseLeaderIn ? ['evicted'] : []),
     );
     if (isPaused) causes.add(cause);
     else causes.delete(cause);
-    this.world.change(place, { pauseLeaderIn: causes.size > 0 });
+    this.world.change(storeIndex, { pauseLeaderIn: causes.size > 0 });
   }
 
   /** Moves up to `most` played leaders off a store; returns how many could go. */
-  evict(place: number, most: number): number {
+  evict(storeIndex: number, most: number): number {
     this.reconsiderLeaders();
-    return evictLeaders(this.world, this.choose, place, most);
+    return evictLeaders(this.world, this.choose, storeIndex, most);
   }
 
   /** Works for one slice of time that ends at `toMs` at the latest. Each step tells the share of the waiting Regions that is done. */

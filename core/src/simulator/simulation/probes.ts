@@ -36,7 +36,7 @@ export class Probes {
 
   private measure({ metric, stores }: ScriptExpectation): number | undefined {
     const { stage } = this;
-    if (metric === 'lost') return stage.scenes.at(-1)?.lost ?? 0;
+    if (metric === 'lost') return stage.periods.at(-1)?.lost ?? 0;
     if (metric === 'degraded') return stage.ledger.missingShare;
     if (metric !== 'usedShare') return undefined;
     return Math.max(0, ...stage.storesOf(stores).map(({ place }) => stage.world.usedShare(place)));

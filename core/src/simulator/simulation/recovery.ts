@@ -13,7 +13,7 @@ import {
   recoveryTimeoutMs,
 } from '../../engines/raft/tikv/unsafe-recovery';
 import type { Node } from '../../model/description/nodes';
-import type { Process } from './agenda';
+import type { Process } from './event-queue';
 import type { Operation } from './script/script';
 import type { Recovery, Stage } from './stage';
 

@@ -17,7 +17,7 @@ import {
   type ReplicationState,
 } from '../../engines/raft/tikv/replication-mode';
 import type { Absences } from '../writes/catch-up';
-import type { Process } from './agenda';
+import type { Process } from './event-queue';
 import type { Ledger } from './ledger';
 import type { Pd } from './pd';
 
@@ -33,7 +33,7 @@ export interface Exposure {
 
 /** What DR auto-sync needs of the stage that owns it. */
 interface Surroundings {
-  readonly scenes: readonly { readonly unsynced: number }[];
+  readonly periods: readonly { readonly unsynced: number }[];
   readonly ledger: Ledger;
   readonly nowMs: number;
   update(): void;
@@ -95,7 +95,7 @@ export class Replication {
 
   /** Follows the play. It sleeps until a timer of PD runs out, or the cluster changes. */
   *running(stage: Surroundings): Process {
-    const { scenes, ledger } = stage;
+    const { periods, ledger } = stage;
     let counted = { copies: 0, atMs: 0 };
     const hasRepaired = () =>
       ledger.made.length > counted.copies &&
@@ -105,13 +105,13 @@ export class Replication {
       this.look();
       const isRepaired = hasRepaired();
       if (isRepaired) counted = { copies: ledger.made.length, atMs: stage.nowMs };
-      const isWaiting = (scenes.at(-1)?.unsynced ?? 0) > 0;
+      const isWaiting = (periods.at(-1)?.unsynced ?? 0) > 0;
       if (before !== this.inStores.state || (isRepaired && isWaiting)) stage.update();
-      const last = scenes.at(-1);
+      const last = periods.at(-1);
       const returns = this.absences?.returns;
       yield {
         atMs: this.dueMs,
-        until: () => scenes.at(-1) !== last || hasRepaired() || this.absences?.returns !== returns,
+        until: () => periods.at(-1) !== last || hasRepaired() || this.absences?.returns !== returns,
       };
     }
   }
@@ -147,7 +147,7 @@ export class Replication {
         profile,
         nowMs,
         // Older versions compare these with the learners, of which a store has only the simulated ones.
-        stores: stores.map((store, place) => ({ ...store, regionCount: world.peersOn(place) })),
+        stores: stores.map((store, storeIndex) => ({ ...store, regionCount: world.peersOn(storeIndex) })),
         rules: cluster.rules?.rules ?? [],
         confirmed: new Map(stores.flatMap(({ id }) => (world.isUp(id) ? [[id, inStores] as const] : []))),
         regions: status.state === 'sync_recover' ? this.reports() : [],

@@ -52,43 +52,45 @@ export class Reweighting {
     const { world, silent: before } = this;
     const { stores } = this.pd.cluster;
     // A store that a recovery has removed counts no more, and its Regions keep their weights until they are restored.
-    const isRemoved = (place: number) => world.now.stores[place]?.nodeState === 'Removed';
-    const places = [...stores.keys()].filter(
-      (place) => world.alive[place] === 0 && stores[place]?.node.role === 'tikv',
+    const isRemoved = (storeIndex: number) => world.now.stores[storeIndex]?.nodeState === 'Removed';
+    const storeIndexes = [...stores.keys()].filter(
+      (storeIndex) => world.alive[storeIndex] === 0 && stores[storeIndex]?.node.role === 'tikv',
     );
-    const gone = places.filter((place) => isGone(stores[place]?.store.id ?? 0));
-    const key = `${places} ${gone}`;
+    const gone = storeIndexes.filter((storeIndex) => isGone(stores[storeIndex]?.store.id ?? 0));
+    const key = `${storeIndexes} ${gone}`;
     if (key === this.fitted) return;
     this.fitted = key;
-    this.silent = new Map(places.map((place) => [place, before.get(place) ?? world.peersOn(place)]));
-    this.hasMoved ||= places.some(isRemoved);
-    if (places.length === 0) return;
+    this.silent = new Map(
+      storeIndexes.map((storeIndex) => [storeIndex, before.get(storeIndex) ?? world.peersOn(storeIndex)]),
+    );
+    this.hasMoved ||= storeIndexes.some(isRemoved);
+    if (storeIndexes.length === 0) return;
     const strata = this.strata(isGone);
-    const isHarmless = places.length === 1 && fewestVoters(this.pd.cluster) > 2;
+    const isHarmless = storeIndexes.length === 1 && fewestVoters(this.pd.cluster) > 2;
     if (isHarmless && strata.served.length === world.regions.length) return;
     const { unavailable, lost } = this.hasMoved
       ? this.estimated(strata, before, gone)
       : {
-          unavailable: this.expected(this.start, this.nodesAt(places)).unavailable,
+          unavailable: this.expected(this.start, this.nodesAt(storeIndexes)).unavailable,
           lost: this.expected(this.start, this.nodesAt(gone)).lost,
         };
     if (lost > 0 && strata.lost.length === 0) this.addRare(strata, 'lost', gone, isGone);
-    if (unavailable > lost && strata.down.length === 0) this.addRare(strata, 'down', places, isGone);
+    if (unavailable > lost && strata.down.length === 0) this.addRare(strata, 'down', storeIndexes, isGone);
     this.weigh(strata, unavailable, lost);
   }
 
   /** The outage after copies have moved. The sample decides where it has enough Regions. */
   private estimated(strata: Strata, before: ReadonlyMap<number, number>, gone: readonly number[]) {
     const cluster = this.clusterNow();
-    const places = [...this.silent.keys()];
+    const storeIndexes = [...this.silent.keys()];
     const hit = [...strata.lost, ...strata.down];
     const old = hit.filter((id) => this.world.regions[id - 1]?.leader === null);
     const fresh = hit.filter((id) => this.world.regions[id - 1]?.leader !== null);
-    const earlier = old.length === 0 ? [] : places.filter((place) => before.has(place));
+    const earlier = old.length === 0 ? [] : storeIndexes.filter((storeIndex) => before.has(storeIndex));
     const more =
       fresh.length >= regionsEnough
         ? 0
-        : this.unavailableBy(cluster, places) - this.unavailableBy(cluster, earlier);
+        : this.unavailableBy(cluster, storeIndexes) - this.unavailableBy(cluster, earlier);
     const unavailable = Math.min(1, this.shareOf(old) + (more > 0 ? more : this.shareOf(fresh)));
     const lost = strata.lost.length >= regionsEnough ? 0 : this.expected(cluster, this.nodesAt(gone)).lost;
     return { unavailable, lost: Math.min(unavailable, lost || this.shareOf(strata.lost)) };
@@ -98,11 +100,11 @@ export class Reweighting {
   private clusterNow(): Description {
     const { world } = this;
     const { cluster } = this.pd;
-    const holding = cluster.stores.filter((_, place) => {
-      const nodeState = world.now.stores[place]?.nodeState;
+    const holding = cluster.stores.filter((_, storeIndex) => {
+      const nodeState = world.now.stores[storeIndex]?.nodeState;
       return (
         nodeState !== 'Removed' &&
-        (world.peersOn(place) > 0 || (world.alive[place] === 1 && nodeState !== 'Removing'))
+        (world.peersOn(storeIndex) > 0 || (world.alive[storeIndex] === 1 && nodeState !== 'Removing'))
       );
     });
     const nodes = holding.map(({ node }) => node);
@@ -110,12 +112,12 @@ export class Reweighting {
   }
 
   /** A store that has lost a part of its copies to the repair counts for the rest, in steps of a tenth. */
-  private unavailableBy(cluster: Description, places: readonly number[]): number {
-    const tenthsOf = (place: number) =>
-      Math.min(10, Math.ceil((10 * this.world.peersOn(place)) / (this.silent.get(place) || 1)));
-    const steps = [...new Set([0, ...places.map(tenthsOf)])].sort((a, b) => a - b);
+  private unavailableBy(cluster: Description, storeIndexes: readonly number[]): number {
+    const tenthsOf = (storeIndex: number) =>
+      Math.min(10, Math.ceil((10 * this.world.peersOn(storeIndex)) / (this.silent.get(storeIndex) || 1)));
+    const steps = [...new Set([0, ...storeIndexes.map(tenthsOf)])].sort((a, b) => a - b);
     return steps.slice(1).reduce((sum, tenths, at) => {
-      const failed = this.nodesAt(places.filter((place) => tenthsOf(place) >= tenths));
+      const failed = this.nodesAt(storeIndexes.filter((storeIndex) => tenthsOf(storeIndex) >= tenths));
       return sum + ((tenths - (steps[at] ?? 0)) / 10) * this.expected(cluster, failed).unavailable;
     }, 0);
   }
@@ -132,9 +134,14 @@ export class Reweighting {
   }
 
   /** Adds a Region without a size on the failed stores, which stands for those that the sample lacks. */
-  private addRare(strata: Strata, stratum: keyof Strata, places: readonly number[], isGone: IsGone): void {
+  private addRare(
+    strata: Strata,
+    stratum: keyof Strata,
+    storeIndexes: readonly number[],
+    isGone: IsGone,
+  ): void {
     const { world } = this;
-    const failed = places.flatMap((place) => world.now.stores[place] ?? []);
+    const failed = storeIndexes.flatMap((storeIndex) => world.now.stores[storeIndex] ?? []);
     const parents = [...strata.served, ...(stratum === 'lost' ? strata.down : [])];
     const region = rareRegion(
       world.now,
@@ -177,8 +184,8 @@ export class Reweighting {
     return ids.reduce((sum, id) => sum + this.world.weightOf(id), 0) / (this.world.totalWeight || 1);
   }
 
-  private nodesAt(places: readonly number[]): Node[] {
-    return places.flatMap((place) => this.pd.cluster.stores[place]?.node ?? []);
+  private nodesAt(storeIndexes: readonly number[]): Node[] {
+    return storeIndexes.flatMap((storeIndex) => this.pd.cluster.stores[storeIndex]?.node ?? []);
   }
 }
 

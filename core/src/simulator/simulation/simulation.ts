@@ -1,7 +1,7 @@
 /** A script on virtual time: its steps begin, PD works between them, and the clock jumps where nothing happens. */
 import { type Layout, sampleSize } from '../pd/layout/regions';
-import type { Process } from './agenda';
 import type { Sample } from './curve';
+import type { Process } from './event-queue';
 import { fail, givingUp, heal } from './failures';
 import { levellingHotSpots } from './hot-spots';
 import { operating, type Progress, progressOf } from './operations';
@@ -10,7 +10,7 @@ import type { ExpectedOutage } from './reweighting';
 import type { Script } from './script/script';
 import { Stage } from './stage';
 
-export interface Played {
+export interface SimulationRun {
   /** As the play has left it. */
   readonly stage: Stage;
   /** One for each operation of the script. */
@@ -37,35 +37,35 @@ export function simulatedRegions({ start, cluster, writing }: Script): number {
 const quietMs = 10 * 60_000;
 
 /** Plays up to `mostMs` at most, in steps of some milliseconds; each tells the share of the play that is done. */
-export function* playing(
+export function* runningSimulation(
   script: Script,
   layout: Layout,
   mostMs: number,
   expected: ExpectedOutage,
-): Generator<number, Played> {
+): Generator<number, SimulationRun> {
   const stage = new Stage(script, layout, expected);
-  const { agenda, pd, world, writing } = stage;
+  const { queue, pd, world, writing } = stage;
   const operations = script.steps.flatMap((step) => (step.kind === 'do' ? [progressOf(step)] : []));
   const probes = new Probes(stage);
   const meter = new Meter(script.steps.length);
-  agenda.start(directing(stage, operations, () => meter.begin()));
+  queue.start(directing(stage, operations, () => meter.begin()));
   resumeDumped(stage, layout);
-  if (stage.replication !== undefined) agenda.start(stage.replication.running(stage));
-  if (writing !== undefined) agenda.start(levellingHotSpots(stage, writing));
+  if (stage.replication !== undefined) queue.start(stage.replication.running(stage));
+  if (writing !== undefined) queue.start(levellingHotSpots(stage, writing));
   if (writing !== undefined && script.steps[0]?.atMs !== 0) stage.update();
   let untilMs = mostMs;
   // Writes may go on after all else is over. Without `until`, the end is known only then.
   let endMs = script.untilMs;
   let isQuiet = false;
   for (;;) {
-    while (agenda.resumeOne(world.nowMs)) yield meter.share;
+    while (queue.resumeOne(world.nowMs)) yield meter.share;
     writing?.step(endMs);
-    while (writing !== undefined && agenda.resumeOne(world.nowMs)) writing.step(endMs);
+    while (writing !== undefined && queue.resumeOne(world.nowMs)) writing.step(endMs);
     if (writing !== undefined) yield meter.pass(world.nowMs / untilMs);
     probes.read();
     if (world.nowMs >= untilMs) break;
     const dueMs = Math.min(
-      agenda.nextMs,
+      queue.nextMs,
       probes.nextMs,
       pd.resumesMs > world.nowMs ? pd.resumesMs : Number.POSITIVE_INFINITY,
     );
@@ -111,8 +111,8 @@ function* directing(stage: Stage, operations: readonly Progress[], onBegin: () =
     else if (step.kind === 'heal') heal(stage, step);
     else {
       last = operations.find(({ operation }) => operation === step);
-      if (stage.scenes.length === 0) stage.update();
-      if (last !== undefined) stage.agenda.start(operating(stage, last));
+      if (stage.periods.length === 0) stage.update();
+      if (last !== undefined) stage.queue.start(operating(stage, last));
     }
   }
 }
@@ -124,7 +124,7 @@ function resumeDumped(stage: Stage, layout: Layout): void {
   if (layout.isDumped || stores.some(({ state }) => state === 'Offline'))
     pd.patrol.enlist(world.regions.map(({ id }) => id));
   const silences = stores.flatMap(({ store }) => (world.isUp(store.id) ? [] : [world.silentMs(store.id)]));
-  for (const silentMs of new Set(silences)) stage.agenda.start(givingUp(stage, -silentMs, () => false));
+  for (const silentMs of new Set(silences)) stage.queue.start(givingUp(stage, -silentMs, () => false));
 }
 
 /** Progress that never falls: each step of the script has an equal part. */

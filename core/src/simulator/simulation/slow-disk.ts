@@ -5,7 +5,7 @@ import {
   stepEvictSlowStore,
 } from '../../engines/placement/schedulers/evict-slow-store';
 import type { Node } from '../../model/description/nodes';
-import type { Process } from './agenda';
+import type { Process } from './event-queue';
 import { evicting } from './eviction';
 import type { Fault } from './faults';
 import { healthyWriteMs } from './hindrance';
@@ -21,14 +21,14 @@ export function raisesSlowScore({ pd }: Stage, { how }: Failure): boolean {
 }
 
 /** PD takes the leaders off one slow store, and off none where there are more. */
-export function* slowDisk(stage: Stage, fault: Fault, node: Node, place: number): Process {
+export function* slowDisk(stage: Stage, fault: Fault, node: Node, storeIndex: number): Process {
   const { pd, world, faults } = stage;
   const { requests, raftstore } = pd.cluster;
   const isSlow = () => faults.nodesWith((failure) => raisesSlowScore(stage, failure)).has(node);
   const isFast = () => !isSlow();
   const evicted = () => world.now.stores.find(({ evictedAsSlow }) => evictedAsSlow);
   // The process of an earlier failure has evicted this store, and sees it through.
-  const isTaken = () => world.place(evicted()?.id ?? 0) === place;
+  const isTaken = () => world.place(evicted()?.id ?? 0) === storeIndex;
   let state = firstEvictSlowStore;
   // The view's own clock stands still.
   const step = () => stepEvictSlowStore(state, { ...world.now, nowMs: Math.round(stage.nowMs) }).state;
@@ -36,27 +36,27 @@ export function* slowDisk(stage: Stage, fault: Fault, node: Node, place: number)
     pd.isWorking &&
     pd.runs('evict-slow-store') &&
     evicted() === undefined &&
-    world.place(step().evicted ?? 0) === place;
+    world.place(step().evicted ?? 0) === storeIndex;
   const report = (score: number) => {
-    world.change(place, { slowScore: score });
+    world.change(storeIndex, { slowScore: score });
     if (state.evicted !== null) state = step();
   };
 
   yield { ...stage.after(slowScore.inspections * requests.inspectMs), until: isFast };
   if (isFast() || isTaken()) return;
-  world.change(place, { slowScore: 100 });
+  world.change(storeIndex, { slowScore: 100 });
   yield stage.after(raftstore.storeHeartbeatMs);
   yield { until: () => isFast() || isTaken() || isCaptured() };
   if (isTaken()) return;
-  if (isFast()) return world.change(place, { slowScore: 1 });
+  if (isFast()) return world.change(storeIndex, { slowScore: 1 });
   state = step();
-  world.change(place, { evictedAsSlow: true });
+  world.change(storeIndex, { evictedAsSlow: true });
   stage.note('slow', fault.failure, node.id);
   while (state.evicted !== null) {
     report(100);
     while (isSlow()) {
-      yield* evicting(stage, place, { until: isFast });
-      yield { until: () => isFast() || world.leadersOn(place) > 0 };
+      yield* evicting(stage, storeIndex, { until: isFast });
+      yield { until: () => isFast() || world.leadersOn(storeIndex) > 0 };
     }
     yield { ...stage.after(slowScore.fallMs), until: isSlow };
     if (isSlow()) continue;
@@ -64,7 +64,7 @@ export function* slowDisk(stage: Stage, fault: Fault, node: Node, place: number)
     yield { ...stage.after(defaultEvictSlowStore.recoveryMs), until: isSlow };
     if (isFast()) report(1);
   }
-  world.change(place, { evictedAsSlow: false });
+  world.change(storeIndex, { evictedAsSlow: false });
   stage.note('fast', fault.failure, node.id);
   pd.reconsiderLeaders();
 }

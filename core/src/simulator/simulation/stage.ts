@@ -13,7 +13,7 @@ import type { Layout } from '../pd/layout/regions';
 import { elect, type Outage, outageOf } from '../pd/outage';
 import type { Moment, World } from '../pd/world';
 import { Writes } from '../writes/writes';
-import { Agenda, type Wait } from './agenda';
+import { EventQueue, type Wait } from './event-queue';
 import { Faults } from './faults';
 import { Gaps } from './gaps';
 import { type Hindrance, hindranceOf, noColumnsShare } from './hindrance';
@@ -25,7 +25,7 @@ import { nodesIn, type Script, type Step, silences } from './script/script';
 import { WriteSteps } from './writing';
 
 /** The cluster from one change to the next. Answers are made from these records, after the play. */
-export interface Scene extends Outage, Hindrance {
+export interface Period extends Outage, Hindrance {
   readonly tMs: number;
   /** The nodes of the cluster, and those of them that answer. */
   readonly members: readonly Node[];
@@ -37,7 +37,7 @@ export interface Scene extends Outage, Hindrance {
 }
 
 /** Something that the cluster does by itself, for the timeline. */
-export interface Happening {
+export interface SimulatedEvent {
   readonly tMs: number;
   readonly what:
     | 'disconnected'
@@ -73,10 +73,10 @@ export class Stage {
   readonly world: World;
   readonly ledger: Ledger;
   readonly gaps: Gaps;
-  readonly agenda = new Agenda();
+  readonly queue = new EventQueue();
   readonly faults = new Faults();
-  readonly scenes: Scene[] = [];
-  readonly happenings: Happening[] = [];
+  readonly periods: Period[] = [];
+  readonly happenings: SimulatedEvent[] = [];
   /** The unsafe recoveries that PD has accepted. */
   readonly recoveries = new Map<Step, Recovery>();
   /** Only where data is written. */
@@ -102,19 +102,19 @@ export class Stage {
     this.pd = new Pd(cluster, layout, seed);
     this.world = this.pd.world;
     this.members = new Set(start.nodes);
-    this.places = new Map(cluster.stores.map(({ node }, place) => [node, place]));
+    this.places = new Map(cluster.stores.map(({ node }, storeIndex) => [node, storeIndex]));
     const writes = script.writing && new Writes(this.world, this.pd.pace, layout, script.writing, script);
-    this.before = cluster.stores.map((_, place) => this.world.momentOf(place));
+    this.before = cluster.stores.map((_, storeIndex) => this.world.momentOf(storeIndex));
     const failing = new Set(
       steps.flatMap((step) => (step.kind === 'fail' && silences(step) ? nodesIn(step.domains) : [])),
     );
-    for (const [node, place] of this.places) {
-      if (!this.members.has(node)) this.world.change(place, { nodeState: 'Removed' });
+    for (const [node, storeIndex] of this.places) {
+      if (!this.members.has(node)) this.world.change(storeIndex, { nodeState: 'Removed' });
       // A dump from after the failure shows the store down already: the play begins before it.
-      if (failing.has(node)) this.world.switch(place, true);
+      if (failing.has(node)) this.world.switch(storeIndex, true);
     }
     this.downBefore = new Set(
-      [...this.places].flatMap(([node, place]) => (this.world.alive[place] === 1 ? [] : [node])),
+      [...this.places].flatMap(([node, storeIndex]) => (this.world.alive[storeIndex] === 1 ? [] : [node])),
     );
     this.ledger = new Ledger(this.world);
     this.pd.listeners.add((region, done, isRepair) => this.ledger.note(region, done, isRepair));
@@ -135,15 +135,15 @@ export class Stage {
   }
 
   /** Of a store in the description; undefined for nodes that hold no Regions. */
-  placeOf(node: Node): number | undefined {
+  storeIndexOf(node: Node): number | undefined {
     return this.places.get(node);
   }
 
   /** The stores among some nodes. */
   storesOf(nodes: Iterable<Node>): { readonly node: Node; readonly place: number }[] {
     return [...nodes].flatMap((node) => {
-      const place = this.places.get(node);
-      return place === undefined ? [] : [{ node, place }];
+      const storeIndex = this.places.get(node);
+      return storeIndex === undefined ? [] : [{ node, place: storeIndex }];
     });
   }
 
@@ -151,7 +151,7 @@ export class Stage {
     return this.downBefore.has(node) || this.faults.nodesWith(silences).has(node);
   }
 
-  note(what: Happening['what'], step: Step, subject = step.subject, tMs = this.nowMs): void {
+  note(what: SimulatedEvent['what'], step: Step, subject = step.subject, tMs = this.nowMs): void {
     this.happenings.push({ tMs, what, subject, step });
   }
 
@@ -178,7 +178,7 @@ export class Stage {
     this.ledger.recount();
     const serving = members.filter((node) => !silent.has(node));
     const outage = outageOf(world, isGone);
-    this.scenes.push({
+    this.periods.push({
       tMs: nowMs,
       members,
       serving,
@@ -201,11 +201,11 @@ export class Stage {
 
   private switchStores(silent: ReadonlySet<Node>): void {
     const { world, pd } = this;
-    for (const [node, place] of this.places) {
+    for (const [node, storeIndex] of this.places) {
       const isUp = !silent.has(node);
-      if (isUp === (world.alive[place] === 1)) continue;
-      world.switch(place, isUp);
-      pd.pace.setDown(place, !isUp);
+      if (isUp === (world.alive[storeIndex] === 1)) continue;
+      world.switch(storeIndex, isUp);
+      pd.pace.setDown(storeIndex, !isUp);
       pd.reconsiderLeaders();
       if (isUp) pd.patrol.retry();
       // Until then PD takes the store to be up, and what it sends there fails.

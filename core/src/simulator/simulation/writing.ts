@@ -24,7 +24,7 @@ interface Surroundings {
   readonly faults: Faults;
   readonly replication: Replication | undefined;
   readonly before: readonly Moment[];
-  readonly scenes: readonly { readonly service: Service; readonly cutOff: number }[];
+  readonly periods: readonly { readonly service: Service; readonly cutOff: number }[];
   readonly nowMs: number;
   storesOf(nodes: Iterable<Node>): { readonly place: number }[];
   update(): void;
@@ -86,11 +86,11 @@ export class WriteSteps {
     const { world } = this.stage;
     const isFreed = this.writes.garbage.addedBytes < this.addedBytes;
     let hasShrunk = false;
-    const grown = world.now.stores.filter(({ usedBytes, availableBytes, capacityBytes }, place) => {
+    const grown = world.now.stores.filter(({ usedBytes, availableBytes, capacityBytes }, storeIndex) => {
       const free = capacityBytes > 0 ? availableBytes : Number.POSITIVE_INFINITY;
-      const change = usedBytes - (this.balancedBytes[place] ?? 0);
+      const change = usedBytes - (this.balancedBytes[storeIndex] ?? 0);
       if (Math.abs(change) <= Math.min(noticeable.ofUsed * usedBytes, noticeable.ofFree * free)) return false;
-      this.balancedBytes[place] = usedBytes;
+      this.balancedBytes[storeIndex] = usedBytes;
       hasShrunk ||= change < 0 && isFreed;
       return change > 0;
     });
@@ -163,7 +163,7 @@ export class WriteSteps {
   private conditions(): Conditions {
     const { stage } = this;
     const { pd, faults, replication } = stage;
-    const scene = stage.scenes.at(-1);
+    const scene = stage.periods.at(-1);
     const hindered = new Map<number, Refusal>();
     const slowness = new Map<number, number>();
     for (const { failure, nodes } of faults.lasting) {

@@ -67,29 +67,31 @@ export class Absences {
   }
 
   /** Bytes that are not on the disk of a store, although its Regions have them. */
-  missedBytes(place: number): number {
+  missedBytes(storeIndex: number): number {
     return this.pieces.onDisk(
-      this.stillOn(place).reduce((all, [piece, { bytes }]) => all + Math.min(bytes, piece.bytes), 0),
+      this.stillOn(storeIndex).reduce((all, [piece, { bytes }]) => all + Math.min(bytes, piece.bytes), 0),
     );
   }
 
   /** When a store has all that it missed; infinite while it is away. */
-  behindUntilMs(place: number): number {
-    return this.missed.has(place) ? Number.POSITIVE_INFINITY : (this.caughtUp.get(place)?.endsMs ?? 0);
+  behindUntilMs(storeIndex: number): number {
+    return this.missed.has(storeIndex)
+      ? Number.POSITIVE_INFINITY
+      : (this.caughtUp.get(storeIndex)?.endsMs ?? 0);
   }
 
   /** Notes which stores have gone, and lets those catch up that are back. Returns the latter by place. */
-  follow(ratesOf: (place: number) => CatchUpRates): number[] {
+  follow(ratesOf: (storeIndex: number) => CatchUpRates): number[] {
     const returned: number[] = [];
-    for (const [place, isUp] of this.world.alive.entries()) {
-      if ((isUp === 0) === this.missed.has(place)) continue;
+    for (const [storeIndex, isUp] of this.world.alive.entries()) {
+      if ((isUp === 0) === this.missed.has(storeIndex)) continue;
       // Regions that split off from now on have another history than those before.
       for (const { pieces } of this.pieces.ranges) for (const piece of pieces) piece.behind = undefined;
-      if (isUp === 0) this.missed.set(place, new Map());
+      if (isUp === 0) this.missed.set(storeIndex, new Map());
       else {
-        this.catchUp(place, ratesOf(place));
-        this.missed.delete(place);
-        returned.push(place);
+        this.catchUp(storeIndex, ratesOf(storeIndex));
+        this.missed.delete(storeIndex);
+        returned.push(storeIndex);
         this.returns++;
       }
     }
@@ -97,11 +99,11 @@ export class Absences {
   }
 
   /** Only a Region's own limits cut its log past an absent follower; time does not. Each row is taken to be one entry. */
-  private catchUp(place: number, rates: CatchUpRates): void {
+  private catchUp(storeIndex: number, rates: CatchUpRates): void {
     const { logGcBytesLimit, logGcCountLimit } = this.settings;
-    let { byLog, bySnapshot } = this.caughtUp.get(place) ?? { byLog: 0, bySnapshot: 0 };
+    let { byLog, bySnapshot } = this.caughtUp.get(storeIndex) ?? { byLog: 0, bySnapshot: 0 };
     let seconds = 0;
-    for (const [piece, { logBytes, parent }] of this.stillOn(place)) {
+    for (const [piece, { logBytes, parent }] of this.stillOn(storeIndex)) {
       if (
         Math.max(logBytes, parent?.logBytes ?? 0) >=
         Math.min(logGcBytesLimit, logGcCountLimit * piece.range.part.entryBytes)
@@ -114,14 +116,14 @@ export class Absences {
       }
     }
     const endsMs = this.world.nowMs + Math.ceil(seconds * 1000);
-    this.caughtUp.set(place, { byLog: Math.round(byLog), bySnapshot: Math.round(bySnapshot), endsMs });
+    this.caughtUp.set(storeIndex, { byLog: Math.round(byLog), bySnapshot: Math.round(bySnapshot), endsMs });
   }
 
   /** PD may have rebuilt a copy elsewhere meanwhile. */
-  private stillOn(place: number): [Piece, Missed][] {
+  private stillOn(storeIndex: number): [Piece, Missed][] {
     const { world } = this;
-    return [...(this.missed.get(place) ?? [])].filter(([{ id }]) =>
-      world.regions[id - 1]?.peers.some(({ storeId }) => world.place(storeId) === place),
+    return [...(this.missed.get(storeIndex) ?? [])].filter(([{ id }]) =>
+      world.regions[id - 1]?.peers.some(({ storeId }) => world.place(storeId) === storeIndex),
     );
   }
 }

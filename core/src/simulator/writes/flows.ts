@@ -34,9 +34,9 @@ export interface Limits extends Obstacles {
   /** The share of the requests that reach TiKV at all. */
   readonly served: number;
   /** By place: the cores that are left for writes. */
-  readonly cores: (place: number) => number;
+  readonly cores: (storeIndex: number) => number;
   /** The share of so many bytes a second that a store's flow control lets through. */
-  readonly admitted: (place: number, bytesPerSecond: number) => number;
+  readonly admitted: (storeIndex: number, bytesPerSecond: number) => number;
 }
 
 interface Flow {
@@ -67,21 +67,21 @@ export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, 
       flow.rate *= share;
     }
   };
-  const perStore = (of: (spread: Spread, place: number, flow: Flow) => number) => {
+  const perStore = (of: (spread: Spread, storeIndex: number, flow: Flow) => number) => {
     const rates = new Float64Array(world.alive.length);
     for (const flow of flows)
       for (const { spread, share } of flow.targets)
-        for (let place = 0; place < rates.length; place++)
-          rates[place] = (rates[place] ?? 0) + flow.rate * share * of(spread, place, flow);
+        for (let storeIndex = 0; storeIndex < rates.length; storeIndex++)
+          rates[storeIndex] = (rates[storeIndex] ?? 0) + flow.rate * share * of(spread, storeIndex, flow);
     return rates;
   };
   const slowAtLeaders = (limit: WriteLimit, shares: Float64Array) => {
-    const short = [...shares.keys()].filter((place) => (shares[place] ?? 1) < 1);
+    const short = [...shares.keys()].filter((storeIndex) => (shares[storeIndex] ?? 1) < 1);
     slow(limit, ({ targets }) =>
       Math.min(
         1,
-        ...short.flatMap((place) =>
-          targets.some(({ spread }) => spread.leads[place]) ? (shares[place] ?? 1) : [],
+        ...short.flatMap((storeIndex) =>
+          targets.some(({ spread }) => spread.leads[storeIndex]) ? (shares[storeIndex] ?? 1) : [],
         ),
       ),
     );
@@ -99,19 +99,19 @@ export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, 
   );
   // The leader does half of the work, as in the formula `tikv_hot_cores`.
   const followers = new Map<Spread, number>();
-  const cores = perStore((spread, place, { stream }) => {
-    const [leads = 0, copies = 0] = [spread.leads[place], spread.copies[place]];
+  const cores = perStore((spread, storeIndex, { stream }) => {
+    const [leads = 0, copies = 0] = [spread.leads[storeIndex], spread.copies[storeIndex]];
     const others = cached(followers, spread, () => Math.max(1, sum([...spread.copies]) - 1));
     return (stream.cpuPerByte * (leads + (copies - leads) / others)) / 2;
   });
   slowAtLeaders(
     'cpu',
-    cores.map((needed, place) => (needed > 0 ? limits.cores(place) / needed : 1)),
+    cores.map((needed, storeIndex) => (needed > 0 ? limits.cores(storeIndex) / needed : 1)),
   );
-  const copiesOf = () => perStore(({ copies }, place) => copies[place] ?? 0);
+  const copiesOf = () => perStore(({ copies }, storeIndex) => copies[storeIndex] ?? 0);
   slowAtLeaders(
     'disk-bandwidth',
-    copiesOf().map((rate, place) => limits.admitted(place, rate)),
+    copiesOf().map((rate, storeIndex) => limits.admitted(storeIndex, rate)),
   );
 
   const [top] = [...hottestOf(flows).values()].sort((a, b) => b.rate - a.rate);
@@ -119,7 +119,7 @@ export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, 
     offered: sum(flows.map(({ stream }) => stream.offered)),
     accepted: sum(flows.map(({ rate }) => rate)),
     refused,
-    leads: perStore(({ leads }, place) => leads[place] ?? 0),
+    leads: perStore(({ leads }, storeIndex) => leads[storeIndex] ?? 0),
     copies: copiesOf(),
     cores,
     pieces: pour(flows),

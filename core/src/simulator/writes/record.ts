@@ -53,8 +53,12 @@ export class WriteRecord {
       (rate * Math.max(2, stores) > flows.accepted &&
         rate > harmlessShare * costs.regionCeiling(range.part.entryBytes));
     if (!isHot) return;
-    const place = flows.topPlace;
-    this.hotRanges.set(range, { range, place, seconds: (this.hotRanges.get(range)?.seconds ?? 0) + seconds });
+    const storeIndex = flows.topPlace;
+    this.hotRanges.set(range, {
+      range,
+      place: storeIndex,
+      seconds: (this.hotRanges.get(range)?.seconds ?? 0) + seconds,
+    });
   }
 
   /** What held most back. */

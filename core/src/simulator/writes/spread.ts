@@ -55,9 +55,9 @@ export function spreadOf(world: World, range: Range, byKeys: boolean, obstacles:
     pieces.push(piece);
     shares.push(share);
     for (const peer of region.peers) {
-      const place = world.place(peer.storeId);
-      if (world.alive[place] === 1) copies[place] = (copies[place] ?? 0) + share;
-      if (peer.id === region.leader?.id) leads[place] = (leads[place] ?? 0) + share;
+      const storeIndex = world.place(peer.storeId);
+      if (world.alive[storeIndex] === 1) copies[storeIndex] = (copies[storeIndex] ?? 0) + share;
+      if (peer.id === region.leader?.id) leads[storeIndex] = (leads[storeIndex] ?? 0) + share;
     }
     const each = share / (piece.tails > 0 && piece.tails < everywhere ? 1 : Math.max(1, piece.regions));
     if (each > top) [top, topPiece] = [each, piece];

@@ -95,7 +95,7 @@ export class Writes {
     this.merges = new Merges(world, this.pieces);
     this.garbage = new Garbage(this.pieces, this.merges, costs);
     this.absences = new Absences(world, this.pieces, cluster.raftstore);
-    this.disks = cluster.stores.map((_, place) => new Disk(world, place, cluster, costs));
+    this.disks = cluster.stores.map((_, storeIndex) => new Disk(world, storeIndex, cluster, costs));
     this.record = new WriteRecord(world, this.disks);
     this.measure();
   }
@@ -179,12 +179,12 @@ export class Writes {
 
   /** Lets the stores catch up that have returned, and returns their places. */
   followStores({ snapshotBytesPerSecond }: Description): number[] {
-    const returned = this.absences.follow((place) => {
-      const spare = this.pace.spareBytesPerSecond[place] ?? Number.POSITIVE_INFINITY;
+    const returned = this.absences.follow((storeIndex) => {
+      const spare = this.pace.spareBytesPerSecond[storeIndex] ?? Number.POSITIVE_INFINITY;
       // A store applies the logs of its Regions with two threads, as it does a hot Region with one.
       const log = Math.min(
         2 * this.costs.figure('hot_region_bytes'),
-        spare / (this.disks[place]?.traffic.work ?? 1),
+        spare / (this.disks[storeIndex]?.traffic.work ?? 1),
       );
       return { log, snapshots: Math.min(snapshotBytesPerSecond, spare) };
     });
@@ -205,7 +205,7 @@ export class Writes {
     const loads = this.loads.filter(({ toMs }) => toMs > nowMs);
     const streams = [...plan.streams, ...loads.flatMap((load) => loadStreams(load, pieces, costs))];
     const leaders = sum(disks.map(({ place }) => world.leadersOn(place)));
-    const readsOf = (place: number) => world.leadersOn(place) / (leaders || 1);
+    const readsOf = (storeIndex: number) => world.leadersOn(storeIndex) / (leaders || 1);
     const hindered = new Map(conditions.hindered);
     for (const disk of disks) {
       disk.load(slowness.get(disk.place) ?? 1, plan.reads.diskBytesPerSecond * readsOf(disk.place));
@@ -219,12 +219,13 @@ export class Writes {
       served,
       hindered,
       blocks: conditions.blocks,
-      cores: (place) => {
-        const cores = disks[place]?.cores ?? Number.POSITIVE_INFINITY;
+      cores: (storeIndex) => {
+        const cores = disks[storeIndex]?.cores ?? Number.POSITIVE_INFINITY;
         // Where reads alone take all cores, writes still get their turn.
-        return Math.max(cores / 10, cores - plan.reads.cores * readsOf(place));
+        return Math.max(cores / 10, cores - plan.reads.cores * readsOf(storeIndex));
       },
-      admitted: (place, rate) => disks[place]?.compaction.admitted(rate, disks[place].traffic) ?? 1,
+      admitted: (storeIndex, rate) =>
+        disks[storeIndex]?.compaction.admitted(rate, disks[storeIndex].traffic) ?? 1,
     });
     for (const disk of disks) {
       this.pace.spareBytesPerSecond[disk.place] = disk.spareBeside(flows.copies[disk.place] ?? 0);

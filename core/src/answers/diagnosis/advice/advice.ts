@@ -30,7 +30,7 @@ const andMore = { en: '{names} and {count} more', 'zh-cn': '{names} 等共 {all}
 
 const namedMost = 3;
 
-export function sceneOf(trouble: Trouble, language: Language): Situation {
+export function situationOf(trouble: Trouble, language: Language): Situation {
   return {
     trouble,
     language,

@@ -2,7 +2,7 @@ import { type Language, render } from '../../../base/messages/message';
 import type { NextStep } from '../../../model/results/next-step';
 import { commandLines } from '../../actions/action';
 import { setupLines } from '../../actions/shell';
-import { type Advice, type Case, sceneOf } from './advice';
+import { type Advice, type Case, situationOf } from './advice';
 import { diskFull } from './cases/disk-full';
 import { failoverRoom } from './cases/failover-room';
 import { oneByOne } from './cases/one-by-one';
@@ -51,7 +51,7 @@ const ofDisks: ReadonlySet<string> = new Set(['low-space', 'low-space-ratio', 'd
 
 /** What to do now, in order; nothing where nothing is wrong. */
 export function adviceFor(trouble: Trouble, language: Language): readonly Advice[] {
-  const situation = sceneOf({ ...trouble, obstacles: joinedObstacles(trouble) }, language);
+  const situation = situationOf({ ...trouble, obstacles: joinedObstacles(trouble) }, language);
   return (isAllLost(trouble) ? [allLost] : cases).flatMap((one) => one(situation));
 }
 

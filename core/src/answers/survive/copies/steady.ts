@@ -7,7 +7,7 @@ import { toEnd } from '../../../base/steps';
 import type { Config } from '../../../engines/placement/model/config';
 import type { Rule } from '../../../engines/placement/model/rule';
 import { kindOf } from '../../../engines/placement/settle/load';
-import { noPlace } from '../../../engines/placement/settle/rows';
+import { noStore } from '../../../engines/placement/settle/rows';
 import type { Sample } from '../../../engines/placement/settle/sample';
 import { peerRoles } from '../../../input/cluster/running';
 import { type EmptyStores, samplingOf } from '../../../simulator/pd/layout/sampled';
@@ -99,12 +99,12 @@ function* counted(
   for (let row = 0; row < rows.count; row++) {
     let votes = 0;
     for (let slot = 0; slot < rows.width; slot++) {
-      const place = rows.at(row, slot);
-      if (place === noPlace) continue;
-      gathered.addPeer(place, roles[slot] ?? 0);
+      const storeIndex = rows.at(row, slot);
+      if (storeIndex === noStore) continue;
+      gathered.addPeer(storeIndex, roles[slot] ?? 0);
       if (isVoter[slot] !== true) continue;
       votes++;
-      voters[place] = (voters[place] ?? 0) + 1;
+      voters[storeIndex] = (voters[storeIndex] ?? 0) + 1;
     }
     fewest = Math.min(fewest, votes);
     gathered.add();

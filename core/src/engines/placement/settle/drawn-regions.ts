@@ -20,8 +20,8 @@ export class DrawnRegions extends RegionIndex {
     const all = this.placesOn(storeId, peerClass, ranges);
     const drawn: number[] = [];
     for (let tries = 0; tries < maxTries; tries++) {
-      const place = this.choose(all);
-      if (place !== undefined && !drawn.includes(place)) drawn.push(place);
+      const storeIndex = this.choose(all);
+      if (storeIndex !== undefined && !drawn.includes(storeIndex)) drawn.push(storeIndex);
     }
     return this.regionsAt(drawn);
   }

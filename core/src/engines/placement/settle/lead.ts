@@ -3,7 +3,7 @@ import { storeStateFilter } from '../filter/store-state';
 import type { ClusterView } from '../model/cluster-view';
 import { minWeight } from '../score/leader';
 import type { Dice } from './dice';
-import { noPlace, type Rows } from './rows';
+import { noStore, type Rows } from './rows';
 
 const sweepsMax = 12;
 
@@ -14,29 +14,29 @@ export function* lead(rows: Rows, view: ClusterView, dice: Dice): Generator<void
   const leaders = new Int32Array(view.stores.length);
   const weights = Float64Array.from(view.stores, ({ leaderWeight }) => Math.max(leaderWeight, minWeight));
   const slots = leadingSlots(rows);
-  const chosen = new Int8Array(rows.count).fill(noPlace);
+  const chosen = new Int8Array(rows.count).fill(noStore);
   for (let sweep = 0; sweep < sweepsMax; sweep++) {
     let moved = 0;
     for (let row = 0; row < rows.count; row++) {
-      const before = chosen[row] ?? noPlace;
-      const old = before === noPlace ? noPlace : rows.at(row, before);
-      if (old !== noPlace) leaders[old] = (leaders[old] ?? 0) - 1;
-      let best = noPlace;
+      const before = chosen[row] ?? noStore;
+      const old = before === noStore ? noStore : rows.at(row, before);
+      if (old !== noStore) leaders[old] = (leaders[old] ?? 0) - 1;
+      let best = noStore;
       let least = Number.POSITIVE_INFINITY;
       const start = dice.below(slots.length);
       for (let step = 0; step < slots.length; step++) {
         const slot = slots[(start + step) % slots.length] ?? 0;
-        const place = rows.at(row, slot);
-        if (place === noPlace || may[place] !== 1) continue;
-        const score = ((leaders[place] ?? 0) + 1) / (weights[place] ?? 1);
+        const storeIndex = rows.at(row, slot);
+        if (storeIndex === noStore || may[storeIndex] !== 1) continue;
+        const score = ((leaders[storeIndex] ?? 0) + 1) / (weights[storeIndex] ?? 1);
         if (score >= least) continue;
         least = score;
         best = slot;
       }
       chosen[row] = best;
-      const place = best === noPlace ? noPlace : rows.at(row, best);
-      if (place !== noPlace) leaders[place] = (leaders[place] ?? 0) + 1;
-      if (place !== old) moved++;
+      const storeIndex = best === noStore ? noStore : rows.at(row, best);
+      if (storeIndex !== noStore) leaders[storeIndex] = (leaders[storeIndex] ?? 0) + 1;
+      if (storeIndex !== old) moved++;
     }
     yield;
     if (moved * 200 < rows.count) break;

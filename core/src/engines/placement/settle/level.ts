@@ -5,7 +5,7 @@
 import type { Dice } from './dice';
 import type { Load } from './load';
 import { improveRow, isLight } from './place';
-import { noPlace, type Rows, type SlotRule } from './rows';
+import { noStore, type Rows, type SlotRule } from './rows';
 
 const sweepsMax = 30;
 /** Below this share of moved copies the stores are level. */
@@ -29,7 +29,7 @@ function sweepOnce(rows: Rows, load: Load, dice: Dice): number {
       const from = rows.at(row, slot);
       const rule = rows.ruleOf[slot];
       const order = rule === undefined ? undefined : emptiest.get(rule);
-      if (from === noPlace || order === undefined || isLight(rows, slot)) continue;
+      if (from === noStore || order === undefined || isLight(rows, slot)) continue;
       // The emptiest are tried most.
       const unit = dice.unit();
       const to = order[Math.floor(unit * unit * order.length)] ?? from;

@@ -73,10 +73,10 @@ export class Load {
     this.scores = Float64Array.from(this.kinds, (kind) => kind.at(0));
   }
 
-  add(place: number, copies: 1 | -1): void {
-    const count = (this.copies[place] ?? 0) + copies;
-    this.copies[place] = count;
-    this.scores[place] = this.scoreAt(place, count);
+  add(storeIndex: number, copies: 1 | -1): void {
+    const count = (this.copies[storeIndex] ?? 0) + copies;
+    this.copies[storeIndex] = count;
+    this.scores[storeIndex] = this.scoreAt(storeIndex, count);
   }
 
   /** Whether a copy less on one store and one more on the other brings the two nearer. */
@@ -84,8 +84,8 @@ export class Load {
     return this.scoreAt(to, (this.copies[to] ?? 0) + 1) < (this.scores[from] ?? 0);
   }
 
-  private scoreAt(place: number, copies: number): number {
-    return this.kinds[place]?.at(copies) ?? 0;
+  private scoreAt(storeIndex: number, copies: number): number {
+    return this.kinds[storeIndex]?.at(copies) ?? 0;
   }
 }
 

@@ -5,7 +5,7 @@
  */
 import type { Dice } from './dice';
 import { mayMove } from './level';
-import { noPlace, type Rows } from './rows';
+import { noStore, type Rows } from './rows';
 
 /** Swaps tried for each copy: more change nothing that a sample of any size shows. */
 const triesPerCopy = 16;
@@ -26,7 +26,7 @@ function trySwap(rows: Rows, row: number, slot: number, dice: Dice): void {
   const otherSlot = rule.count === 1 ? slot : rule.first + dice.below(rule.count);
   const here = rows.at(row, slot);
   const there = rows.at(other, otherSlot);
-  if (here === noPlace || there === noPlace || other === row) return;
+  if (here === noStore || there === noStore || other === row) return;
   if (!isAsGood(rows, row, slot, here, there) || !isAsGood(rows, other, otherSlot, there, here)) return;
   rows.put(row, slot, there);
   rows.put(other, otherSlot, here);

@@ -1,7 +1,7 @@
 /** Puts the copies of a row where PD's rule checker adds them: the best place first, among those the emptiest store. */
 import type { Dice } from './dice';
 import type { Load } from './load';
-import { noPlace, type Rows, type SlotRule } from './rows';
+import { noStore, type Rows, type SlotRule } from './rows';
 
 /** Stores that are drawn before all are looked at: with so many to choose from the emptiest need not be found. */
 const draws = 12;
@@ -23,14 +23,14 @@ export class Placer {
   place(row: number): void {
     const { rows, load } = this;
     for (let slot = 0; slot < rows.width; slot++) {
-      if (rows.at(row, slot) !== noPlace) continue;
+      if (rows.at(row, slot) !== noStore) continue;
       const drawn = this.drawnPlace(row, slot);
-      const found = drawn === noPlace ? bestPlace(rows, load, row, slot, this.dice) : drawn;
-      const place = found === noPlace ? this.vacated(row, slot) : found;
-      if (place === noPlace) continue;
-      const distance = rows.distance(row, slot, place);
+      const found = drawn === noStore ? bestStore(rows, load, row, slot, this.dice) : drawn;
+      const storeIndex = found === noStore ? this.vacated(row, slot) : found;
+      if (storeIndex === noStore) continue;
+      const distance = rows.distance(row, slot, storeIndex);
       if (distance > (this.farthest[slot] ?? 0)) this.farthest[slot] = distance;
-      setPlace(rows, load, row, slot, place);
+      setStore(rows, load, row, slot, storeIndex);
     }
   }
 
@@ -38,41 +38,41 @@ export class Placer {
   private vacated(row: number, slot: number): number {
     const { rows, load } = this;
     for (let other = 0; other < rows.width; other++) {
-      const place = rows.at(row, other);
-      const isUsable = place !== noPlace && rows.ruleOf[slot]?.matching[place] === 1;
-      if (!isUsable || rows.ruleOf[other] === rows.ruleOf[slot] || rows.isIsolated(row, slot, place))
+      const storeIndex = rows.at(row, other);
+      const isUsable = storeIndex !== noStore && rows.ruleOf[slot]?.matching[storeIndex] === 1;
+      if (!isUsable || rows.ruleOf[other] === rows.ruleOf[slot] || rows.isIsolated(row, slot, storeIndex))
         continue;
-      const elsewhere = bestPlace(rows, load, row, other, this.dice);
-      if (elsewhere === noPlace) continue;
-      setPlace(rows, load, row, other, elsewhere);
-      return place;
+      const elsewhere = bestStore(rows, load, row, other, this.dice);
+      if (elsewhere === noStore) continue;
+      setStore(rows, load, row, other, elsewhere);
+      return storeIndex;
     }
-    return noPlace;
+    return noStore;
   }
 
   /** The emptiest of a few that are as far as it goes; none where no one is, or where stores are few. */
   private drawnPlace(row: number, slot: number): number {
     const { rows, load, dice, farthest } = this;
     const candidates = rows.ruleOf[slot]?.candidates ?? [];
-    let best = noPlace;
+    let best = noStore;
     if (candidates.length <= draws || (farthest[slot] ?? -1) < 0) return best;
     for (let drawn = 0; drawn < draws; drawn++) {
-      const place = candidates[dice.below(candidates.length)] ?? 0;
-      const isEmptier = best === noPlace || (load.scores[place] ?? 0) < (load.scores[best] ?? 0);
-      if (!isEmptier || rows.distance(row, slot, place) < (farthest[slot] ?? 0)) continue;
-      if (!rows.has(row, place) && !rows.isIsolated(row, slot, place)) best = place;
+      const storeIndex = candidates[dice.below(candidates.length)] ?? 0;
+      const isEmptier = best === noStore || (load.scores[storeIndex] ?? 0) < (load.scores[best] ?? 0);
+      if (!isEmptier || rows.distance(row, slot, storeIndex) < (farthest[slot] ?? 0)) continue;
+      if (!rows.has(row, storeIndex) && !rows.isIsolated(row, slot, storeIndex)) best = storeIndex;
     }
     return best;
   }
 }
 
 /** Moves the slot's copy there, or puts one. */
-function setPlace(rows: Rows, load: Load, row: number, slot: number, place: number): void {
+function setStore(rows: Rows, load: Load, row: number, slot: number, storeIndex: number): void {
   const old = rows.at(row, slot);
-  rows.put(row, slot, place);
+  rows.put(row, slot, storeIndex);
   if (isLight(rows, slot)) return;
-  if (old !== noPlace) load.add(old, -1);
-  load.add(place, 1);
+  if (old !== noStore) load.add(old, -1);
+  load.add(storeIndex, 1);
 }
 
 /** A witness has no data. */
@@ -81,7 +81,7 @@ export function isLight(rows: Rows, slot: number): boolean {
 }
 
 /** As far as can be from others, which are the copies of the slot's rule where none are named; of equals one by chance. */
-function bestPlace(
+function bestStore(
   rows: Rows,
   load: Load,
   row: number,
@@ -91,21 +91,21 @@ function bestPlace(
 ): number {
   const candidates = rows.ruleOf[slot]?.candidates ?? [];
   const { scores } = load;
-  let best = noPlace;
+  let best = noStore;
   let farthest = -1;
   let lowest = 0;
   let equals = 0;
   for (let at = 0; at < candidates.length; at++) {
-    const place = candidates[at] ?? 0;
+    const storeIndex = candidates[at] ?? 0;
     const distance =
-      others === undefined ? rows.distance(row, slot, place) : rows.distanceTo(others, slot, place);
-    const score = scores[place] ?? 0;
+      others === undefined ? rows.distance(row, slot, storeIndex) : rows.distanceTo(others, slot, storeIndex);
+    const score = scores[storeIndex] ?? 0;
     if (distance < farthest || (distance === farthest && score > lowest)) continue;
-    if (rows.has(row, place) || rows.isIsolated(row, slot, place)) continue;
+    if (rows.has(row, storeIndex) || rows.isIsolated(row, slot, storeIndex)) continue;
     const isBetter = distance > farthest || score < lowest;
     equals = isBetter ? 1 : equals + 1;
     if (!isBetter && dice.below(equals) > 0) continue;
-    best = place;
+    best = storeIndex;
     farthest = distance;
     lowest = score;
   }
@@ -125,28 +125,28 @@ export function improveRow(rows: Rows, load: Load, row: number, dice: Dice): voi
 
 /** Whether a copy was moved. */
 function improveRule(rows: Rows, load: Load, row: number, rule: SlotRule, dice: Dice): boolean {
-  const slot = rule.pairs === undefined ? noPlace : nearestSlot(rows, load, row, rule);
-  if (slot === noPlace) return false;
+  const slot = rule.pairs === undefined ? noStore : nearestSlot(rows, load, row, rule);
+  if (slot === noStore) return false;
   const others = rows.companions(row, slot);
-  const place = bestPlace(rows, load, row, slot, dice, others);
+  const storeIndex = bestStore(rows, load, row, slot, dice, others);
   const isBetter =
-    place !== noPlace &&
-    rows.distanceTo(others, slot, place) > rows.distanceTo(others, slot, rows.at(row, slot));
+    storeIndex !== noStore &&
+    rows.distanceTo(others, slot, storeIndex) > rows.distanceTo(others, slot, rows.at(row, slot));
   if (!isBetter) return false;
-  setPlace(rows, load, row, slot, place);
+  setStore(rows, load, row, slot, storeIndex);
   return true;
 }
 
 function nearestSlot(rows: Rows, { scores }: Load, row: number, { first, count }: SlotRule): number {
-  let nearest = noPlace;
+  let nearest = noStore;
   let least = 0;
   let fullest = 0;
   for (let slot = first; slot < first + count; slot++) {
-    const place = rows.at(row, slot);
-    if (place === noPlace) continue;
-    const distance = rows.distance(row, slot, place);
-    const score = scores[place] ?? 0;
-    const isNearer = nearest === noPlace || distance < least || (distance === least && score > fullest);
+    const storeIndex = rows.at(row, slot);
+    if (storeIndex === noStore) continue;
+    const distance = rows.distance(row, slot, storeIndex);
+    const score = scores[storeIndex] ?? 0;
+    const isNearer = nearest === noStore || distance < least || (distance === least && score > fullest);
     if (!isNearer) continue;
     nearest = slot;
     least = distance;
@@ -159,8 +159,8 @@ function nearestSlot(rows: Rows, { scores }: Load, row: number, { first, count }
 export function scoreOf(rows: Rows, row: number): number {
   let sum = 0;
   for (let slot = 0; slot < rows.width; slot++) {
-    const place = rows.at(row, slot);
-    if (place !== noPlace) sum += rows.distance(row, slot, place);
+    const storeIndex = rows.at(row, slot);
+    if (storeIndex !== noStore) sum += rows.distance(row, slot, storeIndex);
   }
   return sum / 2;
 }

@@ -7,7 +7,7 @@ import { type PairMatrix, StoreTable } from '../packed/store-table';
 import { engineKey, labelValue, locationOf } from '../store/label';
 
 /** Where a slot has no store. */
-export const noPlace = -1;
+export const noStore = -1;
 
 /** A rule, and its slots among those of a row. */
 export interface SlotRule {
@@ -50,11 +50,12 @@ export class Rows {
     let first = 0;
     this.rules = packed.map((own): SlotRule => {
       const { rule, matching, matchingRole: compared, pairs } = own;
-      const usable = matching.map((matches, place) => matches & (allowed[place] ?? 0));
-      const candidates = Int32Array.from(usable.keys()).filter((place) => usable[place] === 1);
+      const usable = matching.map((matches, storeIndex) => matches & (allowed[storeIndex] ?? 0));
+      const candidates = Int32Array.from(usable.keys()).filter((storeIndex) => usable[storeIndex] === 1);
       const meetsOthers = packed.some(
         (other) =>
-          other !== own && other.matching.some((matches, place) => matches === 1 && compared[place] === 1),
+          other !== own &&
+          other.matching.some((matches, storeIndex) => matches === 1 && compared[storeIndex] === 1),
       );
       const slots = { first, count: rule.count, candidates, matching: usable, compared, meetsOthers, pairs };
       first += rule.count;
@@ -64,33 +65,33 @@ export class Rows {
     this.width = first;
     this.ruleOf = this.rules.flatMap((rule) => Array.from({ length: rule.count }, () => rule));
     this.stores = stores.length;
-    this.places = new Int16Array(count * this.width).fill(noPlace);
+    this.places = new Int16Array(count * this.width).fill(noStore);
   }
 
   at(row: number, slot: number): number {
-    return this.places[row * this.width + slot] ?? noPlace;
+    return this.places[row * this.width + slot] ?? noStore;
   }
 
-  put(row: number, slot: number, place: number): void {
-    this.places[row * this.width + slot] = place;
+  put(row: number, slot: number, storeIndex: number): void {
+    this.places[row * this.width + slot] = storeIndex;
   }
 
-  has(row: number, place: number): boolean {
+  has(row: number, storeIndex: number): boolean {
     const { width, places } = this;
-    for (let at = row * width; at < (row + 1) * width; at++) if (places[at] === place) return true;
+    for (let at = row * width; at < (row + 1) * width; at++) if (places[at] === storeIndex) return true;
     return false;
   }
 
   /** How far a store is from the copies of the slot's rule, the slot's own left aside. */
-  distance(row: number, slot: number, place: number): number {
+  distance(row: number, slot: number, storeIndex: number): number {
     const { width, places, stores } = this;
     const { pairs, first, count } = this.ruleOf[slot] ?? this.nobody;
     if (pairs === undefined) return 0;
-    const line = place * stores;
+    const line = storeIndex * stores;
     let sum = 0;
     for (let other = first; other < first + count; other++) {
-      const there = places[row * width + other] ?? noPlace;
-      if (other !== slot && there !== noPlace) sum += pairs[line + there] ?? 0;
+      const there = places[row * width + other] ?? noStore;
+      if (other !== slot && there !== noStore) sum += pairs[line + there] ?? 0;
     }
     return sum;
   }
@@ -106,18 +107,19 @@ export class Rows {
     const found: number[] = [];
     for (let other = from; other < to; other++) {
       const there = this.at(row, other);
-      if (other === slot || there === noPlace) continue;
+      if (other === slot || there === noStore) continue;
       if (!meetsOthers || (compared[there] === 1 && this.engines[there] === engine)) found.push(there);
     }
     return found;
   }
 
   /** How far a store is from others, by the labels of the slot's rule. */
-  distanceTo(others: readonly number[], slot: number, place: number): number {
+  distanceTo(others: readonly number[], slot: number, storeIndex: number): number {
     const { pairs } = this.ruleOf[slot] ?? this.nobody;
     if (pairs === undefined) return 0;
     let sum = 0;
-    for (let at = 0; at < others.length; at++) sum += pairs[(others[at] ?? 0) * this.stores + place] ?? 0;
+    for (let at = 0; at < others.length; at++)
+      sum += pairs[(others[at] ?? 0) * this.stores + storeIndex] ?? 0;
     return sum;
   }
 
@@ -128,12 +130,12 @@ export class Rows {
   }
 
   /** Whether the isolation level keeps a copy of the slot's rule off the store. */
-  isIsolated(row: number, slot: number, place: number): boolean {
+  isIsolated(row: number, slot: number, storeIndex: number): boolean {
     const { isolation, first, count } = this.ruleOf[slot] ?? this.nobody;
     if (isolation === undefined) return false;
     for (let other = first; other < first + count; other++) {
       const there = this.at(row, other);
-      if (other !== slot && there !== noPlace && isolation[there] === isolation[place]) return true;
+      if (other !== slot && there !== noStore && isolation[there] === isolation[storeIndex]) return true;
     }
     return false;
   }

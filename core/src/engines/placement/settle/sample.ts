@@ -12,7 +12,7 @@ import { level } from './level';
 import { Load } from './load';
 import { mix } from './mix';
 import { improveRow, Placer, scoreOf } from './place';
-import { noPlace, Rows } from './rows';
+import { noStore, Rows } from './rows';
 import { takesCopies } from './takes-copies';
 
 export interface SampleSpec {
@@ -87,12 +87,12 @@ function* placeAll(rows: Rows, load: Load, placer: Placer, dice: Dice): Generato
 function sharesOf(rows: Rows, leaders: Int8Array): Pick<Sample, 'peerShares' | 'leaderShares'> {
   const peerCounts = new Array<number>(rows.stores).fill(0);
   const leaderCounts = new Array<number>(rows.stores).fill(0);
-  const count = (counts: number[], place: number) => {
-    if (place !== noPlace) counts[place] = (counts[place] ?? 0) + 1;
+  const count = (counts: number[], storeIndex: number) => {
+    if (storeIndex !== noStore) counts[storeIndex] = (counts[storeIndex] ?? 0) + 1;
   };
-  for (const place of rows.places) count(peerCounts, place);
+  for (const storeIndex of rows.places) count(peerCounts, storeIndex);
   leaders.forEach((slot, row) => {
-    if (slot !== noPlace) count(leaderCounts, rows.at(row, slot));
+    if (slot !== noStore) count(leaderCounts, rows.at(row, slot));
   });
   const share = (counted: number) => counted / Math.max(1, rows.count);
   return { peerShares: peerCounts.map(share), leaderShares: leaderCounts.map(share) };

@@ -3,7 +3,7 @@
 import { remembered } from '../../../base/collections/remembered';
 import type { Peer, Region } from '../../../engines/placement/model/region';
 import type { Store } from '../../../engines/placement/model/store';
-import { noPlace } from '../../../engines/placement/settle/rows';
+import { noStore } from '../../../engines/placement/settle/rows';
 import type { Sample } from '../../../engines/placement/settle/sample';
 import type { DataClass } from '../../../model/description/classes';
 import type { Description } from '../../../model/description/describe';
@@ -82,12 +82,12 @@ function regionOf(
   let leader: Peer | null = null;
   const peers: Peer[] = [];
   for (let slot = 0; slot < rows.width; slot++) {
-    const place = rows.at(row, slot);
+    const storeIndex = rows.at(row, slot);
     const rule = rows.ruleOf[slot]?.rule;
-    if (place === noPlace || rule === undefined) continue;
+    if (storeIndex === noStore || rule === undefined) continue;
     const peer: Peer = {
       id: newId(),
-      storeId: stores[place]?.store.id ?? 0,
+      storeId: stores[storeIndex]?.store.id ?? 0,
       role: rule.role === 'learner' ? 'learner' : 'voter',
       isWitness: rule.isWitness && view.config.schedule.enableWitness,
     };

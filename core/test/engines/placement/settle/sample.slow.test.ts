@@ -4,7 +4,7 @@ import { randomStream } from '#core/base/random';
 import { matchesConstraints } from '#core/engines/placement/label-constraint';
 import type { Rule } from '#core/engines/placement/model/rule';
 import { blankStore, type Store } from '#core/engines/placement/model/store';
-import { noPlace } from '#core/engines/placement/settle/rows';
+import { noStore } from '#core/engines/placement/settle/rows';
 import { type Sample, type SampleSpec, sampleOf } from '#core/engines/placement/settle/sample';
 import { runs } from '../../../../../tools/mocha/runs';
 import { store, view, voterRule } from '../sketch';
@@ -26,7 +26,7 @@ function sampled({ view: cluster, usedGib = 50 }: Playable, seed = 1): Sample {
 function copysets(spec: Pick<SampleSpec, 'view'>, { rows }: Sample): readonly (readonly number[])[] {
   return Array.from({ length: rows.count }, (_, row) =>
     [...rows.places.subarray(row * rows.width, (row + 1) * rows.width)]
-      .filter((place) => place !== noPlace)
+      .filter((place) => place !== noStore)
       .map((place) => spec.view.stores[place]?.id ?? 0)
       .sort((a, b) => a - b),
   );
@@ -182,8 +182,8 @@ describe('a sample of any cluster', () => {
             const free = stores.filter(
               (each, at) => !rows.has(row, at) && matchesConstraints(each, rule.labelConstraints),
             );
-            if (place === noPlace) assert.equal(free.length, 0);
-            if (place === noPlace) return;
+            if (place === noStore) assert.equal(free.length, 0);
+            if (place === noStore) return;
             assert.ok(!taken.has(place));
             assert.ok(matchesConstraints(stores[place], rule.labelConstraints));
             taken.add(place);

@@ -11,7 +11,7 @@ export interface Wait {
 
 export type Process<Result = void> = Generator<Wait, Result>;
 
-export class Agenda {
+export class EventQueue {
   private readonly waiting = new Map<Process, Wait>();
 
   /** Runs the process up to its first wait. */
