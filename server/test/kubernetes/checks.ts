@@ -17,9 +17,12 @@ import {
   v2,
   yamlOf,
 } from '../../../core/test/answers/change/manifest-pairs';
+import { isExhaustive } from '../../../tools/mocha/runs';
 import type { ApiServer } from './api-server';
 
 type Check = readonly [name: string, run: () => Promise<void>];
+
+const shells = ['bash', 'dash'];
 
 const kinds = 'tidbcluster,tidbmonitor,cluster,pdgroup,tikvgroup,tidbgroup,tiflashgroup';
 
@@ -101,6 +104,8 @@ export function checks(server: ApiServer): Check[] {
     return objects;
   };
 
+  let plans = 0;
+  /** Plans take turns in the two shells. An exhaustive run tries each plan in both. */
   const tryPlan = async (from: string, to: string) => {
     const { steps, rollback = [] } = plan(from, to);
     const [old, wanted] = [await asStored(from), await asStored(to)];
@@ -113,7 +118,7 @@ export function checks(server: ApiServer): Check[] {
       if (steps.every(({ destroys = [] }) => destroys.length === 0))
         assert.deepEqual(objectsIn(await get(NAMESPACE)), old);
     };
-    await Promise.all(['bash', 'dash'].map(inShell));
+    await Promise.all(isExhaustive ? shells.map(inShell) : [inShell(shells[plans++ % 2] ?? 'bash')]);
   };
 
   const tryWithoutSecret = async (name: string) => {
@@ -121,7 +126,7 @@ export function checks(server: ApiServer): Check[] {
     const NAMESPACE = await deploy(from);
     // As pasted into a terminal, where a failed line does not stop the next.
     const script = `set +e\n${scriptOf(plan(from, to).steps)}`;
-    for (const shell of ['bash', 'dash'])
+    for (const shell of shells)
       await assert.rejects(
         server.run(script, { shell, variables: { NAMESPACE } }),
         /parameter (?:null or )?not set/,
