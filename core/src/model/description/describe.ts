@@ -60,6 +60,7 @@ export interface Description {
   readonly failoverPods: number;
   /** What the files leave out of the cluster. */
   readonly missing: readonly string[];
+  readonly standings: Standings;
   readonly nodes: readonly Node[];
   /** The location labels in force, coarse to fine. */
   readonly levels: readonly string[];
@@ -176,6 +177,7 @@ function make(cluster: Cluster, plan: Plan | undefined): Description {
     deployedAs: cluster.kubernetes === undefined ? '' : cluster.name,
     failoverPods: failoverPodsOf(cluster),
     missing: cluster.missing,
+    standings: standingsOf(cluster),
     nodes,
     levels: config.replication.locationLabels,
     unknownLabels: unknown,
