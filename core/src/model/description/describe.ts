@@ -26,6 +26,7 @@ import { tableBytes } from '../sizing/tables/bytes';
 import { applicationOf } from './application';
 import { classesOf, type DataClass } from './classes';
 import { copiesOf, type Data, dataOf, tiflashCopiesOf } from './data';
+import { type Standings, standingsOf } from './facts';
 import { hardwareOf, type NodeHardware } from './hardware';
 import { messages } from './messages';
 import { type Node, nodesOf } from './nodes';
