@@ -20,6 +20,7 @@ export { scenarioTree } from './formats/scenario/keys';
 export type { Scenario } from './formats/scenario/scenario';
 export { isSettings } from './formats/settings/read';
 export { mayBeOurs } from './formats/sniff';
+export { insteadOf } from './import/instead';
 export type { ImportedDump, Inventory, Read } from './import/inventory';
 export { type MeasureOptions, measureCluster } from './import/prometheus/measure';
 export { queryPath, readSeries } from './import/prometheus/query';

@@ -16,6 +16,7 @@ import { latestTag } from './k8s/latest-tag';
 import { localVolume } from './k8s/local-volume';
 import { noMemoryLimit } from './k8s/no-memory-limit';
 import { noSpread } from './k8s/no-spread';
+import { oneNode } from './k8s/one-node';
 import { podManagementPolicy } from './k8s/pod-management-policy';
 import { reclaimPolicy } from './k8s/reclaim-policy';
 import { requestsBelowLimits } from './k8s/requests-below-limits';
@@ -285,6 +286,7 @@ export const catalogue: readonly Rule[] = [
   serviceAddr,
   dirsVsClaims,
   noSpread,
+  oneNode,
   failoverCannotSchedule,
   reclaimPolicy,
   updateStrategy,

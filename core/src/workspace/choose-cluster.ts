@@ -1,6 +1,7 @@
 import { type Message, message } from '../base/messages/message';
 import type { Result } from '../base/result';
 import type { Cluster } from '../input/cluster/cluster';
+import { insteadOf } from '../input/import/instead';
 import { unanswerable } from './unanswerable';
 import { unread } from './unread';
 import type { Workspace } from './workspace';
@@ -41,7 +42,10 @@ export function chooseCluster(workspace: Workspace, name: string | undefined): R
     const args = { path: part.path, missing: part.missing.join(', ') };
     return refuse(unanswerable(part, workspace) ?? message(messages.fragment, args));
   }
-  if (clusters.length === 0) return refuse(unread(workspace) ?? message(messages.none));
+  if (clusters.length === 0) {
+    const [instead] = workspace.files.flatMap(({ path, parsed }) => insteadOf(path, parsed.text) ?? []);
+    return refuse(unread(workspace) ?? instead ?? message(messages.none));
+  }
   const fitting =
     name === undefined
       ? clusters

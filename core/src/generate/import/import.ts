@@ -21,7 +21,9 @@ import { type Dumped, dumpPath, fromDump } from './from-dumps';
 import { kubernetesFile } from './kubernetes-file';
 import { type Found, isGone, isUp, merge } from './merge';
 import { missingIn } from './missing';
+import { whyNotImported } from './other-kinds';
 import { planFile } from './plan';
+import { namePods } from './pods';
 import { tiupFile } from './tiup-file';
 import { hotKeyWarnings } from './workload';
 
@@ -94,7 +96,10 @@ export function importFiles(files: readonly InputFile[], options: ImportOptions)
         ok: false,
         problem: message(messages.located, { where: line === undefined ? path : `${path}:${line}`, problem }),
       }) as const;
-    if (read === undefined) return { ok: false, problem: message(messages.unknown, { path }) };
+    if (read === undefined) {
+      const file = files.find((one) => one.path === path);
+      return { ok: false, problem: (file && whyNotImported(file)) ?? message(messages.unknown, { path }) };
+    }
     if (!read.ok) return refuse(read.problem, read.line);
     const own = read.result.map((part) => ({ ...part, dumps: (part.dumps ?? []).filter(isBest) }));
     const dumped = own.flatMap(({ dumps = [] }) => dumps.map(fromDump));
@@ -102,7 +107,13 @@ export function importFiles(files: readonly InputFile[], options: ImportOptions)
     if (problem !== undefined) return refuse(problem);
     parts.push(...own, ...dumped);
   }
-  const names = new Set(parts.flatMap(({ name }) => name ?? []));
+  const pods = namePods(parts);
+  if (pods.problem !== undefined) return { ok: false, problem: pods.problem };
+  // Several TidbClusters may be one cluster.
+  const ofPods = parts.find(({ namespace }) => namespace !== undefined);
+  const names = new Set(
+    parts.flatMap(({ name, namespace }) => (namespace === undefined ? name : ofPods?.name) ?? []),
+  );
   if (names.size > 1)
     return { ok: false, problem: message(messages.several, { names: [...names].join(', ') }) };
   const found = merge(parts);
@@ -125,7 +136,7 @@ export function importFiles(files: readonly InputFile[], options: ImportOptions)
     },
     ...found.dumps.map(({ kind, text }) => ({ path: dumpPath(kind), text })),
   ];
-  const result = resultOf(found, warningsOf(parts, found), language);
+  const result = resultOf(found, [...pods.warnings, ...warningsOf(parts, found)], language);
   return {
     ok: true,
     result: { result: { ...result, files: written.map(({ path }) => path) }, files: written },

@@ -1,10 +1,13 @@
-/** The TidbCluster of imported Pods. */
+/** The TidbClusters of imported Pods. */
 
+import { groupBy } from '../../base/collections/maps';
 import type { Language, Template } from '../../base/messages/message';
-import { stringText } from '../../base/text/edit/render';
-import type { ImportedNode } from '../../input/import/inventory';
+import { flowText, stringText } from '../../base/text/edit/render';
+import { podNames, podsAnnotation } from '../../input/formats/operator/pod-names';
+import type { ImportedNode, PodOwner } from '../../input/import/inventory';
 import { commentLine } from './comment';
 import { type Found, isGone } from './merge';
+import { ownerName } from './pods';
 import { replicationOf } from './replication';
 import { silencingLines } from './silenced';
 
@@ -15,39 +18,43 @@ const about: Template = {
 
 const components = ['pd', 'tidb', 'tiproxy', 'tikv', 'tiflash', 'ticdc', 'pump'] as const;
 
-/** TiDB Operator 1 calls a Pod CLUSTER-COMPONENT-NUMBER. */
-function clusterNameOf({ name, nodes }: Found): string {
-  const [fromPod] = nodes.flatMap(
-    ({ address, component }) => new RegExp(`^(.+)-${component}-\\d+$`).exec(address)?.[1] ?? [],
-  );
-  return name ?? fromPod ?? 'tidb';
+interface TidbCluster extends PodOwner {
+  readonly pods: readonly ImportedNode[];
 }
 
-/** The Pods under the names that the manifest gives them. Those of TiDB Operator 2, and those after a gap, get another. */
-export function podsOf(found: Found): Map<string, ImportedNode> {
-  const cluster = clusterNameOf(found);
-  const pods = new Map<string, ImportedNode>();
-  for (const component of components) {
-    const own = found.nodes.filter((node) => node.component === component && !isGone(node));
-    const names = own.map((_, at) => `${cluster}-${component}-${at}`);
-    const others = own.filter(({ address }) => !names.includes(address));
-    for (const name of names) {
-      const pod = own.find(({ address }) => address === name) ?? others.shift();
-      if (pod !== undefined) pods.set(name, pod);
-    }
-  }
-  return pods;
-}
-
+/** One document for each TidbCluster. The others join the first, which has PD if any has. */
 export function kubernetesFile(found: Found, language: Language): string {
-  const pods = [...podsOf(found).values()];
+  const nodes = found.nodes.filter(
+    (node) => !isGone(node) && components.some((role) => role === node.component),
+  );
+  const owned = (role: string) => nodes.find(({ component, owner }) => component === role && owner)?.owner;
+  const first = owned('pd') ??
+    owned('tikv') ??
+    owned('tidb') ?? { name: 'tidb', namespace: found.namespace ?? '' };
+  // A process outside Kubernetes is listed with the first.
+  const groups = groupBy(nodes, ({ owner = first }) => ownerName(owner));
+  const base = { ...first, pods: groups.get(ownerName(first)) ?? [] };
+  const parts = [...groups.values()]
+    .filter((pods) => pods !== base.pods)
+    .map((pods) => ({ ...(pods[0].owner ?? first), pods }));
+  return [
+    commentLine(about[language]),
+    ...silencingLines(found, language),
+    ...documentLines(found, base),
+    ...parts.flatMap((part) => ['---', ...documentLines(found, part, base)]),
+    '',
+  ].join('\n');
+}
+
+function documentLines(found: Found, cluster: TidbCluster, joins?: PodOwner): string[] {
+  const { name, namespace, pods } = cluster;
   const settings = Object.entries(replicationOf(found)).map(
     ([key, value]) => `      ${key} = ${JSON.stringify(value)}`,
   );
   const sections = components.flatMap((component) => {
     const replicas = pods.filter((pod) => pod.component === component).length;
     const config =
-      component === 'pd' && settings.length > 0
+      component === 'pd' && settings.length > 0 && joins === undefined
         ? ['    config: |', '      [replication]', ...settings]
         : ['    config: {}'];
     return replicas === 0
@@ -60,20 +67,33 @@ export function kubernetesFile(found: Found, language: Language): string {
           ...config,
         ];
   });
+  const annotations = components.flatMap((component) => namingLines(cluster, component));
   return [
-    commentLine(about[language]),
-    ...silencingLines(found, language),
     'apiVersion: pingcap.com/v1alpha1',
     'kind: TidbCluster',
     'metadata:',
-    `  name: ${stringText(clusterNameOf(found))}`,
-    ...(found.namespace ? [`  namespace: ${stringText(found.namespace)}`] : []),
+    `  name: ${stringText(name)}`,
+    ...(namespace ? [`  namespace: ${stringText(namespace)}`] : []),
+    ...(annotations.length === 0 ? [] : ['  annotations:', ...annotations]),
     'spec:',
+    ...(joins === undefined
+      ? []
+      : [
+          `  cluster: ${flowText({ name: joins.name, ...(joins.namespace && { namespace: joins.namespace }) })}`,
+        ]),
     ...(found.version === undefined ? [] : [`  version: ${stringText(found.version)}`]),
     ...(found.hasTls === true ? ['  tlsCluster: { enabled: true }'] : []),
     ...sections,
-    '',
-  ].join('\n');
+  ];
+}
+
+/** Lists the Pods where their number does not give their names: after a gap, or under TiDB Operator 2. */
+function namingLines({ name, pods }: TidbCluster, role: string): string[] {
+  const ids = pods.flatMap(({ component, address }) => (component === role ? address : []));
+  const usual = new Set(podNames(name, role, ids.length));
+  return ids.every((id) => usual.has(id))
+    ? []
+    : [`    ${podsAnnotation(role)}: ${stringText(ids.join(', '))}`];
 }
 
 /** The largest, where PD has told the capacities. */

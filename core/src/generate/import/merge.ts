@@ -3,18 +3,21 @@
 import { groupBy } from '../../base/collections/maps';
 import type { MapNode } from '../../base/text/tree/node';
 import { isUnder } from '../../input/cluster/apply-plan';
+import { readReplication } from '../../input/formats/replication';
 import type {
   ImportedDump,
   ImportedNode,
   ImportedTable,
   Inventory,
-  Labels,
   Measurement,
 } from '../../input/import/inventory';
 import { mergeTables } from '../../input/import/schema/merge';
 import type { Dumped } from './from-dumps';
+import { withPlaces } from './pod-places';
+import { namePods } from './pods';
 
-export interface Found extends Pick<Inventory, 'name' | 'namespace' | 'version' | 'hasTls'> {
+export interface Found
+  extends Pick<Inventory, 'name' | 'namespace' | 'version' | 'hasTls' | 'exporterPorts'> {
   readonly nodes: readonly ImportedNode[];
   readonly tables: readonly ImportedTable[];
   /** One of each kind. */
@@ -24,20 +27,17 @@ export interface Found extends Pick<Inventory, 'name' | 'namespace' | 'version' 
   readonly config: MapNode | undefined;
 }
 
-/** Of a Node's labels, those that say where it is. */
-const placeKeys = ['topology.kubernetes.io/region', 'topology.kubernetes.io/zone'];
-const nodeKey = 'kubernetes.io/hostname';
-
 /** TiUP names a TiFlash by the first port, PD and SQL by the second. */
 export const tiflashPorts = { tcp: 9000, service: 3930 };
 
 /** Where sources differ, the first outranks the later. */
 export function merge(parts: readonly Dumped[]): Found {
   const first = <Key extends keyof Dumped>(key: Key) => parts.find((part) => part[key] !== undefined)?.[key];
-  const all = parts.flatMap(({ nodes = [] }) => nodes);
-  const service = all.flatMap(({ address }) => serviceName.exec(address) ?? [])[3];
+  const { nodes } = namePods(parts);
   const [name, version, hasTls] = [first('name'), first('version'), first('hasTls')];
-  const namespace = first('namespace') || service || first('namespace');
+  const [exporterPorts, config] = [first('exporterPorts'), first('config')];
+  const namespace = nodes.find(({ owner }) => owner)?.owner?.namespace ?? first('namespace');
+  const levels = readReplication([config]).locationLabels.value;
   const machines = new Map(parts.flatMap((part) => [...(part.machines ?? [])]));
   const unique = <T>(items: readonly T[], keyOf: (item: T) => string) =>
     [...groupBy(items, keyOf).values()].map(([one]) => one);
@@ -46,7 +46,8 @@ export function merge(parts: readonly Dumped[]): Found {
     ...(namespace !== undefined && { namespace }),
     ...(version !== undefined && { version }),
     ...(hasTls !== undefined && { hasTls }),
-    nodes: mergeNodes(all).map((node) => withDataDisk(onMachine(node, machines))),
+    ...(exporterPorts !== undefined && { exporterPorts }),
+    nodes: withPlaces(mergeNodes(withPortsInOrder(nodes)), machines, levels).map(withDataDisk),
     tables: mergeTables(parts.flatMap(({ tables = [] }) => tables)),
     dumps: unique(
       parts.flatMap(({ dumps = [] }) => dumps),
@@ -56,12 +57,9 @@ export function merge(parts: readonly Dumped[]): Found {
       parts.flatMap(({ measured = [] }) => measured),
       ({ key }) => key,
     ),
-    config: first('config'),
+    config,
   };
 }
-
-/** `basic-tikv-0.basic-tikv-peer.tidb.svc:20160`: the Pod, its service and its namespace. */
-const serviceName = /^([^.:]+)\.([^.:]+-peer)\.([^.:]+)\.svc\b/;
 
 /** The host and port of an address, without the brackets of IPv6. A Pod's name has no port. */
 export function hostAndPort(address: string): { readonly host: string; readonly port: number | undefined } {
@@ -73,13 +71,23 @@ export function isGone({ state }: ImportedNode): boolean {
   return state === 'Tombstone';
 }
 
+/** PD and SQL know a TiFlash by its service port. That settles the order of the ports in `display`. */
+function withPortsInOrder(nodes: readonly ImportedNode[]): readonly ImportedNode[] {
+  const keyOf = (address: string, port = hostAndPort(address).port) => `${hostAndPort(address).host} ${port}`;
+  const services = new Set(
+    nodes.flatMap(({ component, address }) => (component === 'tiflash' ? keyOf(address) : [])),
+  );
+  const fitting = (reading: 'ports' | 'portsOtherwise') =>
+    nodes.filter(
+      (node) => node.portsOtherwise && services.has(keyOf(node.address, node[reading]?.flash_service_port)),
+    );
+  if (fitting('portsOtherwise').length <= fitting('ports').length) return nodes;
+  return nodes.map((node) => (node.portsOtherwise ? { ...node, ports: node.portsOtherwise } : node));
+}
+
 function mergeNodes(all: readonly ImportedNode[]): ImportedNode[] {
-  const named = all.map((node) => ({
-    ...node,
-    address: serviceName.exec(node.address)?.[1] ?? node.address,
-  }));
   const byHost = groupBy(
-    named,
+    all,
     ({ component, address }) => `${component} ${hostAndPort(address).host.toLowerCase()}`,
   );
   return [...byHost.values()].flatMap((own) => {
@@ -98,12 +106,12 @@ function mergeNodes(all: readonly ImportedNode[]): ImportedNode[] {
   });
 }
 
+/** The ports by which a source may name the node. Prometheus knows a TiDB by its status port. */
 function portsOf({ component, address, ports = {} }: ImportedNode): number[] {
   const { port } = hostAndPort(address);
-  const isUsual = component === 'tiflash' && (port === tiflashPorts.tcp || port === tiflashPorts.service);
-  return port === undefined
-    ? []
-    : [port, ...Object.values(ports), ...(isUsual ? Object.values(tiflashPorts) : [])];
+  const usual = component === 'tiflash' && port === tiflashPorts.tcp ? tiflashPorts.service : undefined;
+  const others = [ports.flash_service_port ?? usual, ports.status_port].filter((one) => one !== undefined);
+  return port === undefined ? [] : [port, ...others];
 }
 
 /** The source with more ports knows the node best. A state other than Up outranks Up: one source may not see it. */
@@ -124,17 +132,6 @@ function joined(one: ImportedNode, other: ImportedNode): ImportedNode {
 /** By the words of TiUP, PD and Kubernetes. TiUP has no state for what it cannot ask. */
 export function isUp(state: string | undefined): boolean {
   return state === undefined || /^(?:up|serving|running|healthy|active|-$)/i.test(state);
-}
-
-function onMachine(node: ImportedNode, machines: ReadonlyMap<string, Labels>): ImportedNode {
-  if (node.machine === undefined) return node;
-  const own = machines.get(node.machine) ?? {};
-  // One region for all is no failure domain.
-  const isShared = (key: string) =>
-    key.endsWith('region') && [...machines.values()].every((other) => other[key] === own[key]);
-  const places = placeKeys.flatMap((key) => (own[key] && !isShared(key) ? [[key, own[key]] as const] : []));
-  const hasLabels = Object.keys(node.labels ?? {}).length > 0;
-  return hasLabels ? node : { ...node, labels: { ...Object.fromEntries(places), [nodeKey]: node.machine } };
 }
 
 /** Without a capacity from PD, the disk under the data directory is taken, else the only one. */

@@ -5,8 +5,8 @@ import { type Language, render, type Template } from '../../base/messages/messag
 import { type EditValue, flowText, stringText } from '../../base/text/edit/render';
 import type { ImportedNode, Measurement } from '../../input/import/inventory';
 import { commentLine } from './comment';
-import { podsOf } from './kubernetes-file';
 import { type Found, hostAndPort, isGone } from './merge';
+import { machineOf } from './shares';
 import { workloadLines } from './workload';
 
 const messages = {
@@ -71,18 +71,16 @@ const plannedRoles = ['pd', 'tidb', 'tikv', 'tiflash', 'tiproxy', 'ticdc'];
 /** What all nodes of a component have alike stands under `hardware`, and the rest under `hosts`. */
 function hardwareOf(found: Found): { roles: { path: string[]; value: string }[]; hosts: string[] } {
   const isOnPods = found.namespace !== undefined;
-  const placed = isOnPods
-    ? [...podsOf(found)]
-    : found.nodes
-        .filter((node) => !isGone(node))
-        .map((node) => [hostAndPort(node.address).host, node] as const);
-  const machines = [...groupBy(placed, ([host]) => host)].map(([host, own]) => {
-    const nodes = own.map(([, node]) => node);
-    const labels = isOnPods ? nodes[0]?.labels : undefined;
+  const placed = groupBy(
+    found.nodes.filter((node) => !isGone(node)),
+    ({ address }) => (isOnPods ? address : hostAndPort(address).host),
+  );
+  const machines = [...placed].map(([host, nodes]) => {
+    const labels = isOnPods ? (nodes[0].place ?? nodes[0].labels) : undefined;
     return {
       host,
       nodes,
-      keys: machineOf(nodes),
+      keys: hardwareKeys(nodes, isOnPods),
       labels: Object.keys(labels ?? {}).length > 0 ? labels : undefined,
     };
   });
@@ -114,12 +112,13 @@ function hardwareOf(found: Found): { roles: { path: string[]; value: string }[];
 }
 
 /** Stores on one machine may have a disk each or share one. Where no directory tells, the dump of the stores has their capacities. */
-function machineOf(nodes: readonly ImportedNode[]): Record<string, EditValue> {
+function hardwareKeys(
+  nodes: readonly [ImportedNode, ...ImportedNode[]],
+  isPod: boolean,
+): Record<string, EditValue> {
   const most = (values: readonly (number | undefined)[]) => Math.max(0, ...values.map((value) => value ?? 0));
-  const [cores, memory] = [
-    most(nodes.map((node) => node.cores)),
-    most(nodes.map((node) => node.memoryBytes)),
-  ];
+  // A Pod stands in the plan with its own share.
+  const { cores = 0, memoryBytes: memory = 0 } = isPod ? nodes[0] : machineOf(nodes);
   const stores = nodes.filter(({ component }) => component === 'tikv' || component === 'tiflash');
   const disk =
     stores.length > 1 ? 0 : most((stores.length === 1 ? stores : nodes).map((node) => node.diskBytes));

@@ -4,12 +4,15 @@ import { groupBy } from '../../base/collections/maps';
 import type { Role } from '../../base/facts/roles';
 import type { Language, Template } from '../../base/messages/message';
 import { type EditValue, flowText, pairLines, stringText } from '../../base/text/edit/render';
-import type { ImportedNode } from '../../input/import/inventory';
+import type { ImportedNode, Ports } from '../../input/import/inventory';
 import { serverSections } from '../../input/schemas/tiup/topology';
 import { commentLine } from './comment';
-import { type Found, hostAndPort, isGone, isUp, tiflashPorts } from './merge';
+import { type Found, hostAndPort, isGone, isUp } from './merge';
 import { replicationOf } from './replication';
+import { type Amounts, machineOf, shareOf } from './shares';
 import { silencingLines } from './silenced';
+import { withValidDirectories } from './tiup-directories';
+import { writtenPorts } from './tiup-ports';
 
 const about: Template = {
   en: 'Imported by Regionwise, to ask about the cluster. It lacks most settings, and some ports may be guessed: do not deploy it.',
@@ -33,10 +36,14 @@ const sectionNames: readonly (readonly [Role, string])[] = [
 ];
 
 export function tiupFile(found: Found, language: Language): string {
-  const byRole = groupBy(
-    found.nodes.filter((node) => !isGone(node)),
-    ({ component }) => component,
+  const listed = withValidDirectories(
+    found.nodes.filter((node) => !isGone(node) && node.component !== 'other'),
   );
+  const byRole = groupBy(listed, ({ component }) => component);
+  const { exporters, ofNode } = writtenPorts(listed, found.exporterPorts);
+  const hostOf = ({ address }: ImportedNode) => hostAndPort(address).host;
+  const neighbours = groupBy(listed, hostOf);
+  const shareOn = (node: ImportedNode) => shareOf(node, machineOf(neighbours.get(hostOf(node)) ?? []));
   const settings = Object.entries(replicationOf(found)).map(
     ([key, value]) => `    replication.${key}: ${flowText(value)}`,
   );
@@ -44,7 +51,10 @@ export function tiupFile(found: Found, language: Language): string {
     const nodes = byRole.get(role) ?? [];
     // With both sections, the file is a whole cluster and not a scale-out.
     if (nodes.length === 0) return role === 'tidb' || role === 'tikv' ? [`${name}: []`] : [];
-    return [`${name}:`, ...nodes.flatMap((node) => nodeLines(node, name))];
+    return [
+      `${name}:`,
+      ...nodes.flatMap((node) => nodeLines(node, name, ofNode.get(node) ?? {}, shareOn(node))),
+    ];
   });
   return [
     commentLine(about[language]),
@@ -52,21 +62,27 @@ export function tiupFile(found: Found, language: Language): string {
     'global:',
     '  user: tidb',
     ...(found.hasTls === true ? ['  enable_tls: true'] : []),
+    ...(Object.keys(exporters).length === 0 ? [] : [`monitored: ${flowText(exporters)}`]),
     ...(settings.length === 0 ? [] : ['server_configs:', '  pd:', ...settings]),
     ...sections,
     '',
   ].join('\n');
 }
 
-function nodeLines(node: ImportedNode, section: string): string[] {
+function nodeLines(node: ImportedNode, section: string, ports: Ports, share: Amounts): string[] {
   const { component, name, dataDir, deployDir, labels = {}, tiflashMode, state } = node;
   const hasField = (key: string) => fieldsOf(section).some((field) => field.name === key);
   const hasLabels = Object.keys(labels).length > 0;
+  const limits = {
+    ...(share.cores !== undefined && { cpu_quota: `${Math.round(100 * share.cores)}%` }),
+    ...(share.memoryBytes !== undefined && { memory_limit: `${Math.round(share.memoryBytes / 1024 ** 2)}M` }),
+  };
   const fields: Record<string, EditValue> = {
     ...(name !== undefined && hasField('name') && { name }),
-    ...portsOf(node, section),
+    ...ports,
     ...(deployDir !== undefined && { deploy_dir: deployDir }),
     ...(dataDir !== undefined && hasField('data_dir') && { data_dir: dataDir }),
+    ...(Object.keys(limits).length > 0 && hasField('resource_control') && { resource_control: limits }),
     ...(component === 'tikv' && hasLabels && { config: { 'server.labels': labels } }),
     ...(component === 'tiflash' &&
       tiflashMode !== undefined && { config: { 'flash.disaggregated_mode': `tiflash_${tiflashMode}` } }),
@@ -75,32 +91,11 @@ function nodeLines(node: ImportedNode, section: string): string[] {
   return [
     `  - host: ${stringText(hostAndPort(node.address).host)}${isUp(state) ? '' : ` ${commentLine(state ?? '')}`}`,
     ...Object.entries(fields).map(([key, value]) =>
-      key.endsWith('config') ? `    ${key}: ${flowText(value)}` : `    ${pairLines(key, value, 4, '\n')}`,
+      typeof value === 'object' ? `    ${key}: ${flowText(value)}` : `    ${pairLines(key, value, 4, '\n')}`,
     ),
   ];
 }
 
 function fieldsOf(section: string) {
   return serverSections.find(({ name }) => name === section)?.fields ?? [];
-}
-
-/** Those that are not TiUP's defaults. An unknown one is taken to be as far from its default as the known one, so that none collide. */
-function portsOf({ component, address, ports = {} }: ImportedNode, section: string): Record<string, number> {
-  const { mainPort = 'port', ports: keys = [] } = serverSections.find(({ name }) => name === section) ?? {};
-  const usual = (key: string) => Number(fieldsOf(section).find(({ name }) => name === key)?.fallback);
-  const { port } = hostAndPort(address);
-  const isService =
-    component === 'tiflash' && ports.flash_service_port === undefined && port !== tiflashPorts.tcp;
-  const key =
-    isService || (component === 'tiflash' && ports.flash_service_port === port)
-      ? 'flash_service_port'
-      : mainPort;
-  const known = { ...(port !== undefined && { [key]: port }), ...ports };
-  const offset = (port ?? usual(key)) - usual(key);
-  return Object.fromEntries(
-    [...new Set([mainPort, ...keys])].flatMap((name) => {
-      const value = known[name] ?? usual(name) + offset;
-      return value > 0 && value < 65_536 && value !== usual(name) ? [[name, value]] : [];
-    }),
-  );
 }

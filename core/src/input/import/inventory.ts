@@ -13,6 +13,8 @@ export interface Inventory {
   /** Of TiDB, with its `v`. */
   readonly version?: string;
   readonly hasTls?: boolean;
+  /** Those of TiUP's section `monitored`. */
+  readonly exporterPorts?: Ports;
   readonly nodes?: readonly ImportedNode[];
   /** The labels of Kubernetes Nodes, by their names. */
   readonly machines?: ReadonlyMap<string, Labels>;
@@ -25,23 +27,39 @@ export interface Inventory {
 
 export type Labels = Readonly<Record<string, string>>;
 
+/** By TiUP's keys, such as `status_port`. */
+export type Ports = Readonly<Record<string, number>>;
+
+/** A TidbCluster. Its namespace is empty where no source names it. */
+export interface PodOwner {
+  readonly name: string;
+  readonly namespace: string;
+}
+
 export interface ImportedNode {
   readonly component: Role;
   /** `HOST:PORT` as the source has it, or the name of a Pod. TiFlash may go by its port 9000 or 3930. */
   readonly address: string;
-  /** Its other ports, by TiUP's keys, such as `status_port`. */
-  readonly ports?: Readonly<Record<string, number>>;
+  /** Its other ports. */
+  readonly ports?: Ports;
+  /** The less likely reading of TiFlash's ports, whose order depends on TiUP's version. */
+  readonly portsOtherwise?: Ports;
   /** Of a PD member. */
   readonly name?: string;
   readonly tiflashMode?: 'write' | 'compute';
   /** The Kubernetes Node of a Pod. */
   readonly machine?: string;
+  /** Of a Pod, once the sources are merged: its TidbCluster, and the failure domains of its Node. */
+  readonly owner?: PodOwner;
+  readonly place?: Labels;
   readonly labels?: Labels;
   /** In the source's own word: `Up`, `Pending Offline`, `CrashLoopBackOff`. */
   readonly state?: string;
   readonly dataDir?: string;
   readonly deployDir?: string;
-  /** Logical cores, and bytes. */
+  /** Of its machine. */
+  readonly physicalCores?: number;
+  /** The logical cores and the bytes that the process may use. */
   readonly cores?: number;
   readonly memoryBytes?: number;
   /** The size of its data disk. */

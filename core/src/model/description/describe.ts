@@ -268,7 +268,7 @@ function withDumpedMembers(cluster: Cluster): Cluster {
   const added = members
     .filter((member) => !matched.has(member))
     .map((member) => ({
-      ...unlistedInstance('pd', member, cluster),
+      ...unlistedInstance('pd', member, cluster, members),
       name: { value: member.name, origin: 'state' as const, at: member.at },
     }));
   return { ...cluster, instances: [...kept, ...added] };

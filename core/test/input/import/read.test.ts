@@ -197,6 +197,7 @@ for (const [name, wrap] of Object.entries(wrappings)) {
             component: 'tikv',
             address: 'b:20160',
             cores: 7.5,
+            physicalCores: 4,
             memoryBytes: 64e9,
             disks: [{ path: '/data', bytes: 900 }],
           },
@@ -342,7 +343,6 @@ describe('pasted output with a fault', () => {
       3,
       /row breaks off/,
     ],
-    ['Pods of two clusters', pods(['a-pd-0'], ['b-pd-0']), 2, /several clusters: a, b/],
     ['two PD groups of Operator v2', pods(['a-pd-x7k2mq'], ['b-pd-x7k2mq']), 2, /PD groups a, b/],
   ];
   for (const [name, text, line, pattern] of problems) {

@@ -8,6 +8,7 @@ import {
   sanitizeLine,
 } from '#core/base';
 import { severityName } from '#core/check';
+import { insteadOf } from '#core/input';
 import {
   type CheckResult,
   type CheckSummary,
@@ -41,20 +42,28 @@ export function checkText(result: CheckResult, texts: ReadonlyMap<string, string
   }
   const summary = [
     ...summaryLines(result, print),
-    ...notUnderstoodLines(result, print.language),
+    ...notUnderstoodLines(result, print.language, texts),
     ...emptyFiles(result, texts, print.language),
   ];
   return `${[...blocks, summary.join('\n')].join('\n\n')}\n`;
 }
 
 /** Names the files that were not understood, and says what is read. */
-export function notUnderstoodLines({ notUnderstood = [] }: CheckResult, language: Language): string[] {
+export function notUnderstoodLines(
+  { notUnderstood = [] }: CheckResult,
+  language: Language,
+  texts?: ReadonlyMap<string, string>,
+): string[] {
   if (notUnderstood.length === 0) return [];
   const count = notUnderstood.length - relatedShown;
   return [
     ...notUnderstood
       .slice(0, relatedShown)
-      .map((path) => message(words.notUnderstood, { path: sanitizeLine(path) })),
+      .map(
+        (path) =>
+          insteadOf(sanitizeLine(path), texts?.get(path) ?? '') ??
+          message(words.notUnderstood, { path: sanitizeLine(path) }),
+      ),
     ...(count > 0 ? [message(words.moreNotUnderstood, { count })] : []),
   ]
     .map((line) => render(line, language))

@@ -1,5 +1,6 @@
 /** TidbClusters that share one PD: each of them is a part of a heterogeneous cluster. */
 import type { Cluster } from '../../cluster/cluster';
+import { podIds } from './pod-address';
 
 /** The cluster that `part` joins by its `spec.cluster`, of those at hand. */
 export function baseOf(part: Cluster, clusters: readonly Cluster[]): Cluster | undefined {
@@ -17,9 +18,10 @@ export function baseOf(part: Cluster, clusters: readonly Cluster[]): Cluster | u
 
 /** The base with the Pods and sections of all its parts; PD's settings are the base's. */
 export function joinParts(base: Cluster, parts: readonly Cluster[]): Cluster {
-  const instances = [...base.instances, ...parts.flatMap((part) => part.instances)];
+  const all = withUniqueIds([base, ...parts]);
+  const instances = all.flatMap((part) => part.instances);
   const hasStores = instances.some(({ role }) => role === 'tikv');
-  const podSets = [base, ...parts].flatMap(({ kubernetes }) => kubernetes?.podSets ?? []);
+  const podSets = all.flatMap(({ kubernetes }) => kubernetes?.podSets ?? []);
   return {
     ...base,
     ...(base.kubernetes === undefined ? {} : { kubernetes: { ...base.kubernetes, podSets } }),
@@ -29,4 +31,26 @@ export function joinParts(base: Cluster, parts: readonly Cluster[]): Cluster {
     fragment: base.fragment && !(hasStores && instances.some(({ role }) => role === 'pd')),
     missing: hasStores ? [] : base.missing,
   };
+}
+
+/** TidbClusters of one name in several namespaces have Pods of one name. Their ids get the namespace. */
+function withUniqueIds(all: readonly Cluster[]): readonly Cluster[] {
+  if (new Set(all.map(({ name }) => name)).size === all.length) return all;
+  const addressOf = (pod: string, { kubernetes }: Cluster) => ({
+    pod,
+    namespace: kubernetes?.namespace ?? '',
+    domain: '',
+  });
+  const idOf = podIds(all.flatMap((part) => part.instances.map(({ id }) => addressOf(id, part))));
+  return all.map((part) => {
+    const { kubernetes } = part;
+    if (kubernetes === undefined) return part;
+    const renamed = (pod: string) => idOf(addressOf(pod, part));
+    const instances = part.instances.map((instance) => {
+      const id = renamed(instance.id);
+      return { ...instance, id, ...(instance.name && { name: { ...instance.name, value: id } }) };
+    });
+    const podSets = kubernetes.podSets.map((set) => ({ ...set, instances: set.instances.map(renamed) }));
+    return { ...part, instances, kubernetes: { ...kubernetes, podSets } };
+  });
 }

@@ -1,7 +1,7 @@
 /** The Pods of a component as instances of the model. */
 
 import { limits } from '../../../base/text/tree/limits';
-import type { MapNode, Pair, Place, ScalarNode } from '../../../base/text/tree/node';
+import type { MapNode, Pair, Place, ScalarNode, YamlNode } from '../../../base/text/tree/node';
 import { asMap, asScalar, find } from '../../../base/text/tree/walk';
 import type { Instance, Role, TiFlashMode } from '../../cluster/cluster';
 import { byDefault } from '../../cluster/source';
@@ -11,6 +11,7 @@ import { readLabels } from '../tiup/labels';
 import { configTree } from './config/config';
 import { keptConfig } from './config/dropped';
 import { decodeReplicas } from './decode';
+import { podNames } from './pod-names';
 import { readPodResources } from './resources';
 
 export interface PodSource {
@@ -22,13 +23,16 @@ export interface PodSource {
   /** What holds where the component says nothing. */
   readonly spec?: MapNode;
   readonly pair: Pair;
+  readonly annotations?: MapNode | undefined;
+  /** The settings in a ConfigMap, for a component without its own. */
+  readonly mounted?: YamlNode | undefined;
 }
 
 /** One instance a replica, without a host: Kubernetes decides on the node later. */
 export function readPods(source: PodSource): Instance[] {
   const { component, role } = source;
   const replicas = asScalar(find(component, 'replicas')?.value);
-  const { config, learnerConfig } = configsOf(component, role);
+  const { config, learnerConfig } = configsOf(component, role, source.mounted);
   const labels =
     role === 'tiflash'
       ? readLabels(learnerConfig, 'server.labels', 'learner-config')
@@ -36,8 +40,7 @@ export function readPods(source: PodSource): Instance[] {
   const head: Place = replicas ?? source.pair.key;
   const resources = readPodResources(component, role, source.spec);
   const mode = role === 'tiflash' ? modeOf(config) : undefined;
-  return Array.from({ length: podCount(replicas) }, (_, ordinal) => {
-    const id = `${source.cluster}-${source.suffix}-${ordinal}`;
+  return podNames(source.cluster, source.suffix, podCount(replicas), source.annotations).map((id) => {
     return {
       role,
       section: `spec.${source.pair.key.text}`,
@@ -70,8 +73,8 @@ export function podCount(replicas: ScalarNode | undefined): number {
 }
 
 /** TiFlash has two: its own under `config.config`, its learner's under `config.proxy`. */
-export function configsOf(component: MapNode | undefined, role: Role) {
-  const config = find(component, 'config')?.value;
+export function configsOf(component: MapNode | undefined, role: Role, mounted?: YamlNode) {
+  const config = mounted ?? find(component, 'config')?.value;
   if (role !== 'tiflash') {
     const program = configComponents.find((each) => each === role);
     const own = program === undefined ? configTree(config) : keptConfig(config, program);

@@ -8,7 +8,8 @@ import { fromFile, type Sourced } from '../../cluster/source';
 import { components, pdServiceRoles } from '../../schemas/operator/tidb-cluster';
 import { readReplication } from '../replication';
 import { versionOf } from '../version';
-import { keptConfig } from './config/dropped';
+import { mountedConfig } from './config/mounted';
+import { jsonType } from './decode';
 import { textAt } from './detect';
 import { podLabels } from './pod-labels';
 import { configsOf, readPods } from './pods';
@@ -19,6 +20,7 @@ export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place)
   const metadata = asMap(find(root, 'metadata')?.value);
   const spec = asMap(find(root, 'spec')?.value);
   const name = textAt(metadata, 'name') ?? '';
+  const annotations = asMap(find(metadata, 'annotations')?.value);
   const instances: Instance[] = [];
   const sections: Section[] = [];
   const podSets: PodSet[] = [];
@@ -27,7 +29,9 @@ export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place)
     if (pair === undefined || spec === undefined) continue;
     sections.push({ role, name: `spec.${key}`, key: pair.key, place: pair });
     const component = asMap(pair.value);
-    const pods = readPods({ cluster: name, suffix, role, port, component, spec, pair });
+    const hasConfig = (jsonType(find(component, 'config')?.value) ?? 'null') !== 'null';
+    const mounted = hasConfig ? undefined : mountedConfig(parsed, metadata, key);
+    const pods = readPods({ cluster: name, suffix, role, port, component, spec, pair, annotations, mounted });
     instances.push(...pods);
     if (component === undefined) continue;
     podSets.push({
@@ -37,13 +41,12 @@ export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place)
         pods: component,
         spec,
         scheduling: readScheduling(component, spec, podLabels(name, suffix, component, spec)),
-        ...configsOf(component, role),
+        ...configsOf(component, role, mounted),
       },
     });
   }
   instances.push(...pdServices(name, find(spec, 'pdms')));
   const kubernetes = { ...identityOf(metadata, spec), podSets };
-  const pd = asMap(find(spec, 'pd')?.value);
   const whole = find(spec, 'pd') !== undefined && find(spec, 'tikv') !== undefined;
   const elsewhere =
     kubernetes.joins !== undefined || (asSequence(find(spec, 'pdAddresses')?.value)?.items.length ?? 0) > 0;
@@ -54,7 +57,7 @@ export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place)
     name,
     version: versionOf(parsed, statedVersion(spec)),
     instances,
-    replication: readReplication([keptConfig(find(pd, 'config')?.value, 'pd')]),
+    replication: readReplication([podSets.find(({ role }) => role === 'pd')?.config]),
     sections,
     root,
     fragment,

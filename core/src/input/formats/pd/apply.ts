@@ -10,6 +10,7 @@ import type { Sourced } from '../../cluster/source';
 import { findPath } from '../keys';
 import { readReplication } from '../replication';
 import { matchStores } from './match';
+import { dumpedPodId } from './match-pods';
 
 /**
  * What file and dump agree on keeps its place in the file; where they differ, the dump's value stands, with its
@@ -23,7 +24,7 @@ export function withState(cluster: Cluster, state: RunningState): Cluster {
   );
   const unlisted = others
     .filter((store) => store.state !== 'Tombstone')
-    .map((store) => [unlistedStore(store, cluster), store] as const);
+    .map((store) => [unlistedStore(store, cluster, state), store] as const);
   const matched = cluster.instances.flatMap((instance) => {
     const store = storeOf.get(instance);
     const now = made.get(instance);
@@ -111,27 +112,28 @@ export function sameLabels(one: readonly Label[], other: readonly Label[]): bool
   return texts(one).join('\n\n') === texts(other).join('\n\n');
 }
 
-function unlistedStore(store: RunningStore, cluster: Cluster): Instance {
+function unlistedStore(store: RunningStore, cluster: Cluster, { stores = [] }: RunningState): Instance {
   const { capacityBytes } = store;
   return {
-    ...unlistedInstance(store.isTiFlash ? 'tiflash' : 'tikv', store, cluster),
+    ...unlistedInstance(store.isTiFlash ? 'tiflash' : 'tikv', store, cluster, stores),
     labels: placeLabels(store),
     resources: capacityBytes === undefined ? {} : { diskBytes: capacityBytes },
   };
 }
 
-/** A store or member that only a dump has. */
+/** A store or member that only a dump has. `dumped` are all of its kind in that dump. */
 export function unlistedInstance(
   role: Role,
   { address, at }: Pick<RunningStore, 'address' | 'at'>,
   cluster: Cluster,
+  dumped: readonly Pick<RunningStore, 'address'>[],
 ): Instance {
   const onPods = cluster.instances.every(({ host }) => host === undefined);
   const colon = address.lastIndexOf(':');
   const [host, port] = [address.slice(0, colon).replace(/^\[|\]$/g, ''), Number(address.slice(colon + 1))];
   return {
     role,
-    id: onPods ? (address.split('.')[0] ?? address) : address,
+    id: onPods ? dumpedPodId(address, dumped) : address,
     host: onPods ? undefined : { value: host, origin: 'state', at },
     port: { value: port, origin: 'state', at },
     labels: [],

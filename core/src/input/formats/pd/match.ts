@@ -1,9 +1,11 @@
 /** Which store of PD is which instance of the file. */
 
+import { remembered } from '../../../base/collections/remembered';
 import { asMap, asScalar, find } from '../../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../cluster/cluster';
 import type { RunningMember, RunningStore } from '../../cluster/running';
 import { findPath } from '../keys';
+import { matchPods } from './match-pods';
 
 export interface Matched {
   readonly storeOf: ReadonlyMap<Instance, RunningStore>;
@@ -12,15 +14,21 @@ export interface Matched {
 }
 
 export function matchStores(cluster: Cluster, stores: readonly RunningStore[]): Matched {
-  const byAddress = new Map<string, RunningStore>();
   // Of two stores with one address, the one that lives answers there.
+  const byAddress = new Map<string, RunningStore>();
   const living = (store: RunningStore) => (store.state === 'Tombstone' ? 1 : 0);
-  for (const store of [...stores].sort((a, b) => living(b) - living(a))) {
-    byAddress.set(nameOf(store.address, cluster), store);
-  }
-  const storeOf = new Map<Instance, RunningStore>();
-  for (const instance of cluster.instances) {
-    if (instance.role !== 'tikv' && instance.role !== 'tiflash') continue;
+  for (const store of [...stores].sort((a, b) => living(b) - living(a)))
+    byAddress.set(plain(store.address), store);
+  const listed = cluster.instances.filter(({ role }) => role === 'tikv' || role === 'tiflash');
+  const storeOf =
+    cluster.kubernetes === undefined
+      ? new Map<Instance, RunningStore>()
+      : matchPods(
+          cluster,
+          listed,
+          [...byAddress.values()].sort((a, b) => living(a) - living(b)),
+        );
+  for (const instance of cluster.kubernetes === undefined ? listed : []) {
     const found = addressesOf(instance)
       .map((address) => byAddress.get(plain(address)))
       .find((store) => store !== undefined);
@@ -31,19 +39,22 @@ export function matchStores(cluster: Cluster, stores: readonly RunningStore[]): 
 }
 
 /** The PD member that an instance is: by its address or Pod, else by its name. */
-export function memberOf({ running }: Cluster, { role, name, id }: Instance): RunningMember | undefined {
-  const members = role === 'pd' ? running?.state.members : undefined;
+export function memberOf(cluster: Cluster, { role, name, id }: Instance): RunningMember | undefined {
+  const members = role === 'pd' ? cluster.running?.state.members : undefined;
+  if (members === undefined) return undefined;
   return (
-    members?.find(({ address }) => plain(address) === plain(id)) ??
-    members?.find((member) => member.name === (name?.value ?? id))
+    members.find(({ address }) => plain(address) === plain(id)) ??
+    membersOfPods(cluster).get(id) ??
+    members.find((member) => member.name === (name?.value ?? id))
   );
 }
 
-/** On Kubernetes the Pod's name: the first label of `basic-tikv-0.basic-tikv-peer.tidb.svc:20160`. */
-function nameOf(address: string, cluster: Cluster): string {
-  const name = cluster.instances.some(({ host }) => host !== undefined) ? address : address.split('.')[0];
-  return plain(name ?? address);
-}
+/** By the Pod's id. */
+const membersOfPods = remembered((cluster: Cluster): ReadonlyMap<string, RunningMember> => {
+  const pods = cluster.instances.filter(({ role, host }) => role === 'pd' && host === undefined);
+  const matched = matchPods(cluster, pods, cluster.running?.state.members ?? []);
+  return new Map([...matched].map(([{ id }, member]) => [id, member]));
+});
 
 /** PD has an IPv6 address in brackets, an instance's id does not. */
 function plain(address: string): string {

@@ -2,23 +2,12 @@
 
 import { message } from '../../../base/messages/message';
 import { parseReadableSize } from '../../../base/units/bytes';
-import type { Role } from '../../cluster/cluster';
 import type { ImportedNode, Inventory, Read } from '../inventory';
 import type { Table } from '../tables/table';
 import { found, type Row, refused } from '../terminal/block';
 import { messages } from '../terminal/messages';
+import { namePorts } from './display-ports';
 import { componentOf, isAddress, labelsOf, storeNode, versionOf } from './node';
-
-/** The keys of the ports after the first, in TiUP's order (pkg/cluster/spec). */
-const otherPorts: Partial<Record<Role, readonly string[]>> = {
-  pd: ['peer_port'],
-  tidb: ['status_port'],
-  tikv: ['status_port'],
-  tiproxy: ['status_port'],
-  tiflash: ['flash_service_port', 'flash_proxy_port', 'flash_proxy_status_port', 'metrics_port'],
-  monitoring: ['ng_port'],
-  alertmanager: ['cluster_port'],
-};
 
 /** Undefined for a cluster of DM. */
 export function readDisplayRows(head: Row, { columns, rows }: Table, command: string): Read {
@@ -35,8 +24,17 @@ export function readDisplayRows(head: Row, { columns, rows }: Table, command: st
     return refused(message(messages.badValue, { column: 'ID', value: bad.cells.get('id') ?? '' }), bad.line);
   }
   const isFiltered = /\sdisplay\s/.test(command) && /\s(?:-[RN]|--role|--node)/.test(command);
-  const nodes = rows.map(({ cells }) => nodeOf(cells));
-  return found({ ...cluster, nodes, ...(isFiltered ? { warnings: [message(messages.filtered)] } : {}) });
+  const listed = rows.map(({ cells }) => ({ node: nodeOf(cells), ports: cells.get('ports') ?? '' }));
+  const { ofRows, ...exporters } = namePorts(
+    listed.map(({ node, ports }) => ({ component: node.component, numbers: ports.split('/').map(Number) })),
+  );
+  const nodes = listed.map(({ node }, index) => ({ ...node, ...ofRows[index] }));
+  return found({
+    ...cluster,
+    ...exporters,
+    nodes,
+    ...(isFiltered ? { warnings: [message(messages.filtered)] } : {}),
+  });
 }
 
 function nodeOf(cells: Row): ImportedNode {
@@ -44,17 +42,12 @@ function nodeOf(cells: Row): ImportedNode {
   const role = cells.get('role') ?? '';
   const component = componentOf(role.split(' ')[0] ?? '');
   const mode = (['write', 'compute'] as const).find((word) => role.includes(`(${word})`));
-  const numbers = (value('ports') ?? '').split('/').slice(1).map(Number);
-  const known = otherPorts[component] ?? [];
-  const keys = component === 'tiflash' && numbers.length > known.length ? ['http_port', ...known] : known;
-  const ports = keys.flatMap((key, index) => (numbers[index] ? [[key, numbers[index]] as const] : []));
   // PD adds `|L` for its leader and `|UI` for the dashboard.
   const state = value('status')?.split('|')[0];
   const [dataDir, deployDir] = [value('data_dir'), value('deploy_dir')];
   return {
     component,
     address: cells.get('id') ?? '',
-    ...(ports.length === 0 ? {} : { ports: Object.fromEntries(ports) }),
     ...(mode === undefined ? {} : { tiflashMode: mode }),
     ...(state === undefined ? {} : { state }),
     ...(dataDir === undefined ? {} : { dataDir }),

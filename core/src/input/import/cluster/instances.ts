@@ -49,6 +49,7 @@ export function readHardware({ rows }: Table): Read {
     const node = nodes.get(cells.get('instance') ?? '') ?? nodeOf(cells);
     if (value === undefined || value <= 0) continue;
     if (name === 'cpu-logical-cores') nodes.set(node.address, { ...node, cores: value });
+    if (name === 'cpu-physical-cores') nodes.set(node.address, { ...node, physicalCores: value });
     if (name === 'capacity' && (type ?? 'memory') === 'memory')
       nodes.set(node.address, { ...node, memoryBytes: value });
     if (name === 'total' && (type === 'disk' || (type === undefined && paths.has(device(cells))))) {

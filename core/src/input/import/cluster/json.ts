@@ -1,49 +1,75 @@
-/** JSON within a paste: the answers of pd-ctl, and `tiup cluster display --format json`. */
+/** JSON within a paste: the answers of pd-ctl, `tiup cluster display --format json` and `kubectl get -o json`. */
 
 import { message } from '../../../base/messages/message';
 import { JsonCursor } from '../../../base/text/json/cursor';
 import { contentOf } from '../../formats/pd/kind';
 import type { Read } from '../inventory';
 import { type Block, broken, found, type Position, type Row, refused } from '../terminal/block';
+import type { Line } from '../terminal/lines';
 import { messages } from '../terminal/messages';
 import { readDisplayRows } from './display-rows';
+import { isKubectlList, readKubectlList } from './kubectl-json';
+
+/** What forums and word processors make of a quotation mark. */
+const curlyQuotes = /[“”„]/g;
 
 export function readJson({ lines, at, command }: Position): Block | undefined {
-  const first = /^(?:» *)*((?:\{\s*(?:"|$)|\[\s*(?:\{|$)).*)/s.exec(lines[at]?.text ?? '')?.[1];
+  const first = /^(?:» *)*((?:\{\s*(?:["“”„]|$)|\[\s*(?:\{|$)).*)/s.exec(lines[at]?.text ?? '')?.[1];
   if (first === undefined) return undefined;
-  const taken = [first];
-  function* following(): Generator<string, undefined> {
-    for (let line = lines[at + 1]; line !== undefined; line = lines[at + taken.length]) {
-      taken.push(`\n${line.text}`);
-      yield `\n${line.text}`;
-    }
-  }
-  const cursor = new JsonCursor(first, 0, following());
-  cursor.skip();
-  const end = at + taken.length;
-  const text = taken.join('').slice(0, cursor.fault === undefined ? cursor.offset : undefined);
+  const written = takeValue(first, lines, at, (line) => line);
+  // Valid JSON may have curly quotes within a string, so they count only after a fault.
+  const { text, end, isWhole } =
+    written.isWhole || written.text.search(curlyQuotes) < 0
+      ? written
+      : takeValue(first, lines, at, (line) => line.replace(curlyQuotes, '"'));
   const isDisplay = /^\{\s*"(?:cluster_meta|instances)"/.test(text) && text.includes('"cluster_meta"');
-  const kind = isDisplay ? undefined : contentOf(text, 0);
+  const isList = !isDisplay && isKubectlList(text);
+  const kind = isDisplay || isList ? undefined : contentOf(text, 0);
   const isDump = kind !== undefined && kind !== 'one';
-  if (cursor.fault !== undefined) {
+  if (!isWhole) {
     const isKnown =
-      isDisplay || isDump || /^\{\s*"(?:count|header)"/.test(text) || /»|ctl\S* pd|pd-ctl/.test(command);
+      isDisplay ||
+      isList ||
+      isDump ||
+      /^\{\s*"(?:count|header)"/.test(text) ||
+      /»|ctl\S* pd|pd-ctl/.test(command);
     return isKnown
       ? broken(lines, end - 1, message(messages.cutJson))
       : { end: Math.max(end - 1, at + 1), read: undefined };
   }
+  if (!isDisplay && !isList)
+    return { end, read: isDump ? found({ dumps: [{ kind, text: `${text}\n` }] }) : undefined };
   const line = lines[at]?.number ?? 0;
-  if (isDisplay) return { end, read: readDisplayJson(text, line, command) };
-  return { end, read: isDump ? found({ dumps: [{ kind, text: `${text}\n` }] }) : undefined };
-}
-
-function readDisplayJson(text: string, line: number, command: string): Read {
   let root: Record<string, unknown>;
   try {
     root = JSON.parse(text);
   } catch {
-    return refused(message(messages.cutJson), line);
+    return { end, read: refused(message(messages.cutJson), line) };
   }
+  return { end, read: isList ? readKubectlList(root, line) : readDisplayJson(root, line, command) };
+}
+
+/** The JSON value that begins with `first` in the line `at`, or its text up to the line of a fault. */
+function takeValue(first: string, lines: readonly Line[], at: number, mend: (line: string) => string) {
+  const taken = [mend(first)];
+  function* following(): Generator<string, undefined> {
+    for (let line = lines[at + 1]; line !== undefined; line = lines[at + taken.length]) {
+      const text = `\n${mend(line.text)}`;
+      taken.push(text);
+      yield text;
+    }
+  }
+  const cursor = new JsonCursor(mend(first), 0, following());
+  cursor.skip();
+  const isWhole = cursor.fault === undefined;
+  return {
+    text: taken.join('').slice(0, isWhole ? cursor.offset : undefined),
+    end: at + taken.length,
+    isWhole,
+  };
+}
+
+function readDisplayJson(root: Record<string, unknown>, line: number, command: string): Read {
   const list = root.instances ?? root.labels;
   if (!Array.isArray(list)) return undefined;
   const rows = list.map((item) => ({ cells: plainValues(item), line }));

@@ -1,5 +1,6 @@
 /** The Pods of a TiDB cluster among those that kubectl lists. */
 
+import { groupBy } from '../../../base/collections/maps';
 import { message } from '../../../base/messages/message';
 import type { ImportedNode, Read } from '../inventory';
 import type { Table } from '../tables/table';
@@ -17,7 +18,7 @@ interface Pod {
   readonly prefix: string;
 }
 
-/** Undefined where no Pod is of a TiDB cluster. */
+/** One part for each TidbCluster. Undefined where no Pod is of a TiDB cluster. */
 export function readPods({ rows }: Table, command: string): Read {
   const asked = /\s(?:-n|--namespace)[= ]*([a-z\d][a-z\d-]*)(?:\s|$)/.exec(command)?.[1] ?? '';
   const named = rows.flatMap(({ cells }) => podOf(cells, asked) ?? []);
@@ -27,23 +28,23 @@ export function readPods({ rows }: Table, command: string): Read {
   );
   const ofV2 = new Set(storing.map(({ namespace }) => namespace));
   const pods = named.filter(({ cluster, namespace }) => cluster !== undefined || ofV2.has(namespace));
-  const [first] = pods;
-  if (first === undefined) return undefined;
-  const line = rows[0]?.line;
-  const clusters = new Set(
-    pods.map(({ namespace, cluster }) => [namespace, cluster ?? '*'].filter(Boolean).join('/')),
-  );
-  if (clusters.size > 1)
-    return refused(message(messages.severalClusters, { names: [...clusters].join(', ') }), line);
-  const groups = new Set(pods.filter(({ node }) => node.component === 'pd').map(({ prefix }) => prefix));
-  if (first.cluster === undefined && groups.size > 1) {
-    return refused(message(messages.severalGroups, { names: [...groups].join(', ') }), line);
+  if (pods.length === 0) return undefined;
+  const clusters = [...groupBy(pods, ({ namespace, cluster }) => `${namespace}/${cluster}`).values()];
+  for (const own of clusters.filter(([{ cluster }]) => cluster === undefined)) {
+    const groups = new Set(own.filter(({ node }) => node.component === 'pd').map(({ prefix }) => prefix));
+    if (groups.size > 1)
+      return refused(message(messages.severalGroups, { names: [...groups].join(', ') }), rows[0]?.line);
   }
-  return found({
-    ...(first.cluster === undefined ? {} : { name: first.cluster }),
-    namespace: first.namespace,
-    nodes: pods.map(({ node }) => node),
-  });
+  return found(
+    ...clusters.map((own) => {
+      const [{ cluster, namespace }] = own;
+      return {
+        ...(cluster === undefined ? {} : { name: cluster }),
+        namespace,
+        nodes: own.map(({ node }) => node),
+      };
+    }),
+  );
 }
 
 function podOf(cells: Row, namespace: string): Pod | undefined {

@@ -30,9 +30,9 @@ export const messages = {
     'zh-cn': '“{value}”不是 {column} 的合法值。请重新执行命令，并将输出重定向到文件。',
   },
   severalClusters: {
-    en: 'These Pods belong to several clusters: {names}. List one with `kubectl get pods -o wide -n NAMESPACE -l app.kubernetes.io/instance=NAME`.',
+    en: 'These Pods belong to several clusters: {names}. List one with `kubectl get pods -o wide -n NAMESPACE -l app.kubernetes.io/instance=NAME`. If they share their PD, add the output of `pd-ctl member`.',
     'zh-cn':
-      '这些 Pod 属于多个集群：{names}。请用 `kubectl get pods -o wide -n NAMESPACE -l app.kubernetes.io/instance=NAME` 只列出一个集群。',
+      '这些 Pod 属于多个集群：{names}。请用 `kubectl get pods -o wide -n NAMESPACE -l app.kubernetes.io/instance=NAME` 只列出一个集群。如果它们共用一套 PD，请加上 `pd-ctl member` 的输出。',
   },
   severalGroups: {
     en: 'These Pods may belong to several clusters, with the PD groups {names}. List one with `kubectl get pods -o wide --show-labels -l pingcap.com/cluster=NAME`.',

@@ -1,0 +1,91 @@
+/** The ports of an imported topology. The cluster runs, so a guessed port must not collide with any other. */
+
+import { groupBy } from '../../base/collections/maps';
+import type { ImportedNode, Ports } from '../../input/import/inventory';
+import type { Field } from '../../input/schemas/tiup/field';
+import { monitored } from '../../input/schemas/tiup/map-sections';
+import { serverSections } from '../../input/schemas/tiup/topology';
+import { hostAndPort, tiflashPorts } from './merge';
+
+/** By TiUP's keys, and without those that are its defaults. */
+export interface WrittenPorts {
+  readonly exporters: Ports;
+  readonly ofNode: ReadonlyMap<ImportedNode, Ports>;
+}
+
+const [lowestPort, highestPort] = [1024, 65_535];
+
+export function writtenPorts(nodes: readonly ImportedNode[], exporterPorts: Ports = {}): WrittenPorts {
+  // The exporters run on every machine.
+  const anywhere = new Set(nodes.flatMap(portsInUse));
+  const exporters = Object.fromEntries(
+    monitored.fields
+      .filter(({ type }) => type === 'port')
+      .map(({ name, fallback }) => [name, takeFree(exporterPorts[name] ?? Number(fallback), anywhere)]),
+  );
+  const machines = [...groupBy(nodes, ({ address }) => hostAndPort(address).host).values()];
+  const ofNode = machines.flatMap((neighbours) => {
+    const taken = new Set([...neighbours.flatMap(portsInUse), ...Object.values(exporters)]);
+    return neighbours.map((node) => [node, portsOf(node, taken)] as const);
+  });
+  return { exporters: withoutDefaults(exporters, monitored.fields), ofNode: new Map(ofNode) };
+}
+
+function sectionOf({ component }: ImportedNode) {
+  return serverSections.find(({ role }) => role === component);
+}
+
+/** The port of the node's address comes first. */
+function knownPorts(node: ImportedNode): Ports {
+  const { component, address, ports = {} } = node;
+  const { port } = hostAndPort(address);
+  const service = ports.flash_service_port;
+  const isService =
+    component === 'tiflash' && (service === undefined ? port !== tiflashPorts.tcp : port === service);
+  const key = isService ? 'flash_service_port' : (sectionOf(node)?.mainPort ?? 'port');
+  return { ...(port !== undefined && { [key]: port }), ...ports };
+}
+
+/** TiUP lists TiFlash's `http_port` even where nothing listens on it, so that port may be another's. */
+function portsInUse(node: ImportedNode): number[] {
+  const { http_port: _, ...others } = knownPorts(node);
+  return Object.values(others);
+}
+
+/** An unknown port is taken to be as far from its default as the known one, or else the next free one. */
+function portsOf(node: ImportedNode, taken: Set<number>): Ports {
+  const { mainPort = 'port', ports: keys = [], fields = [] } = sectionOf(node) ?? {};
+  const known = knownPorts(node);
+  const [[named, port] = [mainPort, defaultOf(fields, mainPort)]] = Object.entries(known);
+  const offset = port - defaultOf(fields, named);
+  const portOf = (key: string) => {
+    const given = known[key];
+    if (given !== undefined) return key === 'http_port' ? takeFree(given, taken) : given;
+    return key === 'ng_port' ? takeOff(taken) : takeFree(defaultOf(fields, key) + offset, taken);
+  };
+  const all = [...new Set([mainPort, ...keys])].map((key) => [key, portOf(key)]);
+  return withoutDefaults(Object.fromEntries(all), fields);
+}
+
+function takeFree(wanted: number, taken: Set<number>): number {
+  let port = wanted > 0 && wanted <= highestPort ? wanted : lowestPort;
+  while (taken.has(port)) port = port === highestPort ? lowestPort : port + 1;
+  taken.add(port);
+  return port;
+}
+
+/** No `ng_port` is 0, or any number below it. TiUP compares those too. */
+function takeOff(taken: Set<number>): number {
+  let port = 0;
+  while (taken.has(port)) port--;
+  taken.add(port);
+  return port;
+}
+
+function defaultOf(fields: readonly Field[], key: string): number {
+  return Number(fields.find(({ name }) => name === key)?.fallback ?? 0);
+}
+
+function withoutDefaults(ports: Ports, fields: readonly Field[]): Ports {
+  return Object.fromEntries(Object.entries(ports).filter(([key, port]) => port !== defaultOf(fields, key)));
+}

@@ -1,0 +1,72 @@
+/** `kubectl get pods -o json` and `kubectl get nodes -o json`. */
+
+import type { Labels, Read } from '../inventory';
+import { found, type Row } from '../terminal/block';
+import { readPods } from './pods';
+
+/** Whether JSON, whole or not, begins as a list of Pods or Nodes. */
+export function isKubectlList(text: string): boolean {
+  return (
+    /^\{\s*"(?:apiVersion|kind)"/.test(text) &&
+    /"kind":\s*"(?:Pod|Node)"/.test(text) &&
+    text.includes('"items"')
+  );
+}
+
+/** Undefined where the list has no Node, and no Pod of a TiDB cluster. */
+export function readKubectlList(root: unknown, line: number): Read {
+  const ofKind = (kind: string) => listAt(root, 'items').filter((item) => textAt(item, 'kind') === kind);
+  const rows = ofKind('Pod').map((pod) => ({ cells: cellsOf(pod), line }));
+  const pods = readPods({ columns: [], rows }, '');
+  const machines = new Map(ofKind('Node').map((node) => [textAt(node, 'metadata', 'name'), labelsIn(node)]));
+  return machines.size === 0 || pods?.ok === false ? pods : found(...(pods?.result ?? []), { machines });
+}
+
+/** A Pod as kubectl's table shows it (Kubernetes, printers.go, printPod). */
+function cellsOf(pod: unknown): Row {
+  const containers = listAt(pod, 'status', 'containerStatuses');
+  const ready = containers.filter((container) => valueAt(container, 'ready') === true);
+  const [status = ''] = [
+    textAt(pod, 'metadata', 'deletionTimestamp') && 'Terminating',
+    textAt(pod, 'status', 'reason'),
+    ...containers.flatMap((one) =>
+      ['waiting', 'terminated'].map((state) => textAt(one, 'state', state, 'reason')),
+    ),
+    textAt(pod, 'status', 'phase'),
+  ].filter(Boolean);
+  // The containers of a Pod on a lost Node stay ready. Only its condition changes.
+  const isUnready = listAt(pod, 'status', 'conditions').some(
+    (condition) => textAt(condition, 'type') === 'Ready' && textAt(condition, 'status') !== 'True',
+  );
+  const labels = Object.entries(labelsIn(pod)).map(([key, value]) => `${key}=${value}`);
+  return new Map([
+    ['name', textAt(pod, 'metadata', 'name')],
+    ['namespace', textAt(pod, 'metadata', 'namespace')],
+    ['ready', `${isUnready ? 0 : ready.length}/${Math.max(containers.length, isUnready ? 1 : 0)}`],
+    ['status', status],
+    ['node', textAt(pod, 'spec', 'nodeName') || '<none>'],
+    ['labels', labels.join(',')],
+  ]);
+}
+
+function labelsIn(object: unknown): Labels {
+  const labels = Object.entries(valueAt(object, 'metadata', 'labels') ?? {});
+  return Object.fromEntries(labels.filter(([, value]) => typeof value === 'string'));
+}
+
+function valueAt(root: unknown, ...path: readonly string[]): unknown {
+  return path.reduce(
+    (value, key) => (typeof value === 'object' && value ? Reflect.get(value, key) : undefined),
+    root,
+  );
+}
+
+function textAt(root: unknown, ...path: readonly string[]): string {
+  const value = valueAt(root, ...path);
+  return typeof value === 'string' ? value : '';
+}
+
+function listAt(root: unknown, ...path: readonly string[]): readonly unknown[] {
+  const value = valueAt(root, ...path);
+  return Array.isArray(value) ? value : [];
+}

@@ -1,0 +1,82 @@
+import { groupBy } from '../../base/collections/maps';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
+import { majorityGroup, quorumOf } from '../majority';
+import { listed } from '../messages';
+import type { Rule, Violation } from '../rule';
+import { smallCluster } from './example';
+
+const nodeKey = 'kubernetes.io/hostname';
+
+const onNodes = (...nodes: readonly string[]) =>
+  `hosts:\n${nodes.map((node, at) => `  orders-tikv-${at}: { labels: { ${nodeKey}: ${node} } }\n`).join('')}`;
+
+export const oneNode: Rule = {
+  code: 'k8s/one-node',
+  severity: 'warning',
+  title: { en: 'One Node runs a majority of PD or of the copies', 'zh-cn': 'PD 或副本的多数位于同一个 Node' },
+  why: {
+    en: 'The cluster stops when that Node fails or is drained. The Node of each Pod comes from the output of \
+`kubectl get pods -o wide`, or from the label `kubernetes.io/hostname` under `hosts` in the plan.\n\nA Pod with a local \
+volume stays on its Node. To move it, add a Pod elsewhere and then remove this one.',
+    'zh-cn':
+      '该 Node 故障或被排空时，集群停止服务。各 Pod 所在的 Node 取自 `kubectl get pods -o wide` 的输出，或规划文件 `hosts` 中的 \
+`kubernetes.io/hostname` 标签。\n\n使用本地卷的 Pod 无法离开所在的 Node：如需迁移，请先在别处扩容，再缩容此 Pod。',
+  },
+  sources: ['https://docs.pingcap.com/tidb-in-kubernetes/stable/configure-a-tidb-cluster'],
+  liveCheck: 'kubectl get pod -o wide',
+  example: {
+    bad: smallCluster({ stores: 4 }),
+    good: smallCluster({ stores: 6 }),
+    beside: { 'topology.plan.yaml': onNodes('node-1', 'node-1', 'node-1', 'node-2') },
+  },
+  check: function* (cluster, context) {
+    if (cluster.kubernetes === undefined) return;
+    yield* membersTogether(context.ofRole('pd'));
+    yield* storesTogether(cluster, context.tikv);
+  },
+};
+
+function nodeOf({ plannedDomains, labels }: Instance): string | undefined {
+  const isNode = ({ key }: Instance['labels'][number]) => key === nodeKey;
+  return (plannedDomains?.find(isNode) ?? labels.find(isNode))?.value;
+}
+
+function* membersTogether(members: readonly Instance[]): Iterable<Violation> {
+  const group = majorityGroup(members, nodeOf);
+  if (group === undefined) return;
+  yield {
+    at: group[0].head,
+    template: {
+      en: '{count} of {all} PD run on the Node {node}: {pods}. If it fails, PD has no majority and the whole cluster stops. \
+Spread them with topologySpreadConstraints or anti-affinity.',
+      'zh-cn':
+        '{all} 个 PD 中有 {count} 个位于 Node {node}：{pods}。该 Node 故障后 PD 失去多数派，整个集群停止服务。请用 \
+topologySpreadConstraints 或反亲和将它们打散。',
+    },
+    args: argumentsOf(group, members),
+  };
+}
+
+/** The other Nodes have too few stores for a majority of a Region's copies. */
+function* storesTogether({ replication }: Cluster, stores: readonly Instance[]): Iterable<Violation> {
+  const quorum = quorumOf(Math.min(replication.maxReplicas.value, stores.length));
+  for (const [node, group] of groupBy(stores, nodeOf)) {
+    if (node === undefined || group.length < 2 || stores.length - group.length >= quorum) continue;
+    yield {
+      at: group[0].head,
+      template: {
+        en: '{count} of {all} TiKV run on the Node {node}: {pods}. If it fails, no Region has a quorum. Spread them with \
+topologySpreadConstraints or anti-affinity.',
+        'zh-cn':
+          '{all} 个 TiKV 中有 {count} 个位于 Node {node}：{pods}。该 Node 故障后所有 Region 都失去多数派。请用 \
+topologySpreadConstraints 或反亲和将它们打散。',
+      },
+      args: argumentsOf(group, stores),
+    };
+  }
+}
+
+function argumentsOf(group: readonly [Instance, ...Instance[]], all: readonly Instance[]) {
+  const pods = listed(group.map(({ id }) => id));
+  return { count: group.length, all: all.length, node: nodeOf(group[0]) ?? '', pods };
+}
