@@ -1,4 +1,4 @@
-/** The cluster as PD sees it while a failure is played: its Regions, and what its stores hold. */
+/** The cluster as PD sees it during a simulation: its Regions, and what its stores hold. */
 
 import { groupBy } from '../../base/collections/maps';
 import { assumedFill } from '../../base/facts/assumed-fill';
@@ -12,19 +12,12 @@ import { assumedDiskBytes, copyBytesOn } from '../../model/description/data';
 import type { Description } from '../../model/description/describe';
 import { otherBytesOf } from '../../model/description/fill';
 import { heardStore } from './heard-store';
-import { type Held, hold, nothingHeld, type Size, usualSize } from './holdings';
+import { type Held, hold, type Moment, nothingHeld, type Size, usualSize } from './holdings';
 import { type Layout, regionMib } from './layout/regions';
 import { LimitRoom } from './limit-room';
 import type { Move, Timing } from './pace';
 
-/** A store at one moment, in figures of the whole cluster. */
-export interface Moment {
-  readonly leaders: number;
-  readonly peers: number;
-  readonly usedBytes: number;
-}
-
-/** Stores go by their places in the description. A played Region stands for several: it is as large as all of them. */
+/** Stores go by their index in the description. A sampled Region stands for several, and is as large as all of them. */
 export class World {
   /** By id, from 1 on. */
   readonly regions: Region[];
@@ -38,7 +31,7 @@ export class World {
   grain = 1;
   /** Ids of the Regions that the balancers leave to the hot-region scheduler. */
   hotRegions: ReadonlySet<number> = new Set();
-  /** By place: bytes that a store has besides its copies, or has not yet of them. PD sees a change with `renewStores`. */
+  /** By store index: bytes that a store has besides its copies, or has not yet of them. PD sees a change with `renewStores`. */
   readonly extraBytes: Float64Array;
   readonly sizeMib: number;
   private readonly sizes: Size[];
@@ -54,7 +47,7 @@ export class World {
   private readonly silentSinceMs = new Map<number, number>();
   private readonly stores: Store[];
   private readonly changed = new Set<number>();
-  /** By place: what a dump shows on the disk besides the stores' data. */
+  /** By store index: what a dump shows on the disk besides the stores' data. */
   readonly otherBytes: readonly number[];
   /** Bytes that something else than the store has put on its disk. */
   private readonly foreignBytes = new Map<number, number>();
@@ -105,7 +98,7 @@ export class World {
     return this.view;
   }
 
-  /** Milliseconds from the start of the play. */
+  /** Milliseconds from the start of the simulation. */
   get nowMs(): number {
     return this.timeMs;
   }

@@ -9,9 +9,10 @@ import type { FailedDomain } from '../../model/description/failures/failure-doma
 import { serviceWithout } from '../../model/description/failures/service-without';
 import type { Node } from '../../model/description/nodes';
 import type { Service } from '../../model/results/results';
+import type { Moment } from '../pd/holdings';
 import type { Layout } from '../pd/layout/regions';
 import { elect, type Outage, outageOf } from '../pd/outage';
-import type { Moment, World } from '../pd/world';
+import type { World } from '../pd/world';
 import { Writes } from '../writes/writes';
 import { EventQueue, type Wait } from './event-queue';
 import { Faults } from './faults';
