@@ -55,7 +55,7 @@ module.exports = {
       name: 'server-uses-entry-files',
       severity: 'error',
       from: { path: '^server/src' },
-      to: { path: '^core/', pathNot: '^core/src/([^/]+/)?index\\.ts$' },
+      to: { path: '^core/', pathNot: ['^core/src/index\\.ts$', '^core/src/[^/]+/index\\.ts$'] },
     },
     {
       name: 'entry-files-are-for-the-server',

@@ -8,7 +8,8 @@ import { hoverContextAt } from '#core/editor/hover/context';
 import { topologyHover } from '#core/editor/hover/hover';
 
 const samples = readdirSync('samples', { recursive: true, encoding: 'utf8' })
-  .filter((path) => !path.startsWith('changes'))
+  // `one-letter` has a misspelt key on purpose.
+  .filter((path) => !/^(?:changes|one-letter)/.test(path))
   .filter((path) => /\.yaml$/.test(path) && !/\.(?:plan|scenario)\.yaml$/.test(path))
   .map((path) => ({ path, text: readFileSync(join('samples', path), 'utf8') }));
 
