@@ -95,10 +95,10 @@ describe('a sample of what a cluster settles to', () => {
       cluster.view.stores.forEach(({ leaderWeight }, at) => {
         const peers = mean(({ regionCount }) => regionCount, at) / count;
         assert.ok(Math.abs((sample.peerShares[at] ?? 0) - peers) < 0.02 + trace(cluster), `peers at ${at}`);
-        // balance-leader leaves stores alone that are within five leaders of one another, by their weights.
+        // balance-leader takes its tolerance of five off the source and adds it to the target, so stores rest ten apart.
         const leaders = mean(({ leaderCount }) => leaderCount, at);
         const off = Math.abs((sample.leaderShares[at] ?? 0) * count - leaders);
-        assert.ok(off < 6 * Math.max(1, leaderWeight), `leaders at ${at}: ${off}`);
+        assert.ok(off < 10 * Math.max(1, leaderWeight), `leaders at ${at}: ${off}`);
       });
       assertSamePairs(cluster, plays, sample);
     });
