@@ -8,7 +8,10 @@ import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { render } from '#core/base/messages/message';
+import { randomStream } from '#core/base/random';
 import { importFiles } from '#core/generate/import/import';
+import { runs } from '../../../tools/mocha/runs';
+import { drawMigration } from './migrations';
 
 const schema = `
 CREATE DATABASE shop CHARACTER SET utf8mb4; USE shop;
@@ -51,6 +54,32 @@ function assertKeys(texts: string[], prefix: string): void {
   );
 }
 
+/** Each table of a database: its name, how its key rises, its secondary indexes, and its partitions. */
+const catalogueQuery = `
+SELECT t.table_name,
+  coalesce((SELECT CASE WHEN extra LIKE '%auto_increment%' THEN 'auto_increment' WHEN data_type LIKE 'date%' THEN 'sequential' END
+    FROM information_schema.columns c JOIN information_schema.statistics s USING (table_name, column_name)
+    WHERE c.table_schema = database() AND s.table_schema = database() AND table_name = t.table_name
+    AND index_name = 'PRIMARY' AND seq_in_index = 1), '-'),
+  (SELECT count(DISTINCT index_name) FROM information_schema.statistics
+    WHERE table_schema = database() AND table_name = t.table_name AND index_name <> 'PRIMARY'),
+  (SELECT count(partition_name) FROM information_schema.partitions
+    WHERE table_schema = database() AND table_name = t.table_name)
+FROM information_schema.tables t WHERE table_schema = database() AND table_type = 'BASE TABLE'`;
+
+/** Flyway's files with two statements each, in the order of a shell. A temporary table lasts to the end of its file. */
+function asFlywayFiles(statements: readonly string[]) {
+  const temporary = statements.findIndex((statement) => statement.includes('TEMPORARY'));
+  const texts: string[] = [];
+  for (const [at, statement] of statements.entries()) {
+    const file = Math.floor((temporary < 0 ? at : Math.min(at, temporary)) / 2);
+    texts[file] = `${texts[file] ?? ''}${statement};\n`;
+  }
+  return texts
+    .map((text, at) => ({ path: `V${at + 5}__step.sql`, text }))
+    .sort((a, b) => (a.path < b.path ? -1 : 1));
+}
+
 describe('import from a real MariaDB', () => {
   let folder = '';
   let server: ChildProcess | undefined;
@@ -76,6 +105,9 @@ describe('import from a real MariaDB', () => {
       `--datadir=${join(folder, 'data')}`,
       `--user=${userInfo().username}`,
       '--innodb-log-file-size=4M',
+      '--innodb-flush-log-at-trx-commit=0',
+      '--innodb-file-per-table=0',
+      '--debug-no-sync',
     ];
     execFileSync(
       'mariadb-install-db',
@@ -136,6 +168,48 @@ describe('import from a real MariaDB', () => {
       );
     });
   }
+
+  /** Runs the statements in a new database, and returns those that the server took. */
+  function accepted(statements: readonly string[], database: string): string[] {
+    // After an error the count of rows is -1.
+    const input = [
+      `CREATE DATABASE ${database}; USE ${database};`,
+      ...statements.map((one) => `${one}; SELECT row_count();`),
+    ].join('\n');
+    const { stdout } = spawnSync('mariadb', [...connection(), '--force', '--skip-column-names'], {
+      input,
+      encoding: 'utf8',
+      env,
+    });
+    const counts = stdout.trim().split('\n');
+    assert.equal(counts.length, statements.length);
+    return statements.filter((_, at) => counts[at] !== '-1');
+  }
+
+  for (let run = 0; run < runs(100).numRuns; run++)
+    it(`ends drawn migration ${run} with the server’s tables and keys`, () => {
+      const database = `drawn${run}`;
+      const drawn = drawMigration(randomStream(Number(process.env.SEED ?? 1), database));
+      const statements = accepted(drawn, database);
+      const rows = client(
+        'mariadb',
+        '--skip-column-names',
+        database,
+        '--execute',
+        `${catalogueQuery}; DROP DATABASE ${database}`,
+      );
+      const answer = importFiles(asFlywayFiles(statements), { language: 'en' });
+      if (!answer.ok) assert.fail(render(answer.problem, 'en'));
+      const { tables, warnings } = answer.result.result;
+      const ours = tables.map(({ name, primary = '-', indexes, partitions = 0 }) =>
+        [name, primary, indexes, partitions].join('\t'),
+      );
+      const [found, wanted] = [
+        [...ours.sort(), ...warnings.filter((one) => !one.startsWith('Inserts'))],
+        rows.trim().split('\n').sort(),
+      ];
+      assert.deepEqual(found, wanted, [...statements, 'ours:', ...found, 'MariaDB:', ...wanted].join('\n'));
+    });
 
   it('refuses a dump that breaks off', () => {
     const text = dump('--no-data', 'shop');

@@ -8,10 +8,12 @@ import { parseFile } from '../../base/text/parse';
 import { absolute } from '../../base/text/tree/place';
 import { asMap } from '../../base/text/tree/walk';
 import { type Imported, importFiles } from '../../generate/import/import';
+import { policiesPath } from '../../generate/import/policies-file';
 import { holdsClusters } from '../../input/cluster/described-in';
 import { kindByName } from '../../input/formats/pd/kind';
 import type { Inventory } from '../../input/import/inventory';
-import { looksPasted, readPasted } from '../../input/import/read';
+import { looksPasted, readOtherSql, readPasted } from '../../input/import/read';
+import type { Statement } from '../../input/import/schema/script';
 import type { ImportResult } from '../../model/results/import-result';
 import type { InputFile } from '../../workspace/files';
 import { resolvePath } from '../../workspace/paths';
@@ -67,6 +69,12 @@ export function pastedIn(file: InputFile): Pasted | undefined {
   return { file, parts: read.ok ? read.result : [] };
 }
 
+/** A SQL file that belongs to a schema although it defines no table, such as one of policies. */
+function otherSqlIn(file: InputFile): Pasted | undefined {
+  const read = /\.sql$/i.test(file.path) ? readOtherSql(file.path, file.text) : undefined;
+  return read?.ok ? { file, parts: read.result } : undefined;
+}
+
 /** The files of an import, each as one text. */
 export function wholeFiles({ files }: Imported): InputFile[] {
   return files.map(({ path, text }) => ({
@@ -98,7 +106,7 @@ export function withPasted<T extends object>(
   const named = files.filter((_, index) => isNamed(given[index]));
   if (files.some(isPlainTopology) || !named.some(({ text }) => looksPasted(text))) return ask(files);
   if (files.some((file) => !file.state && holdsClusters(kindOf(file)))) return ask(files);
-  const found = named.flatMap((file) => pastedIn(file) ?? []);
+  const found = named.flatMap((file) => pastedIn(file) ?? otherSqlIn(file) ?? []);
   const pasted = options.isCheck ? worthChecking(found) : found;
   const [first] = pasted;
   const sources = pasted.map(({ file }) => file);
@@ -115,14 +123,21 @@ export function withPasted<T extends object>(
     return { ok: false, problem: message(messages.severalPlans, { paths: pathsOf(plans) }) };
   const plan = hasTopology ? plans[0] : undefined;
   const foreign = isCheck ? [] : named.filter((file) => !sources.includes(file) && kindOf(file) === 'none');
+  // SQL files are read as they are, with their lines, unless statements of the schema bear on their policies.
+  const keepsSql =
+    isCheck ||
+    pasted.every(({ file, parts }) =>
+      kindOf(file) === 'sql' ? !looksPasted(file.text) : !parts.some(hasSchema),
+    );
   // A folder `state` that merely lies beside the output may be of another cluster.
   const others = files.filter(
     (file) =>
       file !== plan &&
       !(file.state && file.companion && given[files.indexOf(file)]?.companion) &&
-      (!sources.includes(file) || kindOf(file) === 'sql'),
+      (!sources.includes(file) || (keepsSql && kindOf(file) === 'sql')),
   );
-  const { made, notes } = place(wholeFiles(imported.result), { first, pasted, plan, others });
+  const written = wholeFiles(imported.result).filter(({ path }) => !keepsSql || path !== policiesPath);
+  const { made, notes } = place(written, { first, pasted, plan, others });
   const answer = ask([...made.map(({ file }) => file), ...others]);
   if (!answer.ok) return { ok: false, problem: withOrigins(answer.problem, made) };
   const result: T & { readonly warnings?: readonly string[] } = withOrigins(answer.result, made);
@@ -154,8 +169,17 @@ function worthChecking(found: readonly Pasted[]): readonly Pasted[] {
       !/\.ya?ml$/i.test(file.path) || parts.some((part) => hasNodes(part) || part.machines),
   );
   const saysMuch = ({ parts }: Pasted) =>
-    parts.length === 0 || parts.some((part) => hasNodes(part) || part.tables?.length);
+    parts.length === 0 ||
+    parts.some((part) => hasNodes(part) || part.tables?.length || part.script?.statements.some(createsTable));
   return kept.some(saysMuch) ? kept : [];
+}
+
+function createsTable({ changes }: Statement): boolean {
+  return changes.some(({ kind }) => kind === 'createTable');
+}
+
+function hasSchema({ tables, script }: Inventory): boolean {
+  return tables !== undefined || script !== undefined;
 }
 
 function isNamed(file: InputFile | undefined): boolean {
@@ -196,7 +220,10 @@ function place(written: readonly InputFile[], { first, pasted, plan, others }: R
       add(planPath(topology), joined.text, plan);
       notes.push(...joined.leftOut.map((key) => message(messages.ownSection, { key, path: plan.path })));
     } else if (path === 'topology.plan.yaml') {
-      add(planPath(topology), text, sourceOf(({ tables }) => tables?.length) ?? main, { keepsName: true });
+      add(planPath(topology), text, sourceOf(hasSchema) ?? main, { keepsName: true });
+    } else if (path === policiesPath) {
+      const source = pasted.find(({ file }) => /(?:CREATE|ALTER)\s+PLACEMENT/i.test(file.text))?.file;
+      add(topology.replace(/ya?ml$/, policiesPath), text, source ?? sourceOf(hasSchema) ?? main);
     } else if (kind !== undefined && !ownDumps.some((dump) => kindByName(dump.path) === kind)) {
       const [own] = ownDumps;
       const at =

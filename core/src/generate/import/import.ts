@@ -13,7 +13,8 @@ import {
 import { joinList } from '../../base/messages/punctuation';
 import type { Result } from '../../base/result';
 import type { ImportedDump, Inventory } from '../../input/import/inventory';
-import { readPasted } from '../../input/import/read';
+import { readOtherSql, readPasted } from '../../input/import/read';
+import { schemaOf } from '../../input/import/schema/schema';
 import type { ImportResult } from '../../model/results/import-result';
 import { outcomeOf } from '../../model/results/outcome';
 import type { InputFile } from '../../workspace/files';
@@ -24,6 +25,7 @@ import { missingIn } from './missing';
 import { whyNotImported } from './other-kinds';
 import { planFile } from './plan';
 import { namePods } from './pods';
+import { policiesFiles } from './policies-file';
 import { tiupFile } from './tiup-file';
 import { hotKeyWarnings } from './workload';
 
@@ -83,7 +85,7 @@ export function importFiles(files: readonly InputFile[], options: ImportOptions)
     ...(options.parts === undefined
       ? []
       : [{ path: options.sources?.join(', ') ?? 'PD', read: { ok: true, result: options.parts } as const }]),
-    ...files.map(({ path, text }) => ({ path, read: readPasted(text) })),
+    ...files.map(({ path, text }) => ({ path, read: readPasted(text) ?? readOtherSql(path, text) })),
   ];
   const allDumps = sources.flatMap(({ read }) =>
     read?.ok ? read.result.flatMap(({ dumps = [] }) => dumps) : [],
@@ -116,7 +118,8 @@ export function importFiles(files: readonly InputFile[], options: ImportOptions)
   );
   if (names.size > 1)
     return { ok: false, problem: message(messages.several, { names: [...names].join(', ') }) };
-  const found = merge(parts);
+  const schema = schemaOf(sources.map(({ path, read }) => ({ path, parts: read?.ok ? read.result : [] })));
+  const found = merge(parts, schema);
   const paths = sources.map(({ path }) => path.split('/').at(-1) || path);
   if (found.nodes.length + found.tables.length + found.measured.length === 0)
     return { ok: false, problem: message(messages.nothing, { sources: paths.join(', ') }) };
@@ -134,6 +137,7 @@ export function importFiles(files: readonly InputFile[], options: ImportOptions)
       path: 'topology.plan.yaml',
       text: planFile(found, [...paths, ...(today === undefined ? [] : [today])].join(', '), language),
     },
+    ...policiesFiles(schema, language),
     ...found.dumps.map(({ kind, text }) => ({ path: dumpPath(kind), text })),
   ];
   const result = resultOf(found, [...pods.warnings, ...warningsOf(parts, found)], language);
@@ -143,7 +147,7 @@ export function importFiles(files: readonly InputFile[], options: ImportOptions)
   };
 }
 
-function warningsOf(parts: readonly Inventory[], { nodes, dumps, tables }: Found): Message[] {
+function warningsOf(parts: readonly Inventory[], { nodes, dumps, tables, schema }: Found): Message[] {
   const hasDump = (wanted: string) => dumps.some(({ kind }) => kind === wanted);
   const isInState = (role: string) =>
     role === 'pd' ? hasDump('health') : (role === 'tikv' || role === 'tiflash') && hasDump('stores');
@@ -164,6 +168,7 @@ function warningsOf(parts: readonly Inventory[], { nodes, dumps, tables }: Found
             nodes: notUp.map(({ address, state }) => `${address} (${state})`).join(', '),
           }),
         ]),
+    ...schema.warnings,
     ...hotKeyWarnings(tables),
   ];
 }

@@ -11,7 +11,7 @@ import type {
   Inventory,
   Measurement,
 } from '../../input/import/inventory';
-import { mergeTables } from '../../input/import/schema/merge';
+import type { Schema } from '../../input/import/schema/schema';
 import type { Dumped } from './from-dumps';
 import { withPlaces } from './pod-places';
 import { namePods } from './pods';
@@ -20,6 +20,7 @@ export interface Found
   extends Pick<Inventory, 'name' | 'namespace' | 'version' | 'hasTls' | 'exporterPorts'> {
   readonly nodes: readonly ImportedNode[];
   readonly tables: readonly ImportedTable[];
+  readonly schema: Schema;
   /** One of each kind. */
   readonly dumps: readonly ImportedDump[];
   readonly measured: readonly Measurement[];
@@ -31,7 +32,7 @@ export interface Found
 export const tiflashPorts = { tcp: 9000, service: 3930 };
 
 /** Where sources differ, the first outranks the later. */
-export function merge(parts: readonly Dumped[]): Found {
+export function merge(parts: readonly Dumped[], schema: Schema): Found {
   const first = <Key extends keyof Dumped>(key: Key) => parts.find((part) => part[key] !== undefined)?.[key];
   const { nodes } = namePods(parts);
   const [name, version, hasTls] = [first('name'), first('version'), first('hasTls')];
@@ -48,7 +49,8 @@ export function merge(parts: readonly Dumped[]): Found {
     ...(hasTls !== undefined && { hasTls }),
     ...(exporterPorts !== undefined && { exporterPorts }),
     nodes: withPlaces(mergeNodes(withPortsInOrder(nodes)), machines, levels).map(withDataDisk),
-    tables: mergeTables(parts.flatMap(({ tables = [] }) => tables)),
+    tables: schema.tables,
+    schema,
     dumps: unique(
       parts.flatMap(({ dumps = [] }) => dumps),
       ({ kind }) => kind,

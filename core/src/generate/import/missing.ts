@@ -3,6 +3,7 @@
 import type { Role } from '../../base/facts/roles';
 import type { Template } from '../../base/messages/message';
 import { type Found, isGone } from './merge';
+import { missingPolicies } from './policies-file';
 
 export interface Missing {
   readonly what: Template;
@@ -71,6 +72,7 @@ export function missingIn({
   version,
   namespace,
   config,
+  schema,
 }: Found): Missing[] {
   const nodes = listed.filter((node) => !isGone(node));
   const hasNodes = nodes.length > 0;
@@ -99,5 +101,8 @@ export function missingIn({
     queries: !isMeasured(/qps$/),
   };
   const lacking = new Set(Object.entries(lacks).flatMap(([key, does]) => (does ? key : [])));
-  return Object.entries(all).flatMap(([key, missing]) => (lacking.has(key) ? missing : []));
+  return [
+    ...missingPolicies(schema, dumps),
+    ...Object.entries(all).flatMap(([key, missing]) => (lacking.has(key) ? missing : [])),
+  ];
 }

@@ -4,6 +4,7 @@ import type { Message } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import type { Role } from '../cluster/cluster';
 import type { DumpKind } from '../formats/pd/kind';
+import type { Script } from './schema/script';
 
 export interface Inventory {
   /** As TiUP or Kubernetes knows the cluster. */
@@ -18,7 +19,10 @@ export interface Inventory {
   readonly nodes?: readonly ImportedNode[];
   /** The labels of Kubernetes Nodes, by their names. */
   readonly machines?: ReadonlyMap<string, Labels>;
+  /** Their sizes. */
   readonly tables?: readonly ImportedTable[];
+  /** Statements about tables. They have their meaning only after those of the files before. */
+  readonly script?: Script;
   /** Files for `state/`, as pd-ctl prints them. */
   readonly dumps?: readonly ImportedDump[];
   readonly measured?: readonly Measurement[];
@@ -81,6 +85,8 @@ export interface ImportedTable {
   readonly primary?: string;
   readonly clustered?: boolean;
   readonly partitions?: number;
+  /** The name of its placement policy. */
+  readonly policy?: string;
   /** Who counted the bytes: InnoDB counts pages, and TiDB's statistics count values. */
   readonly countedBy?: 'innodb' | 'tidb';
 }

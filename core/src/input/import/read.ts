@@ -21,6 +21,7 @@ import { messages } from './terminal/messages';
 const headLength = 16_384;
 /** The result of this query has known columns, unless it breaks off among them. */
 const wholeTable = /select\s+\*\s+from\s+(?:\S+\.)?`?(?:tikv_store_status|cluster_info)\b/i;
+const statementColumns = ['create table', 'create policy', 'create database'];
 const sizeColumns = ['table_rows', 'avg_row_length', 'data_length', 'index_length', 'tidb_pk_type'];
 
 /** Whether a text that begins with `head` has output that `readPasted` knows. It reads 16 KiB at most. */
@@ -57,7 +58,7 @@ export function readPasted(text: string): Read {
     if (block === undefined && (!isPrompt(line.text) || sqlPrompt.test(line.text))) rest.push(line);
     at = Math.max(block?.end ?? 0, at + 1);
   }
-  const schema = readRest(rest);
+  const schema = readRest(rest, parts.length > 0);
   if (schema?.ok === false) return schema;
   const all = [...parts, ...(schema?.result ?? [])];
   if (all.length === 0) return schema;
@@ -65,11 +66,19 @@ export function readPasted(text: string): Read {
   return { ok: true, result: warnings.length === 0 ? all : [...all, { warnings }] };
 }
 
+/**
+ * Reads a file that `readPasted` does not know as a part of a schema: placement policies alone, or a migration that only
+ * changes rows. Undefined if it is no SQL.
+ */
+export function readOtherSql(path: string, text: string): Read {
+  return readDdl(linesOf(text), { anySql: /\.sql$/i.test(path) ? 'always' : 'changes' });
+}
+
 function readBlock(position: Position, usedDatabase: string): Block | undefined {
   // No output begins with an indented line, and most lines of YAML and of a schema are indented.
   if (!/^\S/.test(position.lines[position.at]?.text ?? '')) return undefined;
   const readerFor: ReaderFor = (columns) => {
-    if (columns.includes('create table'))
+    if (statementColumns.some((column) => columns.includes(column)))
       return (table) => readStatements(table, position.command, usedDatabase);
     if (columns.includes('create view')) return () => found();
     if (isTables(columns)) return readSizes;
@@ -102,11 +111,11 @@ function readSizes({ rows }: Table): Read {
 function readStatements({ rows }: Table, command: string, usedDatabase: string): Read {
   const named =
     /create\s+table\s+`?([^\s`.]+)`?\./i.exec(command) ?? /^(?:mysql|mariadb) \[([^\]()]+)\]>/i.exec(command);
-  const database = named?.[1] ?? usedDatabase;
-  const use = database === '' ? '' : `USE \`${database.replaceAll('`', '``')}\`; `;
+  const database = named?.[1] ?? (usedDatabase || undefined);
   const parts: Inventory[] = [];
   for (const { cells, line } of rows) {
-    const read = readDdl(`${use}${cells.get('create table')};`);
+    const text = statementColumns.map((column) => cells.get(column) ?? '').join('');
+    const read = readDdl([{ text, number: line }], { database, anySql: 'changes' });
     if (read === undefined) return refused(message(messages.badRow), line);
     if (!read.ok) return refused(read.problem, line);
     parts.push(...read.result);
@@ -115,8 +124,7 @@ function readStatements({ rows }: Table, command: string, usedDatabase: string):
 }
 
 /** What is not other output may be a schema. */
-function readRest(rest: readonly Line[]): Read {
-  if (!rest.some(({ text }) => /create\s/i.test(text))) return undefined;
-  const read = readDdl(rest.map(({ text }) => text).join('\n'));
-  return read?.ok === false ? refused(read.problem, read.line && rest[read.line - 1]?.number) : read;
+function readRest(rest: readonly Line[], hasOutput: boolean): Read {
+  if (!rest.some(({ text }) => /(?:create|alter|drop|rename)(?:\s|$)/i.test(text))) return undefined;
+  return readDdl(rest, hasOutput ? { anySql: 'changes' } : {});
 }

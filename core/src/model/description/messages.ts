@@ -75,6 +75,11 @@ healthy one first.',
     en: 'Placement rules are switched off: rules and policies have no effect, and PD repairs by max-replicas.',
     'zh-cn': 'Placement Rules 已关闭：规则与策略均不生效，PD 按 max-replicas 补副本。',
   },
+  undefinedPolicy: {
+    en: 'No file defines the placement policy {name}, so its tables are assumed to be placed like all others. `SHOW CREATE PLACEMENT POLICY {name}` prints it.',
+    'zh-cn':
+      '没有文件定义放置策略 {name}，因此假设使用它的表与其他表的放置方式相同。可用 `SHOW CREATE PLACEMENT POLICY {name}` 查看其定义。',
+  },
   policies: {
     en: 'Each policy is assumed to be attached to one table: {names}.',
     'zh-cn': '假设每个放置策略各绑定一张表：{names}。',

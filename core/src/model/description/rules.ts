@@ -18,7 +18,7 @@ import { messages } from './messages';
 import { ruleErrors } from './rule-errors';
 import { tableRange } from './table-range';
 import type { TableAtHand } from './tables';
-import { globalPolicy } from './tables';
+import { globalPolicy, undefinedPolicies } from './tables';
 
 export interface RulesAt {
   /** Nothing where placement rules are off. */
@@ -64,6 +64,7 @@ export function rulesOf(cluster: Cluster, tables: readonly TableAtHand[], config
   if (assumed.length > 0) {
     builder.assume(messages.policies, { names: assumed.map(([{ name }]) => name).join(', ') });
   }
+  for (const name of undefinedPolicies(cluster)) builder.assume(messages.undefinedPolicy, { name });
   return builder.answer([message(messages.rulesDefault)]);
 }
 

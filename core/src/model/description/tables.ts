@@ -47,6 +47,21 @@ export function tablesOf(
   });
 }
 
+/** The policies that tables, partitions or ranges have in the end, and that no file defines. */
+export function undefinedPolicies({ placement }: Cluster): readonly string[] {
+  if (placement === undefined || placement.ruleFiles.some(({ isDump }) => isDump)) return [];
+  const last = new Map(
+    placement.attachments.map(({ target, policy }) => [
+      `${target?.kind} ${target?.name} ${target?.partition}`,
+      policy?.text,
+    ]),
+  );
+  const defined = new Set(placement.policies.map(({ name }) => name.toLowerCase()));
+  return [...new Set(last.values())].flatMap((name) =>
+    name === undefined || defined.has(name.toLowerCase()) ? [] : name,
+  );
+}
+
 /** Names may have their database in front. */
 function keyOf(name: string): string {
   return name.toLowerCase().split('.').at(-1) ?? '';

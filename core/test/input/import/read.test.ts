@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
+import { schemaOf } from '#core/input/import/schema/schema';
 import { render } from '../../../src/base/messages/message';
 import { importFiles } from '../../../src/generate/import/import';
 import type { Inventory } from '../../../src/input/import/inventory';
@@ -25,7 +26,7 @@ function partsOf(text: string): readonly Inventory[] {
 }
 const nodesOf = (text: string) => partsOf(text).flatMap(({ nodes = [] }) => nodes);
 const dumpsOf = (text: string) => partsOf(text).flatMap(({ dumps = [] }) => dumps);
-const tablesOf = (text: string) => partsOf(text).flatMap(({ tables = [] }) => tables);
+const tablesOf = (text: string) => schemaOf([{ path: 'paste.txt', parts: partsOf(text) }]).tables;
 const warningsOf = (text: string) =>
   partsOf(text).flatMap(({ warnings = [] }) => warnings.map((one) => render(one, 'en')));
 const briefly = (text: string) =>

@@ -23,8 +23,8 @@ const isNeverNothing = Uint8Array.from({ length: 128 }, (_, code) =>
 );
 
 /** Never throws and takes time linear in the text; what is not closed ends with the text. */
-export function* tokensOf(text: string): Generator<Token> {
-  let at = 0;
+export function* tokensOf(text: string, from = 0): Generator<Token> {
+  let at = from;
   while (at < text.length) {
     const past = endOfNothing(text, at);
     if (past > at) {
@@ -61,7 +61,8 @@ function endOfNothing(text: string, at: number): number {
   return end < 0 ? text.length : end + 2;
 }
 
-function endOfQuoted(text: string, from: number, quote: string): number {
+/** The offset behind the closing quote, or the end of the text. */
+export function endOfQuoted(text: string, from: number, quote: string): number {
   for (let at = from + 1; at < text.length; at++) {
     const letter = text[at];
     if (letter === '\\' && quote !== '`') at++;

@@ -1,146 +1,144 @@
-/** Tables from `mysqldump --no-data`, Dumpling's schema files and `SHOW CREATE TABLE`. */
+/** Reads the statements of a dump, a migration or `SHOW CREATE TABLE`. `schema.ts` applies them. */
 
 import { message, type Template } from '../../../base/messages/message';
 import type { Read } from '../inventory';
-import { alter, type Definition, readDefinition, tableOf } from './definition';
-import { nameOf, readStatement, type Statement, type Term } from './statement';
-import { isSystemSchema } from './system-schemas';
+import type { Line } from '../terminal/lines';
+import { changesOf } from './changes';
+import { messages } from './messages';
+import type { Change, Statement } from './script';
+import { type Piece, piecesOf } from './split';
+import { nameOf } from './terms';
 
-const messages = {
-  notClosed: {
-    en: 'The statement `{start}` is never closed. Copy or dump the schema again, to its end.',
-    'zh-cn': '语句 `{start}` 不完整。请重新复制或导出完整的表结构。',
-  },
-  noEnd: {
-    en: 'The dump lacks its last line, “Dump completed”, so tables may be missing. Dump the schema again.',
-    'zh-cn': '导出文件缺少末行“Dump completed”，可能遗漏了部分表。请重新导出表结构。',
-  },
-} satisfies Record<string, Template>;
-
-/**
- * What a client prints around a statement is not SQL, and may have a lone quote. So statements are found by how they start,
- * and only they are split into tokens.
- */
-const starts = new RegExp(
-  [
-    '^-- Host: .{0,300}?Database: (?<header>.*)',
-    // The bodies of triggers and routines, comments, and rows of data.
-    String.raw`^DELIMITER +(?!;\s*$)\S[^]*?(?:^DELIMITER +;\s*$|$(?![^]))`,
-    String.raw`^/\*(?!T?!|M!)[^]*?(?:\*/|$(?![^]))|^(?:--|#|INSERT |REPLACE |\().*`,
-    String.raw`\bVIEW (?<view>\x60[^\n]{1,200}?\x60) AS\b`,
-    String.raw`(?<=(?:^|[|\t;>"]|Table:|/\*!\d{5,6}) {0,16})(?<statement>USE +(?=[\x60"\w])|ALTER +TABLE\b|CREATE +(?:OR +REPLACE +)?(?:TABLE|(?:UNIQUE +)?INDEX|DATABASE)\b(?! *[:|]))`,
-  ].join('|'),
-  'gim',
-);
-
-interface Schema {
-  database?: string | undefined;
-  /** A table whose columns are not known has no definition. */
-  readonly tables: Map<string, Definition | undefined>;
+interface Options {
+  /** The database in use at the start. */
+  readonly database?: string | undefined;
+  /** Also takes placement alone, and SQL that changes no table. `always` takes even queries and mere comments. */
+  readonly anySql?: 'changes' | 'always';
 }
 
-/** Leaves out views, routines, temporary tables and system schemas. Undefined if the text defines nothing. */
-export function readDdl(source: string): Read {
-  if (!/\b(?:CREATE|dump)\b/i.test(source)) return undefined;
-  // The client's prompt for the next line of a statement.
-  const text = source.replace(/^\ufeff|^ +-> /gm, '');
-  const isDump = /^-- (?:MySQL|MariaDB) dump /m.test(text);
-  const lacksEnd = isDump && !/^-- Dump completed/m.test(text);
-  const schema: Schema = { tables: new Map() };
-  let isSchema = isDump;
-  const pattern = new RegExp(starts);
-  for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
-    const { header, view, statement: start } = match.groups ?? {};
-    if (header !== undefined) schema.database = header.trim() || undefined;
-    if (view !== undefined) {
-      // mysqldump first writes a table in the place of a view.
-      schema.tables.delete(qualifiedName(schema, readStatement(view)?.terms ?? []).name);
-      isSchema = true;
-    }
-    if (start === undefined) continue;
-    const rest = text.slice(match.index);
-    const [line = ''] = rest.split('\n', 1);
-    // The heading of a column, or a sentence.
-    if (/^Create (?:Table|Database)(?:\s*$|["\t])|^Create [a-z]+ [\w ]+\./.test(line) && !line.includes('('))
-      continue;
-    if (/^USE/i.test(start)) {
-      const [, name, ...more] = readStatement(line)?.terms ?? [];
-      if (name !== undefined && more.length === 0) schema.database = nameOf(name);
-      continue;
-    }
-    // `mysql -B` prints a statement in one line, with its line breaks escaped.
-    const isEscaped = /^[^(']*\(\\n/.test(line);
-    const statement = readStatement(isEscaped ? unescaped(line) : rest);
+/** The marks of goose, dbmate, sql-migrate, MyBatis and Play around the half of a file that undoes it. */
+const direction = /^(?:--|#) *(?:\+goose |\+migrate |migrate:|--- !|\/\/ ?@)(up|down|undo)/i;
+const changesTables = /\b(?:(?:CREATE|ALTER|DROP|RENAME)\s+TABLE|(?:CREATE|DROP)\s+(?:\w+\s+)?INDEX)\b/i;
+/** The client's answer to a statement that the server refused. */
+const serverError = /\s*ERROR \d+ /y;
+
+/** Undefined if the lines define and change no table, database or view. A statement that breaks off is a problem. */
+export function readDdl(lines: readonly Line[], options: Options = {}): Read {
+  // The client's prompts for the next line of a statement.
+  const text = lines
+    .map((line) => line.text)
+    .join('\n')
+    .replace(/^ +[-'"`]> /gm, '');
+  const hasHeader = /^-- (?:MySQL|MariaDB) dump /m.test(text);
+  const lacksEnd = hasHeader && !/^-- Dump completed/m.test(text);
+  const reader = new ScriptReader(text, options.database);
+  const statements: Statement[] = [];
+  let [index, lineEnd] = [0, text.indexOf('\n')];
+  for (const piece of piecesOf(text)) {
+    for (; lineEnd >= 0 && lineEnd < piece.from; index++) lineEnd = text.indexOf('\n', lineEnd + 1);
+    const line = (lines[index] ?? lines.at(-1))?.number ?? 1;
+    const start = text.slice(piece.from, Math.min(piece.to, piece.from + 100));
     const isCut =
-      lacksEnd && statement?.hasSemicolon === false && /^\s*\S*$/.test(rest.slice(statement.length));
-    if (statement === undefined || isCut || !apply(schema, statement)) {
-      const problem = message(messages.notClosed, {
-        start: line
-          .replace(/\(.*|`/g, '')
-          .slice(0, 80)
-          .trim(),
-      });
-      return { ok: false, problem, line: text.slice(0, match.index).split('\n').length };
-    }
-    isSchema ||= /^CREATE/i.test(start);
-    pattern.lastIndex = match.index + (isEscaped ? line.length : statement.length);
+      lacksEnd &&
+      piece.kind === 'schema' &&
+      !piece.read?.hasDelimiter &&
+      /^\s*\S*$/.test(text.slice(piece.to));
+    const changes = isCut ? undefined : reader.read(piece);
+    if (changes === undefined)
+      return { ok: false, problem: message(messages.notClosed, { start: shortened(start) }), line };
+    if (changes.length > 0) statements.push({ line, start, changes });
   }
-  if (!isSchema) return undefined;
-  const tables = [...schema.tables].map(([name, one]) => (one === undefined ? { name } : tableOf(name, one)));
+  const isSql =
+    !reader.hasText && (options.anySql === 'always' || (options.anySql === 'changes' && reader.hasSql));
+  const counts = (change: Change) =>
+    options.anySql === undefined ? isOfSchema(change) : change.kind !== 'unread';
+  if (!hasHeader && !isSql && !statements.some(({ changes }) => changes.some(counts))) return undefined;
+  const isDump = hasHeader || /^-- phpMyAdmin SQL Dump/m.test(text);
   const warnings = lacksEnd ? [message(messages.noEnd)] : [];
-  return { ok: true, result: [{ tables, warnings }] };
+  return { ok: true, result: [{ script: { statements, isDump, database: reader.database }, warnings }] };
 }
 
-function unescaped(line: string): string {
-  return line.replace(/\\([nt\\])/g, (_, letter: string) => ({ n: '\n', t: '\t' })[letter] ?? letter);
+/** The start of a statement in one line, up to its first parenthesis. */
+export function shortened(start: string): string {
+  return start
+    .replace(/[(;].*|`|\*\//gs, '')
+    .replace(/\s+/g, ' ')
+    .slice(0, 80)
+    .trim();
 }
 
-/** False if the statement ends before its columns. */
-function apply(schema: Schema, { terms }: Statement): boolean {
-  const words = terms.map(({ word }) => word);
-  const at = words.findIndex((word) => word === 'TABLE' || word === 'INDEX' || word === 'DATABASE');
-  if (words[at] === 'DATABASE') return true;
-  const nameAt =
-    words[at] === 'INDEX'
-      ? words.indexOf('ON') + 1
-      : words[at + 1] === 'IF'
-        ? words.indexOf('EXISTS') + 1
-        : at + 1;
-  const { name, isSystem, rest } = qualifiedName(schema, terms.slice(nameAt));
-  const known = schema.tables.get(name);
-  if (words[at] === 'INDEX' || words[0] === 'ALTER') {
-    if (known !== undefined && words[0] === 'ALTER') alter(known, rest);
-    else if (known !== undefined) known.indexes++;
-    return true;
+/** A file with placement alone is no schema: it is read beside a topology. */
+function isOfSchema(change: Change): boolean {
+  if (change.kind === 'alterTable')
+    return change.clauses.some(({ kind }) => kind !== 'policy' && kind !== 'unknown');
+  return /^(?:create|drop|rename)/.test(change.kind);
+}
+
+/** Keeps what earlier statements of a text mean for later ones. */
+class ScriptReader {
+  /** Some of the text is no SQL. */
+  hasText = false;
+  /** Some statement does more than ask. */
+  hasSql = false;
+  private isUndoing = false;
+  /** A string since the last EXECUTE has a statement about tables. */
+  private hasDynamicSql = false;
+  /** The procedures whose bodies change tables, in lower case. */
+  private readonly procedures = new Set<string>();
+
+  constructor(
+    private readonly text: string,
+    public database: string | undefined,
+  ) {}
+
+  /** Undefined if the statement breaks off. */
+  read(piece: Piece): readonly Change[] | undefined {
+    const source = this.text.slice(piece.from, piece.to);
+    if (piece.kind === 'comment' || piece.kind === 'prompt') {
+      const named = /^-- Host: .{0,300}?Database: (.*)|^\w+ \[([^\]()]+)\]>/.exec(source);
+      if (named !== null) this.database = (named[1] ?? named[2])?.trim() || undefined;
+      const way = direction.exec(source)?.[1];
+      if (way !== undefined) this.isUndoing = way.toLowerCase() !== 'up';
+      return [];
+    }
+    if (piece.kind === 'text') this.hasText = true;
+    else this.hasSql ||= !/^(?:SELECT|SHOW|EXPLAIN|WITH|USE)/i.test(source);
+    if (piece.kind !== 'schema') {
+      const reason = this.isUndoing ? undefined : this.reasonToWarn(piece.kind, source);
+      return reason === undefined ? [] : [{ kind: 'unread', reason: message(reason) }];
+    }
+    if (piece.read === undefined) return undefined;
+    serverError.lastIndex = piece.to;
+    const { terms, hasDelimiter } = piece.read;
+    if (this.isUndoing || (hasDelimiter && serverError.test(this.text))) return [];
+    if (terms[0]?.word !== 'USE') return changesOf(terms, this.database);
+    this.database = nameOf(terms[1]);
+    return [];
   }
-  const [body, ...options] = rest;
-  if (body === undefined) return false;
-  if (isSystem) return true;
-  if (body.inner !== undefined && body.inner[0]?.word !== 'LIKE') {
-    if (!isDumplingView(body.inner, options)) schema.tables.set(name, readDefinition(body.inner, options));
-    return true;
+
+  /** Why a statement that may change tables cannot be applied. */
+  private reasonToWarn(kind: Piece['kind'], source: string): Template | undefined {
+    if (kind === 'text') {
+      if (/^(?:source|\\\.) +\S+\s*$/i.test(source)) return messages.sourced;
+      return /^(?:CREATE|ALTER|DROP|RENAME|FLASHBACK|RECOVER|create|alter|drop|rename) /.test(source)
+        ? messages.notUnderstood
+        : undefined;
+    }
+    const procedure = /(?:^CALL|\bPROCEDURE(?: IF NOT EXISTS)?)\s+(?:[`\w$]+\.)?`?([\w$]+)/i
+      .exec(source.slice(0, 300))?.[1]
+      ?.toLowerCase();
+    if (kind === 'routine') {
+      if (!changesTables.test(source)) return undefined;
+      if (procedure !== undefined) this.procedures.add(procedure);
+      return /^BEGIN/i.test(source) ? messages.dynamic : undefined;
+    }
+    if (/^CALL/i.test(source))
+      return this.procedures.has(procedure ?? '') || changesTables.test(source)
+        ? messages.dynamic
+        : undefined;
+    this.hasDynamicSql ||= /^(?:SET|SELECT|PREPARE|EXECUTE)/i.test(source) && changesTables.test(source);
+    if (!this.hasDynamicSql || !/^EXECUTE/i.test(source)) return undefined;
+    this.hasDynamicSql = false;
+    return messages.dynamic;
   }
-  const [like, ...other] = body.inner ?? rest;
-  const model = like?.word === 'LIKE' ? schema.tables.get(qualifiedName(schema, other).name) : undefined;
-  schema.tables.set(name, model && { ...model, patterns: new Map(model.patterns) });
-  return true;
-}
-
-/** Dumpling writes a table in the place of a view, in a file of its own: bare `int` columns, MyISAM, and no charset. */
-function isDumplingView(body: readonly Term[], options: readonly Term[]): boolean {
-  return (
-    options.map(({ word }) => word).join('') === 'ENGINE=MYISAM' &&
-    body.every(({ word }) => word === '' || word === 'INT' || word === ',')
-  );
-}
-
-function qualifiedName(schema: Schema, terms: readonly Term[]) {
-  const hasDatabase = terms[1]?.word === '.';
-  const database = hasDatabase ? nameOf(terms[0]) : schema.database;
-  const table = nameOf(terms[hasDatabase ? 2 : 0]);
-  return {
-    name: database === undefined ? table : `${database}.${table}`,
-    isSystem: isSystemSchema(database),
-    rest: terms.slice(hasDatabase ? 3 : 1),
-  };
 }

@@ -1,102 +1,209 @@
-/** The columns, keys and options of a table, as far as they decide where TiDB puts its rows. */
+/** The columns, indexes and partitions of one table, and what the clauses of a statement do to them. */
 
+import { type Message, message, type Template } from '../../../base/messages/message';
 import type { ImportedTable } from '../inventory';
-import { nameOf, splitAtCommas, type Term } from './statement';
+import { numbered } from './clauses';
+import { messages } from './messages';
+import type { Clause, Index, Partition, Pattern } from './script';
 
 export interface Definition {
-  /** For columns whose values follow a pattern, the plan's word for it. Names are in lower case. */
-  readonly patterns: Map<string, string>;
-  /** The first column of the primary key. */
-  keyColumn?: string;
-  clustered?: boolean;
-  indexes: number;
-  shardBits?: number;
-  partitions?: number;
+  readonly columns: Map<string, Pattern>;
+  /** A query made the table, so it may have more columns. */
+  readonly hasQuery: boolean;
+  /** With the primary key. */
+  indexes: readonly Index[];
+  partitions: readonly Partition[] | undefined;
+  shardBits: number;
+  policy: string | undefined;
 }
 
-const indexWords = new Set(['KEY', 'INDEX', 'UNIQUE', 'FULLTEXT', 'SPATIAL']);
-const constraintWords = new Set(['PRIMARY', 'UNIQUE', 'FOREIGN', 'CHECK']);
-const timeTypes = new Set(['DATE', 'DATETIME', 'TIMESTAMP']);
-
-/** Of `CREATE TABLE name (body) options`. */
-export function readDefinition(body: readonly Term[], options: readonly Term[]): Definition {
-  const definition: Definition = { patterns: new Map(), indexes: 0 };
-  for (const item of splitAtCommas(body)) addItem(definition, item);
-  addOptions(definition, options);
-  return definition;
-}
-
-/** Applies what follows `ALTER TABLE name`. Some tools, such as phpMyAdmin, add all keys in this way. */
-export function alter(definition: Definition, terms: readonly Term[]): void {
-  for (const [verb, ...rest] of splitAtCommas(terms)) {
-    const item = rest[0]?.word === 'COLUMN' ? rest.slice(1) : rest;
-    if (verb?.word === 'ADD' || verb?.word === 'MODIFY') addItem(definition, item);
-    else if (verb?.word === 'CHANGE') addItem(definition, item.slice(1));
-  }
-  addOptions(definition, terms);
-}
-
-function addItem(definition: Definition, item: readonly Term[]): void {
-  const words = item.map(({ word }) => word);
-  const [first = '', second = ''] = words;
-  const kind = first === 'CONSTRAINT' ? (words.find((word) => constraintWords.has(word)) ?? '') : first;
-  if (kind === 'PRIMARY') setKey(definition, item.find(({ inner }) => inner)?.inner?.[0], words);
-  else if (indexWords.has(kind) || (kind === 'VECTOR' && indexWords.has(second))) definition.indexes++;
-  else if (!constraintWords.has(kind) && kind !== 'PARTITION') addColumn(definition, item, words.slice(1));
-}
-
-function addColumn(definition: Definition, item: readonly Term[], words: readonly string[]): void {
-  const pattern = patternOf(words, item);
-  if (pattern !== undefined) definition.patterns.set(nameOf(item[0]).toLowerCase(), pattern);
-  // In a column, KEY alone means PRIMARY KEY.
-  if (words.some((word, at) => word === 'KEY' && words[at - 1] !== 'UNIQUE'))
-    setKey(definition, item[0], words);
-  else if (words.includes('UNIQUE')) definition.indexes++;
-}
-
-function patternOf(words: readonly string[], item: readonly Term[]): string | undefined {
-  if (words.includes('AUTO_RANDOM')) return 'auto_random';
-  if (words.includes('AUTO_INCREMENT') || words[0] === 'SERIAL') return 'auto_increment';
-  const isSequence = ({ word, inner }: Term) => word === 'NEXTVAL' || inner?.[0]?.word === 'NEXTVAL';
-  return timeTypes.has(words[0] ?? '') || item.slice(1).some(isSequence) ? 'sequential' : undefined;
-}
-
-function setKey(definition: Definition, column: Term | undefined, words: readonly string[]): void {
-  definition.keyColumn = nameOf(column).toLowerCase();
-  if (words.includes('CLUSTERED')) definition.clustered = true;
-  if (words.includes('NONCLUSTERED')) definition.clustered = false;
-}
-
-function addOptions(definition: Definition, terms: readonly Term[]): void {
-  const numberAfter = (option: string) => {
-    const at = terms.findIndex(({ word }) => word === option);
-    const value = at < 0 ? '' : (terms[at + (terms[at + 1]?.word === '=' ? 2 : 1)]?.word ?? '');
-    return /^\d+$/.test(value) ? Number(value) : undefined;
+/** A table without columns, to which the items of CREATE TABLE are applied. */
+export function emptyDefinition(hasQuery: boolean): Definition {
+  return {
+    columns: new Map(),
+    hasQuery,
+    indexes: [],
+    partitions: undefined,
+    shardBits: 0,
+    policy: undefined,
   };
-  const shardBits = numberAfter('SHARD_ROW_ID_BITS');
-  if (shardBits !== undefined) definition.shardBits = shardBits;
-  if (!terms.some(({ word }, at) => word === 'PARTITION' && terms[at + 1]?.word === 'BY')) return;
-  // TiDB has no subpartitions, so they are not counted.
-  const list = terms.find(({ inner }) => inner?.[0]?.word === 'PARTITION')?.inner;
-  const partitions = list === undefined ? numberAfter('PARTITIONS') : splitAtCommas(list).length;
-  if (partitions !== undefined) definition.partitions = partitions;
+}
+
+type Refuse = (reason: Template, name: string) => void;
+
+/**
+ * Applies the clauses of one statement, and returns why some could not be applied. As on the server, what is dropped or
+ * changed goes by its old name, and what is added comes last. Source: MySQL, sql/sql_table.cc.
+ */
+export function alter(definition: Definition, clauses: readonly Clause[]): Message[] {
+  const reasons: Message[] = [];
+  const refuse: Refuse = (reason, name) => reasons.push(message(reason, { name }));
+  changeIndexes(definition, clauses, refuse);
+  changeColumns(definition, clauses, refuse);
+  addIndexes(definition, clauses, refuse);
+  for (const clause of clauses) {
+    if (clause.kind === 'unknown') reasons.push(message(messages.unknownClause, { text: clause.text }));
+    else if (clause.kind === 'shardBits') definition.shardBits = clause.bits;
+    else if (clause.kind === 'setPartitions') definition.partitions = clause.partitions;
+    else if (clause.kind === 'policy' && clause.partition === undefined) definition.policy = clause.policy;
+    else changePartitions(definition, clause, refuse);
+  }
+  return reasons;
+}
+
+function changeIndexes(definition: Definition, clauses: readonly Clause[], refuse: Refuse): void {
+  const changed = new Map<Index, Index[]>();
+  for (const clause of clauses) {
+    if (clause.kind !== 'dropIndex' && clause.kind !== 'dropConstraint' && clause.kind !== 'renameIndex')
+      continue;
+    const index = definition.indexes.find(({ name }) => name === clause.name);
+    if (clause.kind === 'dropConstraint') {
+      // Any other constraint is a check or a foreign key.
+      if (index?.kind === 'unique' || index?.kind === 'primary') changed.set(index, []);
+    } else if (index === undefined) {
+      if (clause.kind === 'renameIndex' || !clause.isOptional) refuse(messages.noIndex, clause.name);
+    } else if (clause.kind === 'renameIndex') {
+      // The server no longer replaces the index of a foreign key once a user has named it.
+      changed.set(index, [
+        { ...index, name: clause.to, kind: index.kind === 'foreign' ? 'plain' : index.kind },
+      ]);
+    } else changed.set(index, []);
+  }
+  if (changed.size > 0)
+    definition.indexes = definition.indexes.flatMap((index) => changed.get(index) ?? index);
+}
+
+function changeColumns(definition: Definition, clauses: readonly Clause[], refuse: Refuse): void {
+  const { columns, hasQuery } = definition;
+  const renamed = new Map<string, string>();
+  const changed: [string, Pattern][] = [];
+  const removed: string[] = [];
+  for (const clause of clauses) {
+    if (clause.kind !== 'dropColumn' && clause.kind !== 'changeColumn') continue;
+    const { name, isOptional } = clause;
+    const isAdded = () => clauses.some((other) => other.kind === 'addColumn' && other.name === name);
+    if (!columns.has(name) && !hasQuery && !isAdded()) {
+      if (!isOptional) refuse(messages.noColumn, name);
+      continue;
+    }
+    removed.push(name);
+    if (clause.kind !== 'changeColumn') continue;
+    renamed.set(name, clause.to);
+    changed.push([clause.to, clause.pattern === 'same' ? columns.get(name) : clause.pattern]);
+  }
+  for (const name of removed) columns.delete(name);
+  for (const clause of clauses) {
+    if (clause.kind !== 'addColumn') continue;
+    if (!columns.has(clause.name)) columns.set(clause.name, clause.pattern);
+    else if (!clause.isOptional) refuse(messages.hasColumn, clause.name);
+  }
+  const gone = new Set(removed.filter((name) => !renamed.has(name) && !columns.has(name)));
+  for (const [name, pattern] of changed) columns.set(name, pattern);
+  if (removed.length === 0) return;
+  // An index loses a column that is dropped, and goes with its last one.
+  definition.indexes = definition.indexes.flatMap((index) => {
+    const parts = index.parts
+      .filter(({ column }) => column === undefined || !gone.has(column))
+      .map((part) => ({ ...part, column: renamed.get(part.column ?? '') ?? part.column }));
+    return parts.length === 0 ? [] : { ...index, parts };
+  });
+}
+
+/** MySQL allows 64 indexes on a table and TiDB 512. The search for covered ones is quadratic, and stops beyond that. */
+const indexesMost = 512;
+
+function addIndexes(definition: Definition, clauses: readonly Clause[], refuse: Refuse): void {
+  const all = [...definition.indexes];
+  const old = new Set(all.map(({ name }) => name));
+  for (const clause of clauses) {
+    if (clause.kind !== 'addIndex') continue;
+    if (!clause.isOptional || !old.has(clause.index.name || baseName(clause.index))) all.push(clause.index);
+  }
+  const isCovered = (index: Index, at: number) =>
+    index.kind === 'foreign' &&
+    all.some((other, otherAt) => otherAt !== at && replaces(other, index, otherAt > at));
+  const kept = all.length > indexesMost ? all : all.filter((index, at) => !isCovered(index, at));
+  const names = new Set<string>();
+  const lastNumbers = new Map<string, number>();
+  definition.indexes = kept.flatMap((index) => {
+    if (names.has(index.name)) {
+      refuse(messages.hasIndex, index.name);
+      return [];
+    }
+    const base = baseName(index);
+    let name = index.name || base;
+    while (index.name === '' && (names.has(name) || name === 'primary')) {
+      lastNumbers.set(base, (lastNumbers.get(base) ?? 1) + 1);
+      name = `${base}_${lastNumbers.get(base)}`;
+    }
+    names.add(name);
+    return name === index.name ? index : { ...index, name };
+  });
+}
+
+/** An index without a name is called after its first column, then with `_2`, `_3` and so on. */
+function baseName({ parts }: Index): string {
+  return parts[0]?.column ?? 'functional_index';
+}
+
+/** A foreign key has an index of its own only while no other begins with its columns. Of two equal ones the later stays. */
+function replaces(other: Index, { parts }: Index, isLater: boolean): boolean {
+  if (
+    other.kind === 'search' ||
+    (other.kind === 'foreign' && other.parts.length === parts.length && !isLater)
+  )
+    return false;
+  return parts.every(
+    ({ column }, at) => other.parts[at]?.column === column && other.parts[at]?.isPrefix === false,
+  );
+}
+
+function changePartitions(definition: Definition, clause: Clause, refuse: Refuse): void {
+  if (clause.kind !== 'changePartitions' && clause.kind !== 'resizePartitions' && clause.kind !== 'policy')
+    return;
+  const { partitions } = definition;
+  if (partitions === undefined) {
+    refuse(messages.noPartitions, '');
+    return;
+  }
+  const names = new Set(partitions.map(({ name }) => name));
+  if (clause.kind === 'resizePartitions') {
+    const count = Math.max(1, partitions.length + clause.by);
+    definition.partitions = [...partitions.slice(0, count), ...numbered(partitions.length, count)];
+  } else if (clause.kind === 'policy') {
+    const { partition = '', policy } = clause;
+    if (!names.has(partition)) refuse(messages.noPartition, partition);
+    definition.partitions = partitions.map((one) => (one.name === partition ? { ...one, policy } : one));
+  } else {
+    for (const name of clause.dropped)
+      if (!names.delete(name) && !clause.isOptional) refuse(messages.noPartition, name);
+    definition.partitions = [
+      ...partitions.filter(({ name }) => names.has(name)),
+      ...clause.added.filter(({ name }) => !names.has(name)),
+    ];
+  }
 }
 
 /**
  * Only the first column of a key decides where a row goes. Without a primary key, TiDB stores rows by a hidden ID.
  * Source: TiDB documentation, clustered-indexes and shard-row-id-bits.
  */
-export function tableOf(name: string, definition: Definition): ImportedTable {
-  const { patterns, keyColumn, indexes, shardBits = 0, partitions } = definition;
-  const isSharded = shardBits > 0 && definition.clustered !== true;
-  const primary = isSharded ? 'shard_row_id' : keyColumn && patterns.get(keyColumn);
-  const clustered =
-    isSharded || keyColumn === undefined ? false : primary === 'auto_random' || definition.clustered;
+export function keysOf({
+  columns,
+  indexes,
+  shardBits,
+  partitions,
+  policy,
+}: Definition): Omit<ImportedTable, 'name'> {
+  const key = indexes.find(({ kind }) => kind === 'primary');
+  const isSharded = shardBits > 0 && key?.clustered !== true;
+  const primary = isSharded ? 'shard_row_id' : columns.get(key?.parts[0]?.column ?? '');
+  const clustered = isSharded || key === undefined ? false : primary === 'auto_random' || key.clustered;
   return {
-    name,
-    indexes,
-    ...(primary ? { primary } : {}),
+    indexes: indexes.length - (key === undefined ? 0 : 1),
+    ...(primary === undefined ? {} : { primary }),
     ...(clustered === undefined ? {} : { clustered }),
-    ...(partitions === undefined ? {} : { partitions }),
+    ...(partitions === undefined ? {} : { partitions: partitions.length }),
+    ...(policy === undefined ? {} : { policy }),
   };
 }

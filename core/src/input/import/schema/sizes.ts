@@ -50,6 +50,7 @@ export function readTableSizes(rows: readonly Row[]): Read {
       ...(count === undefined ? {} : { rows: count + (before?.rows ?? 0) }),
       ...(data === undefined ? {} : { dataBytes: data + index + (before?.dataBytes ?? 0) }),
       ...keyOf(row),
+      ...policyOf(row),
       countedBy,
     });
   }
@@ -107,6 +108,11 @@ function keyOf(row: Row): Pick<ImportedTable, 'primary' | 'clustered'> {
   const type = cell(row, 'tidb_pk_type');
   if (type !== undefined) return { clustered: type === 'CLUSTERED' };
   return sharding.includes('PK_IS_HANDLE') ? { clustered: true } : {};
+}
+
+function policyOf(row: Row): Pick<ImportedTable, 'policy'> {
+  const policy = cell(row, 'tidb_placement_policy_name');
+  return policy === undefined ? {} : { policy };
 }
 
 function isCompressed(row: Row): boolean {

@@ -1,13 +1,16 @@
 import { strict as assert } from 'node:assert';
 import { readDdl } from '#core/input/import/schema/ddl';
+import { linesOf } from '#core/input/import/terminal/lines';
+import { tablesOf } from './tables-of';
+
+const readText = (text: string) => readDdl(linesOf(text));
 
 function partOf(text: string) {
-  const read = readDdl(text);
+  const read = readText(text);
   assert.ok(read?.ok, JSON.stringify(read));
   return read.result[0] ?? {};
 }
 
-const tablesOf = (text: string) => partOf(text).tables ?? [];
 const header = '-- MySQL dump 10.13\n--\n-- Host: db    Database: shop\n';
 
 describe('readDdl', () => {
@@ -54,6 +57,10 @@ describe('readDdl', () => {
     "CREATE TABLE `t` (\n  `a` int COMMENT 'x | y',\n  PRIMARY KEY (`a`)\n)\nPARTITION BY HASH (`a`) PARTITIONS 2";
   for (const [name, text] of Object.entries({
     box: `mysql> show create table t;\n| Table | Create Table |\n+---+\n| t | ${create} |\n+---+\n1 row in set`,
+    'a row of a box': `| t | ${create} |\n`,
+    'a row of CSV': `"t","${create}"\n`,
+    'a row with tabs': `t\t${create.replaceAll('\n', '\\n')}\n`,
+    'a letter': `Set aside what I've sent, it's this:\n${create}\nUpdate: that's all`,
     vertical: `ERROR 1146: Table 'x' doesn't exist\n   Table: t\nCreate Table: ${create}\n1 row in set (0.01 sec)`,
     batch: `Table\tCreate Table\nt\t${create.replaceAll('\n', '\\n')}\n`,
     CSV: `"Table","Create Table"\n"t","${create}"\n`,
@@ -71,9 +78,12 @@ describe('readDdl', () => {
       `${header}CREATE TABLE a (x int);\nUSE \`b\`;\nCREATE TABLE IF NOT EXISTS a (x int);`,
       ['shop.a', 'b.a'],
     ],
-    ['CREATE TABLE `d`.`a``b;` (x int);\nCREATE TABLE c LIKE a;', ['d.a`b;', 'c']],
+    ['CREATE TABLE `d`.`a``b;` (x int);\nCREATE TABLE c LIKE d.`a``b;`;', ['d.a`b;', 'c']],
     ['USE mysql;\nCREATE TABLE user (x int);\nCREATE TABLE SYS.a (x int);', []],
-    ['/*!50001 CREATE TABLE `v` (x int) */;\n/*!50001 VIEW `v` AS select 1 */;', []],
+    [
+      '/*!50001 CREATE TABLE `v` (x int) */;\n/*!50001 CREATE ALGORITHM=MERGE */\n/*!50013 DEFINER=`a`@`%` */\n/*!50001 VIEW `v` AS select 1 */;',
+      [],
+    ],
     [
       'DELIMITER ;;\nCREATE PROCEDURE p() BEGIN\nCREATE TABLE no (x int);\nEND ;;\nDELIMITER ;\nCREATE TABLE a (x int);',
       ['a'],
@@ -83,6 +93,21 @@ describe('readDdl', () => {
       ['a'],
     ],
     ['CREATE DATABASE `shop`;', []],
+    ['SET @s = CONCAT("CREATE TABLE ", @t);\nCREATE TABLE a (x int) COMMENT "b; DROP TABLE a";', ['a']],
+    ["CREATE TABLE a (x int);\nUPDATE a SET x = 'it''s \\';\nDROP TABLE a;\n' -- ';\n;", ['a']],
+    ['CREATE TABLE a (x int); CREATE TABLE b (x int); /* ; */ DROP TABLE a; # DROP TABLE b;', ['b']],
+    ['DELIMITER $$\nCREATE TABLE a (x int)$$\nCREATE TABLE b (x int) $$\nDROP TABLE a$$', ['b']],
+    ['DELIMITER //\nCREATE EVENT e DO BEGIN DO 1;\nDROP TABLE a; END//\nCREATE TABLE a (x int)//', ['a']],
+    [
+      'CREATE TABLE a (x int);\nCREATE PROCEDURE p() BEGIN IF 1 THEN DO CASE WHEN 1 THEN 2 END; END IF;\nDROP TABLE a; END;\nCREATE TABLE b (x int);',
+      ['a', 'b'],
+    ],
+    ['CREATE TABLE IF NOT EXISTS\na\n(x int)\nCREATE TABLE b (x int);\nRENAME TABLE\nb\nTO\nc', ['a', 'c']],
+    ['-- +goose Up\nCREATE TABLE a (x int);\n-- +goose Down\nDROP TABLE a;', ['a']],
+    [
+      'mysql> CREATE TABLE a (x int);\nQuery OK\nmysql> DROP TABLE a;\nERROR 3730 (HY000): Cannot drop',
+      ['a'],
+    ],
   ] as const)
     it(`names ${JSON.stringify(names)} in ${JSON.stringify(text.slice(-40))}`, () => {
       assert.deepEqual(
@@ -93,13 +118,13 @@ describe('readDdl', () => {
 
   it('refuses a dump that is cut anywhere in a statement, with its line', () => {
     for (let length = 'CREATE TABLE'.length; length <= create.length; length++) {
-      const read = readDdl(`${header}${create.slice(0, length)}`);
+      const read = readText(`${header}${create.slice(0, length)}`);
       assert.equal(read?.ok === false && read.line, 4, create.slice(0, length));
     }
   });
 
   it('refuses a statement that the next one interrupts', () => {
-    const read = readDdl('\nCREATE TABLE a (x int,\nCREATE TABLE b (y int));');
+    const read = readText('\nCREATE TABLE a (x int,\nCREATE TABLE b (y int));');
     assert.equal(read?.ok === false && read.line, 2);
   });
 
@@ -114,5 +139,5 @@ describe('readDdl', () => {
     '# create table later\nglobal: {}',
     'Create table of contents first.',
   ])
-    it(`does not take ${JSON.stringify(text)} for a schema`, () => assert.equal(readDdl(text), undefined));
+    it(`does not take ${JSON.stringify(text)} for a schema`, () => assert.equal(readText(text), undefined));
 });

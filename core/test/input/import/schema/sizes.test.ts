@@ -1,5 +1,4 @@
 import { strict as assert } from 'node:assert';
-import { mergeTables } from '#core/input/import/schema/merge';
 import { readTableSizes } from '#core/input/import/schema/sizes';
 
 const read = (...rows: Record<string, string>[]) =>
@@ -72,20 +71,4 @@ describe('readTableSizes', () => {
 
   it('leaves other tables of information_schema alone', () =>
     assert.equal(read({ column_name: 'id' }), undefined));
-});
-
-describe('mergeTables', () => {
-  it('joins a name without its database to the only table of that name, in any order', () => {
-    const tables = [
-      { name: 't', indexes: 2 },
-      { name: 'a.t', rows: 5 },
-    ];
-    for (const all of [tables, [...tables].reverse()])
-      assert.deepEqual(mergeTables(all), [{ name: 'a.t', indexes: 2, rows: 5 }]);
-  });
-
-  it('does not choose between two databases', () => {
-    const tables = [{ name: 't', indexes: 2 }, { name: 'a.t' }, { name: 'b.t' }];
-    assert.deepEqual(mergeTables(tables), tables);
-  });
 });

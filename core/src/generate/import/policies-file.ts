@@ -1,0 +1,70 @@
+/** The placement policies of an imported schema, as a SQL file that the answers read beside the topology. */
+
+import { formatIn, type Language, type Template } from '../../base/messages/message';
+import type { ImportedDump } from '../../input/import/inventory';
+import type { Schema } from '../../input/import/schema/schema';
+
+export const policiesPath = 'policies.sql';
+
+const messages = {
+  about: {
+    en: 'Imported by Regionwise: the placement policies, and the tables that have them.',
+    'zh-cn': '由 Regionwise 导入：放置策略及使用这些策略的表。',
+  },
+  undefined: {
+    en: 'No file defines {name}. Add its statement here, from the output of: {command}',
+    'zh-cn': '没有文件定义 {name}。请将以下命令输出的语句添加到此处：{command}',
+  },
+  what: { en: 'The definition of the placement policy {names}', 'zh-cn': '放置策略 {names} 的定义' },
+  how: { en: 'Import the output of `{command}` too.', 'zh-cn': '请一并导入 `{command}` 的输出。' },
+} satisfies Record<string, Template>;
+
+const quoted = (name: string) => `\`${name.replaceAll('`', '``')}\``;
+
+/** The statement that prints the definition of a policy. */
+function showPolicy(name: string): string {
+  return `SHOW CREATE PLACEMENT POLICY ${/^\w+$/.test(name) ? name : quoted(name)};`;
+}
+
+/** The policies that tables have and that no file defines. */
+function undefinedPolicies({ policies, placed, ranges }: Schema): string[] {
+  const used = new Map(
+    [...placed, ...ranges].flatMap(({ policy }) =>
+      policy === undefined ? [] : [[policy.toLowerCase(), policy] as const],
+    ),
+  );
+  for (const { name } of policies) used.delete(name.toLowerCase());
+  return [...used.values()];
+}
+
+/** One entry for all policies without a definition. A dump of PD's rules has what they say. */
+export function missingPolicies(schema: Schema, dumps: readonly ImportedDump[]) {
+  const names = undefinedPolicies(schema);
+  if (names.length === 0 || dumps.some(({ kind }) => kind === 'rules')) return [];
+  const args = { names: names.join(', '), command: names.map(showPolicy).join(' ') };
+  const filled = (template: Template): Template => ({
+    en: formatIn('en')(template, args),
+    'zh-cn': formatIn('zh-cn')(template, args),
+  });
+  return [{ what: filled(messages.what), how: filled(messages.how) }];
+}
+
+/** No file where the schema has no placement. */
+export function policiesFiles(schema: Schema, language: Language): { path: string; text: string }[] {
+  const format = formatIn(language);
+  const lines = [
+    ...undefinedPolicies(schema).map(
+      (name) => `-- ${format(messages.undefined, { name, command: showPolicy(name) })}`,
+    ),
+    ...schema.policies.map(({ name, options }) => `CREATE PLACEMENT POLICY ${quoted(name)} ${options};`),
+    ...schema.ranges.map(({ range, policy }) => `ALTER RANGE ${range} PLACEMENT POLICY=${quoted(policy)};`),
+    ...schema.placed.map(({ name: { database, table }, partition, policy }) => {
+      const target = `${database === undefined ? '' : `${quoted(database)}.`}${quoted(table)}`;
+      const part = partition === undefined ? '' : ` PARTITION ${quoted(partition)}`;
+      return `ALTER TABLE ${target}${part} PLACEMENT POLICY=${policy === undefined ? 'DEFAULT' : quoted(policy)};`;
+    }),
+  ];
+  return lines.length === 0
+    ? []
+    : [{ path: policiesPath, text: [`-- ${format(messages.about)}`, ...lines, ''].join('\n') }];
+}

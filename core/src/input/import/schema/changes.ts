@@ -1,0 +1,154 @@
+/** Reads what one statement does to tables, databases and placement policies. */
+
+import { message } from '../../../base/messages/message';
+import { indexClause, policyIn, readAlterations, readItem, readOptions } from './clauses';
+import { messages } from './messages';
+import type { Change, Clause, IfExists, TableName } from './script';
+import { Cursor, splitAtCommas, type Term } from './terms';
+
+const notUnderstood: readonly Change[] = [{ kind: 'unread', reason: message(messages.notUnderstood) }];
+
+/** `database` is the one in use. Undefined if a CREATE TABLE ends before its columns. */
+export function changesOf(
+  terms: readonly Term[],
+  database: string | undefined,
+): readonly Change[] | undefined {
+  const cursor = new Cursor(terms);
+  const verb = cursor.next()?.word;
+  const modifiers = new Set<string>();
+  while (!/^(?:TABLES?|INDEX|DATABASE|SCHEMA|VIEW|POLICY|RANGE)$/.test(cursor.word())) {
+    const term = cursor.next();
+    if (term === undefined) return notUnderstood;
+    modifiers.add(term.word);
+  }
+  const object = cursor.next()?.word.replace('TABLES', 'TABLE').replace('SCHEMA', 'DATABASE');
+  const isOptional = cursor.take('IF', 'EXISTS') || cursor.take('IF', 'NOT', 'EXISTS');
+  const ifExists = modifiers.has('REPLACE') || verb === 'ALTER' ? 'replace' : isOptional ? 'keep' : 'refuse';
+  const isTemporary = modifiers.has('TEMPORARY');
+  const tableName = (from = cursor) => readName(from, database);
+  const each = (read: (item: Cursor) => Change | undefined) => {
+    const changes = splitAtCommas(cursor.rest()).map((item) => read(new Cursor(item)));
+    return changes.every((change) => change !== undefined) ? changes : notUnderstood;
+  };
+  switch (`${verb} ${object}`) {
+    case 'CREATE TABLE':
+      return readCreation(cursor, database, { ifExists, isTemporary });
+    case 'ALTER TABLE': {
+      const name = tableName();
+      skipWait(cursor);
+      const { clauses, renamed } = readAlterations(cursor.rest());
+      const altered: Change[] =
+        clauses.length === 0 ? [] : [{ kind: 'alterTable', name, clauses, isOptional }];
+      return renamed === undefined
+        ? altered
+        : [...altered, { kind: 'renameTable', name, to: tableName(renamed), isOptional }];
+    }
+    case 'DROP TABLE':
+      return each((item) => {
+        const name = tableName(item);
+        skipWait(item);
+        item.takeOne('RESTRICT', 'CASCADE');
+        return item.next() === undefined ? { kind: 'dropTable', name, isOptional, isTemporary } : undefined;
+      });
+    case 'RENAME TABLE':
+      return each((item) => {
+        const name = tableName(item);
+        skipWait(item);
+        return item.take('TO') ? { kind: 'renameTable', name, to: tableName(item), isOptional } : undefined;
+      });
+    case 'CREATE INDEX':
+    case 'DROP INDEX': {
+      const index = cursor.name().toLowerCase();
+      if (cursor.takeOne('USING', 'TYPE')) cursor.next();
+      if (!cursor.take('ON')) return notUnderstood;
+      const name = tableName();
+      const word = ['UNIQUE', 'FULLTEXT', 'SPATIAL', 'VECTOR', 'COLUMNAR'].find((one) => modifiers.has(one));
+      const clauses: Clause[] = [];
+      if (verb === 'DROP' || ifExists === 'replace')
+        clauses.push({ kind: 'dropIndex', name: index, isOptional: isOptional || verb === 'CREATE' });
+      if (verb === 'CREATE') clauses.push(indexClause(word ?? 'INDEX', index, cursor.rest(), isOptional));
+      return [{ kind: 'alterTable', name, clauses, isOptional: false }];
+    }
+    case 'CREATE VIEW':
+      return [{ kind: 'createView', name: tableName() }];
+    case 'ALTER VIEW':
+    case 'DROP VIEW':
+      return [];
+    case 'DROP DATABASE':
+      return [{ kind: 'dropDatabase', database: cursor.name(), isOptional }];
+    case 'CREATE DATABASE':
+    case 'ALTER DATABASE': {
+      const target = /^(?:PLACEMENT|DEFAULT)$/.test(cursor.word()) ? (database ?? '') : cursor.name();
+      const placed = policyIn(cursor.rest());
+      const changes: Change[] = [];
+      if (modifiers.has('REPLACE'))
+        changes.push({ kind: 'dropDatabase', database: target, isOptional: true });
+      if (verb === 'CREATE') changes.push({ kind: 'createDatabase', database: target });
+      return placed === undefined ? changes : [...changes, { kind: 'placeDatabase', target, ...placed }];
+    }
+    case 'ALTER RANGE': {
+      const target = cursor.name().toLowerCase();
+      const placed = policyIn(cursor.rest());
+      return placed === undefined ? notUnderstood : [{ kind: 'placeRange', target, ...placed }];
+    }
+    case 'CREATE POLICY':
+    case 'ALTER POLICY': {
+      const policy = cursor.name();
+      const options = cursor
+        .rest()
+        .map(({ word, text }, at, all) =>
+          word === '=' || word === ',' || at === 0 || all[at - 1]?.word === '=' ? text : ` ${text}`,
+        );
+      return [{ kind: 'definePolicy', policy, options: options.join(''), ifExists }];
+    }
+    case 'DROP POLICY':
+      return [{ kind: 'definePolicy', policy: cursor.name(), options: undefined, ifExists: 'replace' }];
+    default:
+      return notUnderstood;
+  }
+}
+
+function readCreation(
+  cursor: Cursor,
+  database: string | undefined,
+  how: { readonly ifExists: IfExists; readonly isTemporary: boolean },
+): readonly Change[] | undefined {
+  const created = { kind: 'createTable', name: readName(cursor, database), ...how } as const;
+  const rest = cursor.rest();
+  const [first] = rest;
+  if (first === undefined) return undefined;
+  const inner = new Cursor(first.inner ?? rest);
+  if (inner.take('LIKE'))
+    return [{ ...created, like: readName(inner, database), hasQuery: false, clauses: [] }];
+  const queryAt = rest.findIndex(
+    (term) => /^(?:SELECT|AS)$/.test(term.word) || /^(?:SELECT|WITH)$/.test(term.inner?.[0]?.word ?? ''),
+  );
+  const body = queryAt === 0 ? undefined : first.inner;
+  if (body === undefined && queryAt < 0) return notUnderstood;
+  const options = rest.slice(body === undefined ? 0 : 1, queryAt < 0 ? undefined : queryAt);
+  if (body !== undefined && isDumplingView(body, options))
+    return [{ kind: 'createView', name: created.name }];
+  const clauses: Clause[] = [];
+  for (const item of splitAtCommas(body ?? [])) clauses.push(...readItem(item));
+  clauses.push(...readOptions(options));
+  return [{ ...created, hasQuery: queryAt >= 0, clauses }];
+}
+
+/** Dumpling writes a table in the place of a view, in a file of its own: bare `int` columns, MyISAM, and no charset. */
+function isDumplingView(body: readonly Term[], options: readonly Term[]): boolean {
+  return (
+    options.length === 3 &&
+    options.map(({ text }) => text).join('') === 'ENGINE=MyISAM' &&
+    body.every(({ word, text }) => word === '' || text === 'int' || word === ',')
+  );
+}
+
+function readName(cursor: Cursor, database: string | undefined): TableName {
+  const first = cursor.name();
+  return cursor.take('.') ? { database: first, table: cursor.name() } : { database, table: first };
+}
+
+/** MariaDB's `WAIT 5` and `NOWAIT`. */
+function skipWait(cursor: Cursor): void {
+  if (cursor.takeOne('WAIT', 'NOWAIT') === 'WAIT') cursor.next();
+}

@@ -1,0 +1,48 @@
+/** What the names of files say about the order and the databases of their statements. */
+
+/** Flyway's `V1_2__name.sql`, golang-migrate's `12_name.up.sql`, and `012_name.sql`. A longer number may be a dump's date. */
+const versioned = /^[VB](\d+(?:[._]\d+)*)__|^(\d+)_.*\.up\.sql$|^(\d{1,3}|0\d{3,5})[_-].*\.sql$/i;
+
+const fileName = (path: string) => path.slice(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
+
+/** The version of a migration, in its parts. Flyway runs `R__name.sql` after all others. */
+function versionOf(path: string): readonly bigint[] | undefined {
+  if (fileName(path).startsWith('R__')) return [10n ** 30n];
+  const version = versioned.exec(fileName(path))?.slice(1).find(Boolean);
+  return version?.split(/[._]/).map(BigInt);
+}
+
+/** Whether the file is named as a migration. */
+export function isMigration(path: string): boolean {
+  return versionOf(path) !== undefined;
+}
+
+/** Whether the file is named as one that undoes a migration. */
+export function isUndoing(path: string): boolean {
+  return /^U\d+(?:[._]\d+)*__|(?:^|\.)down\.sql$/.test(fileName(path));
+}
+
+/** Sorts migrations by their versions, because a shell puts `V10` before `V2`. All other files keep their places. */
+export function inRunningOrder<File extends { readonly path: string }>(files: readonly File[]): File[] {
+  const migrations = files
+    .flatMap((file) => {
+      const version = versionOf(file.path);
+      return version === undefined ? [] : { file, version };
+    })
+    .sort((a, b) => compare(a.version, b.version));
+  let next = 0;
+  return files.map((file) => (isMigration(file.path) ? (migrations[next++]?.file ?? file) : file));
+}
+
+function compare(a: readonly bigint[], b: readonly bigint[]): number {
+  for (let at = 0; at < Math.max(a.length, b.length); at++) {
+    const difference = (a[at] ?? 0n) - (b[at] ?? 0n);
+    if (difference !== 0n) return Number(difference);
+  }
+  return 0;
+}
+
+/** Dumpling names the database only in the file's name: `shop.orders-schema.sql`. */
+export function dumplingDatabase(path: string): string | undefined {
+  return /^([^.]+)\.[^.]+-schema(?:-view)?\.sql$/.exec(fileName(path))?.[1];
+}

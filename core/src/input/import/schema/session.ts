@@ -1,0 +1,269 @@
+/** Applies the statements of one file to the catalogue, as one connection to a server would. */
+
+import { type Message, message } from '../../../base/messages/message';
+import type { ImportedTable } from '../inventory';
+import { Catalogue, type Entry, fullName } from './catalogue';
+import { alter, type Definition, emptyDefinition, keysOf } from './definition';
+import { messages } from './messages';
+import type { Change, TableName } from './script';
+import { isSystemSchema } from './system-schemas';
+
+/** A table or a partition with its policy, which is undefined for DEFAULT. */
+export interface Placed {
+  readonly name: TableName;
+  readonly partition?: string | undefined;
+  readonly policy: string | undefined;
+}
+
+/** What outlasts a file. The keys of the maps are in lower case. */
+export interface Server {
+  readonly tables: Catalogue;
+  readonly views: Set<string>;
+  readonly policies: Map<string, { readonly name: string; readonly options: string }>;
+  /** The policies of databases and of ranges. */
+  readonly databases: Map<string, string | undefined>;
+  readonly ranges: Map<string, string | undefined>;
+  /** Of tables that no file defines. */
+  readonly placed: Placed[];
+}
+
+export interface FileAtHand {
+  readonly origin: NonNullable<Entry['origin']>;
+  /** A dump describes tables and a migration changes them. Any other file may do either. */
+  readonly kind: 'dump' | 'migration' | 'other';
+  /** For names without one. */
+  readonly database: string | undefined;
+}
+
+type Of<Kind extends Change['kind']> = Extract<Change, { kind: Kind }>;
+
+export class Session {
+  private readonly temporary = new Catalogue(() => true);
+  /** Tables of earlier files that `DROP … IF EXISTS` removed. A dump does that before it describes them again. */
+  private readonly setAside = new Catalogue(() => false);
+  /** The definitions of earlier files, while this file's own account of those tables takes its statements. */
+  private readonly firstAccounts = new Map<Entry, Pick<Entry, 'definition' | 'origin'>>();
+  private readonly dropped: Entry[] = [];
+  private readonly sized = new Set<Entry>();
+
+  constructor(
+    private readonly server: Server,
+    private readonly file: FileAtHand,
+  ) {}
+
+  /** Returns why the change, or a part of it, could not be applied. */
+  apply(change: Change): readonly Message[] {
+    const { tables, views, databases, ranges } = this.server;
+    if ('name' in change && isSystemSchema(change.name.database)) return [];
+    switch (change.kind) {
+      case 'createTable':
+        return this.create(change);
+      case 'alterTable':
+        return this.alter(change);
+      case 'renameTable':
+        return this.rename(change);
+      case 'dropTable':
+        return this.dropTable(change);
+      case 'definePolicy':
+        return this.definePolicy(change);
+      case 'unread':
+        return [change.reason];
+      case 'createView': {
+        // An old mysqldump first writes a table in the place of a view.
+        const standIn = tables.find(this.qualified(change.name), () => false);
+        if (standIn?.origin?.file === this.file.origin.file) tables.remove(standIn);
+        views.add(change.name.table.toLowerCase());
+        break;
+      }
+      case 'dropDatabase':
+        for (const entry of tables.entries)
+          if (entry.name.database === change.database) this.drop(entry, change.isOptional);
+        databases.delete(change.database.toLowerCase());
+        break;
+      case 'placeDatabase':
+        databases.set(change.target.toLowerCase(), change.policy);
+        break;
+      case 'placeRange':
+        ranges.set(change.target, change.policy);
+        break;
+    }
+    return [];
+  }
+
+  /** Adds a row of information_schema.TABLES. What an earlier row says stays. */
+  addSizes(name: TableName, sizes: ImportedTable): void {
+    const entry = this.named(
+      this.server.tables.find(name, (one) => !this.sized.has(one)),
+      name,
+    );
+    this.sized.add(entry);
+    const countedBy =
+      entry.sizes?.dataBytes === undefined && sizes.dataBytes !== undefined && sizes.countedBy;
+    if (entry.sizes === undefined) entry.sizesFirst = entry.definition === undefined;
+    entry.sizes = { ...sizes, ...entry.sizes, ...(countedBy && { countedBy }) };
+  }
+
+  /** Ends the file. Returns the tables that it defines differently from an earlier file, and those whose sizes it dropped. */
+  close(): { readonly differing: string[]; readonly unsized: string[] } {
+    const differing: string[] = [];
+    for (const [entry, first] of this.firstAccounts) {
+      if (!isAlike(entry.definition, first.definition)) differing.push(fullName(entry.name));
+      Object.assign(entry, first);
+    }
+    const gone = [...this.dropped, ...this.setAside.entries];
+    return {
+      differing,
+      unsized: gone.flatMap(({ name, sizes }) => (sizes === undefined ? [] : fullName(name))),
+    };
+  }
+
+  private create(change: Of<'createTable'>): readonly Message[] {
+    const { tables, databases } = this.server;
+    const { origin, kind } = this.file;
+    const name = this.qualified(change.name);
+    const model = change.like && this.existing(change.like)?.definition;
+    const definition = model
+      ? { ...model, columns: new Map(model.columns) }
+      : emptyDefinition(change.hasQuery);
+    definition.policy ??= databases.get(name.database?.toLowerCase() ?? '');
+    const reasons = change.like && !model ? [this.notFound(change.like)] : alter(definition, change.clauses);
+    const known = change.like && !model ? undefined : definition;
+    if (change.isTemporary) {
+      (this.temporary.find(name) ?? this.temporary.add({ name })).definition = known;
+      return reasons;
+    }
+    const present = tables.find(name, this.isOfOtherScript);
+    const aside = present === undefined ? this.setAside.find(name) : undefined;
+    if (aside !== undefined) {
+      this.setAside.remove(aside);
+      tables.add(aside);
+    }
+    const entry = this.named(present ?? aside, name);
+    if (entry.definition !== undefined) {
+      const ifExists = aside === undefined ? change.ifExists : 'replace';
+      const isEarlier = entry.origin?.script !== origin.script;
+      const isChange =
+        kind === 'migration' || (kind === 'other' && aside === undefined && ifExists !== 'refuse');
+      if (isEarlier && !isChange)
+        this.firstAccounts.set(entry, { definition: entry.definition, origin: entry.origin });
+      else if (ifExists === 'keep') return [];
+      else if (ifExists === 'refuse')
+        return isAlike(entry.definition, known) ? [] : [message(messages.hasTable, { name: fullName(name) })];
+    }
+    entry.definition = known;
+    entry.origin = origin;
+    return reasons;
+  }
+
+  private alter({ name, clauses, isOptional }: Of<'alterTable'>): readonly Message[] {
+    const entry = this.existing(name);
+    const placed = clauses.find((clause) => clause.kind === 'policy');
+    if (entry?.sizes !== undefined && placed !== undefined && placed.partition === undefined) {
+      const { policy: _, ...sizes } = entry.sizes;
+      entry.sizes = placed.policy === undefined ? sizes : { ...sizes, policy: placed.policy };
+      if (entry.definition === undefined && clauses.length === 1) return [];
+    }
+    if (entry?.definition !== undefined) {
+      entry.sizesFirst = false;
+      return alter(entry.definition, clauses);
+    }
+    // A file of policies names tables that it does not define.
+    if (placed === undefined || clauses.length > 1)
+      return isOptional && entry === undefined ? [] : [this.notFound(name)];
+    this.server.placed.push({
+      name: this.qualified(name),
+      partition: placed.partition,
+      policy: placed.policy,
+    });
+    return [];
+  }
+
+  private rename({ name, to, isOptional }: Of<'renameTable'>): readonly Message[] {
+    const { tables, views } = this.server;
+    const entry = this.existing(name);
+    if (entry === undefined) {
+      if (!views.delete(name.table.toLowerCase())) return isOptional ? [] : [this.notFound(name)];
+      views.add(to.table.toLowerCase());
+      return [];
+    }
+    const database =
+      this.qualified(to).database ?? (name.database === undefined ? entry.name.database : undefined);
+    const target = { database, table: to.table };
+    if (this.temporary.entries.has(entry)) {
+      this.temporary.rename(entry, target);
+      return [];
+    }
+    const other = tables.find(target, (one) => one !== entry && this.isOfOtherScript(one));
+    if (other !== undefined && other !== entry) {
+      // Sizes that were taken after the migration have the new name already.
+      if (other.definition !== undefined || (entry.sizes !== undefined && entry.definition === undefined))
+        return [message(messages.hasTable, { name: fullName(target) })];
+      entry.sizes = other.sizes ?? entry.sizes;
+      tables.remove(other);
+    }
+    tables.rename(entry, { ...target, database: database ?? other?.name.database });
+    return [];
+  }
+
+  private dropTable(change: Of<'dropTable'>): readonly Message[] {
+    const name = this.qualified(change.name);
+    const temporary = this.temporary.find(name);
+    if (temporary !== undefined) this.temporary.remove(temporary);
+    if (temporary !== undefined || change.isTemporary) return [];
+    const entry = this.server.tables.find(name, change.isOptional ? this.isOfOtherScript : undefined);
+    if (entry !== undefined) this.drop(entry, change.isOptional);
+    const isKnown =
+      entry !== undefined ||
+      (change.isOptional && (this.file.kind === 'dump' || !this.server.tables.isAmbiguous(name)));
+    return isKnown ? [] : [this.notFound(change.name)];
+  }
+
+  private drop(entry: Entry, isOptional: boolean): void {
+    this.server.tables.remove(entry);
+    if (isOptional && this.isOfOtherScript(entry)) this.setAside.add(entry);
+    else this.dropped.push(entry);
+  }
+
+  private definePolicy({ policy: name, options, ifExists }: Of<'definePolicy'>): readonly Message[] {
+    const { policies } = this.server;
+    const known = policies.get(name.toLowerCase());
+    if (options === undefined) policies.delete(name.toLowerCase());
+    else if (known === undefined || ifExists === 'replace')
+      policies.set(name.toLowerCase(), { name, options });
+    else if (ifExists === 'refuse' && known.options !== options)
+      return [message(messages.hasPolicy, { name })];
+    return [];
+  }
+
+  /** Within one script, `orders` and `archive.orders` are two tables. */
+  private readonly isOfOtherScript = (entry: Entry) => entry.origin?.script !== this.file.origin.script;
+
+  /** A temporary table hides a table of its name. */
+  private existing(name: TableName): Entry | undefined {
+    return this.temporary.find(this.qualified(name)) ?? this.server.tables.find(this.qualified(name));
+  }
+
+  /** The entry, which learns its database from the name, or a new one. */
+  private named(entry: Entry | undefined, name: TableName): Entry {
+    if (entry === undefined) return this.server.tables.add({ name });
+    if (entry.name.database === undefined && name.database !== undefined)
+      this.server.tables.rename(entry, name);
+    return entry;
+  }
+
+  private qualified(name: TableName): TableName {
+    return name.database === undefined ? { ...name, database: this.file.database } : name;
+  }
+
+  private notFound(written: TableName): Message {
+    const name = this.qualified(written);
+    return message(this.server.tables.isAmbiguous(name) ? messages.severalTables : messages.noTable, {
+      name: fullName(name),
+    });
+  }
+}
+
+function isAlike(one: Definition | undefined, other: Definition | undefined): boolean {
+  const [first, second] = [one, other].map((definition) => definition && JSON.stringify(keysOf(definition)));
+  return first === second;
+}
