@@ -118,6 +118,7 @@ import { driftStoreUnlisted } from './state/drift-store-unlisted';
 import { driftVersion } from './state/drift-version';
 import { stateLowSpace } from './state/low-space';
 import { memberDown } from './state/member-down';
+import { nodeDown } from './state/node-down';
 import { storeNotUp } from './state/store-not-up';
 import { onePlace } from './tidb/one-place';
 import { zoneLabel } from './tidb/zone-label';
@@ -343,6 +344,7 @@ export const catalogue: readonly Rule[] = [
   driftLabels,
   driftMembers,
   memberDown,
+  nodeDown,
   driftSetting,
   driftStoreMissing,
   driftStoreUnlisted,

@@ -2,6 +2,7 @@ import type { Edit, Finding, Fix, Related, Severity } from '../base/findings/fin
 import type { Arguments, Message, Template } from '../base/messages/message';
 import type { Place } from '../base/text/tree/node';
 import type { Cluster, Role } from '../input/cluster/cluster';
+import type { Fact } from '../model/description/facts';
 import type { RuleContext } from './context';
 
 /** The families of rules: the part of a code before the slash, and the folder. */
@@ -39,6 +40,8 @@ export interface Rule {
    * TiDB Operator v2 is whole.
    */
   readonly needs?: readonly Role[];
+  /** The facts that it judges by. It keeps silent while one of them is unknown. */
+  readonly facts?: readonly Fact[];
   readonly check: (cluster: Cluster, context: RuleContext) => Iterable<Violation>;
 }
 

@@ -4,6 +4,7 @@ import type { Place } from '../base/text/tree/node';
 import type { Cluster } from '../input/cluster/cluster';
 import { exceededLimits } from '../input/formats/count-limits';
 import type { Plan } from '../input/formats/plan/plan';
+import { standingsOf } from '../model/description/facts';
 import { catalogue } from './catalogue';
 import { type RuleContext, ruleContext } from './context';
 import { beyondLimit } from './replicas/beyond-limit';
@@ -30,7 +31,9 @@ export function runRulesOn(
   const findings: Finding[] = [];
   const context = ruleContext(cluster, clusters, plan);
   const isTooLarge = exceededLimits(cluster).length > 0;
+  const standings = standingsOf(cluster);
   for (const rule of rules) {
+    if (rule.facts?.some((fact) => standings[fact] === 'unknown')) continue;
     if (isTooLarge && rule !== beyondLimit) continue;
     if (cluster.fragment && rule.onFragments !== true && !hasAll(cluster, rule.needs)) continue;
     try {

@@ -1,4 +1,5 @@
 import type { LongText } from '../base/text/tree/long-text';
+import type { ImportedNode } from '../input/import/inventory';
 
 /** A file as the caller read it; the core does no I/O. */
 export interface InputFile {
@@ -13,6 +14,8 @@ export interface InputFile {
   readonly inFolder?: true;
   /** A file of the folder of dumps that `--state` names. */
   readonly state?: true;
+  /** Of pasted output beside a topology: the nodes that it lists. */
+  readonly nodes?: readonly ImportedNode[];
   /** What the bytes were read as, where they are not in UTF-8. */
   readonly encoding?: string;
   /** The settings over this file, nearest first. */

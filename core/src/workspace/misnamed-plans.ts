@@ -14,12 +14,12 @@ used. A plan begins with `workload:`, `hardware:` or `objectives:`.',
     '按文件名，此文件是 {topology} 的规划文件，但其中没有任何规划键，内容不予使用。规划文件以 `workload:`、`hardware:` 或 `objectives:` 等键开头。',
 };
 
-/** Whether a file has text, and the name of the cluster's plan, but is none. */
+/** Whether a file has more than comments, and the name of the cluster's plan, but is none. */
 export function isMisnamedPlan(cluster: Cluster, { parsed, read }: ReadFile): boolean {
   const name = parsed.path.toLowerCase();
   if (!name.endsWith('.plan.yaml')) return false;
   const isNamed = filesOf(cluster).some((path) => planPath(path).toLowerCase() === name);
-  return isNamed && read.plan === undefined && parsed.text.trim() !== '';
+  return isNamed && read.plan === undefined && /^[ \t]*[^#\s]/m.test(parsed.text);
 }
 
 /** What `check` says of them, but where it shows what is wrong with their text. */

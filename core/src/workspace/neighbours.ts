@@ -21,6 +21,8 @@ export interface Neighbour {
 const dumps = [
   'store',
   'config',
+  'replication',
+  'schedule',
   'members',
   'health',
   'rules',

@@ -95,7 +95,7 @@ export function unreadParts(cluster: Cluster, { files, findings, clusters }: Wor
 
 function errorsOf({ path, parsed, read }: AnalysedFile, others: readonly Finding[]): Message[] {
   const lines = () => new LineIndex(parsed.text, parsed.whole);
-  // A manifest that was imported has no volumes, and says so. Nothing of it is left unread.
+  // A manifest that an earlier release imported has no volumes, and silences that. Nothing of it is left unread.
   const isExcused = (finding: Finding) =>
     finding.code === 'operator/storage-request' && readSuppressions(parsed, lines())(finding);
   const errors = [

@@ -19,6 +19,7 @@ import { folderOf } from './paths';
 import { applyPlacement } from './placement';
 import { applyPlans } from './plans';
 import { type SettingsByPath, settled } from './settings';
+import { withShownStates } from './shown';
 import { applyState } from './state';
 import { Stopwatch } from './stopwatch';
 import { withTenants } from './tenants';
@@ -120,7 +121,10 @@ export function openWorkspace(
   const governed = new Map(analysed.map((file) => [file.path, file.governed]));
   const versioned = joined.clusters.map((cluster) => {
     const own = settled(governed.get(cluster.path) ?? [], settings, (set) => set.clusterVersion);
-    return withVersion(cluster, own === undefined ? options : { ...options, defaultVersion: own });
+    return withVersion(
+      withShownStates(cluster, files),
+      own === undefined ? options : { ...options, defaultVersion: own },
+    );
   });
   const dumps = analysed.flatMap(({ dump }) => (dump === undefined ? [] : [dump]));
   const replaced = new Set(

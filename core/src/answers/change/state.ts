@@ -16,10 +16,6 @@ import { isPersisted, valueInForce } from './difference/settings';
 
 /** `cluster`: today's, with the stores that will join. */
 export function startState(cluster: Description, { before, settings }: Difference): ClusterState {
-  const silent = cluster.stores
-    .filter(({ state }) => state === 'Down' || state === 'Disconnected')
-    .map(({ node }) => node);
-  const members = cluster.nodes.filter(({ isHealthy }) => isHealthy === false);
   const { maxReplicas, locationLabels, isolationLevel, strictlyMatchLabel } = cluster.view.config.replication;
   const pdSettings = new Map([
     ['replication.max-replicas', `${maxReplicas}`],
@@ -37,7 +33,7 @@ export function startState(cluster: Description, { before, settings }: Differenc
     sql: sqlEntries(before),
     topology: storedTopologyOf(before),
     objects: objectsIn(before),
-    dead: new Set([...silent, ...members].map(({ id }) => id)),
+    dead: new Set(cluster.nodes.flatMap(({ id, isDown }) => (isDown ? id : []))),
   };
 }
 

@@ -10,6 +10,7 @@ import { mismatchOf } from '../../engines/placement/label-mismatch';
 import type { Rule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
 import type { RegionIndex } from '../../engines/placement/schedulers/region-index';
+import { areRulesOpen, factSources } from '../../model/description/facts';
 import type { DescribedStore } from '../../model/description/stores';
 import type {
   Obstacle,
@@ -40,6 +41,10 @@ const messages = {
   takes: { en: '{store} can take peers', 'zh-cn': '{store} 可接收副本' },
   refuses: { en: '{store} takes no peer: {why}', 'zh-cn': '{store} 不接收副本：{why}' },
   noRule: { en: 'no rule may use it', 'zh-cn': '没有规则可以使用它' },
+  openRules: {
+    en: 'Nothing in the state of {store} keeps peers away. Whether a placement rule gives it any is not known: `{command}` shows the rules.',
+    'zh-cn': '{store} 的状态不妨碍其接收副本。是否有放置规则使用它尚不清楚，可用 `{command}` 查看规则。',
+  },
   noVoterRule: { en: 'no rule for voters may use it', 'zh-cn': '没有 voter 规则可以使用它' },
   noLeaderRule: { en: '{rule} has the leaders elsewhere', 'zh-cn': '{rule} 要求 leader 位于别处' },
   andLeaders: { en: '{said} and leaders.', 'zh-cn': '{said}和 leader。' },
@@ -81,7 +86,9 @@ export function whyStore(
   const told = (list: (typeof explained)['takesRegions']) =>
     list.map((refusal) => explainer.refusal(refusal));
   const ofRules = (rules?.rules ?? []).map((rule) => ruleOf(explainer, rule, store));
-  const missing = rules === undefined ? [] : missingRules(explainer, ofRules, mayLead(rules, store));
+  const isOpen = areRulesOpen(explainer.cluster, node) && !ofRules.some(({ matches }) => matches);
+  const missing =
+    rules === undefined || isOpen ? [] : missingRules(explainer, ofRules, mayLead(rules, store));
   const takesPeers = [...missing.filter(({ code }) => code === 'no-rule'), ...told(explained.takesRegions)];
   const takesLeaders = [...missing, ...told(explained.takesLeaders)];
   const why: StoreWhy = {
@@ -112,7 +119,10 @@ export function whyStore(
   );
   const [first] = general;
   const takesAll = takesPeers.length === 0 && (!leads || takesLeaders.length === 0);
-  const sentence = verdictOf(explainer, why, leads);
+  const sentence =
+    isOpen && takesAll
+      ? explainer.format(messages.openRules, { store: why.address, command: factSources.rules })
+      : verdictOf(explainer, why, leads);
   const isThough = takesAll && first !== undefined;
   return {
     why,

@@ -100,8 +100,13 @@ export function assumptionsOf(models: SurvivalModels, language: Language): strin
   const { cluster, where } = model;
   if (cluster.missing.length > 0) note(messages.missing, { missing: cluster.missing.join(', ') });
   if (cluster.dumps.length > 0) note(messages.running, { what: cluster.dumps.join(', ') });
-  else note(cluster.ruleAssumptions.length === 0 ? messages.state : messages.stateBesideRules);
-  lines.push(...cluster.ruleAssumptions.map((assumption) => render(assumption, language)));
+  else if (cluster.standings.replicas !== 'unknown')
+    note(cluster.ruleAssumptions.length === 0 ? messages.state : messages.stateBesideRules);
+  lines.push(
+    ...[...cluster.unknownFacts, ...cluster.ruleAssumptions].map((assumption) =>
+      render(assumption, language),
+    ),
+  );
   noteClasses(models, note, language);
   notePlacement(model, note, language);
   noteLabels(model, note, language);
@@ -121,13 +126,14 @@ function noteLabels(model: SurvivalModel, note: AddAssumption, language: Languag
   if (cluster.refusedIsolation !== undefined)
     note(messages.isolationIgnored, { level: cluster.refusedIsolation });
   const unlisted = unlistedLabels(locationLabels, where);
-  if (unlisted.length > 0) note(messages.labelsIgnored, { labels: unlisted.join(', ') });
+  if (unlisted.length > 0 && cluster.standings.locationLabels !== 'unknown')
+    note(messages.labelsIgnored, { labels: unlisted.join(', ') });
   const pods = where.stores.filter(({ address }) => address === undefined);
   const unknown = locationLabels.filter((level) => pods.some((node) => domainOf(node, level) === undefined));
   if (model.labelsUnknown)
     note(messages.podsUnknown, { levels: unknown.join(', '), level: unknown[0] ?? '' });
   if (pods.length > 0) note(messages.pods);
-  for (const level of locationLabels) {
+  for (const level of cluster.standings.storeLabels === 'unknown' ? [] : locationLabels) {
     const lacking = where.stores.filter((node) => {
       return node.address !== undefined && domainOf(node, level) === undefined;
     });

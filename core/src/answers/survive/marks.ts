@@ -10,14 +10,37 @@ import { isHardLimit, usualLoad } from '../../model/capacity/serving-load';
 import type { Description } from '../../model/description/describe';
 import type { FailureDomain, FailureLevel, Members } from '../../model/description/failures/levels';
 import type { Whereabouts } from '../../model/description/failures/whereabouts';
+import type { EmptyStores } from '../../simulator/pd/layout/sampled';
 import type { PlacementNode, PlacementTree, StoreLocations } from './copies/placement-tree';
 
-/** The rules that may use a store, its disk and its weights; empty for all where nothing sets any apart. */
-export function signsOf(stores: readonly Store[], rules: readonly Rule[]): readonly string[] {
+/** Balanced stores differ by less, since Regions differ in size. */
+const countTolerance = 0.1;
+
+/**
+ * Stores get one number where PD has counted about as many copies on them, from 0 for the fullest. All get 0 where it has not
+ * counted. After a scale-out the new stores have their own.
+ */
+export function countGroups({ stores, peers }: Pick<EmptyStores, 'stores' | 'peers'>): readonly number[] {
+  if (peers === undefined) return stores.map(() => 0);
+  const groupOf = new Map<number, number>();
+  let [group, most] = [-1, Number.POSITIVE_INFINITY];
+  for (const count of peers.toSorted((a, b) => b - a)) {
+    if (count < most * (1 - countTolerance)) [group, most] = [group + 1, count];
+    groupOf.set(count, group);
+  }
+  return peers.map((count) => groupOf.get(count) ?? 0);
+}
+
+/** The rules that may use a store, its disk, its weights and its group of `counts`; empty for all where nothing sets any apart. */
+export function signsOf(
+  stores: readonly Store[],
+  rules: readonly Rule[],
+  counts: readonly number[],
+): readonly string[] {
   return numbered(
-    stores.map((store) => {
+    stores.map((store, at) => {
       const matching = rules.map((rule) => (matchesConstraints(store, rule.labelConstraints) ? '1' : '0'));
-      return `${matching.join('')} ${kindOf(store)}`;
+      return `${matching.join('')} ${kindOf(store)} ${counts[at]}`;
     }),
   );
 }

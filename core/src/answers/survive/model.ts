@@ -5,6 +5,7 @@ import type { Rule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
 import { kindOf } from '../../engines/placement/settle/load';
 import { labelValue } from '../../engines/placement/store/label';
+import { isDownState } from '../../input/cluster/shown';
 import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failure-domain';
 import {
@@ -14,7 +15,7 @@ import {
   membersAmong,
 } from '../../model/description/failures/levels';
 import { type Whereabouts, whereabouts } from '../../model/description/failures/whereabouts';
-import type { DescribedStore } from '../../model/description/stores';
+import { type DescribedStore, holdsRegions } from '../../model/description/stores';
 import { type EmptyStores, emptyStores } from '../../simulator/pd/layout/sampled';
 import { type Refill, refilling } from '../../simulator/pd/refill';
 import { Copysets } from './copies/copysets';
@@ -25,6 +26,7 @@ import { type Steady, sampledStoresMax, settling, steadyOf } from './copies/stea
 import { type SurvivalClass, survivalClasses } from './data-classes';
 import { Equivalence } from './equivalence';
 import {
+  countGroups,
   marksOf,
   memberSigns,
   refined,
@@ -68,6 +70,8 @@ export interface SurvivalModel extends StoresByState {
   readonly refill: () => Refill | undefined;
   /** What of the disks the sample is made with. */
   readonly disks: EmptyStores['disks'];
+  /** The sample follows the counts of Regions in a dump of the stores. */
+  readonly hasCounts: boolean;
   /** Machines whose stores have different labels: PD takes them for several places. */
   readonly tornMachines: readonly (readonly number[])[];
 }
@@ -119,9 +123,12 @@ function groundOf(cluster: Description, failed: readonly FailedDomain[]): Ground
   let refill: Refill | undefined;
   const where = whereabouts(cluster.nodes);
   const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
-  const isDown = ({ state }: DescribedStore) => state === 'Down' || state === 'Disconnected';
-  const dumped = cluster.stores.filter(isDown).map(({ node }) => node);
-  const members = membersAmong(where, [...dumped, ...failed.flatMap(({ nodes }) => nodes)]);
+  // The simulator asks with stores that it has brought back: their state outranks that of their nodes.
+  const shown = [
+    ...cluster.stores.flatMap(({ node, state }) => (isDownState(state) ? node : [])),
+    ...cluster.nodes.filter((node) => node.isDown && !holdsRegions(node)),
+  ];
+  const members = membersAmong(where, [...shown, ...failed.flatMap(({ nodes }) => nodes)]);
   const perhaps = membersAmong(
     where,
     failed.flatMap((domain) => domain.perhaps),
@@ -159,7 +166,9 @@ function modelOf(ground: Ground, data: SurvivalClass): SurvivalModel {
   const [first] = rules;
   const places = placesFor(first?.locationLabels ?? [], first === undefined ? -1 : isolationIndexOf(first));
   const torn = tornMachines(places);
-  const signs = signsOf(engine.stores, rules);
+  // A dump of the Regions says more than their counts.
+  const counts = countGroups(copysets === undefined ? engine : { ...engine, peers: undefined });
+  const signs = signsOf(engine.stores, rules, counts);
   const isNested =
     labelsUnknown ||
     where.stores.length > sampledStoresMax ||
@@ -174,7 +183,7 @@ function modelOf(ground: Ground, data: SurvivalClass): SurvivalModel {
     .map((rule) => rulePart(rule, engine.stores, locationsFor, config.schedule.enableWitness))
     .sort((a, b) => Number(b.votes) - Number(a.votes));
   const voting = parts.filter(({ votes }) => votes);
-  const isSampled = copysets === undefined && !labelsUnknown && !isClosed(parts, engine.stores);
+  const isSampled = copysets === undefined && !labelsUnknown && !isClosed(parts, engine.stores, counts);
   const { stores, dataBytes, peers } = engine;
   const canSample = isSampled && stores.length > 0 && stores.length <= sampledStoresMax;
   const sample = { config, stores, rules, dataBytes, peers, down };
@@ -202,6 +211,7 @@ function modelOf(ground: Ground, data: SurvivalClass): SurvivalModel {
     refilling: ground.refilling,
     refill: ground.refill,
     disks: engine.disks,
+    hasCounts: peers !== undefined,
     tornMachines: torn,
   };
 }
@@ -221,10 +231,10 @@ function withStores(
  * The formulas hold: each rule spreads its copies over equal domains of equal stores, and no rule takes a store that
  * another might.
  */
-function isClosed(parts: readonly RulePart[], stores: readonly Store[]): boolean {
+function isClosed(parts: readonly RulePart[], stores: readonly Store[], counts: readonly number[]): boolean {
   const used = new Set<number>();
   for (const part of parts) {
-    const kinds = new Set([...part.members].map((at) => kindAt(stores, at)));
+    const kinds = new Set([...part.members].map((at) => `${kindAt(stores, at)} ${counts[at]}`));
     if (kinds.size > 1 || !isExact(part)) return false;
     for (const at of part.members) {
       if (used.has(at)) return false;

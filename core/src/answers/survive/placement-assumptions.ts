@@ -30,6 +30,10 @@ scores: the error is at most ± {spread}. The range covers all such placements.'
     'zh-cn':
       '比例按 {count} 个样本 Region 统计，由 PD 的规则放置并按其 region score 均衡：比例为一半时误差约 {spread}，其余更小。范围为此类放置可能达到的上下界。',
   },
+  byCounts: {
+    en: 'Each store has as large a part of the sample as its count of Regions in the dump gives it.',
+    'zh-cn': '各 store 在样本中的占比与转储中其 Region 数量的占比一致。',
+  },
   stuck: {
     en: 'About {share} of the Regions have copies closer together than necessary. PD looks only at the \
 copy that is nearest to the others, and does not improve such a Region. How many there are depends on how \
@@ -123,6 +127,7 @@ export function notePlacement(model: SurvivalModel, note: AddAssumption, languag
     }
   } else if (steady !== undefined) {
     note(messages.sample, { count: steady.count, spread: percent(spreadOf(steady, 0.5, 1), language) });
+    if (model.hasCounts) note(messages.byCounts);
     if (steady.stuckShare > 0) note(messages.stuck, { share: percent(steady.stuckShare, language) });
     if (model.disks === 'equal') note(messages.equalDisks);
     if (model.disks === 'assumed') note(messages.fill, { fill: percent(assumedFill.mid, language) });

@@ -1,6 +1,7 @@
 /** The headline of `why`. */
 
 import { type Language, message, type Template } from '../../base/messages/message';
+import { areRulesOpen } from '../../model/description/facts';
 import { knowsFill } from '../../model/description/fill';
 import { type AnswerOutcome, type OutcomeStatus, outcomeOf } from '../../model/results/outcome';
 import { percent } from '../../model/results/percent';
@@ -23,12 +24,13 @@ const messages = {
     en: 'Cannot tell whether the repair fits: the data or the disks are unknown',
     'zh-cn': '无法判断是否有空间补齐副本：数据量或磁盘容量未知',
   },
+  rules: { en: 'Cannot tell: PD’s placement rules are unknown', 'zh-cn': '无法判断：PD 的放置规则未知' },
   free: { en: 'Nothing blocks PD’s scheduling', 'zh-cn': 'PD 的调度未受阻' },
 } satisfies Record<string, Template>;
 
 export function whyOutcome(
   { service, whole, failed }: Supposed,
-  { verdict, overall }: Pick<WhyResult, 'verdict' | 'overall'>,
+  { verdict, overall, store }: Pick<WhyResult, 'verdict' | 'overall' | 'store'>,
   noQuorum: number,
   language: Language,
 ): AnswerOutcome {
@@ -39,6 +41,7 @@ export function whyOutcome(
   if (!verdict.ok)
     return answer('failed', noQuorum > 0 ? messages.noQuorum : stuck > 0 ? messages.stuck : messages.blocked);
   if (service.pd === 'unknown' || whole.openIsolation.length > 0) return answer('unknown', messages.unknown);
+  if (store !== undefined && areRulesOpen(whole, store)) return answer('unknown', messages.rules);
   return failed.size > 0 && !knowsFill({ cluster: whole })
     ? answer('unknown', messages.room)
     : answer('ok', messages.free);

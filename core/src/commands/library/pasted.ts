@@ -19,6 +19,7 @@ import type { InputFile } from '../../workspace/files';
 import { resolvePath } from '../../workspace/paths';
 import { planPath } from '../../workspace/plans';
 import { analyseFile } from '../../workspace/workspace';
+import { askBesideTopology, pastedDumpPath } from './beside-topology';
 import { linkFiles } from './link-files';
 import { type Origin, withOrigins } from './origins';
 
@@ -104,8 +105,15 @@ export function withPasted<T extends object>(
 ): Result<T> {
   const files = linkFiles(given);
   const named = files.filter((_, index) => isNamed(given[index]));
-  if (files.some(isPlainTopology) || !named.some(({ text }) => looksPasted(text))) return ask(files);
-  if (files.some((file) => !file.state && holdsClusters(kindOf(file)))) return ask(files);
+  const beside = () => {
+    const outputs = named.flatMap((file) =>
+      /\.(?:ya?ml|sql)$/i.test(file.path) ? [] : (pastedIn(file) ?? []),
+    );
+    return askBesideTopology(files, outputs, options.isCheck === true, ask);
+  };
+  if (files.some(isPlainTopology)) return beside();
+  if (!named.some(({ text }) => looksPasted(text))) return ask(files);
+  if (files.some((file) => !file.state && holdsClusters(kindOf(file)))) return beside();
   const found = named.flatMap((file) => pastedIn(file) ?? otherSqlIn(file) ?? []);
   const pasted = options.isCheck ? worthChecking(found) : found;
   const [first] = pasted;
@@ -224,10 +232,9 @@ function place(written: readonly InputFile[], { first, pasted, plan, others }: R
     } else if (path === policiesPath) {
       const source = pasted.find(({ file }) => /(?:CREATE|ALTER)\s+PLACEMENT/i.test(file.text))?.file;
       add(topology.replace(/ya?ml$/, policiesPath), text, source ?? sourceOf(hasSchema) ?? main);
-    } else if (kind !== undefined && !ownDumps.some((dump) => kindByName(dump.path) === kind)) {
-      const [own] = ownDumps;
-      const at =
-        own === undefined ? resolvePath(topology, path) : resolvePath(own.path, path.replace('state/', ''));
+    } else if (kind !== undefined) {
+      const at = pastedDumpPath(kind, topology, ownDumps);
+      if (at === undefined) continue;
       const source = sourceOf(({ dumps }) => dumps?.some((dump) => dump.kind === kind)) ?? main;
       made.push({ file: { path: at, text, state: true, governed: source.governed ?? [] }, source });
     }

@@ -28,6 +28,8 @@ export function dumpPath(kind: DumpKind): string {
 
 export interface Dumped extends Inventory {
   readonly config?: MapNode;
+  /** TiFlash holds Regions, which it gets only by placement rules. */
+  readonly hasTiflashRules?: true;
   /** Why the dump cannot be used. */
   readonly problem?: Message;
 }
@@ -49,7 +51,10 @@ export function fromDump({ kind, text }: ImportedDump): Dumped {
         component: 'pd',
         address,
         name,
-        ...(isHealthy !== undefined && { state: isHealthy ? 'Up' : 'Down' }),
+        ...(isHealthy !== undefined && {
+          state: isHealthy ? 'Up' : 'Down',
+          dumpedState: isHealthy ? 'Up' : 'Down',
+        }),
       }),
     );
     return { nodes };
@@ -67,13 +72,19 @@ export function fromDump({ kind, text }: ImportedDump): Dumped {
       component: store.isTiFlash ? 'tiflash' : 'tikv',
       address: store.address,
       state: store.state,
+      dumpedState: store.state,
       labels: Object.fromEntries(placeLabels(store).map(({ key, value }) => [key, value])),
       ...(mode && { tiflashMode: mode }),
       ...(store.capacityBytes?.value ? { diskBytes: store.capacityBytes.value } : {}),
     };
   });
   const living = contents.stores.filter(({ state }) => state !== 'Tombstone');
-  return { nodes, ...versionOf(living.map(({ version }) => version)) };
+  const hasTiflashRules = living.some(({ isTiFlash, regions = 0 }) => isTiFlash && regions > 0);
+  return {
+    nodes,
+    ...(hasTiflashRules && { hasTiflashRules }),
+    ...versionOf(living.map(({ version }) => version)),
+  };
 }
 
 /** PD's cluster version is that of its oldest store. */

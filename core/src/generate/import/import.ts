@@ -1,6 +1,5 @@
 /** `import`: from pasted output, a schema or a running cluster to a topology, its plan and its state. */
 
-import { groupBy } from '../../base/collections/maps';
 import { roleName } from '../../base/facts/roles';
 import {
   type Language,
@@ -12,6 +11,7 @@ import {
 } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import type { Result } from '../../base/result';
+import { isDownState, stateOfWord } from '../../input/cluster/shown';
 import type { ImportedDump, Inventory } from '../../input/import/inventory';
 import { readOtherSql, readPasted } from '../../input/import/read';
 import { schemaOf } from '../../input/import/schema/schema';
@@ -20,7 +20,8 @@ import { outcomeOf } from '../../model/results/outcome';
 import type { InputFile } from '../../workspace/files';
 import { type Dumped, dumpPath, fromDump } from './from-dumps';
 import { kubernetesFile } from './kubernetes-file';
-import { type Found, isGone, isUp, merge } from './merge';
+import { type Found, isGone, merge } from './merge';
+import { unmergedKinds } from './merged-dumps';
 import { missingIn } from './missing';
 import { whyNotImported } from './other-kinds';
 import { planFile } from './plan';
@@ -49,10 +50,9 @@ const messages = {
     en: 'There are several dumps for {path}. The first is used.',
     'zh-cn': '{path} 有多份转储，仅使用第一份。',
   },
-  notUp: {
-    en: 'Not up: {nodes}. The topology lists them, and answers count them as up. Ask with --down or --fail.',
-    'zh-cn':
-      '以下节点未正常运行：{nodes}。拓扑中仍列出这些节点，分析时视为正常。可用 --down 或 --fail 指定。',
+  down: {
+    en: 'These nodes are down, and every answer counts them as down: {nodes}.',
+    'zh-cn': '以下节点已宕机，所有分析均按其不可用计算：{nodes}。',
   },
   count: { en: '{count} {name}', 'zh-cn': '{count} 个 {name}' },
   table: { en: '1 table', 'zh-cn': '1 张表' },
@@ -147,25 +147,17 @@ export function importFiles(files: readonly InputFile[], options: ImportOptions)
   };
 }
 
-function warningsOf(parts: readonly Inventory[], { nodes, dumps, tables, schema }: Found): Message[] {
-  const hasDump = (wanted: string) => dumps.some(({ kind }) => kind === wanted);
-  const isInState = (role: string) =>
-    role === 'pd' ? hasDump('health') : (role === 'tikv' || role === 'tiflash') && hasDump('stores');
-  const notUp = nodes.filter((node) => !isUp(node.state) && !isGone(node) && !isInState(node.component));
-  const kinds = groupBy(
-    parts.flatMap((part) => part.dumps ?? []),
-    ({ kind }) => kind,
-  );
+function warningsOf(parts: readonly Inventory[], { nodes, tables, schema }: Found): Message[] {
+  const down = nodes.filter(({ state }) => isDownState(stateOfWord(state)));
+  const twice = unmergedKinds(parts.flatMap((part) => part.dumps ?? []));
   return [
     ...parts.flatMap(({ warnings = [] }) => warnings),
-    ...[...kinds].flatMap(([kind, { length }]) =>
-      length > 1 ? message(messages.twice, { path: dumpPath(kind) }) : [],
-    ),
-    ...(notUp.length === 0
+    ...twice.map((kind) => message(messages.twice, { path: dumpPath(kind) })),
+    ...(down.length === 0
       ? []
       : [
-          message(messages.notUp, {
-            nodes: notUp.map(({ address, state }) => `${address} (${state})`).join(', '),
+          message(messages.down, {
+            nodes: down.map(({ address, state }) => `${address} (${state})`).join(', '),
           }),
         ]),
     ...schema.warnings,
@@ -212,7 +204,11 @@ function resultOf(
     })),
     tables: tables.map(({ countedBy: _, ...table }) => table),
     measured: measured.map(({ key, value, source }) => ({ key, value, source: render(source, language) })),
-    missing: missingIn(found).map(({ what: lacks, how }) => ({ what: lacks[language], how: how[language] })),
+    missing: missingIn(found).map(({ what: lacks, how, command }) => ({
+      what: lacks[language],
+      how: how[language],
+      command,
+    })),
     warnings: warnings.map((one) => render(one, language)),
   };
 }

@@ -9,7 +9,7 @@ import { commentLine } from './comment';
 import { type Found, isGone } from './merge';
 import { ownerName } from './pods';
 import { replicationOf } from './replication';
-import { silencingLines } from './silenced';
+import { shownLines, stateComments } from './shown-comments';
 
 const about: Template = {
   en: 'Imported by Regionwise, to ask about the cluster. It lacks most settings: do not apply it.',
@@ -39,7 +39,7 @@ export function kubernetesFile(found: Found, language: Language): string {
     .map((pods) => ({ ...(pods[0].owner ?? first), pods }));
   return [
     commentLine(about[language]),
-    ...silencingLines(found, language),
+    ...shownLines(found, language),
     ...documentLines(found, base),
     ...parts.flatMap((part) => ['---', ...documentLines(found, part, base)]),
     '',
@@ -63,6 +63,9 @@ function documentLines(found: Found, cluster: TidbCluster, joins?: PodOwner): st
           `  ${component}:`,
           `    baseImage: pingcap/${component === 'pump' ? 'tidb-binlog' : component}`,
           `    replicas: ${replicas}`,
+          ...pods
+            .flatMap((pod) => (pod.component === component ? stateComments(pod, pod.address) : []))
+            .map((comment) => `    ${comment}`),
           ...volumeLines(pods, component),
           ...config,
         ];

@@ -3,6 +3,8 @@
 import { groupBy } from '../../base/collections/maps';
 import type { MapNode } from '../../base/text/tree/node';
 import { isUnder } from '../../input/cluster/apply-plan';
+import { isWorse, stateOfWord } from '../../input/cluster/shown';
+import { mergeConfigs } from '../../input/formats/pd/config';
 import { readReplication } from '../../input/formats/replication';
 import type {
   ImportedDump,
@@ -13,6 +15,7 @@ import type {
 } from '../../input/import/inventory';
 import type { Schema } from '../../input/import/schema/schema';
 import type { Dumped } from './from-dumps';
+import { mergedDumps } from './merged-dumps';
 import { withPlaces } from './pod-places';
 import { namePods } from './pods';
 
@@ -26,6 +29,7 @@ export interface Found
   readonly measured: readonly Measurement[];
   /** PD's settings. */
   readonly config: MapNode | undefined;
+  readonly hasTiflashRules: boolean;
 }
 
 /** TiUP names a TiFlash by the first port, PD and SQL by the second. */
@@ -36,10 +40,13 @@ export function merge(parts: readonly Dumped[], schema: Schema): Found {
   const first = <Key extends keyof Dumped>(key: Key) => parts.find((part) => part[key] !== undefined)?.[key];
   const { nodes } = namePods(parts);
   const [name, version, hasTls] = [first('name'), first('version'), first('hasTls')];
-  const [exporterPorts, config] = [first('exporterPorts'), first('config')];
+  const exporterPorts = first('exporterPorts');
+  const configs = parts.flatMap((part) => part.config ?? []);
+  const config = configs.length === 0 ? undefined : configs.reduce(mergeConfigs);
   const namespace = nodes.find(({ owner }) => owner)?.owner?.namespace ?? first('namespace');
   const levels = readReplication([config]).locationLabels.value;
   const machines = new Map(parts.flatMap((part) => [...(part.machines ?? [])]));
+  const dumps = mergedDumps(parts.flatMap((part) => part.dumps ?? []));
   const unique = <T>(items: readonly T[], keyOf: (item: T) => string) =>
     [...groupBy(items, keyOf).values()].map(([one]) => one);
   return {
@@ -51,10 +58,8 @@ export function merge(parts: readonly Dumped[], schema: Schema): Found {
     nodes: withPlaces(mergeNodes(withPortsInOrder(nodes)), machines, levels).map(withDataDisk),
     tables: schema.tables,
     schema,
-    dumps: unique(
-      parts.flatMap(({ dumps = [] }) => dumps),
-      ({ kind }) => kind,
-    ),
+    dumps,
+    hasTiflashRules: first('hasTiflashRules') === true,
     measured: unique(
       parts.flatMap(({ measured = [] }) => measured),
       ({ key }) => key,
@@ -116,11 +121,12 @@ function portsOf({ component, address, ports = {} }: ImportedNode): number[] {
   return port === undefined ? [] : [port, ...others];
 }
 
-/** The source with more ports knows the node best. A state other than Up outranks Up: one source may not see it. */
+/** The source with more ports knows the node best. The worse state counts. */
 function joined(one: ImportedNode, other: ImportedNode): ImportedNode {
   const [first, second] = portsOf(other).length > portsOf(one).length ? [other, one] : [one, other];
-  const states = [first.state, second.state].filter((state) => state !== undefined);
-  const state = states.find((word) => !isUp(word)) ?? states[0];
+  const state = isWorse(stateOfWord(second.state), stateOfWord(first.state))
+    ? second.state
+    : (first.state ?? second.state);
   const labels = { ...second.labels, ...first.labels };
   return {
     ...second,
@@ -129,11 +135,6 @@ function joined(one: ImportedNode, other: ImportedNode): ImportedNode {
     labels,
     ...(state !== undefined && { state }),
   };
-}
-
-/** By the words of TiUP, PD and Kubernetes. TiUP has no state for what it cannot ask. */
-export function isUp(state: string | undefined): boolean {
-  return state === undefined || /^(?:up|serving|running|healthy|active|-$)/i.test(state);
 }
 
 /** Without a capacity from PD, the disk under the data directory is taken, else the only one. */

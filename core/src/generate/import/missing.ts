@@ -2,17 +2,21 @@
 
 import type { Role } from '../../base/facts/roles';
 import type { Template } from '../../base/messages/message';
+import { factSources } from '../../model/description/facts';
 import { type Found, isGone } from './merge';
 import { missingPolicies } from './policies-file';
+import { hasSetting } from './replication';
 
 export interface Missing {
   readonly what: Template;
   readonly how: Template;
+  /** It gives what is missing. */
+  readonly command: string;
 }
 
-const importing = (command: string): Template => ({
-  en: `Import the output of \`${command}\` too.`,
-  'zh-cn': `请一并导入 \`${command}\` 的输出。`,
+const importing = (command: string): Omit<Missing, 'what'> => ({
+  how: { en: `Import the output of \`${command}\` too.`, 'zh-cn': `请一并导入 \`${command}\` 的输出。` },
+  command,
 });
 const view = (name: string) => importing(`SELECT * FROM information_schema.${name}`);
 
@@ -23,36 +27,41 @@ const all = {
       en: '`regionwise design` finds a cluster for the plan.',
       'zh-cn': '可用 `regionwise design` 为此规划设计集群。',
     },
+    command: 'regionwise design topology.plan.yaml',
   },
   servers: {
     what: { en: 'The PD members or the TiDB servers', 'zh-cn': 'PD 成员或 TiDB server' },
-    how: view('cluster_info'),
+    ...view('cluster_info'),
   },
-  version: { what: { en: 'The version of TiDB', 'zh-cn': 'TiDB 的版本' }, how: view('cluster_info') },
+  version: { what: { en: 'The version of TiDB', 'zh-cn': 'TiDB 的版本' }, ...view('cluster_info') },
   machines: {
     what: { en: 'The Nodes that the Pods run on', 'zh-cn': 'Pod 所在的 Node' },
-    how: importing('kubectl get pods -o wide'),
+    ...importing('kubectl get pods -o wide'),
   },
   zones: {
     what: { en: 'The zones of the Nodes', 'zh-cn': 'Node 所在的可用区' },
-    how: importing('kubectl get nodes --show-labels'),
+    ...importing('kubectl get nodes --show-labels'),
   },
   stores: {
     what: { en: 'The labels, state and fill of the stores', 'zh-cn': 'store 的标签、状态与磁盘使用情况' },
-    how: importing('pd-ctl store'),
+    ...importing('pd-ctl store'),
   },
   config: {
     what: { en: 'PD’s location-labels and max-replicas', 'zh-cn': 'PD 的 location-labels 与 max-replicas' },
-    how: importing('pd-ctl config show all'),
+    ...importing('pd-ctl config show all'),
+  },
+  rules: {
+    what: { en: 'The placement rules that give TiFlash its Regions', 'zh-cn': 'TiFlash 副本对应的放置规则' },
+    ...importing(factSources.rules),
   },
   hardware: {
     what: { en: 'The cores and memory of the machines', 'zh-cn': '机器的核数与内存' },
-    how: view('cluster_hardware'),
+    ...view('cluster_hardware'),
   },
-  sizes: { what: { en: 'The rows and sizes of the tables', 'zh-cn': '表的行数与大小' }, how: view('tables') },
+  sizes: { what: { en: 'The rows and sizes of the tables', 'zh-cn': '表的行数与大小' }, ...view('tables') },
   keys: {
     what: { en: 'The keys and indexes of the tables', 'zh-cn': '表的主键与索引' },
-    how: importing('mysqldump --no-data'),
+    ...importing('mysqldump --no-data'),
   },
   queries: {
     what: { en: 'The QPS and the growth', 'zh-cn': 'QPS 与数据增长' },
@@ -60,20 +69,13 @@ const all = {
       en: 'Set workload.qps and workload.growth in the plan.',
       'zh-cn': '请在规划文件中填写 workload.qps 和 workload.growth。',
     },
+    command: 'regionwise import --prometheus http://PROMETHEUS:9090 --output . --update',
   },
 } satisfies Record<string, Missing>;
 
 /** The most important first. */
-export function missingIn({
-  nodes: listed,
-  tables,
-  dumps,
-  measured,
-  version,
-  namespace,
-  config,
-  schema,
-}: Found): Missing[] {
+export function missingIn(found: Found): Missing[] {
+  const { nodes: listed, tables, dumps, measured, version, namespace, hasTiflashRules, schema } = found;
   const nodes = listed.filter((node) => !isGone(node));
   const hasNodes = nodes.length > 0;
   const has = (role: Role) => nodes.some(({ component }) => component === role);
@@ -92,7 +94,8 @@ export function missingIn({
     machines: pods.some(({ machine }) => machine === undefined),
     zones: pods.some((pod) => !hasZone(pod)),
     stores: hasNodes && !hasStores,
-    config: hasNodes && config === undefined,
+    config: hasNodes && !(hasSetting(found, 'max-replicas') && hasSetting(found, 'location-labels')),
+    rules: hasTiflashRules && !dumps.some(({ kind }) => kind === 'rules'),
     hardware:
       nodes.some(({ component, cores }) => component === 'tikv' && cores === undefined) &&
       !isMeasured(/^hardware\.tikv\.cpu$/),

@@ -46,7 +46,7 @@ export function missingPolicies(schema: Schema, dumps: readonly ImportedDump[]) 
     en: formatIn('en')(template, args),
     'zh-cn': formatIn('zh-cn')(template, args),
   });
-  return [{ what: filled(messages.what), how: filled(messages.how) }];
+  return [{ what: filled(messages.what), how: filled(messages.how), command: args.command }];
 }
 
 /** No file where the schema has no placement. */

@@ -7,10 +7,10 @@ import { type EditValue, flowText, pairLines, stringText } from '../../base/text
 import type { ImportedNode, Ports } from '../../input/import/inventory';
 import { serverSections } from '../../input/schemas/tiup/topology';
 import { commentLine } from './comment';
-import { type Found, hostAndPort, isGone, isUp } from './merge';
+import { type Found, hostAndPort, isGone } from './merge';
 import { replicationOf } from './replication';
 import { type Amounts, machineOf, shareOf } from './shares';
-import { silencingLines } from './silenced';
+import { shownLines, stateComments } from './shown-comments';
 import { withValidDirectories } from './tiup-directories';
 import { writtenPorts } from './tiup-ports';
 
@@ -58,7 +58,7 @@ export function tiupFile(found: Found, language: Language): string {
   });
   return [
     commentLine(about[language]),
-    ...silencingLines(found, language),
+    ...shownLines(found, language),
     'global:',
     '  user: tidb',
     ...(found.hasTls === true ? ['  enable_tls: true'] : []),
@@ -70,7 +70,7 @@ export function tiupFile(found: Found, language: Language): string {
 }
 
 function nodeLines(node: ImportedNode, section: string, ports: Ports, share: Amounts): string[] {
-  const { component, name, dataDir, deployDir, labels = {}, tiflashMode, state } = node;
+  const { component, name, dataDir, deployDir, labels = {}, tiflashMode } = node;
   const hasField = (key: string) => fieldsOf(section).some((field) => field.name === key);
   const hasLabels = Object.keys(labels).length > 0;
   const limits = {
@@ -89,7 +89,7 @@ function nodeLines(node: ImportedNode, section: string, ports: Ports, share: Amo
     ...(component === 'tiflash' && hasLabels && { learner_config: { 'server.labels': labels } }),
   };
   return [
-    `  - host: ${stringText(hostAndPort(node.address).host)}${isUp(state) ? '' : ` ${commentLine(state ?? '')}`}`,
+    [`  - host: ${stringText(hostAndPort(node.address).host)}`, ...stateComments(node)].join(' '),
     ...Object.entries(fields).map(([key, value]) =>
       typeof value === 'object' ? `    ${key}: ${flowText(value)}` : `    ${pairLines(key, value, 4, '\n')}`,
     ),

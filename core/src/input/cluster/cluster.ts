@@ -4,6 +4,7 @@ import type { Label } from './label';
 import type { Placement } from './placement';
 import type { PodSet } from './pod-set';
 import type { RunningState, RunningStore } from './running';
+import type { Shown } from './shown';
 import type { Sourced } from './source';
 import type { SurviveObjective } from './survive-objective';
 
@@ -163,6 +164,8 @@ export interface Cluster {
   readonly placement?: Placement;
   /** What dumps say of it while it runs. */
   readonly running?: Running;
+  /** What other output has shown of it, by the comments of an import or by files beside it. */
+  readonly shown?: Shown | undefined;
 }
 
 /** The state of a cluster, matched with its file. */

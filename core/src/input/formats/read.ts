@@ -10,7 +10,7 @@ import { detectTidbClusters } from './operator/detect';
 import { checkGroup } from './operator/group';
 import { readGroups } from './operator/groups/cluster';
 import { groupObjects } from './operator/groups/objects';
-import { judgeManifest } from './operator/judge';
+import { isLeftOut, judgeManifest } from './operator/judge';
 import { unknownKinds } from './operator/kind';
 import { readTidbCluster } from './operator/tidb-cluster';
 import { detectRules } from './pd/rules/detect';
@@ -22,6 +22,7 @@ import { isScenario, readScenario } from './scenario/read';
 import type { Scenario } from './scenario/scenario';
 import { isSettings, readSettings } from './settings/read';
 import type { Settings } from './settings/settings';
+import { withShownComments } from './shown';
 import { readSql, type SqlFile } from './sql/read';
 import { detectTopology } from './tiup/detect';
 import { checkTopology } from './tiup/shape/topology';
@@ -51,10 +52,14 @@ export interface ReadResult {
 export function readParsed(parsed: ParsedFile): ReadResult {
   const read = readWritten(parsed);
   const quoted = read.clusters.length === 0 ? [] : quotedTemplates(parsed);
+  const clusters = read.clusters.map((cluster) => withShownComments(cluster, parsed));
+  // The running cluster has the fields that an import could not see.
+  const isPodSpecUnseen = clusters.some(({ shown }) => shown?.unseen.has('pod-spec'));
+  const findings = isPodSpecUnseen ? read.findings.filter((finding) => !isLeftOut(finding)) : read.findings;
   return {
     ...read,
-    clusters: isGenerated(parsed.text) ? read.clusters.map(asFragment) : read.clusters,
-    findings: quoted.length === 0 ? read.findings : [...read.findings, ...quoted],
+    clusters: isGenerated(parsed.text) ? clusters.map(asFragment) : clusters,
+    findings: quoted.length === 0 ? findings : [...findings, ...quoted],
   };
 }
 

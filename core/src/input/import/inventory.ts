@@ -3,6 +3,7 @@
 import type { Message } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import type { Role } from '../cluster/cluster';
+import type { RunningStoreState } from '../cluster/running';
 import type { DumpKind } from '../formats/pd/kind';
 import type { Script } from './schema/script';
 
@@ -59,6 +60,8 @@ export interface ImportedNode {
   readonly labels?: Labels;
   /** In the source's own word: `Up`, `Pending Offline`, `CrashLoopBackOff`. */
   readonly state?: string;
+  /** The state in a dump that the import keeps. */
+  readonly dumpedState?: RunningStoreState;
   readonly dataDir?: string;
   readonly deployDir?: string;
   /** Of its machine. */

@@ -28,8 +28,9 @@ import { classesOf, type DataClass } from './classes';
 import { copiesOf, type Data, dataOf, tiflashCopiesOf } from './data';
 import { type Standings, standingsOf } from './facts';
 import { hardwareOf, type NodeHardware } from './hardware';
+import { likelyCluster, unknownFactMessages } from './likely';
 import { messages } from './messages';
-import { type Node, nodesOf } from './nodes';
+import { deadMembers, type Node, nodesOf } from './nodes';
 import { type RegionSource, regionSource } from './regions';
 import { rulesOf } from './rules';
 import { type DiskReserve, diskReserveOf } from './settings/disk-reserve';
@@ -103,6 +104,8 @@ export interface Description {
   readonly assumptions: readonly Message[];
   /** Those of them that are about placement rules; none where neither files nor dumps have some. */
   readonly ruleAssumptions: readonly Message[];
+  /** Those of them that are about the facts whose standing is `unknown`. */
+  readonly unknownFacts: readonly Message[];
 }
 
 /** Descriptions by cluster and plan: lens, hover and report ask about the same one. */
@@ -112,12 +115,13 @@ const made = new WeakMap<Cluster, { readonly plan: Plan | undefined; readonly de
 export function describeCluster(cluster: Cluster, plan?: Plan): Description {
   const known = made.get(cluster);
   if (known !== undefined && known.plan === plan) return known.description;
-  const description = make(withDumpedMembers(asRunning(cluster)), plan);
+  const standings = standingsOf(cluster);
+  const description = make(likelyCluster(withDumpedMembers(asRunning(cluster)), standings), plan, standings);
   made.set(cluster, { plan, description });
   return description;
 }
 
-function make(cluster: Cluster, plan: Plan | undefined): Description {
+function make(cluster: Cluster, plan: Plan | undefined, standings: Standings): Description {
   const asked = pdConfigOf(cluster);
   const version = cluster.version.value;
   const schedulers = schedulersOf(cluster);
@@ -165,6 +169,7 @@ function make(cluster: Cluster, plan: Plan | undefined): Description {
     profile: profileOf(version),
     rules: rules === undefined ? noRules : ruleView(rules.list),
   });
+  const unknownFacts = unknownFactMessages(cluster, standings);
   const isolation = cluster.replication.isolationLevel.value;
   return {
     name: cluster.name,
@@ -178,7 +183,7 @@ function make(cluster: Cluster, plan: Plan | undefined): Description {
     deployedAs: cluster.kubernetes === undefined ? '' : cluster.name,
     failoverPods: failoverPodsOf(cluster),
     missing: cluster.missing,
-    standings: standingsOf(cluster),
+    standings,
     nodes,
     levels: config.replication.locationLabels,
     unknownLabels: unknown,
@@ -202,8 +207,10 @@ function make(cluster: Cluster, plan: Plan | undefined): Description {
     dumps: dumpsOf(cluster),
     ...(isolation === asked.replication.isolationLevel ? {} : { refusedIsolation: isolation }),
     ruleAssumptions: cluster.placement === undefined ? [] : ruled.assumptions,
+    unknownFacts,
     assumptions: [
-      ...stateAssumptions(cluster, schedulers),
+      ...unknownFacts,
+      ...stateAssumptions(cluster, nodes, schedulers, standings),
       ...(dump === undefined || isWhole ? [] : [partOfRegions(dump)]),
       ...(dump === undefined ? [] : surplusAssumption(version)),
       ...at.assumptions,
@@ -228,10 +235,18 @@ function dumpsOf({ running, placement }: Cluster): readonly string[] {
   return [...partsOf(running.state), ...(hasRules ? ['placement-rules'] : [])];
 }
 
-function stateAssumptions(cluster: Cluster, schedulers: Schedulers): readonly Message[] {
+function stateAssumptions(
+  cluster: Cluster,
+  nodes: readonly Node[],
+  schedulers: Schedulers,
+  { memberStates }: Standings,
+): readonly Message[] {
   const { running } = cluster;
   const members = running?.state.members ?? [];
-  const dead = members.filter(({ isHealthy }) => isHealthy === false).map(({ name }) => name);
+  const dead = deadMembers(nodes).map(({ name }) => name);
+  const silent = nodes.filter(
+    ({ id, role, isDown }) => isDown && role !== 'pd' && cluster.shown?.states.has(id),
+  );
   const what = dumpsOf(cluster).join(', ');
   const names = schedulers.running.map(({ type }) => type).join(', ');
   return [
@@ -239,8 +254,11 @@ function stateAssumptions(cluster: Cluster, schedulers: Schedulers): readonly Me
     ...(running?.state.config === undefined ? [message(messages.settings)] : []),
     ...(schedulers.isAssumed ? [message(messages.schedulersDefault, { names })] : []),
     ...schedulers.withUnknownStores.map((type) => message(messages.schedulerStores, { type })),
-    ...(members.some(({ isHealthy }) => isHealthy === undefined) ? [message(messages.membersAlive)] : []),
+    ...(members.length > 0 && memberStates === 'assumed' ? [message(messages.membersAlive)] : []),
     ...(dead.length === 0 ? [] : [message(messages.membersDead, { names: dead.join(', ') })]),
+    ...(silent.length === 0
+      ? []
+      : [message(messages.shownDown, { names: silent.map(({ id }) => id).join(', ') })]),
   ];
 }
 
@@ -263,7 +281,8 @@ function withDumpedMembers(cluster: Cluster): Cluster {
   if (members === undefined || cluster.kind === 'tiup-scale-out') return cluster;
   const listed = cluster.instances.filter(({ role }) => role === 'pd');
   const matched = new Set(listed.flatMap((instance) => memberOf(cluster, instance) ?? []));
-  if (matched.size === 0 || listed.length === members.length) return cluster;
+  if ((matched.size === 0 && cluster.shown?.unseen.has('pd') !== true) || listed.length === members.length)
+    return cluster;
   const kept = cluster.instances.filter((instance) => instance.role !== 'pd' || memberOf(cluster, instance));
   const added = members
     .filter((member) => !matched.has(member))

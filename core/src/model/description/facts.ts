@@ -1,6 +1,9 @@
 /** The facts that a verdict can rest on, and how well each is known. */
 
-import type { Cluster } from '../../input/cluster/cluster';
+import type { Cluster, Role } from '../../input/cluster/cluster';
+import type { Unseen } from '../../input/cluster/shown';
+import type { Sourced } from '../../input/cluster/source';
+import { findPath } from '../../input/formats/keys';
 
 /**
  * `measured`: a dump or pasted output shows it. `stated`: a file says it, or leaves it to a documented default.
@@ -17,24 +20,63 @@ export const factSources = {
   memberStates: 'pd-ctl health',
   serverStates: 'tiup cluster display',
   rules: 'pd-ctl config placement-rules show',
+  /** Which PD members and TiDB servers there are. */
+  members: 'pd-ctl member',
+  servers: 'tiup cluster display',
+  /** The volumes, limits and spreading of Pods. */
+  podSpec: 'kubectl get tidbcluster -o yaml',
 } as const;
 
 export type Fact = keyof typeof factSources;
 
 export type Standings = Readonly<Record<Fact, Standing>>;
 
-/** How well the files and dumps of a cluster give each fact. */
-export function standingsOf({ running, placement }: Cluster): Standings {
+/** How well the files and dumps of a cluster give each fact. What an import did not see is unknown until one of them does. */
+export function standingsOf(cluster: Cluster): Standings {
+  const { running, placement, shown, replication, instances } = cluster;
   const { config, stores, members } = running?.state ?? {};
-  const settings = config === undefined ? 'stated' : 'measured';
+  const standing = (isMeasured: boolean, word: Unseen, isStated: boolean): Standing =>
+    isMeasured ? 'measured' : !isStated && shown?.unseen.has(word) === true ? 'unknown' : 'stated';
+  const states = (isDumped: boolean, role: Role): Standing =>
+    isDumped || shown?.seenRoles.has(role) === true ? 'measured' : 'assumed';
+  const has = (wanted: Role) => instances.some(({ role }) => role === wanted);
   const hasRuleDump = placement?.ruleFiles.some(({ isDump }) => isDump) === true;
+  const setting = (word: Unseen, { origin }: Sourced<unknown>) =>
+    standing(
+      origin === 'state' || findPath(config, `replication.${word}`) !== undefined,
+      word,
+      origin !== 'default',
+    );
   return {
-    replicas: settings,
-    locationLabels: settings,
-    storeLabels: stores === undefined ? 'stated' : 'measured',
-    storeStates: stores === undefined ? 'assumed' : 'measured',
-    memberStates: members?.[0]?.isHealthy === undefined ? 'assumed' : 'measured',
-    serverStates: 'assumed',
-    rules: hasRuleDump ? 'measured' : placement === undefined ? 'assumed' : 'stated',
+    replicas: setting('max-replicas', replication.maxReplicas),
+    locationLabels: setting('location-labels', replication.locationLabels),
+    storeLabels: standing(
+      stores !== undefined,
+      'store-labels',
+      instances.some(({ role, labels }) => role === 'tikv' && labels.length > 0),
+    ),
+    storeStates: states(stores !== undefined, 'tikv'),
+    memberStates: states(members?.[0]?.isHealthy !== undefined, 'pd'),
+    serverStates: states(false, 'tidb'),
+    rules: hasRuleDump ? 'measured' : rulesStanding(cluster),
+    members: standing(members !== undefined, 'pd', has('pd')),
+    servers: standing(false, 'tidb', has('tidb')),
+    podSpec: standing(false, 'pod-spec', false),
   };
+}
+
+/** TiFlash gets copies only by the rules that TiDB writes for each table. Source: docs, troubleshoot-tiflash. */
+function rulesStanding({ running, placement }: Cluster): Standing {
+  const isInUse = running?.state.stores?.some(
+    ({ isTiFlash, regions = 0, state }) => isTiFlash && regions > 0 && state !== 'Tombstone',
+  );
+  return isInUse === true ? 'unknown' : placement === undefined ? 'assumed' : 'stated';
+}
+
+/** Whether rules that were not given decide what this node holds. */
+export function areRulesOpen(
+  { standings }: { readonly standings: Standings },
+  { role }: { readonly role: string },
+): boolean {
+  return role === 'tiflash' && standings.rules === 'unknown';
 }

@@ -12,6 +12,10 @@ export const messages = {
     en: 'Stores that do not fail are up and not busy: no dump of stores was given.',
     'zh-cn': '假设未故障的 store 均在线且不繁忙：未提供 store 转储。',
   },
+  othersUp: {
+    en: 'Stores that no file shows as down are up and not busy: no dump of stores was given.',
+    'zh-cn': '假设文件中未显示为宕机的 store 均在线且不繁忙：未提供 store 转储。',
+  },
   noHeartbeat: {
     en: 'The dump has no heartbeats: the state of a store says whether it is down or disconnected.',
     'zh-cn': '转储中没有心跳时间：store 是否宕机或失联以其状态为准。',
@@ -58,6 +62,10 @@ healthy one first.',
   membersDead: {
     en: 'These PD members are down in the dump, and stay down: {names}.',
     'zh-cn': '以下 PD 成员在转储中已宕机，且假设不会恢复：{names}。',
+  },
+  shownDown: {
+    en: 'The files show these nodes as down, and they count as down: {names}.',
+    'zh-cn': '文件显示以下节点已宕机，按不可用计算：{names}。',
   },
   rulesDefault: {
     en: 'No dump of placement rules was given, so the rule pd/default is taken from the replication settings.',

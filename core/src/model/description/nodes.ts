@@ -4,6 +4,7 @@ import type { Role } from '../../base/facts/roles';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import type { Cluster, Instance, TiFlashMode } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
+import { isDownState, shownStateOf } from '../../input/cluster/shown';
 import { memberOf } from '../../input/formats/pd/match';
 
 export interface Node {
@@ -19,8 +20,8 @@ export interface Node {
   readonly machineName: string;
   /** Absent for Pods: Kubernetes chooses their machines later. */
   readonly address?: string;
-  /** Of a PD member, from the dump of `pd-ctl health`. Absent without that dump. */
-  readonly isHealthy?: boolean;
+  /** A dump, pasted output or a comment shows it as Down or Disconnected. Every answer counts it as failed. */
+  readonly isDown: boolean;
   readonly labels: readonly StoreLabel[];
   /** The known failure domains of the node: label values by their key in lower case. */
   readonly domains: ReadonlyMap<string, string>;
@@ -38,13 +39,13 @@ export function nodesOf(cluster: Cluster): readonly Node[] {
   return cluster.instances.map((instance): Node => {
     const { id, role, tiflashMode, name, host, labels } = instance;
     const machine = machines.get(instance) ?? '';
-    const isHealthy = memberOf(cluster, instance)?.isHealthy;
     return {
       id,
       role,
       ...(tiflashMode === undefined ? {} : { tiflashMode }),
       name: name?.value ?? id,
-      ...(isHealthy === undefined ? {} : { isHealthy }),
+      isDown:
+        isDownState(shownStateOf(cluster, instance)) || memberOf(cluster, instance)?.isHealthy === false,
       machine,
       machineName: host?.value ?? id,
       ...(host === undefined ? {} : { address: host.value }),
@@ -54,9 +55,9 @@ export function nodesOf(cluster: Cluster): readonly Node[] {
   });
 }
 
-/** The PD members that `pd-ctl health` shows as down. */
+/** The PD members that are shown as down. */
 export function deadMembers(nodes: readonly Node[]): readonly Node[] {
-  return nodes.filter(({ isHealthy }) => isHealthy === false);
+  return nodes.filter(({ role, isDown }) => role === 'pd' && isDown);
 }
 
 /** The value of a label: its own, else that of the stores on the same machine; undefined where nothing says it. */

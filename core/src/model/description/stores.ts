@@ -8,6 +8,7 @@ import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { RunningStore, RunningStoreState } from '../../input/cluster/running';
 import { disksOf } from '../../input/cluster/shared-disks';
+import { shownStateOf } from '../../input/cluster/shown';
 import type { Data } from './data';
 import { messages } from './messages';
 import type { Node } from './nodes';
@@ -19,7 +20,7 @@ export interface DescribedStore {
   readonly store: Store;
   /** Stores with one number share a disk. */
   readonly disk: number;
-  /** As PD named it when the dump was made. */
+  /** The worst that a dump or other output shows. */
   readonly state: RunningStoreState;
   /** The id is PD's; without a dump that has the store it is made up. */
   readonly hasPdId: boolean;
@@ -84,23 +85,23 @@ export function storesOf(cluster: Cluster, from: StoresFrom): StoresAt {
     const part = instance.resources.diskBytes?.value ?? 0;
     const held = instance.role === 'tikv' ? fill : undefined;
     const sharing = instance.resources.sharedDisk === undefined ? 1 : onDisk(disk);
+    const state = shownStateOf(cluster, instance);
     const store: Store = {
       ...blankStore,
       id,
       labels: withHost(storeLabels(instance, running), node, cluster),
-      lastHeartbeatMs: nowMs,
+      nodeState: nodeStateOf(state, running),
+      lastHeartbeatMs: nowMs - silentMs(state, running?.status.heartbeatMs, nowMs, from.maxStoreDownMs),
       pauseLeaderIn: paused('evict-leader', id),
       pauseLeaderOut: paused('grant-leader', id),
-      ...(running === undefined
-        ? filled(part * sharing, held, sharing)
-        : runningFill(running, part, nowMs, from)),
+      ...(running === undefined ? filled(part * sharing, held, sharing) : runningFill(running, part, from)),
     };
     return [
       {
         node,
         store,
         disk,
-        state: running?.state ?? 'Up',
+        state,
         hasPdId: running !== undefined,
         isListed: cluster.running?.unlisted.has(instance) !== true,
       },
@@ -180,19 +181,12 @@ export function filled(capacityBytes: number, fill: Fill | undefined, sharing: n
   };
 }
 
-function runningFill(
-  running: RunningStore,
-  diskBytes: number,
-  nowMs: number,
-  { splitBytes, maxStoreDownMs }: StoresFrom,
-): Partial<Store> {
+function runningFill(running: RunningStore, diskBytes: number, { splitBytes }: StoresFrom): Partial<Store> {
   const { status, regions = 0, leaders = 0 } = running;
   const regionMib = splitBytes / mib;
   const capacity = running.capacityBytes?.value ?? diskBytes;
   const available = running.availableBytes?.value ?? capacity;
   return {
-    nodeState: status.nodeState ?? nodeStates[running.state],
-    lastHeartbeatMs: nowMs - silentMs(running, nowMs, maxStoreDownMs),
     leaderCount: leaders,
     regionCount: regions,
     learnerCount: status.learners ?? 0,
@@ -221,9 +215,20 @@ const nodeStates: Readonly<Record<RunningStore['state'], NodeState>> = {
   Tombstone: 'Removed',
 };
 
+/** A store that leaves may be down as well. */
+function nodeStateOf(state: RunningStoreState, running: RunningStore | undefined): NodeState {
+  if (running === undefined || (state === 'Offline' && running.state !== state)) return nodeStates[state];
+  return running.status.nodeState ?? nodeStates[running.state];
+}
+
 /** What PD said of the store when the dump was made outranks what the heartbeats of others make of its own. */
-function silentMs({ state, status }: RunningStore, nowMs: number, maxStoreDownMs: number): number {
-  const told = status.heartbeatMs === undefined ? undefined : nowMs - status.heartbeatMs;
+function silentMs(
+  state: RunningStoreState,
+  heartbeatMs: number | undefined,
+  nowMs: number,
+  maxStoreDownMs: number,
+): number {
+  const told = heartbeatMs === undefined ? undefined : nowMs - heartbeatMs;
   switch (state) {
     case 'Up':
       return Math.min(told ?? 0, disconnectedAfterMs);
@@ -252,8 +257,9 @@ function assumptionsOf(
       message(messages.limitsOpen),
     ];
   }
-  if (data.isAssumed) return [message(messages.allUp), message(messages.fillUnknown)];
+  const states = message(stores.every(({ state }) => state === 'Up') ? messages.allUp : messages.othersUp);
+  if (data.isAssumed) return [states, message(messages.fillUnknown)];
   const tikv = stores.find(({ node }) => node.role === 'tikv');
   const used = printBytes(tikv?.store.usedBytes ?? 0);
-  return [message(messages.allUp), ...disk, message(messages.evenFill, { used })];
+  return [states, ...disk, message(messages.evenFill, { used })];
 }

@@ -20,6 +20,7 @@ export interface ImportResult extends Warned {
   readonly tables: readonly Omit<ImportedTable, 'countedBy'>[];
   /** Values for the plan, by their keys there. */
   readonly measured: readonly { readonly key: string; readonly value: string; readonly source: string }[];
-  readonly missing: readonly { readonly what: string; readonly how: string }[];
+  /** `command` gives what is missing: a line for a shell or a SQL client. */
+  readonly missing: readonly { readonly what: string; readonly how: string; readonly command: string }[];
   readonly warnings: readonly string[];
 }

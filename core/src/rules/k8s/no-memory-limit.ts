@@ -29,6 +29,7 @@ which no manifest shows.',
     good: tidbCluster({ tikv: 'limits:\n  cpu: 8\n  memory: 32Gi' }),
   },
   needs: ['tikv'],
+  facts: ['podSpec'],
   check: function* (cluster) {
     for (const set of podSetsOf(cluster, 'tikv')) {
       if (set.instances.length === 0 || isSized(set)) continue;

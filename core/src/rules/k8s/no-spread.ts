@@ -32,6 +32,7 @@ one Node, the loss of that Node stops the cluster.',
     good: tidbCluster({}),
   },
   needs: ['pd'],
+  facts: ['podSpec'],
   check: function* (cluster) {
     const severalTiKV = podSetsOf(cluster, 'tikv').length > 1;
     for (const set of podSetsOf(cluster, 'pd', 'tikv')) {

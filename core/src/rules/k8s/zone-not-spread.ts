@@ -32,6 +32,7 @@ allow. PD then has only one zone for all copies, and reports nothing.',
     good: tidbCluster({ spread: over('topology.kubernetes.io/zone', 'kubernetes.io/hostname') }),
   },
   needs: ['pd', 'tikv'],
+  facts: ['podSpec'],
   check: function* (cluster) {
     const { locationLabels } = cluster.replication;
     const level = locationLabels.value.find(isZoneKey);

@@ -42,6 +42,7 @@ are more Pods than replicas, otherwise information.',
     bad: exampleTopology({ tikv: grid(byZoneAndHost) }),
     good: exampleTopology({ levels: 'zone, host', tikv: grid(byZoneAndHost) }),
   },
+  facts: ['locationLabels'],
   check: function* (cluster, context) {
     const found = onKubernetes(cluster) ? missingOnKubernetes(cluster, context) : undefined;
     if (found !== undefined) yield found;

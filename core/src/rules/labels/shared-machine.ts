@@ -40,6 +40,7 @@ warning: after the loss of a place, PD may rebuild two copies on one machine.',
     bad: exampleTopology({ tikv: twoPerMachine(() => [], 4) }),
     good: exampleTopology({ levels: 'host', tikv: twoPerMachine((n) => [withLabels(`host: h${n}`)], 4) }),
   },
+  facts: ['locationLabels', 'storeLabels'],
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
     if (cluster.fragment) {

@@ -32,6 +32,7 @@ warning.',
     bad: exampleTopology({ levels: 'zone' }),
     good: exampleTopology({ levels: 'zone', tikv: grid(byZone) }),
   },
+  facts: ['storeLabels'],
   check: function* (cluster, context) {
     const [level] = context.locations.levels;
     if (!isTiUP(cluster) || level === undefined || context.tikv.length === 0) return;

@@ -1,5 +1,6 @@
 import type { Label } from '../../input/cluster/label';
 import { placeLabels, sameLabels } from '../../input/formats/pd/apply';
+import { standingsOf } from '../../model/description/facts';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { stateSources, storeDump, threeStores, topologyOf } from './example';
@@ -26,6 +27,7 @@ PD may move many Regions.',
   check: function* ({ instances, running, kubernetes }) {
     // On Kubernetes labels come from the nodes, and the file has none.
     if (running === undefined || kubernetes !== undefined) return;
+    if (standingsOf(running.written).storeLabels === 'unknown') return;
     for (const [index, written] of running.written.instances.entries()) {
       const instance = instances[index];
       const store = instance === undefined ? undefined : running.storeOf.get(instance);

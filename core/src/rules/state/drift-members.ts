@@ -1,4 +1,5 @@
 import { memberOf } from '../../input/formats/pd/match';
+import { standingsOf } from '../../model/description/facts';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
@@ -33,7 +34,8 @@ that the file does not list still counts for the majority, even when its process
   },
   check: function* (cluster) {
     const members = cluster.running?.state.members;
-    if (members === undefined) return;
+    if (members === undefined || standingsOf(cluster.running?.written ?? cluster).members === 'unknown')
+      return;
     const pds = cluster.instances.filter(({ role }) => role === 'pd');
     const found = pds.map((pd) => memberOf(cluster, pd));
     for (const [index, pd] of pds.entries()) {

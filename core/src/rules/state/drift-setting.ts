@@ -5,6 +5,7 @@ import { type ConfigMap, configMapsOf } from '../../input/config/maps';
 import { sameValue, valueText } from '../../input/config/same';
 import { allSettingsOf, type Setting } from '../../input/config/setting';
 import { findPath } from '../../input/formats/keys';
+import { standingsOf } from '../../model/description/facts';
 import { choiceFix, related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { sectionKey } from '../settings';
@@ -49,7 +50,9 @@ file leaves at their defaults are information, and so are those that only need a
         yield* writtenOtherwise(setting, now, map);
       }
     }
-    yield* leftToDefaults(cluster, written.replication, config);
+    // An imported file does not claim that the settings which it lacks have their defaults.
+    if (standingsOf(written).replicas !== 'unknown')
+      yield* leftToDefaults(cluster, written.replication, config);
   },
 };
 

@@ -1,6 +1,9 @@
 import type { Severity } from '../../base/findings/finding';
 import type { Template } from '../../base/messages/message';
+import { isTiKV } from '../../input/cluster/cluster';
 import type { RunningStoreState } from '../../input/cluster/running';
+import { shownStateOf } from '../../input/cluster/shown';
+import { holdsRegions } from '../../model/description/stores';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { stateSources, storeDump, threeStores, topologyOf } from './example';
@@ -29,31 +32,35 @@ copies are needed, Offline is a warning.',
     good: topologyOf(),
     beside: { 'state/store.json': storeDump(gone) },
   },
-  check: function* ({ instances, running, replication }) {
+  check: function* (cluster) {
+    const { instances, running, shown, replication } = cluster;
+    if (running === undefined && shown === undefined) return;
     const copies = replication.maxReplicas.value;
-    const up = [...(running?.storeOf.values() ?? [])].filter((one) => !one.isTiFlash && one.state === 'Up');
+    const up = instances.filter(
+      (one) => isTiKV(one) && !running?.absent.has(one) && shownStateOf(cluster, one) === 'Up',
+    );
     for (const instance of instances) {
+      if (!holdsRegions(instance) || running?.unlisted.has(instance)) continue;
       const store = running?.storeOf.get(instance);
-      if (store === undefined || running?.unlisted.has(instance)) continue;
-      const isStuck = store.state === 'Offline' && !store.isTiFlash && up.length < copies;
-      const said = isStuck ? stuck : messages[store.state];
+      const state = shownStateOf(cluster, instance);
+      const dumped = store?.state === state ? store : undefined;
+      // That other output shows a node as down is told by `state/node-down`.
+      if (dumped === undefined && state !== 'Offline') continue;
+      const isStuck = state === 'Offline' && isTiKV(instance) && up.length < copies;
+      const said = isStuck ? stuck : messages[state];
       if (said === undefined) continue;
       yield {
         at: instance.head,
         severity: said.severity,
         template: said.template,
         args: { id: instance.id, ...(isStuck ? { up: up.length, copies } : {}) },
-        related: [
-          related(
-            store.stateAt,
-            { en: 'Store {id}: {state}.', 'zh-cn': 'store {id}：{state}。' },
-            { id: store.id, state: store.state },
-          ),
-        ],
+        related: dumped === undefined ? [] : [related(dumped.stateAt, inDump, { id: dumped.id, state })],
       };
     }
   },
 };
+
+const inDump: Template = { en: 'Store {id}: {state}.', 'zh-cn': 'store {id}：{state}。' };
 
 interface StateMessage {
   readonly severity: Severity;

@@ -23,6 +23,7 @@ only TiDB creates replicas on TiFlash and reads them, and TiProxy forwards conne
   ],
   liveCheck: 'tiup cluster display <name>',
   example: { bad: topology([]), good: topology(['10.0.1.1', '10.0.2.1']) },
+  facts: ['servers'],
   check: function* (cluster, context) {
     if (!isTiUP(cluster) || context.tikv.length === 0 || context.ofRole('tidb').length > 0) return;
     for (const role of ['tiflash', 'tiproxy'] as const) {

@@ -35,8 +35,8 @@ export function withState(cluster: Cluster, state: RunningState): Cluster {
     const store = storeOf.get(cluster.instances[index] ?? instance);
     return store === undefined ? isMissing(instance, cluster, state) : store.state === 'Tombstone';
   });
-  const replication =
-    state.config === undefined ? cluster.replication : inForce(cluster.replication, state.config);
+  const written = withDefaultRule(cluster);
+  const replication = state.config === undefined ? written : inForce(written, state.config);
   return {
     ...cluster,
     version: versionOf(cluster, state),
@@ -52,6 +52,27 @@ export function withState(cluster: Cluster, state: RunningState): Cluster {
       absent: new Set(absent),
       unlisted: new Set(unlisted.map(([instance]) => instance)),
     },
+  };
+}
+
+/** Where an import has not seen PD's settings, a dump of the rules gives them: PD keeps pd/default in step with them. */
+function withDefaultRule({ replication, shown, placement }: Cluster): Replication {
+  const found = placement?.ruleFiles
+    .flatMap(({ isDump, rules }) => (isDump === true ? rules : []))
+    .find(({ rule }) => rule.groupId === 'pd' && rule.id === 'default');
+  if (found === undefined || shown === undefined) return replication;
+  const { maxReplicas, locationLabels } = replication;
+  return {
+    ...replication,
+    ...(shown.unseen.has('max-replicas') &&
+      maxReplicas.origin === 'default' && {
+        maxReplicas: { value: found.rule.count, origin: 'state', at: found.countAt },
+      }),
+    ...(shown.unseen.has('location-labels') &&
+      locationLabels.origin === 'default' && {
+        locationLabels: { value: found.rule.locationLabels, origin: 'state', at: found.at },
+        locationLabelPlaces: found.locationLabels,
+      }),
   };
 }
 

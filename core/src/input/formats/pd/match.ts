@@ -2,9 +2,10 @@
 
 import { remembered } from '../../../base/collections/remembered';
 import { asMap, asScalar, find } from '../../../base/text/tree/walk';
-import type { Cluster, Instance } from '../../cluster/cluster';
+import type { Cluster, Instance, Role } from '../../cluster/cluster';
 import type { RunningMember, RunningStore } from '../../cluster/running';
 import { findPath } from '../keys';
+import { parsePodAddress } from '../operator/pod-address';
 import { matchPods } from './match-pods';
 
 export interface Matched {
@@ -47,6 +48,20 @@ export function memberOf(cluster: Cluster, { role, name, id }: Instance): Runnin
     membersOfPods(cluster).get(id) ??
     members.find((member) => member.name === (name?.value ?? id))
   );
+}
+
+/** Finds an instance by its component and by the address, or the name of the Pod, that a program prints for it. */
+export function instanceFinder(cluster: Cluster): (role: Role, address: string) => Instance | undefined {
+  const byName = new Map(
+    cluster.instances.flatMap((instance) =>
+      [instance.id, ...addressesOf(instance)].map(
+        (name) => [`${instance.role} ${plain(name)}`, instance] as const,
+      ),
+    ),
+  );
+  return (role, address) =>
+    byName.get(`${role} ${plain(parsePodAddress(address)?.pod ?? address)}`) ??
+    byName.get(`${role} ${plain(address)}`);
 }
 
 /** By the Pod's id. */

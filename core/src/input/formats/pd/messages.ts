@@ -57,6 +57,10 @@ as such.',
     en: 'There are two dumps of this kind: {other} is used.',
     'zh-cn': '同类转储有两个：使用 {other}。',
   },
+  differ: {
+    en: 'This dump contradicts {other}. The settings of that one are used, and the worse state of each node.',
+    'zh-cn': '此转储与 {other} 不一致：配置以后者为准，节点状态取两者中较差的。',
+  },
   count: {
     en: '`count` says {count}, but {found} are listed: this is a part only, and shares made from it are wrong. Take \
 it again with `{command}`.',

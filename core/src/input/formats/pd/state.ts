@@ -4,6 +4,7 @@ import type { Finding } from '../../../base/findings/finding';
 import type { RunningRegions, RunningState, RunningStore } from '../../cluster/running';
 import type { Dump, DumpContents } from './dump';
 import { dumpCommands, kindByName } from './kind';
+import { mergeContents } from './merge';
 import { dumpCode, dumpFinding, messages } from './messages';
 
 export interface ReadState {
@@ -14,19 +15,24 @@ export interface ReadState {
 
 type Of<K extends DumpContents['kind']> = DumpContents & { kind: K };
 
-/** Puts dumps together; of several of a kind the best is used. */
+/** Puts dumps together. Settings merge field by field, stores and members one by one; of other kinds the best is used. */
 export function stateOf(dumps: readonly Dump[]): ReadState {
   const findings: Finding[] = [];
   const first = new Map<string, Dump>();
   for (const dump of dumps.toSorted(bestFirst)) {
-    if (dump.contents === undefined) continue;
-    const before = first.get(dump.contents.kind);
-    if (before === undefined) first.set(dump.contents.kind, dump);
-    // All rule groups that are dumped one by one count.
-    else if (dump.contents.kind !== 'rules-off' && !isOneGroup(dump)) {
-      const args = { other: before.path };
-      findings.push(dumpFinding([dumpCode.wrongFile, 'warning'], dump.place, messages.twice, args));
+    const { contents } = dump;
+    if (contents === undefined) continue;
+    const before = first.get(contents.kind);
+    if (before?.contents === undefined) {
+      first.set(contents.kind, dump);
+      continue;
     }
+    const merged = mergeContents(before.contents, contents);
+    if (merged !== undefined) first.set(contents.kind, { ...before, contents: merged.contents });
+    // All rule groups that are dumped one by one count.
+    if (merged === undefined ? contents.kind === 'rules-off' || isOneGroup(dump) : !merged.differ) continue;
+    const template = merged === undefined ? messages.twice : messages.differ;
+    findings.push(dumpFinding([dumpCode.wrongFile, 'warning'], dump.place, template, { other: before.path }));
   }
   const head = dumps.find(({ contents }) => contents !== undefined);
   if (head === undefined) return { state: undefined, findings };

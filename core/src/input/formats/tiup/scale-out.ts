@@ -24,5 +24,6 @@ export function joinScaleOut(addition: Cluster, base: Cluster): Cluster {
     root: base.root,
     fragment: base.fragment,
     missing: base.missing,
+    shown: base.shown,
   };
 }

@@ -42,7 +42,7 @@ interface Counts {
 function countsOf(kind: keyof Members, where: Whereabouts, failed: readonly Fallen[]): Counts {
   const all = where[kind].length;
   const gone = new Set(failed.flatMap((domain) => domain[kind]));
-  for (const [index, node] of where[kind].entries()) if (node.isHealthy === false) gone.add(index);
+  for (const [index, node] of where[kind].entries()) if (node.isDown) gone.add(index);
   const perhaps = new Set(failed.flatMap(({ perhaps }) => perhaps[kind]).filter((index) => !gone.has(index)));
   return { all, left: all - gone.size - perhaps.size, unknown: perhaps.size };
 }

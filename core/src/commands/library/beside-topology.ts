@@ -1,0 +1,73 @@
+/** Pasted output beside a topology: the file says what the cluster is, and the output how it runs. */
+
+import type { Result } from '../../base/result';
+import { dumpPath } from '../../generate/import/from-dumps';
+import { mergedDumps } from '../../generate/import/merged-dumps';
+import { type DumpKind, kindByName } from '../../input/formats/pd/kind';
+import type { Inventory } from '../../input/import/inventory';
+import type { InputFile } from '../../workspace/files';
+import { resolvePath } from '../../workspace/paths';
+import { type Origin, withOrigins } from './origins';
+
+/** A file of pasted output, with what it says. */
+interface Output {
+  readonly file: InputFile;
+  readonly parts: readonly Inventory[];
+}
+
+/**
+ * Runs `ask` with the states of the nodes that the outputs list, and with their dumps as if these were in the folder `state`.
+ * `check` takes no dumps: hooks pass it every file of a repository, and JSON with a key of PD's settings may be anything.
+ */
+export function askBesideTopology<T>(
+  files: readonly InputFile[],
+  outputs: readonly Output[],
+  isCheck: boolean,
+  ask: (files: readonly InputFile[]) => Result<T>,
+): Result<T> {
+  if (outputs.length === 0) return ask(files);
+  const nodesOf = new Map(outputs.map(({ file, parts }) => [file, parts.flatMap(({ nodes = [] }) => nodes)]));
+  const shown = files.map((file) => {
+    const nodes = nodesOf.get(file);
+    return nodes === undefined ? file : { ...file, nodes };
+  });
+  const made = isCheck
+    ? []
+    : dumpsIn(
+        outputs,
+        files.filter(({ state }) => state),
+      );
+  if (made.length === 0) return ask(shown);
+  const answer = ask([...shown, ...made.map(({ file }) => file)]);
+  return withOrigins(answer, made);
+}
+
+function dumpsIn(outputs: readonly Output[], own: readonly InputFile[]): Origin[] {
+  const dumpsOf = ({ parts }: Output) => parts.flatMap(({ dumps = [] }) => dumps);
+  const [first] = outputs;
+  if (first === undefined) return [];
+  return mergedDumps(outputs.flatMap(dumpsOf)).flatMap(({ kind, text }) => {
+    const path = pastedDumpPath(kind, first.file.path, own);
+    const { file: source } = outputs.find((one) => dumpsOf(one).some((dump) => dump.kind === kind)) ?? first;
+    if (path === undefined || typeof text !== 'string') return [];
+    return { file: { path, text, state: true, governed: source.governed ?? [] }, source };
+  });
+}
+
+/**
+ * Where a pasted dump goes: into the folder of the run's `own` dumps, else into `state` beside a file. Undefined if that folder
+ * has one of the kind, and the two do not merge.
+ */
+export function pastedDumpPath(
+  kind: DumpKind,
+  beside: string,
+  own: readonly InputFile[],
+): string | undefined {
+  const [first] = own;
+  if (first === undefined) return resolvePath(beside, dumpPath(kind));
+  const name = dumpPath(kind).replace('state/', '');
+  if (!own.some(({ path }) => kindByName(path) === kind)) return resolvePath(first.path, name);
+  return ['config', 'stores', 'health'].includes(kind)
+    ? resolvePath(first.path, `pasted-${name}`)
+    : undefined;
+}

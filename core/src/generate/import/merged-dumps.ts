@@ -1,0 +1,109 @@
+/** One dump of each kind for the folder `state`, from all that the sources have. */
+
+import { groupBy } from '../../base/collections/maps';
+import { isWorse, stateOfWord } from '../../input/cluster/shown';
+import { sectionOfSetting } from '../../input/formats/pd/config';
+import type { DumpKind } from '../../input/formats/pd/kind';
+import type { ImportedDump } from '../../input/import/inventory';
+
+type Json = Readonly<Record<string, unknown>>;
+
+/** Each gives undefined where the dumps do not fit together. */
+const mergers: Partial<Record<DumpKind, (dumps: readonly unknown[]) => unknown>> = {
+  config: (dumps) => dumps.map(objectOf).map(inSections).reduce(withFieldsOf),
+  stores: (dumps) => {
+    const store = (entry: Json) => objectOf(entry.store);
+    const state = (entry: Json) => stateOfWord(String(store(entry).state_name ?? ''));
+    const stores = worstOf(
+      dumps.flatMap((dump) => objectsOf(objectOf(dump).stores)),
+      (entry) => store(entry).id,
+      (one, other) => isWorse(state(one), state(other)),
+    );
+    return { count: stores.length, stores };
+  },
+  health: (dumps) =>
+    worstOf(
+      dumps.flatMap(objectsOf),
+      ({ name }) => name,
+      (one, other) => one.health === false && other.health !== false,
+    ),
+  rules: (dumps) => {
+    const items = dumps.flatMap((dump) => objectsOf(Array.isArray(dump) ? dump : [dump]));
+    // Rules and bundles cannot stand in one list.
+    if (new Set(items.map((item) => 'rules' in item)).size > 1) return undefined;
+    return worstOf(
+      items,
+      ({ group_id, id }) => `${group_id}/${id}`,
+      () => false,
+    );
+  },
+};
+
+/**
+ * Settings merge field by field, and lists entry by entry. Where dumps differ the first counts, but the worse state of a
+ * node always does. Of dumps that cannot be merged, the first is kept.
+ */
+export function mergedDumps(dumps: readonly ImportedDump[]): ImportedDump[] {
+  return [...groupBy(dumps, ({ kind }) => kind).values()].map((same) => merged(same) ?? same[0]);
+}
+
+/** The kinds of which there are several dumps that cannot be merged. */
+export function unmergedKinds(dumps: readonly ImportedDump[]): DumpKind[] {
+  return [...groupBy(dumps, ({ kind }) => kind)].flatMap(([kind, same]) =>
+    same.length > 1 && merged(same) === undefined ? kind : [],
+  );
+}
+
+function merged(same: readonly [ImportedDump, ...ImportedDump[]]): ImportedDump | undefined {
+  const [first] = same;
+  const merger = mergers[first.kind];
+  if (same.length === 1 || merger === undefined) return undefined;
+  const parsed = same.map(({ text }) => parsedJson(text));
+  const result = parsed.includes(undefined) ? undefined : merger(parsed);
+  return result === undefined ? undefined : { ...first, text: `${JSON.stringify(result, undefined, 2)}\n` };
+}
+
+function parsedJson(text: ImportedDump['text']): unknown {
+  try {
+    return typeof text === 'string' ? JSON.parse(text) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function isObject(value: unknown): value is Json {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+function objectOf(value: unknown): Json {
+  return isObject(value) ? value : {};
+}
+
+function objectsOf(value: unknown): Json[] {
+  return Array.isArray(value) ? value.filter(isObject) : [];
+}
+
+/** `config show schedule` and `config show replication` print their keys without the section. */
+function inSections(config: Json): Json {
+  if (['replication', 'schedule', 'pd-server'].some((name) => isObject(config[name]))) return config;
+  const sections = groupBy(Object.entries(config), ([key]) => sectionOfSetting(key));
+  return Object.fromEntries([...sections].map(([name, pairs]) => [name, Object.fromEntries(pairs)]));
+}
+
+function withFieldsOf(one: Json, other: Json): Json {
+  const own = Object.entries(one).map(([key, value]) => {
+    const more = other[key];
+    return [key, isObject(value) && isObject(more) ? withFieldsOf(value, more) : value];
+  });
+  return { ...other, ...Object.fromEntries(own) };
+}
+
+function worstOf(
+  items: readonly Json[],
+  keyOf: (item: Json) => unknown,
+  isWorseThan: (one: Json, other: Json) => boolean,
+): Json[] {
+  return [...groupBy(items, keyOf).values()].map((same) =>
+    same.reduce((worst, item) => (isWorseThan(item, worst) ? item : worst)),
+  );
+}

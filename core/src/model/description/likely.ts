@@ -1,0 +1,111 @@
+/** Ordinary values for what an import did not see. They stay unknown: `standings` says so, and so do the assumptions. */
+
+import { groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
+import { type Message, message, type Template } from '../../base/messages/message';
+import { type Cluster, type Instance, isTiKV } from '../../input/cluster/cluster';
+import { rankOf } from '../../input/cluster/level-names';
+import { factSources, type Standings } from './facts';
+
+const messages = {
+  replicas: {
+    en: 'PD’s max-replicas is unknown, and is assumed to be {count}. `{command}` shows it.',
+    'zh-cn': 'PD 的 max-replicas 未知，假设为 {count}。可用 `{command}` 查看。',
+  },
+  levels: {
+    en: 'PD’s location-labels are unknown, and are assumed to be the labels of the stores: {levels}. `{command}` shows them.',
+    'zh-cn': 'PD 的 location-labels 未知，假设与 store 的标签一致：{levels}。可用 `{command}` 查看。',
+  },
+  noLevels: {
+    en: 'PD’s location-labels are unknown. `{command}` shows them.',
+    'zh-cn': 'PD 的 location-labels 未知。可用 `{command}` 查看。',
+  },
+  storeLabels: {
+    en: 'The labels of the stores are unknown, so PD may keep copies further apart than is shown here. `{command}` shows them.',
+    'zh-cn': 'store 的标签未知，副本的实际分布可能比此处更分散。可用 `{command}` 查看。',
+  },
+  nodeLabels: {
+    en: 'The labels of the stores are unknown, and are assumed to be those of their Kubernetes Nodes. `{command}` shows them.',
+    'zh-cn': 'store 的标签未知，假设与其所在 Kubernetes Node 的标签一致。可用 `{command}` 查看。',
+  },
+  rules: {
+    en: 'TiFlash holds Regions, so PD has placement rules that were not given. `{command}` shows them.',
+    'zh-cn': 'TiFlash 上存有 Region，说明 PD 中还有未提供的放置规则。可用 `{command}` 查看。',
+  },
+} satisfies Record<string, Template>;
+
+/** The cluster as it most likely runs. It is the same object where nothing of that kind is unknown. */
+export function likelyCluster(cluster: Cluster, standings: Standings): Cluster {
+  const isUnknown = (fact: keyof Standings) => standings[fact] === 'unknown';
+  if (!isUnknown('replicas') && !isUnknown('locationLabels') && !isUnknown('storeLabels')) return cluster;
+  const replication = { ...cluster.replication };
+  const copies = isUnknown('replicas') ? countedCopies(cluster) : undefined;
+  if (copies !== undefined) replication.maxReplicas = { value: copies, origin: 'derived' };
+  const levels = isUnknown('locationLabels') ? likelyLevels(cluster.instances.filter(isTiKV)) : [];
+  if (levels.length > 0) replication.locationLabels = { value: levels, origin: 'derived' };
+  const instances = isUnknown('storeLabels')
+    ? cluster.instances.map((instance) => withNodeLabels(instance, replication.locationLabels.value))
+    : cluster.instances;
+  return { ...cluster, replication, instances };
+}
+
+/** What is said of the unknown facts of a likely cluster. */
+export function unknownFactMessages({ replication, instances }: Cluster, standings: Standings): Message[] {
+  const levels = replication.locationLabels.value;
+  const hasLabels = instances.some((instance) => isTiKV(instance) && instance.labels.length > 0);
+  const rows = [
+    ['replicas', messages.replicas],
+    ['locationLabels', levels.length > 0 ? messages.levels : messages.noLevels],
+    ['storeLabels', hasLabels ? messages.nodeLabels : messages.storeLabels],
+    ['rules', messages.rules],
+  ] as const;
+  const args = { count: replication.maxReplicas.value, levels: levels.join(', ') };
+  return rows.flatMap(([fact, template]) =>
+    standings[fact] === 'unknown' ? message(template, { ...args, command: factSources[fact] }) : [],
+  );
+}
+
+/** Each Region has one leader, so the peers for each leader are its copies. Undefined where the counts do not tell. */
+function countedCopies({ running }: Cluster): number | undefined {
+  const stores =
+    running?.state.stores?.filter(({ isTiFlash, state }) => !isTiFlash && state !== 'Tombstone') ?? [];
+  // A store that is gone keeps its last counts.
+  if (stores.some(({ state }) => state !== 'Up')) return undefined;
+  const ratio = sum(stores.map(({ regions = 0 }) => regions)) / sum(stores.map(({ leaders = 0 }) => leaders));
+  const copies = Math.round(ratio);
+  // With a copy on every store, PD may want more than it can place.
+  const mayWantMore = copies >= stores.length && copies < 3;
+  return copies >= 1 && copies <= stores.length && Math.abs(ratio - copies) < 0.02 && !mayWantMore
+    ? copies
+    : undefined;
+}
+
+/** The labels that name a level and that most stores have, coarse to fine. Of two of one rank, the finer has more values. */
+function likelyLevels(stores: readonly Instance[]): string[] {
+  const labels = stores.flatMap(({ labels: own, host, plannedDomains = [] }) =>
+    own.length === 0 && host === undefined ? plannedDomains : own,
+  );
+  return [...groupBy(labels, ({ key }) => key.toLowerCase()).values()]
+    .flatMap((same) => {
+      const [{ key }] = same;
+      const rank = rankOf(key);
+      const values = new Set(same.map(({ value }) => value)).size;
+      return rank === undefined || same.length * 2 <= stores.length ? [] : { key, rank, values };
+    })
+    .sort((a, b) => a.rank - b.rank || a.values - b.values)
+    .map(({ key }) => key);
+}
+
+/** TiDB Operator gives a store the location labels of its Node, also under the short names `region`, `zone` and `host`. */
+function withNodeLabels(instance: Instance, levels: readonly string[]): Instance {
+  const { plannedDomains = [], host } = instance;
+  if (!isTiKV(instance) || host !== undefined) return instance;
+  const labels = levels.flatMap((level) => {
+    const isShort = ['region', 'zone', 'host'].includes(level);
+    const found =
+      plannedDomains.find(({ key }) => key === level) ??
+      plannedDomains.find(({ key }) => isShort && rankOf(key) === rankOf(level));
+    return found === undefined ? [] : { ...found, key: level };
+  });
+  return labels.length === 0 ? instance : { ...instance, labels };
+}
