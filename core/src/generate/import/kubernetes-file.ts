@@ -104,7 +104,8 @@ function volumeLines(pods: readonly ImportedNode[], role: string): string[] {
   const bytes = Math.round(
     Math.max(0, ...pods.map(({ component, diskBytes = 0 }) => (component === role ? diskBytes : 0))),
   );
-  if (bytes === 0) return [];
+  // The API server requires the list.
+  if (bytes === 0) return role === 'tiflash' ? ['    storageClaims: [{ resources: {} }]'] : [];
   if (role === 'tiflash')
     return [`    storageClaims: [{ resources: { requests: { storage: "${bytes}" } } }]`];
   return role === 'tikv' || role === 'pd' ? [`    requests: { storage: "${bytes}" }`] : [];

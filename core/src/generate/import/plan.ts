@@ -68,6 +68,12 @@ function nested(rows: readonly Row[], depth: number): string[] {
 
 const plannedRoles = ['pd', 'tidb', 'tikv', 'tiflash', 'tiproxy', 'ticdc'];
 
+/** TiDB and TiProxy keep no data. */
+function keysOf(role: string): string[] {
+  if (!plannedRoles.includes(role)) return [];
+  return role === 'tidb' || role === 'tiproxy' ? ['cpu', 'memory'] : ['cpu', 'memory', 'disk'];
+}
+
 /** What all nodes of a component have alike stands under `hardware`, and the rest under `hosts`. */
 function hardwareOf(found: Found): { roles: { path: string[]; value: string }[]; hosts: string[] } {
   const isOnPods = found.namespace !== undefined;
@@ -86,7 +92,7 @@ function hardwareOf(found: Found): { roles: { path: string[]; value: string }[];
   });
   const roles = plannedRoles.flatMap((role) => {
     const own = machines.filter(({ nodes }) => nodes.some(({ component }) => component === role));
-    return ['cpu', 'memory', 'disk'].flatMap((key) => {
+    return keysOf(role).flatMap((key) => {
       const [value, other] = new Set(own.map(({ keys }) => keys[key]));
       return value === undefined || own.some(({ keys }) => keys[key] === undefined) || other !== undefined
         ? []
@@ -97,7 +103,7 @@ function hardwareOf(found: Found): { roles: { path: string[]; value: string }[];
     const isCommon = (key: string) =>
       nodes.every(
         ({ component }) =>
-          !plannedRoles.includes(component) || roles.some((one) => one.role === component && one.key === key),
+          !keysOf(component).includes(key) || roles.some((one) => one.role === component && one.key === key),
       );
     const own = {
       ...Object.fromEntries(Object.entries(keys).filter(([key]) => !isCommon(key))),
