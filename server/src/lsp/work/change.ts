@@ -24,8 +24,21 @@ export function* change(
   return answer.ok ? answer.result : { problem: render(answer.problem, language) };
 }
 
-/** The words of its summary, without a play. None where the two cannot be compared. */
+/**
+ * The words of its summary, without a play. None where the two cannot be compared, and none where the files are as in git:
+ * what dumps beside them show otherwise is drift, and has findings.
+ */
 export function* difference(_: Analysis, asked: ChangeAsked): Generator<unknown, Phrase[]> {
+  const { today, wanted } = asked;
+  const written = wanted.filter(({ state }) => state !== true);
+  if ('folder' in today && written.length < wanted.length) {
+    const edits = yield* phrases({ ...asked, wanted: written });
+    if (edits.length === 0) return edits;
+  }
+  return yield* phrases(asked);
+}
+
+function* phrases(asked: ChangeAsked): Generator<unknown, Phrase[]> {
   const { language } = asked;
   const both = openBoth(sidesOf(asked), { language });
   if (!both.ok) return [];

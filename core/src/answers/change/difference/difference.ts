@@ -1,4 +1,5 @@
 /** What differs between today's cluster and the wanted one. It plays nothing, so that a lens can ask for it. */
+import { groupBy } from '../../../base/collections/maps';
 import { asRunning } from '../../../input/cluster/as-running';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import { sameLabels } from '../../../input/formats/pd/apply';
@@ -35,11 +36,7 @@ export function differenceOf(today: Cluster, after: Cluster): Difference {
     .map((one) => one && isInS3(one));
   const switchesTiflash = kinds.includes(true) && kinds.includes(false);
   const staying = before.instances.filter(({ role }) => role !== 'tiflash' || !switchesTiflash);
-  const old = new Map(staying.map((instance) => [identityOf(instance), instance]));
-  const pairs = after.instances.flatMap((now): Kept[] => {
-    const was = old.get(identityOf(now));
-    return was === undefined ? [] : [[was, now]];
-  });
+  const pairs = pairsOf(staying, after.instances);
   const fields = fieldChanges(before, after, pairs);
   const fixed = new Set(fields.flatMap(({ isEditable, instance }) => (isEditable ? [] : [instance])));
   // Of a store that only a dump has, no settings are known.
@@ -55,7 +52,7 @@ export function differenceOf(today: Cluster, after: Cluster): Difference {
   const stays = new Set(compared.map(([, now]) => now));
   const fresh = after.instances.filter((one) => !stays.has(one));
   const felt = settingChanges(before, after, compared);
-  const written = new Map((today.running?.written ?? before).instances.map((one) => [identityOf(one), one]));
+  const written = new Map(pairsOf(before.instances, (today.running?.written ?? before).instances));
   const shared = settingChanges(
     before,
     after,
@@ -68,9 +65,7 @@ export function differenceOf(today: Cluster, after: Cluster): Difference {
     removed: before.instances.filter((one) => !paired.has(one)),
     redeployed,
     kept: kept.map(([, now]) => now),
-    relabelled: kept.flatMap(([was, now]) =>
-      isRelabelled(written.get(identityOf(was)) ?? was, now) ? [now] : [],
-    ),
+    relabelled: kept.flatMap(([was, now]) => (isRelabelled(written.get(was) ?? was, now) ? [now] : [])),
     switchesTiflash,
     settings: [...felt, ...shared.filter(({ known }) => known?.persisted === true)],
     inherited: shared.filter(({ known }) => known?.persisted !== true),
@@ -78,6 +73,19 @@ export function differenceOf(today: Cluster, after: Cluster): Difference {
     manifests: manifestChanges(before, after),
     placement: placementChanges(before, after),
   };
+}
+
+/** A file may list an address twice, by mistake. The first is then paired with the first, and the second with the second. */
+function pairsOf(before: readonly Instance[], after: readonly Instance[]): Kept[] {
+  const old = groupBy(before, identityOf);
+  const seen = new Map<string, number>();
+  return after.flatMap((now): Kept[] => {
+    const identity = identityOf(now);
+    const count = seen.get(identity) ?? 0;
+    seen.set(identity, count + 1);
+    const twins = old.get(identity);
+    return twins === undefined ? [] : [[twins[count] ?? twins[0], now]];
+  });
 }
 
 function identityOf({ role, id }: Instance): string {
