@@ -149,7 +149,7 @@ function targetOf(workspace: Workspace, base: Cluster, path: string): Target | u
     file?.parsed.problems.some((problem) => syntaxFinding(problem).severity === 'error')
   )
     return undefined;
-  const isAddition = own.kind === 'tiup-scale-out';
+  const isAddition = own.kind === 'tiup-scale-out' || (!own.fragment && own.missing.includes('pd_servers'));
   const found = clusterIn(workspace, path);
   const whole = isAddition
     ? joinScaleOut(own, base.running?.written ?? base)

@@ -172,6 +172,7 @@ import { ignoreExporterMismatch } from './tiup/ignore-exporter-mismatch';
 import { loopbackHost } from './tiup/loopback-host';
 import { machineTwoNames } from './tiup/machine-two-names';
 import { monitorLogDoubled } from './tiup/monitor-log-doubled';
+import { noPd } from './tiup/no-pd';
 import { noTiDB } from './tiup/no-tidb';
 import { numaCores } from './tiup/numa-cores';
 import { octalNumber } from './tiup/octal-number';
@@ -385,6 +386,7 @@ export const catalogue: readonly Rule[] = [
   zoneNotSpread,
   hostNetwork,
   badHost,
+  noPd,
   noTiDB,
   unknownVersion,
   externalAlertmanager,

@@ -55,7 +55,7 @@ function basesOf(files: readonly ReadFile[]): ReadonlySet<string> {
   return new Set(paths);
 }
 
-/** The file that a comment names, else the one whole topology in the same folder. */
+/** The file that a comment names, else the one whole topology in the same folder. One with PD outranks stores alone. */
 function findBase(
   file: ReadFile,
   files: readonly ReadFile[],
@@ -68,7 +68,9 @@ function findBase(
   const whole = candidates
     .flatMap(({ read }) => read.clusters)
     .filter(({ kind, fragment }) => (kind === 'tiup' || kind === 'tiup-meta') && !fragment);
-  return whole.length === 1 ? whole[0] : undefined;
+  const complete = whole.filter(({ missing }) => missing.length === 0);
+  const best = complete.length > 0 ? complete : whole;
+  return best.length === 1 ? best[0] : undefined;
 }
 
 function missingBase(directive: Directive): Finding {

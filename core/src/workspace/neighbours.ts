@@ -97,7 +97,7 @@ export function mayBelong(name: string): boolean {
 export function isWorthReading(name: string, text: string): boolean {
   if (text.length > charactersMost) return false;
   if (isPlacementName(name)) return mayBeOurs(name, text);
-  return isPlanName(name) || mayBeManifest(text) || /\bpd_servers["']?[ \t]*:/.test(text);
+  return isPlanName(name) || mayBeManifest(text) || /\b(?:pd_servers|location-labels)["']?[ \t]*:/.test(text);
 }
 
 /**

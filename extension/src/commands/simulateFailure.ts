@@ -34,9 +34,9 @@ function readGiven(fail: unknown, cluster: unknown): Run | undefined {
 }
 
 async function pickDomain(session: Session, uri: Uri): Promise<Run | 'scenarios' | undefined> {
-  const { domains } = await session.request<DomainsAnswer>(domainsRequest, { uri: uri.toString() });
-  if (domains.length === 0) {
-    await window.showInformationMessage(l10n.t('No cluster was found in this file.'));
+  const { domains, problem } = await session.request<DomainsAnswer>(domainsRequest, { uri: uri.toString() });
+  if (problem !== undefined || domains.length === 0) {
+    await window.showInformationMessage(problem ?? l10n.t('No cluster was found in this file.'));
     return undefined;
   }
   const items = [...new Set(domains.map(({ level }) => level))].flatMap((level) => [

@@ -14,6 +14,7 @@ import {
   type ChangeAnswer,
   changeRequest,
   type DeployedAnswer,
+  type DomainsAnswer,
   deployedRequest,
   domainsRequest,
   type ExpectationsAnswer,
@@ -182,7 +183,7 @@ function answer(session: Session): void {
   connection.onRequest(explainRequest, by(explainRequest, nothing, explain));
   connection.onRequest(
     domainsRequest,
-    by(domainsRequest, () => ({ domains: [] }), failureChoices),
+    by(domainsRequest, (): DomainsAnswer => ({ domains: [] }), failureChoices),
   );
   connection.onRequest<ScenariosAnswer, void>(
     scenariosRequest,

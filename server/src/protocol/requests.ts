@@ -81,6 +81,8 @@ export interface DomainsParams {
 
 export interface DomainsAnswer {
   readonly domains: readonly FailureChoice[];
+  /** Why none of them can be simulated: the file is only a part of a cluster. */
+  readonly problem?: string;
 }
 
 export interface FailureChoice {

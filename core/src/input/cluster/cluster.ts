@@ -133,7 +133,7 @@ export interface ClusterPart {
   readonly name: string;
 }
 
-/** A cluster as the files tell it. `missing` says what a fragment leaves out. */
+/** A cluster as the files tell it. `missing` says what a fragment, or a cluster of stores alone, leaves out. */
 export interface Cluster {
   readonly kind: DocumentKind;
   readonly path: string;

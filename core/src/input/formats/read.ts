@@ -77,7 +77,7 @@ function readWritten(parsed: ParsedFile): ReadResult {
     return { kind: isOurs ? 'sql' : 'none', clusters: [], findings, ...(isOurs ? { sql: file } : {}) };
   }
   for (const document of parsed.documents) {
-    const detected = detectTopology(document.root);
+    const detected = detectTopology(document.root, parsed);
     if (detected === undefined) continue;
     return {
       kind: detected.kind,

@@ -55,7 +55,11 @@ export async function chooseScenario(session: Session, document: OpenDocument): 
 async function chooseRun(session: Session, document: OpenDocument): Promise<Run | undefined> {
   const language = languageOf(session, document.uri);
   const [question, scenarios] = [messages.whatFails[language], messages.scenarios[language]];
-  const { domains } = failureChoices(session, document);
+  const { domains, problem } = await failureChoices(session, document);
+  if (problem !== undefined) {
+    showMessage(session, 'warning', problem);
+    return undefined;
+  }
   const isLong = domains.length >= choicesMost;
   const offered = isLong ? [...new Set(domains.map(({ level }) => level))] : domains.map(titleOf);
   const first = await choose(session, question, [...offered, scenarios]);

@@ -2,7 +2,8 @@ import type { Role } from '#core/base';
 import { type Cluster, clusterId } from '#core/input';
 import { listDomains, nodesOf } from '#core/model';
 import type { DomainsAnswer, DomainsParams, FailureChoice } from '../../protocol/requests';
-import type { Session } from '../session';
+import { languageOf, type Session } from '../session';
+import { partOnly } from '../work/part-only';
 
 /** Roles that a person wants to know of when they fall, in this order. */
 const shownRoles: readonly (readonly [role: Role, name: string])[] = [
@@ -14,10 +15,12 @@ const shownRoles: readonly (readonly [role: Role, name: string])[] = [
 ];
 
 /** `regionwise/domains`: what can fail in a document's clusters, coarse to fine. */
-export function failureChoices(session: Session, { uri }: DomainsParams): DomainsAnswer {
+export async function failureChoices(session: Session, { uri }: DomainsParams): Promise<DomainsAnswer> {
   const document = session.documents.get(uri);
   if (document === undefined) return { domains: [] };
-  return { domains: domainsOf(session.documents.read(document).clusters) };
+  const { clusters } = await session.documents.settled(document);
+  const problem = partOnly(clusters, languageOf(session, uri));
+  return { domains: domainsOf(clusters), ...(problem !== undefined && { problem }) };
 }
 
 /** The failure domains of some clusters; with `roles`, only those in which one of these runs. */

@@ -12,6 +12,7 @@ import { messages } from '../messages';
 import type { Asked } from './asked';
 import { basisOf } from './basis';
 import { Lately } from './lately';
+import { partOnly } from './part-only';
 import { subjectsOf } from './subjects';
 import { writesScript } from './writes-script';
 
@@ -35,9 +36,11 @@ export function* failure(
 ): Generator<unknown, SimulatedAnswer | undefined> {
   const { language } = request;
   if (request.scenario !== undefined) return yield* scenario(analysis, path, language, request.seed);
+  const clusters = subjectsOf(analysis, path).filter((cluster) => isWanted(cluster, wanted));
+  const problem = partOnly(clusters, language);
+  if (problem !== undefined) return { problem };
   let refused: SimulatedAnswer | undefined;
-  for (const cluster of subjectsOf(analysis, path)) {
-    if (cluster.fragment || !isWanted(cluster, wanted)) continue;
+  for (const cluster of clusters.filter(({ fragment }) => !fragment)) {
     const template = unanswerable(cluster, analysis);
     if (template !== undefined) {
       refused ??= { problem: render(template, language) };

@@ -1,10 +1,11 @@
 /** Whether a document is a TiUP topology, by what it contains. */
 
 import { surely } from '../../../base/findings/nearest';
-import type { MapNode, YamlNode } from '../../../base/text/tree/node';
+import type { MapNode, ParsedFile, YamlNode } from '../../../base/text/tree/node';
 import { asMap, entries, find, resolve } from '../../../base/text/tree/walk';
 import type { DocumentKind } from '../../cluster/cluster';
 import { mapSections, serverSections } from '../../schemas/tiup/topology';
+import { readReplication } from '../replication';
 import { serverItems } from './items';
 
 /** A section or two that only TiUP has is enough; `global` or one word that others use too is not. */
@@ -95,25 +96,46 @@ export interface Detected {
   readonly meta: MapNode | undefined;
   /** Rules on the whole cluster have nothing to stand on. */
   readonly fragment: boolean;
+  /** It lacks sections that a cluster needs. A cluster of stores does, and is no fragment. */
+  readonly isIncomplete: boolean;
 }
 
-export function detectTopology(root: YamlNode | undefined): Detected | undefined {
+export function detectTopology(root: YamlNode | undefined, file: ParsedFile): Detected | undefined {
   const map = asMap(root);
   if (map === undefined) return undefined;
   const wrapped = asMap(find(map, 'topology')?.value);
   const isMeta =
     wrapped !== undefined && ['user', 'tidb_version'].some((key) => find(map, key) !== undefined);
   if (isMeta && topologyScore(wrapped) >= enough) {
-    return { kind: 'tiup-meta', topology: wrapped, meta: map, fragment: false };
+    return { kind: 'tiup-meta', topology: wrapped, meta: map, fragment: false, isIncomplete: false };
   }
   if (topologyScore(map) < enough) return undefined;
-  const shape = shapeOf(map);
+  const found = shapeOf(map);
+  const shape = found === 'servers' && isClusterOfStores(map) && !isCalledScaleOut(file) ? 'stores' : found;
   return {
     kind: shape === 'servers' ? 'tiup-scale-out' : 'tiup',
     topology: map,
     meta: undefined,
-    fragment: shape !== 'whole',
+    fragment: shape !== 'whole' && shape !== 'stores',
+    isIncomplete: shape !== 'whole',
   };
+}
+
+/**
+ * Location labels, which a scale-out file cannot set, and a store for each replica. TiDB's page "Schedule Replicas by
+ * Topology Labels" shows such a file without PD.
+ */
+function isClusterOfStores(topology: MapNode): boolean {
+  const pd = asMap(find(asMap(find(topology, 'server_configs')?.value), 'pd')?.value);
+  const { locationLabels, maxReplicas } = readReplication([pd]);
+  if (locationLabels.value.length === 0) return false;
+  const stores = serverItems(topology).find(({ section }) => section.role === 'tikv')?.items ?? [];
+  return stores.length >= maxReplicas.value;
+}
+
+/** People copy the settings of their topology into a scale-out file. Its name or its base then says what it is. */
+function isCalledScaleOut({ path, directives }: ParsedFile): boolean {
+  return /scale[-_ .]?out[^/]*$/i.test(path) || directives.some(({ name }) => name === 'base');
 }
 
 /**

@@ -16,7 +16,7 @@ import { readShared, type Shared } from './shared';
 
 /** Reads a detected topology. What cannot be read is left out; what stands beside it is kept. */
 export function readTopology(parsed: ParsedFile, detected: Detected, place: Place): Cluster {
-  const { topology, kind, meta, fragment } = detected;
+  const { topology, kind, meta, fragment, isIncomplete } = detected;
   const shared = readShared(topology);
   const items = serverItems(topology);
   const instances = concat(
@@ -35,7 +35,7 @@ export function readTopology(parsed: ParsedFile, detected: Detected, place: Plac
     sections,
     root: topology,
     fragment,
-    missing: fragment ? missingParts(sections) : [],
+    missing: isIncomplete ? missingParts(sections) : [],
     place,
   };
 }
