@@ -54,14 +54,16 @@ export class ReportPanels implements WebviewPanelSerializer {
 
   /**
    * Shows the report of a document beside it, or brings forward the one that is there. `played`: with that failure in it, from now on.
-   * `tab`: the one to turn to; without it, the report stays where it is.
+   * `tab`: the one to turn to; without it, the report stays where it is. Without `played` it is about the topology: a scenario
+   * that was simulated before is cleared.
    */
   async open(uri: Uri, played?: Playing, tab?: ReportTab): Promise<void> {
     const existing = this.panels.get(uri.toString());
+    if (played === undefined && isScenario(this.outcomes.failureOf(uri))) this.outcomes.clear(uri);
     if (existing !== undefined) {
       existing.reveal();
       if (played !== undefined) await existing.play(played, tab ?? 'failures');
-      else if (tab !== undefined) existing.turnTo(tab);
+      else await existing.showTopology(tab);
       return;
     }
     const panel = window.createWebviewPanel(
@@ -194,6 +196,14 @@ class ReportPanel {
     this.show(answer);
   }
 
+  /** A simulated failure stays, because it is one of this topology. A scenario is a file with a report of its own. */
+  async showTopology(tab: ReportTab | undefined): Promise<void> {
+    if (isScenario(this.failure)) {
+      this.tab = tab ?? 'overview';
+      await this.stop();
+    } else if (tab !== undefined) this.turnTo(tab);
+  }
+
   private async stop(): Promise<void> {
     this.failure = undefined;
     await this.refresh();
@@ -305,6 +315,10 @@ class ReportPanel {
     const sentence = l10n.t('There is no report of {0}: {1}', this.uri.path, reason);
     return { title: l10n.t('Report'), html: messagePage(sentence) };
   }
+}
+
+function isScenario(shown: Shown | undefined): boolean {
+  return shown?.scenario !== undefined;
 }
 
 /** A topology's plan, base and neighbours stand in its folder; a change of theirs may change its report. */

@@ -43,6 +43,8 @@ export interface Analysis extends Workspace {
   readonly today: string | undefined;
   /** By path, companions left out; in the order of their places, then of their codes. */
   readonly byFile: ReadonlyMap<string, readonly Finding[]>;
+  /** All findings as they came: silenced ones, and those of companions, too. */
+  readonly unsorted: readonly Finding[];
   /** How many findings comments and settings silence. */
   readonly silenced: number;
   /** Line starts by path, companions too. */
@@ -74,9 +76,17 @@ export function analyse(files: readonly InputFile[], options: AnalysisOptions): 
     language: options.language,
     today: options.today,
     ...sorted,
+    unsorted: all,
     lines,
     ms: watch.spent,
   };
+}
+
+/** The analysis as if these companions had been asked about too: `byFile` has their findings. */
+export function withFindingsOf(paths: ReadonlySet<string>, analysis: Analysis): Analysis {
+  const { unsorted, lines, today } = analysis;
+  const files = analysis.files.map((file) => (paths.has(file.path) ? { ...file, companion: false } : file));
+  return { ...analysis, files, ...sortOut({ ...analysis, files }, unsorted, lines, today) };
 }
 
 /** A scale-out file answers for itself alone: what is wrong with its base is told at the base. */

@@ -1,7 +1,7 @@
 import { surviving } from '../answers/survive/survive';
 import { render } from '../base/messages/message';
 import { toEnd } from '../base/steps';
-import type { Analysis } from '../check/analyse';
+import { type Analysis, withFindingsOf } from '../check/analyse';
 import { toCheckResult } from '../check/check';
 import { withErrors } from '../check/errors-first';
 import { runnableScenario } from '../check/scenarios';
@@ -11,7 +11,9 @@ import { filesOf } from '../input/cluster/described-in';
 import { describeCluster } from '../model/description/describe';
 import type { ClusterReport, MadeBy, ReportData } from '../model/results/report';
 import type { CheckedFile, Warned } from '../model/results/results';
+import { seenNodes } from '../model/results/seen-nodes';
 import { topologyOf } from '../model/results/topology';
+import { filesAbout } from '../workspace/files-about';
 import { withJoining } from '../workspace/joining';
 import { unanswerable } from '../workspace/unanswerable';
 import { sizeDescribed } from './size';
@@ -29,14 +31,18 @@ export function report(analysis: Analysis, options: ReportOptions): ReportData {
 /** The same in steps of some milliseconds. */
 export function* reporting(analysis: Analysis, options: ReportOptions): Generator<unknown, ReportData> {
   const { language } = analysis;
-  const files = toCheckResult(analysis).files;
-  const byPath = new Map(files.map((file) => [file.path, file]));
-  const clusters: ClusterReport[] = [];
-  const scenarios = analysis.files.flatMap(({ companion, read }) => (companion ? [] : (read.scenario ?? [])));
-  for (const cluster of analysis.clusters) {
-    const [own] = filesOf(cluster).flatMap((path) => byPath.get(path) ?? []);
-    const file = own ?? files.find(({ path }) => runsOn(cluster, path, analysis));
+  const given = analysis.files.filter(({ companion }) => !companion);
+  const subjects = analysis.clusters.flatMap((cluster) => {
+    const own = filesOf(cluster).find((path) => given.some((file) => file.path === path));
+    const path = own ?? given.find((file) => runsOn(cluster, file.path, analysis))?.path;
     // Without one it was read only as the base of another file.
+    return path === undefined ? [] : [{ cluster, path, paths: filesAbout(cluster, analysis) }];
+  });
+  const { files } = toCheckResult(withFindingsOf(new Set(subjects.flatMap(({ paths }) => paths)), analysis));
+  const clusters: ClusterReport[] = [];
+  const scenarios = given.flatMap(({ read }) => read.scenario ?? []);
+  for (const { cluster, path, paths } of subjects) {
+    const file = files.find((one) => one.path === path);
     if (file === undefined) continue;
     const grown = scenarios.flatMap((scenario) => {
       const whole = withJoining(cluster, scenario, analysis);
@@ -44,7 +50,6 @@ export function* reporting(analysis: Analysis, options: ReportOptions): Generato
         ? [[scenario.path, topologyOf(whole, analysis.lines)] as const]
         : [];
     });
-    const paths = [...filesOf(cluster), analysis.plans.get(cluster)?.path];
     const otherFiles = files.filter(
       (one) => one !== file && paths.includes(one.path) && one.findings.length > 0,
     );
@@ -73,6 +78,7 @@ function* clusterReport(
   const template = unanswerable(cluster, analysis);
   const isUnknown = cluster.fragment || template !== undefined;
   const size = isUnknown ? undefined : sizeDescribed(cluster, plans.get(cluster), language, { today });
+  const described = isUnknown ? undefined : describeCluster(cluster, plans.get(cluster));
   const checked = <Result extends Warned>(result: Result) => withErrors(result, cluster, analysis, language);
   const sharesFile = analysis.clusters.some((other) => other !== cluster && other.path === cluster.path);
   return {
@@ -83,11 +89,10 @@ function* clusterReport(
     kind: cluster.kind,
     version: cluster.version.value,
     topology: topologyOf(cluster, lines),
+    ...(described && { seen: seenNodes(cluster, described) }),
     ...(template === undefined ? {} : { unfilled: render(template, language) }),
     ...(size?.ok === true ? { size: checked(size.result) } : {}),
-    survive: isUnknown
-      ? undefined
-      : checked(yield* surviving(describeCluster(cluster, plans.get(cluster)), asked)),
+    survive: described && checked(yield* surviving(described, asked)),
     file,
   };
 }

@@ -39,6 +39,7 @@ export type {
   Warned,
 } from './results/results';
 export { withoutSecrets } from './results/secrets';
+export type { SeenNode } from './results/seen-nodes';
 export { atLeast, countBySeverity, severities } from './results/severity';
 export type { Figure, SizeResult } from './results/size-result';
 export { recoveryOf } from './results/state';

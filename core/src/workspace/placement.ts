@@ -63,7 +63,7 @@ export function applyPlacement(clusters: readonly Cluster[], files: readonly Rea
 }
 
 /** The one that a comment names, else the only one of the folder, else, where the folder has none, of the run. */
-function clusterFor(
+export function clusterFor(
   clusters: readonly Cluster[],
   path: string,
   base: string | undefined,

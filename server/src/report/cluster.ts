@@ -6,11 +6,12 @@ import { surviveSummary } from '#core/present';
 import { type ReportTab, reportTabs } from '../protocol/requests';
 import { capacitySection } from './capacity';
 import { comparisonSection } from './comparison';
-import { drawing, fillStep, type Look } from './drawing';
+import { drawing } from './drawing';
 import { findingList, findingsOutcome } from './findings';
 import { askButton, placeLink, type View } from './links';
 import { html, type Markup, prose } from './markup';
-import { roleName } from './role-names';
+import { presentLook } from './present-look';
+import { instanceName } from './role-names';
 import { simulationSection } from './simulation';
 import { fold, headline, statusSign, summaryBlock } from './summary';
 
@@ -144,18 +145,12 @@ function failures(cluster: ClusterReport, view: View): Markup {
   return html`${first && compared && comparisonSection([first, compared], view)}${runs}<div class="survival">${survival}</div>`;
 }
 
-/** With all nodes up. `size` knows how full the disks of a component are together, or only its fullest. */
-function clusterDrawing({ id, topology, survive, size }: ClusterReport, view: View): Markup {
-  const hasDisks = size?.figures.some(({ name }) => name === 'storage.capacity');
-  const disks = (hasDisks ? (size?.uses ?? []) : []).filter(
-    ({ resource, scope, component }) => resource === 'disk-space' && scope === component,
-  );
-  const look: Look = {
-    caption: disks.length > 0 ? 'average' : 'squares',
-    fillOf: ({ role }) =>
-      disks.filter(({ component }) => component === role).map(({ use }) => fillStep(use))[0],
-  };
-  return drawing(topology, survive?.alone ?? [], look, { ...view, cluster: id });
+function clusterDrawing(cluster: ClusterReport, view: View): Markup {
+  const { id, topology, survive } = cluster;
+  return drawing(topology, survive?.alone ?? [], presentLook(cluster, view.language), {
+    ...view,
+    cluster: id,
+  });
 }
 
 /** The drawing in words; each instance leads to its line. */
@@ -163,8 +158,8 @@ function instanceRows(node: TopologyNode, view: View, above = ''): Markup[] {
   const location = node.kind === 'label' ? (node.domains[0] ?? above) : above;
   return [
     ...node.instances.map(
-      ({ id, role, path, at }) =>
-        html`<tr><th scope="row">${placeLink(path, at, view, id)}</th><td>${roleName(role)}</td><td>${location}</td></tr>`,
+      (one) =>
+        html`<tr><th scope="row">${placeLink(one.path, one.at, view, one.id)}</th><td>${instanceName(one)}</td><td>${location}</td></tr>`,
     ),
     ...node.children.flatMap((child) => instanceRows(child, view, location)),
   ];

@@ -1,12 +1,12 @@
 /** The cluster as a card for each zone, a row for each rack and a square for each store. The browser lays it out. */
 
-import { formatIn, groupBy, type Template } from '#core/base';
+import { formatIn, groupBy, punctuation, type Template } from '#core/base';
 import { isMachineLevel } from '#core/input';
 import { type LoneResult, levelWord, type TopologyInstance, type TopologyNode } from '#core/model';
 import { Choices } from './choice';
 import type { View } from './links';
 import { html, type Markup } from './markup';
-import { roleName } from './role-names';
+import { instanceName, roleName } from './role-names';
 
 const messages = {
   title: { en: 'The cluster', 'zh-cn': '集群拓扑' },
@@ -24,6 +24,7 @@ const messages = {
     'zh-cn': '每个方块是一个 store，填充高度即平均磁盘使用率。',
   },
   click: { en: 'Click anything to fail it.', 'zh-cn': '点击任意部分，查看其故障的影响。' },
+  inS3: { en: '{name} (data in S3)', 'zh-cn': '{name}（数据在 S3）' },
   failed: { en: 'down', 'zh-cn': '故障' },
   impaired: { en: 'impaired or leaving', 'zh-cn': '异常或下线中' },
   outside: { en: 'not in the cluster', 'zh-cn': '不在集群中' },
@@ -46,6 +47,10 @@ export interface Look {
   readonly stateOf?: (instance: TopologyInstance) => NodeState | undefined;
   /** The states that the legend explains. */
   readonly states?: readonly NodeState[];
+  /** What its tooltip says after its name. */
+  readonly notesOf?: (instance: TopologyInstance) => readonly string[];
+  /** The states are real, not simulated: what is down stays down when the reader fails another part. */
+  readonly isPresent?: true;
   readonly title?: Markup;
 }
 
@@ -88,13 +93,16 @@ export function drawing(
   const drawn = cards.map((node) => card(node, cards.length === 1 ? namedAloneMost : namedMost, pen));
   const key = (kind: string, state: NodeState | undefined, text: string) =>
     html` <span class="key"><span class="store ${kind}" data-state="${state}"></span> ${text}</span>`;
+  const tiflash = instances.filter(({ role }) => role === 'tiflash');
   const keys = [
-    instances.some(({ role }) => role === 'tiflash') ? key('tiflash', undefined, 'TiFlash') : undefined,
+    [...groupBy(tiflash, instanceName)].map(([name, [one]]) =>
+      key(classOf(one), undefined, one.tiflashMode === 'write' ? format(messages.inS3, { name }) : name),
+    ),
     look.states?.map((state) => key('tikv', state, format(messages[state]))),
   ];
   const hint =
     alone.length === 0 ? undefined : html` <span class="scripted">${format(messages.click)}</span>`;
-  return html`<h4>${look.title ?? format(messages.title)}</h4><figure class="topology"><div class="cards${instances.length <= fewPerCard * cards.length ? ' few' : ''}">${drawn}</div>${choices.popup(view.cluster)}<figcaption>${format(messages[look.caption])}${hint}${keys}</figcaption></figure>`;
+  return html`<h4>${look.title ?? format(messages.title)}</h4><figure class="topology${look.isPresent && ' present'}"><div class="cards${instances.length <= fewPerCard * cards.length ? ' few' : ''}">${drawn}</div>${choices.popup(view.cluster)}<figcaption>${format(messages[look.caption])}${hint}${keys}</figcaption></figure>`;
 }
 
 function isMachine({ kind, level, children }: TopologyNode): boolean {
@@ -105,15 +113,19 @@ function isStore({ role }: TopologyInstance): boolean {
   return role === 'tikv' || role === 'tiflash';
 }
 
+function classOf({ role, tiflashMode }: TopologyInstance): string {
+  return tiflashMode === undefined ? role : `${role} ${tiflashMode}`;
+}
+
 function storesFirst({ instances }: TopologyNode): TopologyInstance[] {
   return instances.toSorted((a, b) => Number(isStore(b)) - Number(isStore(a)));
 }
 
 function card(node: TopologyNode, namedUpTo: number, pen: Pen): Markup {
   const format = formatIn(pen.language);
-  const counts = [...groupBy(instancesIn(node), ({ role }) => role)].map(
+  const counts = [...groupBy(instancesIn(node), instanceName)].map(
     ([role, { length }], at) =>
-      html`${at > 0 ? ' · ' : ''}<span class="unit">${format(messages.count, { count: length, role: roleName(role) })}</span>`,
+      html`${at > 0 ? ' · ' : ''}<span class="unit">${format(messages.count, { count: length, role })}</span>`,
   );
   return html`<div class="card${node.kind === 'unplaced' || node.kind === 'unscheduled' ? ' unplaced' : ''}">${name(node, 'name', pen)}<small>${counts}</small><div class="rows">${rows(node, namedUpTo, pen)}</div></div>`;
 }
@@ -159,13 +171,16 @@ function name(node: TopologyNode, kind: 'name' | 'bar', pen: Pen): Markup {
 
 function square(instance: TopologyInstance, pen: Pen): Markup {
   const { role, id, domains } = instance;
-  const title = `${roleName(role)} ${id}`;
+  const title = `${instanceName(instance)} ${id}`;
+  const notes = pen.notesOf?.(instance) ?? [];
+  const { comma, remark } = punctuation[pen.language];
+  const tooltip = notes.length === 0 ? title : title + remark(notes.join(comma));
   const [fill, state] = [pen.fillOf(instance), pen.stateOf?.(instance)];
   const looks = html`${fill === undefined ? undefined : html` data-fill="${fill}"`}${state && html` data-state="${state}"`}`;
-  const attributes = html`class="${isStore(instance) ? 'store' : 'chip'} ${role}" title="${title}" data-node="${pen.numbers.get(instance)}"${looks}`;
+  const attributes = html`class="${isStore(instance) ? 'store' : 'chip'} ${classOf(instance)}" title="${tooltip}" data-node="${pen.numbers.get(instance)}"${looks}`;
   return part(
     attributes,
-    pen.choices.of(title, domains, [instance]),
+    pen.choices.of(tooltip, domains, [instance]),
     isStore(instance) ? '' : roleName(role),
   );
 }

@@ -1,5 +1,5 @@
 import { type Language, punctuation } from '#core/base';
-import { idsIn, percent, type SimulateResult, type TopologyInstance } from '#core/model';
+import { idsIn, percent, type SeenNode, type SimulateResult, type TopologyInstance } from '#core/model';
 import { diskShares, type Shares } from './curves';
 import { fillStep, type NodeState } from './drawing';
 import { timeLabel } from './time-axis';
@@ -20,13 +20,18 @@ export interface Moment {
 /** Events of one moment that are named; the table of events has all. */
 const eventsMost = 2;
 
-/** `tMs` counts from the first event. `instances`: those of the drawing, in its order. */
+function isInS3(role: SimulateResult['stores'][number]['role']): boolean {
+  return role === 'tiflash-write' || role === 'tiflash-compute';
+}
+
+/** `tMs` counts from the first event. `instances`: those of the drawing, in its order. `seen`: what was so before. */
 export function momentAt(
   tMs: number,
   result: SimulateResult,
   curves: readonly Shares[],
   instances: readonly TopologyInstance[],
   language: Language,
+  seen: readonly SeenNode[] = [],
 ): Moment {
   const { events, stores, absences, lowSpaceRatio } = result;
   const signs = punctuation[language];
@@ -36,9 +41,9 @@ export function momentAt(
     'impaired',
     tMs,
   );
-  // Where the data or the size of a disk is assumed, a fill would pretend to know it.
-  const known = stores.flatMap(({ address, isCapacityAssumed }, at) =>
-    lowSpaceRatio === undefined || isCapacityAssumed
+  // Where the data or the size of a disk is assumed, a fill would pretend to know it. Data in S3 fills no disk.
+  const known = stores.flatMap(({ address, role, isCapacityAssumed }, at) =>
+    lowSpaceRatio === undefined || isCapacityAssumed || (isInS3(role) && !full.has(address))
       ? []
       : [[address, full.has(address) ? 1 : (used[at] ?? 0)] as const],
   );
@@ -47,6 +52,10 @@ export function momentAt(
     state,
     ids: idsIn(absences, state, tMs),
   }));
+  // A node that was down before stays down, until the simulation brings it back.
+  const back = new Set(absences.flatMap(({ id, toMs }) => (toMs !== null && toMs <= tMs ? id : [])));
+  const down = new Set(seen.flatMap(({ id, state }) => (state === 'down' && !back.has(id) ? id : [])));
+  conditions.unshift({ state: 'failed', ids: down });
   const states = instances.flatMap(({ id }, at) => {
     const isLow = (shares.get(id) ?? 0) >= (lowSpaceRatio ?? 1);
     const state = conditions.find(({ ids }) => ids.has(id))?.state ?? (isLow ? 'low' : undefined);

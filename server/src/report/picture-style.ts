@@ -13,6 +13,9 @@ const roomRules = rooms
   )
   .slice(1);
 
+/** A drawing that shows its failed nodes. A simulated failure gives way to the one that the reader clicks. */
+const withFailed = '.topology:is(.present, :not(.choosing))';
+
 /** The part of the style sheet for the drawing and the charts. */
 export const pictureStyle = `
 .topology { position: relative; }
@@ -41,16 +44,19 @@ button.bar:hover { background: var(--link); }
 .chip { --role: var(--faint); min-width: 24px; padding: 0 5px; font-size: 11px; line-height: 22px; background: color-mix(in srgb, var(--role) 7%, var(--bg)); }
 .tikv { --role: var(--blue); }
 .tiflash { --role: var(--purple); border-radius: 50%; }
+.store.write::after { content: "W"; font-weight: 650; }
+.store.compute { background: none; }
+.store.compute::after { content: "C"; font-weight: 650; }
 button:is(.store, .chip):hover { border-color: var(--fg); }
 ${fills.join('\n')}
 [data-state=low] { --role: var(--yellow); }
 .store[data-state=low]::after { content: "!"; color: var(--bg); font-weight: 700; }
 [data-state=impaired] { --role: var(--yellow); border: 2px dotted var(--role); }
 [data-state=outside] { border: 1px dashed var(--faint); background: none; }
-.topology:not(.choosing) [data-state=failed], .key [data-state=failed], .falls { --role: var(--red); --fill: 0%; }
-.topology:not(.choosing) .store[data-state=failed]::after, .store.falls::after { content: "✕"; color: var(--red); }
-.topology:not(.choosing) .chip[data-state=failed], .chip.falls { text-decoration: line-through; background: color-mix(in srgb, var(--red) 14%, var(--bg)); }
-.topology:not(.choosing) .card:has([data-state=failed]):not(:has([data-node]:not([data-state=failed], [data-state=outside]))),
+${withFailed} [data-state=failed], .key [data-state=failed], .falls { --role: var(--red); --fill: 0%; }
+${withFailed} .store[data-state=failed]::after, .store.falls::after { content: "✕"; color: var(--red); }
+${withFailed} .chip[data-state=failed], .chip.falls { text-decoration: line-through; background: color-mix(in srgb, var(--red) 14%, var(--bg)); }
+${withFailed} .card:has([data-state=failed]):not(:has([data-node]:not([data-state=failed], [data-state=outside]))),
 .card:has(> [aria-expanded=true]) { border-color: var(--red); background: color-mix(in srgb, var(--red) 4%, var(--bg)); }
 .topology figcaption { margin-top: 8px; font-size: 12px; }
 .key { display: inline-block; margin-left: 10px; }

@@ -1,4 +1,5 @@
 import type { Role } from '#core/base';
+import type { TopologyInstance } from '#core/model';
 
 const names: Readonly<Partial<Record<Role, string>>> = {
   pd: 'PD',
@@ -14,4 +15,11 @@ const names: Readonly<Partial<Record<Role, string>>> = {
 /** How a role is written. */
 export function roleName(role: Role): string {
   return names[role] ?? role;
+}
+
+const modeNames = { write: 'TiFlash Write Node', compute: 'TiFlash Compute Node' };
+
+/** The same for an instance, which tells Write and Compute Nodes apart. */
+export function instanceName({ role, tiflashMode }: TopologyInstance): string {
+  return tiflashMode === undefined ? roleName(role) : modeNames[tiflashMode];
 }

@@ -76,7 +76,7 @@ function timeline(
     .map((curve) => ({ ...curve, shares: curve.sharesOf(result) }))
     .filter((curve) => isMain(curve) || curve.shares.some(({ share }) => share > 0));
   const shares = curves.map((curve) => curve.shares);
-  const moments = stops.map((tMs) => momentAt(tMs, result, shares, instances, language));
+  const moments = stops.map((tMs) => momentAt(tMs, result, shares, instances, language, cluster.seen));
   const worstMs = worstTime(result);
   const worst = Math.max(
     0,

@@ -33,15 +33,25 @@ export function topologyText(zones: number, hosts: number, zoneName = (zone: num
 export interface Extras {
   readonly language?: Language;
   readonly plan?: string;
+  /** Dumps by their names. */
+  readonly state?: Readonly<Record<string, string>>;
   /** A failure to be simulated in it. */
   readonly fail?: string;
 }
 
 /** The report of a topology, as the command makes it. */
-export function reportData(text: string, { language = 'en', plan, fail }: Extras = {}): ReportData {
+export function reportData(
+  text: string,
+  { language = 'en', plan, state = {}, fail }: Extras = {},
+): ReportData {
   const files = [
     { path: 'demo/topology.yaml', text },
     ...(plan === undefined ? [] : [{ path: 'demo/topology.plan.yaml', text: plan }]),
+    ...Object.entries(state).map(([name, dump]) => ({
+      path: `demo/state/${name}`,
+      text: dump,
+      state: true as const,
+    })),
   ];
   const madeBy = { version: '0.1.0', command: 'regionwise demo samples --html out/report.html' };
   const data = report(analyse(files, { language }), { title: 'Regionwise report', madeBy });

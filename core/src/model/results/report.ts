@@ -3,6 +3,7 @@
 import type { Language } from '../../base/messages/message';
 import type { DocumentKind } from '../../input/cluster/cluster';
 import type { CheckedFile, SimulateResult, SurviveResult } from './results';
+import type { SeenNode } from './seen-nodes';
 import type { SizeResult } from './size-result';
 import type { TopologyNode } from './topology';
 
@@ -31,6 +32,8 @@ export interface ClusterReport {
   /** As written, `v8.5.0`. */
   readonly version: string;
   readonly topology: TopologyNode;
+  /** The nodes that are known not to be up, and the stores whose fill was measured. */
+  readonly seen?: readonly SeenNode[];
   /** Why nobody can say what it survives, where it is a template that is not filled in. */
   readonly unfilled?: string;
   /** Absent for a template and for a fragment, of which nobody can say what it survives. */
@@ -39,7 +42,7 @@ export interface ClusterReport {
   readonly size?: SizeResult;
   /** The file that was checked: its own, or the scenario for which it was read. */
   readonly file: CheckedFile;
-  /** Its plan and the other files that describe it, where they have findings. */
+  /** Its plan, policies, dumps and the other files that describe it, where they have findings. */
   readonly otherFiles: readonly CheckedFile[];
   /** The paths and flags that name it to a command. */
   readonly input: readonly string[];

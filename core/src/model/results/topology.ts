@@ -34,6 +34,8 @@ export interface TopologyNode {
 export interface TopologyInstance {
   readonly role: Role;
   readonly id: string;
+  /** Of a TiFlash node that has its data in S3. */
+  readonly tiflashMode?: 'write' | 'compute';
   /** How results name its loss alone: `store=10.0.0.1:20160`, `pd=pd-1`; a Pod is its own machine. */
   readonly domains: readonly string[];
   /** Where it stands, in a file of the cluster. */
@@ -62,9 +64,11 @@ export function topologyOf(cluster: Cluster, linesOf: ReadonlyMap<string, LineIn
     if (!drawn.includes(instance.role)) continue;
     const home = homeOf(root, instance, where.get(instance), levels);
     const { path } = instance.head.block;
+    const { tiflashMode } = instance;
     home.instances.push({
       role: instance.role,
       id: instance.id,
+      ...((tiflashMode === 'write' || tiflashMode === 'compute') && { tiflashMode }),
       domains: domainsOf(instance),
       at: linesOf.get(path)?.position(absolute(instance.head).from) ?? { line: 0, character: 0 },
       path,

@@ -1,0 +1,44 @@
+/** What dumps and pasted output show of the nodes, to be drawn. */
+
+import type { Cluster } from '../../input/cluster/cluster';
+import type { RunningStoreState } from '../../input/cluster/running';
+import type { Description } from '../description/describe';
+
+export interface SeenNode {
+  readonly id: string;
+  /** Absent where it is up, or not known. */
+  readonly state?: 'down' | 'leaving' | 'gone';
+  /** The measured share of its disk that is in use. */
+  readonly fill?: number;
+  /** Its disk is beyond PD's `low-space-ratio`. */
+  readonly isLowOnSpace?: true;
+}
+
+const storeStates: Readonly<Record<RunningStoreState, SeenNode['state']>> = {
+  Up: undefined,
+  Disconnected: 'down',
+  Down: 'down',
+  Offline: 'leaving',
+  Tombstone: 'gone',
+};
+
+/** The nodes that are not up, and the stores whose fill was measured. */
+export function seenNodes({ running, replication }: Cluster, { nodes }: Description): SeenNode[] {
+  const stores = new Map([...(running?.storeOf ?? [])].map(([{ id }, store]) => [id, store]));
+  return nodes.flatMap(({ id, isHealthy }): SeenNode[] => {
+    const store = stores.get(id);
+    const state = isHealthy === false ? 'down' : store && storeStates[store.state];
+    const [capacity, available] = [store?.capacityBytes?.value, store?.availableBytes?.value];
+    const fill = capacity && available !== undefined ? 1 - available / capacity : undefined;
+    if (state === undefined && fill === undefined) return [];
+    const isLow = fill !== undefined && fill > replication.lowSpaceRatio.value;
+    return [
+      {
+        id,
+        ...(state && { state }),
+        ...(fill !== undefined && { fill }),
+        ...(isLow && { isLowOnSpace: true }),
+      },
+    ];
+  });
+}

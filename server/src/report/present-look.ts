@@ -1,0 +1,51 @@
+/** The look of a cluster as it is now, before any failure is simulated. */
+
+import { formatIn, type Language, type Template } from '#core/base';
+import { type ClusterReport, percent, type SeenNode, type TopologyInstance } from '#core/model';
+import { fillStep, type Look, type NodeState, nodeStates } from './drawing';
+
+const messages = {
+  down: { en: 'down', 'zh-cn': '故障' },
+  leaving: { en: 'leaving', 'zh-cn': '下线中' },
+  gone: { en: 'removed', 'zh-cn': '已移除' },
+  fill: { en: 'disk {share} full', 'zh-cn': '磁盘已用 {share}' },
+} satisfies Record<string, Template>;
+
+const drawnStates = { down: 'failed', leaving: 'impaired', gone: 'outside' } as const;
+
+function stateOf({ state, isLowOnSpace }: SeenNode): NodeState | undefined {
+  return state === undefined ? isLowOnSpace && 'low' : drawnStates[state];
+}
+
+/** Measured fills outrank the average of `size`. The two are not mixed, because they would look alike. */
+export function presentLook({ seen = [], size }: ClusterReport, language: Language): Look {
+  const format = formatIn(language);
+  const byId = new Map(seen.map((node) => [node.id, node]));
+  const isMeasured = seen.some(({ fill }) => fill !== undefined);
+  const hasDisks = size?.figures.some(({ name }) => name === 'storage.capacity');
+  const disks = (hasDisks ? (size?.uses ?? []) : []).filter(
+    ({ resource, scope, component }) => resource === 'disk-space' && scope === component,
+  );
+  const shareOf = ({ id, role, tiflashMode }: TopologyInstance) => {
+    if (isMeasured) return byId.get(id)?.fill;
+    // Write and Compute Nodes have their data in S3.
+    return tiflashMode === undefined ? disks.find(({ component }) => component === role)?.use : undefined;
+  };
+  return {
+    caption: isMeasured ? 'filled' : disks.length > 0 ? 'average' : 'squares',
+    isPresent: true,
+    states: nodeStates.filter((state) => seen.some((node) => stateOf(node) === state)),
+    stateOf: ({ id }) => stateOf(byId.get(id) ?? { id }),
+    fillOf: (instance) => {
+      const share = shareOf(instance);
+      return share === undefined ? undefined : fillStep(share);
+    },
+    notesOf: ({ id }) => {
+      const { state, fill } = byId.get(id) ?? {};
+      return [
+        ...(state === undefined ? [] : [format(messages[state])]),
+        ...(fill === undefined ? [] : [format(messages.fill, { share: percent(fill, language) })]),
+      ];
+    },
+  };
+}

@@ -1,0 +1,56 @@
+import { strict as assert } from 'node:assert';
+import type { ReportAnswer, SimulateAnswer } from '#server/protocol/requests';
+import { LanguageClient } from '../language-client';
+import { healthy, slip } from '../topologies';
+
+const scenario = 'topology: topology.yaml\nevents:\n  - { at: 0 s, fail: zone=z1 }\n';
+
+/** Each file has a mistake. */
+const folder = {
+  'topology.yaml': slip,
+  'topology.plan.yaml': 'workload: { dta: 1 TB }\n',
+  'policies.sql': 'CREATE PLACEMENT POLICY p CONSTRAINTS="[+zone=z9]";\n',
+  'state/store.json': '{ "count": 6, "stores": [',
+  'zone.scenario.yaml': scenario,
+};
+
+describe('language server: the findings of a report', () => {
+  const files = new Map(Object.entries(folder).map(([name, text]) => [`file:///shop/${name}`, text]));
+  for (const [uri, text] of [...files])
+    if (!uri.includes('state')) files.set(uri.replace('shop/', 'shop/new/'), text);
+  let client: LanguageClient;
+
+  before(async () => {
+    client = await LanguageClient.ready({ root: 'file:///shop', files });
+  });
+  after(() => client.stop());
+
+  /** The files that the tab of findings leads to. */
+  const filesIn = (html: string) => {
+    const tab = html.slice(html.indexOf('id="cluster-1-findings"'));
+    return [...new Set([...tab.matchAll(/data-path="([^"]+)"/g)].map(([, path]) => path))].sort();
+  };
+  const all = ['policies.sql', 'state/store.json', 'topology.plan.yaml', 'topology.yaml'];
+
+  it('are those of all files of the cluster, though only the topology is open', async () => {
+    const uri = client.openAt('file:///shop/topology.yaml', slip);
+    await client.ask('textDocument/codeLens', uri);
+    assert.deepEqual(filesIn((await client.request<ReportAnswer>('regionwise/report', { uri })).html), all);
+  });
+
+  it('are there beside a scenario too', async () => {
+    const asked = { uri: 'file:///shop/new/topology.yaml', scenario: 'file:///shop/new/zone.scenario.yaml' };
+    const { html, problem } = await client.request<SimulateAnswer>('regionwise/simulate', asked);
+    assert.equal(problem, undefined);
+    assert.deepEqual(filesIn(html), ['new/policies.sql', 'new/topology.plan.yaml', 'new/topology.yaml']);
+  });
+
+  it('are not those of another cluster in the folder', async () => {
+    const uri = client.openAt('file:///shop/other.yaml', healthy.replaceAll('10.1.', '10.2.'));
+    const { html } = await client.request<ReportAnswer>('regionwise/report', { uri });
+    assert.deepEqual(
+      filesIn(html).filter((path) => path?.startsWith('topology') || path === 'policies.sql'),
+      [],
+    );
+  });
+});
