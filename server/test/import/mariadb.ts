@@ -10,8 +10,8 @@ import { setTimeout } from 'node:timers/promises';
 import { render } from '#core/base/messages/message';
 import { randomStream } from '#core/base/random';
 import { importFiles } from '#core/generate/import/import';
+import { drawMigration } from '../../../tools/fuzz/migrations';
 import { runs } from '../../../tools/mocha/runs';
-import { drawMigration } from './migrations';
 
 const schema = `
 CREATE DATABASE shop CHARACTER SET utf8mb4; USE shop;

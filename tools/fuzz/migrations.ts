@@ -1,7 +1,7 @@
-/** Drawn migrations. Names are few, so that statements meet. The server refuses some, which the test then leaves out. */
+/** Drawn migrations. Names are few, so that statements meet. The server refuses some, which the test against MariaDB leaves out. */
 
 import type { RandomStream } from '#core/base/random';
-import { expand, type Grammar } from '../../../tools/fuzz/grammar';
+import { expand, type Grammar } from './grammar';
 
 const times = (count: number, text: string) => Array.from({ length: count }, () => text);
 
