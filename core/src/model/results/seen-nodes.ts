@@ -2,6 +2,7 @@
 
 import type { Cluster } from '../../input/cluster/cluster';
 import type { RunningStoreState } from '../../input/cluster/running';
+import { shownStateOf } from '../../input/cluster/shown';
 import type { Description } from '../description/describe';
 
 export interface SeenNode {
@@ -23,11 +24,13 @@ const storeStates: Readonly<Record<RunningStoreState, SeenNode['state']>> = {
 };
 
 /** The nodes that are not up, and the stores whose fill was measured. */
-export function seenNodes({ running, replication }: Cluster, { nodes }: Description): SeenNode[] {
+export function seenNodes(cluster: Cluster, { nodes }: Description): SeenNode[] {
+  const { running, replication, instances } = cluster;
+  const states = new Map(instances.map((one) => [one.id, shownStateOf(cluster, one)]));
   const stores = new Map([...(running?.storeOf ?? [])].map(([{ id }, store]) => [id, store]));
-  return nodes.flatMap(({ id, isHealthy }): SeenNode[] => {
+  return nodes.flatMap(({ id, isDown }): SeenNode[] => {
     const store = stores.get(id);
-    const state = isHealthy === false ? 'down' : store && storeStates[store.state];
+    const state = isDown ? 'down' : storeStates[states.get(id) ?? 'Up'];
     const [capacity, available] = [store?.capacityBytes?.value, store?.availableBytes?.value];
     const fill = capacity && available !== undefined ? 1 - available / capacity : undefined;
     if (state === undefined && fill === undefined) return [];
