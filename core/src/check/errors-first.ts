@@ -3,8 +3,9 @@
 import { type Language, message, type Template } from '../base/messages/message';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf } from '../input/cluster/described-in';
-import { type AnswerOutcome, outcomeOf } from '../model/results/outcome';
+import type { AnswerOutcome } from '../model/results/outcome';
 import type { Warned } from '../model/results/results';
+import { trouble, withCheck } from '../model/results/verdict';
 import type { Workspace } from '../workspace/workspace';
 import { clusterErrors } from './analyse';
 
@@ -47,14 +48,15 @@ export function errorsFirst(
     headline: outcome.headline,
     deployer: cluster.kubernetes ? 'Kubernetes' : 'TiUP',
   };
-  if (errors.some(({ code, at }) => refusedCodes.test(code) && filesOf(cluster).includes(at.block.path)))
-    return outcomeOf(
-      'failed',
-      language,
-      message(errors.length === 1 ? messages.refusedOne : messages.refused, args),
-    );
-  if (errors.length === 0 || outcome.status !== 'ok') return outcome;
-  return outcomeOf('warning', language, message(errors.length === 1 ? messages.one : messages.several, args));
+  if (errors.length === 0) return outcome;
+  const isRefused = errors.some(
+    ({ code, at }) => refusedCodes.test(code) && filesOf(cluster).includes(at.block.path),
+  );
+  const [one, several] = isRefused
+    ? [messages.refusedOne, messages.refused]
+    : [messages.one, messages.several];
+  const found = trouble(isRefused ? 'failed' : 'warning', message(errors.length === 1 ? one : several, args));
+  return withCheck(outcome, { what: 'files', trouble: found }, language, isRefused);
 }
 
 /** The same for a whole answer, which also gets the count of the errors. */

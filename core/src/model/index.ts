@@ -19,8 +19,8 @@ export {
   type AnswerOutcome,
   formatOutcome,
   formatShortOutcome,
+  type Headline,
   type OutcomeStatus,
-  outcomeOf,
   statusMarks,
 } from './results/outcome';
 export { percent } from './results/percent';
@@ -44,5 +44,6 @@ export { atLeast, countBySeverity, severities } from './results/severity';
 export type { Figure, SizeResult } from './results/size-result';
 export { recoveryOf } from './results/state';
 export { type TopologyInstance, type TopologyNode, topologyOf } from './results/topology';
+export { trouble, verdictOf } from './results/verdict';
 export { padEnd, padStart, shortened, width, wrapped } from './results/width';
 export { componentNames, scopeName } from './sizing/components';

@@ -1,10 +1,10 @@
 /** An answer as people read it. The terminal, the report, hovers and Markdown draw this, and add no words of their own. */
 
 import type { NextStep } from '../model/results/next-step';
-import type { AnswerOutcome, OutcomeStatus } from '../model/results/outcome';
+import type { Headline, OutcomeStatus } from '../model/results/outcome';
 
 export interface Summary {
-  readonly outcome: AnswerOutcome;
+  readonly outcome: Headline;
   /** What the answer is about, in a few short parts: the cluster first, the path of its file last. */
   readonly subject: readonly string[];
   /** Of a change: lines that begin with `+`, `-` or `~`. */

@@ -1,7 +1,7 @@
 /** One cluster in four tabs. Without a script, and on paper, they stand below one another. */
 
 import type { Language, Template } from '#core/base';
-import { type AnswerOutcome, type ClusterReport, countBySeverity, type TopologyNode } from '#core/model';
+import { type ClusterReport, countBySeverity, type Headline, type TopologyNode } from '#core/model';
 import { surviveSummary } from '#core/present';
 import { type ReportTab, reportTabs } from '../protocol/requests';
 import { capacitySection } from './capacity';
@@ -39,9 +39,9 @@ const errorsMost = 3;
 export function outcomesOf(
   cluster: ClusterReport,
   language: Language,
-): Record<Exclude<ReportTab, 'overview'>, AnswerOutcome> {
+): Record<Exclude<ReportTab, 'overview'>, Headline> {
   const { survive, size, unfilled, file, otherFiles } = cluster;
-  const unknown = (text: Template): AnswerOutcome => ({
+  const unknown = (text: Template): Headline => ({
     status: 'unknown',
     headline: unfilled ?? text[language],
   });

@@ -1,10 +1,10 @@
 import { formatIn, type Language, punctuation, type Template } from '#core/base';
 import { severityName } from '#core/check';
 import {
-  type AnswerOutcome,
   type CheckedFile,
   countBySeverity,
   type FindingResult,
+  type Headline,
   severities,
 } from '#core/model';
 import { placeLink, type View } from './links';
@@ -24,7 +24,7 @@ const messages = {
 const signs = { error: '✕', warning: '▲', information: 'i', hint: '·' } as const;
 
 /** `✕ 2 errors, 1 warning`. */
-export function findingsOutcome(files: readonly CheckedFile[], language: Language): AnswerOutcome {
+export function findingsOutcome(files: readonly CheckedFile[], language: Language): Headline {
   const format = formatIn(language);
   const { errors, warnings, information, hints } = countBySeverity(files);
   const counted = (count: number, one: Template, many: Template) =>

@@ -1,7 +1,7 @@
 /** Draws the summary of any answer in a page. */
 
 import { formatIn, type Template } from '#core/base';
-import { type AnswerOutcome, type NextStep, type OutcomeStatus, statusMarks } from '#core/model';
+import { type Headline, type NextStep, type OutcomeStatus, statusMarks } from '#core/model';
 import {
   type ListItem,
   type Section,
@@ -35,7 +35,7 @@ ${picture}${nextSteps(next, view)}${folds}`;
 }
 
 /** The first line of an answer, as a heading of that level. */
-export function headline({ status, headline: text }: AnswerOutcome, level = 3): Markup {
+export function headline({ status, headline: text }: Headline, level = 3): Markup {
   return html`<h${level} class="verdict">${statusSign(status)} <span>${prose(text)}</span></h${level}>`;
 }
 

@@ -1,10 +1,12 @@
-/** The headline of `change`. */
+/** The conditions of `change`'s verdict. */
 
 import { type Message, message, type Template } from '../../base/messages/message';
 import { isTiKV } from '../../input/cluster/cluster';
 import { knowsFill } from '../../model/description/fill';
 import { type ChangeStep, interrupts } from '../../model/results/change-result';
-import { type AnswerOutcome, outcomeOf } from '../../model/results/outcome';
+import type { AnswerOutcome } from '../../model/results/outcome';
+import { trouble, verdictOf } from '../../model/results/verdict';
+import { assumedFacts, roomAssumptions } from '../conditions/assumptions';
 import type { Runbook } from './runbook';
 
 const messages = {
@@ -26,10 +28,10 @@ export function changeOutcome(
   steps: readonly ChangeStep[],
   verdict: Message,
 ): AnswerOutcome {
-  if (refusals.length > 0) return outcomeOf('failed', language, verdict);
+  const today = sides.today.description;
+  if (refusals.length > 0)
+    return verdictOf([{ what: 'order', trouble: trouble('failed', verdict) }], [], language);
   const shrinks = difference.removed.filter(isTiKV).length > difference.added.filter(isTiKV).length;
-  if (shrinks && !knowsFill({ cluster: sides.today.description }))
-    return outcomeOf('unknown', language, message(messages.room, { verdict }));
   const outage = steps.find(interrupts);
   // Risks and written effects may be outages that the simulation does not show, so such a plan promises nothing.
   const service =
@@ -47,5 +49,22 @@ export function changeOutcome(
       : message(final.deletesData ? messages.deletes : messages.final, { verdict: service, n: final.n });
   const headlines =
     risks.length === 0 ? [whole] : [whole, service].map((one) => message(messages.risks, { verdict: one }));
-  return outcomeOf(outage || final || risks.length > 0 ? 'warning' : 'ok', language, ...headlines, service);
+  const warning = (isTrue: boolean) => (isTrue ? trouble('warning', ...headlines, service) : undefined);
+  const isRoomOpen = shrinks && !knowsFill({ cluster: today });
+  const checks = [
+    { what: 'order' },
+    {
+      what: 'service',
+      trouble: warning(outage !== undefined),
+      rests: steps.length === 0 ? [] : assumedFacts(today, 'replicas', 'storeStates', 'memberStates'),
+    },
+    {
+      what: 'room',
+      trouble: isRoomOpen ? trouble('unknown', message(messages.room, { verdict })) : undefined,
+      rests: shrinks ? roomAssumptions(today) : [],
+    },
+    { what: 'rollback', trouble: warning(final !== undefined) },
+    { what: 'risks', trouble: warning(risks.length > 0) },
+  ];
+  return verdictOf(checks, [service], language);
 }

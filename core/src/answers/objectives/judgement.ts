@@ -2,7 +2,8 @@
 
 import type { Language, Message } from '../../base/messages/message';
 import type { Shortfall } from '../../model/capacity/judge';
-import { type AnswerOutcome, outcomeOf } from '../../model/results/outcome';
+import type { AnswerOutcome } from '../../model/results/outcome';
+import { trouble, verdictOf } from '../../model/results/verdict';
 
 export interface Judgement {
   readonly status: 'met' | 'missed' | 'unknown';
@@ -17,8 +18,12 @@ export interface Judgement {
   readonly shortfall?: Shortfall;
 }
 
-const statuses = { met: 'ok', missed: 'failed', unknown: 'unknown' } as const;
-
-export function judgedOutcome({ status, message }: Judgement, language: Language): AnswerOutcome {
-  return outcomeOf(statuses[status], language, message);
+/** The verdict on one objective. */
+export function judgedOutcome(
+  { status, message }: Judgement,
+  what: string,
+  language: Language,
+): AnswerOutcome {
+  const found = status === 'met' ? undefined : trouble(status === 'missed' ? 'failed' : 'unknown', message);
+  return verdictOf([{ what: `objectives.${what}`, trouble: found }], [message], language);
 }

@@ -1,19 +1,33 @@
-/** The headline of `simulate`. */
+/** The conditions of `simulate`'s verdict. */
 
-import type { Role } from '../../base/facts/roles';
-import { type Arguments, message, type Template } from '../../base/messages/message';
+import { type Role, roleName } from '../../base/facts/roles';
+import { type Language, type Message, message, type Template } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import { isHardLimit, mayBeOverloaded, servingLoad } from '../../model/capacity/serving-load';
+import type { Description } from '../../model/description/describe';
 import { knowsFill } from '../../model/description/fill';
+import type { Node } from '../../model/description/nodes';
 import { printDuration } from '../../model/results/amounts';
-import { domainName } from '../../model/results/names';
-import { type AnswerOutcome, type OutcomeStatus, outcomeOf } from '../../model/results/outcome';
+import { domainName, levelWord } from '../../model/results/names';
+import type { AnswerOutcome } from '../../model/results/outcome';
 import { busyShare } from '../../model/results/overload';
 import { percent } from '../../model/results/percent';
 import { resourceNames } from '../../model/results/resource';
 import type { SimulateResult } from '../../model/results/results';
 import { stopsService } from '../../model/results/state';
+import { type Assumption, type Check, type Trouble, trouble, verdictOf } from '../../model/results/verdict';
 import { roleOf, scopeName } from '../../model/sizing/components';
+import {
+  loadAssumption,
+  locationAssumption,
+  pdAssumptions,
+  quorumAssumptions,
+  roomAssumptions,
+  tidbAssumptions,
+} from '../conditions/assumptions';
+import { placementDoubt } from '../conditions/placement';
+import { type TiflashFailure, tiflashChecks } from '../conditions/tiflash';
+import { perhapsFailed } from '../survive/unknown-location';
 import type { Ending } from './ending';
 import { recoveryHeadline } from './recovery';
 import { writesHeadline } from './writes';
@@ -36,6 +50,25 @@ const messages = {
     en: 'Cannot tell: the location of {roles} is unknown',
     'zh-cn': '无法判断：{roles} 的位置未知',
     short: { en: 'Cannot tell: locations are unknown', 'zh-cn': '无法判断：部分节点位置未知' },
+  },
+  ifElsewhere: {
+    en: '{headline}, if enough {roles} are elsewhere',
+    'zh-cn': '{headline}（前提是其他位置有足够的 {roles}）',
+  },
+  onlyIf: {
+    en: '{headline}, if {condition}',
+    'zh-cn': '{headline}，前提是 {condition}',
+    short: { en: 'Cannot tell: labels are unknown', 'zh-cn': '无法判断：标签未知' },
+  },
+  quorums: { en: 'Regions keep a quorum', 'zh-cn': 'Region 可保有多数派' },
+  noRoom: {
+    en: '{headline}, but the disks have no room for the repair',
+    'zh-cn': '{headline}，但磁盘没有空间补齐副本',
+  },
+  noRoomAlone: {
+    en: 'Survives, but the disks have no room for the repair',
+    'zh-cn': '服务可继续，但磁盘没有空间补齐副本',
+    short: { en: 'Survives, no room to repair', 'zh-cn': '可承受，但无空间补副本' },
   },
   cores: {
     en: 'Cannot tell whether the rest carries the load: the cores are unknown',
@@ -65,64 +98,200 @@ const messages = {
   },
 } satisfies Record<string, Template>;
 
-/** Names the worst that is true of the simulation. */
-export function simulateOutcome(
-  ending: Ending,
-  {
-    client,
-    unavailable,
-    load,
-    operations,
-    expect,
-    verdict,
-    healsMs,
-    unplaced,
-    ...written
-  }: Omit<SimulateResult, 'outcome'>,
-): AnswerOutcome {
+type Simulated = Omit<SimulateResult, 'outcome'>;
+
+/** The verdict on a simulation. Of equally bad conditions, the first makes the headline. */
+export function simulateOutcome(ending: Ending, result: Simulated): AnswerOutcome {
   const { language, script } = ending;
-  const answer = (status: OutcomeStatus, template: Template, args: Arguments = {}) =>
-    outcomeOf(status, language, message(template, args));
-  const writes = writesHeadline(ending, written);
-  const hasOutage = (unavailable.at(-1)?.share ?? 0) > 0 || stopsService(ending.last.service);
-  if (writes?.status === 'failed' && !hasOutage)
-    return outcomeOf(writes.status, language, ...writes.headlines);
-  if (client.recoveredMs === null || (unavailable.at(-1)?.share ?? 0) > 0)
-    return answer('failed', messages.stands);
-  if (load.some(({ peak }) => peak > 1)) return answer('failed', messages.overloaded);
-  if (operations.some(({ endsMs }) => endsMs === null)) return answer('failed', messages.open);
-  if (expect.some(({ ok }) => !ok)) return answer('failed', messages.unexpected);
-  const missed = verdict.objectives.find(({ ok }) => !ok);
-  if (missed !== undefined)
-    return answer('failed', messages.late, { got: missed.got, wanted: missed.wanted });
-  if (!verdict.ok) return answer('failed', messages.stands);
-  const roles = joinList(unplaced, language);
-  const recovered = recoveryHeadline(ending);
-  if (recovered !== undefined) return outcomeOf(roles === '' ? 'warning' : 'unknown', language, recovered);
-  if (roles !== '') return answer('unknown', messages.places, { roles });
-  if (mayBeOverloaded(script.start)) return answer('unknown', messages.cores);
-  if (!knowsFill(ending) && operations.some(({ what, bytes }) => what === 'scaleIn' && bytes > 0))
-    return answer('unknown', messages.room);
-  if (healsMs !== undefined && client.recoveredMs.high > 0 && client.recoveredMs.low >= healsMs)
-    return answer('warning', messages.returns);
-  const isBusy = load.some(({ peak }) => peak > busyShare);
-  if (writes !== undefined && (writes.status !== 'ok' || (ending.failures.length === 0 && !isBusy)))
-    return outcomeOf(writes.status, language, ...writes.headlines);
-  const headlines = [
+  const { client, load, operations, expect, verdict } = result;
+  const cluster = script.start;
+  const good = [
     ...lossOf(ending).map((failure) => message(messages.survives, { failure })),
-    client.recoveredMs.high === 0
+    client.recoveredMs?.high === 0
       ? message(messages.unnoticed)
       : message(messages.recovers, { time: printDuration(client.longestMs ?? 0, language) }),
   ];
+  const service = serviceChecks(ending, result, good);
+  const writes = writesHeadline(ending, result);
+  const hasOutage = (result.unavailable.at(-1)?.share ?? 0) > 0 || stopsService(ending.last.service);
+  const writeChecks: Check[] =
+    writes === undefined
+      ? []
+      : [
+          {
+            what: 'writes',
+            trouble:
+              writes.status === 'ok'
+                ? undefined
+                : {
+                    ...writes,
+                    status: writes.status,
+                    weight: writes.status === 'failed' && !hasOutage ? 1 : 0,
+                  },
+            rests: roomAssumptions(cluster),
+          },
+        ];
+  const failed = (isFailed: boolean, headline: Message) =>
+    isFailed ? trouble('failed', headline) : undefined;
+  const movesData = operations.some(({ what, bytes }) => what === 'scaleIn' && bytes > 0);
+  const checks: Check[] = [
+    ...service,
+    ...tiflashChecks(cluster, tiflashFailures(ending, good)),
+    loadCheck(cluster, load, good, language),
+    ...writeChecks,
+    repairCheck(ending, result, good),
+    ...(operations.length === 0
+      ? []
+      : [
+          {
+            what: 'operations',
+            trouble:
+              failed(
+                operations.some(({ endsMs }) => endsMs === null),
+                message(messages.open),
+              ) ?? (movesData && !knowsFill(ending) ? trouble('unknown', message(messages.room)) : undefined),
+            rests: movesData ? roomAssumptions(cluster) : [],
+          },
+        ]),
+    ...(expect.length === 0
+      ? []
+      : [
+          {
+            what: 'expect',
+            trouble: failed(
+              expect.some(({ ok }) => !ok),
+              message(messages.unexpected),
+            ),
+          },
+        ]),
+    ...verdict.objectives.map(({ name, ok, got, wanted }) => ({
+      what: `objectives.${name}`,
+      trouble: failed(!ok, message(messages.late, { got, wanted })),
+    })),
+  ];
+  const isAboutWrites = writes?.status === 'ok' && ending.failures.length === 0;
+  return verdictOf(checks, isAboutWrites ? writes.headlines : good, language);
+}
+
+/** Regions keep their quorums, PD its majority, a TiDB server is left, and requests succeed again. */
+function serviceChecks(
+  ending: Ending,
+  { client, unavailable, healsMs }: Simulated,
+  good: readonly Message[],
+): Check[] {
+  const { language, last, script } = ending;
+  const cluster = script.start;
+  const stands = (isDown: boolean) => (isDown ? trouble('failed', message(messages.stands)) : undefined);
+  const undecided = undecidedRoles(ending);
+  const roles = joinList(undecided.map(roleName), language);
+  const recovered = recoveryHeadline(ending);
+  const open = trouble(
+    'unknown',
+    ...(recovered
+      ? [recovered]
+      : [
+          ...good.map((headline) => message(messages.ifElsewhere, { headline, roles })),
+          message(messages.places, { roles }),
+        ]),
+  );
+  const check = (what: string, role: Role, harm: Trouble | undefined, rests: Assumption[]): Check =>
+    undecided.includes(role)
+      ? { what, trouble: harm ?? open, rests: [locationAssumption(cluster), ...rests] }
+      : { what, trouble: harm, rests };
+  const hasOutage = (unavailable.at(-1)?.share ?? 0) > 0 || last.noQuorum > 0;
+  const doubt = quorumDoubt(ending, hasOutage, good);
+  const { recoveredMs } = client;
+  const waited =
+    healsMs !== undefined && recoveredMs !== null && recoveredMs.high > 0 && recoveredMs.low >= healsMs;
+  const isExplained = hasOutage && doubt !== undefined && !stopsService(last.service);
+  return [
+    check('quorums', 'tikv', doubt ?? stands(hasOutage), quorumAssumptions(cluster)),
+    check('pd', 'pd', stands(last.service.pd === 'lost'), pdAssumptions(cluster)),
+    check('tidb', 'tidb', stands(stopsService({ ...last.service, pd: 'quorum' })), tidbAssumptions(cluster)),
+    check(
+      'requests',
+      'tiflash',
+      stands(recoveredMs === null && !isExplained) ??
+        (roles === '' && recovered ? trouble('warning', recovered) : undefined) ??
+        (roles === '' && waited ? trouble('warning', message(messages.returns)) : undefined),
+      [],
+    ),
+  ];
+}
+
+/** Where one domain with several stores fails, labels that were not seen decide whether it holds two copies of a Region. */
+function quorumDoubt(
+  { script: { start }, last, failures }: Ending,
+  hasOutage: boolean,
+  good: readonly Message[],
+): Trouble | undefined {
+  const [domain, ...others] = failures.flatMap(({ domains }) => domains);
+  if (domain === undefined || others.length > 0) return undefined;
+  const stores = domain.nodes.filter(({ role }) => role === 'tikv').length;
+  const condition = placementDoubt(start, stores, levelWord(domain.path.replace(/=[^=]*$/, '')));
+  const machinesLeft = new Set(
+    last.serving.filter(({ role }) => role === 'tikv').map(({ machine }) => machine),
+  );
+  const isCertain = hasOutage && (start.standings.storeLabels !== 'unknown' || machinesLeft.size < 2);
+  if (condition === undefined || isCertain) return undefined;
+  const headlines = [...(hasOutage ? [] : good), message(messages.quorums)];
+  return trouble(
+    'unknown',
+    ...headlines.map((headline) => message(messages.onlyIf, { headline, condition })),
+  );
+}
+
+function tiflashFailures({ stage }: Ending, headlines: readonly Message[]): TiflashFailure[] {
+  const isTiflash = ({ role }: Node) => role === 'tiflash';
+  return stage.periods.map(({ members, serving, domains }) => {
+    const nodes = members.filter(isTiflash);
+    const failed = nodes.filter((node) => !serving.includes(node));
+    return { nodes, failed, perhaps: perhapsFailed(domains, 'tiflash'), headlines };
+  });
+}
+
+function loadCheck(
+  cluster: Description,
+  load: Simulated['load'],
+  good: readonly Message[],
+  language: Language,
+): Check {
   const [busy] = load.filter(({ peak }) => peak > busyShare).sort((a, b) => b.peak - a.peak);
-  if (busy === undefined) return outcomeOf('ok', language, ...headlines);
+  const check = { what: 'load', rests: loadAssumption(cluster) };
+  if (busy !== undefined && busy.peak > 1)
+    return { ...check, trouble: trouble('failed', message(messages.overloaded)) };
+  if (mayBeOverloaded(cluster))
+    return {
+      ...check,
+      trouble: trouble('unknown', message(messages.cores)),
+      rests: [{ sources: ['hardware'] }],
+    };
+  if (busy === undefined) return check;
   const args = {
     scope: scopeName(busy.scope),
     resource: message(resourceNames[busy.resource]),
     share: percent(busy.peak, language),
   };
-  const withLoad = headlines.map((headline) => message(messages.busy, { headline, ...args }));
-  return outcomeOf('warning', language, ...withLoad, ...headlines);
+  const headlines = [...good.map((headline) => message(messages.busy, { headline, ...args })), ...good];
+  return { ...check, trouble: { status: 'warning', headlines, weight: -1 } };
+}
+
+/** As in `survive`: the disks have room for the copies of one lost machine. */
+function repairCheck(ending: Ending, { repair }: Simulated, good: readonly Message[]): Check {
+  const lost = ending.last.domains.flatMap(({ nodes }) => nodes).filter(({ role }) => role === 'tikv');
+  const isFull =
+    new Set(lost.map(({ machine }) => machine)).size === 1 &&
+    knowsFill(ending) &&
+    repair?.blockedBy.some(({ reason }) => reason === 'low-space');
+  const headlines = [
+    ...good.map((headline) => message(messages.noRoom, { headline })),
+    message(messages.noRoomAlone),
+  ];
+  return {
+    what: 'repair',
+    trouble: isFull ? trouble('warning', ...headlines) : undefined,
+    rests: lost.length === 0 ? [] : roomAssumptions(ending.script.start),
+  };
 }
 
 /** `zone z3`, where one domain goes down and nothing else happens. */

@@ -1,22 +1,17 @@
-/** The headline of `size`. */
+/** The conditions of `size`'s verdict. */
 
-import {
-  type Arguments,
-  type Language,
-  type Message,
-  message,
-  render,
-  type Template,
-} from '../../base/messages/message';
+import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { usagesAllUp } from '../../model/capacity/judge';
 import type { Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
-import { type AnswerOutcome, type OutcomeStatus, outcomeOf } from '../../model/results/outcome';
+import type { AnswerOutcome } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
 import type { SizeResult } from '../../model/results/size-result';
-import { componentNames, scopeName } from '../../model/sizing/components';
+import { type Check, type Trouble, trouble, verdictOf } from '../../model/results/verdict';
+import { componentNames, roleOf, scopeName } from '../../model/sizing/components';
+import { locationAssumption, pdAssumptions, quorumAssumptions } from '../conditions/assumptions';
 import { guessBehind } from '../objectives/capacity';
 import type { Judgement } from '../objectives/judgement';
 import type { ObjectiveJudgement } from '../objectives/objectives';
@@ -89,45 +84,83 @@ export function sizeOutcome(
   objectives: readonly ObjectiveJudgement[],
   language: Language,
 ): AnswerOutcome {
-  const answer = (status: OutcomeStatus, template: Template, args: Arguments = {}) =>
-    outcomeOf(status, language, message(template, args));
   const guesses = guessesOf(cluster);
-  const short = needs.filter((need) => need.short !== null);
-  if (short.length > 0) {
-    const month = Math.min(...short.map((need) => need.short?.month ?? 0));
-    const headlines = [messages.total, messages.more].map((each) =>
-      orderHeadline(short, month, each, language),
-    );
-    const isGuessed = short.every(({ component, because }) =>
-      guesses.some((guess) => guess.component === component && guess.resource === because),
-    );
-    if (isGuessed)
-      return outcomeOf(
-        'unknown',
-        language,
-        ...headlines.map((headline) => message(messages.guessed, { headline })),
-      );
-    return outcomeOf(month === 0 ? 'failed' : 'warning', language, ...headlines);
-  }
+  const order = orderTrouble(needs, guesses, language);
   const larger = needs.find((need) => need.larger !== null)?.larger;
-  if (larger) return answer('failed', messages.larger, larger);
-  const missed = objectives.find(({ status }) => status === 'missed');
-  if (missed !== undefined)
-    return outcomeOf(
-      'failed',
-      language,
-      missed.message,
-      message(messages.missed, { objective: missed.objective }),
-    );
-  if (isEnough(needs) === undefined) return answer('unknown', messages.noLoad);
-  if (first !== undefined && first.month !== null)
-    return answer('warning', messages.limited, {
-      scope: scopeName(first.scope),
-      resource: message(resourceNames[first.resource]),
-    });
-  const open = guesses[0] ?? objectives.find(({ status }) => status === 'unknown');
-  if (open !== undefined) return answer('unknown', messages[open.missing ?? 'places']);
-  return answer('ok', messages.enough, { months: horizon });
+  const limited = first !== undefined && first.month !== null ? first : undefined;
+  const [guess] = guesses;
+  const { knowsData, knowsQueries } = cluster.demand.subject.workload;
+  // An order already names the limit, and the guess behind it.
+  const isOrdered = order !== undefined;
+  const checks: Check[] = [
+    {
+      what: 'nodes',
+      trouble:
+        order ?? (isEnough(needs) === undefined ? trouble('unknown', message(messages.noLoad)) : undefined),
+      rests: [
+        { sources: [...(knowsData ? [] : ['workload.data']), ...(knowsQueries ? [] : ['workload.qps'])] },
+        ...guesses.map(({ component, resource, missing }) => ({
+          sources: [
+            missing === 'hardware'
+              ? `hardware.${roleOf(component)}.${resource === 'cpu' ? 'cpu' : 'disk'}`
+              : 'workload.tables',
+          ],
+        })),
+      ],
+    },
+    {
+      what: 'machines',
+      trouble: larger
+        ? trouble('failed', message(messages.larger, larger))
+        : isOrdered
+          ? undefined
+          : limited
+            ? trouble(
+                'warning',
+                message(messages.limited, {
+                  scope: scopeName(limited.scope),
+                  resource: message(resourceNames[limited.resource]),
+                }),
+              )
+            : guess && trouble('unknown', message(messages[guess.missing ?? 'places'])),
+    },
+    ...objectives.map((objective) => objectiveCheck(cluster, objective)),
+  ];
+  return verdictOf(checks, [message(messages.enough, { months: horizon })], language);
+}
+
+/** The nodes that are missing now or within the horizon. */
+function orderTrouble(
+  needs: readonly Order[],
+  guesses: readonly Usage[],
+  language: Language,
+): Trouble | undefined {
+  const short = needs.filter((need) => need.short !== null);
+  if (short.length === 0) return undefined;
+  const month = Math.min(...short.map((need) => need.short?.month ?? 0));
+  const headlines = [messages.total, messages.more].map((each) =>
+    orderHeadline(short, month, each, language),
+  );
+  const isGuessed = short.every(({ component, because }) =>
+    guesses.some((guess) => guess.component === component && guess.resource === because),
+  );
+  return isGuessed
+    ? trouble('unknown', ...headlines.map((headline) => message(messages.guessed, { headline })))
+    : trouble(month === 0 ? 'failed' : 'warning', ...headlines);
+}
+
+function objectiveCheck(
+  cluster: Description,
+  { objective, status, missing = 'places', message: why }: ObjectiveJudgement,
+): Check {
+  const what = `objectives.${objective}`;
+  if (status === 'missed')
+    return { what, trouble: trouble('failed', why, message(messages.missed, { objective })) };
+  const rests = objective === 'p99' ? [] : [...quorumAssumptions(cluster), ...pdAssumptions(cluster)];
+  if (status === 'met') return { what, rests };
+  const sources = { hardware: 'hardware', workload: 'workload', measurement: 'observed' };
+  const gap = missing === 'places' ? locationAssumption(cluster) : { sources: [sources[missing]] };
+  return { what, trouble: trouble('unknown', message(messages[missing])), rests: [gap, ...rests] };
 }
 
 /** The resources whose use rests on a guess, such as disks of an assumed size. */

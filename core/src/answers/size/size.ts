@@ -91,7 +91,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     measureNext: measureNext(described, needs, { profile, horizon, language }),
     bottleneck: bottleneckOf(uses, language, today),
     uses,
-    latency: latency === undefined ? null : formatOutcome(judgedOutcome(latency, language)),
+    latency: latency === undefined ? null : formatOutcome(judgedOutcome(latency, 'p99', language)),
     figures,
     growth: growth.map((row) => toGrowthLimit(row, language, today)),
     forecast: forecastOf(subject, sheet, growth),

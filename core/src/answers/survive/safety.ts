@@ -16,6 +16,7 @@ import { overloadMessage, overloadOf } from '../../model/results/overload';
 import { percent } from '../../model/results/percent';
 import type { Safety } from '../../model/results/safety';
 import { stopsService } from '../../model/results/state';
+import { placementDoubt } from '../conditions/placement';
 import { Classes } from './classes';
 import { type Damage, damageOf, failureKeyOf } from './judge';
 import type { SurvivalModel } from './model';
@@ -46,7 +47,8 @@ const messages = {
     'zh-cn': '至多 {share} 的 Region 可能不可用，取决于副本的位置',
   },
   ofClass: { en: '{why} (data under {names})', 'zh-cn': '{why}（{names} 下的数据）' },
-  untold: {
+  onlyIf: { en: 'it does if {condition}', 'zh-cn': '取决于是否满足：{condition}' },
+  unknownLevel: {
     en: 'the {level} of the stores is unknown',
     'zh-cn': '各 store 所在的 {level} 未知',
   },
@@ -133,11 +135,17 @@ export function safetyOf(
   return { answer, sentence, level, down: down.map(({ path }) => path), unsafe, unknown };
 }
 
-function gapIn({ cluster, where }: SurvivalModel, { isUnknown, level }: SafetyQuestion): Message | undefined {
+function gapIn(
+  { cluster, where }: SurvivalModel,
+  { isUnknown, level, domains }: SafetyQuestion,
+): Message | undefined {
   const missing = where.stores.length === 0 ? ['TiKV'] : cluster.missing;
   if (missing.length > 0)
     return message(messages.missing, { missing: localized((language) => joinList(missing, language)) });
-  return isUnknown ? message(messages.untold, { level: levelWord(level) }) : undefined;
+  if (isUnknown) return message(messages.unknownLevel, { level: levelWord(level) });
+  const largest = Math.max(0, ...domains.map(({ stores }) => stores.length));
+  const condition = placementDoubt(cluster, largest, levelWord(level));
+  return condition && message(messages.onlyIf, { condition });
 }
 
 /** What was given, and the stores that a dump shows as failed. */
@@ -197,7 +205,9 @@ function harmOf(
 ): Message | undefined {
   const { shares, range, service } = damage;
   const isUnknown =
-    model.labelsUnknown || [model.gone, ...failed].some(({ perhaps }) => perhaps.stores.length > 0);
+    model.labelsUnknown ||
+    model.cluster.standings.storeLabels === 'unknown' ||
+    [model.gone, ...failed].some(({ perhaps }) => perhaps.stores.length > 0);
   const unavailable = isUnknown ? range.low : shares.unavailable;
   if (shares.lost > 0 && !isUnknown) return ofRegions(model, messages.lost, shares.lost, language);
   if (stopsService(service)) return message(service.pd === 'lost' ? messages.pd : messages.tidb);

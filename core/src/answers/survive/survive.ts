@@ -14,7 +14,7 @@ import { failureKeyOf, judge } from './judge';
 import { type Judge, judgingLevel, levelResult, type MatrixOptions } from './matrix';
 import { levelsMax, replicasMax, type SurvivalModel, survivalModels } from './model';
 import { locationSteps } from './next';
-import { surviveOutcome } from './outcome';
+import { surviveOutcome, unknownOutcome } from './outcome';
 import { placementAssumptions } from './placement-assumptions';
 import type { SafetyQuestion } from './question';
 import { ruleWords } from './rule-text';
@@ -75,7 +75,7 @@ export function* surviving(
     const safety = question && safetyOf(unknownSafety(beyond), question, language);
     return {
       schema,
-      outcome: surviveOutcome(cluster, { levels: [] }, language),
+      outcome: unknownOutcome(language),
       ...(safety && { safety }),
       ...result,
       replicas,
@@ -93,7 +93,7 @@ export function* surviving(
   const safety = question && safetyOf(yield* judgingModels(models, question), question, language);
   return {
     schema,
-    outcome: surviveOutcome(cluster, { ...main, classes: others, ...(safety && { safety }) }, language),
+    outcome: surviveOutcome(models.main, { ...main, classes: others, ...(safety && { safety }) }, language),
     ...(safety && { safety }),
     ...result,
     replicas: models.main.replicas,

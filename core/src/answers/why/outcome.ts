@@ -1,11 +1,18 @@
-/** The headline of `why`. */
+/** The conditions of `why`'s verdict. */
 
 import { type Language, message, type Template } from '../../base/messages/message';
 import { areRulesOpen } from '../../model/description/facts';
 import { knowsFill } from '../../model/description/fill';
-import { type AnswerOutcome, type OutcomeStatus, outcomeOf } from '../../model/results/outcome';
+import type { AnswerOutcome } from '../../model/results/outcome';
 import { percent } from '../../model/results/percent';
+import { type Trouble, trouble, verdictOf } from '../../model/results/verdict';
 import type { WhyResult } from '../../model/results/why-result';
+import {
+  locationAssumption,
+  pdAssumptions,
+  quorumAssumptions,
+  roomAssumptions,
+} from '../conditions/assumptions';
 import type { Supposed } from './supposed';
 
 const messages = {
@@ -35,14 +42,33 @@ export function whyOutcome(
   language: Language,
 ): AnswerOutcome {
   const { stuck = 0, count = 1 } = overall?.regions ?? {};
-  const answer = (status: OutcomeStatus, template: Template) =>
-    outcomeOf(status, language, message(template, { share: percent(stuck / count, language) }));
-  if (service.pd === 'lost') return answer('failed', messages.noPd);
-  if (!verdict.ok)
-    return answer('failed', noQuorum > 0 ? messages.noQuorum : stuck > 0 ? messages.stuck : messages.blocked);
-  if (service.pd === 'unknown' || whole.openIsolation.length > 0) return answer('unknown', messages.unknown);
-  if (store !== undefined && areRulesOpen(whole, store)) return answer('unknown', messages.rules);
-  return failed.size > 0 && !knowsFill({ cluster: whole })
-    ? answer('unknown', messages.room)
-    : answer('ok', messages.free);
+  const share = percent(stuck / count, language);
+  const when = (isTrue: boolean, status: Trouble['status'], template: Template) =>
+    isTrue ? trouble(status, message(template, { share })) : undefined;
+  const blocked = noQuorum > 0 ? messages.noQuorum : stuck > 0 ? messages.stuck : messages.blocked;
+  const isOpen = service.pd === 'unknown' || whole.openIsolation.length > 0;
+  const location = isOpen ? [locationAssumption(whole)] : [];
+  const checks = [
+    {
+      what: 'pd',
+      trouble:
+        when(service.pd === 'lost', 'failed', messages.noPd) ??
+        when(service.pd === 'unknown', 'unknown', messages.unknown),
+      rests: [...location, ...pdAssumptions(whole)],
+    },
+    {
+      what: 'scheduling',
+      trouble:
+        when(!verdict.ok, 'failed', blocked) ??
+        when(whole.openIsolation.length > 0, 'unknown', messages.unknown) ??
+        when(store !== undefined && areRulesOpen(whole, store), 'unknown', messages.rules),
+      rests: [...location, ...quorumAssumptions(whole)],
+    },
+    {
+      what: 'repair',
+      trouble: when(failed.size > 0 && !knowsFill({ cluster: whole }), 'unknown', messages.room),
+      rests: roomAssumptions(whole),
+    },
+  ];
+  return verdictOf(checks, [message(messages.free)], language);
 }

@@ -4,12 +4,20 @@ import { usualHorizon } from '../../answers/size/count-nodes';
 import { sizeAssumptions } from '../../answers/size/size';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { localized, type Message, message, render, type Template } from '../../base/messages/message';
+import {
+  type Language,
+  localized,
+  type Message,
+  message,
+  render,
+  type Template,
+} from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import type { Result } from '../../base/result';
 import { Preview, type Steps } from '../../base/steps';
 import type { Design, DesignResult, ObjectiveCost } from '../../model/results/design-result';
-import { type OutcomeStatus, outcomeOf } from '../../model/results/outcome';
+import type { AnswerOutcome } from '../../model/results/outcome';
+import { trouble, verdictOf } from '../../model/results/verdict';
 import { componentNames, roleOf } from '../../model/sizing/components';
 import type { InputFile } from '../../workspace/files';
 import { alternativesOf } from './alternatives';
@@ -152,7 +160,11 @@ function* answer({ wish, search }: Task): Steps<Designed> {
   if (found === undefined) {
     const result: DesignResult = {
       schema,
-      outcome: outcomeOf('failed', language, message(messages.nothing)),
+      outcome: verdictOf(
+        [{ what: 'design', trouble: trouble('failed', message(messages.nothing)) }],
+        [],
+        language,
+      ),
       ok: false,
       summary: text(message(messages.because, { ...rejected[0] })),
       horizon,
@@ -167,19 +179,18 @@ function* answer({ wish, search }: Task): Steps<Designed> {
     return { result, files: [] };
   }
   const { design, cluster, findings } = found;
-  const { status, doubts } = doubtsOf(found);
+  const doubts = doubtsOf(found);
   const headline = headlineOf(design, wish.options.from !== undefined);
   const cost = costMessage(design.costPerMonth, design.costUnit);
   const isIdle = ({ code }: (typeof findings)[number]) => code === 'plan/idle-key';
   const first: DesignResult = {
     schema,
-    outcome: outcomeOf(
-      status,
+    outcome: designOutcome(
+      found,
+      design.costUnit === 'USD' && !wish.options.from
+        ? [message(messages.priced, { headline, cost }), headline]
+        : [headline],
       language,
-      ...(design.costUnit === 'USD' && !wish.options.from
-        ? [message(messages.priced, { headline, cost })]
-        : []),
-      headline,
     ),
     ok: true,
     summary: text(message(messages.summary, { headline, cost })),
@@ -222,18 +233,38 @@ function* answer({ wish, search }: Task): Steps<Designed> {
 }
 
 /** What keeps the answer from being `ok`. */
-function doubtsOf({ size: { outcome }, cluster, findings }: Found): {
-  status: OutcomeStatus;
-  doubts: Message[];
-} {
-  const doubts = [
+function doubtsOf({ size: { outcome }, cluster, findings }: Found): Message[] {
+  return [
     ...(outcome.status === 'ok'
       ? []
       : [localized((language) => outcome.headline + (language === 'en' ? '.' : '。'))]),
     ...(cluster.demand.subject.workload.knowsQueries ? [] : [message(messages.noQps)]),
     ...(findings.some(({ severity }) => severity === 'warning') ? [message(messages.known)] : []),
   ];
-  return { status: outcome.status === 'ok' && doubts.length > 0 ? 'warning' : outcome.status, doubts };
+}
+
+/** The conditions of `size` on the design, and the design's own. The headline always names the design. */
+function designOutcome(
+  { size, cluster, findings }: Found,
+  headlines: Message[],
+  language: Language,
+): AnswerOutcome {
+  const { knowsQueries } = cluster.demand.subject.workload;
+  const warning = (isTrue: boolean) => (isTrue ? trouble('warning', ...headlines) : undefined);
+  const checks = [
+    ...size.outcome.conditions.map(({ what, status, rests }) => ({
+      what,
+      trouble: status === 'ok' ? undefined : trouble(status, ...headlines),
+      rests: [{ sources: rests }],
+    })),
+    {
+      what: 'workload',
+      trouble: warning(!knowsQueries),
+      rests: knowsQueries ? [] : [{ sources: ['workload.qps'] }],
+    },
+    { what: 'files', trouble: warning(findings.some(({ severity }) => severity === 'warning')) },
+  ];
+  return verdictOf(checks, headlines, language);
 }
 
 function headlineOf({ nodes: all, survives: level }: Found['design'], isGrown: boolean): Message {

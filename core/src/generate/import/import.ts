@@ -16,7 +16,7 @@ import type { ImportedDump, Inventory } from '../../input/import/inventory';
 import { readOtherSql, readPasted } from '../../input/import/read';
 import { schemaOf } from '../../input/import/schema/schema';
 import type { ImportResult } from '../../model/results/import-result';
-import { outcomeOf } from '../../model/results/outcome';
+import { trouble, verdictOf } from '../../model/results/verdict';
 import type { InputFile } from '../../workspace/files';
 import { type Dumped, dumpPath, fromDump } from './from-dumps';
 import { kubernetesFile } from './kubernetes-file';
@@ -194,7 +194,11 @@ function resultOf(
         });
   return {
     schema: 'regionwise/import/1',
-    outcome: outcomeOf(warnings.length > 0 ? 'warning' : 'ok', language, headline),
+    outcome: verdictOf(
+      [{ what: 'sources', trouble: warnings.length > 0 ? trouble('warning', headline) : undefined }],
+      [headline],
+      language,
+    ),
     ...(version !== undefined && { version }),
     nodes: nodes.map(({ component, address, labels = {}, state }) => ({
       component,

@@ -40,10 +40,15 @@ export function loadAssumptions(cluster: Description): Message[] {
   ];
 }
 
-/** Names the components whose CPU use is not known. */
-export function uncheckedLoad(cluster: Description): Message[] {
+/** The components whose CPU use is not known. */
+export function cpuUnchecked(cluster: Description): SizedRole[] {
   const hasTiflash = cluster.nodes.some(({ role }) => role === 'tiflash');
-  const open = roles.filter((role) => (role !== 'tiflash' || hasTiflash) && !knowsCpu(cluster, role));
+  return roles.filter((role) => (role !== 'tiflash' || hasTiflash) && !knowsCpu(cluster, role));
+}
+
+/** Names those components. */
+export function uncheckedLoad(cluster: Description): Message[] {
+  const open = cpuUnchecked(cluster);
   const keys = open.map((role) => `observed.${role}Cpu`).join(', ');
   return open.length === 0
     ? []

@@ -11,8 +11,7 @@ export const statusMarks: Readonly<Record<OutcomeStatus, string>> = {
   unknown: '?',
 };
 
-export interface AnswerOutcome {
-  /** Never `ok` where the answer depends on something unknown, or where the files have errors. */
+export interface Headline {
   readonly status: OutcomeStatus;
   /** At most 80 characters. */
   readonly headline: string;
@@ -20,14 +19,32 @@ export interface AnswerOutcome {
   readonly short?: string;
 }
 
+/** One thing that must hold for a tick. */
+export interface Condition {
+  /** The same in every language: `quorums`, `pd`, `objectives.rto`. */
+  readonly what: string;
+  readonly status: OutcomeStatus;
+  /** The assumed facts that could turn it round, by their key in the plan or by the dump that gives them. */
+  readonly rests: readonly string[];
+  /** Why it is not `ok`. */
+  readonly reason?: string;
+}
+
+/** The verdict of an answer. Its status is that of the worst condition. `verdict.ts` makes it. */
+export interface AnswerOutcome extends Headline {
+  readonly conditions: readonly Condition[];
+  /** The assumptions that are most likely to turn the verdict round, as a sentence. */
+  readonly assumes?: string;
+}
+
 const headlineMost = 80;
 
 /** The headline is the first of the messages that is short enough, else the last one cut. The last one gives the short form. */
-export function outcomeOf(
+export function headlineOf(
   status: OutcomeStatus,
   language: Language,
   ...choices: readonly Message[]
-): AnswerOutcome {
+): Headline {
   const texts = choices.map((choice) => render(choice, language));
   const headline =
     texts.find(({ length }) => length <= headlineMost) ?? `${texts.at(-1)?.slice(0, headlineMost - 1)}…`;
@@ -51,11 +68,11 @@ function shortMessage({ template, args }: Message): Message {
 }
 
 /** `✓ Survives the loss of any one zone`. */
-export function formatOutcome({ status, headline }: AnswerOutcome): string {
+export function formatOutcome({ status, headline }: Headline): string {
   return `${statusMarks[status]} ${headline}`;
 }
 
 /** `✓ Survives any one zone`: the short form where there is one. */
-export function formatShortOutcome({ status, headline, short = headline }: AnswerOutcome): string {
+export function formatShortOutcome({ status, headline, short = headline }: Headline): string {
   return `${statusMarks[status]} ${short}`;
 }

@@ -92,7 +92,7 @@ export function summaryOf(
     figures: [],
     ...parts,
     subject: [...parts.subject, result.path],
-    notes: [...warning, ...notes],
+    notes: [...warning, ...notes, ...(outcome.assumes === undefined ? [] : [{ text: outcome.assumes }])],
     next: keepsSteps ? next : [fix],
     sections: [...sections, assumed].filter(
       ({ text, items, table }) => Boolean(text) || Boolean(items?.length) || Boolean(table?.rows.length),

@@ -1,8 +1,8 @@
 import { sanitizeLine } from '#core/base';
-import { type AnswerOutcome, formatOutcome } from '#core/model';
+import { formatOutcome, type Headline } from '#core/model';
 import type { Style } from '../style';
 
 /** The first line of an answer: its mark and its headline. */
-export function outcomeLine(outcome: AnswerOutcome, style: Style): string {
+export function outcomeLine(outcome: Headline, style: Style): string {
   return style.status(outcome.status)(sanitizeLine(formatOutcome(outcome)));
 }

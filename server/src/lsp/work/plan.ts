@@ -8,8 +8,9 @@ import {
   describeCluster,
   formatOutcome,
   formatShortOutcome,
-  outcomeOf,
   statusMarks,
+  trouble,
+  verdictOf,
 } from '#core/model';
 import { inlineMarkdown, sizeSummary, summaryMarkdown } from '#core/present';
 import type { Asked } from './asked';
@@ -55,14 +56,19 @@ export function* plan(
         formatShortOutcome(outcome),
         `${mark} ${question === 'needs' ? 'workload' : question}`,
       ],
-      markdown: inlineMarkdown(outcome === found ? `${mark} ${sentence}` : formatOutcome(outcome)),
-      tab: outcome !== found ? 'findings' : isCapacity ? 'capacity' : 'failures',
+      markdown: inlineMarkdown(
+        outcome.headline === found.headline ? `${mark} ${sentence}` : formatOutcome(outcome),
+      ),
+      tab: outcome.headline !== found.headline ? 'findings' : isCapacity ? 'capacity' : 'failures',
     };
   };
   if (question === 'needs') {
     const answer = sizeDescribed(cluster, own, language);
     if (!answer.ok)
-      return answerOf(outcomeOf('failed', language, answer.problem), render(answer.problem, language));
+      return answerOf(
+        verdictOf([{ what: 'nodes', trouble: trouble('failed', answer.problem) }], [], language),
+        render(answer.problem, language),
+      );
     const summary = sizeSummary(withErrors(answer.result, cluster, analysis, language), { language });
     return { ...answerOf(answer.result.outcome, ''), markdown: summaryMarkdown(summary, { language }) };
   }
@@ -72,7 +78,7 @@ export function* plan(
   if (judgement === undefined) return undefined;
   const fail = question === 'rto' ? judgement.failure : undefined;
   return {
-    ...answerOf(judgedOutcome(judgement, language), render(judgement.message, language)),
+    ...answerOf(judgedOutcome(judgement, question, language), render(judgement.message, language)),
     ...(fail ? { fail } : {}),
   };
 }

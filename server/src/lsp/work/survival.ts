@@ -53,7 +53,7 @@ export function* survival(
   const summary = summaryMarkdown(surviveSummary(result, { language }), { language });
   return {
     titles: [formatShortOutcome(outcome), `${statusMarks[outcome.status]} ${messages.seeReport[language]}`],
-    tab: outcome === found.result.outcome ? 'failures' : 'findings',
+    tab: outcome.headline === found.result.outcome.headline ? 'failures' : 'findings',
     headline: formatOutcome(outcome),
     sentence: result.verdict,
     markdown: [summary, ...exampleMarkdown(found.derivation, language)].join('\n\n'),

@@ -1,0 +1,93 @@
+/** What the conditions of a verdict take for granted where no file gives a fact. */
+
+import { localized, message, type Template } from '../../base/messages/message';
+import { joinList } from '../../base/messages/punctuation';
+import { cpuUnchecked } from '../../model/capacity/load-assumptions';
+import type { Description } from '../../model/description/describe';
+import { type Fact, factSources } from '../../model/description/facts';
+import type { Assumption } from '../../model/results/verdict';
+import { scopeName } from '../../model/sizing/components';
+
+const messages = {
+  withSource: { en: '{clause} (`{source}`)', 'zh-cn': '{clause}（`{source}`）' },
+  ownNodes: { en: 'each Pod has a Node of its own', 'zh-cn': '每个 Pod 独占一个 Node' },
+  load: { en: 'the remaining {scopes} can carry the load', 'zh-cn': '剩余的 {scopes} 能够承载负载' },
+} satisfies Record<string, Template>;
+
+/** The usual value of each fact that a running cluster may hide. */
+const usualValues: Partial<Record<Fact, Template>> = {
+  replicas: { en: 'PD keeps 3 replicas', 'zh-cn': 'PD 维持 3 副本' },
+  storeStates: { en: 'all stores are up', 'zh-cn': '所有 store 均正常' },
+  memberStates: { en: 'all PD members are up', 'zh-cn': '所有 PD 成员均正常' },
+  storeLabels: { en: 'no two machines fail together', 'zh-cn': '任意两台机器不会同时故障' },
+};
+
+/** Those of the facts that are neither measured nor stated. An unknown one stays in view. */
+export function assumedFacts({ standings }: Description, ...facts: Fact[]): Assumption[] {
+  return facts.flatMap((fact): Assumption[] => {
+    const [source, usual] = [factSources[fact], usualValues[fact]];
+    if (standings[fact] === 'measured' || standings[fact] === 'stated') return [];
+    if (standings[fact] === 'assumed' || usual === undefined) return [{ sources: [source] }];
+    return [{ sources: [source], clause: message(messages.withSource, { clause: message(usual), source }) }];
+  });
+}
+
+/** Where the copies are, and which of them are there. */
+export function quorumAssumptions(cluster: Description): Assumption[] {
+  return [
+    ...assumedFacts(cluster, 'replicas', 'storeStates', 'storeLabels', 'locationLabels', 'rules'),
+    ...nodeAssumptions(cluster, 'tikv'),
+  ];
+}
+
+export function pdAssumptions(cluster: Description): Assumption[] {
+  return [...assumedFacts(cluster, 'memberStates'), ...nodeAssumptions(cluster, 'pd')];
+}
+
+/** A cluster that lists no TiDB is taken to have one that stays up. */
+export function tidbAssumptions(cluster: Description): Assumption[] {
+  const isListed = cluster.nodes.some(({ role }) => role === 'tidb');
+  const source = cluster.isKubernetes ? 'kubectl get pods -o wide' : factSources.serverStates;
+  const states = isListed ? assumedFacts(cluster, 'serverStates') : [{ sources: [source] }];
+  return [...states.map((one) => ({ ...one, sources: [source] })), ...nodeAssumptions(cluster, 'tidb')];
+}
+
+/** Pods whose Node no file names count as machines of their own. */
+function nodeAssumptions({ nodes }: Description, role: string): Assumption[] {
+  const source = 'kubectl get pods -o wide';
+  return nodes.some((node) => node.role === role && node.machine === `pod ${node.id}`)
+    ? [
+        {
+          sources: [source],
+          clause: message(messages.withSource, { clause: message(messages.ownNodes), source }),
+        },
+      ]
+    : [];
+}
+
+/** The key of the plan that says where nodes stand. */
+export function locationAssumption({ isKubernetes }: Description): Assumption {
+  return { sources: [isKubernetes ? 'sites' : 'hosts'] };
+}
+
+/** The components whose CPU use is neither measured nor modelled are taken to have room. */
+export function loadAssumption(cluster: Description): Assumption[] {
+  const roles = cpuUnchecked(cluster);
+  if (roles.length === 0) return [];
+  const scopes = localized((language) => joinList(roles.map(scopeName), language));
+  const clause = message(messages.withSource, {
+    clause: message(messages.load, { scopes }),
+    source: 'workload.qps',
+  });
+  return [{ sources: ['workload.qps', ...roles.map((role) => `observed.${role}Cpu`)], clause }];
+}
+
+/** Without the amount of data or the size of the disks, rebuilt copies are taken to fit. */
+export function roomAssumptions({ data, stores }: Description): Assumption[] {
+  const lacksDisk = stores.some(({ node, store }) => node.role === 'tikv' && store.capacityBytes === 0);
+  const sources = [
+    ...(data.isAssumed ? ['workload.data'] : []),
+    ...(lacksDisk ? ['hardware.tikv.disk'] : []),
+  ];
+  return sources.length === 0 ? [] : [{ sources }];
+}

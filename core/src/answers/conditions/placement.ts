@@ -1,0 +1,23 @@
+/** Whether the quorums after a failure depend on labels or settings that were not seen. */
+
+import { type Message, message, type Template } from '../../base/messages/message';
+import type { Description } from '../../model/description/describe';
+
+const messages = {
+  storeLabels: { en: 'the stores’ labels keep the copies apart', 'zh-cn': 'store 标签能将副本分散开' },
+  locationLabels: { en: 'location-labels lists {level}', 'zh-cn': 'location-labels 包含 {level}' },
+} satisfies Record<string, Template>;
+
+/**
+ * What must be true for a domain with so many TiKV stores to hold only one copy of each Region, as a clause that follows "if".
+ * Undefined where it is known. A single store never holds two copies.
+ */
+export function placementDoubt(
+  { standings }: Description,
+  stores: number,
+  level: string,
+): Message | undefined {
+  if (stores < 2) return undefined;
+  if (standings.storeLabels === 'unknown') return message(messages.storeLabels);
+  return standings.locationLabels === 'unknown' ? message(messages.locationLabels, { level }) : undefined;
+}

@@ -1,0 +1,93 @@
+/** Makes the verdict of every answer from its conditions. */
+
+import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
+import { joinList } from '../../base/messages/punctuation';
+import { type AnswerOutcome, type Condition, headlineOf, type OutcomeStatus } from './outcome';
+
+/** A fact that no file gives, and that a condition takes for granted. */
+export interface Assumption {
+  /** Its keys in the plan, or the dump that gives it. */
+  readonly sources: readonly string[];
+  /** A clause that follows "Assumes that". Only an assumption that has one stays in view. */
+  readonly clause?: Message;
+}
+
+/** Why a condition does not simply hold. */
+export interface Trouble {
+  readonly status: Exclude<OutcomeStatus, 'ok'>;
+  /** The fullest wording first. */
+  readonly headlines: readonly Message[];
+  /** Among troubles of one status, the heaviest makes the headline, and then the first. Default 0. */
+  readonly weight?: number;
+}
+
+/** A condition before it is put into a language. It holds if it has no trouble. */
+export interface Check {
+  readonly what: string;
+  readonly trouble?: Trouble | undefined;
+  readonly rests?: readonly Assumption[];
+}
+
+/** From the best to the worst. */
+const statuses: readonly OutcomeStatus[] = ['ok', 'warning', 'unknown', 'failed'];
+
+/** More assumptions than this are not read. */
+const shownMost = 3;
+
+const assumes: Template = { en: 'Assumes that {clauses}.', 'zh-cn': '前提：{clauses}。' };
+
+export function trouble(status: Trouble['status'], ...headlines: Message[]): Trouble {
+  return { status, headlines };
+}
+
+export function isWorse(status: OutcomeStatus, than: OutcomeStatus): boolean {
+  return statuses.indexOf(status) > statuses.indexOf(than);
+}
+
+/** The worst trouble gives the mark and the headline. `good` is the headline where all conditions hold. */
+export function verdictOf(
+  checks: readonly Check[],
+  good: readonly Message[],
+  language: Language,
+): AnswerOutcome {
+  const rank = ({ status }: Trouble) => statuses.indexOf(status);
+  const [worst] = checks
+    .flatMap((check) => check.trouble ?? [])
+    .sort((a, b) => rank(b) - rank(a) || (b.weight ?? 0) - (a.weight ?? 0));
+  const clauses = checks
+    .flatMap(({ rests = [] }) => rests)
+    .flatMap(({ clause }) => (clause === undefined ? [] : render(clause, language)));
+  const shown = worst?.status === 'failed' ? [] : [...new Set(clauses)].slice(0, shownMost);
+  return {
+    ...headlineOf(worst?.status ?? 'ok', language, ...(worst?.headlines ?? good)),
+    conditions: checks.map((check) => conditionOf(check, language)),
+    ...(shown.length > 0 && {
+      assumes: render(message(assumes, { clauses: joinList(shown, language) }), language),
+    }),
+  };
+}
+
+/** Adds a condition to a verdict. It takes over the headline if it is worse than all others, or with `leads` as bad. */
+export function withCheck(
+  outcome: AnswerOutcome,
+  check: Check,
+  language: Language,
+  leads = false,
+): AnswerOutcome {
+  const conditions = [...outcome.conditions, conditionOf(check, language)];
+  const { status = 'ok', headlines = [] } = check.trouble ?? {};
+  const takesOver = leads ? !isWorse(outcome.status, status) : isWorse(status, outcome.status);
+  if (!takesOver || status === 'ok') return { ...outcome, conditions };
+  const kept = status !== 'failed' && outcome.assumes !== undefined && { assumes: outcome.assumes };
+  return { ...headlineOf(status, language, ...headlines), conditions, ...kept };
+}
+
+function conditionOf({ what, trouble, rests = [] }: Check, language: Language): Condition {
+  const [reason] = trouble?.headlines ?? [];
+  return {
+    what,
+    status: trouble?.status ?? 'ok',
+    rests: [...new Set(rests.flatMap(({ sources }) => sources))],
+    ...(reason && { reason: render(reason, language) }),
+  };
+}

@@ -1,0 +1,104 @@
+import { strict as assert } from 'node:assert';
+import { simulate, survive } from '#core/index';
+import { type AnswerOutcome, formatOutcome } from '#core/model/results/outcome';
+import { filesOf, type Hidden, type Shape } from './clusters';
+
+const usual: Shape = { tikv: [1, 1, 2, 2, 3, 3], pd: [1, 2, 3], tidb: [1, 2] };
+
+const broken = ({ conditions }: AnswerOutcome) =>
+  conditions.flatMap(({ what, status }) => (status === 'ok' ? [] : `${what} ${status}`)).join(', ');
+
+/** The conditions that do not hold are those of `survive`, and of a simulated failure of z1. */
+const rows: readonly (readonly [
+  name: string,
+  Partial<Shape>,
+  Hidden[],
+  headline: string,
+  conditions: string,
+])[] = [
+  ['a healthy cluster', {}, [], '✓ Survives the loss of any one zone', ''],
+  [
+    'the same without dumps and load',
+    {},
+    ['states of stores', 'states of members', 'load'],
+    '✓ Survives the loss of any one zone',
+    '',
+  ],
+  ['two PD in a zone', { pd: [1, 1, 2] }, [], '✕ Losing one zone can stop the cluster', 'pd failed'],
+  ['all TiDB in a zone', { tidb: [1, 1] }, [], '✕ Losing one zone can stop the cluster', 'tidb failed'],
+  ['busy TiDB', { tidbCpu: 70 }, [], '✕ Losing one host can overload TiDB', 'load failed'],
+  ['PD without zones', {}, ['zones of PD'], '? Survives a zone, if the 3 PD are in 3 zones', 'pd unknown'],
+  [
+    'five of them',
+    { pd: [1, 1, 2, 2, 3] },
+    ['zones of PD'],
+    '? Survives a zone, if no zone has more than 2 of the PD',
+    'pd unknown',
+  ],
+  [
+    'PD and TiDB without zones',
+    {},
+    ['zones of PD', 'zones of TiDB', 'load'],
+    '? Survives a zone, if the 3 PD are in 3 zones and TiDB is in 2 zones',
+    'pd unknown, tidb unknown',
+  ],
+  [
+    'one TiFlash',
+    { tiflash: [1] },
+    [],
+    '▲ Survives the loss of any one zone, but TiFlash queries fail',
+    'tiflash warning',
+  ],
+  [
+    'one TiFlash replica on two nodes',
+    { tiflash: [1, 2] },
+    [],
+    '▲ Survives the loss of any one zone, but TiFlash queries fail',
+    'tiflash warning',
+  ],
+  [
+    'two TiFlash replicas in one zone',
+    { tiflash: [1, 1], tiflashReplicas: 2 },
+    [],
+    '▲ Survives the loss of any one zone, but TiFlash queries fail',
+    'tiflash warning',
+  ],
+  [
+    'two TiFlash replicas in two zones',
+    { tiflash: [1, 1, 2, 2], tiflashReplicas: 2 },
+    [],
+    '✓ Survives the loss of any one zone',
+    '',
+  ],
+];
+
+describe('the conditions of a verdict', () => {
+  for (const [name, shape, hidden, headline, conditions] of rows) {
+    it(`${name}: ${headline}`, () => {
+      const files = filesOf({ ...usual, ...shape }, ...hidden);
+      const [survived, simulated] = [survive(files), simulate(files, { fail: 'zone=z1', untilMs: 120_000 })];
+      assert.ok(survived.ok && simulated.ok);
+      const own = ({ conditions: all, ...rest }: AnswerOutcome) => ({
+        ...rest,
+        conditions: all.filter(({ what }) => what !== 'files' && what !== 'requests'),
+      });
+      assert.equal(formatOutcome(survived.result.outcome), headline);
+      assert.equal(broken(own(survived.result.outcome)), conditions);
+      assert.equal(broken(own(simulated.result.outcome)), conditions);
+    });
+  }
+
+  it('warns in both commands where the disks have no room for the copies of a machine', () => {
+    const files = filesOf({ ...usual, usedGb: 600 }, 'states of stores');
+    for (const answer of [survive(files), simulate(files, { fail: 'machine=10.0.1.1' })]) {
+      assert.ok(answer.ok);
+      assert.match(broken(answer.result.outcome), /repair warning/);
+    }
+  });
+
+  it('keeps an unchecked load in view', () => {
+    const answer = survive(filesOf(usual, 'load'));
+    assert.ok(answer.ok);
+    assert.match(answer.result.outcome.assumes ?? '', /the remaining TiDB and TiKV can carry the load/);
+  });
+});
