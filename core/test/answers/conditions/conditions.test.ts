@@ -89,7 +89,7 @@ describe('the conditions of a verdict', () => {
   }
 
   it('warns in both commands where the disks have no room for the copies of a machine', () => {
-    const files = filesOf({ ...usual, usedGb: 600 }, 'states of stores');
+    const files = filesOf({ ...usual, usedGb: 740 }, 'states of stores');
     for (const answer of [survive(files), simulate(files, { fail: 'machine=10.0.1.1' })]) {
       assert.ok(answer.ok);
       assert.match(broken(answer.result.outcome), /repair warning/);

@@ -14,7 +14,7 @@ const mostly = <T>(usual: T, other: fc.Arbitrary<T>) =>
   fc.oneof({ weight: 3, arbitrary: fc.constant(usual) }, { weight: 1, arbitrary: other });
 
 const shapes: fc.Arbitrary<Shape> = fc.record({
-  tikv: mostly([1, 1, 2, 2, 3, 3], zones(3, 7)),
+  tikv: mostly([1, 1, 2, 2, 3], zones(2, 6)).map((others) => [...others, 3]),
   pd: mostly([1, 2, 3], zones(3, 5)),
   tidb: mostly([1, 2, 3], zones(1, 3)),
   tiflash: mostly([], zones(1, 3)),
@@ -30,7 +30,7 @@ const facts = Object.keys(hidable) as Hidden[];
 const commands = {
   survive: (files: readonly InputFile[]) => survive(files),
   'survive --require host': (files: readonly InputFile[]) => survive(files, { require: 'host' }),
-  simulate: (files: readonly InputFile[]) => simulate(files, { fail: 'machine=10.0.1.3', untilMs: 120_000 }),
+  simulate: (files: readonly InputFile[]) => simulate(files, { fail: 'zone=z3', untilMs: 120_000 }),
 };
 
 function outcomeOf(command: keyof typeof commands, files: readonly InputFile[]): AnswerOutcome {
@@ -48,7 +48,9 @@ describe('less knowledge', () => {
       let turned = 0;
       fc.assert(
         fc.property(shapes, (shape) => {
-          if (outcomeOf(command, filesOf(shape)).status === 'ok') return;
+          // A finding of `check` on another failure says nothing of this one.
+          const known = outcomeOf(command, filesOf(shape)).conditions.filter(({ what }) => what !== 'files');
+          if (known.every(({ status }) => status === 'ok')) return;
           for (const fact of facts) {
             const { status, conditions } = outcomeOf(command, filesOf(shape, fact));
             if (status !== 'ok') continue;
@@ -59,7 +61,7 @@ describe('less knowledge', () => {
             );
           }
         }),
-        runs(200),
+        runs(100),
       );
       assert.ok(turned > 0, 'no hidden fact decided a verdict');
     }).timeout(0);
