@@ -2,9 +2,11 @@
 
 import { type Message, message, type Template } from '../../../base/messages/message';
 import type { ImportedTable, Read } from '../inventory';
+import type { Row } from '../terminal/block';
+import { cell, countOf, isCompressed, listOf, nameOf } from './size-cells';
+import { withoutSums } from './size-sums';
+import { checkUnits } from './size-units';
 import { isSystemSchema } from './system-schemas';
-
-type Row = ReadonlyMap<string, string>;
 
 const messages = {
   notNumber: {
@@ -15,6 +17,14 @@ const messages = {
     en: 'The sizes lack INDEX_LENGTH, so indexes are not counted. Select that column too.',
     'zh-cn': '表大小缺少 INDEX_LENGTH 列，因此未计入索引。请同时查询该列。',
   },
+  repeated: {
+    en: 'The sizes repeat the same row for {tables}. It is counted once.',
+    'zh-cn': '表大小中 {tables} 的数据行完全重复，仅计一次。',
+  },
+  added: {
+    en: 'The sizes have several rows for {tables}. They are added up, as for partitions or for tables of several databases.',
+    'zh-cn': '表大小中 {tables} 有多行，已按分区或不同库的同名表累加。',
+  },
   compressed: {
     en: 'The sizes of compressed tables, such as {table}, are too small. Put their size before compression into the plan.',
     'zh-cn': '压缩表（如 {table}）的大小偏小。请在规划文件中改用压缩前的大小。',
@@ -24,25 +34,34 @@ const messages = {
 const countColumns = ['table_rows', 'avg_row_length', 'data_length', 'index_length'];
 const keyColumns = ['tidb_pk_type', 'tidb_row_id_sharding_info'];
 
-/** Column names are in lower case. Leaves out views and system schemas. Undefined for the rows of another table. */
+/** Column names are in lower case. Leaves out views, system schemas and rows of sums. Undefined for the rows of another table. */
 export function readTableSizes(rows: readonly Row[]): Read {
   const [first] = rows;
   if (!first?.has('table_name') || ![...countColumns, ...keyColumns].some((column) => first.has(column)))
     return undefined;
-  const own = rows.filter(holdsData);
+  const listed = withoutSums(rows);
+  const own = listed.rows.filter(holdsData);
   const countedBy = counterOf(own);
   const tables = new Map<string, ImportedTable>();
+  const [seen, repeated, added] = [new Set<string>(), new Set<string>(), new Set<string>()];
   for (const row of own) {
     const name = nameOf(row);
     const counts = countColumns.map((column) => countOf(cell(row, column)));
     const column = countColumns[counts.findIndex(Number.isNaN)];
     if (column !== undefined) {
       const args = { column: column.toUpperCase(), table: name, text: cell(row, column) ?? '' };
-      return { ok: false, problem: message(messages.notNumber, args) };
+      return { ok: false, problem: message(messages.notNumber, args), line: rows.indexOf(row) + 1 };
     }
     const [count, rowBytes, data, index = 0] = counts;
     // A name comes again for each partition, or where TABLE_SCHEMA was not selected.
     const before = tables.get(name);
+    const key = `${counts} ${name}`;
+    if (seen.has(key) && cell(row, 'table_schema') !== undefined) {
+      repeated.add(name);
+      continue;
+    }
+    seen.add(key);
+    if (before !== undefined) added.add(name);
     const meanBytes = rowBytes ?? (data !== undefined && count ? Math.round(data / count) : undefined);
     tables.set(name, {
       name,
@@ -54,40 +73,23 @@ export function readTableSizes(rows: readonly Row[]): Read {
       countedBy,
     });
   }
-  const warnings: Message[] = [];
+  const units = checkUnits(own);
+  if (units?.isCertain) return { ok: false, problem: units.problem, line: rows.indexOf(units.row) + 1 };
+  const warnings: Message[] = [...listed.warnings, ...(units === undefined ? [] : [units.problem])];
+  if (repeated.size > 0) warnings.push(message(messages.repeated, { tables: listOf([...repeated]) }));
+  if (added.size > 0) warnings.push(message(messages.added, { tables: listOf([...added]) }));
   if (first.has('data_length') && !first.has('index_length')) warnings.push(message(messages.noIndexLength));
   const compressed = own.find(isCompressed);
   if (compressed !== undefined) warnings.push(message(messages.compressed, { table: nameOf(compressed) }));
   return { ok: true, result: [{ tables: [...tables.values()], warnings }] };
 }
 
-function cell(row: Row, column: string): string | undefined {
-  const text = row.get(column)?.trim();
-  return text === undefined || /^(?:|NULL|\\N|\(null\)|<null>)$/i.test(text) ? undefined : text;
-}
-
-function nameOf(row: Row): string {
-  const [database, table] = [row.get('table_schema'), row.get('table_name') ?? ''];
-  return database ? `${database}.${table}` : table;
-}
-
 /** Without TABLE_TYPE, a view shows by having no counts. MariaDB has a type of its own for tables with a history. */
 function holdsData(row: Row): boolean {
-  if (!row.get('table_name') || isSystemSchema(cell(row, 'table_schema'))) return false;
+  if (isSystemSchema(cell(row, 'table_schema'))) return false;
   const type = cell(row, 'table_type');
   if (type !== undefined) return /^(?:BASE TABLE|SYSTEM VERSIONED)$/i.test(type);
   return [...countColumns, ...keyColumns].some((column) => cell(row, column) !== undefined);
-}
-
-/** Also as spreadsheets write it: `3,3471E+11`, `1.234.567`, `412,00`. NaN for anything else. */
-function countOf(text: string | undefined): number | undefined {
-  if (text === undefined) return undefined;
-  const grouped = /^(\d{1,3}([,.'\s])\d{3}(?:\2\d{3})*)(?:(?!\2)[.,]0+)?$/.exec(text)?.[1];
-  if (grouped !== undefined) return Number(grouped.replace(/\D/g, ''));
-  const count = /^\d+(?:[.,]0+|(?:[.,]\d+)?E\+?\d+)?$/i.test(text)
-    ? Number(text.replace(',', '.'))
-    : Number.NaN;
-  return count <= 1e18 ? Math.round(count) : Number.NaN;
 }
 
 /** TiDB calls its engine InnoDB too. Without its own columns it shows by lengths that are not whole pages. */
@@ -113,10 +115,4 @@ function keyOf(row: Row): Pick<ImportedTable, 'primary' | 'clustered'> {
 function policyOf(row: Row): Pick<ImportedTable, 'policy'> {
   const policy = cell(row, 'tidb_placement_policy_name');
   return policy === undefined ? {} : { policy };
-}
-
-function isCompressed(row: Row): boolean {
-  return ['row_format', 'create_options', 'engine'].some((column) =>
-    /compress|rocksdb|tokudb|archive/i.test(cell(row, column) ?? ''),
-  );
 }

@@ -4,6 +4,7 @@ import { message } from '../../../base/messages/message';
 import { type Block, broken, type Position, rowOf } from '../terminal/block';
 import { isPrompt, type Line, nextFilled } from '../terminal/lines';
 import { messages } from '../terminal/messages';
+import { addStray, endOfNotes, withStrayLines } from './stray';
 import { isBorder, isFreeText, type ReaderFor, rowsInSet, type Table } from './table';
 
 /** Reads from the top border, or from the header where a selection began there. */
@@ -13,7 +14,7 @@ export function readBox({ lines, at }: Position, readerFor: ReaderFor): Block | 
   if (!hasTop && !text(at).startsWith('| ')) return undefined;
   const header = hasTop ? nextFilled(lines, at + 1) : at;
   const rule = nextFilled(lines, header + 1);
-  const columns = piecesOf(text(header)).map((name) => name.trim().toLowerCase());
+  const columns = namesOf(text(header));
   const reader = readerFor(columns);
   if (reader === undefined && !hasTop) return undefined;
   if (reader === undefined) return { end: endOfOther(lines, header), read: undefined };
@@ -21,9 +22,18 @@ export function readBox({ lines, at }: Position, readerFor: ReaderFor): Block | 
 
   const rows: Table['rows'][number][] = [];
   let index = nextFilled(lines, rule + 1);
-  while (!isBorder(text(index))) {
-    if (!text(index).startsWith('|')) return broken(lines, index - 1, message(messages.cutBox));
-    const end = columns.some(isFreeText) ? endOfRow(lines, index) : index + 1;
+  const stray: number[] = [];
+  const isRow = (at: number) => isWholeRow(text(at), columns) && readerFor(namesOf(text(at))) === undefined;
+  // Some clients draw a border below each row, or above a row of sums.
+  while (!isBorder(text(index)) || isRow(index + 1)) {
+    if (isBorder(text(index))) index++;
+    if (!text(index).startsWith('|')) {
+      const next = endOfNotes(lines, index, (line) => line.includes('|'));
+      if (!isRow(next)) return broken(lines, index - 1, message(messages.cutBox));
+      addStray(stray, lines.slice(index, next));
+      index = next;
+    }
+    const end = columns.some(isFreeText) ? endOfRow(lines, index, columns) : index + 1;
     const row = lines.slice(index, end).map((line) => line.text);
     const cells = cellsOf(row.join('\n').trimEnd(), columns, text(rule));
     if (cells === undefined) return broken(lines, end - 1, message(messages.badRow));
@@ -35,7 +45,8 @@ export function readBox({ lines, at }: Position, readerFor: ReaderFor): Block | 
   if (count !== undefined && count !== rows.length) {
     return broken(lines, footer, message(messages.rowCount, { count, found: rows.length }));
   }
-  return { end: count === undefined ? index + 1 : footer + 1, read: reader({ columns, rows }) };
+  const read = withStrayLines(reader({ columns, rows }), stray);
+  return { end: count === undefined ? index + 1 : footer + 1, read };
 }
 
 function endOfOther(lines: readonly Line[], from: number): number {
@@ -49,14 +60,25 @@ function endOfOther(lines: readonly Line[], from: number): number {
 }
 
 /** A cell may hold line breaks: its row goes on until a line ends in `|` and another row or the border follows. */
-function endOfRow(lines: readonly Line[], from: number): number {
+function endOfRow(lines: readonly Line[], from: number, columns: readonly string[]): number {
+  const isWhole = (index: number) => isWholeRow(lines[index]?.text.trimEnd() ?? '', columns);
   for (let index = from; index < lines.length; index++) {
+    // A cell does not swallow the next row.
+    if (index > from && isWhole(index)) return from + 1;
     const next = lines[nextFilled(lines, index + 1)]?.text ?? '';
     const isClosed = lines[index]?.text.trimEnd().endsWith('|');
     if (next === '' || isBorder(next) || isPrompt(next) || (isClosed && next.startsWith('| ')))
       return index + 1;
   }
   return lines.length;
+}
+
+function isWholeRow(text: string, columns: readonly string[]): boolean {
+  return text.startsWith('| ') && text.endsWith(' |') && piecesOf(text).length >= columns.length;
+}
+
+function namesOf(header: string): string[] {
+  return piecesOf(header).map((name) => name.trim().toLowerCase());
 }
 
 function piecesOf(row: string): string[] {

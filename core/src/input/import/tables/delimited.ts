@@ -1,94 +1,131 @@
 /** Rows with tabs, as `mysql -B` prints them, and a spreadsheet's CSV with commas or semicolons. */
 
-import { dsvFormat } from 'd3-dsv';
 import { message } from '../../../base/messages/message';
 import { type Block, broken, type Position, rowOf, withOpenEnd } from '../terminal/block';
 import { isBlank, isPrompt, type Line, nextFilled } from '../terminal/lines';
 import { messages } from '../terminal/messages';
+import { cellsOf, type DelimitedRecord, type Layout, recordAt } from './records';
+import { RowShape } from './row-shape';
+import { addStray, isOtherOutput, withStrayLines } from './stray';
 import { isFreeText, type ReaderFor, type Table } from './table';
 
-const headerStart = /^"?[a-z_][\w ]{0,40}"?([\t;,])/i;
-const batchEscapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', '0': '\0', '\\': '\\' };
+const headerStart = /^"?[a-z_][\w ]{0,40}"? *([\t;,])/i;
+const headerLengthMost = 16_384;
 
+interface Reading {
+  readonly lines: readonly Line[];
+  readonly layout: Layout;
+  readonly shape: RowShape;
+  readonly isKnownHeader: (index: number) => boolean;
+}
+
+/** Every line up to the last row is read, refused, or named in a warning. */
 export function readDelimited({ lines, at }: Position, readerFor: ReaderFor): Block | undefined {
-  const header = headerOf(lines[at]?.text ?? '');
-  const reader = header && readerFor(header.columns);
-  if (header === undefined || reader === undefined) return undefined;
-  const { columns, delimiter } = header;
+  const layout = headerAt(lines, at);
+  const reader = layout && readerFor(layout.columns);
+  if (layout === undefined || reader === undefined) return undefined;
+  const { columns } = layout;
+  const isKnownHeader = (index: number) => readerFor(headerAt(lines, index)?.columns ?? []) !== undefined;
+  const shape = new RowShape(layout);
+  const reading = { lines, layout, shape, isKnownHeader };
   const rows: Table['rows'][number][] = [];
-  let index = at + 1;
-  while (index < lines.length) {
-    const { text = '', number = 0 } = lines[index] ?? {};
-    if (isPrompt(text) || readerFor(headerOf(text)?.columns ?? []) !== undefined) break;
-    if (isBlank(text)) {
-      // Some pastes have an empty line after each row.
-      const next = nextFilled(lines, index);
-      if (split(lines[next]?.text ?? '', delimiter).length !== columns.length) break;
-      index = next;
+  const stray: number[] = [];
+  let apart: number | undefined;
+  let end = at + 1;
+  for (let index = nextFilled(lines, end); index < lines.length; index = nextFilled(lines, end)) {
+    if (isKnownHeader(index)) break;
+    const record = rowAt(reading, index);
+    if (record !== undefined) {
+      const { cells } = record;
+      shape.learn(cells);
+      if (cells.some(Boolean)) rows.push({ cells: rowOf(columns, cells), line: lines[index]?.number ?? 0 });
+      end = record.end;
       continue;
     }
-    // One word may be what is left of a row. Other text without a delimiter is other output.
-    if (!text.includes(delimiter) && !/^"?[\w.:-]+"?$/.test(text)) break;
-    if (beginsOther(text, lines[index + 1]?.text ?? '', columns.length)) break;
-    const end = endOfRecord(lines, index, delimiter);
-    if (end === undefined) return broken(lines, index, message(messages.badRow));
-    const record = lines.slice(index, end).map((line) => line.text);
-    const cells = split(record.join('\n'), delimiter);
-    // Editors trim the tab before an empty comment.
-    const isTrimmed =
-      cells.length === columns.length - 1 && columns.at(-1) === 'table_comment' && end < lines.length;
-    if (cells.length !== columns.length && !isTrimmed) return broken(lines, index, message(messages.badRow));
-    if (cells.some((cell) => cell !== '')) rows.push({ cells: rowOf(columns, cells), line: number });
-    index = end;
+    // `mysql -B --raw` prints the further lines of a comment below its row.
+    const isInComment =
+      layout.delimiter === '\t' &&
+      columns.at(-1) === 'table_comment' &&
+      !!rows.at(-1)?.cells.get('table_comment');
+    const next = nextRow(reading, index);
+    const gap = lines.slice(index, next ?? index);
+    if (next === undefined || gap.some(({ text }) => isOtherOutput(text))) {
+      if (breaksOff(reading, index, isInComment)) return broken(lines, index, message(messages.badRow));
+      apart = next === undefined ? undefined : lines[next]?.number;
+      break;
+    }
+    const damaged = gap.findIndex(({ text }) => shape.isDamagedRow(text, isInComment));
+    if (damaged >= 0) return broken(lines, index + damaged, message(messages.badRow));
+    if (!isInComment) addStray(stray, gap);
+    end = next;
   }
   if (rows.length === 0) return broken(lines, at, message(messages.badRow));
-  const block = { end: index, read: reader({ columns, rows }) };
+  const block = { end, read: withStrayLines(reader({ columns, rows }), stray, apart) };
   return isFreeText(columns.at(-1)) ? block : withOpenEnd(lines, block);
 }
 
-function headerOf(text: string): { columns: string[]; delimiter: string } | undefined {
-  const delimiter = headerStart.exec(text)?.[1];
-  // A list of columns in a query has spaces after its commas.
-  if (delimiter === undefined || (delimiter === ',' && /^\w+, |,$/.test(text) && !/,,$/.test(text)))
-    return undefined;
-  return { delimiter, columns: split(text, delimiter).map((name) => name.toLowerCase()) };
+function headerAt(lines: readonly Line[], at: number): Layout | undefined {
+  const text = lines[at]?.text ?? '';
+  const delimiter = text.length > headerLengthMost ? undefined : headerStart.exec(text)?.[1];
+  if (delimiter !== '\t' && delimiter !== ',' && delimiter !== ';') return undefined;
+  // The columns of a query are listed in the same way, but no values follow them.
+  if (delimiter === ',' && /^\w+ *, |[^,], *$/.test(text)) {
+    const below = cellsOf(lines[nextFilled(lines, at + 1)]?.text ?? '', delimiter);
+    const isValue = (cell: string) => /^(?:[\d.E+]+|NULL|(?:NON)?CLUSTERED|CREATE .*)$|:\d+$/.test(cell);
+    if (!below.some(isValue)) return undefined;
+  }
+  return { delimiter, columns: cellsOf(text, delimiter).map((name) => name.toLowerCase()) };
 }
 
-/** Whether the line is the header of another result: names alone, as many as the next line has cells. */
-function beginsOther(text: string, next: string, width: number): boolean {
-  const count = text.split('\t').length;
+function rowAt({ lines, layout, shape }: Reading, index: number): DelimitedRecord | undefined {
+  const text = lines[index]?.text ?? '';
+  if (!text.includes(layout.delimiter)) return undefined;
+  const record = recordAt(lines, index, layout);
+  if (record === undefined) return undefined;
+  const { cells, end } = record;
+  // Editors trim the tab before an empty comment.
+  const isTrimmed =
+    cells.length === layout.columns.length - 1 &&
+    layout.columns.at(-1) === 'table_comment' &&
+    end < lines.length;
+  if (!shape.hasWidth(cells) && !isTrimmed) return undefined;
+  // A row of the schema `mysql` may look like a prompt.
+  return isOtherOutput(text) && !shape.hasFigures(cells) ? undefined : record;
+}
+
+/** The index of the next line that has the values of a row. Undefined where the header of another result comes first. */
+function nextRow(reading: Reading, from: number): number | undefined {
+  const { lines, layout, shape, isKnownHeader } = reading;
+  for (let index = from + 1; index < lines.length; index++) {
+    if (isKnownHeader(index)) return undefined;
+    const cells = rowAt(reading, index)?.cells;
+    if (cells === undefined) continue;
+    if (shape.hasFigures(cells)) return index;
+    if (shape.isOtherHeader(cells)) return undefined;
+    // Commas are in any text, but tabs are not.
+    if (layout.delimiter === '\t') return index;
+  }
+  return undefined;
+}
+
+/** Whether the first line after the last row is the rest of a row, and not other output. */
+function breaksOff(reading: Reading, index: number, isInComment: boolean): boolean {
+  const { lines, layout, shape } = reading;
+  const text = lines[index]?.text ?? '';
+  if (isOtherOutput(text) || beginsOther(text, lines[index + 1]?.text ?? '')) return false;
+  if (isBlank(lines[index - 1]?.text ?? ''))
+    return shape.isDamagedRow(text, isInComment) && shape.hasFigures(cellsOf(text, layout.delimiter));
+  // One word may be what is left of a row. A comment ends in a line break.
+  const isWord = /^"?[\w.:-]+"?$/.test(text) && !(isInComment && index < lines.length - 1);
+  return isWord || shape.isDamagedRow(text, isInComment);
+}
+
+/** Whether the line is the header of another result of `mysql -B`: names alone, as many as the next line has cells. */
+function beginsOther(text: string, next: string): boolean {
   return (
-    count !== width &&
     /^[a-z_@()*\t ]+$/i.test(text) &&
     !isBlank(next) &&
     !isPrompt(next) &&
-    next.split('\t').length === count
+    next.split('\t').length === text.split('\t').length
   );
-}
-
-function split(record: string, delimiter: string): string[] {
-  if (delimiter !== '\t') return (dsvFormat(delimiter).parseRows(record)[0] ?? []).map((cell) => cell.trim());
-  return record.split('\t').map((cell) =>
-    // A spreadsheet quotes cells that `mysql` would escape.
-    /^".*"$/s.test(cell)
-      ? cell.slice(1, -1).replaceAll('""', '"')
-      : cell.replace(/\\([nt0\\])/g, (all, letter: string) => batchEscapes[letter] ?? all).trim(),
-  );
-}
-
-/** A record goes on while a quote is open, or a statement of `mysql --raw`. Undefined where a quote never closes. */
-function endOfRecord(lines: readonly Line[], from: number, delimiter: string): number | undefined {
-  const first = lines[from]?.text ?? '';
-  if (delimiter === '\t' && !/\t"CREATE /.test(first)) {
-    if (!/\tCREATE .*\($/.test(first)) return from + 1;
-    let end = from + 1;
-    while (/^(?:[ ()]|PARTITION|\/\*)/.test(lines[end]?.text ?? '')) end++;
-    return end;
-  }
-  let quotes = 0;
-  for (let index = from; index < lines.length; index++) {
-    quotes += (lines[index]?.text ?? '').split('"').length - 1;
-    if (quotes % 2 === 0) return index + 1;
-  }
-  return undefined;
 }

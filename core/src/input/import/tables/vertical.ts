@@ -4,7 +4,10 @@ import { message } from '../../../base/messages/message';
 import { type Block, broken, type Position, withOpenEnd } from '../terminal/block';
 import { isBlank, isPrompt, type Line, nextFilled, sqlPrompt } from '../terminal/lines';
 import { messages } from '../terminal/messages';
+import { addStray, endOfNotes, withStrayLines } from './stray';
 import { isBorder, isFreeText, type ReaderFor, rowsInSet } from './table';
+
+const field = /^ *(\w+|Create \w+):(?: (.*))?$/;
 
 function rowNumber(line: Line | undefined): number | undefined {
   const number = /^\*{3,} (\d+)\. row \*+\s*$/.exec(line?.text ?? '')?.[1];
@@ -14,12 +17,16 @@ function rowNumber(line: Line | undefined): number | undefined {
 export function readVertical({ lines, at, command }: Position, readerFor: ReaderFor): Block | undefined {
   if (rowNumber(lines[at]) === undefined) return undefined;
   const rows: { cells: Map<string, string>; line: number; end: number }[] = [];
+  const stray: number[] = [];
   let [index, last] = [at, 0];
   for (let number = rowNumber(lines[index]); number !== undefined && (number > last || index === at); ) {
-    const row = readRow(lines, index + 1);
+    const row = readRow(lines, index + 1, stray);
     rows.push({ ...row, line: lines[index + 1]?.number ?? 0 });
     last = number;
-    index = nextFilled(lines, row.end);
+    const next = endOfNotes(lines, row.end, () => false);
+    const goesOn = rowNumber(lines[next]) === last + 1;
+    if (goesOn) addStray(stray, lines.slice(row.end, next));
+    index = goesOn ? next : nextFilled(lines, row.end);
     number = rowNumber(lines[index]);
   }
   const columns = [...(rows[0]?.cells.keys() ?? [])];
@@ -38,22 +45,34 @@ export function readVertical({ lines, at, command }: Position, readerFor: Reader
   if (count === undefined && (needsCount || isInRowMark)) {
     return broken(lines, index - 1, message(messages.cutResult));
   }
-  const block = { end, read: reader({ columns, rows }) };
+  const block = { end, read: withStrayLines(reader({ columns, rows }), stray) };
   return count === undefined ? withOpenEnd(lines, block) : block;
 }
 
-function readRow(lines: readonly Line[], from: number): { cells: Map<string, string>; end: number } {
+function readRow(
+  lines: readonly Line[],
+  from: number,
+  stray: number[],
+): { cells: Map<string, string>; end: number } {
   const cells = new Map<string, string>();
   let column = '';
+  // The client aligns the names at their colons.
+  const colon = lines[from]?.text.indexOf(':');
+  const isField = (text: string) => text.indexOf(':') === colon && field.test(text);
   let end = from;
   for (; end < lines.length; end++) {
     const text = lines[end]?.text ?? '';
-    const [, name, value = ''] = /^ *(\w+|Create \w+):(?: (.*))?$/.exec(text) ?? [];
-    if (name !== undefined && !cells.has(name.toLowerCase())) {
+    const [, name, value = ''] = field.exec(text) ?? [];
+    if (name !== undefined && !cells.has(name.toLowerCase()) && !text.startsWith('mysql: ')) {
       column = name.toLowerCase();
       cells.set(column, value.trim());
     } else if (isFreeText(column) && !endsCell(text)) cells.set(column, `${cells.get(column)}\n${text}`);
-    else break;
+    else {
+      const next = endOfNotes(lines, end, isField);
+      if (next === end || !isField(lines[next]?.text ?? '')) break;
+      addStray(stray, lines.slice(end, next));
+      end = next - 1;
+    }
   }
   return { cells, end };
 }

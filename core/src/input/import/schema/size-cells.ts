@@ -1,0 +1,39 @@
+/** The cells of a row of information_schema.TABLES. */
+
+import type { Row } from '../terminal/block';
+
+const namesListed = 5;
+
+/** Undefined where the cell is absent, empty or NULL. */
+export function cell(row: Row, column: string): string | undefined {
+  const text = row.get(column)?.trim();
+  return text === undefined || /^(?:|NULL|\\N|\(null\)|<null>)$/i.test(text) ? undefined : text;
+}
+
+/** `database.table`, as far as the row has them. */
+export function nameOf(row: Row): string {
+  const [database, table] = [cell(row, 'table_schema'), row.get('table_name') || 'NULL'];
+  return database === undefined ? table : `${database}.${table}`;
+}
+
+/** The first few names, for a message. */
+export function listOf(names: readonly string[]): string {
+  return names.slice(0, namesListed).join(', ') + (names.length > namesListed ? ', …' : '');
+}
+
+/** Also as spreadsheets write it: `3,3471E+11`, `1.234.567`, `412,00`. NaN for anything else. */
+export function countOf(text: string | undefined): number | undefined {
+  if (text === undefined) return undefined;
+  const grouped = /^(\d{1,3}([,.'\s])\d{3}(?:\2\d{3})*)(?:(?!\2)[.,]0+)?$/.exec(text)?.[1];
+  if (grouped !== undefined) return Number(grouped.replace(/\D/g, ''));
+  const count = /^\d+(?:[.,]0+|(?:[.,]\d+)?E\+?\d+)?$/i.test(text)
+    ? Number(text.replace(',', '.'))
+    : Number.NaN;
+  return count <= 1e18 ? Math.round(count) : Number.NaN;
+}
+
+export function isCompressed(row: Row): boolean {
+  return ['row_format', 'create_options', 'engine'].some((column) =>
+    /compress|rocksdb|tokudb|archive/i.test(cell(row, column) ?? ''),
+  );
+}

@@ -1,0 +1,128 @@
+/** Rows of sums among the sizes of tables: those of a spreadsheet, and those of `WITH ROLLUP`. */
+
+import { groupBy } from '../../../base/collections/maps';
+import { type Message, message, type Template } from '../../../base/messages/message';
+import type { Row } from '../terminal/block';
+import { cell, countOf, listOf, nameOf } from './size-cells';
+
+const messages = {
+  sums: {
+    en: 'Rows that are the sum of other rows are left out: {names}.',
+    'zh-cn': '以下行是其他行的合计，已忽略：{names}。',
+  },
+  nameless: {
+    en: 'Rows that name no table are left out: {names}. They are not the sum of the other rows, so tables may be missing.',
+    'zh-cn': '以下行没有表名，已忽略：{names}。其数值不等于其他行的合计，可能缺少部分表。',
+  },
+  kept: {
+    en: '{names} is counted as a table, because it is not the sum of the other rows. Delete its row if it is a total.',
+    'zh-cn': '{names} 不等于其他行的合计，已按表计入。如果它是合计行，请将其删除。',
+  },
+} satisfies Record<string, Template>;
+
+const summedColumns = ['table_rows', 'data_length', 'index_length'];
+/** As a word of its own, so `order_total` is a table. */
+const sumWord =
+  /(?:^|[\s(*<[-])(?:(?:sub|grand)?totals?|sums?|all)(?:$|[\s):*>\]-])|[合总小共][计計]|汇总|总和|總計/i;
+/** A spreadsheet shows six digits of a long number. */
+const tolerance = 2e-5;
+
+interface Entry {
+  readonly row: Row;
+  readonly schema: string | undefined;
+  /** Of `summedColumns`; undefined where a cell has no count. */
+  readonly counts: readonly (number | undefined)[];
+  /** Whether its name is missing or is a word for a sum. */
+  readonly isMarked: boolean;
+}
+
+/** The rows that name a table, and warnings that name the others. */
+export function withoutSums(rows: readonly Row[]): { rows: Row[]; warnings: Message[] } {
+  const entries = rows.map(entryOf);
+  const plain = entries.filter(({ isMarked }) => !isMarked);
+  const unmarked = unmarkedSums(plain);
+  const tables = plain.filter((entry) => !unmarked.has(entry));
+  const sums = new Set([...unmarked, ...markedSums(entries, tables)]);
+  const hasSchemas = tables.some(({ schema }) => schema !== undefined);
+  const others = entries.filter((entry) => entry.isMarked && !sums.has(entry));
+  const nameless = new Set(
+    others.filter(({ row, schema }) => cell(row, 'table_name') === undefined || (hasSchemas && !schema)),
+  );
+  const largest = tables.reduce((most, entry) => Math.max(most, sizeOf(entry)), 0);
+  const doubtful = others.filter((entry) => !nameless.has(entry) && largest > 0 && sizeOf(entry) > largest);
+  const warn = (template: Template, some: readonly Entry[]) =>
+    some.length === 0 ? [] : [message(template, { names: listOf(some.map(({ row }) => nameOf(row))) })];
+  return {
+    rows: entries.filter((entry) => !sums.has(entry) && !nameless.has(entry)).map(({ row }) => row),
+    warnings: [
+      ...warn(messages.sums, [...sums]),
+      // A heading has no figures.
+      ...warn(messages.nameless, [...nameless].filter(sizeOf)),
+      ...warn(messages.kept, doubtful),
+    ],
+  };
+}
+
+function entryOf(row: Row): Entry {
+  const [schema, name] = [cell(row, 'table_schema'), cell(row, 'table_name')];
+  const counts = summedColumns.map((column) => countOf(cell(row, column)));
+  return {
+    row,
+    schema,
+    counts,
+    isMarked: name === undefined || sumWord.test(name) || sumWord.test(schema ?? ''),
+  };
+}
+
+function sizeOf({ counts: [rows, data] }: Entry): number {
+  return data || rows || 0;
+}
+
+function totalOf(entries: readonly Entry[]): number[] {
+  return summedColumns.map((_, at) => entries.reduce((all, { counts }) => all + (counts[at] || 0), 0));
+}
+
+function hasTotal(entry: Entry, total: readonly number[] = []): boolean {
+  const isNear = (count: number | undefined, at: number) =>
+    count === undefined || Math.abs(count - (total[at] ?? 0)) <= count * tolerance;
+  return sizeOf(entry) > 0 && entry.counts.every(isNear);
+}
+
+/** A marked row may sum up all tables, those of its schema, or those that stand directly above or below it. */
+function markedSums(entries: readonly Entry[], tables: readonly Entry[]): Entry[] {
+  const marks = entries.flatMap(({ isMarked }, index) => (isMarked ? [index] : []));
+  if (marks.length === 0) return [];
+  const ofSchema = new Map(
+    [...groupBy(tables, ({ schema }) => schema)].map(([schema, own]) => [schema, totalOf(own)]),
+  );
+  const ofAll = totalOf(tables);
+  const above = [...marks, entries.length].map((end, at) =>
+    totalOf(entries.slice((marks[at - 1] ?? -1) + 1, end)),
+  );
+  return entries
+    .filter(({ isMarked }) => isMarked)
+    .filter((entry, at) =>
+      [ofAll, ofSchema.get(entry.schema), above[at], above[at + 1]].some((total) => hasTotal(entry, total)),
+    );
+}
+
+/** A sum with any other name is the first or last row of its schema, or of all. */
+function unmarkedSums(plain: readonly Entry[]): Set<Entry> {
+  const sums = new Set([...groupBy(plain, ({ schema }) => schema).values()].flatMap(sumAtAnEnd));
+  return new Set([...sums, ...sumAtAnEnd(plain.filter((entry) => !sums.has(entry)))]);
+}
+
+function sumAtAnEnd(group: readonly Entry[]): Entry[] {
+  // With one other table, it may be a copy.
+  if (group.filter(sizeOf).length < 3) return [];
+  return [...group.slice(-1), ...group.slice(0, 1)].filter((entry) => {
+    const others = group.filter((other) => other !== entry);
+    // Small or round figures add up by chance, and a large table may have a copy beside small ones.
+    const isExact = entry.counts.some(
+      (count = 0) => count >= 1e6 && `${count}`.replace(/0+$/, '').length >= 4,
+    );
+    const lacksSchema = entry.schema === undefined && others.every(({ schema }) => schema !== undefined);
+    const isCopy = others.some(({ counts }) => `${counts}` === `${entry.counts}`);
+    return (isExact || lacksSchema) && !isCopy && hasTotal(entry, totalOf(others));
+  });
+}

@@ -1,0 +1,64 @@
+/** Lengths that a query turned into KB, MB or GB. */
+
+import { type Message, message, type Template } from '../../../base/messages/message';
+import type { Row } from '../terminal/block';
+import { cell, countOf, isCompressed, nameOf } from './size-cells';
+
+const messages = {
+  notBytes: {
+    en: '{column} is not in bytes: the table {table} has {length} for {rows} rows. Select the column as it is, without dividing it.',
+    'zh-cn':
+      '{column} 的单位不是字节：表 {table} 有 {rows} 行，该值却只有 {length}。请直接查询该列，不要换算单位。',
+  },
+  fewBytes: {
+    en: '{column} of the table {table} is only {length} for {rows} rows, so the size may be too small. Check that the column is in bytes, or run ANALYZE TABLE.',
+    'zh-cn':
+      '表 {table} 有 {rows} 行，但 {column} 只有 {length}，数据量可能偏小。请确认该列的单位是字节，或执行 ANALYZE TABLE。',
+  },
+} satisfies Record<string, Template>;
+
+/** An INT. Lengths in KB give less for all rows below 4 KB. */
+const rowBytesLeast = 4;
+/** A smaller table with stale statistics changes no answer. */
+const rowsLeast = 1000;
+
+export interface UnitFault {
+  /** Whether most tables have fewer bytes than rows. Stale statistics do not explain that. */
+  readonly isCertain: boolean;
+  readonly row: Row;
+  readonly problem: Message;
+}
+
+/** The largest table that has too few bytes for its rows. Compressed tables may have any size. */
+export function checkUnits(rows: readonly Row[]): UnitFault | undefined {
+  const tables = rows
+    .filter((row) => !isCompressed(row))
+    .map((row) => {
+      const count = (column: string) => countOf(cell(row, column));
+      const [data, index, mean] = [count('data_length'), count('index_length'), count('avg_row_length')];
+      return { row, count: count('table_rows') ?? 0, data, index, mean };
+    })
+    .filter(({ count }) => count >= rowsLeast)
+    .sort((a, b) => b.count - a.count);
+  const fault = (table: (typeof tables)[number], column: string, isCertain: boolean): UnitFault => {
+    const { row, count } = table;
+    const args = {
+      column: column.toUpperCase(),
+      table: nameOf(row),
+      length: cell(row, column) ?? '',
+      rows: count,
+    };
+    return { isCertain, row, problem: message(isCertain ? messages.notBytes : messages.fewBytes, args) };
+  };
+  // TiDB reports 0 until a table is analysed, and InnoDB one page.
+  const [impossible, ...more] = tables.filter(({ data, count }) => data && data < count && data !== 16_384);
+  if (impossible !== undefined && (more.length + 1) * 2 > tables.length)
+    return fault(impossible, 'data_length', true);
+  const small = tables.find(
+    ({ data, count, mean = 0 }) => data !== undefined && data < count * Math.max(rowBytesLeast, mean / 100),
+  );
+  if (small !== undefined) return fault(small, 'data_length', false);
+  // MyISAM has a page of index even without one.
+  const smallIndex = tables.find(({ index, count }) => index && index < count && index % 1024 !== 0);
+  return smallIndex && fault(smallIndex, 'index_length', false);
+}

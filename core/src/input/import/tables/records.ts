@@ -1,0 +1,116 @@
+/** The cells of one record with a delimiter. A record may take several lines. */
+
+import { dsvFormat } from 'd3-dsv';
+import { isPrompt, type Line } from '../terminal/lines';
+import { isFreeText } from './table';
+
+export type Delimiter = '\t' | ',' | ';';
+
+export interface Layout {
+  readonly delimiter: Delimiter;
+  /** In lower case. A column without a name is empty. */
+  readonly columns: readonly string[];
+}
+
+export interface DelimitedRecord {
+  readonly cells: readonly string[];
+  /** The index of the first line after it. */
+  readonly end: number;
+}
+
+/** Far above the longest `CREATE TABLE`. A longer line is not split, because its cells could fill the memory. */
+const lengthMost = 8 * 2 ** 20;
+const batchEscapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', '0': '\0', '\\': '\\' };
+const inQuotes = '[^"]*(?:""[^"]*)*';
+
+function syntaxOf(delimiter: Delimiter) {
+  return {
+    parser: dsvFormat(delimiter),
+    quotedCell: new RegExp(`(^|${delimiter}) *("${inQuotes}") *(?=${delimiter}|$)`, 'g'),
+    quote: new RegExp(`(?:^|${delimiter}) *"`),
+    openCell: new RegExp(`(?:^|${delimiter}) *"${inQuotes}$`),
+  };
+}
+
+const syntaxes = { '\t': syntaxOf('\t'), ',': syntaxOf(','), ';': syntaxOf(';') };
+
+/** The cells of a text, without the spaces and quotes around them. */
+export function cellsOf(text: string, delimiter: Delimiter): string[] {
+  if (text.length > lengthMost) return [];
+  const { parser, quotedCell } = syntaxes[delimiter];
+  // `mysql -B` escapes where a spreadsheet quotes, and its quotes are plain text.
+  if (delimiter === '\t' && quotingOf(text, delimiter) !== 'closed') return text.split('\t').map(unescaped);
+  return (parser.parseRows(text.replace(quotedCell, '$1$2'))[0] ?? []).map((cell) => cell.trim());
+}
+
+/** The record that begins at a line. Undefined where a quote of a CSV does not close at the end of a cell. */
+export function recordAt(lines: readonly Line[], from: number, layout: Layout): DelimitedRecord | undefined {
+  const quoted = quotedRecord(lines, from, layout.delimiter);
+  if (layout.delimiter !== '\t') return quoted;
+  const { length: width } = layout.columns;
+  if (quoted?.cells.length !== width || isRawStatement(lines[from]?.text ?? ''))
+    return rawRecord(lines, from, layout);
+  if (quoted.end === from + 1 || joined(lines, from, quoted.end).split('\t').length === width) return quoted;
+  // A comment of `mysql -B` may begin with a quote. It must not swallow the rows up to the next quote.
+  const raw = rawRecord(lines, from, layout);
+  return raw.cells.length === width ? raw : quoted;
+}
+
+function isRawStatement(text: string): boolean {
+  return text.endsWith('(') && text.includes('\tCREATE ');
+}
+
+function unescaped(cell: string): string {
+  return cell.replace(/\\([nt0\\])/g, (all, letter: string) => batchEscapes[letter] ?? all).trim();
+}
+
+/** Only a quote at the start of a cell opens it (RFC 4180), so `5" disks` is plain text. */
+function quotingOf(text: string, delimiter: Delimiter): 'none' | 'closed' | 'open' | 'broken' {
+  const { quotedCell, quote, openCell } = syntaxes[delimiter];
+  if (!quote.test(text)) return 'none';
+  const rest = text.replace(quotedCell, '$1');
+  if (!quote.test(rest)) return 'closed';
+  return openCell.test(rest) ? 'open' : 'broken';
+}
+
+function quotedRecord(
+  lines: readonly Line[],
+  from: number,
+  delimiter: Delimiter,
+): DelimitedRecord | undefined {
+  for (let index = from; index < lines.length; index++) {
+    const quoting = quotingOf((index === from ? '' : '"') + (lines[index]?.text ?? ''), delimiter);
+    if (quoting === 'broken') return undefined;
+    if (quoting !== 'open')
+      return { cells: cellsOf(joined(lines, from, index + 1), delimiter), end: index + 1 };
+  }
+  return undefined;
+}
+
+/** `mysql -B --raw` prints the line breaks and tabs of a comment or a statement as they are. */
+function rawRecord(lines: readonly Line[], from: number, { columns }: Layout): DelimitedRecord {
+  const text = (index: number) => lines[index]?.text ?? '';
+  const free = columns.findIndex(isFreeText);
+  let end = from + 1;
+  if (isRawStatement(text(from))) {
+    while (/^(?:[ ()]|PARTITION|\/\*)/.test(text(end))) end++;
+  } else if (free < columns.length - 1 && text(from).split('\t', free + 2).length === free + 1) {
+    // The rest of the row follows the last line of the comment.
+    let last = end;
+    while (last < lines.length && !text(last).includes('\t') && !isPrompt(text(last))) last++;
+    if (text(last).split('\t').length === columns.length - free) end = last + 1;
+  }
+  const record = joined(lines, from, end);
+  const cells = record.length > lengthMost ? [] : record.split('\t').map(unescaped);
+  const extra = cells.length - columns.length;
+  // With more, it may be two rows that lost their line break.
+  if (free < 0 || extra <= 0 || extra >= columns.length - 1) return { cells, end };
+  return { cells: cells.toSpliced(free, extra + 1, cells.slice(free, free + extra + 1).join('\t')), end };
+}
+
+function joined(lines: readonly Line[], from: number, end: number): string {
+  return lines
+    .slice(from, end)
+    .map(({ text }) => text)
+    .join('\n');
+}
