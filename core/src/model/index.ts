@@ -38,7 +38,7 @@ export type {
   SurviveResult,
   Warned,
 } from './results/results';
-export { withoutSecrets } from './results/secrets';
+export { withoutSecrets, withoutUrlSecrets } from './results/secrets';
 export type { SeenNode } from './results/seen-nodes';
 export { atLeast, countBySeverity, severities } from './results/severity';
 export type { Figure, SizeResult } from './results/size-result';

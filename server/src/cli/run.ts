@@ -1,4 +1,5 @@
 import { type Message, message, nearest, render } from '#core/base';
+import { withoutUrlSecrets } from '#core/model';
 import { version } from '../version';
 import { readArguments } from './arguments';
 import { type Command, isRefusal, type Refusal, refuse } from './command';
@@ -17,8 +18,13 @@ export async function run(argv: readonly string[], terminal: Terminal): Promise<
   const result = await dispatch(argv, terminal);
   if (!isRefusal(result)) return result;
   const { refused } = result;
-  terminal.err(`regionwise: ${typeof refused === 'string' ? refused : render(refused, language)}\n`);
+  complain(typeof refused === 'string' ? refused : render(refused, language), terminal);
   return exitCode.unusable;
+}
+
+/** A refusal may repeat an argument, and that may be an address with a password. */
+function complain(text: string, terminal: Terminal): void {
+  terminal.err(`regionwise: ${withoutUrlSecrets(text)}\n`);
 }
 
 async function dispatch(argv: readonly string[], terminal: Terminal): Promise<ExitCode | Refusal> {
@@ -53,7 +59,7 @@ async function runCommand(command: Command, argv: readonly string[], terminal: T
   const miss = (message: Message) => void missed.push(message);
   const { operands: paths, flags } = read;
   const ended = await command.run({ paths, flags, language, style: paint, terminal, miss });
-  for (const message of missed) terminal.err(`regionwise: ${render(message, language)}\n`);
+  for (const message of missed) complain(render(message, language), terminal);
   return missed.length > 0 && !isRefusal(ended) ? exitCode.unusable : ended;
 }
 

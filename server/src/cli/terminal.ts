@@ -1,5 +1,6 @@
 import { fstatSync, writeFileSync } from 'node:fs';
 import { today } from '../today';
+import { readStream } from './files/bounded';
 import { reasonOf } from './files/reason';
 import { printable } from './text/colour';
 
@@ -15,7 +16,8 @@ export interface Terminal {
   readonly err: (text: string) => void;
   /** Prints the text of a file, which a program gets as it is. */
   readonly copy: (text: string) => void;
-  readonly readStdin: () => Promise<Uint8Array>;
+  /** Undefined if it has more than `bytesMost`. */
+  readonly readStdin: (bytesMost: number) => Promise<Uint8Array | undefined>;
   /** The day where the user is: `2027-06-30`. */
   readonly today: () => string;
   /** Milliseconds from any fixed moment. */
@@ -36,11 +38,7 @@ export function processTerminal(failed: (error: unknown) => void): Terminal {
     out: (text) => print(printable(text)),
     err: (text) => complain(printable(text)),
     copy: (text) => print(interactive ? printable(text.replaceAll('\r\n', '\n')) : text),
-    readStdin: async () => {
-      const chunks: Uint8Array[] = [];
-      for await (const chunk of process.stdin) chunks.push(chunk as Uint8Array);
-      return Buffer.concat(chunks);
-    },
+    readStdin: (bytesMost) => readStream(process.stdin, bytesMost),
     today,
     nowMs: () => performance.now(),
   };

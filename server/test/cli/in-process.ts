@@ -39,7 +39,7 @@ export async function runInProcess({
     },
     err: (text) => void err.push(printable(text)),
     copy: (text) => void out.push(text),
-    readStdin: async () => stdin,
+    readStdin: async (bytesMost) => (stdin.length > bytesMost ? undefined : stdin),
     today,
     nowMs: () => performance.now(),
   }).catch((error: unknown) => {

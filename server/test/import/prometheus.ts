@@ -5,10 +5,28 @@ import { Desk } from '../cli/command';
 import { historyOf } from './servers/history';
 import { serve, type TestServer } from './servers/http';
 import { madeUpPd } from './servers/made-up-pd';
-import { type Prometheus, startPrometheus } from './servers/prometheus';
+import { type History, type Prometheus, startPrometheus } from './servers/prometheus';
 import { run } from './servers/run';
 
 const oddName = 'a"} or vector(1) #\\';
+
+/** A day of a cluster whose TiDB and TiKV in zone 2 stopped half an hour ago. `isTarget`: Prometheus still scrapes them. */
+function withStopped(cluster: string, isTarget: boolean): History[] {
+  const end = Date.now() / 1000 - 1800;
+  return historyOf({ days: 1, labels: { cluster } }).flatMap((history) => {
+    const { metric, labels, samples } = history;
+    if (!labels.instance?.startsWith('10.0.2.')) return history;
+    const own = { ...history, samples: samples.filter(([time]) => time < end) };
+    if (!isTarget || !/maxprocs|quota/.test(metric)) return own;
+    return [
+      own,
+      { metric: 'up', labels, samples: samples.map(([time]) => [time, Number(time < end)] as const) },
+    ];
+  });
+}
+
+const scrapedTwice = (cluster: string, label: string) =>
+  ['a', 'b'].flatMap((value) => historyOf({ days: 1, labels: { cluster, [label]: value } }));
 
 describe('import --prometheus', () => {
   let prometheus: Prometheus;
@@ -20,6 +38,10 @@ describe('import --prometheus', () => {
       ...historyOf({ days: 8, labels: { cluster: 'prod' } }),
       ...historyOf({ days: 8, labels: { cluster: 'gaps' }, gap: [72, 60], hasPd: false }),
       ...historyOf({ days: 1, labels: { cluster: oddName } }),
+      ...scrapedTwice('replicas', 'prometheus_replica'),
+      ...scrapedTwice('scrapers', 'scraper'),
+      ...withStopped('down', true),
+      ...withStopped('absent', false),
     ]);
   });
   after(async () => {
@@ -92,6 +114,50 @@ describe('import --prometheus', () => {
     assert.match(warnings.join('\n'), /It takes a week to fit/);
   });
 
+  for (const [cluster, tidbCpu, tikvCpu, warning] of [
+    ['replicas', '50 %', '25 %', /^$/],
+    ['scrapers', '50 %', '25 %', /^Prometheus has several series of one instance, which differ in scraper/],
+    ['down', '50 %', '25 %', /^Prometheus cannot reach 10.0.2.1:20180, 10.0.2.5:10080 now/],
+    ['absent', '100 %', '37.5 %', /^2 TiDB ran at the peak, but .* only 1 now.*\n3 TiKV ran/],
+  ] as const) {
+    it(`counts each instance once in the cluster “${cluster}”, or warns`, async () => {
+      const { values, warnings } = await measure(cluster);
+      assert.deepEqual(
+        ['workload.qps', 'workload.connections', 'observed.tidbCpu', 'observed.tikvCpu'].map(
+          (key) => values[key],
+        ),
+        ['12000', '900', tidbCpu, tikvCpu],
+      );
+      assert.match(warnings.filter((one) => !one.startsWith('The history')).join('\n'), warning);
+    });
+  }
+
+  for (const [cluster, growth, warning] of [
+    ['replicas', undefined, /data size covers only 2\d.* h.*It takes a week/],
+    ['prod', '10 GB/day', /^$/],
+  ] as const) {
+    it(`fits ${growth ?? 'no growth'} to what “${cluster}” has of ten years`, async () => {
+      const { values, warnings } = await measure(cluster, '--days', '3650');
+      assert.equal(values['workload.growth'], growth);
+      assert.match(warnings.join('\n'), warning);
+    });
+  }
+
+  it('warns of a partial reply, also in the plan, and masks its reason', async () => {
+    const proxy = await serve(({ url }, response) => {
+      const more = url?.includes('query_range') ? { warnings: ['no answer from http://ann:hunter2@eu'] } : {};
+      void fetch(prometheus.url + url)
+        .then((reply) => reply.json())
+        .then((json) => response.end(JSON.stringify({ ...(json as object), ...more })));
+      return undefined;
+    });
+    const args = ['import', '--prometheus', proxy.url, '--cluster', 'prod', '--output', 'prod'];
+    const { code, err } = await run(desk, args).finally(proxy.close);
+    assert.equal(code, 0, err);
+    assert.match(err, /only a part of its data \(no answer from http:\/\/\*\*\*@eu\)/);
+    assert.match(plan(), /qps: 12000 # Prometheus, .*the replies were partial/);
+  });
+
   it('puts back the measured values with --update, and keeps every other byte', async () => {
     await measure('prod', '--pd', pd.url);
     const edited = `# Ours\n${plan().replace(/connections: .*/, 'connections:   5000  # planned')}objectives: { survive: zone }\n`;
@@ -108,7 +174,7 @@ describe('import --prometheus', () => {
   });
 
   for (const [flags, cause] of [
-    [[], /several clusters: .*gaps, prod. Choose one with --cluster/],
+    [[], /several clusters: .*gaps, prod, .* Choose one with --cluster/],
     [['--cluster', 'test'], /has no cluster test/],
     [['--cluster', 'prod', '--update'], /--update needs the plan of an earlier import/],
   ] as const) {

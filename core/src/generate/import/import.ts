@@ -27,6 +27,7 @@ import { whyNotImported } from './other-kinds';
 import { planFile } from './plan';
 import { namePods } from './pods';
 import { policiesFiles } from './policies-file';
+import { withoutPasswords } from './secrets';
 import { tiupFile } from './tiup-file';
 import { hotKeyWarnings } from './workload';
 
@@ -103,7 +104,10 @@ export function importFiles(files: readonly InputFile[], options: ImportOptions)
       return { ok: false, problem: (file && whyNotImported(file)) ?? message(messages.unknown, { path }) };
     }
     if (!read.ok) return refuse(read.problem, read.line);
-    const own = read.result.map((part) => ({ ...part, dumps: (part.dumps ?? []).filter(isBest) }));
+    const own = read.result.map((part) => ({
+      ...part,
+      dumps: (part.dumps ?? []).filter(isBest).map(withoutPasswords),
+    }));
     const dumped = own.flatMap(({ dumps = [] }) => dumps.map(fromDump));
     const problem = dumped.find((one) => one.problem !== undefined)?.problem;
     if (problem !== undefined) return refuse(problem);

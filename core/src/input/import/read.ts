@@ -15,6 +15,7 @@ import type { ReaderFor, Table } from './tables/table';
 import { readVertical } from './tables/vertical';
 import { type Block, found, type Position, refused } from './terminal/block';
 import { continuedPrompt, isPrompt, type Line, linesOf, sqlPrompt } from './terminal/lines';
+import { withinLineLimit } from './terminal/long-text';
 import { messages } from './terminal/messages';
 
 /** Enough for a banner and a few commands before the first output that is known. */
@@ -34,6 +35,10 @@ export function looksPasted(head: string): boolean {
  * them. Output that breaks off is a problem, and then nothing of the text is used.
  */
 export function readPasted(text: string): Read {
+  return withinLineLimit(text, readLines);
+}
+
+function readLines(text: string): Read {
   const lines = linesOf(text);
   const parts: Inventory[] = [];
   const unknown: number[] = [];
@@ -71,7 +76,8 @@ export function readPasted(text: string): Read {
  * changes rows. Undefined if it is no SQL.
  */
 export function readOtherSql(path: string, text: string): Read {
-  return readDdl(linesOf(text), { anySql: /\.sql$/i.test(path) ? 'always' : 'changes' });
+  const anySql = /\.sql$/i.test(path) ? 'always' : 'changes';
+  return withinLineLimit(text, (own) => readDdl(linesOf(own), { anySql }));
 }
 
 function readBlock(position: Position, usedDatabase: string): Block | undefined {

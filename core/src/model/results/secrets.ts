@@ -17,6 +17,23 @@ export function withoutSecrets(line: string): string {
   return replaceSecrets(line, (_, value) => cover(value));
 }
 
+/** Up to the last `@`, because a password may hold `@` and `/`. JSON may escape the slashes. */
+const wholeUserInfo = /(?<=:\\?\/\\?\/)(?:(?!:\\?\/\\?\/)\S){1,2048}@/g;
+const parameter = /(?<=[?&]|\\u0026)([\w.-]{1,64})=((?:(?!\\u0026)[^\s&#])+)/g;
+
+/**
+ * A text without the users, passwords and secret parameters of its addresses. Unlike `withoutSecrets`, it hides their length too.
+ * `user` stands in place of `USER:PASSWORD@`.
+ */
+export function withoutUrlSecrets(text: string, user = '***@'): string {
+  if (!/:\\?\/\\?\//.test(text)) return text;
+  return text
+    .replace(wholeUserInfo, user)
+    .replace(parameter, (all, key: string) =>
+      isSecretKey(key) || /^(?:p|pwd|pass|key|auth|sig)$|signature$/i.test(key) ? `${key}=***` : all,
+    );
+}
+
 /** Whether all of the value of a field, or of a variable of the environment, is a secret. */
 export function isSecretKey(key: string): boolean {
   return withoutSecrets(`${key}: x`).endsWith('•') || /^[A-Z\d_]+_(?:KEY|PASS|PWD)$/.test(key);

@@ -89,9 +89,12 @@ export function importSummary(result: ImportResult, language: Language, isWritte
   const hasSize =
     measured.length > 0 || tables.some(({ rows, dataBytes }) => (rows ?? dataBytes) !== undefined);
   const size = hasTopology || hasSize ? '' : ' --innodb-size SIZE';
+  // Regions are read only with `--state`.
+  const folder = files.find((path) => /state[\\/]region\.json$/.test(path))?.replace(/.region\.json$/, '');
+  const state = hasTopology && folder !== undefined ? ` --state ${shellWord(folder)}` : '';
   const next = {
     title: format(hasTopology ? messages.survive : messages.design),
-    commands: [`regionwise ${hasTopology ? 'survive' : 'design'} ${shellWord(first)}${size}`],
+    commands: [`regionwise ${hasTopology ? 'survive' : 'design'} ${shellWord(first)}${size}${state}`],
   };
   return {
     outcome,

@@ -7,7 +7,7 @@ import { measureMachines } from '#core/input/import/prometheus/machines';
 import {
   type Asking,
   type Query,
-  readSeries,
+  readReply,
   type Sample,
   type Series,
 } from '#core/input/import/prometheus/query';
@@ -85,6 +85,18 @@ describe('measuring with Prometheus', () => {
     });
   }
 
+  for (const [more, partial] of [
+    [{ warnings: ['store 10.0.0.7:10901: connection refused'] }, 'store 10.0.0.7:10901: connection refused'],
+    [{ isPartial: true }, 'isPartial'],
+    [{ isPartial: false, warnings: null }, undefined],
+    [{ warnings: ['PromQL info: metric might not be a counter'] }, undefined],
+  ] as const) {
+    it(`takes a reply with ${JSON.stringify(more)} for ${partial ? 'partial' : 'whole'}`, () => {
+      const reply = readReply(JSON.stringify({ status: 'success', data: { result: [] }, ...more }));
+      assert.deepEqual([reply?.series, reply?.partial], [[], partial]);
+    });
+  }
+
   it('drops samples that are not numbers, and takes nothing else for a reply', () => {
     const result = [
       {
@@ -96,7 +108,7 @@ describe('measuring with Prometheus', () => {
         ],
       },
     ];
-    assert.deepEqual(readSeries(JSON.stringify({ status: 'success', data: { result } })), [
+    assert.deepEqual(readReply(JSON.stringify({ status: 'success', data: { result } }))?.series, [
       { labels: {}, samples: [[3, 7]] },
     ]);
     for (const text of [
@@ -105,6 +117,6 @@ describe('measuring with Prometheus', () => {
       '{"status":"error"}',
       '{"status":"success","data":{"result":[null]}}',
     ])
-      assert.equal(readSeries(text), undefined);
+      assert.equal(readReply(text), undefined);
   });
 });

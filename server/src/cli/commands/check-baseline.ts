@@ -1,11 +1,11 @@
 /** `check --baseline`: the findings that a project knows of. */
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
 import { dirname, relative, resolve } from 'node:path';
 import { type Message, message } from '#core/base';
 import { type CheckResult, toJson } from '#core/model';
 import { type Baseline, baselineOf, readBaseline, withoutKnown } from '#core/present';
 import { type Call, type Refusal, refuse } from '../command';
+import { readAtMost } from '../files/bounded';
 import type { InputSet } from '../files/read';
 import { reasonOf } from '../files/reason';
 import { writeText } from '../files/write-text';
@@ -17,13 +17,16 @@ export function refuseBaseline({ flags }: Call): Refusal | undefined {
   return alone ? refuse(message(words.writeBaselineAlone)) : undefined;
 }
 
+/** A pipe or a device may never end. */
+const baselineBytesMost = 256 * 2 ** 20;
+
 /** The baseline that is asked for; none where it is to be written. */
 export async function openBaseline({ flags, terminal }: Call): Promise<Baseline | Refusal | undefined> {
   const path = flags.text('baseline');
   if (path === undefined || flags.has('write-baseline')) return undefined;
   try {
-    const text = await readFile(resolve(terminal.cwd, path), 'utf8');
-    return readBaseline(text) ?? refuse(message(words.noBaseline, { path }));
+    const bytes = await readAtMost(resolve(terminal.cwd, path), baselineBytesMost);
+    return (bytes && readBaseline(bytes.toString())) ?? refuse(message(words.noBaseline, { path }));
   } catch (error) {
     if (reasonOf(error) === 'ENOENT') return refuse(message(words.noBaseline, { path }));
     return refuse(message(words.unreadable, { path, reason: reasonOf(error) }));

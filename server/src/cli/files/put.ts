@@ -16,6 +16,7 @@ import {
 } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { reasonOf } from './reason';
+import { holdingSignals } from './signals';
 
 /**
  * Gives a file a new content, whole or not at all: written beside it and moved over it, with its mode and owner,
@@ -31,14 +32,16 @@ export async function putFile(path: string, content: string | Uint8Array): Promi
   const target = await behindLinks(path);
   await makeFolder(dirname(target));
   const beside = join(dirname(target), `.regionwise-${randomUUID()}`);
-  try {
-    await writeNew(beside, content, old);
-    await rename(beside, target);
-  } catch (error) {
-    await rm(beside, { force: true }).catch(() => undefined);
-    if (old === undefined || !mayStandAlone.includes(reasonOf(error))) throw error;
-    await overwrite(target, content);
-  }
+  await holdingSignals(async () => {
+    try {
+      await writeNew(beside, content, old);
+      await rename(beside, target);
+    } catch (error) {
+      await rm(beside, { force: true }).catch(() => undefined);
+      if (old === undefined || !mayStandAlone.includes(reasonOf(error))) throw error;
+      await overwrite(target, content);
+    }
+  });
 }
 
 /**
@@ -74,17 +77,18 @@ async function behindLinks(path: string): Promise<string> {
   return target;
 }
 
-/** Not by `recursive`, which tries for ever where a folder like /proc takes none. */
-async function makeFolder(folder: string): Promise<void> {
+/** Not by `recursive`, which tries for ever where a folder like /proc takes none. Adds the new folders to `made`. */
+export async function makeFolder(folder: string, made: string[] = []): Promise<void> {
   const isThere = () =>
     stat(folder).then(
       (info) => info.isDirectory(),
       () => false,
     );
   if (await isThere()) return;
-  if (dirname(folder) !== folder) await makeFolder(dirname(folder));
+  if (dirname(folder) !== folder) await makeFolder(dirname(folder), made);
   try {
     await mkdir(folder);
+    made.push(folder);
   } catch (error) {
     if (!(await isThere())) throw error;
   }

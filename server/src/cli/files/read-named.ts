@@ -1,10 +1,11 @@
-import { readFile, stat } from 'node:fs/promises';
+import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { message, type Template } from '#core/base';
+import { type Message, message, type Template } from '#core/base';
 import type { InputFile } from '#core/workspace';
 import { type Refusal, refuse } from '../command';
 import { words } from '../messages';
 import type { Terminal } from '../terminal';
+import { beyondLimit, readAtMost } from './bounded';
 import { decodeText } from './decode';
 import { reasonOf } from './reason';
 
@@ -13,8 +14,15 @@ const folder: Template = {
   'zh-cn': '{path} 是目录。请逐个指定其中的文件，或使用 {path}/*',
 };
 
+const address: Template = {
+  en: 'An address was given in place of a file. Read a running cluster with --pd URL or --prometheus URL, and put a password into REGIONWISE_PD_PASSWORD or REGIONWISE_PROMETHEUS_PASSWORD.',
+  'zh-cn':
+    '此处应为文件，而不是地址。读取运行中的集群请使用 --pd URL 或 --prometheus URL，密码请通过 REGIONWISE_PD_PASSWORD 或 REGIONWISE_PROMETHEUS_PASSWORD 提供。',
+};
+
 /** A schema of 100,000 tables is smaller. A larger file is a dump with its data. */
 const mebibytesMost = 256;
+const bytesMost = mebibytesMost * 2 ** 20;
 
 /** Reads these files whole, whatever they hold, and nothing beside them. `-` is standard input. */
 export async function readNamed(
@@ -23,20 +31,26 @@ export async function readNamed(
 ): Promise<InputFile[] | Refusal> {
   const files: InputFile[] = [];
   for (const path of new Set(paths)) {
-    if (path === '-') {
-      files.push({ path: '<stdin>', ...decodeText(await terminal.readStdin()) });
-      continue;
-    }
-    try {
-      const info = await stat(resolve(terminal.cwd, path));
-      if (info.isDirectory()) return refuse(message(folder, { path }));
-      const size = Math.ceil(info.size / 2 ** 20);
-      if (size > mebibytesMost) return refuse(message(words.tooLarge, { path, size, limit: mebibytesMost }));
-      files.push({ path, ...decodeText(await readFile(resolve(terminal.cwd, path))) });
-    } catch (error) {
-      const reason = reasonOf(error);
-      return refuse(message(reason === 'ENOENT' ? words.noSuchPath : words.unreadable, { path, reason }));
-    }
+    const name = path === '-' ? '<stdin>' : path;
+    const bytes = path === '-' ? await terminal.readStdin(bytesMost) : await readPath(path, terminal.cwd);
+    if (bytes === undefined) return refuse(beyondLimit(name, bytesMost));
+    if ('template' in bytes) return refuse(bytes);
+    files.push({ path: name, ...decodeText(bytes) });
   }
   return files;
+}
+
+async function readPath(path: string, cwd: string): Promise<Uint8Array | Message | undefined> {
+  try {
+    const info = await stat(resolve(cwd, path));
+    if (info.isDirectory()) return message(folder, { path });
+    const size = Math.ceil(info.size / 2 ** 20);
+    if (size > mebibytesMost) return message(words.tooLarge, { path, size, limit: mebibytesMost });
+    return await readAtMost(resolve(cwd, path), bytesMost);
+  } catch (error) {
+    // The operand is not repeated, because any part of it may be a password.
+    if (/^[a-z][a-z\d+]+:\/\/|^[^:/\\]+:[^\\].*@/is.test(path)) return message(address);
+    const reason = reasonOf(error);
+    return message(reason === 'ENOENT' ? words.noSuchPath : words.unreadable, { path, reason });
+  }
 }

@@ -1,10 +1,11 @@
-import { readdir, readFile, stat } from 'node:fs/promises';
+import { readdir, stat } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { limits, type Message, message, nearest } from '#core/base';
 import { looksPasted } from '#core/input';
 import { analyseFile, type Governed, type InputFile, isDumpName, planPath } from '#core/workspace';
 import { words } from '../messages';
 import type { Terminal } from '../terminal';
+import { beyondLimit, readAtMost } from './bounded';
 import { headOf, isCandidate } from './candidates';
 import { Companions, type LocatedFile } from './companions';
 import { decode, decodeText } from './decode';
@@ -62,7 +63,12 @@ export async function readInput(
         absolute === undefined
           ? anonymous
           : displayPath(absolute, terminal.cwd, isAbsolute(stdinFilename ?? ''));
-      const file = { path: stdin, ...decodeText(await terminal.readStdin()) };
+      const bytes = await terminal.readStdin(pastedBytes);
+      if (bytes === undefined) {
+        refusals.push(beyondLimit(stdin, pastedBytes));
+        continue;
+      }
+      const file = { path: stdin, ...decodeText(bytes) };
       files.push(file);
       if (absolute !== undefined) seen.set(absolute, file);
       continue;
@@ -214,7 +220,8 @@ async function readOne(absolute: string, path: string, isNamed = false): Promise
       if (size > limit)
         return message(words.tooLarge, { path, size: Math.ceil(size / mebibyte), limit: limit / mebibyte });
     }
-    return { path, ...decodeText(await readFile(absolute)) };
+    const bytes = await readAtMost(absolute, pastedBytes);
+    return bytes === undefined ? beyondLimit(path, pastedBytes) : { path, ...decodeText(bytes) };
   } catch (error) {
     return unreadable(path, error);
   }

@@ -2,8 +2,10 @@
 
 import type { Agent, IncomingMessage } from 'node:http';
 import { type Arguments, type Message, message, printBytes, type Template } from '#core/base';
+import { readStream } from '../files/bounded';
 import { reasonOf } from '../files/reason';
 import type { Endpoint } from './endpoint';
+import { masked } from './mask';
 import { messages } from './messages';
 
 export interface Reply {
@@ -30,6 +32,9 @@ const retryDelaysMs = [250, 1000];
 const passingStatuses = [429, 502, 503, 504];
 const passingReasons = ['ECONNRESET', 'EPIPE', 'EAI_AGAIN'];
 const replyBytesMost = 64e6;
+const excerptLength = 200;
+/** Far more than an excerpt, so that no secret in it is cut before it is masked. */
+const maskedLength = 2 ** 20;
 /** The longest delay of a timer. */
 const timeoutMsMost = 2 ** 31 - 1;
 
@@ -74,13 +79,17 @@ export class Client {
 
   /** The error for a reply that is not what `server` would send. */
   unexpected({ path: whole, status, text }: Reply, server: string): LiveError {
-    const { prefix, secrets } = this.endpoint;
+    const { prefix } = this.endpoint;
     const path = whole.replace(/\?.*/, '');
     if (status >= 300 && status < 400) return this.error(messages.redirect, { status });
     if (status === 401 || status === 403) return this.error(messages.denied, { status, prefix });
     if (status === 200 || status === 404) return this.error(messages.otherServer, { path, server });
-    const shown = secrets.reduce((rest, secret) => rest.replaceAll(secret, '***'), text);
-    return this.error(messages.status, { path, status, text: shown.trim().slice(0, 200) });
+    return this.error(messages.status, { path, status, text: this.excerpt(text) });
+  }
+
+  /** The start of a text from the server, fit to be printed. */
+  excerpt(text: string): string {
+    return masked(text.trim().slice(0, maskedLength), this.endpoint.secrets).slice(0, excerptLength);
   }
 
   close(): void {
@@ -104,14 +113,9 @@ export class Client {
       const response = await new Promise<IncomingMessage>((resolve, reject) => {
         http.get(address + path, options, resolve).on('error', reject);
       });
-      const chunks: Buffer[] = [];
-      let bytes = 0;
-      for await (const chunk of response as AsyncIterable<Buffer>) {
-        bytes += chunk.length;
-        if (bytes > replyBytesMost) throw this.error(messages.tooLong, { size: printBytes(replyBytesMost) });
-        chunks.push(chunk);
-      }
-      return { path, status: response.statusCode ?? 0, text: Buffer.concat(chunks).toString() };
+      const body = await readStream(response, replyBytesMost);
+      if (body === undefined) throw this.error(messages.tooLong, { size: printBytes(replyBytesMost) });
+      return { path, status: response.statusCode ?? 0, text: body.toString() };
     } catch (error) {
       throw signal.aborted ? this.error(messages.timeout, { seconds }) : error;
     }

@@ -83,6 +83,24 @@ export const messages = {
     en: '{address} sent the same Regions again. A proxy before PD may have changed the key in the request.',
     'zh-cn': '{address} 重复返回了相同的 Region。PD 前面的代理可能改动了请求中的 key。',
   },
+  endlessPages: {
+    en: '{address} counted {count} Regions, but has sent more than {most}. If PD has just started, import again later. Otherwise check the proxy before it.',
+    'zh-cn':
+      '{address} 报告有 {count} 个 Region，但返回的已超过 {most} 个。如果 PD 刚启动，请稍后重新导入；否则请检查 PD 前面的代理。',
+  },
+  tooManyRegions: {
+    en: '{address} counts {count} Regions, and an import reads at most {most}. Import the output of `pd-ctl store` and `pd-ctl config show all` instead.',
+    'zh-cn':
+      '{address} 有 {count} 个 Region，超过导入的上限 {most}。请改为导入 `pd-ctl store` 和 `pd-ctl config show all` 的输出。',
+  },
+  notAsked: {
+    en: '{address} sent more points or series than the query can give, or points of other times. Check the address, and the proxy before Prometheus.',
+    'zh-cn': '{address} 返回的数据点或时间序列超出了查询的范围。请检查地址以及 Prometheus 前面的代理。',
+  },
+  afterPartial: {
+    en: '{problem} {address} answered with only a part of its data ({reason}).',
+    'zh-cn': '{problem}{address} 只返回了部分数据（{reason}）。',
+  },
   missingRegions: {
     en: 'PD knows no Region for some keys, as just after its start. The list of Regions is incomplete; read it again later.',
     'zh-cn':

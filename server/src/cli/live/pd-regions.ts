@@ -6,6 +6,8 @@ import { pdApi, pdJson } from './pd-api';
 
 /** PD allows 10,240. Smaller pages hold its lock for less time, and need less memory here. */
 const pageSize = 2048;
+/** Their pages take about 1 GB of memory. */
+const regionsMost = 20_000_000;
 
 /** Keys are hexadecimal, in capitals. */
 interface Region {
@@ -27,8 +29,20 @@ export interface RegionList {
   readonly text: Iterable<string>;
 }
 
-/** Pages are kept compressed: a million Regions take tens of MB, and leave no temporary file. Throws `LiveError`. */
-export async function readRegions(client: Client, onPage: (count: number) => void): Promise<RegionList> {
+/**
+ * `counted` is PD's own count before the first page. Pages are kept compressed: a million Regions take tens of MB, and
+ * leave no temporary file. Throws `LiveError`.
+ */
+export async function readRegions(
+  client: Client,
+  counted: number,
+  onPage: (count: number) => void,
+): Promise<RegionList> {
+  if (counted > regionsMost)
+    throw client.error(messages.tooManyRegions, { count: counted, most: regionsMost });
+  // Regions split while they are read, but not this many.
+  const most = 2 * counted + 1000;
+  let received = 0;
   const { deflateRawSync, inflateRawSync } = await import('node:zlib');
   const packed: Buffer[] = [];
   let count = 0;
@@ -49,6 +63,8 @@ export async function readRegions(client: Client, onPage: (count: number) => voi
   let key = '';
   do {
     const page = await readPage(client, key);
+    received += page.regions.length;
+    if (received > most) throw client.error(messages.endlessPages, { count: counted, most });
     const [first, last] = [page.regions[0], page.regions.at(-1)];
     if (first === undefined || last === undefined) break;
     const isBehind = first.end_key !== '' && first.end_key <= key;

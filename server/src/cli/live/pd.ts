@@ -54,7 +54,7 @@ export async function readPd(client: Client, progress: Progress): Promise<PdInve
     else dumps.push({ kind, text: '{"store-id-ranges": {}}\n' });
   }
   const { count } = await read<{ count: number }>('/regions/count', (json) => json.count >= 0);
-  const regions = await readRegions(client, (done) => progress.reached(Math.min(1, done / count)));
+  const regions = await readRegions(client, count, (done) => progress.reached(Math.min(1, done / count)));
   if (regions.count > 0) dumps.push({ kind: 'regions', text: regions.text });
   return {
     storeAddresses: stores.map(({ store }) => store.address),

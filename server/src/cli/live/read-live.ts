@@ -1,19 +1,21 @@
 /** `import --pd URL --prometheus URL`. */
 
-import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { message, render } from '#core/base';
 import {
+  asPartial,
+  fitsQuery,
   type Inventory,
   type MeasureOptions,
   measureCluster,
   queryPath,
   type Read,
   readPasted,
-  readSeries,
+  readReply,
 } from '#core/input';
 import type { InputFile } from '#core/workspace';
 import type { Call, FlagValues } from '../command';
+import { readAtMost } from '../files/bounded';
 import { reasonOf } from '../files/reason';
 import { Progress } from '../progress';
 import { Client, type ClientOptions, LiveError } from './client';
@@ -26,6 +28,8 @@ type LiveCall = Pick<Call, 'flags' | 'language' | 'terminal'>;
 
 /** Ten years: a longer history would only be many empty queries. */
 const daysMost = 3650;
+/** The bundle of all public CAs has some 200 KB. */
+const certificateBytesMost = 8 * 2 ** 20;
 
 /** Reads the servers that the flags name. Without such a flag it gives no parts, and touches no network. */
 export async function readLive(call: LiveCall, files: readonly InputFile[]): Promise<NonNullable<Read>> {
@@ -102,9 +106,10 @@ async function readCertificates(
     if (path === undefined) continue;
     if (!endpoints.some((endpoint) => endpoint?.address.startsWith('https:')))
       throw new LiveError(message(messages.needsHttps));
-    tls[name] = await readFile(resolve(terminal.cwd, path)).catch((error: unknown) => {
-      throw new LiveError(message(messages.unreadableFile, { flag, reason: reasonOf(error) }));
-    });
+    const read = await readAtMost(resolve(terminal.cwd, path), certificateBytesMost).catch(reasonOf);
+    if (typeof read !== 'object')
+      throw new LiveError(message(messages.unreadableFile, { flag, reason: read ?? 'EFBIG' }));
+    tls[name] = read;
   }
   return tls;
 }
@@ -116,13 +121,21 @@ async function readPrometheus(
 ): Promise<readonly Inventory[]> {
   const work = measureCluster(options);
   let step = work.next();
+  let partial: string | undefined;
   while (step.done !== true) {
     const reply = await client.get(queryPath(step.value));
-    const series = reply.status === 200 ? readSeries(reply.text) : undefined;
-    if (series === undefined) throw client.unexpected(reply, 'Prometheus');
+    const read = reply.status === 200 ? readReply(reply.text) : undefined;
+    if (read === undefined) throw client.unexpected(reply, 'Prometheus');
+    if (!fitsQuery(read, step.value)) throw client.error(messages.notAsked);
+    partial ??= read.partial;
     progress.reached();
-    step = work.next(series);
+    step = work.next(read.series);
   }
-  if (!step.value.ok) throw new LiveError(step.value.problem);
-  return step.value.result;
+  const reason = partial === undefined ? undefined : client.excerpt(partial);
+  if (step.value.ok)
+    return step.value.result.map((part) => (reason === undefined ? part : asPartial(part, reason)));
+  const { problem } = step.value;
+  throw reason === undefined
+    ? new LiveError(problem)
+    : client.error(messages.afterPartial, { problem, reason });
 }

@@ -1,7 +1,6 @@
 /** `import --update`: a new reading goes into the folder of an earlier one. The topology is left alone. */
 
-import { randomUUID } from 'node:crypto';
-import { readFile, rename, rm } from 'node:fs/promises';
+import { lstat, readFile, rename, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { message, render } from '#core/base';
 import { dumpPath, type Imported, updatePlan } from '#core/generate';
@@ -9,16 +8,18 @@ import { toJson } from '#core/model';
 import { type Call, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { decode } from '../files/decode';
+import { removeNamed, withDrafts } from '../files/drafts';
 import { reasonOf } from '../files/reason';
 import { replaceFile } from '../files/replace';
-import { writeNewFiles } from '../files/write-new';
 import { words } from '../messages';
 import { printWarnings } from '../output/warnings';
 import { messages } from './messages';
 
 const planName = 'topology.plan.yaml';
+/** What earlier releases left in `state` after Ctrl-C. */
+const oldDraftName = /^[a-z-]+\.json\.[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/;
 
-/** Nothing is replaced until all new dumps are on the disk. */
+/** Nothing is replaced until all new dumps are on the disk. From then on, Ctrl-C waits until all is replaced. */
 export async function updateFolder(
   call: Call,
   folder: string,
@@ -42,22 +43,25 @@ export async function updateFolder(
   if (new Set(ids).size > 1) return refuse(message(messages.otherCluster, { path: join(folder, members) }));
 
   const dumps = imported.files.filter((file) => file.path.startsWith('state/'));
-  const suffix = `.${randomUUID()}`;
-  const staged = dumps.map((dump) => ({ path: join(folder, dump.path + suffix), text: dump.text }));
-  try {
-    const problem =
-      (await writeNewFiles(staged, terminal.cwd)) ??
-      (await replaceFile({ path, absolute: absoluteOf(planName), oldText, newText: update.text }));
-    if (problem !== undefined) return refuse(problem);
-    // Old Regions must not stay beside new stores, even if PD lists none now.
-    if (flags.has('pd')) await rm(absoluteOf(dumpPath('regions')), { force: true });
-    for (const dump of dumps) await rename(absoluteOf(dump.path + suffix), absoluteOf(dump.path));
-  } catch (error) {
-    return refuse(message(words.cannotWrite, { path: join(folder, 'state'), reason: reasonOf(error) }));
-  } finally {
-    for (const dump of dumps)
-      await rm(absoluteOf(dump.path + suffix), { force: true }).catch(() => undefined);
-  }
+  const staged = dumps.map((dump) => ({ path: join(folder, dump.path), text: dump.text }));
+  const problem = await withDrafts(staged, terminal.cwd, async (drafts) => {
+    for (const { path, target } of drafts) {
+      const old = await lstat(target).catch(() => undefined);
+      if (old?.isDirectory()) return message(words.cannotWrite, { path, reason: 'EISDIR' });
+    }
+    const failed = await replaceFile({ path, absolute: absoluteOf(planName), oldText, newText: update.text });
+    if (failed !== undefined) return failed;
+    try {
+      // Old Regions must not stay beside new stores, even if PD lists none now.
+      if (flags.has('pd')) await rm(absoluteOf(dumpPath('regions')), { force: true });
+      for (const { draft, target } of drafts) await rename(draft, target);
+    } catch (error) {
+      return message(words.cannotWrite, { path: join(folder, 'state'), reason: reasonOf(error) });
+    }
+    await removeNamed(absoluteOf('state'), (name) => oldDraftName.test(name));
+    return undefined;
+  });
+  if (problem !== undefined) return refuse(problem);
 
   const files = [path, ...dumps.map((dump) => join(folder, dump.path))];
   const warnings = [...imported.result.warnings, ...update.warnings.map((one) => render(one, language))];

@@ -15,7 +15,7 @@ const storeSize = 'tikv_store_size_bytes';
 export function* measureData(survey: Survey): Asking<void> {
   // PD's sizes of leaders are one copy before compression, in MiB. A former leader of PD may still report them.
   const logical = `sum(max by (store) (${survey.select(storeStatus, { type: 'leader_size' })})) * ${mib} > 0`;
-  const used = survey.select(storeSize, { type: 'used' });
+  const used = survey.once(survey.select(storeSize, { type: 'used' }));
   const regions = `max(${survey.select('pd_cluster_status', { type: 'leader_count' })})`;
   const values = [
     ['workload.data', logical, storeStatus, printBytes],
@@ -27,17 +27,34 @@ export function* measureData(survey: Survey): Asking<void> {
     if (value > 0) survey.add(key, print(value), messages.metric, { metric });
     else survey.warn(messages.noMetric, { metric, key });
   }
-  const step = Math.ceil((survey.now - survey.start) / pointsMost);
-  const range = { start: survey.now - step * pointsMost, end: survey.now, step };
-  const [ofLeaders] = yield { query: logical, range };
-  const [history] = ofLeaders === undefined ? yield { query: `sum(${used}) > 0`, range } : [ofLeaders];
+  const ofLeaders = yield* historyOf(logical, survey);
+  const history = ofLeaders ?? (yield* historyOf(`sum(${used}) > 0`, survey));
   if (history === undefined) survey.warn(messages.noMetric, { metric: storeSize, key: 'workload.growth' });
-  else addGrowth(survey, history.samples, step, ofLeaders !== undefined);
+  else addGrowth(survey, history, ofLeaders !== undefined);
+}
+
+interface History {
+  readonly samples: readonly Sample[];
+  /** Seconds between two samples. */
+  readonly step: number;
+}
+
+/** A history that is much shorter than the days asked for has few samples. Then its own time is asked for again. */
+function* historyOf(query: string, { start, now }: Survey): Asking<History | undefined> {
+  function* since(from: number): Asking<History | undefined> {
+    const step = Math.max(1, Math.ceil((now - from) / pointsMost));
+    const [series] = yield { query, range: { start: now - step * pointsMost, end: now, step } };
+    return series && { samples: series.samples, step };
+  }
+  const whole = yield* since(start);
+  const first = whole?.samples[0]?.[0] ?? start;
+  return whole !== undefined && first > (start + now) / 2 ? yield* since(first - whole.step) : whole;
 }
 
 /** Bytes on disk are not the plan's bytes, so their growth is given as a share. */
-function addGrowth(survey: Survey, samples: readonly Sample[], step: number, isLogical: boolean): void {
-  const covered = samples.length * step;
+function addGrowth(survey: Survey, { samples, step }: History, isLogical: boolean): void {
+  // One sample covers no time, however long the step is.
+  const covered = (samples.length - 1) * step + Math.min(step, 3600);
   if (covered < 7 * daySeconds) {
     survey.warn(messages.shortGrowth, { duration: printDuration(covered * 1000) });
     return;

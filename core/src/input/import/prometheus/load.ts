@@ -1,5 +1,7 @@
 /** The peak of the queries, and what the cluster did then. */
 
+import { sum } from '../../../base/collections/sum';
+import { roleName } from '../../../base/facts/roles';
 import { printDuration, printNumber, printShare } from '../../../base/units/print';
 import { coresMetric, type Machines } from './machines';
 import { messages } from './messages';
@@ -12,8 +14,9 @@ const step = 300;
 const partSeconds = 3 * daySeconds;
 
 /** Measures `qps`, `reads` and `connections` of the workload, and the CPU use at those queries. */
-export function* measureLoad(survey: Survey, { cores }: Machines): Asking<void> {
-  const rates = `rate(${survey.select(statements)}[${step}s])`;
+export function* measureLoad(survey: Survey, { cores, counts }: Machines): Asking<void> {
+  const ratesOf = (metric: string) => survey.once(`rate(${survey.select(metric)}[${step}s])`);
+  const rates = ratesOf(statements);
   const history: Sample[] = [];
   for (let start = Math.ceil(survey.start / step) * step; start <= survey.now; start += partSeconds) {
     const range = { start, end: Math.min(start + partSeconds - step, survey.now), step };
@@ -35,14 +38,18 @@ export function* measureLoad(survey: Survey, { cores }: Machines): Asking<void> 
   survey.add('workload.qps', String(Math.round(qps)), messages.peak, { since, ...at });
   const mix = valuesBy('type', yield { query: `sum by (type) (${rates})`, time });
   if (mix.size > 0) survey.add('workload.reads', printShare(readShare(mix)), messages.atPeak, at);
-  const [open] = yield { query: `sum(${survey.select('tidb_server_connections')})`, time };
+  const [open] = yield { query: `sum(${survey.once(survey.select('tidb_server_connections'))})`, time };
   const connections = Math.round(lastValue(open) ?? 0);
   if (connections > 0) survey.add('workload.connections', String(connections), messages.atPeak, at);
   survey.add('observed.qps', String(Math.round(qps)), messages.atPeak, at);
   for (const [role, all] of cores) {
     const [key, metric] = [`observed.${role}Cpu`, 'process_cpu_seconds_total'];
-    const query = `sum(rate(${survey.select(metric)}[${step}s]) and on (instance) ${survey.select(coresMetric[role])})`;
-    const used = lastValue((yield { query, time })[0]) ?? 0;
+    const query = `sum by (instance) (${ratesOf(metric)} and on (instance) ${survey.select(coresMetric[role])})`;
+    const byInstance = valuesBy('instance', yield { query, time });
+    const used = sum([...byInstance.values()]);
+    const count = counts.get(role) ?? 0;
+    if (byInstance.size > count)
+      survey.warn(messages.fewerNodes, { name: roleName(role), before: byInstance.size, count, key });
     // The plan's share is of today's machines, also where the cluster was resized since the peak.
     const args = { used: printNumber(used), cores: all };
     if (used > 0) survey.add(key, printShare(Math.min(1, used / all)), messages.cpuAtPeak, args);
@@ -55,10 +62,10 @@ export function* measureLoad(survey: Survey, { cores }: Machines): Asking<void> 
  * counts BEGIN and COMMIT as writes. So they count here too, but at most two for each statement that changes rows.
  */
 export function readShare(rates: ReadonlyMap<string, number>): number {
-  const sum = (types: Iterable<string>) => [...types].reduce((all, type) => all + (rates.get(type) ?? 0), 0);
-  const changes = sum(['Insert', 'Replace', 'Update', 'Delete', 'LoadData']);
-  const writes = changes + Math.min(2 * changes, sum(['Begin', 'Commit', 'Rollback']));
-  return Math.max(0, Number((1 - writes / sum(rates.keys())).toFixed(3)));
+  const rateOf = (types: Iterable<string>) => sum([...types].map((type) => rates.get(type) ?? 0));
+  const changes = rateOf(['Insert', 'Replace', 'Update', 'Delete', 'LoadData']);
+  const writes = changes + Math.min(2 * changes, rateOf(['Begin', 'Commit', 'Rollback']));
+  return Math.max(0, Number((1 - writes / rateOf(rates.keys())).toFixed(3)));
 }
 
 function warnOfGaps(survey: Survey, history: readonly Sample[]): void {

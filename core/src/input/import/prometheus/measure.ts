@@ -1,13 +1,14 @@
 /** What a Prometheus knows of a cluster, as values for the plan. */
 
 import { message } from '../../../base/messages/message';
-import type { Read } from '../inventory';
+import type { Inventory, Read } from '../inventory';
 import { chooseCluster } from './clusters';
 import { measureData } from './data';
 import { measureLoad } from './load';
 import { measureMachines, tidbNodes } from './machines';
 import { messages } from './messages';
 import { type Asking, lastValue, valuesBy } from './query';
+import { findReplicas } from './replicas';
 import { daySeconds, Survey } from './survey';
 
 export interface MeasureOptions {
@@ -20,6 +21,9 @@ export interface MeasureOptions {
   readonly listsTidb: boolean;
 }
 
+/** The year 5000, in seconds. A later time is not that of a clock. */
+const latestTime = 1e11;
+
 /** No current data, or no single cluster, is a problem. A metric that is missing is a warning, and its value is left out. */
 export function* measureCluster({
   cluster: name,
@@ -30,7 +34,7 @@ export function* measureCluster({
   const cluster = yield* chooseCluster(name);
   if ('template' in cluster) return { ok: false, problem: cluster };
   const now = Math.floor(lastValue((yield { query: 'vector(time())' })[0]) ?? 0);
-  if (now === 0) return { ok: false, problem: message(messages.noData) };
+  if (now <= 0 || now > latestTime) return { ok: false, problem: message(messages.noData) };
   const survey = new Survey(cluster.labels, now - days * daySeconds, now);
   if (stores !== undefined) {
     const query = `count by (address) (${survey.select('pd_scheduler_store_status')})`;
@@ -39,10 +43,11 @@ export function* measureCluster({
     if (address !== undefined && !known.some((one) => stores.includes(one)))
       return { ok: false, problem: message(messages.otherCluster, { address }) };
   }
+  yield* findReplicas(survey);
   const machines = yield* measureMachines(survey);
   yield* measureData(survey);
   yield* measureLoad(survey, machines);
-  const nodes = listsTidb ? tidbNodes(survey, machines.tidbInstances) : [];
+  const nodes = listsTidb ? tidbNodes(survey, machines) : [];
   const { measured, warnings } = survey;
   const { namespace } = cluster;
   const names = {
@@ -50,4 +55,17 @@ export function* measureCluster({
     ...(namespace === undefined ? {} : { namespace }),
   };
   return { ok: true, result: [{ measured, warnings, ...(nodes.length === 0 ? {} : { nodes, ...names }) }] };
+}
+
+/** The same measurements, where a reply was partial. Each one says so in the plan, which outlives the warning. */
+export function asPartial(part: Inventory, reason: string): Inventory {
+  const { measured = [], warnings = [] } = part;
+  return {
+    ...part,
+    measured: measured.map((one) => ({
+      ...one,
+      source: message(messages.partialSource, { source: one.source }),
+    })),
+    warnings: [message(messages.partial, { reason }), ...warnings],
+  };
 }

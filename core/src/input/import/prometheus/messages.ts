@@ -69,6 +69,27 @@ export const messages = {
     en: 'The machines differ in {key}: from {least} to {most}. The plan has the smallest.',
     'zh-cn': '各机器的 {key} 不同：从 {least} 到 {most}。规划文件取最小值。',
   },
+  partial: {
+    en: 'Prometheus answered with only a part of its data ({reason}). The measured values may be too low. Import again when all its sources are up.',
+    'zh-cn': 'Prometheus 只返回了部分数据（{reason}），实测值可能偏低。请在所有数据源恢复后重新导入。',
+  },
+  partialSource: {
+    en: '{source}; the replies were partial, so it may be too low',
+    'zh-cn': '{source}；响应不完整，该值可能偏低',
+  },
+  copies: {
+    en: 'Prometheus has several series of one instance, which differ in {labels}. Each instance is counted once.',
+    'zh-cn': 'Prometheus 中同一实例有多条时间序列，区别在于标签 {labels}。每个实例只计一次。',
+  },
+  down: {
+    en: 'Prometheus cannot reach {instances} now. The shares of the CPU count their cores too.',
+    'zh-cn': 'Prometheus 当前无法采集 {instances}。计算 CPU 使用率时仍计入这些节点的核数。',
+  },
+  fewerNodes: {
+    en: '{before} {name} ran at the peak, but Prometheus knows only {count} now. If the others are down and not removed, {key} is too high.',
+    'zh-cn':
+      '峰值时有 {before} 个 {name} 在运行，但 Prometheus 当前只有 {count} 个。如果其余节点只是宕机而非已缩容，则 {key} 偏高。',
+  },
   guessedPort: {
     en: 'Prometheus knows only the status port of the TiDB server {instance}. Check its port {port} in the topology.',
     'zh-cn': 'Prometheus 只记录了 TiDB 节点 {instance} 的状态端口。请核对拓扑中它的端口 {port}。',

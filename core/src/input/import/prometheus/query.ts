@@ -31,9 +31,11 @@ export function selector(metric: string, labels: Readonly<Record<string, string>
   return `${metric}{${matches.join(',')}}`;
 }
 
-interface Reply {
+interface RawReply {
   readonly status?: unknown;
   readonly data?: { readonly result?: readonly RawSeries[] };
+  readonly warnings?: readonly unknown[] | null;
+  readonly isPartial?: unknown;
 }
 
 interface RawSeries {
@@ -42,22 +44,49 @@ interface RawSeries {
   readonly values?: readonly (readonly [number, string])[];
 }
 
+export interface Reply {
+  readonly series: readonly Series[];
+  /** The server's reason, where a source of its data did not answer. */
+  readonly partial?: string;
+}
+
+/** No query gives more series than a cluster has instances, with their copies. */
+const seriesMost = 50_000;
+/** A cache before Prometheus may round both ends of a range to its steps. */
+const spareSteps = 2;
+
 /** The series of a vector or a matrix. Undefined if the text is no such reply. */
-export function readSeries(text: string): Series[] | undefined {
+export function readReply(text: string): Reply | undefined {
   try {
-    const { status, data } = JSON.parse(text) as Reply;
-    if (status !== 'success') return undefined;
-    return data?.result
-      ?.map(({ metric, value, values = value === undefined ? [] : [value] }) => ({
-        labels: { ...metric },
+    const { status, data, warnings, isPartial } = JSON.parse(text) as RawReply;
+    if (status !== 'success' || data?.result === undefined) return undefined;
+    const series = data.result
+      .map(({ metric, value, values = value === undefined ? [] : [value] }) => ({
+        labels: Object.fromEntries(
+          Object.entries(metric ?? {}).map(([name, label]) => [name, String(label)]),
+        ),
         samples: values
           .map(([seconds, number]): Sample => [Number(seconds), Number(number)])
           .filter((sample) => sample.every(Number.isFinite)),
       }))
       .filter(({ samples }) => samples.length > 0);
+    // Thanos and remote reads warn, and VictoriaMetrics has a flag. Remarks on the query itself begin with `PromQL`.
+    const warning = warnings?.map(String).find((one) => !/^PromQL (?:info|warning)/.test(one));
+    const partial = warning ?? (isPartial === true ? 'isPartial' : undefined);
+    return { series, ...(partial !== undefined && { partial }) };
   } catch {
     return undefined;
   }
+}
+
+/** Whether a reply has no more than its query can give: one sample for each step, within the range. */
+export function fitsQuery({ series }: Reply, { range }: Query): boolean {
+  if (series.length > seriesMost) return false;
+  if (range === undefined) return series.every(({ samples }) => samples.length === 1);
+  const { start, end, step } = range;
+  const isInRange = ([time]: Sample) => time >= start - spareSteps * step && time <= end + spareSteps * step;
+  const most = (end - start) / step + 1 + spareSteps;
+  return series.every(({ samples }) => samples.length <= most && samples.every(isInRange));
 }
 
 /** The newest value of a series. */

@@ -10,6 +10,8 @@ export const daySeconds = 86_400;
 export class Survey {
   readonly measured: Measurement[] = [];
   readonly warnings: Message[] = [];
+  /** Labels that only tell who scraped a series. The usual ones count also where only the history has them. */
+  readonly replicaLabels = new Set(['prometheus_replica', 'prometheus', 'replica', 'receive_replica']);
 
   /** `start` and `now` are seconds since 1970, by the clock of Prometheus. */
   constructor(
@@ -21,6 +23,11 @@ export class Survey {
   /** The selector of a metric of this cluster. */
   select(metric: string, labels: Readonly<Record<string, string>> = {}): string {
     return selector(metric, { ...this.cluster, ...labels });
+  }
+
+  /** An expression without the copies of its series. It belongs inside each sum, count and mean. */
+  once(expression: string): string {
+    return `max without (${[...this.replicaLabels].join(', ')}) (${expression})`;
   }
 
   add(key: string, value: string, what: Template, args: Arguments = {}): void {

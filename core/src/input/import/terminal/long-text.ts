@@ -1,0 +1,34 @@
+/** Texts with so many lines that splitting them could fill the memory. */
+
+import { message, type Template } from '../../../base/messages/message';
+import type { Read } from '../inventory';
+import { refused } from './block';
+
+const tooManyLines: Template = {
+  en: 'The text has more than {limit} lines. Dump a schema with `mysqldump --no-data`, and read Regions with --pd or --state.',
+  'zh-cn': '文本超过 {limit} 行。表结构请用 `mysqldump --no-data` 导出，Region 请通过 --pd 或 --state 读取。',
+};
+
+/** More than 256 MiB of `pd-ctl region` have. */
+const linesMost = 12_000_000;
+/** A text with more lines must show its kind within its first characters. */
+const manyLines = 1_000_000;
+const headLength = 256 * 1024;
+
+/** What `read` makes of a text, unless it has too many lines, or many lines and an unknown beginning. */
+export function withinLineLimit(text: string, read: (text: string) => Read): Read {
+  if (!hasMoreLines(text, manyLines)) return read(text);
+  if (read(text.slice(0, headLength)) === undefined) return undefined;
+  return hasMoreLines(text, linesMost)
+    ? refused(message(tooManyLines, { limit: linesMost }), undefined)
+    : read(text);
+}
+
+function hasMoreLines(text: string, most: number): boolean {
+  if (text.length <= most) return false;
+  return ['\n', '\r'].some((end) => {
+    let count = 0;
+    for (let at = text.indexOf(end); at >= 0 && count <= most; at = text.indexOf(end, at + 1)) count++;
+    return count > most;
+  });
+}

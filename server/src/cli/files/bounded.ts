@@ -1,0 +1,37 @@
+/** Reading that stops at a limit. A pipe or a device has no size, and may never end. */
+
+import { createReadStream } from 'node:fs';
+import { readFile, stat } from 'node:fs/promises';
+import { type Message, message, type Template } from '#core/base';
+
+const endless: Template = {
+  en: '{path} has more than the {limit} MiB that an input may have. For a schema, use `mysqldump --no-data`.',
+  'zh-cn': '{path} 超过输入的上限 {limit} MiB。如需导入表结构，请使用 `mysqldump --no-data`。',
+};
+
+/** All bytes of a stream. Undefined as soon as there are more than `bytesMost`; the stream is closed then. */
+export async function readStream(
+  stream: AsyncIterable<Uint8Array>,
+  bytesMost: number,
+): Promise<Buffer | undefined> {
+  const chunks: Uint8Array[] = [];
+  let bytes = 0;
+  for await (const chunk of stream) {
+    bytes += chunk.length;
+    if (bytes > bytesMost) return undefined;
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks);
+}
+
+/** The same for a file, a pipe or a device. Throws the system's error. */
+export async function readAtMost(absolute: string, bytesMost: number): Promise<Buffer | undefined> {
+  const info = await stat(absolute);
+  if (!info.isFile()) return readStream(createReadStream(absolute), bytesMost);
+  return info.size > bytesMost ? undefined : readFile(absolute);
+}
+
+/** The refusal of an input whose size is not known. */
+export function beyondLimit(path: string, bytesMost: number): Message {
+  return message(endless, { path, limit: bytesMost / 2 ** 20 });
+}

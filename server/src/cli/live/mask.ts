@@ -1,0 +1,34 @@
+import { withoutUrlSecrets } from '#core/model';
+
+const namedEntities: Readonly<Record<string, string>> = {
+  '&': 'amp',
+  '<': 'lt',
+  '>': 'gt',
+  '"': 'quot',
+  "'": 'apos',
+};
+
+/** A server's text without these secrets, also where it repeats them escaped for an address, JSON or HTML. */
+export function masked(text: string, secrets: readonly string[]): string {
+  const patterns = secrets.map((secret) => new RegExp([...secret].map(spellings).join(''), 'gi'));
+  return withoutUrlSecrets(patterns.reduce((rest, pattern) => rest.replace(pattern, '***'), text));
+}
+
+/** A pattern for one character. No encoding changes letters and digits. */
+function spellings(character: string): string {
+  if (/[a-z\d]/i.test(character)) return character;
+  const hex = (value: number, digits: number) => value.toString(16).padStart(digits, '0');
+  const code = character.codePointAt(0) ?? 0;
+  const units = character.split('').map((unit) => `\\u${hex(unit.charCodeAt(0), 4)}`);
+  const entity = namedEntities[character];
+  const forms = [
+    // A proxy may encode the percent signs again.
+    [...Buffer.from(character)].map((byte) => `%(?:25)*${hex(byte, 2)}`).join(''),
+    units.map((unit) => `\\${unit}`).join(''),
+    `&#0*${code};|&#x0*${hex(code, 1)};`,
+    ...(entity === undefined ? [] : [`&${entity};`]),
+    ...(character === ' ' ? ['\\+'] : []),
+    `\\\\?${units.join('')}`,
+  ];
+  return `(?:${forms.join('|')})`;
+}
