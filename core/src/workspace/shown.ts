@@ -10,12 +10,16 @@ import type { InputFile } from './files';
 export function withShownStates(cluster: Cluster, files: readonly InputFile[]): Cluster {
   const outputs = files.filter(({ nodes }) => nodes !== undefined);
   if (outputs.length === 0) return cluster;
-  const find = instanceFinder(cluster);
   const states = new Map(cluster.shown?.states);
   const seen = new Set<string>();
   for (const { path, text, nodes = [] } of outputs) {
-    for (const { component, address, state: word = '' } of nodes) {
-      const [id, state] = [find(component, address)?.id, stateOfWord(word)];
+    const find = instanceFinder(
+      cluster,
+      nodes.filter(({ state }) => state !== undefined),
+    );
+    for (const node of nodes) {
+      const { address, state: word = '' } = node;
+      const [id, state] = [find(node)?.id, stateOfWord(word)];
       if (id === undefined || state === undefined || state === 'Tombstone') continue;
       seen.add(id);
       if (!isWorse(state, states.get(id)?.state ?? 'Up')) continue;

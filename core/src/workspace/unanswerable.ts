@@ -1,10 +1,18 @@
-import type { Message } from '../base/messages/message';
-import type { Cluster } from '../input/cluster/cluster';
+import { type Message, message, type Template } from '../base/messages/message';
+import { type Cluster, isTiKV } from '../input/cluster/cluster';
 import { exceededLimits } from '../input/formats/count-limits';
 import { unfilled } from './unfilled';
 import type { Workspace } from './workspace';
 
-/** Why a cluster cannot be modelled: it is still a template, or one of its counts is above a limit. */
+const noStores: Template = {
+  en: 'The import of {path} saw no TiKV. Add the output of `pd-ctl store`, `tiup cluster display` or `kubectl get pods -o wide`.',
+  'zh-cn':
+    '导入 {path} 时未发现 TiKV。请加上 `pd-ctl store`、`tiup cluster display` 或 `kubectl get pods -o wide` 的输出。',
+};
+
+/** Why a cluster cannot be modelled: it is still a template, one of its counts is above a limit, or its stores were not seen. */
 export function unanswerable(cluster: Cluster, workspace: Workspace): Message | undefined {
+  if (cluster.shown !== undefined && !cluster.instances.some(isTiKV))
+    return message(noStores, { path: cluster.path });
   return unfilled(cluster, workspace) ?? exceededLimits(cluster)[0]?.message;
 }

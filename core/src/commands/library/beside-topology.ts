@@ -4,7 +4,7 @@ import type { Result } from '../../base/result';
 import { dumpPath } from '../../generate/import/from-dumps';
 import { mergedDumps } from '../../generate/import/merged-dumps';
 import { type DumpKind, kindByName } from '../../input/formats/pd/kind';
-import type { Inventory } from '../../input/import/inventory';
+import type { ImportedNode, Inventory } from '../../input/import/inventory';
 import type { InputFile } from '../../workspace/files';
 import { resolvePath } from '../../workspace/paths';
 import { type Origin, withOrigins } from './origins';
@@ -26,7 +26,7 @@ export function askBesideTopology<T>(
   ask: (files: readonly InputFile[]) => Result<T>,
 ): Result<T> {
   if (outputs.length === 0) return ask(files);
-  const nodesOf = new Map(outputs.map(({ file, parts }) => [file, parts.flatMap(({ nodes = [] }) => nodes)]));
+  const nodesOf = new Map(outputs.map(({ file, parts }) => [file, parts.flatMap(nodesIn)]));
   const shown = files.map((file) => {
     const nodes = nodesOf.get(file);
     return nodes === undefined ? file : { ...file, nodes };
@@ -40,6 +40,11 @@ export function askBesideTopology<T>(
   if (made.length === 0) return ask(shown);
   const answer = ask([...shown, ...made.map(({ file }) => file)]);
   return withOrigins(answer, made);
+}
+
+/** A Pod keeps the namespace of its list. */
+function nodesIn({ nodes = [], name = '', namespace }: Inventory): readonly ImportedNode[] {
+  return namespace === undefined ? nodes : nodes.map((node) => ({ ...node, owner: { name, namespace } }));
 }
 
 function dumpsIn(outputs: readonly Output[], own: readonly InputFile[]): Origin[] {

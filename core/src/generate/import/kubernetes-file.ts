@@ -57,7 +57,9 @@ function documentLines(found: Found, cluster: TidbCluster, joins?: PodOwner): st
       component === 'pd' && settings.length > 0 && joins === undefined
         ? ['    config: |', '      [replication]', ...settings]
         : ['    config: {}'];
-    return replicas === 0
+    // With both components, the manifest is a whole cluster and not a patch.
+    const isNeeded = joins === undefined && (component === 'pd' || component === 'tikv');
+    return replicas === 0 && !isNeeded
       ? []
       : [
           `  ${component}:`,
@@ -104,8 +106,7 @@ function volumeLines(pods: readonly ImportedNode[], role: string): string[] {
   const bytes = Math.round(
     Math.max(0, ...pods.map(({ component, diskBytes = 0 }) => (component === role ? diskBytes : 0))),
   );
-  // The API server requires the list.
-  if (bytes === 0) return role === 'tiflash' ? ['    storageClaims: [{ resources: {} }]'] : [];
+  if (bytes === 0) return [];
   if (role === 'tiflash')
     return [`    storageClaims: [{ resources: { requests: { storage: "${bytes}" } } }]`];
   return role === 'tikv' || role === 'pd' ? [`    requests: { storage: "${bytes}" }`] : [];

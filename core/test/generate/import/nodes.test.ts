@@ -222,6 +222,27 @@ describe('a Pod is its whole address', () => {
   }
 });
 
+describe('Pods beside a manifest', () => {
+  const tidbCluster = (namespace: string, more: string) =>
+    `apiVersion: pingcap.com/v1alpha1\nkind: TidbCluster\nmetadata: { name: a, namespace: ${namespace} }\nspec: { tikv: { replicas: 2 }, ${more} }\n`;
+
+  it('give their states to the Pod of their namespace', () => {
+    const text = `${tidbCluster('x', 'pd: { replicas: 3 }')}---\n${tidbCluster('y', 'cluster: { name: a, namespace: x }')}`;
+    const listed = `$ kubectl get pods -n y\n${pods(['a-tikv-0'], ['a-tikv-1', '0/1', 'CrashLoopBackOff'])}`;
+    const found = findingsIn(
+      [
+        { path: 'a.yaml', text },
+        { path: 'pods.txt', text: listed },
+      ],
+      /^state/,
+    );
+    assert.deepEqual(
+      found.map((one) => /a-tikv\S+/.exec(one)?.[0]),
+      ['a-tikv-1.y'],
+    );
+  });
+});
+
 describe('Pods on one Node', () => {
   const on = (role: string, nodes: string) =>
     [...nodes].map((node, at) => [`a-${role}-${at}`, '1/1', 'Running', '0', `node-${node}`]);

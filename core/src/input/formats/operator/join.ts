@@ -22,8 +22,10 @@ export function joinParts(base: Cluster, parts: readonly Cluster[]): Cluster {
   const instances = all.flatMap((part) => part.instances);
   const hasStores = instances.some(({ role }) => role === 'tikv');
   const podSets = all.flatMap(({ kubernetes }) => kubernetes?.podSets ?? []);
+  const seenRoles = new Set(all.flatMap(({ shown }) => [...(shown?.seenRoles ?? [])]));
   return {
     ...base,
+    ...(base.shown && { shown: { ...base.shown, seenRoles } }),
     ...(base.kubernetes === undefined ? {} : { kubernetes: { ...base.kubernetes, podSets } }),
     instances,
     sections: [...base.sections, ...parts.flatMap((part) => part.sections)],

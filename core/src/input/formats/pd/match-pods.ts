@@ -6,6 +6,8 @@ import { mayBeSamePod, parsePodAddress, parsePodId, podIds } from '../operator/p
 
 interface Addressed {
   readonly address: string;
+  /** Of a Pod that kubectl lists by its name alone. */
+  readonly owner?: { readonly namespace: string };
 }
 
 /** Of several that fit a Pod, it gets the first in the cluster's namespace, else the first. None is given twice. */
@@ -16,7 +18,11 @@ export function matchPods<T extends Addressed>(
 ): Map<Instance, T> {
   const all = dumped.map((item) => ({
     item,
-    ...(parsePodAddress(item.address) ?? { ...parsePodId(item.address), namespace: '', domain: '' }),
+    ...(parsePodAddress(item.address) ?? {
+      ...parsePodId(item.address),
+      namespace: item.owner?.namespace ?? '',
+      domain: '',
+    }),
   }));
   const byName = groupBy(all, ({ pod }) => pod);
   const matched = new Map<Instance, T>();

@@ -1,11 +1,12 @@
 /** Which store of PD is which instance of the file. */
 
+import { groupBy } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
 import { asMap, asScalar, find } from '../../../base/text/tree/walk';
-import type { Cluster, Instance, Role } from '../../cluster/cluster';
+import type { Cluster, Instance } from '../../cluster/cluster';
 import type { RunningMember, RunningStore } from '../../cluster/running';
+import type { ImportedNode } from '../../import/inventory';
 import { findPath } from '../keys';
-import { parsePodAddress } from '../operator/pod-address';
 import { matchPods } from './match-pods';
 
 export interface Matched {
@@ -50,8 +51,11 @@ export function memberOf(cluster: Cluster, { role, name, id }: Instance): Runnin
   );
 }
 
-/** Finds an instance by its component and by the address, or the name of the Pod, that a program prints for it. */
-export function instanceFinder(cluster: Cluster): (role: Role, address: string) => Instance | undefined {
+/** Finds the instance of each node that a program lists: by its component, and by its address or the name of its Pod. */
+export function instanceFinder(
+  cluster: Cluster,
+  nodes: readonly ImportedNode[],
+): (node: ImportedNode) => Instance | undefined {
   const byName = new Map(
     cluster.instances.flatMap((instance) =>
       [instance.id, ...addressesOf(instance)].map(
@@ -59,9 +63,13 @@ export function instanceFinder(cluster: Cluster): (role: Role, address: string) 
       ),
     ),
   );
-  return (role, address) =>
-    byName.get(`${role} ${plain(parsePodAddress(address)?.pod ?? address)}`) ??
-    byName.get(`${role} ${plain(address)}`);
+  const pods = cluster.instances.filter(({ host }) => host === undefined);
+  // One paste may list a Pod twice: by its name, and by its address.
+  const lists = [...groupBy(nodes, ({ address }) => address.includes(':')).values()];
+  const matched = lists.flatMap((list) => [...matchPods(cluster, pods, list)]);
+  const ofPods = new Map(matched.map(([instance, node]) => [node, instance]));
+  return (node) =>
+    pods.length > 0 ? ofPods.get(node) : byName.get(`${node.component} ${plain(node.address)}`);
 }
 
 /** By the Pod's id. */

@@ -42,18 +42,15 @@ export interface Drawn {
 export const version = 'v8.5.2';
 
 const mostly = <T>(usual: T, ...rare: T[]) =>
-  fc.oneof({ arbitrary: fc.constant(usual), weight: 2 }, { arbitrary: fc.constantFrom(...rare), weight: 1 });
+  fc.oneof({ arbitrary: fc.constant(usual), weight: 5 }, { arbitrary: fc.constantFrom(...rare), weight: 1 });
+
+/** These numbers once in so many draws, and else none. */
+const seldom = (draws: number, numbers: fc.Arbitrary<number[]>) =>
+  fc.oneof({ arbitrary: fc.constant<number[]>([]), weight: draws - 1 }, { arbitrary: numbers, weight: 1 });
 
 /** Nodes stand on the machines in turn, unless a number among `moved` puts one elsewhere. */
 const placing = (count: fc.Arbitrary<number>) =>
-  fc.record({
-    count,
-    moved: fc.oneof(
-      fc.constant<number[]>([]),
-      fc.constant<number[]>([]),
-      fc.array(fc.nat(8), { maxLength: 3 }),
-    ),
-  });
+  fc.record({ count, moved: seldom(6, fc.array(fc.nat(8), { minLength: 1, maxLength: 3 })) });
 
 /** Most are healthy and well spread. The others have dead nodes, one copy, TiFlash, or nodes that share a machine. */
 export const drawnClusters: fc.Arbitrary<Drawn> = fc
@@ -61,7 +58,7 @@ export const drawnClusters: fc.Arbitrary<Drawn> = fc
     platform: fc.constantFrom('tiup', 'tiup', 'operator1', 'operator2'),
     layout: fc.constantFrom('one', 'gaps', 'heterogeneous', 'namespaces'),
     isOldTiup: fc.boolean(),
-    portOffset: mostly(0, 7, 10_000),
+    portOffset: fc.constantFrom(0, 0, 7, 10_000),
     replicas: mostly(3, 1, 5),
     levels: fc.constantFrom<Drawn['levels'][]>(['zone', 'host'], ['zone'], ['host'], []),
     tiflashReplicas: fc.constantFrom(1, 2),
@@ -70,8 +67,8 @@ export const drawnClusters: fc.Arbitrary<Drawn> = fc
     pd: placing(mostly(3, 1, 5)),
     tidb: placing(mostly(2, 1, 3)),
     tikv: placing(fc.constantFrom(3, 4, 6)),
-    tiflash: placing(mostly(0, 1, 2)),
-    dead: fc.oneof(fc.constant<number[]>([]), fc.array(fc.nat(30), { maxLength: 2 })),
+    tiflash: placing(fc.constantFrom(0, 0, 0, 1, 2)),
+    dead: seldom(3, fc.array(fc.nat(30), { minLength: 1, maxLength: 2 })),
   })
   .map(({ zones, machineCount, pd, tidb, tikv, tiflash, dead, ...settings }) => {
     const machineAt = (at: number): Machine => ({

@@ -152,9 +152,10 @@ function pods(cluster: Drawn): string {
   return aligned([[...header, 'NOMINATED NODE', 'READINESS GATES'], ...rows]);
 }
 
-function kubernetesNodes({ machines }: Drawn): string {
+/** Nodes have zones only where PD has: the original has no other way to name them. */
+function kubernetesNodes({ machines, levels }: Drawn): string {
   const rows = machines.map(({ name, zone }) => {
-    const labels = `kubernetes.io/hostname=${name},topology.kubernetes.io/zone=${zone}`;
+    const labels = `kubernetes.io/hostname=${name}${levels.includes('zone') ? `,topology.kubernetes.io/zone=${zone}` : ''}`;
     return [name, 'Ready', '<none>', '90d', 'v1.31.2', labels];
   });
   return aligned([['NAME', 'STATUS', 'ROLES', 'AGE', 'VERSION', 'LABELS'], ...rows]);
