@@ -11,6 +11,7 @@ import { resolveFailure } from '#core/model/description/failures/failure-domain'
 import { nodesOf } from '#core/model/description/nodes';
 import type { ReportData } from '#core/model/results/report';
 import type { Tally } from '../../../tools/ci/tally';
+import { isExhaustive } from '../../../tools/mocha/runs';
 import { reportPage, withNonce } from '../../src/report/page';
 import { reportData, topologyText } from '../report/fixture';
 import { audit, coloursOnly, unfold, withoutColours } from './audit';
@@ -24,6 +25,7 @@ const colourful = ['samples/three-zones', 'samples/six-stores', 'samples/one-sto
 export async function reports(browser: Browser, tally: Tally): Promise<void> {
   const page = await browser.newPage({ viewport: { width: 1400, height: 1000 } });
   for (const [at, folder] of samples.entries()) {
+    if (!isExhaustive && !colourful.includes(folder) && at % 3 !== 0) continue;
     await tally.step(`${folder}: what is clicked is what fails, and everybody can read it`, async () => {
       const files = filesIn(folder);
       await open(page, dataOf(files, at % 2 === 0 ? 'en' : 'zh-cn', failureOf(folder)));
