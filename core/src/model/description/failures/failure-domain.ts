@@ -120,11 +120,16 @@ function pathsNamed(layout: Layout, name: string): string[] {
     const ids = nodes.map(({ id }) => id).join();
     if (!byNodes.has(ids)) byNodes.set(ids, path);
   }
-  return [...byNodes.values()];
+  const member = `pd=${name}`;
+  const isMember = layout.nodes.some((node) => isIn(node, { kind: 'pd', value: name }));
+  return byNodes.size === 0 && isMember ? [member] : [...byNodes.values()];
 }
 
 function isIn(node: Node, { kind, value }: Step): boolean {
-  return valueFor(node, kind)?.toLowerCase() === value.toLowerCase();
+  // A PD member has a name and an address.
+  const isMember = node.role === 'pd' && kind.toLowerCase() === 'pd';
+  const names = [valueFor(node, kind), isMember ? node.id : undefined];
+  return names.some((name) => name?.toLowerCase() === value.toLowerCase());
 }
 
 /** Nothing that is known of the node speaks against it. A machine of another address is none of the hosts that a label names. */
