@@ -108,6 +108,7 @@ import { regionHeartbeats } from './resources/region-heartbeats';
 import { regionsPerStore } from './resources/regions-per-store';
 import { storeTooLarge } from './resources/store-too-large';
 import { unequalDisks } from './resources/unequal-disks';
+import { usageLimit } from './resources/usage-limit';
 import type { Rule } from './rule';
 import { driftCapacity } from './state/drift-capacity';
 import { driftLabels } from './state/drift-labels';
@@ -352,6 +353,7 @@ export const catalogue: readonly Rule[] = [
   storeNotUp,
   blockCaches,
   cacheBeyondLimit,
+  usageLimit,
   diskCountedTwice,
   lowSpace,
   lowSpaceAhead,

@@ -5,6 +5,7 @@ import { sum } from '../../base/collections/sum';
 import { atLeast } from '../../base/facts/versions';
 import { booleanOf } from '../../base/text/tree/scalar';
 import type { InstanceSettings } from '../../input/config/instance-settings';
+import { isPartitionedEngine } from '../../input/config/storage-engine';
 import type { LsmSettings } from './lsm/levels';
 import { steadyLsm } from './lsm/steady';
 import type { Subject } from './subject';
@@ -55,7 +56,7 @@ export const engineOf = remembered((subject: Subject): Engine => {
     compactionBytes: mean('compactionBytes'),
     space: mean('space'),
     codecLoss: mean('codecLoss'),
-    logBytes: raft + (settings.stated('storage.engine') === 'partitioned-raft-kv' ? 0 : 1),
+    logBytes: raft + (isPartitionedEngine(settings.stated('storage.engine')) ? 0 : 1),
     purgeBytes: settings.amount('raft-engine.purge-threshold') ?? 10 * 2 ** 30,
     titanShare: blobs,
   };

@@ -6,6 +6,7 @@ import type { PodSet } from '../../input/cluster/pod-set';
 import { findPath } from '../../input/formats/keys';
 import { related } from '../messages';
 import type { Rule } from '../rule';
+import { usualCacheShare } from '../usual-cache';
 import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
 
@@ -25,10 +26,10 @@ export const blockCache: Rule = {
   why: {
     en: 'The block cache fills up, and TiKV also needs memory for memtables, Raft entries and requests. If \
 the cache alone reaches the limit of the Pod, the kernel kills the process again and again. Above 60 % of \
-the limit it is a warning. By default TiKV uses 45 % of the Pod’s limit.',
+the limit it is a warning. By default TiKV uses 45 % of the Pod’s limit, or 30 % with `partitioned-raft-kv`.',
     'zh-cn':
       'block cache 会被填满，而 TiKV 还需要其他内存：memtable、Raft 日志、处理中的请求。当 cache 本身达到 Pod 的上限时，进程会反复被内核终止。\
-超过上限的 60% 时为警告。未设置时 TiKV 使用 Pod 可用内存的 45%。',
+超过上限的 60% 时为警告。未设置时 TiKV 使用 Pod 可用内存的 45%（`partitioned-raft-kv` 为 30%）。',
   },
   sources: [
     'https://docs.pingcap.com/tidb/stable/tune-tikv-memory-performance',
@@ -47,6 +48,7 @@ the limit it is a warning. By default TiKV uses 45 % of the Pod’s limit.',
         continue;
       const share = bytes / limitBytes;
       if (limitBytes <= 0 || share <= shareMax) continue;
+      const usual = usualCacheShare(cluster, set);
       yield {
         at,
         ...(share < 1 ? { severity: 'warning' as const } : {}),
@@ -55,7 +57,8 @@ the limit it is a warning. By default TiKV uses 45 % of the Pod’s limit.',
           cache: at.text,
           limit: limit.text,
           share: Math.round(share * 100),
-          wanted: printBytes(Math.round(limitBytes * 0.45), 'binary'),
+          wanted: printBytes(Math.round(limitBytes * usual), 'binary'),
+          usual: Math.round(usual * 100),
         },
         related: [related(limit, { en: 'The limit.', 'zh-cn': '内存上限。' })],
       };
@@ -66,14 +69,15 @@ the limit it is a warning. By default TiKV uses 45 % of the Pod’s limit.',
 const messages = {
   all: {
     en: 'The block cache of {cache} does not fit into the {limit} that the Pod may use: TiKV is killed once it has filled up. {wanted} \
-(45 %) is the usual size.',
-    'zh-cn': 'block cache {cache} 超出 Pod 可用的 {limit}：填满后 TiKV 会被终止。通常为 {wanted}（45%）。',
+({usual} %) is the usual size.',
+    'zh-cn':
+      'block cache {cache} 超出 Pod 可用的 {limit}：填满后 TiKV 会被终止。通常为 {wanted}（{usual}%）。',
   },
   much: {
-    en: 'The block cache takes {share} % of the {limit} that the Pod may use, and TiKV needs the rest and more under load. {wanted} (45 %) \
+    en: 'The block cache takes {share} % of the {limit} that the Pod may use, and TiKV needs the rest and more under load. {wanted} ({usual} %) \
 is the usual size.',
     'zh-cn':
-      'block cache 占 Pod 可用 {limit} 的 {share}%，高负载时剩余内存可能不够。通常为 {wanted}（45%）。',
+      'block cache 占 Pod 可用 {limit} 的 {share}%，高负载时剩余内存可能不够。通常为 {wanted}（{usual}%）。',
   },
 };
 

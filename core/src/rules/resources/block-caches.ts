@@ -28,11 +28,11 @@ export const blockCaches: Rule = {
     en: 'Every TiKV takes 45 % of the memory that it sees for its block cache and knows nothing of its neighbours. \
 Together they must leave room for memtables, Raft, the page cache and the other processes: 45 % of the machine \
 divided by the number of TiKV each. Beyond that the kernel kills one of them under load, and all of a machine soon \
-after.\n\nAbove 60 % of the machine it is a warning, above all of it an error. The memory comes from the plan.',
+after.\n\nAbove 60 % of the machine it is a warning, above all of it an error. The memory comes from the plan. With `partitioned-raft-kv` the default is 30 %.',
     'zh-cn':
       '每个 TiKV 默认将所见内存的 45% 用作 block cache，并不知道同机的其他实例。所有实例合计必须为 memtable、Raft、page cache 和\
 其他进程留出空间：各取“整机内存的 45% ÷ TiKV 数量”。否则高负载时会被内核 OOM kill，同机的实例往往接连被杀。\n\n超过\
-整机内存的 60% 为警告，超过整机内存为错误。内存大小取自 plan。',
+整机内存的 60% 为警告，超过整机内存为错误。内存大小取自 plan。`partitioned-raft-kv` 的默认值为 30%。',
   },
   sources: [
     'https://docs.pingcap.com/tidb/stable/hybrid-deployment-topology',
@@ -82,7 +82,11 @@ after.\n\nAbove 60 % of the machine it is a warning, above all of it an error. T
         memory: printBytes(memory, 'binary'),
         share: Math.round(share * 100),
         machines: all.length,
-        each: printBytes((cacheBytes({ memoryBytes: memory }) ?? 0) / (caches.length + others), 'binary'),
+        each: printBytes(
+          (cacheBytes({ memoryBytes: memory, isPartitioned: first.isPartitioned === true }) ?? 0) /
+            (caches.length + others),
+          'binary',
+        ),
       },
       related: relatedAll(
         caches.slice(1),

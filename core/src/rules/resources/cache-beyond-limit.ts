@@ -8,6 +8,7 @@ import { findPath } from '../../input/formats/keys';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
+import { usualCacheShare } from '../usual-cache';
 import { cachesWithin } from './example';
 
 /** More of the limit than this leaves too little for memtables, Raft entries and the coprocessor. */
@@ -20,10 +21,10 @@ export const cacheBeyondLimit: Rule = {
   why: {
     en: 'TiUP writes `memory_limit` into the systemd unit. TiKV takes the smaller of that and the machine’s memory for all there is, and does \
 not start with a larger block cache. Above 60 % of the limit it is a warning: memtables, Raft entries and requests need the rest, and systemd \
-lets the process be killed when it takes more. Where nothing is set, TiKV takes 45 %.',
+lets the process be killed when it takes more. Where nothing is set, TiKV takes 45 %, or 30 % with `partitioned-raft-kv`.',
     'zh-cn':
       'TiUP 会将 `memory_limit` 写入 systemd 服务。TiKV 以该值与整机内存中较小的一个作为可用内存，block cache 更大时无法启动。超过限制的 60% 时为警告：memtable、\
-Raft 日志和请求需要其余内存，超出限制的进程会被终止。未设置时 TiKV 使用 45%。',
+Raft 日志和请求需要其余内存，超出限制的进程会被终止。未设置时 TiKV 使用 45%（`partitioned-raft-kv` 为 30%）。',
   },
   sources: [
     'tikv/tikv: src/config/mod.rs, memory-usage-limit; components/tikv_util/src/sys/mod.rs, memory_limit',
@@ -43,6 +44,7 @@ Raft 日志和请求需要其余内存，超出限制的进程会被终止。未
       if (at === undefined || told.has(at)) continue;
       if (cache === undefined || limit.value <= 0 || cache <= limit.value * shareMax) continue;
       told.add(at);
+      const usual = usualCacheShare(cluster, store);
       const isAll = cache >= limit.value;
       yield {
         at,
@@ -52,7 +54,8 @@ Raft 日志和请求需要其余内存，超出限制的进程会被终止。未
           cache: at.text,
           limit: printBytes(limit.value, 'binary'),
           share: Math.round((cache / limit.value) * 100),
-          wanted: printBytes(Math.round(limit.value * 0.45), 'binary'),
+          wanted: printBytes(Math.round(limit.value * usual), 'binary'),
+          usual: Math.round(usual * 100),
         },
         related: [related(limit.at, { en: 'The memory limit.', 'zh-cn': '内存限制。' })],
       };
@@ -69,12 +72,12 @@ function cacheOf(cluster: Cluster, store: Instance): ScalarNode | undefined {
 
 const messages = {
   all: {
-    en: 'The block cache of {cache} does not fit into memory_limit ({limit}): TiKV does not start. {wanted} (45 %) is the usual size.',
-    'zh-cn': 'block cache {cache} 超出 memory_limit（{limit}）：TiKV 无法启动。通常为 {wanted}（45%）。',
+    en: 'The block cache of {cache} does not fit into memory_limit ({limit}): TiKV does not start. {wanted} ({usual} %) is the usual size.',
+    'zh-cn': 'block cache {cache} 超出 memory_limit（{limit}）：TiKV 无法启动。通常为 {wanted}（{usual}%）。',
   },
   much: {
-    en: 'The block cache takes {share} % of memory_limit ({limit}), and TiKV needs the rest and more under load. {wanted} (45 %) is the usual size.',
+    en: 'The block cache takes {share} % of memory_limit ({limit}), and TiKV needs the rest and more under load. {wanted} ({usual} %) is the usual size.',
     'zh-cn':
-      'block cache 占 memory_limit（{limit}）的 {share}%，高负载时剩余内存可能不够。通常为 {wanted}（45%）。',
+      'block cache 占 memory_limit（{limit}）的 {share}%，高负载时剩余内存可能不够。通常为 {wanted}（{usual}%）。',
   },
 };

@@ -74,7 +74,13 @@ it is full. Name a disk with 10 % or more first.',
 /** The disk of each directory, in their order; nothing where the plan does not name one for each, or two share one. */
 function disksUnder(instance: EffectiveInstance, plan: Plan): readonly Disk[] | undefined {
   const dirs = textOf(instance.values, 'data_dir').split(',');
-  const planned = plan.hosts.get(hostOf(instance))?.disks ?? [];
+  // As in sizing: the machine's own disks, else those of its component, else those of all.
+  const levels = [
+    plan.hosts.get(hostOf(instance)),
+    plan.hardware.get('tiflash'),
+    plan.hardware.get('default'),
+  ];
+  const planned = levels.find((level) => level !== undefined && level.disks.length > 0)?.disks ?? [];
   const found = dirs.flatMap((dir) => {
     const under = planned.filter(({ path }) => path !== undefined && isUnder(dir.trim(), path.value));
     const [longest] = under.sort((a, b) => (b.path?.value ?? '').length - (a.path?.value ?? '').length);

@@ -1,5 +1,6 @@
 import { booleanOf } from '../../base/text/tree/scalar';
 import { asScalar } from '../../base/text/tree/walk';
+import { isPartitionedEngine } from '../../input/config/storage-engine';
 import { exampleTopology } from '../example';
 import { related, valueFix } from '../messages';
 import type { Rule } from '../rule';
@@ -27,7 +28,7 @@ Titan、EBS 卷快照备份以及失去多数派后的在线恢复。与 TiFlash
   check: function* (cluster, context) {
     const [engine] = findSetting(cluster, context, 'tikv', 'storage.engine').flatMap(({ value }) => {
       const scalar = asScalar(value);
-      return scalar !== undefined && names.has(scalar.text) ? [scalar] : [];
+      return scalar !== undefined && isPartitionedEngine(scalar.text) ? [scalar] : [];
     });
     if (engine === undefined) return;
     const withTiFlash = context.ofRole('tiflash').length > 0;
@@ -50,9 +51,6 @@ Titan、EBS 卷快照备份以及失去多数派后的在线恢复。与 TiFlash
         };
   },
 };
-
-/** Both names of the one engine. */
-const names = new Set(['partitioned-raft-kv', 'raft-kv2']);
 
 const messages = {
   clash: {

@@ -16,8 +16,8 @@ export const memory: readonly Formula[] = [
     expression: '45 %',
     title: { en: 'Part of the memory for the block cache', 'zh-cn': 'block cache 占内存的比例' },
     explanation: {
-      en: 'The default where storage.block-cache.capacity is not set.',
-      'zh-cn': '未设置 storage.block-cache.capacity 时的默认值。',
+      en: 'The default where storage.block-cache.capacity is not set. It is 30 % with partitioned-raft-kv.',
+      'zh-cn': '未设置 storage.block-cache.capacity 时的默认值，partitioned-raft-kv 为 30%。',
     },
     source: 'TiKV: storage.block-cache.capacity',
   },

@@ -6,6 +6,7 @@ import { asMap, asScalar } from '../../../base/text/tree/walk';
 import { parseReadableSize } from '../../../base/units/bytes';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import { sharedConfig } from '../../../input/config/component-maps';
+import { engineIn, isPartitionedEngine } from '../../../input/config/storage-engine';
 import { findPath } from '../../../input/formats/keys';
 
 export interface BlockCache {
@@ -39,7 +40,7 @@ export const machineCaches = remembered((cluster: Cluster): readonly MachineCach
     byMachine.set(machine, list);
     list.push({
       instance,
-      isPartitioned: (engineIn(asMap(instance.config)) ?? sharedEngine) === 'partitioned-raft-kv',
+      isPartitioned: isPartitionedEngine(engineIn(asMap(instance.config)) ?? sharedEngine),
       ...(configuredBytes === undefined ? {} : { configuredBytes }),
       ...(memoryBytes === undefined ? {} : { memoryBytes }),
     });
@@ -51,10 +52,6 @@ export const machineCaches = remembered((cluster: Cluster): readonly MachineCach
     return { machine, caches, ...(memoryBytes === undefined ? {} : { memoryBytes }) };
   });
 });
-
-function engineIn(map: MapNode | undefined): string | undefined {
-  return asScalar(findPath(map, 'storage.engine')?.value)?.text;
-}
 
 function configured(map: MapNode | undefined): number | undefined {
   const scalar = asScalar(findPath(map, 'storage.block-cache.capacity')?.value);

@@ -13,6 +13,11 @@ const share = new Sheet(memoryFormulas, allInputs, new Map()).value('block_cache
 /** Source: TiKV, RAFTSTORE_V2_BLOCK_CACHE_RATE. */
 export const partitionedShare = 0.3;
 
+/** The share of its memory that TiKV takes for the block cache where no size is set. */
+export function defaultCacheShare(isPartitioned = false): number {
+  return isPartitioned ? partitionedShare : share;
+}
+
 /** What a TiKV takes: as it is set, else its share of the memory that it sees. */
 export function cacheBytes({
   configuredBytes,
@@ -20,5 +25,5 @@ export function cacheBytes({
   isPartitioned,
 }: Omit<BlockCache, 'instance'>): number | undefined {
   if (configuredBytes !== undefined || memoryBytes === undefined) return configuredBytes;
-  return (isPartitioned === true ? partitionedShare : share) * memoryBytes;
+  return defaultCacheShare(isPartitioned) * memoryBytes;
 }
