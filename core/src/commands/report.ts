@@ -14,13 +14,15 @@ import type { CheckedFile, Warned } from '../model/results/results';
 import { seenNodes } from '../model/results/seen-nodes';
 import { topologyOf } from '../model/results/topology';
 import { filesAbout } from '../workspace/files-about';
-import { withJoining } from '../workspace/joining';
+import { withJoining, withoutLaterStates } from '../workspace/joining';
 import { unanswerable } from '../workspace/unanswerable';
 import { sizeDescribed } from './size';
 
 export interface ReportOptions {
   readonly title: string;
   readonly madeBy: MadeBy;
+  /** The path of a cluster to show even if it is only a part of a scenario. */
+  readonly about?: string;
 }
 
 /** All that a report says of the files of an analysis: their findings, their clusters and what those survive. */
@@ -29,10 +31,16 @@ export function report(analysis: Analysis, options: ReportOptions): ReportData {
 }
 
 /** The same in steps of some milliseconds. */
-export function* reporting(analysis: Analysis, options: ReportOptions): Generator<unknown, ReportData> {
+export function* reporting(
+  analysis: Analysis,
+  { about, ...options }: ReportOptions,
+): Generator<unknown, ReportData> {
   const { language } = analysis;
   const given = analysis.files.filter(({ companion }) => !companion);
+  const asked = analysis.clusters.filter(({ path }) => given.some((file) => file.path === path));
+  const kept = new Set(withoutLaterStates(asked, analysis));
   const subjects = analysis.clusters.flatMap((cluster) => {
+    if (asked.includes(cluster) && !kept.has(cluster) && cluster.path !== about) return [];
     const own = filesOf(cluster).find((path) => given.some((file) => file.path === path));
     const path = own ?? given.find((file) => runsOn(cluster, file.path, analysis))?.path;
     // Without one it was read only as the base of another file.

@@ -2,6 +2,7 @@ import { type Message, message } from '../base/messages/message';
 import type { Result } from '../base/result';
 import type { Cluster } from '../input/cluster/cluster';
 import { insteadOf } from '../input/import/instead';
+import { withoutLaterStates } from './joining';
 import { unanswerable } from './unanswerable';
 import { unread } from './unread';
 import type { Workspace } from './workspace';
@@ -50,6 +51,11 @@ export function chooseCluster(workspace: Workspace, name: string | undefined): R
     name === undefined
       ? clusters
       : clusters.filter((cluster) => cluster.name === name || cluster.path === name);
+  if (clusters.length === 0) return refuse(unread(workspace) ?? message(messages.none));
+  const fitting = withoutLaterStates(
+    clusters.filter((cluster) => name === undefined || cluster.name === name || cluster.path === name),
+    workspace,
+  );
   const [first, second] = fitting;
   if (first === undefined)
     return refuse(message(messages.unknown, { name: name ?? '', names: listed(clusters) }));

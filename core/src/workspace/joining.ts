@@ -1,8 +1,50 @@
+/** The files that a scenario's operations name: they add to its cluster, or replace it. */
+
 import type { Cluster } from '../input/cluster/cluster';
 import { isDescribedIn } from '../input/cluster/described-in';
 import type { Scenario } from '../input/formats/scenario/scenario';
 import { resolvePath } from './paths';
 import type { Workspace } from './workspace';
+
+/** A cluster, and one that an operation of a scenario on it names. */
+export interface ScenarioTarget {
+  readonly base: Cluster;
+  readonly target: Cluster;
+}
+
+/** What `scaleOut` and `apply` of these scenarios name, as far as the files are among the clusters. */
+export function scenarioTargets(
+  scenarios: readonly Scenario[],
+  clusters: readonly Cluster[],
+): ScenarioTarget[] {
+  return scenarios.flatMap(({ path, topology, events }) => {
+    const named = (name: string | undefined) =>
+      name === undefined ? [] : clusters.filter((cluster) => isDescribedIn(cluster, resolvePath(path, name)));
+    const targets = events.flatMap((event) => (event.kind === 'do' ? named(event.topology?.value) : []));
+    return named(topology?.value).flatMap((base) =>
+      targets.flatMap((target) => (target === base ? [] : [{ base, target }])),
+    );
+  });
+}
+
+/**
+ * These clusters without those that are only a later state of another one among them: the target of a scenario's operation,
+ * or a scale-out file that was read as a companion. A cluster that a scenario starts from stays.
+ */
+export function withoutLaterStates(clusters: readonly Cluster[], { files }: Workspace): readonly Cluster[] {
+  if (clusters.length < 2) return clusters;
+  const scenarios = files.flatMap(({ read }) => read.scenario ?? []);
+  const starts = scenarios.flatMap(({ path, topology }) =>
+    topology ? resolvePath(path, topology.value) : [],
+  );
+  const targets = new Set(scenarioTargets(scenarios, clusters).map(({ target }) => target));
+  const isBeside = ({ kind, path }: Cluster) =>
+    kind === 'tiup-scale-out' && files.some((file) => file.companion && file.path === path);
+  return clusters.filter(
+    (cluster) =>
+      !(targets.has(cluster) || isBeside(cluster)) || starts.some((path) => isDescribedIn(cluster, path)),
+  );
+}
 
 /** A cluster with the instances that a scenario adds to it, after its own. */
 export function withJoining(cluster: Cluster, { path, events }: Scenario, { clusters }: Workspace): Cluster {

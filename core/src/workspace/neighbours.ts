@@ -93,26 +93,46 @@ export function mayBelong(name: string): boolean {
   return /\.ya?ml$/i.test(name) && !isScenarioName(name) && !isSettings(name);
 }
 
-/** Whether the text of such a file is worth reading: plans, whole topologies, manifests, rules and policies. */
+/** Whether the text of such a file is worth reading: plans, topologies, scale-out files, manifests, rules and policies. */
 export function isWorthReading(name: string, text: string): boolean {
   if (text.length > charactersMost) return false;
   if (isPlacementName(name)) return mayBeOurs(name, text);
-  return isPlanName(name) || mayBeManifest(text) || /\b(?:pd_servers|location-labels)["']?[ \t]*:/.test(text);
+  return isPlanName(name) || mayBeManifest(text) || /\b[a-z]+_servers["']?[ \t]*:/.test(text);
 }
 
 /**
  * Of the other files of a folder, those that say something of the cluster that a file describes or is about: the
- * rest of its manifests, the base of a scale-out file, rules and policies, and the plans of these.
+ * rest of its manifests, the base of a scale-out file, rules and policies, the plans of these, and the scale-out
+ * files that add machines of those plans.
  */
 export function belonging<F extends ReadFile>(own: ReadFile, others: readonly F[]): readonly F[] {
   const beside = others.filter(({ parsed }) => sameFolder(parsed.path, own.parsed.path));
   const clusters = clustersFor(own, beside);
   const placement = placementFor(own, beside, clusters);
   const plans = new Set(clusters.map(planOf));
+  const additions = additionsFor([own, ...clusters], beside);
   return beside.filter(
     (file) =>
-      clusters.includes(file) || placement.includes(file) || plans.has(file.parsed.path.toLowerCase()),
+      [clusters, placement, additions].some((files) => files.includes(file)) ||
+      plans.has(file.parsed.path.toLowerCase()),
   );
+}
+
+/** The scale-out files with a machine that the plan of these files has, and their topology has not. */
+function additionsFor<F extends ReadFile>(joined: readonly ReadFile[], beside: readonly F[]): readonly F[] {
+  const additions = beside.filter(({ read }) => read.kind === 'tiup-scale-out');
+  if (additions.length === 0) return [];
+  const plans = new Set(joined.map(planOf));
+  const present = new Set(joined.flatMap(hostsOf));
+  const planned = [...joined, ...beside].flatMap(({ parsed, read: { plan } }) =>
+    plan !== undefined && plans.has(parsed.path.toLowerCase()) ? [...plan.hosts.keys()] : [],
+  );
+  const awaited = new Set(planned.filter((host) => !present.has(host)));
+  return additions.filter((file) => hostsOf(file).some((host) => awaited.has(host)));
+}
+
+function hostsOf({ read }: ReadFile): string[] {
+  return read.clusters.flatMap(({ instances }) => instances.flatMap(({ host }) => host?.value ?? []));
 }
 
 /** The files that describe the same cluster, or the one that a file without a cluster is about. */

@@ -18,6 +18,8 @@ import type { Sourced } from '../input/cluster/source';
 import { isRegionKey, withSites } from '../input/formats/operator/domains';
 import { planPath } from '../input/formats/plan/edit';
 import type { Disk, Hardware, HostPlan, Plan, Planned } from '../input/formats/plan/plan';
+import type { Scenario } from '../input/formats/scenario/scenario';
+import { scenarioTargets } from './joining';
 
 /** A plan with the file that it was read from. */
 export interface PlanAtHand {
@@ -48,8 +50,12 @@ const messages = {
 
 export { planPath };
 
-/** Gives every cluster what its plan says, and finds the hosts that a plan names in vain. */
-export function applyPlans(clusters: readonly Cluster[], plans: readonly PlanAtHand[]): PlannedClusters {
+/** Gives every cluster what its plan says, and finds the hosts that a plan names in vain. The scenarios may add hosts. */
+export function applyPlans(
+  clusters: readonly Cluster[],
+  plans: readonly PlanAtHand[],
+  scenarios: readonly Scenario[],
+): PlannedClusters {
   const found = new Map<Cluster, Plan>();
   const byPath = new Map(plans.map(({ path, plan }) => [path.toLowerCase(), plan]));
   const planned = clusters.map((cluster) => {
@@ -68,9 +74,26 @@ export function applyPlans(clusters: readonly Cluster[], plans: readonly PlanAtH
   });
   const findings = plans.flatMap(({ plan }) => {
     const users = planned.filter((cluster) => found.get(cluster)?.path === plan.path);
-    return users.length === 0 ? [] : [...unknownHosts(plan, users), ...idleSites(plan, users)];
+    if (users.length === 0) return [];
+    return [
+      ...unknownHosts(plan, [...users, ...laterStates(users, planned, scenarios)]),
+      ...idleSites(plan, users),
+    ];
   });
   return { clusters: planned, plans: found, findings };
+}
+
+/** What these clusters become by a scale-out file or in a scenario. Their plan gives the new machines their hardware. */
+function laterStates(
+  users: readonly Cluster[],
+  all: readonly Cluster[],
+  scenarios: readonly Scenario[],
+): Cluster[] {
+  const paths = new Set(users.map(({ path }) => path));
+  return [
+    ...all.filter(({ kind, root }) => kind === 'tiup-scale-out' && paths.has(root?.block.path ?? '')),
+    ...scenarioTargets(scenarios, all).flatMap(({ base, target }) => (users.includes(base) ? [target] : [])),
+  ];
 }
 
 /** The cluster with the version, the hardware and the places of a plan. */

@@ -130,11 +130,15 @@ export function openWorkspace(
   const replaced = new Set(
     [...groupBy(dumps, ({ path }) => folderOf(path)).values()].flatMap(replacedRuleDumps),
   );
+  const scenarios = analysed.flatMap(({ read }) => read.scenario ?? []);
   const placed = applyPlacement(
     versioned,
     analysed.filter(({ dump }) => dump === undefined || !replaced.has(dump)),
   );
-  const { clusters, plans, findings } = applyState(withTenants(applyPlans(placed.clusters, atHand)), dumps);
+  const { clusters, plans, findings } = applyState(
+    withTenants(applyPlans(placed.clusters, atHand, scenarios)),
+    dumps,
+  );
   return {
     files: analysed,
     clusters,

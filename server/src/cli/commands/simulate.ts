@@ -76,9 +76,9 @@ export const simulate: Command = {
       type: 'text',
       placeholder: 'DOMAIN',
       about: {
-        en: 'what fails, coarse to fine: zone=z1/host=h2, machine=ADDR, store=ADDR:PORT, pd=NAME, tidb=ADDR:PORT; separate several with commas',
+        en: 'what fails, coarse to fine: zone=z1/host=h2, machine=ADDR, store=ADDR:PORT, pd=NAME or pd=ADDR:PORT, tidb=ADDR:PORT; separate several with commas',
         'zh-cn':
-          '故障对象，由粗到细：zone=z1/host=h2、machine=ADDR、store=ADDR:PORT、pd=NAME、tidb=ADDR:PORT；用逗号连接多个',
+          '故障对象，由粗到细：zone=z1/host=h2、machine=ADDR、store=ADDR:PORT、pd=NAME 或 pd=ADDR:PORT、tidb=ADDR:PORT；用逗号连接多个',
       },
     },
     timeFlag('for', 'how long it lasts (default: forever)', '持续多久（默认：永久）'),
@@ -229,7 +229,7 @@ async function writePage(
     '--seed',
     String(result.seed),
   ]);
-  const options = { title: reportTitle[language], madeBy: { version, command } };
+  const options = { title: reportTitle[language], madeBy: { version, command }, about: result.path };
   const answer = withPasted(files, { language }, (all) => ({
     ok: true,
     result: report(analyse(all, { language }), options),

@@ -38,8 +38,8 @@ export const machines: readonly KeySpec[] = [
     path: 'hosts.*',
     type: { kind: 'map' },
     description: {
-      en: 'A machine of the topology, or a Pod by its name.',
-      'zh-cn': '拓扑中的一台机器，或以名称指定的 Pod。',
+      en: 'A machine of the topology or of a scale-out file, or a Pod by its name.',
+      'zh-cn': '拓扑或扩容文件中的一台机器，或以名称指定的 Pod。',
     },
   },
   {
