@@ -4,6 +4,7 @@ import { usualHorizon } from '../../answers/size/count-nodes';
 import { sizeAssumptions } from '../../answers/size/size';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
+import type { Finding } from '../../base/findings/finding';
 import {
   type Language,
   localized,
@@ -211,7 +212,9 @@ function* answer({ wish, search }: Task): Steps<Designed> {
     assumptions: [
       ...new Set(sizeAssumptions(cluster, horizon, language).map(text)),
       text(message(regretAssumption, { count: futureCount, weight: missingWeight })),
-      ...new Set(findings.filter((one) => !isIdle(one)).map((finding) => text(finding.message))),
+      ...new Set(
+        findings.filter((one) => !isIdle(one) && !isAboutLoad(one)).map((finding) => text(finding.message)),
+      ),
     ],
   };
   if (onlyCheapest) return { result: first, files: [found.files] };
@@ -232,12 +235,18 @@ function* answer({ wish, search }: Task): Steps<Designed> {
   return { result, files: [found, ...others].map(({ files }) => files) };
 }
 
+/** A limit that the design passes and that more nodes do not lift, such as PD's for Regions. */
+function isAboutLoad({ code }: Finding): boolean {
+  return code === 'resources/region-heartbeats';
+}
+
 /** What keeps the answer from being `ok`. */
 function doubtsOf({ size: { outcome }, cluster, findings }: Found): Message[] {
   return [
     ...(outcome.status === 'ok'
       ? []
       : [localized((language) => outcome.headline + (language === 'en' ? '.' : '。'))]),
+    ...findings.filter(isAboutLoad).map((finding) => finding.message),
     ...(cluster.demand.subject.workload.knowsQueries ? [] : [message(messages.noQps)]),
     ...(findings.some(({ severity }) => severity === 'warning') ? [message(messages.known)] : []),
   ];

@@ -28,6 +28,13 @@ function assertHolds(files: readonly InputFile[], level: string, horizon?: numbe
 describe('design', function () {
   this.timeout(120_000);
 
+  it('warns on the first screen where PD falls behind with the Regions', () => {
+    const { result } = designed('workload: { data: 400 TB, qps: 10k }\n');
+    const { notes } = designSummary(result, { language: 'en', input: [] });
+    assert.match(JSON.stringify(notes), /PD falls behind/);
+    assert.equal(result.outcome.status, 'warning');
+  });
+
   const rows: readonly (readonly [name: string, plan: string, level: string, options?: Options])[] = [
     ['a host', workload, 'host'],
     [
