@@ -6,7 +6,7 @@ export { sarif } from './sarif';
 export { changeSummary } from './summaries/change';
 export { type DesignSummaryOptions, designSummary, machineText } from './summaries/design';
 export { designNames, factsOf } from './summaries/design-comparison';
-export { repairCell, serviceCell } from './summaries/failure-cells';
+export { repairCell, repairNote, serviceCell } from './summaries/failure-cells';
 export { importSummary } from './summaries/import';
 export { left, marked, ownCommand, type SummaryOptions } from './summaries/parts';
 export { simulateSummary } from './summaries/simulate';

@@ -1,6 +1,6 @@
 import { formatIn, type Template } from '#core/base';
 import { type LoneResult, recoveryOf, type TopologyInstance } from '#core/model';
-import { repairCell, serviceCell } from '#core/present';
+import { repairCell, repairNote, serviceCell } from '#core/present';
 import type { View } from './links';
 import { html, type Markup, trusted } from './markup';
 import { value } from './summary';
@@ -52,7 +52,7 @@ export class Choices {
   private numberOf(failure: LoneResult): number {
     const { view, answers } = this;
     const { language } = view;
-    const note = ['back', 'not-needed'].includes(recoveryOf(failure)) ? undefined : failure.healing.reason;
+    const note = repairNote(failure, ['back', 'not-needed'].includes(recoveryOf(failure)), language);
     const { text } =
       html`<dt>${messages.service[language]}</dt><dd>${value(serviceCell(failure, language), view)}</dd><dt>${messages.repair[language]}</dt><dd>${value({ ...repairCell(failure, language), note }, view)}</dd>`;
     const number = answers.get(text) ?? answers.size;

@@ -3,6 +3,7 @@
 import { sum } from '../../base/collections/sum';
 import type { Language } from '../../base/messages/message';
 import type { Region } from '../../engines/placement/model/region';
+import { isForTiflash } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 import type { World } from '../../simulator/pd/world';
 import { Explainer } from './explainer';
@@ -15,6 +16,8 @@ export interface Obstacle {
   readonly regions: number;
   readonly sentence: string;
   readonly want: Blocked;
+  /** The missing copies are TiFlash's. */
+  readonly isOfTiflash: boolean;
 }
 
 /** The names that results gave these reasons first. */
@@ -28,7 +31,7 @@ const earlierNames: Readonly<Partial<Record<Reason, string>>> = {
 
 /**
  * `lacking`: Regions that keep their quorum and miss a copy. `most` of them are asked about; the others are like them.
- * The most frequent reason first.
+ * TiKV's reasons come before TiFlash's, and of each the most frequent first.
  */
 export function obstaclesOf(
   cluster: Description,
@@ -40,22 +43,25 @@ export function obstaclesOf(
   const view = world.now;
   const asked = Math.min(most, lacking.length);
   const circumstances = { isHalted: view.config.schedule.haltScheduling, supposed: new Set<number>() };
-  const found = new Map<string, { readonly want: Blocked; count: number }>();
+  const found = new Map<string, Pick<Obstacle, 'reason' | 'want' | 'isOfTiflash'> & { count: number }>();
   for (let at = 0; at < asked; at++) {
     const region = lacking[Math.floor(((at + 0.5) * lacking.length) / asked)];
     const want = region === undefined ? undefined : wantOf(view, region, circumstances);
     if (want?.what !== 'blocked') continue;
     const reason = earlierNames[want.reason] ?? want.reason;
-    const known = found.get(reason);
-    if (known === undefined) found.set(reason, { want, count: 1 });
+    const isOfTiflash = want.rule !== undefined && isForTiflash(want.rule);
+    const key = `${reason} ${isOfTiflash}`;
+    const known = found.get(key);
+    if (known === undefined) found.set(key, { reason, want, isOfTiflash, count: 1 });
     else known.count++;
   }
   const explainer = new Explainer({ ...cluster, view }, language);
   const all = [...found.values()].reduce((sum, { count }) => sum + count, 0);
-  return [...found]
-    .sort(([, a], [, b]) => b.count - a.count)
-    .map(([reason, { want, count }]) => ({
+  return [...found.values()]
+    .sort((a, b) => Number(a.isOfTiflash) - Number(b.isOfTiflash) || b.count - a.count)
+    .map(({ reason, want, isOfTiflash, count }) => ({
       reason,
+      isOfTiflash,
       regions: Math.round((count / all) * sum(lacking.map(({ id }) => world.weightOf(id))) * world.weight),
       sentence: explainer.render(reasonMessage(want, explainer)),
       want,

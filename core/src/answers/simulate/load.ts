@@ -12,11 +12,13 @@ import {
 } from '../../model/capacity/serving-load';
 import { fillOf } from '../../model/description/fill';
 import type { Node } from '../../model/description/nodes';
+import type { DescribedStore } from '../../model/description/stores';
 import { busyShare } from '../../model/results/overload';
 import { percent } from '../../model/results/percent';
 import { resourceNames } from '../../model/results/resource';
 import type { LoadResult } from '../../model/results/results';
 import { roleOf, scopeName } from '../../model/sizing/components';
+import { nodesIn } from '../../simulator/simulation/script/script';
 import type { Period } from '../../simulator/simulation/stage';
 import type { Ending } from './ending';
 
@@ -87,27 +89,59 @@ function work({ script: { start, cluster }, last }: Ending, periods: readonly Pe
   });
 }
 
-/** Of the stores that serve at each moment, together. */
-function diskSpace({ cluster, script, stage, curve }: Ending): LoadResult[] {
+/** A disk that is less than this share fuller than all together differs by chance. */
+const fullerBy = 0.02;
+
+/** Of the stores that serve at each moment together, and of the fullest disk where that stands out. */
+function diskSpace({ cluster, script, stage, curve, failures }: Ending): LoadResult[] {
   if (cluster.data.isAssumed) return [];
   const places = new Map(cluster.stores.map((store, place) => [store, place]));
+  const moments = curve.map(({ tMs, usedBytes }) => ({
+    tMs,
+    usedBytes,
+    serving: stage.periods.findLast((period) => period.tMs <= tMs)?.serving ?? [],
+  }));
+  // A disk that the scenario fills is the failure, not its effect.
+  const filled = new Set(
+    nodesIn(failures.flatMap(({ how, domains }) => (how.kind === 'fullDisk' ? domains : []))),
+  );
+  const setOf = remembered((nodes: readonly Node[]) => new Set(nodes));
   return (['tikv', 'tiflash'] as const).flatMap((scope) => {
     const storesAmong = remembered((nodes: readonly Node[]) =>
       stage
         .storesOf(nodes.filter(({ role }) => role === scope))
         .flatMap(({ place }) => cluster.stores[place] ?? []),
     );
-    const shareOf = (nodes: readonly Node[], usedBytes: readonly number[]) =>
-      fillOf(storesAmong(nodes), (store) => usedBytes[places.get(store) ?? -1] ?? 0);
+    const shareOf = (stores: readonly DescribedStore[], usedBytes: readonly number[]) =>
+      fillOf(stores, (store) => usedBytes[places.get(store) ?? -1] ?? 0);
     const atStart = stage.before.map(
       ({ usedBytes }, place) => usedBytes + (stage.world.otherBytes[place] ?? 0),
     );
-    const before = shareOf(script.start.nodes, atStart);
-    const points = curve.map(({ tMs, usedBytes }) => ({
-      tMs,
-      share: shareOf(stage.periods.findLast((period) => period.tMs <= tMs)?.serving ?? [], usedBytes),
-    }));
-    return peakOf({ scope, resource: 'disk-space' }, before, points);
+    const [whole] = peakOf(
+      { scope, resource: 'disk-space' },
+      shareOf(storesAmong(script.start.nodes), atStart),
+      moments.map(({ tMs, serving, usedBytes }) => ({
+        tMs,
+        share: shareOf(storesAmong(serving), usedBytes),
+      })),
+    );
+    if (whole === undefined) return [];
+    const disks = groupBy(
+      cluster.stores.filter(({ node }) => node.role === scope && !filled.has(node)),
+      ({ disk }) => disk,
+    );
+    const fullest = [...disks.values()]
+      .flatMap((stores) => {
+        const serves = (nodes: readonly Node[]) => stores.some(({ node }) => setOf(nodes).has(node));
+        const own = (usedBytes: readonly number[]) => Math.min(1, shareOf(stores, usedBytes) ?? 0);
+        const points = moments.flatMap(({ tMs, serving, usedBytes }) =>
+          serves(serving) ? [{ tMs, share: own(usedBytes) }] : [],
+        );
+        const name = { scope: stores[0].node.id, resource: 'disk-space' } as const;
+        return points.length === 0 ? [] : peakOf(name, own(atStart), points);
+      })
+      .reduce((most, one) => (one.peak > most.peak ? one : most), whole);
+    return fullest.peak > whole.peak + fullerBy ? [whole, fullest] : [whole];
   });
 }
 

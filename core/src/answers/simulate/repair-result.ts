@@ -6,24 +6,31 @@ import type { RepairResult } from '../../model/results/results';
 import type { RepairOutcome as Repair } from '../../simulator/simulation/ledger';
 import type { Ending } from './ending';
 
-/** What PD has rebuilt; without an end where the time was up while it was at it. */
+/** What PD has rebuilt; without an end where the time was up, or PD lost its majority, while it was at it. */
 export function repairSoFar({ stage, isCutShort }: Ending): Repair {
   const repair = stage.ledger.outcome();
-  const isUnfinished = isCutShort && !stage.pd.patrol.isIdle && stage.ledger.lacking().length > 0;
+  const isStopped = (isCutShort && !stage.pd.patrol.isIdle) || !stage.pd.hasMajority;
+  const isUnfinished = isStopped && stage.ledger.lacking().length > 0;
   return isUnfinished ? { ...repair, endsMs: undefined } : repair;
 }
 
 /** `roomUpTo`: how full disks may be for all copies to find room, where the amount of data is assumed. */
 export function repairOf(ending: Ending, roomUpTo: number | undefined): RepairResult | null {
-  const { cluster, obstacles, worst, together } = ending;
+  const { cluster, obstacles, worst, last, healsMs, together } = ending;
   const repair = repairSoFar(ending);
-  if (worst.service.pd === 'lost' && repair.startsMs === undefined) return null;
+  // While a failure lasts, null means that PD is still without its majority.
+  const { service } = healsMs === undefined ? last : worst;
+  if (service.pd === 'lost' && repair.startsMs === undefined) return null;
   return {
     startsMs: repair.startsMs ?? null,
     endsMs: repair.endsMs ?? null,
     bytes: repair.bytes,
     regions: Math.round(repair.regions),
-    blockedBy: obstacles.map(({ reason, regions }) => ({ reason, regions })),
+    blockedBy: obstacles.map(({ reason, regions, isOfTiflash }) => ({
+      reason,
+      regions,
+      ...(isOfTiflash && { tiflash: true as const }),
+    })),
     together,
     ...rangePart(cluster, repair, roomUpTo),
   };

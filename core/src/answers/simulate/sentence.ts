@@ -7,7 +7,7 @@ import { joinList } from '../../base/messages/punctuation';
 import { ifIsolationAllows } from '../../model/description/unknown-labels';
 import { printBytes, printDuration } from '../../model/results/amounts';
 import { percent } from '../../model/results/percent';
-import type { SimulatedStore } from '../../model/results/results';
+import type { Service, SimulatedStore } from '../../model/results/results';
 import { togetherMessage } from '../../simulator/pd/together';
 import { nodesIn, silences } from '../../simulator/simulation/script/script';
 import { repairWords } from '../diagnosis/messages/repair';
@@ -61,6 +61,14 @@ const messages = {
     en: 'PD has no majority. Without its timestamps the whole cluster stops.',
     'zh-cn': 'PD 失去多数派：无法分配时间戳也无法调度，整个集群停止服务。',
   },
+  pdBack: {
+    en: 'PD loses its majority, and the whole cluster stops until PD has it again after {time}.',
+    'zh-cn': 'PD 一度失去多数派，整个集群停止服务，{time}后 PD 恢复多数派。',
+  },
+  tidbBack: {
+    en: 'No TiDB server runs queries until one is back after {time}.',
+    'zh-cn': '一度没有可用的 TiDB server 处理查询，{time}后恢复。',
+  },
   pdUnknown: {
     en: 'Whether PD keeps a majority is not known: {why}.',
     'zh-cn': '无法判断 PD 能否保有多数派：{why}。',
@@ -73,6 +81,10 @@ const messages = {
   tiflash: {
     en: '{share} of TiFlash is left. TiKV does not depend on it.',
     'zh-cn': 'TiFlash 剩余 {share}，不影响 TiKV。',
+  },
+  tiflashStays: {
+    en: '{share} of the Regions stay one TiFlash replica short. {why}',
+    'zh-cn': '{share} 的 Region 缺少的 TiFlash 副本不会补齐。{why}',
   },
   back: {
     en: 'The stores are back after {time}. PD has not marked them Down, so it moves no data.',
@@ -186,12 +198,23 @@ function services({ worst, cluster, language, stage }: Ending): Message[] {
     why: unknownLocation(cluster, perhapsFailed(domains, role), language),
   });
   const parts: Message[] = [];
-  if (service.pd === 'lost') parts.push(message(messages.pd));
-  if (service.pd === 'unknown') parts.push(message(messages.pdUnknown, why('pd')));
-  if (service.tidb === 0)
+  const outage = (isOut: (service: Service) => boolean, lasting: Template, over: Template) => {
+    const at = stage.periods.findLastIndex((period) => isOut(period.service));
+    if (at < 0) return;
+    const backMs = stage.periods[at + 1]?.tMs;
     parts.push(
-      service.tidbUnknown === undefined ? message(messages.tidb) : message(messages.tidbUnknown, why('tidb')),
+      backMs === undefined ? message(lasting) : message(over, { time: printDuration(backMs, language) }),
     );
+  };
+  outage(({ pd }) => pd === 'lost', messages.pd, messages.pdBack);
+  if (service.pd === 'unknown') parts.push(message(messages.pdUnknown, why('pd')));
+  outage(
+    ({ tidb, tidbUnknown }) => tidb === 0 && tidbUnknown === undefined,
+    messages.tidb,
+    messages.tidbBack,
+  );
+  if (service.tidb === 0 && service.tidbUnknown !== undefined)
+    parts.push(message(messages.tidbUnknown, why('tidb')));
   const isPlaced = !domains.some(({ perhaps }) => perhaps.some(({ role }) => role === 'tiflash'));
   if (service.tiflash !== undefined && service.tiflash < 1 && isPlaced)
     parts.push(message(messages.tiflash, { share: percent(service.tiflash, language) }));
@@ -216,8 +239,11 @@ function healing(ending: Ending): Message[] {
   return [
     ...rebuilding(ending),
     ...(wasAway ? [message(wasGivenUp ? messages.backLater : messages.back, { time })] : []),
-    ...obstacles.map(({ regions, sentence }) =>
-      message(repairWords.stays, { share: percent(regions / regionsAtEnd(ending), language), why: sentence }),
+    ...obstacles.map(({ regions, sentence, isOfTiflash }) =>
+      message(isOfTiflash ? messages.tiflashStays : repairWords.stays, {
+        share: percent(regions / regionsAtEnd(ending), language),
+        why: sentence,
+      }),
     ),
     ...(hasFailover ? [message(repairWords.failover)] : []),
     ...togetherMessage(together, language),

@@ -140,8 +140,9 @@ function signsIn(signs: MemberSigns, members: readonly Members[]): string {
 
 function perhapsOf(signs: MemberSigns, domains: readonly FailureDomain[]): string {
   // Who may stand in either falls once.
-  const all = (kind: 'pd' | 'tidb') => new Set(domains.flatMap(({ perhaps }) => perhaps[kind])).size;
-  return `${all('pd')} ${all('tidb')} ${signsIn(
+  const all = (kind: 'pd' | 'tidb' | 'tiflash') =>
+    new Set(domains.flatMap(({ perhaps }) => perhaps[kind])).size;
+  return `${all('pd')} ${all('tidb')} ${all('tiflash')} ${signsIn(
     signs,
     domains.map(({ perhaps }) => perhaps),
   )}`;

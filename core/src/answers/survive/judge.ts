@@ -20,6 +20,7 @@ import { type Steady, spreadOf } from './copies/steady';
 import { healingOf, heals } from './healing';
 import type { SurvivalModel } from './model';
 import { diskSpaceWithout, loadWithout } from './survivors-load';
+import { tiflashHealingOf } from './tiflash-healing';
 
 /** One failure judged: everything but its name and how many others are like it. */
 export type Judgement = Omit<FailureResult, 'count' | 'domains'>;
@@ -234,14 +235,17 @@ export function judge(
 ): Judgement {
   const { hit, most, shares, range, spread, service, overloaded } = damageOf(model, failed, alike);
   const { usedBytes, ...healing } = healingOf(model, { hit, shares, most, pd: service.pd }, language);
+  const tiflash = tiflashHealingOf(model, failed, service.pd, language);
   const estimate = spread === undefined ? {} : { spread };
   return {
     ...shares,
     range,
     ...estimate,
     service,
-    heals: heals(healing, service.pd),
-    healing,
+    heals:
+      heals(healing, service.pd) &&
+      (tiflash === undefined || (tiflash.outcome === 'full' && service.pd === 'quorum')),
+    healing: tiflash === undefined ? healing : { ...healing, tiflash },
     overloaded: busiestOf([...overloaded, ...diskSpaceWithout(model, hit.stores, healing, usedBytes)]),
   };
 }

@@ -146,10 +146,17 @@ export function memberSigns(where: Whereabouts, cluster: Description, gone: Fail
   const hardware = new Map(
     groups.flatMap(({ machines, kind }) => machines.flat().map(({ id }) => [id, kind])),
   );
+  const tiflashDisks = new Map(
+    cluster.stores.flatMap(({ node, store }) =>
+      node.role === 'tiflash' ? [[node.id, store.capacityBytes]] : [],
+    ),
+  );
   const of = (kind: keyof Members) => {
     const [certain, perhaps] = [new Set(gone[kind]), new Set(gone.perhaps[kind])];
     return numbered(
-      where[kind].map(({ id }, at) => [certain.has(at), perhaps.has(at), hardware.get(id)].join()),
+      where[kind].map(({ id, tiflashMode }, at) =>
+        [certain.has(at), perhaps.has(at), hardware.get(id), tiflashMode, tiflashDisks.get(id)].join(),
+      ),
     );
   };
   return { stores: of('stores'), tiflash: of('tiflash'), pd: of('pd'), tidb: of('tidb') };

@@ -119,7 +119,7 @@ export interface FailureResult {
   /** Give or take, of an unavailable share that comes of a sample of Regions; absent where it is exact. */
   readonly spread?: number;
   readonly service: Service;
-  /** For certain: PD is there and finds room to restore every copy, no two of them on one machine. */
+  /** For certain: PD is there and finds room to restore every copy, also in TiFlash, no two of them on one machine. */
   readonly heals: boolean;
   /** What PD does with the missing copies, and why not where it does not. */
   readonly healing: Healing;
@@ -148,6 +148,14 @@ export interface Healing {
   readonly copies: number;
   /** Where full disks block the repair: the share of the Regions that stay a copy short. */
   readonly lacking?: number;
+  readonly reason: string;
+  /** The other keys are about TiKV. Absent where the failure takes no TiFlash replica. */
+  readonly tiflash?: TiflashHealing;
+}
+
+export interface TiflashHealing {
+  /** `unknown`: it is blocked if the failure hits TiFlash nodes of unknown location. */
+  readonly outcome: 'full' | 'blocked' | 'unknown';
   readonly reason: string;
 }
 
@@ -336,6 +344,8 @@ export interface RepairResult {
     readonly reason: string;
     readonly store?: string;
     readonly regions: number;
+    /** The missing copies are TiFlash's. */
+    readonly tiflash?: true;
   }[];
   /** The share of the Regions that the repair leaves with two copies on one machine. */
   readonly together: number;

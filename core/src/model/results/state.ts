@@ -30,18 +30,17 @@ export function stopsService({
 }
 
 /**
- * What becomes of the missing copies. `back`: PD makes them anew; `together`: it does, and two of a Region can end up on
+ * What becomes of TiKV's missing copies. `back`: PD makes them anew; `together`: it does, and two of a Region can end up on
  * one machine; `unknown`: it depends on what the files do not say; `missing`: not all come back.
  */
 export type Recovery = 'not-needed' | 'back' | 'together' | 'unknown' | 'missing';
 
 export function recoveryOf({
-  heals,
   healing: { outcome },
   service: { pd },
-}: Pick<FailureResult, 'heals' | 'healing' | 'service'>): Recovery {
+}: Pick<FailureResult, 'healing' | 'service'>): Recovery {
   if (outcome === 'not-needed') return outcome;
-  if (heals) return 'back';
+  if (pd === 'quorum' && (outcome === 'full' || outcome === 'isolation-lowered')) return 'back';
   if (outcome === 'blocked' || outcome === 'no-quorum') return 'missing';
   return outcome === 'unknown' || pd === 'unknown' ? 'unknown' : 'together';
 }

@@ -1,6 +1,7 @@
 /** What a failure does to the service, and what becomes of the missing copies, in a few words each. */
 
 import { formatIn, type Language, message, type Template } from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
 import { overloadOf } from '../../model/results/overload';
 import { percent } from '../../model/results/percent';
 import { resourceNames } from '../../model/results/resource';
@@ -24,6 +25,8 @@ const messages = {
   automatic: { en: 'automatic', 'zh-cn': '自动' },
   together: { en: 'copies may share a machine', 'zh-cn': '副本可能同机' },
   blocked: { en: 'blocked', 'zh-cn': '受阻' },
+  tiflashBlocked: { en: 'blocked for TiFlash', 'zh-cn': 'TiFlash 副本受阻' },
+  tiflashUnknown: { en: 'unknown for TiFlash', 'zh-cn': 'TiFlash 副本未知' },
   manual: { en: 'manual', 'zh-cn': '需人工处理' },
 } satisfies Record<string, Template>;
 
@@ -48,12 +51,35 @@ export function serviceCell(failure: FailureResult, language: Language): Value {
     : marked('unknown', format(messages.unknown));
 }
 
-/** `✓ automatic`, `▲ blocked`. */
+/** Why copies stay missing, or may: of TiKV unless `isPlain`, and of TiFlash. */
+export function repairNote(
+  { healing }: FailureResult,
+  isPlain: boolean,
+  language: Language,
+): string | undefined {
+  const { reason, tiflash } = healing;
+  const reasons = new Set([
+    isPlain ? '' : reason,
+    tiflash === undefined || tiflash.outcome === 'full' ? '' : tiflash.reason,
+  ]);
+  return [...reasons].filter((text) => text !== '').join(punctuation[language].sentence) || undefined;
+}
+
+/** `✓ automatic`, `▲ blocked`. It names TiFlash where only its replicas stay missing. */
 export function repairCell(failure: FailureResult, language: Language): Value {
   const format = formatIn(language);
   if (failure.service.pd === 'lost' || failure.healing.outcome === 'no-quorum')
     return marked('failed', format(messages.manual));
-  switch (recoveryOf(failure)) {
+  const recovery = recoveryOf(failure);
+  const tiflash = failure.healing.tiflash?.outcome;
+  if (tiflash !== undefined && (recovery === 'not-needed' || recovery === 'back')) {
+    if (tiflash === 'blocked') return marked('warning', format(messages.tiflashBlocked));
+    if (tiflash === 'unknown') return marked('unknown', format(messages.tiflashUnknown));
+    return failure.heals
+      ? marked('ok', format(messages.automatic))
+      : marked('unknown', format(messages.unknown));
+  }
+  switch (recovery) {
     case 'not-needed':
       return { text: `– ${format(messages.notNeeded)}` };
     case 'back':

@@ -6,7 +6,7 @@ import { printBytes, printDuration, printLongDuration } from '../../model/result
 import { busyShare } from '../../model/results/overload';
 import { percent } from '../../model/results/percent';
 import { resourceNames } from '../../model/results/resource';
-import type { SimulateResult } from '../../model/results/results';
+import type { LoadResult, SimulateResult } from '../../model/results/results';
 import type { WritesResult } from '../../model/results/writes-result';
 import { scopeName } from '../../model/sizing/components';
 import type { Summary, SummaryFigure, Value } from '../summary';
@@ -50,6 +50,7 @@ const messages = {
     'zh-cn': 'PD 无法修复失去多数派的 Region',
   },
   blocked: { en: 'blocked', 'zh-cn': '受阻' },
+  tiflashBlocked: { en: 'blocked for TiFlash', 'zh-cn': 'TiFlash 副本受阻' },
   notNeeded: { en: 'not needed', 'zh-cn': '无需修复' },
   notStarted: { en: 'not started', 'zh-cn': '尚未开始' },
   within: { en: 'within the {time} simulated', 'zh-cn': '在模拟的 {time}内' },
@@ -61,6 +62,10 @@ const messages = {
   moved: { en: 'moves {bytes}', 'zh-cn': '迁移 {bytes}' },
   load: { en: 'Peak load', 'zh-cn': '峰值负载' },
   loadOf: { en: '{scope} {resource}, was {share}', 'zh-cn': '{scope} {resource}，此前 {share}' },
+  fullest: {
+    en: 'The fullest disk is that of {address}, at {share}.',
+    'zh-cn': '{address} 的磁盘使用率最高，达 {share}。',
+  },
   noLoad: { en: 'the plan has no workload', 'zh-cn': '规划文件中没有负载' },
   assumedData: {
     en: 'The amount of data is assumed, so the time to move it is an estimate. Set workload.data in the plan.',
@@ -161,7 +166,11 @@ function figuresWithWrites(
   const hasFailure = result.failure !== '';
   const loss = lossValue(result, language);
   // The disks have a figure of their own.
-  const loads = result.load.filter(({ scope, resource }) => scope !== 'tikv' || resource !== 'disk-space');
+  const ofTikv = new Set([
+    'tikv',
+    ...result.stores.flatMap(({ role, address }) => (role === 'tikv' ? address : [])),
+  ]);
+  const loads = result.load.filter(({ scope, resource }) => resource !== 'disk-space' || !ofTikv.has(scope));
   const load = loads.length === 0 ? undefined : loadValue({ ...result, load: loads }, language);
   const isDisturbed = hasFailure || operations.length > 0;
   return [
@@ -260,7 +269,11 @@ function repairValue(result: SimulateResult, language: Language): Value | undefi
   if (withoutQuorum(result) > 0) return manual(messages.needsQuorum);
   const [blocked] = repair.blockedBy;
   if (blocked !== undefined)
-    return { text: format(messages.blocked), status: 'warning', note: format(blockReason(blocked.reason)) };
+    return {
+      text: format(blocked.tiflash ? messages.tiflashBlocked : messages.blocked),
+      status: 'warning',
+      note: format(blockReason(blocked.reason)),
+    };
   const open = (text: Template): Value => ({
     text: format(text),
     status: 'warning',
@@ -290,9 +303,28 @@ function operationsValue({ operations }: SimulateResult, language: Language): Va
   };
 }
 
+function busiestOf(load: readonly LoadResult[]): LoadResult | undefined {
+  return load.reduce((most, one) => (most && most.peak >= one.peak ? most : one), load[0]);
+}
+
+/** The fullest disk, where it is nearly full or operations moved data, and another resource has the figure. */
+function fullestDiskNote({ load, stores, operations, writes }: SimulateResult, language: Language): Value[] {
+  const addresses = new Set(stores.map(({ address }) => address));
+  const disk = busiestOf(
+    load.filter(({ scope, resource }) => resource === 'disk-space' && addresses.has(scope)),
+  );
+  if (disk === undefined || disk === busiestOf(load) || writes !== undefined) return [];
+  const text = formatIn(language)(messages.fullest, {
+    address: disk.scope,
+    share: percent(disk.peak, language),
+  });
+  if (disk.peak > busyShare) return [{ text, status: 'warning' }];
+  return operations.some(({ bytes }) => bytes > 0) ? [{ text }] : [];
+}
+
 function loadValue({ load }: SimulateResult, language: Language): Value {
   const format = formatIn(language);
-  const busiest = load.reduce((most, one) => (most && most.peak >= one.peak ? most : one), load[0]);
+  const busiest = busiestOf(load);
   if (busiest === undefined) return { text: format(messages.unknown), note: format(messages.noLoad) };
   const { scope, resource, before, peak } = busiest;
   const args = { scope: scopeName(scope), resource: message(resourceNames[resource]) };
@@ -324,6 +356,7 @@ function notesOf(result: SimulateResult, language: Language): Value[] {
     ...(expect.length <= expectationsMost
       ? expectations
       : [{ text: format(messages.met, counts) }, ...unmet.slice(0, expectationsMost - 1)]),
+    ...fullestDiskNote(result, language),
     ...(isAssumed ? [{ text: format(messages.assumedData) }] : []),
   ];
 }

@@ -6,8 +6,9 @@ import { levelWord } from '../../model/results/names';
 import { overloadMessage } from '../../model/results/overload';
 import { percent, percentRange } from '../../model/results/percent';
 import type { CutResult, FailureResult, LevelResult, SurviveResult } from '../../model/results/results';
+import { recoveryOf } from '../../model/results/state';
 import type { Cell, Section } from '../summary';
-import { repairCell, serviceCell } from './failure-cells';
+import { repairCell, repairNote, serviceCell } from './failure-cells';
 import { left, right } from './parts';
 
 const messages = {
@@ -82,14 +83,15 @@ function levelSection({ level, count, failures }: LevelResult, language: Languag
 }
 
 function failureRow(failure: FailureResult, language: Language): Cell[] {
-  const { domains, count, unavailable, degraded, range, overloaded, heals, healing } = failure;
+  const { domains, count, unavailable, degraded, range, overloaded, healing } = failure;
   const share = percent(unavailable, language);
   const bounds = percentRange(range.low, range.high, language);
   const load = overloaded.map((one) => render(overloadMessage(one, language), language));
   const service = serviceCell(failure, language);
   // Where Regions or servers are gone, the load is not what matters.
   const showsLoad = load.length > 0 && (service.status !== 'failed' || service.note !== undefined);
-  const isPlain = healing.reason === '' || (heals && healing.outcome !== 'isolation-lowered');
+  const isPlain =
+    healing.outcome === 'not-needed' || (healing.outcome === 'full' && recoveryOf(failure) === 'back');
   return [
     domains.join(' + '),
     String(count),
@@ -97,7 +99,7 @@ function failureRow(failure: FailureResult, language: Language): Cell[] {
     range.low === range.high ? share : formatIn(language)(messages.range, { share, range: bounds }),
     percent(degraded, language),
     tidbLeft(failure, language),
-    { ...repairCell(failure, language), note: isPlain ? undefined : healing.reason },
+    { ...repairCell(failure, language), note: repairNote(failure, isPlain, language) },
   ];
 }
 

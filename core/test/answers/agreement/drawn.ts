@@ -25,6 +25,8 @@ interface Drawn {
   readonly lowSpaceRatio: number;
   readonly setting: string;
   readonly policy: 'none' | 'pinned' | 'primary';
+  /** TiFlash nodes, one zone after the other, and the replicas of the table `orders` on them. */
+  readonly tiflash: { readonly nodes: number; readonly replicas: number; readonly diskGb: number };
   readonly level: 'zone' | 'host';
   readonly at: number;
 }
@@ -46,11 +48,16 @@ const drawn: fc.Arbitrary<Drawn> = fc.record({
     'schedule.max-store-down-time: 2h',
   ),
   policy: fc.constantFrom('none', 'none', 'pinned', 'primary'),
+  tiflash: fc.record({
+    nodes: fc.constantFrom(0, 0, 0, 1, 2, 3, 4),
+    replicas: fc.constantFrom(1, 2),
+    diskGb: fc.constantFrom(100, 200, 4000),
+  }),
   level: fc.constantFrom('zone', 'host'),
   at: fc.nat(),
 });
 
-const regions = 600;
+export const regions = 600;
 
 export const questions: fc.Arbitrary<Question> = drawn.map((cluster) => {
   const { setup, zones, level, at } = cluster;
@@ -70,7 +77,8 @@ export const questions: fc.Arbitrary<Question> = drawn.map((cluster) => {
   }
   const ports = setup === 'shared' ? [20160, 20161] : [20160];
   const stores = machines.flatMap((machine) => ports.map((port) => ({ ...machine, port })));
-  const fails = stores[at % stores.length];
+  const places = [...stores, ...tiflashOf(cluster)];
+  const fails = places[at % places.length];
   const files = [
     { path: 'topology.yaml', text: topologyOf(cluster, stores) },
     { path: 'topology.plan.yaml', text: planOf(cluster, machines) },
@@ -84,6 +92,15 @@ interface Machine {
   readonly address: string;
   readonly zone: string;
   readonly host: string;
+}
+
+function tiflashOf({ tiflash, zones, setup }: Drawn): Machine[] {
+  // The dump has only TiKV.
+  return Array.from({ length: setup === 'leaving' ? 0 : tiflash.nodes }, (_, at) => ({
+    address: `10.0.9.${at + 1}`,
+    zone: `z${(at % zones.length) + 1}`,
+    host: `f${at + 1}`,
+  }));
 }
 
 interface Store extends Machine {
@@ -139,10 +156,12 @@ function dumpOf({ replicas, usedGb, diskGb }: Drawn, stores: readonly Store[]): 
   return { path: 'state/store.json', text, state: true };
 }
 
-function topologyOf(
-  { replicas, isolation, lowSpaceRatio, setting }: Drawn,
-  stores: readonly Store[],
-): string {
+function topologyOf(cluster: Drawn, stores: readonly Store[]): string {
+  const { replicas, isolation, lowSpaceRatio, setting } = cluster;
+  const tiflash = tiflashOf(cluster).map(
+    ({ address, zone, host }) =>
+      `  - { host: ${address}, learner_config: { server.labels: { zone: ${zone}, host: ${host} } } }`,
+  );
   return [
     'server_configs:',
     '  pd:',
@@ -159,24 +178,29 @@ function topologyOf(
       ({ address, port, zone, host }) =>
         `  - { host: ${address}, port: ${port}, status_port: ${port + 20}, config: { server.labels: { zone: ${zone}, host: ${host} } } }`,
     ),
+    ...(tiflash.length === 0 ? [] : ['tiflash_servers:', ...tiflash]),
     '',
   ].join('\n');
 }
 
-function planOf({ usedGb, diskGb }: Drawn, machines: readonly Machine[]): string {
+function planOf(cluster: Drawn, machines: readonly Machine[]): string {
+  const { usedGb, diskGb, tiflash } = cluster;
+  const columns = tiflashOf(cluster).map(({ address }) => `  ${address}: { disk: ${tiflash.diskGb} GB }`);
+  const replicas = Math.min(tiflash.replicas, columns.length);
   const rows = machines.map(({ address }, at) => `  ${address}: { disk: ${diskGb[at] ?? 1000} GB }`);
   const others = [1, 2, 3, 4].map((host) => `  10.9.9.${host}: { labels: { zone: office, host: o${host} } }`);
   return [
     'version: v8.5.1',
     'workload:',
     '  tables:',
-    '    - { name: orders, rows: 3000000000, row: 200 B }',
+    `    - { name: orders, rows: 3000000000, row: 200 B, tiflash: ${replicas} }`,
     '    - { name: archive, rows: 1000000000, row: 200 B }',
     'observed:',
     `  regions: ${regions}`,
     `  storeUsed: ${usedGb} GB`,
     'hosts:',
     ...rows,
+    ...columns,
     ...others,
     '',
   ].join('\n');

@@ -1,10 +1,11 @@
 /** The same failure asked of three commands, and where they contradict one another. */
 
+import { sum } from '#core/base/collections/sum';
 import { simulate } from '#core/commands/simulate';
 import { survive } from '#core/commands/survive';
 import { why } from '#core/commands/why';
 import type { FailureResult, LevelResult, SurviveResult } from '#core/model/results/results';
-import type { Question } from './drawn';
+import { type Question, regions } from './drawn';
 
 /** How many copies stay missing is a figure of two samples; a disk takes one Region more or less. */
 const tolerance = 0.06;
@@ -21,6 +22,8 @@ interface Answer {
   readonly isBlocked: boolean;
   /** Where disks only just fill up a few Regions lack one in one sample, and none in another. */
   readonly isHardlyBlocked: boolean;
+  /** TiFlash's replicas stay missing. */
+  readonly isTiflashBlocked: boolean;
   /** All copies come back, no two of a Region on one machine. */
   readonly heals: boolean;
   /** What is not known of the missing copies. */
@@ -50,6 +53,7 @@ function survives({ files, fail }: Question): Answer {
     unavailable: main.unavailable * (1 - share) + (other?.unavailable ?? 0) * share,
     isBlocked: isBlocked(main) || isBlocked(other),
     isHardlyBlocked: staysOf(main) * (1 - share) + staysOf(other) * share <= tolerance,
+    isTiflashBlocked: [main, other].some((entry) => entry?.healing.tiflash?.outcome === 'blocked'),
     heals: main.heals && other?.heals !== false,
     doubt: main.healing.outcome === 'unknown' ? main.healing.reason : undefined,
   };
@@ -66,9 +70,13 @@ export function contradiction(question: Question): string | undefined {
   const gone = unavailable.at(-1)?.share ?? 0;
   const missing = (curve.at(-1)?.underReplicated ?? 0) - gone;
   const said = `${fail}: simulate ${gone} unavailable, ${missing} missing, ${JSON.stringify(repair?.blockedBy)}; survive ${JSON.stringify(told)}; why ${reason.result.verdict.ok}`;
+  const tiflashRegions = sum((repair?.blockedBy ?? []).map((one) => (one.tiflash ? one.regions : 0)));
   const agree =
     Math.abs(gone - told.unavailable) < 1e-3 &&
-    (missing <= tolerance || (told.isBlocked && !reason.result.verdict.ok)) &&
+    (missing <= tolerance || ((told.isBlocked || told.isTiflashBlocked) && !reason.result.verdict.ok)) &&
+    (tiflashRegions <= tolerance * regions || told.isTiflashBlocked || told.isBlocked) &&
+    (missing > 0 || told.unavailable > 0 || !told.isTiflashBlocked) &&
+    (told.isBlocked || told.unavailable > 0 || missing <= tolerance || tiflashRegions > 0) &&
     (missing > 0 || told.unavailable > 0 || told.isHardlyBlocked) &&
     !(told.heals && (repair?.together ?? 0) > tolerance) &&
     [played, reason].every(({ result }) => result.verdict.sentence.includes(told.doubt ?? ''));

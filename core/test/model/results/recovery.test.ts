@@ -3,23 +3,23 @@ import type { Healing, Service } from '#core/model/results/results';
 import { type Recovery, recoveryOf } from '#core/model/results/state';
 
 describe('what becomes of the missing copies', () => {
-  const rows: readonly (readonly [Healing['outcome'], Service['pd'], heals: boolean, Recovery])[] = [
-    ['not-needed', 'quorum', true, 'not-needed'],
-    ['full', 'quorum', true, 'back'],
-    ['isolation-lowered', 'quorum', true, 'back'],
-    ['same-machine', 'quorum', false, 'together'],
-    ['blocked', 'quorum', false, 'missing'],
-    ['blocked', 'lost', false, 'missing'],
-    ['blocked', 'unknown', false, 'missing'],
-    ['no-quorum', 'quorum', false, 'missing'],
-    ['unknown', 'quorum', false, 'unknown'],
-    ['full', 'unknown', false, 'unknown'],
-    ['same-machine', 'unknown', false, 'unknown'],
+  const rows: readonly (readonly [Healing['outcome'], Service['pd'], Recovery])[] = [
+    ['not-needed', 'quorum', 'not-needed'],
+    ['full', 'quorum', 'back'],
+    ['isolation-lowered', 'quorum', 'back'],
+    ['same-machine', 'quorum', 'together'],
+    ['blocked', 'quorum', 'missing'],
+    ['blocked', 'lost', 'missing'],
+    ['blocked', 'unknown', 'missing'],
+    ['no-quorum', 'quorum', 'missing'],
+    ['unknown', 'quorum', 'unknown'],
+    ['full', 'unknown', 'unknown'],
+    ['same-machine', 'unknown', 'unknown'],
   ];
-  for (const [outcome, pd, heals, recovery] of rows) {
+  for (const [outcome, pd, recovery] of rows) {
     it(`${outcome}, PD ${pd}: ${recovery}`, () => {
       const service = { pd, tidb: 1, ok: pd === 'quorum' };
-      assert.equal(recoveryOf({ heals, healing: { outcome, copies: 3, reason: '' }, service }), recovery);
+      assert.equal(recoveryOf({ healing: { outcome, copies: 3, reason: '' }, service }), recovery);
     });
   }
 });

@@ -1,0 +1,143 @@
+/** Whether PD makes the TiFlash replicas of a failure anew. They can go only to other TiFlash stores. */
+
+import { remembered } from '../../base/collections/remembered';
+import { sum } from '../../base/collections/sum';
+import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
+import { matchesConstraints } from '../../engines/placement/label-constraint';
+import { isForTiflash } from '../../model/description/classes';
+import { copyBytesOn } from '../../model/description/data';
+import type { Description } from '../../model/description/describe';
+import type { FailureDomain } from '../../model/description/failures/levels';
+import type { Node } from '../../model/description/nodes';
+import type { DescribedStore } from '../../model/description/stores';
+import type { Service, TiflashHealing } from '../../model/results/results';
+import { standing } from '../diagnosis/messages/reasons';
+import type { SurvivalModel } from './model';
+
+const messages = {
+  full: {
+    en: 'PD rebuilds the missing TiFlash replicas on the other TiFlash nodes.',
+    'zh-cn': 'PD 会在其余 TiFlash 节点上重建缺失的 TiFlash 副本。',
+  },
+  noNode: {
+    en: 'No TiFlash node is left for the TiFlash replicas.',
+    'zh-cn': '已没有可放置 TiFlash 副本的 TiFlash 节点。',
+  },
+  fewNodes: {
+    en: 'TiFlash keeps {left} of {wanted} replicas: no TiFlash node is left for the others.',
+    'zh-cn': 'TiFlash 保留 {left}/{wanted} 个副本：其余副本已没有可用的 TiFlash 节点。',
+  },
+  noRoom: {
+    en: 'The TiFlash disks that are left have no room for all TiFlash replicas.',
+    'zh-cn': '剩余的 TiFlash 磁盘放不下全部 TiFlash 副本。',
+  },
+  noPd: {
+    en: 'PD rebuilds no TiFlash replica without its majority.',
+    'zh-cn': 'PD 失去多数派时不会重建 TiFlash 副本。',
+  },
+  unplaced: {
+    en: 'The location of TiFlash is unknown. If the failure hits it: {why}',
+    'zh-cn': 'TiFlash 的位置未知。若其位于故障范围内：{why}',
+  },
+} satisfies Record<string, Template>;
+
+/** The TiFlash replicas of one class of data. */
+interface Replicas {
+  /** The class, as an index. */
+  readonly part: number;
+  /** The stores that its rule may use. */
+  readonly stores: readonly DescribedStore[];
+  /** Of each Region, as far as there are stores. */
+  readonly count: number;
+  /** Of one replica of all its Regions. */
+  readonly bytes: number;
+}
+
+const replicasOf = remembered(({ classes, stores, data }: Description): readonly Replicas[] =>
+  classes.flatMap(({ rules, share }, part) =>
+    rules.filter(isForTiflash).map(({ labelConstraints, count }) => {
+      const own = stores.filter(
+        ({ node, store }) => node.role === 'tiflash' && matchesConstraints(store, labelConstraints),
+      );
+      const bytes = share * data.regions * copyBytesOn(data, 'tiflash');
+      return { part, stores: own, count: Math.min(count, own.length), bytes };
+    }),
+  ),
+);
+
+/** Nothing where the failure takes no TiFlash replica of the model's data. */
+export function tiflashHealingOf(
+  { cluster, where, data, copysets, gone }: SurvivalModel,
+  failed: readonly FailureDomain[],
+  pd: Service['pd'],
+  language: Language,
+): TiflashHealing | undefined {
+  // Where the Regions of a dump are counted, one model has all classes.
+  const asked = replicasOf(cluster).filter(({ part }) => copysets !== undefined || data.parts.has(part));
+  if (asked.length === 0) return undefined;
+  const domains = [...failed, gone];
+  const nodesAt = (indexes: readonly number[]) => indexes.flatMap((at) => where.tiflash[at] ?? []);
+  const certain = new Set(nodesAt(domains.flatMap(({ tiflash }) => tiflash)));
+  const worst = new Set([...certain, ...nodesAt(domains.flatMap(({ perhaps }) => perhaps.tiflash))]);
+  const hitBy = (lost: ReadonlySet<Node>) =>
+    asked.filter(({ stores }) => stores.some(({ node }) => lost.has(node)));
+  const obstacleOf = (lost: ReadonlySet<Node>) => {
+    const hit = hitBy(lost);
+    return hit.length === 0
+      ? undefined
+      : (stopped(cluster, pd) ?? fewNodes(hit, lost) ?? noRoom(cluster, hit, lost));
+  };
+  const answer = (outcome: TiflashHealing['outcome'], why: Message) => ({
+    outcome,
+    reason: render(why, language),
+  });
+  const obstacle = obstacleOf(certain);
+  if (obstacle !== undefined) return answer('blocked', obstacle);
+  const why = worst.size > certain.size ? obstacleOf(worst) : undefined;
+  if (why !== undefined) return answer('unknown', message(messages.unplaced, { why }));
+  return hitBy(certain).length === 0 ? undefined : answer('full', message(messages.full));
+}
+
+function stopped({ view }: Description, pd: Service['pd']): Message | undefined {
+  const { haltScheduling, replicaScheduleLimit } = view.config.schedule;
+  if (pd === 'lost') return message(messages.noPd);
+  if (haltScheduling) return message(standing.halted);
+  return replicaScheduleLimit === 0 ? message(standing['replica-limit-zero']) : undefined;
+}
+
+/** A store that is taken out gets nothing more. */
+function takers({ stores }: Replicas, lost: ReadonlySet<Node>): DescribedStore[] {
+  return stores.filter(({ node, state }) => state === 'Up' && !lost.has(node));
+}
+
+function fewNodes(hit: readonly Replicas[], lost: ReadonlySet<Node>): Message | undefined {
+  const short = hit.find((replicas) => takers(replicas, lost).length < replicas.count);
+  if (short === undefined) return undefined;
+  const left = takers(short, lost).length;
+  return message(left === 0 ? messages.noNode : messages.fewNodes, { left, wanted: short.count });
+}
+
+/** By sums: a store has at most one replica of a Region, and PD fills no disk beyond `low-space-ratio`. */
+function noRoom(
+  cluster: Description,
+  hit: readonly Replicas[],
+  lost: ReadonlySet<Node>,
+): Message | undefined {
+  const left = [...new Set(hit.flatMap((replicas) => takers(replicas, lost)))];
+  // Write Nodes keep their data in S3.
+  const isOpen = ({ node, store }: DescribedStore) =>
+    node.tiflashMode === 'write' || store.capacityBytes === 0;
+  if (cluster.data.isAssumed || left.some(isOpen)) return undefined;
+  const { lowSpaceRatio } = cluster.view.config.schedule;
+  const roomOf = ({ store: { capacityBytes, availableBytes } }: DescribedStore) =>
+    Math.max(0, availableBytes - (1 - lowSpaceRatio) * capacityBytes);
+  const all = replicasOf(cluster);
+  // A dump shows what the stores hold. Without one, their disks are described as empty.
+  const isCounted = left.every(({ hasPdId }) => hasPdId);
+  const needed = isCounted
+    ? sum(cluster.stores.map(({ node, store }) => (lost.has(node) ? store.usedBytes : 0)))
+    : sum(all.map(({ count, bytes }) => count * bytes));
+  const most = isCounted ? needed : sum(all.map(({ bytes }) => bytes));
+  const room = sum(left.map((store) => Math.min(most, roomOf(store))));
+  return room < needed * (1 - 1e-9) ? message(messages.noRoom) : undefined;
+}

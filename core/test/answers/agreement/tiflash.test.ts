@@ -1,0 +1,49 @@
+import { strict as assert } from 'node:assert';
+import { simulate, survive } from '#core/index';
+import { repairCell } from '#core/present/summaries/failure-cells';
+import { simulateSummary } from '#core/present/summaries/simulate';
+import { byZone, exampleTopology, grid, serverAt } from '#core/rules/example';
+
+const language = 'en';
+
+/** Two TiKV in each of three zones. `zones`: that of each TiFlash node, 0 for none. */
+function filesOf(zones: readonly number[], replicas: number, disk: string) {
+  const tiflash = zones.map((zone, at) =>
+    serverAt(`10.0.9.${at + 1}`, zone === 0 ? '' : `learner_config: { server.labels: { zone: z${zone} } }`),
+  );
+  const plan = `workload: { tables: [{ name: t, rows: 1e9, row: 200 B, tiflash: ${replicas} }] }
+observed: { regions: 120 }
+hardware: { tikv: { disk: 2 TB }, tiflash: { disk: ${disk} } }
+`;
+  return [
+    { path: 'a.yaml', text: exampleTopology({ levels: 'zone', tikv: grid(byZone, 3, 2), tiflash }) },
+    { path: 'a.plan.yaml', text: plan },
+  ];
+}
+
+describe('survive and simulate on the repair of TiFlash replicas', () => {
+  const blocked = /blocked for TiFlash/;
+  const rows = [
+    ['the only node', [1], 1, '2 TB', 'zone=z1', blocked, blocked],
+    ['a zone without TiFlash', [1], 1, '2 TB', 'zone=z2', /automatic/, /done after/],
+    ['one of two nodes, two replicas', [1, 2], 2, '2 TB', 'machine=10.0.9.1', blocked, blocked],
+    ['one of two nodes, one replica', [1, 2], 1, '2 TB', 'machine=10.0.9.1', /automatic/, /done after/],
+    ['the same with small disks', [1, 2], 1, '40 GB', 'machine=10.0.9.1', blocked, blocked],
+    ['nodes of unknown location', [0, 0], 2, '2 TB', 'zone=z1', /unknown for TiFlash/, /done after/],
+    ['no table has replicas', [1], 0, '2 TB', 'zone=z1', /automatic/, /done after/],
+  ] as const;
+  for (const [name, zones, replicas, disk, fail, inTable, inSimulation] of rows)
+    it(name, () => {
+      const files = filesOf(zones, replicas, disk);
+      const [survived, simulated] = [survive(files, { all: true }), simulate(files, { fail })];
+      assert.ok(survived.ok && simulated.ok);
+      const entry = survived.result.levels
+        .flatMap(({ failures }) => failures)
+        .find(({ domains }) => domains.join() === fail);
+      assert.ok(entry);
+      assert.match(repairCell(entry, language).text, inTable);
+      assert.equal(entry.heals, inTable.test('automatic'));
+      const { figures = [] } = simulateSummary(simulated.result, { language });
+      assert.match(figures.find(({ label }) => label === 'Repair')?.text ?? '', inSimulation);
+    });
+});

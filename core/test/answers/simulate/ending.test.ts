@@ -1,0 +1,77 @@
+import { strict as assert } from 'node:assert';
+import { simulateScenario } from '#core/commands/simulate';
+import { simulateSummary } from '#core/present/summaries/simulate';
+import { exampleTopology, upTo } from '#core/rules/example';
+
+const topology = exampleTopology({
+  pd: upTo(3).map((n) => `10.0.1.${n}`),
+  tidb: ['10.0.2.1', '10.0.2.2'],
+  tikv: upTo(3).map((n) => `10.0.3.${n}`),
+});
+
+/** The result, and the figures and notes of its first screen. */
+function simulated(events: readonly string[], plan = '', observed = '') {
+  const files = [
+    { path: 'a.yaml', text: topology },
+    {
+      path: 'a.plan.yaml',
+      text: `observed: { storeUsed: 200 GB, regions: 200${observed} }\nhardware: { tikv: { disk: 1 TB, cpu: 8 } }\n${plan}`,
+    },
+    { path: 'more.yaml', text: 'tikv_servers: [{ host: 10.0.3.4 }]\n' },
+    {
+      path: 's.yaml',
+      text: `topology: a.yaml\nevents:\n${events.map((one) => `  - { ${one} }\n`).join('')}`,
+    },
+  ];
+  const answer = simulateScenario(files, { scenario: 's.yaml', language: 'en' });
+  assert.ok(answer.ok);
+  const { figures, notes } = simulateSummary(answer.result, { language: 'en' });
+  return { ...answer.result, screen: JSON.stringify([figures, notes]) };
+}
+
+describe('the fullest disk of a simulation', () => {
+  const scaleOut = ['at: 0 s, do: scaleOut, topology: more.yaml'];
+  const small = 'hosts: { 10.0.3.4: { disk: 200 GB } }';
+  const disks = ({ load }: ReturnType<typeof simulated>) =>
+    load.filter(({ resource }) => resource === 'disk-space');
+
+  it('has its own entry and the figure, also where its store joins', () => {
+    const result = simulated(scaleOut, small);
+    const [all, one] = disks(result);
+    const joined = result.stores.at(-1);
+    assert.deepEqual([all?.scope, one?.scope, one?.before], ['tikv', '10.0.3.4:20160', 0]);
+    assert.ok(Math.abs((all?.peak ?? 0) - 0.2) < 0.01);
+    assert.ok(Math.abs((one?.peak ?? 0) - (joined?.after.usedBytes ?? 0) / 200e9) < 0.02);
+    assert.match(result.screen, /Peak load.*10\.0\.3\.4:20160 disk space, was 0/);
+  });
+
+  it('has a note where another resource is busier', () => {
+    assert.match(simulated(scaleOut, small, ', tikvCpu: 90 %').screen, /fullest disk is that of 10\.0\.3\.4/);
+  });
+
+  it('has no entry where all disks are alike', () => {
+    assert.deepEqual(
+      disks(simulated(scaleOut)).map(({ scope }) => scope),
+      ['tikv'],
+    );
+  });
+});
+
+describe('a simulation gives the state at its end', () => {
+  const [twoPd, bothTidb] = ['"machine=10.0.1.1,machine=10.0.1.2"', '"machine=10.0.2.1,machine=10.0.2.2"'];
+  const lost = /PD has no majority|No TiDB server is left/;
+  const rows = [
+    ['PD stays lost', twoPd, undefined, lost],
+    ['both members return', twoPd, twoPd, /PD has it again after 5 min/],
+    ['one member returns', twoPd, 'pd=10.0.1.1:2379', /PD has it again after 5 min/],
+    ['TiDB stays lost', bothTidb, undefined, lost],
+    ['one TiDB returns', bothTidb, 'machine=10.0.2.1', /one is back after 5 min/],
+  ] as const;
+  for (const [name, fail, heal, expected] of rows)
+    it(name, () => {
+      const healing = heal === undefined ? [] : [`at: 5 min, heal: ${heal}`];
+      const { verdict, screen } = simulated([`at: 0 s, fail: ${fail}, how: power`, ...healing]);
+      assert.match(verdict.sentence, expected);
+      assert.equal(lost.test(screen + verdict.sentence), heal === undefined);
+    });
+});
