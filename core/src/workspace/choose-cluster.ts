@@ -47,11 +47,6 @@ export function chooseCluster(workspace: Workspace, name: string | undefined): R
     const [instead] = workspace.files.flatMap(({ path, parsed }) => insteadOf(path, parsed.text) ?? []);
     return refuse(unread(workspace) ?? instead ?? message(messages.none));
   }
-  const fitting =
-    name === undefined
-      ? clusters
-      : clusters.filter((cluster) => cluster.name === name || cluster.path === name);
-  if (clusters.length === 0) return refuse(unread(workspace) ?? message(messages.none));
   const fitting = withoutLaterStates(
     clusters.filter((cluster) => name === undefined || cluster.name === name || cluster.path === name),
     workspace,

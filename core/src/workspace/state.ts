@@ -27,7 +27,13 @@ function applyOne(planned: PlannedClusters, folder: string, dumps: readonly Dump
   const whole = planned.clusters.filter(({ fragment }) => !fragment);
   // A folder `state` beside topologies is about them.
   const beside = whole.filter(({ path }) => folder === resolvePath(path, 'state'));
-  const theirs = new Set(clustersOf(beside.length > 0 ? beside : whole, state));
+  const candidates = beside.length > 0 ? beside : whole;
+  // A scale-out file does not take the dumps away from its base.
+  const bases = candidates.filter(({ kind }) => kind !== 'tiup-scale-out');
+  const theirs = new Set([
+    ...clustersOf(candidates, state),
+    ...(bases.length < candidates.length ? clustersOf(bases, state) : []),
+  ]);
   const plans = new Map(planned.plans);
   const clusters = planned.clusters.map((cluster) => {
     if (!theirs.has(cluster)) return cluster;

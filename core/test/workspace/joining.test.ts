@@ -13,6 +13,7 @@ const texts: Readonly<Record<string, string>> = {
   'more.yaml': 'tikv_servers: [{ host: 10.0.4.1 }]\n',
   'other.yaml': 'tikv_servers: [{ host: 10.0.5.1 }]\n',
   'next.yaml': exampleTopology({ tikv: [...hosts, '10.0.4.1'] }),
+  'state/config.json': '{ "replication": { "max-replicas": 5 }, "schedule": {} }',
   'add.yaml': scenario('scaleOut', 'more.yaml'),
   'apply.yaml': scenario('apply', 'next.yaml'),
   'undo.yaml': scenario('apply', 'now.yaml', 'next.yaml'),
@@ -21,6 +22,7 @@ const texts: Readonly<Record<string, string>> = {
 /** Names without `.yaml`. Those in brackets are read as companions. */
 function analysed(names: string) {
   const files = names.split(' ').map((name) => {
+    if (name.startsWith('state/')) return { path: name, text: texts[name] ?? '', state: true as const };
     const path = `${name.replace(/[()]/g, '')}.yaml`;
     return { path, text: texts[path] ?? '', ...(name.startsWith('(') && { companion: true as const }) };
   });
@@ -58,6 +60,11 @@ describe('what a scenario adds or applies is no second cluster', () => {
       const shown = report(analysis, { title: '', madeBy: { version: '' } }).clusters;
       assert.equal(shown.map(({ path }) => path).join(' '), clusters);
     });
+
+  it('and leaves the dumps to the topology', () => {
+    const chosen = chooseCluster(analysed('now (more) state/config.json'), undefined);
+    assert.equal(chosen.ok && chosen.result.replication.maxReplicas.value, 5);
+  });
 
   it('unless it is chosen by its path', () => {
     const chosen = chooseCluster(analysed('now more add'), 'more.yaml');

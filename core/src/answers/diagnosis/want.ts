@@ -76,11 +76,16 @@ function isWell(view: ClusterView, region: Region, fit: RegionFit | undefined): 
   return region.peers.length === view.config.replication.maxReplicas;
 }
 
-/** The first rule that failed, with its own reason: PD tries them in order. */
+/** The first rule that failed, with its own reason: PD tries them in order. One whose peer has to go comes before the others. */
 function whatBlocks(view: ClusterView, region: Region): Blocked {
   const { fit, waiting, trace, targets } = explainRegion(view, region);
-  const failed = trace.find((entry) => entry.what === 'failed');
-  const wanting = fit?.ruleFits.find(({ rule }) => failed?.scope === `rule-checker/${ruleName(rule)}`);
+  const fitOf = (scope: string | undefined) =>
+    fit?.ruleFits.find(({ rule }) => scope === `rule-checker/${ruleName(rule)}`);
+  const failures = trace.filter((entry) => entry.what === 'failed');
+  const failed =
+    failures.find(({ scope }) => fitOf(scope)?.peers.some(({ storeId }) => hasToGo(view, region, storeId))) ??
+    failures[0];
+  const wanting = fitOf(failed?.scope);
   const failure = failed?.what === 'failed' ? failed.code : undefined;
   if (failure !== undefined && !isLackOfStores(failure)) return { ...blocked(failure), rule: wanting?.rule };
   const asked = targets.find(({ rule }) => rule === wanting?.rule);

@@ -32,6 +32,7 @@ import { needOf } from './needs';
 import { isEnough, type Order, orderSentence } from './order';
 import { outOfReach } from './out-of-reach';
 import { sizeOutcome } from './outcome';
+import { smallFirstDiskNotes } from './small-first-disk';
 
 export interface SizeOptions {
   readonly language: Language;
@@ -77,6 +78,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
   const latency = judgeLatency(described);
   const { outcome, uses, objectives } = judgeOrders(described, needs, horizon, language);
   const missed = objectives.find(({ status, objective }) => status === 'missed' && objective !== 'p99');
+  const notes = smallFirstDiskNotes(cluster).map((note) => render(note, language));
   const result: SizeResult = {
     schema: 'regionwise/size/1',
     outcome,
@@ -95,6 +97,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     figures,
     growth: growth.map((row) => toGrowthLimit(row, language, today)),
     forecast: forecastOf(subject, sheet, growth),
+    ...(notes.length === 0 ? {} : { notes }),
     assumptions: [...new Set(assumptions.map((message) => render(message, language)))],
   };
   return { ok: true, result };

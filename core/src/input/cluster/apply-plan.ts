@@ -107,6 +107,9 @@ function resourcesOf(instance: Instance, host: PlannedHost, stores: readonly Ins
     ...(cpuCores === undefined ? {} : { machineCores: cpuCores }),
     ...(memoryBytes === undefined ? {} : { machineMemoryBytes: memoryBytes }),
     ...(room === undefined ? {} : { diskBytes: room }),
+    ...(disk?.smallFirstDisk === undefined || room !== disk.part
+      ? {}
+      : { smallFirstDisk: disk.smallFirstDisk }),
     ...(disk?.iops === undefined ? {} : { diskIops: disk.iops }),
     ...(disk?.bytesPerSecond === undefined ? {} : { diskBytesPerSecond: disk.bytesPerSecond }),
     ...(disk?.shared === undefined ? {} : { sharedDisk: disk.shared }),
@@ -122,7 +125,7 @@ function smaller(
   return a.value < b.value ? a : b;
 }
 
-interface DiskPart {
+interface DiskPart extends Pick<Resources, 'smallFirstDisk'> {
   readonly part: Sourced<number>;
   readonly iops?: Sourced<number>;
   readonly bytesPerSecond?: Sourced<number>;
@@ -143,6 +146,9 @@ function diskOf(instance: Instance, host: PlannedHost, stores: readonly Instance
   return {
     // TiFlash needs a tenth of its data on the first of several disks.
     part: { ...first, value: Math.min(all, 10 * first.value) },
+    ...(all > 10 * first.value && {
+      smallFirstDisk: { path: mine.path ?? '', sizeBytes: first.value, allBytes: all },
+    }),
     ...(mine.iops === undefined ? {} : { iops: partOf(mine.iops) }),
     ...(mine.bytesPerSecond === undefined ? {} : { bytesPerSecond: partOf(mine.bytesPerSecond) }),
     ...(sharing <= 1 ? {} : { shared: `${instance.host?.value ?? ''} ${mine.path ?? ''}` }),

@@ -30,6 +30,8 @@ export interface Resources {
   readonly memoryBytes?: Sourced<number>;
   /** The store's part, where several share a disk. */
   readonly diskBytes?: Sourced<number>;
+  /** TiFlash's first disk, where it is so small that `diskBytes` is less than `allBytes` of all its disks. */
+  readonly smallFirstDisk?: { readonly path: string; readonly sizeBytes: number; readonly allBytes: number };
   /** Operations and bytes a second that the store's part of the disk does; only a plan tells. */
   readonly diskIops?: Sourced<number>;
   readonly diskBytesPerSecond?: Sourced<number>;

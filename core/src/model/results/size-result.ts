@@ -29,6 +29,8 @@ export interface SizeResult extends Warned {
   readonly growth: readonly GrowthLimit[];
   /** The data of the coming months, for a curve; empty where the plan gives no growth. */
   readonly forecast: readonly ForecastPoint[];
+  /** What to look at before nodes are bought. Absent where there is nothing. */
+  readonly notes?: readonly string[];
   readonly assumptions: readonly string[];
 }
 

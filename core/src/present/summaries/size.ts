@@ -59,6 +59,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   const saturation = result.figures.find(({ name }) => name === 'tikv.diskSaturation');
   const notes: Value[] = [
     ...(bottleneck === null ? [] : [{ text: bottleneck.sentence }]),
+    ...(result.notes ?? []).map((text) => ({ text, status: 'warning' as const })),
     ...(latency === null ? [] : [{ text: latency }]),
     ...(saturation ? [{ text: saturation.title + punctuation[language].colon + saturation.text }] : []),
   ];
