@@ -309,13 +309,15 @@ export function undecidedRoles({ stage, script }: Ending): Role[] {
     const perhaps = new Set(domains.flatMap((domain) => domain.perhaps));
     if (service.pd === 'unknown') roles.add('pd');
     if (perhaps.size === 0) continue;
-    if (service.tidb === 0) roles.add('tidb');
-    if ([...perhaps].some(({ role }) => role === 'tikv')) roles.add('tikv');
+    const unplaced = new Set([...perhaps].map(({ role }) => role));
+    if (service.tidb === 0 && unplaced.has('tidb')) roles.add('tidb');
+    if (unplaced.has('tikv')) roles.add('tikv');
     for (const usage of servingLoad(
       script.cluster,
       serving.filter((node) => !perhaps.has(node)),
     ))
-      if (isHardLimit(usage) && usage.use > 1) roles.add(roleOf(usage.component));
+      if (isHardLimit(usage) && usage.use > 1 && unplaced.has(roleOf(usage.component)))
+        roles.add(roleOf(usage.component));
   }
   return [...roles];
 }

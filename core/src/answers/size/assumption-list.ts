@@ -18,6 +18,11 @@ import { otherMachines } from './machines';
 /** TiDB's documentation speaks of tens of millions of Regions, and of none beyond. */
 const regionsPublished = 5e7;
 
+const shownDown: Template = {
+  en: 'These nodes are down: {names}. The counts and the use are those of the cluster once they are back or replaced.',
+  'zh-cn': '以下节点已宕机：{names}。节点数量与使用率按这些节点恢复或替换后计算。',
+};
+
 export function assumptionsOf(described: Description, profile: Profile, sheet: Sheet): Message[] {
   const { subject } = described.demand;
   const { plan, workload, cluster, stores, replicas, measured, domains, shapes, regionBytes } = subject;
@@ -25,6 +30,8 @@ export function assumptionsOf(described: Description, profile: Profile, sheet: S
   const add = (condition: boolean, template: Template, args: Message['args'] = {}) => {
     if (condition) messages.push(message(template, args));
   };
+  const down = described.nodes.flatMap(({ id, isDown }) => (isDown ? id : []));
+  add(down.length > 0, shownDown, { names: down.join(', ') });
   add(plan === undefined, assumed.noPlan);
   add(plan !== undefined && !workload.knowsData, assumed.noData);
   add(plan !== undefined && !workload.knowsQueries, assumed.noQps);

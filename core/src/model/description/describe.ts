@@ -41,7 +41,7 @@ import { type Requests, requestsOf } from './settings/requests';
 import { type Schedulers, schedulersOf } from './settings/schedulers';
 import { snapshotBytesPerSecond } from './settings/snapshots';
 import { type StoreLimits, storeLimitsOf } from './settings/store-limits';
-import { type DescribedStore, storesOf } from './stores';
+import { type DescribedStore, labelledStores, storesOf } from './stores';
 import { tablesOf } from './tables';
 import { knownIsolation, unknownLabels, unknownLabelsMessage } from './unknown-labels';
 
@@ -128,7 +128,8 @@ function make(cluster: Cluster, plan: Plan | undefined, standings: Standings): D
   const nodes = nodesOf(cluster);
   const unknown = unknownLabels(cluster, nodes);
   const tables = tablesOf(cluster, plan, (table) => tableBytes(table)?.mid);
-  const ruled = rulesOf(cluster, tables, asked);
+  const isLabelled = standings.storeLabels !== 'unknown' && cluster.placement !== undefined;
+  const ruled = rulesOf(cluster, tables, asked, isLabelled ? labelledStores(cluster) : []);
   const { config, rules, open } = knownIsolation(asked, ruled.set, unknown);
   const { classes, areSharesAssumed } = classesOf(
     rules,

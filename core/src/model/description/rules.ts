@@ -3,6 +3,7 @@
 import { type Arguments, type Message, message, type Template } from '../../base/messages/message';
 import type { Config } from '../../engines/placement/model/config';
 import type { Rule, RuleGroup } from '../../engines/placement/model/rule';
+import type { Store } from '../../engines/placement/model/store';
 import {
   type BatchStep,
   changeRules,
@@ -30,7 +31,13 @@ export interface RulesAt {
 export const policyPrefix = 'TiDB_DDL_';
 const policyIndex = 40;
 
-export function rulesOf(cluster: Cluster, tables: readonly TableAtHand[], config: Config): RulesAt {
+/** `stores`: those that PD would match the rules of files against; none where their labels are not known. */
+export function rulesOf(
+  cluster: Cluster,
+  tables: readonly TableAtHand[],
+  config: Config,
+  stores: readonly Store[] = [],
+): RulesAt {
   const { ruleFiles = [], policies = [] } = cluster.placement ?? {};
   if (!config.replication.enablePlacementRules) {
     const isOff =
@@ -45,7 +52,8 @@ export function rulesOf(cluster: Cluster, tables: readonly TableAtHand[], config
     return builder.answer([]);
   }
   for (const file of ruleFiles) {
-    if (builder.load(changesOf(file), file.path)) builder.assume(messages.rulesFile, { path: file.path });
+    if (builder.load(changesOf(file), file.path, stores))
+      builder.assume(messages.rulesFile, { path: file.path });
   }
   const global = globalPolicy(cluster);
   if (global !== undefined)
@@ -138,16 +146,16 @@ class Builder {
   constructor(private readonly config: Config) {
     const first = ruleSet(defaultRules(config.replication, config.schedule.enableWitness), []);
     this.set = first.ok ? first.value : undefined;
-    // With no store to compare with a rule need not match any: it may have matched one that is gone.
     const { maxReplicas } = config.replication;
     this.context = { keyType: config.keyType, maxReplicas, stores: [] };
   }
 
-  load(changes: readonly RuleChange[], path: string): boolean {
+  /** Without `stores` a rule need not match any: one that PD holds may have matched a store that is gone. */
+  load(changes: readonly RuleChange[], path: string, stores: readonly Store[] = []): boolean {
     let set = this.set;
     for (const change of changes) {
       if (set === undefined) return false;
-      const changed = changeRules(set, change, this.context);
+      const changed = changeRules(set, change, { ...this.context, stores });
       if (!changed.ok) {
         this.assume(messages.rulesRefused, { path, reason: message(ruleErrors[changed.error.code]) });
         return false;

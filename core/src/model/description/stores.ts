@@ -62,6 +62,17 @@ export function storeLabels(instance: Instance, running?: RunningStore): readonl
   return instance.role === 'tiflash' && !isMarked ? [{ key: 'engine', value: 'tiflash' }, ...plain] : plain;
 }
 
+/** The stores with nothing but their labels. None where a part of the cluster is missing, or a Pod gets its labels from a Node. */
+export function labelledStores({ instances, running, fragment }: Cluster): readonly Store[] {
+  const stores = instances.filter(holdsRegions);
+  if (fragment || stores.some((one) => one.host === undefined && !running?.storeOf.has(one))) return [];
+  return stores.map((one, at) => ({
+    ...blankStore,
+    id: at + 1,
+    labels: storeLabels(one, running?.storeOf.get(one)),
+  }));
+}
+
 export function storesOf(cluster: Cluster, from: StoresFrom): StoresAt {
   const { nodes, schedulers } = from;
   const instances = cluster.instances.filter(holdsRegions);

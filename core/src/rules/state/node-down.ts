@@ -11,8 +11,7 @@ const messages = {
     en: '{program} {id} is shown as {word}, and every answer counts it as down. Bring it back before you stop another node.',
     'zh-cn': '{program} {id} 的状态为 {word}，所有分析均按其已宕机计算。请先恢复该节点，再停止其他节点。',
   },
-  comment: { en: 'Delete this comment when it is up again.', 'zh-cn': '节点恢复后请删除此注释。' },
-  output: { en: 'This output shows it.', 'zh-cn': '状态来自此输出。' },
+  source: { en: 'The state comes from here.', 'zh-cn': '状态来自此处。' },
 } satisfies Record<string, Template>;
 
 export const nodeDown: Rule = {
@@ -52,7 +51,7 @@ cluster that has lost a copy, a PD member or a server already. An import keeps t
         at: isComment && instance.host === undefined ? found.at : head,
         template: messages.down,
         args: { program: roleName(role), id, word: found.word },
-        related: [related(found.at, isComment ? messages.comment : messages.output)],
+        related: [related(found.at, messages.source)],
       };
     }
   },

@@ -1,8 +1,11 @@
 /** The Regions of a cluster one by one, as PD's engine takes them: those of a dump, else a sample of each class of data. */
 
 import { remembered } from '../../../base/collections/remembered';
+import { matchesConstraints } from '../../../engines/placement/label-constraint';
 import type { Peer, Region } from '../../../engines/placement/model/region';
+import type { Rule } from '../../../engines/placement/model/rule';
 import type { Store } from '../../../engines/placement/model/store';
+import { defaultRules } from '../../../engines/placement/rules/default-rules';
 import { noStore } from '../../../engines/placement/settle/rows';
 import type { Sample } from '../../../engines/placement/settle/sample';
 import type { DataClass } from '../../../model/description/classes';
@@ -62,13 +65,26 @@ function* newLayout(cluster: Description, count: number): Generator<void, Layout
     const before = Math.round(share * count);
     share += own.share;
     const part = Math.max(1, Math.round(share * count) - before);
-    const placed = yield* samplingOf(cluster.view.config, stores, own.rules, part);
+    const placed = yield* samplingOf(cluster.view.config, stores, rulesInForce(cluster, own), part);
     for (let row = 0; row < part; row++) {
       classes.push(index);
       made.push(regionOf(cluster, own, placed, row, made.length + 1, () => ++peerId));
     }
   }
   return { regions: made, weight, classes: Uint8Array.from(classes), isDumped: false };
+}
+
+/** Data whose rules give no store a voter has never moved: it is where the rules of the other data, or PD's own, put it. */
+function rulesInForce({ classes, stores, view }: Description, own: DataClass): readonly Rule[] {
+  const hasVoter = ({ rules }: DataClass) =>
+    rules.some(
+      ({ role, labelConstraints }) =>
+        role !== 'learner' && stores.some(({ store }) => matchesConstraints(store, labelConstraints)),
+    );
+  const { replication, schedule } = view.config;
+  return (
+    [own, ...classes.slice(0, 1)].find(hasVoter)?.rules ?? defaultRules(replication, schedule.enableWitness)
+  );
 }
 
 function regionOf(
