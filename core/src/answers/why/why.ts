@@ -105,6 +105,11 @@ class Question {
     const index = this.index();
     const { why, obstacles, ...verdict } = whyStore(this.explainer, found.result, circumstances, index);
     const question = message(messages.store, { store: why.address });
+    // Whether a store can leave depends on its Regions, not on the store.
+    const leaving =
+      found.result.state === 'Offline' && found.result.node.role === 'tikv'
+        ? this.findings(answerOverall(this.supposed, this.explainer, index).census)
+        : undefined;
     return this.result(
       question,
       this.withPd(verdict),
@@ -112,8 +117,11 @@ class Question {
       {
         noQuorum: 0,
         lost: 0,
-        missing: 0,
-        obstacles: obstacles.flatMap((one) => namedObstacle(cluster, one)),
+        missing: leaving?.missing ?? 0,
+        obstacles: [
+          ...(leaving?.obstacles ?? []),
+          ...obstacles.flatMap((one) => namedObstacle(cluster, one)),
+        ],
         about: new Set([why.id]),
         leaderless: index === undefined ? undefined : leaderlessOn(this.whole, why.id),
       },

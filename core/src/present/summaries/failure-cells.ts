@@ -19,6 +19,8 @@ const messages = {
   load: { en: '{resource} at {share}', 'zh-cn': '{resource} {share}' },
   down: { en: '{share} of data down', 'zh-cn': '{share} 的数据不可用' },
   lost: { en: '{share} of data lost', 'zh-cn': '{share} 的数据丢失' },
+  downUnder: { en: '{share} of data under {names} down', 'zh-cn': '{names} 下 {share} 的数据不可用' },
+  lostUnder: { en: '{share} of data under {names} lost', 'zh-cn': '{names} 下 {share} 的数据丢失' },
   noPd: { en: 'outage: PD loses its majority', 'zh-cn': '中断：PD 失去多数派' },
   noTidb: { en: 'outage: no TiDB is left', 'zh-cn': '中断：没有可用的 TiDB' },
   notNeeded: { en: 'not needed', 'zh-cn': '无需修复' },
@@ -30,15 +32,21 @@ const messages = {
   manual: { en: 'manual', 'zh-cn': '需人工处理' },
 } satisfies Record<string, Template>;
 
-/** `✓ stays up`, `✕ 11 % of data down`. */
-export function serviceCell(failure: FailureResult, language: Language): Value {
+/** `✓ stays up`, `✕ 11 % of data down`. `under`: the policies or rules of the data, where it is not the cluster's own. */
+export function serviceCell(
+  failure: FailureResult,
+  language: Language,
+  under: readonly string[] = [],
+): Value {
   const format = formatIn(language);
   const { lost, unavailable, range, service } = failure;
-  const share = (value: number) => ({ share: percent(value, language) });
-  if (lost > 0) return marked('failed', format(messages.lost, share(lost)));
+  const share = (value: number) => ({ share: percent(value, language), names: under.join(', ') });
+  const [gone, down] =
+    under.length === 0 ? [messages.lost, messages.down] : [messages.lostUnder, messages.downUnder];
+  if (lost > 0) return marked('failed', format(gone, share(lost)));
   if (stopsService(service))
     return marked('failed', format(service.pd === 'lost' ? messages.noPd : messages.noTidb));
-  if (unavailable > 0) return marked('failed', format(messages.down, share(unavailable)));
+  if (unavailable > 0) return marked('failed', format(down, share(unavailable)));
   const overload = overloadOf(failure);
   if (overload !== undefined) {
     const load = { ...share(overload.at), resource: message(resourceNames[overload.resource]) };

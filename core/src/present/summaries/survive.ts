@@ -51,7 +51,7 @@ export function surviveSummary(result: SurviveResult, options: SummaryOptions): 
   const format = formatIn(language);
   const { cluster, stores, replicas, safety } = result;
   const levels = levelsOf(result);
-  const rows = rowsOf(levels, language);
+  const rows = rowsOf(levels, result, language);
   const hasExamples = rows.some((row) => row[3] !== '');
   const heads = [messages.fails, messages.service, messages.repair, messages.example];
   const columns = heads.slice(0, hasExamples ? 4 : 3).map((head) => left(format(head)));
@@ -94,12 +94,13 @@ function levelsOf({ levels, classes = [], stores }: SurviveResult): Level[] {
   return stores === 0 ? [] : isStore && (!tellsMore || survivesMachine) ? others : all;
 }
 
-function rowsOf(levels: readonly Level[], language: Language): Cell[][] {
+function rowsOf(levels: readonly Level[], { classes = [] }: SurviveResult, language: Language): Cell[][] {
   const format = formatIn(language);
   const row = (template: Template, { name, failures }: Level, worst: WorstFailure | undefined): Cell[][] => {
     if (worst === undefined) return [];
     const { example } = worst;
-    const service = serviceCell(example, language);
+    const data = classes.find((one) => one.levels.some((level) => level.failures.includes(example)));
+    const service = serviceCell(example, language, data?.names);
     const alike = failures.filter(({ domains }) => domains.length === example.domains.length);
     const repair =
       service.status === 'failed' && overloadOf(example) === undefined ? example : worstRepair(alike);
