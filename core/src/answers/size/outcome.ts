@@ -70,7 +70,10 @@ const messages = {
     en: 'Cannot tell whether it is fast enough: measure the latency',
     'zh-cn': '无法判断延迟是否达标：请实测',
   },
-  down: { en: 'The nodes are enough once those that are down are back', 'zh-cn': '宕机节点恢复后，现有节点可满足需求' },
+  down: {
+    en: 'The nodes are enough once those that are down are back',
+    'zh-cn': '宕机节点恢复后，现有节点可满足需求',
+  },
   enough: { en: 'The nodes are enough for {months} months', 'zh-cn': '现有节点可满足未来 {months} 个月' },
 } satisfies Record<string, Template>;
 
