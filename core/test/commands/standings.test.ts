@@ -313,16 +313,18 @@ describe('the counts of Regions', () => {
 });
 
 describe('rules that PD would refuse', () => {
-  it('leave the whole file out', () => {
+  it('leave their whole bundle out', () => {
     const rule = { group_id: 'pd', start_key: '', end_key: '', role: 'voter' };
     const elsewhere = [{ key: 'zone', op: 'in', values: ['moon'] }];
     const rules = [
       { ...rule, id: 'default', count: 1 },
       { ...rule, id: 'far', count: 1, label_constraints: elsewhere },
     ];
-    const { replicas, assumptions } = resultOf(survive([topology, file('rules.json', rules)]));
+    const bundle = file('rules.json', [{ group_id: 'pd', rules }]);
+    assert.equal(resultOf(why([topology, bundle])).outcome.status, 'warning');
+    const { replicas, verdict } = resultOf(survive([topology, bundle]));
     assert.equal(replicas, 3);
-    assert.match(assumptions.join('\n'), /PD refuses the rules of rules\.json \(a rule matches no store\)/);
+    assert.match(verdict, /PD refuses the rules of rules\.json \(a rule matches no store\)/);
   });
 
   it('lose no data of a policy that no store matches', () => {

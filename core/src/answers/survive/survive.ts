@@ -167,9 +167,10 @@ function* answering(model: SurvivalModel, options: SurviveOptions): Generator<un
   }
   const alone = options.alone === true ? yield* judgingAlone(model, answer, keyOf) : undefined;
   const nowhere = model.nowhere.map((rule) => message(messages.nowhere, { rule: ruleWords(rule) }));
+  const refusals = model.data.parts.has(0) ? model.cluster.refusedRules : [];
   const cuts = yield* cutsOf(model, new Map(judged.map(({ level, classes }) => [level, classes])));
   return {
-    verdict: joinSentences([...verdictMessages(model, judged, language), ...nowhere], language),
+    verdict: joinSentences([...verdictMessages(model, judged, language), ...nowhere, ...refusals], language),
     levels: judged.map(({ level, classes }) => levelResult(level, classes, options)),
     cuts: all === true ? cuts : cuts.slice(0, top ?? cutsMax),
     ...(alone === undefined ? {} : { alone }),

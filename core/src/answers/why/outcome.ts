@@ -32,6 +32,10 @@ const messages = {
     'zh-cn': '无法判断是否有空间补齐副本：数据量或磁盘容量未知',
   },
   rules: { en: 'Cannot tell: PD’s placement rules are unknown', 'zh-cn': '无法判断：PD 的放置规则未知' },
+  refused: {
+    en: 'PD would refuse some rules, and goes on without them',
+    'zh-cn': 'PD 会拒绝部分规则，仍按其余规则调度',
+  },
   free: { en: 'Nothing blocks PD’s scheduling', 'zh-cn': 'PD 的调度未受阻' },
 } satisfies Record<string, Template>;
 
@@ -61,7 +65,8 @@ export function whyOutcome(
       trouble:
         when(!verdict.ok, 'failed', blocked) ??
         when(whole.openIsolation.length > 0, 'unknown', messages.unknown) ??
-        when(store !== undefined && areRulesOpen(whole, store), 'unknown', messages.rules),
+        when(store !== undefined && areRulesOpen(whole, store), 'unknown', messages.rules) ??
+        when(whole.refusedRules.length > 0, 'warning', messages.refused),
       rests: [...location, ...quorumAssumptions(whole)],
     },
     {

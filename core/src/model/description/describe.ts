@@ -104,6 +104,8 @@ export interface Description {
   readonly assumptions: readonly Message[];
   /** Those of them that are about placement rules; none where neither files nor dumps have some. */
   readonly ruleAssumptions: readonly Message[];
+  /** Those of them that name rules which PD would refuse, and which are left out. */
+  readonly refusedRules: readonly Message[];
   /** Those of them that are about the facts whose standing is `unknown`. */
   readonly unknownFacts: readonly Message[];
 }
@@ -208,6 +210,7 @@ function make(cluster: Cluster, plan: Plan | undefined, standings: Standings): D
     dumps: dumpsOf(cluster),
     ...(isolation === asked.replication.isolationLevel ? {} : { refusedIsolation: isolation }),
     ruleAssumptions: cluster.placement === undefined ? [] : ruled.assumptions,
+    refusedRules: ruled.assumptions.filter(({ template }) => template === messages.rulesRefused),
     unknownFacts,
     assumptions: [
       ...unknownFacts,

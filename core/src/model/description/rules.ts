@@ -31,7 +31,7 @@ export interface RulesAt {
 export const policyPrefix = 'TiDB_DDL_';
 const policyIndex = 40;
 
-/** `stores`: those that PD would match the rules of files against; none where their labels are not known. */
+/** `stores`: those that PD would match a bundle's rules against; none where their labels are not known. */
 export function rulesOf(
   cluster: Cluster,
   tables: readonly TableAtHand[],
@@ -52,7 +52,9 @@ export function rulesOf(
     return builder.answer([]);
   }
   for (const file of ruleFiles) {
-    if (builder.load(changesOf(file), file.path, stores))
+    // PD takes a bundle whole or not at all. A plain list is what it prints of the rules that it holds already.
+    const matched = file.shape === 'rules' ? [] : stores;
+    if (builder.load(changesOf(file), file.path, matched))
       builder.assume(messages.rulesFile, { path: file.path });
   }
   const global = globalPolicy(cluster);
