@@ -20,3 +20,14 @@ describe('the timeline of a zone failure', () => {
     });
   }
 });
+
+describe('a host of unknown location', () => {
+  it('does not make the location of TiDB unknown, if TiDB is elsewhere', () => {
+    const tikv = [1, 2, 3].map((zone) => serverAt(`10.0.${zone}.1`, withLabels(`zone: z${zone}`)));
+    const text = `${exampleTopology({ levels: 'zone', tikv, tidb: ['10.0.1.1'] })}tiflash_servers: [{ host: 10.9.0.1 }]\n`;
+    const answer = simulate([{ path: 'a.yaml', text }], { fail: 'zone=z1' });
+    assert.ok(answer.ok);
+    assert.equal(answer.result.outcome.status, 'failed');
+    assert.doesNotMatch(JSON.stringify(answer.result), /location of TiDB/);
+  });
+});
