@@ -1,6 +1,7 @@
 import { type ExtensionContext, commands as editorCommands, workspace } from 'vscode';
 import { commands } from '../../server/src/protocol/requests';
 import { ChangePanels } from '../webview/change-panels';
+import { ImportPanel } from '../webview/import-panel';
 import { ReportPanels } from '../webview/panel';
 import { type CreateClient, Session } from './client';
 import { compareDeployed } from './commands/compareDeployed';
@@ -33,6 +34,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
   });
   const reports = new ReportPanels(context.extensionUri, session, outcomes);
   const changes = new ChangePanels(context.workspaceState);
+  const imports: ImportPanel = new ImportPanel((into) => void importClipboard(session, imports, into));
   const desk = { session, outcomes, reports };
 
   context.subscriptions.push(
@@ -40,6 +42,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     status,
     reports,
     outcomes,
+    imports,
     new ScenarioTests(session),
     registerRulePages(session),
     editorCommands.registerCommand(commands.showReport, (uri: unknown, tab: unknown) =>
@@ -65,7 +68,9 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     editorCommands.registerCommand(commands.newTopology, (uri: unknown) => newTopology(session, uri)),
     editorCommands.registerCommand(commands.design, (uri: unknown) => design(session, uri)),
     editorCommands.registerCommand(commands.explainRule, (code: unknown) => explainRule(code)),
-    editorCommands.registerCommand('regionwise.importClipboard', () => importClipboard(session)),
+    editorCommands.registerCommand('regionwise.importClipboard', () =>
+      importClipboard(session, imports, imports.activeCluster ?? status.atHand(undefined)),
+    ),
     editorCommands.registerCommand('regionwise.openSample', () => openSample(context.extensionUri)),
     editorCommands.registerCommand(showLogCommand, () => session.output.show()),
     editorCommands.registerCommand('regionwise.restartServer', () => restartServer(session)),

@@ -8,6 +8,8 @@ export { countedStart } from './design/counted-start';
 export { costingObjectives, type Designed, designing } from './design/design';
 export { sizeFlags } from './design/wish';
 export { askWorkload } from './design/wizard';
+export { addToImport } from './import/addition';
+export { type EarlierImport, importedPaths } from './import/earlier';
 export { dumpPath } from './import/from-dumps';
 export { type Imported, importFiles } from './import/import';
 export { updatePlan } from './import/update';

@@ -12,6 +12,7 @@ export type { ChangedLine, ChangeResult, ChangeStep } from './results/change-res
 export type { CollectResult } from './results/collect-result';
 export type { Design, DesignResult, ObjectiveCost } from './results/design-result';
 export { hasKnownDisks } from './results/disk-fill';
+export type { ImportResult } from './results/import-result';
 export { toJson } from './results/json';
 export { levelWord, shortName } from './results/names';
 export type { NextStep } from './results/next-step';

@@ -1,36 +1,89 @@
-import { env, l10n, window } from 'vscode';
+import { env, l10n, Range, Uri, WorkspaceEdit, window, workspace } from 'vscode';
 import { withFreePaths } from '../../../server/src/protocol/design';
-import { type ImportAnswer, importRequest } from '../../../server/src/protocol/import';
+import {
+  type ChangedFile,
+  type ImportAnswer,
+  type ImportParams,
+  importRequest,
+} from '../../../server/src/protocol/import';
+import type { NewFile } from '../../../server/src/protocol/requests';
+import type { ImportPanel } from '../../webview/import-panel';
 import type { Session } from '../client';
+import { uriArgument } from '../documents';
 import { createFile, exists, folderOf } from '../new-files';
 
-/** *Import from Clipboard*: writes the files for the copied output, and opens the first. Never writes over a file. */
-export async function importClipboard(session: Session): Promise<void> {
+/**
+ * *Import from Clipboard*: adds the copied output to the imported cluster that is open. Output of another cluster gets new
+ * files, which overwrite nothing. A page then lists what is still missing.
+ */
+export async function importClipboard(
+  session: Session,
+  panel: ImportPanel,
+  argument?: unknown,
+): Promise<void> {
   const text = await env.clipboard.readText();
   if (text.trim() === '') {
     void window.showWarningMessage(l10n.t('The clipboard is empty. Copy the output of a command first.'));
     return;
   }
-  const folder = folderOf(window.activeTextEditor?.document);
-  const answer = await session.request<ImportAnswer | null>(importRequest, { text });
+  const open = uriArgument(argument) ?? window.activeTextEditor?.document.uri;
+  const params: ImportParams = { text, ...(open && { into: open.toString() }) };
+  const answer = await session.request<ImportAnswer | null>(importRequest, params);
   if (answer === null || 'problem' in answer) {
     void window.showErrorMessage(
       answer?.problem ?? l10n.t('The import failed. The log of Regionwise has the cause.'),
     );
     return;
   }
+  const isAddition = answer.isAddition === true && open !== undefined;
+  const cluster = isAddition ? await addTo(open, answer.files) : await create(answer.files);
+  if (cluster !== undefined) panel.show(answer.page, cluster);
+}
+
+/** Writes a new cluster, and gives the file that it opens. */
+async function create(given: readonly NewFile[]): Promise<Uri | undefined> {
+  const folder = folderOf(window.activeTextEditor?.document);
   // A topology that is there would take the new plan or state for its own, and the other way round.
   const isTaken = async (path: string) =>
     folder !== undefined &&
     ((await exists(folder, path)) ||
       (path === 'topology.plan.yaml' &&
         ((await exists(folder, 'topology.yaml')) || (await exists(folder, 'state')))));
-  const files = await withFreePaths(answer.files, isTaken);
+  const files = await withFreePaths(given, isTaken);
+  let first: Uri | undefined;
   // The first file last: it is read with the others, and is what the reader wants to see.
   for (const file of [...files].reverse()) {
     const document = await createFile(file, folder);
     if (document.isUntitled || file.name.endsWith('.yaml'))
       await window.showTextDocument(document, { preview: false });
+    first = document.uri;
   }
-  if (answer.warnings.length > 0) void window.showWarningMessage(answer.warnings.join(' '));
+  return first;
+}
+
+/** Changes the files beside `open` in one edit, which Undo takes back. A file with unsaved edits stays unsaved. */
+async function addTo(open: Uri, files: readonly ChangedFile[]): Promise<Uri | undefined> {
+  const edit = new WorkspaceEdit();
+  const toSave = [];
+  for (const { name, text, before } of files) {
+    const uri = Uri.joinPath(open, '..', name);
+    if (before === undefined) {
+      edit.createFile(uri, { overwrite: false, contents: new TextEncoder().encode(text) });
+      continue;
+    }
+    const document = await workspace.openTextDocument(uri);
+    if (document.getText() !== before) return refuse();
+    edit.replace(uri, new Range(0, 0, document.lineCount, 0), text);
+    if (!document.isDirty) toSave.push(document);
+  }
+  if (files.length > 0 && !(await workspace.applyEdit(edit))) return refuse();
+  for (const document of toSave) await document.save();
+  return open;
+}
+
+function refuse(): undefined {
+  void window.showErrorMessage(
+    l10n.t('A file of the cluster has changed or cannot be written. Import again.'),
+  );
+  return undefined;
 }

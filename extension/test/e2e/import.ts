@@ -1,27 +1,75 @@
 import { strict as assert } from 'node:assert';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { display } from '../../../server/test/pasted';
+import { display, stores } from '../../../server/test/pasted';
 import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
 /** What somebody does who has copied the output of `tiup cluster display`. */
 export async function importClipboard(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+  const { page } = workbench;
+  const folder = join(editor.workspace, '../inherited');
+  const read = (path: string) => readFileSync(join(folder, path), 'utf8');
+  const copy = (text: string) => page.evaluate((own) => navigator.clipboard.writeText(own), text);
+  const entry = (command: string) => workbench.webview().getByRole('listitem').filter({ hasText: command });
+
   await tally.step('the clipboard is imported and opened, and overwrites nothing', async () => {
-    const { page } = workbench;
-    const folder = join(editor.workspace, '../inherited');
-    const read = (path: string) => readFileSync(join(folder, path), 'utf8');
     mkdirSync(folder);
     writeFileSync(join(folder, 'topology.yaml'), '# mine\n');
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     await page.goto(editor.url.replace(editor.workspace, folder));
     await page.locator('.explorer-folders-view').waitFor();
-    await page.evaluate((text) => navigator.clipboard.writeText(text), display);
+    await copy(display.replace(/(10\.8\.2\.1:.*)Up {2}/, '$1Down'));
     await workbench.runCommand('Regionwise: Import from Clipboard');
     await workbench.tab('topology.yaml').waitFor();
+    await entry('pd-ctl store').waitFor();
     await workbench.screenshot('import-written');
     assert.match(read('cluster/topology.yaml'), /^tikv_servers:.*10\.8\.2\.3/ms);
     assert.equal(read('topology.yaml'), '# mine\n');
   });
+
+  await tally.step(
+    'what is missing is copied as a command, and its output is added to the cluster',
+    async () => {
+      await workbench.clickUntil(
+        entry('pd-ctl store').getByRole('button', { name: 'Copy command' }),
+        entry('pd-ctl store').getByRole('button', { name: 'Copied' }),
+      );
+      assert.equal(await page.evaluate(() => navigator.clipboard.readText()), 'pd-ctl store');
+      await workbench.goTo(1, 1);
+      await workbench.type('# Ask Li first.\n');
+      await workbench.save();
+      await copy(stores);
+      await workbench.clickUntil(
+        entry('pd-ctl store').getByRole('button', { name: 'Paste' }),
+        workbench.webview().getByText('Added to:'),
+      );
+      await workbench.screenshot('import-added');
+      assert.equal(await entry('pd-ctl store').count(), 0);
+      assert.match(read('cluster/topology.yaml'), /^# Ask Li first\..*^pd_servers:/ms);
+      assert.doesNotMatch(read('cluster/topology.yaml'), /store-labels/);
+      assert.match(read('cluster/state/store.json'), /10\.8\.2\.3/);
+    },
+  );
+
+  await tally.step(
+    'the command adds to the open cluster too, and the report shows what is down',
+    async () => {
+      await copy('{ "max-replicas": 3, "location-labels": "", "isolation-level": "" }');
+      await workbench.focusEditor();
+      await workbench.runCommand('Regionwise: Import from Clipboard');
+      await workbench.webview().getByText('state/config.json').waitFor();
+      assert.match(read('cluster/topology.yaml'), /max-replicas: 3/);
+      assert.deepEqual(
+        ['cluster-2', 'cluster/cluster'].filter((name) => existsSync(join(folder, name))),
+        [],
+      );
+      await workbench.closeAll();
+      await workbench.openFile('cluster/topology.yaml');
+      await workbench.runCommand('Regionwise: Show Report');
+      await workbench.webview().locator('.store[data-state=failed][title*="10.8.2.1"]').first().waitFor();
+      await workbench.screenshot('import-report');
+    },
+  );
 }

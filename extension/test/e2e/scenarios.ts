@@ -37,6 +37,13 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.screenshot('scenario-compared');
   });
 
+  await tally.step('Show Report returns from a scenario to the topology', async () => {
+    await workbench.focusEditor();
+    await workbench.runCommand('Regionwise: Show Report');
+    await workbench.webview().getByRole('tab', { name: 'Overview', selected: true }).waitFor();
+    assert.equal(await workbench.webview().locator('.simulation').count(), 0);
+  });
+
   await tally.step('the lens of a scenario plays it, and a mark leads to its line', async () => {
     await workbench.closeAll();
     await workbench.openFile('scenarios/second-failure.scenario.yaml');

@@ -7,6 +7,6 @@ const messages = {
 } satisfies Record<string, Template>;
 
 /** A command for a shell, with a button that copies it. The button needs the page's script. */
-export function commandBlock(command: string, language: Language): Markup {
-  return html`<div class="command"><code>${command}</code><button type="button" class="scripted" data-copied="${messages.copied[language]}">${messages.copy[language]}</button></div>`;
+export function commandBlock(command: string, language: Language, label: Template = messages.copy): Markup {
+  return html`<div class="command"><code>${command}</code><button type="button" class="scripted" data-copied="${messages.copied[language]}">${label[language]}</button></div>`;
 }

@@ -67,6 +67,8 @@ export interface ImportOptions {
   readonly language: Language;
   /** What was read from a running cluster. It outranks the files. */
   readonly parts?: readonly Inventory[];
+  /** What an earlier import has found. The files outrank it. */
+  readonly earlier?: readonly Inventory[];
   /** The names of their sources, and the day, for comments in the plan. */
   readonly sources?: readonly string[];
   readonly today?: string | undefined;
@@ -87,6 +89,7 @@ export function importFiles(files: readonly InputFile[], options: ImportOptions)
       ? []
       : [{ path: options.sources?.join(', ') ?? 'PD', read: { ok: true, result: options.parts } as const }]),
     ...files.map(({ path, text }) => ({ path, read: readPasted(text) ?? readOtherSql(path, text) })),
+    ...(options.earlier ? [{ path: '', read: { ok: true, result: options.earlier } as const }] : []),
   ];
   const allDumps = sources.flatMap(({ read }) =>
     read?.ok ? read.result.flatMap(({ dumps = [] }) => dumps) : [],
@@ -124,7 +127,7 @@ export function importFiles(files: readonly InputFile[], options: ImportOptions)
     return { ok: false, problem: message(messages.several, { names: [...names].join(', ') }) };
   const schema = schemaOf(sources.map(({ path, read }) => ({ path, parts: read?.ok ? read.result : [] })));
   const found = merge(parts, schema);
-  const paths = sources.map(({ path }) => path.split('/').at(-1) || path);
+  const paths = sources.map(({ path }) => path.split('/').at(-1) || path).filter(Boolean);
   if (found.nodes.length + found.tables.length + found.measured.length === 0)
     return { ok: false, problem: message(messages.nothing, { sources: paths.join(', ') }) };
   const hasNodes = found.nodes.some((node) => !isGone(node));

@@ -1,19 +1,48 @@
 import { render } from '#core/base';
 import { importWarnings, pastedIn, wholeFiles } from '#core/commands';
-import { importFiles } from '#core/generate';
+import { addToImport, type EarlierImport, importedPaths, importFiles } from '#core/generate';
+import { isPlanName } from '#core/workspace';
 import type { ImportAnswer, ImportParams } from '../../protocol/import';
+import { importPage, importTitle } from '../../report/import-page';
+import { resolveUri } from '../documents/neighbours';
 import { languageOfAll, type Session } from '../session';
 
 const source = { en: 'The pasted text', 'zh-cn': '粘贴的文本' };
 
-/** `regionwise/import`: the files that `regionwise import` writes for a text. */
-export function importText(session: Session, { text, quiet }: ImportParams): ImportAnswer | null {
+/** `regionwise/import`: the files that `regionwise import` writes for a text, or changes in the cluster that is open. */
+export async function importText(
+  session: Session,
+  { text, quiet, into }: ImportParams,
+): Promise<ImportAnswer | null> {
   if (quiet === true && pastedIn({ path: 'pasted.yaml', text }) === undefined) return null;
   const language = languageOfAll(session);
-  const answer = importFiles([{ path: source[language], text }], { language });
+  const pasted = [{ path: source[language], text }];
+  const earlier = into === undefined ? undefined : await earlierImport(session, into);
+  const added = earlier && addToImport(earlier, pasted, { language });
+  const isAddition = added !== undefined && (added.ok || added.isUnrelated !== true);
+  const answer = isAddition ? added : importFiles(pasted, { language });
   if (!answer.ok) return { problem: render(answer.problem, language) };
+  const { result } = answer.result;
+  const old = new Map(isAddition ? earlier?.files.map((file) => [file.path, file.text]) : []);
   return {
-    files: wholeFiles(answer.result).map(({ path, text }) => ({ name: path, text })),
-    warnings: importWarnings(answer.result.result, language),
+    files: wholeFiles(answer.result).map(({ path, text }) => {
+      const before = old.get(path);
+      return { name: path, text, ...(before !== undefined && { before }) };
+    }),
+    ...(isAddition && { isAddition }),
+    warnings: importWarnings(result, language),
+    page: { title: importTitle[language], html: importPage(result, isAddition, language) },
   };
+}
+
+/** The topology or plan at a URI, and the files that belong to it by name, as the editor has them. */
+async function earlierImport({ documents }: Session, uri: string): Promise<EarlierImport | undefined> {
+  const name = documents.pathOf(uri).split('/').at(-1) ?? '';
+  if (!/\.ya?ml$/i.test(name) || uri.startsWith('untitled:')) return undefined;
+  const topology = isPlanName(name) ? name.replace(/\.plan(\.ya?ml)$/i, '$1') : name;
+  const files = importedPaths(topology).map(async (path) => {
+    const text = await documents.textOf(resolveUri(uri, path) ?? uri);
+    return text === undefined ? [] : [{ path, text }];
+  });
+  return { topology, files: (await Promise.all(files)).flat() };
 }

@@ -1,0 +1,180 @@
+/** Carries the difference between two generated texts into a third that somebody has edited. */
+
+import { parseFile } from '../parse';
+import type { Edit, MapNode, Pair, Place, SequenceNode, YamlNode } from '../tree/node';
+import { absolute } from '../tree/place';
+import { asMap, entries } from '../tree/walk';
+import { copyInFlow } from './copy-yaml';
+import { appendYaml, applyEdits, lineBreakOf, removePair } from './edit';
+
+export interface ThreeTexts {
+  /** What was generated, with the user's edits. */
+  readonly edited: string;
+  /** What the generator writes without the news, and with them. */
+  readonly before: string;
+  readonly after: string;
+}
+
+/** What only the format of the file knows. `path` has the keys above, joined by dots. */
+export interface MergeRules {
+  /** The names of a list's item. Two items are the same if they share one. */
+  readonly namesOf: (item: MapNode, path: string) => readonly string[];
+  /** The pair of the edited map that stands for a key, in whatever spelling. */
+  readonly pairOf: (map: MapNode, key: string, path: string) => Pair | undefined;
+}
+
+export interface Merged {
+  readonly text: string;
+  /** New values that were not written, because the user has an own one. Lines count from 1, in the edited text. */
+  readonly kept: readonly { readonly key: string; readonly value: string; readonly line: number }[];
+}
+
+/**
+ * Adds new keys and items, and replaces or removes the values that the user has left as they were. Everything else
+ * stays byte for byte. No item of a list is removed. Undefined if the edited text is not a map in valid YAML.
+ */
+export function mergeThreeWay(texts: ThreeTexts, rules: MergeRules): Merged | undefined {
+  const { documents, problems } = parseFile('edited.yaml', texts.edited);
+  if (problems.length > 0 || documents.length > 1) return undefined;
+  if (documents[0]?.root === undefined) {
+    const body = texts.after.replace(/^(?:#.*\n)*/, '');
+    return { text: texts.edited.replace(/[^\n]$/, '$&\n') + body, kept: [] };
+  }
+  if (asMap(documents[0].root) === undefined) return undefined;
+  const first = new Merge(texts, rules);
+  let text = applyEdits(texts.edited, first.edits);
+  // Removals come second, and one in each map at a time, because they may touch other edits.
+  for (let { removals } = first; removals.length > 0; ) {
+    removals = new Merge({ ...texts, edited: text }, rules).removals;
+    text = applyEdits(text, removals);
+  }
+  return parseFile('edited.yaml', text).problems.length > 0 ? undefined : { text, kept: first.kept };
+}
+
+function rootOf(text: string): MapNode | undefined {
+  return asMap(parseFile('merged.yaml', text).documents[0]?.root);
+}
+
+/** One walk over the three trees. */
+class Merge {
+  readonly edits: Edit[] = [];
+  readonly removals: Edit[] = [];
+  readonly kept: Merged['kept'][number][] = [];
+
+  constructor(
+    private readonly texts: ThreeTexts,
+    private readonly rules: MergeRules,
+  ) {
+    const [edited, after] = [rootOf(texts.edited), rootOf(texts.after)];
+    if (edited !== undefined && after !== undefined) this.maps(edited, rootOf(texts.before), after, '');
+  }
+
+  private maps(edited: MapNode, before: MapNode | undefined, after: MapNode, path: string): void {
+    const old = new Map(before?.pairs.map(({ key, value }) => [key.text, value]));
+    const added: string[][] = [];
+    for (const pair of after.pairs) {
+      const key = pair.key.text;
+      const [was, isOld] = [old.get(key), old.delete(key)];
+      if (isOld && isEqual(was, pair.value)) continue;
+      const own = this.rules.pairOf(edited, key, path);
+      if (own === undefined) added.push(edited.flow || after.flow ? [flowPair(pair)] : this.linesOf(pair));
+      else this.values(edited, own, was, pair, path === '' ? key : `${path}.${key}`);
+    }
+    this.edits.push(...appendYaml(edited, added));
+    const outdated = edited.pairs.find(
+      ({ key, value }) => old.has(key.text) && isEqual(value, old.get(key.text)),
+    );
+    if (outdated !== undefined) this.removals.push(...removePair(edited, outdated));
+  }
+
+  private values(map: MapNode, own: Pair, before: YamlNode | undefined, pair: Pair, path: string): void {
+    const [edited, after] = [own.value, pair.value];
+    if (isEqual(edited, after)) return;
+    const isOwnKey = own.key.text === pair.key.text && map.pairs.includes(own);
+    if (isOwnKey && isEmpty(edited)) this.replace(map, own, pair);
+    else if (edited?.kind === 'map' && after?.kind === 'map' && !edited.anchor)
+      this.maps(edited, asMap(before), after, path);
+    else if (edited?.kind === 'sequence' && after?.kind === 'sequence' && after.items[0]?.kind === 'map')
+      this.lists(edited, before?.kind === 'sequence' ? before : undefined, after, path);
+    else if (isOwnKey && isEqual(edited, before)) this.replace(map, own, pair);
+    else {
+      const line = this.texts.edited.slice(0, absolute(own).from).split('\n').length;
+      this.kept.push({ key: pair.key.text, value: copyInFlow(after), line });
+    }
+  }
+
+  private lists(
+    edited: SequenceNode,
+    before: SequenceNode | undefined,
+    after: SequenceNode,
+    path: string,
+  ): void {
+    const mapsOf = (list?: SequenceNode) => list?.items.flatMap((item) => asMap(item) ?? []) ?? [];
+    const finder = (list?: SequenceNode) => {
+      const named = new Map(
+        mapsOf(list).flatMap((item) => this.rules.namesOf(item, path).map((name) => [name, item] as const)),
+      );
+      return (item: MapNode) => this.rules.namesOf(item, path).flatMap((name) => named.get(name) ?? [])[0];
+    };
+    const [inEdited, inBefore] = [finder(edited), finder(before)];
+    const added: string[][] = [];
+    for (const item of mapsOf(after)) {
+      const [own, was] = [inEdited(item), inBefore(item)];
+      if (own !== undefined) this.maps(own, was, item, path);
+      // One that was there before has been deleted by the user.
+      else if (was === undefined) added.push(edited.flow ? [copyInFlow(item)] : this.linesOf(item));
+    }
+    this.edits.push(...appendYaml(edited, added));
+  }
+
+  /** A comment behind the old value stays. */
+  private replace(map: MapNode, own: Pair, pair: Pair): void {
+    const { edited, after } = this.texts;
+    const { from, to } = absolute(own);
+    const lineBreak = lineBreakOf(edited) + ' '.repeat(columnOf(edited, from));
+    const lines = linesAt(after, absolute(pair).from, absolute(pair).to);
+    const at = { block: own.block, from: own.from, to: own.from + edited.slice(from, to).trimEnd().length };
+    this.edits.push({ at, newText: map.flow ? flowPair(pair) : lines.join(lineBreak) });
+  }
+
+  /** The new lines of a pair or an item, with the comment behind the last one. */
+  private linesOf(place: Place): string[] {
+    const { after } = this.texts;
+    const { from, to } = absolute(place);
+    const end = after.indexOf('\n', to - 1);
+    return linesAt(after, from, end < 0 ? after.length : end);
+  }
+}
+
+/** Without the indentation of the first. */
+function linesAt(text: string, from: number, to: number): string[] {
+  const column = columnOf(text, from);
+  const lines = text.slice(from, to).trimEnd().split('\n');
+  return lines.map((line, at) => (at === 0 ? line : line.slice(column)));
+}
+
+function columnOf(text: string, at: number): number {
+  return at === 0 ? 0 : at - text.lastIndexOf('\n', at - 1) - 1;
+}
+
+function flowPair({ key, value }: Pair): string {
+  return `${copyInFlow(key)}: ${copyInFlow(value)}`;
+}
+
+function isEmpty(node: YamlNode | undefined): boolean {
+  if (node?.kind === 'map') return node.pairs.length === 0;
+  return node?.kind === 'sequence' ? node.items.length === 0 : node === undefined;
+}
+
+function isEqual(one: YamlNode | undefined, other: YamlNode | undefined): boolean {
+  return contentOf(one) === contentOf(other);
+}
+
+/** Quotes and the order of keys do not count. */
+function contentOf(node: YamlNode | undefined): string {
+  if (node?.kind === 'scalar') return JSON.stringify(node.text);
+  if (node?.kind === 'sequence') return `[${node.items.map(contentOf).join()}]`;
+  if (node?.kind !== 'map') return copyInFlow(node);
+  const pairs = entries(node).map(({ key, value }) => `${key.text}:${contentOf(value)}`);
+  return `{${pairs.sort().join()}}`;
+}

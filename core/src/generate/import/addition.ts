@@ -1,0 +1,225 @@
+/** A second import: adds new output to the files of an earlier one, and keeps what the user has written in them. */
+
+import { type Message, message, render, type Template } from '../../base/messages/message';
+import type { Result } from '../../base/result';
+import { type MergeRules, mergeThreeWay } from '../../base/text/edit/three-way';
+import { asScalar, find } from '../../base/text/tree/walk';
+import { findPath } from '../../input/formats/keys';
+import { instanceFinder } from '../../input/formats/pd/match';
+import type { Inventory } from '../../input/import/inventory';
+import { readPasted } from '../../input/import/read';
+import { serverSections } from '../../input/schemas/tiup/topology';
+import type { InputFile } from '../../workspace/files';
+import { planPath } from '../../workspace/plans';
+import { type Earlier, type EarlierImport, readEarlier } from './earlier';
+import { dumpPath, fromDump } from './from-dumps';
+import { type Imported, type ImportOptions, importFiles } from './import';
+import { withoutOutdatedNotes, withShownOf } from './renewed-comments';
+
+const messages = {
+  notImported: {
+    en: '{path} was not written by an import, so nothing is added to it. Import into another folder.',
+    'zh-cn': '{path} 不是由导入生成的，因此不会向其补充内容。请导入到其他目录。',
+  },
+  otherCluster: {
+    en: 'The output names none of the nodes in {path}, so it is of another cluster. Import it into another folder.',
+    'zh-cn': '输出中没有 {path} 的任何节点，应属于另一个集群。请导入到其他目录。',
+  },
+  notYaml: {
+    en: 'Nothing can be added to {path}, because it is not valid YAML. Fix its errors and import again.',
+    'zh-cn': '{path} 不是合法的 YAML，无法补充内容。请修复其中的错误后重新导入。',
+  },
+  kept: {
+    en: '{path}:{line} keeps its value. The output has {key}: {value}.',
+    'zh-cn': '{path}:{line} 保留了原值。输出中为 {key}: {value}。',
+  },
+  keptMore: {
+    en: '{path} keeps {count} more values that differ from the output.',
+    'zh-cn': '{path} 还保留了 {count} 个与输出不同的值。',
+  },
+} satisfies Record<string, Template>;
+
+const keptNamedMost = 5;
+const importMark = /^# (?:Imported by Regionwise|由 Regionwise 导入)/m;
+
+/** `isUnrelated`: the output does not belong to those files, and may be imported by itself. */
+export type Addition = Result<Imported> & { readonly isUnrelated?: true };
+
+/**
+ * The files that change when `files` are added to an earlier import. New nodes, labels, settings and tables are added, and a
+ * dump replaces the older one of its kind. A value that the user has changed stays, with a warning. No node is removed.
+ * The result describes the whole cluster, and what it still misses.
+ */
+export function addToImport(
+  folder: EarlierImport,
+  files: readonly InputFile[],
+  options: Pick<ImportOptions, 'language' | 'today'>,
+): Addition {
+  const textOf = (path: string) => folder.files.find((file) => file.path === path)?.text;
+  const earlier = readEarlier(folder);
+  const news = files.flatMap(({ text }) => {
+    const read = readPasted(text);
+    return read?.ok ? read.result : [];
+  });
+  const unrelated = (template: Template) =>
+    ({ ok: false, isUnrelated: true, problem: message(template, { path: folder.topology }) }) as const;
+  const isMarked = importMark.test(textOf(folder.topology) ?? textOf(planPath(folder.topology)) ?? '');
+  if (!isMarked && !earlier.cluster?.shown?.unseen.size) return unrelated(messages.notImported);
+  if (isOtherCluster(earlier, news)) return unrelated(messages.otherCluster);
+
+  const after = importFiles(files, { ...options, earlier: stillValid(earlier, news) });
+  if (!after.ok) return after;
+  const again = ({ nodes, dumps }: Earlier, rest: Inventory = {}) => {
+    const answer = importFiles([], { ...options, earlier: [rest, nodes, { dumps }] });
+    return answer.ok ? answer.result : undefined;
+  };
+  const before = again(earlier);
+  const newDumps = news.flatMap(({ dumps = [] }) => dumps.map(({ kind }) => dumpPath(kind)));
+  const warnings: Message[] = [];
+  const written: (InputFile & { readonly name: string })[] = [];
+  for (const { path: name } of after.result.files) {
+    const path = ownPath(name, folder);
+    const [edited, text] = [textOf(path), textIn(after.result, name)];
+    if (name.startsWith('state/') && !newDumps.includes(name)) continue;
+    if (edited === undefined || name.startsWith('state/')) written.push({ name, path, text });
+    else if (name.endsWith('.sql')) written.push({ name, path, text: withNewLines(edited, text) });
+    else {
+      const merged = mergeDocuments(path, edited, textIn(before, name), text, warnings);
+      if (merged === undefined) return { ok: false, problem: message(messages.notYaml, { path }) };
+      written.push({ name, path, text: name === 'topology.yaml' ? withShownOf(text, merged) : merged });
+    }
+  }
+
+  const now = readEarlier({
+    ...folder,
+    files: [...written, ...folder.files.filter(({ path }) => written.every((one) => one.path !== path))],
+  });
+  const [wholeBefore, whole = after.result] = [again(earlier, earlier.rest), again(now, now.rest)];
+  const changed = written
+    .map(({ name, path, text }) => ({
+      path,
+      text: name.endsWith('.yaml')
+        ? withoutOutdatedNotes(text, textIn(wholeBefore, name), textIn(whole, name))
+        : text,
+    }))
+    .filter(({ path, text }) => text !== textOf(path));
+  const { result } = after.result;
+  const all = [...result.warnings, ...warnings.map((one) => render(one, options.language))];
+  // A plan does not name policies, so only the new output can show that one is missing.
+  const policies = result.missing.filter(({ command }) => /PLACEMENT POLICY/.test(command));
+  return {
+    ok: true,
+    result: {
+      files: changed,
+      result: {
+        ...result,
+        outcome: { ...whole.result.outcome, status: all.length > 0 ? 'warning' : 'ok' },
+        files: changed.map(({ path }) => path),
+        missing: [...policies, ...whole.result.missing],
+        warnings: all,
+      },
+    },
+  };
+}
+
+/** The user may have renamed the topology. */
+function ownPath(name: string, { topology }: EarlierImport): string {
+  if (name === 'topology.yaml') return topology;
+  return name === 'topology.plan.yaml' ? planPath(topology) : name;
+}
+
+function textIn(imported: Imported | undefined, name: string): string {
+  const text = imported?.files.find(({ path }) => path === name)?.text ?? '';
+  return typeof text === 'string' ? text : [...text].join('');
+}
+
+/** The output has nodes of a component that the topology has too, and none is the same. */
+function isOtherCluster({ cluster }: Earlier, news: readonly Inventory[]): boolean {
+  if (cluster === undefined) return false;
+  const finder = instanceFinder(cluster);
+  const roles = new Set(cluster.instances.map(({ role }) => role));
+  const parts = [...news, ...news.flatMap(({ dumps = [] }) => dumps.map(fromDump))];
+  const nodes = parts.flatMap((part) => part.nodes ?? []).filter(({ component }) => roles.has(component));
+  return nodes.length > 0 && !nodes.some(({ component, address }) => finder(component, address));
+}
+
+/** What the new output does not replace. PD's settings come in parts, so they are merged. */
+function stillValid({ cluster, nodes: part, dumps }: Earlier, news: readonly Inventory[]): Inventory[] {
+  const finder = cluster && instanceFinder(cluster);
+  // A dump ends no state that TiUP or Kubernetes has shown, because PD may notice a failure later.
+  const seen = new Set(
+    news
+      .flatMap(({ nodes = [] }) => nodes)
+      .flatMap(({ component, address, state }) => (state && finder?.(component, address)?.id) ?? []),
+  );
+  const nodes = part.nodes?.map(({ state, ...node }) =>
+    state === undefined || seen.has(node.address) ? node : { ...node, state },
+  );
+  const machines = [...(part.machines ?? [])].filter(
+    ([name]) => !news.some((one) => one.machines?.has(name)),
+  );
+  const kinds = new Set(news.flatMap((one) => one.dumps ?? []).map(({ kind }) => kind));
+  return [
+    { ...part, nodes: nodes ?? [], machines: new Map(machines) },
+    { dumps: dumps.filter(({ kind }) => kind === 'config' || !kinds.has(kind)) },
+  ];
+}
+
+const sizeKeys = ['data', 'innodbSize', 'exportSize', 'sizeOnDisk'];
+
+const rules: MergeRules = {
+  namesOf: (item, path) => {
+    const value = (key: string) => asScalar(find(item, key)?.value)?.text;
+    const section = serverSections.find(({ name }) => name === path);
+    if (section === undefined) return [value('name')?.toLowerCase() ?? ''];
+    // An import may have guessed one of the two ports by which a TiFlash is known.
+    const keys = [section.mainPort ?? 'port', ...(section.role === 'tiflash' ? ['flash_service_port'] : [])];
+    const usual = (key: string) => section.fields.find(({ name }) => name === key)?.fallback;
+    return keys.map((key) => `${value('host')?.toLowerCase()} ${value(key) ?? usual(key)}`);
+  },
+  pairOf: (map, key, path) => {
+    // A plan has one size of the data.
+    const keys = path === 'workload' && sizeKeys.includes(key) ? sizeKeys : [key];
+    return keys.flatMap((one) => findPath(map, one)?.pair ?? [])[0];
+  },
+};
+
+/** A manifest has a document for each TidbCluster. Undefined if the edited text is no valid YAML. */
+function mergeDocuments(
+  path: string,
+  edited: string,
+  before: string,
+  after: string,
+  warnings: Message[],
+): string | undefined {
+  const split = (text: string) => text.split(/^(?=---\r?$)/m);
+  const nameOf = (text: string) => /^metadata:\s+name: *(\S+)/m.exec(text)?.[1];
+  const [olds, news] = [split(before), split(after)];
+  const kept = [];
+  let [text, lines] = ['', 0];
+  for (const own of split(edited)) {
+    const isSame = (other: string) => nameOf(other) === nameOf(own);
+    const at = /^[^#\s-]/m.test(own) || own === edited ? news.findIndex(isSame) : -1;
+    const [wanted] = at < 0 ? [] : news.splice(at, 1);
+    const merged =
+      wanted === undefined
+        ? { text: own, kept: [] }
+        : mergeThreeWay({ edited: own, before: olds.find(isSame) ?? '', after: wanted }, rules);
+    if (merged === undefined) return undefined;
+    text += merged.text;
+    for (const one of merged.kept) kept.push({ ...one, path, line: one.line + lines });
+    lines += own.split('\n').length - 1;
+  }
+  warnings.push(...kept.slice(0, keptNamedMost).map((one) => message(messages.kept, one)));
+  if (kept.length > keptNamedMost)
+    warnings.push(message(messages.keptMore, { path, count: kept.length - keptNamedMost }));
+  const added = news.filter((one) => nameOf(one) && !olds.some((old) => nameOf(old) === nameOf(one)));
+  return added.reduce((all, one) => `${all.trimEnd()}\n---\n${one.replace(/^(?:(?:#.*|---)\n)*/, '')}`, text);
+}
+
+/** Policies have one statement a line. */
+function withNewLines(edited: string, text: string): string {
+  const known = new Set(edited.split(/\r?\n/));
+  const added = text.split('\n').filter((line) => line !== '' && !known.has(line));
+  return added.length === 0 ? edited : `${edited.trimEnd()}\n${added.join('\n')}\n`;
+}

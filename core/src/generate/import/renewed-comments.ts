@@ -1,0 +1,63 @@
+/** Brings the comments of an imported file up to date. The user's own comments stay. */
+
+import { absolute } from '../../base/text/tree/place';
+import type { Cluster } from '../../input/cluster/cluster';
+import { clusterOf } from './earlier';
+
+const isNote = (line: string) => /^\s*#(?! regionwise)/.test(line);
+
+/** Without the lines of comment that an import wrote `before`, and would not write `after`. */
+export function withoutOutdatedNotes(text: string, before: string, after: string): string {
+  const notesOf = (own: string) => own.split('\n').filter(isNote);
+  const still = new Set(notesOf(after));
+  const outdated = new Set(notesOf(before).filter((line) => !still.has(line)));
+  return text
+    .split('\n')
+    .filter((line) => !outdated.has(line.trimEnd()))
+    .join('\n');
+}
+
+/** A topology with the comments `unknown`, `seen-states` and `state` of the text `after`. What the user has declared as known stays so. */
+export function withShownOf(after: string, text: string): string {
+  const [own, wanted] = [clusterOf(text), clusterOf(after)];
+  if (own === undefined || wanted === undefined) return text;
+  const unknown = [...(own.shown?.unseen ?? [])].filter((word) => wanted.shown?.unseen.has(word));
+  const stated = withStates(text, own, after, wanted);
+  return withList(withList(stated, 'unknown', unknown), 'seen-states', [...(wanted.shown?.seenRoles ?? [])]);
+}
+
+function lineBreakOf(text: string): string {
+  return text.includes('\r\n') ? '\r\n' : '\n';
+}
+
+/** A new comment goes below those that open the file. */
+function withList(text: string, name: string, words: readonly string[]): string {
+  const line = words.length === 0 ? '' : `# regionwise: ${name}=${words.join(',')}${lineBreakOf(text)}`;
+  const old = new RegExp(`^# regionwise: ${name}=\\S*\\r?\\n`, 'm');
+  return old.test(text) ? text.replace(old, line) : text.replace(/^(?:#.*\r?\n)*/, `$&${line}`);
+}
+
+const stateComment = /[ \t]*# regionwise: (?:pod=\S+ )?state=(?:"[^"]*"|\S+)/;
+
+function withStates(text: string, own: Cluster, after: string, wanted: Cluster): string {
+  const lineAt = (within: string, offset: number) => within.slice(0, offset).split('\n').length - 1;
+  const lines: (string | undefined)[] = text.split('\n');
+  const newLines = after.split('\n');
+  for (const { id, role, host, head } of own.instances) {
+    const [was, now] = [own.shown?.states.get(id), wanted.shown?.states.get(id)];
+    if (was?.word === now?.word) continue;
+    if (was !== undefined) {
+      const at = lineAt(text, absolute(was.at).from);
+      const rest = lines[at]?.replace(stateComment, '');
+      lines[at] = rest?.trim() === '' ? undefined : rest;
+    }
+    const comment = now && stateComment.exec(newLines[lineAt(after, absolute(now.at).from)] ?? '')?.[0];
+    // A Pod has no line of its own.
+    const place = host === undefined ? own.sections.find((section) => section.role === role)?.key : head;
+    if (comment === undefined || place === undefined) continue;
+    const at = lineAt(text, absolute(place).from);
+    const added = host === undefined ? lineBreakOf(text) + comment : comment;
+    lines[at] = lines[at]?.replace(/\r?$/, (end) => added + end);
+  }
+  return lines.filter((line) => line !== undefined).join('\n');
+}

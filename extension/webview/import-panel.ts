@@ -1,0 +1,45 @@
+import { type Uri, ViewColumn, type WebviewPanel, window } from 'vscode';
+import type { ImportPage } from '../../server/src/protocol/import';
+import { readMessage } from './messages';
+import { showPage } from './show-page';
+
+/** The page of the latest import. It stays open while the reader runs the commands that it lists. */
+export class ImportPanel {
+  private panel: WebviewPanel | undefined;
+  /** A file of the cluster that the page is about. */
+  private cluster: Uri | undefined;
+
+  constructor(private readonly paste: (into: Uri) => void) {}
+
+  /** The cluster of the page, while the page has the focus. */
+  get activeCluster(): Uri | undefined {
+    return this.panel?.active === true ? this.cluster : undefined;
+  }
+
+  show({ title, html }: ImportPage, cluster: Uri): void {
+    this.cluster = cluster;
+    this.panel ??= this.create(title);
+    this.panel.reveal(undefined, true);
+    showPage(this.panel.webview, html, 'regionwise.import');
+  }
+
+  dispose(): void {
+    this.panel?.dispose();
+  }
+
+  private create(title: string): WebviewPanel {
+    const panel = window.createWebviewPanel(
+      'regionwise.import',
+      title,
+      { viewColumn: ViewColumn.Beside, preserveFocus: true },
+      { enableScripts: true, localResourceRoots: [] },
+    );
+    panel.onDidDispose(() => {
+      this.panel = undefined;
+    });
+    panel.webview.onDidReceiveMessage((value: unknown) => {
+      if (readMessage(value)?.type === 'paste' && this.cluster !== undefined) this.paste(this.cluster);
+    });
+    return panel;
+  }
+}
