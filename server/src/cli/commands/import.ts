@@ -5,6 +5,7 @@ import { importSummary } from '#core/present';
 import { today } from '../../today';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
+import { addToFolder } from '../files/add-import';
 import { readNamed } from '../files/read-named';
 import { writeNewFiles } from '../files/write-new';
 import { allFlag, formatFlag } from '../flags';
@@ -73,10 +74,12 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (!live.ok) return refuse(live.problem);
   const sources = ['PD', 'Prometheus'].filter((name) => flags.has(name.toLowerCase()));
   if (paths.length + sources.length === 0) return refuse(message(messages.noFiles));
+  const output = flags.text('output');
+  if (output !== undefined && flags.has('update') && sources.length === 0)
+    return addToFolder(call, output, files);
   const running = sources.length > 0 && { parts: live.result, sources };
   const answer = importFiles(files, { language, today: today(), ...running });
   if (!answer.ok) return refuse(answer.problem);
-  const output = flags.text('output');
   if (output !== undefined && flags.has('update')) return updateFolder(call, output, answer.result);
   const written =
     output === undefined

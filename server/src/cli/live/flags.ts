@@ -34,8 +34,8 @@ export const liveFlags: readonly Flag[] = [
     name: 'update',
     type: 'switch',
     about: {
-      en: 'refresh the measured values and the state in the folder of --output, and keep all else',
-      'zh-cn': '刷新 --output 目录中的实测值与集群状态，其余内容保持不变',
+      en: 'add to the import in the folder of --output, or refresh it, and keep your edits',
+      'zh-cn': '补充或刷新 --output 目录中已导入的文件，保留自行修改的内容',
     },
   },
   flag('cacert', 'FILE', { en: 'trust only the CAs in this file', 'zh-cn': '只信任此文件中的 CA' }),

@@ -82,7 +82,6 @@ const needs = [
   ['cluster', ['prometheus']],
   ['days', ['prometheus']],
   ['timeout', ['pd', 'prometheus']],
-  ['update', ['pd', 'prometheus']],
   ['update', ['output']],
   ['cert', ['key']],
   ['key', ['cert']],

@@ -1,0 +1,72 @@
+/** `import FILE --update`: saved output goes into the folder of an earlier import. */
+
+import { readFile, rename } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { message, render, type Template } from '#core/base';
+import { addToImport, dumpPath, importedPaths } from '#core/generate';
+import { importSummary } from '#core/present';
+import type { InputFile } from '#core/workspace';
+import { today } from '../../today';
+import { type Call, type Refusal, refuse } from '../command';
+import { type ExitCode, exitCode } from '../exit';
+import { words } from '../messages';
+import { printAnswer } from '../output/print-answer';
+import { decode } from './decode';
+import { withDrafts } from './drafts';
+import { reasonOf } from './reason';
+import { replaceFile } from './replace';
+
+const noImport: Template = {
+  en: '{folder} has no earlier import. Leave out --update for the first one.',
+  'zh-cn': '{folder} 中没有先前导入的文件。首次导入请去掉 --update。',
+};
+
+/** Nothing is replaced until all new files are on the disk. */
+export async function addToFolder(
+  call: Call,
+  folder: string,
+  given: readonly InputFile[],
+): Promise<ExitCode | Refusal> {
+  const { language, terminal } = call;
+  const topology = 'topology.yaml';
+  const absoluteOf = (name: string) => resolve(terminal.cwd, folder, name);
+  const files: InputFile[] = [];
+  for (const path of importedPaths(topology).filter((name) => name !== dumpPath('regions'))) {
+    try {
+      files.push({ path, text: decode(await readFile(absoluteOf(path))) });
+    } catch (error) {
+      // A file that is there and cannot be read must not be written anew.
+      const reason = reasonOf(error);
+      if (reason !== 'ENOENT')
+        return refuse(message(words.cannotWrite, { path: join(folder, path), reason }));
+    }
+  }
+  if (files.length === 0) return refuse(message(noImport, { folder }));
+  const answer = addToImport({ topology, files }, given, { language, today: today() });
+  if (!answer.ok) return refuse(answer.problem);
+  const changed = answer.result.files.map(({ path, text }) => ({
+    path: join(folder, path),
+    absolute: absoluteOf(path),
+    text,
+    oldText: files.find((file) => file.path === path)?.text,
+  }));
+  const added = changed.filter(({ oldText }) => oldText === undefined);
+  const problem = await withDrafts(added, terminal.cwd, async (drafts) => {
+    for (const { path, absolute, oldText, text } of changed) {
+      if (oldText === undefined) continue;
+      const newText = typeof text === 'string' ? text : [...text].join('');
+      const failed = await replaceFile({ path, absolute, oldText, newText });
+      if (failed !== undefined) return failed;
+    }
+    for (const { path, draft, target } of drafts) {
+      const reason = await rename(draft, target).catch(reasonOf);
+      if (reason !== undefined) return message(words.cannotWrite, { path, reason });
+    }
+    return undefined;
+  });
+  if (problem !== undefined) return refuse(problem);
+  for (const { path } of changed) terminal.err(`${render(message(words.written, { path }), language)}\n`);
+  const result = { ...answer.result.result, files: changed.map(({ path }) => path) };
+  printAnswer(call, result, () => importSummary(result, language, true));
+  return exitCode.clean;
+}
