@@ -102,7 +102,7 @@ export function drawing(
   ];
   const hint =
     alone.length === 0 ? undefined : html` <span class="scripted">${format(messages.click)}</span>`;
-  return html`<h4>${look.title ?? format(messages.title)}</h4><figure class="topology${look.isPresent && ' present'}"><div class="cards${instances.length <= fewPerCard * cards.length ? ' few' : ''}">${drawn}</div>${choices.popup(view.cluster)}<figcaption>${format(messages[look.caption])}${hint}${keys}</figcaption></figure>`;
+  return html`<h4>${look.title ?? format(messages.title)}</h4><figure class="topology"${look.isPresent && html` data-present=""`}><div class="cards${instances.length <= fewPerCard * cards.length ? ' few' : ''}">${drawn}</div>${choices.popup(view.cluster)}<figcaption>${format(messages[look.caption])}${hint}${keys}</figcaption></figure>`;
 }
 
 function isMachine({ kind, level, children }: TopologyNode): boolean {

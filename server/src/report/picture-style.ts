@@ -14,7 +14,7 @@ const roomRules = rooms
   .slice(1);
 
 /** A drawing that shows its failed nodes. A simulated failure gives way to the one that the reader clicks. */
-const withFailed = '.topology:is(.present, :not(.choosing))';
+const withFailed = '.topology:is([data-present], :not(.choosing))';
 
 /** The part of the style sheet for the drawing and the charts. */
 export const pictureStyle = `

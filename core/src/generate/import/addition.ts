@@ -136,22 +136,18 @@ function textIn(imported: Imported | undefined, name: string): string {
 /** The output has nodes of a component that the topology has too, and none is the same. */
 function isOtherCluster({ cluster }: Earlier, news: readonly Inventory[]): boolean {
   if (cluster === undefined) return false;
-  const finder = instanceFinder(cluster);
   const roles = new Set(cluster.instances.map(({ role }) => role));
   const parts = [...news, ...news.flatMap(({ dumps = [] }) => dumps.map(fromDump))];
   const nodes = parts.flatMap((part) => part.nodes ?? []).filter(({ component }) => roles.has(component));
-  return nodes.length > 0 && !nodes.some(({ component, address }) => finder(component, address));
+  return nodes.length > 0 && !nodes.some(instanceFinder(cluster, nodes));
 }
 
 /** What the new output does not replace. PD's settings come in parts, so they are merged. */
 function stillValid({ cluster, nodes: part, dumps }: Earlier, news: readonly Inventory[]): Inventory[] {
-  const finder = cluster && instanceFinder(cluster);
+  const listed = news.flatMap((one) => one.nodes ?? []);
+  const finder = cluster && instanceFinder(cluster, listed);
   // A dump ends no state that TiUP or Kubernetes has shown, because PD may notice a failure later.
-  const seen = new Set(
-    news
-      .flatMap(({ nodes = [] }) => nodes)
-      .flatMap(({ component, address, state }) => (state && finder?.(component, address)?.id) ?? []),
-  );
+  const seen = new Set(listed.flatMap((node) => (node.state && finder?.(node)?.id) ?? []));
   const nodes = part.nodes?.map(({ state, ...node }) =>
     state === undefined || seen.has(node.address) ? node : { ...node, state },
   );
