@@ -169,6 +169,35 @@ describe('import from a real MariaDB', () => {
     });
   }
 
+  describe('the sizes of tables whose comments have several lines', () => {
+    const own = "FROM information_schema.TABLES WHERE table_schema = 'notes'";
+    before(() => {
+      const comments = ['Old.\\n\\nUnused since\\n2020', '"a\\tb', '5"'];
+      const tables = comments.map(
+        (comment, at) => `CREATE TABLE notes.t${at} (id int) COMMENT '${comment}';`,
+      );
+      client('mariadb', '--execute', `CREATE DATABASE notes; ${tables.join('')}`);
+    });
+    after(() => client('mariadb', '--execute', 'DROP DATABASE notes'));
+
+    for (const [name, sql] of Object.entries({
+      'all columns': `SELECT * ${own}`,
+      'the comment last': `SELECT table_schema, table_name, data_length, table_comment ${own}`,
+      'WITH ROLLUP': `SELECT table_schema, table_name, sum(data_length) AS data_length ${own} GROUP BY 1, 2 WITH ROLLUP`,
+    })) {
+      it(`reads each table once from ${name}, in each format`, () => {
+        for (const flags of [...Object.values(formats), ['--batch', '--raw']]) {
+          const { tables } = imported(client('mariadb', ...flags, '--execute', sql)).result;
+          assert.deepEqual(
+            tables.map((table) => `${table.name} ${table.dataBytes}`).sort(),
+            [0, 1, 2].map((at) => `notes.t${at} 16384`),
+            flags.join(' '),
+          );
+        }
+      });
+    }
+  });
+
   /** Runs the statements in a new database, and returns those that the server took. */
   function accepted(statements: readonly string[], database: string): string[] {
     // After an error the count of rows is -1.

@@ -2,6 +2,7 @@
 
 import { message } from '../../../base/messages/message';
 import type { Labels } from '../inventory';
+import { endOfNotes, isEllipsis } from '../tables/stray';
 import { type Block, broken, found, type Position, type Row, rowOf, withOpenEnd } from '../terminal/block';
 import { cellsBelow, isBlank, isPrompt, nextFilled } from '../terminal/lines';
 import { messages } from '../terminal/messages';
@@ -31,8 +32,10 @@ export function readKubectl({ lines, at, command }: Position): Block | undefined
       // The start of a row, which only its place below another row shows.
       const isStart =
         /^[a-z\d][a-z\d.-]*(?:\s{2,}\S+){0,2}\s*$/.test(text) && !isBlank(lines[index - 1]?.text ?? '');
-      const isBetweenRows = !isPrompt(text) && !/^NAME/.test(text) && row.test(lines[index + 1]?.text ?? '');
-      if (isStart || isBetweenRows) return broken(lines, index, message(messages.badRow));
+      const next = endOfNotes(lines, index, (line) => row.test(line) || /^NAME/.test(line));
+      const isBetweenRows = next > index && row.test(lines[next]?.text ?? '');
+      const isAfterDots = isEllipsis(text) && row.test(lines[nextFilled(lines, index + 1)]?.text ?? '');
+      if (isStart || isBetweenRows || isAfterDots) return broken(lines, index, message(messages.badRow));
       break;
     }
     // RESTARTS may read `3 (2d ago)`.

@@ -7,6 +7,9 @@ import { messages } from '../terminal/messages';
 import { addStray, endOfNotes, withStrayLines } from './stray';
 import { isBorder, isFreeText, type ReaderFor, rowsInSet, type Table } from './table';
 
+/** Far more than a row has, so that one huge line cannot fill the memory. */
+const piecesMost = 100_000;
+
 /** Reads from the top border, or from the header where a selection began there. */
 export function readBox({ lines, at }: Position, readerFor: ReaderFor): Block | undefined {
   const text = (index: number) => lines[index]?.text.trimEnd() ?? '';
@@ -82,7 +85,7 @@ function namesOf(header: string): string[] {
 }
 
 function piecesOf(row: string): string[] {
-  return row.slice(1, -1).split(/(?<= )\|(?= )/);
+  return row.slice(1, -1).split(/(?<= )\|(?= )/, piecesMost);
 }
 
 function cellsOf(row: string, columns: readonly string[], border: string): string[] | undefined {

@@ -19,16 +19,16 @@ export interface DelimitedRecord {
 }
 
 /** Far above the longest `CREATE TABLE`. A longer line is not split, because its cells could fill the memory. */
-const lengthMost = 8 * 2 ** 20;
+const lengthMost = 2 * 2 ** 20;
 const batchEscapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', '0': '\0', '\\': '\\' };
 const inQuotes = '[^"]*(?:""[^"]*)*';
+const openToEnd = new RegExp(`^${inQuotes}$`);
 
 function syntaxOf(delimiter: Delimiter) {
   return {
     parser: dsvFormat(delimiter),
     quotedCell: new RegExp(`(^|${delimiter}) *("${inQuotes}") *(?=${delimiter}|$)`, 'g'),
     quote: new RegExp(`(?:^|${delimiter}) *"`),
-    openCell: new RegExp(`(?:^|${delimiter}) *"${inQuotes}$`),
   };
 }
 
@@ -66,11 +66,13 @@ function unescaped(cell: string): string {
 
 /** Only a quote at the start of a cell opens it (RFC 4180), so `5" disks` is plain text. */
 function quotingOf(text: string, delimiter: Delimiter): 'none' | 'closed' | 'open' | 'broken' {
-  const { quotedCell, quote, openCell } = syntaxes[delimiter];
+  const { quotedCell, quote } = syntaxes[delimiter];
+  if (text.length > lengthMost) return 'broken';
   if (!quote.test(text)) return 'none';
   const rest = text.replace(quotedCell, '$1');
-  if (!quote.test(rest)) return 'closed';
-  return openCell.test(rest) ? 'open' : 'broken';
+  const open = quote.exec(rest);
+  if (open === null) return 'closed';
+  return openToEnd.test(rest.slice(open.index + open[0].length)) ? 'open' : 'broken';
 }
 
 function quotedRecord(

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { render } from '#core/base/messages/message';
 import { readPasted } from '#core/input/import/read';
 import { runs } from '../../../../../tools/mocha/runs';
-import { box, type Rows, tsv, vertical, wrappings } from '../pasted-texts';
+import { box, pods, type Rows, tsv, vertical, wrappings } from '../pasted-texts';
 
 /** The tables as `name=rows`, and the warnings. A refusal is `refused in LINE`. */
 function outcomeOf(text: string): [tables: string, warnings: string] {
@@ -33,6 +33,7 @@ describe('the rows of a pasted table', () => {
     ['a quoted comment of three lines', `${tabs}a\t1\t"x\n\ny ""z"""\nb\t2\t\n`, 'a=1 b=2'],
     ['a quoted comment with a tab', `${middle}a\t"x\ny\tz"\t1\nb\t\t2\n`, 'a=1 b=2'],
     ['quotes that are text', `${tabs}a\t1\t"old\nb\t2\tdisks of 5"\n`, 'a=1 b=2'],
+    ['a quote before each comment', `${tabs}a\t1\t"x\nb\t2\t"y\nc\t3\t"z\n`, 'a=1 b=2 c=3'],
     ['quotes that are text in a CSV', `${commas}a,1,5" x\nb,2,y\nc,3,7" z\n`, 'a=1 b=2 c=3'],
     ['a raw comment at the end', `${tabs}a\t1\tx\nsince\n2020\nb\t2\ty\nold\n`, 'a=1 b=2'],
     ['a raw comment in the middle', `${middle}a\tx\n\nmore\nend\t1\nb\t\t2\n`, 'a=1 b=2'],
@@ -67,6 +68,12 @@ describe('the rows of a pasted table', () => {
     ['a wrapped number', `${middle}a\t\t10\n24\nb\t\t2\n`, 'refused in 3'],
     ['a last row with spaces for tabs', `${middle}a\tx\t1\nb   y   2\n`, 'refused in 3'],
     ['a short row after an empty line', `${commas}a,1,x\n\nb,2\n`, 'refused in 4'],
+    [
+      'two lines between Pods',
+      pods(['c-pd-0'], ['c-pd-1']).replace('c-pd-1', 'Warning: old API\n\n$&'),
+      'refused in 3',
+    ],
+    ['a row of 3 MB of quotes', `${commas}a,1,${'"'.repeat(3e6)}\n`, 'refused in 2'],
     ['dots in place of rows', `${commas}a,1,x\n...\nb,2,x\n`, 'refused in 3'],
     ['a quote that closes in another row', `${commas}a,1,"x\nb,2,"y"\n`, 'refused in 2'],
     ['the columns of a query', 'SELECT\ntable_name, table_rows,\nengine, data_length,\nversion\n', 'unknown'],
