@@ -196,6 +196,11 @@ describe('the standing of facts, in the files that an import has written', () =>
     assert.ok(missing.some(({ command }) => command === 'pd-ctl config placement-rules show'));
     const { outcome, store } = resultOf(why([withTiflash], { store: '4' }));
     assert.deepEqual([outcome.status, store?.takesPeers], ['unknown', []]);
+    const peers = [1, 2, 3, 4].map((id) => ({ id: 10 + id, store_id: id, role: id === 4 ? 1 : 0 }));
+    const regions = file('r.json', {
+      regions: [{ id: 7, start_key: '', end_key: '', peers, leader: peers[0] }],
+    });
+    assert.doesNotMatch(resultOf(why([withTiflash, regions], { region: '7' })).verdict.sentence, /orphan/);
   });
 });
 
@@ -282,6 +287,15 @@ describe('a node that a file shows as down', () => {
     const files = [display({ tikv: 'Down' })];
     assert.equal(resultOf(simulate(files, { fail: 'store=10.1.0.1:20160' })).verdict.ok, false);
     assert.match(resultOf(size(files)).assumptions.join('\n'), /down: 10\.1\.0\.3:20160/);
+  });
+
+  it('stops PD’s scheduling, if most members are', () => {
+    const files = edited([topology], (text) =>
+      text.replace(/(10\.1\.0\.[12])\n/g, '$1 # regionwise: state=Down\n'),
+    );
+    assert.match(resultOf(why(files)).outcome.headline, /PD has no majority/);
+    const { sentence = '' } = resultOf(survive(files, { require: 'machine' })).safety ?? {};
+    assert.match(sentence, /Already down: pd=.*tidb=.*store=/);
   });
 
   it('is up again once its comment is deleted', () => {

@@ -9,6 +9,7 @@ import {
   type Template,
 } from '../../base/messages/message';
 import { joinList, joinSentences } from '../../base/messages/punctuation';
+import { processDomain } from '../../input/cluster/location';
 import { uncheckedLoad } from '../../model/capacity/load-assumptions';
 import type { FailureDomain } from '../../model/description/failures/levels';
 import { levelWord } from '../../model/results/names';
@@ -148,11 +149,14 @@ function gapIn(
   return condition && message(messages.onlyIf, { condition });
 }
 
-/** What was given, and the stores that a dump shows as failed. */
-function downMessage({ where, down }: SurvivalModel, question: SafetyQuestion): Message[] {
+/** What was given, and the nodes that the files show as down. */
+function downMessage({ cluster }: SurvivalModel, question: SafetyQuestion): Message[] {
   const given = new Set(question.down.flatMap(({ nodes }) => nodes));
-  const dumped = where.stores.filter((node, at) => down.has(at) && !given.has(node));
-  const names = [...question.down.map(({ path }) => path), ...dumped.map(({ id }) => `store=${id}`)];
+  const dumped = cluster.nodes.filter((node) => node.isDown && !given.has(node));
+  const names = [
+    ...question.down.map(({ path }) => path),
+    ...dumped.map(({ role, id, name }) => processDomain(role, id, name)),
+  ];
   return names.length === 0
     ? []
     : [message(messages.down, { names: localized((language) => joinList(names, language)) })];

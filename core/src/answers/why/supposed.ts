@@ -1,8 +1,10 @@
 import { toEnd } from '../../base/steps';
 import type { Region } from '../../engines/placement/model/region';
+import { isForTiflash } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failure-domain';
 import { serviceWithout } from '../../model/description/failures/service-without';
+import { deadMembers } from '../../model/description/nodes';
 import { withFigures } from '../../model/description/with-stores';
 import type { Service } from '../../model/results/results';
 import { rareRegion } from '../../simulator/pd/layout/rare-region';
@@ -13,7 +15,7 @@ import { World } from '../../simulator/pd/world';
 import type { Circumstances } from '../diagnosis/want';
 import { expectedOutage } from '../survive/outage';
 
-/** Nothing fails: dumps show nothing else of PD and TiDB. */
+/** Nothing fails, and no file shows a PD member as down. */
 const served: Service = { pd: 'quorum', tidb: 1, ok: true };
 
 /** How long past `max-store-down-time` a failed store has been silent. */
@@ -34,7 +36,8 @@ export class Supposed {
   ) {
     const gone = new Set(domains.flatMap(({ nodes }) => nodes));
     const failed = whole.stores.filter(({ node }) => gone.has(node)).map(({ store }) => store.id);
-    this.service = domains.length === 0 ? served : serviceWithout(whole, domains);
+    this.service =
+      domains.length + deadMembers(whole.nodes).length === 0 ? served : serviceWithout(whole, domains);
     this.circumstances = {
       isHalted: whole.view.config.schedule.haltScheduling,
       isPdLost: this.service.pd === 'lost',
@@ -62,8 +65,20 @@ export class Supposed {
 
   /** As its leader, if there is one, tells PD. */
   after(region: Region, silent: ReadonlySet<number> = this.failed): Region {
-    return afterFailure(region, silent, Math.round(this.whole.view.config.schedule.maxStoreDownMs / 1000));
+    return afterFailure(
+      withoutOpenPeers(this.whole, region),
+      silent,
+      Math.round(this.whole.view.config.schedule.maxStoreDownMs / 1000),
+    );
   }
+}
+
+/** Peers that unknown rules have placed are left out: the known rules would take them for orphans. */
+function withoutOpenPeers(cluster: Description, region: Region): Region {
+  if (cluster.standings.rules !== 'unknown' || cluster.regions === undefined) return region;
+  if (cluster.view.rules.rulesFor(region.startKey, region.endKey).some(isForTiflash)) return region;
+  const peers = region.peers.filter(({ storeId }) => cluster.storeById.get(storeId)?.node.role !== 'tiflash');
+  return peers.length === region.peers.length ? region : { ...region, peers };
 }
 
 /** The cluster with the stores in `failed`, by PD's ids, down for longer than `max-store-down-time`. */
