@@ -104,9 +104,12 @@ const grammar: Grammar = {
 
 /** The statements of one database, without their delimiters. */
 export function drawMigration(random: RandomStream): string[] {
+  const drawn = Array.from({ length: 24 }, () => expand(grammar, 'statement', random));
+  // The servers differ in whether RENAME TABLE sees a temporary table.
+  const temporary = drawn.findIndex((statement) => statement.includes('TEMPORARY'));
   return [
     'CREATE TABLE parent (a int, b int, PRIMARY KEY (a, b))',
     expand(grammar, 'first', random),
-    ...Array.from({ length: 24 }, () => expand(grammar, 'statement', random)),
+    ...drawn.filter((statement, at) => temporary < 0 || at < temporary || !statement.startsWith('RENAME')),
   ];
 }

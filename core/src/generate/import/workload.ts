@@ -1,5 +1,6 @@
 /** Imported tables as the plan's `workload`. */
 
+import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { formatIn, type Language, type Message, message, type Template } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
@@ -68,8 +69,9 @@ const keyBytes: Interval = { low: 0, mid: 27, high: 60 };
 export function workloadLines(tables: readonly ImportedTable[], language: Language): string[] {
   if (tables.length === 0) return [];
   const format = formatIn(language);
-  const sized = tables.filter((table) => logicalBytes(table) !== undefined);
-  const data = add(sized.flatMap((table) => logicalBytes(table) ?? []));
+  const bytes = tables.map(logicalBytes);
+  const sized = tables.filter((_, at) => bytes[at] !== undefined);
+  const data = add(bytes.filter((one) => one !== undefined));
   const lines: string[] = [];
   if (data.mid === 0) lines.push(`# ${format(messages.noSize)}`);
   else {
@@ -114,12 +116,12 @@ function logicalBytes({
   return add([exactly(reported), times(exactly(keys), keyBytes), unreported]);
 }
 
-function largestFirst(tables: readonly ImportedTable[]): ImportedTable[] {
-  return tables
+const largestFirst = remembered((tables: readonly ImportedTable[]): readonly ImportedTable[] =>
+  tables
     .map((table) => ({ table, bytes: logicalBytes(table)?.mid ?? 0 }))
     .sort((a, b) => b.bytes - a.bytes)
-    .map(({ table }) => table);
-}
+    .map(({ table }) => table),
+);
 
 function tableLine(table: ImportedTable): string {
   const { name, rows, rowBytes, primary, clustered, indexes, partitions, countedBy } = table;

@@ -22,6 +22,8 @@ import { messages } from './terminal/messages';
 const headLength = 16_384;
 /** The result of this query has known columns, unless it breaks off among them. */
 const wholeTable = /select\s+\*\s+from\s+(?:\S+\.)?`?(?:tikv_store_status|cluster_info)\b/i;
+/** Most lines of a schema begin like this, and no prompt or output does. */
+const schemaLine = /^(?:$|[ )]|--(?: |$)|\/\*|CREATE TABLE `|DROP )/;
 const statementColumns = ['create table', 'create policy', 'create database'];
 const sizeColumns = ['table_rows', 'avg_row_length', 'data_length', 'index_length', 'tidb_pk_type'];
 
@@ -46,6 +48,11 @@ function readLines(text: string): Read {
   let [command, used] = ['', ''];
   for (let at = 0; at < lines.length; ) {
     const line = lines[at] ?? { text: '', number: 0 };
+    if (command === '' && schemaLine.test(line.text)) {
+      rest.push(line);
+      at++;
+      continue;
+    }
     const block = readBlock({ lines, at, command }, used);
     if (block?.read?.ok === false) return block.read;
     if (block !== undefined && block.read === undefined && wholeTable.test(command)) {
@@ -59,8 +66,9 @@ function readLines(text: string): Read {
       command = line.text;
       used = /> use `?([^\s`;]+)/i.exec(command)?.[1] ?? used;
     } else if (command !== '' && continuedPrompt.test(line.text)) command += line.text.replace('->', '');
-    // A statement typed at the prompt may define a table.
-    if (block === undefined && (!isPrompt(line.text) || sqlPrompt.test(line.text))) rest.push(line);
+    // A statement typed at the prompt may define a table, and a `$` alone may be a delimiter.
+    if (block === undefined && (!isPrompt(line.text) || sqlPrompt.test(line.text) || line.text === '$'))
+      rest.push(line);
     at = Math.max(block?.end ?? 0, at + 1);
   }
   const schema = readRest(rest, parts.length > 0);
@@ -81,7 +89,7 @@ export function readOtherSql(path: string, text: string): Read {
 }
 
 function readBlock(position: Position, usedDatabase: string): Block | undefined {
-  // No output begins with an indented line, and most lines of YAML and of a schema are indented.
+  // No output begins with an indented line.
   if (!/^\S/.test(position.lines[position.at]?.text ?? '')) return undefined;
   const readerFor: ReaderFor = (columns) => {
     if (statementColumns.some((column) => columns.includes(column)))

@@ -4,6 +4,7 @@ import type { Cluster, Role } from '../../input/cluster/cluster';
 import type { Unseen } from '../../input/cluster/shown';
 import type { Sourced } from '../../input/cluster/source';
 import { findPath } from '../../input/formats/keys';
+import { undefinedPolicies } from './tables';
 
 /**
  * `measured`: a dump or pasted output shows it. `stated`: a file says it, or leaves it to a documented default.
@@ -20,6 +21,8 @@ export const factSources = {
   memberStates: 'pd-ctl health',
   serverStates: 'tiup cluster display',
   rules: 'pd-ctl config placement-rules show',
+  /** The definitions of the placement policies that tables have. */
+  policies: 'SHOW CREATE PLACEMENT POLICY',
   /** Which PD members and TiDB servers there are. */
   members: 'pd-ctl member',
   servers: 'tiup cluster display',
@@ -59,6 +62,7 @@ export function standingsOf(cluster: Cluster): Standings {
     memberStates: states(members?.[0]?.isHealthy !== undefined, 'pd'),
     serverStates: states(false, 'tidb'),
     rules: hasRuleDump ? 'measured' : rulesStanding(cluster),
+    policies: hasRuleDump ? 'measured' : undefinedPolicies(cluster).length > 0 ? 'unknown' : 'stated',
     members: standing(members !== undefined, 'pd', has('pd')),
     servers: standing(false, 'tidb', has('tidb')),
     podSpec: standing(false, 'pod-spec', false),

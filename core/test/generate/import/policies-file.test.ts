@@ -48,7 +48,7 @@ describe('the placement policies of an imported schema', () => {
       );
     });
 
-  it('are missing where no file defines them, and no answer has a tick', () => {
+  it('are missing where no file defines them, and the answers say so', () => {
     assert.match(
       JSON.stringify(imported({ 'a.txt': table }).result.missing),
       /SHOW CREATE PLACEMENT POLICY pair/,

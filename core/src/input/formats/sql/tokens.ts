@@ -16,7 +16,10 @@ const space = /\s+/y;
 const lineComment = /--(?=\s|$)[^\n]*|#[^\n]*/y;
 /** The head of code in a comment; its end is stepped over as it comes. */
 const codeHead = /\/\*(?:T!(?:\[[\w,]*\])?|M?!\d*)/y;
-const word = /[\w$\u0080-\uffff]+/y;
+/** By ASCII code. All other characters may be in a word too. */
+const isInWord = Uint8Array.from({ length: 128 }, (_, code) =>
+  /[\w$]/.test(String.fromCharCode(code)) ? 1 : 0,
+);
 /** By ASCII code: no white space, comment or mark starts with it. */
 const isNeverNothing = Uint8Array.from({ length: 128 }, (_, code) =>
   /[\s#*/-]/.test(String.fromCharCode(code)) ? 0 : 1,
@@ -24,30 +27,32 @@ const isNeverNothing = Uint8Array.from({ length: 128 }, (_, code) =>
 
 /** Never throws and takes time linear in the text; what is not closed ends with the text. */
 export function* tokensOf(text: string, from = 0): Generator<Token> {
-  let at = from;
-  while (at < text.length) {
-    const past = endOfNothing(text, at);
-    if (past > at) {
-      at = past;
-      continue;
-    }
-    const letter = text[at] ?? '';
-    if (letter === "'" || letter === '"' || letter === '`') {
-      const to = endOfQuoted(text, at, letter);
-      yield { kind: letter === '`' ? 'name' : 'string', from: at, to };
-      at = to;
-      continue;
-    }
-    const length = matchLength(word, text, at);
-    const to = at + Math.max(1, length);
-    const kind = length > 0 && letter <= '9' && /^\d+$/.test(text.slice(at, to)) ? 'number' : 'word';
-    yield { kind: length === 0 ? 'symbol' : kind, from: at, to };
-    at = to;
+  for (let token = tokenFrom(text, from); token !== undefined; token = tokenFrom(text, token.to)) yield token;
+}
+
+/** The first token from this offset on. */
+export function tokenFrom(text: string, start: number): Token | undefined {
+  let from = start;
+  for (let past = endOfNothing(text, from); past > from; past = endOfNothing(text, from)) from = past;
+  if (from >= text.length) return undefined;
+  const letter = text[from];
+  if (letter === "'" || letter === '"' || letter === '`')
+    return { kind: letter === '`' ? 'name' : 'string', from, to: endOfQuoted(text, from, letter) };
+  let to = from;
+  let isNumber = true;
+  for (; to < text.length; to++) {
+    const code = text.charCodeAt(to);
+    if (code < 128 && isInWord[code] === 0) break;
+    isNumber &&= code >= 48 && code <= 57;
   }
+  return to === from
+    ? { kind: 'symbol', from, to: from + 1 }
+    : { kind: isNumber ? 'number' : 'word', from, to };
 }
 
 /** The end of white space, of a comment, or of the marks around code in a comment; `at` where there is none. */
 function endOfNothing(text: string, at: number): number {
+  if (at >= text.length) return at;
   // A large schema has millions of tokens, so the patterns are tried only where one of them can match.
   const first = text.charCodeAt(at);
   if (first === 32) return at + 1;

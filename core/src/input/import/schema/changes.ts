@@ -3,9 +3,10 @@
 import { message } from '../../../base/messages/message';
 import { indexClause, policyIn, readAlterations, readItem, readOptions } from './clauses';
 import { messages } from './messages';
-import type { Change, Clause, IfExists, TableName } from './script';
+import type { Change, Clause, IfExists, Pattern, TableName } from './script';
 import { Cursor, splitAtCommas, type Term } from './terms';
 
+const queryStarts = new Set(['SELECT', 'AS', 'WITH']);
 const notUnderstood: readonly Change[] = [{ kind: 'unread', reason: message(messages.notUnderstood) }];
 
 /** `database` is the one in use. Undefined if a CREATE TABLE ends before its columns. */
@@ -37,6 +38,7 @@ export function changesOf(
       const name = tableName();
       skipWait(cursor);
       const { clauses, renamed } = readAlterations(cursor.rest());
+      if (renamed?.rest().length === 0) return notUnderstood;
       const altered: Change[] =
         clauses.length === 0 ? [] : [{ kind: 'alterTable', name, clauses, isOptional }];
       return renamed === undefined
@@ -111,27 +113,32 @@ export function changesOf(
 function readCreation(
   cursor: Cursor,
   database: string | undefined,
-  how: { readonly ifExists: IfExists; readonly isTemporary: boolean },
+  { ifExists, isTemporary }: { readonly ifExists: IfExists; readonly isTemporary: boolean },
 ): readonly Change[] | undefined {
-  const created = { kind: 'createTable', name: readName(cursor, database), ...how } as const;
+  const name = readName(cursor, database);
   const rest = cursor.rest();
   const [first] = rest;
   if (first === undefined) return undefined;
   const inner = new Cursor(first.inner ?? rest);
-  if (inner.take('LIKE'))
-    return [{ ...created, like: readName(inner, database), hasQuery: false, clauses: [] }];
+  const like = inner.take('LIKE') ? readName(inner, database) : undefined;
   const queryAt = rest.findIndex(
-    (term) => /^(?:SELECT|AS)$/.test(term.word) || /^(?:SELECT|WITH)$/.test(term.inner?.[0]?.word ?? ''),
+    (term) => queryStarts.has(term.inner?.[0]?.word ?? term.word) && term.word !== 'WITH',
   );
-  const body = queryAt === 0 ? undefined : first.inner;
-  if (body === undefined && queryAt < 0) return notUnderstood;
+  const body = queryAt === 0 || like !== undefined ? undefined : first.inner;
+  if (body === undefined && like === undefined && queryAt < 0) return notUnderstood;
   const options = rest.slice(body === undefined ? 0 : 1, queryAt < 0 ? undefined : queryAt);
-  if (body !== undefined && isDumplingView(body, options))
-    return [{ kind: 'createView', name: created.name }];
-  const clauses: Clause[] = [];
-  for (const item of splitAtCommas(body ?? [])) clauses.push(...readItem(item));
-  clauses.push(...readOptions(options));
-  return [{ ...created, hasQuery: queryAt >= 0, clauses }];
+  if (body !== undefined && isDumplingView(body, options)) return [{ kind: 'createView', name }];
+  const columns = new Map<string, Pattern>();
+  const clauses = readOptions(options);
+  for (const item of splitAtCommas(body ?? [])) {
+    for (const clause of readItem(item)) {
+      if (clause.kind === 'addColumn') columns.set(clause.name, clause.pattern);
+      else clauses.push(clause);
+    }
+  }
+  return [
+    { kind: 'createTable', name, ifExists, isTemporary, like, hasQuery: queryAt >= 0, columns, clauses },
+  ];
 }
 
 /** Dumpling writes a table in the place of a view, in a file of its own: bare `int` columns, MyISAM, and no charset. */

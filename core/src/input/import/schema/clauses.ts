@@ -19,7 +19,8 @@ const lower = (term: Term | undefined) => nameOf(term).toLowerCase();
 
 /** A column, an index or a constraint, as in CREATE TABLE and after ADD. */
 export function readItem(item: readonly Term[], isOptional = false): Clause[] {
-  const [first = '', second = ''] = [item[0]?.word, item[1]?.word];
+  const first = item[0]?.word ?? '';
+  const second = item[1]?.word ?? '';
   if (
     item.length === 0 ||
     (first === 'PERIOD' && second === 'FOR') ||
@@ -39,7 +40,8 @@ function readColumn(item: readonly Term[], isOptional: boolean) {
   const name = lower(item[0]);
   const type = item[1]?.word ?? '';
   let pattern: Pattern = timeTypes.has(type) ? 'sequential' : undefined;
-  let [isPrimary, isUnique] = [false, false];
+  let isPrimary = false;
+  let isUnique = false;
   for (let at = 1; at < item.length; at++) {
     const word = item[at]?.inner?.[0]?.word === 'NEXTVAL' ? 'NEXTVAL' : item[at]?.word;
     // MySQL 8 and TiDB ignore REFERENCES in a column.

@@ -25,11 +25,9 @@ const serverError = /\s*ERROR \d+ /y;
 /** Undefined if the lines define and change no table, database or view. A statement that breaks off is a problem. */
 export function readDdl(lines: readonly Line[], options: Options = {}): Read {
   // The client's prompts for the next line of a statement.
-  const text = lines
-    .map((line) => line.text)
-    .join('\n')
-    .replace(/^ +[-'"`]> /gm, '');
-  const hasHeader = /^-- (?:MySQL|MariaDB) dump /m.test(text);
+  const joined = lines.map((line) => line.text).join('\n');
+  const text = joined.includes('> ') ? joined.replace(/^ +[-'"`]> /gm, '') : joined;
+  const hasHeader = text.includes(' dump ') && /^-- (?:MySQL|MariaDB) dump /m.test(text);
   const lacksEnd = hasHeader && !/^-- Dump completed/m.test(text);
   const reader = new ScriptReader(text, options.database);
   const statements: Statement[] = [];
@@ -53,7 +51,7 @@ export function readDdl(lines: readonly Line[], options: Options = {}): Read {
   const counts = (change: Change) =>
     options.anySql === undefined ? isOfSchema(change) : change.kind !== 'unread';
   if (!hasHeader && !isSql && !statements.some(({ changes }) => changes.some(counts))) return undefined;
-  const isDump = hasHeader || /^-- phpMyAdmin SQL Dump/m.test(text);
+  const isDump = hasHeader || text.includes('-- phpMyAdmin SQL Dump');
   const warnings = lacksEnd ? [message(messages.noEnd)] : [];
   return { ok: true, result: [{ script: { statements, isDump, database: reader.database }, warnings }] };
 }
@@ -72,6 +70,12 @@ function isOfSchema(change: Change): boolean {
   if (change.kind === 'alterTable')
     return change.clauses.some(({ kind }) => kind !== 'policy' && kind !== 'unknown');
   return /^(?:create|drop|rename)/.test(change.kind);
+}
+
+/** The procedure that a statement defines or calls, in lower case. */
+function procedureIn(source: string): string {
+  const pattern = /(?:^CALL|\bPROCEDURE(?: IF NOT EXISTS)?)\s+(?:[`\w$]+\.)?`?([^\s`(;]+)/i;
+  return pattern.exec(source.slice(0, 300))?.[1]?.toLowerCase() ?? '';
 }
 
 /** Keeps what earlier statements of a text mean for later ones. */
@@ -124,16 +128,13 @@ class ScriptReader {
         ? messages.notUnderstood
         : undefined;
     }
-    const procedure = /(?:^CALL|\bPROCEDURE(?: IF NOT EXISTS)?)\s+(?:[`\w$]+\.)?`?([\w$]+)/i
-      .exec(source.slice(0, 300))?.[1]
-      ?.toLowerCase();
     if (kind === 'routine') {
       if (!changesTables.test(source)) return undefined;
-      if (procedure !== undefined) this.procedures.add(procedure);
+      this.procedures.add(procedureIn(source));
       return /^BEGIN/i.test(source) ? messages.dynamic : undefined;
     }
     if (/^CALL/i.test(source))
-      return this.procedures.has(procedure ?? '') || changesTables.test(source)
+      return this.procedures.has(procedureIn(source)) || changesTables.test(source)
         ? messages.dynamic
         : undefined;
     this.hasDynamicSql ||= /^(?:SET|SELECT|PREPARE|EXECUTE)/i.test(source) && changesTables.test(source);

@@ -7,7 +7,7 @@ import { messages } from './messages';
 import type { Clause, Index, Partition, Pattern } from './script';
 
 export interface Definition {
-  readonly columns: Map<string, Pattern>;
+  columns: ReadonlyMap<string, Pattern>;
   /** A query made the table, so it may have more columns. */
   readonly hasQuery: boolean;
   /** With the primary key. */
@@ -17,10 +17,10 @@ export interface Definition {
   policy: string | undefined;
 }
 
-/** A table without columns, to which the items of CREATE TABLE are applied. */
-export function emptyDefinition(hasQuery: boolean): Definition {
+/** A table of columns alone, to which the other items of CREATE TABLE are applied. */
+export function bareDefinition(columns: Definition['columns'], hasQuery: boolean): Definition {
   return {
-    columns: new Map(),
+    columns,
     hasQuery,
     indexes: [],
     partitions: undefined,
@@ -74,15 +74,19 @@ function changeIndexes(definition: Definition, clauses: readonly Clause[], refus
 }
 
 function changeColumns(definition: Definition, clauses: readonly Clause[], refuse: Refuse): void {
-  const { columns, hasQuery } = definition;
+  if (!clauses.some(({ kind }) => kind.endsWith('Column'))) return;
+  const { hasQuery } = definition;
+  const columns = new Map(definition.columns);
+  definition.columns = columns;
+  const additions = clauses.filter((clause) => clause.kind === 'addColumn');
+  const added = new Set(additions.map(({ name }) => name));
   const renamed = new Map<string, string>();
   const changed: [string, Pattern][] = [];
   const removed: string[] = [];
   for (const clause of clauses) {
     if (clause.kind !== 'dropColumn' && clause.kind !== 'changeColumn') continue;
     const { name, isOptional } = clause;
-    const isAdded = () => clauses.some((other) => other.kind === 'addColumn' && other.name === name);
-    if (!columns.has(name) && !hasQuery && !isAdded()) {
+    if (!columns.has(name) && !hasQuery && !added.has(name)) {
       if (!isOptional) refuse(messages.noColumn, name);
       continue;
     }
@@ -92,8 +96,7 @@ function changeColumns(definition: Definition, clauses: readonly Clause[], refus
     changed.push([clause.to, clause.pattern === 'same' ? columns.get(name) : clause.pattern]);
   }
   for (const name of removed) columns.delete(name);
-  for (const clause of clauses) {
-    if (clause.kind !== 'addColumn') continue;
+  for (const clause of additions) {
     if (!columns.has(clause.name)) columns.set(clause.name, clause.pattern);
     else if (!clause.isOptional) refuse(messages.hasColumn, clause.name);
   }
@@ -109,7 +112,7 @@ function changeColumns(definition: Definition, clauses: readonly Clause[], refus
   });
 }
 
-/** MySQL allows 64 indexes on a table and TiDB 512. The search for covered ones is quadratic, and stops beyond that. */
+/** MySQL allows 64 indexes on a table, and TiDB up to 512. Source: TiDB documentation, tidb-limitations. */
 const indexesMost = 512;
 
 function addIndexes(definition: Definition, clauses: readonly Clause[], refuse: Refuse): void {
@@ -117,18 +120,21 @@ function addIndexes(definition: Definition, clauses: readonly Clause[], refuse: 
   const old = new Set(all.map(({ name }) => name));
   for (const clause of clauses) {
     if (clause.kind !== 'addIndex') continue;
-    if (!clause.isOptional || !old.has(clause.index.name || baseName(clause.index))) all.push(clause.index);
+    if (all.length > indexesMost) refuse(messages.tooManyIndexes, '');
+    else if (!clause.isOptional || !old.has(clause.index.name || baseName(clause.index)))
+      all.push(clause.index);
   }
   const isCovered = (index: Index, at: number) =>
     index.kind === 'foreign' &&
     all.some((other, otherAt) => otherAt !== at && replaces(other, index, otherAt > at));
-  const kept = all.length > indexesMost ? all : all.filter((index, at) => !isCovered(index, at));
+  const kept = all.filter((index, at) => !isCovered(index, at));
   const names = new Set<string>();
   const lastNumbers = new Map<string, number>();
-  definition.indexes = kept.flatMap((index) => {
+  const named: Index[] = [];
+  for (const index of kept) {
     if (names.has(index.name)) {
       refuse(messages.hasIndex, index.name);
-      return [];
+      continue;
     }
     const base = baseName(index);
     let name = index.name || base;
@@ -137,8 +143,9 @@ function addIndexes(definition: Definition, clauses: readonly Clause[], refuse: 
       name = `${base}_${lastNumbers.get(base)}`;
     }
     names.add(name);
-    return name === index.name ? index : { ...index, name };
-  });
+    named.push(name === index.name ? index : { ...index, name });
+  }
+  definition.indexes = named;
 }
 
 /** An index without a name is called after its first column, then with `_2`, `_3` and so on. */

@@ -44,6 +44,10 @@ export const messages = {
   hasColumn: { en: 'The table has a column {name} already.', 'zh-cn': '表中已有列 {name}。' },
   noIndex: { en: 'The table has no index {name}.', 'zh-cn': '表中没有索引 {name}。' },
   hasIndex: { en: 'The table has an index {name} already.', 'zh-cn': '表中已有索引 {name}。' },
+  tooManyIndexes: {
+    en: 'The table has more indexes than TiDB allows.',
+    'zh-cn': '该表的索引数超过了 TiDB 的上限。',
+  },
   noPartition: { en: 'The table has no partition {name}.', 'zh-cn': '表中没有分区 {name}。' },
   noPartitions: { en: 'The partitions of the table are not known.', 'zh-cn': '该表的分区未知。' },
   hasPolicy: { en: 'The placement policy {name} exists already.', 'zh-cn': '放置策略 {name} 已存在。' },

@@ -124,7 +124,7 @@ function tableOf(entry: Entry): ImportedTable {
   const keys = definition && keysOf(definition);
   const name = fullName(entry.name);
   const [first, second] = sizesFirst ? [sizes, keys] : [keys, sizes];
-  return { ...{ name }, ...second, ...first, name };
+  return Object.assign({ name }, second, first, { name });
 }
 
 function placedOf({ name, definition, sizes, sizesFirst }: Entry): Placed[] {

@@ -73,9 +73,11 @@ export type Change =
       readonly name: TableName;
       readonly ifExists: IfExists;
       readonly isTemporary: boolean;
-      readonly like?: TableName;
+      readonly like: TableName | undefined;
       /** A query adds columns that are not known. */
       readonly hasQuery: boolean;
+      readonly columns: ReadonlyMap<string, Pattern>;
+      /** All but the columns. */
       readonly clauses: readonly Clause[];
     }
   | {

@@ -3,7 +3,7 @@
 import { type Message, message } from '../../../base/messages/message';
 import type { ImportedTable } from '../inventory';
 import { Catalogue, type Entry, fullName } from './catalogue';
-import { alter, type Definition, emptyDefinition, keysOf } from './definition';
+import { alter, bareDefinition, type Definition, keysOf } from './definition';
 import { messages } from './messages';
 import type { Change, TableName } from './script';
 import { isSystemSchema } from './system-schemas';
@@ -122,9 +122,7 @@ export class Session {
     const { origin, kind } = this.file;
     const name = this.qualified(change.name);
     const model = change.like && this.existing(change.like)?.definition;
-    const definition = model
-      ? { ...model, columns: new Map(model.columns) }
-      : emptyDefinition(change.hasQuery);
+    const definition = model ? { ...model } : bareDefinition(change.columns, change.hasQuery);
     definition.policy ??= databases.get(name.database?.toLowerCase() ?? '');
     const reasons = change.like && !model ? [this.notFound(change.like)] : alter(definition, change.clauses);
     const known = change.like && !model ? undefined : definition;

@@ -24,6 +24,8 @@ const schemaObjects = /^(?:TABLES?|INDEX|DATABASE|SCHEMA|VIEW|POLICY|RANGE)$/;
 const routineObjects = /^(?:PROCEDURE|FUNCTION|TRIGGER|EVENT|PACKAGE)$/;
 const otherObjects =
   /^(?:USER|ROLE|SEQUENCE|PREPARE|TABLESPACE|UNDO|LOGFILE|SERVER|RESOURCE|INSTANCE|BINDING|SESSION|STATS)$/;
+/** MariaDB runs such a block at once. */
+const block = /BEGIN NOT ATOMIC/iy;
 /** The heading of a column, or a sentence. */
 const notStatement =
   /^Create (?:Table|Database)(?:\s*$|["\t]| *[:|])|^(?:Create|Alter|Drop|Rename) [a-z]+ [\w ]+\.(?:\s|$)/;
@@ -31,7 +33,7 @@ const notStatement =
 const cellStart =
   /(?:[|\t>]|(?:^|[,;\t])"|(?:Table|Database|Policy):) {0,16}(?=CREATE (?:TABLE [^(]{1,200}\(|DATABASE |PLACEMENT POLICY ))/i;
 
-/** Never throws, and takes time linear in the text. It stops after a statement that is never closed. */
+/** Never throws. A statement about the schema that is never closed has no `read`, and is the last piece. */
 export function* piecesOf(text: string): Generator<Piece> {
   let delimiter = ';';
   let lineEnd = -1;
@@ -82,7 +84,7 @@ function pieceAt(position: Position): Piece {
     const read = readTerms(text, from, delimiter);
     return { kind: 'schema', from, to: read?.end ?? text.length, read };
   }
-  if ((routineObjects.test(object) && !/^DROP/i.test(line)) || /^BEGIN NOT ATOMIC/i.test(line))
+  if ((routineObjects.test(object) && !/^DROP/i.test(line)) || lengthAt(block, text, from) > 0)
     return { kind: 'routine', from, to: endOfRoutine(position) };
   if (routineObjects.test(object) || otherObjects.test(object) || lengthAt(otherVerb, text, from) > 0)
     return { kind: 'other', from, to: endOfOther(position) };
@@ -101,6 +103,7 @@ function inCell(statement: string, from: number, to: number): Piece {
 
 /** What a CREATE, ALTER, DROP or RENAME is about, such as `TABLE`. */
 function objectAt(text: string, from: number): string {
+  if (text.startsWith('CREATE TABLE ', from) || text.startsWith('DROP TABLE ', from)) return 'TABLE';
   let [count, hasOptions] = [0, false];
   for (const token of tokensOf(text, from)) {
     const word = text.slice(token.from, Math.min(token.to, token.from + 16)).toUpperCase();
@@ -142,18 +145,25 @@ function endOfRoutine(position: Position): number {
   const { text, from, delimiter } = position;
   if (delimiter !== ';') return endOfOther(position, true);
   let [depth, before] = [0, ''];
+  // Where a column is called `begin`, the count never returns to zero.
+  let likelyEnd: number | undefined;
   for (const token of tokensOf(text, from)) {
     const word = text.slice(token.from, Math.min(token.to, token.from + 16)).toUpperCase();
     if (word === ';' && depth <= 0) return token.to;
-    // A body has no routine in it, so this one lacks an END.
-    if (word === 'CREATE' && token.from > from && routineObjects.test(objectAt(text, token.from)))
-      return token.from;
+    if (word === ';' && before === 'END') likelyEnd = token.to;
+    // A body has no routine in it.
+    if (token.from > from && isRoutine(word, text, token.from)) return likelyEnd ?? token.from;
     if (before === 'END' && /^(?:IF|LOOP|WHILE|REPEAT|FOR)$/.test(word)) depth++;
     else if (before !== '.' && before !== 'END' && (word === 'BEGIN' || word === 'CASE')) depth++;
     else if (before !== '.' && word === 'END') depth--;
     before = word;
   }
-  return text.length;
+  return likelyEnd ?? endOfOther(position);
+}
+
+function isRoutine(word: string, text: string, from: number): boolean {
+  if (word === 'BEGIN') return lengthAt(block, text, from) > 0;
+  return word === 'CREATE' && routineObjects.test(objectAt(text, from));
 }
 
 function unescaped(line: string): string {

@@ -1,7 +1,7 @@
 /** One statement as a tree of its parentheses. */
 
 import { readLiteral } from '../../formats/sql/literal';
-import { tokensOf } from '../../formats/sql/tokens';
+import { tokenFrom } from '../../formats/sql/tokens';
 
 export interface Term {
   /** A word, number or symbol in upper case. Empty for what is quoted, so that it is never taken for a keyword. */
@@ -28,6 +28,10 @@ const optionStart =
   /^(?:[(),=]|(?:SUB)?PARTITIONS?|ENGINE|DEFAULT|CHAR(?:SET|ACTER)|COLLATE|COMMENT|\w+_\w+|PLACEMENT|TTL|TABLESPACE|STORAGE|COMPRESSION|ENCRYPTION|CHECKSUM|INTERVAL|FIRST|LAST|WITH|ON|IGNORE|REPLACE|AS|SELECT|BY)$/;
 const needsMore = /^(?:[,=]|BY|AS|PARTITIONS|POLICY|SET|COLLATE|COMMENT)$/;
 
+/** These attributes of a column bear on no key. They are half of a dump's tokens, so they are stepped over at once. */
+const plainAttributes =
+  /(?: (?:NOT NULL|DEFAULT NULL|(?:DEFAULT|COMMENT) '[^'\\]*'|(?:CHARACTER SET|COLLATE) \w+)(?=[\s,)])){1,9}/y;
+
 /**
  * Reads the statement at `from`. It ends at `;`, at `delimiter`, or where other text begins. Undefined if a parenthesis
  * or a quote is never closed.
@@ -39,7 +43,7 @@ export function readTerms(text: string, from: number, delimiter = ';'): ReadTerm
   let before = '';
   let end = from;
   let isInOptions = false;
-  for (const token of tokensOf(text, from)) {
+  for (let token = tokenFrom(text, from); token !== undefined; token = tokenFrom(text, end)) {
     const isQuoted = token.kind === 'name' || token.kind === 'string';
     const source = text.slice(token.from, token.to);
     const word = isQuoted ? '' : token.kind === 'word' ? source.toUpperCase() : source;
@@ -48,13 +52,14 @@ export function readTerms(text: string, from: number, delimiter = ';'): ReadTerm
     } else {
       if (word === ';') return { terms: top, end: token.to, hasDelimiter: true };
       // A delimiter such as `$$` may be the end of a word.
-      const inWord = isQuoted
-        ? -1
-        : text.slice(token.from, token.to + delimiter.length - 1).indexOf(delimiter);
+      const inWord =
+        isQuoted || delimiter === ';'
+          ? -1
+          : text.slice(token.from, token.to + delimiter.length - 1).indexOf(delimiter);
       if (inWord > 0) top.push({ word: word.slice(0, inWord), text: source.slice(0, inWord) });
       if (inWord >= 0) return { terms: top, end: token.from + inWord + delimiter.length, hasDelimiter: true };
       if (word === '\\' || (word === '|' && text[token.to] !== '|' && before !== '|')) break;
-      if (top.length > 1 && text.slice(end, token.from).includes('\n')) {
+      if (top.length > 1 && token.from > end && text.slice(end, token.from).includes('\n')) {
         otherLine.lastIndex = token.from;
         if (otherLine.test(text)) break;
         const isOption = optionStart.test(word) || /^\s*=/.test(text.slice(token.to, token.to + 9));
@@ -73,6 +78,10 @@ export function readTerms(text: string, from: number, delimiter = ';'): ReadTerm
       terms = inner;
     } else if (word === ')') terms = open.pop() ?? top;
     else terms.push({ word, text: source });
+    if (open.length === 1 && text[end] === ' ') {
+      plainAttributes.lastIndex = end;
+      if (plainAttributes.test(text)) end = plainAttributes.lastIndex;
+    }
   }
   return open.length > 0 ? undefined : { terms: top, end, hasDelimiter: false };
 }
@@ -94,10 +103,12 @@ export function nameOf(term: Term | undefined): string {
 }
 
 export function splitAtCommas(terms: readonly Term[]): Term[][] {
-  const items: Term[][] = [[]];
-  for (const term of terms) {
-    if (term.word === ',') items.push([]);
-    else items.at(-1)?.push(term);
+  const items: Term[][] = [];
+  let from = 0;
+  for (let at = 0; at <= terms.length; at++) {
+    if (at < terms.length && terms[at]?.word !== ',') continue;
+    items.push(terms.slice(from, at));
+    from = at + 1;
   }
   return items;
 }

@@ -93,6 +93,8 @@ describe('readDdl', () => {
       ['a'],
     ],
     ['CREATE DATABASE `shop`;', []],
+    ['CREATE TRIGGER g BEFORE INSERT ON b FOR EACH ROW BEGIN DO begin; END;\nCREATE TABLE a (x int);', ['a']],
+    ['DELIMITER $\nCREATE PROCEDURE p() BEGIN DO 1; END\n$\nCREATE TABLE a (x int)\n$', ['a']],
     ['SET @s = CONCAT("CREATE TABLE ", @t);\nCREATE TABLE a (x int) COMMENT "b; DROP TABLE a";', ['a']],
     ["CREATE TABLE a (x int);\nUPDATE a SET x = 'it''s \\';\nDROP TABLE a;\n' -- ';\n;", ['a']],
     ['CREATE TABLE a (x int); CREATE TABLE b (x int); /* ; */ DROP TABLE a; # DROP TABLE b;', ['b']],
