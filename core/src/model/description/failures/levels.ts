@@ -45,7 +45,9 @@ export function failureLevels(locationLabels: readonly string[], where: Whereabo
   const labels = levelKeys(locationLabels, where)
     .map((keys) => ({ level: keys.at(-1) ?? '', domains: labelDomains(keys, where), isMachine: false }))
     .filter(({ domains }) => domains.length > 0);
-  const standIn = [...labels].reverse().find(({ domains }) => areMachines(domains, where));
+  const standIn = [...labels]
+    .reverse()
+    .find(({ level, domains }) => areMachines(domains, where) && !mayHoldMore(level, domains));
   const levels = labels.map((level) => (level === standIn ? withMachines(level, machines, where) : level));
   if (standIn === undefined && machines.length > 0) {
     const ofPods = where.stores.some(({ address }) => address === undefined);
@@ -195,13 +197,23 @@ function machineDomains(where: Whereabouts): FailureDomain[] {
   }));
 }
 
-/** Each domain has the stores of one machine, and each machine's stores are in one domain. */
+/** A zone with one store may also have the nodes whose location is unknown. */
+function mayHoldMore(level: string, domains: readonly FailureDomain[]): boolean {
+  return (
+    !isMachineLevel(level) && domains.some(({ perhaps }) => kinds.some((kind) => perhaps[kind].length > 0))
+  );
+}
+
+/** Each domain has the nodes of one machine, and each machine's stores are in one domain. */
 function areMachines(domains: readonly FailureDomain[], where: Whereabouts): boolean {
   const seen = new Set<string>();
   for (const domain of domains) {
     const machines = new Set(domain.stores.map((store) => where.stores[store]?.machine ?? ''));
     const [machine] = machines;
     if (machines.size > 1 || domain.perhaps.stores.length > 0) return false;
+    // A zone with one store may have PD or TiDB on other machines, which fail with it.
+    const others = kinds.flatMap((kind) => domain[kind].map((index) => where[kind][index]?.machine));
+    if (new Set(others).size > 1) return false;
     if (machine === undefined) continue;
     if (seen.has(machine)) return false;
     seen.add(machine);
