@@ -3,6 +3,7 @@
 import { type Message, message, type Template } from '../../base/messages/message';
 import { isForTiflash } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
+import { factSources } from '../../model/description/facts';
 import { domainOf, type Node } from '../../model/description/nodes';
 import { holdsRegions } from '../../model/description/stores';
 import { type Check, trouble } from '../../model/results/verdict';
@@ -66,7 +67,7 @@ export function tiflashChecks(cluster: Description, failures: readonly TiflashFa
         ? trouble('warning', ...worded(certain, messages.fails, messages.failsAlone))
         : open && trouble('unknown', ...worded(open, messages.open, messages.openAlone)),
       rests: [
-        ...(replicas === undefined ? [{ sources: ['workload.tables[].tiflash'] }] : []),
+        ...(replicas === undefined ? [{ sources: ['workload.tables[].tiflash', factSources.rules] }] : []),
         ...(open === undefined ? [] : [locationAssumption(cluster)]),
         ...assumedFacts(cluster, 'storeStates'),
       ],

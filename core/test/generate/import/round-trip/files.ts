@@ -5,7 +5,7 @@ import { wholeFiles } from '#core/commands/library/pasted';
 import { importFiles } from '#core/generate/import/import';
 import type { InputFile } from '#core/workspace/files';
 import { withDumps } from '../../../dumps';
-import { addressOf, type Drawn, type DrawnRole, labelsOf, ofRole, portsOf, version } from './drawn';
+import { type Drawn, type DrawnRole, labelsOf, ofRole, portsOf, version } from './drawn';
 import { printers, type Source } from './printers';
 
 /** The topology that the cluster's owner would write. */
@@ -15,18 +15,22 @@ export function topologyOf(drawn: Drawn): string {
     const items = ofRole(cluster, role).map((node) => {
       const labels = { 'server.labels': labelsOf(cluster, node) };
       const hasLabels = cluster.levels.length > 0;
-      return JSON.stringify({
+      const item = JSON.stringify({
         host: node.machine.address,
         ...(role === 'pd' && { name: `pd-${node.index}` }),
         ...portsOf(cluster, node),
         ...(role === 'tikv' && hasLabels && { config: labels }),
         ...(role === 'tiflash' && hasLabels && { learner_config: labels }),
       });
+      // No dump shows that a TiDB is down.
+      return role === 'tidb' && node.isDown ? `${item} # regionwise: state=Down` : item;
     });
     return items.length === 0 ? [] : [`${role}_servers:`, ...items.map((item) => `  - ${item}`)];
   };
   return [
     `# regionwise: version=${version}`,
+    // Only TiUP requires labels of stores that share a machine.
+    ...(drawn.platform === 'tiup' ? [] : ['# regionwise-disable-file labels/shared-machine']),
     'server_configs:',
     '  pd:',
     `    replication.max-replicas: ${cluster.replicas}`,
@@ -38,9 +42,9 @@ export function topologyOf(drawn: Drawn): string {
 
 /**
  * All that can be known, without an import: the topology, a plan with the zone of each machine, and PD's dumps. Pods become
- * processes on their Nodes. `down` has the TiDB servers that are down, which no dump shows.
+ * processes on their Nodes.
  */
-export function originalOf(drawn: Drawn): { readonly files: readonly InputFile[]; readonly down: string[] } {
+export function originalOf(drawn: Drawn): readonly InputFile[] {
   const cluster: Drawn = { ...drawn, platform: 'tiup' };
   const machines = new Map(
     cluster.nodes.map((node) => [node.machine.address, { labels: labelsOf(cluster, node) }]),
@@ -50,18 +54,14 @@ export function originalOf(drawn: Drawn): { readonly files: readonly InputFile[]
     path: `state/${name}.json`,
     text: printers[source](cluster),
   });
-  const files = withDumps([
-    { path: 'topology.yaml', text: topologyOf(cluster) },
+  return withDumps([
+    { path: 'topology.yaml', text: topologyOf(drawn) },
     { path: 'topology.plan.yaml', text: plan },
     dump('store', 'pd-ctl store'),
     dump('config', 'pd-ctl config show replication'),
     dump('health', 'pd-ctl health'),
     dump('rules', 'pd-ctl config placement-rules show'),
   ]);
-  const down = ofRole(cluster, 'tidb').flatMap((node) =>
-    node.isDown ? `tidb=${addressOf(cluster, node)}` : [],
-  );
-  return { files, down };
 }
 
 /** What `import` writes for the output of these programs, in this order; or why it refuses. */
