@@ -1,7 +1,6 @@
 /** What pasted output has shown of a running cluster besides PD's dumps, and what it has not. */
 
 import type { Place } from '../../base/text/tree/node';
-import type { Cluster, Instance } from './cluster';
 import type { RunningStoreState } from './running';
 
 /** What an import may not have seen, by the words of the comment `# regionwise: unknown=…`. */
@@ -58,11 +57,4 @@ export function isWorse(state: RunningStoreState | undefined, other: RunningStor
 /** A node in such a state serves nothing. */
 export function isDownState(state: RunningStoreState | undefined): boolean {
   return state === 'Down' || state === 'Disconnected';
-}
-
-/** The worst state that the dump of the stores or other output gives an instance; `Up` where none gives one. */
-export function shownStateOf({ running, shown }: Cluster, instance: Instance): RunningStoreState {
-  const dumped = running?.storeOf.get(instance)?.state ?? 'Up';
-  const other = shown?.states.get(instance.id)?.state;
-  return other !== undefined && isWorse(other, dumped) ? other : dumped;
 }

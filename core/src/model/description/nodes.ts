@@ -2,9 +2,10 @@
 
 import type { Role } from '../../base/facts/roles';
 import type { StoreLabel } from '../../engines/placement/model/store';
+import { shownStateOf } from '../../input/cluster/as-running';
 import type { Cluster, Instance, TiFlashMode } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
-import { isDownState, shownStateOf } from '../../input/cluster/shown';
+import { isDownState } from '../../input/cluster/shown';
 import { memberOf } from '../../input/formats/pd/match';
 
 export interface Node {

@@ -1,8 +1,8 @@
 /** What dumps and pasted output show of the nodes, to be drawn. */
 
+import { shownStateOf } from '../../input/cluster/as-running';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { RunningStoreState } from '../../input/cluster/running';
-import { shownStateOf } from '../../input/cluster/shown';
 import type { Description } from '../description/describe';
 
 export interface SeenNode {

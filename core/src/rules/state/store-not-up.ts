@@ -1,8 +1,8 @@
 import type { Severity } from '../../base/findings/finding';
 import type { Template } from '../../base/messages/message';
+import { shownStateOf } from '../../input/cluster/as-running';
 import { isTiKV } from '../../input/cluster/cluster';
 import type { RunningStoreState } from '../../input/cluster/running';
-import { shownStateOf } from '../../input/cluster/shown';
 import { holdsRegions } from '../../model/description/stores';
 import { related } from '../messages';
 import type { Rule } from '../rule';
