@@ -1,7 +1,7 @@
 /** What a simulation measures over time. */
 
 import type { Template } from '#core/base';
-import { hasKnownDisks, type SimulateResult } from '#core/model';
+import { hasKnownDisks, isInS3, type SimulateResult } from '#core/model';
 
 /** A share over time, in ms from the first event. It stays at a value until the next one. */
 export type Shares = readonly { readonly tMs: number; readonly share: number }[];
@@ -25,12 +25,13 @@ export const missingCopies: Curve = {
   sharesOf: ({ curve }) => curve.map(({ tMs, underReplicated }) => ({ tMs, share: underReplicated })),
 };
 
-/** How full the disk of each store is at a time, in the order of `stores`. The data of all stores on that disk counts. */
+/** How full the disk of each store is at a time, in the order of `stores`. The data of all stores on that disk counts, unless it is in S3. */
 export function diskShares({ curve, stores }: SimulateResult, tMs: number): number[] {
   const { usedShare = [] } = curve.findLast((point) => point.tMs <= tMs) ?? curve[0] ?? {};
   const disks = stores.map(({ sharedDisk, address }) => sharedDisk ?? address);
   const sums = new Map<string, number>();
-  for (const [at, disk] of disks.entries()) sums.set(disk, (sums.get(disk) ?? 0) + (usedShare[at] ?? 0));
+  const local = stores.map((store, at) => (isInS3(store) ? 0 : (usedShare[at] ?? 0)));
+  for (const [at, disk] of disks.entries()) sums.set(disk, (sums.get(disk) ?? 0) + (local[at] ?? 0));
   return disks.map((disk) => sums.get(disk) ?? 0);
 }
 

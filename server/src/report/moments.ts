@@ -1,5 +1,12 @@
 import { type Language, punctuation } from '#core/base';
-import { idsIn, percent, type SeenNode, type SimulateResult, type TopologyInstance } from '#core/model';
+import {
+  idsIn,
+  isInS3,
+  percent,
+  type SeenNode,
+  type SimulateResult,
+  type TopologyInstance,
+} from '#core/model';
 import { diskShares, type Shares } from './curves';
 import { fillStep, type NodeState } from './drawing';
 import { timeLabel } from './time-axis';
@@ -20,10 +27,6 @@ export interface Moment {
 /** Events of one moment that are named; the table of events has all. */
 const eventsMost = 2;
 
-function isInS3(role: SimulateResult['stores'][number]['role']): boolean {
-  return role === 'tiflash-write' || role === 'tiflash-compute';
-}
-
 /** `tMs` counts from the first event. `instances`: those of the drawing, in its order. `seen`: what was so before. */
 export function momentAt(
   tMs: number,
@@ -42,11 +45,12 @@ export function momentAt(
     tMs,
   );
   // Where the data or the size of a disk is assumed, a fill would pretend to know it. Data in S3 fills no disk.
-  const known = stores.flatMap(({ address, role, isCapacityAssumed }, at) =>
-    lowSpaceRatio === undefined || isCapacityAssumed || (isInS3(role) && !full.has(address))
+  const known = stores.flatMap((store, at) => {
+    const isFull = full.has(store.address);
+    return lowSpaceRatio === undefined || store.isCapacityAssumed || (isInS3(store) && !isFull)
       ? []
-      : [[address, full.has(address) ? 1 : (used[at] ?? 0)] as const],
-  );
+      : [[store.address, isFull ? 1 : (used[at] ?? 0)] as const];
+  });
   const shares = new Map(known);
   const conditions = (['failed', 'outside', 'impaired'] as const).map((state) => ({
     state,

@@ -91,5 +91,7 @@ hardware: { default: { cpu: 32, memory: 128 GiB, disk: 1 TB } }
       ]);
       assert.match(caption, /TiFlash Write Node \(data in S3\) TiFlash Compute Node/);
     }
+    const rows = textOf(reportPage(made)).match(/10\.7\.0\.3\d:9000 Up [^%]*? S3/g);
+    assert.equal(rows?.length, 2, 'the table of stores has no share of a disk for a Write Node');
   });
 });

@@ -2,7 +2,7 @@ import { type Language, message, render, type Template } from '../../base/messag
 import type { Instance } from '../../input/cluster/cluster';
 import { idsIn } from '../../model/results/absences';
 import { printBytes, printDuration } from '../../model/results/amounts';
-import { diskFill } from '../../model/results/disk-fill';
+import { diskFill, isInS3 } from '../../model/results/disk-fill';
 import { percent } from '../../model/results/percent';
 import type { SimulatedStore, SimulateResult } from '../../model/results/results';
 import { absenceOutcome } from './absence-outcome';
@@ -104,7 +104,7 @@ export function outcomesOf(
     );
     if (store === undefined)
       return past === undefined ? serverOutcome(instance) : { id, ...past, detail: past.text };
-    const isKnown = result.lowSpaceRatio !== undefined;
+    const isKnown = result.lowSpaceRatio !== undefined && !isInS3(store);
     const args = argumentsOf(store, language);
     const detail = isKnown ? format(messages.store, args) : '';
     const state = isKnown ? stateOf(store) : stateWithoutDisks(store);

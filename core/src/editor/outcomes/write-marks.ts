@@ -2,7 +2,7 @@
 
 import { formatIn, type Language, type Template } from '../../base/messages/message';
 import { printLongDuration } from '../../model/results/amounts';
-import { diskFill, hasKnownDisks } from '../../model/results/disk-fill';
+import { diskFill, hasKnownDisks, isInS3 } from '../../model/results/disk-fill';
 import { percent } from '../../model/results/percent';
 import type { SimulatedStore, SimulateResult } from '../../model/results/results';
 
@@ -26,7 +26,7 @@ export function writeMark(
   const { writes, series = [], stores } = result;
   if (writes === undefined) return undefined;
   const format = formatIn(language);
-  const isKnown = hasKnownDisks(result);
+  const isKnown = hasKnownDisks(result) && !isInS3(store);
   const [before, after] = [diskFill(store, 'before'), diskFill(store, 'after')];
   const when = (template: Template, ms: number | null | undefined) =>
     isKnown && typeof ms === 'number' ? [format(template, { time: printLongDuration(ms, language) })] : [];

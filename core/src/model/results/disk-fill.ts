@@ -9,3 +9,8 @@ export function diskFill(store: SimulatedStore, when: 'before' | 'after'): numbe
 export function hasKnownDisks({ lowSpaceRatio, stores }: SimulateResult): boolean {
   return lowSpaceRatio !== undefined && !stores.some(({ isCapacityAssumed }) => isCapacityAssumed);
 }
+
+/** Write and Compute Nodes keep their data in S3, so it says nothing of their disks. */
+export function isInS3({ role }: SimulatedStore): boolean {
+  return role === 'tiflash-write' || role === 'tiflash-compute';
+}

@@ -3,7 +3,7 @@
 import { formatIn, type Language, type Template } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printDuration, printLongDuration } from '../../model/results/amounts';
-import { diskFill } from '../../model/results/disk-fill';
+import { diskFill, isInS3 } from '../../model/results/disk-fill';
 import { percent } from '../../model/results/percent';
 import { resourceNames } from '../../model/results/resource';
 import type { SimulatedStore, SimulateResult } from '../../model/results/results';
@@ -191,7 +191,11 @@ function storeRow(store: SimulatedStore, language: Language): Cell[] {
     change((moment) => String(Math.round(store[moment].leaders))),
     change((moment) => String(Math.round(store[moment].peers))),
     change((moment) => printBytes(store[moment].usedBytes)),
-    store.isCapacityAssumed ? '?' : change((moment) => percent(diskFill(store, moment), language)),
+    isInS3(store)
+      ? 'S3'
+      : store.isCapacityAssumed
+        ? '?'
+        : change((moment) => percent(diskFill(store, moment), language)),
     store.fullAtMs === null ? '' : { text: printLongDuration(store.fullAtMs, language), status: 'warning' },
   ];
 }
