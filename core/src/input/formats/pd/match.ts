@@ -5,9 +5,14 @@ import { remembered } from '../../../base/collections/remembered';
 import { asMap, asScalar, find } from '../../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../cluster/cluster';
 import type { RunningMember, RunningStore } from '../../cluster/running';
-import type { ImportedNode } from '../../import/inventory';
 import { findPath } from '../keys';
 import { matchPods } from './match-pods';
+
+/** A node as a program lists it. */
+interface PrintedNode {
+  readonly component: Instance['role'];
+  readonly address: string;
+}
 
 export interface Matched {
   readonly storeOf: ReadonlyMap<Instance, RunningStore>;
@@ -54,8 +59,8 @@ export function memberOf(cluster: Cluster, { role, name, id }: Instance): Runnin
 /** Finds the instance of each node that a program lists: by its component, and by its address or the name of its Pod. */
 export function instanceFinder(
   cluster: Cluster,
-  nodes: readonly ImportedNode[],
-): (node: ImportedNode) => Instance | undefined {
+  nodes: readonly PrintedNode[],
+): (node: PrintedNode) => Instance | undefined {
   const byName = new Map(
     cluster.instances.flatMap((instance) =>
       [instance.id, ...addressesOf(instance)].map(
