@@ -97,18 +97,8 @@ import { moreThanStores } from './replicas/more-than-stores';
 import { singleReplica } from './replicas/single';
 import { tooFewDomains } from './replicas/too-few-domains';
 import { unequalDomains } from './replicas/unequal-domains';
-import { blockCaches } from './resources/block-caches';
-import { cacheBeyondLimit } from './resources/cache-beyond-limit';
-import { diskCountedTwice } from './resources/disk-counted-twice';
-import { lowSpace } from './resources/low-space';
-import { lowSpaceAhead } from './resources/low-space-ahead';
 import { memoryOnMachine } from './resources/memory-on-machine';
-import { noRoomAfterLoss } from './resources/no-room-after-loss';
-import { regionHeartbeats } from './resources/region-heartbeats';
-import { regionsPerStore } from './resources/regions-per-store';
-import { storeTooLarge } from './resources/store-too-large';
-import { unequalDisks } from './resources/unequal-disks';
-import { usageLimit } from './resources/usage-limit';
+import { resourceRules } from './resources/rules';
 import type { Rule } from './rule';
 import { driftCapacity } from './state/drift-capacity';
 import { driftLabels } from './state/drift-labels';
@@ -351,17 +341,7 @@ export const catalogue: readonly Rule[] = [
   driftStoreMissing,
   driftStoreUnlisted,
   storeNotUp,
-  blockCaches,
-  cacheBeyondLimit,
-  usageLimit,
-  diskCountedTwice,
-  lowSpace,
-  lowSpaceAhead,
-  noRoomAfterLoss,
-  regionHeartbeats,
-  regionsPerStore,
-  storeTooLarge,
-  unequalDisks,
+  ...resourceRules,
   mergeOff,
   shortDownTime,
   stateLowSpace,

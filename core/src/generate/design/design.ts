@@ -266,6 +266,7 @@ function designOutcome(
       trouble: status === 'ok' ? undefined : trouble(status, ...headlines),
       rests: [{ sources: rests }],
     })),
+    { what: 'pd-regions', trouble: warning(findings.some(isAboutLoad)) },
     {
       what: 'workload',
       trouble: warning(!knowsQueries),
