@@ -12,7 +12,7 @@ const noStores: Template = {
 
 /** Why a cluster cannot be modelled: it is still a template, one of its counts is above a limit, or its stores were not seen. */
 export function unanswerable(cluster: Cluster, workspace: Workspace): Message | undefined {
-  if (cluster.shown !== undefined && !cluster.instances.some(isTiKV))
+  if (cluster.shown?.unseen.has('store-labels') && !cluster.instances.some(isTiKV))
     return message(noStores, { path: cluster.path });
   return unfilled(cluster, workspace) ?? exceededLimits(cluster)[0]?.message;
 }

@@ -32,6 +32,14 @@ describe('the ConfigMap of a component without config', () => {
   for (const [what, maps, annotations, pd, replicas] of rows)
     it(what, () => assert.equal(clusterOf(maps, annotations, pd)?.replication.maxReplicas.value, replicas));
 
+  it('leaves PD’s settings unknown if the annotation names one that the file lacks', () => {
+    const unseen = (maps: string) => [...(clusterOf(maps, digest)?.shown?.unseen ?? [])];
+    assert.deepEqual(
+      [unseen(''), unseen(configMap('a-pd-1f2e', five))],
+      [['max-replicas', 'location-labels'], []],
+    );
+  });
+
   it('is read for TiKV and TiDB too', () => {
     const { instances = [] } = clusterOf(configMap('a-tikv', 'x = 1') + configMap('a-tidb', 'x = 2')) ?? {};
     assert.deepEqual(

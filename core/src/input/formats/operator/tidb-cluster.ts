@@ -4,16 +4,23 @@ import type { MapNode, Pair, ParsedFile, Place } from '../../../base/text/tree/n
 import { asMap, asScalar, asSequence, find } from '../../../base/text/tree/walk';
 import type { Cluster, Instance, KubernetesIdentity, Section } from '../../cluster/cluster';
 import type { PodSet } from '../../cluster/pod-set';
+import type { Shown } from '../../cluster/shown';
 import { fromFile, type Sourced } from '../../cluster/source';
 import { components, pdServiceRoles } from '../../schemas/operator/tidb-cluster';
 import { readReplication } from '../replication';
 import { versionOf } from '../version';
-import { mountedConfig } from './config/mounted';
+import { digestOf, mountedConfig } from './config/mounted';
 import { jsonType } from './decode';
 import { textAt } from './detect';
 import { podLabels } from './pod-labels';
 import { configsOf, readPods } from './pods';
 import { readScheduling } from './scheduling';
+
+const withoutPdSettings: Shown = {
+  unseen: new Set(['max-replicas', 'location-labels']),
+  seenRoles: new Set(),
+  states: new Map(),
+};
 
 /** Reads a detected TidbCluster; `place` is its document's. */
 export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place): Cluster {
@@ -24,6 +31,7 @@ export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place)
   const instances: Instance[] = [];
   const sections: Section[] = [];
   const podSets: PodSet[] = [];
+  let lacksPdConfigMap = false;
   for (const { key, role, suffix, port } of components) {
     const pair = find(spec, key);
     if (pair === undefined || spec === undefined) continue;
@@ -31,6 +39,7 @@ export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place)
     const component = asMap(pair.value);
     const hasConfig = (jsonType(find(component, 'config')?.value) ?? 'null') !== 'null';
     const mounted = hasConfig ? undefined : mountedConfig(parsed, metadata, key);
+    if (role === 'pd') lacksPdConfigMap = !hasConfig && !mounted && digestOf(metadata, key) !== undefined;
     const pods = readPods({ cluster: name, suffix, role, port, component, spec, pair, annotations, mounted });
     instances.push(...pods);
     if (component === undefined) continue;
@@ -64,6 +73,7 @@ export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place)
     missing: fragment ? missingParts(spec, kubernetes) : [],
     place,
     kubernetes,
+    ...(lacksPdConfigMap && { shown: withoutPdSettings }),
   };
 }
 

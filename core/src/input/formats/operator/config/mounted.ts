@@ -7,6 +7,12 @@ import { objectsOf } from '../kind';
 
 const mounting = ['pd', 'tikv', 'tidb'];
 
+/** The end of the ConfigMap's name, which the chart writes into an annotation. */
+export function digestOf(metadata: MapNode | undefined, component: string): string | undefined {
+  const key = `pingcap.com/${component}.${textAt(metadata, 'name')}-${component}.sha`;
+  return textAt(asMap(find(metadata, 'annotations')?.value), key) || undefined;
+}
+
 /**
  * The TOML in the ConfigMap that TiDB Operator mounts where it writes none itself, if the file has that ConfigMap. Its name is
  * CLUSTER-COMPONENT, and a suffix from an annotation (pkg/controller/controller_utils.go, MemberConfigMapName).
@@ -17,9 +23,8 @@ export function mountedConfig(
   component: string,
 ): YamlNode | undefined {
   if (!mounting.includes(component)) return undefined;
-  const stem = `${textAt(metadata, 'name')}-${component}`;
-  const digest = textAt(asMap(find(metadata, 'annotations')?.value), `pingcap.com/${component}.${stem}.sha`);
-  const name = digest ? `${stem}-${digest}` : stem;
+  const digest = digestOf(metadata, component);
+  const name = [textAt(metadata, 'name'), component, digest].filter(Boolean).join('-');
   const namespace = textAt(metadata, 'namespace');
   const found = documents
     .flatMap(({ root }) => objectsOf(root))
