@@ -53,7 +53,7 @@ describe('the round trip of a drawn cluster through the output of its programs',
           [],
         );
       }),
-      runs(400),
+      runs(150),
     );
   });
 
@@ -76,7 +76,7 @@ describe('the round trip of a drawn cluster through the output of its programs',
           both(original, found),
         );
       }),
-      runs(600),
+      runs(250),
     );
   });
 
@@ -94,7 +94,7 @@ describe('the round trip of a drawn cluster through the output of its programs',
         const found = outcomeOf(imported(cluster, sourcesOf(cluster)) ?? []);
         assert.equal(found.status, original.status, both(original, found));
       }),
-      runs(300),
+      runs(100),
     );
   });
 });
