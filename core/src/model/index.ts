@@ -25,7 +25,7 @@ export {
   statusMarks,
 } from './results/outcome';
 export { percent } from './results/percent';
-export type { ClusterReport, ReportData } from './results/report';
+export type { ClusterReport, ReportData, SeenNode } from './results/report';
 export { resourceNames } from './results/resource';
 export type {
   CheckedFile,
@@ -40,7 +40,6 @@ export type {
   Warned,
 } from './results/results';
 export { withoutSecrets, withoutUrlSecrets } from './results/secrets';
-export type { SeenNode } from './results/seen-nodes';
 export { atLeast, countBySeverity, severities } from './results/severity';
 export type { Figure, SizeResult } from './results/size-result';
 export { recoveryOf } from './results/state';

@@ -3,7 +3,6 @@
 import type { Language } from '../../base/messages/message';
 import type { DocumentKind } from '../../input/cluster/cluster';
 import type { CheckedFile, SimulateResult, SurviveResult } from './results';
-import type { SeenNode } from './seen-nodes';
 import type { SizeResult } from './size-result';
 import type { TopologyNode } from './topology';
 
@@ -21,6 +20,17 @@ export interface MadeBy {
   readonly version: string;
   /** The command line that writes this report; absent in an editor. */
   readonly command?: string;
+}
+
+/** What dumps and pasted output show of a node. */
+export interface SeenNode {
+  readonly id: string;
+  /** Absent where it is up, or not known. */
+  readonly state?: 'down' | 'leaving' | 'gone';
+  /** The measured share of its disk that is in use. */
+  readonly fill?: number;
+  /** Its disk is beyond PD's `low-space-ratio`. */
+  readonly isLowOnSpace?: true;
 }
 
 export interface ClusterReport {

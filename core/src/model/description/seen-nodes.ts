@@ -3,17 +3,8 @@
 import { shownStateOf } from '../../input/cluster/as-running';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { RunningStoreState } from '../../input/cluster/running';
-import type { Description } from '../description/describe';
-
-export interface SeenNode {
-  readonly id: string;
-  /** Absent where it is up, or not known. */
-  readonly state?: 'down' | 'leaving' | 'gone';
-  /** The measured share of its disk that is in use. */
-  readonly fill?: number;
-  /** Its disk is beyond PD's `low-space-ratio`. */
-  readonly isLowOnSpace?: true;
-}
+import type { SeenNode } from '../results/report';
+import type { Description } from './describe';
 
 const storeStates: Readonly<Record<RunningStoreState, SeenNode['state']>> = {
   Up: undefined,
