@@ -7,7 +7,7 @@ const times = (count: number, text: string) => Array.from({ length: count }, () 
 
 /**
  * Left out, because MariaDB differs from MySQL and TiDB there: REFERENCES in a column, UNIQUE beside PRIMARY KEY in one
- * column, and a foreign key with both a constraint's name and an index's.
+ * column, a foreign key with both a constraint's name and an index's, and one with the name of a unique index.
  */
 const grammar: Grammar = {
   first: [
@@ -48,7 +48,7 @@ const grammar: Grammar = {
     'UNIQUE (<columns>)',
     'CONSTRAINT <index> UNIQUE KEY (<columns>)',
     'FOREIGN KEY (<column>) REFERENCES parent (a)',
-    'FOREIGN KEY <index> (<column>) REFERENCES parent (a)',
+    'FOREIGN KEY <foreign> (<column>) REFERENCES parent (a)',
     'CONSTRAINT <foreign> FOREIGN KEY (<column>) REFERENCES parent (a)',
     'FOREIGN KEY (<column>, <column>) REFERENCES parent (a, b) ON DELETE CASCADE',
   ],

@@ -2,8 +2,9 @@
 
 import { message } from '../../../base/messages/message';
 import { indexClause, policyIn, readAlterations, readItem, readOptions } from './clauses';
+import { type Column, packed } from './columns';
 import { messages } from './messages';
-import type { Change, Clause, IfExists, Pattern, TableName } from './script';
+import type { Change, Clause, IfExists, TableName } from './script';
 import { Cursor, splitAtCommas, type Term } from './terms';
 
 const queryStarts = new Set(['SELECT', 'AS', 'WITH']);
@@ -128,14 +129,15 @@ function readCreation(
   if (body === undefined && like === undefined && queryAt < 0) return notUnderstood;
   const options = rest.slice(body === undefined ? 0 : 1, queryAt < 0 ? undefined : queryAt);
   if (body !== undefined && isDumplingView(body, options)) return [{ kind: 'createView', name }];
-  const columns = new Map<string, Pattern>();
+  const own: Column[] = [];
   const clauses = readOptions(options);
   for (const item of splitAtCommas(body ?? [])) {
     for (const clause of readItem(item)) {
-      if (clause.kind === 'addColumn') columns.set(clause.name, clause.pattern);
+      if (clause.kind === 'addColumn') own.push(clause);
       else clauses.push(clause);
     }
   }
+  const columns = packed(own);
   return [
     { kind: 'createTable', name, ifExists, isTemporary, like, hasQuery: queryAt >= 0, columns, clauses },
   ];

@@ -1,6 +1,7 @@
 /** Reads the items of CREATE TABLE and the clauses of ALTER TABLE. Source: the manuals of MySQL 8.4, MariaDB and TiDB. */
 
-import type { Clause, Index, Partition, Pattern } from './script';
+import type { Pattern } from './columns';
+import type { Clause, Index, Partition } from './script';
 import { Cursor, nameOf, splitAtCommas, type Term } from './terms';
 
 const timeTypes = new Set(['DATE', 'DATETIME', 'TIMESTAMP']);

@@ -3,11 +3,12 @@
 import { type Message, message, type Template } from '../../../base/messages/message';
 import type { ImportedTable } from '../inventory';
 import { numbered } from './clauses';
+import { type Columns, type Pattern, packed, unpacked } from './columns';
 import { messages } from './messages';
-import type { Clause, Index, Partition, Pattern } from './script';
+import type { Clause, Index, Partition } from './script';
 
 export interface Definition {
-  columns: ReadonlyMap<string, Pattern>;
+  columns: Columns;
   /** A query made the table, so it may have more columns. */
   readonly hasQuery: boolean;
   /** With the primary key. */
@@ -18,7 +19,7 @@ export interface Definition {
 }
 
 /** A table of columns alone, to which the other items of CREATE TABLE are applied. */
-export function bareDefinition(columns: Definition['columns'], hasQuery: boolean): Definition {
+export function bareDefinition(columns: Columns, hasQuery: boolean): Definition {
   return {
     columns,
     hasQuery,
@@ -76,8 +77,7 @@ function changeIndexes(definition: Definition, clauses: readonly Clause[], refus
 function changeColumns(definition: Definition, clauses: readonly Clause[], refuse: Refuse): void {
   if (!clauses.some(({ kind }) => kind.endsWith('Column'))) return;
   const { hasQuery } = definition;
-  const columns = new Map(definition.columns);
-  definition.columns = columns;
+  const columns = unpacked(definition.columns);
   const additions = clauses.filter((clause) => clause.kind === 'addColumn');
   const added = new Set(additions.map(({ name }) => name));
   const renamed = new Map<string, string>();
@@ -102,6 +102,7 @@ function changeColumns(definition: Definition, clauses: readonly Clause[], refus
   }
   const gone = new Set(removed.filter((name) => !renamed.has(name) && !columns.has(name)));
   for (const [name, pattern] of changed) columns.set(name, pattern);
+  definition.columns = packed([...columns].map(([name, pattern]) => ({ name, pattern })));
   if (removed.length === 0) return;
   // An index loses a column that is dropped, and goes with its last one.
   definition.indexes = definition.indexes.flatMap((index) => {
@@ -204,7 +205,9 @@ export function keysOf({
 }: Definition): Omit<ImportedTable, 'name'> {
   const key = indexes.find(({ kind }) => kind === 'primary');
   const isSharded = shardBits > 0 && key?.clustered !== true;
-  const primary = isSharded ? 'shard_row_id' : columns.get(key?.parts[0]?.column ?? '');
+  const primary = isSharded
+    ? 'shard_row_id'
+    : columns.patterns.find(({ name }) => name === key?.parts[0]?.column)?.pattern;
   const clustered = isSharded || key === undefined ? false : primary === 'auto_random' || key.clustered;
   return {
     indexes: indexes.length - (key === undefined ? 0 : 1),

@@ -1,15 +1,13 @@
 /** What the statements of a schema do, apart from how they are written. Names of columns and indexes are in lower case. */
 
 import type { Message } from '../../../base/messages/message';
+import type { Columns, Pattern } from './columns';
 
 export interface TableName {
   /** Undefined where neither the statement nor a USE names it. */
   readonly database: string | undefined;
   readonly table: string;
 }
-
-/** How the values of a column follow one another, in the plan's words. */
-export type Pattern = 'auto_increment' | 'auto_random' | 'sequential' | undefined;
 
 export interface Index {
   /** Empty until the server would give it one. The primary key is called `primary`. */
@@ -76,7 +74,7 @@ export type Change =
       readonly like: TableName | undefined;
       /** A query adds columns that are not known. */
       readonly hasQuery: boolean;
-      readonly columns: ReadonlyMap<string, Pattern>;
+      readonly columns: Columns;
       /** All but the columns. */
       readonly clauses: readonly Clause[];
     }
