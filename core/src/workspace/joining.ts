@@ -4,28 +4,8 @@ import type { Cluster } from '../input/cluster/cluster';
 import { isDescribedIn } from '../input/cluster/described-in';
 import type { Scenario } from '../input/formats/scenario/scenario';
 import { resolvePath } from './paths';
+import { scenarioTargets } from './scenario-targets';
 import type { Workspace } from './workspace';
-
-/** A cluster, and one that an operation of a scenario on it names. */
-export interface ScenarioTarget {
-  readonly base: Cluster;
-  readonly target: Cluster;
-}
-
-/** What `scaleOut` and `apply` of these scenarios name, as far as the files are among the clusters. */
-export function scenarioTargets(
-  scenarios: readonly Scenario[],
-  clusters: readonly Cluster[],
-): ScenarioTarget[] {
-  return scenarios.flatMap(({ path, topology, events }) => {
-    const named = (name: string | undefined) =>
-      name === undefined ? [] : clusters.filter((cluster) => isDescribedIn(cluster, resolvePath(path, name)));
-    const targets = events.flatMap((event) => (event.kind === 'do' ? named(event.topology?.value) : []));
-    return named(topology?.value).flatMap((base) =>
-      targets.flatMap((target) => (target === base ? [] : [{ base, target }])),
-    );
-  });
-}
 
 /**
  * These clusters without those that are only a later state of another one among them: the target of a scenario's operation,

@@ -19,7 +19,7 @@ import { isRegionKey, withSites } from '../input/formats/operator/domains';
 import { planPath } from '../input/formats/plan/edit';
 import type { Disk, Hardware, HostPlan, Plan, Planned } from '../input/formats/plan/plan';
 import type { Scenario } from '../input/formats/scenario/scenario';
-import { scenarioTargets } from './joining';
+import { scenarioTargets } from './scenario-targets';
 
 /** A plan with the file that it was read from. */
 export interface PlanAtHand {

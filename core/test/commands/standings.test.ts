@@ -358,3 +358,49 @@ describe('a plan that is only a comment', () => {
     );
   });
 });
+
+describe('two stores on a machine whose labels were not seen', () => {
+  const shown = (machines: number, state: string) =>
+    file('display.json', {
+      cluster_meta: { cluster_name: 'shop', cluster_version: 'v8.5.0' },
+      instances: [
+        ...['pd', 'tidb'].flatMap((role) =>
+          [1, 2, 3].map((at) => {
+            const port = role === 'pd' ? 2379 : 4000;
+            return {
+              id: `10.2.0.${at}:${port}`,
+              role,
+              host: `10.2.0.${at}`,
+              ports: `${port}/${port + 1}`,
+              status: 'Up',
+            };
+          }),
+        ),
+        ...hosts.slice(0, machines).flatMap((host, at) =>
+          [20_160, 20_161].map((port) => {
+            const status = at === 1 && port === 20_161 ? state : 'Up';
+            return { id: `${host}:${port}`, role: 'tikv', host, ports: `${port}/${port + 20}`, status };
+          }),
+        ),
+      ],
+    });
+  const rows = [
+    [3, 'Up', 'unknown'],
+    [3, 'Down', 'failed'],
+    [2, 'Up', 'failed'],
+  ] as const;
+  for (const [machines, state, status] of rows) {
+    it(`${machines} machines, one store ${state}: ${status} in every answer`, () => {
+      const files = [shown(machines, state)];
+      const answers = [
+        survive(files),
+        survive(files, { require: 'host' }),
+        simulate(files, { fail: 'machine=10.1.0.1', untilMs: 120_000 }),
+      ];
+      assert.deepEqual(
+        answers.map((answer) => answer.ok && answer.result.outcome.status),
+        [status, status, status],
+      );
+    });
+  }
+});

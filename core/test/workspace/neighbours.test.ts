@@ -68,7 +68,7 @@ describe('which files belong to another one', () => {
     [
       'a.yaml',
       '',
-      'a.plan.yaml a.scenario.yaml state/store.json state/config.json state/members.json state/health.json state/rules.json state/paused-schedulers.json state/evict-leader.json state/grant-leader.json',
+      'a.plan.yaml a.scenario.yaml state/store.json state/config.json state/replication.json state/schedule.json state/members.json state/health.json state/rules.json state/paused-schedulers.json state/evict-leader.json state/grant-leader.json',
     ],
     ['a.plan.yaml', '', 'a.yaml a.yml'],
     ['rules.json', '', 'topology.yaml topology.yml'],

@@ -21,3 +21,17 @@ export function placementDoubt(
   if (standings.storeLabels === 'unknown') return message(messages.storeLabels);
   return standings.locationLabels === 'unknown' ? message(messages.locationLabels, { level }) : undefined;
 }
+
+/**
+ * Whether labels that were not seen could keep every quorum through the loss of any one machine. That takes three replicas
+ * on three machines, and no store that is down already.
+ */
+export function labelsMayPreventOutage({ standings, nodes, view }: Description): boolean {
+  const stores = nodes.filter(({ role }) => role === 'tikv');
+  return (
+    standings.storeLabels === 'unknown' &&
+    view.config.replication.maxReplicas >= 3 &&
+    new Set(stores.map(({ machine }) => machine)).size >= 3 &&
+    !stores.some(({ isDown }) => isDown)
+  );
+}

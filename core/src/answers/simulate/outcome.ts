@@ -25,7 +25,7 @@ import {
   roomAssumptions,
   tidbAssumptions,
 } from '../conditions/assumptions';
-import { placementDoubt } from '../conditions/placement';
+import { labelsMayPreventOutage, placementDoubt } from '../conditions/placement';
 import { type TiflashFailure, tiflashChecks } from '../conditions/tiflash';
 import { perhapsFailed } from '../survive/unknown-location';
 import type { Ending } from './ending';
@@ -221,7 +221,7 @@ function serviceChecks(
 
 /** Where one domain with several stores fails, labels that were not seen decide whether it holds two copies of a Region. */
 function quorumDoubt(
-  { script: { start }, last, failures }: Ending,
+  { script: { start }, failures }: Ending,
   hasOutage: boolean,
   good: readonly Message[],
 ): Trouble | undefined {
@@ -229,10 +229,7 @@ function quorumDoubt(
   if (domain === undefined || others.length > 0) return undefined;
   const stores = domain.nodes.filter(({ role }) => role === 'tikv').length;
   const condition = placementDoubt(start, stores, levelWord(domain.path.replace(/=[^=]*$/, '')));
-  const machinesLeft = new Set(
-    last.serving.filter(({ role }) => role === 'tikv').map(({ machine }) => machine),
-  );
-  const isCertain = hasOutage && (start.standings.storeLabels !== 'unknown' || machinesLeft.size < 2);
+  const isCertain = hasOutage && !labelsMayPreventOutage(start);
   if (condition === undefined || isCertain) return undefined;
   const headlines = [...(hasOutage ? [] : good), message(messages.quorums)];
   return trouble(

@@ -23,7 +23,7 @@ import {
   roomAssumptions,
   tidbAssumptions,
 } from '../conditions/assumptions';
-import { placementDoubt } from '../conditions/placement';
+import { labelsMayPreventOutage, placementDoubt } from '../conditions/placement';
 import { type TiflashFailure, tiflashChecks } from '../conditions/tiflash';
 import type { SurvivalModel } from './model';
 
@@ -190,12 +190,11 @@ function quorumCheck(judged: Judged): Check {
   const { cluster, levels, language } = judged;
   const doubtOf = ({ name, own }: Level) =>
     placementDoubt(cluster, Math.max(0, ...(own?.domains ?? []).map(({ stores }) => stores.length)), name);
-  // Labels that were not seen may prevent an outage, unless every placement has it.
-  const isOpen = (failure: FailureResult, level: Level) =>
-    cluster.standings.storeLabels === 'unknown' && failure.range.low === 0 && doubtOf(level) !== undefined;
+  const isOpen = (level: Level) =>
+    labelsMayPreventOutage(cluster) && !judged.safety?.down.length && doubtOf(level) !== undefined;
   const harm = harmOf(
     judged,
-    (failure, level) => failure.unavailable > 0 && !isOpen(failure, level),
+    (failure, level) => failure.unavailable > 0 && !isOpen(level),
     (failure, level) => outageHeadline(failure, level, language),
   );
   const [doubt] = levels.flatMap((level) => {

@@ -17,7 +17,7 @@ import { overloadMessage, overloadOf } from '../../model/results/overload';
 import { percent } from '../../model/results/percent';
 import type { Safety } from '../../model/results/safety';
 import { stopsService } from '../../model/results/state';
-import { placementDoubt } from '../conditions/placement';
+import { labelsMayPreventOutage, placementDoubt } from '../conditions/placement';
 import { Classes } from './classes';
 import { type Damage, damageOf, failureKeyOf } from './judge';
 import type { SurvivalModel } from './model';
@@ -208,11 +208,12 @@ function harmOf(
   language: Language,
 ): Message | undefined {
   const { shares, range, service } = damage;
+  const mayBePrevented = labelsMayPreventOutage(model.cluster) && model.down.size === 0;
   const isUnknown =
     model.labelsUnknown ||
-    model.cluster.standings.storeLabels === 'unknown' ||
+    mayBePrevented ||
     [model.gone, ...failed].some(({ perhaps }) => perhaps.stores.length > 0);
-  const unavailable = isUnknown ? range.low : shares.unavailable;
+  const unavailable = mayBePrevented ? 0 : isUnknown ? range.low : shares.unavailable;
   if (shares.lost > 0 && !isUnknown) return ofRegions(model, messages.lost, shares.lost, language);
   if (stopsService(service)) return message(service.pd === 'lost' ? messages.pd : messages.tidb);
   if (unavailable > 0) return ofRegions(model, messages.unavailable, unavailable, language);

@@ -23,6 +23,10 @@ const messages = {
     en: 'Survives the loss of any one {levels} and repairs itself.',
     'zh-cn': '可承受任意 1 个 {levels} 故障，并能自动补齐副本。',
   },
+  notTiflash: {
+    en: 'Survives the loss of any one {levels} and repairs itself, except for TiFlash’s replicas.',
+    'zh-cn': '可承受任意 1 个 {levels} 故障，并能自动补齐副本，但 TiFlash 副本除外。',
+  },
   blocked: {
     en: 'Survives the loss of any one {levels}, but cannot repair itself.',
     'zh-cn': '可承受任意 1 个 {levels} 故障，但无法自动补齐副本。',
@@ -99,7 +103,11 @@ function repairTemplate(level: JudgedLevel): Template {
   found.delete('not-needed');
   if (found.has('missing')) return found.size === 1 ? messages.blocked : messages.partly;
   if (found.has('unknown')) return messages.perhaps;
-  return found.has('together') ? messages.together : messages.repairs;
+  if (found.has('together')) return messages.together;
+  const lacksTiflash = singles(level).some(
+    ({ judgement }) => judgement.healing.tiflash?.outcome === 'blocked',
+  );
+  return lacksTiflash ? messages.notTiflash : messages.repairs;
 }
 
 function harmOf(
