@@ -76,7 +76,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     editorCommands.registerCommand('regionwise.restartServer', () => restartServer(session)),
     reports.register(),
     changes.register(),
-    workspace.onDidGrantWorkspaceTrust(() => session.tellTrust()),
+    workspace.onDidGrantWorkspaceTrust(() => session.sendTrust()),
     // The session has logged why a start failed; the next command tries again.
     whenTopologyAppears(() => void session.start().catch(() => undefined)),
   );

@@ -104,7 +104,7 @@ export class Session implements Disposable {
   }
 
   /** From now on the server may run git. */
-  async tellTrust(): Promise<void> {
+  async sendTrust(): Promise<void> {
     const client = await this.started?.catch(() => undefined);
     await client?.sendNotification(trustNotification);
   }

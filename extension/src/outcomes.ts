@@ -29,7 +29,7 @@ const colours: Readonly<Record<OutcomeLine['state'], string>> = {
 
 /** The marks of one file, and the text that they were told of. */
 interface FileMarks {
-  readonly told: readonly OutcomeLine[];
+  readonly lines: readonly OutcomeLine[];
   /** Absent until the file is open. */
   text?: string;
   textNow?: string;
@@ -80,10 +80,10 @@ export class Outcomes implements Disposable {
     // An edit of the scenario outdates the marks too.
     const scenario = failure.scenario === undefined ? [] : [Uri.parse(failure.scenario).toString()];
     for (const file of new Set([...lines.map(fileOf), ...scenario])) {
-      const told = lines.filter((line) => fileOf(line) === file);
+      const stated = lines.filter((line) => fileOf(line) === file);
       const document = workspace.textDocuments.find((each) => each.uri.toString() === file);
       const text = document?.getText();
-      files.set(file, { told, ...(text === undefined ? {} : { text, textNow: text }) });
+      files.set(file, { lines: stated, ...(text === undefined ? {} : { text, textNow: text }) });
     }
     this.drawn.set(uri.toString(), { uri, failure, files, outdated: false });
     this.redraw();
@@ -108,13 +108,13 @@ export class Outcomes implements Disposable {
       const was = drawn.outdated;
       drawn.outdated = !isAsTold && !this.player.follows(drawn.uri);
       if (drawn.outdated !== was) isOther = true;
-      if (drawn.outdated && !was) void this.tellOutdated(drawn);
+      if (drawn.outdated && !was) void this.warnOutdated(drawn);
     }
     // The editor itself keeps what is drawn at its lines.
     if (isOther) this.redraw();
   }
 
-  private async tellOutdated({ uri, failure }: Drawn): Promise<void> {
+  private async warnOutdated({ uri, failure }: Drawn): Promise<void> {
     const again = l10n.t('Simulate Again');
     const name = runName(failure);
     const sentence =
@@ -135,7 +135,7 @@ export class Outcomes implements Disposable {
         file.textNow ??= text;
         // Changed while it was closed: nobody knows where the lines have gone.
         if (file.textNow !== text) return [];
-        return moveMarks(file.told, file.text, text).map((line) => ({ line, fail: runName(drawn.failure) }));
+        return moveMarks(file.lines, file.text, text).map((line) => ({ line, fail: runName(drawn.failure) }));
       });
       for (const state of Object.keys(colours) as OutcomeLine['state'][]) {
         const here = marks.filter(({ line }) => line.state === state);

@@ -123,14 +123,14 @@ export class ScenarioTests implements Disposable {
     for (const file of files) run.enqueued(file);
     for (const file of files) {
       if (token.isCancellationRequested) break;
-      await this.play(run, file, token).catch((error: unknown) => {
+      await this.runFile(run, file, token).catch((error: unknown) => {
         if (!token.isCancellationRequested) run.errored(file, messageAt(file, String(error)));
       });
     }
     run.end();
   }
 
-  private async play(run: TestRun, file: TestItem, token: CancellationToken): Promise<void> {
+  private async runFile(run: TestRun, file: TestItem, token: CancellationToken): Promise<void> {
     run.started(file);
     const fromMs = Date.now();
     const params: SimulateParams = { uri: file.id, scenario: file.id, withoutReport: true };

@@ -43,19 +43,19 @@ export function toCheckResult(analysis: Analysis): CheckResult {
 /** One finding in the reader's language, with ranges as the Language Server Protocol has them. */
 function toFindingResult(finding: Finding, analysis: Analysis): FindingResult {
   const { code, severity, upstreamPath, topic, tags } = finding;
-  const say = (message: Finding['message']) => render(message, analysis.language);
+  const format = (message: Finding['message']) => render(message, analysis.language);
   return {
     code,
     severity,
-    message: say(finding.message),
+    message: format(finding.message),
     range: rangeOf(finding.at, analysis),
     related: finding.related.map((related) => ({
       path: related.at.block.path,
       range: rangeOf(related.at, analysis),
-      message: say(related.message),
+      message: format(related.message),
     })),
     fixes: finding.fixes.map(({ title, safe, edits }) => ({
-      title: say(title),
+      title: format(title),
       safe,
       edits: edits.map((edit) => editResult(edit, analysis)),
     })),

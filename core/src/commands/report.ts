@@ -64,10 +64,10 @@ export function* reporting(
     const made = { ...(yield* clusterReport(cluster, file, analysis)), otherFiles };
     clusters.push(grown.length === 0 ? made : { ...made, scaledOut: Object.fromEntries(grown) });
   }
-  const told = new Set(
+  const stated = new Set(
     clusters.flatMap(({ file, otherFiles }) => [file, ...otherFiles].map(({ path }) => path)),
   );
-  const otherFiles = files.filter(({ path, findings }) => !told.has(path) && findings.length > 0);
+  const otherFiles = files.filter(({ path, findings }) => !stated.has(path) && findings.length > 0);
   return { language, ...options, clusters, otherFiles };
 }
 

@@ -24,9 +24,9 @@ export function sweeper<Item extends object>() {
     const before = kept.get(item);
     if (before !== undefined) return before;
     const heard = judges.map((judge, at) => hear(judge, at, item)).filter((each) => each !== undefined);
-    const said = heard.length === 0 ? nothing : heard;
-    kept.set(item, said);
-    return said;
+    const stated = heard.length === 0 ? nothing : heard;
+    kept.set(item, stated);
+    return stated;
   }
 
   function sweep(items: readonly Item[]): readonly (readonly Judged[])[] {
@@ -34,7 +34,7 @@ export function sweeper<Item extends object>() {
     if (before !== undefined) return before;
     const byJudge: Judged[][] = judges.map(() => []);
     for (const all of each(items, judges.length, saidOf)) {
-      for (const said of all) byJudge[said.judge]?.push(said);
+      for (const stated of all) byJudge[stated.judge]?.push(stated);
     }
     swept.set(items, byJudge);
     return byJudge;
@@ -43,9 +43,9 @@ export function sweeper<Item extends object>() {
   return (judge: Judge<Item>): ((items: readonly Item[]) => Iterable<Violation>) => {
     const at = judges.push(judge) - 1;
     return function* (items) {
-      for (const said of sweep(items)[at] ?? []) {
-        if ('thrown' in said) throw said.thrown;
-        yield* said.violations;
+      for (const stated of sweep(items)[at] ?? []) {
+        if ('thrown' in stated) throw stated.thrown;
+        yield* stated.violations;
       }
     };
   };

@@ -404,3 +404,24 @@ describe('two stores on a machine whose labels were not seen', () => {
     });
   }
 });
+
+describe('a table whose placement policy no file defines', () => {
+  const schema = file('schema.sql', 'CREATE TABLE t (id BIGINT PRIMARY KEY) PLACEMENT POLICY=east;');
+  const rows = [
+    ['one store a machine', [display()], 'ok'],
+    [
+      'two stores a zone',
+      [zoned, file('replication.json', { 'max-replicas': 3, 'location-labels': 'zone,host' })],
+      'unknown',
+    ],
+  ] as const;
+  for (const [name, files, status] of rows) {
+    it(`${name}: the quorums are ${status}, and rest on the policy`, () => {
+      const answer = survive([...files, schema]);
+      assert.ok(answer.ok);
+      const quorums = answer.result.outcome.conditions.find(({ what }) => what === 'quorums');
+      assert.equal(quorums?.status, status);
+      assert.ok(quorums?.rests.includes('SHOW CREATE PLACEMENT POLICY'));
+    });
+  }
+});

@@ -17,8 +17,8 @@ export class Progress {
   }
 
   /** `told`: the share that is done, from 0 to 1; without it, as before. Where nobody knows how much is left, the time spent is told. */
-  reached(told?: number): void {
-    const share = told === undefined ? this.share : Math.max(told, this.share ?? 0);
+  reached(stated?: number): void {
+    const share = stated === undefined ? this.share : Math.max(stated, this.share ?? 0);
     this.share = share;
     const spentMs = this.terminal.nowMs() - this.startMs;
     if (spentMs < this.nextMs) return;

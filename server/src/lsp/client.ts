@@ -36,7 +36,7 @@ export interface Client {
   /** Where the client has the pages of the rules; absent where only the published ones are to be had. */
   readonly rulePages: string | undefined;
   /** Says when folders are opened and closed. */
-  readonly tellsFolders: boolean;
+  readonly sendsFolders: boolean;
   readonly language: Language;
 }
 
@@ -77,7 +77,7 @@ export function readClient(params: InitializeParams): Client {
     hasHierarchicalSymbols: textDocument?.documentSymbol?.hierarchicalDocumentSymbolSupport === true,
     completion: readCompletion(textDocument?.completion),
     rulePages: options.rulePages,
-    tellsFolders: workspace?.workspaceFolders === true,
+    sendsFolders: workspace?.workspaceFolders === true,
     language: toLanguage(options.language ?? params.locale),
   };
 }

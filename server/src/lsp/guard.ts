@@ -7,7 +7,7 @@ export class FailureLog {
 
   constructor(private readonly console: Pick<RemoteConsole, 'error'>) {}
 
-  tell(what: string, failure: unknown): void {
+  report(what: string, failure: unknown): void {
     const detail = failure instanceof Error ? failure.message : String(failure);
     const line = `${what}: ${detail}`;
     if (this.told.has(line) || this.told.size >= 100) return;
@@ -32,7 +32,7 @@ export function guarded<P, R, E = void>(
       const answer = await handle(params, token);
       return token.isCancellationRequested ? cancelled<E>() : answer;
     } catch (failure) {
-      log.tell(method, failure);
+      log.report(method, failure);
       return otherwise(params);
     }
   };

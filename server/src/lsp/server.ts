@@ -138,7 +138,7 @@ function listenTo(session: Session): void {
   );
   connection.onNotification(trustNotification, () => on({ kind: 'trusted' }));
   connection.onInitialized(() => {
-    if (session.client.tellsFolders)
+    if (session.client.sendsFolders)
       connection.workspace.onDidChangeWorkspaceFolders((change) => on({ kind: 'folders-changed', change }));
     registerForNews(session);
     warmUpAhead(session);

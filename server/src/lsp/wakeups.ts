@@ -39,7 +39,7 @@ export function wake(session: Session, wakeup: Wakeup): void {
   try {
     handle(session, wakeup);
   } catch (failure) {
-    session.log.tell(wakeup.kind, failure);
+    session.log.report(wakeup.kind, failure);
   }
 }
 
@@ -219,6 +219,6 @@ function fetchSettings(session: Session, uri: string): void {
     (changed) => {
       if (changed) wake(session, { kind: 'settings-arrived', uri });
     },
-    (failure: unknown) => session.log.tell('workspace/configuration', failure),
+    (failure: unknown) => session.log.report('workspace/configuration', failure),
   );
 }

@@ -23,7 +23,7 @@ export function warmUpAhead({ host, documents, log }: Session): void {
     try {
       analyse([{ path: 'ahead.yaml', text: valueSlip.example.good }], { language: 'en' });
     } catch (failure) {
-      log.tell('warm-up', failure);
+      log.report('warm-up', failure);
     }
   });
 }
@@ -52,7 +52,7 @@ export function warmUp(session: Session, document: OpenDocument): void {
       try {
         round(count);
       } catch (failure) {
-        session.log.tell('warm-up', failure);
+        session.log.report('warm-up', failure);
       }
     });
   pauseBefore(0);

@@ -149,8 +149,8 @@ const handled = /tiflash-|component-removed|claims-appended|config-not-loaded|re
 const harmless = /policy-moves-nothing|storage-class-changed|local-asks-more|webhook/;
 
 const aboutBootstrap: readonly Template[] = [
-  celRules['replicas-before-bootstrap'].said,
-  celRules['bootstrapped-stays'].said,
+  celRules['replicas-before-bootstrap'].template,
+  celRules['bootstrapped-stays'].template,
 ];
 
 function specOf(manifest: Manifest | undefined): MapNode | undefined {

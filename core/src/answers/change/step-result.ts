@@ -52,28 +52,28 @@ export function stepResult(
   language: Language,
 ): Omit<ChangeStep, 'n' | 'lines'> {
   const { kind, args, commands, access, destroys, deletesData, before = [] } = draft;
-  const say = (template: Template) => render(message(template, args), language);
+  const format = (template: Template) => render(message(template, args), language);
   const played = ending?.operations.filter(({ operation }) => draft.operations?.includes(operation)) ?? [];
   const [longest] = played.toSorted((a, b) => durationMs(b) - durationMs(a));
   const limit = ending && longest && bottleneckOf(ending, longest);
   const losses = destroys.map((one) => render(one, language));
   return {
-    title: say(kind.title),
+    title: format(kind.title),
     commands: printedCommands(commands, access),
     before: [
-      ...kind.before.map(say),
+      ...kind.before.map(format),
       ...before.map((one) => render(one, language)),
       ...(kind.isFinal ? [] : losses),
     ],
-    waitFor: say(kind.waitFor),
+    waitFor: format(kind.waitFor),
     minutes: minutesOf(kind.minutes, played, ending?.cluster.data.isAssumed === true),
     bottleneck:
       limit === undefined || kind.bottleneck !== undefined
-        ? say(kind.bottleneck ?? templates.commands)
+        ? format(kind.bottleneck ?? templates.commands)
         : render(limit, language).trim(),
     effect: effectOf(draft, played, ending, language),
-    ifSkipped: say(kind.ifSkipped),
-    undo: [say(kind.undo), ...(kind.isFinal ? [] : losses)].join(punctuation[language].sentence),
+    ifSkipped: format(kind.ifSkipped),
+    undo: [format(kind.undo), ...(kind.isFinal ? [] : losses)].join(punctuation[language].sentence),
     destroys: losses,
     deletesData,
     isFinal: deletesData || kind.isFinal === true,
@@ -119,7 +119,7 @@ function effectOf(
     fill: bytesMoved > 0 && ending !== undefined && knowsFill(ending) ? (played.at(-1)?.fill ?? null) : null,
   };
   const stops = periods.some(({ service }) => stopsService(service));
-  const told: readonly (readonly [Template | undefined, number | boolean | null])[] = [
+  const note: readonly (readonly [Template | undefined, number | boolean | null])[] = [
     [templates.stops, stops],
     [templates.serves, !stops && figures.unavailable === 0],
     [templates.unavailable, figures.unavailable],
@@ -133,7 +133,7 @@ function effectOf(
     [templates.bytes, bytesMoved > 0],
     [templates.fill, figures.fill],
   ];
-  const messages = told.flatMap(([template, value]): Message[] =>
+  const messages = note.flatMap(([template, value]): Message[] =>
     template === undefined || !value
       ? []
       : [message(template, { share: percent(Number(value), language), bytes: printBytes(bytesMoved) })],

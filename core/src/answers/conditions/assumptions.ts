@@ -17,6 +17,10 @@ const messages = {
 /** The usual value of each fact that a running cluster may hide. */
 const usualValues: Partial<Record<Fact, Template>> = {
   replicas: { en: 'PD keeps 3 replicas', 'zh-cn': 'PD 维持 3 副本' },
+  policies: {
+    en: 'the tables’ placement policies keep the default rules',
+    'zh-cn': '各表的放置策略与默认规则一致',
+  },
   storeStates: { en: 'all stores are up', 'zh-cn': '所有 store 均正常' },
   memberStates: { en: 'all PD members are up', 'zh-cn': '所有 PD 成员均正常' },
   storeLabels: { en: 'no two machines fail together', 'zh-cn': '任意两台机器不会同时故障' },
@@ -35,7 +39,7 @@ export function assumedFacts({ standings }: Description, ...facts: Fact[]): Assu
 /** Where the copies are, and which of them are there. */
 export function quorumAssumptions(cluster: Description): Assumption[] {
   return [
-    ...assumedFacts(cluster, 'replicas', 'storeStates', 'storeLabels', 'locationLabels', 'rules'),
+    ...assumedFacts(cluster, 'replicas', 'policies', 'storeStates', 'storeLabels', 'locationLabels', 'rules'),
     ...nodeAssumptions(cluster, 'tikv'),
   ];
 }

@@ -5,6 +5,7 @@ import type { Description } from '../../model/description/describe';
 
 const messages = {
   storeLabels: { en: 'the stores’ labels keep the copies apart', 'zh-cn': 'store 标签能将副本分散开' },
+  policies: { en: 'the placement policies keep the copies apart', 'zh-cn': '放置策略能将副本分散开' },
   locationLabels: { en: 'location-labels lists {level}', 'zh-cn': 'location-labels 包含 {level}' },
 } satisfies Record<string, Template>;
 
@@ -19,6 +20,7 @@ export function placementDoubt(
 ): Message | undefined {
   if (stores < 2) return undefined;
   if (standings.storeLabels === 'unknown') return message(messages.storeLabels);
+  if (standings.policies === 'unknown') return message(messages.policies);
   return standings.locationLabels === 'unknown' ? message(messages.locationLabels, { level }) : undefined;
 }
 

@@ -205,8 +205,9 @@ function storeObstacles(explainer: Explainer, store: Store): readonly Obstacle[]
       ];
       const [low] = refusals(view, [storageThresholdFilter], 'target', store);
       const isEvicted = store.evictedAsSlow;
-      const told = isEvicted ? messages.slowEvicted : messages.slow;
-      const slow = isEvicted || isSlow(store) ? [found('store-slow', told, { score: store.slowScore })] : [];
+      const stated = isEvicted ? messages.slowEvicted : messages.slow;
+      const slow =
+        isEvicted || isSlow(store) ? [found('store-slow', stated, { score: store.slowScore })] : [];
       if (low === undefined) return [...own, ...slow];
       return [
         ...own,

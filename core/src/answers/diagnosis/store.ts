@@ -83,14 +83,14 @@ export function whyStore(
 ): StoreAnswer {
   const { view, rules } = explainer.cluster;
   const explained = explainStore(view, store);
-  const told = (list: (typeof explained)['takesRegions']) =>
+  const stated = (list: (typeof explained)['takesRegions']) =>
     list.map((refusal) => explainer.refusal(refusal));
   const ofRules = (rules?.rules ?? []).map((rule) => ruleOf(explainer, rule, store));
   const isOpen = areRulesOpen(explainer.cluster, node) && !ofRules.some(({ matches }) => matches);
   const missing =
     rules === undefined || isOpen ? [] : missingRules(explainer, ofRules, mayLead(rules, store));
-  const takesPeers = [...missing.filter(({ code }) => code === 'no-rule'), ...told(explained.takesRegions)];
-  const takesLeaders = [...missing, ...told(explained.takesLeaders)];
+  const takesPeers = [...missing.filter(({ code }) => code === 'no-rule'), ...stated(explained.takesRegions)];
+  const takesLeaders = [...missing, ...stated(explained.takesLeaders)];
   const why: StoreWhy = {
     ...explainer.store(store.id),
     role: node.role,
@@ -102,8 +102,8 @@ export function whyStore(
     peers: store.regionCount,
     takesPeers,
     takesLeaders,
-    givesPeers: told(explained.givesRegions),
-    givesLeaders: told(explained.givesLeaders),
+    givesPeers: stated(explained.givesRegions),
+    givesLeaders: stated(explained.givesLeaders),
     rules: ofRules,
     limits: limitsOf(explainer, store, node.role === 'tiflash'),
     schedulers: schedulersWhy(explainer, circumstances, index, store.id),

@@ -94,8 +94,8 @@ export function timeline(
 ): SimulatedEvent[] {
   const { stage, script, language, horizonMs } = ending;
   const events: SimulatedEvent[] = [];
-  const add: Add = (tMs, told, subject, step) => {
-    const what = render('template' in told ? told : message(told), language);
+  const add: Add = (tMs, messages, subject, step) => {
+    const what = render('template' in messages ? messages : message(messages), language);
     if (tMs <= horizonMs)
       events.push({ tMs, what, subject, ...(step?.line === undefined ? {} : { line: step.line }) });
   };

@@ -160,7 +160,7 @@ function hasCaseDrift({ locations, isolationIndex }: RulePart): boolean {
 
 function noteLocations({ where, levels }: SurvivalModel, note: AddAssumption, language: Language): void {
   for (const kind of ['pd', 'tidb'] as const) {
-    const told = new Set<string>();
+    const stated = new Set<string>();
     for (const { level, domains } of levels) {
       const unknown = [...new Set(domains.flatMap(({ perhaps }) => perhaps[kind]))].sort((a, b) => a - b);
       const names = listed(
@@ -168,8 +168,8 @@ function noteLocations({ where, levels }: SurvivalModel, note: AddAssumption, la
         language,
       );
       // Who stands in no known zone stands in no known rack either.
-      if (unknown.length === 0 || told.has(names)) continue;
-      told.add(names);
+      if (unknown.length === 0 || stated.has(names)) continue;
+      stated.add(names);
       note(messages.placeUnknown, { role: kind === 'pd' ? 'PD' : 'TiDB', names, level });
     }
   }

@@ -104,19 +104,23 @@ export function healingOf(
 ): Healing & Pick<HeldUp, 'usedBytes'> {
   const { placed } = model;
   const { hit, shares, most, pd } = failure;
-  const say = (parts: readonly Message[]) =>
+  const format = (parts: readonly Message[]) =>
     parts.map((part) => render(part, language)).join(language === 'en' ? ' ' : '');
-  if (most === 0) return { outcome: 'not-needed', copies: placed, reason: say([message(messages.none)]) };
+  if (most === 0) return { outcome: 'not-needed', copies: placed, reason: format([message(messages.none)]) };
   const fewest = Math.max(0, placed - most);
   const quorum = placed - breaking(placed) + 1;
   if (pd === 'lost') {
     const copies = shares.degraded > 0 ? Math.max(fewest, quorum) : fewest;
-    return { outcome: 'blocked', copies, reason: say([message(messages.noPd)]) };
+    return { outcome: 'blocked', copies, reason: format([message(messages.noPd)]) };
   }
   const noQuorum = shares.unavailable > 0 ? [message(messages.noQuorum)] : [];
-  if (shares.degraded === 0) return { outcome: 'no-quorum', copies: fewest, reason: say(noQuorum) };
+  if (shares.degraded === 0) return { outcome: 'no-quorum', copies: fewest, reason: format(noQuorum) };
   const repair = repairByDomains(model, hit, language);
-  const reason = say([...noQuorum, repair.why, ...(pd === 'unknown' ? [message(messages.perhapsPd)] : [])]);
+  const reason = format([
+    ...noQuorum,
+    repair.why,
+    ...(pd === 'unknown' ? [message(messages.perhapsPd)] : []),
+  ]);
   const outcome = noQuorum.length > 0 ? 'no-quorum' : repair.outcome;
   const { copies, lacking, usedBytes } = repair;
   return { outcome, copies, ...(lacking === undefined ? {} : { lacking }), reason, usedBytes };

@@ -77,7 +77,7 @@ function numbered(signs: readonly string[]): readonly string[] {
 }
 
 /** A tree knows the stores of one machine in one pool by one mark. */
-export function tellsApart({ root, marks }: PlacementTree): boolean {
+export function distinguishes({ root, marks }: PlacementTree): boolean {
   const isPlain = (node: PlacementNode): boolean =>
     node.machines.every((machine) => new Set(machine.map((store) => marks[store])).size <= 1) &&
     node.children.every(isPlain);

@@ -27,12 +27,12 @@ import { type SurvivalClass, survivalClasses } from './data-classes';
 import { Equivalence } from './equivalence';
 import {
   countGroups,
+  distinguishes,
   marksOf,
   memberSigns,
   refined,
   type StoresByState,
   signsOf,
-  tellsApart,
   tornMachines,
 } from './marks';
 
@@ -195,7 +195,7 @@ function modelOf(ground: Ground, data: SurvivalClass): SurvivalModel {
     tree,
     gone: ground.gone,
     equivalence: new Equivalence(tree, memberSigns(where, cluster, { ...ground.gone, stores: [...down] })),
-    isSymmetric: isNested && labelLists.size <= 1 && tellsApart(tree),
+    isSymmetric: isNested && labelLists.size <= 1 && distinguishes(tree),
     parts,
     nowhere,
     replicas: voting.reduce((sum, { copies }) => sum + copies, 0),

@@ -50,10 +50,10 @@ export function commentCompletions(
 function wordsFor(
   text: string,
   language: Language,
-  told: () => readonly string[],
+  stated: () => readonly string[],
 ): { readonly typed: string; readonly words: readonly Word[] } {
   const silenced = silence.exec(text);
-  if (silenced !== null) return { typed: silenced[2] ?? '', words: codes(told(), language) };
+  if (silenced !== null) return { typed: silenced[2] ?? '', words: codes(stated(), language) };
   const [, typedVersion] = version.exec(text) ?? [];
   if (typedVersion !== undefined) {
     return { typed: typedVersion, words: ltsReleases.map((label) => ({ label, detail: '' })) };

@@ -32,17 +32,17 @@ export function storeDoubts(
   if (store === undefined || node === undefined) return [];
   const { view, rules } = described;
   const explainer = new Explainer(described, language);
-  const tell = (template: Template, why: string): Message => message(template, { store: node.id, why });
+  const report = (template: Template, why: string): Message => message(template, { store: node.id, why });
   if (rules?.rules.every(({ labelConstraints }) => !matchesConstraints(store, labelConstraints)) === true) {
     // TiFlash gets its rule from TiDB with the first replica.
-    return node.role === 'tiflash' ? [] : [render(tell(messages.noRule, ''), language)];
+    return node.role === 'tiflash' ? [] : [render(report(messages.noRule, ''), language)];
   }
   const { takesRegions, takesLeaders } = explainStore(view, store);
-  const peers = takesRegions.map((refusal) => tell(messages.noPeer, explainer.refusal(refusal).sentence));
+  const peers = takesRegions.map((refusal) => report(messages.noPeer, explainer.refusal(refusal).sentence));
   const known = new Set(takesRegions.map(({ code }) => code));
   const leaders = node.role === 'tikv' ? takesLeaders.filter(({ code }) => !known.has(code)) : [];
   return [
     ...peers,
-    ...leaders.map((refusal) => tell(messages.noLeader, explainer.refusal(refusal).sentence)),
+    ...leaders.map((refusal) => report(messages.noLeader, explainer.refusal(refusal).sentence)),
   ].map((sentence) => render(sentence, language));
 }

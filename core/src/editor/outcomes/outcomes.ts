@@ -139,7 +139,7 @@ function serverOutcomes(
   format: (template: Template, args?: Readonly<Record<string, string | number>>) => string,
   language: Language,
 ): (instance: Instance) => Outcome {
-  const told = (id: string, state: OutcomeState, text: string): Outcome => {
+  const stated = (id: string, state: OutcomeState, text: string): Outcome => {
     return { id, state, text, detail: text === '' ? format(messages.serves) : text };
   };
   const perhaps = new Set(perhapsFailed);
@@ -158,24 +158,24 @@ function serverOutcomes(
     };
     const name = roleNames[role];
     if (end.failed.has(id)) {
-      return told(
+      return stated(
         id,
         'failed',
         name === undefined ? format(messages.gone) : format(messages.goneOf, { ...countAt(end), role: name }),
       );
     }
-    if (perhaps.has(id)) return told(id, 'filling', format(messages.perhaps));
+    if (perhaps.has(id)) return stated(id, 'filling', format(messages.perhaps));
     const counts = times.map(countAt);
     const minority = counts.find(({ left, count }) => left <= count / 2);
     if (role === 'pd' && minority !== undefined)
-      return told(id, 'full', format(messages.noMajority, minority));
+      return stated(id, 'full', format(messages.noMajority, minority));
     const before = all.filter((each) => !joining.has(each.id)).length;
     const fewest = Math.min(...counts.map(({ left }) => left));
     if ((role === 'tidb' || role === 'tiproxy') && fewest < before) {
       const args = { before: percent(1 / before, language), after: percent(1 / fewest, language) };
-      return told(id, 'grows', format(messages.connections, args));
+      return stated(id, 'grows', format(messages.connections, args));
     }
-    return told(id, 'same', '');
+    return stated(id, 'same', '');
   };
 }
 

@@ -20,7 +20,7 @@ export interface ElectionTimes {
 /** A kind of Region: its share of all, from 0 to 1, and how one is played. */
 export interface Kind {
   readonly share: number;
-  readonly play: (random: RandomStream) => Trial;
+  readonly run: (random: RandomStream) => Trial;
 }
 
 const maxTrials = 200;
@@ -30,7 +30,7 @@ const mostEvents = 30_000;
 
 /** Plays Regions of each kind; fewer where one takes many events. */
 export function distributionOf(seed: number, kinds: readonly Kind[]): ElectionTimes {
-  const samples = kinds.flatMap(({ share, play }, at) => {
+  const samples = kinds.flatMap(({ share, run: play }, at) => {
     const { ms, events } = play(randomStream(seed, `kind ${at}, first`));
     const affordable = Math.max(minTrials, Math.min(maxTrials, mostEvents / Math.max(events, 1)));
     const plays = Math.ceil(affordable * share);

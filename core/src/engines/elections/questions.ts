@@ -85,8 +85,8 @@ function failoverTimes({
     isPowerCut: how === 'power',
   };
   return distributionOf(seed, [
-    { share: 1 - quietShare, play: (random) => simulateFailover({ ...failover, written: true }, random) },
-    { share: quietShare, play: (random) => simulateFailover({ ...failover, written: false }, random) },
+    { share: 1 - quietShare, run: (random) => simulateFailover({ ...failover, written: true }, random) },
+    { share: quietShare, run: (random) => simulateFailover({ ...failover, written: false }, random) },
   ]);
 }
 
@@ -102,7 +102,7 @@ function comebackTimes({
   isPowerCut = false,
 }: ReturnQuestion): ElectionTimes {
   const comeback = { settings, voters, survivors, returning, isPowerCut };
-  return distributionOf(seed, [{ share: 1, play: (random) => simulateComeback(comeback, random) }]);
+  return distributionOf(seed, [{ share: 1, run: (random) => simulateComeback(comeback, random) }]);
 }
 
 /** Runs Raft groups for a question. */

@@ -60,16 +60,16 @@ export function derivationLines(
 ): string[] {
   const lines: string[] = [];
   const signs = punctuation[language];
-  const told = new Set<string>();
-  const tell = (node: Derivation, depth: number): void => {
+  const stated = new Set<string>();
+  const report = (node: Derivation, depth: number): void => {
     const value = printFigureInterval(node, node.unit, family);
     const given = node.source === '' ? render({ template: words.given, args: {} }, language) : node.source;
     const formula = node.children.length === 0 ? signs.remark(given) : ` = ${node.expression}`;
     lines.push('  '.repeat(depth) + node.title + signs.colon + value + formula);
-    if (told.has(node.name) || depth >= depthLimit) return;
-    told.add(node.name);
-    for (const child of node.children) tell(child, depth + 1);
+    if (stated.has(node.name) || depth >= depthLimit) return;
+    stated.add(node.name);
+    for (const child of node.children) report(child, depth + 1);
   };
-  tell(derivation, 0);
+  report(derivation, 0);
   return lines;
 }

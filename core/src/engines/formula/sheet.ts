@@ -123,20 +123,20 @@ export class Sheet {
     const value = this.value(name);
     if (value === undefined || left.nodes === 0) return undefined;
     left.nodes--;
-    const say = (said: Template | string) =>
-      typeof said === 'string' ? said : render({ template: said, args: {} }, language);
+    const format = (messages: Template | string) =>
+      typeof messages === 'string' ? messages : render({ template: messages, args: {} }, language);
     const entry = this.entries.get(name);
     if (entry === undefined) {
       const title = this.inputs.get(name)?.title ?? { en: name, 'zh-cn': name };
       const { source = '', from = [] } = this.given.get(name) ?? {};
       const children = this.deriveAll(from, language, left);
-      const expression = children.length === 0 ? '' : say(source);
+      const expression = children.length === 0 ? '' : format(source);
       return {
         name,
         ...value,
-        title: say(title),
+        title: format(title),
         expression,
-        source: say(source),
+        source: format(source),
         explanation: '',
         children,
       };
@@ -144,10 +144,10 @@ export class Sheet {
     return {
       name,
       ...value,
-      title: say(entry.title),
+      title: format(entry.title),
       expression: entry.text,
-      source: say(entry.source),
-      explanation: say(entry.explanation),
+      source: format(entry.source),
+      explanation: format(entry.explanation),
       children: this.deriveAll([...new Set(entry.parts.flatMap(namesIn))], language, left),
     };
   }

@@ -32,7 +32,7 @@ export function kubernetesFile(
   language: Language,
 ): string {
   const { machines, zones, hasZones, stores, copies, isolation, version } = layout;
-  const say = (word: Parameters<typeof comment>[0], column: number, args = {}) =>
+  const format = (word: Parameters<typeof comment>[0], column: number, args = {}) =>
     comment(word, language, column, args);
   const count = (role: 'pd' | 'tidb') => machines.filter((machine) => machine[role]).length;
   const levels = hasZones ? [zoneKey, hostKey] : [hostKey];
@@ -46,54 +46,54 @@ export function kubernetesFile(
     'spec:',
     `  version: ${version}`,
     '  timezone: UTC',
-    ...say('retain', 2),
+    ...format('retain', 2),
     '  pvReclaimPolicy: Retain',
     '  enableDynamicConfiguration: true',
     '  configUpdateStrategy: RollingUpdate',
-    ...say('spread', 2),
+    ...format('spread', 2),
     '  topologySpreadConstraints:',
     ...levels.map((key) => `    - topologyKey: ${key}`),
-    ...(hasZones ? zoneLines(zones, wishes.zones.given === undefined ? say('zoneNames', 16) : []) : []),
+    ...(hasZones ? zoneLines(zones, wishes.zones.given === undefined ? format('zoneNames', 16) : []) : []),
   ];
-  const hint = say('tiflash', 4, { labels: labels.map((key) => JSON.stringify(key)).join(', ') });
+  const hint = format('tiflash', 4, { labels: labels.map((key) => JSON.stringify(key)).join(', ') });
   const tiflash = (mode: TiFlashMode) =>
     tiflashLines(
       layout,
       mode,
       pods.tiflash,
       mode === 'compute' ? [] : hint,
-      say('bucket', 8, { policy: policyFileName }),
+      format('bucket', 8, { policy: policyFileName }),
     );
   return [
-    ...say(survivalWords[wishes.survive], 0, { machines: machines.length, zones: zones.length }),
-    ...say('deploy', 0),
+    ...format(survivalWords[wishes.survive], 0, { machines: machines.length, zones: zones.length }),
+    ...format('deploy', 0),
     '#   kubectl create namespace tidb',
     `#   kubectl apply -f ${shellWord(name)}`,
     ...header('tidb'),
     '  pd:',
     '    baseImage: pingcap/pd',
-    ...(stores < replicas ? [] : say(copies > replicas ? 'fiveMembers' : 'members', 4)),
+    ...(stores < replicas ? [] : format(copies > replicas ? 'fiveMembers' : 'members', 4)),
     `    replicas: ${count('pd')}`,
-    ...say('failover', 4),
+    ...format('failover', 4),
     '    maxFailoverCount: 0',
     ...resources(pods.pd),
     '    config: |',
     '      [replication]',
-    ...say(stores < replicas ? 'oneCopy' : copies > replicas ? 'fiveCopies' : 'copies', 6),
+    ...format(stores < replicas ? 'oneCopy' : copies > replicas ? 'fiveCopies' : 'copies', 6),
     `      max-replicas = ${stores < replicas ? 1 : copies}`,
-    ...say(hasZones ? 'zoneLevels' : 'hostLevel', 6),
+    ...format(hasZones ? 'zoneLevels' : 'hostLevel', 6),
     `      location-labels = [${labels.map((key) => JSON.stringify(key)).join(', ')}]`,
     ...(isolation === 'host'
       ? []
       : [
-          ...say('wideIsolation', 6, { level: isolation }),
+          ...format('wideIsolation', 6, { level: isolation }),
           `      isolation-level = "${isolation === 'zone' ? zoneKey : regionKey}"`,
         ]),
     '  tikv:',
     '    baseImage: pingcap/tikv',
     `    replicas: ${stores}`,
     '    maxFailoverCount: 0',
-    ...say('memoryLimit', 4),
+    ...format('memoryLimit', 4),
     ...resources(pods.tikv),
     '    config: {}',
     '  tidb:',
@@ -109,7 +109,7 @@ export function kubernetesFile(
           '      disaggregated-tiflash = true',
           ...tiflash('write'),
           '---',
-          ...say('computePart', 0),
+          ...format('computePart', 0),
           ...header('tidb-compute'),
           '  cluster:',
           '    name: tidb',

@@ -12,7 +12,7 @@ import { type Purpose, replicas } from './wishes';
 export function tiupFile(layout: Layout, wishes: Purpose, name: string, language: Language): string {
   const { machines, hasZones, copies, version, split, tidbMemoryBytes } = layout;
   const hasAllInEachZone = hasZones && layout.zones.length <= copies;
-  const say = (word: Parameters<typeof comment>[0], column: number, args = {}) =>
+  const format = (word: Parameters<typeof comment>[0], column: number, args = {}) =>
     comment(word, language, column, args);
   const section = (
     key: string,
@@ -29,9 +29,9 @@ export function tiupFile(layout: Layout, wishes: Purpose, name: string, language
   const tidbLimit = ({ tikv, pd }: Machine) =>
     tikv ? '24G' : pd && tidbMemoryBytes !== undefined && `${Math.floor(tidbMemoryBytes / mib)}M`;
   return lines([
-    ...say(survivalWords[wishes.survive], 0, { machines: machines.length, zones: layout.zones.length }),
-    ...(wishes.machines.given === undefined ? say('exampleAddresses', 0) : []),
-    ...say('deploy', 0),
+    ...format(survivalWords[wishes.survive], 0, { machines: machines.length, zones: layout.zones.length }),
+    ...(wishes.machines.given === undefined ? format('exampleAddresses', 0) : []),
+    ...format('deploy', 0),
     `#   tiup cluster check ${shellWord(name)} --user root`,
     `#   tiup cluster deploy NAME ${version} ${shellWord(name)} --user root`,
     `# regionwise: version=${version}`,
@@ -44,33 +44,33 @@ export function tiupFile(layout: Layout, wishes: Purpose, name: string, language
     '',
     'server_configs:',
     '  pd:',
-    ...replicationLines(layout, say),
+    ...replicationLines(layout, format),
     ...(layout.isShared
-      ? ['  tikv:', ...say('sharedMemory', 4), '    storage.block-cache.capacity: 20GiB']
+      ? ['  tikv:', ...format('sharedMemory', 4), '    storage.block-cache.capacity: 20GiB']
       : []),
     ...(split === undefined
       ? []
-      : ['  tikv:', ...say('severalStores', 4, { stores: split.stores }), ...shareLines(split)]),
+      : ['  tikv:', ...format('severalStores', 4, { stores: split.stores }), ...shareLines(split)]),
     ...(isOnS3(layout)
       ? [
           '  tidb:',
           '    disaggregated-tiflash: true',
           '  tiflash:',
-          ...say('bucket', 4, { policy: policyFileName }),
+          ...format('bucket', 4, { policy: policyFileName }),
           ...Object.entries(s3Settings).map(([key, value]) => `    storage.s3.${key}: ${value}`),
         ]
       : []),
     '',
-    ...(layout.stores < replicas ? [] : say(copies > replicas ? 'fiveMembers' : 'members', 0)),
+    ...(layout.stores < replicas ? [] : format(copies > replicas ? 'fiveMembers' : 'members', 0)),
     ...section('pd_servers', 'pd'),
     '',
-    ...say(layout.stores < replicas ? 'oneTidb' : 'tidb', 0),
-    ...(tidbMemoryBytes === undefined ? [] : say('besidePd', 0)),
+    ...format(layout.stores < replicas ? 'oneTidb' : 'tidb', 0),
+    ...(tidbMemoryBytes === undefined ? [] : format('besidePd', 0)),
     ...section('tidb_servers', 'tidb', (machine) =>
       tidbLimit(machine) ? ['    resource_control:', `      memory_limit: ${tidbLimit(machine)}`] : [],
     ),
     '',
-    ...say(hasAllInEachZone ? 'storesInZones' : layout.stores < replicas ? 'oneStore' : 'stores', 0),
+    ...format(hasAllInEachZone ? 'storesInZones' : layout.stores < replicas ? 'oneStore' : 'stores', 0),
     ...section('tikv_servers', 'tikv', (machine, index) =>
       layout.stores < replicas
         ? []
@@ -85,7 +85,7 @@ export function tiupFile(layout: Layout, wishes: Purpose, name: string, language
     '',
     ...(machines.some(({ tiflash }) => tiflash)
       ? [
-          ...say('tiflash', 0, {
+          ...format('tiflash', 0, {
             labels: levelsOf(layout)
               .map((level) => `"${level}"`)
               .join(', '),
@@ -146,18 +146,18 @@ type Lines = (machine: Machine, index: number) => readonly string[];
 
 function replicationLines(
   layout: Layout,
-  say: (word: Parameters<typeof comment>[0], column: number, args?: Arguments) => readonly string[],
+  format: (word: Parameters<typeof comment>[0], column: number, args?: Arguments) => readonly string[],
 ): readonly string[] {
   const { hasZones, stores, zones, copies, isolation, machines } = layout;
-  if (stores < replicas) return [...say('oneCopy', 4), '    replication.max-replicas: 1'];
+  if (stores < replicas) return [...format('oneCopy', 4), '    replication.max-replicas: 1'];
   const isolated = [
-    ...say(isolation === 'host' ? 'isolation' : 'wideIsolation', 4, { level: isolation }),
+    ...format(isolation === 'host' ? 'isolation' : 'wideIsolation', 4, { level: isolation }),
     `    replication.isolation-level: ${isolation}`,
   ];
   return [
-    ...say(copies > replicas ? 'fiveCopies' : 'copies', 4),
+    ...format(copies > replicas ? 'fiveCopies' : 'copies', 4),
     `    replication.max-replicas: ${copies}`,
-    ...say(
+    ...format(
       hasZones
         ? 'zoneLevels'
         : zones.length > 1

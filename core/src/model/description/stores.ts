@@ -239,17 +239,17 @@ function silentMs(
   nowMs: number,
   maxStoreDownMs: number,
 ): number {
-  const told = heartbeatMs === undefined ? undefined : nowMs - heartbeatMs;
+  const stated = heartbeatMs === undefined ? undefined : nowMs - heartbeatMs;
   switch (state) {
     case 'Up':
-      return Math.min(told ?? 0, disconnectedAfterMs);
+      return Math.min(stated ?? 0, disconnectedAfterMs);
     case 'Disconnected':
-      return Math.min(Math.max(told ?? 0, disconnectedAfterMs + 1), maxStoreDownMs);
+      return Math.min(Math.max(stated ?? 0, disconnectedAfterMs + 1), maxStoreDownMs);
     case 'Down':
-      return Math.max(told ?? 0, maxStoreDownMs + 1);
+      return Math.max(stated ?? 0, maxStoreDownMs + 1);
     case 'Offline':
     case 'Tombstone':
-      return told ?? 0;
+      return stated ?? 0;
   }
 }
 

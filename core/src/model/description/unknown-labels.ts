@@ -80,13 +80,13 @@ export function knownIsolation(
     const upTo = locationLabels.slice(0, Math.max(0, locationLabels.indexOf(isolationLevel)) + 1);
     return upTo.some((label) => unknown.includes(label));
   };
-  const told = <T extends Isolation>(one: T): T => (isOpen(one) ? { ...one, isolationLevel: '' } : one);
+  const stated = <T extends Isolation>(one: T): T => (isOpen(one) ? { ...one, isolationLevel: '' } : one);
   const { replication, schedule } = config;
   const open = (rules?.rules ?? defaultRules(replication, schedule.enableWitness)).filter(isOpen);
   if (open.length === 0) return { config, rules, open };
-  const known = rules === undefined ? undefined : ruleSet(rules.rules.map(told), rules.groups);
+  const known = rules === undefined ? undefined : ruleSet(rules.rules.map(stated), rules.groups);
   return {
-    config: { ...config, replication: told(replication) },
+    config: { ...config, replication: stated(replication) },
     rules: known?.ok === true ? known.value : rules,
     open,
   };

@@ -39,7 +39,7 @@ export function workloadInputs(
   const data = dataOf(plan, measured, regionBytes, copies);
   if (data !== undefined) {
     give('data', data.value, data.source);
-    assumptions.push(message(data.said));
+    assumptions.push(message(data.template));
   }
   const tables = sizedTables(plan?.workload.tables ?? [], data?.value.mid, sizes);
   const qps = plan?.workload.qps ?? plan?.observed.qps;
@@ -67,7 +67,7 @@ export function workloadInputs(
 interface Data {
   readonly value: Interval;
   readonly source: Template;
-  readonly said: Template;
+  readonly template: Template;
 }
 
 /** As PD counts it, else as given; else from the tables, else from what was measured. */
@@ -78,25 +78,25 @@ function dataOf(
   copies: number,
 ): Data | undefined {
   if (dataBytes !== undefined) {
-    return { value: exactly(dataBytes), source: sources.counted, said: assumed.dataCounted };
+    return { value: exactly(dataBytes), source: sources.counted, template: assumed.dataCounted };
   }
   if (plan?.workload.data !== undefined) {
     const { data, dataFrom } = plan.workload;
     return dataFrom === undefined
-      ? { value: data.value, source: sources.plan, said: assumed.indexesIncluded }
-      : { value: data.value, source: sources.converted, said: otherSizes[dataFrom].assumption };
+      ? { value: data.value, source: sources.plan, template: assumed.indexesIncluded }
+      : { value: data.value, source: sources.converted, template: otherSizes[dataFrom].assumption };
   }
   const sizes = plan?.workload.tables.map(tableBytes) ?? [];
   if (sizes.length > 0 && sizes.every((size) => size !== undefined)) {
-    return { value: add(sizes), source: sources.plan, said: assumed.dataFromTables };
+    return { value: add(sizes), source: sources.plan, template: assumed.dataFromTables };
   }
   if (regions !== undefined) {
     const value = times(regions.value, exactly(regionBytes));
-    return { value, source: sourceOf(regions), said: assumed.dataFromRegions };
+    return { value, source: sourceOf(regions), template: assumed.dataFromRegions };
   }
   if (usedBytes === undefined) return undefined;
   const value = times(times(usedBytes.value, exactly(1 / copies)), dataPerDiskByte);
-  return { value, source: sourceOf(usedBytes), said: assumed.dataFromUse };
+  return { value, source: sourceOf(usedBytes), template: assumed.dataFromUse };
 }
 
 export function sourceOf({ isCounted }: Measurement): Template {

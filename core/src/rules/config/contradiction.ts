@@ -48,13 +48,13 @@ lease，Region 分裂大小不能超过其最大大小。实例的配置会叠�
       keys.some((key) => findSetting(cluster, context, component, key).length > 0);
     const components = new Set(relations.filter(isSet).map(({ component }) => component));
     if (components.size === 0) return;
-    const told = new Map<Relation, Set<ConfigEntry>>();
+    const stated = new Map<Relation, Set<ConfigEntry>>();
     for (const maps of configurations(cluster, components)) {
       for (const { relation, entries } of contradictions(maps)) {
         const at = entries.find(({ map }) => map.block.path === cluster.path) ?? entries[0];
-        const seen = told.get(relation) ?? new Set();
+        const seen = stated.get(relation) ?? new Set();
         if (at === undefined || seen.has(at)) continue;
-        told.set(relation, seen.add(at));
+        stated.set(relation, seen.add(at));
         yield violation(relation, at, entries);
       }
     }

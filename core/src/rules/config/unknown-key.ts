@@ -118,7 +118,7 @@ function violation(config: ConfigMap, entry: ConfigEntry): Violation | undefined
       ? undefined
       : configComponents.find((each) => each !== component && configKeys(each).has(key));
   const refused = refusesUnknown(config, key);
-  const said = refused ? (component === 'tiflash' ? messages.profile : messages.refused) : messages.ignored;
+  const stated = refused ? (component === 'tiflash' ? messages.profile : messages.refused) : messages.ignored;
   const more =
     other !== undefined ? messages.elsewhere : meant !== undefined ? messages.meant : { en: '', 'zh-cn': '' };
   const isThere = configEntries(config.map).some((each) => each.key === meant);
@@ -127,7 +127,7 @@ function violation(config: ConfigMap, entry: ConfigEntry): Violation | undefined
     meant === undefined || other !== undefined || isThere ? [] : renameEdits(entry, meant, config);
   return {
     at: pair.key,
-    template: { en: said.en + more.en, 'zh-cn': said['zh-cn'] + more['zh-cn'] },
+    template: { en: stated.en + more.en, 'zh-cn': stated['zh-cn'] + more['zh-cn'] },
     args: {
       program: programName(component),
       key,

@@ -34,10 +34,10 @@ there must be as many Nodes as Pods of that kind in all.',
   },
   onFragments: true,
   check: function* (own, context) {
-    const told = new Set<ScalarNode>();
+    const stated = new Set<ScalarNode>();
     for (const set of podSetsOf(own)) {
       const at = hostNetworkOf(set);
-      if (at === undefined || told.has(at)) continue;
+      if (at === undefined || stated.has(at)) continue;
       const other = context.clusters
         .filter((cluster) => !isSame(own, cluster))
         .flatMap((cluster) => podSetsOf(cluster, set.role).map((theirs) => ({ cluster, theirs })))
@@ -46,7 +46,7 @@ there must be as many Nodes as Pods of that kind in all.',
           return theirAt === undefined ? [] : [{ name: cluster.name, at: theirAt }];
         })[0];
       if (other === undefined) continue;
-      told.add(at);
+      stated.add(at);
       yield {
         at,
         template: {

@@ -40,13 +40,13 @@ which kind a volume is.',
         if (sharing !== undefined) yield sharesDisk(request, sharing);
         continue;
       }
-      const [told, claimed] = [limit, request].map(({ text }) => parseKubernetesQuantity(text));
-      if (told === undefined || claimed === undefined || told === claimed) continue;
+      const [stated, claimed] = [limit, request].map(({ text }) => parseKubernetesQuantity(text));
+      if (stated === undefined || claimed === undefined || stated === claimed) continue;
       // TiKV reports no more than its file system has, and a local volume may be larger than its claim.
-      if (told > claimed) continue;
+      if (stated > claimed) continue;
       yield {
         at: limit,
-        ...(told * 2 < claimed ? {} : { severity: 'information' as const }),
+        ...(stated * 2 < claimed ? {} : { severity: 'information' as const }),
         template: messages.less,
         args: { limit: limit.text, request: request.text },
         fixes: [valueFix(limit, request.text)],

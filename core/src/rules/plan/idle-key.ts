@@ -35,7 +35,7 @@ that it belongs to is missing. It is a warning for `objectives.survive`, since e
   check: function* (cluster, context) {
     if (context.plan === undefined) return;
     const facts = factsOf(cluster, context.plan, context);
-    const told = new Set<Pair>();
+    const stated = new Set<Pair>();
     const idle = [
       ...idleKeys(facts),
       ...idleZone(cluster, context.plan),
@@ -46,9 +46,9 @@ that it belongs to is missing. It is a warning for `objectives.survive`, since e
       const map = mapAt(context.plan.root, path.slice(0, -1));
       const key = String(path.at(-1));
       const pair = find(map, key);
-      if (map === undefined || pair === undefined || told.has(pair) || find(map, unless) !== undefined)
+      if (map === undefined || pair === undefined || stated.has(pair) || find(map, unless) !== undefined)
         continue;
-      told.add(pair);
+      stated.add(pair);
       const isSurvive = reason === reasons.survive;
       yield {
         at: isSurvive ? (asScalar(pair.value) ?? pair.key) : pair.key,

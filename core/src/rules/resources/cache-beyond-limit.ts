@@ -35,15 +35,15 @@ Raft 日志和请求需要其余内存，超出限制的进程会被终止。未
   onFragments: true,
   check: function* (cluster, { tikv }) {
     if (!isTiUP(cluster)) return;
-    const told = new Set<ScalarNode>();
+    const stated = new Set<ScalarNode>();
     for (const store of tikv) {
       const limit = store.resources.memoryBytes;
       if (limit?.at === undefined || limit.origin === 'plan') continue;
       const at = cacheOf(cluster, store);
       const cache = at === undefined || at.template ? undefined : parseReadableSize(at.text);
-      if (at === undefined || told.has(at)) continue;
+      if (at === undefined || stated.has(at)) continue;
       if (cache === undefined || limit.value <= 0 || cache <= limit.value * shareMax) continue;
-      told.add(at);
+      stated.add(at);
       const usual = usualCacheShare(cluster, store);
       const isAll = cache >= limit.value;
       yield {

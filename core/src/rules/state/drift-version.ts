@@ -60,7 +60,7 @@ function changed(at: Place, old: string, version: string): Fix {
 
 /** By a minor version: a patch of the same line may be a slip. */
 function isNewer({ version }: RunningStore, text: string): boolean {
-  const [found, told] = [parseVersion(version ?? ''), parseVersion(text)];
-  if (version === undefined || found === undefined || told === undefined) return false;
-  return !atLeast(text, version) && (found.major !== told.major || found.minor !== told.minor);
+  const [found, stated] = [parseVersion(version ?? ''), parseVersion(text)];
+  if (version === undefined || found === undefined || stated === undefined) return false;
+  return !atLeast(text, version) && (found.major !== stated.major || found.minor !== stated.minor);
 }

@@ -47,12 +47,12 @@ copies are needed, Offline is a warning.',
       // That other output shows a node as down is told by `state/node-down`.
       if (dumped === undefined && state !== 'Offline') continue;
       const isStuck = state === 'Offline' && isTiKV(instance) && up.length < copies;
-      const said = isStuck ? stuck : messages[state];
-      if (said === undefined) continue;
+      const note = isStuck ? stuck : messages[state];
+      if (note === undefined) continue;
       yield {
         at: instance.head,
-        severity: said.severity,
-        template: said.template,
+        severity: note.severity,
+        template: note.template,
         args: { id: instance.id, ...(isStuck ? { up: up.length, copies } : {}) },
         related: dumped === undefined ? [] : [related(dumped.stateAt, inDump, { id: dumped.id, state })],
       };

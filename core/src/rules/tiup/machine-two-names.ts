@@ -41,15 +41,15 @@ spread and are not.',
   example: { bad: topology('tidb-1.example.com'), good: topology('10.0.1.1') },
   check: function* (cluster, context) {
     const byAddress = new Map<string, EffectiveInstance>();
-    const told = new Set<string>();
+    const stated = new Set<string>();
     for (const instance of instancesOf(cluster, context)) {
       const host = hostOf(instance);
       const address = reachedAt(instance);
-      if (host === '' || address === undefined || told.has(host)) continue;
+      if (host === '' || address === undefined || stated.has(host)) continue;
       const first = byAddress.get(address);
       if (first === undefined) byAddress.set(address, instance);
       else if (hostOf(first) !== host) {
-        told.add(host);
+        stated.add(host);
         yield twoNames(instance, first);
       }
     }

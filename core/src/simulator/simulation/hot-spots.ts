@@ -85,7 +85,7 @@ function* levelling(stage: Stage, steps: WriteSteps): Process {
               done !== undefined,
             );
             state = { ...state, pendings };
-            if (region !== undefined && done !== undefined) pd.tell(region, done, false);
+            if (region !== undefined && done !== undefined) pd.record(region, done, false);
           }
           steps.advance();
           left = Math.max(left, quiet.later);

@@ -56,7 +56,7 @@ export class Pd {
     this.pace = new Pace(cluster, layout.weight);
     this.world = new World(withAnyRoom(cluster), layout, this.pace);
     this.patrol = new Patrol(this.world, this.pace, this.choose, (region, done) =>
-      this.tell(region, done, true),
+      this.record(region, done, true),
     );
     // What was placed here is even; what a dump shows may not be.
     this.areRegionsEven = !layout.isDumped;
@@ -155,7 +155,7 @@ export class Pd {
         world,
         pace,
         this.choose,
-        (region, done) => this.tell(region, done, false),
+        (region, done) => this.record(region, done, false),
         this.settled,
       );
     if (isBalancing) patrol.retry();
@@ -179,7 +179,7 @@ export class Pd {
   }
 
   /** Tells the listeners of an operator that has run. */
-  tell(before: Region, done: Done, isRepair: boolean): void {
+  record(before: Region, done: Done, isRepair: boolean): void {
     for (const listener of this.listeners) listener(before, done, isRepair);
   }
 }

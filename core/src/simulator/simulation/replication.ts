@@ -188,7 +188,7 @@ export class Replication {
         startKey: keyAt(index),
         endKey: keyAt(index + 1),
         stateId: this.inStores.stateId,
-        isInSync: chooseGroupCommit('sync-recover', agree).tells === 'integrity over label',
+        isInSync: chooseGroupCommit('sync-recover', agree).reports === 'integrity over label',
       };
     });
   }

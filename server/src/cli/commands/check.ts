@@ -125,7 +125,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     texts: new Map(input.files.map(({ path, text }) => [path, text])),
     print: { style: call.style, language },
     terminal,
-    say: fixing?.printed === true ? terminal.err : terminal.out,
+    write: fixing?.printed === true ? terminal.err : terminal.out,
   });
   for (const stale of staleEntries(result, call)) complain(stale);
   for (const refused of [...unread, ...problems]) complain(refused);

@@ -39,14 +39,14 @@ interface Delivery {
   readonly print: Print;
   readonly terminal: Terminal;
   /** Standard output, or what stands in for it where the text of a file is printed there. */
-  readonly say: (text: string) => void;
+  readonly write: (text: string) => void;
 }
 
 /** Hands the result to all that asked for it, files without colour. Gives what could not be written. */
 export async function deliver(
   result: CheckResult,
   targets: readonly Destination[],
-  { texts, print, terminal, say }: Delivery,
+  { texts, print, terminal, write: say }: Delivery,
 ): Promise<readonly Message[]> {
   if (texts.size === 0) return [];
   const plain = { ...print, style: style('never', terminal) };

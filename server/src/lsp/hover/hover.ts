@@ -39,7 +39,7 @@ export async function hover(
 ): Promise<Hover | null> {
   const document = session.documents.get(textDocument.uri);
   if (document === undefined) return null;
-  const said = await Promise.all(parts.map((part) => part(session, document, position, token)));
-  const value = sanitize(said.flat().join('\n\n---\n\n'));
+  const text = await Promise.all(parts.map((part) => part(session, document, position, token)));
+  const value = sanitize(text.flat().join('\n\n---\n\n'));
   return value === '' ? null : { contents: { kind: 'markdown', value } };
 }

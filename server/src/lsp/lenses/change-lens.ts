@@ -76,7 +76,7 @@ export function compareSoon(session: Session, document: OpenDocument): void {
   session.host.after(pauseMs, () => {
     if (isLatest())
       compare(session, document, comparison, isLatest).catch((fault: unknown) =>
-        session.log.tell('difference', fault),
+        session.log.report('difference', fault),
       );
   });
 }

@@ -23,7 +23,7 @@ export function designLenses(session: Session, document: OpenDocument, reading: 
       ? []
       : [{ range: toRange(key, reading.lines), titles: [text, short, ''], command }];
   });
-  findCosts(session, document).catch((fault: unknown) => session.log.tell('costs', fault));
+  findCosts(session, document).catch((fault: unknown) => session.log.report('costs', fault));
   const start = { line: 0, character: 0 };
   return [
     { range: { start, end: start }, titles: [messages.design[languageOf(session, uri)]], command },

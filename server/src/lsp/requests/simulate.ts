@@ -122,7 +122,7 @@ async function simulateAndReport(
   if (failure === undefined) return nothing;
   const { sentence, ok, lines } = failure;
   const files = filesOf(session, document);
-  const told = (document.revision === revision ? lines : []).flatMap(({ path, ...line }): OutcomeLine[] => {
+  const stated = (document.revision === revision ? lines : []).flatMap(({ path, ...line }): OutcomeLine[] => {
     const elsewhere = files[path];
     if (path === document.path) return [line];
     return elsewhere === undefined ? [] : [{ ...line, uri: elsewhere }];
@@ -130,7 +130,7 @@ async function simulateAndReport(
   const isScenario = run.scenario !== undefined && document.revision === simulatedRevision;
   const marks = isScenario ? scenarioMarks(result, eventsLine(session, document), language) : [];
   const own = marks.map((mark) => ({ ...mark, uri: document.uri }));
-  return { ...verdict, title, html, files, sentence, ok, lines: [...told, ...own] };
+  return { ...verdict, title, html, files, sentence, ok, lines: [...stated, ...own] };
 }
 
 function eventsLine({ documents }: Session, scenario: OpenDocument): number {

@@ -10,7 +10,7 @@ export function reportLoss(session: Session, why: string, lost: readonly Order<W
   const { connection, client } = session;
   const blamed = lost.find(({ work }) => !isForLens(work)) ?? lost[0];
   if (blamed === undefined) return;
-  session.log.tell(`worker, at ${blamed.work}`, why);
+  session.log.report(`worker, at ${blamed.work}`, why);
   const language = languageOf(session, blamed.document.uri);
   const template = /memory/i.test(why) ? messages.outOfMemory : messages.workLost;
   const what = workTexts[blamed.work][language];

@@ -18,9 +18,9 @@ export class WorkerProgram {
 
   constructor(
     private readonly host: Pick<Host, 'defer' | 'nowMs'>,
-    private readonly say: (message: FromWorker) => void,
+    private readonly post: (message: FromWorker) => void,
   ) {
-    say({ isReady: true });
+    post({ isReady: true });
   }
 
   hear(message: ToWorker): void {
@@ -35,11 +35,11 @@ export class WorkerProgram {
       const steps = start(work, this.read(question), asked);
       const isGivenUp = () => !this.wanted.has(id);
       const answer = await valueInSlices(this.host, steps, isGivenUp, (share, headline) =>
-        this.say({ id, share, headline }),
+        this.post({ id, share, headline }),
       );
-      if (!isGivenUp()) this.say({ id, answer });
+      if (!isGivenUp()) this.post({ id, answer });
     } catch (failure) {
-      this.say({
+      this.post({
         id,
         fault: failure instanceof Error ? (failure.stack ?? failure.message) : String(failure),
       });

@@ -16,7 +16,7 @@ export interface ReportAsked extends Asked {
   /** A failure that is to be drawn in it, as `FailureAnswer` has it. */
   readonly played?: string;
   /** The id of the cluster in which it was played. */
-  readonly playedIn?: string;
+  readonly simulatedIn?: string;
   /** Another run to be shown beside it, in the same form. */
   readonly compared?: string;
   /** What was asked to be played. */
@@ -41,7 +41,7 @@ export interface ReportMade {
 /** The report of a document's clusters as one page. */
 export function* report(
   analysis: Analysis,
-  { path, language, played, playedIn, compared, shown, tab, links }: ReportAsked,
+  { path, language, played, simulatedIn: playedIn, compared, shown, tab, links }: ReportAsked,
 ): Generator<unknown, ReportMade> {
   const title = `${messages.report[language]} · ${path.split('/').at(-1)}`;
   const data = yield* reporting({ ...analysis, language }, { title, madeBy: { version } });

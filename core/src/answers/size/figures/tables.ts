@@ -37,16 +37,16 @@ export function tableFigures(context: FigureContext): Figure[] {
   const { tables } = context.subject.workload;
   const hot = new Map(hotTables(tables).map(({ table, share }) => [table, share]));
   return tables.flatMap(({ table, name, rows, indexes }) => {
-    const told = (kind: keyof typeof kinds, value: Interval): Figure[] => {
+    const stated = (kind: keyof typeof kinds, value: Interval): Figure[] => {
       const { title, unit, how } = kinds[kind];
       const derivation = computed(context, `table.${kind}`, title, value, unit, how, sources.plan);
       return value.mid > 0 ? [figure(context, `table.${kind}`, `table=${name}`, derivation)] : [];
     };
     return [
-      ...told('keys', exactly((rows.keys ?? 0) + (indexes.keys ?? 0))),
-      ...told('rowRegions', fullOrHalfFull(rows.regions)),
-      ...told('indexRegions', fullOrHalfFull(indexes.regions / Math.max(1, indexCount(table)))),
-      ...told('hotShare', exactly(hot.get(table) ?? 0)),
+      ...stated('keys', exactly((rows.keys ?? 0) + (indexes.keys ?? 0))),
+      ...stated('rowRegions', fullOrHalfFull(rows.regions)),
+      ...stated('indexRegions', fullOrHalfFull(indexes.regions / Math.max(1, indexCount(table)))),
+      ...stated('hotShare', exactly(hot.get(table) ?? 0)),
     ];
   });
 }

@@ -141,11 +141,11 @@ export class Copysets {
   private byStore(kinds: Uint32Array): KindsByStore {
     const { starts: peersOf, stores: on } = this.sets;
     const starts = new Uint32Array(this.stores + 1);
-    const eachPeer = (tell: (store: number, kind: number) => void) => {
+    const eachPeer = (report: (store: number, kind: number) => void) => {
       for (const kind of kinds) {
         for (let at = peersOf[kind] ?? 0; at < (peersOf[kind + 1] ?? 0); at++) {
           const store = on[at] ?? -1;
-          if (store >= 0 && store < this.stores) tell(store, kind);
+          if (store >= 0 && store < this.stores) report(store, kind);
         }
       }
     };
@@ -183,12 +183,12 @@ export class Copysets {
     for (const { stores } of failed) for (const store of stores) this.gone[store] = 1;
     const sums: Sums = { unavailable: 0, lost: 0, degraded: 0 };
     let most = 0;
-    for (let at = 0; at < kinds.length; at++) most = Math.max(most, this.tell(kinds[at] ?? 0, sums));
+    for (let at = 0; at < kinds.length; at++) most = Math.max(most, this.addKind(kinds[at] ?? 0, sums));
     return { sums, most };
   }
 
   /** Adds the Regions of a kind to what becomes of them, and gives the number of their voters that are gone. */
-  private tell(kind: number, sums: Sums): number {
+  private addKind(kind: number, sums: Sums): number {
     const { starts, stores, roles, wanted, regions } = this.sets;
     let [now, before, nowUp, beforeUp, withData] = [0, 0, 0, 0, 0];
     for (let at = starts[kind] ?? 0; at < (starts[kind + 1] ?? 0); at++) {

@@ -68,7 +68,7 @@ class JsonReader {
     this.skip();
     const root = this.at < this.text.length ? this.value(0) : undefined;
     this.skip();
-    if (this.at < this.text.length) this.tell('unexpected', this.at, this.at + 1);
+    if (this.at < this.text.length) this.report('unexpected', this.at, this.at + 1);
     return { root, problems: this.problems };
   }
 
@@ -110,14 +110,14 @@ class JsonReader {
   private pair(key: ScalarNode, depth: number): Pair {
     this.skip();
     if (this.text[this.at] !== ':') {
-      this.tell('missing-colon', key.from, key.to, { at: this.place(key.to, key.to), newText: ':' });
+      this.report('missing-colon', key.from, key.to, { at: this.place(key.to, key.to), newText: ':' });
       if (!this.startsValue()) return { ...this.place(key.from, key.to), key, value: undefined };
     } else {
       this.at++;
       this.skip();
     }
     const value = this.startsValue() ? this.value(depth + 1) : undefined;
-    if (value === undefined) this.tell('missing-value', key.from, key.to);
+    if (value === undefined) this.report('missing-value', key.from, key.to);
     return { ...this.place(key.from, value?.to ?? this.at), key, value };
   }
 
@@ -145,11 +145,11 @@ class JsonReader {
         return;
       }
       if (next === undefined || next === '}' || next === ']') {
-        this.tell('unclosed-bracket', from, from + 1);
+        this.report('unclosed-bracket', from, from + 1);
         return;
       }
       if (next === ',') {
-        if (!before) this.tell('missing-value', this.at, this.at + 1);
+        if (!before) this.report('missing-value', this.at, this.at + 1);
         comma = this.at++;
         before = false;
         continue;
@@ -158,11 +158,11 @@ class JsonReader {
       if (before) {
         const end = this.lastSolid(start);
         const insert = { at: this.place(end, end), newText: ',' };
-        this.tell('missing-comma', start, this.wordEnd(start), insert);
+        this.report('missing-comma', start, this.wordEnd(start), insert);
       }
       comma = undefined;
       if (!member() && this.at === start) {
-        this.tell('unexpected', start, start + 1);
+        this.report('unexpected', start, start + 1);
         this.at++;
       }
       before = true;
@@ -178,7 +178,7 @@ class JsonReader {
     this.at += word.length;
     const isPlain = word === 'true' || word === 'false' || word === 'null' || this.isNumber(from, word);
     if (isKey || !isPlain) {
-      this.tell('bare-word', from, this.at, { at: this.place(from, this.at), newText: `"${word}"` });
+      this.report('bare-word', from, this.at, { at: this.place(from, this.at), newText: `"${word}"` });
     }
     return { kind: 'scalar', style: 'plain', text: word, ...this.place(from, this.at) };
   }
@@ -189,7 +189,7 @@ class JsonReader {
     for (;;) {
       const letter = this.text[this.at];
       if (letter === undefined || letter === '\n' || letter === '\r') {
-        this.tell('unclosed-quote', from, this.at);
+        this.report('unclosed-quote', from, this.at);
         break;
       }
       this.at++;
@@ -199,7 +199,7 @@ class JsonReader {
     }
     if (quote === "'") {
       const newText = JSON.stringify(text);
-      this.tell('single-quotes', from, this.at, { at: this.place(from, this.at), newText });
+      this.report('single-quotes', from, this.at, { at: this.place(from, this.at), newText });
     }
     return { kind: 'scalar', style: 'double', text, ...this.place(from, this.at) };
   }
@@ -207,7 +207,7 @@ class JsonReader {
   /** A tab, mostly, that was pasted: JSON wants it written as an escape. */
   private control(letter: string): void {
     const at = this.place(this.at - 1, this.at);
-    this.tell('control', at.from, at.to, { at, newText: JSON.stringify(letter).slice(1, -1) });
+    this.report('control', at.from, at.to, { at, newText: JSON.stringify(letter).slice(1, -1) });
   }
 
   /** What stands behind a backslash. */
@@ -221,7 +221,7 @@ class JsonReader {
       return String.fromCharCode(Number.parseInt(code, 16));
     }
     const meant = letter === quote ? quote : escapes[letter];
-    if (meant === undefined) this.tell('escape', this.at - 1, this.at + 1);
+    if (meant === undefined) this.report('escape', this.at - 1, this.at + 1);
     if (letter !== '\n' && letter !== '\r') this.at++;
     return meant ?? letter;
   }
@@ -263,10 +263,10 @@ class JsonReader {
   }
 
   private removable(reason: JsonReason, from: number, to: number): void {
-    this.tell(reason, from, to, { at: this.place(from, to), newText: '' });
+    this.report(reason, from, to, { at: this.place(from, to), newText: '' });
   }
 
-  private tell(reason: JsonReason, from: number, to: number, repair?: Edit): void {
+  private report(reason: JsonReason, from: number, to: number, repair?: Edit): void {
     if (this.problems.length >= limits.problems) return;
     const found = quotable(this.text.slice(from, to));
     this.problems.push({

@@ -121,9 +121,9 @@ function lineAt(text: string, at: number): Line {
 /** The next line upwards that says something; a comment does not. */
 function lineBefore(text: string, { from }: Line): Line | undefined {
   for (let end = from; ; ) {
-    const said = text.slice(0, end).trimEnd().length;
-    if (said === 0) return undefined;
-    const line = lineAt(text, said - 1);
+    const stated = text.slice(0, end).trimEnd().length;
+    if (stated === 0) return undefined;
+    const line = lineAt(text, stated - 1);
     if (!/^\s*#/.test(text.slice(line.from, line.to))) return line;
     end = line.from;
   }

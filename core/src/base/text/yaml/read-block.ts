@@ -47,8 +47,8 @@ export function readBlock(block: Block, mend: boolean): BlockContent {
     .slice(0, limits.problems)
     .map((repair) => tabProblem(block, repair));
   const all = problems.concat(strays, read.problems, tree.problems);
-  const said = templates.length === 0 ? all : [templateProblem(block, templates)];
-  const ordered = said.sort((a, b) => a.at.from - b.at.from).slice(0, limits.problems);
+  const stated = templates.length === 0 ? all : [templateProblem(block, templates)];
+  const ordered = stated.sort((a, b) => a.at.from - b.at.from).slice(0, limits.problems);
   return { root: tree.root, problems: ordered, linked: tree.linked };
 }
 

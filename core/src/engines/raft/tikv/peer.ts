@@ -79,7 +79,7 @@ export class TikvPeer {
     if (!settings.hibernateRegions) {
       tick(node);
       this.watch(nowMs);
-      this.tell('ticked', nowMs);
+      this.reportToPd('ticked', nowMs);
       return;
     }
     if (hibernation.state === 'idle') {
@@ -98,13 +98,13 @@ export class TikvPeer {
       ? reason === undefined && this.isLeader
       : followerMaySleep(node, hibernation.state, false);
     if (!maySleep || (asLeader && !this.askToSleep(nowMs))) {
-      this.tell('ticked', nowMs);
+      this.reportToPd('ticked', nowMs);
       return;
     }
     hibernation.reset('idle');
     if (asLeader) {
       this.ticking = false;
-      this.tell('fell asleep', nowMs);
+      this.reportToPd('fell asleep', nowMs);
     }
   }
 
@@ -114,7 +114,7 @@ export class TikvPeer {
       if (!this.heardMs.has(member)) this.heardMs.set(member, nowMs);
     const down = downPeers(this.heardMs, configuration.members, id, nowMs, peerDownMs(this.settings));
     if (this.hibernation.allAgree(id, configuration, down)) return true;
-    for (const to of configuration.members) if (to !== id) this.say('hibernate request', to);
+    for (const to of configuration.members) if (to !== id) this.sendExtra('hibernate request', to);
     return false;
   }
 
@@ -144,7 +144,7 @@ export class TikvPeer {
       case 'hibernate request':
         if (!settings.hibernateRegions || node.log.committed < node.log.lastIndex || from !== node.lead)
           return;
-        this.say('hibernate response', from);
+        this.sendExtra('hibernate response', from);
         return;
       case 'hibernate response':
         if (this.isLeader && node.configuration.members.includes(from)) hibernation.agrees(from);
@@ -184,7 +184,7 @@ export class TikvPeer {
     const { staleness, missingSinceMs } = checkStale(nowMs, this.missingSinceMs, peer, settings);
     this.missingSinceMs = missingSinceMs;
     if (staleness !== 'valid') {
-      for (const to of node.configuration.members) if (to !== node.id) this.say('check stale peer', to);
+      for (const to of node.configuration.members) if (to !== node.id) this.sendExtra('check stale peer', to);
     }
     return staleness;
   }
@@ -193,7 +193,7 @@ export class TikvPeer {
     const { state } = this.hibernation;
     if (state === 'idle' && this.isLeader) {
       beat(this.node);
-      this.tell('asleep at stale check', nowMs);
+      this.reportToPd('asleep at stale check', nowMs);
     } else if (state === 'idle') {
       // One that still counts in its sleep has just heard of its leader.
       if (!this.ticking) this.hibernation.reset('pre-chaos');
@@ -240,14 +240,14 @@ export class TikvPeer {
     this.missingTicks = 0;
     this.heardMs.clear();
     for (const id of this.node.configuration.members) this.heardMs.set(id, nowMs);
-    this.tell('elected', nowMs);
+    this.reportToPd('elected', nowMs);
   }
 
-  private tell(event: RegionEvent, nowMs: number): void {
+  private reportToPd(event: RegionEvent, nowMs: number): void {
     if (this.isLeader) this.heartbeat.on(event, nowMs);
   }
 
-  private say(kind: ExtraKind, to: number): void {
+  private sendExtra(kind: ExtraKind, to: number): void {
     this.extras.push({ kind, from: this.node.id, to });
   }
 }

@@ -10,7 +10,7 @@ export type RegionReplication = 'nothing' | 'unknown' | 'simple majority' | 'int
 export interface GroupCommitChoice {
   /** Does each commit need two groups of stores? */
   readonly enabled: boolean;
-  readonly tells: RegionReplication;
+  readonly reports: RegionReplication;
 }
 
 /**
@@ -25,14 +25,14 @@ export function chooseGroupCommit(
 ): GroupCommitChoice {
   switch (state) {
     case 'majority':
-      return { enabled: false, tells: 'nothing' };
+      return { enabled: false, reports: 'nothing' };
     case 'async':
-      return { enabled: false, tells: 'simple majority' };
+      return { enabled: false, reports: 'simple majority' };
     case 'sync':
     case 'async-wait':
-      return { enabled: true, tells: replicationOf(consistent) };
+      return { enabled: true, reports: replicationOf(consistent) };
     case 'sync-recover':
-      return { enabled: consistent === true, tells: replicationOf(consistent) };
+      return { enabled: consistent === true, reports: replicationOf(consistent) };
   }
 }
 

@@ -85,9 +85,9 @@ function isMissing(instance: Instance, cluster: Cluster, { stores }: RunningStat
 /** The version that all stores have, where no file says one. */
 function versionOf({ version }: Cluster, { config, stores = [] }: RunningState): Sourced<string> {
   if (version.origin !== 'default') return version;
-  const told = asScalar(find(config, 'cluster-version')?.value);
-  if (told === undefined || !/^v?\d+\.\d+/.test(told.text)) return oldestVersion(stores) ?? version;
-  return { value: `v${told.text.replace(/^v/, '')}`, origin: 'state', at: told };
+  const stated = asScalar(find(config, 'cluster-version')?.value);
+  if (stated === undefined || !/^v?\d+\.\d+/.test(stated.text)) return oldestVersion(stores) ?? version;
+  return { value: `v${stated.text.replace(/^v/, '')}`, origin: 'state', at: stated };
 }
 
 /** PD's cluster version is that of its oldest store (`OnStoreVersionChange` of tikv/pd). */

@@ -17,7 +17,7 @@ import type { PolicySettings } from './settings';
 const listExample = '"[+zone=z1]"';
 const dictionaryExample = '"[+zone=z1]", "{+zone=z1: 1, +zone=z2: 2}"';
 
-export function saysConstraints({ texts, counts }: PolicySettings): boolean {
+export function statesConstraints({ texts, counts }: PolicySettings): boolean {
   return constraintOptions.some((name) => texts.has(name) || counts.has(name));
 }
 

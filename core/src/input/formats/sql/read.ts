@@ -14,7 +14,7 @@ import type {
   PlacementPolicy,
   WrittenRule,
 } from '../../cluster/placement';
-import { byConstraints, saysConstraints } from './by-constraints';
+import { byConstraints, statesConstraints } from './by-constraints';
 import { byRegions } from './by-regions';
 import { readConstraintText } from './constraint-list';
 import { type Draft, tidy } from './draft';
@@ -130,7 +130,7 @@ function readPolicy(statement: PolicyStatement, name: Word): MadePolicy {
   const isEmpty = statement.options.length === 0 && statement.strays.length === 0;
   const empty = isEmpty ? [policyFinding(['bad-statement', 'error'], name.at, messages.noOptions)] : [];
   const preferences = survivalPreferences(settings);
-  const { drafts, findings } = saysConstraints(settings)
+  const { drafts, findings } = statesConstraints(settings)
     ? byConstraints(settings, name.at)
     : byRegions(settings, name.at);
   const all = [...empty, ...settings.findings, ...findings, ...preferences.findings];

@@ -145,14 +145,14 @@ function unpacked(component: ConfigComponent, path: string, row: PackedKey, rare
 /** What the version's own line says, else what follows from the first releases with and without the key. */
 function presenceAt(version: string, rare: PackedRare): Presence {
   const byRelease = presenceByRelease(version, rare.s, rare.r);
-  const said = rare.l?.[lineOf(version)];
-  if (said === undefined) return byRelease;
-  if (said === null) return byRelease === 'removed' ? 'removed' : 'not-yet';
-  if (said === 'all') return 'present';
-  const bound = said.slice(said.lastIndexOf(' ') + 1);
+  const text = rare.l?.[lineOf(version)];
+  if (text === undefined) return byRelease;
+  if (text === null) return byRelease === 'removed' ? 'removed' : 'not-yet';
+  if (text === 'all') return 'present';
+  const bound = text.slice(text.lastIndexOf(' ') + 1);
   const patch = parseVersion(version)?.patch ?? 0;
   const boundPatch = parseVersion(bound)?.patch ?? 0;
-  if (said.startsWith('from ')) return patch >= boundPatch ? 'present' : 'not-yet';
+  if (text.startsWith('from ')) return patch >= boundPatch ? 'present' : 'not-yet';
   return patch > boundPatch ? 'removed' : 'present';
 }
 

@@ -23,6 +23,6 @@ let chinese: ReadonlyMap<string, string> | undefined;
 
 function decoded({ meanings, values }: PackedChinese): ReadonlyMap<string, string> {
   const english = configSentences().meanings;
-  const told = meanings.map((sentence, index): [string, string] => [english[index] ?? '', sentence]);
-  return new Map([...Object.entries(values), ...told]);
+  const stated = meanings.map((sentence, index): [string, string] => [english[index] ?? '', sentence]);
+  return new Map([...Object.entries(values), ...stated]);
 }

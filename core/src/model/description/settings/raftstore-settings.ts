@@ -66,13 +66,13 @@ const byKey: ReadonlyMap<string, { readonly field: string; readonly read: Read }
 
 /** What one map says. A value that TiKV would refuse counts as not said. */
 function statedIn(config: ConfigMap): Stated {
-  const said = configEntries(config.map).flatMap((entry) => {
+  const stated = configEntries(config.map).flatMap((entry) => {
     const row = byKey.get(entry.key);
     const value = row?.read(entry, config);
     return row === undefined || value === undefined ? [] : [[row.field, value] as const];
   });
   // Every row is read as its field's type.
-  return Object.fromEntries(said) as Stated;
+  return Object.fromEntries(stated) as Stated;
 }
 
 /**
@@ -93,10 +93,10 @@ export function raftstoreOf(cluster: Cluster): RaftstoreSettings {
 
 function mostCommon(all: readonly Stated[]): Stated {
   const counts = new Map<string, { readonly said: Stated; count: number }>();
-  for (const said of all) {
-    const name = JSON.stringify(said);
+  for (const stated of all) {
+    const name = JSON.stringify(stated);
     const known = counts.get(name);
-    if (known === undefined) counts.set(name, { said, count: 1 });
+    if (known === undefined) counts.set(name, { said: stated, count: 1 });
     else known.count++;
   }
   let best = { said: {}, count: 0 };

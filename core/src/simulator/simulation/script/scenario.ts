@@ -80,13 +80,13 @@ export function scenarioScript(
   const walk = new Walk(start, cluster, targets);
   const isPlanned = writes || scenario.writes?.value === 'plan';
   const noWrites = isPlanned ? noPlannedWrites(described) : undefined;
-  if (noWrites !== undefined) walk.tell('incomplete', scenario.writes?.at ?? scenario.place, noWrites);
+  if (noWrites !== undefined) walk.report('incomplete', scenario.writes?.at ?? scenario.place, noWrites);
   // The plan's writes begin with the scenario, so their start is its first event.
   const firstMs = isPlanned ? 0 : (scenario.events[0]?.atMs ?? 0);
   const untilMs =
     scenario.untilMs?.value ?? (isPlanned && scenario.events.length === 0 ? usualGrowthMs : undefined);
   const shifted = (ms: number, place: Place) => {
-    if (untilMs !== undefined && ms > untilMs) walk.tell('overlap', place, message(messages.late));
+    if (untilMs !== undefined && ms > untilMs) walk.report('overlap', place, message(messages.late));
     return ms - firstMs;
   };
   const steps = scenario.events.flatMap((event): Step[] => {
@@ -165,7 +165,7 @@ class Walk {
       return { kind: 'heal', atMs: 0, subject, nodes };
     }
     const failure = failureStep(this.places, subject, event.how);
-    if (!failure.ok) return this.tell('unknownName', at, failure.problem);
+    if (!failure.ok) return this.report('unknownName', at, failure.problem);
     const { named } = failure.result;
     this.checkUp(named, subject, at);
     for (const node of named) this.failed.add(node);
@@ -184,12 +184,12 @@ class Walk {
       const found = named.ok || part.includes('=') ? named : resolveFailure(places, `store=${part}`);
       if (node !== undefined) nodes.push(node);
       else if (found.ok) nodes.push(...nodesIn(found.result));
-      else return this.tell('unknownName', at, found.problem) ?? [];
+      else return this.report('unknownName', at, found.problem) ?? [];
     }
     return [...new Set(nodes)];
   }
 
-  tell(kind: keyof typeof scriptCodes, at: Place, message: Message): undefined {
+  report(kind: keyof typeof scriptCodes, at: Place, message: Message): undefined {
     this.findings.push({ ...scriptCodes[kind], message: message, at, related: [], fixes: [] });
   }
 
@@ -203,12 +203,12 @@ class Walk {
 
   private checkFailed(subject: string, at: Place): void {
     if (this.nodesOf(subject, at).some((node) => this.failed.has(node))) return;
-    this.tell('notDown', at, message(messages.notDown, { subject }));
+    this.report('notDown', at, message(messages.notDown, { subject }));
   }
 
   private checkUp(nodes: readonly Node[], subject: string, at: Place): void {
     if (nodes.length > 0 && nodes.every((node) => this.down.has(node)))
-      this.tell('overlap', at, message(messages.down, { subject }));
+      this.report('overlap', at, message(messages.down, { subject }));
   }
 
   private operation(event: DoEvent): Operation | undefined {
@@ -222,12 +222,12 @@ class Walk {
       leaves: [],
       nodes: [],
     };
-    const lacks = (key: string) => this.tell('incomplete', place, message(messages.needs, { action, key }));
+    const lacks = (key: string) => this.report('incomplete', place, message(messages.needs, { action, key }));
     const data = dataChangeOf(event, this.settings, this.dropped);
     if (data !== undefined) {
       if ('lacks' in data) return lacks(data.lacks);
       return 'problem' in data
-        ? this.tell('unknownName', data.at, data.problem)
+        ? this.report('unknownName', data.at, data.problem)
         : { ...plain, subject: event.table?.value ?? 'tikv', data };
     }
     if (action === 'set') return event.config.length === 0 ? lacks('config') : this.set(plain, event);
@@ -251,7 +251,7 @@ class Walk {
   private recover(plain: Operation, named: readonly Node[], at: Place): Operation {
     const nodes = this.settings.stores.flatMap(({ node }) => (named.includes(node) ? node : []));
     if (named.length > 0 && nodes.length === 0)
-      this.tell('unknownName', at, message(messages.noStore, { subject: plain.subject }));
+      this.report('unknownName', at, message(messages.noStore, { subject: plain.subject }));
     if (nodes.every((node) => this.failed.has(node))) for (const node of nodes) this.scaledIn.add(node);
     return { ...plain, nodes };
   }
@@ -260,7 +260,7 @@ class Walk {
     for (const { key, value, at } of config) {
       const changed = withSetting(this.settings, key, value);
       if (changed.ok) this.settings = changed.result;
-      else this.tell('badSetting', at, changed.problem);
+      else this.report('badSetting', at, changed.problem);
     }
     const subject = config.map(({ key, value }) => `${key}: ${value}`).join(', ');
     return {
@@ -279,7 +279,7 @@ class Walk {
     const joins = this.settings.nodes.filter((node) => target.listed.has(node.id) && !members.has(node));
     const leaves = plain.what === 'apply' ? [...members].filter(({ id }) => !wanted.has(id)) : [];
     if (plain.what === 'scaleOut' && joins.length === 0)
-      return this.tell('incomplete', at ?? place, message(messages.nothingNew, { file }));
+      return this.report('incomplete', at ?? place, message(messages.nothingNew, { file }));
     for (const node of joins) {
       this.joined.add(node);
       this.scaledIn.delete(node);

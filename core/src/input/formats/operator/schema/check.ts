@@ -201,13 +201,13 @@ function checkRules(at: At): Finding[] {
   return rules
     .filter((rule) => !celHolds(rule, self, old))
     .map((rule) => {
-      const told = celRules[rule];
-      const path = 'fieldPath' in told ? `${at.path}${told.fieldPath}` : at.path;
+      const stated = celRules[rule];
+      const path = 'fieldPath' in stated ? `${at.path}${stated.fieldPath}` : at.path;
       const name = asObject(asObject(self)?.metadata)?.name;
       const args = { where: path, name: typeof name === 'string' ? name : '' };
       const code = isTransition(rule) ? 'operator/update' : 'operator/schema-rule';
-      const fields = 'at' in told ? told.at : [];
-      return problem(code, placeOfRule(at, fields, isTransition(rule)), told.said, args, path);
+      const fields = 'at' in stated ? stated.at : [];
+      return problem(code, placeOfRule(at, fields, isTransition(rule)), stated.template, args, path);
     });
 }
 

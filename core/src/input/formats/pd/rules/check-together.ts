@@ -93,19 +93,19 @@ function refusal(error: RuleError, { rules, groups }: Scope): Finding[] {
     .filter(({ rule }) => rule.startKey <= start && beforeEnd(start, rule.endKey))
     .sort((a, b) => compareRules(groups, a.rule, b.rule));
   const range = rangeName(start, String(error.figures.endKey ?? ''));
-  const tell = (code: string, at: Place | undefined, template: Template, count = 0) =>
+  const report = (code: string, at: Place | undefined, template: Template, count = 0) =>
     at === undefined ? [] : [ruleFinding([code, 'error'], at, template, { args: { range, count } })];
   switch (error.code) {
     case 'range-many-leaders': {
       const leaders = covering.filter(({ rule }) => rule.role === 'leader');
       const count = leaders.reduce((sum, { rule }) => sum + rule.count, 0);
-      return tell('many-leaders', leaders.at(-1)?.at, messages.rangeManyLeaders, count);
+      return report('many-leaders', leaders.at(-1)?.at, messages.rangeManyLeaders, count);
     }
     case 'range-without-voter':
-      return tell('no-voter', covering.at(-1)?.at, messages.rangeWithoutVoter);
+      return report('no-voter', covering.at(-1)?.at, messages.rangeWithoutVoter);
     case 'range-without-rule': {
       const before = rules.find(({ rule }) => rule.endKey === start);
-      return tell('range-without-rule', (before ?? rules[0])?.at, messages.rangeWithoutRule);
+      return report('range-without-rule', (before ?? rules[0])?.at, messages.rangeWithoutRule);
     }
     default:
       return [];

@@ -61,14 +61,14 @@ function checkMap(pair: Pair, strict: boolean): Finding[] {
 
 function unknown(pair: Pair, topology: MapNode): Finding {
   const key = pair.key.text;
-  const say = (template: Template, args = {}) =>
+  const format = (template: Template, args = {}) =>
     problem('tiup/unknown-section', pair.key, template, { key, ...args });
-  if (configKeys.has(key)) return say(unknownSection.underServerConfigs);
-  if (globalFields.has(key)) return say(unknownSection.underGlobal);
+  if (configKeys.has(key)) return format(unknownSection.underServerConfigs);
+  if (globalFields.has(key)) return format(unknownSection.underGlobal);
   const near = topology.pairs.length > handWrittenKeysMax ? undefined : nearest(key, sectionNames);
   if (near === undefined)
-    return say(unknownSection.unknown, { known: 'global, server_configs, tikv_servers' });
-  return { ...say(unknownSection.nearest, { nearest: near }), fixes: rename(pair, topology, near) };
+    return format(unknownSection.unknown, { known: 'global, server_configs, tikv_servers' });
+  return { ...format(unknownSection.nearest, { nearest: near }), fixes: rename(pair, topology, near) };
 }
 
 function dropped(pair: Pair, topology: MapNode): Finding {
