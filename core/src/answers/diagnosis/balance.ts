@@ -38,8 +38,8 @@ const messages = {
     'zh-cn': '可调出与调入的 store 得分相同（{sourceScore}）',
   },
   bySize: {
-    en: '{said}. The counts differ ({least} to {most} Regions), but PD balances by size',
-    'zh-cn': '{said}。Region 数量有差异（{least} 至 {most}），但 PD 按大小均衡',
+    en: '{text}. The counts differ ({least} to {most} Regions), but PD balances by size',
+    'zh-cn': '{text}。Region 数量有差异（{least} 至 {most}），但 PD 按大小均衡',
   },
   stuck: {
     en: '{source} scores higher ({sourceScore}) than {target} ({targetScore}), but none of its {what} ({count}) may be moved: {why}',
@@ -162,7 +162,7 @@ function withCounts(sentence: Message, stores: readonly Store[], { resource }: B
   const counts = stores.map(({ regionCount }) => regionCount);
   const [least, most] = [Math.min(...counts), Math.max(...counts)];
   const isNotable = resource === 'region' && most > 0 && (most - least) / most > notableSkew;
-  return isNotable ? message(messages.bySize, { said: sentence, least, most }) : sentence;
+  return isNotable ? message(messages.bySize, { text: sentence, least, most }) : sentence;
 }
 
 /** What most of a store's Regions, or of its leaders, are refused for. */

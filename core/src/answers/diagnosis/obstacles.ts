@@ -79,8 +79,8 @@ const messages = {
     'zh-cn': '{rule} 需要 {count} 个 store，而集群只有 {all} 个。',
   },
   exclusive: {
-    en: '{said} {stores} would, but for the exclusive label {label} that the rule does not name.',
-    'zh-cn': '{said}{stores} 本可符合，但带有规则未指定的专属标签 {label}。',
+    en: '{text} {stores} would, but for the exclusive label {label} that the rule does not name.',
+    'zh-cn': '{text}{stores} 本可符合，但带有规则未指定的专属标签 {label}。',
   },
   isolation: {
     en: '{rule} needs {count} copies apart by {level}, and the stores that match are in {found}: \
@@ -179,7 +179,7 @@ function withExclusive(explainer: Explainer, rule: Rule, sentence: string): stri
   if (first === undefined) return sentence;
   const stores = explainer.list(kept.map(({ store }) => explainer.nameOf(store.id)));
   const label = `${first.mismatch.key}=${first.mismatch.value}`;
-  return explainer.format(messages.exclusive, { said: sentence, stores, label });
+  return explainer.format(messages.exclusive, { text: sentence, stores, label });
 }
 
 function storeObstacles(explainer: Explainer, store: Store): readonly Obstacle[] {

@@ -56,7 +56,7 @@ const messages = {
     en: '{why} Until then balance-region moves none of them.',
     'zh-cn': '{why}在此之前，balance-region 不会移动这些 Region。',
   },
-  though: { en: '{said} But: {obstacle}', 'zh-cn': '{said}但是：{obstacle}' },
+  though: { en: '{text} But: {obstacle}', 'zh-cn': '{text}但是：{obstacle}' },
 } satisfies Record<string, Template>;
 
 /** Where the Regions are from: all of a dump, the few that one lists, or none. */
@@ -132,7 +132,7 @@ function verdictOf(
   const [obstacle] = found;
   return obstacle === undefined
     ? note
-    : message(messages.though, { said: note, obstacle: obstacle.sentence });
+    : message(messages.though, { text: note, obstacle: obstacle.sentence });
 }
 
 function unhindered(

@@ -47,24 +47,24 @@ const messages = {
   },
   noVoterRule: { en: 'no rule for voters may use it', 'zh-cn': '没有 voter 规则可以使用它' },
   noLeaderRule: { en: '{rule} has the leaders elsewhere', 'zh-cn': '{rule} 要求 leader 位于别处' },
-  andLeaders: { en: '{said} and leaders.', 'zh-cn': '{said}和 leader。' },
+  andLeaders: { en: '{text} and leaders.', 'zh-cn': '{text}和 leader。' },
   perhapsEvicted: {
-    en: '{said}. Whether it takes leaders is not known: evict-leader-scheduler runs, and no dump lists its stores.',
-    'zh-cn': '{said}。是否接收 leader 未知：evict-leader-scheduler 正在运行，但转储未列出其作用的 store。',
+    en: '{text}. Whether it takes leaders is not known: evict-leader-scheduler runs, and no dump lists its stores.',
+    'zh-cn': '{text}。是否接收 leader 未知：evict-leader-scheduler 正在运行，但转储未列出其作用的 store。',
   },
-  butNoLeader: { en: '{said}, but no leader: {why}.', 'zh-cn': '{said}，但不接收 leader：{why}。' },
+  butNoLeader: { en: '{text}, but no leader: {why}.', 'zh-cn': '{text}，但不接收 leader：{why}。' },
   gathers: {
-    en: '{said}. It keeps all its leaders: grant-leader-scheduler gathers them there, and no other scheduler takes them away.',
+    en: '{text}. It keeps all its leaders: grant-leader-scheduler gathers them there, and no other scheduler takes them away.',
     'zh-cn':
-      '{said}。其 leader 不会减少：grant-leader-scheduler 将 leader 集中到该 store，其他调度器不会调走。',
+      '{text}。其 leader 不会减少：grant-leader-scheduler 将 leader 集中到该 store，其他调度器不会调走。',
   },
-  leadersToo: { en: '{said}. It takes leaders.', 'zh-cn': '{said}。可接收 leader。' },
+  leadersToo: { en: '{text}. It takes leaders.', 'zh-cn': '{text}。可接收 leader。' },
   noLeadersToo: {
-    en: '{said}. It takes no leader either: {why}.',
-    'zh-cn': '{said}。也不接收 leader：{why}。',
+    en: '{text}. It takes no leader either: {why}.',
+    'zh-cn': '{text}。也不接收 leader：{why}。',
   },
-  plain: { en: '{said}.', 'zh-cn': '{said}。' },
-  though: { en: '{said} But: {obstacle}', 'zh-cn': '{said}但是：{obstacle}' },
+  plain: { en: '{text}.', 'zh-cn': '{text}。' },
+  though: { en: '{text} But: {obstacle}', 'zh-cn': '{text}但是：{obstacle}' },
 } satisfies Record<string, Template>;
 
 export interface StoreAnswer {
@@ -129,7 +129,7 @@ export function whyStore(
     obstacles: [...new Set([...found.filter((one) => one.store?.id === store.id), ...general])],
     ok: takesAll && first === undefined,
     sentence: isThough
-      ? explainer.format(messages.though, { said: sentence, obstacle: first.sentence })
+      ? explainer.format(messages.though, { text: sentence, obstacle: first.sentence })
       : sentence,
   };
 }
@@ -179,13 +179,13 @@ function verdictOf(explainer: Explainer, why: StoreWhy, leads: boolean): string 
     : message(messages.refuses, { store, why: list(takesPeers) });
   // TiFlash is not expected to lead, and where no rule may use the store all is said.
   if (!leads || takesPeers.some(({ code }) => code === 'no-rule'))
-    return explainer.format(messages.plain, { said: peers });
+    return explainer.format(messages.plain, { text: peers });
   if (takesLeaders.length === 0 && explainer.cluster.schedulers.withUnknownStores.includes('evict-leader'))
-    return explainer.format(messages.perhapsEvicted, { said: peers });
+    return explainer.format(messages.perhapsEvicted, { text: peers });
   if (takesLeaders.length === 0)
-    return explainer.format(takes ? messages.andLeaders : messages.leadersToo, { said: peers });
-  if (takes && takesLeaders.every(isGathering)) return explainer.format(messages.gathers, { said: peers });
-  const args = { said: peers, why: list(takesLeaders) };
+    return explainer.format(takes ? messages.andLeaders : messages.leadersToo, { text: peers });
+  if (takes && takesLeaders.every(isGathering)) return explainer.format(messages.gathers, { text: peers });
+  const args = { text: peers, why: list(takesLeaders) };
   return explainer.format(takes ? messages.butNoLeader : messages.noLeadersToo, args);
 }
 

@@ -103,7 +103,7 @@ async function simulateAndReport(
   if (other !== undefined && 'problem' in other) return { ...nothing, problem: other.problem };
   const runs = {
     played: answer.played,
-    playedIn: answer.cluster,
+    simulatedIn: answer.cluster,
     shown,
     language,
     ...(other && { compared: other.played }),

@@ -41,18 +41,18 @@ export interface ReportMade {
 /** The report of a document's clusters as one page. */
 export function* report(
   analysis: Analysis,
-  { path, language, played, simulatedIn: playedIn, compared, shown, tab, links }: ReportAsked,
+  { path, language, played, simulatedIn, compared, shown, tab, links }: ReportAsked,
 ): Generator<unknown, ReportMade> {
   const title = `${messages.report[language]} · ${path.split('/').at(-1)}`;
   const data = yield* reporting({ ...analysis, language }, { title, madeBy: { version } });
   const options = { tab, ...(links && { hrefOf: (file: string) => links[file] }) };
   if (played === undefined) return { title, html: reportPage(data, options) };
   const result: SimulateResult = JSON.parse(played);
-  const cluster = analysis.clusters.find((one) => clusterId(one) === playedIn && one.path === result.path);
+  const cluster = analysis.clusters.find((one) => clusterId(one) === simulatedIn && one.path === result.path);
   if (cluster === undefined) return { title, html: reportPage(data, options) };
   const other: SimulateResult | undefined = compared === undefined ? undefined : JSON.parse(compared);
   const clusters = data.clusters.map((one) =>
-    one.id === playedIn && filesOf(cluster).includes(one.path)
+    one.id === simulatedIn && filesOf(cluster).includes(one.path)
       ? { ...one, simulations: [result], ...(other && { compared: other }) }
       : one,
   );

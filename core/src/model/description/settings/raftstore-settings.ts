@@ -92,14 +92,14 @@ export function raftstoreOf(cluster: Cluster): RaftstoreSettings {
 }
 
 function mostCommon(all: readonly Stated[]): Stated {
-  const counts = new Map<string, { readonly said: Stated; count: number }>();
+  const counts = new Map<string, { readonly stated: Stated; count: number }>();
   for (const stated of all) {
     const name = JSON.stringify(stated);
     const known = counts.get(name);
-    if (known === undefined) counts.set(name, { said: stated, count: 1 });
+    if (known === undefined) counts.set(name, { stated, count: 1 });
     else known.count++;
   }
-  let best = { said: {}, count: 0 };
+  let best = { stated: {}, count: 0 };
   for (const one of counts.values()) if (one.count > best.count) best = one;
-  return best.said;
+  return best.stated;
 }

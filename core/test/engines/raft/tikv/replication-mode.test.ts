@@ -23,9 +23,9 @@ describe('DR auto-sync at a Region', () => {
     ['sync-recover', false, false, 'simple majority'],
     ['sync-recover', true, true, 'integrity over label'],
   ];
-  for (const [state, consistent, enabled, tells] of rows) {
+  for (const [state, consistent, enabled, reports] of rows) {
     it(`${state}, groups agree: ${consistent}: commits by ${enabled ? 'groups' : 'majority'}`, () =>
-      assert.deepEqual(chooseGroupCommit(state, consistent), { enabled, tells }));
+      assert.deepEqual(chooseGroupCommit(state, consistent), { enabled, reports }));
   }
 
   it('numbers the groups as they come', () => {
