@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Aim, CaseFile, CaseResult, Skipped, Suite } from './suite';
+import type { Aim, CaseFile, CaseResult, Note, Skipped, Suite } from './suite';
 
 /**
  * Runs a suite over a folder of cases: a line for each that fails, and the closing count. Gives the exit code: 0
@@ -115,14 +115,17 @@ function countPart(parts: Map<string, { passed: number; failed: number }>, part:
 
 function runAims(
   name: string,
-  run: (files: readonly CaseFile[]) => readonly Aim[],
+  run: (files: readonly CaseFile[]) => readonly (Aim | Note)[],
   files: readonly CaseFile[],
   print: (line: string) => void,
 ): 0 | 1 {
-  const aims = run(files);
+  const lines = run(files);
+  const aims = lines.filter((line) => 'ok' in line);
   const missed = aims.filter(({ ok }) => !ok).length;
-  for (const aim of aims)
-    print(`${aim.ok ? 'ok  ' : 'FAIL'} ${aim.name}: wanted ${aim.wanted}, got ${aim.got}`);
+  for (const line of lines) {
+    if ('note' in line) print(`     ${line.note}`);
+    else print(`${line.ok ? 'ok  ' : 'FAIL'} ${line.name}: wanted ${line.wanted}, got ${line.got}`);
+  }
   print(`${name}: ${aims.length - missed} passed, ${missed} failed`);
   return missed === 0 && aims.length > 0 ? 0 : 1;
 }

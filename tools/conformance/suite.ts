@@ -28,6 +28,11 @@ export interface Aim {
   readonly ok: boolean;
 }
 
+/** A line that is printed among the aims, and is not judged. */
+export interface Note {
+  readonly note: string;
+}
+
 interface Files {
   /** Endings of the files that hold cases: `.json`, `.txt`. */
   readonly endings: readonly string[];
@@ -38,5 +43,5 @@ export type Suite = Files &
     | { readonly kind: 'cases'; readonly run: (file: CaseFile) => Iterable<CaseResult | Skipped> }
     /** Cases of which no single file tells all: an index beside what it lists. */
     | { readonly kind: 'folder'; readonly run: (files: readonly CaseFile[]) => Iterable<CaseResult> }
-    | { readonly kind: 'aims'; readonly run: (files: readonly CaseFile[]) => readonly Aim[] }
+    | { readonly kind: 'aims'; readonly run: (files: readonly CaseFile[]) => readonly (Aim | Note)[] }
   );

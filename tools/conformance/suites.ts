@@ -10,6 +10,7 @@ import { raftInteraction } from './raft/interaction';
 import { raftQuorum } from './raft/quorum';
 import { raftTables } from './raft/tables/suite';
 import type { Suite } from './suite';
+import { tikvFailover } from './tikv-failover';
 import { tiup } from './tiup';
 
 /** Every suite by the name that `npm run conformance -- SUITE DIR` calls it. */
@@ -24,6 +25,7 @@ export const suites: ReadonlyMap<string, Suite> = new Map([
   ['raft-quorum', raftQuorum],
   ['raft-confchange', raftConfchange],
   ['raft-tables', raftTables],
+  ['tikv-failover', tikvFailover],
   ['published', published],
   ['lsm', lsm],
 ]);
