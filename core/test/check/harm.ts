@@ -106,7 +106,10 @@ function loweredIn(before: readonly LevelResult[], after: readonly LevelResult[]
     if (measures.length === 0) return [];
     return [1, 2].flatMap((failures) => {
       const least = Math.max(...measures.map((level) => damage(level, failures)));
-      const found = damage(now, failures);
+      const copies = Math.max(
+        ...measures.flatMap((level) => level.failures.map(({ healing }) => healing.copies)),
+      );
+      const found = damage(now, failures, copies);
       return found > least ? [`${failures} × ${now.level}: ${say(least)}, now ${say(found)}`] : [];
     });
   });
@@ -116,17 +119,21 @@ function loweredIn(before: readonly LevelResult[], after: readonly LevelResult[]
 const degrees = ['heals', 'serves, two copies on one machine', 'serves', 'perhaps serves', 'does not serve'];
 
 /** The worst that so many domains of a level do: a degree, behind the point the share of data that a single one takes along. */
-function damage({ failures }: LevelResult, domains: number): number {
+function damage({ failures }: LevelResult, domains: number, copies = Number.POSITIVE_INFINITY): number {
   const found = failures.filter((failure) => failure.domains.length === domains);
-  return Math.max(0, ...found.map((failure) => degreeOf(failure) + (domains === 1 ? shareOf(failure) : 0)));
+  return Math.max(
+    0,
+    ...found.map((failure) => degreeOf(failure, copies) + (domains === 1 ? shareOf(failure) : 0)),
+  );
 }
 
-function degreeOf(failure: FailureResult): number {
+/** A fix may bring more replicas into force. A repair that stops at the `copies` that there were before is as good as before. */
+function degreeOf(failure: FailureResult, copies: number): number {
   switch (failureState(failure)) {
     case 'serves':
       return 0;
     case 'thin':
-      return recoveryOf(failure) === 'together' ? 1 : 2;
+      return recoveryOf(failure) === 'together' ? 1 : failure.healing.copies >= copies ? 0 : 2;
     case 'unknown':
       return 3;
     default:

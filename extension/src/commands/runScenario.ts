@@ -23,7 +23,7 @@ export async function runScenario(desk: SimulationDesk, argument: unknown, besid
   const picked = scenario && (await pick(scenario.label, scenario.runs));
   if (scenario === undefined || picked === undefined) return;
   const run = await completeRun(picked.run, scenario, ({ title, choices: [value = ''] }) =>
-    window.showInputBox({ title: scenario.label, prompt: title, value }),
+    window.showInputBox({ title: scenario.label, prompt: title, value, ignoreFocusOut: true }),
   );
   if (run !== undefined) await simulate(desk, uri, shown === undefined ? run : { ...shown, compared: run });
 }
@@ -35,5 +35,7 @@ async function pick<T extends { readonly label: string; readonly detail: string 
 ): Promise<T | undefined> {
   if (choices.length <= 1) return choices[0];
   const items = choices.map((choice) => ({ label: choice.label, description: choice.detail, choice }));
-  return (await window.showQuickPick(items, { placeHolder, matchOnDescription: true }))?.choice;
+  // A button of the report may have asked, and the report takes the focus back between two questions.
+  const options = { placeHolder, matchOnDescription: true, ignoreFocusOut: true };
+  return (await window.showQuickPick(items, options))?.choice;
 }

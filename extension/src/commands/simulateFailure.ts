@@ -51,6 +51,7 @@ async function pickDomain(session: Session, uri: Uri): Promise<Run | 'scenarios'
   const picked = await window.showQuickPick([scenarios, ...items], {
     placeHolder: l10n.t('What fails?'),
     matchOnDescription: true,
+    ignoreFocusOut: true,
   });
   return picked !== undefined && 'failure' in picked ? picked.failure : undefined;
 }

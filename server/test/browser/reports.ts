@@ -157,10 +157,16 @@ async function clickEverything(page: Page, files: Files): Promise<void> {
   }
 }
 
-/** Runs in the page. The title of an instance ends in its id. */
+/** Runs in the page. The title of an instance ends in its id, before any remark. */
 function clickParts(drawing: HTMLElement) {
   const nodes = [...drawing.querySelectorAll<HTMLElement>('[data-node]')];
-  const drawn = nodes.map(({ title }) => title.split(' ').at(-1) ?? '');
+  const drawn = nodes.map(
+    ({ title }) =>
+      title
+        .replace(/ ?[(（].*/, '')
+        .split(' ')
+        .at(-1) ?? '',
+  );
   const clicked = [...drawing.querySelectorAll<HTMLElement>('[data-fail]')].map((part) => {
     part.scrollIntoView({ block: 'center' });
     const { x, y, width, height } = part.getBoundingClientRect();

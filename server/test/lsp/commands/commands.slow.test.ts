@@ -111,7 +111,10 @@ describe('language server: its commands', () => {
     await client.request('workspace/executeCommand', { ...lens?.command });
     answers = ['Rolling restart'];
     await run('playScenario', topology);
-    assert.match(told.join('\n'), /^\? Cannot tell.* · Repair: .*\n.* · Operations: done after/);
+    assert.match(
+      told.join('\n'),
+      /^\? .*, if enough PD and TiDB are elsewhere · .* · Repair: .*\n.* · Operations: done after/,
+    );
     assert.equal(shown.length, 2);
   });
 
@@ -147,7 +150,10 @@ describe('language server: its commands', () => {
     );
     await run('simulateFailure', uri);
     assert.deepEqual(progress, ['Simulating the failure of zone=z3', 'end']);
-    assert.match(told.join(), /^\? Cannot tell.* · Downtime: unknown · Data lost: none/);
+    assert.match(
+      told.join(),
+      /^\? .*, if enough PD and TiDB are elsewhere · Downtime: unknown · Data lost: none/,
+    );
     assert.equal(asked.length, 2);
     await run('simulateFailure', uri, 'zone=z1');
     assert.equal(told.length, 2);

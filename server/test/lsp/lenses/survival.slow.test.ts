@@ -31,7 +31,7 @@ describe('language server: survival', () => {
     assert.equal(lens?.range.start.line, 12);
     assert.equal(lens?.command, undefined);
     const { command } = await resolve(lens);
-    assert.equal(command?.title, '? Zone loss: cannot tell');
+    assert.equal(command?.title, '? Zone loss: likely survives');
     assert.equal(command?.command, 'regionwise.showReport');
     assert.deepEqual(command?.arguments, [uri, 'failures']);
     assert.match(
@@ -108,7 +108,7 @@ describe('language server: survival', () => {
     const hover = await client.ask<Hover | null>('textDocument/hover', uri, { position });
     const text = JSON.stringify(hover?.contents ?? '');
     assert.match(text, /3 copies of a Region on 6 stores; a quorum is 2/);
-    assert.match(text, /"\*\*\? Cannot tell whether it survives the loss of one zone\*\*/);
+    assert.match(text, /"\*\*\? Survives a zone, if the 3 PD are in 3 zones and TiDB is in 2 zones\*\*/);
     assert.match(text, /\| one zone&emsp; \| \? unknown.*How it is calculated.*with chance 1\/2/);
   });
 

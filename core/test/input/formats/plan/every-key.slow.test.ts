@@ -5,6 +5,7 @@ import { size } from '#core/commands/size';
 import { survive } from '#core/commands/survive';
 import { planKeys } from '#core/input/formats/plan/keys';
 import { stepsOf } from '#core/input/formats/schema/key-spec';
+import { isExhaustive } from '../../../../../tools/mocha/runs';
 
 const store = (at: number) =>
   `  - { host: 10.0.1.${at}, data_dir: /data1/tikv, numa_node: '3', config: { server.labels: { zone: z${at % 2}, host: h${at} } } }`;
@@ -121,8 +122,8 @@ function besides(path: string): Record<string, string> {
 const known = new Map<string, ReturnType<typeof answers>>();
 
 describe('every key of a plan either changes an answer or is told to change none', () => {
-  for (const { path, example } of planKeys) {
-    if (example === undefined) continue;
+  for (const [at, { path, example }] of planKeys.entries()) {
+    if (example === undefined || (!isExhaustive && at % 3 !== 0)) continue;
     it(path, () => {
       const others = { ...usual, ...besides(path) };
       const value = path.startsWith('workload.statements') ? '100 %' : (values[path] ?? example);
