@@ -1,12 +1,16 @@
 /** The questions whose answers ship as a table, because nearly every simulation asks them. */
 import { keyOf } from '#core/engines/elections/election-times';
+import { hangTimers } from '#core/engines/elections/hang';
 import { pdElection } from '#core/engines/elections/pd-leader';
 import { type Question, simulateElections } from '#core/engines/elections/questions';
 import { raftstoreDefaults } from '#core/engines/raft/tikv/settings';
 
 export const tablePath = 'core/src/engines/elections/generated/default-times.ts';
 
-const losses = ['crash', 'silence', 'power', 'hang'] as const;
+const losses = ['crash', 'silence', 'power'] as const;
+
+/** The default of `raftstore.inspect-interval` in ms since v8.1, and before. */
+const inspections = [100, 500];
 
 /** Voters, those that keep running, and those that return. */
 const returns = [
@@ -20,6 +24,16 @@ export function usualQuestions(version: string): Question[] {
   const settings = raftstoreDefaults(version);
   return [
     ...losses.map((how) => ({ settings, voters: 3, survivors: 2, how })),
+    ...inspections.flatMap((inspectMs) =>
+      [0.5, 0].map((quietShare) => ({
+        settings,
+        voters: 3,
+        survivors: 2,
+        how: 'hang' as const,
+        hang: hangTimers(version, inspectMs),
+        quietShare,
+      })),
+    ),
     ...[3, 4].map((survivors) => ({ settings, voters: 5, survivors, how: 'crash' as const })),
     ...returns.map(([voters, survivors, returning]) => ({ settings, voters, survivors, returning })),
     ...[3, 5].map((members) => pdElection({ tickMs: 500, electionMs: 3000, leaseMs: 0 }, members)),

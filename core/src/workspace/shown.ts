@@ -12,6 +12,7 @@ export function withShownStates(cluster: Cluster, files: readonly InputFile[]): 
   if (outputs.length === 0) return cluster;
   const states = new Map(cluster.shown?.states);
   const seen = new Set<string>();
+  let pdLeader = cluster.shown?.pdLeader;
   for (const { path, text, nodes = [] } of outputs) {
     const find = instanceFinder(
       cluster,
@@ -22,6 +23,7 @@ export function withShownStates(cluster: Cluster, files: readonly InputFile[]): 
       const [id, state] = [find(node)?.id, stateOfWord(word)];
       if (id === undefined || state === undefined || state === 'Tombstone') continue;
       seen.add(id);
+      if (node.isLeader) pdLeader = id;
       if (!isWorse(state, states.get(id)?.state ?? 'Up')) continue;
       const from = text.indexOf(address);
       const at = {
@@ -37,5 +39,5 @@ export function withShownStates(cluster: Cluster, files: readonly InputFile[]): 
     own.every(({ id }) => seen.has(id)) ? role : [],
   );
   const { unseen = new Set([]), seenRoles = [] } = cluster.shown ?? {};
-  return { ...cluster, shown: { unseen, seenRoles: new Set([...seenRoles, ...roles]), states } };
+  return { ...cluster, shown: { unseen, seenRoles: new Set([...seenRoles, ...roles]), states, pdLeader } };
 }

@@ -14,7 +14,7 @@ export interface Curve {
 }
 
 export const failedRequests: Curve = {
-  name: { en: 'Failed requests', 'zh-cn': '失败的请求' },
+  name: { en: 'Waiting or failed requests', 'zh-cn': '等待或失败的请求' },
   look: 'failed area',
   sharesOf: ({ client }) => client.errors,
 };

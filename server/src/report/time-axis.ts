@@ -92,7 +92,7 @@ export function stopsOf(runs: readonly SimulateResult[]): number[] {
   });
 }
 
-/** When most requests fail; else when most copies are missing, or a node is first impaired; else when a disk is fullest. */
+/** When most requests wait or fail; else when most copies are missing, or a node is first impaired; else when a disk is fullest. */
 export function worstTime({ client, curve, absences }: SimulateResult): number {
   const peak = (shares: Shares) =>
     shares.reduce((most, one) => (one.share > most.share ? one : most), { tMs: -1, share: 0 }).tMs;

@@ -8,7 +8,7 @@ import type { CaseFile } from '../suite';
 /** What was done to the processes, and the kind of failure that `simulate` has for it. */
 export const methods = {
   kill: { title: 'killed', how: 'crash' },
-  stop: { title: 'stopped', how: 'hang' },
+  stop: { title: 'stopped', how: 'pause' },
   freeze: { title: 'raftstore stuck', how: 'hang' },
   freezemute: { title: 'raftstore and reports to PD stuck', how: 'hang' },
   freezeio: { title: 'disk threads stuck', how: 'slow-disk' },

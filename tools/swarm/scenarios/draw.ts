@@ -22,6 +22,7 @@ const kinds = [
   'crash',
   'power',
   'hang',
+  'pause',
   'partition',
   'slowDisk',
   'fullDisk',

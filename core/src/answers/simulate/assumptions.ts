@@ -30,8 +30,8 @@ part. The plan can give the sizes of all tables.',
     'zh-cn': '共 {all} 个 Region，模拟其中 {played} 个，每个代表与其相同的若干个。',
   },
   idle: {
-    en: 'Half of the Regions are assumed to be idle at that moment: they elect sooner.',
-    'zh-cn': '假设故障时半数 Region 处于空闲状态：它们选举更快。',
+    en: 'Half of the Regions are assumed to be idle at that moment.',
+    'zh-cn': '假设故障时半数 Region 处于空闲状态。',
   },
   shifted: {
     en: 'Times count from the first event, which the scenario has at {time}.',
@@ -47,8 +47,9 @@ part. The plan can give the sizes of all tables.',
     'zh-cn': '若时钟跳变涉及 PD 成员，假设它是 leader。',
   },
   hang: {
-    en: 'A hanging store is assumed to send no heartbeats. If it still does, PD never rebuilds its copies by itself.',
-    'zh-cn': '假设卡住的 store 不再发送心跳。若它仍发送心跳，PD 不会自行补副本。',
+    en: 'A hang is a stuck raftstore with open connections; `pause` is a stopped process. The longest time is that of a Region which neither requests nor PD wake.',
+    'zh-cn':
+      'hang 指 raftstore 卡住而连接未断；进程整体暂停请用 `pause`。最长时间对应请求和 PD 都未能唤醒的 Region。',
   },
   cut: {
     en: 'PD’s leader is assumed to reach both sides of the cut. If it does not, more requests fail.',

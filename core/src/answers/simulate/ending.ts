@@ -1,7 +1,6 @@
 /** What was played, and the state that it ended in: all that an answer is made of. */
 
 import type { Language } from '../../base/messages/message';
-import { disconnectedAfterMs } from '../../engines/placement/store/state';
 import type { Description } from '../../model/description/describe';
 import type { DescribedStore } from '../../model/description/stores';
 import { withStores } from '../../model/description/with-stores';
@@ -9,6 +8,7 @@ import type { StoreState } from '../../model/results/results';
 import { stopsService } from '../../model/results/state';
 import type { Layout } from '../../simulator/pd/layout/regions';
 import { togetherShare } from '../../simulator/pd/together';
+import { silentState } from '../../simulator/simulation/heartbeats';
 import type { Progress } from '../../simulator/simulation/operations';
 import type { Failure, Script } from '../../simulator/simulation/script/script';
 import type { SimulationRun } from '../../simulator/simulation/simulation';
@@ -89,7 +89,11 @@ function worstFirst(a: Period, b: Period): number {
   );
 }
 
-function stateOf({ stage, horizonMs }: SimulationRun, { store }: DescribedStore, place: number): StoreState {
+function stateOf(
+  { stage, horizonMs }: SimulationRun,
+  { store, node }: DescribedStore,
+  place: number,
+): StoreState {
   const { world } = stage;
   const nodeState = world.now.stores[place]?.nodeState;
   if (nodeState === 'Removed') return 'Tombstone';
@@ -97,6 +101,6 @@ function stateOf({ stage, horizonMs }: SimulationRun, { store }: DescribedStore,
     return world.peersOn(place) === 0 && stage.pd.hasMajority ? 'Tombstone' : 'Offline';
   if (world.isUp(store.id)) return 'Up';
   const silentMs = world.silentMs(store.id) + horizonMs - world.nowMs;
-  if (silentMs >= world.now.config.schedule.maxStoreDownMs) return 'Down';
-  return silentMs > disconnectedAfterMs ? 'Disconnected' : 'Up';
+  const fault = stage.faults.lasting.findLast(({ nodes }) => nodes.has(node));
+  return silentState(stage.pd.cluster, silentMs, node.role === 'tikv' ? fault?.failure : undefined);
 }

@@ -20,6 +20,7 @@ const fails: Readonly<Record<FailureMode['kind'], Template>> = {
   crash: { en: 'fails', 'zh-cn': '发生故障' },
   power: { en: 'loses power', 'zh-cn': '断电' },
   hang: { en: 'hangs', 'zh-cn': '卡住' },
+  pause: { en: 'is paused', 'zh-cn': '进程暂停' },
   partition: { en: 'is cut off', 'zh-cn': '网络中断' },
   slowDisk: { en: 'has a slow disk', 'zh-cn': '磁盘变慢' },
   fullDisk: { en: 'has a full disk', 'zh-cn': '磁盘写满' },
@@ -57,6 +58,10 @@ const messages = {
   pd: { en: 'loses its majority', 'zh-cn': '失去多数派' },
   pdMember: { en: 'continues without {members}', 'zh-cn': '失去 {members}，由其余成员继续服务' },
   disconnected: { en: 'is marked Disconnected by PD', 'zh-cn': '被 PD 标记为 Disconnected' },
+  stuck: {
+    en: 'reports the slow score 100, and PD has the other stores wake its Regions',
+    'zh-cn': '上报 slow score 100，PD 通知其他 store 唤醒相关 Region',
+  },
   reported: {
     en: 'is reported down by the leaders of its Regions',
     'zh-cn': '的 peer 被其 leader 上报为 down',

@@ -9,6 +9,7 @@ import { printBytes, printDuration } from '../../model/results/amounts';
 import { percent } from '../../model/results/percent';
 import type { Service, SimulatedStore } from '../../model/results/results';
 import { togetherMessage } from '../../simulator/pd/together';
+import { type PdHit, pdLosses, withoutTimestamps } from '../../simulator/simulation/pd-leader';
 import { nodesIn, silences } from '../../simulator/simulation/script/script';
 import { repairWords } from '../diagnosis/messages/repair';
 import { perhapsFailed, unknownLocation } from '../survive/unknown-location';
@@ -112,6 +113,22 @@ const messages = {
   },
 } satisfies Record<string, Template>;
 
+const pdHits: Readonly<Record<Exclude<PdHit, 'perhaps'>, Template>> = {
+  leader: {
+    en: 'PD loses its leader, so all requests wait about {time} for timestamps.',
+    'zh-cn': 'PD 失去 leader，所有请求等待时间戳约 {time}。',
+  },
+  assumed: {
+    en: 'PD’s leader is not known and is assumed to fail, so all requests wait about {time} for timestamps. The loss of a follower delays none.',
+    'zh-cn':
+      'PD leader 未知，按 leader 故障模拟：所有请求等待时间戳约 {time}。若故障的是 follower，则不影响请求。',
+  },
+  follower: {
+    en: 'PD’s leader {leader} is not affected. If another member leads by then, all requests may wait about {time}.',
+    'zh-cn': 'PD leader {leader} 不受影响。若届时 leader 已切换，所有请求可能等待约 {time}。',
+  },
+};
+
 /** `roomUpTo`: how full the disks may be for all copies to find room, where the amount of data is not known. */
 export function lossMessages(
   ending: Ending,
@@ -125,6 +142,7 @@ export function lossMessages(
   const ratio = percent(cluster.view.config.schedule.lowSpaceRatio, language);
   return [
     ...quorums(ending),
+    ...pdLeaderMessages(ending),
     ...services(ending),
     ...healing(ending),
     ...(full === undefined
@@ -190,6 +208,21 @@ function quorums(ending: Ending): Message[] {
   );
 
   return [...parts, message(messages.leads, { share, max: printDuration(rto.max, language) })];
+}
+
+/** One sentence for each way in which failures hit PD while it keeps its majority. */
+function pdLeaderMessages({ stage, script: { start }, language }: Ending): Message[] {
+  const keepsMajority = (fromMs: number) =>
+    !stage.periods.some(({ tMs, service }) => tMs === fromMs && service.pd === 'lost');
+  const hits = pdLosses(stage).flatMap(({ hit, fault, members }) =>
+    hit !== 'perhaps' && members.length > 0 && keepsMajority(fault.fromMs) ? [hit] : [],
+  );
+  return [...new Set(hits)].map((hit) =>
+    message(pdHits[hit], {
+      time: printDuration(withoutTimestamps(start, 'leader').mid, language),
+      leader: start.nodes.find(({ id }) => id === start.requests.pdLeader)?.name ?? '',
+    }),
+  );
 }
 
 function services({ worst, cluster, language, stage }: Ending): Message[] {

@@ -61,7 +61,7 @@ export interface FailureOptions extends PlayOptions {
   /** What fails, such as `zone=z1` or `machine=10.0.0.1`. A comma joins several. */
   readonly fail: string;
   /** Default: `crash`. */
-  readonly how?: 'crash' | 'power' | 'hang' | 'partition' | 'slow-disk' | 'full-disk' | undefined;
+  readonly how?: 'crash' | 'power' | 'hang' | 'pause' | 'partition' | 'slow-disk' | 'full-disk' | undefined;
   /** How long the failure lasts. Default: forever. */
   readonly healsMs?: number | undefined;
   readonly scenario?: undefined;

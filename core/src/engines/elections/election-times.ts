@@ -3,11 +3,11 @@
 import { type RaftstoreSettings, raftstoreDefaults } from '../raft/tikv/settings';
 import { type ElectionTimes, timesOf } from './distribution';
 import { defaultTimes } from './generated/default-times';
-import { type Question, simulateElections } from './questions';
+import { type ElectionQuestion, type Question, simulateElections } from './questions';
 
 const defaults = raftstoreDefaults('');
 
-/** Settings that no election depends on. */
+/** Settings that no election depends on. `lossKey` has the store's heartbeat where it matters. */
 const unrelated = /^log|^(?:maxApplyUnpersisted|maxPeerDownMs|storeHeartbeatMs)$/;
 
 const known = new Map<string, ElectionTimes>();
@@ -31,10 +31,15 @@ export function keyOf(question: Question): string {
   const { settings, voters, survivors } = question;
   const event =
     'how' in question
-      ? `${question.how}, ${question.quietShare ?? 0.5} quiet, ${question.latencyMs ?? 1} ms`
+      ? `${lossKey(question)}, ${question.quietShare ?? 0.5} quiet, ${question.latencyMs ?? 1} ms`
       : `${question.returning ?? 1} return${question.isPowerCut === true ? ' after a power cut' : ''}`;
   const changed = (Object.keys(defaults) as (keyof RaftstoreSettings)[])
     .filter((name) => settings[name] !== defaults[name] && !unrelated.test(name))
     .map((name) => `${name} ${settings[name]}`);
   return [`${survivors} of ${voters} left`, event, ...changed].join(', ');
+}
+
+function lossKey({ how, hang, settings }: ElectionQuestion): string {
+  if (hang === undefined) return how === 'pause' ? 'silence' : how;
+  return `${how}, asked at ${hang.requestMs}, slow at ${hang.slowMs}, heard within ${settings.storeHeartbeatMs}`;
 }

@@ -1,6 +1,7 @@
 import type { RandomStream } from '../../base/random';
 import type { RaftstoreSettings } from '../raft/tikv/settings';
 import type { Trial } from './distribution';
+import type { HangTimers } from './hang';
 import { RegionGroup } from './region-group';
 
 /** A Region loses its leader's store, and perhaps others. Times in milliseconds. */
@@ -16,6 +17,8 @@ export interface Failover {
    * leader's store is broken. Infinite where that store hangs but answers pings.
    */
   readonly noticedMs: readonly [number, number];
+  /** The leader's store hangs. Only a Region that is `written` gets requests. */
+  readonly hang?: HangTimers | undefined;
   /** The lost stores keep running and sending. */
   readonly isDeaf?: boolean;
   /** The stores lose power, and what they have not synced. */
@@ -26,13 +29,18 @@ export interface Failover {
 
 /** Plays one Region by real Raft nodes as TiKV drives them: how long after the loss a new leader can serve. */
 export function simulateFailover(failover: Failover, random: RandomStream): Trial {
-  const { voters, survivors, settings, noticedMs } = failover;
+  const { voters, survivors, settings, noticedMs, hang } = failover;
   if (survivors <= voters / 2) return { ms: Number.POSITIVE_INFINITY, events: 0 };
   const group = new RegionGroup(voters, settings, random, failover.latencyMs);
   loseStores(group, failover, random);
   const [from, to] = noticedMs;
-  for (let id = voters - survivors + 1; id <= voters; id++)
+  for (let id = voters - survivors + 1; id <= voters; id++) {
     group.noticeLoss(id, 1, to > from ? from + random.below(to - from) : from);
+    if (hang === undefined) continue;
+    // PD's order comes with the answer to the store's next heartbeat.
+    group.awaken(id, hang.slowMs + random.below(settings.storeHeartbeatMs));
+    if (failover.written) group.ask(id, hang.requestMs);
+  }
   return { ms: group.untilServed(), events: group.events };
 }
 

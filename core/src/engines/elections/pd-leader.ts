@@ -28,13 +28,23 @@ export function pdElection({ tickMs, electionMs }: PdTimers, members: number): E
   return { settings, voters, survivors: Math.floor(voters / 2) + 1, how: 'crash', quietShare: 0 };
 }
 
-/** In ms. With a lease of 3 s the middle is near the 7 s of tikv/pd#5122. */
+/** etcd looks for expired leases so often. Source: etcd-io/etcd server/lease/lessor.go, runLoop. */
+const expiryCheckMs = 500;
+
+/**
+ * In ms, until another member is PD's leader. The lost one led etcd too, so etcd elects first. Its new leader renews
+ * every lease, and adds one election timeout. etcd grants no lease below one and a half election timeouts, in whole
+ * seconds: 5 s by default, whatever PD's `lease` asks for. Source: tikv/pd server/server.go, leaderLoop; etcd-io/etcd
+ * server/etcdserver/server.go, minTTL and lessor.Promote.
+ */
 export function pdLeaderless(timers: PdTimers, members: number): Interval {
-  const { leaseMs } = timers;
+  const { tickMs, electionMs, leaseMs } = timers;
+  const leastLeaseMs = Math.ceil((Math.floor(1.5 * Math.floor(electionMs / tickMs)) * tickMs) / 1000) * 1000;
+  const expiresMs = electionMs + Math.max(leaseMs, leastLeaseMs);
   const times = electionTimes(pdElection(timers, members));
   return {
-    low: Math.max(times.at(0.1), leaseMs),
-    mid: times.at(0.5) + leaseMs,
-    high: times.at(0.9) + leaseMs,
+    low: times.at(0.1) + expiresMs,
+    mid: times.at(0.5) + expiresMs + expiryCheckMs / 2,
+    high: times.at(0.9) + expiresMs + expiryCheckMs,
   };
 }

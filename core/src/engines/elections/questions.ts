@@ -4,16 +4,18 @@ import type { RaftstoreSettings } from '../raft/tikv/settings';
 import { simulateComeback } from './comeback';
 import { distributionOf, type ElectionTimes } from './distribution';
 import { simulateFailover } from './failover';
+import type { HangTimers } from './hang';
 
 /**
  * How stores are lost:
  * - `crash`: the processes end and their connections break at once.
  * - `silence`: hosts lose the network: only unanswered pings tell.
  * - `power`: the same, and the stores lose what they have not synced.
- * - `hang`: the connections stay open and answer pings, so nothing wakes a Region that sleeps.
+ * - `pause`: the processes stand still and answer no pings. To the others that is `silence`.
+ * - `hang`: the raftstore is stuck, and the connections answer pings. Requests and PD wake the Regions.
  * - `deaf`: the stores still send and hear nothing: a leader keeps its followers quiet until it steps down.
  */
-export type Loss = 'crash' | 'silence' | 'power' | 'hang' | 'deaf';
+export type Loss = 'crash' | 'silence' | 'power' | 'pause' | 'hang' | 'deaf';
 
 /** Regions lose the store of their leader. */
 export interface ElectionQuestion {
@@ -22,6 +24,8 @@ export interface ElectionQuestion {
   /** How many voters keep running; other stores than the leader's may be lost with it. */
   readonly survivors: number;
   readonly how: Loss;
+  /** For a `hang`. Without it only the checks for stale peers wake a Region. */
+  readonly hang?: HangTimers | undefined;
   /**
    * The share of Regions, from 0 to 1, that nobody reads or writes when it happens: they hibernate where the settings
    * let them. No file tells it; half is assumed.
@@ -58,6 +62,7 @@ export const noticedMs: Readonly<Record<Loss, readonly [number, number]>> = {
   crash: [1, 500],
   silence: [3000, 13_000],
   power: [3000, 13_000],
+  pause: [3000, 13_000],
   deaf: [3000, 13_000],
   hang: [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY],
 };
@@ -72,6 +77,7 @@ function failoverTimes({
   voters,
   survivors,
   how,
+  hang,
   quietShare = 0.5,
   latencyMs = 1,
 }: ElectionQuestion): ElectionTimes {
@@ -81,6 +87,7 @@ function failoverTimes({
     survivors,
     noticedMs: noticedMs[how],
     latencyMs,
+    hang,
     isDeaf: how === 'deaf',
     isPowerCut: how === 'power',
   };

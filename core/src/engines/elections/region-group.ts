@@ -119,6 +119,19 @@ export class RegionGroup {
     if (seat !== undefined) this.later(delayMs, seat, () => seat.peer.unreachable(lost));
   }
 
+  /** After `delayMs` a client asks this store, because the leader does not answer. */
+  ask(id: number, delayMs: number): void {
+    const seat = this.seats.get(id);
+    if (seat !== undefined) this.later(delayMs, seat, () => seat.peer.request());
+  }
+
+  /** After `delayMs` PD has this store wake its peer, because another store is slow. */
+  awaken(id: number, delayMs: number): void {
+    const seat = this.seats.get(id);
+    if (seat !== undefined)
+      this.later(delayMs, seat, () => seat.peer.receiveExtra({ kind: 'awaken', from: id, to: id }));
+  }
+
   /** A client writes to whoever leads. */
   write(): void {
     for (const seat of this.seats.values()) {

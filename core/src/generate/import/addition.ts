@@ -148,9 +148,12 @@ function stillValid({ cluster, nodes: part, dumps }: Earlier, news: readonly Inv
   const finder = cluster && instanceFinder(cluster, listed);
   // A dump ends no state that TiUP or Kubernetes has shown, because PD may notice a failure later.
   const seen = new Set(listed.flatMap((node) => (node.state && finder?.(node)?.id) ?? []));
-  const nodes = part.nodes?.map(({ state, ...node }) =>
-    state === undefined || seen.has(node.address) ? node : { ...node, state },
-  );
+  const hasLeader = listed.some(({ isLeader }) => isLeader);
+  const nodes = part.nodes?.map(({ state, isLeader, ...node }) => ({
+    ...node,
+    ...(state !== undefined && !seen.has(node.address) && { state }),
+    ...(isLeader && !hasLeader && { isLeader }),
+  }));
   const machines = [...(part.machines ?? [])].filter(
     ([name]) => !news.some((one) => one.machines?.has(name)),
   );

@@ -65,6 +65,7 @@ function nodesOf(cluster: Cluster, plan: Plan | undefined): Inventory {
       address: id,
       ...portsOf(instance),
       ...(state !== undefined && { state }),
+      ...(id === shown?.pdLeader && { isLeader: true }),
       ...(machine !== undefined && { machine }),
       ...((tiflashMode === 'write' || tiflashMode === 'compute') && { tiflashMode }),
     };

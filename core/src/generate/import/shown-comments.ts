@@ -42,11 +42,13 @@ export function shownLines(found: Found, language: Language): string[] {
   const seen = (['pd', 'tidb', 'tikv', 'tiflash'] as const).filter((role) =>
     byRole.get(role)?.every(({ state }) => stateOfWord(state) !== undefined),
   );
+  const leader = found.nodes.find(({ isLeader }) => isLeader);
   return [
     ...(unseen.length === 0
       ? []
       : [commentLine(about[language]), `# regionwise: unknown=${unseen.join(',')}`]),
     ...(seen.length === 0 ? [] : [`# regionwise: seen-states=${seen.join(',')}`]),
+    ...(leader === undefined ? [] : [`# regionwise: pd-leader=${leader.address}`]),
   ];
 }
 

@@ -72,6 +72,8 @@ export interface RunningMember {
   readonly address: string;
   /** Only `pd-ctl health` gives it. */
   readonly isHealthy?: boolean;
+  /** Only `pd-ctl member` gives it. */
+  readonly isLeader?: true;
   readonly at: Place;
 }
 
@@ -81,6 +83,8 @@ export interface RunningState {
   /** `config show`: sections by their names. */
   readonly config?: MapNode;
   readonly members?: readonly RunningMember[];
+  /** The name of the member that leads. */
+  readonly leader?: string;
   readonly regions?: RunningRegions;
   /** Names such as `balance-leader-scheduler`. */
   readonly pausedSchedulers?: readonly string[];

@@ -29,6 +29,8 @@ export interface Shown {
   readonly seenRoles: ReadonlySet<string>;
   /** By the id of the instance. */
   readonly states: ReadonlyMap<string, ShownState>;
+  /** The id of the PD member that leads. */
+  readonly pdLeader?: string | undefined;
 }
 
 /** The state that a word of TiUP, PD or Kubernetes stands for. Undefined where the program could not find it out. */

@@ -1,7 +1,8 @@
 /**
  * The comments by which an imported file keeps what its format has no key for:
- * `# regionwise: unknown=max-replicas,tidb`, `# regionwise: seen-states=pd,tikv`, and `# regionwise: state=Down` on the line of
- * a node's host. A manifest has no line for a Pod, so there `pod=NAME` stands before `state=`.
+ * `# regionwise: unknown=max-replicas,tidb`, `# regionwise: seen-states=pd,tikv`, `# regionwise: pd-leader=10.0.0.1:2379`,
+ * and `# regionwise: state=Down` on the line of a node's host.
+ * A manifest has no line for a Pod, so there `pod=NAME` stands before `state=`.
  */
 
 import type { Directive, ParsedFile } from '../../base/text/tree/node';
@@ -9,7 +10,7 @@ import { absolute } from '../../base/text/tree/place';
 import type { Cluster } from '../cluster/cluster';
 import { type ShownState, stateOfWord, unseenWords } from '../cluster/shown';
 
-const names = ['unknown', 'seen-states', 'state'];
+const names = ['unknown', 'seen-states', 'pd-leader', 'state'];
 
 /** The cluster with what these comments say. Words that mean nothing are passed over. */
 export function withShownComments(cluster: Cluster, { directives, text }: ParsedFile): Cluster {
@@ -38,6 +39,7 @@ export function withShownComments(cluster: Cluster, { directives, text }: Parsed
       unseen: new Set(unseenWords.filter((word) => unknown.has(word))),
       seenRoles: seen,
       states,
+      pdLeader: [...listed('pd-leader')][0],
     },
   };
 }

@@ -51,6 +51,8 @@ export interface ImportedNode {
   readonly portsOtherwise?: Ports;
   /** Of a PD member. */
   readonly name?: string;
+  /** The PD member that leads. */
+  readonly isLeader?: true;
   readonly tiflashMode?: 'write' | 'compute';
   /** The Kubernetes Node of a Pod. */
   readonly machine?: string;

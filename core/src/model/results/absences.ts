@@ -7,6 +7,7 @@ export interface Absence {
     | 'crash'
     | 'power'
     | 'hang'
+    | 'pause'
     | 'partition'
     | 'restart'
     | 'notJoined'
@@ -27,6 +28,7 @@ export const conditions: Readonly<Record<Absence['why'], Condition>> = {
   crash: 'failed',
   power: 'failed',
   hang: 'failed',
+  pause: 'failed',
   partition: 'failed',
   restart: 'failed',
   slowDisk: 'impaired',

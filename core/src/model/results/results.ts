@@ -306,8 +306,12 @@ export interface ClientResult {
   readonly recoveredMs: TimeRange | null;
   /** The longest single interruption at the high end, which `objectives.rto` limits. After one failure it is `recoveredMs.high`. */
   readonly longestMs: number | null;
-  /** The share of requests that fail: at the failure, and from each change on. */
+  /** The share of requests that wait for more than a second, or fail: at the failure, and from each change on. */
   readonly errors: readonly { readonly tMs: number; readonly share: number }[];
+  /** These requests only wait: TiDB's retries outlast the interruption, at the middle of its range. */
+  readonly isWaiting?: true;
+  /** PD members fail, and nothing says which one leads. `errors` and the middle show the case in which the leader fails. */
+  readonly isPdLeaderAssumed?: true;
 }
 
 /** Milliseconds from the failure; 80 % of comparable clusters lie between `low` and `high`. */

@@ -22,7 +22,10 @@ const messages = {
   none: { en: 'none', 'zh-cn': '无' },
   unknown: { en: 'unknown', 'zh-cn': '未知' },
   endless: { en: 'until you act', 'zh-cn': '直至人工处理' },
-  requests: { en: '{share} of the requests fail', 'zh-cn': '{share} 的请求失败' },
+  failing: { en: '{share} of the requests fail', 'zh-cn': '{share} 的请求失败' },
+  waiting: { en: '{share} of the requests wait', 'zh-cn': '{share} 的请求等待' },
+  disturbed: { en: '{share} of the requests wait or fail', 'zh-cn': '{share} 的请求等待或失败' },
+  ifLeader: { en: '{requests} if PD’s leader is hit', 'zh-cn': '若波及 PD leader，{requests}' },
   atMost: { en: 'at most {time}', 'zh-cn': '最长 {time}' },
   upTo: { en: 'up to {time}', 'zh-cn': '最长 {time}' },
   goal: { en: 'goal {time}', 'zh-cn': '目标 {time}' },
@@ -195,9 +198,14 @@ function downtimeValue({ client, verdict, scenario, unplaced }: SimulateResult, 
   const format = formatIn(language);
   const { recoveredMs, longestMs, errors } = client;
   const time = (ms: number) => ({ time: printDuration(ms, language) });
-  const failing = (share: number) => format(messages.requests, { share: percent(share, language) });
+  const requests = (template: Template, share: number) =>
+    format(template, { share: percent(share, language) });
   if (recoveredMs === null || longestMs === null)
-    return { text: format(messages.endless), status: 'failed', note: failing(errors.at(-1)?.share ?? 1) };
+    return {
+      text: format(messages.endless),
+      status: 'failed',
+      note: requests(messages.failing, errors.at(-1)?.share ?? 1),
+    };
   const goal = verdict.objectives.find(({ name }) => name === 'rto');
   // In a scenario, the recovery counts from the first of several events. Only the longest interruption is a downtime.
   // A missed goal is about that too, and the headline names it.
@@ -216,8 +224,10 @@ function downtimeValue({ client, verdict, scenario, unplaced }: SimulateResult, 
       note: format(messages.ifUp, { time: text, roles }),
     };
   }
+  const peak = errors.reduce((most, { share }) => Math.max(most, share), 0);
+  const hit = requests(client.isWaiting ? messages.waiting : messages.disturbed, peak);
   const notes = [
-    ...(longestMs > 0 ? [failing(errors.reduce((most, { share }) => Math.max(most, share), 0))] : []),
+    ...(longestMs > 0 ? [client.isPdLeaderAssumed ? format(messages.ifLeader, { requests: hit }) : hit] : []),
     ...(isOne && time(longestMs).time !== text && longestMs > 0
       ? [format(messages.atMost, time(longestMs))]
       : []),

@@ -1,20 +1,22 @@
 /** What an application sees of a play: leaders, PD's timestamps, TiDB servers, lines and disks together. */
 
 import { randomStream } from '../../base/random';
-import { pdLeaderless } from '../../engines/elections/pd-leader';
 import type { Node } from '../../model/description/nodes';
 import type { ClientResult, TimeRange } from '../../model/results/results';
 import { stopsService } from '../../model/results/state';
-import { servedMs } from './retries';
+import { pdLosses, withoutTimestamps } from './pd-leader';
+import { givesUpMs, servedMs } from './retries';
 import { nodesIn, silences } from './script/script';
 import { type SharePoint, shareCurve, thinned } from './shares';
 import type { Period, Stage } from './stage';
 
-/** A share of the requests fails from a moment on; when that ends is known within a range. */
+/** A share of the requests waits or fails from a moment on; when that ends is known within a range. */
 interface Disturbance {
   readonly fromMs: number;
   readonly toMs: TimeRange;
   readonly share: number;
+  /** So long a request waits for its first answer, before its retries begin. */
+  readonly timeoutMs?: number;
 }
 
 const second = 1000;
@@ -32,25 +34,32 @@ const retry: TimeRange = { low: 0, mid: 0, high: 20 * second };
 /** With so many drawn retries, seeds differ by less than half a second of downtime. */
 const retriesLeast = 600;
 
-/** Fewer failing requests than this are as before. */
+/** Fewer disturbed requests than this are as before. */
 const asBefore = 0.01;
 
 /**
- * Elections and retries that are under way at the end of the simulation are followed to their end. Requests that fail
+ * Elections and retries that are under way at the end of the simulation are followed to their end. Disturbances
  * before `sinceMs` are left out.
  */
 export function clientOf(stage: Stage, sinceMs = 0): ClientResult {
-  const { periods } = stage;
+  const { periods, faults } = stage;
   const { isForwarded } = stage.pd.cluster.requests;
-  const causes = [
+  const refused = whileLasting(periods, (period) => period.refused, retry);
+  const isFull =
+    stage.writing !== undefined || faults.all.some(({ failure }) => failure.how.kind === 'fullDisk');
+  const waiting = [
     withoutLeader(stage),
-    lostServers(stage, 'tidb', tidbLost),
-    lostServers(stage, 'pd', pdLost(stage)),
+    withoutPdLeader(stage),
+    whileLasting(periods, ({ unsynced }) => unsynced, retry),
+    isFull ? [] : refused,
+  ];
+  const failing = [
+    lostServers(stage),
     whileLasting(periods, ({ service }) => Number(stopsService(service)), restart),
     whileLasting(periods, ({ cutOff }) => cutOff, retry, isForwarded ? reconnect.mid : never),
-    whileLasting(periods, ({ refused }) => refused, retry),
-    whileLasting(periods, ({ unsynced }) => unsynced, retry),
+    isFull ? refused : [],
   ];
+  const causes = [...waiting, ...failing];
   const curveOf = (end: keyof TimeRange) =>
     shareCurve(
       causes.map((all) =>
@@ -75,7 +84,24 @@ export function clientOf(stage: Stage, sinceMs = 0): ClientResult {
     mid: belowFrom(errors, asBefore),
     high: belowFrom(slow, strict),
   };
-  return { recoveredMs, longestMs: longestAbove(slow, strict), errors: thinned(errors) };
+  const isWaiting =
+    recoveredMs.high > 0 &&
+    waiting.every((all) => all.every(isEndured)) &&
+    failing.every((all) => all.every(({ fromMs, toMs, share }) => share === 0 || toMs.mid === fromMs));
+  const isPdLeaderAssumed =
+    pdLosses(stage).some(({ hit }) => hit === 'assumed') &&
+    !periods.some(({ service }) => service.pd === 'lost');
+  return {
+    recoveredMs,
+    longestMs: longestAbove(slow, strict),
+    errors: thinned(errors),
+    ...(isWaiting ? { isWaiting } : {}),
+    ...(isPdLeaderAssumed ? { isPdLeaderAssumed } : {}),
+  };
+}
+
+function isEndured({ fromMs, toMs, timeoutMs = 0 }: Disturbance): boolean {
+  return toMs.mid - fromMs <= timeoutMs + givesUpMs;
 }
 
 function belowFrom(points: readonly SharePoint[], limit: number): number {
@@ -97,13 +123,14 @@ function after(tMs: number, range: TimeRange): TimeRange {
 
 function withoutLeader({ gaps, script }: Stage): Disturbance[] {
   const random = randomStream(script.seed, 'clients');
-  const { staleCheckMs } = script.cluster.raftstore;
+  const { cluster } = script;
   const draws = Math.ceil(retriesLeast / gaps.all.length);
   const retried = gaps.all.flatMap((gap) =>
     Array.from({ length: draws }, () => ({
       fromMs: gap.fromMs,
-      toMs: servedMs(gap, staleCheckMs, random),
+      toMs: servedMs(gap, cluster, random),
       share: gap.share / draws,
+      timeoutMs: gap.loss === 'hang' ? cluster.requests.hang.requestMs : 0,
     })),
   );
   const corrections = gaps.corrections.map(({ toMs, ...span }) => ({
@@ -129,44 +156,27 @@ function whileLasting(
   });
 }
 
-/** Shares of the servers of one role: those that failed, and those that may have, since no file says where they are. */
-type Lost = (
-  failed: number,
-  perhaps: number,
-  isPlanned: boolean,
-) => { readonly share: number; readonly lasts: TimeRange }[];
-
-function lostServers({ faults, periods, script }: Stage, role: Node['role'], effect: Lost): Disturbance[] {
-  return faults.all.flatMap(({ failure, fromMs, isPlanned }) => {
+/** TiDB servers that failed, and those that may have, since no file says where they are. */
+function lostServers({ faults, periods, script }: Stage): Disturbance[] {
+  return faults.all.flatMap(({ failure, fromMs }) => {
     if (!silences(failure)) return [];
     const before = periods.findLast(({ tMs }) => tMs < fromMs)?.serving ?? script.start.nodes;
-    const servers = before.filter((node) => node.role === role);
-    const shareIn = (nodes: readonly Node[]) =>
-      servers.filter((node) => nodes.includes(node)).length / Math.max(1, servers.length);
-    return effect(
-      shareIn(nodesIn(failure.domains)),
-      shareIn(failure.domains.flatMap(({ perhaps }) => perhaps)),
-      isPlanned,
-    ).map(({ share, lasts }) => ({ fromMs, toMs: after(fromMs, lasts), share }));
+    const servers = before.filter(({ role }) => role === 'tidb');
+    const lost = (nodes: readonly Node[], lasts: TimeRange) => ({
+      fromMs,
+      toMs: after(fromMs, lasts),
+      share: servers.filter((node) => nodes.includes(node)).length / Math.max(1, servers.length),
+    });
+    const perhaps = failure.domains.flatMap((domain) => domain.perhaps);
+    return [lost(nodesIn(failure.domains), reconnect), lost(perhaps, { ...reconnect, low: 0, mid: 0 })];
   });
 }
 
-const tidbLost: Lost = (failed, perhaps) => [
-  { share: failed, lasts: reconnect },
-  { share: perhaps, lasts: { low: 0, mid: 0, high: reconnect.high } },
-];
-
-/** Which member leads is not in the file. Before a restart the leader resigns. */
-function pdLost({ script: { start } }: Stage): Lost {
-  return (chance, perhaps, isPlanned) => {
-    if (isPlanned || (chance <= 0.1 && perhaps === 0)) return [];
-    const members = start.nodes.filter(({ role }) => role === 'pd').length;
-    const { low, mid, high } = pdLeaderless(start.requests.pdTimers, members);
-    return [
-      {
-        share: 1,
-        lasts: { low: chance > 0.9 ? low : 0, mid: chance > 0.5 ? mid : 0, high: high + retry.high },
-      },
-    ];
-  };
+/** Every transaction needs a timestamp from PD's leader. */
+function withoutPdLeader(stage: Stage): Disturbance[] {
+  return pdLosses(stage).map(({ fault: { fromMs }, hit }) => ({
+    fromMs,
+    toMs: after(fromMs, withoutTimestamps(stage.script.start, hit)),
+    share: 1,
+  }));
 }

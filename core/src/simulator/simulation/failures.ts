@@ -1,13 +1,13 @@
 /** What follows a failure of each kind, until it is over. */
 
 import type { Loss } from '../../engines/elections/questions';
-import { disconnectedAfterMs } from '../../engines/placement/store/state';
 import type { Node } from '../../model/description/nodes';
 import { patienceMs } from '../../model/description/patience';
 import { reportDown } from '../pd/outage';
 import { wrongClock } from './clock';
 import type { Process } from './event-queue';
 import type { Fault } from './faults';
+import { disconnectsMs, reportsForMs } from './heartbeats';
 import { type Failure, type Heal, silences } from './script/script';
 import { raisesSlowScore, slowDisk } from './slow-disk';
 import type { SimulatedEvent, Stage } from './stage';
@@ -19,9 +19,14 @@ export function fail(stage: Stage, failure: Failure): void {
   stage.update(lossOf(failure));
   const stores = stage.storesOf(fault.nodes);
   if (silences(failure) && stores.length > 0) {
-    queue.start(noticing(stage, fault, 'disconnected', disconnectedAfterMs));
+    const { cluster } = pd;
+    const { slowMs } = cluster.requests.hang;
+    const [reportsMs, silenceMs] = [reportsForMs(cluster, failure), disconnectsMs(cluster)];
+    if (reportsMs > 0 && silenceMs < slowMs) queue.start(noticing(stage, fault, 'disconnected', silenceMs));
+    if (reportsMs > 0) queue.start(noticing(stage, fault, 'stuck', slowMs));
+    queue.start(noticing(stage, fault, 'disconnected', reportsMs + silenceMs));
     queue.start(noticing(stage, fault, 'reported', pd.cluster.raftstore.maxPeerDownMs));
-    queue.start(givingUp(stage, fault.fromMs, () => isSettled(stage, fault), failure));
+    queue.start(givingUp(stage, fault.fromMs + reportsMs, () => isSettled(stage, fault), failure));
   }
   if (how.kind === 'clock') queue.start(wrongClock(stage, fault, how.byMs));
   for (const { node, place } of stores) {
@@ -46,7 +51,8 @@ function isSettled(stage: Stage, { nodes }: Fault): boolean {
 }
 
 function lossOf({ how, isDeaf }: Failure): Loss {
-  if (how.kind === 'crash' || how.kind === 'hang' || how.kind === 'power') return how.kind;
+  const { kind } = how;
+  if (kind === 'crash' || kind === 'hang' || kind === 'pause' || kind === 'power') return kind;
   return isDeaf === true ? 'deaf' : 'silence';
 }
 

@@ -17,6 +17,10 @@ export interface Gap {
   readonly fromMs: number;
   /** Infinite while the Region has no quorum. */
   toMs: number;
+  /** The same if the Region gets requests, where these wake it sooner. Else infinite. */
+  askedMs: number;
+  /** When half of the Regions that lost their leader with it, and get requests, have another. */
+  halfMs: number;
   /** The Region had a quorum all along. */
   isElection: boolean;
   readonly loss: Loss;
@@ -24,6 +28,14 @@ export interface Gap {
   readonly leader: number | undefined;
   /** When that store was back, if it is. */
   backMs: number;
+}
+
+/** Regions that elect alike. */
+interface Group {
+  readonly times: ElectionTimes;
+  /** Of those that get requests, where they differ from the others. */
+  readonly asked?: ElectionTimes;
+  readonly gaps: Gap[];
 }
 
 const never = Number.POSITIVE_INFINITY;
@@ -45,9 +57,9 @@ export class Gaps {
 
   /** Opens, lengthens or ends gaps. A Region that loses its next leader during an election has one longer gap. */
   note(elections: readonly Election[], loss: Loss, nowMs: number): void {
-    const { raftstore: settings, requests } = this.cluster;
+    const settings = this.cluster.raftstore;
     // Thousands of Regions ask the same few questions.
-    const known = new Map<string, { readonly times: ElectionTimes; readonly gaps: Gap[] }>();
+    const known = new Map<string, Group>();
     for (const { before, share, hasQuorum, voters, up } of elections) {
       const last = this.last.get(before.id);
       const open = last !== undefined && last.gap.toMs > nowMs ? last : undefined;
@@ -56,6 +68,8 @@ export class Gaps {
         share,
         fromMs: nowMs,
         toMs: never,
+        askedMs: never,
+        halfMs: never,
         isElection: true,
         loss,
         leader: before.leader?.storeId,
@@ -68,53 +82,52 @@ export class Gaps {
       }
       this.last.set(before.id, { gap, up });
       if (!hasQuorum) {
-        gap.toMs = never;
+        [gap.toMs, gap.askedMs, gap.halfMs] = [never, never, never];
         gap.isElection = false;
         continue;
       }
       // Behind a cut line all voters are up, and still the old leader is out of reach.
       const waited = Math.min(open?.up ?? 0, Math.floor(voters / 2));
       const isReturn = before.leader === null || voters < 3;
-      const group = cached(known, `${isReturn} ${voters} ${up} ${waited} ${gap.loss}`, () => ({
-        gaps: [],
-        times: electionTimes(
-          isReturn
-            ? {
-                settings,
-                voters,
-                survivors: waited,
-                returning: up - waited,
-                isPowerCut: gap.loss === 'power',
-              }
-            : {
-                settings,
-                voters,
-                survivors: Math.min(up, voters - 1),
-                how: loss,
-                latencyMs: requests.latencyMs,
-              },
-        ),
-      }));
+      const group = cached(known, `${isReturn} ${voters} ${up} ${waited} ${gap.loss}`, (): Group => {
+        if (!isReturn) return this.failover(voters, Math.min(up, voters - 1), loss);
+        const isPowerCut = gap.loss === 'power';
+        const question = { settings, voters, survivors: waited, returning: up - waited, isPowerCut };
+        return { gaps: [], times: electionTimes(question) };
+      });
       group.gaps.push(gap);
     }
-    for (const { times, gaps } of known.values()) this.end(gaps, times, nowMs);
+    for (const group of known.values()) this.end(group, nowMs);
+  }
+
+  private failover(voters: number, survivors: number, how: Loss): Group {
+    const { raftstore: settings, requests } = this.cluster;
+    const question = { settings, voters, survivors, how, latencyMs: requests.latencyMs };
+    if (how !== 'hang') return { gaps: [], times: electionTimes(question) };
+    const hanging = { ...question, hang: requests.hang };
+    return { gaps: [], times: electionTimes(hanging), asked: electionTimes({ ...hanging, quietShare: 0 }) };
   }
 
   /** Deals the times out evenly, from the shortest to the longest: few Regions then show the distribution as many do. */
-  private end(gaps: Gap[], times: ElectionTimes, nowMs: number): void {
+  private end({ gaps, times, asked }: Group, nowMs: number): void {
     const last = gaps.length - 1;
     for (let rank = 0; rank <= last; rank++) {
       const [gap] = gaps.splice(this.random.below(gaps.length), 1);
-      if (gap !== undefined) gap.toMs = nowMs + times.at(last === 0 ? 0.5 : rank / last);
+      if (gap === undefined) continue;
+      const unit = last === 0 ? 0.5 : rank / last;
+      gap.toMs = nowMs + times.at(unit);
+      gap.askedMs = nowMs + (asked?.at(unit) ?? never);
+      gap.halfMs = gap.isElection ? nowMs + (asked ?? times).at(0.5) : never;
     }
   }
 
-  /** Stores are back: Regions that slept through the hang of their leader go on with it. */
+  /** Stores are back: Regions that slept through the hang or the pause of their leader go on with it. */
   resume(isUp: (storeId: number) => boolean, nowMs: number): void {
     for (const { gap } of this.last.values()) {
       if (gap.leader === undefined || !isUp(gap.leader)) continue;
       gap.backMs = Math.min(gap.backMs, nowMs);
-      if (gap.isElection && gap.loss === 'hang') gap.toMs = Math.min(gap.toMs, nowMs);
+      if (gap.isElection && (gap.loss === 'hang' || gap.loss === 'pause'))
+        gap.toMs = Math.min(gap.toMs, nowMs);
     }
   }
 }

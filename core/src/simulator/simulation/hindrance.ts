@@ -1,4 +1,4 @@
-/** Requests that fail although their Region has a leader: behind a cut line, on bad disks, or for a lost site. */
+/** Requests that wait or fail although their Region has a leader: behind a cut line, on bad disks, or for a lost site. */
 
 import { isLearner } from '../../engines/placement/model/region';
 import type { Node } from '../../model/description/nodes';
@@ -20,7 +20,7 @@ export interface Hindrance {
 /** Nine of ten synced writes of a healthy, busy disk take less. Our assumption. */
 export const healthyWriteMs = 5;
 
-/** A request without an answer for so long counts as failed. */
+/** A request without an answer for so long counts as disturbed. */
 const patienceMs = 1000;
 
 /** Whether the stores of a failure are up and cannot write. */

@@ -1,4 +1,5 @@
 /** A slow disk: TiKV's slow score rises and falls, and PD's evict-slow-store answers. */
+import { slowScoreRisesMs } from '../../engines/elections/hang';
 import {
   defaultEvictSlowStore,
   firstEvictSlowStore,
@@ -12,8 +13,8 @@ import { healthyWriteMs } from './hindrance';
 import type { Failure } from './script/script';
 import type { Stage } from './stage';
 
-/** A slow score doubles at most once in 30 inspections, from 1 to 100, and falls back within 5 min. Source: tikv/tikv slow_score.rs. */
-const slowScore = { inspections: 7 * 30, fallMs: 300_000 };
+/** A slow score falls back from 100 within this time. Source: tikv/tikv slow_score.rs. */
+const slowScoreFallsMs = 300_000;
 
 /** Whether a write takes longer than TiKV's `inspect-interval`. */
 export function raisesSlowScore({ pd }: Stage, { how }: Failure): boolean {
@@ -42,10 +43,11 @@ export function* slowDisk(stage: Stage, fault: Fault, node: Node, storeIndex: nu
     if (state.evicted !== null) state = step();
   };
 
-  yield { ...stage.after(slowScore.inspections * requests.inspectMs), until: isFast };
+  yield { ...stage.after(slowScoreRisesMs(requests.inspectMs)), until: isFast };
   if (isFast() || isTaken()) return;
   world.change(storeIndex, { slowScore: 100 });
-  yield stage.after(raftstore.storeHeartbeatMs);
+  // PD learns of it with the next heartbeat, on average after half an interval.
+  yield stage.after(raftstore.storeHeartbeatMs / 2);
   yield { until: () => isFast() || isTaken() || isCaptured() };
   if (isTaken()) return;
   if (isFast()) return world.change(storeIndex, { slowScore: 1 });
@@ -58,7 +60,7 @@ export function* slowDisk(stage: Stage, fault: Fault, node: Node, storeIndex: nu
       yield* evicting(stage, storeIndex, { until: isFast });
       yield { until: () => isFast() || world.leadersOn(storeIndex) > 0 };
     }
-    yield { ...stage.after(slowScore.fallMs), until: isSlow };
+    yield { ...stage.after(slowScoreFallsMs), until: isSlow };
     if (isSlow()) continue;
     report(1);
     yield { ...stage.after(defaultEvictSlowStore.recoveryMs), until: isSlow };

@@ -42,6 +42,7 @@ export interface SimulatedEvent {
   readonly tMs: number;
   readonly what:
     | 'disconnected'
+    | 'stuck'
     | 'reported'
     | 'down'
     | 'slow'
@@ -209,7 +210,7 @@ export class Stage {
       pd.pace.setDown(storeIndex, !isUp);
       pd.reconsiderLeaders();
       if (isUp) pd.patrol.retry();
-      // Until then PD takes the store to be up, and what it sends there fails.
+      // Until then at the latest PD takes the store to be up, and what it sends there fails.
       else pd.resumesMs = Math.max(pd.resumesMs, this.nowMs + disconnectedAfterMs + 1);
     }
     world.hear();

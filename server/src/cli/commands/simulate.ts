@@ -94,9 +94,9 @@ export const simulate: Command = {
       values: failureWords,
       placeholder: 'HOW',
       about: {
-        en: 'crash (default), power, hang, partition, slow-disk or full-disk',
+        en: 'crash (default), power, hang (stuck raftstore), pause (stopped process), partition, slow-disk or full-disk',
         'zh-cn':
-          'crash（默认）、power（断电）、hang（卡住）、partition（网络分区）、slow-disk（慢盘）或 full-disk（磁盘写满）',
+          'crash（默认）、power（断电）、hang（raftstore 卡住）、pause（进程暂停）、partition（网络分区）、slow-disk（慢盘）或 full-disk（磁盘写满）',
       },
     },
     {

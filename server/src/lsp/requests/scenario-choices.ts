@@ -15,6 +15,7 @@ const labels: Readonly<Record<(typeof failureWords)[number] | 'restart' | 'scale
   crash: { en: 'Crash…', 'zh-cn': '进程崩溃…' },
   power: { en: 'Power cut…', 'zh-cn': '断电…' },
   hang: { en: 'Hang…', 'zh-cn': '进程卡住…' },
+  pause: { en: 'Paused process…', 'zh-cn': '进程暂停…' },
   partition: { en: 'Network partition…', 'zh-cn': '网络分区…' },
   'slow-disk': { en: 'Slow disk…', 'zh-cn': '慢盘…' },
   'full-disk': { en: 'Full disk…', 'zh-cn': '磁盘写满…' },

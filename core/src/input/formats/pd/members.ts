@@ -15,6 +15,7 @@ export interface ReadMembers {
 export function readMembers(root: YamlNode): ReadMembers {
   const pair = find(asMap(root), 'members');
   const items = asSequence(pair?.value ?? root)?.items ?? [];
+  const leader = asScalar(find(asMap(find(asMap(root), 'leader')?.value), 'name')?.value)?.text;
   const members = items.flatMap((item): RunningMember[] => {
     const map = asMap(item);
     const name = asScalar(find(map, 'name')?.value);
@@ -27,6 +28,7 @@ export function readMembers(root: YamlNode): ReadMembers {
         address: url.text.replace(/^\w+:\/\//, '').replace(/\/.*$/, ''),
         at: name,
         ...(isHealthy === undefined ? {} : { isHealthy }),
+        ...(name.text === leader ? { isLeader: true } : {}),
       },
     ];
   });

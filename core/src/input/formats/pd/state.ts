@@ -41,6 +41,7 @@ export function stateOf(dumps: readonly Dump[]): ReadState {
   const regions = get('regions')?.regions;
   const config = get('config')?.config;
   const members = (get('health') ?? get('members'))?.members;
+  const leader = get('members')?.members.find(({ isLeader }) => isLeader)?.name;
   const pausedSchedulers = get('paused')?.names;
   const rulesOff = first.get('rules-off')?.place;
   if (regions !== undefined) findings.push(...regionFindings(regions, stores));
@@ -55,6 +56,7 @@ export function stateOf(dumps: readonly Dump[]): ReadState {
     ...(stores === undefined ? {} : { stores }),
     ...(config === undefined ? {} : { config }),
     ...(members === undefined ? {} : { members }),
+    ...(leader === undefined ? {} : { leader }),
     ...(regions === undefined || stores === undefined ? {} : { regions }),
   };
   return { state, findings };

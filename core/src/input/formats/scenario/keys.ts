@@ -12,7 +12,16 @@ const time: QuantityType = {
   interval: false,
 };
 
-const failureKinds = ['crash', 'hang', 'power', 'partition', 'slowDisk', 'fullDisk', 'clock'] as const;
+const failureKinds = [
+  'crash',
+  'hang',
+  'pause',
+  'power',
+  'partition',
+  'slowDisk',
+  'fullDisk',
+  'clock',
+] as const;
 export const actions = [
   'set',
   'scaleIn',
@@ -122,7 +131,10 @@ const event: readonly KeySpec[] = [
   {
     path: 'events[].how',
     type: { kind: 'word-or-map', words: failureKinds },
-    description: { en: 'How it fails.', 'zh-cn': '失效方式。' },
+    description: {
+      en: 'How it fails. `hang` is a stuck raftstore with open connections, and `pause` a process that stands still.',
+      'zh-cn': '失效方式。`hang` 指 raftstore 卡住而连接未断，`pause` 指整个进程暂停。',
+    },
     fallback: 'crash',
     example: 'crash',
   },

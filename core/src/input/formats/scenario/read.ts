@@ -216,6 +216,7 @@ function modeOf(map: MapNode): FailureMode {
   const details = asMap(pair?.value);
   switch (kind) {
     case 'hang':
+    case 'pause':
     case 'power':
     case 'fullDisk':
       return { kind };

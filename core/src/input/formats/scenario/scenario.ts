@@ -50,7 +50,7 @@ export interface DoEvent {
 }
 
 export type FailureMode =
-  | { readonly kind: 'crash' | 'hang' | 'power' | 'fullDisk' }
+  | { readonly kind: 'crash' | 'hang' | 'pause' | 'power' | 'fullDisk' }
   | { readonly kind: 'partition'; readonly from?: string; readonly to?: string; readonly oneWay: boolean }
   | { readonly kind: 'slowDisk'; readonly factor: number }
   | { readonly kind: 'clock'; readonly byMs: number };

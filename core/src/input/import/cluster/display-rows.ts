@@ -43,13 +43,14 @@ function nodeOf(cells: Row): ImportedNode {
   const component = componentOf(role.split(' ')[0] ?? '');
   const mode = (['write', 'compute'] as const).find((word) => role.includes(`(${word})`));
   // PD adds `|L` for its leader and `|UI` for the dashboard.
-  const state = value('status')?.split('|')[0];
+  const [state, ...marks] = value('status')?.split('|') ?? [];
   const [dataDir, deployDir] = [value('data_dir'), value('deploy_dir')];
   return {
     component,
     address: cells.get('id') ?? '',
     ...(mode === undefined ? {} : { tiflashMode: mode }),
     ...(state === undefined ? {} : { state }),
+    ...(component === 'pd' && marks.includes('L') ? { isLeader: true } : {}),
     ...(dataDir === undefined ? {} : { dataDir }),
     ...(deployDir === undefined ? {} : { deployDir }),
   };

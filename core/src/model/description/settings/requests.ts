@@ -2,10 +2,12 @@
 
 import { booleanOf } from '../../../base/text/tree/scalar';
 import { parseGoDuration } from '../../../base/units/duration';
+import { type HangTimers, hangTimers } from '../../../engines/elections/hang';
 import type { PdTimers } from '../../../engines/elections/pd-leader';
 import { type DrAutoSyncConfig, defaultDrAutoSync } from '../../../engines/placement/dr-auto-sync/status';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { componentMaps } from '../../../input/config/component-maps';
+import { memberOf } from '../../../input/formats/pd/match';
 import type { Plan } from '../../../input/formats/plan/plan';
 import { configKey } from '../../../input/schemas/config/catalogue';
 import { pdSetting, settingOf } from './pd-config';
@@ -19,7 +21,10 @@ export interface Requests {
   readonly isForwarded: boolean;
   /** TiKV's `raftstore.inspect-interval`: a write that takes longer counts as slow. */
   readonly inspectMs: number;
+  readonly hang: HangTimers;
   readonly pdTimers: PdTimers;
+  /** The id of the PD member that hands out the timestamps. Undefined where no dump and no pasted output names it. */
+  readonly pdLeader: string | undefined;
   /** Undefined in the replication mode `majority`. */
   readonly drAutoSync: DrAutoSyncConfig | undefined;
 }
@@ -36,15 +41,30 @@ export function requestsOf(cluster: Cluster, plan: Plan | undefined): Requests {
   const trips = (['host', 'zone', 'region'] as const).flatMap(
     (level) => plan?.network[level]?.value.mid ?? [],
   );
+  const inspectMs = parseGoDuration(String(interval)) ?? 500;
   return {
     writeShare:
       statements === undefined ? 1 - (reads?.value.mid ?? usualReads) : (statements.write?.value.mid ?? 0),
     latencyMs: Math.max(2, ...trips) / 2,
     isForwarded: booleanOf(settingOf(componentMaps(cluster, 'tidb'), 'enable-forwarding')) === true,
-    inspectMs: parseGoDuration(String(interval)) ?? 500,
+    inspectMs,
+    hang: hangTimers(cluster.version.value, inspectMs),
     pdTimers: pdTimersOf(cluster),
+    pdLeader: pdLeaderOf(cluster),
     drAutoSync: drAutoSyncOf(cluster),
   };
+}
+
+/** A dump outranks pasted output. */
+function pdLeaderOf(cluster: Cluster): string | undefined {
+  const name = cluster.running?.state.leader;
+  return cluster.instances.find(
+    (instance) =>
+      instance.role === 'pd' &&
+      (name === undefined
+        ? instance.id === cluster.shown?.pdLeader
+        : memberOf(cluster, instance)?.name === name),
+  )?.id;
 }
 
 function drAutoSyncOf(cluster: Cluster): DrAutoSyncConfig | undefined {

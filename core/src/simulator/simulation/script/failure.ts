@@ -14,12 +14,21 @@ import { noPlannedWrites } from './data-change';
 import { type Failure, nodesIn, type Script, usualGrowthMs } from './script';
 
 /** The values of `--how`. */
-export const failureWords = ['crash', 'power', 'hang', 'partition', 'slow-disk', 'full-disk'] as const;
+export const failureWords = [
+  'crash',
+  'power',
+  'hang',
+  'pause',
+  'partition',
+  'slow-disk',
+  'full-disk',
+] as const;
 
 const modes: Readonly<Record<(typeof failureWords)[number], FailureMode>> = {
   crash: { kind: 'crash' },
   power: { kind: 'power' },
   hang: { kind: 'hang' },
+  pause: { kind: 'pause' },
   partition: { kind: 'partition', oneWay: false },
   'slow-disk': { kind: 'slowDisk', factor: usualSlowness },
   'full-disk': { kind: 'fullDisk' },

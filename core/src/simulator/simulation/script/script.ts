@@ -93,7 +93,7 @@ export function nodesIn(domains: readonly FailedDomain[]): Node[] {
 
 /** Whether the rest of the cluster hears nothing from the failed nodes. */
 export function silences({ how, cut }: Failure): boolean {
-  return cut === undefined && ['crash', 'power', 'hang', 'partition'].includes(how.kind);
+  return cut === undefined && ['crash', 'power', 'hang', 'pause', 'partition'].includes(how.kind);
 }
 
 /** How far a script can be simulated, in days. */
