@@ -38,12 +38,21 @@ function knownIds(stores: readonly StoreName[]): string | undefined {
   return stores.every(({ id }) => id !== undefined) ? stores.map(({ id }) => id).join(',') : undefined;
 }
 
+/** PD forgets all Regions at the end of a recovery. It shows no hole while it knows no Region at all, so that is asked first. */
+function waitForRegions(access: Access): string[] {
+  return [
+    `until ${pdRead(access, 'region topsize 1')} | grep '"start_key"'; do sleep 10; done`,
+    `until ${pdRead(access, 'region range-holes')} | grep -Fx '[]'; do sleep 10; done`,
+  ];
+}
+
 function online(access: Access, target: string): string[] {
   const show = 'unsafe remove-failed-stores show';
   return [
     pdChange(access, `unsafe remove-failed-stores ${target}`),
     `while ${pdRead(access, show)} | grep 'Collecting reports'; do sleep 10; done`,
     pdChange(access, show, 'recovery [Ff]inished'),
+    ...waitForRegions(access),
   ];
 }
 
@@ -57,7 +66,7 @@ function applyOnline(state: ClusterState, failed: readonly string[]): ReturnType
   return { state: withRecovery(state, { givenUp: failed }) };
 }
 
-/** Names the lost stores to a PD that knows them, and waits for the end. PD makes them Tombstone. */
+/** Names the lost stores to a PD that knows them, and waits until it knows all Regions again. PD makes them Tombstone. */
 export function removeFailedStores(stores: readonly StoreName[]): Action {
   const ids = knownIds(stores);
   return {

@@ -47,13 +47,18 @@ const stages: Readonly<Partial<Record<RecoveryStage, Template>>> = {
     'zh-cn': '为没有任何副本的范围创建空 Region',
   },
   'exit force leaders': {
-    en: 'lets the recovered Regions serve again',
-    'zh-cn': '让已恢复的 Region 重新提供服务',
+    en: 'lets the recovered Regions elect their leaders',
+    'zh-cn': '让已恢复的 Region 正常选举 leader',
+  },
+  finished: {
+    en: 'forgets all Regions, and learns them again from their heartbeats',
+    'zh-cn': '清空 Region 缓存，再通过心跳重新获取',
   },
   failed: { en: 'gives the unsafe recovery up', 'zh-cn': '放弃有损恢复' },
 };
 
 const messages = {
+  known: { en: 'knows all recovered Regions again', 'zh-cn': '已收到全部已恢复 Region 的心跳' },
   forced: {
     en: 'In {share} of the Regions, confirmed writes that only the lost stores had may be lost, and transactions may be incomplete.',
     'zh-cn': '在 {share} 的 Region 中，仅存在于已损坏 store 上的已确认写入可能丢失，事务也可能不完整。',
@@ -140,10 +145,12 @@ export function recoveryHeadline(ending: Ending): Message | undefined {
 export function recoveryEvents({
   stage,
 }: Ending): { readonly tMs: number; readonly what: Template; readonly step: Step }[] {
+  const { regionHeartbeatMs } = stage.script.cluster.raftstore;
   return [...stage.recoveries].flatMap(([step, recovery]) =>
     recovery.stages.flatMap(({ tMs, stage: name }) => {
       const what = stages[name];
-      return what === undefined ? [] : [{ tMs, what, step }];
+      const known = name === 'finished' ? [{ tMs: tMs + regionHeartbeatMs, what: messages.known, step }] : [];
+      return what === undefined ? [] : [{ tMs, what, step }, ...known];
     }),
   );
 }

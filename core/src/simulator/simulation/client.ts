@@ -4,8 +4,11 @@ import { randomStream } from '../../base/random';
 import type { Node } from '../../model/description/nodes';
 import type { ClientResult, TimeRange } from '../../model/results/results';
 import { stopsService } from '../../model/results/state';
-import { pdLosses, withoutTimestamps } from './pd-leader';
-import { givesUpMs, servedMs } from './retries';
+import { pdLosses } from './pd-leader';
+import { withoutTimestamps } from './pd-leader';
+import { givesUpMs } from './retries';
+import { servedMs } from './retries';
+import { unreportedRegions } from './recovery';
 import { nodesIn, silences } from './script/script';
 import { type SharePoint, shareCurve, thinned } from './shares';
 import type { Period, Stage } from './stage';
@@ -50,6 +53,7 @@ export function clientOf(stage: Stage, sinceMs = 0): ClientResult {
   const waiting = [
     withoutLeader(stage),
     withoutPdLeader(stage),
+    unreportedRegions(stage),
     whileLasting(periods, ({ unsynced }) => unsynced, retry),
     isFull ? [] : refused,
   ];

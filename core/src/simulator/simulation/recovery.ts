@@ -13,7 +13,9 @@ import {
   recoveryTimeoutMs,
 } from '../../engines/raft/tikv/unsafe-recovery';
 import type { Node } from '../../model/description/nodes';
+import type { TimeRange } from '../../model/results/results';
 import type { Process } from './event-queue';
+import { backOff } from './retries';
 import type { Operation } from './script/script';
 import type { Recovery, Stage } from './stage';
 
@@ -68,6 +70,7 @@ export function* recovering(stage: Stage, progress: RecoveryProgress): Process {
   if (isDone) {
     progress.leaders = restore(stage, recovery);
     progress.endsMs = stage.nowMs;
+    if (progress.leaders > 0) recovery.stages.push({ tMs: stage.nowMs, stage: 'finished' });
   } else {
     progress.waitsFor = silentStore(stage);
     progress.refusal = pd.hasMajority ? 'recovery-timeout' : 'no-pd';
@@ -75,6 +78,33 @@ export function* recovering(stage: Stage, progress: RecoveryProgress): Process {
   }
   pd.reconsider();
   stage.update();
+}
+
+/** Regions report at different moments of their interval. So many steps stand for that. */
+const reportSteps = 12;
+
+/**
+ * PD forgets all Regions when a recovery that has changed some is finished, and learns each from its next heartbeat.
+ * Requests for the recovered Regions wait until then: their routes are new. The others keep their cached routes. At the
+ * low end the new leaders report just after the end. Source: changeStage, and tikv/tikv fsm/peer.rs, on_pd_heartbeat_tick.
+ */
+export function unreportedRegions({
+  recoveries,
+  script,
+}: Stage): { readonly fromMs: number; readonly toMs: TimeRange; readonly share: number }[] {
+  const { regionHeartbeatMs } = script.cluster.raftstore;
+  return [...recoveries.values()].flatMap(({ stages, forced, emptied }) => {
+    const last = stages.at(-1);
+    if (last?.stage !== 'finished') return [];
+    return Array.from({ length: reportSteps }, (_, step) => {
+      const mid = last.tMs + (regionHeartbeatMs * (step + 1)) / reportSteps;
+      return {
+        fromMs: last.tMs,
+        toMs: { low: last.tMs, mid, high: mid + backOff.budgetMs },
+        share: (forced + emptied) / reportSteps,
+      };
+    });
+  });
 }
 
 function refusalOf({ pd, recoveries }: Stage, connected: Node | undefined): RecoveryRefusal | undefined {

@@ -6,6 +6,7 @@ import type { Description } from '../../model/description/describe';
 import { fillSheet } from '../../model/sizing/sheet';
 import { storageInputs } from '../../model/sizing/storage-inputs';
 import { usualStoreSettings } from '../../model/sizing/usual-settings';
+import { StoreFiles } from './store-files';
 
 const gib = 1024 ** 3;
 
@@ -18,10 +19,11 @@ export class Costs {
   readonly dataBytes: number;
   /** Bytes on a disk for each byte of a copy. */
   readonly diskPerByte: number;
-  /** False where the fill of the disks was measured or stated: it then includes the Raft log and the placeholder file. */
+  /** False where the fill of the disks was measured or stated: it then includes the Raft log, the memtables and the placeholder file. */
   readonly countsLog: boolean;
   /** TiKV's flow control: the bytes of pending compaction from which it refuses some writes, and all. */
   readonly backlog: { readonly softBytes: number; readonly hardBytes: number };
+  readonly files: StoreFiles;
   private readonly diskWorks = new Map<number, number>();
 
   constructor(private readonly cluster: Description) {
@@ -37,7 +39,9 @@ export class Costs {
     this.dataBytes = this.countsLog
       ? this.figure('data') + this.figure('mvcc_garbage')
       : onDisk / this.diskPerByte;
-    const { amount } = usualStoreSettings(subject.cluster);
+    const settings = usualStoreSettings(subject.cluster);
+    this.files = new StoreFiles(settings, this.figure('raft_engine_purge_threshold'), this.diskPerByte);
+    const { amount } = settings;
     const softBytes = amount('storage.flow-control.soft-pending-compaction-bytes-limit') || 192 * gib;
     const hardBytes = amount('storage.flow-control.hard-pending-compaction-bytes-limit') || 1024 * gib;
     this.backlog = { softBytes, hardBytes: Math.max(hardBytes, 1.01 * softBytes) };
@@ -62,7 +66,7 @@ export class Costs {
     });
   }
 
-  /** The Raft log of a store with so many peers, as the formula `raft_log` has it. Bytes. */
+  /** The Raft log that so many peers keep, as the formula `raft_log` has it. Bytes. */
   raftLogBytes(peers: number): number {
     const each = this.cluster.raftstore.logGcBytesLimit;
     return this.countsLog ? Math.min(peers * each, this.figure('raft_engine_purge_threshold')) : 0;

@@ -1,4 +1,4 @@
-/** The disk of one store under writes: its Raft log, its reserve, and its bandwidth. */
+/** The disk of one store under writes: its Raft log, its memtables, its reserve, and its bandwidth. */
 
 import type { Description } from '../../model/description/describe';
 import { knowsFill } from '../../model/description/fill';
@@ -26,6 +26,8 @@ export class Disk {
   snapshotBytes = 0;
   /** The same for each second of the step before. */
   snapshotRate = 0;
+  /** Bytes of inserts and updates that the store has taken, before compression. */
+  writtenBytes = 0;
   /** No file gives its cores or its bandwidth, and the writes were too many for a small machine. */
   mayBeTooSlow = false;
   /** Its part of the machine's; infinite where no file tells. */
@@ -50,9 +52,10 @@ export class Disk {
     const { diskBytesPerSecond, iops = Number.POSITIVE_INFINITY } =
       cluster.hardware.get(node?.id ?? '') ?? {};
     const { disk } = cluster.stores[place] ?? {};
+    const bytes = world.copiesBytesOn(place);
     this.atStart = {
-      bytes: world.copiesBytesOn(place),
-      logBytes: costs.raftLogBytes(world.momentOf(place).peers),
+      bytes,
+      logBytes: Math.min(costs.raftLogBytes(world.momentOf(place).peers), bytes / costs.diskPerByte),
     };
     this.isTikv = node?.role === 'tikv';
     this.cores = (node?.role === 'tikv' ? coresOf(cluster, node) : undefined) ?? Number.POSITIVE_INFINITY;
@@ -81,11 +84,27 @@ export class Disk {
       : 1 - world.freeBytes(place) / world.capacityOf(place);
   }
 
-  /** Empty Regions have no log, so it grows by no more than the data. */
-  private get logBytes(): number {
+  /** The Raft log and the memtables after so many bytes of writes. Empty Regions keep no log, so none is larger than its data. */
+  private overheadBytes(writtenBytes: number): number {
     const { world, place, costs, atStart } = this;
+    if (!this.isTikv || !costs.countsLog) return 0;
     const grown = Math.max(0, world.copiesBytesOn(place) - atStart.bytes) / costs.diskPerByte;
-    return Math.min(costs.raftLogBytes(world.momentOf(place).peers), atStart.logBytes + grown);
+    const kept = Math.min(costs.raftLogBytes(world.momentOf(place).peers), atStart.logBytes + grown);
+    return (
+      costs.files.logBytes(kept, atStart.logBytes + writtenBytes) + costs.files.memtableBytes(writtenBytes)
+    );
+  }
+
+  /**
+   * Seconds for which `roomBytes` last at least, or until `leastBytes` are taken if that is later. The store writes `rate`
+   * bytes a second, and its copies grow by `growth` on the disk.
+   */
+  secondsToFill(roomBytes: number, leastBytes: number, rate: number, growth: number): number {
+    const toCome = this.overheadBytes(Number.POSITIVE_INFINITY) - this.overheadBytes(this.writtenBytes);
+    if (toCome === 0) return Math.max(roomBytes, leastBytes) / growth;
+    // A byte goes to the log and to a memtable, and may open the next file.
+    const soonest = Math.max(roomBytes - this.costs.files.fileBytes, leastBytes) / (growth + 2 * rate);
+    return roomBytes > toCome ? Math.max(soonest, (roomBytes - toCome) / growth) : soonest;
   }
 
   /** Counts what is on the disk besides the copies. `missedBytes`: of these, what the store has missed while away. */
@@ -93,7 +112,7 @@ export class Disk {
     const { world, place, costs, reserveBytes = 0 } = this;
     const files =
       this.isTikv && costs.countsLog && world.peersOn(place) > 0
-        ? this.logBytes + reserveBytes * placeholderShare
+        ? this.overheadBytes(this.writtenBytes) + reserveBytes * placeholderShare
         : 0;
     world.extraBytes[place] = files - missedBytes;
     const wanted = world.momentOf(place).usedBytes;

@@ -148,8 +148,11 @@ export class Writes {
       overwritten += piece.updates * seconds;
       this.absences.note(piece, seconds);
     }
-    for (const { compaction, place, traffic } of this.disks)
-      compaction.advance(flows.copies[place] ?? 0, traffic, seconds);
+    for (const disk of this.disks) {
+      const rate = flows.copies[disk.place] ?? 0;
+      disk.compaction.advance(rate, disk.traffic, seconds);
+      disk.writtenBytes += rate * seconds;
+    }
     this.record.inserted += flows.accepted * seconds - overwritten;
     this.record.add(flows, seconds, this.costs);
     this.garbage.collect(lastMs, nowMs, this.lifeMs(cluster), overwritten);
@@ -282,7 +285,7 @@ export class Writes {
       const room = Math.min(disk.roomBytes, toLowSpace < 0 ? disk.roomBytes : toLowSpace);
       seconds = Math.min(
         seconds,
-        Math.max(room, steps.diskShare * capacity) / pieces.onDisk((rate * inserts) / all),
+        disk.secondsToFill(room, steps.diskShare * capacity, rate, pieces.onDisk((rate * inserts) / all)),
       );
     }
     return seconds;

@@ -13,8 +13,12 @@ import {
 } from '#core/input/import/prometheus/query';
 import { daySeconds, Survey } from '#core/input/import/prometheus/survey';
 
-function surveyWith(work: (survey: Survey) => Asking<unknown>, answer: (query: Query) => Series[]) {
-  const survey = new Survey({}, 0, 30 * daySeconds);
+function surveyWith(
+  work: (survey: Survey) => Asking<unknown>,
+  answer: (query: Query) => Series[],
+  days = 30,
+) {
+  const survey = new Survey({}, 0, days * daySeconds);
   const asking = work(survey);
   for (let step = asking.next(); step.done !== true; ) step = asking.next(answer(step.value));
   return {
@@ -39,6 +43,22 @@ describe('measuring with Prometheus', () => {
       const { values, warnings } = surveyWith(measureData, () => [{ labels: {}, samples }]);
       assert.equal(values['workload.growth'], growth);
       assert.match(warnings, warning ?? /^$/);
+    });
+  }
+
+  for (const [days, seconds, covered] of [
+    [30, 180, /only 3(\.0\d)? min/],
+    [365, 180, /only 3(\.0\d)? min/],
+    [30, 5 * 3600, /only 5(\.0\d)? h/],
+    [7, 4 * daySeconds, /only 4(\.0\d)? d/],
+  ] as const) {
+    it(`says how short a history of ${seconds} s is, of ${days} days that were asked for`, () => {
+      const answer = ({ range = { start: 0, end: 0, step: 1 } }: Query): Series[] => {
+        const times = Array.from({ length: 241 }, (_, at) => range.start + at * range.step);
+        const recorded = times.filter((time) => time >= range.end - seconds);
+        return [{ labels: {}, samples: recorded.map((time) => [time, 1e9]) }];
+      };
+      assert.match(surveyWith(measureData, answer, days).warnings, covered);
     });
   }
 

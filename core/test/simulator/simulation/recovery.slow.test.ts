@@ -78,6 +78,20 @@ describe('unsafe recovery', () => {
     });
   }
 
+  for (const [setting, seconds] of [
+    ['', 60],
+    ['  tikv: { raftstore.pd-heartbeat-tick-interval: 24s }\n', 24],
+  ] as const) {
+    it(`lets requests wait ${seconds} s more, until PD has heard from the recovered Regions`, () => {
+      const texts = changed(threeZones, 'topology.yaml', 'server_configs:\n', `server_configs:\n${setting}`);
+      const { operations, client, events } = play(texts, fail(two), recover(two));
+      const endsMs = operations[0]?.endsMs ?? 0;
+      const knownMs = endsMs + 1000 * seconds;
+      assert.deepEqual([client.recoveredMs?.low, client.recoveredMs?.mid], [endsMs, knownMs]);
+      assert.equal(events.find(({ what }) => /knows all recovered Regions/.test(what))?.tMs, knownMs);
+    });
+  }
+
   const old = { 'topology.yaml': `# regionwise: version=v5.4.3\n${zoned(3, 2)}` };
   const obstacles: readonly (readonly [RegExp, readonly string[], number, Texts?])[] = [
     [/10.0.3.2:20160 is up and connected/, [fail(two), recover(three)], 0],
@@ -141,7 +155,7 @@ describe('unsafe recovery', () => {
       const stores = step?.commands.join().match(/[\d.]+:20160/g) ?? [];
       const { client, unavailable } = play(texts, fail(domains), recover(stores.join(',')));
       assert.equal(unavailable.at(-1)?.share, 0);
-      assert.ok((client.recoveredMs?.high ?? Number.POSITIVE_INFINITY) < 12 * 60_000);
+      assert.ok((client.recoveredMs?.high ?? Number.POSITIVE_INFINITY) < 13 * 60_000);
     });
   }
 });

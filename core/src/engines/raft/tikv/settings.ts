@@ -1,3 +1,4 @@
+import { defaultRegionBytes } from '../../../base/facts/region-size';
 import { atLeast } from '../../../base/facts/versions';
 import { type Settings, tikvSettings } from '../settings';
 
@@ -35,15 +36,36 @@ const second = 1000;
 const minute = 60 * second;
 const mib = 1024 ** 2;
 
+/** Settings outside `raftstore` from which TiKV derives defaults. */
+export interface RaftstoreContext {
+  /** `coprocessor.region-split-size`, where it is set. */
+  readonly splitBytes?: number | undefined;
+  /** `storage.engine` is `partitioned-raft-kv`. */
+  readonly isPartitioned?: boolean;
+}
+
+/**
+ * Three quarters of the split size, in entries of 1 KiB. Before v6.1.0 that of the default size counts, whatever is set.
+ * Source: tikv/tikv components/raftstore/src/store/config.rs, optimize_for and validate.
+ */
+function logLimits(
+  version: string,
+  { splitBytes, isPartitioned }: RaftstoreContext,
+): Pick<RaftstoreSettings, 'logGcBytesLimit' | 'logGcCountLimit'> {
+  if (isPartitioned === true && atLeast(version, 'v7.3.0'))
+    return { logGcBytesLimit: 200 * mib, logGcCountLimit: 10_000 };
+  const regionBytes = (atLeast(version, 'v6.1.0') ? splitBytes : undefined) ?? defaultRegionBytes(version);
+  const logGcBytesLimit = Math.floor(0.75 * regionBytes);
+  return { logGcBytesLimit, logGcCountLimit: Math.floor(logGcBytesLimit / 1024) };
+}
+
 /**
  * The defaults of a version; text that is no version stands for the newest. Source: tikv/tikv
  * components/raftstore/src/store/config.rs and src/config/mod.rs: Raft logs are collected every 3 s since v5.3.0 (10 s
- * before) and beyond three quarters of `region-split-size`, which is 256 MiB since v8.4.0 (96 MiB before); Regions
- * hibernate since v5.0.2, and entries are applied before they are durable since v8.2.0.
+ * before), Regions hibernate since v5.0.2, and entries are applied before they are durable since v8.2.0.
  */
-export function raftstoreDefaults(version: string): RaftstoreSettings {
+export function raftstoreDefaults(version: string, context: RaftstoreContext = {}): RaftstoreSettings {
   const since = (wanted: string) => atLeast(version, wanted);
-  const logGcBytesLimit = (since('v8.4.0') ? 256 : 96) * 0.75 * mib;
   return {
     baseTickMs: second,
     heartbeatTicks: 2,
@@ -58,8 +80,7 @@ export function raftstoreDefaults(version: string): RaftstoreSettings {
     maxApplyUnpersisted: since('v8.2.0') ? 1024 : 0,
     logGcTickMs: (since('v5.3.0') ? 3 : 10) * second,
     logGcThreshold: 50,
-    logGcCountLimit: logGcBytesLimit / 1024,
-    logGcBytesLimit,
+    ...logLimits(version, context),
     logReserveMaxTicks: 6,
     regionHeartbeatMs: minute,
     storeHeartbeatMs: 10 * second,

@@ -46,9 +46,13 @@ function* historyOf(query: string, { start, now }: Survey): Asking<History | und
     const [series] = yield { query, range: { start: now - step * pointsMost, end: now, step } };
     return series && { samples: series.samples, step };
   }
-  const whole = yield* since(start);
-  const first = whole?.samples[0]?.[0] ?? start;
-  return whole !== undefined && first > (start + now) / 2 ? yield* since(first - whole.step) : whole;
+  for (let from = start; ; ) {
+    const history = yield* since(from);
+    const first = history?.samples[0]?.[0] ?? from;
+    if (history === undefined || history.step === 1 || first - history.step <= (from + now) / 2)
+      return history;
+    from = first - history.step;
+  }
 }
 
 /** Bytes on disk are not the plan's bytes, so their growth is given as a share. */

@@ -9,9 +9,11 @@ import type { Cluster } from '../../../input/cluster/cluster';
 import { isWithin } from '../../../input/config/bounds';
 import { sharedConfig } from '../../../input/config/component-maps';
 import { type ConfigMap, judgedBy } from '../../../input/config/maps';
+import { statedSplitBytes } from '../../../input/config/region-size';
 import { amountOf, faultOf, resolved } from '../../../input/config/value';
 import { type ConfigEntry, configEntries } from '../../../input/config/walk';
 import { configKey } from '../../../input/schemas/config/catalogue';
+import { usualStoreSettings } from '../../sizing/usual-settings';
 
 type Stated = Partial<RaftstoreSettings>;
 type Field = keyof RaftstoreSettings;
@@ -84,11 +86,16 @@ export function raftstoreOf(cluster: Cluster): RaftstoreSettings {
   const judge = judgedBy(cluster, 'tikv');
   const saidBy = (map: MapNode | undefined): Stated =>
     map === undefined ? {} : statedIn({ component: 'tikv', map, ...judge });
-  const defaults = raftstoreDefaults(judge.version);
+  const defaults = raftstoreDefaults(judge.version, {
+    splitBytes: statedSplitBytes(cluster),
+    isPartitioned: /^(?:partitioned-raft-kv|raft-kv2)$/.test(
+      usualStoreSettings(cluster).stated('storage.engine') ?? '',
+    ),
+  });
   const stores = cluster.instances.filter(({ role }) => role === 'tikv');
   const own = mostCommon(stores.map(({ config }) => saidBy(asMap(config))));
   const settings = { ...defaults, ...saidBy(sharedConfig(cluster, 'tikv')), ...own };
-  return raftstoreProblems(settings).length > 0 ? defaults : settings;
+  return raftstoreProblems(settings).length > 0 ? raftstoreDefaults(judge.version) : settings;
 }
 
 function mostCommon(all: readonly Stated[]): Stated {

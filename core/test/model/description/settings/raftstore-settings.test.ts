@@ -20,6 +20,25 @@ describe("TiKV's Raft settings in force", () => {
     ['a switch', 'raftstore.hibernate-regions: false', [], { hibernateRegions: false }],
     ['a size', 'raftstore.raft-log-gc-size-limit: 1GB', [], { logGcBytesLimit: 1024 ** 3 }],
     [
+      'a split size',
+      'coprocessor.region-split-size: 16MB',
+      [],
+      { logGcBytesLimit: 12 * 1024 ** 2, logGcCountLimit: 12_288 },
+    ],
+    [
+      'a split size beside one limit of the log',
+      'coprocessor.region-split-size: 1GB, raftstore.raft-log-gc-size-limit: 1MB',
+      [],
+      { logGcBytesLimit: 1024 ** 2, logGcCountLimit: 786_432 },
+    ],
+    ['a split size that leaves no room for one entry', 'coprocessor.region-split-size: 100B', [], {}],
+    [
+      'a RocksDB for each Region',
+      'storage.engine: partitioned-raft-kv',
+      [],
+      { logGcBytesLimit: 200 * 1024 ** 2, logGcCountLimit: 10_000 },
+    ],
+    [
       'several',
       'raftstore.raft-base-tick-interval: 500ms, raftstore.raft-store-max-leader-lease: 4s',
       [],
@@ -48,6 +67,16 @@ describe("TiKV's Raft settings in force", () => {
       assert.deepEqual(raftstoreOf(clusterOf(topology(shared, own))), { ...defaults, ...differing });
     });
   }
+
+  it('the limits of the log follow the split size only since v6.1.0', () => {
+    const countIn = (version: string) =>
+      raftstoreOf(
+        clusterOf(
+          topology('coprocessor.region-split-size: 16MB', [], `component_versions: { tikv: ${version} }\n`),
+        ),
+      ).logGcCountLimit;
+    assert.deepEqual(['v6.0.0', 'v6.1.0'].map(countIn), [73_728, 12_288]);
+  });
 
   it("the version is TiKV's own", () => {
     const version = 'component_versions: { tikv: v5.0.0 }\n';

@@ -19,8 +19,10 @@ import { clientsOf } from './pd-rebuild';
 
 const messages = {
   online: {
-    en: 'Only if {stores} can never start again, let PD rebuild the Regions from the copies that are left. {loss}',
-    'zh-cn': '仅当 {stores} 确定无法再启动时，让 PD 用剩余副本重建 Region。{loss}',
+    en: 'Only if {stores} can never start again, let PD rebuild the Regions from the copies that are left. {loss} \
+Then wait until PD knows all Regions again, which can take 6 min.',
+    'zh-cn':
+      '仅当 {stores} 确定无法再启动时，让 PD 用剩余副本重建 Region。{loss}然后等待 PD 重新收齐全部 Region 的心跳，可能需要 6 分钟。',
   },
   lastWrites: { en: 'The last writes may be lost.', 'zh-cn': '最近的写入可能丢失。' },
   bySync: {

@@ -1,0 +1,48 @@
+/** What TiKV counts as used besides its SST files. Source: tikv/tikv components/server/src/server.rs, init_storage_stats_task. */
+
+import { sum } from '../../base/collections/sum';
+import { booleanOf } from '../../base/text/tree/scalar';
+import type { InstanceSettings } from '../../input/config/instance-settings';
+
+const mib = 1024 ** 2;
+
+/** All sizes are bytes. Those of writes are of one copy before compression. */
+export class StoreFiles {
+  /** The size of a file of Raft Engine; 0 where RocksDB holds the log. */
+  readonly fileBytes: number;
+  private readonly bufferBytes: number;
+
+  /** `purgeBytes`: `raft-engine.purge-threshold`. `diskPerByte`: what a byte takes in an SST file. */
+  constructor(
+    { amount, word }: InstanceSettings,
+    private readonly purgeBytes: number,
+    private readonly diskPerByte: number,
+  ) {
+    const hasRaftEngine = booleanOf(word('raft-engine.enable'), 'tiup') === true;
+    this.fileBytes = hasRaftEngine ? amount('raft-engine.target-file-size') || 128 * mib : 0;
+    const buffers = Object.entries({ defaultcf: 128 * mib, writecf: 128 * mib, lockcf: 32 * mib });
+    this.bufferBytes = sum(
+      buffers.map(([name, usual]) => amount(`rocksdb.${name}.write-buffer-size`) || usual),
+    );
+  }
+
+  /**
+   * The Raft log, of which the Regions keep `keptBytes`, and to which `appendedBytes` were ever written. Raft Engine
+   * deletes no file below its threshold. It has two queues, and counts the open file of each as full. Source:
+   * tikv/raft-engine src/purge.rs, needs_rewrite_log_files, and src/file_pipe_log/pipe.rs, total_size.
+   */
+  logBytes(keptBytes: number, appendedBytes: number): number {
+    const { fileBytes, purgeBytes } = this;
+    if (fileBytes === 0) return keptBytes;
+    const bytes = Math.min(purgeBytes, Math.max(keptBytes, appendedBytes));
+    return (Math.max(1, Math.ceil(bytes / fileBytes)) + 1) * fileBytes;
+  }
+
+  /**
+   * What the last writes take more in memtables than in SST files. Memtables count as full once they have been, since a
+   * store refuses writes at its peak. Source: tikv/tikv components/engine_rocks/src/util.rs, get_engine_cf_used_size.
+   */
+  memtableBytes(writtenBytes: number): number {
+    return Math.min(writtenBytes, this.bufferBytes) * Math.max(0, 1 - this.diskPerByte);
+  }
+}
