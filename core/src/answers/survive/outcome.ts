@@ -79,7 +79,11 @@ const messages = {
   threePd: { en: 'the 3 PD are in 3 {level}s', 'zh-cn': '3 个 PD 分布在 3 个 {level}' },
   manyPd: { en: 'no {level} has more than {most} of the PD', 'zh-cn': '每个 {level} 的 PD 不超过 {most} 个' },
   fewPd: { en: 'PD is in none of the stores’ {level}s', 'zh-cn': 'PD 不在任何 store 所在的 {level}' },
-  noPd: { en: 'PD does: the files list no PD', 'zh-cn': 'PD 也能承受（文件中没有 PD）' },
+  noPd: {
+    en: 'The stores survive a {level}; the files list no PD',
+    'zh-cn': 'store 可承受 1 个 {level} 故障；文件中没有 PD',
+    short: { en: 'Stores survive a {level}', 'zh-cn': 'store 可承受 {level} 故障' },
+  },
   tidb: { en: 'TiDB is in 2 {level}s', 'zh-cn': 'TiDB 至少分布在 2 个 {level}' },
   noRoom: {
     en: 'Survives a {level}, but the disks have no room for the repair',
@@ -226,13 +230,17 @@ function serviceChecks(judged: Judged, { where }: SurvivalModel): Check[] {
   const tidb = message(messages.tidb, { level: tidbLevel ?? '' });
   const pd = pdCondition(where.pd.length, pdLevel ?? '');
   const pdConditions = tidbLevel === undefined ? [pd] : [message(messages.both, { pd, tidb }), pd];
+  const pdDoubt =
+    pdLevel === undefined
+      ? undefined
+      : where.pd.length === 0
+        ? trouble('unknown', message(messages.noPd, { level: pdLevel }))
+        : likely(pdLevel, ...pdConditions);
   const location = (level: string | undefined) => (level === undefined ? [] : [locationAssumption(cluster)]);
   return [
     {
       what: 'pd',
-      trouble:
-        harm(({ service }) => service.pd === 'lost') ??
-        (pdLevel === undefined ? undefined : likely(pdLevel, ...pdConditions)),
+      trouble: harm(({ service }) => service.pd === 'lost') ?? pdDoubt,
       rests: [...location(pdLevel), ...pdAssumptions(cluster)],
     },
     {
@@ -251,7 +259,7 @@ function serviceChecks(judged: Judged, { where }: SurvivalModel): Check[] {
 
 /** Where so many PD members must stand to keep a majority without any one domain. */
 function pdCondition(members: number, level: string): Message {
-  const template = members === 0 ? 'noPd' : members < 3 ? 'fewPd' : members === 3 ? 'threePd' : 'manyPd';
+  const template = members < 3 ? 'fewPd' : members === 3 ? 'threePd' : 'manyPd';
   return message(messages[template], { level, most: Math.floor((members - 1) / 2) });
 }
 

@@ -1,7 +1,7 @@
 /** Makes the verdict of every answer from its conditions. */
 
 import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
-import { joinList } from '../../base/messages/punctuation';
+import { punctuation } from '../../base/messages/punctuation';
 import { type AnswerOutcome, type Condition, headlineOf, type OutcomeStatus } from './outcome';
 
 /** A fact that no file gives, and that a condition takes for granted. */
@@ -62,7 +62,7 @@ export function verdictOf(
     ...headlineOf(worst?.status ?? 'ok', language, ...(worst?.headlines ?? good)),
     conditions: checks.map((check) => conditionOf(check, language)),
     ...(shown.length > 0 && {
-      assumes: render(message(assumes, { clauses: joinList(shown, language) }), language),
+      assumes: render(message(assumes, { clauses: shown.join(punctuation[language].semicolon) }), language),
     }),
   };
 }

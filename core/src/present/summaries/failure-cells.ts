@@ -14,6 +14,7 @@ import { marked } from './parts';
 const messages = {
   up: { en: 'stays up', 'zh-cn': '正常' },
   unknown: { en: 'unknown', 'zh-cn': '未知' },
+  dependsOn: { en: 'stays up if {role} does', 'zh-cn': '取决于 {role}' },
   perhapsDown: { en: 'up to {share} of data may be down', 'zh-cn': '至多 {share} 的数据可能不可用' },
   overloaded: { en: '{scope} overloaded', 'zh-cn': '{scope} 过载' },
   load: { en: '{resource} at {share}', 'zh-cn': '{resource} {share}' },
@@ -54,9 +55,9 @@ export function serviceCell(
     return marked('failed', text, format(messages.load, load));
   }
   if (range.high > 0) return marked('unknown', format(messages.perhapsDown, share(range.high)));
-  return service.ok && service.pd !== 'unknown'
-    ? marked('ok', format(messages.up))
-    : marked('unknown', format(messages.unknown));
+  if (service.pd === 'unknown' || service.tidb === 0)
+    return marked('unknown', format(messages.dependsOn, { role: service.pd === 'unknown' ? 'PD' : 'TiDB' }));
+  return service.ok ? marked('ok', format(messages.up)) : marked('unknown', format(messages.unknown));
 }
 
 /** Why copies stay missing, or may: of TiKV unless `isPlain`, and of TiFlash. */

@@ -62,7 +62,7 @@ describe('the summary of survive', () => {
       { isApart: true, isolation: 'zone' },
       [
         'one host | ✓ stays up | ✓ automatic | ',
-        'one zone | ? unknown | ▲ blocked | ',
+        'one zone | ? stays up if PD does | ▲ blocked | ',
         'two hosts | ✕ outage: PD loses its majority | ✕ manual | 10.0.1.99 + 10.0.2.99',
       ],
       'Add the zone of 3 PD and 3 TiDB to the plan, as labels of their hosts.',
