@@ -24,6 +24,8 @@ export const pd = {
   'omit stack traces': '不写调用栈',
   'shorten error details': '精简错误详情',
   'where logger errors go': '日志组件自身错误的输出位置',
+  'equal log lines kept each second': '每秒保留的相同日志条数',
+  'beyond those, keep one in this many': '超出后每多少条保留一条',
   'buffer log writes': '日志写入时先缓冲',
   'compress rotated logs': '压缩轮转后的日志',
   'old log path; use log.file.filename': '旧的日志路径；请改用 log.file.filename',

@@ -84,5 +84,11 @@ function rows(component: string, source: string, of: typeof tikv): Correction[] 
 export const lines: readonly Correction[] = [
   ...rows('tikv', 'tikv: the structs below TikvConfig, every release from v5.0.0 to v8.5.7', tikv),
   ...rows('pd', 'pd: server/config/config.go, Config, every release from v5.0.0 to v26.3.4', pd),
+  {
+    component: 'pd',
+    keys: /^log\.file\.(?:is-buffered|compression)$/,
+    set: { since: 'master' },
+    source: 'pingcap/log: config.go, FileLogConfig, in the revisions that PD v5.0.0 to v26.3.4 use',
+  },
   ...rows('tiflash', 'tiflash: dbms/src/Interpreters/Settings.h, v5.0.0 to v26.3.7', tiflash),
 ];

@@ -37,6 +37,21 @@ const found: readonly Missing[] = [
   })),
   // No setting, but another profile that this one starts from: dbms/src/Interpreters/Settings.cpp, setProfile.
   { component: 'tiflash', key: 'profiles.default.profile', type: 'string', default: '' },
+  // pingcap/log: config.go, Config.Sampling.
+  {
+    component: 'pd',
+    key: 'log.sampling.initial',
+    type: 'int',
+    default: null,
+    summary: 'equal log lines kept each second',
+  },
+  {
+    component: 'pd',
+    key: 'log.sampling.thereafter',
+    type: 'int',
+    default: null,
+    summary: 'beyond those, keep one in this many',
+  },
   // tikv: src/config.rs, v5.0.6 and v5.1.0.
   {
     component: 'tikv',

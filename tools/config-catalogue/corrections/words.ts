@@ -56,6 +56,12 @@ export const words: readonly Correction[] = [
   },
   {
     component: 'pd',
+    keys: /^log\.format$/,
+    set: { enum: ['text', 'json'] },
+    source: 'pingcap/log: zap_text_encoder.go, in the revisions that PD v5.0.0 to v26.3.4 use',
+  },
+  {
+    component: 'pd',
     keys: /^security\.redact-info-log$/,
     set: { wordsSince: { marker: 'v8.3.0' } },
     source: 'pd: pkg/utils/logutil/log.go, RedactInfoLogType, v8.2.0 and v8.3.0',
