@@ -9,6 +9,7 @@ import type { Cluster } from '../input/cluster/cluster';
 import { filesOf, holdsClusters } from '../input/cluster/described-in';
 import { catalogue } from '../rules/catalogue';
 import { runRulesOn } from '../rules/run';
+import { offlineNow } from '../rules/state/offline-now';
 import type { InputFile } from '../workspace/files';
 import { leftToBase } from '../workspace/patches';
 import { silencedBySettings } from '../workspace/settings';
@@ -170,7 +171,7 @@ function compareText(a: string, b: string): number {
   return a < b ? -1 : 1;
 }
 
-/** The errors that `check` reports in the files of one cluster and in its plan. */
+/** The errors that `check` reports in the files of one cluster and in its plan. An outage is no error of the files. */
 export function clusterErrors(cluster: Cluster, workspace: Workspace): Finding[] {
   const plan = workspace.plans.get(cluster);
   const paths = [...filesOf(cluster), plan?.path];
@@ -184,7 +185,11 @@ export function clusterErrors(cluster: Cluster, workspace: Workspace): Finding[]
       ...syntaxFindings(parsed, holdsClusters(read.kind)),
       ...read.findings,
     ]),
-    ...runRulesOn(cluster, { clusters: workspace.clusters, plan }, catalogue.filter(isError)),
+    ...runRulesOn(
+      cluster,
+      { clusters: workspace.clusters, plan },
+      catalogue.filter((rule) => isError(rule) && rule !== offlineNow),
+    ),
   ].filter(isError);
   if (errors.length === 0) return [];
   const lines = new Map(files.map((file) => [file.path, linesOf(file, undefined)]));

@@ -3,7 +3,7 @@
 import { type Language, message, type Template } from '../base/messages/message';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf } from '../input/cluster/described-in';
-import type { AnswerOutcome } from '../model/results/outcome';
+import { type AnswerOutcome, nowCondition } from '../model/results/outcome';
 import type { Warned } from '../model/results/results';
 import { trouble, withCheck } from '../model/results/verdict';
 import type { Workspace } from '../workspace/workspace';
@@ -56,7 +56,8 @@ export function errorsFirst(
     ? [messages.refusedOne, messages.refused]
     : [messages.one, messages.several];
   const found = trouble(isRefused ? 'failed' : 'warning', message(errors.length === 1 ? one : several, args));
-  return withCheck(outcome, { what: 'files', trouble: found }, language, isRefused);
+  const isOffline = outcome.conditions.some(({ what }) => what === nowCondition);
+  return withCheck(outcome, { what: 'files', trouble: found }, language, isRefused && !isOffline);
 }
 
 /** The same for a whole answer, which also gets the count of the errors. */

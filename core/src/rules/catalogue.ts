@@ -110,6 +110,7 @@ import { driftVersion } from './state/drift-version';
 import { stateLowSpace } from './state/low-space';
 import { memberDown } from './state/member-down';
 import { nodeDown } from './state/node-down';
+import { offlineNow } from './state/offline-now';
 import { storeNotUp } from './state/store-not-up';
 import { onePlace } from './tidb/one-place';
 import { zoneLabel } from './tidb/zone-label';
@@ -337,6 +338,7 @@ export const catalogue: readonly Rule[] = [
   driftMembers,
   memberDown,
   nodeDown,
+  offlineNow,
   driftSetting,
   driftStoreMissing,
   driftStoreUnlisted,

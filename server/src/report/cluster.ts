@@ -117,13 +117,13 @@ function overview(cluster: ClusterReport, view: View): Markup {
   const picture = html`${errors === 0 ? undefined : findingList(files, view, errors)}
 <div class="answers">${others.map(card)}</div>${clusterDrawing(cluster, view)}`;
   const { subject = [], notes = [], next = [] } = survive ? surviveSummary(survive, { language, input }) : {};
-  // Only where the answer is open does the next step matter more than the drawing's hint to click.
-  const isOpen = outcomes.failures.status === 'unknown';
+  // The next step matters more than the drawing's hint to click only in an outage, or where the answer is open.
+  const showsNext = survive?.now !== undefined || outcomes.failures.status === 'unknown';
   const summary = {
     outcome: outcomes.failures,
     subject,
     notes,
-    next: isOpen ? next : [],
+    next: showsNext ? next : [],
     figures: [],
     sections: [],
   };

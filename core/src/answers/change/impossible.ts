@@ -3,6 +3,8 @@
 import { roleName } from '../../base/facts/roles';
 import { atLeast } from '../../base/facts/versions';
 import { domainOf } from '../../model/description/nodes';
+import { outageWords } from '../conditions/outage-first';
+import { outageNow } from '../conditions/outage-now';
 import { byOperator } from './by-operator';
 import type { Phase, RefusalKind } from './runbook';
 import { isPin } from './tiup';
@@ -141,6 +143,17 @@ const refusals = {
       'zh-cn': '请先恢复它，或单独将其缩容，然后重新获取转储。',
     },
   },
+  outage: {
+    reason: {
+      en: '{cause} No change is safe before the service is back.',
+      'zh-cn': '{cause}服务恢复之前，任何变更都不安全。',
+    },
+    instead: {
+      en: 'Bring back what can still start, and scale in nothing. For nodes that can never start again, follow the recovery that `regionwise why` prints. Then take new dumps.',
+      'zh-cn':
+        '请先恢复仍能启动的节点，不要缩容。若节点确定无法再启动，请按 `regionwise why` 给出的步骤恢复，然后重新获取转储。',
+    },
+  },
   deadPd: {
     reason: {
       en: 'The PD member {subject} is down. A restart or a change of members could now cost PD its majority.',
@@ -268,6 +281,16 @@ const health: Phase = (book) => {
   const resizes = book.difference.manifests.some(({ what }) => what === 'volumes');
   if (offline.length > 0 && (resizes || (leaves.length > 0 && offline.some(stays))))
     book.refuse(refusals.leaving, book.names(offline));
+};
+
+/** During an outage this is the only refusal: others may advise a scale-in, which deletes copies that a quorum needs. */
+export const duringOutage: Phase = (book) => {
+  const outage = outageNow(book.sides.today.description);
+  if (outage === undefined || book.steps.length + book.refusals.length === 0) return;
+  book.refusals.length = 0;
+  book.refuse(refusals.outage, outage.members.length > 0 ? 'PD' : 'TiKV', {
+    cause: outageWords(outage).cause,
+  });
 };
 
 /** After the steps are written. */

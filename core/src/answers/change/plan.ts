@@ -7,13 +7,14 @@ import { printMinutes } from '../../model/results/amounts';
 import type { ChangedLine, ChangeResult } from '../../model/results/change-result';
 import { add } from '../../model/sizing/intervals';
 import { setupLines } from '../actions/shell';
+import { withOutageFirst } from '../conditions/outage-first';
 import { assumptionsOf } from '../simulate/assumptions';
 import type { Ending } from '../simulate/ending';
 import { runningScript } from '../simulate/simulate';
 import { differenceOf } from './difference/difference';
 import { differenceLines } from './difference/lines';
 import { phrasesOf } from './difference/phrases';
-import { impossible } from './impossible';
+import { duringOutage, impossible } from './impossible';
 import { writeSteps } from './order';
 import { changeOutcome } from './outcome';
 import { prove, type TopologyReader } from './proof';
@@ -62,6 +63,7 @@ export function writeRunbook(
   for (const phase of impossible) phase(book);
   if (book.refusals.length === 0) book.refusals.push(...ofCommands);
   check(book);
+  duringOutage(book);
   if (book.refusals.length === 0) prove(book, read);
   return book;
 }
@@ -78,7 +80,10 @@ export function* planning(sides: Sides, request: ChangeRequest): Generator<unkno
       : undefined;
   if (played?.ok === false) return played;
   if (played !== undefined) judgeSimulation(book, played.result);
-  return { ok: true, result: resultOf(book, played?.result, request) };
+  return {
+    ok: true,
+    result: withOutageFirst(resultOf(book, played?.result, request), sides.today.description, language),
+  };
 }
 
 function resultOf(

@@ -39,6 +39,10 @@ const messages = {
     en: '{store} is disconnected. PD places nothing there, and replaces its peers only after max-store-down-time.',
     'zh-cn': '{store} 失联：不会向其放置副本，且在 max-store-down-time 之前不会替换其副本。',
   },
+  awaited: {
+    en: '{store} is {state}. PD cannot replace its peers in Regions without a quorum.',
+    'zh-cn': '{store} 处于 {state}：对于失去多数派的 Region，PD 无法替换其上的副本。',
+  },
   lowSpace: { en: '{store}: {why}.', 'zh-cn': '{store}：{why}。' },
   full: {
     en: '{store} refuses writes: {available} of the disk is free, and TiKV keeps {reserve} in reserve (storage.reserve-space). DROP, TRUNCATE and DELETE still go through.',
@@ -97,7 +101,10 @@ is empty.',
   },
 } satisfies Record<string, Template>;
 
-export function obstacles(explainer: Explainer, { isHalted, supposed }: Circumstances): readonly Obstacle[] {
+export function obstacles(
+  explainer: Explainer,
+  { isHalted, supposed, lacksQuorums = false }: Circumstances,
+): readonly Obstacle[] {
   const { view, rules } = explainer.cluster;
   const applied = new Map(
     (rules?.list ?? []).flatMap((range) => range.applied.map((rule) => [ruleName(rule), rule] as const)),
@@ -111,7 +118,9 @@ export function obstacles(explainer: Explainer, { isHalted, supposed }: Circumst
     ...mergeObstacles(explainer),
     ...schedulerObstacles(explainer),
     ...[...applied.values()].flatMap((rule) => ruleObstacles(explainer, rule)),
-    ...view.stores.filter(({ id }) => !supposed.has(id)).flatMap((store) => storeObstacles(explainer, store)),
+    ...view.stores
+      .filter(({ id }) => !supposed.has(id))
+      .flatMap((store) => storeObstacles(explainer, store, lacksQuorums)),
   ];
 }
 
@@ -182,18 +191,21 @@ function withExclusive(explainer: Explainer, rule: Rule, sentence: string): stri
   return explainer.format(messages.exclusive, { text: sentence, stores, label });
 }
 
-function storeObstacles(explainer: Explainer, store: Store): readonly Obstacle[] {
+function storeObstacles(explainer: Explainer, store: Store, lacksQuorums: boolean): readonly Obstacle[] {
   const { view } = explainer.cluster;
   const name = explainer.store(store.id);
   const found = (code: string, template: Template, args: Arguments = {}): Obstacle => ({
     ...obstacleOf(explainer, code, template, { store: name.address, ...args }),
     store: name,
   });
-  switch (stateOf(view, store)) {
+  const state = stateOf(view, store);
+  switch (state) {
     case 'Down':
-      return [found('store-down', messages.down)];
+      return [found('store-down', lacksQuorums ? messages.awaited : messages.down, { state })];
     case 'Disconnected':
-      return [found('store-disconnected', messages.disconnected)];
+      return [
+        found('store-disconnected', lacksQuorums ? messages.awaited : messages.disconnected, { state }),
+      ];
     case 'Offline':
     case 'Tombstone':
       return [];

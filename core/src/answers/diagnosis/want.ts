@@ -44,6 +44,8 @@ export interface Circumstances {
   readonly isHalted: boolean;
   /** PD has no majority of its members, and makes no operator either. */
   readonly isPdLost?: boolean;
+  /** Some Regions have no quorum now, so PD cannot replace all peers of a silent store. */
+  readonly lacksQuorums?: boolean;
   /** The Regions as PD's rules and balancing leave them, for what a dump of a few cannot tell. */
   readonly placed?: () => readonly Region[];
   /** Stores that are only supposed to be gone: nobody has to be told of them. */

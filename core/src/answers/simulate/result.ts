@@ -15,6 +15,7 @@ import { roomUpTo } from '../../simulator/pd/any-room';
 import { clientOf } from '../../simulator/simulation/client';
 import { nodesIn, silences } from '../../simulator/simulation/script/script';
 import { thinned } from '../../simulator/simulation/shares';
+import { withOutageFirst } from '../conditions/outage-first';
 import { withSetup } from '../diagnosis/advice/next-steps';
 import { assumptionsOf } from './assumptions';
 import type { Ending } from './ending';
@@ -120,7 +121,7 @@ export function resultOf(
     ...written,
     assumptions: assumptionsOf(ending),
   };
-  return { ...result, outcome: simulateOutcome(ending, result) };
+  return withOutageFirst({ ...result, outcome: simulateOutcome(ending, result) }, script.start, language);
 }
 
 function idsOf(nodes: readonly Node[]): string[] {

@@ -11,6 +11,7 @@ import { formatOutcome } from '../../model/results/outcome';
 import type { Figure, SizeResult } from '../../model/results/size-result';
 import { demandOf } from '../../model/sizing/demand';
 import { machineCaches } from '../../model/sizing/memory/block-cache';
+import { withOutageFirst } from '../conditions/outage-first';
 import { judgedOutcome } from '../objectives/judgement';
 import { judgeLatency } from '../objectives/latency';
 import { judgingObjectives } from '../objectives/objectives';
@@ -100,7 +101,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     ...(notes.length === 0 ? {} : { notes }),
     assumptions: [...new Set(assumptions.map((message) => render(message, language)))],
   };
-  return { ok: true, result };
+  return { ok: true, result: withOutageFirst(result, described, language) };
 }
 
 /** What the figures of `size` assume. */

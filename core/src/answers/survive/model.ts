@@ -5,7 +5,6 @@ import type { Rule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
 import { kindOf } from '../../engines/placement/settle/load';
 import { labelValue } from '../../engines/placement/store/label';
-import { isDownState } from '../../input/cluster/shown';
 import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failure-domain';
 import {
@@ -15,7 +14,7 @@ import {
   membersAmong,
 } from '../../model/description/failures/levels';
 import { type Whereabouts, whereabouts } from '../../model/description/failures/whereabouts';
-import { type DescribedStore, holdsRegions } from '../../model/description/stores';
+import { type DescribedStore, holdsRegions, isSilentStore } from '../../model/description/stores';
 import { type EmptyStores, emptyStores } from '../../simulator/pd/layout/sampled';
 import { type Refill, refilling } from '../../simulator/pd/refill';
 import { Copysets } from './copies/copysets';
@@ -125,7 +124,7 @@ function groundOf(cluster: Description, failed: readonly FailedDomain[]): Ground
   const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
   // The simulator asks with stores that it has brought back: their state outranks that of their nodes.
   const shown = [
-    ...cluster.stores.flatMap(({ node, state }) => (isDownState(state) ? node : [])),
+    ...cluster.stores.flatMap((one) => (isSilentStore(one, cluster.view.nowMs) ? one.node : [])),
     ...cluster.nodes.filter((node) => node.isDown && !holdsRegions(node)),
   ];
   const members = membersAmong(where, [...shown, ...failed.flatMap(({ nodes }) => nodes)]);

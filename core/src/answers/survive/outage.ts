@@ -1,6 +1,7 @@
 /** The size of an outage for the simulator, so that it and `survive` give one answer. */
 
 import { remembered } from '../../base/collections/remembered';
+import { isDownState } from '../../input/cluster/shown';
 import type { Description } from '../../model/description/describe';
 import { membersAmong } from '../../model/description/failures/levels';
 import { withStores } from '../../model/description/with-stores';
@@ -8,15 +9,17 @@ import type { ExpectedOutage } from '../../simulator/simulation/reweighting';
 import { survivalClasses } from './data-classes';
 import { sharesWithout } from './judge';
 import { type SurvivalModel, survivalModels } from './model';
-import { beyondReach, refusedPart } from './survive';
+import { beyondReach, refusedPart } from './reach';
 
 /** A model for each class of data, with its share of all Regions. The simulator says itself which stores are down. */
 const modelsOf = remembered((cluster: Description): readonly (readonly [SurvivalModel, number])[] => {
   const classes = survivalClasses(cluster);
   if (beyondReach(classes) !== undefined) return [];
-  const stores = cluster.stores.map((one) =>
-    one.state === 'Down' || one.state === 'Disconnected' ? { ...one, state: 'Up' as const } : one,
-  );
+  const stores = cluster.stores.map((one) => ({
+    ...one,
+    state: isDownState(one.state) ? ('Up' as const) : one.state,
+    store: { ...one.store, lastHeartbeatMs: cluster.view.nowMs },
+  }));
   const { main, others } = survivalModels(withStores(cluster, stores), classes);
   const shareOf = ({ data }: SurvivalModel) =>
     others.length === 0 ? 1 : [...data.parts].reduce((sum, at) => sum + (cluster.classes[at]?.share ?? 0), 0);
@@ -26,6 +29,11 @@ const modelsOf = remembered((cluster: Description): readonly (readonly [Survival
 /** Does the long part of the first `expectedOutage` of a cluster, in steps of some milliseconds. */
 export function* preparingOutages(cluster: Description): Generator<void> {
   for (const [model] of modelsOf(cluster)) yield* model.settling();
+}
+
+/** The fewest voters that PD gives a Region of any class of data. No sample is made for it. */
+export function fewestPlacedVoters(cluster: Description): number {
+  return Math.min(...modelsOf(cluster).map(([{ placed }]) => placed));
 }
 
 /** Over all classes of data. A class that `survive` cannot judge adds nothing. */

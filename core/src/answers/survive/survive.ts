@@ -1,22 +1,23 @@
-import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
-import { joinSentences } from '../../base/messages/punctuation';
+import { type Language, message, render, type Template } from '../../base/messages/message';
+import { joinSentences, punctuation } from '../../base/messages/punctuation';
 import { toEnd } from '../../base/steps';
 import { voterCount } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 import type { DataClassResult, SurviveResult } from '../../model/results/results';
 import type { Safety } from '../../model/results/safety';
+import { withOutageFirst } from '../conditions/outage-first';
 import { judgingAlone } from './alone';
 import { assumptionsOf } from './assumptions';
-import type { RulePart } from './copies/rule-parts';
 import { cutsOf } from './cuts';
-import { type SurvivalClass, survivalClasses } from './data-classes';
+import { survivalClasses } from './data-classes';
 import { failureKeyOf, judge } from './judge';
 import { type Judge, judgingLevel, levelResult, type MatrixOptions } from './matrix';
-import { levelsMax, replicasMax, type SurvivalModel, survivalModels } from './model';
+import { type SurvivalModel, survivalModels } from './model';
 import { locationSteps } from './next';
 import { surviveOutcome, unknownOutcome } from './outcome';
 import { placementAssumptions } from './placement-assumptions';
 import type { SafetyQuestion } from './question';
+import { beyondReach, refusedPart } from './reach';
 import { ruleWords } from './rule-text';
 import { judgingSafety, type SafetyJudgement, safetyOf, unknownSafety } from './safety';
 import { type JudgedLevel, verdictMessages } from './verdict';
@@ -28,14 +29,6 @@ export interface SurviveOptions extends MatrixOptions {
 }
 
 const messages = {
-  replicas: {
-    en: 'A Region has {count} copies. Survival can be calculated only for 1 to {max}.',
-    'zh-cn': '每个 Region 有 {count} 个副本，仅支持对 1 至 {max} 个副本进行推算。',
-  },
-  levels: {
-    en: 'There are {count} location-labels. Survival can be calculated only for up to {max}.',
-    'zh-cn': 'location-labels 有 {count} 个，仅支持对至多 {max} 个进行推算。',
-  },
   nowhere: { en: 'No store matches the rule “{rule}”.', 'zh-cn': '没有 store 满足规则“{rule}”。' },
   refused: {
     en: 'No store matches the rule “{rule}”. PD refuses such a rule, and the data stays where other rules put it.',
@@ -60,6 +53,18 @@ export function* surviving(
   cluster: Description,
   options: SurviveOptions,
   question?: SafetyQuestion,
+): Generator<unknown, SurviveResult> {
+  const { language } = options;
+  const result = withOutageFirst(yield* judgingFailures(cluster, options, question), cluster, language);
+  const { now, verdict } = result;
+  if (now === undefined) return result;
+  return { ...result, verdict: now.sentence + punctuation[language].sentence + verdict, next: now.next };
+}
+
+function* judgingFailures(
+  cluster: Description,
+  options: SurviveOptions,
+  question: SafetyQuestion | undefined,
 ): Generator<unknown, SurviveResult> {
   const { language } = options;
   const schema = 'regionwise/survive/1';
@@ -143,11 +148,6 @@ const [settledShare, judgedShare] = [0.4, 0.9];
 
 type Answer = Pick<SurviveResult, 'verdict' | 'levels' | 'cuts' | 'alone'>;
 
-/** A rule without any store that it may use. */
-export function refusedPart({ where, parts }: SurvivalModel): RulePart | undefined {
-  return where.stores.length === 0 ? undefined : parts.find(({ members }) => members.size === 0);
-}
-
 function* answering(model: SurvivalModel, options: SurviveOptions): Generator<unknown, Answer> {
   const { language, all, top } = options;
   const refused = refusedPart(model);
@@ -186,17 +186,4 @@ function* classResult(model: SurvivalModel, options: SurviveOptions): Generator<
     ...(yield* answering(model, { ...options, alone: false })),
     assumptions: refusedPart(model) === undefined ? placementAssumptions(model, options.language) : [],
   };
-}
-
-/** Why an answer is not worked out. */
-export function beyondReach(classes: readonly SurvivalClass[]): Message | undefined {
-  const copies = Math.max(...classes.map(({ rules }) => rules.reduce((sum, { count }) => sum + count, 0)));
-  const levels = Math.max(
-    ...classes.flatMap(({ rules }) => rules.map(({ locationLabels }) => locationLabels.length)),
-  );
-  return tooMany(messages.replicas, copies, replicasMax) ?? tooMany(messages.levels, levels, levelsMax);
-}
-
-function tooMany(template: Template, count: number, max: number): Message | undefined {
-  return count <= max ? undefined : message(template, { count, max });
 }

@@ -25,7 +25,7 @@ export function answerOverall(
   const { domains, circumstances } = supposed;
   const origin = originOf(supposed);
   const after = aftermath(supposed);
-  const found = after?.census ?? censusNow(supposed, origin);
+  const found = after?.census ?? withOutageShare(supposed, origin, censusNow(supposed, origin));
   // All Regions of a dump are looked at under their own ids.
   const isNumbered = after !== undefined || origin === 'made';
   const census = isNumbered ? withExamples(supposed, found) : found;
@@ -54,6 +54,21 @@ function censusNow(supposed: Supposed, origin: Origin): Census {
   const { cluster, circumstances } = supposed;
   const weight = origin === 'made' ? supposed.layout.weight : 1;
   return censusOf(judged(cluster.view, regionsNow(supposed, origin), circumstances), weight);
+}
+
+/** A sample is too coarse for the Regions that lack a quorum now: they get the share that every answer gives. */
+function withOutageShare({ outage, failed }: Supposed, origin: Origin, census: Census): Census {
+  const { counts, stuck } = census;
+  const leaderless = stuck.find(({ want }) => want.reason === 'no-leader');
+  if (origin !== 'made' || failed.size > 0 || outage === undefined || leaderless === undefined) return census;
+  const wanted = Math.max(1, Math.round(outage.unavailable * counts.count));
+  const more = Math.min(wanted - leaderless.regions, counts.well + counts.helped);
+  const well = Math.max(0, counts.well - more);
+  return {
+    ...census,
+    counts: { ...counts, well, helped: counts.count - well - counts.stuck - more, stuck: counts.stuck + more },
+    stuck: stuck.map((group) => (group === leaderless ? { ...group, regions: group.regions + more } : group)),
+  };
 }
 
 function* regionsNow(supposed: Supposed, origin: Origin): Generator<Region, void, undefined> {

@@ -1,10 +1,11 @@
 import { toEnd } from '../../base/steps';
 import type { Region } from '../../engines/placement/model/region';
-import { isForTiflash } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failure-domain';
 import { serviceWithout } from '../../model/description/failures/service-without';
 import { deadMembers } from '../../model/description/nodes';
+import { withoutOpenPeers } from '../../model/description/open-peers';
+import { isSilentStore } from '../../model/description/stores';
 import { withFigures } from '../../model/description/with-stores';
 import type { Service } from '../../model/results/results';
 import { rareRegion } from '../../simulator/pd/layout/rare-region';
@@ -12,6 +13,7 @@ import type { Layout } from '../../simulator/pd/layout/regions';
 import { hasMajority, isLost } from '../../simulator/pd/outage';
 import { refilling } from '../../simulator/pd/refill';
 import { World } from '../../simulator/pd/world';
+import { type OutageNow, outageNow } from '../conditions/outage-now';
 import type { Circumstances } from '../diagnosis/want';
 import { expectedOutage } from '../survive/outage';
 
@@ -27,6 +29,10 @@ export class Supposed {
   readonly cluster: Description;
   readonly service: Service;
   readonly circumstances: Circumstances;
+  /** What is offline already, before anything is supposed. */
+  readonly outage: OutageNow | undefined;
+  /** PD's ids of the stores that fail, or that are silent already. */
+  private readonly silent: ReadonlySet<number>;
   private laidOut: Layout | undefined;
 
   constructor(
@@ -36,11 +42,15 @@ export class Supposed {
   ) {
     const gone = new Set(domains.flatMap(({ nodes }) => nodes));
     const failed = whole.stores.filter(({ node }) => gone.has(node)).map(({ store }) => store.id);
+    const silent = whole.stores.flatMap((one) => (isSilentStore(one, whole.view.nowMs) ? one.store.id : []));
+    this.outage = outageNow(whole);
+    this.silent = new Set([...failed, ...silent, ...(this.outage?.removed ?? [])]);
     this.service =
       domains.length + deadMembers(whole.nodes).length === 0 ? served : serviceWithout(whole, domains);
     this.circumstances = {
       isHalted: whole.view.config.schedule.haltScheduling,
       isPdLost: this.service.pd === 'lost',
+      lacksQuorums: (this.outage?.unavailable ?? 0) > 0,
       placed: () => this.layout.regions,
       supposed: new Set(failed),
     };
@@ -54,7 +64,11 @@ export class Supposed {
 
   /** The Regions that `survive` has, made when they are asked for. */
   get layout(): Layout {
-    this.laidOut ??= withRareOutage(this.whole, toEnd(refilling(this.whole)).layout, this.failed);
+    this.laidOut ??= withRareOutage(
+      this.whole,
+      toEnd(refilling(this.whole)).layout,
+      this.failed.size > 0 || this.outage ? this.silent : new Set(),
+    );
     return this.laidOut;
   }
 
@@ -63,22 +77,19 @@ export class Supposed {
     return this.laidOut?.isDumped === false;
   }
 
-  /** As its leader, if there is one, tells PD. */
-  after(region: Region, silent: ReadonlySet<number> = this.failed): Region {
+  /**
+   * The Region as its leader reports it once the stores in `down` are gone. Without a quorum it has no leader, whatever
+   * PD's last record of it says.
+   */
+  after(region: Region, down: ReadonlySet<number> = this.failed): Region {
+    const hasQuorum = hasMajority(region, (id) => !this.silent.has(id));
     return afterFailure(
       withoutOpenPeers(this.whole, region),
-      silent,
+      (id) => (hasQuorum ? down : this.silent).has(id),
+      hasQuorum,
       Math.round(this.whole.view.config.schedule.maxStoreDownMs / 1000),
     );
   }
-}
-
-/** Peers that unknown rules have placed are left out: the known rules would take them for orphans. */
-function withoutOpenPeers(cluster: Description, region: Region): Region {
-  if (cluster.standings.rules !== 'unknown' || cluster.regions === undefined) return region;
-  if (cluster.view.rules.rulesFor(region.startKey, region.endKey).some(isForTiflash)) return region;
-  const peers = region.peers.filter(({ storeId }) => cluster.storeById.get(storeId)?.node.role !== 'tiflash');
-  return peers.length === region.peers.length ? region : { ...region, peers };
 }
 
 /** The cluster with the stores in `failed`, by PD's ids, down for longer than `max-store-down-time`. */
@@ -90,15 +101,17 @@ function withFailed(cluster: Description, failed: ReadonlySet<number>): Descript
   );
 }
 
-/** The Region with its peers on the failed stores down. Another voter leads if a majority is left. */
-function afterFailure(region: Region, failed: ReadonlySet<number>, downSeconds: number): Region {
-  const isGone = ({ storeId }: { readonly storeId: number }) => failed.has(storeId);
-  const lost = region.peers.filter(isGone);
+/** The Region with its peers on the failed stores down. Another voter leads if `hasQuorum`. */
+function afterFailure(
+  region: Region,
+  isGone: (storeId: number) => boolean,
+  hasQuorum: boolean,
+  downSeconds: number,
+): Region {
+  const lost = region.peers.filter(({ storeId }) => isGone(storeId));
   if (lost.length === 0) return region;
-  const voters = region.peers.filter(({ role }) => role !== 'learner');
-  const left = voters.filter((peer) => !isGone(peer));
-  const hasQuorum = left.length * 2 > voters.length;
-  const kept = region.leader !== null && !isGone(region.leader) ? region.leader : left[0];
+  const next = region.peers.find(({ role, storeId }) => role !== 'learner' && !isGone(storeId));
+  const kept = region.leader !== null && !isGone(region.leader.storeId) ? region.leader : next;
   const known = new Set(region.downPeers.map(({ peerId }) => peerId));
   return {
     ...region,
@@ -131,10 +144,8 @@ function filled(cluster: Description, layout: Layout): Description {
  * stores in `failed`, by PD's ids, and keeps its weight.
  */
 function withRareOutage(cluster: Description, layout: Layout, failed: ReadonlySet<number>): Layout {
-  const silent = cluster.stores.filter(
-    ({ node, store, state }) => node.role === 'tikv' && (failed.has(store.id) || state === 'Down'),
-  );
-  if (failed.size === 0 || silent.length < 2) return layout;
+  const silent = cluster.stores.filter(({ node, store }) => node.role === 'tikv' && failed.has(store.id));
+  if (silent.length < 2) return layout;
   const stores = silent.map(({ store }) => store);
   const ids = new Set(stores.map(({ id }) => id));
   const isServed = (region: Region) => hasMajority(region, (id) => !ids.has(id));

@@ -1,6 +1,7 @@
 /** `why`: a question about PD's decisions on one cluster, answered with the engine. */
 
 import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
 import type { Result } from '../../base/result';
 import type { Region } from '../../engines/placement/model/region';
 import { RegionIndex } from '../../engines/placement/schedulers/region-index';
@@ -9,6 +10,7 @@ import type { Plan } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { type FailedDomain, resolveFailure } from '../../model/description/failures/failure-domain';
 import type { WhyResult } from '../../model/results/why-result';
+import { withOutageFirst } from '../conditions/outage-first';
 import { namedObstacle } from '../diagnosis/advice/named-obstacle';
 import { withSetup } from '../diagnosis/advice/next-steps';
 import { obstacleOf } from '../diagnosis/advice/obstacle';
@@ -201,25 +203,39 @@ class Question {
     const { domains, service, hasMade } = this.supposed;
     const reached = { cluster: this.whole, domains, service, ...findings };
     const assumptions = [...this.assumptions, ...(hasMade ? [message(messages.made)] : [])];
+    const result: WhyResult = {
+      schema: 'regionwise/why/1',
+      outcome: whyOutcome(this.supposed, { verdict, ...part }, findings.noQuorum, language),
+      cluster: this.whole.name,
+      path: this.whole.path,
+      question: render(question, language),
+      failed: domains.map(({ path }) => path),
+      verdict,
+      next: verdict.ok
+        ? []
+        : withSetup([
+            ...(domains.length === 0 ? dumpSteps(this.whole, findings.leaderless, language) : []),
+            ...stepsFrom(reached, language),
+          ]),
+      ...part,
+      assumptions: assumptions.map((assumption) => render(assumption, language)),
+    };
+    return { ok: true, result: this.withOutage(result) };
+  }
+
+  /** What is offline now comes first. Its recovery replaces all other steps, unless a failure is supposed. */
+  private withOutage(plain: WhyResult): WhyResult {
+    const { language } = this.request;
+    const result = withOutageFirst(plain, this.whole, language);
+    const { now, overall, verdict, next } = result;
+    if (now === undefined) return result;
+    const isSupposed = this.supposed.domains.length > 0;
+    const isCovered = !isSupposed && (now.isPdLost || overall !== undefined);
+    const sentences = isCovered ? [now.sentence] : [now.sentence, verdict.sentence];
     return {
-      ok: true,
-      result: {
-        schema: 'regionwise/why/1',
-        outcome: whyOutcome(this.supposed, { verdict, ...part }, findings.noQuorum, language),
-        cluster: this.whole.name,
-        path: this.whole.path,
-        question: render(question, language),
-        failed: domains.map(({ path }) => path),
-        verdict,
-        next: verdict.ok
-          ? []
-          : withSetup([
-              ...(domains.length === 0 ? dumpSteps(this.whole, findings.leaderless, language) : []),
-              ...stepsFrom(reached, language),
-            ]),
-        ...part,
-        assumptions: assumptions.map((assumption) => render(assumption, language)),
-      },
+      ...result,
+      verdict: { ok: false, sentence: sentences.join(punctuation[language].sentence) },
+      next: isSupposed ? next : now.next,
     };
   }
 }

@@ -1,7 +1,8 @@
 /** The Regions of a dump, one by one: there may be millions, and few are asked for in full. */
 
+import { remembered } from '../../base/collections/remembered';
 import type { Region } from '../../engines/placement/model/region';
-import type { RunningRegions } from '../../input/cluster/running';
+import { peerRoles, type RunningRegions, type RunningState } from '../../input/cluster/running';
 import { regionAt, regionsOf } from '../../input/formats/pd/region-at';
 
 export interface RegionSource {
@@ -31,4 +32,30 @@ export function regionSource(regions: RunningRegions, isWhole: boolean): RegionS
       return row < 0 ? undefined : regionAt(regions, row);
     },
   };
+}
+
+const voterStores = remembered(({ stores, roles }: RunningRegions): readonly number[] => {
+  const learner = peerRoles.indexOf('learner');
+  const ids = new Set<number>();
+  for (let peer = 0; peer < stores.length; peer++) if (roles[peer] !== learner) ids.add(stores[peer] ?? 0);
+  return [...ids].sort((a, b) => a - b);
+});
+
+/** PD's id of a store that has left the cluster, or that the dump of the stores lacks. */
+export interface RemovedStore {
+  readonly id: number;
+  readonly isTombstone: boolean;
+}
+
+/** The removed stores on which Regions still have voters, as after an unsafe recovery that did not finish. */
+export function removedVoterStores({
+  regions,
+  stores = [],
+}: Pick<RunningState, 'regions' | 'stores'>): RemovedStore[] {
+  if (regions === undefined) return [];
+  const states = new Map(stores.map(({ id, state }) => [id, state]));
+  return voterStores(regions).flatMap((id) => {
+    const state = states.get(id);
+    return state === undefined || state === 'Tombstone' ? { id, isTombstone: state !== undefined } : [];
+  });
 }

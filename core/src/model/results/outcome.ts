@@ -1,6 +1,7 @@
 /** The first line of every answer. */
 
 import { type Language, type Message, render } from '../../base/messages/message';
+import type { NextStep } from './next-step';
 
 export type OutcomeStatus = 'ok' | 'warning' | 'failed' | 'unknown';
 
@@ -30,11 +31,28 @@ export interface Condition {
   readonly reason?: string;
 }
 
+/** The `what` of the condition that nothing is offline now. It is listed only where it does not hold. */
+export const nowCondition = 'now';
+
 /** The verdict of an answer. Its status is that of the worst condition. `verdict.ts` makes it. */
 export interface AnswerOutcome extends Headline {
   readonly conditions: readonly Condition[];
   /** The assumptions that are most likely to turn the verdict round, as a sentence. */
   readonly assumes?: string;
+}
+
+/** An outage that the dumps or other output show: Regions without a quorum, or PD without a majority. */
+export interface OutageNowResult {
+  /** Share of the Regions without a quorum, 0..1. */
+  readonly unavailable: number;
+  /** `counted` in a dump of all Regions, `expected` from the placement, or `possible` unless unseen labels prevent it. */
+  readonly basis: 'counted' | 'expected' | 'possible';
+  readonly isPdLost: boolean;
+  /** The ids of the nodes whose return ends it. */
+  readonly down: readonly string[];
+  readonly sentence: string;
+  /** The recovery, in order. */
+  readonly next: readonly NextStep[];
 }
 
 const headlineMost = 80;

@@ -6,7 +6,7 @@ import type { DocumentKind } from '../../input/cluster/cluster';
 import type { Absence } from './absences';
 import type { NextStep } from './next-step';
 import type { OperationResult } from './operation-result';
-import type { AnswerOutcome } from './outcome';
+import type { AnswerOutcome, OutageNowResult } from './outcome';
 import type { DrAutoSyncResult } from './replication-result';
 import type { Resource } from './resource';
 import type { Safety } from './safety';
@@ -186,6 +186,8 @@ export interface CutResult {
 /** An answer on one cluster. */
 export interface Warned {
   readonly outcome: AnswerOutcome;
+  /** Absent unless data is offline already. */
+  readonly now?: OutageNowResult;
   /** What it leaves out, since the cluster's files have errors; absent where all could be read. */
   readonly warnings?: readonly string[];
   /** How many errors `check` finds in them; absent without any. */

@@ -30,7 +30,7 @@ const statuses = { '+': 'ok', '-': 'failed', '~': 'warning' } as const;
 
 export function changeSummary(result: ChangeResult, language: Language): Summary {
   const format = formatIn(language);
-  const { outcome, from, to, diff, steps } = result;
+  const { outcome, from, to, diff, steps, now } = result;
   const lines = (['+', '-', '~'] as const).flatMap((sign) => {
     const own = diff.filter((line) => line.sign === sign).map((line) => lineText(line, language));
     const count = own.length - linesMost + 1;
@@ -52,8 +52,9 @@ export function changeSummary(result: ChangeResult, language: Language): Summary
     ...(rows.length > 0 && {
       table: { columns: columns.slice(0, width), rows: rows.map((row) => row.slice(0, width)) },
     }),
-    notes: [],
-    next: [],
+    // A refusal names the outage itself, and leaves the rest of the recovery to `why`.
+    notes: now === undefined || !result.ok ? [] : [{ text: now.sentence }],
+    next: now?.next.slice(0, 1) ?? [],
     sections: [],
   };
 }

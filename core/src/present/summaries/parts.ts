@@ -60,7 +60,7 @@ type Answer = Warned & { readonly path: string; readonly assumptions: readonly s
 
 /**
  * Completes a summary: adds the assumptions and drops empty sections. Errors in the files become the next step,
- * unless `isUrgent` says that the steps repair a running cluster.
+ * unless `isUrgent` says that the steps repair a running cluster. An outage that is there already comes before both.
  */
 export function summaryOf(
   result: Answer,
@@ -70,7 +70,7 @@ export function summaryOf(
     ...parts
   }: Partial<Summary> & Pick<Summary, 'subject'> & { readonly isUrgent?: boolean },
 ): Summary {
-  const { assumptions, errors, outcome } = result;
+  const { assumptions, errors, outcome, now } = result;
   const { notes = [], next = [], sections = [] } = parts;
   const format = formatIn(options.language);
   const count = assumptions.length;
@@ -84,16 +84,21 @@ export function summaryOf(
     title: format(messages.fixErrors),
     commands: [ownCommand(result, options, 'check')],
   };
-  const keepsSteps = errors === undefined || (isUrgent && next.length > 0);
+  const keepsSteps = errors === undefined || now !== undefined || (isUrgent && next.length > 0);
   const warning: Value[] =
     errors !== undefined && keepsSteps ? [{ text: format(messages.errors), status: 'warning' }] : [];
+  const outage: Value[] =
+    now === undefined || notes[0]?.text.startsWith(now.sentence) ? [] : [{ text: now.sentence }];
   return {
     outcome,
     figures: [],
     ...parts,
     subject: [...parts.subject, result.path],
-    notes: [...warning, ...notes, ...(outcome.assumes === undefined ? [] : [{ text: outcome.assumes }])],
-    next: keepsSteps ? next : [fix],
+    notes: [
+      ...(now === undefined ? [...warning, ...notes] : [...outage, ...notes, ...warning]),
+      ...(outcome.assumes === undefined ? [] : [{ text: outcome.assumes }]),
+    ],
+    next: now?.next ?? (keepsSteps ? next : [fix]),
     sections: [...sections, assumed].filter(
       ({ text, items, table }) => Boolean(text) || Boolean(items?.length) || Boolean(table?.rows.length),
     ),

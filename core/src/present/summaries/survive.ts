@@ -19,6 +19,7 @@ const messages = {
   oneReplica: { en: '1 replica', 'zh-cn': '1 副本' },
   replicas: { en: '{count} replicas', 'zh-cn': '{count} 副本' },
   fails: { en: 'If this fails', 'zh-cn': '故障范围' },
+  failsToo: { en: 'If this fails too', 'zh-cn': '若再发生故障' },
   service: { en: 'Service', 'zh-cn': '服务' },
   repair: { en: 'Repair', 'zh-cn': '副本修复' },
   example: { en: 'Example', 'zh-cn': '示例' },
@@ -53,7 +54,12 @@ export function surviveSummary(result: SurviveResult, options: SummaryOptions): 
   const levels = levelsOf(result);
   const rows = rowsOf(levels, result, language);
   const hasExamples = rows.some((row) => row[3] !== '');
-  const heads = [messages.fails, messages.service, messages.repair, messages.example];
+  const heads = [
+    result.now ? messages.failsToo : messages.fails,
+    messages.service,
+    messages.repair,
+    messages.example,
+  ];
   const columns = heads.slice(0, hasExamples ? 4 : 3).map((head) => left(format(head)));
   const notes: Value[] = [
     ...(safety === undefined ? [] : [{ text: safety.sentence, status: safetyStatus[safety.answer] }]),

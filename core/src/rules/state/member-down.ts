@@ -1,6 +1,7 @@
 import { memberOf } from '../../input/formats/pd/match';
 import type { Rule } from '../rule';
 import { stateSources, topologyOf } from './example';
+import { outageIn } from './offline-now';
 
 const health = [1, 2, 3].map(
   (zone) =>
@@ -25,7 +26,9 @@ member stops the cluster.',
     path: 'state/health.json',
     beside: { 'topology.yaml': topologyOf() },
   },
-  check: function* (cluster) {
+  check: function* (cluster, { plan }) {
+    // Without a majority no member can be replaced, and `state/offline-now` names them all.
+    if (outageIn(cluster, plan)?.members.length) return;
     for (const instance of cluster.instances) {
       const member = memberOf(cluster, instance);
       if (member?.isHealthy !== false) continue;

@@ -7,6 +7,7 @@ import { holdsRegions } from '../../model/description/stores';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { stateSources, storeDump, threeStores, topologyOf } from './example';
+import { outageIn } from './offline-now';
 
 const gone = [...threeStores, { id: 4, address: '10.0.4.1:20160', zone: 'z4', state: 'Tombstone' }];
 
@@ -32,13 +33,14 @@ copies are needed, Offline is a warning.',
     good: topologyOf(),
     beside: { 'state/store.json': storeDump(gone) },
   },
-  check: function* (cluster) {
+  check: function* (cluster, { plan }) {
     const { instances, running, shown, replication } = cluster;
     if (running === undefined && shown === undefined) return;
     const copies = replication.maxReplicas.value;
     const up = instances.filter(
       (one) => isTiKV(one) && !running?.absent.has(one) && shownStateOf(cluster, one) === 'Up',
     );
+    const awaited = new Set(outageIn(cluster, plan)?.stores.map(({ id }) => id));
     for (const instance of instances) {
       if (!holdsRegions(instance) || running?.unlisted.has(instance)) continue;
       const store = running?.storeOf.get(instance);
@@ -47,13 +49,17 @@ copies are needed, Offline is a warning.',
       // That other output shows a node as down is told by `state/node-down`.
       if (dumped === undefined && state !== 'Offline') continue;
       const isStuck = state === 'Offline' && isTiKV(instance) && up.length < copies;
-      const note = isStuck ? stuck : messages[state];
+      const note = awaited.has(instance.id) ? inOutage : isStuck ? stuck : messages[state];
       if (note === undefined) continue;
       yield {
         at: instance.head,
         severity: note.severity,
         template: note.template,
-        args: { id: instance.id, ...(isStuck ? { up: up.length, copies } : {}) },
+        args: {
+          id: instance.id,
+          ...(note === inOutage ? { state } : {}),
+          ...(isStuck ? { up: up.length, copies } : {}),
+        },
         related: dumped === undefined ? [] : [related(dumped.stateAt, inDump, { id: dumped.id, state })],
       };
     }
@@ -75,6 +81,14 @@ const stuck: StateMessage = {
 store, or cancel the removal.',
     'zh-cn':
       '{id} 处于 Offline 且无法完成下线：其他正常 store 为 {up} 个，而需要 {copies} 个副本。请增加 store，或取消下线。',
+  },
+};
+
+const inOutage: StateMessage = {
+  severity: 'warning',
+  template: {
+    en: '{id} does not answer, and its state is {state}. PD cannot rebuild its copies in Regions without a quorum.',
+    'zh-cn': '{id} 处于 {state} 且没有响应。对于失去多数派的 Region，PD 无法重建其上的副本。',
   },
 };
 

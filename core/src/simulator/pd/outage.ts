@@ -1,7 +1,7 @@
 /** What failures do to the Regions at once: which elect another leader, and which cannot. */
 
 import type { RandomStream } from '../../base/random';
-import { isLearner, type Peer, type Region, revised, withLeader } from '../../engines/placement/model/region';
+import { isLearner, type Region, revised, withLeader } from '../../engines/placement/model/region';
 import type { World } from './world';
 
 /** A Region whose leader has changed, or is missing. */
@@ -29,9 +29,11 @@ export function elect(world: World, random: RandomStream, reaches?: Reaches): El
     if (reaches === undefined && leader !== null && world.copiesOf(before) === peers.length) continue;
     const voters = peers.filter((peer) => !isLearner(peer));
     const up = voters.filter(({ storeId }) => world.isUp(storeId));
-    const heardBy = ({ storeId }: Peer) =>
-      reaches === undefined ? up : up.filter((other) => reaches(storeId, other.storeId));
-    const candidates = up.filter((peer) => !peer.isWitness && heardBy(peer).length * 2 > voters.length);
+    const candidates = up.filter(
+      ({ isWitness, storeId }) =>
+        !isWitness &&
+        hasMajority(before, (other) => world.isUp(other) && (reaches?.(storeId, other) ?? true)),
+    );
     if (candidates.some(({ storeId }) => storeId === leader?.storeId)) continue;
     const next = candidates[random.below(Math.max(1, candidates.length))] ?? null;
     if (next !== leader) world.put(withLeader(before, next));
@@ -50,11 +52,17 @@ export interface Outage {
   readonly degraded: number;
 }
 
-/** More than half of the voters are on stores that are up. */
+/** More than half of the voters are on stores that are up. In a joint consensus, both of the old and of the new ones. */
 export function hasMajority({ peers }: Region, isUp: (storeId: number) => boolean): boolean {
-  let lead = 0;
-  for (const peer of peers) if (!isLearner(peer)) lead += isUp(peer.storeId) ? 1 : -1;
-  return lead > 0;
+  let oldLead = 0;
+  let newLead = 0;
+  for (const { role, storeId } of peers) {
+    if (role === 'learner') continue;
+    const vote = isUp(storeId) ? 1 : -1;
+    if (role !== 'incomingVoter') oldLead += vote;
+    if (role !== 'demotingVoter') newLead += vote;
+  }
+  return oldLead > 0 && newLead > 0;
 }
 
 /** No voter with data has a disk left. */

@@ -11,6 +11,7 @@ import {
 } from '../../engines/placement/controller/store-limit';
 import type { Description } from '../../model/description/describe';
 import type { LimitKind } from '../../model/description/settings/store-limits';
+import { type DescribedStore, isSilentStore } from '../../model/description/stores';
 import { type Size, usualSize } from './holdings';
 
 /** Heartbeats between the steps of an operator. Ours, from PD's push intervals. */
@@ -128,10 +129,10 @@ export class Pace implements Timing {
   ) {
     [this.nowMs, this.endMs] = [0, 0];
     const { stores } = cluster;
-    const placesIn = (...states: string[]) =>
-      new Set(stores.flatMap(({ state }, storeIndex) => (states.includes(state) ? [storeIndex] : [])));
-    this.drained = placesIn('Offline');
-    this.down = placesIn('Down', 'Disconnected');
+    const placesOf = (isMeant: (store: DescribedStore) => boolean) =>
+      new Set(stores.flatMap((store, storeIndex) => (isMeant(store) ? [storeIndex] : [])));
+    this.drained = placesOf(({ state }) => state === 'Offline');
+    this.down = placesOf((store) => isSilentStore(store, cluster.view.nowMs));
     this.spareBytesPerSecond = new Float64Array(stores.length).fill(Number.POSITIVE_INFINITY);
     this.takes = new Float64Array(stores.length);
     this.gives = new Float64Array(stores.length);

@@ -11,6 +11,7 @@ import { isLowSpace, isUp } from '../../engines/placement/store/state';
 import { assumedDiskBytes, copyBytesOn } from '../../model/description/data';
 import type { Description } from '../../model/description/describe';
 import { otherBytesOf } from '../../model/description/fill';
+import { isSilentStore } from '../../model/description/stores';
 import { heardStore } from './heard-store';
 import { type Held, hold, type Moment, nothingHeld, type Size, usualSize } from './holdings';
 import { type Layout, regionMib } from './layout/regions';
@@ -70,9 +71,7 @@ export class World {
     this.otherBytes = cluster.stores.map((store) => otherBytesOf(cluster, store));
     const byDisk = groupBy(stores.keys(), (storeIndex) => stores[storeIndex]?.disk);
     this.onDisk = stores.map(({ disk }) => byDisk.get(disk) ?? []);
-    this.alive = Uint8Array.from(stores, ({ state }) =>
-      state === 'Down' || state === 'Disconnected' ? 0 : 1,
-    );
+    this.alive = Uint8Array.from(stores, (one) => (isSilentStore(one, cluster.view.nowMs) ? 0 : 1));
     this.held = stores.map(nothingHeld);
     this.extraBytes = new Float64Array(stores.length);
     this.sizes = regions.map(() => usualSize);

@@ -29,15 +29,19 @@ export interface Print {
 /** Other places that a finding names; more hide the next finding, and are all in the JSON. */
 const relatedShown = 4;
 
+/** Data that is offline now comes before all other findings. */
+const outageCode = 'state/offline-now';
+
 /** The findings as a person reads them, file by file. `texts`: path to text, for the source lines. */
 export function checkText(result: CheckResult, texts: ReadonlyMap<string, string>, print: Print): string {
   const blocks = result.fixed === undefined ? [] : fixedLines(result.fixed, print);
+  const outages: string[] = [];
   for (const file of result.files) {
     const lines = file.findings.length === 0 ? [] : (texts.get(file.path) ?? '').split(/\r\n|\n|\r/);
     for (const { first, others } of alike(file.findings)) {
       const block = findingLines(file.path, first, lines, print);
       if (others.length > 0) block.push(`        ${elsewhere(others, print.language)}`);
-      blocks.push(block.join('\n'));
+      (first.code === outageCode ? outages : blocks).push(block.join('\n'));
     }
   }
   const summary = [
@@ -45,7 +49,7 @@ export function checkText(result: CheckResult, texts: ReadonlyMap<string, string
     ...notUnderstoodLines(result, print.language, texts),
     ...emptyFiles(result, texts, print.language),
   ];
-  return `${[...blocks, summary.join('\n')].join('\n\n')}\n`;
+  return `${[...outages, ...blocks, summary.join('\n')].join('\n\n')}\n`;
 }
 
 /** Names the files that were not understood, and says what is read. */

@@ -5,7 +5,7 @@ import { labelValue } from '../../../engines/placement/store/label';
 import { isDisconnected } from '../../../engines/placement/store/state';
 import type { Description } from '../../../model/description/describe';
 import type { FailedDomain } from '../../../model/description/failures/failure-domain';
-import { deadMembers } from '../../../model/description/nodes';
+import { holdsRegions } from '../../../model/description/stores';
 import type { NextStep } from '../../../model/results/next-step';
 import type { Service } from '../../../model/results/results';
 import { nextSteps } from './next-steps';
@@ -22,6 +22,8 @@ export interface Reached extends Pick<Trouble, 'noQuorum' | 'lost' | 'missing' |
   readonly service: Pick<Service, 'pd' | 'tidb' | 'tidbUnknown'>;
   /** What could have been spared, where all that failed is back; and whether a recovery has run. */
   readonly hindsight?: Pick<Trouble, 'away' | 'together' | 'isRecovered'>;
+  /** PD's ids of stores that have left the cluster and still hold voters. */
+  readonly removed?: readonly number[];
   /** PD's ids of the stores that matter; all where it is absent. */
   readonly about?: ReadonlySet<number>;
 }
@@ -31,9 +33,12 @@ export function stepsFrom(reached: Reached, language: Language): readonly NextSt
 }
 
 export function troubleOf(reached: Reached): Trouble {
-  const { cluster, domains, service, noQuorum, lost, missing, obstacles } = reached;
+  const { cluster, domains, service, noQuorum, lost, missing, obstacles, removed = [] } = reached;
   // A recovery must name every lost store, whichever the question is about.
-  const stores = unwell(noQuorum > 0 ? { cluster, domains } : reached);
+  const stores: readonly TroubledStore[] = [
+    ...unwell(noQuorum > 0 ? { cluster, domains } : reached),
+    ...removed.map((id) => ({ address: `store ${id}`, id, state: 'Down' as const, isRemoved: true })),
+  ];
   return {
     ...subjectOf(cluster, domains),
     ...reached.hindsight,
@@ -56,7 +61,8 @@ function whatIsLeft({
 }: Reached): Pick<Trouble, 'liveNodes' | 'deadNodes' | 'siteRules' | 'isDrSiteLost'> {
   const silent = silentStores({ stores: unwell({ cluster, domains }) });
   const gone = new Set([
-    ...[...domains.flatMap(({ nodes }) => nodes), ...deadMembers(cluster.nodes)].map(({ id }) => id),
+    ...domains.flatMap(({ nodes }) => nodes).map(({ id }) => id),
+    ...cluster.nodes.flatMap((node) => (node.isDown && !holdsRegions(node) ? node.id : [])),
     ...silent.map(({ address }) => address),
   ]);
   const left = new Set(

@@ -22,7 +22,10 @@ const tiupName = /(?:^|\/)clusters\/([^/]+)\/meta\.yaml$/;
 
 export function subjectOf(cluster: Description, domains: readonly FailedDomain[]): Subject {
   const { nodes, kind, path, namespace, deployedAs } = cluster;
-  const gone = new Set(domains.flatMap((domain) => domain.nodes));
+  const gone = new Set([
+    ...domains.flatMap((domain) => domain.nodes),
+    ...nodes.filter(({ isDown }) => isDown),
+  ]);
   const perhaps = new Set(domains.flatMap((domain) => domain.perhaps));
   const members = nodes.filter(({ role }) => role === 'pd');
   const unknown = members.filter((member) => perhaps.has(member) && !gone.has(member));

@@ -50,6 +50,8 @@ export interface TroubledStore {
   readonly isSilent?: boolean;
   /** Scaled in with `--force`: TiUP does not know it any more, and PD still does. */
   readonly isForgotten?: boolean;
+  /** PD has removed it, and Regions still have voters there. It cannot return. */
+  readonly isRemoved?: boolean;
   /** PD has made its copies anew elsewhere. */
   readonly isEmptied?: boolean;
 }
