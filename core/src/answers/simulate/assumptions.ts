@@ -12,6 +12,10 @@ import type { Ending } from './ending';
 import { writeAssumptions } from './write-assumptions';
 
 const messages = {
+  openRules: {
+    en: 'TiFlash replicas whose rules were not given stay where they are. Their repair and their moves are not simulated.',
+    'zh-cn': '未提供规则的 TiFlash 副本保持原位，不模拟其修复与迁移。',
+  },
   fill: {
     en: 'Disks are assumed to be {fill} full.',
     'zh-cn': '假设磁盘使用率为 {fill}。',
@@ -83,6 +87,7 @@ export function assumptionsOf(ending: Ending): string[] {
     ...(data.isAssumed ? [message(messages.fill, { fill })] : []),
     ...(dumps.length > 0 && !isDumped ? [message(messages.expected)] : []),
     ...(areSharesAssumed && classes.length > 1 && !isDumped ? [message(messages.equalShares)] : []),
+    ...(cluster.standings.rules === 'unknown' ? [message(messages.openRules)] : []),
     ...(weight > 1 ? [message(messages.weight, { all: data.regions, played: regions.length })] : []),
     ...(healsMs !== undefined && cluster.regions === undefined ? surplusAssumption(version) : []),
     ...(stage.gaps.all.length > 0 ? [message(messages.idle)] : []),

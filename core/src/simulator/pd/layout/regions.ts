@@ -10,6 +10,7 @@ import { noStore } from '../../../engines/placement/settle/rows';
 import type { Sample } from '../../../engines/placement/settle/sample';
 import type { DataClass } from '../../../model/description/classes';
 import type { Description } from '../../../model/description/describe';
+import { withoutOpenPeers } from '../../../model/description/open-peers';
 import { emptyStores, samplingOf } from './sampled';
 
 export interface Layout {
@@ -51,7 +52,7 @@ function* newLayout(cluster: Description, count: number): Generator<void, Layout
     const picked: Region[] = [];
     for (let at = 0; at < count; at++) {
       const region = regions.at(Math.floor(((at + 0.5) * regions.count) / count));
-      if (region !== undefined) picked.push({ ...region, id: at + 1 });
+      if (region !== undefined) picked.push({ ...withoutOpenPeers(cluster, region), id: at + 1 });
     }
     return { regions: picked, weight, classes: new Uint8Array(picked.length), isDumped: true };
   }

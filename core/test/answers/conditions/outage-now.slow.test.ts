@@ -13,6 +13,8 @@ interface State {
   /** Which Regions are dumped: all, none, or only the first. */
   readonly dumped?: 'all' | 'none' | 'first';
   readonly deadMembers?: number;
+  /** The id of a store that is TiFlash's. */
+  readonly tiflash?: number;
 }
 
 const balanced = ['1 3 5', '1 3 6', '1 4 5', '1 4 6', '2 3 5', '2 3 6', '2 4 5', '2 4 6'];
@@ -24,7 +26,13 @@ function dump(name: string, content: unknown): InputFile {
 }
 
 /** As PD prints them: every Region keeps its last leader, and has no down peer. */
-function dumpsOf({ stores = {}, regions = balanced, dumped = 'all', deadMembers = 0 }: State): InputFile[] {
+function dumpsOf({
+  stores = {},
+  regions = balanced,
+  dumped = 'all',
+  deadMembers = 0,
+  tiflash,
+}: State): InputFile[] {
   const records = regions.map((text, at) => {
     const peers = text.split(' ').map(([store, role = ''], index) => ({
       id: 1000 + at * 10 + index,
@@ -40,9 +48,10 @@ function dumpsOf({ stores = {}, regions = balanced, dumped = 'all', deadMembers 
     return {
       store: {
         id,
-        address: `10.0.${zone}.${host}:20160`,
+        address: `10.0.${zone}.${host}:${id === tiflash ? 3930 : 20160}`,
         state_name: state === 'dead' ? 'Offline' : state,
         labels: [
+          ...(id === tiflash ? [{ key: 'engine', value: 'tiflash' }] : []),
           { key: 'zone', value: `z${zone}` },
           { key: 'host', value: `z${zone}h${host}` },
         ],
@@ -123,7 +132,10 @@ describe('an outage that is there already', () => {
       const { outcome, now, overall } = resultOf(why(files));
       assert.equal(now && formatOutcome(outcome), headline);
       assert.deepEqual(
-        outageFindings(files).map(({ severity, message }) => [severity, message.includes(now?.sentence ?? '')]),
+        outageFindings(files).map(({ severity, message }) => [
+          severity,
+          message.includes(now?.sentence ?? ''),
+        ]),
         headline === undefined ? [] : [['error', true]],
       );
       const stuck = overall?.blockedBy.find(({ reason }) => reason === 'no-leader')?.regions ?? 0;
@@ -203,5 +215,16 @@ describe('an outage that is there already', () => {
       outageFindings(files).map(({ severity }) => severity),
       ['warning'],
     );
+  });
+});
+
+describe('a dump of the Regions without one of the rules', () => {
+  it('keeps TiFlash’s learners through a simulation', () => {
+    const files = [topology, ...dumpsOf({ tiflash: 6, regions: ['1 3 5 6L', '1 4 5 6L', '2 3 5', '2 4 5'] })];
+    const { stores } = resultOf(simulate(files, { fail: 'store=10.0.1.1:20160' }));
+    const peers = stores.flatMap(({ role, before, after }) =>
+      role === 'tiflash' ? [before.peers, after.peers] : [],
+    );
+    assert.deepEqual(peers, [2, 2]);
   });
 });
