@@ -5,6 +5,7 @@ import { memberOf } from '../../input/formats/pd/match';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { topologyOf } from './example';
+import { outageIn } from './offline-now';
 
 const messages = {
   down: {
@@ -32,11 +33,15 @@ cluster that has lost a copy, a PD member or a server already. An import keeps t
     bad: topologyOf().replace('host: 10.0.3.1\n', 'host: 10.0.3.1 # regionwise: state=Down\n'),
     good: topologyOf(),
   },
-  check: function* (cluster) {
+  check: function* (cluster, { plan }) {
     const { shown, running } = cluster;
     if (!shown?.states.size && running?.state.members === undefined) return;
+    // `state/offline-now` names the nodes that an outage waits for.
+    const { members = [], stores = [] } = outageIn(cluster, plan) ?? {};
+    const awaited = new Set([...members, ...stores].map(({ id }) => id));
     for (const instance of cluster.instances) {
       const { id, role, head } = instance;
+      if (awaited.has(id)) continue;
       const member = memberOf(cluster, instance);
       const found =
         member?.isHealthy === false
