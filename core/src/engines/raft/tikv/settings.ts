@@ -53,10 +53,10 @@ function logLimits(
   { splitBytes, isPartitioned }: RaftstoreContext,
 ): Pick<RaftstoreSettings, 'logGcBytesLimit' | 'logGcCountLimit'> {
   if (isPartitioned === true && atLeast(version, 'v7.3.0'))
-    return { logGcBytesLimit: 200 * mib, logGcCountLimit: 10_000 };
+    return { logGcCountLimit: 10_000, logGcBytesLimit: 200 * mib };
   const regionBytes = (atLeast(version, 'v6.1.0') ? splitBytes : undefined) ?? defaultRegionBytes(version);
   const logGcBytesLimit = Math.floor(0.75 * regionBytes);
-  return { logGcBytesLimit, logGcCountLimit: Math.floor(logGcBytesLimit / 1024) };
+  return { logGcCountLimit: Math.floor(logGcBytesLimit / 1024), logGcBytesLimit };
 }
 
 /**
