@@ -68,6 +68,7 @@ import { sharedDisk } from './pd/shared-disk';
 import { shortDownTime } from './pd/short-down-time';
 import { singleMember } from './pd/single-member';
 import { smallDisk } from './pd/small-disk';
+import { unreadableTable } from './pd/unreadable-table';
 import { zoneMajority } from './pd/zone-majority';
 import { drCounts } from './placement-rules/dr-counts';
 import { drNotGlobal } from './placement-rules/dr-not-global';
@@ -358,6 +359,7 @@ export const catalogue: readonly Rule[] = [
   noComputeHours,
   titan,
   recoveryMemory,
+  unreadableTable,
   driftVersion,
   storageLimit,
   noMemoryLimit,

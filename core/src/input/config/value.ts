@@ -6,6 +6,7 @@ import { parseReadableSize } from '../../base/units/bytes';
 import { parseGoDuration } from '../../base/units/duration';
 import type { ConfigComponent, ConfigKey } from '../schemas/config/catalogue';
 import type { ConfigMap } from './maps';
+import { faultInPd, isPdSize } from './pd-decoding';
 import type { ConfigEntry } from './walk';
 
 export type ValueFault = 'type' | 'unit';
@@ -26,6 +27,8 @@ export function resolved(scalar: ScalarNode, { deployer }: ConfigMap): Resolved 
 export function faultOf(entry: ConfigEntry, key: ConfigKey, config: ConfigMap): ValueFault | undefined {
   const { value } = entry;
   if (value === undefined) return undefined;
+  // PD does not decode a key that its version lacks.
+  if (config.component === 'pd' && key.presence(config.version) !== 'present') return undefined;
   if (key.type === 'object') return faultOfTable(value, key, config);
   const isList = key.type.endsWith('[]');
   if (value.kind === 'sequence') return isList ? undefined : 'type';
@@ -36,7 +39,8 @@ export function faultOf(entry: ConfigEntry, key: ConfigKey, config: ConfigMap): 
   if (found.type === 'null') return undefined;
   if (isList) return 'type';
   if (config.component === 'tiflash') return faultInTiFlash(found, key);
-  return faultOfScalar(found, key, config);
+  const inPd = config.component === 'pd' ? faultInPd(found, key, config) : undefined;
+  return inPd === 'none' ? undefined : (inPd ?? faultOfScalar(found, key, config));
 }
 
 /** Text where a table belongs. Some of PD's and TiFlash's tables have forms of their own, and are not judged. */
@@ -104,6 +108,8 @@ function faultOfDuration(found: Resolved, config: ConfigMap): ValueFault | undef
 
 /** TiKV minds the case of units and PD does not. */
 export function sizeBytes(text: string, config: ConfigMap): number | undefined {
+  if (config.component === 'pd')
+    return isPdSize(text) ? parseReadableSize(text.replace(/ib?$/i, '')) : undefined;
   const isTiKVs = /^\s*[0-9.]+(?:[eE][-+]?[0-9]+)?\s*(?:B|[KMGTPE](?:i?B)?)?\s*$/.test(text);
   return isRust(config) && !isTiKVs ? undefined : parseReadableSize(text);
 }

@@ -1,6 +1,7 @@
 import { nearest } from '../../base/findings/nearest';
 import { replaceScalar } from '../../base/text/edit/edit';
-import { isPlaceholder, isRust } from '../../input/config/value';
+import { pdReactionToWord } from '../../input/config/pd-words';
+import { faultOf, isPlaceholder, isRust, resolved } from '../../input/config/value';
 import { allowedWords } from '../../input/schemas/config/catalogue';
 import { safeFix } from '../messages';
 import type { Rule } from '../rule';
@@ -12,9 +13,10 @@ export const notInEnum: Rule = {
   onFragments: true,
   title: { en: 'A value that is none of those allowed', 'zh-cn': '不在允许取值之内的配置值' },
   why: {
-    en: 'TiKV and TiFlash Proxy refuse to start with it. The other components refuse it or take another \
-value: there this is a warning.',
-    'zh-cn': 'TiKV 和 TiFlash Proxy 会拒绝启动。其他组件会拒绝或改用其他值：此时为警告。',
+    en: 'TiKV and TiFlash Proxy refuse to start with it. So does PD, for the settings whose word it checks. \
+Elsewhere a server refuses it or takes another value: there this is a warning.',
+    'zh-cn':
+      'TiKV 和 TiFlash Proxy 会拒绝启动；PD 对其会校验的配置项也是如此。其他情况下服务会拒绝或改用其他值：此时为警告。',
   },
   sources: ['tikv/tikv: src/config/mod.rs', 'tikv/pd: server/config/config.go'],
   example: {
@@ -25,24 +27,31 @@ value: there this is a warning.',
     const { value } = entry;
     const words = allowedWords(key, config.version);
     if (words === undefined || value?.kind !== 'scalar' || isPlaceholder(value)) return undefined;
-    if (value.text === '' || key.type.endsWith('[]') || isOneOf(value.text, key.key, words, config))
+    const isPd = config.component === 'pd';
+    if (isPd && (faultOf(entry, key, config) !== undefined || resolved(value, config).type === 'null'))
       return undefined;
+    const inPd = isPd ? pdReactionToWord(key.key, value.text, words, config.version) : undefined;
+    const isAllowed =
+      value.text === '' || key.type.endsWith('[]') || isOneOf(value.text, key.key, words, config);
+    if (isAllowed && inPd === undefined) return undefined;
     const allowed = words.filter((each) => each !== '');
     const meant = nearest(value.text, allowed);
     const since = key.wordSince(value.text);
-    const severity = isRust(config) ? 'error' : 'warning';
+    const severity = isRust(config) || inPd !== undefined ? 'error' : 'warning';
     return {
       at: value,
       template:
-        since === undefined
-          ? {
-              en: '{program} accepts only {allowed} for {key}.',
-              'zh-cn': '{program} 的 {key} 只能取 {allowed}。',
-            }
-          : {
-              en: '{program} {version} accepts only {allowed} for {key}: {value} came with {since}.',
-              'zh-cn': '{program} {version} 的 {key} 只能取 {allowed}：{value} 自 {since} 起才有。',
-            },
+        inPd !== undefined && since === undefined
+          ? consequences[inPd]
+          : since === undefined
+            ? {
+                en: '{program} accepts only {allowed} for {key}.',
+                'zh-cn': '{program} 的 {key} 只能取 {allowed}。',
+              }
+            : {
+                en: '{program} {version} accepts only {allowed} for {key}: {value} came with {since}.',
+                'zh-cn': '{program} {version} 的 {key} 只能取 {allowed}：{value} 自 {since} 起才有。',
+              },
       args: {
         program: programName(config.component),
         key: entry.key,
@@ -62,6 +71,18 @@ value: there this is a warning.',
             ],
     };
   }),
+};
+
+const consequences = {
+  refuses: {
+    en: '{program} accepts only {allowed} for {key}, and refuses to start with “{value}”.',
+    'zh-cn': '{program} 的 {key} 只能取 {allowed}，取值为“{value}”时拒绝启动。',
+  },
+  crashes: {
+    en: '{program} accepts only {allowed} for {key}. {version} starts with “{value}”, and crashes when it uses it.',
+    'zh-cn':
+      '{program} 的 {key} 只能取 {allowed}。取值为“{value}”时 {version} 可以启动，但用到该值时会崩溃。',
+  },
 };
 
 /** TiKV reads these in any case (`to_lowercase` in components/engine_rocks/src/config.rs and log_wrappers). */

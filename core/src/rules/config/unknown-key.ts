@@ -1,5 +1,6 @@
 import { nearest, surely } from '../../base/findings/nearest';
 import type { ConfigMap } from '../../input/config/maps';
+import { isPdSectionWithValue } from '../../input/config/pd-decoding';
 import { isFree } from '../../input/config/setting';
 import { type ConfigEntry, configEntries } from '../../input/config/walk';
 import {
@@ -49,6 +50,7 @@ profile 中的未知设置会使其无法启动。',
       // What stands below an unknown section is told with it.
       if (section !== '' && entry.key.startsWith(`${section}.`)) continue;
       if (isKnown(config.component, entry) || isFree(config, entry.key)) continue;
+      if (isPdSectionWithValue(entry, config)) continue;
       if (entry.value?.kind === 'map') section = entry.key;
       const found = violation(config, entry);
       if (found !== undefined) yield found;

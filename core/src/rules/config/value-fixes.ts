@@ -6,6 +6,7 @@ import { removeBranch } from '../../base/text/edit/remove-branch';
 import { removeTomlKey, setTomlValue } from '../../base/text/edit/toml-edit';
 import type { ScalarNode } from '../../base/text/tree/node';
 import type { ConfigMap } from '../../input/config/maps';
+import { needsDecimalPoint } from '../../input/config/pd-decoding';
 import type { Setting } from '../../input/config/setting';
 import { durationMs, isRust, sizeBytes } from '../../input/config/value';
 import type { ConfigEntry } from '../../input/config/walk';
@@ -23,6 +24,10 @@ export function typeFixes(setting: Setting, config: ConfigMap): readonly Fix[] {
   const text = value.text.trim();
   const meant = meantBy(text, setting.key.type);
   if (meant === undefined) return [];
+  if (typeof meant === 'number' && needsDecimalPoint(setting.key, config)) {
+    const newText = withPoint(meant);
+    return [safeFix(change, { value: newText }, [{ at: value, newText }])];
+  }
   // In YAML a string of digits needs quotes, so that it is always given some.
   const inYaml = (): readonly Edit[] =>
     typeof meant === 'string'
@@ -30,6 +35,10 @@ export function typeFixes(setting: Setting, config: ConfigMap): readonly Fix[] {
       : valueEdits(setting.entry, value, meant);
   const edits = inToml(setting.entry, config, meant) ?? inYaml();
   return edits.length === 0 ? [] : [safeFix(change, { value: shown(meant) }, edits)];
+}
+
+function withPoint(value: number): string {
+  return Number.isInteger(value) ? value.toFixed(1) : String(value);
 }
 
 type Meant = boolean | number | string | string[];
@@ -135,6 +144,10 @@ export function boundFixes({ entry, key }: Setting, config: ConfigMap, amount: n
   const bound =
     typeof min === 'number' && amount < min ? min : typeof max === 'number' && amount > max ? max : undefined;
   if (bound === undefined) return [];
+  if (needsDecimalPoint(key, config)) {
+    const newText = withPoint(bound);
+    return [choiceFix(change, { value: newText }, [{ at: value, newText }])];
+  }
   const edits = inToml(entry, config, bound) ?? replaceScalar(value, bound);
   return edits.length === 0 ? [] : [choiceFix(change, { value: bound }, edits)];
 }

@@ -1,4 +1,5 @@
 import type { Template } from '../../base/messages/message';
+import { needsDecimalPoint } from '../../input/config/pd-decoding';
 import { faultOf, isRust } from '../../input/config/value';
 import type { ConfigType } from '../../input/schemas/config/catalogue';
 import type { Rule } from '../rule';
@@ -28,7 +29,7 @@ instead of text, or one value instead of a list keeps the server from starting.'
   check: eachSetting((setting, config) => {
     const { entry, key } = setting;
     if (faultOf(entry, key, config) !== 'type') return undefined;
-    const wanted = wantedOf(key.type, isRust(config));
+    const wanted = needsDecimalPoint(key, config) ? withDecimalPoint : wantedOf(key.type, isRust(config));
     return {
       at: entry.value?.kind === 'scalar' && entry.value.to > entry.value.from ? entry.value : entry.pair.key,
       template: {
@@ -39,6 +40,11 @@ instead of text, or one value instead of a list keeps the server from starting.'
       fixes: typeFixes(setting, config),
     };
   }),
+};
+
+const withDecimalPoint: Template = {
+  en: 'a number with a decimal point and without quotes',
+  'zh-cn': '带小数点、不加引号的数字',
 };
 
 function wantedOf(type: ConfigType, isTiKV: boolean): Template {

@@ -6,8 +6,8 @@ import type { ConfigComponent } from './catalogue';
 const refused: Readonly<Partial<Record<ConfigComponent, RegExp>>> = {
   // tikv: the `validate` functions of src/config, components/raftstore/src/store/config.rs and src/server/config.rs
   tikv: /^(?:raftstore\.(?!max-entry-cache-warmup|slow-trend)|server\.(?!heavy-load|grpc-concurrency)|readpool\.unified\.|split\.|gc\.(?!auto-compaction\.mvcc)|pd\.|import\.memory-use-ratio|resource-metering\.|in-memory-engine\.|coprocessor\.|log\.file\.max-size|pessimistic-txn\.|log-backup\.(?:max-flush|min-ts|initial-scan)|rocksdb\.\w+\.(?:block-size|format-version)$|raftdb\.\w+\.(?:block-size|format-version)$)/,
-  // pd: ScheduleConfig.Validate
-  pd: /^(?:schedule\.|pd-server\.flow-round-by-digit$)/,
+  // pd: ScheduleConfig.Validate, PDServerConfig.Validate and pkg/encryption/config.go
+  pd: /^(?:schedule\.(?!slow-store-)|pd-server\.flow-round-by-digit$|security\.encryption\.)/,
   // tidb: Config.Valid
   tidb: /^(?:max-index-length|index-limit|table-column-count-limit|log\.file\.max-size|instance\.(?:plugin_audit|tidb_memory_usage)|performance\.(?:txn-total|stats-load)|transaction-summary\.|tikv-client\.)/,
   // tiproxy: Config.Check
@@ -32,6 +32,8 @@ interface Judged {
  */
 export function refusesUnknown({ component, version, deployer }: Judged, key: string): boolean {
   if (component === 'tiflash') return key.startsWith('profiles.default.') && !atLeast(version, 'v26.3.0');
+  // PD still looks for this key after it dropped it (config.go, migrateConfigurationFromFile).
+  if (component === 'pd') return key === 'pd-server.trace-region-flow';
   if (deployer !== 'tiup') return false;
   return component === 'tikv' || (component === 'tidb' && !atLeast(version, 'v6.2.0'));
 }
