@@ -73,7 +73,7 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
         seen.push((await slider.getAttribute('aria-valuetext')) ?? '');
         await slider.press('ArrowRight');
       }
-      assert.match(seen[0] ?? '', /^0 s · .*Failed requests 55\.6 %/);
+      assert.match(seen[0] ?? '', /^0 s · .*Waiting or failed requests 100 %/);
       assert.ok(result !== undefined && result.events.length > 5);
       for (const { what } of result.events) assert.ok(seen.join().includes(what), what);
     },

@@ -214,12 +214,12 @@ function quorums(ending: Ending): Message[] {
 function pdLeaderMessages({ stage, script: { start }, language }: Ending): Message[] {
   const keepsMajority = (fromMs: number) =>
     !stage.periods.some(({ tMs, service }) => tMs === fromMs && service.pd === 'lost');
-  const hits = pdLosses(stage).flatMap(({ hit, fault, members }) =>
-    hit !== 'perhaps' && members.length > 0 && keepsMajority(fault.fromMs) ? [hit] : [],
+  const losses = pdLosses(stage).flatMap(({ hit, fault, members, waits }) =>
+    hit !== 'perhaps' && members.length > 0 && keepsMajority(fault.fromMs) ? [[hit, waits] as const] : [],
   );
-  return [...new Set(hits)].map((hit) =>
+  return [...new Map(losses)].map(([hit, waits]) =>
     message(pdHits[hit], {
-      time: printDuration(withoutTimestamps(start, 'leader').mid, language),
+      time: printDuration((hit === 'follower' ? withoutTimestamps(start, 'leader') : waits).mid, language),
       leader: start.nodes.find(({ id }) => id === start.requests.pdLeader)?.name ?? '',
     }),
   );

@@ -25,7 +25,11 @@ const messages = {
   failing: { en: '{share} of the requests fail', 'zh-cn': '{share} 的请求失败' },
   waiting: { en: '{share} of the requests wait', 'zh-cn': '{share} 的请求等待' },
   disturbed: { en: '{share} of the requests wait or fail', 'zh-cn': '{share} 的请求等待或失败' },
-  ifLeader: { en: '{requests} if PD’s leader is hit', 'zh-cn': '若波及 PD leader，{requests}' },
+  allWaiting: { en: 'all requests wait if PD’s leader is hit', 'zh-cn': '若波及 PD leader，所有请求等待' },
+  allDisturbed: {
+    en: 'all requests wait or fail if PD’s leader is hit',
+    'zh-cn': '若波及 PD leader，所有请求等待或失败',
+  },
   atMost: { en: 'at most {time}', 'zh-cn': '最长 {time}' },
   upTo: { en: 'up to {time}', 'zh-cn': '最长 {time}' },
   goal: { en: 'goal {time}', 'zh-cn': '目标 {time}' },
@@ -225,9 +229,11 @@ function downtimeValue({ client, verdict, scenario, unplaced }: SimulateResult, 
     };
   }
   const peak = errors.reduce((most, { share }) => Math.max(most, share), 0);
-  const hit = requests(client.isWaiting ? messages.waiting : messages.disturbed, peak);
+  const [waiting, disturbed] = client.isPdLeaderAssumed
+    ? [messages.allWaiting, messages.allDisturbed]
+    : [messages.waiting, messages.disturbed];
   const notes = [
-    ...(longestMs > 0 ? [client.isPdLeaderAssumed ? format(messages.ifLeader, { requests: hit }) : hit] : []),
+    ...(longestMs > 0 ? [requests(client.isWaiting ? waiting : disturbed, peak)] : []),
     ...(isOne && time(longestMs).time !== text && longestMs > 0
       ? [format(messages.atMost, time(longestMs))]
       : []),

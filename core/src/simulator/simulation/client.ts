@@ -5,10 +5,8 @@ import type { Node } from '../../model/description/nodes';
 import type { ClientResult, TimeRange } from '../../model/results/results';
 import { stopsService } from '../../model/results/state';
 import { pdLosses } from './pd-leader';
-import { withoutTimestamps } from './pd-leader';
-import { givesUpMs } from './retries';
-import { servedMs } from './retries';
 import { unreportedRegions } from './recovery';
+import { givesUpMs, servedMs } from './retries';
 import { nodesIn, silences } from './script/script';
 import { type SharePoint, shareCurve, thinned } from './shares';
 import type { Period, Stage } from './stage';
@@ -178,9 +176,9 @@ function lostServers({ faults, periods, script }: Stage): Disturbance[] {
 
 /** Every transaction needs a timestamp from PD's leader. */
 function withoutPdLeader(stage: Stage): Disturbance[] {
-  return pdLosses(stage).map(({ fault: { fromMs }, hit }) => ({
+  return pdLosses(stage).map(({ fault: { fromMs }, waits }) => ({
     fromMs,
-    toMs: after(fromMs, withoutTimestamps(stage.script.start, hit)),
+    toMs: after(fromMs, waits),
     share: 1,
   }));
 }

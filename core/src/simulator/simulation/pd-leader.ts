@@ -22,6 +22,8 @@ export interface PdLoss {
   readonly hit: PdHit;
   /** The members that fail. */
   readonly members: readonly Node[];
+  /** For how long all requests wait, in ms from the failure. */
+  readonly waits: TimeRange;
 }
 
 /**
@@ -43,10 +45,25 @@ export function pdLosses({ faults, periods, script: { start } }: Stage): PdLoss[
     const perhaps = among(failure.domains.flatMap((domain) => domain.perhaps));
     const leading = leader !== undefined && running.includes(leader) ? [leader] : running;
     const hit = hitOf(leading, members, perhaps);
-    if (hit !== 'follower') leader = undefined;
+    const briefMs = briefSilenceMs(start, fault, members);
+    if (hit !== 'follower' && briefMs === undefined) leader = undefined;
+    const { low, mid, high } = withoutTimestamps(start, hit);
+    const waits = { low: Math.min(low, briefMs ?? low), mid: Math.min(mid, briefMs ?? mid), high };
     // Before a restart the leader resigns.
-    return isPlanned || members.length + perhaps.length === 0 ? [] : [{ fault, hit, members }];
+    return isPlanned || members.length + perhaps.length === 0 ? [] : [{ fault, hit, members, waits }];
   });
+}
+
+/** A leader that keeps running, and is back within etcd's election timeout, goes on leading. Undefined otherwise. */
+function briefSilenceMs(
+  { requests }: Description,
+  fault: Fault,
+  members: readonly Node[],
+): number | undefined {
+  const { failure, fromMs, endedMs } = fault;
+  if (failure.how.kind === 'crash' || failure.how.kind === 'power' || members.length === 0) return undefined;
+  const ms = Math.max(...members.map((member) => endedMs.get(member) ?? Number.POSITIVE_INFINITY)) - fromMs;
+  return ms < requests.pdTimers.electionMs ? ms : undefined;
 }
 
 /** `leading`: the members of which one leads. */
@@ -56,7 +73,7 @@ function hitOf(leading: readonly Node[], failed: readonly Node[], perhaps: reado
   return leading.some((member) => perhaps.includes(member)) ? 'perhaps' : 'follower';
 }
 
-/** For how long all requests wait, in ms from the failure. */
+/** For how long all requests wait while another member takes over, in ms from the failure. */
 export function withoutTimestamps(start: Description, hit: PdHit): TimeRange {
   if (hit === 'follower') return { low: 0, mid: 0, high: 0 };
   const members = start.nodes.filter(({ role }) => role === 'pd').length;

@@ -9,6 +9,7 @@ const never = Number.POSITIVE_INFINITY;
 const settings = raftstoreDefaults('v8.5.0');
 const written: Failover = { voters: 3, survivors: 2, settings, written: true, noticedMs: [1, 500] };
 const asleep: Failover = { ...written, written: false };
+const hanging: Failover = { ...written, noticedMs: [never, never] };
 
 function times(failover: Failover, plays: number): readonly number[] {
   const all = evenStreams(1, 'test', plays).map((random) => simulateFailover(failover, random).ms);
@@ -21,6 +22,18 @@ describe('the loss of a leader, played by Raft', () => {
     ['asleep, process ended', asleep, 2 * second, 25 * second],
     ['asleep, host lost', { ...asleep, noticedMs: [3000, 13_000] }, 5 * second, 40 * second],
     ['asleep, store hangs, nobody asks', { ...asleep, noticedMs: [never, never] }, 5 * minute, 16 * minute],
+    [
+      'store hangs, a request times out',
+      { ...hanging, hang: { requestMs: 30_000, slowMs: never } },
+      32 * second,
+      minute,
+    ],
+    [
+      'store hangs, nobody asks, PD wakes it',
+      { ...hanging, written: false, hang: { requestMs: 30_000, slowMs: 105_000 } },
+      112 * second,
+      150 * second,
+    ],
     ['no quorum', { ...written, survivors: 1 }, never, never],
     ['no clock', { ...written, settings: { ...settings, baseTickMs: 0 } }, never, never],
     [

@@ -237,3 +237,35 @@ describe('a second import', () => {
     });
   }
 });
+
+describe('PD’s leader in an import', () => {
+  const led = (leader: number) =>
+    `Cluster type: tidb\nCluster name: shop\nCluster version: v8.5.0\n${table(
+      ['ID', 'Role', 'Host', 'Ports', 'OS/Arch', 'Status', 'Data Dir', 'Deploy Dir'],
+      ...[1, 2, 3].flatMap((n) => [
+        [
+          `10.5.0.${n}:2379`,
+          'pd',
+          `10.5.0.${n}`,
+          '2379/2380',
+          'linux/x86_64',
+          n === leader ? 'Up|L|UI' : 'Up',
+          '/d',
+          '/o',
+        ],
+        [`10.5.1.${n}:20161`, 'tikv', `10.5.1.${n}`, '20161/20190', 'linux/x86_64', 'Up', '/d', '/o'],
+      ]),
+    )}Total nodes: 6\n`;
+
+  it('stays until newer output names another', () => {
+    const folder = new Folder();
+    const leaders = [led(2), replication, led(3)].map((text) => {
+      assert.equal(folder.import(text), undefined);
+      return folder.topology.match(/pd-leader=.*/g);
+    });
+    assert.deepEqual(
+      leaders,
+      [2, 2, 3].map((n) => [`pd-leader=10.5.0.${n}:2379`]),
+    );
+  });
+});

@@ -146,7 +146,7 @@ it('refuses space ratios in an order that PD refuses', () => {
 
 it('has the measured 13 min of a hang within its range', () => {
   const { low = 0, high = 0 } = play(['0 s, fail: host=z1h2, how: hang']).client.recoveredMs ?? {};
-  assert.ok(low === 10 * minute && high > 13 * minute && high < 17 * minute, `${low} to ${high}`);
+  assert.ok(low < minute && high > 13 * minute && high < 17 * minute, `${low} to ${high}`);
 });
 
 describe('when applications are served again, at the latest', () => {
@@ -161,6 +161,7 @@ describe('when applications are served again, at the latest', () => {
   const rows: readonly (readonly [string, readonly [number, number] | null, string?])[] = [
     ['host=z1h2', [30, 40]],
     ['host=z1h2, how: power', [35, 45]],
+    ['host=z1h2, how: pause', [35, 45]],
     ['host=z1h2, how: hang', [780, 1000]],
     ['host=z1h2, how: slowDisk', [40, 70]],
     ['host=z1h2, how: { slowDisk: { factor: 3 } }', [0, 0]],

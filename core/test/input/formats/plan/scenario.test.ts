@@ -104,7 +104,7 @@ machine=10.0.1.5',
     [
       'topology: t\nevents: [{at: 0 s, fail: zone=z1, how: crsh}]',
       [
-        'scenario/bad-value: crsh: “crsh” is none of crash, hang, power, partition, slowDisk, fullDisk, clock; did you mean “crash”?',
+        'scenario/bad-value: crsh: “crsh” is none of crash, hang, pause, power, partition, slowDisk, fullDisk, clock; did you mean “crash”?',
       ],
     ],
     [

@@ -14,8 +14,8 @@ const messages = {
     'zh-cn': '不要同时停止两侧的 store，否则 Region 会失去多数派。',
   },
   hang: {
-    en: 'Kill the hanging process of {stores}, or power off its machine. That wakes the hibernating Regions.',
-    'zh-cn': '结束 {stores} 上卡住的进程，或关闭其机器，以唤醒静默的 Region。',
+    en: 'Kill the hanging process of {stores}, or power off its machine. That wakes the Regions that still hibernate.',
+    'zh-cn': '结束 {stores} 上卡住的进程，或关闭其机器，以唤醒仍处于静默状态的 Region。',
   },
   noEvict: {
     en: 'Evicting leaders does not work on a hanging store.',
