@@ -3,8 +3,8 @@
 import { roleName } from '../../base/facts/roles';
 import { atLeast } from '../../base/facts/versions';
 import { domainOf } from '../../model/description/nodes';
-import { outageWords } from '../conditions/outage-first';
-import { outageNow } from '../conditions/outage-now';
+import { outageWords } from '../survive/outage-first';
+import { outageNow } from '../survive/outage-now';
 import { byOperator } from './by-operator';
 import type { Phase, RefusalKind } from './runbook';
 import { isPin } from './tiup';

@@ -13,9 +13,9 @@ import type { Layout } from '../../simulator/pd/layout/regions';
 import { hasMajority, isLost } from '../../simulator/pd/outage';
 import { refilling } from '../../simulator/pd/refill';
 import { World } from '../../simulator/pd/world';
-import { type OutageNow, outageNow } from '../conditions/outage-now';
 import type { Circumstances } from '../diagnosis/want';
 import { expectedOutage } from '../survive/outage';
+import { type OutageNow, outageNow } from '../survive/outage-now';
 
 /** Nothing fails, and no file shows a PD member as down. */
 const served: Service = { pd: 'quorum', tidb: 1, ok: true };

@@ -10,7 +10,6 @@ import type { Plan } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { type FailedDomain, resolveFailure } from '../../model/description/failures/failure-domain';
 import type { WhyResult } from '../../model/results/why-result';
-import { withOutageFirst } from '../conditions/outage-first';
 import { namedObstacle } from '../diagnosis/advice/named-obstacle';
 import { withSetup } from '../diagnosis/advice/next-steps';
 import { obstacleOf } from '../diagnosis/advice/obstacle';
@@ -20,6 +19,7 @@ import { Explainer } from '../diagnosis/explainer';
 import { whyRegion } from '../diagnosis/region';
 import { whyStore } from '../diagnosis/store';
 import { findRegion, findStore } from '../diagnosis/subject';
+import { withOutageFirst } from '../survive/outage-first';
 import { dumpSteps, leaderlessOn } from './dump-steps';
 import { whyOutcome } from './outcome';
 import { answerOverall } from './overall';
@@ -47,6 +47,7 @@ const messages = {
     'zh-cn': 'PD 会为 Region {region} 选择 store {store} 吗，为什么？',
   },
   overall: { en: 'Which operators does PD make, and why?', 'zh-cn': 'PD 为何产生或不产生 operator？' },
+  further: { en: 'After the further failure: {answer}', 'zh-cn': '若再发生该故障：{answer}' },
   made: {
     en: 'No dump lists all Regions: they are assumed to be where PD’s rules and balancing put them.',
     'zh-cn': '没有列出全部 Region 的转储：假设其分布与 PD 按规则均衡后的结果一致。',
@@ -231,7 +232,10 @@ class Question {
     if (now === undefined) return result;
     const isSupposed = this.supposed.domains.length > 0;
     const isCovered = !isSupposed && (now.isPdLost || overall !== undefined);
-    const sentences = isCovered ? [now.sentence] : [now.sentence, verdict.sentence];
+    const own = isSupposed
+      ? render(message(messages.further, { answer: verdict.sentence }), language)
+      : verdict.sentence;
+    const sentences = isCovered ? [now.sentence] : [now.sentence, own];
     return {
       ...result,
       verdict: { ok: false, sentence: sentences.join(punctuation[language].sentence) },

@@ -1,5 +1,5 @@
-import { outageWords } from '../../answers/conditions/outage-first';
-import { type OutageNow, outageNow } from '../../answers/conditions/outage-now';
+import { outageWords } from '../../answers/survive/outage-first';
+import { type OutageNow, outageNow } from '../../answers/survive/outage-now';
 import { message, type Template } from '../../base/messages/message';
 import { shownStateOf } from '../../input/cluster/as-running';
 import { type Cluster, isTiKV } from '../../input/cluster/cluster';
@@ -12,7 +12,10 @@ import { stateSources, topologyOf } from './example';
 
 const messages = {
   offline: { en: 'Data is offline now. {cause} {advice}', 'zh-cn': '当前有数据不可用。{cause}{advice}' },
-  possible: { en: 'Data may be offline now. {cause} {advice}', 'zh-cn': '当前可能有数据不可用。{cause}{advice}' },
+  possible: {
+    en: 'Data may be offline now. {cause} {advice}',
+    'zh-cn': '当前可能有数据不可用。{cause}{advice}',
+  },
   advice: {
     en: 'Bring back what can still start, and scale in nothing. `regionwise why` prints the recovery.',
     'zh-cn': '请先恢复仍能启动的节点，不要缩容。可用 `regionwise why` 查看恢复步骤。',

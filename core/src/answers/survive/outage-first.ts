@@ -15,7 +15,7 @@ import { percent } from '../../model/results/percent';
 import type { Warned } from '../../model/results/results';
 import { trouble, withCheck } from '../../model/results/verdict';
 import { stepsFrom } from '../diagnosis/advice/reached';
-import { listed } from '../survive/messages';
+import { listed } from './messages';
 import { type OutageNow, outageNow } from './outage-now';
 
 const headlines = {

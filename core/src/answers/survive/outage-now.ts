@@ -12,9 +12,9 @@ import { deadMembers, type Node } from '../../model/description/nodes';
 import { type RegionColumns, type RemovedStore, removedVoterStores } from '../../model/description/regions';
 import { type DescribedStore, isSilentStore } from '../../model/description/stores';
 import type { OutageNowResult } from '../../model/results/outcome';
-import { Copysets } from '../survive/copies/copysets';
-import { copysetsOf } from '../survive/copies/gathered';
-import { expectedOutage, fewestPlacedVoters } from '../survive/outage';
+import { Copysets } from './copies/copysets';
+import { copysetsOf } from './copies/gathered';
+import { expectedOutage, fewestPlacedVoters } from './outage';
 
 export interface OutageNow extends Pick<OutageNowResult, 'unavailable' | 'basis'> {
   /** Share of the Regions, 0..1, of which no voter with data answers. */

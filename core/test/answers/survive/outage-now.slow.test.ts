@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { change, check, simulate, size, survive, why } from '#core/index';
-import { formatOutcome } from '#core/model/results/outcome';
+import { formatOutcome, formatShortOutcome } from '#core/model/results/outcome';
 import type { InputFile } from '#core/workspace/files';
 import { zoned } from '../../cluster-of';
 
@@ -174,6 +174,11 @@ describe('an outage that is there already', () => {
       assert.match(commands.split('scale-in')[0] ?? '', last);
     });
   }
+
+  it('gives the lens the same share in a few words', () => {
+    const { outcome } = resultOf(survive([topology, ...dumpsOf(twoDown)]));
+    assert.equal(formatShortOutcome(outcome), '✕ 25 % of the data offline now');
+  });
 
   it('names removed stores in the recovery, and does not start them', () => {
     const { next } = resultOf(why([topology, ...dumpsOf({ stores: { 1: 'Down', 3: 'Tombstone' } })]));
