@@ -14,7 +14,8 @@ import type { Members } from '../../model/description/failures/levels';
 import { kinds } from '../../model/description/failures/levels';
 import { fillOf, otherBytesOf } from '../../model/description/fill';
 import type { DescribedStore } from '../../model/description/stores';
-import type { Healing, Overload } from '../../model/results/results';
+import type { Overload } from '../../model/results/overload';
+import type { Healing } from '../../model/results/results';
 import type { SurvivalModel } from './model';
 
 /** Every resource with a known load, however little. TiKV's disks are left to `diskSpaceWithout`, unless they are too small anyway. */

@@ -2,8 +2,15 @@
 import { roleName } from '../../base/facts/roles';
 import { type Language, type Message, message, type Template } from '../../base/messages/message';
 import { percent } from './percent';
-import { resourceNames } from './resource';
-import type { FailureResult, Overload } from './results';
+import { type Resource, resourceNames } from './resource';
+
+export interface Overload {
+  /** A component, or the node, machine or domain that is busier than the rest of it. */
+  readonly scope: string;
+  readonly resource: Resource;
+  /** Share of what the nodes that are left have together. */
+  readonly at: number;
+}
 
 /** Above this share requests queue, whatever it is that is busy. */
 export const busyShare = 0.8;
@@ -14,7 +21,11 @@ const needs: Template = {
 };
 
 /** The resource that is furthest beyond its capacity; nothing where the rest carries the load. */
-export function overloadOf({ overloaded }: Pick<FailureResult, 'overloaded'>): Overload | undefined {
+export function overloadOf({
+  overloaded,
+}: {
+  readonly overloaded: readonly Overload[];
+}): Overload | undefined {
   return overloaded.find(({ at }) => at > 1);
 }
 

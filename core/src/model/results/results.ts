@@ -7,6 +7,7 @@ import type { Absence } from './absences';
 import type { NextStep } from './next-step';
 import type { OperationResult } from './operation-result';
 import type { AnswerOutcome, OutageNowResult } from './outcome';
+import type { Overload } from './overload';
 import type { DrAutoSyncResult } from './replication-result';
 import type { Resource } from './resource';
 import type { Safety } from './safety';
@@ -125,14 +126,6 @@ export interface FailureResult {
   readonly healing: Healing;
   /** Resources at 80 % or more, the busiest first. */
   readonly overloaded: readonly Overload[];
-}
-
-export interface Overload {
-  /** A component, or the node, machine or domain that is busier than the rest of it. */
-  readonly scope: string;
-  readonly resource: Resource;
-  /** Share of what the nodes that are left have together. */
-  readonly at: number;
 }
 
 export interface Healing {
