@@ -10,6 +10,7 @@ import { raftInteraction } from './raft/interaction';
 import { raftQuorum } from './raft/quorum';
 import { raftTables } from './raft/tables/suite';
 import type { Suite } from './suite';
+import { tikvConfig } from './tikv-config';
 import { tikvFailover } from './tikv-failover';
 import { tiup } from './tiup';
 
@@ -18,6 +19,7 @@ export const suites: ReadonlyMap<string, Suite> = new Map([
   ['pd', pd],
   ['pd-http', pdHttp],
   ['pd-states', pdStates],
+  ['tikv-config', tikvConfig],
   ['tiup', tiup],
   ['operator', operator],
   ['corpus', corpus],
