@@ -19,6 +19,7 @@ function history(
 }
 
 const tikvConfigs = 'tikv: Default of the structs below TikvConfig, every release from v5.0.0 to v8.5.7';
+const tikvValidate = 'tikv: TikvConfig::validate with the default flow control and store-io-pool-size';
 const pdConfig =
   'pd: server/config/config.go and pkg/schedule/config/config.go, every release from v5.0.0 to v26.3.4';
 const settings = 'tiflash: dbms/src/Interpreters/Settings.h, v5.0.0 to v26.3.7';
@@ -36,6 +37,10 @@ const values: readonly (readonly [string, RegExp, Default, string])[] = [
     tikvConfigs,
   ],
   ['tikv', /^raftstore\.region-compact-redundant-rows-percent$/, 20, tikvConfigs],
+  // The next three are what the validation leaves in force: it overwrites the defaults of the structs.
+  ['tikv', /^raftstore\.store-low-priority-pool-size$/, 0, tikvValidate],
+  ['tikv', /^rocksdb\.\w+\.disable-write-stall$/, true, tikvValidate],
+  ['tikv', /^raft-engine\.batch-compression-threshold$/, history('8KiB', ['v8.1.0', '4KiB']), tikvValidate],
   ['pd', /^lease$/, history(3, ['v7.5.7 only', 5], ['v8.5.2', 5]), pdConfig],
   ['pd', /^tso-save-interval$/, history('3s', ['v7.5.7 only', '5s'], ['v8.5.2', '5s']), pdConfig],
   ['pd', /^schedule\.split-scatter-schedule-limit$/, 0, pdConfig],

@@ -41,6 +41,19 @@ export const words: readonly Correction[] = [
   },
   {
     component: 'tikv',
+    keys: /^raft-engine\.recovery-mode$/,
+    set: {
+      enum: [
+        'absolute-consistency',
+        'tolerate-tail-corruption',
+        'tolerate-corrupted-tail-records',
+        'tolerate-any-corruption',
+      ],
+    },
+    source: 'raft-engine: src/config.rs, RecoveryMode and its serde alias',
+  },
+  {
+    component: 'tikv',
     keys: /^security\.redact-info-log$/,
     set: {
       enum: ['false', 'true', 'off', 'on', 'marker'],

@@ -82,7 +82,9 @@ function faultOfScalar(found: Resolved, key: ConfigKey, config: ConfigMap): Valu
       if (found.type !== 'string') return 'type';
       return sizeBytes(found.value, config) === undefined ? 'unit' : undefined;
     case 'duration':
-      return faultOfDuration(found, config);
+      return takesMilliseconds(key) && found.type === 'integer' && found.value >= 0
+        ? undefined
+        : faultOfDuration(found, config);
     case 'string':
       return found.type === 'integer' || found.type === 'float' || found.type === 'boolean'
         ? 'type'
@@ -94,6 +96,13 @@ function faultOfScalar(found: Resolved, key: ConfigKey, config: ConfigMap): Valu
     case 'object':
       return undefined;
   }
+}
+
+/** Source: TiKV, src/server/lock_manager/config.rs, readable_duration_or_u64. */
+function takesMilliseconds({ component, key }: ConfigKey): boolean {
+  return (
+    component === 'tikv' && /^pessimistic-txn\.(?:wait-for-lock-timeout|wake-up-delay-duration)$/.test(key)
+  );
 }
 
 function faultOfDuration(found: Resolved, config: ConfigMap): ValueFault | undefined {

@@ -1,7 +1,9 @@
+import type { ConfigMap } from '../../input/config/maps';
+import type { Setting } from '../../input/config/setting';
 import { faultOf, isRust } from '../../input/config/value';
-import type { Rule } from '../rule';
-import { eachSetting, exampleWith, programName } from './judge';
-import { unitFixes } from './value-fixes';
+import type { Rule, Violation } from '../rule';
+import { eachValue, exampleWith, programName } from './judge';
+import { changeFixes, unitFixes } from './value-fixes';
 
 export const badUnit: Rule = {
   code: 'config/bad-unit',
@@ -14,19 +16,20 @@ export const badUnit: Rule = {
   why: {
     en: 'TiKV reads sizes as `64MiB` or `64MB` (both 1024-based, and units with their capitals) and durations \
 as `1h30m`; a duration without a unit is refused. PD and TiDB read Go durations, which have no days. A \
-server that cannot read a value does not start.',
+server that cannot read a value does not start.\n\nA size without a unit is a number of bytes. A cache, a disk or a buffer of a few bytes is a warning.',
     'zh-cn':
       'TiKV 的大小写作 `64MiB` 或 `64MB`（都以 1024 为底，单位区分大小写），时长写作 `1h30m`，没有单位的\
-时长会被拒绝。PD 和 TiDB 使用 Go 的时长格式，没有“天”。无法识别配置值时服务不能启动。',
+时长会被拒绝。PD 和 TiDB 使用 Go 的时长格式，没有“天”。无法识别配置值时服务不能启动。\n\n没有单位的大小表示字节数。cache、磁盘或 buffer 只有几个字节时为警告。',
   },
   sources: ['tikv/tikv: components/tikv_util/src/config.rs, ReadableSize and ReadableDuration'],
   example: {
     bad: exampleWith('v8.5.7', 'pd:\n  schedule.max-store-down-time: 1d'),
     good: exampleWith('v8.5.7', 'pd:\n  schedule.max-store-down-time: 24h'),
   },
-  check: eachSetting((setting, config) => {
+  check: eachValue((setting, config) => {
     const { entry, key } = setting;
-    if (entry.value?.kind !== 'scalar' || faultOf(entry, key, config) !== 'unit') return undefined;
+    if (entry.value?.kind !== 'scalar') return undefined;
+    if (faultOf(entry, key, config) !== 'unit') return fewBytes(setting, config);
     return {
       at: entry.value,
       template:
@@ -50,3 +53,23 @@ units {units}.',
     };
   }),
 };
+
+/** Sizes that nobody means in bytes. */
+const large = /(?:capacity|reserve-space|write-buffer-size|raft-entry-max-size|bytes-per-sec)$/;
+
+function fewBytes({ entry, key }: Setting, config: ConfigMap): Violation | undefined {
+  const { value } = entry;
+  if (config.component !== 'tikv' || key.type !== 'size' || value?.kind !== 'scalar') return undefined;
+  if (!/^[1-9]\d{0,3}$/.test(value.text) || !large.test(entry.key)) return undefined;
+  const units = /capacity$|space$/.test(entry.key) ? ['GiB', 'MiB'] : ['MiB'];
+  return {
+    at: value,
+    severity: 'warning',
+    template: {
+      en: 'TiKV reads {key} as {value} bytes. Write a unit, such as {value}{unit}.',
+      'zh-cn': 'TiKV 会将 {key} 读作 {value} 字节。请加上单位，如 {value}{unit}。',
+    },
+    args: { key: entry.key, value: value.text, unit: units[0] ?? '' },
+    fixes: units.flatMap((unit) => changeFixes({ key: entry.key, value: value.text + unit }, entry, config)),
+  };
+}

@@ -1,16 +1,6 @@
-import { rememberedOver } from '../../base/collections/remembered';
-import { asMap } from '../../base/text/tree/walk';
-import type { Cluster } from '../../input/cluster/cluster';
-import { sharedConfig } from '../../input/config/component-maps';
-import { effective } from '../../input/config/effective';
-import { type ConfigMap, componentOfRole, configMapsOf } from '../../input/config/maps';
-import { brokenRelations, type Relation, relations } from '../../input/config/relations';
-import type { ConfigEntry } from '../../input/config/walk';
-import type { ConfigComponent } from '../../input/schemas/config/catalogue';
-import { related } from '../messages';
-import type { Rule, Violation } from '../rule';
-import { findSetting } from '../settings';
+import type { Rule } from '../rule';
 import { exampleWith } from './judge';
+import { refusalsOf } from './refusals';
 
 export const contradiction: Rule = {
   code: 'config/contradiction',
@@ -21,14 +11,18 @@ export const contradiction: Rule = {
     'zh-cn': '服务不能同时接受的配置',
   },
   why: {
-    en: 'At their start TiKV and PD compare settings with each other, defaults included, and refuse to run \
-if they contradict: a raised tick breaks the leader lease, a Region may not be split above its largest \
-size. An instance’s own settings override `server_configs`.',
+    en: 'At their start TiKV and PD compare settings with each other and refuse to run if they contradict. They compare the values in \
+force: an instance’s own settings over `server_configs`, over the defaults of the version and what is derived from them. So one line can \
+be enough: `coprocessor.region-max-size: 144MB` is below the split size of v8.4 and later.\n\nThe cores and the memory come from the Pod’s \
+limits, `resource_control` or the plan. A comparison with a machine that is not known gives no finding. Where the start depends on a \
+limit of the system, it is a warning.',
     'zh-cn':
-      'TiKV 和 PD 启动时会比较配置项之间的关系（包括默认值），相互矛盾时拒绝启动：例如调大 tick 会破坏 leader \
-lease，Region 分裂大小不能超过其最大大小。实例的配置会叠加在 `server_configs` 之上判断。',
+      'TiKV 和 PD 启动时会比较配置项之间的关系，相互矛盾时拒绝启动。比较的是实际生效的值：实例配置优先于 `server_configs`，其次是该版本的默认值及其推导值。\
+因此一行配置也可能出错：例如 `coprocessor.region-max-size: 144MB` 小于 v8.4 及以后版本的分裂大小。\n\n核数和内存取自 Pod 的 limits、\
+`resource_control` 或规划文件。机器规格未知时，不报告依赖机器的比较。能否启动取决于系统限制时为警告。',
   },
   sources: [
+    'tikv/tikv: src/config/mod.rs, TikvConfig::validate and compatible_adjust',
     'tikv/tikv: components/raftstore/src/store/config.rs, validate',
     'tikv/tikv: components/raftstore/src/coprocessor/config.rs, validate',
     'tikv/pd: pkg/schedule/config/config.go, Validate',
@@ -43,72 +37,5 @@ lease，Region 分裂大小不能超过其最大大小。实例的配置会叠�
       'tikv:\n  raftstore.raft-heartbeat-ticks: 5\n  server.grpc-keepalive-time: 20s',
     ),
   },
-  check: function* (cluster, context) {
-    const isSet = ({ component, keys }: Relation) =>
-      keys.some((key) => findSetting(cluster, context, component, key).length > 0);
-    const components = new Set(relations.filter(isSet).map(({ component }) => component));
-    if (components.size === 0) return;
-    const stated = new Map<Relation, Set<ConfigEntry>>();
-    for (const maps of configurations(cluster, components)) {
-      for (const { relation, entries } of contradictions(maps)) {
-        const at = entries.find(({ map }) => map.block.path === cluster.path) ?? entries[0];
-        const seen = stated.get(relation) ?? new Set();
-        if (at === undefined || seen.has(at)) continue;
-        stated.set(relation, seen.add(at));
-        yield violation(relation, at, entries);
-      }
-    }
-  },
+  check: (cluster, context) => refusalsOf('config/contradiction', cluster, context),
 };
-
-interface Contradiction {
-  readonly relation: Relation;
-  readonly entries: readonly ConfigEntry[];
-}
-
-/** Of the maps of one instance, its own first: by that one what is found is kept. */
-const contradictions = rememberedOver((maps: readonly ConfigMap[]): readonly Contradiction[] => {
-  const inForce = effective(maps.toReversed());
-  if (inForce === undefined) return [];
-  return brokenRelations(inForce).map((relation) => ({
-    relation,
-    entries: relation.keys.flatMap((key) => inForce.set.get(key) ?? []),
-  }));
-});
-
-function violation(relation: Relation, at: ConfigEntry, entries: readonly ConfigEntry[]): Violation {
-  return {
-    at: at.pair.key,
-    template: relation.template,
-    related: entries
-      .filter((entry) => entry !== at)
-      .map((entry) => related(entry.pair.key, { en: 'Compared with this.', 'zh-cn': '与此处比较。' })),
-  };
-}
-
-/** Of these components the shared settings alone, and for each instance that has some of its own those before them. */
-function configurations(
-  cluster: Cluster,
-  components: ReadonlySet<ConfigComponent>,
-): Iterable<readonly ConfigMap[]> {
-  const all = configMapsOf(cluster).filter(({ component }) => components.has(component));
-  const byMap = new Map(all.map((config) => [config.map, config]));
-  const sharedOf = new Map<ConfigComponent, ConfigMap | undefined>();
-  const found = new Map<ConfigMap | ConfigComponent, readonly ConfigMap[]>();
-  for (const { role, config } of cluster.instances) {
-    const component = componentOfRole(role);
-    if (component === undefined || !components.has(component)) continue;
-    if (!sharedOf.has(component)) {
-      const map = sharedConfig(cluster, component === 'ticdc' ? 'cdc' : component);
-      sharedOf.set(component, map === undefined ? undefined : byMap.get(map));
-    }
-    const map = asMap(config);
-    const own = map === undefined ? undefined : byMap.get(map);
-    if (found.has(own ?? component)) continue;
-    found.set(
-      own ?? component,
-      [own, sharedOf.get(component)].filter((each) => each !== undefined),
-    );
-  }
-  return found.values();
-}

@@ -2,7 +2,7 @@
 
 import type { Severity } from '../../base/findings/finding';
 import { type ConfigMap, configMapsOf } from '../../input/config/maps';
-import { type Setting, settingsOf } from '../../input/config/setting';
+import { hasRelease, type Setting, settingsOf } from '../../input/config/setting';
 import type { ConfigComponent } from '../../input/schemas/config/catalogue';
 import { refusesUnknown } from '../../input/schemas/config/reactions';
 import { exampleTopology } from '../example';
@@ -22,6 +22,18 @@ export function eachSetting(
   judge: (setting: Setting, config: ConfigMap) => Violation | undefined,
 ): Rule['check'] {
   return eachMap((config) => settingsOf(config).flatMap((setting) => judge(setting, config) ?? []));
+}
+
+/** A rule on values. TiKV does not read the value of a key that its version lacks, and other rules report the key. */
+export function eachValue(judge: Parameters<typeof eachSetting>[0]): Rule['check'] {
+  return eachSetting((setting, config) =>
+    config.component === 'tikv' &&
+    !config.guessed &&
+    hasRelease(config) &&
+    setting.key.presence(config.version) !== 'present'
+      ? undefined
+      : judge(setting, config),
+  );
 }
 
 /** What becomes of a key that this version does not have: an error where the program refuses it. */

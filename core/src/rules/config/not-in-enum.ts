@@ -1,11 +1,13 @@
 import { nearest } from '../../base/findings/nearest';
 import { replaceScalar } from '../../base/text/edit/edit';
+import type { ScalarNode } from '../../base/text/tree/node';
+import { asScalar, asSequence } from '../../base/text/tree/walk';
 import { pdReactionToWord } from '../../input/config/pd-words';
 import { faultOf, isPlaceholder, isRust, resolved } from '../../input/config/value';
 import { allowedWords } from '../../input/schemas/config/catalogue';
 import { safeFix } from '../messages';
 import type { Rule } from '../rule';
-import { byVersion, eachSetting, exampleWith, programName } from './judge';
+import { byVersion, eachValue, exampleWith, programName } from './judge';
 
 export const notInEnum: Rule = {
   code: 'config/not-in-enum',
@@ -23,19 +25,21 @@ Elsewhere a server refuses it or takes another value: there this is a warning.',
     bad: exampleWith('v8.5.7', 'tikv:\n  storage.engine: raft-kvs'),
     good: exampleWith('v8.5.7', 'tikv:\n  storage.engine: raft-kv'),
   },
-  check: eachSetting(({ entry, key }, config) => {
-    const { value } = entry;
+  check: eachValue(({ entry, key }, config) => {
     const words = allowedWords(key, config.version);
+    const isWrong = (item: ScalarNode | undefined) =>
+      item !== undefined && !isOneOf(item.text, key.key, words ?? [], config);
+    const items = isRust(config) ? asSequence(entry.value)?.items : undefined;
+    const value = key.type.endsWith('[]') ? items?.map(asScalar).find(isWrong) : entry.value;
     if (words === undefined || value?.kind !== 'scalar' || isPlaceholder(value)) return undefined;
     const isPd = config.component === 'pd';
     if (isPd && (faultOf(entry, key, config) !== undefined || resolved(value, config).type === 'null'))
       return undefined;
     const inPd = isPd ? pdReactionToWord(key.key, value.text, words, config.version) : undefined;
-    const isAllowed =
-      value.text === '' || key.type.endsWith('[]') || isOneOf(value.text, key.key, words, config);
+    const isAllowed = value.text === '' || !isWrong(value);
     if (isAllowed && inPd === undefined) return undefined;
     const allowed = words.filter((each) => each !== '');
-    const meant = nearest(value.text, allowed);
+    const meant = value.text === 'none' && allowed.includes('no') ? 'no' : nearest(value.text, allowed);
     const since = key.wordSince(value.text);
     const severity = isRust(config) || inPd !== undefined ? 'error' : 'warning';
     return {
@@ -86,7 +90,8 @@ const consequences = {
 };
 
 /** TiKV reads these in any case (`to_lowercase` in components/engine_rocks/src/config.rs and log_wrappers). */
-const anyCase = /\.(?:bottommost-level-compression|checksum|prepopulate-block-cache|redact-info-log)$/;
+const anyCase =
+  /\.(?:compression-per-level|bottommost-level-compression|data-encryption-method|checksum|prepopulate-block-cache|redact-info-log)$/;
 
 /** Log levels go by several names and in any case everywhere. */
 const levels = ['trace', 'warning', 'critical', 'fatal', 'panic', 'dpanic', 'off', 'notice'];

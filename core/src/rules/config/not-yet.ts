@@ -38,12 +38,12 @@ export const notYet: Rule = {
   },
   why: {
     en: 'The key came with a later release, or with a later patch of this line: to this version it is unknown. \
-TiKV (and TiDB before v6.2) refuses it when TiUP lets it check its file; the others ignore it, but for TiFlash, \
+TiKV (and TiDB before v6.2) refuses it when TiUP lets it check its file, except below `raftstore` and `raft-engine`; the others ignore it, but for TiFlash, \
 which does not start with an unknown setting in its default profile. If the version is unknown, this is \
 information.',
     'zh-cn':
       '该配置项由更晚的版本（或同系列更晚的补丁版本）引入，对当前版本来说是未知的。TiUP 检查配置时 TiKV\
-（以及 v6.2 之前的 TiDB）会拒绝；其他组件忽略，但 TiFlash 默认 profile 中有未知设置时无法启动。没有文件说明版本时仅作提示。',
+（以及 v6.2 之前的 TiDB）会拒绝（`raftstore` 和 `raft-engine` 下的除外）；其他组件忽略，但 TiFlash 默认 profile 中有未知设置时无法启动。没有文件说明版本时仅作提示。',
   },
   sources: ['tikv/tikv: components/server/src/setup.rs, ensure_no_unrecognized_config'],
   example: {

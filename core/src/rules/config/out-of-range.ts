@@ -1,9 +1,10 @@
 import { message } from '../../base/messages/message';
 import { boundsText, isWithin } from '../../input/config/bounds';
 import { amountOf, isRust } from '../../input/config/value';
-import { refusesRange } from '../../input/schemas/config/reactions';
+import { isRangeValidated, isUnsigned, refusesRange } from '../../input/schemas/config/reactions';
 import type { Rule } from '../rule';
-import { eachSetting, exampleWith, programName } from './judge';
+import { eachValue, exampleWith, programName } from './judge';
+import { refusalsOf } from './refusals';
 import { boundFixes } from './value-fixes';
 
 export const outOfRange: Rule = {
@@ -13,8 +14,12 @@ export const outOfRange: Rule = {
   title: { en: 'A configuration value out of its bounds', 'zh-cn': '配置值超出允许范围' },
   why: {
     en: 'A server checks the bounds of many values at its start and refuses to run, or silently takes another \
-value. Where it takes another value, this is a warning.',
-    'zh-cn': '服务启动时会检查许多配置值的范围，超出则拒绝启动，或静默改用其他值。改用其他值时为警告。',
+value. Where it takes another value, this is a warning.\n\nTiKV bounds its thread pools by the cores that it sees. They come from the Pod’s \
+limits, `resource_control` or the plan; without them there is no finding. It checks the bounds of a read pool, of buckets and of the in-memory \
+engine only while they are in use.',
+    'zh-cn':
+      '服务启动时会检查许多配置值的范围，超出则拒绝启动，或静默改用其他值。改用其他值时为警告。\n\nTiKV 按可见的 CPU 核数限制线程池大小。核数取自 Pod 的 limits、\
+`resource_control` 或规划文件；核数未知时不报告。读线程池、bucket 和内存引擎的取值范围只在启用时检查。',
   },
   sources: [
     'tikv/tikv: components/raftstore/src/store/config.rs, validate',
@@ -25,28 +30,38 @@ value. Where it takes another value, this is a warning.',
     bad: exampleWith('v8.5.7', 'tikv:\n  raftstore.raft-max-inflight-msgs: 20000'),
     good: exampleWith('v8.5.7', 'tikv:\n  raftstore.raft-max-inflight-msgs: 1024'),
   },
-  check: eachSetting((setting, config) => {
-    const { entry, key } = setting;
-    if (entry.value === undefined || (key.min === undefined && key.max === undefined)) return undefined;
-    const amount = amountOf(entry, key, config);
-    // Programs in Go take zero for "not set".
-    if (amount === undefined || (amount === 0 && !isRust(config)) || isWithin(amount, key, config))
-      return undefined;
-    const isRefused = refusesRange(config.component, key.key);
-    return {
-      at: entry.value,
-      template: isRefused
-        ? {
-            en: '{key} must be {bounds}: {program} refuses to start.',
-            'zh-cn': '{key} 必须为 {bounds}：否则 {program} 拒绝启动。',
-          }
-        : {
-            en: '{key} should be {bounds}: {program} does not work with this value as written.',
-            'zh-cn': '{key} 应为 {bounds}：{program} 不会按所写的值工作。',
-          },
-      args: { program: programName(config.component), key: entry.key, bounds: message(boundsText(key)) },
-      severity: isRefused ? 'error' : 'warning',
-      fixes: boundFixes(setting, config, amount),
-    };
-  }),
+  check: (cluster, context) => [
+    ...ofCatalogue(cluster, context),
+    ...refusalsOf('config/out-of-range', cluster, context),
+  ],
 };
+
+const ofCatalogue = eachValue((setting, config) => {
+  const { entry, key } = setting;
+  const isBounded =
+    (key.min !== undefined || key.max !== undefined) && !isRangeValidated(config.component, key.key);
+  if (entry.value === undefined || !(isBounded || isUnsigned(key))) return undefined;
+  const amount = amountOf(entry, key, config);
+  // Programs in Go take zero for "not set".
+  if (amount === undefined || (amount === 0 && !isRust(config))) return undefined;
+  const isNegative = amount < 0 && isUnsigned(key);
+  const isOutside = isBounded && !isWithin(amount, key, config);
+  if (!isNegative && !isOutside) return undefined;
+  const isRefused = isNegative || refusesRange(config.component, key.key, config.version);
+  const bounds = boundsText(isOutside ? key : { min: 0 });
+  return {
+    at: entry.value,
+    template: isRefused
+      ? {
+          en: '{key} must be {bounds}: {program} refuses to start.',
+          'zh-cn': '{key} 必须为 {bounds}：否则 {program} 拒绝启动。',
+        }
+      : {
+          en: '{key} should be {bounds}: {program} does not work with this value as written.',
+          'zh-cn': '{key} 应为 {bounds}：{program} 不会按所写的值工作。',
+        },
+    args: { program: programName(config.component), key: entry.key, bounds: message(bounds) },
+    severity: isRefused ? 'error' : 'warning',
+    fixes: boundFixes(setting, config, amount),
+  };
+});

@@ -18,11 +18,11 @@ export const removed: Rule = {
   },
   why: {
     en: 'A key that a release dropped is as unknown as a misspelt one: TiKV refuses it when TiUP lets it check \
-its file, TiFlash does not start with a vanished setting in its default profile, and the others ignore it. \
+its file (except below `raftstore` and `raft-engine`), TiFlash does not start with a vanished setting in its default profile, and the others ignore it. \
 TiDB knows the names that it dropped and only warns of them. If the version is unknown, this is \
 information.',
     'zh-cn':
-      '被移除的配置项与拼写错误的一样未知：TiUP 检查配置时 TiKV 会拒绝；默认 profile 中有已移除的设置时 \
+      '被移除的配置项与拼写错误的一样未知：TiUP 检查配置时 TiKV 会拒绝（`raftstore` 和 `raft-engine` 下的除外）；默认 profile 中有已移除的设置时 \
 TiFlash 无法启动；其他组件忽略。TiDB 认识已移除的名称，仅告警。没有文件说明版本时仅作提示。',
   },
   sources: [

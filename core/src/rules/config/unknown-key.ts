@@ -26,11 +26,11 @@ export const unknownKey: Rule = {
   },
   why: {
     en: 'When TiUP deploys or reloads, TiKV (and TiDB before v6.2) checks its file and refuses unknown \
-keys. TiDB Operator does not let servers check their files. There, and in the other programs, an unknown \
+keys, except below `raftstore` and `raft-engine`. TiDB Operator does not let servers check their files. There, and in the other programs, an unknown \
 key is ignored, and the intended setting keeps its default. TiFlash does not start with unknown settings in \
 its default profile.',
     'zh-cn':
-      'TiUP 部署或 reload 时，TiKV（以及 v6.2 之前的 TiDB）会检查配置文件并拒绝未知的配置项。TiDB Operator \
+      'TiUP 部署或 reload 时，TiKV（以及 v6.2 之前的 TiDB）会检查配置文件并拒绝未知的配置项（`raftstore` 和 `raft-engine` 下的除外）。TiDB Operator \
 不做此检查：在这种情况下以及在其他组件中，未知的配置项会被忽略，本来要设置的项仍为默认值。只有 TiFlash 默认 \
 profile 中的未知设置会使其无法启动。',
   },
@@ -41,8 +41,8 @@ profile 中的未知设置会使其无法启动。',
     'pingcap/tiup: pkg/cluster/spec/server_config.go, checkConfig',
   ],
   example: {
-    bad: exampleWith('v8.5.7', 'tikv:\n  raftstore.apply-pool-sise: 4'),
-    good: exampleWith('v8.5.7', 'tikv:\n  raftstore.apply-pool-size: 4'),
+    bad: exampleWith('v8.5.7', 'tikv:\n  server.grpc-concurrensy: 4'),
+    good: exampleWith('v8.5.7', 'tikv:\n  server.grpc-concurrency: 4'),
   },
   check: eachMap(function* (config) {
     let section = '';

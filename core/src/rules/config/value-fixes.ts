@@ -1,13 +1,14 @@
 /** Fixes that change a setting's value, in YAML and in the TOML of a manifest. */
 
 import type { Edit } from '../../base/findings/finding';
-import { removePair, replaceScalar, setValue } from '../../base/text/edit/edit';
+import { insertKey, removePair, replaceScalar, setValue } from '../../base/text/edit/edit';
 import { removeBranch } from '../../base/text/edit/remove-branch';
 import { removeTomlKey, setTomlValue } from '../../base/text/edit/toml-edit';
 import type { ScalarNode } from '../../base/text/tree/node';
 import type { ConfigMap } from '../../input/config/maps';
 import { needsDecimalPoint } from '../../input/config/pd-decoding';
 import type { Setting } from '../../input/config/setting';
+import type { Change } from '../../input/config/validation/check';
 import { durationMs, isRust, sizeBytes } from '../../input/config/value';
 import type { ConfigEntry } from '../../input/config/walk';
 import { tomlHostOf } from '../../input/formats/operator/config/config';
@@ -150,6 +151,24 @@ export function boundFixes({ entry, key }: Setting, config: ConfigMap, amount: n
   }
   const edits = inToml(entry, config, bound) ?? replaceScalar(value, bound);
   return edits.length === 0 ? [] : [choiceFix(change, { value: bound }, edits)];
+}
+
+/** A value that mends a finding. `entry` is the line that has the key, if any; a new one goes into `config`. */
+export function changeFixes(
+  { key, value }: Change,
+  entry: ConfigEntry | undefined,
+  config: ConfigMap,
+): readonly Fix[] {
+  if (value === undefined) return entry === undefined ? [] : removalFixes({ entry }, config);
+  const host = tomlHostOf(config.map);
+  const inYaml = () => {
+    if (entry !== undefined) return entry.value?.kind === 'scalar' ? replaceScalar(entry.value, value) : [];
+    // In the maps of a manifest a dot does not stand for a section.
+    return config.deployer === 'tiup' ? insertKey(config.map, key, value) : [];
+  };
+  const edits = host === undefined ? inYaml() : setTomlValue(host, key.split('.'), value);
+  const title = { en: 'Set {key} to {value}', 'zh-cn': '将 {key} 设为 {value}' };
+  return edits.length === 0 ? [] : [choiceFix(title, { key, value: String(value) }, edits)];
 }
 
 /** Without the setting the default holds. */

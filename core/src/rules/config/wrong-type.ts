@@ -1,9 +1,12 @@
 import type { Template } from '../../base/messages/message';
+import { asScalar } from '../../base/text/tree/walk';
+import type { ConfigMap } from '../../input/config/maps';
 import { needsDecimalPoint } from '../../input/config/pd-decoding';
-import { faultOf, isRust } from '../../input/config/value';
+import type { Setting } from '../../input/config/setting';
+import { faultOf, isPlaceholder, isRust } from '../../input/config/value';
 import type { ConfigType } from '../../input/schemas/config/catalogue';
-import type { Rule } from '../rule';
-import { eachSetting, exampleWith, programName } from './judge';
+import type { Rule, Violation } from '../rule';
+import { eachValue, exampleWith, programName } from './judge';
 import { typeFixes } from './value-fixes';
 
 export const wrongType: Rule = {
@@ -26,9 +29,10 @@ instead of text, or one value instead of a list keeps the server from starting.'
     bad: exampleWith('v8.5.7', 'tikv:\n  raftstore.apply-pool-size: "4"'),
     good: exampleWith('v8.5.7', 'tikv:\n  raftstore.apply-pool-size: 4'),
   },
-  check: eachSetting((setting, config) => {
+  check: eachValue((setting, config) => {
     const { entry, key } = setting;
-    if (faultOf(entry, key, config) !== 'type') return undefined;
+    if (faultOf(entry, key, config) !== 'type')
+      return isRust(config) ? wrongList(setting, config) : undefined;
     const wanted = needsDecimalPoint(key, config) ? withDecimalPoint : wantedOf(key.type, isRust(config));
     return {
       at: entry.value?.kind === 'scalar' && entry.value.to > entry.value.from ? entry.value : entry.pair.key,
@@ -45,6 +49,30 @@ instead of text, or one value instead of a list keeps the server from starting.'
 const withDecimalPoint: Template = {
   en: 'a number with a decimal point and without quotes',
   'zh-cn': '带小数点、不加引号的数字',
+};
+
+/** Lists of a fixed shape. Source: TiKV, compression_type_level_serde and ReadableOffsetTime. */
+function wrongList({ entry }: Setting, config: ConfigMap): Violation | undefined {
+  const items = entry.value?.kind === 'sequence' ? entry.value.items.map(asScalar) : undefined;
+  if (items === undefined || items.some((item) => item !== undefined && isPlaceholder(item)))
+    return undefined;
+  const args = { program: programName(config.component), key: entry.key, count: items.length };
+  if (entry.key.endsWith('.compression-per-level') && items.length !== 7)
+    return { at: entry.pair.key, template: lists.levels, args };
+  if (entry.key !== 'raftstore.periodic-full-compact-start-times') return undefined;
+  const at = items.find((item) => !/^(?:[01]?\d|2[0-3]):[0-5]?\d(?: .+)?$/.test(item?.text ?? ''));
+  return at === undefined ? undefined : { at, template: lists.times, args };
+}
+
+const lists = {
+  levels: {
+    en: '{program} wants 7 items for {key}, one for each level, and does not start with {count}.',
+    'zh-cn': '{program} 的 {key} 需要 7 项（每层一项），写 {count} 项时无法启动。',
+  },
+  times: {
+    en: '{program} wants times such as "03:00" or "03:00 +0800" for {key} and does not start with this value.',
+    'zh-cn': '{program} 的 {key} 需要 "03:00" 或 "03:00 +0800" 这样的时间，以此值无法启动。',
+  },
 };
 
 function wantedOf(type: ConfigType, isTiKV: boolean): Template {

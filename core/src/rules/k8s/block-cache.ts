@@ -1,14 +1,12 @@
-import type { ScalarNode } from '../../base/text/tree/node';
-import { asMap, asScalar, find } from '../../base/text/tree/walk';
+import { asScalar } from '../../base/text/tree/walk';
 import { parseKubernetesQuantity, parseReadableSize } from '../../base/units/bytes';
 import { printBytes } from '../../base/units/print';
-import type { PodSet } from '../../input/cluster/pod-set';
 import { findPath } from '../../input/formats/keys';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { usualCacheShare } from '../usual-cache';
 import { tidbCluster } from './example';
-import { podSetsOf } from './pod-sets';
+import { memoryLimit, podSetsOf } from './pod-sets';
 
 /** More of the memory than this leaves too little for memtables, Raft entries and the coprocessor. */
 const shareMax = 0.6;
@@ -80,10 +78,3 @@ is the usual size.',
       'block cache 占 Pod 可用 {limit} 的 {share}%，高负载时剩余内存可能不够。通常为 {wanted}（{usual}%）。',
   },
 };
-
-/** v1 has limits; v2 has one number for both. */
-export function memoryLimit({ pods }: PodSet): ScalarNode | undefined {
-  const limits = asMap((find(pods, 'limits') ?? find(pods, 'resources'))?.value);
-  const scalar = asScalar(find(limits, 'memory')?.value);
-  return scalar?.template ? undefined : scalar;
-}

@@ -2,9 +2,8 @@ import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../base/units/bytes';
 import { related, valueFix } from '../messages';
 import type { Rule } from '../rule';
-import { memoryLimit } from './block-cache';
 import { tidbCluster } from './example';
-import { podSetsOf } from './pod-sets';
+import { memoryLimit, podSetsOf } from './pod-sets';
 
 const example = (memory: string) =>
   tidbCluster({ tikv: 'limits:\n  memory: 32Gi' }).replace(

@@ -1,11 +1,11 @@
 /** What a program does with a key or a value that it cannot use. */
 import { atLeast } from '../../../base/facts/versions';
-import type { ConfigComponent } from './catalogue';
+import type { ConfigComponent, ConfigKey } from './catalogue';
 
 /** A value outside of its bounds: a program that refuses it does not start. */
 const refused: Readonly<Partial<Record<ConfigComponent, RegExp>>> = {
-  // tikv: the `validate` functions of src/config, components/raftstore/src/store/config.rs and src/server/config.rs
-  tikv: /^(?:raftstore\.(?!max-entry-cache-warmup|slow-trend)|server\.(?!heavy-load|grpc-concurrency)|readpool\.unified\.|split\.|gc\.(?!auto-compaction\.mvcc)|pd\.|import\.memory-use-ratio|resource-metering\.|in-memory-engine\.|coprocessor\.|log\.file\.max-size|pessimistic-txn\.|log-backup\.(?:max-flush|min-ts|initial-scan)|rocksdb\.\w+\.(?:block-size|format-version)$|raftdb\.\w+\.(?:block-size|format-version)$)/,
+  // tikv: the `validate` functions of src/config, components/raftstore/src/store/config.rs and src/server/config.rs. Nothing calls that of `split`.
+  tikv: /^(?:raftstore\.(?!max-entry-cache-warmup)|server\.(?!heavy-load|grpc-concurrency)|gc\.|pd\.|import\.memory-use-ratio|storage\.scheduler-worker|resource-metering\.|resolved-ts\.|causal-ts\.|log\.file\.max-size|pessimistic-txn\.|log-backup\.(?:max-flush|min-ts|initial-scan)|(?:rocks|raft)db\.\w+\.(?:block-size|format-version)$)/,
   // pd: ScheduleConfig.Validate, PDServerConfig.Validate and pkg/encryption/config.go
   pd: /^(?:schedule\.(?!slow-store-)|pd-server\.flow-round-by-digit$|security\.encryption\.)/,
   // tidb: Config.Valid
@@ -14,8 +14,26 @@ const refused: Readonly<Partial<Record<ConfigComponent, RegExp>>> = {
   tiproxy: /./,
 };
 
-export function refusesRange(component: ConfigComponent, key: string): boolean {
+export function refusesRange(component: ConfigComponent, key: string, version = ''): boolean {
+  if (component === 'tikv' && key === 'server.grpc-raft-conn-num') return atLeast(version, 'v8.5.7');
   return refused[component]?.test(key) ?? false;
+}
+
+/** What TiKV makes of these bounds depends on other settings or on the start, so `input/config/validation` judges them. */
+const validated =
+  /^(?:readpool\.|coprocessor\.region-bucket|in-memory-engine\.|server\.grpc-concurrency$|rocksdb\.(?:max-background-|\w+\.num-levels$))/;
+
+export function isRangeValidated(component: ConfigComponent, key: string): boolean {
+  return component === 'tikv' && validated.test(key);
+}
+
+/** TiKV's signed integers. Many of RocksDB's are, so none of those counts as unsigned. */
+const signed =
+  /^(?:rocksdb\.|raftdb\.|server\.(?:max-grpc-send-msg-len|grpc-concurrent-stream)$|storage\.block-cache\.num-shard-bits$|pd\.retry-max-count$)/;
+
+/** TiKV cannot read a negative number for the key. */
+export function isUnsigned({ component, key, type }: ConfigKey): boolean {
+  return component === 'tikv' && (type === 'size' || (type === 'int' && !signed.test(key)));
 }
 
 /** What judges a program's settings: `ConfigMap` is one. */
@@ -35,7 +53,9 @@ export function refusesUnknown({ component, version, deployer }: Judged, key: st
   // PD still looks for this key after it dropped it (config.go, migrateConfigurationFromFile).
   if (component === 'pd') return key === 'pd-server.trace-region-flow';
   if (deployer !== 'tiup') return false;
-  return component === 'tikv' || (component === 'tidb' && !atLeast(version, 'v6.2.0'));
+  // These two sections flatten other structs, and serde then does not report what it skips.
+  if (component === 'tikv') return !/^(?:raftstore|raft-engine)\./.test(key);
+  return component === 'tidb' && !atLeast(version, 'v6.2.0');
 }
 
 /** Programs whose keys are all in the catalogue, so that a key that is not there is no key. */

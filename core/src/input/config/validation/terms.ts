@@ -1,0 +1,131 @@
+/** The numbers that a server compares: settings, the machine, and what it computes from them. Each can explain its value. */
+import { type Message, message, type Template } from '../../../base/messages/message';
+import { asScalar } from '../../../base/text/tree/walk';
+import { printBytes, printDuration, printNumber } from '../../../base/units/print';
+import { configKey } from '../../schemas/config/catalogue';
+import { defaultOf, type InForce, numberOf } from './in-force';
+
+export type Unit = 'size' | 'duration' | 'number';
+
+export interface Amount {
+  /** Bytes, milliseconds or a plain number. NaN where it is unknown. */
+  readonly value: number;
+  /** The lines of the files that it comes from. */
+  readonly keys: readonly string[];
+  /** The setting that it is, where it is not computed from others. */
+  readonly key?: string;
+  readonly machine?: 'cores' | 'memory' | undefined;
+  /** Its name, its value and where that comes from, as a part of a sentence. */
+  readonly text: Message;
+  /** How it is computed, without the result. */
+  readonly formula?: Message;
+}
+
+export interface Term {
+  /** All keys that it may read. */
+  readonly keys: readonly string[];
+  readonly of: (values: InForce) => Amount;
+}
+
+const texts = {
+  stated: { en: '{key} ({value})', 'zh-cn': '{key}（{value}）' },
+  default: { en: '{key} ({value} by default)', 'zh-cn': '{key}（默认值 {value}）' },
+  derived: { en: '{key} ({value} by default: {formula})', 'zh-cn': '{key}（默认值 {value}，即 {formula}）' },
+  result: { en: '{formula} = {value}', 'zh-cn': '{formula} = {value}' },
+  cores: { en: '{value} cores', 'zh-cn': '{value} 核' },
+} satisfies Record<string, Template>;
+
+export function printAmount(value: number, unit: Unit): string {
+  if (unit === 'size') return printBytes(Math.round(value), 'binary');
+  return unit === 'duration' ? printDuration(value) : printNumber(value);
+}
+
+export function unitOf({ config }: InForce, key: string): Unit {
+  const type = configKey(config.component, key)?.type;
+  return type === 'size' || type === 'duration' ? type : 'number';
+}
+
+interface Unset {
+  /** What the server takes where the key is not set. Without it, the default of the catalogue. */
+  readonly fallback?: Term;
+  /** The server takes 0 for "not set". */
+  readonly zeroIsUnset?: boolean;
+}
+
+/** The value of a key that is in force. */
+export function setting(key: string, { fallback, zeroIsUnset = false }: Unset = {}): Term {
+  return {
+    keys: [key, ...(fallback?.keys ?? [])],
+    of: (values) => {
+      const entry = values.set.get(key);
+      const stated = numberOf(values, key);
+      if (entry !== undefined && !(zeroIsUnset && stated === 0)) {
+        const text = message(texts.stated, { key, value: asScalar(entry.value)?.text ?? '' });
+        return { value: stated, keys: [key], key, text };
+      }
+      const other = fallback?.of(values);
+      if (other?.key !== undefined && other.formula === undefined) return other;
+      const value = other?.value ?? defaultOf(values, key);
+      const args = { key, value: printAmount(value, unitOf(values, key)) };
+      const text =
+        other?.formula === undefined
+          ? message(texts.default, args)
+          : message(texts.derived, { ...args, formula: other.formula });
+      return { value, keys: other?.keys ?? [], key, machine: other?.machine, text };
+    },
+  };
+}
+
+/** A value that the server computes. `formula` names the parts `{a}`, `{b}`, `{c}` and `{d}`. */
+export function derived(
+  formula: string | Template,
+  unit: Unit,
+  parts: readonly Term[],
+  compute: (...parts: number[]) => number,
+): Term {
+  const template = typeof formula === 'string' ? { en: formula, 'zh-cn': formula } : formula;
+  return {
+    keys: parts.flatMap(({ keys }) => keys),
+    of: (values) => {
+      const amounts = parts.map((part) => part.of(values));
+      const value = compute(...amounts.map((amount) => amount.value));
+      const filled = message(template, Object.fromEntries(amounts.map(({ text }, at) => ['abcd'[at], text])));
+      return {
+        value,
+        keys: amounts.flatMap(({ keys }) => keys),
+        machine: amounts.find(({ machine }) => machine !== undefined)?.machine,
+        text: message(texts.result, { formula: filled, value: printAmount(value, unit) }),
+        formula: filled,
+      };
+    },
+  };
+}
+
+export function constant(value: number, unit: Unit = 'number'): Term {
+  const printed = printAmount(value, unit);
+  return { keys: [], of: () => ({ value, keys: [], text: message({ en: printed, 'zh-cn': printed }) }) };
+}
+
+/** One of two terms, by a condition that reads `keys`. */
+export function either(
+  keys: readonly string[],
+  condition: (values: InForce) => boolean,
+  then: Term,
+  otherwise: Term,
+): Term {
+  return {
+    keys: [...then.keys, ...otherwise.keys, ...keys],
+    of: (values) => (condition(values) ? then : otherwise).of(values),
+  };
+}
+
+/** The cores that the process sees. A quota may be a fraction. */
+export const cores: Term = {
+  keys: [],
+  of: ({ machine }) => ({
+    value: machine.cores,
+    keys: [],
+    machine: 'cores',
+    text: message(texts.cores, { value: printNumber(machine.cores) }),
+  }),
+};

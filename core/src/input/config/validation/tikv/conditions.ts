@@ -1,0 +1,93 @@
+/** What many of TiKV's checks depend on. */
+import { atLeast } from '../../../../base/facts/versions';
+import { message } from '../../../../base/messages/message';
+import { configKey } from '../../../schemas/config/catalogue';
+import { boundsText, isWithin } from '../../bounds';
+import { isPartitionedEngine } from '../../storage-engine';
+import { type Check, type Condition, explained, must, never, refuses } from '../check';
+import { flagOf, numberOf, wordOf } from '../in-force';
+import { cores, derived, either, type Term } from '../terms';
+
+export const [kib, mib, gib] = [2 ** 10, 2 ** 20, 2 ** 30];
+
+export function isOn(key: string): Condition {
+  return { keys: [key], holds: (values) => flagOf(values, key) === true };
+}
+
+export function isOff(key: string): Condition {
+  return { keys: [key], holds: (values) => flagOf(values, key) === false };
+}
+
+export function isStated(key: string): Condition {
+  return { keys: [key], holds: ({ set }) => set.has(key) };
+}
+
+/** A file switches it on. A default does not count: TiKV chooses Titan only after its validation. */
+export function isSwitchedOn(key: string): Condition {
+  return { keys: [key], holds: (values) => values.set.has(key) && flagOf(values, key) === true };
+}
+
+export const titan = isSwitchedOn('rocksdb.titan.enabled');
+
+export const isPartitioned: Condition = {
+  keys: ['storage.engine'],
+  holds: (values) => isPartitionedEngine(wordOf(values, 'storage.engine')),
+};
+
+export function fromRelease(release: string): Condition {
+  return { keys: [], holds: ({ config }) => atLeast(config.version, release) };
+}
+
+export function choose({ keys, holds }: Condition, then: Term, otherwise: Term): Term {
+  return either(keys, holds, then, otherwise);
+}
+
+export function since(releases: string | readonly string[], ...checks: readonly Check[]): Check[] {
+  return checks.map((check) => ({ since: [releases].flat(), ...check }));
+}
+
+/** Two settings that are refused together. */
+export function clash(one: Condition, other: Condition, first: string, second: string): Check {
+  return never(
+    [one, other],
+    refuses(`${first} does not work with ${second}`, `${first} 不能与 ${second} 同时使用`),
+  );
+}
+
+/** A comparison of one value with a bound, which `config/out-of-range` reports. */
+export function bound(...comparison: Parameters<typeof must>): Check {
+  return { ...must(...comparison), code: 'config/out-of-range' };
+}
+
+/** A check that only the start makes. */
+export function atStart(check: Check): Check {
+  return explained(check, {
+    en: '`--config-check` does not notice it.',
+    'zh-cn': '`--config-check` 检查不出此问题。',
+  });
+}
+
+export const tenPerCore = derived('10 × {a}', 'number', [cores], (count) => Math.floor(10 * count));
+
+/** The bounds of the catalogue, for a key that TiKV checks only while its feature is in use. */
+export function inBounds(path: string): Check {
+  return {
+    keys: [path],
+    code: 'config/out-of-range',
+    judge: (values) => {
+      const [key, amount] = [configKey('tikv', path), numberOf(values, path)];
+      if (key === undefined || Number.isNaN(amount) || isWithin(amount, key, values.config)) return undefined;
+      return {
+        template: {
+          en: '{key} must be {bounds}: {program} refuses to start.',
+          'zh-cn': '{key} 必须为 {bounds}：否则 {program} 拒绝启动。',
+        },
+        args: { key: path, bounds: message(boundsText(key)) },
+        keys: [path],
+        changes: [key.min, key.max].flatMap((value) =>
+          value === undefined || /^[<>]/.test(`${value}`) ? [] : { key: path, value },
+        ),
+      };
+    },
+  };
+}

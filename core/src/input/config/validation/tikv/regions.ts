@@ -1,0 +1,93 @@
+/** The size of Regions. Source: tikv/tikv, components/raftstore/src/coprocessor/config.rs, and `compatible_adjust`. */
+import { defaultRegionBytes } from '../../../../base/facts/region-size';
+import { type Check, type Condition, must, when } from '../check';
+import { numberOf } from '../in-force';
+import { constant, derived, setting, type Term } from '../terms';
+import { choose, fromRelease, gib, inBounds, isOn, isPartitioned, mib, since } from './conditions';
+
+/** The key of `coprocessor`, else its old name below `raftstore`, else `fallback`. */
+function moved(name: string, fallback: Term): Term {
+  const [key, old] = [`coprocessor.${name}`, `raftstore.${name}`];
+  const usesOld: Condition = {
+    keys: [old],
+    holds: (values) => !values.set.has(key) && numberOf(values, old) !== 0,
+  };
+  return choose(usesOld, setting(old), setting(key, { fallback }));
+}
+
+const usualSize: Term = {
+  keys: [],
+  of: (values) => constant(defaultRegionBytes(values.config.version), 'size').of(values),
+};
+
+export const splitSize = moved(
+  'region-split-size',
+  choose(isPartitioned, choose(fromRelease('v7.0.0'), constant(10 * gib, 'size'), usualSize), usualSize),
+);
+
+/** Until v6.0 the other three limits are constants, and a larger split size alone is refused. */
+const follows = fromRelease('v6.1.0');
+
+const halfMore = (term: Term, unit: 'size' | 'number') =>
+  derived('1.5 × {a}', unit, [term], (amount) => Math.floor(1.5 * amount));
+
+const maxSize = moved(
+  'region-max-size',
+  choose(follows, halfMore(splitSize, 'size'), constant(144 * mib, 'size')),
+);
+
+const keysOfSize = derived(
+  { en: '10,000 for each MiB of {a}', 'zh-cn': '{a} 的每 MiB 对应 10,000 个 key' },
+  'number',
+  [splitSize],
+  (bytes) => Math.floor((bytes / mib) * 10_000),
+);
+
+const splitKeys = setting('coprocessor.region-split-keys', {
+  fallback: choose(follows, keysOfSize, constant(960_000)),
+});
+
+const maxKeys = setting('coprocessor.region-max-keys', {
+  fallback: choose(follows, halfMore(splitKeys, 'number'), constant(1_440_000)),
+});
+
+/** The fix sets the maximum half above the split limit, as the defaults do. */
+function aboveSplit(split: Term, max: Term): Check {
+  const check = must(split, '<=', max);
+  return {
+    ...check,
+    judge: (values) => {
+      const refusal = check.judge(values);
+      if (refusal === undefined) return undefined;
+      const { key } = max.of(values);
+      const wanted = Math.floor(1.5 * split.of(values).value);
+      const value = key?.endsWith('size') ? `${Math.ceil(wanted / mib)}MiB` : wanted;
+      return { ...refusal, changes: key === undefined ? [] : [{ key, value }] };
+    },
+  };
+}
+
+const bucket = 'coprocessor.region-bucket-size';
+
+const approximate = setting('coprocessor.region-size-threshold-for-approximate', {
+  fallback: choose(
+    fromRelease('v7.3.0'),
+    constant(750 * mib, 'size'),
+    choose(follows, constant(1440 * mib, 'size'), constant(500 * mib, 'size')),
+  ),
+});
+
+export const regionChecks: readonly Check[] = [
+  aboveSplit(splitSize, maxSize),
+  aboveSplit(splitKeys, maxKeys),
+  ...since(
+    'v6.0.0',
+    ...when(
+      isOn('coprocessor.enable-region-bucket'),
+      must(splitSize, '>=', bucket),
+      must(approximate, '>=', bucket),
+      inBounds(bucket),
+      inBounds('coprocessor.region-bucket-merge-size-ratio'),
+    ),
+  ),
+];

@@ -1,0 +1,67 @@
+/** TLS and encryption at rest. Source: tikv/tikv, components/security/src/lib.rs and components/encryption. */
+import { type Check, type Condition, never, refuses } from '../check';
+import { type InForce, statedKeys, wordOf } from '../in-force';
+
+const encryption = 'security.encryption.';
+
+export const tlsKeys: readonly string[] = ['ca', 'cert', 'key'].map((name) => `security.${name}-path`);
+
+/** Serde reads a master key by its `type`, so the table cannot be read without one. */
+export const masterKeyChecks: readonly Check[] = ['master-key', 'previous-master-key'].map((name) => {
+  const [table, type] = [`${encryption}${name}.`, `${encryption}${name}.type`];
+  const holds = (values: InForce) =>
+    values.set.has(type)
+      ? !['plaintext', 'file', 'kms'].includes(wordOf(values, type) ?? 'file')
+      : statedKeys(values, [table]).length > 0;
+  return never(
+    [{ keys: [type, table], holds }],
+    refuses(`${type} must be set to file, kms or plaintext`, `${type} 必须设为 file、kms 或 plaintext`),
+    { key: type, value: 'file' },
+    { key: type, value: 'kms' },
+  );
+});
+
+const isEmpty = (values: InForce, key: string) => !values.set.has(key) || wordOf(values, key) === '';
+
+export const tlsCheck = never(
+  [{ keys: tlsKeys, holds: (values) => new Set(tlsKeys.map((key) => isEmpty(values, key))).size > 1 }],
+  refuses(
+    'security.ca-path, cert-path and key-path must be set together',
+    'security.ca-path、cert-path 和 key-path 必须同时设置',
+  ),
+);
+
+const [method, type] = [`${encryption}data-encryption-method`, `${encryption}master-key.type`];
+
+/** Nothing where the table lacks its type, which is reported when it is read. */
+function typeOf(values: InForce): string | undefined {
+  if (values.set.has(type)) return wordOf(values, type);
+  return statedKeys(values, [`${encryption}master-key.`]).length === 0 ? 'plaintext' : undefined;
+}
+
+function isType(word: string): Condition {
+  return { keys: [type], holds: (values) => typeOf(values) === word };
+}
+
+const encrypts: Condition = {
+  keys: [method],
+  holds: (values) => /^(?:aes\d+|sm4)-ctr$/i.test(wordOf(values, method) ?? ''),
+};
+
+function needs(word: string, name: string): Check {
+  const key = `${encryption}master-key.${name}`;
+  return never(
+    [isType(word), { keys: [key], holds: (values) => isEmpty(values, key) }],
+    refuses(`A master key of type ${word} needs ${key}`, `类型为 ${word} 的主密钥需要 ${key}`),
+  );
+}
+
+/** The key manager makes them when it starts. */
+export const encryptionChecks: readonly Check[] = [
+  needs('file', 'path'),
+  needs('kms', 'key-id'),
+  never(
+    [encrypts, isType('plaintext')],
+    refuses(`${method} needs a master key of type file or kms`, `${method} 需要类型为 file 或 kms 的主密钥`),
+  ),
+];

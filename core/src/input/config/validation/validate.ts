@@ -1,0 +1,77 @@
+/** Runs the checks of a server over one configuration. */
+import { broughtBy } from '../../../base/facts/versions';
+import { asScalar } from '../../../base/text/tree/walk';
+import type { ConfigEntry } from '../walk';
+import type { Change, Check, Refusal } from './check';
+import { type InForce, statedKeys } from './in-force';
+
+/** The checks of a server in the order of its validation. */
+export interface Validation {
+  readonly checks: readonly Check[];
+  /** Whether any check reads a key. */
+  readonly reads: (key: string) => boolean;
+}
+
+export function validationOf(checks: readonly Check[]): Validation {
+  const keys = new Set(checks.flatMap((check) => check.keys));
+  const sections = [...keys].filter((key) => key.endsWith('.'));
+  return { checks, reads: (key) => keys.has(key) || sections.some((section) => key.startsWith(section)) };
+}
+
+export interface Refused extends Refusal {
+  readonly check: Check;
+  /** The keys of the files that take part; at least one. */
+  readonly keys: readonly string[];
+}
+
+/**
+ * What the server refuses. It stops at the first fault; this goes on, and leaves out what follows from a line that is already
+ * reported. Each refusal keeps only the changes that mend it and break nothing else.
+ */
+export function validate(validation: Validation, values: InForce): Refused[] {
+  const all = refusals(validation, values);
+  const reported = new Set<string>();
+  const first = all.filter(({ keys }) => {
+    if (keys.some((key) => reported.has(key))) return false;
+    for (const key of keys) reported.add(key);
+    return true;
+  });
+  return first.map((refused) => {
+    const others = new Set(first.filter((other) => other !== refused).map(({ check }) => check));
+    const mends = (change: Change) =>
+      refusals(validation, changed(values, change, refused)).every(({ check }) => others.has(check));
+    const removal = refused.keys.slice(0, 1).map((key) => ({ key }));
+    return { ...refused, changes: [...(refused.changes ?? []), ...removal].filter(mends) };
+  });
+}
+
+function refusals({ checks }: Validation, values: InForce): Refused[] {
+  const { set, config } = values;
+  const isSet = (key: string) => set.has(key) || (key.endsWith('.') && statedKeys(values, [key]).length > 0);
+  const found: Refused[] = [];
+  for (const check of checks) {
+    if (!check.keys.some(isSet) || !isInVersion(check, config.version)) continue;
+    const refusal = check.judge(values);
+    if (refusal === undefined) continue;
+    const named = statedKeys(values, refusal.keys ?? check.keys);
+    const keys = new Set(named.length > 0 ? named : statedKeys(values, check.keys));
+    found.push({ ...refusal, check, keys: [...keys] });
+  }
+  return found;
+}
+
+function isInVersion({ since, until }: Check, version: string): boolean {
+  if (since !== undefined && broughtBy(version, since) === undefined) return false;
+  return until === undefined || broughtBy(version, until) === undefined;
+}
+
+/** The configuration after a change. The new line borrows the position of another, which no check reads. */
+function changed(values: InForce, { key, value }: Change, { keys }: Refused): InForce {
+  const set = new Map(values.set);
+  const model: ConfigEntry | undefined = set.get(keys[0] ?? '');
+  const scalar = asScalar(model?.value) ?? model?.pair.key;
+  if (value === undefined) set.delete(key);
+  else if (model !== undefined && scalar !== undefined)
+    set.set(key, { ...model, key, value: { ...scalar, style: 'plain', text: String(value) } });
+  return { ...values, set };
+}

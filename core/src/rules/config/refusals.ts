@@ -1,0 +1,227 @@
+/** The validation of the servers over all instances of a cluster. Each distinct configuration is judged once. */
+import { once, remembered } from '../../base/collections/remembered';
+import type { MapNode, YamlNode } from '../../base/text/tree/node';
+import { booleanOf } from '../../base/text/tree/scalar';
+import { asMap, asScalar, resolve } from '../../base/text/tree/walk';
+import type { Cluster, Resources } from '../../input/cluster/cluster';
+import { sharedConfig } from '../../input/config/component-maps';
+import { type ConfigMap, judgedBy } from '../../input/config/maps';
+import type { InForce, Machine } from '../../input/config/validation/in-force';
+import { pdChecks } from '../../input/config/validation/pd';
+import { tikvChecks } from '../../input/config/validation/tikv/checks';
+import { tlsKeys } from '../../input/config/validation/tikv/security';
+import {
+  type Refused,
+  type Validation,
+  validate,
+  validationOf,
+} from '../../input/config/validation/validate';
+import { resolved } from '../../input/config/value';
+import { type ConfigEntry, configEntries } from '../../input/config/walk';
+import { findPath } from '../../input/formats/keys';
+import { configKey } from '../../input/schemas/config/catalogue';
+import type { RuleContext } from '../context';
+import { cpuLimit, memoryLimit, podSetsOf } from '../k8s/pod-sets';
+import { related } from '../messages';
+import type { Violation } from '../rule';
+import { programName } from './judge';
+import { changeFixes } from './value-fixes';
+
+/** What the servers refuse, as far as the rule with this code reports it. */
+export function refusalsOf(code: string, cluster: Cluster, context: RuleContext): Violation[] {
+  const all = byContext.get(context) ?? servers.flatMap((server) => judgeAll(server, cluster, context));
+  byContext.set(context, all);
+  return all.filter((found) => found.code === code).map(({ violation }) => violation);
+}
+
+/** A context belongs to one run over one cluster. */
+const byContext = new WeakMap<RuleContext, readonly Found[]>();
+
+interface Found {
+  readonly code: string;
+  readonly violation: Violation;
+}
+
+interface Server {
+  readonly component: 'tikv' | 'pd';
+  readonly validation: () => Validation;
+  readonly linesOf: (map: MapNode) => Lines;
+}
+
+/** The lines of a map that some check reads. Maps with the same `text` are judged alike. */
+interface Lines {
+  readonly map: MapNode;
+  readonly entries: readonly ConfigEntry[];
+  readonly text: string;
+  /** The last judgement of an instance with these lines, so that it outlives a keystroke. */
+  last?: { readonly given: string; readonly refused: readonly Refused[] };
+}
+
+function serverOf(component: Server['component'], checks: Validation['checks']): Server {
+  const validation = once(() => validationOf(checks));
+  const linesOf = remembered((map: MapNode): Lines => {
+    const entries = configEntries(map).filter(
+      ({ key, value }) => value?.kind !== 'map' && validation().reads(key),
+    );
+    return { map, entries, text: entries.map(({ key, value }) => `${key}=${textOf(value)}\n`).join('') };
+  });
+  return { component, validation, linesOf };
+}
+
+function textOf(node: YamlNode | undefined): string {
+  const value = resolve(node);
+  if (value?.kind === 'scalar') return `${value.style}:${JSON.stringify(value.text)}`;
+  if (value?.kind !== 'sequence') return '';
+  return `[${value.items.map((item) => (resolve(item)?.kind === 'scalar' ? textOf(item) : '')).join()}]`;
+}
+
+const servers: readonly Server[] = [serverOf('tikv', tikvChecks), serverOf('pd', pdChecks)];
+
+/** An instance, or the Pods of one set. */
+interface Process {
+  readonly config?: YamlNode | undefined;
+  readonly resources: Resources;
+  /** A Pod without a limit sees all of its Node, of which its requests are only a part. */
+  readonly unlimited?: { readonly cores: boolean; readonly memory: boolean };
+}
+
+function processesOf({ component }: Server, cluster: Cluster, context: RuleContext): readonly Process[] {
+  const instances = context.ofRole(component);
+  if (cluster.kubernetes === undefined) return instances;
+  return podSetsOf(cluster, component).map((set) => ({
+    config: set.config,
+    resources: instances.find(({ id }) => id === set.instances[0])?.resources ?? {},
+    unlimited: { cores: cpuLimit(set) === undefined, memory: memoryLimit(set) === undefined },
+  }));
+}
+
+function machineOf({ resources, unlimited }: Process): Machine {
+  const memoryBytes = resources.memoryBytes?.value || Number.NaN;
+  return {
+    cores: unlimited?.cores ? Number.NaN : resources.cpuCores?.value || Number.NaN,
+    memoryBytes: unlimited?.memory ? Number.NaN : memoryBytes,
+    leastMemoryBytes: memoryBytes,
+  };
+}
+
+function judgeAll(server: Server, cluster: Cluster, context: RuleContext): Found[] {
+  const { component } = server;
+  const linesIn = (map: MapNode | undefined) => {
+    const lines = map === undefined ? undefined : server.linesOf(map);
+    return lines?.text === '' ? undefined : lines;
+  };
+  const shared = linesIn(sharedConfig(cluster, component));
+  const judge = judgedBy(cluster, component);
+  const hasTls = hasTlsOn(cluster);
+  const judged = new Map<string, readonly Refused[]>();
+  const found = new Map<ConfigEntry, Found>();
+  let machine: Process | undefined;
+  let given = '';
+  let before: Lines | undefined;
+  for (const process of processesOf(server, cluster, context)) {
+    const own = linesIn(asMap(process.config));
+    const lines = own ?? shared;
+    if (lines === undefined) continue;
+    if (machine === undefined || !isSameMachine(machine, process)) {
+      machine = process;
+      given = `${judge.version} ${judge.deployer} ${hasTls} ${Object.values(machineOf(process))}\n${shared?.text ?? ''}\n`;
+    } else if (lines === before) continue;
+    before = lines;
+    const valuesOf = () => {
+      // With TLS the deployer sets the three paths. Without it, TiUP takes them out of an instance's own settings.
+      const isReplaced = ({ key, map }: ConfigEntry) =>
+        tlsKeys.includes(key) && (hasTls || (judge.deployer === 'tiup' && map === own?.map));
+      const entries = [...(shared?.entries ?? []), ...(own?.entries ?? [])].filter(
+        (entry) => !isReplaced(entry),
+      );
+      return inForce({ ...judge, component, map: lines.map }, machineOf(process), entries);
+    };
+    if (lines.last?.given !== given) {
+      const text = given + (own?.text ?? '');
+      const refused = judged.get(text) ?? validate(server.validation(), valuesOf());
+      judged.set(text, refused);
+      lines.last = { given, refused };
+    }
+    for (const refused of lines.last.refused) {
+      const values = valuesOf();
+      const entries = refused.keys.flatMap((key) => values.set.get(key) ?? []);
+      const at = entries.find((entry) => own?.entries.includes(entry)) ?? entries[0];
+      if (at === undefined || found.has(at)) continue;
+      const mapOf = (entry: ConfigEntry) => ({
+        ...values.config,
+        map: own?.entries.includes(entry) ? own.map : (shared ?? lines).map,
+      });
+      found.set(at, placed(refused, at, { values, process, mapOf }));
+    }
+  }
+  return [...found.values()];
+}
+
+/** A fragment and a group do not show the cluster's switch. */
+function hasTlsOn({ root, fragment, kind }: Cluster): boolean {
+  const path = kind.startsWith('tiup') ? 'global.enable_tls' : 'spec.tlsCluster.enabled';
+  return (
+    fragment ||
+    kind === 'operator-v2' ||
+    booleanOf(asScalar(findPath(asMap(root), path)?.value)?.text) === true
+  );
+}
+
+function isSameMachine(a: Process, b: Process): boolean {
+  return (
+    a.unlimited === b.unlimited &&
+    a.resources.cpuCores?.value === b.resources.cpuCores?.value &&
+    a.resources.memoryBytes?.value === b.resources.memoryBytes?.value
+  );
+}
+
+/** Later lines win. The server does not see an empty value, or a key that its version lacks. */
+function inForce(config: ConfigMap, machine: Machine, entries: readonly ConfigEntry[]): InForce {
+  const set = new Map<string, ConfigEntry>();
+  for (const entry of entries) {
+    const { key, value } = entry;
+    if (value === undefined || (value.kind === 'scalar' && resolved(value, config).type === 'null')) continue;
+    if ((configKey(config.component, key)?.presence(config.version) ?? 'present') === 'present')
+      set.set(key, entry);
+  }
+  return { config, machine, set };
+}
+
+interface Judged {
+  readonly values: InForce;
+  readonly process: Process;
+  readonly mapOf: (entry: ConfigEntry) => ConfigMap;
+}
+
+const places = {
+  compared: { en: 'Compared with this.', 'zh-cn': '与此处比较。' },
+  cores: { en: 'The cores that {program} sees.', 'zh-cn': '{program} 可见的 CPU 核数。' },
+  memory: { en: 'The memory that {program} sees.', 'zh-cn': '{program} 可见的内存。' },
+};
+
+function placed(refused: Refused, at: ConfigEntry, { values, process, mapOf }: Judged): Found {
+  const { check, machine, severity } = refused;
+  const program = programName(values.config.component);
+  const others = refused.keys.flatMap((key) => (key === at.key ? [] : (values.set.get(key) ?? [])));
+  const source = machine && process.resources[machine === 'cores' ? 'cpuCores' : 'memoryBytes']?.at;
+  const isValue = check.code !== undefined && at.value?.kind === 'scalar' && at.value.to > at.value.from;
+  return {
+    code: check.code ?? 'config/contradiction',
+    violation: {
+      at: isValue ? at.value : at.pair.key,
+      template: refused.template,
+      args: { ...refused.args, program },
+      ...(severity === undefined ? {} : { severity }),
+      related: [
+        ...others.map(({ pair }) => related(pair.key, places.compared)),
+        ...(machine && source ? [related(source, places[machine], { program })] : []),
+      ],
+      fixes: (refused.changes ?? []).flatMap((change) => {
+        const entry = values.set.get(change.key);
+        // A shared line is changed for all instances, so only a finding on a shared line offers that.
+        if (entry !== undefined && mapOf(entry).map !== mapOf(at).map) return [];
+        return changeFixes(change, entry, mapOf(at));
+      }),
+    },
+  };
+}
