@@ -124,7 +124,7 @@ function judgeAll(server: Server, cluster: Cluster, context: RuleContext): Found
     if (lines === undefined) continue;
     if (machine === undefined || !isSameMachine(machine, process)) {
       machine = process;
-      given = `${judge.version} ${judge.deployer} ${hasTls} ${Object.values(machineOf(process))}\n${shared?.text ?? ''}\n`;
+      given = `${judge.version} ${judge.guessed} ${judge.deployer} ${hasTls} ${Object.values(machineOf(process))}\n${shared?.text ?? ''}\n`;
     } else if (lines === before) continue;
     before = lines;
     const valuesOf = () => {

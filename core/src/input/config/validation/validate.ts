@@ -1,5 +1,5 @@
 /** Runs the checks of a server over one configuration. */
-import { broughtBy } from '../../../base/facts/versions';
+import { broughtBy, ltsReleases } from '../../../base/facts/versions';
 import { asScalar } from '../../../base/text/tree/walk';
 import type { ConfigEntry } from '../walk';
 import type { Change, Check, Refusal } from './check';
@@ -41,8 +41,31 @@ export function validate(validation: Validation, values: InForce): Refused[] {
     const mends = (change: Change) =>
       refusals(validation, changed(values, change, refused)).every(({ check }) => others.has(check));
     const removal = refused.keys.slice(0, 1).map((key) => ({ key }));
-    return { ...refused, changes: [...(refused.changes ?? []), ...removal].filter(mends) };
+    const changes = [...(refused.changes ?? []), ...removal].filter(mends);
+    return { ...refused, changes, ...doubted(refused, values) };
   });
+}
+
+/** A cluster whose version no file gives likely runs one of the three newest long-term lines. */
+const likelyReleases = ltsReleases.slice(0, 3);
+
+/** Where the version is a guess and another likely one accepts the settings, the refusal is only information. */
+function doubted({ check, template, args }: Refused, values: InForce): Partial<Refusal> {
+  if (!values.config.guessed) return {};
+  const accepting = likelyReleases.find(
+    (version) =>
+      !isInVersion(check, version) ||
+      check.judge({ ...values, config: { ...values.config, version } }) === undefined,
+  );
+  if (accepting === undefined) return {};
+  return {
+    severity: 'information',
+    template: {
+      en: `${template.en} This holds for {assumed}, not for {accepting}, and no file gives the version.`,
+      'zh-cn': `${template['zh-cn']}此结论针对 {assumed}，不适用于 {accepting}；没有文件说明版本。`,
+    },
+    args: { ...args, assumed: values.config.version, accepting },
+  };
 }
 
 function refusals({ checks }: Validation, values: InForce): Refused[] {
