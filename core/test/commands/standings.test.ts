@@ -4,6 +4,7 @@ import { importFiles } from '#core/generate/import/import';
 import { check, type InputFile, type Outcome, simulate, size, survive, why } from '#core/index';
 import { describeCluster } from '#core/model/description/describe';
 import type { Standings } from '#core/model/description/facts';
+import { surviveSummary } from '#core/present/summaries/survive';
 import { openWorkspace } from '#core/workspace/workspace';
 
 const file = (path: string, text: string | object): InputFile => ({
@@ -424,4 +425,13 @@ describe('a table whose placement policy no file defines', () => {
       assert.ok(quorums?.rests.includes('SHOW CREATE PLACEMENT POLICY'));
     });
   }
+});
+
+describe('the first screen of survive', () => {
+  it('names the nodes that are down already', () => {
+    const answer = survive([display({ tikv: 'Down', tidb: 'Down' })]);
+    assert.ok(answer.ok);
+    const { notes } = surviveSummary(answer.result, { language: 'en' });
+    assert.match(notes[0]?.text ?? '', /^Already down: 10\.1\.0\.3:4000.*10\.1\.0\.3:20160/);
+  });
 });

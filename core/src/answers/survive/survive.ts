@@ -68,7 +68,9 @@ function* judgingFailures(
 ): Generator<unknown, SurviveResult> {
   const { language } = options;
   const schema = 'regionwise/survive/1';
+  const down = cluster.nodes.filter(({ isDown }) => isDown).map(({ id }) => id);
   const result = {
+    ...(down.length > 0 && { down }),
     cluster: cluster.name,
     path: cluster.path,
     stores: cluster.nodes.filter(({ role }) => role === 'tikv').length,

@@ -195,6 +195,8 @@ export interface SurviveResult extends Warned {
   readonly path: string;
   readonly replicas: number;
   readonly stores: number;
+  /** The ids of the nodes that a file shows as down. Every failure comes on top of theirs. Absent without any. */
+  readonly down?: readonly string[];
   /** A few sentences: what the cluster survives, whether it repairs itself, and what it does not survive. */
   readonly verdict: string;
   readonly levels: readonly LevelResult[];

@@ -1,5 +1,6 @@
 /** The summary of `survive`: one row for each kind of failure. */
 
+import { listed } from '../../answers/survive/messages';
 import { groupBy } from '../../base/collections/maps';
 import { formatIn, type Language, type Template } from '../../base/messages/message';
 import { isMachineLevel } from '../../input/cluster/level-names';
@@ -18,6 +19,10 @@ const messages = {
   stores: { en: '{count} stores', 'zh-cn': '{count} 个 store' },
   oneReplica: { en: '1 replica', 'zh-cn': '1 副本' },
   replicas: { en: '{count} replicas', 'zh-cn': '{count} 副本' },
+  down: {
+    en: 'Already down: {names}. Each failure above comes on top of that.',
+    'zh-cn': '已故障：{names}。上述故障均在此基础上叠加。',
+  },
   fails: { en: 'If this fails', 'zh-cn': '故障范围' },
   failsToo: { en: 'If this fails too', 'zh-cn': '若再发生故障' },
   service: { en: 'Service', 'zh-cn': '服务' },
@@ -50,7 +55,7 @@ const rowsMost = 8;
 export function surviveSummary(result: SurviveResult, options: SummaryOptions): Summary {
   const { language } = options;
   const format = formatIn(language);
-  const { cluster, stores, replicas, safety } = result;
+  const { cluster, stores, replicas, safety, down } = result;
   const levels = levelsOf(result);
   const rows = rowsOf(levels, result, language);
   const hasExamples = rows.some((row) => row[3] !== '');
@@ -63,6 +68,9 @@ export function surviveSummary(result: SurviveResult, options: SummaryOptions): 
   const columns = heads.slice(0, hasExamples ? 4 : 3).map((head) => left(format(head)));
   const notes: Value[] = [
     ...(safety === undefined ? [] : [{ text: safety.sentence, status: safetyStatus[safety.answer] }]),
+    ...(down === undefined || safety !== undefined || result.now !== undefined
+      ? []
+      : [{ text: format(messages.down, { names: listed(down, language) }), status: 'warning' as const }]),
     ...(rows.length === 0 ? [{ text: result.verdict }] : []),
     ...(result.classes ?? [])
       .filter((data) => data.levels.length === 0)
