@@ -25,7 +25,7 @@ export function usualQuestions(version: string): Question[] {
   return [
     ...losses.map((how) => ({ settings, voters: 3, survivors: 2, how })),
     ...inspections.flatMap((inspectMs) =>
-      [0.5, 0].map((quietShare) => ({
+      [0, 1].map((quietShare) => ({
         settings,
         voters: 3,
         survivors: 2,

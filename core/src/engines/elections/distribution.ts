@@ -49,3 +49,10 @@ export function timesOf(samples: readonly number[]): ElectionTimes {
     at: (unit) => samples[Math.min(last, Math.max(0, Math.floor(unit * samples.length)))] ?? Number.NaN,
   };
 }
+
+/** The times of two kinds of Regions, of which there are equally many. */
+export function evenMix(one: ElectionTimes, other: ElectionTimes): ElectionTimes {
+  const length = Math.max(one.samples.length, other.samples.length);
+  const units = Array.from({ length }, (_, at) => (at + 0.5) / length);
+  return timesOf(units.flatMap((unit) => [one.at(unit), other.at(unit)]).sort((a, b) => a - b));
+}

@@ -91,9 +91,14 @@ function failoverTimes({
     isDeaf: how === 'deaf',
     isPowerCut: how === 'power',
   };
+  // A hang takes two questions, for Regions with requests and without. Together they cost as much as another.
+  const part = hang === undefined ? 1 : 0.5;
   return distributionOf(seed, [
-    { share: 1 - quietShare, run: (random) => simulateFailover({ ...failover, written: true }, random) },
-    { share: quietShare, run: (random) => simulateFailover({ ...failover, written: false }, random) },
+    {
+      share: part * (1 - quietShare),
+      run: (random) => simulateFailover({ ...failover, written: true }, random),
+    },
+    { share: part * quietShare, run: (random) => simulateFailover({ ...failover, written: false }, random) },
   ]);
 }
 

@@ -2,7 +2,7 @@
 
 import { cached } from '../../base/collections/maps';
 import { type RandomStream, randomStream } from '../../base/random';
-import type { ElectionTimes } from '../../engines/elections/distribution';
+import { type ElectionTimes, evenMix } from '../../engines/elections/distribution';
 import { electionTimes } from '../../engines/elections/election-times';
 import type { Loss } from '../../engines/elections/questions';
 import type { Description } from '../../model/description/describe';
@@ -105,7 +105,8 @@ export class Gaps {
     const question = { settings, voters, survivors, how, latencyMs: requests.latencyMs };
     if (how !== 'hang') return { gaps: [], times: electionTimes(question) };
     const hanging = { ...question, hang: requests.hang };
-    return { gaps: [], times: electionTimes(hanging), asked: electionTimes({ ...hanging, quietShare: 0 }) };
+    const asked = electionTimes({ ...hanging, quietShare: 0 });
+    return { gaps: [], asked, times: evenMix(asked, electionTimes({ ...hanging, quietShare: 1 })) };
   }
 
   /** Deals the times out evenly, from the shortest to the longest: few Regions then show the distribution as many do. */

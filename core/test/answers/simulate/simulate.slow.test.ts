@@ -72,7 +72,7 @@ describe('simulate', () => {
     assert.equal(Math.floor((result.repair?.startsMs ?? 0) / 1000), 1800);
     assert.deepEqual(
       result.events.map(({ tMs, what }) => `${tMs} ${what}`).filter((line) => /Disconnected|Down/.test(line)),
-      ['20000 is marked Disconnected by PD', '1800000 is marked Down by PD'],
+      ['15000 is marked Disconnected by PD', '1800000 is marked Down by PD'],
     );
   });
 

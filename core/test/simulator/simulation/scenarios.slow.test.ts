@@ -339,9 +339,10 @@ describe('the curve', () => {
 
 describe('the loss of a PD member that may lead', () => {
   for (const [settings, from, to] of [
-    [{ lease: 3 }, 26, 30],
-    [{ lease: 60 }, 83, 87],
-    [{ lease: 3, 'election-interval': '30s' }, 60, 85],
+    // One to two election timeouts, one more of grace, a lease of at least one and a half, and 20 s of retries.
+    [{ lease: 3 }, 31, 35],
+    [{ lease: 60 }, 86, 90],
+    [{ lease: 3, 'election-interval': '30s' }, 125, 156],
   ] as const) {
     it(`with ${JSON.stringify(settings)} stops applications for at most ${from} to ${to} s`, () => {
       const { client } = play(['0 s, fail: pd=pd-10.0.1.1-2379'], '', zoned(3, 3, settings));
