@@ -64,6 +64,7 @@ import { machineMajority } from './pd/machine-majority';
 import { mergeOff } from './pd/merge-off';
 import { mergeSizeBehind } from './pd/merge-size-behind';
 import { recoveryMemory } from './pd/recovery-memory';
+import { refusedValue } from './pd/refused-value';
 import { sharedDisk } from './pd/shared-disk';
 import { shortDownTime } from './pd/short-down-time';
 import { singleMember } from './pd/single-member';
@@ -360,6 +361,7 @@ export const catalogue: readonly Rule[] = [
   titan,
   recoveryMemory,
   unreadableTable,
+  refusedValue,
   driftVersion,
   storageLimit,
   noMemoryLimit,

@@ -56,6 +56,11 @@ describe('the settings of PD', () => {
     ['schedule.store-limit-version: 2', 'config/wrong-type'],
     ['schedule.store-limit-mode: 1', 'config/wrong-type', 'v7.1.0'],
     ['schedule.store-limit-mode: 1', 'starts'],
+    ['enable-grpc-gateway: 1', 'starts'],
+    ['metric.job: { name: pd }', 'config/wrong-type'],
+    ['metric.job: { JOB }', 'starts'],
+    ['security.redact-info-log: "true"', 'pd/refused-value'],
+    ['cluster-version: 8.5.0', 'pd/refused-value'],
   ]);
 
   table('in sections, maps and lists', [
@@ -94,7 +99,55 @@ describe('the settings of PD', () => {
     ['schedule.slow-store-evicting-affected-store-ratio-threshold: 1.5', 'starts'],
     ['security.encryption.data-key-rotation-period: -1h', 'config/out-of-range'],
     ['security.encryption.data-key-rotation-period: 0s', 'starts'],
-    ['pd-server.trace-region-flow: false', 'config/removed', 'v26.3.0'],
+    ['schedule.low-space-ratio: 80', 'config/out-of-range'],
+  ]);
+
+  table('against defaults', [
+    ['schedule.high-space-ratio: 0.8', 'config/contradiction'],
+    ['schedule.low-space-ratio: 0.0; schedule.high-space-ratio: 0.9', 'config/contradiction'],
+    ['schedule.low-space-ratio: 0.0', 'starts'],
+    ['schedule.patrol-region-worker-count: 0', 'pd/refused-value'],
+    ['schedule.patrol-region-worker-count: 0', 'starts', 'v8.1.0'],
+    ['schedule.slow-store-evicting-affected-store-ratio-threshold: 0.0', 'pd/refused-value'],
+    ['pd-server.dashboard-address: pd-1:2379', 'pd/refused-value'],
+    ['pd-server.dashboard-address: none', 'starts'],
+    ['join: http://10.0.1.1:2379', 'config/contradiction'],
+  ]);
+
+  table('with deprecated keys', [
+    ['schedule.disable-make-up-replica: true; schedule.enable-make-up-replica: true', 'config/contradiction'],
+    ['schedule.disable-make-up-replica: true; schedule.enable-make-up-replica: false', 'starts'],
+    ['schedule.disable-make-up-replica: true', 'starts'],
+    ['pd-server.trace-region-flow: true; pd-server.flow-round-by-digit: 3', 'config/contradiction'],
+    ['pd-server.trace-region-flow: true', 'starts'],
+    ['pd-server.trace-region-flow: true', 'config/removed', 'v8.5.1'],
+    ['pd-server.trace-region-flow: true', 'config/removed', 'v6.5.12'],
+    ['pd-server.trace-region-flow: true', 'config/removed', 'v7.5.6'],
+    ['pd-server.trace-region-flow: true', 'starts', 'v8.1.2'],
+    ['log-level: loud', 'pd/refused-value'],
+    ['log-level: loud; log.level: info', 'starts'],
+  ]);
+
+  table('that pass --config-check and fail at the start', [
+    ['tick-interval: 600ms', 'starts'],
+    ['tick-interval: 601ms', 'config/contradiction'],
+    ['tick-interval: 500us', 'pd/refused-value'],
+    ['tick-interval: 0s; election-interval: 1s', 'config/contradiction'],
+    ['election-interval: -1s', 'starts'],
+    ['election-interval: 51s', 'pd/refused-value'],
+    ['auto-compaction-retention: 1d', 'pd/refused-value'],
+    ['auto-compaction-retention: "12"', 'starts'],
+    ['security.cert-allowed-cn: [tidb, tikv]', 'pd/refused-value', 'v8.1.2'],
+    ['security.cert-allowed-cn: [tidb, tikv]', 'starts'],
+    ['quota-backend-bytes: 8', 'pd/refused-value'],
+    ['max-request-bytes: 0', 'pd/refused-value'],
+    ['lease: -1', 'pd/refused-value'],
+    ['lease: 0', 'starts'],
+    [
+      'security.encryption: { data-encryption-method: aes128-ctr, master-key.type: file }',
+      'config/contradiction',
+    ],
+    ['security.encryption.master-key.type: file', 'starts'],
   ]);
 
   it('says that an old release crashes later, where a newer one refuses to start', () => {

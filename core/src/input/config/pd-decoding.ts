@@ -6,12 +6,18 @@ import { atLeast } from '../../base/facts/versions';
 import type { Resolved } from '../../base/text/tree/scalar';
 import { tomlHostOf } from '../formats/operator/config/config';
 import { type ConfigKey, configKey, configKeys } from '../schemas/config/catalogue';
+import { refusesRange } from '../schemas/config/reactions';
 import type { ConfigMap } from './maps';
 import type { ConfigEntry } from './walk';
 
 /** PD gets the values with the types that they are written in. TiDB Operator first reads a map of YAML into a struct of its own. */
 export function reachesPdAsWritten({ component, deployer, map }: ConfigMap): boolean {
   return component === 'pd' && (deployer === 'tiup' || tomlHostOf(map) !== undefined);
+}
+
+/** PD skips the value of a key that its version lacks. The field of `enable-grpc-gateway` has no name in TOML. */
+export function isDecodedByPd(key: ConfigKey, { version }: ConfigMap): boolean {
+  return key.presence(version) === 'present' && key.key !== 'enable-grpc-gateway';
 }
 
 /** PD does not read `5` where it wants a float; it reads `5.0`. */
@@ -42,7 +48,8 @@ export function faultInPd(
   const isNumber = found.type === 'integer' || found.type === 'float';
   switch (key.type) {
     case 'float':
-      return found.type === 'integer' && needsDecimalPoint(key, config) ? 'type' : undefined;
+      if (found.type !== 'integer' || isRefusedRange(found.value, key)) return undefined;
+      return needsDecimalPoint(key, config) ? 'type' : undefined;
     case 'size':
       // The decoder prints a number and reads that text.
       if (isNumber) return found.value >= 0 ? 'none' : 'unit';
@@ -54,4 +61,10 @@ export function faultInPd(
     default:
       return undefined;
   }
+}
+
+/** A decimal point would not mend a ratio of 80, so its bounds are reported instead. */
+function isRefusedRange(value: number, { key, min, max }: ConfigKey): boolean {
+  const isOutside = (typeof min === 'number' && value < min) || (typeof max === 'number' && value > max);
+  return isOutside && refusesRange('pd', key);
 }

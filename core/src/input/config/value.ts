@@ -2,11 +2,12 @@
 
 import type { ScalarNode } from '../../base/text/tree/node';
 import { type Resolved, resolveScalar } from '../../base/text/tree/scalar';
+import { asScalar } from '../../base/text/tree/walk';
 import { parseReadableSize } from '../../base/units/bytes';
 import { parseGoDuration } from '../../base/units/duration';
 import type { ConfigComponent, ConfigKey } from '../schemas/config/catalogue';
 import type { ConfigMap } from './maps';
-import { faultInPd, isPdSize } from './pd-decoding';
+import { faultInPd, isDecodedByPd, isPdSize } from './pd-decoding';
 import type { ConfigEntry } from './walk';
 
 export type ValueFault = 'type' | 'unit';
@@ -27,13 +28,15 @@ export function resolved(scalar: ScalarNode, { deployer }: ConfigMap): Resolved 
 export function faultOf(entry: ConfigEntry, key: ConfigKey, config: ConfigMap): ValueFault | undefined {
   const { value } = entry;
   if (value === undefined) return undefined;
-  // PD does not decode a key that its version lacks.
-  if (config.component === 'pd' && key.presence(config.version) !== 'present') return undefined;
+  if (config.component === 'pd' && !isDecodedByPd(key, config)) return undefined;
   if (key.type === 'object') return faultOfTable(value, key, config);
   const isList = key.type.endsWith('[]');
   if (value.kind === 'sequence') return isList ? undefined : 'type';
   // `{PASSWORD}` is a placeholder that happens to be a map.
-  if (value.kind === 'map') return value.flow && key.type === 'string' ? undefined : 'type';
+  if (value.kind === 'map') {
+    const isFilled = value.pairs.length > 0 && value.pairs.every((pair) => asScalar(pair.value)?.text);
+    return value.flow && !isFilled && key.type === 'string' ? undefined : 'type';
+  }
   if (isPlaceholder(value)) return undefined;
   const found = resolved(value, config);
   if (found.type === 'null') return undefined;

@@ -39,7 +39,7 @@ Elsewhere a server refuses it or takes another value: there this is a warning.',
     const isAllowed = value.text === '' || !isWrong(value);
     if (isAllowed && inPd === undefined) return undefined;
     const allowed = words.filter((each) => each !== '');
-    const meant = value.text === 'none' && allowed.includes('no') ? 'no' : nearest(value.text, allowed);
+    const meant = allowed.find((word) => word === synonyms.get(value.text)) ?? nearest(value.text, allowed);
     const since = key.wordSince(value.text);
     const severity = isRust(config) || inPd !== undefined ? 'error' : 'warning';
     return {
@@ -76,6 +76,11 @@ Elsewhere a server refuses it or takes another value: there this is a warning.',
     };
   }),
 };
+
+const synonyms = new Map([
+  ['none', 'no'],
+  ['warning', 'warn'],
+]);
 
 const consequences = {
   refuses: {

@@ -1,15 +1,261 @@
-/** What PD compares at its start. Sources: tikv/pd, ScheduleConfig.Validate; etcd, embed.Config.Validate. */
-import { type Check, must } from './check';
-import { derived, setting } from './terms';
+/**
+ * What PD checks at its start, in its order: Config.Adjust with the Validate of each section, then the logger, then the embedded
+ * etcd (embed.Config.Validate), then its first election. Read in tikv/pd, every release from v5.0.0 to v26.3.4. Types, words and plain bounds are judged
+ * one setting at a time, from the catalogue.
+ */
+import type { Template } from '../../../base/messages/message';
+import { asScalar, asSequence } from '../../../base/text/tree/walk';
+import { parseGoDuration } from '../../../base/units/duration';
+import { pdLogLevels } from '../pd-words';
+import { resolved } from '../value';
+import { type Check, must, refuses } from './check';
+import { flagOf, type InForce, numberOf, wordOf } from './in-force';
+import { constant, derived, setting, type Term } from './terms';
+
+/** The rule for what PD refuses in a single value. */
+export const refusedValueCode = 'pd/refused-value';
+
+/** PD does not start where `isRefused` holds. The finding stands on the first key. */
+function refusedIf(
+  keys: readonly string[],
+  isRefused: (values: InForce) => boolean,
+  template: Template,
+): Check {
+  return { keys, judge: (values) => (isRefused(values) ? { template } : undefined) };
+}
+
+function alone(check: Check): Check {
+  return { ...check, code: refusedValueCode };
+}
+
+/** The same for the text of one key. An unreadable value is left to other rules. */
+function refusedText(key: string, isRefused: (text: string) => boolean, template: Template): Check {
+  const holds = (values: InForce) => {
+    const text = wordOf(values, key);
+    return text !== undefined && isRefused(text);
+  };
+  return alone(refusedIf([key], holds, template));
+}
+
+/** PD keeps a zero that the file states for this key. For most others it takes the default. */
+function notZero(key: string): Check {
+  const template = refuses(`${key} must not be 0`, `${key} 不能为 0`);
+  return alone(refusedIf([key], (values) => numberOf(values, key) === 0, template));
+}
+
+/** AdjustDuration takes the default for zero and for a negative duration. */
+function duration(key: string): Term {
+  const term = setting(key);
+  return {
+    keys: term.keys,
+    of: (values) => term.of(numberOf(values, key) <= 0 ? { ...values, set: new Map() } : values),
+  };
+}
+
+const isStated = (values: InForce, key: string) => values.set.has(key) && Boolean(wordOf(values, key));
+
+const redaction = 'security.redact-info-log';
+
+const quotedSwitch: readonly Check[] = [true, false].map((value) =>
+  alone(
+    refusedIf(
+      [redaction],
+      ({ set, config }) => {
+        const scalar = asScalar(set.get(redaction)?.value);
+        return scalar?.text === String(value) && resolved(scalar, config).type === 'string';
+      },
+      refuses(`${redaction} must be ${value} without quotes`, `${redaction} 的 ${value} 不能加引号`),
+    ),
+  ),
+);
+
+const decoding: readonly Check[] = [
+  ...quotedSwitch,
+  // It is a struct in Go, which no text decodes into.
+  refusedText(
+    'cluster-version',
+    () => true,
+    refuses('cluster-version cannot be set in the file', 'cluster-version 不能写在配置文件中'),
+  ),
+];
+
+const joining: readonly Check[] = [
+  refusedIf(
+    ['join'],
+    (values) => values.config.deployer === 'tiup' && isStated(values, 'join'),
+    refuses(
+      'join cannot be combined with the --initial-cluster that TiUP passes',
+      'join 不能与 TiUP 传入的 --initial-cluster 同时使用',
+    ),
+  ),
+  refusedIf(
+    ['join', 'initial-cluster'],
+    (values) => isStated(values, 'join') && isStated(values, 'initial-cluster'),
+    refuses('join and initial-cluster cannot both be set', 'join 和 initial-cluster 不能同时设置'),
+  ),
+];
+
+/** An old `disable-` switch beside its `enable-` successor. */
+function oldSwitch(name: string): Check {
+  const [old, current] = [`schedule.disable-${name}`, `schedule.enable-${name}`];
+  return refusedIf(
+    [old, current],
+    (values) =>
+      isStated(values, old) && isStated(values, current) && flagOf(values, old) === flagOf(values, current),
+    refuses(`${old} contradicts ${current}`, `${old} 与 ${current} 相互矛盾`),
+  );
+}
 
 const ratio = (name: string) => setting(`schedule.${name}-space-ratio`, { zeroIsUnset: true });
-const interval = (name: string) => setting(`${name}-interval`, { zeroIsUnset: true });
+
+const ratios = must(ratio('high'), '<', ratio('low'));
+
+/** A ratio has no next whole number, so the only fix is its removal. */
+const spaceRatios: Check = {
+  ...ratios,
+  judge: (values) => {
+    const refusal = ratios.judge(values);
+    return refusal && { ...refusal, changes: [] };
+  },
+};
+
+const schedule: readonly Check[] = [
+  oldSwitch('remove-down-replica'),
+  oldSwitch('replace-offline-replica'),
+  oldSwitch('make-up-replica'),
+  oldSwitch('remove-extra-replica'),
+  oldSwitch('location-replacement'),
+  spaceRatios,
+  notZero('schedule.slow-store-evicting-affected-store-ratio-threshold'),
+  notZero('schedule.patrol-region-worker-count'),
+];
+
+const traceFlow = 'pd-server.trace-region-flow';
+const roundFlow = 'pd-server.flow-round-by-digit';
+
+const server: readonly Check[] = [
+  // Releases without the old key refuse it with any value, which config/removed reports.
+  refusedIf(
+    [traceFlow, roundFlow],
+    (values) =>
+      isStated(values, traceFlow) &&
+      flagOf(values, traceFlow) === true &&
+      isStated(values, roundFlow) &&
+      numberOf(values, roundFlow) === 3,
+    refuses(
+      `${traceFlow}: true conflicts with ${roundFlow}: 3`,
+      `${traceFlow}: true 与 ${roundFlow}: 3 冲突`,
+    ),
+  ),
+  refusedText(
+    'pd-server.dashboard-address',
+    (text) => text !== 'auto' && text !== 'none' && !/^[a-z][a-z0-9+.-]*:\/\/[^/\s]+(?:\/|$)/i.test(text),
+    refuses(
+      'pd-server.dashboard-address must be auto, none or a URL with its scheme, such as http://10.0.1.1:2379',
+      'pd-server.dashboard-address 必须为 auto、none 或带协议的 URL（如 http://10.0.1.1:2379）',
+    ),
+  ),
+];
+
+const logger: readonly Check[] = [
+  alone(
+    refusedIf(
+      ['log-level', 'log.level'],
+      (values) =>
+        isStated(values, 'log-level') &&
+        (!values.set.has('log.level') || wordOf(values, 'log.level') === '') &&
+        !pdLogLevels.includes(wordOf(values, 'log-level')?.toLowerCase() ?? ''),
+      refuses(
+        'log-level must be debug, info, warn, error or fatal',
+        'log-level 必须为 debug、info、warn、error 或 fatal',
+      ),
+    ),
+  ),
+];
+
+const allowedNames = 'security.cert-allowed-cn';
+const tick = duration('tick-interval');
+const election = duration('election-interval');
+
+const etcd: readonly Check[] = [
+  {
+    ...alone(
+      refusedIf(
+        [allowedNames],
+        ({ set }) => (asSequence(set.get(allowedNames)?.value)?.items.length ?? 0) > 1,
+        refuses(
+          `Before v8.4.0, ${allowedNames} may list only one name`,
+          `v8.4.0 之前，${allowedNames} 只能包含一个名称`,
+        ),
+      ),
+    ),
+    until: ['v8.4.0'],
+  },
+  alone(must(tick, '>=', constant(1, 'duration'))),
+  // etcd counts whole milliseconds.
+  must(
+    derived('5 × {a}', 'duration', [tick], (tickMs) => 5 * Math.floor(tickMs)),
+    '<=',
+    election,
+  ),
+  alone(must(election, '<=', constant(50_000, 'duration'))),
+  refusedText(
+    'auto-compaction-retention',
+    (text) => !/^[-+]?\d*$/.test(text) && parseGoDuration(text) === undefined,
+    refuses(
+      'auto-compaction-retention must be a whole number or a duration with the units h, m, s',
+      'auto-compaction-retention 必须为整数，或以 h、m、s 为单位的时长',
+    ),
+  ),
+];
+
+/** PD starts its server, but crashes or never gets a leader. */
+function unusable(key: string, isUnusable: (amount: number) => boolean, template: Template): Check {
+  return alone(refusedIf([key], (values) => isUnusable(numberOf(values, key)), template));
+}
+
+/** etcd's MaxLeaseTTL. */
+const longestLeaseSeconds = 9e9;
+
+/** The four pages that an empty file of bbolt has. */
+const emptyDatabaseBytes = 16 * 1024;
+
+const method = 'security.encryption.data-encryption-method';
+const masterKey = 'security.encryption.master-key';
+
+const serving: readonly Check[] = [
+  unusable(
+    'quota-backend-bytes',
+    (bytes) => bytes >= 1 && bytes < emptyDatabaseBytes,
+    refuses(
+      'quota-backend-bytes is smaller than an empty database, and a number without a unit counts bytes',
+      'quota-backend-bytes 小于空数据库的大小（不带单位的数字按字节计）',
+    ),
+  ),
+  notZero('max-request-bytes'),
+  unusable('lease', (seconds) => seconds < 0 || seconds > longestLeaseSeconds, {
+    en: 'lease must be from 1 to 9000000000 seconds: with this value PD never gets a leader.',
+    'zh-cn': 'lease 必须在 1 到 9000000000 秒之间：以此值 PD 始终无法选出 leader。',
+  }),
+  refusedIf(
+    [`${masterKey}.type`, `${masterKey}.path`, method],
+    (values) =>
+      /^aes/.test(wordOf(values, method) ?? '') &&
+      wordOf(values, `${masterKey}.type`) === 'file' &&
+      wordOf(values, `${masterKey}.path`) === '',
+    {
+      en: `A master key of the type file needs ${masterKey}.path: without it PD never gets a leader.`,
+      'zh-cn': `file 类型的主密钥需要 ${masterKey}.path：否则 PD 始终无法选出 leader。`,
+    },
+  ),
+];
 
 export const pdChecks: readonly Check[] = [
-  must(ratio('high'), '<', ratio('low')),
-  must(
-    derived('5 × {a}', 'duration', [interval('tick')], (tickMs) => 5 * tickMs),
-    '<=',
-    interval('election'),
-  ),
+  ...decoding,
+  ...joining,
+  ...schedule,
+  ...server,
+  ...logger,
+  ...etcd,
+  ...serving,
 ];

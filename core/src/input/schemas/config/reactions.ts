@@ -84,7 +84,6 @@ const byFlags: Readonly<Partial<Record<ConfigComponent, readonly string[]>>> = {
     'peer-urls',
     'advertise-peer-urls',
     'initial-cluster',
-    'join',
     'log.file.filename',
   ],
   tikv: [
