@@ -39,6 +39,7 @@ const byContext = new WeakMap<RuleContext, readonly Found[]>();
 
 interface Found {
   readonly code: string;
+  readonly entry: ConfigEntry;
   readonly violation: Violation;
 }
 
@@ -54,14 +55,20 @@ interface Lines {
   readonly entries: readonly ConfigEntry[];
   readonly text: string;
   /** The last judgement of an instance with these lines, so that it outlives a keystroke. */
-  last?: { readonly given: string; readonly refused: readonly Refused[] };
+  last?: { readonly given: string; readonly refused: readonly Refused[]; placed?: Placed };
+}
+
+/** Findings with their positions. They hold while the shared lines and the lines of the machine are the same nodes. */
+interface Placed {
+  readonly nodes: readonly unknown[];
+  readonly found: readonly Found[];
 }
 
 function serverOf(component: Server['component'], checks: Validation['checks']): Server {
   const validation = once(() => validationOf(checks));
   const linesOf = remembered((map: MapNode): Lines => {
     const entries = configEntries(map).filter(
-      ({ key, value }) => value?.kind !== 'map' && validation().reads(key),
+      ({ key, value }) => value?.kind !== 'map' && validation().readersOf(key).length > 0,
     );
     return { map, entries, text: entries.map(({ key, value }) => `${key}=${textOf(value)}\n`).join('') };
   });
@@ -78,14 +85,14 @@ function textOf(node: YamlNode | undefined): string {
 const servers: readonly Server[] = [serverOf('tikv', tikvChecks), serverOf('pd', pdChecks)];
 
 /** An instance, or the Pods of one set. */
-interface Process {
+interface Member {
   readonly config?: YamlNode | undefined;
   readonly resources: Resources;
   /** A Pod without a limit sees all of its Node, of which its requests are only a part. */
   readonly unlimited?: { readonly cores: boolean; readonly memory: boolean };
 }
 
-function processesOf({ component }: Server, cluster: Cluster, context: RuleContext): readonly Process[] {
+function membersOf({ component }: Server, cluster: Cluster, context: RuleContext): readonly Member[] {
   const instances = context.ofRole(component);
   if (cluster.kubernetes === undefined) return instances;
   return podSetsOf(cluster, component).map((set) => ({
@@ -95,7 +102,7 @@ function processesOf({ component }: Server, cluster: Cluster, context: RuleConte
   }));
 }
 
-function machineOf({ resources, unlimited }: Process): Machine {
+function machineOf({ resources, unlimited }: Member): Machine {
   const memoryBytes = resources.memoryBytes?.value || Number.NaN;
   return {
     cores: unlimited?.cores ? Number.NaN : resources.cpuCores?.value || Number.NaN,
@@ -115,16 +122,16 @@ function judgeAll(server: Server, cluster: Cluster, context: RuleContext): Found
   const hasTls = hasTlsOn(cluster);
   const judged = new Map<string, readonly Refused[]>();
   const found = new Map<ConfigEntry, Found>();
-  let machine: Process | undefined;
+  let machine: Member | undefined;
   let given = '';
   let before: Lines | undefined;
-  for (const process of processesOf(server, cluster, context)) {
-    const own = linesIn(asMap(process.config));
+  for (const member of membersOf(server, cluster, context)) {
+    const own = linesIn(asMap(member.config));
     const lines = own ?? shared;
     if (lines === undefined) continue;
-    if (machine === undefined || !isSameMachine(machine, process)) {
-      machine = process;
-      given = `${judge.version} ${judge.guessed} ${judge.deployer} ${hasTls} ${Object.values(machineOf(process))}\n${shared?.text ?? ''}\n`;
+    if (machine === undefined || !isSameMachine(machine, member)) {
+      machine = member;
+      given = `${judge.version} ${judge.guessed} ${judge.deployer} ${hasTls} ${Object.values(machineOf(member))}\n${shared?.text ?? ''}\n`;
     } else if (lines === before) continue;
     before = lines;
     const valuesOf = () => {
@@ -134,7 +141,7 @@ function judgeAll(server: Server, cluster: Cluster, context: RuleContext): Found
       const entries = [...(shared?.entries ?? []), ...(own?.entries ?? [])].filter(
         (entry) => !isReplaced(entry),
       );
-      return inForce({ ...judge, component, map: lines.map }, machineOf(process), entries);
+      return inForce({ ...judge, component, map: lines.map }, machineOf(member), entries);
     };
     if (lines.last?.given !== given) {
       const text = given + (own?.text ?? '');
@@ -142,17 +149,23 @@ function judgeAll(server: Server, cluster: Cluster, context: RuleContext): Found
       judged.set(text, refused);
       lines.last = { given, refused };
     }
-    for (const refused of lines.last.refused) {
+    const { last } = lines;
+    if (last.refused.length === 0) continue;
+    const nodes = [shared, member.resources.cpuCores?.at, member.resources.memoryBytes?.at];
+    if (last.placed === undefined || last.placed.nodes.some((node, at) => node !== nodes[at])) {
       const values = valuesOf();
-      const entries = refused.keys.flatMap((key) => values.set.get(key) ?? []);
-      const at = entries.find((entry) => own?.entries.includes(entry)) ?? entries[0];
-      if (at === undefined || found.has(at)) continue;
       const mapOf = (entry: ConfigEntry) => ({
         ...values.config,
         map: own?.entries.includes(entry) ? own.map : (shared ?? lines).map,
       });
-      found.set(at, placed(refused, at, { values, process, mapOf }));
+      const all = last.refused.flatMap((refused) => {
+        const entries = refused.keys.flatMap((key) => values.set.get(key) ?? []);
+        const at = entries.find((entry) => own?.entries.includes(entry)) ?? entries[0];
+        return at === undefined ? [] : placed(refused, at, { values, member, mapOf });
+      });
+      last.placed = { nodes, found: all };
     }
+    for (const one of last.placed.found) if (!found.has(one.entry)) found.set(one.entry, one);
   }
   return [...found.values()];
 }
@@ -167,7 +180,7 @@ function hasTlsOn({ root, fragment, kind }: Cluster): boolean {
   );
 }
 
-function isSameMachine(a: Process, b: Process): boolean {
+function isSameMachine(a: Member, b: Member): boolean {
   return (
     a.unlimited === b.unlimited &&
     a.resources.cpuCores?.value === b.resources.cpuCores?.value &&
@@ -189,7 +202,7 @@ function inForce(config: ConfigMap, machine: Machine, entries: readonly ConfigEn
 
 interface Judged {
   readonly values: InForce;
-  readonly process: Process;
+  readonly member: Member;
   readonly mapOf: (entry: ConfigEntry) => ConfigMap;
 }
 
@@ -199,14 +212,15 @@ const places = {
   memory: { en: 'The memory that {program} sees.', 'zh-cn': '{program} 可见的内存。' },
 };
 
-function placed(refused: Refused, at: ConfigEntry, { values, process, mapOf }: Judged): Found {
+function placed(refused: Refused, at: ConfigEntry, { values, member, mapOf }: Judged): Found {
   const { check, machine, severity } = refused;
   const program = programName(values.config.component);
   const others = refused.keys.flatMap((key) => (key === at.key ? [] : (values.set.get(key) ?? [])));
-  const source = machine && process.resources[machine === 'cores' ? 'cpuCores' : 'memoryBytes']?.at;
+  const source = machine && member.resources[machine === 'cores' ? 'cpuCores' : 'memoryBytes']?.at;
   const isValue = check.code !== undefined && at.value?.kind === 'scalar' && at.value.to > at.value.from;
   return {
     code: check.code ?? 'config/contradiction',
+    entry: at,
     violation: {
       at: isValue ? at.value : at.pair.key,
       template: refused.template,

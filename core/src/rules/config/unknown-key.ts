@@ -41,8 +41,8 @@ profile 中的未知设置会使其无法启动。',
     'pingcap/tiup: pkg/cluster/spec/server_config.go, checkConfig',
   ],
   example: {
-    bad: exampleWith('v8.5.7', 'tikv:\n  server.grpc-concurrensy: 4'),
-    good: exampleWith('v8.5.7', 'tikv:\n  server.grpc-concurrency: 4'),
+    bad: exampleWith('v8.5.7', 'tikv:\n  raftstore.apply-pool-sise: 4'),
+    good: exampleWith('v8.5.7', 'tikv:\n  raftstore.apply-pool-size: 4'),
   },
   check: eachMap(function* (config) {
     let section = '';

@@ -1,4 +1,5 @@
 /** Runs the checks of a server over one configuration. */
+import { append } from '../../../base/collections/maps';
 import { broughtBy, ltsReleases } from '../../../base/facts/versions';
 import { asScalar } from '../../../base/text/tree/walk';
 import type { ConfigEntry } from '../walk';
@@ -8,14 +9,19 @@ import { type InForce, statedKeys } from './in-force';
 /** The checks of a server in the order of its validation. */
 export interface Validation {
   readonly checks: readonly Check[];
-  /** Whether any check reads a key. */
-  readonly reads: (key: string) => boolean;
+  /** The positions in `checks` of those that read a key. */
+  readonly readersOf: (key: string) => readonly number[];
 }
 
 export function validationOf(checks: readonly Check[]): Validation {
-  const keys = new Set(checks.flatMap((check) => check.keys));
-  const sections = [...keys].filter((key) => key.endsWith('.'));
-  return { checks, reads: (key) => keys.has(key) || sections.some((section) => key.startsWith(section)) };
+  const readers = new Map<string, number[]>();
+  for (const [at, { keys }] of checks.entries()) for (const key of new Set(keys)) append(readers, key, at);
+  const sections = [...readers.keys()].filter((key) => key.endsWith('.'));
+  const readersOf = (key: string) =>
+    [key, ...sections.filter((section) => key.startsWith(section))].flatMap(
+      (each) => readers.get(each) ?? [],
+    );
+  return { checks, readersOf };
 }
 
 export interface Refused extends Refusal {
@@ -68,12 +74,11 @@ function doubted({ check, template, args }: Refused, values: InForce): Partial<R
   };
 }
 
-function refusals({ checks }: Validation, values: InForce): Refused[] {
-  const { set, config } = values;
-  const isSet = (key: string) => set.has(key) || (key.endsWith('.') && statedKeys(values, [key]).length > 0);
+function refusals({ checks, readersOf }: Validation, values: InForce): Refused[] {
+  const concerned = [...new Set([...values.set.keys()].flatMap(readersOf))].sort((a, b) => a - b);
   const found: Refused[] = [];
-  for (const check of checks) {
-    if (!check.keys.some(isSet) || !isInVersion(check, config.version)) continue;
+  for (const check of concerned.flatMap((at) => checks[at] ?? [])) {
+    if (!isInVersion(check, values.config.version)) continue;
     const refusal = check.judge(values);
     if (refusal === undefined) continue;
     const named = statedKeys(values, refusal.keys ?? check.keys);
