@@ -76,9 +76,11 @@ function isDefault(
   return fallback === text ? { detail: formatMessage('defaultValue', language) } : {};
 }
 
-function fallbackOffer({ fallback }: ConfigHelp, context: CursorContext): Offer[] {
+function fallbackOffer({ component, type, fallback }: ConfigHelp, context: CursorContext): Offer[] {
   if (fallback === null || fallback === '' || typeof fallback === 'object') return [];
-  const text = String(fallback);
+  // PD does not read an integer where it wants a float.
+  const needsPoint = component === 'pd' && type === 'float' && Number.isInteger(fallback);
+  const text = needsPoint ? `${fallback}.0` : String(fallback);
   const isString = typeof fallback === 'string' ? { isString: true as const } : {};
   return [
     {

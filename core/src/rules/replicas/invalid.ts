@@ -15,10 +15,10 @@ export const invalidReplicas: Rule = {
   onFragments: true,
   title: { en: 'max-replicas is not a valid number', 'zh-cn': 'max-replicas 不是有效的数量' },
   why: {
-    en: '`max-replicas` is a whole number from 1. PD does not start with a string, a fraction or a \
-negative number. It silently treats 0 as the default of 3 (a warning).',
+    en: '`max-replicas` is a whole number from 1. PD does not start with a string or a fraction, and never gets a \
+leader with a negative number. It silently treats 0 as the default of 3 (a warning).',
     'zh-cn':
-      '`max-replicas` 应为不小于 1 的整数。字符串、小数或负数会使 PD 无法启动；0 会被 PD 悄悄当作默认值 3（\
+      '`max-replicas` 应为不小于 1 的整数。字符串或小数会使 PD 无法启动，负数会使其始终无法选出 leader；0 会被 PD 悄悄当作默认值 3（\
 警告）。',
   },
   sources: ['tikv/pd: pkg/schedule/config/config.go, ReplicationConfig.Adjust'],
@@ -33,6 +33,8 @@ negative number. It silently treats 0 as the default of 3 (a warning).',
       }
       const value = node.text.startsWith('-') || node.text.includes('.') ? undefined : decodeInt(node);
       if (value === 0) yield { at: node, template: messages.zero, severity: 'warning' };
+      else if (node.style === 'plain' && /^-[1-9]\d*$/.test(node.text))
+        yield { at: node, template: messages.negative, args: { value: node.text } };
       else if (value === undefined) {
         yield { at: node, template: messages.notNumber, args: { value: node.text }, fixes: unquoted(node) };
       }
@@ -48,6 +50,10 @@ const messages = {
   notNumber: {
     en: 'max-replicas must be a whole number from 1, not {value}: PD does not start.',
     'zh-cn': 'max-replicas 应为不小于 1 的整数，{value} 无效，PD 无法启动。',
+  },
+  negative: {
+    en: 'max-replicas must be a whole number from 1, not {value}: PD cannot make its default placement rule, and never gets a leader.',
+    'zh-cn': 'max-replicas 应为不小于 1 的整数，{value} 无效：PD 无法生成默认放置规则，始终无法选出 leader。',
   },
   unquote: { en: 'Write the number without quotes', 'zh-cn': '去掉引号' },
 };
