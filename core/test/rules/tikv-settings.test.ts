@@ -180,6 +180,13 @@ describe('TiKV’s validation', () => {
     assert.deepEqual(keys?.toSorted(), ['raftstore.apply-pool-size', pool, pool]);
   });
 
+  it('takes an instance’s own line that mends a shared one', () => {
+    const tikvConfig = ['coprocessor.region-max-size: 192MiB', 'server.grpc-concurrency: 0'];
+    const tikv = [serverAt('10.0.1.1', withConfig('coprocessor.region-split-size: 128MiB'))];
+    const text = exampleTopology({ version: 'v8.5.0', tikvConfig, tikv });
+    assert.match(found([{ path: 'a.yaml', text }]), /^error[^\n]*grpc-concurrency[^\n]*$/);
+  });
+
   const fixes: readonly (readonly [Files, RegExp])[] = [
     [tiup('v8.5.0', 'coprocessor.region-max-size: 192MiB'), /region-max-size to 384MiB.*Remove/],
     [tiup('v8.5.0', 'memory-usage-limit: 10GiB'), /capacity to 6144MiB/],

@@ -12,6 +12,7 @@ import { tikvChecks } from '../../input/config/validation/tikv/checks';
 import { tlsKeys } from '../../input/config/validation/tikv/security';
 import {
   type Refused,
+  refusals,
   type Validation,
   validate,
   validationOf,
@@ -120,6 +121,7 @@ function judgeAll(server: Server, cluster: Cluster, context: RuleContext): Found
   const shared = linesIn(sharedConfig(cluster, component));
   const judge = judgedBy(cluster, component);
   const hasTls = hasTlsOn(cluster);
+  const ofShared = new Map<string, readonly Refused[]>();
   const judged = new Map<string, readonly Refused[]>();
   const found = new Map<ConfigEntry, Found>();
   let machine: Member | undefined;
@@ -134,18 +136,20 @@ function judgeAll(server: Server, cluster: Cluster, context: RuleContext): Found
       given = `${judge.version} ${judge.guessed} ${judge.deployer} ${hasTls} ${Object.values(machineOf(member))}\n${shared?.text ?? ''}\n`;
     } else if (lines === before) continue;
     before = lines;
-    const valuesOf = () => {
+    const valuesOf = (ownEntries = own?.entries ?? []) => {
       // With TLS the deployer sets the three paths. Without it, TiUP takes them out of an instance's own settings.
       const isReplaced = ({ key, map }: ConfigEntry) =>
         tlsKeys.includes(key) && (hasTls || (judge.deployer === 'tiup' && map === own?.map));
-      const entries = [...(shared?.entries ?? []), ...(own?.entries ?? [])].filter(
-        (entry) => !isReplaced(entry),
-      );
+      const entries = [...(shared?.entries ?? []), ...ownEntries].filter((entry) => !isReplaced(entry));
       return inForce({ ...judge, component, map: lines.map }, machineOf(member), entries);
     };
     if (lines.last?.given !== given) {
+      const below = ofShared.get(given) ?? refusals(server.validation(), valuesOf([]));
+      ofShared.set(given, below);
       const text = given + (own?.text ?? '');
-      const refused = judged.get(text) ?? validate(server.validation(), valuesOf());
+      const refused =
+        judged.get(text) ??
+        validate(server.validation(), valuesOf(), { keys: own?.entries.map(({ key }) => key) ?? [], below });
       judged.set(text, refused);
       lines.last = { given, refused };
     }

@@ -30,12 +30,18 @@ export interface Refused extends Refusal {
   readonly keys: readonly string[];
 }
 
+/** An instance's own keys, and what is refused without them. Only the checks that read one of those keys run again. */
+export interface Overlay {
+  readonly keys: readonly string[];
+  readonly below: readonly Refused[];
+}
+
 /**
  * What the server refuses. It stops at the first fault; this goes on, and leaves out what follows from a line that is already
  * reported. Each refusal keeps only the changes that mend it and break nothing else.
  */
-export function validate(validation: Validation, values: InForce): Refused[] {
-  const all = refusals(validation, values);
+export function validate(validation: Validation, values: InForce, over?: Overlay): Refused[] {
+  const all = over === undefined ? refusals(validation, values) : refusalsOver(validation, values, over);
   const reported = new Set<string>();
   const first = all.filter(({ keys }) => {
     if (keys.some((key) => reported.has(key))) return false;
@@ -74,8 +80,23 @@ function doubted({ check, template, args }: Refused, values: InForce): Partial<R
   };
 }
 
-function refusals({ checks, readersOf }: Validation, values: InForce): Refused[] {
-  const concerned = [...new Set([...values.set.keys()].flatMap(readersOf))].sort((a, b) => a - b);
+function refusalsOver(validation: Validation, values: InForce, { keys, below }: Overlay): Refused[] {
+  const again = refusals(validation, values, keys);
+  if (below.length === 0) return again;
+  const readers = new Set(keys.flatMap(validation.readersOf));
+  const order = ({ check }: Refused) => validation.checks.indexOf(check);
+  return [...below.filter((refused) => !readers.has(order(refused))), ...again].sort(
+    (a, b) => order(a) - order(b),
+  );
+}
+
+/** Every check that fails among those that read one of `read`, in their order. */
+export function refusals(
+  { checks, readersOf }: Validation,
+  values: InForce,
+  read: readonly string[] = [...values.set.keys()],
+): Refused[] {
+  const concerned = [...new Set(read.flatMap(readersOf))].sort((a, b) => a - b);
   const found: Refused[] = [];
   for (const check of concerned.flatMap((at) => checks[at] ?? [])) {
     if (!isInVersion(check, values.config.version)) continue;
@@ -83,7 +104,7 @@ function refusals({ checks, readersOf }: Validation, values: InForce): Refused[]
     if (refusal === undefined) continue;
     const named = statedKeys(values, refusal.keys ?? check.keys);
     const keys = new Set(named.length > 0 ? named : statedKeys(values, check.keys));
-    found.push({ ...refusal, check, keys: [...keys] });
+    if (keys.size > 0) found.push({ ...refusal, check, keys: [...keys] });
   }
   return found;
 }
