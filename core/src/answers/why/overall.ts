@@ -66,7 +66,12 @@ function withOutageShare({ outage, failed }: Supposed, origin: Origin, census: C
   const well = Math.max(0, counts.well - more);
   return {
     ...census,
-    counts: { ...counts, well, helped: counts.count - well - counts.stuck - more, stuck: counts.stuck + more },
+    counts: {
+      ...counts,
+      well,
+      helped: counts.count - well - counts.stuck - more,
+      stuck: counts.stuck + more,
+    },
     stuck: stuck.map((group) => (group === leaderless ? { ...group, regions: group.regions + more } : group)),
   };
 }
