@@ -29,11 +29,8 @@ export function exampleTopology(parts: Parts = {}): string {
     version === undefined ? '' : `# regionwise: version=${version}`,
     block('server_configs', configs),
   ];
-  return (
-    linesOf(head)
-      .map((line) => `${line}\n`)
-      .join('') + sections({ pd, tidb, tikv, tiflash })
-  );
+  const top = linesOf(head, '\n');
+  return (top && `${top}\n`) + sections({ pd, tidb, tikv, tiflash });
 }
 
 /** Lists of servers, each by its name without `_servers`. */
@@ -54,7 +51,7 @@ export function sections(lists: Readonly<Record<string, readonly Server[]>>): st
 export const pdAndTiDB = exampleTopology({ tikv: [] });
 
 export function serverAt(host: string, ...fields: readonly string[]): Server {
-  return linesOf([host, ...fields]).join('\n  ');
+  return linesOf([host, ...fields], '\n  ');
 }
 
 /** The `config` field of a server. */
@@ -104,10 +101,14 @@ export function upTo(count: number): number[] {
 
 /** A key with indented lines below it; empty if there are none. */
 function block(key: string, texts: readonly string[]): string {
-  const lines = linesOf(texts);
-  return lines.length === 0 ? '' : [`${key}:`, ...lines].join('\n  ');
+  const lines = linesOf(texts, '\n  ');
+  return lines === '' ? '' : `${key}:\n  ${lines}`;
 }
 
-function linesOf(texts: readonly string[]): string[] {
-  return texts.flatMap((text) => text.split('\n')).filter((line) => line !== '');
+/** Joins the lines that are not empty. Every start builds all examples, so this makes no list of lines. */
+function linesOf(texts: readonly string[], separator: string): string {
+  return texts
+    .join('\n')
+    .replace(/^\n+|\n+$/g, '')
+    .replace(/\n+/g, separator);
 }

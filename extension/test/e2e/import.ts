@@ -38,7 +38,7 @@ export async function importClipboard(workbench: Workbench, editor: Editor, tall
       );
       assert.equal(await page.evaluate(() => navigator.clipboard.readText()), 'pd-ctl store');
       await workbench.goTo(1, 1);
-      await workbench.type('# Ask Li first.\n');
+      await workbench.type('# Rack 4 is new.\n');
       await workbench.save();
       await copy(stores);
       await workbench.clickUntil(
@@ -47,7 +47,7 @@ export async function importClipboard(workbench: Workbench, editor: Editor, tall
       );
       await workbench.screenshot('import-added');
       assert.equal(await entry('pd-ctl store').count(), 0);
-      assert.match(read('cluster/topology.yaml'), /^# Ask Li first\..*^pd_servers:/ms);
+      assert.match(read('cluster/topology.yaml'), /^# Rack 4 is new\..*^pd_servers:/ms);
       assert.doesNotMatch(read('cluster/topology.yaml'), /store-labels/);
       assert.match(read('cluster/state/store.json'), /10\.8\.2\.3/);
     },

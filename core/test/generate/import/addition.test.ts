@@ -169,7 +169,7 @@ describe('a second import', () => {
   it('keeps every line that the user wrote, and says where the output differs', () => {
     const folder = folderOf(display());
     folder.edit('topology.yaml', (text) =>
-      `# Ask Li before a restart.\n${text}`
+      `# Check the rack before a restart.\n${text}`
         .replace('user: tidb', 'user: dba # ours')
         .replace('10.5.1.1\n', '10.5.1.1 # new disk\n    config:\n      server: { labels: { zone: east } }\n')
         .replace('10.5.1.2\n', '10.5.1.2\n    config:\n      log.level: warn\n')
