@@ -14,6 +14,9 @@ const messages = {
   load: { en: 'the remaining {scopes} can carry the load', 'zh-cn': '剩余的 {scopes} 能够承载负载' },
 } satisfies Record<string, Template>;
 
+/** Gives the states of Pods and their Nodes. */
+const podsSource = 'kubectl get pods -o wide';
+
 /** The usual value of each fact that a running cluster may hide. */
 const usualValues: Partial<Record<Fact, Template>> = {
   replicas: { en: 'PD keeps 3 replicas', 'zh-cn': 'PD 维持 3 副本' },
@@ -51,19 +54,18 @@ export function pdAssumptions(cluster: Description): Assumption[] {
 /** A cluster that lists no TiDB is taken to have one that stays up. */
 export function tidbAssumptions(cluster: Description): Assumption[] {
   const isListed = cluster.nodes.some(({ role }) => role === 'tidb');
-  const source = cluster.isKubernetes ? 'kubectl get pods -o wide' : factSources.serverStates;
+  const source = cluster.isKubernetes ? podsSource : factSources.serverStates;
   const states = isListed ? assumedFacts(cluster, 'serverStates') : [{ sources: [source] }];
   return [...states.map((one) => ({ ...one, sources: [source] })), ...nodeAssumptions(cluster, 'tidb')];
 }
 
 /** Pods whose Node no file names count as machines of their own. */
 function nodeAssumptions({ nodes }: Description, role: string): Assumption[] {
-  const source = 'kubectl get pods -o wide';
   return nodes.some((node) => node.role === role && node.machine === `pod ${node.id}`)
     ? [
         {
-          sources: [source],
-          clause: message(messages.withSource, { clause: message(messages.ownNodes), source }),
+          sources: [podsSource],
+          clause: message(messages.withSource, { clause: message(messages.ownNodes), source: podsSource }),
         },
       ]
     : [];

@@ -7,7 +7,7 @@ import type { Profile } from '../../engines/formula/catalogue';
 import { printFigure, printFigureInterval } from '../../engines/formula/derivation';
 import type { Sheet } from '../../engines/formula/sheet';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
-import { domainOf } from '../../model/capacity/tolerance';
+import { domainPath } from '../../model/capacity/tolerance';
 import type { Description } from '../../model/description/describe';
 import { levelWord } from '../../model/results/names';
 import { assumed } from '../../model/sizing/assumptions';
@@ -51,7 +51,7 @@ export function assumptionsOf(described: Description, profile: Profile, sheet: S
   add(unplaced.length > 0, assumed.unplaced, {
     count: unplaced.length,
     level: levelWord(tolerance.keys.at(-1) ?? ''),
-    domains: new Set(groups.map(({ place }) => domainOf(place, tolerance.keys))).size,
+    domains: new Set(groups.map(({ place }) => domainPath(place, tolerance.keys))).size,
   });
   const isShared = groups.some(
     ({ processes }) => new Set(processes.map(({ component }) => component)).size > 1,

@@ -6,7 +6,7 @@ import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
 import { type Fleet, fleetOf, type Group, type Labels, nodeCount, partOf, processesOf } from './fleet';
-import { domainOf } from './tolerance';
+import { domainPath } from './tolerance';
 
 /** Clouds have at least three zones in a region, and three copies need as many. */
 const usualDomains = ['?1', '?2', '?3'];
@@ -26,11 +26,11 @@ export const placedFleetOf = remembered((cluster: Description): PlacedFleet => {
   const fleet = fleetOf(cluster);
   const { keys } = fleet.tolerance;
   if (keys.length === 0 || keys.some(isMachineLevel)) return { ...fleet, unplaced: [] };
-  const isPlaced = ({ place }: Group) => domainOf(place, keys) !== undefined;
+  const isPlaced = ({ place }: Group) => domainPath(place, keys) !== undefined;
   const groups = fleet.groups.filter(isPlaced);
   const known = groupBy(
     groups.filter((group) => processesOf(group, 'tikv').length > 0),
-    ({ place }) => domainOf(place, keys),
+    ({ place }) => domainPath(place, keys),
   );
   const places: Labels[] =
     known.size > 0

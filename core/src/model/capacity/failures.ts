@@ -5,7 +5,7 @@ import { processDomain } from '../../input/cluster/location';
 import type { Node } from '../description/nodes';
 import { isAssumedValue } from './assumed-domains';
 import { type Fleet, type Group, partOf, pathOf } from './fleet';
-import { domainOf, isAt } from './tolerance';
+import { domainPath, isAt } from './tolerance';
 
 export interface SingleFailure {
   /** As `--fail` takes it. Empty for a machine that is still to be bought, or a domain without a name. */
@@ -19,7 +19,7 @@ export function singleFailures({ groups, tolerance: { unit, keys, application } 
   const kindInPlace = kindsInDomain(groups);
   const kindOf = (group: Group) =>
     kindInPlace(group) + (application && isAt(group.place, application) ? ' near' : '');
-  const domains = [...groupBy(groups, ({ place }) => domainOf(place, keys))].flatMap(([domain, lost]) =>
+  const domains = [...groupBy(groups, ({ place }) => domainPath(place, keys))].flatMap(([domain, lost]) =>
     domain === undefined ? [] : [lost],
   );
   const wide = oneOfEach(domains, (lost) =>

@@ -35,7 +35,7 @@ function wantedTolerance({ demand, nodes, levels, unknownLabels }: Description):
   const keys = (levelKeys(levels, where).find((path) => isWanted(path.at(-1))) ?? []).map((key) =>
     key.toLowerCase(),
   );
-  const domains = new Set(where.stores.flatMap((store) => domainOf(store.domains, keys) ?? []));
+  const domains = new Set(where.stores.flatMap((store) => domainPath(store.domains, keys) ?? []));
   return domains.size >= 2 || unit === 'machine'
     ? { unit: 'machine', keys }
     : { unit: 'machine', keys: [], missingLevel: wanted };
@@ -50,7 +50,7 @@ export function isAt(place: ReadonlyMap<string, string>, wanted: ReadonlyMap<str
 }
 
 /** `zone=z1`, in lower case as PD compares it. Undefined where one of the labels is not known. */
-export function domainOf(place: ReadonlyMap<string, string>, keys: readonly string[]): string | undefined {
+export function domainPath(place: ReadonlyMap<string, string>, keys: readonly string[]): string | undefined {
   if (keys.length === 0 || !keys.every((key) => place.has(key))) return undefined;
   return keys.map((key) => `${key}=${place.get(key)?.toLowerCase()}`).join('/');
 }
