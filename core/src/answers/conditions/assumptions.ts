@@ -10,6 +10,10 @@ import { scopeName } from '../../model/sizing/components';
 
 const messages = {
   withSource: { en: '{clause} (`{source}`)', 'zh-cn': '{clause}（`{source}`）' },
+  noTidb: {
+    en: 'a TiDB server stays up, although the files list none',
+    'zh-cn': '有 TiDB 保持可用（文件中未列出 TiDB）',
+  },
   ownNodes: { en: 'each Pod has a Node of its own', 'zh-cn': '每个 Pod 独占一个 Node' },
   load: { en: 'the remaining {scopes} can carry the load', 'zh-cn': '剩余的 {scopes} 能够承载负载' },
 } satisfies Record<string, Template>;
@@ -55,7 +59,9 @@ export function pdAssumptions(cluster: Description): Assumption[] {
 export function tidbAssumptions(cluster: Description): Assumption[] {
   const isListed = cluster.nodes.some(({ role }) => role === 'tidb');
   const source = cluster.isKubernetes ? podsSource : factSources.serverStates;
-  const states = isListed ? assumedFacts(cluster, 'serverStates') : [{ sources: [source] }];
+  const states = isListed
+    ? assumedFacts(cluster, 'serverStates')
+    : [{ sources: [source], clause: message(messages.noTidb) }];
   return [...states.map((one) => ({ ...one, sources: [source] })), ...nodeAssumptions(cluster, 'tidb')];
 }
 

@@ -96,6 +96,17 @@ describe('the conditions of a verdict', () => {
     }
   });
 
+  it('keeps in view that no TiDB was checked', () => {
+    const files = filesOf({ ...usual, tidb: [] });
+    for (const answer of [survive(files), simulate(files, { fail: 'zone=z1', untilMs: 120_000 })]) {
+      assert.ok(answer.ok);
+      assert.match(
+        answer.result.outcome.assumes ?? '',
+        /a TiDB server stays up, although the files list none/,
+      );
+    }
+  });
+
   it('keeps an unchecked load in view', () => {
     const answer = survive(filesOf(usual, 'load'));
     assert.ok(answer.ok);
