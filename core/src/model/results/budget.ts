@@ -1,0 +1,53 @@
+/** What fills the memory of a machine, a disk or a bucket: the key `budgets` of `size`. */
+
+import type { Interval } from '../../base/units/quantity';
+import type { OutcomeStatus } from './outcome';
+import type { Component } from './size-result';
+
+export type MemoryPartName =
+  | 'block-cache'
+  | 'memtables'
+  | 'raft'
+  | 'queries'
+  | 'connections'
+  | 'regions'
+  | 'caches'
+  | 'system';
+
+export type DiskPartName =
+  | 'data'
+  | 'old-versions'
+  | 'raft-log'
+  | 'repair'
+  | 'reserve'
+  | 'cache'
+  | 'temporary'
+  | 'metrics';
+
+export interface BudgetPart {
+  readonly name: MemoryPartName | DiskPartName;
+  /** The address of the instance that needs it. Absent for the machine's own part. */
+  readonly of?: string;
+  readonly bytes: Interval;
+}
+
+/** What can have a budget. Prometheus, Grafana and Alertmanager are `monitoring`. */
+export type BudgetComponent = Component | 'ticdc' | 'tiproxy' | 'monitoring';
+
+export interface Budget {
+  readonly resource: 'memory' | 'disk' | 's3';
+  /** A machine's host, a Pod's name, the address of the first instance on a disk, or a bucket. */
+  readonly scope: string;
+  /** How many have these figures. `scope` is the first of them in the file. */
+  readonly count: number;
+  /** What runs on it, each once. */
+  readonly components: readonly BudgetComponent[];
+  /** What it has. Null where no file says it. */
+  readonly totalBytes: number | null;
+  /** The sum of what its processes allow themselves. Null where they have no limit. */
+  readonly limitBytes: number | null;
+  /** `mid` is the sum of the parts' `mid`. */
+  readonly neededBytes: Interval;
+  readonly status: OutcomeStatus;
+  readonly parts: readonly BudgetPart[];
+}
