@@ -80,6 +80,7 @@ import { rulesSwitchedOff } from './placement-rules/switched-off';
 import { ruleTooFewStores } from './placement-rules/too-few-stores';
 import { ruleTwoPlaces } from './placement-rules/two-places';
 import { ruleUnknownLabel } from './placement-rules/unknown-label';
+import { hotDataTooLarge } from './plan/hot-data-too-large';
 import { idleKey } from './plan/idle-key';
 import { objectiveMissed } from './plan/objective-missed';
 import { objectiveUnknown } from './plan/objective-unknown';
@@ -383,6 +384,7 @@ export const catalogue: readonly Rule[] = [
   smallDisk,
   idleKey,
   p99TooLow,
+  hotDataTooLarge,
   objectiveMissed,
   objectiveUnknown,
   rpoNotKept,

@@ -60,6 +60,7 @@ describe('completion', () => {
       'innodbSize',
       'exportSize',
       'sizeOnDisk',
+      'hotData',
       'growth',
       'qps',
       'qpsGrowth',

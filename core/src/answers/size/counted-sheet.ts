@@ -8,6 +8,7 @@ import type { Demand } from '../../model/sizing/demand';
 import { value } from '../../model/sizing/given';
 import { isDisaggregated } from '../../model/sizing/subject';
 import { type Counter, countedInputs, countersOf } from './count-nodes';
+import { hotDataInputs } from './figures/hot-data';
 import { machineInputs } from './machines';
 import { ordersOf } from './needs';
 import type { Order } from './order';
@@ -26,6 +27,7 @@ export function countedSheet(cluster: Description, demand: Demand, horizon: numb
   const given: [string, GivenValue][] = [
     ...countedInputs(cluster, demand, counters, horizon),
     ...machineInputs(subject, orders),
+    ...hotDataInputs(cluster),
     [
       'object_bytes',
       { ...value(objects * growing.data(horizon, 'mid'), sources.grown), from: ['tiflash_storage'] },

@@ -2,6 +2,7 @@
 import { compute, physicalCompute, textbookCompute } from './catalogue/compute';
 import { cost } from './catalogue/cost';
 import { failures } from './catalogue/failures';
+import { hotData, hotDataInputs } from './catalogue/hot-data';
 import { inputs } from './catalogue/inputs';
 import { memory, memoryInputs } from './catalogue/memory';
 import { nodes } from './catalogue/nodes';
@@ -26,6 +27,7 @@ const shared = [
   ...failures,
   ...memory,
   ...tiflash,
+  ...hotData,
 ];
 
 export const formulasOf: Readonly<Record<Profile, readonly Formula[]>> = {
@@ -35,9 +37,14 @@ export const formulasOf: Readonly<Record<Profile, readonly Formula[]>> = {
 
 export const allInputs: ReadonlyMap<string, Input> = new Map([
   ...inputs,
-  ...[...memoryInputs, ...engineInputs, ...regionInputs, ...trafficInputs, ...tiflashInputs].map(
-    (input) => [input.name, input] as const,
-  ),
+  ...[
+    ...memoryInputs,
+    ...engineInputs,
+    ...regionInputs,
+    ...trafficInputs,
+    ...tiflashInputs,
+    ...hotDataInputs,
+  ].map((input) => [input.name, input] as const),
 ]);
 
 /** The names that a plan may override, those of both profiles. */

@@ -57,6 +57,7 @@ function lacking(cluster: Cluster, plan: Plan, unpriced: string | undefined): Ro
       'instance.max_connections (TiDB)',
     ],
     [!hasData, ['workload.growth'], 'workload.data'],
+    [!hasData && workload.hotData?.value.dimension === 'share', ['workload.hotData'], 'workload.data'],
     [failures.levels.size === 0, ['failures.repair'], 'failures.host'],
     [unpriced !== undefined && !prices.nodes.has('node'), allPrices, `prices.${unpriced}`],
   ];

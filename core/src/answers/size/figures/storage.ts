@@ -40,4 +40,16 @@ const tiflash: readonly FigureRow[] = [
   { name: 'tiflash.cacheShare', formula: 'tiflash_cache_share', scope: 'cluster', needs: 'tiflash' },
 ];
 
-export const storageFigures: readonly FigureRow[] = [...storage, ...regions, ...writes, ...tiflash];
+const hotData: readonly FigureRow[] = [
+  { name: 'memory.cacheShare', formula: 'hot_cache_share', scope: 'cluster' },
+  { name: 'memory.forHotData', formula: 'hot_data_memory', scope: 'tikv' },
+  { name: 'tiflash.hotCacheShare', formula: 'tiflash_hot_cache_share', scope: 'cluster', needs: 'tiflash' },
+];
+
+export const storageFigures: readonly FigureRow[] = [
+  ...storage,
+  ...regions,
+  ...writes,
+  ...tiflash,
+  ...hotData,
+];

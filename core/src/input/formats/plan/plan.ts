@@ -44,6 +44,8 @@ export interface Workload {
   readonly data?: Planned<'bytes'>;
   /** The key that `data` is estimated from, where the plan gives another size. */
   readonly dataFrom?: OtherSizeKey;
+  /** What is read often: bytes as in `data`, or a share of it. */
+  readonly hotData?: Planned<'bytes'> | Planned<'share'>;
   readonly growth?: Planned<'growth'> | Planned<'byteRate'>;
   /** A second. */
   readonly qps?: Planned<'rate'>;

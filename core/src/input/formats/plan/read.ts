@@ -193,6 +193,7 @@ function readProfile(text: Sourced<string> | undefined): Sourced<Profile> | unde
 function readWorkload(at: Reader): Workload {
   return present<Workload>({
     ...readData(at),
+    hotData: at.quantity('hotData', 'share') ?? at.quantity('hotData', 'bytes'),
     growth: at.quantity('growth', 'growth') ?? at.quantity('growth', 'byteRate'),
     qps: at.quantity('qps', 'rate'),
     qpsGrowth: at.quantity('qpsGrowth', 'growth'),

@@ -48,6 +48,16 @@ const load: readonly KeySpec[] = [
     example: '700 GB',
   },
   {
+    path: 'workload.hotData',
+    type: { ...share, or: 'bytes' },
+    description: {
+      en: 'The data that is read often: a share of all data, or bytes of one copy before compression. `regionwise size` says how much of it the caches hold.',
+      'zh-cn':
+        '经常读取的热数据：占总数据量的比例，或单副本压缩前的字节数。`regionwise size` 会给出缓存能容纳其中多少。',
+    },
+    example: '10 %',
+  },
+  {
     path: 'workload.growth',
     type: {
       kind: 'quantity',

@@ -1,0 +1,69 @@
+/** What the formulas of hot data take from the plan and from the stores that serve reads. */
+
+import { sum } from '../../../base/collections/sum';
+import { exactly, type Interval } from '../../../base/units/quantity';
+import type { GivenValue } from '../../../engines/formula/sheet';
+import { placedFleetOf } from '../../../model/capacity/assumed-domains';
+import { processesOf } from '../../../model/capacity/fleet';
+import { spreadCopies, spreadLeaders } from '../../../model/capacity/spread';
+import type { Description } from '../../../model/description/describe';
+import { sources } from '../../../model/sizing/assumptions';
+import { value } from '../../../model/sizing/given';
+import { times } from '../../../model/sizing/intervals';
+import { machineCaches } from '../../../model/sizing/memory/block-cache';
+import { cacheBytes } from '../../../model/sizing/memory/cache-bytes';
+
+/** Nothing without `workload.hotData`. What is not known is left out, and so are the figures that need it. */
+export function hotDataInputs(cluster: Description): [string, GivenValue][] {
+  const { subject, sheet } = cluster.demand;
+  const { hotData, replicaRead } = subject.plan?.workload ?? {};
+  if (hotData === undefined) return [];
+  const data = subject.workload.knowsData ? sheet.value('data') : undefined;
+  const hot = hotData.value;
+  const isShare = hot.dimension === 'share';
+  const bytes = isShare ? data && times(data, hot) : atMost(hot, data?.mid);
+  const share = isShare ? atMost(hot, 1) : data && atMost(times(hot, exactly(1 / data.mid)), 1);
+  const copies = copiesRead(replicaRead?.value, subject.copies);
+  const caches = cachesRead(cluster, copies === 1);
+  const known = caches.filter((cache) => cache !== undefined);
+  const rows = [
+    ['hot_data', bytes, sources.plan],
+    ['hot_data_share', share, sources.plan],
+    ['read_copies', copies, replicaRead === undefined ? sources.assumption : sources.plan],
+    ['read_stores', caches.length || undefined, sources.topology],
+    ['read_caches', known.length < caches.length ? undefined : sum(known) || undefined, sources.topology],
+  ] as const;
+  return rows.flatMap(([name, amount, source]) =>
+    amount === undefined ? [] : [[name, value(amount, source)]],
+  );
+}
+
+function atMost({ low, mid, high }: Interval, most = Number.POSITIVE_INFINITY): Interval {
+  return { low: Math.min(low, most), mid: Math.min(mid, most), high: Math.min(high, most) };
+}
+
+/** Source: TiDB documentation, follower-read. */
+function copiesRead(replicaRead: string | undefined, copies: number): number {
+  if (replicaRead === 'follower') return Math.max(1, copies - 1);
+  return replicaRead === 'leader-and-follower' || replicaRead?.startsWith('closest') ? copies : 1;
+}
+
+/** The block cache of each TiKV that serves reads, in bytes. Placement rules can keep leaders off some stores. */
+function cachesRead(cluster: Description, onlyLeaders: boolean): (number | undefined)[] {
+  const { groups, rules } = placedFleetOf(cluster);
+  const stores = groups.flatMap((group) => processesOf(group, 'tikv').map((process) => ({ group, process })));
+  const holdings = spreadCopies(stores, rules, { byDisk: false, isRepair: false, isCrowded: false });
+  const shares = onlyLeaders
+    ? spreadLeaders(stores, holdings, rules)
+    : holdings.map((holding) => sum([...holding.values()]));
+  const bytesById = new Map(
+    machineCaches(cluster.demand.subject.cluster).flatMap(({ caches }) =>
+      caches.map((cache) => [cache.instance.id, cacheBytes(cache)]),
+    ),
+  );
+  return stores
+    .filter((_, at) => (shares[at] ?? 0) > 0)
+    .flatMap(({ group, process }) =>
+      group.machines.map((nodes) => bytesById.get(nodes[process.index]?.id ?? '')),
+    );
+}
