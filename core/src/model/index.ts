@@ -47,3 +47,4 @@ export { type TopologyInstance, type TopologyNode, topologyOf } from './results/
 export { trouble, verdictOf } from './results/verdict';
 export { padEnd, padStart, shortened, width, wrapped } from './results/width';
 export { componentNames, scopeName } from './sizing/components';
+export type { Budget, BudgetPart } from './results/budget';

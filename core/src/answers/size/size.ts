@@ -5,6 +5,7 @@ import type { Result } from '../../base/result';
 import { toEnd } from '../../base/steps';
 import { profiles } from '../../engines/formula/catalogue';
 import type { Sheet } from '../../engines/formula/sheet';
+import { budgetsOf, mergedBudgets } from '../../model/budgets/budgets';
 import { usesOf } from '../../model/capacity/uses';
 import type { Description } from '../../model/description/describe';
 import { formatOutcome } from '../../model/results/outcome';
@@ -95,6 +96,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     bottleneck: bottleneckOf(uses, language, today),
     uses,
     latency: latency === undefined ? null : formatOutcome(judgedOutcome(latency, 'p99', language)),
+    budgets: mergedBudgets(budgetsOf(described, horizon)),
     figures,
     growth: growth.map((row) => toGrowthLimit(row, language, today)),
     forecast: forecastOf(subject, sheet, growth),

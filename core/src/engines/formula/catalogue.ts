@@ -7,6 +7,7 @@ import { inputs } from './catalogue/inputs';
 import { memory, memoryInputs } from './catalogue/memory';
 import { nodes } from './catalogue/nodes';
 import { regionInputs, regions } from './catalogue/regions';
+import { serverMemory } from './catalogue/server-memory';
 import { engineInputs, physicalStorage, storage, textbookStorage } from './catalogue/storage';
 import { tiflash, tiflashInputs } from './catalogue/tiflash';
 import { traffic, trafficInputs } from './catalogue/traffic';
@@ -26,6 +27,7 @@ const shared = [
   ...cost,
   ...failures,
   ...memory,
+  ...serverMemory,
   ...tiflash,
   ...hotData,
 ];

@@ -43,7 +43,8 @@ export function instanceSettings(
   };
 }
 
-function amountIn(text: string | undefined): number | undefined {
+/** A plain number, or a size in bytes. */
+export function amountIn(text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
   return /^\d{1,18}(\.\d+)?$/.test(text) ? Number(text) : parseReadableSize(text);
 }

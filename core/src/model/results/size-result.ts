@@ -3,6 +3,7 @@
 import type { Interval } from '../../base/units/quantity';
 import type { Profile } from '../../engines/formula/catalogue';
 import type { Derivation } from '../../engines/formula/derivation';
+import type { Budget } from './budget';
 import type { Resource } from './resource';
 import type { Warned } from './results';
 
@@ -25,6 +26,8 @@ export interface SizeResult extends Warned {
   readonly uses: readonly Use[];
   /** Whether `objectives.p99` is met on the nodes that are there, in a sentence; null without that objective. */
   readonly latency: string | null;
+  /** What fills the memory and the disks of the nodes that are there, at the horizon. */
+  readonly budgets: readonly Budget[];
   readonly figures: readonly Figure[];
   readonly growth: readonly GrowthLimit[];
   /** The data of the coming months, for a curve; empty where the plan gives no growth. */

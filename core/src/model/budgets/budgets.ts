@@ -1,0 +1,52 @@
+/** What fills the memory of each machine and Pod, and the space of each disk. */
+
+import { cached, groupBy } from '../../base/collections/maps';
+import { remembered } from '../../base/collections/remembered';
+import { sum } from '../../base/collections/sum';
+import type { Interval } from '../../base/units/quantity';
+import type { Description } from '../description/describe';
+import type { Budget } from '../results/budget';
+import { memoryBudgetsOf } from './memory/loaded';
+import type { OwnBudget } from './own-budget';
+
+const byMonth = remembered((_: Description) => new Map<number, readonly OwnBudget[]>());
+
+/** The budgets of the nodes that are there, `month` months from now: memory first, each kind in the order of the file. */
+export function budgetsOf(described: Description, month: number): readonly OwnBudget[] {
+  return cached(byMonth(described), month, () => [...memoryBudgetsOf(described, month)]);
+}
+
+/** Budgets with equal figures together, in the order of their first. */
+export function equalBudgets<One extends OwnBudget>(budgets: readonly One[]): [One, ...One[]][] {
+  return [...groupBy(budgets, figuresOf).values()];
+}
+
+/** The budgets as `size` gives them: equal ones are one, and all figures are whole bytes. */
+export function mergedBudgets(budgets: readonly OwnBudget[]): Budget[] {
+  return equalBudgets(budgets).map((equal) => {
+    const [{ resource, scope, components, totalBytes, limitBytes, neededBytes, status, parts }] = equal;
+    const whole = parts.map(({ name, of, bytes }) => ({ name, ...(of && { of }), bytes: rounded(bytes) }));
+    const mid = sum(whole.map(({ bytes }) => bytes.mid));
+    const { low, high } = rounded(neededBytes);
+    return {
+      resource,
+      scope,
+      count: equal.length,
+      components,
+      totalBytes: totalBytes && Math.round(totalBytes),
+      limitBytes: limitBytes && Math.round(limitBytes),
+      neededBytes: { low: Math.min(low, mid), mid, high: Math.max(high, mid) },
+      status,
+      parts: whole,
+    };
+  });
+}
+
+function figuresOf({ resource, components, totalBytes, limitBytes, status, parts }: OwnBudget): string {
+  const bytes = parts.map(({ name, bytes }) => `${name} ${Math.round(bytes.mid)}`).sort();
+  return `${resource} ${components} ${totalBytes} ${limitBytes} ${status} ${bytes}`;
+}
+
+function rounded({ low, mid, high }: Interval): Interval {
+  return { low: Math.round(low), mid: Math.round(mid), high: Math.round(high) };
+}

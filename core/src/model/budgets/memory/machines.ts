@@ -1,0 +1,113 @@
+/** The memory budget of each machine and Pod, from the needs of its processes. */
+
+import { cached, groupBy } from '../../../base/collections/maps';
+import { sum } from '../../../base/collections/sum';
+import type { Cluster, Instance } from '../../../input/cluster/cluster';
+import type { Plan } from '../../../input/formats/plan/plan';
+import type { BudgetPart } from '../../results/budget';
+import type { OutcomeStatus } from '../../results/outcome';
+import { idleNeeds, type ProcessNeeds } from '../../sizing/memory/process-needs';
+import { type SystemNeeds, storingBytes, systemNeeds } from '../../sizing/memory/system-needs';
+import { componentsOf, neededOf, type OwnBudget } from '../own-budget';
+
+/** A process on its machine. */
+export interface BudgetedProcess {
+  readonly instance: Instance;
+  readonly needs: ProcessNeeds;
+  /** Its `resource_control.memory_limit` or its Pod's limit, where that is less than the machine has. */
+  readonly capBytes: number | undefined;
+}
+
+export interface MemoryBudget extends OwnBudget {
+  readonly resource: 'memory';
+  readonly processes: readonly BudgetedProcess[];
+  readonly system: SystemNeeds;
+  /** False where parts are missing, because they are shares of a memory that no file gives. */
+  readonly isComplete: boolean;
+  /** The process that makes the status, where it is beyond its own cap and the machine has room. */
+  readonly capped: BudgetedProcess | undefined;
+}
+
+/** The budgets without any load: what the settings alone take. They need no description, so a rule can afford them. */
+export function idleMemoryBudgets(cluster: Cluster, plan?: Plan): MemoryBudget[] {
+  return machineBudgets(cluster, plan, (_, idle) => idle);
+}
+
+/** One budget for each machine or Pod, in the order of the file. `loaded` gives the needs of a process under its load. */
+export function machineBudgets(
+  cluster: Cluster,
+  plan: Plan | undefined,
+  loaded: (instance: Instance, idle: ProcessNeeds) => ProcessNeeds,
+): MemoryBudget[] {
+  const systems = new Map<string, SystemNeeds>();
+  const machines = groupBy(idleNeeds(cluster, plan), ([{ host, id }]) => host?.value.toLowerCase() ?? id);
+  return [...machines.values()].map((own) => {
+    const [[{ host, id }]] = own;
+    const storing = sum(own.map(([instance, idle]) => storingBytes(instance, idle)));
+    const isMachine = host !== undefined && totalOf(own.map(([instance]) => instance))?.isCap !== true;
+    const system = cached(systems, `${storing} ${isMachine}`, () => systemNeeds(storing, isMachine, plan));
+    const processes = own.map(([instance, idle]) => ({
+      instance,
+      needs: loaded(instance, idle),
+      capBytes: capOf(instance),
+    }));
+    return budgetOf(host?.value ?? id, processes, system);
+  });
+}
+
+function capOf({ resources: { memoryBytes } }: Instance): number | undefined {
+  return memoryBytes?.origin === 'plan' ? undefined : memoryBytes?.value;
+}
+
+/** The machine's memory. A process that is alone has its own cap, in a Pod and where the machine is not known. */
+function totalOf(instances: readonly Instance[]): { bytes: number; isCap: boolean } | undefined {
+  const machine = Math.max(...instances.map(({ resources }) => resources.machineMemoryBytes?.value ?? 0));
+  const [alone] = instances.length === 1 ? instances : [];
+  const cap = alone && (alone.host === undefined || machine === 0) ? capOf(alone) : undefined;
+  if (cap !== undefined) return { bytes: cap, isCap: true };
+  return machine > 0 ? { bytes: machine, isCap: false } : undefined;
+}
+
+function budgetOf(scope: string, processes: readonly BudgetedProcess[], system: SystemNeeds): MemoryBudget {
+  const instances = processes.map(({ instance }) => instance);
+  const parts: BudgetPart[] = [];
+  for (const { instance, needs } of processes)
+    for (const { name, bytes } of needs.parts) parts.push({ name, of: instance.id, bytes });
+  if (system.bytes.mid > 0) parts.push({ name: 'system', bytes: system.bytes });
+  const totalBytes = totalOf(instances)?.bytes ?? null;
+  const limits = processes.flatMap(({ needs }) => needs.limitBytes ?? []);
+  const limitBytes = limits.length === 0 ? null : sum(limits);
+  const neededBytes = neededOf(parts);
+  return {
+    resource: 'memory',
+    scope,
+    instances,
+    components: componentsOf(instances),
+    totalBytes,
+    limitBytes,
+    neededBytes,
+    parts,
+    processes,
+    system,
+    isComplete: processes.every(({ needs }) => needs.isComplete),
+    ...statusOf(neededBytes.mid, limitBytes ?? 0, totalBytes, processes),
+  };
+}
+
+function statusOf(
+  needed: number,
+  limit: number,
+  total: number | null,
+  processes: readonly BudgetedProcess[],
+): { status: OutcomeStatus; capped: BudgetedProcess | undefined } {
+  if (total !== null && needed > total) return { status: 'failed', capped: undefined };
+  const killed = processes.find(({ needs, capBytes }) => capBytes !== undefined && needs.bytes > capBytes);
+  if (killed !== undefined) return { status: 'failed', capped: killed };
+  if (total === null) return { status: 'unknown', capped: undefined };
+  // A share of the memory, divided by the same share, may be a fraction of a byte more.
+  if (limit > total + 1) return { status: 'warning', capped: undefined };
+  const capped = processes.find(
+    ({ needs, capBytes }) => capBytes !== undefined && (needs.limitBytes ?? 0) > capBytes + 1,
+  );
+  return { status: capped === undefined ? 'ok' : 'warning', capped };
+}

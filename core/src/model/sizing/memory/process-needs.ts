@@ -1,0 +1,176 @@
+/** What one process needs of the memory, part by part, and what it allows itself. None knows of its neighbours. */
+
+import { cached } from '../../../base/collections/maps';
+import { once, remembered } from '../../../base/collections/remembered';
+import { sum } from '../../../base/collections/sum';
+import type { Role } from '../../../base/facts/roles';
+import type { Interval } from '../../../base/units/quantity';
+import { allInputs } from '../../../engines/formula/catalogue';
+import { memory } from '../../../engines/formula/catalogue/memory';
+import { regions } from '../../../engines/formula/catalogue/regions';
+import { serverMemory } from '../../../engines/formula/catalogue/server-memory';
+import { type GivenValue, type Override, Sheet } from '../../../engines/formula/sheet';
+import type { Cluster, Instance } from '../../../input/cluster/cluster';
+import type { Plan } from '../../../input/formats/plan/plan';
+import type { MemoryPartName } from '../../results/budget';
+import { sources } from '../assumptions';
+import { value } from '../given';
+import { memorySettings } from './settings';
+
+/** A part of a budget with the formula that gives it. */
+export interface MemoryPart {
+  readonly name: MemoryPartName;
+  readonly formula: string;
+  /** The range is sampled when it is read. */
+  readonly bytes: Interval;
+}
+
+/** Equal processes share one of these. */
+export interface ProcessNeeds {
+  /** Derives each part and the limit. */
+  readonly sheet: Sheet;
+  readonly parts: readonly MemoryPart[];
+  /** The sum of the parts' middles. */
+  readonly bytes: number;
+  /** False where a part is a share of a memory that no file gives. That part is left out. */
+  readonly isComplete: boolean;
+  /** What it allows itself. Undefined where it has no limit, or the limit is not known. */
+  readonly limitBytes: number | undefined;
+  readonly limitFormula: string | undefined;
+  readonly kind: Kind;
+}
+
+/** The formula of each part. */
+interface Kind {
+  readonly parts: readonly (readonly [MemoryPartName, string])[];
+  readonly limit?: string;
+}
+
+const tiflashStore = [
+  ['memtables', 'tiflash_memtables'],
+  ['raft', 'raft_memory'],
+] as const;
+const tiflashQueries = ['queries', 'tiflash_queries'] as const;
+const tiflashCaches = ['caches', 'tiflash_caches'] as const;
+
+const kinds: Partial<Record<Role | 'write' | 'compute', Kind>> = {
+  tikv: {
+    parts: [
+      ['block-cache', 'block_cache'],
+      ['memtables', 'tikv_memtables'],
+      ['raft', 'raft_memory'],
+      ['queries', 'tikv_queries'],
+      ['caches', 'tikv_caches'],
+    ],
+    limit: 'tikv_memory_limit',
+  },
+  tidb: {
+    parts: [
+      ['queries', 'tidb_queries'],
+      ['connections', 'tidb_connections'],
+      ['caches', 'tidb_caches'],
+    ],
+    limit: 'tidb_memory_limit',
+  },
+  pd: {
+    parts: [
+      ['regions', 'pd_region_memory'],
+      ['caches', 'pd_caches'],
+    ],
+  },
+  tiflash: { parts: [...tiflashStore, tiflashQueries, tiflashCaches], limit: 'tiflash_memory_limit' },
+  write: { parts: [...tiflashStore, tiflashCaches], limit: 'tiflash_memory_limit' },
+  compute: { parts: [tiflashQueries, tiflashCaches], limit: 'tiflash_memory_limit' },
+  ticdc: { parts: [['caches', 'ticdc_caches']] },
+  tiproxy: {
+    parts: [
+      ['connections', 'tiproxy_connections'],
+      ['caches', 'tiproxy_caches'],
+    ],
+  },
+  monitoring: { parts: [['caches', 'prometheus_caches']] },
+  grafana: { parts: [['caches', 'grafana_caches']] },
+  alertmanager: { parts: [['caches', 'alertmanager_caches']] },
+};
+
+/** What the workload puts on one process, by the names of the formulas. */
+export type LoadName = 'peers_per_store' | 'open_connections' | 'regions_count';
+
+const loadNames: readonly LoadName[] = ['peers_per_store', 'open_connections', 'regions_count'];
+
+/** The loads are formulas of the cluster's sheet, and inputs here. */
+const catalogue = once(() => {
+  const used = ['peer_memory', 'memory_peers', 'pd_region_memory'];
+  const loads = regions.filter(({ name }) => loadNames.some((load) => load === name));
+  return {
+    formulas: [...memory, ...serverMemory, ...regions.filter(({ name }) => used.includes(name))],
+    inputs: new Map([...allInputs, ...loads.map((load) => [load.name, load] as const)]),
+  };
+});
+
+/** The memory formulas with these values. The plan's own formulas count before `overrides`. */
+export function memorySheet(
+  given: Iterable<readonly [string, GivenValue]>,
+  overrides: readonly Override[],
+  plan: Plan | undefined,
+): Sheet {
+  const { formulas, inputs } = catalogue();
+  const own = (plan?.formulas ?? []).map(({ name, expression }) => ({
+    name,
+    expression,
+    source: sources.formulas,
+  }));
+  return new Sheet(formulas, inputs, new Map(given), [...overrides, ...own]);
+}
+
+const byPlan = remembered(
+  (_: Cluster) => new Map<Plan | undefined, ReadonlyMap<Instance, ProcessNeeds>>(),
+);
+
+/** The needs of each process without any load. Pump, Drainer and PD's microservices have no formulas. */
+export function idleNeeds(cluster: Cluster, plan?: Plan): ReadonlyMap<Instance, ProcessNeeds> {
+  return cached(byPlan(cluster), plan?.formulas.length ? plan : undefined, () => {
+    const settingsOf = memorySettings(cluster);
+    const equal = new Map<string, ProcessNeeds>();
+    const all = new Map<Instance, ProcessNeeds>();
+    for (const instance of cluster.instances) {
+      const { role, tiflashMode, resources } = instance;
+      const name = tiflashMode === 'write' || tiflashMode === 'compute' ? tiflashMode : role;
+      const kind = kinds[name];
+      if (kind === undefined) continue;
+      const [seen, settings] = [resources.memoryBytes, settingsOf(instance)];
+      let key = `${name} ${seen?.value} ${seen?.origin}`;
+      for (const { name, expression } of settings) key += ` ${name}=${expression}`;
+      const make = () => {
+        const given = new Map<string, GivenValue>(loadNames.map((load) => [load, value(0, sources.assumption)]));
+        given.set('monitored_instances', value(cluster.instances.length, sources.topology));
+        if (seen !== undefined)
+          given.set('memory_seen', value(seen.value, seen.origin === 'plan' ? sources.plan : sources.topology));
+        return needsOf(kind, memorySheet(given, settings, plan));
+      };
+      all.set(instance, cached(equal, key, make));
+    }
+    return all;
+  });
+}
+
+/** The same process under a load. */
+export function underLoad({ kind, sheet }: ProcessNeeds, name: LoadName, load: GivenValue): ProcessNeeds {
+  return needsOf(kind, sheet.with([[name, load]]));
+}
+
+function needsOf(kind: Kind, sheet: Sheet): ProcessNeeds {
+  const known = kind.parts.flatMap(([name, formula]) => {
+    const bytes = sheet.value(formula);
+    return bytes === undefined ? [] : [{ name, formula, bytes }];
+  });
+  return {
+    kind,
+    sheet,
+    parts: known.filter(({ bytes }) => bytes.mid > 0),
+    bytes: sum(known.map(({ bytes }) => bytes.mid)),
+    isComplete: known.length === kind.parts.length,
+    limitBytes: kind.limit === undefined ? undefined : sheet.value(kind.limit)?.mid,
+    limitFormula: kind.limit,
+  };
+}
