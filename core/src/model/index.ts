@@ -8,6 +8,7 @@ export { listDomains } from './description/failures/failure-domain';
 export { nodesOf } from './description/nodes';
 export { idsIn } from './results/absences';
 export { monthMs, printBytes, printLongDuration, printMonths } from './results/amounts';
+export type { Budget, BudgetPart } from './results/budget';
 export type { ChangedLine, ChangeResult, ChangeStep } from './results/change-result';
 export type { CollectResult } from './results/collect-result';
 export type { Design, DesignResult, ObjectiveCost } from './results/design-result';
@@ -47,4 +48,3 @@ export { type TopologyInstance, type TopologyNode, topologyOf } from './results/
 export { trouble, verdictOf } from './results/verdict';
 export { padEnd, padStart, shortened, width, wrapped } from './results/width';
 export { componentNames, scopeName } from './sizing/components';
-export type { Budget, BudgetPart } from './results/budget';

@@ -123,9 +123,7 @@ export function memorySheet(
   return new Sheet(formulas, inputs, new Map(given), [...overrides, ...own]);
 }
 
-const byPlan = remembered(
-  (_: Cluster) => new Map<Plan | undefined, ReadonlyMap<Instance, ProcessNeeds>>(),
-);
+const byPlan = remembered((_: Cluster) => new Map<Plan | undefined, ReadonlyMap<Instance, ProcessNeeds>>());
 
 /** The needs of each process without any load. Pump, Drainer and PD's microservices have no formulas. */
 export function idleNeeds(cluster: Cluster, plan?: Plan): ReadonlyMap<Instance, ProcessNeeds> {
@@ -142,10 +140,15 @@ export function idleNeeds(cluster: Cluster, plan?: Plan): ReadonlyMap<Instance, 
       let key = `${name} ${seen?.value} ${seen?.origin}`;
       for (const { name, expression } of settings) key += ` ${name}=${expression}`;
       const make = () => {
-        const given = new Map<string, GivenValue>(loadNames.map((load) => [load, value(0, sources.assumption)]));
+        const given = new Map<string, GivenValue>(
+          loadNames.map((load) => [load, value(0, sources.assumption)]),
+        );
         given.set('monitored_instances', value(cluster.instances.length, sources.topology));
         if (seen !== undefined)
-          given.set('memory_seen', value(seen.value, seen.origin === 'plan' ? sources.plan : sources.topology));
+          given.set(
+            'memory_seen',
+            value(seen.value, seen.origin === 'plan' ? sources.plan : sources.topology),
+          );
         return needsOf(kind, memorySheet(given, settings, plan));
       };
       all.set(instance, cached(equal, key, make));

@@ -70,7 +70,10 @@ function ofTiFlash(settings: InstanceSettings): Override[] {
   const { version, stated } = settings;
   const key = 'profiles.default.max_memory_usage_for_all_queries';
   const limit = amountIn(stated(key));
-  const overrides = sizes(settings, { mark_cache: 'mark_cache_size', minmax_cache: 'minmax_index_cache_size' });
+  const overrides = sizes(settings, {
+    mark_cache: 'mark_cache_size',
+    minmax_cache: 'minmax_index_cache_size',
+  });
   if (!atLeast(version, 'v7.0.0') && !overrides.some(({ name }) => name === 'mark_cache'))
     overrides.push(byVersion('mark_cache', '5 GiB', version));
   if (limit === undefined) {
