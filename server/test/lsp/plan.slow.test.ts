@@ -47,6 +47,23 @@ describe('language server: a plan for a topology', () => {
     assert.deepEqual(creating(await client.actionsAt(uri, 'tikv_servers')), []);
   });
 
+  for (const [folder, comment, isOffered] of [
+    ['missed', '', true],
+    ['silenced', '# regionwise-disable-next-line plan/objective-missed\n', false],
+  ] as const)
+    it(`${isOffered ? 'offers' : 'does not offer'} more TiKV on their section for a ${folder} objective`, async () => {
+      const plan = `workload: { data: 4 TB }\nhardware: { tikv: { disk: 1 TB } }\n${comment}objectives: { survive: host }\n`;
+      files.set(`file:///${folder}/topology.plan.yaml`, plan);
+      const uri = client.openAt(`file:///${folder}/topology.yaml`, healthy);
+      await client.diagnostics(uri);
+      const adding = async (section: string) =>
+        (await client.actionsAt(uri, section)).find(({ title }) => /^Add \d+ TiKV/.test(title));
+      assert.equal(await adding('pd_servers'), undefined);
+      client.apply((await adding('tikv_servers'))?.edit ?? {});
+      assert.equal(client.text(uri).length > healthy.length, isOffered);
+      assert.equal(await adding('tikv_servers'), undefined);
+    });
+
   for (const [folder, old] of [
     ['none', undefined],
     ['closed', 'version: v8.5.0\n'],

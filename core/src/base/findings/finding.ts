@@ -18,6 +18,8 @@ export interface Fix {
   readonly edits: readonly Edit[];
   /** The edits are made when they are first read, so diagnostics do not carry them. */
   readonly isDeferred?: true;
+  /** Where an editor offers it besides the finding, also in another file. */
+  readonly alsoAt?: readonly Place[];
 }
 
 export interface Finding {

@@ -15,8 +15,6 @@ import { levelNamed, votersBy } from './voters';
 
 export interface PlacedJudgement extends ObjectiveJudgement {
   readonly at: Place;
-  /** Only a reserve is used up, or the objective is missed only later. */
-  readonly isMild: boolean;
 }
 
 /** Placing the copies of more stores takes too long. */
@@ -36,9 +34,7 @@ const judged = remembered((cluster: Description): PlacedJudgement[] => {
     // Surviving a failure takes the usual reserve, also where the plan names no headroom.
     const at =
       own ?? (one.objective === 'headroom' && one.status === 'missed' ? objectives.survive?.at : undefined);
-    return at === undefined || one.status === 'met'
-      ? []
-      : [{ ...one, at, isMild: own === undefined || later.includes(one) || one.cause === 'time' }];
+    return at === undefined || one.status === 'met' ? [] : [{ ...one, at }];
   });
   return [...groupBy(found, ({ at }) => at).values()].map(
     (own) => own.find(({ status }) => status === 'missed') ?? own[0],

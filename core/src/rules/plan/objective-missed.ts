@@ -4,12 +4,12 @@ import { addNodes } from '../../answers/size/add-nodes';
 import { ordersOf } from '../../answers/size/needs';
 import type { Order } from '../../answers/size/order';
 import { sum } from '../../base/collections/sum';
-import type { Fix } from '../../base/findings/finding';
-import { message, type Template } from '../../base/messages/message';
+import type { Template } from '../../base/messages/message';
 import { type Description, describeCluster } from '../../model/description/describe';
-import { componentNames } from '../../model/sizing/components';
+import { componentNames, roleOf } from '../../model/sizing/components';
 import type { RuleContext } from '../context';
-import type { Rule } from '../rule';
+import { choiceFix, related } from '../messages';
+import type { Rule, Violation } from '../rule';
 import { threeZones } from './example';
 import { openObjectives } from './judged';
 import { p99TooLow } from './p99-too-low';
@@ -18,6 +18,7 @@ import { rpoNotKept } from './rpo-not-kept';
 const messages = {
   missed: { en: '{why}.', 'zh-cn': '{why}。' },
   add: { en: 'Add {nodes} to the topology', 'zh-cn': '在拓扑中增加 {nodes}' },
+  section: { en: 'These nodes are too few.', 'zh-cn': '此处的节点数量不足。' },
 } satisfies Record<string, Template>;
 
 export const objectiveMissed: Rule = {
@@ -25,9 +26,9 @@ export const objectiveMissed: Rule = {
   severity: 'warning',
   title: { en: 'The cluster misses an objective of its plan', 'zh-cn': '集群未达到规划中的目标' },
   why: {
-    en: 'The data and the load of the plan are placed on the nodes, with all of them up and after each failure that must be survived. The fix adds the nodes that `regionwise size` orders, with example addresses.\n\nIt is information where only a reserve is used up, where growth causes the miss within a year, and for estimated times.',
+    en: 'The data and the load of the plan are placed on the nodes, with all of them up and after each failure that must be survived. The fix adds the nodes that `regionwise size` orders, with example addresses.\n\nAn objective is also missed where the reserve is used up, or where growth causes the miss within a year. An editor offers the fix on the section of the nodes too.',
     'zh-cn':
-      '将规划中的数据和负载分配到各节点，分别检查全部在线时和每种须容忍的故障之后的情况。快速修复会添加 `regionwise size` 给出的节点，地址为示例。\n\n若只是预留量不足、一年内因增长才不达标，或涉及估算的时间，则为信息级别。',
+      '将规划中的数据和负载分配到各节点，分别检查全部在线时和每种须容忍的故障之后的情况。快速修复会添加 `regionwise size` 给出的节点，地址为示例。\n\n预留量不足或一年内因增长而不达标，也视为未达到目标。在编辑器中，节点所在的配置段上同样提供该修复。',
   },
   sources: ['Regionwise: docs/reference/size.md'],
   example: {
@@ -37,24 +38,15 @@ export const objectiveMissed: Rule = {
     beside: { 'topology.yaml': threeZones },
   },
   check: function* (cluster, context) {
-    for (const { status, objective, cause, at, isMild, message: why } of openObjectives(
-      cluster,
-      context.plan,
-    )) {
+    for (const { status, objective, cause, at, message: why } of openObjectives(cluster, context.plan)) {
       // These rules report the same cause at the line of another objective, or in more detail.
       const closer = objective === 'p99' ? p99TooLow : cause === 'quorum' ? rpoNotKept : undefined;
       if (status !== 'missed' || [...(closer?.check(cluster, context) ?? [])].length > 0) continue;
-      const fixes =
+      const remedy =
         cause === 'capacity' && objective !== 'p99'
           ? moreNodes(describeCluster(cluster, context.plan), context)
-          : [];
-      yield {
-        at,
-        severity: isMild ? 'information' : 'warning',
-        template: messages.missed,
-        args: { why },
-        fixes,
-      };
+          : {};
+      yield { at, template: messages.missed, args: { why }, ...remedy };
     }
   },
 };
@@ -62,16 +54,23 @@ export const objectiveMissed: Rule = {
 /** An order of more comes from a typing mistake, or calls for a new design. */
 const nodesMost = 100;
 
-function moreNodes(cluster: Description, { clusters }: RuleContext): Fix[] {
+function moreNodes(cluster: Description, { clusters }: RuleContext): Pick<Violation, 'fixes' | 'related'> {
   // A count that a formula of the plan sets has not been judged.
   const orders = ordersOf(cluster).filter(({ short, because }) => short !== null && because !== null);
   const more = ({ count, present }: Order) => count.mid - present;
-  if (orders.length === 0 || sum(orders.map(more)) > nodesMost) return [];
+  if (orders.length === 0 || sum(orders.map(more)) > nodesMost) return {};
   const edits = addNodes(
     cluster,
     orders,
     clusters.flatMap(({ instances }) => instances.flatMap(({ host }) => host?.value ?? [])),
   );
   const nodes = orders.map((order) => `${more(order)} ${componentNames[order.component]}`).join(', ');
-  return edits === undefined ? [] : [{ title: message(messages.add, { nodes }), safe: false, edits }];
+  if (edits === undefined) return {};
+  const sections = cluster.demand.subject.cluster.sections.filter(({ role }) =>
+    orders.some(({ component }) => roleOf(component) === role),
+  );
+  return {
+    fixes: [{ ...choiceFix(messages.add, { nodes }, edits), alsoAt: sections.map(({ key }) => key) }],
+    related: sections.map(({ key }) => related(key, messages.section)),
+  };
 }

@@ -1,5 +1,6 @@
 import type { CodeAction, CodeActionParams, Diagnostic, Range } from 'vscode-languageserver';
-import { type Finding, render, safeFixes } from '#core/base';
+import { type Finding, type Place, render, safeFixes } from '#core/base';
+import { withFindingsOf } from '#core/check';
 import { toRange, touches } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import { messages } from '../messages';
@@ -61,11 +62,35 @@ function atCursor(session: Session, document: OpenDocument, params: CodeActionPa
     ...found.flatMap(({ finding, index, diagnostics }) =>
       quickFixes(session, document, finding, index, diagnostics),
     ),
+    ...fixesFromElsewhere(session, document, params),
     ...found.flatMap(({ finding, range, diagnostics }) =>
       suppressActions(session, document, finding, range, diagnostics),
     ),
     ...found.flatMap(({ finding, diagnostics }) => ruleAction(session, document, finding, diagnostics)),
   ]);
+}
+
+/** Fixes that are also offered at the cursor, of findings in the document or in a file beside it, such as its plan. */
+function fixesFromElsewhere(
+  session: Session,
+  document: OpenDocument,
+  params: CodeActionParams,
+): CodeAction[] {
+  const reading = session.documents.read(document);
+  const isHere = (at: Place) =>
+    at.block.path === document.path && touches(toRange(at, reading.lines), params.range);
+  const offered = ({ fixes }: Finding) => fixes.filter(({ alsoAt }) => alsoAt?.some(isHere));
+  const paths = new Set(
+    reading.analysis.unsorted.flatMap((one) => offered(one).map(() => one.at.block.path)),
+  );
+  if (paths.size === 0) return [];
+  // A finding that is silenced in its own file offers nothing.
+  const findings = [...withFindingsOf(paths, reading.analysis).byFile.values()].flat();
+  return findings.flatMap(offered).map((fix) => ({
+    title: render(fix.title, languageOf(session, document.uri)),
+    kind: CodeActionKind.QuickFix,
+    edit: fixEdit(session, reading, fix.edits),
+  }));
 }
 
 /** Findings of one rule at one place offer the same actions. Each is listed once, for all their diagnostics. */
