@@ -12,6 +12,7 @@ export { topologyHover } from './hover/hover';
 export { type Hover, hoverAt } from './hover/own-files';
 export { storeDoubts } from './hover/store-doubts';
 export { type Derivation, derivationOf } from './hover/survival-derivation';
+export { costLens } from './lenses/cost';
 export { sectionFigures } from './lenses/section-figures';
 export { type SizeLens, sizeLenses } from './lenses/size';
 export { whyNoTopology } from './look-alike';

@@ -67,12 +67,12 @@ describe('language server: one cluster in several files', () => {
       return lines !== undefined && test(lines) ? lines : undefined;
     });
 
-  it('has its verdict above the stores, wherever PD is described', async () => {
+  it('has its verdict in the file of the stores, wherever PD is described', async () => {
     files.set(at('pd.yaml'), base);
     const uri = client.openAt(at('stores.yaml'), group('TiKVGroup', 'kv', 3, '1Ti'));
     const [survives, simulate, plan, ...more] = await titles(uri);
-    assert.match(survives ?? '', /^2 ✓ Survives any one Pod/);
-    assert.equal(simulate, '2 Simulate…');
+    assert.match(survives ?? '', /^0 ✓ Survives any one Pod/);
+    assert.equal(simulate, '0 Simulate…');
     assert.equal(plan, '2 Create plan…');
     assert.deepEqual(more, []);
     // The same of the other file: there is no store in it.
@@ -169,7 +169,7 @@ ${spec}`;
       ),
     );
     const [survives] = await titles(uri);
-    assert.match(survives ?? '', /^6 ✓ Survives any one Pod/);
+    assert.match(survives ?? '', /^0 ✓ Survives any one Pod/);
   });
 });
 

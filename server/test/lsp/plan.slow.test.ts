@@ -103,7 +103,7 @@ describe('language server: a plan for a topology', () => {
     const uri = client.openAt('file:///lens/topology.yaml', healthy);
     const [lens, ...more] = await offered(uri);
     assert.deepEqual(more, []);
-    assert.equal(lens?.range.start.line, 12);
+    assert.equal(lens?.range.start.line, 0);
     assert.deepEqual(lens?.command?.arguments, [uri]);
     client.openAt('file:///lens/topology.plan.yaml', 'workload: { data: 1 TB }\n');
     assert.deepEqual(await offered(uri), []);

@@ -88,7 +88,7 @@ export async function journey(neovim: Neovim, folder: string, tally: Tally): Pro
       const count = await neovim.lua<number>('return #vim.lsp.codelens.get(0)');
       return count >= 2 || undefined;
     });
-    await cursorTo('^tikv_servers');
+    await neovim.lua('vim.api.nvim_win_set_cursor(0, { 1, 0 })');
     await neovim.until('the lenses have their texts', async () =>
       neovim.lua<boolean | undefined>(`
         for _, lens in ipairs(vim.lsp.codelens.get(0)) do if not lens.command then return end end
@@ -101,7 +101,7 @@ export async function journey(neovim: Neovim, folder: string, tally: Tally): Pro
   });
 
   await tally.step('plays a failure that is chosen from a list', async () => {
-    await cursorTo('^tikv_servers');
+    await neovim.lua('vim.api.nvim_win_set_cursor(0, { 1, 0 })');
     await answer('Simulate', 'zone', 'zone=z3');
     await neovim.lua('vim.lsp.codelens.run()');
     await told(/zone z3.* · Downtime: /);

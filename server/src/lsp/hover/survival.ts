@@ -1,7 +1,6 @@
 import type { CancellationToken, Position } from 'vscode-languageserver';
-import { toRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
-import { lensSection } from '../lenses/code-lens';
+import { verdictLines } from '../lenses/cluster-row';
 import { survivalOf } from '../lenses/survival';
 import type { Session } from '../session';
 
@@ -12,12 +11,8 @@ export async function survivalHover(
   { line }: Position,
   token: CancellationToken,
 ): Promise<string[]> {
-  const { clusters, lines } = session.documents.read(document);
-  const index = clusters.findIndex((cluster) => {
-    const section = lensSection(cluster, document.path);
-    return section !== undefined && toRange(section.key, lines).start.line === line;
-  });
-  if (index < 0) return [];
-  const survival = await survivalOf(session, document, index, token);
+  const here = verdictLines(session.documents.read(document), document.path).find((one) => one.line === line);
+  if (here === undefined) return [];
+  const survival = await survivalOf(session, document, here.index, token);
   return survival === undefined ? [] : [survival.markdown];
 }

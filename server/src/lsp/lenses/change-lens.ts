@@ -1,6 +1,6 @@
-/** Above each section that differs from the deployed version: how it differs. A click opens the change plan. */
+/** Under the lenses of each section that differs from the deployed version: how it differs. A click opens the change plan. */
 import type { Phrase } from '#core/answers';
-import { asMap, formatIn } from '#core/base';
+import { asMap, formatIn, groupBy } from '#core/base';
 import { findPath, isIn } from '#core/input';
 import { commands, type Deployed } from '../../protocol/requests';
 import { toRange } from '../convert';
@@ -8,7 +8,7 @@ import { deployedName, readToday } from '../documents/deployed';
 import type { OpenDocument, Reading } from '../documents/document';
 import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
-import type { LensDraft } from './lens-line';
+import { type LensRow, linesBetween } from './lens-rows';
 
 /** So long the text must rest before it is compared. */
 const pauseMs = 400;
@@ -25,39 +25,40 @@ interface Comparison {
 const comparisons = new WeakMap<OpenDocument, Comparison>();
 
 /** What the last comparison found, so that no other lens waits for git. */
-export function changeLenses(session: Session, document: OpenDocument, reading: Reading): LensDraft[] {
+export function changeRows(session: Session, document: OpenDocument, reading: Reading): LensRow[] {
   const { phrases = [], deployed = document.deployed } = comparisons.get(document) ?? {};
   const format = formatIn(languageOf(session, document.uri));
-  const lines = phrases.map((phrase) => lineOf(phrase, document, reading));
-  return [...new Set(lines)].flatMap((line) => {
-    if (line === undefined) return [];
-    const own = phrases.filter((_, at) => lines[at] === line).map(({ text }) => text);
+  const placed = phrases.flatMap((phrase) => {
+    const lines = linesOf(phrase, document, reading);
+    return lines === undefined ? [] : [{ lines, text: phrase.text }];
+  });
+  return [...groupBy(placed, ({ lines }) => lines.first).values()].map((own) => {
     const name = deployedName(session, deployed).split('/').at(-1);
+    const texts = own.map(({ text }) => text).join(' · ');
     const count = format(own.length === 1 ? messages.oneChange : messages.changes, { count: own.length });
-    const start = { line, character: 0 };
-    return {
-      range: { start, end: start },
-      titles: [`Δ ${name}: ${own.join(' · ')}`, `Δ ${own.join(' · ')}`, `Δ ${count}`, `Δ ${name}`, 'Δ'],
-      command: { command: commands.compareDeployed, arguments: [document.uri, deployed] },
-    };
+    const titles = [`Δ ${name}: ${texts}`, `Δ ${texts}`, `Δ ${name}: ${count}`, `Δ ${count}`, 'Δ'];
+    const command = { command: commands.compareDeployed, arguments: [document.uri, deployed] };
+    return { lines: own[0].lines, lenses: [{ titles, command }] };
   });
 }
 
 /** What has no section stands at the top; a section in another file has its lens there. */
-function lineOf(
+function linesOf(
   { role, isShared }: Phrase,
-  { file, path }: OpenDocument,
+  document: OpenDocument,
   { clusters, lines }: Reading,
-): number | undefined {
-  const keys = clusters.flatMap(({ sections }) =>
-    sections.flatMap((one) => (one.role === role ? [one.key] : [])),
-  );
+): LensRow['lines'] | undefined {
+  const sections = clusters.flatMap((cluster) => cluster.sections.filter((one) => one.role === role));
   const shared = isShared
-    ? findPath(asMap(file?.parsed.documents[0]?.root), 'server_configs')?.pair.key
+    ? findPath(asMap(document.file?.parsed.documents[0]?.root), 'server_configs')?.pair
     : undefined;
-  const key = shared ?? keys.find((one) => isIn(one, path));
-  if (key === undefined) return keys.length === 0 ? 0 : undefined;
-  return toRange(key, lines).start.line;
+  const own = shared
+    ? { key: shared.key, place: shared }
+    : sections.find(({ key }) => isIn(key, document.path));
+  if (own !== undefined) return linesBetween(toRange(own.key, lines), toRange(own.place, lines));
+  return sections.length === 0
+    ? { first: 0, last: document.positionAt(Number.MAX_SAFE_INTEGER).line }
+    : undefined;
 }
 
 /** Compares when the text rests, and has the client ask for the lenses again if they change. */

@@ -9,7 +9,7 @@ export const lineColumns = 70;
 const separatorColumns = ' | '.length;
 
 /** A lens before it is known how much room it has. */
-export type LensDraft = { readonly range: Range } & (
+export type LensText =
   | {
       /** The same in ever fewer words. A last title that is empty lets the lens go. */
       readonly titles: readonly string[];
@@ -18,8 +18,9 @@ export type LensDraft = { readonly range: Range } & (
       readonly isMinor?: boolean;
     }
   /** Its title comes later. It is told its `room`: at least `columns`, and its share of what the others leave. */
-  | { readonly data: object; readonly columns: number }
-);
+  | { readonly data: object; readonly columns: number };
+
+export type LensDraft = LensText & { readonly range: Range };
 
 /** Gives each lens the longest title that its line has room for. No title is ever cut. */
 export function fitLenses(drafts: readonly LensDraft[]): CodeLens[] {

@@ -13,6 +13,7 @@ import {
   verdictOf,
 } from '#core/model';
 import { inlineMarkdown, sizeSummary, summaryMarkdown } from '#core/present';
+import { openObjectives } from '#core/rules';
 import type { Asked } from './asked';
 import { basisOf } from './basis';
 import { Lately } from './lately';
@@ -76,6 +77,15 @@ export function* plan(
     judgingObjectives(describeCluster(cluster, own), 0, { only: [question] }),
   );
   if (judgement === undefined) return undefined;
+  // The objective holds today, but the finding on its line is about the reserve or about growth.
+  const missed = openObjectives(cluster, own).find(
+    ({ at, status }) => status === 'missed' && at === own.objectives[question]?.at,
+  );
+  if (missed !== undefined && judgement.status === 'met') {
+    const what = `objectives.${missed.objective}`;
+    const outcome = verdictOf([{ what, trouble: trouble('warning', missed.message) }], [], language);
+    return { ...answerOf(outcome, render(missed.message, language)), tab: 'capacity' };
+  }
   const fail = question === 'rto' ? judgement.failure : undefined;
   return {
     ...answerOf(judgedOutcome(judgement, question, language), render(judgement.message, language)),

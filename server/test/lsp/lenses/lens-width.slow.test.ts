@@ -108,8 +108,8 @@ for (const language of ['en', 'zh-cn']) {
         await client.request('regionwise/change', { uri, deployed });
         client.edit(uri, text('today'), text('replace-machine'));
         let lines: string[] = [];
-        while (!lines.some((line) => /….*Δ/.test(line))) {
-          await new Promise((resume) => setTimeout(resume, 500));
+        while (!lines.some((line) => line.startsWith('Δ'))) {
+          await new Promise((resume) => setTimeout(resume, 450));
           lines = await checkedLines(uri);
         }
         client.close(uri);

@@ -66,6 +66,22 @@ describe('language server: the lenses of a plan', () => {
     ]);
   });
 
+  it('have no tick above a finding about the reserve or about growth', async () => {
+    const rows = [
+      ['data: 2.2 TB', /^objectives: ▲ After a failure, .* needs [\d.]+ % of its disk space/],
+      ['data: 1 TB, growth: 200 %/year', /^objectives: ▲ .* in month 12$/],
+      ['data: 1 TB', /^objectives: ✓ /],
+    ] as const;
+    for (const [workload, expected] of rows) {
+      const plan = `workload: { ${workload} }\nobjectives: { survive: host }\nhardware: { tikv: { disk: 1 TB } }\n`;
+      const uri = open(plan, healthy);
+      const [, lens = ''] = await lenses(uri);
+      assert.match(lens, expected);
+      const isMissed = (await client.diagnostics(uri)).some(({ code }) => code === 'plan/objective-missed');
+      assert.equal(isMissed, lens.includes('▲'), workload);
+    }
+  });
+
   it('say it of the data that fares worst', async () => {
     files.set('file:///policies/topology.yaml', sample('policies/topology.yaml'));
     files.set('file:///policies/policies.sql', sample('policies/policies.sql'));

@@ -29,20 +29,22 @@ describe('language server: sizing', () => {
     return found.map(({ range, command }) => `${lines[range.start.line]} ${command?.title ?? '?'}`);
   };
 
-  it('stands above each section, between survival and the way to simulate', async () => {
+  it('stands above each section, below the verdict on the first line', async () => {
     assert.deepEqual(await lenses(uri), [
-      'tikv_servers: ?',
-      'tikv_servers: Needs 3, has 3',
-      'tikv_servers: Simulate…',
+      '# regionwise: version=v8.5.0 ?',
+      '# regionwise: version=v8.5.0 Simulate…',
+      '# regionwise: version=v8.5.0 Report',
       'pd_servers: Needs 3, has 3',
       'tidb_servers: Needs 3, has 3',
+      'tikv_servers: Needs 3, has 3',
     ]);
     const found = await client.ask<CodeLens[]>('textDocument/codeLens', uri);
     assert.deepEqual(
-      found.slice(1, 3).map(({ command }) => [command?.command, command?.arguments]),
+      found.slice(1, 4).map(({ command }) => [command?.command, command?.arguments]),
       [
-        ['regionwise.showReport', [uri, 'capacity']],
         ['regionwise.simulateFailure', [uri]],
+        ['regionwise.showReport', [uri, 'overview']],
+        ['regionwise.showReport', [uri, 'capacity']],
       ],
     );
   });
@@ -60,9 +62,10 @@ describe('language server: sizing', () => {
 
   it('is silent where nothing is known', async () => {
     assert.deepEqual(await lenses(client.open(healthy)), [
-      'tikv_servers: ?',
-      'tikv_servers: Simulate…',
-      'tikv_servers: Create plan…',
+      'server_configs: ?',
+      'server_configs: Simulate…',
+      'server_configs: Report',
+      'server_configs: Create plan…',
     ]);
   });
 

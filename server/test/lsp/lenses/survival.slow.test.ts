@@ -24,11 +24,11 @@ describe('language server: survival', () => {
     );
   const resolve = (lens: CodeLens | undefined) => client.request<CodeLens>('codeLens/resolve', lens ?? {});
 
-  it('stands as a lens above the stores, its text made when it is seen', async () => {
+  it('stands as a lens on the first line, its text made when it is seen', async () => {
     const uri = client.open(healthy);
     const [lens, ...more] = await lenses(uri);
     assert.deepEqual(more, []);
-    assert.equal(lens?.range.start.line, 12);
+    assert.equal(lens?.range.start.line, 0);
     assert.equal(lens?.command, undefined);
     const { command } = await resolve(lens);
     assert.equal(command?.title, '? Zone loss: likely survives');
@@ -40,12 +40,12 @@ describe('language server: survival', () => {
     );
   });
 
-  it('stands above spec.tikv of a TidbCluster', async () => {
+  it('stands on the first line of a TidbCluster', async () => {
     const text = readFileSync('samples/kubernetes/tidb-cluster.yaml', 'utf8');
     const uri = client.open(text, 'tidb-cluster.yaml');
     const [lens, ...more] = await lenses(uri);
     assert.deepEqual(more, []);
-    assert.equal(text.split('\n')[lens?.range.start.line ?? 0], '  tikv:');
+    assert.equal(lens?.range.start.line, 0);
     assert.match((await resolve(lens)).command?.title ?? '', /^\? Zone loss: cannot tell$/);
   });
 
@@ -57,9 +57,9 @@ describe('language server: survival', () => {
     const all = await client.ask<CodeLens[]>('textDocument/codeLens', uri);
     assert.deepEqual(
       all.flatMap(({ command }) => command?.title ?? []),
-      ['Simulate…'],
+      ['Simulate…', 'Report'],
     );
-    const position = client.position(uri, 'tikv_servers');
+    const position = client.position(uri, 'server_configs');
     const hover = await client.ask<Hover>('textDocument/hover', uri, { position });
     assert.match(JSON.stringify(hover.contents), /is a template, and `\{\{ host \}\}` has no value/);
     const played = await client.request<SimulateAnswer>('regionwise/simulate', { uri, fail: 'zone=z1' });
@@ -97,14 +97,14 @@ describe('language server: survival', () => {
     const broken = await lenses(uri);
     assert.deepEqual(
       broken.map(({ range }) => range.start.line),
-      [13],
+      [0],
     );
     assert.equal((await resolve(broken[0])).command?.title, before.command?.title);
   });
 
   it('has the summary in a hover, and how it is calculated', async () => {
     const uri = client.open(healthy);
-    const position = client.position(uri, 'tikv_servers');
+    const position = client.position(uri, 'server_configs');
     const hover = await client.ask<Hover | null>('textDocument/hover', uri, { position });
     const text = JSON.stringify(hover?.contents ?? '');
     assert.match(text, /3 copies of a Region on 6 stores; a quorum is 2/);

@@ -83,10 +83,10 @@ describe('language server: the deployed version', () => {
   });
 
   for (const [name, lenses] of [
-    ['add-stores', ['tikv_servers: Δ adds 3 TiKV in z1/z2/z3', 'tidb_servers: Δ HEAD: adds 1 TiDB']],
+    ['add-stores', ['tidb_servers: Δ HEAD: adds 1 TiDB', '- Δ HEAD: adds 3 TiKV in z1/z2/z3']],
     ['five-replicas', ['server_configs: Δ HEAD: changes replication.max-replicas of PD']],
-    ['upgrade', ['# Δ HEAD: goes from v7.5.6 to v8.5.2']],
-    ['remove-tiflash', ['# Δ HEAD: removes 2 TiFlash in z1/z2']],
+    ['upgrade', ['global: Δ HEAD: goes from v7.5.6 to v8.5.2']],
+    ['remove-tiflash', ['global: Δ HEAD: removes 2 TiFlash in z1/z2']],
   ] as const) {
     it(`${name} has its lenses, and the plan of the command line`, async () => {
       open(sample(name));
@@ -114,14 +114,14 @@ describe('language server: the deployed version', () => {
       readFileSync('samples/operator-v2/stores.yaml', 'utf8').replace('replicas: 7', 'replicas: 9'),
       'operator-v2/stores.yaml',
     );
-    assert.match((await nextLenses()).join(), /^\S+ Δ 1 change$/);
+    assert.match((await nextLenses()).join(), /^\S+ Δ HEAD: adds 2 TiKV in [^,]+$/);
   });
 
   it('may be a meta.yaml, which the lenses then follow', async () => {
     open(sample('today'));
     const lenses = nextLenses();
     assert.match(await told({ kind: 'file', at: uriOf('my shop/meta.yaml') }), /^1 step.* adds 3 TiKV/);
-    assert.deepEqual(await lenses, ['tikv_servers: Δ adds 3 TiKV in z1/z2/z3']);
+    assert.deepEqual(await lenses, ['- Δ meta.yaml: adds 3 TiKV in z1/z2/z3']);
   });
 
   it('may be dumps', async () => {

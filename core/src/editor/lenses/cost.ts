@@ -1,0 +1,40 @@
+/** What the nodes that the files list cost today. `size` prices those that are needed at its horizon instead. */
+
+import { usualHorizon } from '../../answers/size/count-nodes';
+import { machineInputs } from '../../answers/size/machines';
+import { ordersOf } from '../../answers/size/needs';
+import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { printNumber } from '../../base/units/print';
+import { exactly } from '../../base/units/quantity';
+import type { Sheet } from '../../engines/formula/sheet';
+import type { Cluster } from '../../input/cluster/cluster';
+import type { Plan } from '../../input/formats/plan/plan';
+import { type Description, describeCluster } from '../../model/description/describe';
+import { sources } from '../../model/sizing/assumptions';
+import { value } from '../../model/sizing/given';
+import { isDisaggregated } from '../../model/sizing/subject';
+
+const messages = {
+  cost: { en: '{usd} USD a month', 'zh-cn': '每月 {usd} 美元' },
+  short: { en: '{usd} USD/mo', 'zh-cn': '{usd} 美元/月' },
+} satisfies Record<string, Template>;
+
+/** Machines, S3 and traffic in a month, in ever fewer words. Undefined where a machine has no price. */
+export function costLens(cluster: Cluster, plan: Plan | undefined, language: Language): string[] | undefined {
+  if (!plan?.prices.nodes.size) return undefined;
+  const usd = pricedSheet(describeCluster(cluster, plan)).value('total_cost')?.mid;
+  if (usd === undefined) return undefined;
+  const format = formatIn(language);
+  return [messages.cost, messages.short].map((words) => format(words, { usd: printNumber(usd) }));
+}
+
+function pricedSheet(described: Description): Sheet {
+  const { subject, sheet } = described.demand;
+  const listed = ordersOf(described, usualHorizon).map((order) => ({
+    ...order,
+    count: exactly(order.present),
+    add: [],
+  }));
+  const objects = isDisaggregated(subject.cluster) ? (sheet.value('tiflash_storage')?.mid ?? 0) : 0;
+  return sheet.with([...machineInputs(subject, listed), ['object_bytes', value(objects, sources.plan)]]);
+}
