@@ -1,6 +1,7 @@
 /** Every formula of the sizing, by profile. */
 import { compute, physicalCompute, textbookCompute } from './catalogue/compute';
 import { cost } from './catalogue/cost';
+import { diskInputs, disks, physicalDisks, textbookDisks } from './catalogue/disks';
 import { failures } from './catalogue/failures';
 import { hotData, hotDataInputs } from './catalogue/hot-data';
 import { inputs } from './catalogue/inputs';
@@ -20,6 +21,7 @@ export const profiles: readonly Profile[] = ['textbook', 'physical'];
 
 const shared = [
   ...storage,
+  ...disks,
   ...regions,
   ...compute,
   ...nodes,
@@ -33,8 +35,8 @@ const shared = [
 ];
 
 export const formulasOf: Readonly<Record<Profile, readonly Formula[]>> = {
-  textbook: [...shared, ...textbookStorage, ...textbookCompute],
-  physical: [...shared, ...physicalStorage, ...physicalCompute],
+  textbook: [...shared, ...textbookStorage, ...textbookDisks, ...textbookCompute],
+  physical: [...shared, ...physicalStorage, ...physicalDisks, ...physicalCompute],
 };
 
 export const allInputs: ReadonlyMap<string, Input> = new Map([
@@ -42,6 +44,7 @@ export const allInputs: ReadonlyMap<string, Input> = new Map([
   ...[
     ...memoryInputs,
     ...engineInputs,
+    ...diskInputs,
     ...regionInputs,
     ...trafficInputs,
     ...tiflashInputs,

@@ -6,6 +6,7 @@ import { sum } from '../../base/collections/sum';
 import type { Interval } from '../../base/units/quantity';
 import type { Description } from '../description/describe';
 import type { Budget } from '../results/budget';
+import { spaceBudgetsOf } from './disk/space';
 import { memoryBudgetsOf } from './memory/loaded';
 import type { OwnBudget } from './own-budget';
 
@@ -13,7 +14,10 @@ const byMonth = remembered((_: Description) => new Map<number, readonly OwnBudge
 
 /** The budgets of the nodes that are there, `month` months from now: memory first, each kind in the order of the file. */
 export function budgetsOf(described: Description, month: number): readonly OwnBudget[] {
-  return cached(byMonth(described), month, () => [...memoryBudgetsOf(described, month)]);
+  return cached(byMonth(described), month, () => [
+    ...memoryBudgetsOf(described, month),
+    ...spaceBudgetsOf(described, month),
+  ]);
 }
 
 /** Budgets with equal figures together, in the order of their first. */

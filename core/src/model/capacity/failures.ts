@@ -67,7 +67,7 @@ function oneOfEach<Item>(items: readonly Item[], kindOf: (item: Item) => string)
 }
 
 /** The kind of a machine, together with the contents of each domain around it. */
-function kindsInDomain(groups: readonly Group[]): (group: Group) => string {
+export function kindsInDomain(groups: readonly Group[]): (group: Group) => string {
   const kinds = new Map(groups.map((group) => [group, group.kind]));
   const numbers = new Map<string, number>();
   const visit = (inside: readonly Group[], depth: number) => {

@@ -37,7 +37,8 @@ export interface Capacity {
 /** Where the data is with all nodes up. */
 export const allUp = remembered((fleet: Fleet) => situationOf(fleet.rules, coarsened(fleet).groups, false));
 
-const afterFailures = remembered((fleet: Fleet) =>
+/** Where the data is after each kind of failure, once PD has rebuilt what it can. */
+export const afterFailures = remembered((fleet: Fleet) =>
   singleFailures(coarsened(fleet)).map((failure) => ({
     ...failure,
     situation: situationOf(fleet.rules, failure.survivors, true),

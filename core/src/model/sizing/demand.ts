@@ -134,9 +134,6 @@ function dataWorks(source: Source): Work[] {
     sheet,
     subject: { stores, replicas, copies, measured },
   } = source;
-  const all = sheet.value('storage_provisioned');
-  const log = sheet.value('raft_log') ?? exactly(0);
-  const data = (end: End) => Math.max(0, (all?.[end] ?? 0) - log[end] * stores);
   // Measurements are of the copies that exist. The formulas count all that the rules ask for.
   const peers = {
     grows: 'data',
@@ -146,25 +143,11 @@ function dataWorks(source: Source): Work[] {
     copies: measured.peers === undefined ? replicas : copies,
   } as const;
   return [
-    ...work(
-      source,
-      'tikv',
-      'disk-space',
-      {
-        get low() {
-          return data('low');
-        },
-        mid: data('mid'),
-        get high() {
-          return data('high');
-        },
-      },
-      {
-        ...diskSpace(sheet, 'store_disk'),
-        perNode: log,
-        copies: measured.usedBytes === undefined ? replicas : copies,
-      },
-    ),
+    ...work(source, 'tikv', 'disk-space', sheet.value('stored_copies'), {
+      ...diskSpace(sheet, 'store_disk'),
+      perNode: sheet.value('raft_log') ?? exactly(0),
+      copies: measured.usedBytes === undefined ? replicas : copies,
+    }),
     ...work(source, 'tikv', 'regions', sheet.value('peers_per_store'), {
       ...peers,
       usual: sheet.value('peers_most')?.mid,

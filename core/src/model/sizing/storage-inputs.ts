@@ -1,6 +1,7 @@
 /** What the formulas of storage take from the topology and the plan. */
 
 import { sum } from '../../base/collections/sum';
+import type { Role } from '../../base/facts/roles';
 import { message, type Template } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { instanceSettings } from '../../input/config/instance-settings';
@@ -23,6 +24,9 @@ const messages = {
 export function storageInputs(subject: Subject): Inputs {
   const { diskIops, diskBytesPerSecond } = subject.shapes.tikv;
   const engine = engineOf(subject);
+  const { cluster } = subject;
+  const countOf = (roles: readonly Role[]) =>
+    cluster.instances.filter(({ role }) => roles.includes(role)).length;
   const rows: readonly (readonly [string, number | undefined, Template])[] = [
     ['block_caches', subject.blockCacheBytes, sources.topology],
     ['tikv_disk_iops', diskIops, sources.plan],
@@ -34,6 +38,9 @@ export function storageInputs(subject: Subject): Inputs {
     ['codec_loss', engine.codecLoss, messages.settings],
     ['purge_setting', engine.purgeBytes, messages.settings],
     ['compute_caches', computeCaches(subject), sources.topology],
+    ['write_nodes', instancesOf(cluster, 'tiflash-write').length, sources.topology],
+    ['changefeed_nodes', countOf(['ticdc']), sources.topology],
+    ['monitored_processes', countOf(['pd', 'tidb', 'tikv', 'tiflash', 'ticdc', 'tiproxy']), sources.topology],
     ['disk_write_speed', writeSpeed(diskBytesPerSecond, diskIops), sources.plan],
   ];
   return {

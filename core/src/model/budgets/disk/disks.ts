@@ -1,0 +1,46 @@
+/** Which instances write to which disk, and how large it is. */
+
+import { groupBy } from '../../../base/collections/maps';
+import { remembered } from '../../../base/collections/remembered';
+import { sum } from '../../../base/collections/sum';
+import type { Role } from '../../../base/facts/roles';
+import type { Instance } from '../../../input/cluster/cluster';
+import type { Description } from '../../description/describe';
+
+export interface Disk {
+  /** In the order of the file. */
+  readonly instances: readonly [Instance, ...Instance[]];
+  /** Undefined where no file gives it. */
+  readonly totalBytes: number | undefined;
+}
+
+const writers: readonly Role[] = ['tikv', 'tiflash', 'tidb', 'pd', 'ticdc', 'monitoring'];
+
+/** Two instances of a machine share a disk where the plan names the same one for both, or where a dump shows it. */
+export const usedDisks = remembered(({ stores, demand }: Description): Disk[] => {
+  const instances = demand.subject.cluster.instances.filter(({ role }) => writers.includes(role));
+  const storeOf = new Map(stores.map((store) => [store.node.id, store]));
+  const onMachine = groupBy(instances, ({ host, id }) => host?.value ?? id);
+  const diskOf = (instance: Instance) => {
+    const same = (onMachine.get(instance.host?.value ?? instance.id) ?? []).filter((other) =>
+      isOnePlannedDisk(instance, other),
+    );
+    const [store] = [instance, ...same].flatMap(({ id }) => storeOf.get(id) ?? []);
+    return store?.disk ?? same[0] ?? instance;
+  };
+  return [...groupBy(instances, diskOf).values()].map((own) => {
+    const [store] = own.flatMap(({ id }) => storeOf.get(id) ?? []);
+    // The plan divides a disk among TiKV and TiFlash, and tells all others the whole.
+    const ofCaches = sum(own.map((one) => (one.tiflashMode === 'compute' ? statedBytes(one) : 0)));
+    const divided = (store?.store.capacityBytes ?? 0) + ofCaches;
+    return { instances: own, totalBytes: divided || statedBytes(own[0]) || undefined };
+  });
+});
+
+function statedBytes({ resources }: Instance): number {
+  return resources.diskBytes?.value ?? 0;
+}
+
+function isOnePlannedDisk({ resources: { diskBytes } }: Instance, other: Instance): boolean {
+  return diskBytes?.origin === 'plan' && diskBytes.at === other.resources.diskBytes?.at;
+}

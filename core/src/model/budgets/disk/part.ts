@@ -1,0 +1,46 @@
+/** A part of a disk's budget, with what `--explain` needs to derive it. */
+
+import type { Template } from '../../../base/messages/message';
+import type { Interval } from '../../../base/units/quantity';
+import type { Sheet } from '../../../engines/formula/sheet';
+import type { DiskPartName } from '../../results/budget';
+import type { End } from '../../sizing/growing';
+
+/** A number that follows from the cluster, and not from a formula. */
+export interface Factor {
+  readonly name: string;
+  readonly title: Template;
+  readonly value: number;
+  readonly unit: 'B' | 'factor' | 'share';
+  readonly source: Template;
+}
+
+export interface DiskPart {
+  readonly name: DiskPartName;
+  readonly bytes: Interval;
+  /** In the names of formulas of `sheet`, of `factors` and of the other parts. */
+  readonly expression: string;
+  readonly sheet: Sheet;
+  readonly factors: readonly Factor[];
+}
+
+/** Whole bytes. The ends need samples of the formulas, so they are worked out when they are read. */
+export function bytesBy(at: (end: End) => number): Interval {
+  const mid = Math.round(at('mid'));
+  return {
+    get low() {
+      return Math.min(mid, Math.round(at('low')));
+    },
+    mid,
+    get high() {
+      return Math.max(mid, Math.round(at('high')));
+    },
+  };
+}
+
+/** The part that is one formula of the sheet. Nothing where that has no value. */
+export function formulaPart(name: DiskPartName, sheet: Sheet, formula: string): DiskPart[] {
+  const value = sheet.value(formula);
+  if (value === undefined) return [];
+  return [{ name, bytes: bytesBy((end) => value[end]), expression: formula, sheet, factors: [] }];
+}

@@ -1,0 +1,128 @@
+/** The space budget of each disk, and of TiFlash's bucket on S3. */
+
+import { sum } from '../../../base/collections/sum';
+import type { Template } from '../../../base/messages/message';
+import { derived } from '../../../engines/formula/formula';
+import type { Sheet } from '../../../engines/formula/sheet';
+import type { Instance } from '../../../input/cluster/cluster';
+import { instanceSettings } from '../../../input/config/instance-settings';
+import { isBeyond } from '../../capacity/usage';
+import type { Description } from '../../description/describe';
+import { holdsRegions } from '../../description/stores';
+import { sources } from '../../sizing/assumptions';
+import { instancesOf } from '../../sizing/components';
+import type { End } from '../../sizing/growing';
+import { componentsOf, type OwnBudget } from '../own-budget';
+import { bucketParts } from './copies';
+import { type Disk, usedDisks } from './disks';
+import { partsReader } from './instance-parts';
+import { bytesBy, type DiskPart } from './part';
+
+export interface SpaceBudget extends OwnBudget {
+  readonly parts: readonly (DiskPart & { readonly of?: string })[];
+  /** The smallest disk that would do, with its reserve and with room for a repair. Bytes; 0 where the need is not known. */
+  readonly leastBytes: number;
+}
+
+const titles = {
+  disk: { en: 'Disk', 'zh-cn': '磁盘容量' },
+  others: { en: 'All other parts', 'zh-cn': '其余各部分之和' },
+} as const satisfies Readonly<Record<string, Template>>;
+
+/** In `month`: the disks in the order of the file, then the buckets. */
+export function spaceBudgetsOf(cluster: Description, month: number): SpaceBudget[] {
+  const partsOf = partsReader(cluster, month);
+  return [
+    ...usedDisks(cluster).flatMap((disk) => diskBudget(cluster, disk, partsOf)),
+    ...buckets(cluster, month),
+  ];
+}
+
+function diskBudget(
+  { demand: { sheet, subject } }: Description,
+  { instances, totalBytes }: Disk,
+  partsOf: (instance: Instance) => readonly DiskPart[],
+): SpaceBudget[] {
+  const isTextbook = subject.plan?.profile?.value === 'textbook';
+  const all = instances.flatMap((instance) =>
+    partsOf(instance).map((part) => ({ ...part, of: instance.id })),
+  );
+  // The text counts only its own factors.
+  const taken = all.filter(({ name }) => !isTextbook || name !== 'repair');
+  const stores = instances.filter(holdsRegions);
+  if (isTextbook && all.length === 0 && stores.every(({ tiflashMode }) => tiflashMode === 'write')) return [];
+  const isKnown = all.length > 0 && stores.every((store) => partsOf(store).length > 0);
+  // Only the disks of stores have a line beyond which PD places nothing.
+  const usable = stores.length > 0 ? (sheet.value('usable_share')?.mid ?? 1) : 1;
+  const hasReserve = isKnown && stores.length > 0 && (totalBytes !== undefined || usable > 0);
+  const parts = hasReserve ? [...taken, reserveOf(sheet, usable, totalBytes, taken)] : taken;
+  const isFull = totalBytes !== undefined && isBeyond(bytesIn(taken, 'mid') / totalBytes, usable);
+  return [
+    {
+      resource: 'disk',
+      scope: instances[0].id,
+      instances,
+      components: componentsOf(instances),
+      totalBytes: totalBytes ?? null,
+      limitBytes: null,
+      neededBytes: bytesBy((end) => bytesIn(parts, end)),
+      leastBytes: isKnown && usable > 0 ? Math.ceil(bytesIn(all, 'mid') / usable) : 0,
+      status: isFull ? 'failed' : isKnown && totalBytes !== undefined ? 'ok' : 'unknown',
+      parts,
+    },
+  ];
+}
+
+/** The large parts all follow the amount of data and its compression, so their ends add up. */
+function bytesIn(parts: readonly DiskPart[], end: End): number {
+  return sum(parts.map(({ bytes }) => bytes[end]));
+}
+
+/** The headroom. Of an unknown disk, that of the smallest one which holds the other parts. */
+function reserveOf(
+  sheet: Sheet,
+  usable: number,
+  totalBytes: number | undefined,
+  others: readonly DiskPart[],
+): DiskPart {
+  if (totalBytes !== undefined)
+    return {
+      name: 'reserve',
+      bytes: bytesBy(() => totalBytes * (1 - usable)),
+      expression: 'disk * (1 - usable_share)',
+      sheet,
+      factors: [{ name: 'disk', title: titles.disk, value: totalBytes, unit: 'B', source: sources.topology }],
+    };
+  const value = bytesIn(others, 'mid');
+  return {
+    name: 'reserve',
+    bytes: bytesBy((end) => bytesIn(others, end) * (1 / usable - 1)),
+    expression: 'other_parts * (1 / usable_share - 1)',
+    sheet,
+    factors: [{ name: 'other_parts', title: titles.others, value, unit: 'B', source: derived }],
+  };
+}
+
+/** All Write Nodes of a cluster must name one bucket, so the first stands for all. It has no size to exceed. */
+function buckets({ demand }: Description, month: number): SpaceBudget[] {
+  const { cluster } = demand.subject;
+  const instances = instancesOf(cluster, 'tiflash-write');
+  if (instances.length === 0) return [];
+  const settingsOf = instanceSettings(cluster, 'tiflash');
+  const [bucket = 's3'] = instances.flatMap((one) => settingsOf(one).stated('storage.s3.bucket') || []);
+  const parts = bucketParts(demand, month).filter(({ bytes }) => bytes.mid > 0);
+  return [
+    {
+      resource: 's3',
+      scope: bucket,
+      instances,
+      components: componentsOf(instances),
+      totalBytes: null,
+      limitBytes: null,
+      neededBytes: bytesBy((end) => bytesIn(parts, end)),
+      leastBytes: 0,
+      status: 'ok',
+      parts,
+    },
+  ];
+}
