@@ -67,17 +67,13 @@ describe('language server: one cluster in several files', () => {
       return lines !== undefined && test(lines) ? lines : undefined;
     });
 
-  it('has its verdict in the file of the stores, wherever PD is described', async () => {
+  it('has its verdict on the first line of each of its files', async () => {
     files.set(at('pd.yaml'), base);
-    const uri = client.openAt(at('stores.yaml'), group('TiKVGroup', 'kv', 3, '1Ti'));
-    const [survives, simulate, plan, ...more] = await titles(uri);
-    assert.match(survives ?? '', /^0 ✓ Survives any one Pod/);
-    assert.equal(simulate, '0 Simulate…');
-    assert.equal(plan, '2 Create plan…');
-    assert.deepEqual(more, []);
-    // The same of the other file: there is no store in it.
-    const pd = client.openAt(at('pd.yaml'), base);
-    assert.ok((await titles(pd)).every((title) => title.startsWith('7 ')));
+    const firstLine = async (uri: string) => (await titles(uri)).filter((title) => title.startsWith('0 '));
+    const ofStores = await firstLine(client.openAt(at('stores.yaml'), group('TiKVGroup', 'kv', 3, '1Ti')));
+    assert.match(ofStores.join(), /^0 ✓ Survives any one Pod,0 Simulate…,0 Report,0 [^,]+…$/);
+    const [verdict] = await firstLine(client.openAt(at('pd.yaml'), base));
+    assert.equal(verdict, ofStores[0]);
   });
 
   it('is checked as a whole, as the command line does with the folder', async () => {
