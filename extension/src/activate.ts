@@ -15,6 +15,7 @@ import { restartServer } from './commands/restartServer';
 import { runScenario } from './commands/runScenario';
 import { showReport } from './commands/showReport';
 import { simulateFailure } from './commands/simulateFailure';
+import { sizeCluster } from './commands/sizeCluster';
 import { Outcomes } from './outcomes';
 import { ScenarioTests } from './scenario-tests';
 import { simulate } from './simulate';
@@ -59,8 +60,11 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     editorCommands.registerCommand(commands.compareDeployed, (uri: unknown, deployed: unknown) =>
       compareDeployed(session, changes, status.atHand(uri), deployed),
     ),
-    editorCommands.registerCommand(commands.createPlan, (uri: unknown, key: unknown) =>
-      createPlan(session, status.atHand(uri), key),
+    editorCommands.registerCommand(commands.sizeCluster, (uri: unknown, key: unknown) =>
+      sizeCluster(session, status.atHand(uri), key),
+    ),
+    editorCommands.registerCommand(commands.createPlan, (uri: unknown) =>
+      createPlan(session, status.atHand(uri)),
     ),
     editorCommands.registerCommand(commands.newScenario, (uri: unknown) =>
       newScenario(session, status.atHand(uri)),

@@ -1,17 +1,57 @@
+/** Asks the questions of the language server, one after the other. */
 import { l10n, QuickInputButtons, type QuickPickItem, window } from 'vscode';
 import type { TopologyQuestion } from '../../server/src/protocol/requests';
 
 /** The reader wants the question before. */
-export const goBack = Symbol('back');
+const goBack = Symbol('back');
 
 interface Answer extends QuickPickItem {
   readonly value: string;
+  /** It was typed, and the server refuses it. */
+  readonly isRefused?: boolean;
+}
+
+type Asking = { readonly question: TopologyQuestion };
+
+/**
+ * Asks until `next` has no more questions, and returns what it has then. Nothing where the reader gives up. `drafts` keeps
+ * what was last chosen or typed for each question, and a question that comes again starts with it.
+ */
+export async function askAll<Last extends object>(
+  next: (answers: Readonly<Record<string, string>>) => Promise<Asking | Last>,
+  drafts = new Map<string, string>(),
+): Promise<Last | undefined> {
+  const given: [id: string, value: string][] = [];
+  for (;;) {
+    const step = await next(Object.fromEntries(given));
+    if (!isAsking(step)) return step;
+    const { id } = step.question;
+    // An answer that cannot be taken is asked for again.
+    const at = given.findIndex(([other]) => other === id);
+    if (at >= 0) given.splice(at);
+    const value = await askQuestion(step.question, drafts, async (typed) => {
+      const tried = await next({ ...Object.fromEntries(given), [id]: typed });
+      return isAsking(tried) && tried.question.id === id ? tried.question.problem : undefined;
+    });
+    if (value === undefined) return undefined;
+    if (value === goBack) given.pop();
+    else given.push([id, value]);
+  }
+}
+
+function isAsking(step: object): step is Asking {
+  return 'question' in step;
 }
 
 /** Lets the reader choose, or type where that is allowed. Nothing where they give up. */
-export function askQuestion(question: TopologyQuestion): Promise<string | typeof goBack | undefined> {
-  const { title, choices, suggested, hint, step, steps } = question;
+function askQuestion(
+  { id, title, choices, suggested, hint, problem, step, steps }: TopologyQuestion,
+  drafts: Map<string, string>,
+  problemOf: (typed: string) => Promise<string | undefined>,
+): Promise<string | typeof goBack | undefined> {
   const items = choices.map(({ value, label, detail }): Answer => ({ value, label, description: detail }));
+  const draft = drafts.get(id) ?? suggested;
+  const chosen = items.filter(({ value }) => value === draft);
   const pick = window.createQuickPick<Answer>();
   pick.title = title;
   pick.placeholder = hint;
@@ -20,21 +60,48 @@ export function askQuestion(question: TopologyQuestion): Promise<string | typeof
   pick.ignoreFocusOut = true;
   pick.buttons = step > 1 ? [QuickInputButtons.Back] : [];
   pick.items = items;
-  pick.activeItems = items.filter(({ value }) => value === suggested);
+  pick.activeItems = chosen;
+  if (problem !== undefined && (chosen.length > 0 || hint === undefined))
+    void window.showWarningMessage(problem);
+
+  let isOpen = true;
+  const showTyped = async (text: string) => {
+    const typed = text.trim();
+    if (typed === '') drafts.delete(id);
+    else drafts.set(id, typed);
+    if (typed === '' || items.some(({ label }) => label === typed)) {
+      pick.items = items;
+      return;
+    }
+    const item = { value: typed, label: typed, alwaysShow: true };
+    pick.items = [{ ...item, description: l10n.t('as typed') }, ...items];
+    const detail = await problemOf(typed).catch(() => undefined);
+    if (detail !== undefined && isOpen && pick.value === text)
+      pick.items = [{ ...item, detail: `$(error) ${detail}`, isRefused: true }, ...items];
+  };
+  if (hint !== undefined) {
+    pick.onDidChangeValue(showTyped);
+    if (chosen.length === 0 && drafts.has(id)) {
+      pick.value = draft;
+      void showTyped(draft);
+    }
+  }
+
   return new Promise((resolve) => {
     const end = (answer: string | typeof goBack | undefined) => {
+      if (typeof answer === 'string') drafts.set(id, answer);
+      isOpen = false;
       resolve(answer);
       pick.dispose();
     };
-    pick.onDidChangeValue((typed) => {
-      if (hint === undefined) return;
-      const own = typed.trim();
-      const isNew = own !== '' && !items.some(({ label }) => label === own);
-      const typedItem = { value: own, label: own, description: l10n.t('as typed'), alwaysShow: true };
-      pick.items = isNew ? [typedItem, ...items] : items;
-    });
     pick.onDidTriggerButton(() => end(goBack));
-    pick.onDidAccept(() => end(pick.activeItems[0]?.value));
+    pick.onDidAccept(() => {
+      const [active] = pick.activeItems;
+      const typed = hint === undefined ? '' : pick.value.trim();
+      // The list may lag behind a fast typist, so the box counts unless a choice is active.
+      if (active !== undefined && items.includes(active)) end(active.value);
+      else if (typed !== '' && !(active?.isRefused && active.value === typed)) end(typed);
+    });
     pick.onDidHide(() => end(undefined));
     pick.show();
   });

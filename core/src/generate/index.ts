@@ -1,6 +1,6 @@
 /**
  * Writes the files of a cluster: from a workload (`design`), from a few answers (`new`), or from a running cluster
- * (`import`).
+ * (`import`). `plan` asks for what the plan of a cluster lacks.
  */
 
 export { costMessage } from './design/attempt';
@@ -25,3 +25,4 @@ export {
   tableNames,
   writeTitles,
 } from './new/write-drafts';
+export { askPlan, missingSizingKeys, type SizingKey } from './plan/ask';

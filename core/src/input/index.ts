@@ -11,7 +11,7 @@ export type { Origin, Sourced } from './cluster/source';
 export { configHelp } from './config/help';
 export { findPath } from './formats/keys';
 export { contentOf, type DumpKind, jsonStart } from './formats/pd/kind';
-export { withPlanKey } from './formats/plan/edit';
+export { isBrokenPlan, withPlanKey } from './formats/plan/edit';
 export { type JudgedObjective, judgedObjectives } from './formats/plan/judged-objectives';
 export { builtInCatalogues } from './formats/plan/keys/catalogue';
 export type { Plan } from './formats/plan/plan';

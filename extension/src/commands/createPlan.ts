@@ -3,12 +3,11 @@ import { type NewPlanAnswer, newPlanRequest } from '../../../server/src/protocol
 import type { Session } from '../client';
 import { uriArgument } from '../documents';
 
-/** Opens the plan of a topology, after creating it if there is none. The cursor goes to `key`, which is added if it is missing. */
-export async function createPlan(session: Session, argument: unknown, key?: unknown): Promise<void> {
+/** Opens the plan of a topology, after creating it if there is none. */
+export async function createPlan(session: Session, argument: unknown): Promise<void> {
   const uri = uriArgument(argument) ?? window.activeTextEditor?.document.uri;
   if (uri !== undefined) await workspace.openTextDocument(uri);
-  const plan =
-    uri && (await session.request<NewPlanAnswer | null>(newPlanRequest, { uri: uri.toString(), key }));
+  const plan = uri && (await session.request<NewPlanAnswer | null>(newPlanRequest, { uri: uri.toString() }));
   if (!plan) {
     await window.showInformationMessage(l10n.t('Open and save a topology first, then create its plan.'));
     return;
@@ -23,16 +22,7 @@ export async function createPlan(session: Session, argument: unknown, key?: unkn
     }
   }
   const document = await workspace.openTextDocument(target);
-  const { focus } = plan;
-  // VS Code keeps a byte order mark out of the document.
-  const text = focus?.text.replace(/^\ufeff/, '');
-  if (text !== undefined && text !== document.getText()) {
-    const edit = new WorkspaceEdit();
-    edit.replace(target, new Range(0, 0, document.lineCount, 0), text);
-    await workspace.applyEdit(edit);
-  }
-  const offset = focus && document.getText().length - (focus.text.length - focus.offset);
-  const cursor = document.positionAt(offset ?? plan.text?.indexOf('# data:') ?? 0);
+  const cursor = document.positionAt(plan.text?.indexOf('# data:') ?? 0);
   const selection = new Range(cursor, cursor);
   await window.showTextDocument(document, { selection, preview: false });
 }

@@ -21,7 +21,7 @@ import {
   newTopologyRequest,
 } from '../../../server/src/protocol/requests';
 import { chooseDesign } from '../../webview/design-panel';
-import { askQuestion, goBack } from '../ask-question';
+import { askAll } from '../ask-question';
 import type { Session } from '../client';
 import { detect } from '../detect';
 import { uriArgument } from '../documents';
@@ -57,7 +57,9 @@ async function begin(
   params: Partial<NewTopologyParams>,
   place: Destination,
 ): Promise<void> {
-  const last = await askAll(session, params);
+  const last = await askAll<Exclude<WizardAnswer, { question: unknown }>>((answers) =>
+    session.request<WizardAnswer>(newTopologyRequest, { ...params, design: true, answers }),
+  );
   const files = last && ('files' in last ? last.files : await designFiles(session, last.wish, place));
   const [topology, ...others] = files ?? [];
   if (topology === undefined) return;
@@ -69,25 +71,6 @@ async function begin(
   const fills =
     empty !== undefined && isEmpty(empty) && (empty.isUntitled || topology.name === savedName(empty));
   await show(fills ? await fill(empty, topology) : await createFile(topology, place.folder));
-}
-
-/** Asks until there are files or a wish; nothing where the reader gives up. */
-async function askAll(session: Session, params: Partial<NewTopologyParams>) {
-  const given: [id: string, value: string][] = [];
-  for (;;) {
-    const asked: NewTopologyParams = { ...params, design: true, answers: Object.fromEntries(given) };
-    const next = await session.request<WizardAnswer>(newTopologyRequest, asked);
-    if (!('question' in next)) return next;
-    const { question } = next;
-    // An answer that cannot be taken is asked for again.
-    const at = given.findIndex(([id]) => id === question.id);
-    if (at >= 0) given.splice(at);
-    if (question.problem !== undefined) void window.showWarningMessage(question.problem);
-    const value = await askQuestion(question);
-    if (value === undefined) return undefined;
-    if (value === goBack) given.pop();
-    else given.push([question.id, value]);
-  }
 }
 
 async function designFiles(session: Session, wish: DesignParams, { folder, empty }: Destination) {

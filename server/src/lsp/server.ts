@@ -10,6 +10,7 @@ import type {
 } from 'vscode-languageserver';
 import { type DesignAnswer, designRequest, type WizardAnswer } from '../protocol/design';
 import { type ImportAnswer, importRequest } from '../protocol/import';
+import { type PlanQuestionsAnswer, planQuestionsRequest } from '../protocol/plan-questions';
 import {
   type ChangeAnswer,
   changeRequest,
@@ -70,6 +71,7 @@ import { importText } from './requests/import';
 import { newPlan } from './requests/new-plan';
 import { newScenario } from './requests/new-scenario';
 import { newTopology } from './requests/new-topology';
+import { planQuestions } from './requests/plan-questions';
 import { report } from './requests/report';
 import { scenarioChoices } from './requests/scenario-choices';
 import { simulateFailure } from './requests/simulate';
@@ -203,6 +205,10 @@ function answer(session: Session): void {
     by(newScenarioRequest, (): NewScenarioAnswer => ({ drafts: [] }), newScenario),
   );
   connection.onRequest(newPlanRequest, by(newPlanRequest, nothing, newPlan));
+  connection.onRequest<PlanQuestionsAnswer | null, void>(
+    planQuestionsRequest,
+    by(planQuestionsRequest, nothing, planQuestions),
+  );
   connection.onRequest<SimulateAnswer | null, void>(
     simulateRequest,
     by(simulateRequest, nothing, simulateFailure),

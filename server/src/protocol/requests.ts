@@ -360,6 +360,8 @@ export const commands = {
   simulateFailure: 'regionwise.simulateFailure',
   /** `[uri: string]` of a scenario, which is played; or of a topology, for which the reader chooses one. */
   playScenario: 'regionwise.playScenario',
+  /** `[uri: string, key: string]`; with the second, only that key of the plan is asked for. */
+  sizeCluster: 'regionwise.sizeCluster',
   /** `[uri: string]`; without it, the document of the active editor. */
   createPlan: 'regionwise.createPlan',
   /** `[uri: string]` of an empty document to be filled; without it, new files are made. */

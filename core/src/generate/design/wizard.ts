@@ -1,14 +1,15 @@
 /** The questions that lead from a workload to a plan for `design`. */
 
 import type { Message } from '../../base/messages/message';
-import { doubleQuoted } from '../../base/text/edit/render';
-import { parseFile } from '../../base/text/parse';
-import { readPlan } from '../../input/formats/plan/read';
+import { quantityText } from '../../input/formats/plan/edit';
+import { firstPlanError } from '../../input/formats/plan/first-error';
 import { readData, readPlatform } from '../new/answers';
 import { beginCluster, type NewFiles, type StarterOptions } from '../new/begin';
 import { choice, type Question, type QuestionRow, toQuestion } from '../new/question';
 import { questions } from '../new/questions';
 import type { Platform } from '../new/wishes';
+import { unknown } from '../plan/question';
+import { growthQuestion, growthText, qpsQuestion } from '../plan/workload';
 import { type PlanChanges, planLines } from './plan-lines';
 
 export type WizardStep =
@@ -42,7 +43,7 @@ const dataRow: Row = {
       { en: 'lay the cluster out on them', 'zh-cn': '直接在这些机器上布置集群' },
     ),
   ],
-  changes: (answer) => ({ 'workload.data': scalar(answer) }),
+  changes: (answer) => ({ 'workload.data': quantityText(answer) }),
   problem: (answer) => problemOf(readData(answer)),
 };
 
@@ -50,33 +51,14 @@ const rows: readonly Row[] = [
   platformRow,
   dataRow,
   {
-    id: 'workload.qps',
-    title: { en: 'How many QPS at the peak?', 'zh-cn': '峰值 QPS 是多少？' },
-    choices: [
-      ...['2k', '10k', '40k', '200k'].map((qps) => choice(qps)),
-      choice(
-        'unknown',
-        { en: 'I do not know', 'zh-cn': '不确定' },
-        { en: 'only the data decides the counts', 'zh-cn': '节点数仅由数据量决定' },
-      ),
-    ],
-    suggested: '10k',
-    hint: { en: 'Choose, or type another number: 25k', 'zh-cn': '选择，或输入其他数值：25k' },
-    changes: (answer) => (answer === 'unknown' ? {} : { 'workload.qps': scalar(answer) }),
+    ...qpsQuestion,
+    changes: (answer) => (answer === unknown ? {} : { 'workload.qps': quantityText(answer) }),
   },
   {
-    id: 'workload.growth',
+    ...growthQuestion,
     title: { en: 'How fast do the data and the QPS grow?', 'zh-cn': '数据量和 QPS 增长多快？' },
-    choices: [
-      choice('0 %/year', { en: 'No growth', 'zh-cn': '不增长' }),
-      ...[20, 50, 100].map((share) =>
-        choice(`${share} %/year`, { en: `${share} % a year`, 'zh-cn': `每年 ${share} %` }),
-      ),
-    ],
-    suggested: '20 %/year',
-    hint: { en: 'Choose, or type another share a year: 30 %', 'zh-cn': '选择，或输入其他年增长率：30 %' },
     changes: (answer) => {
-      const growth = scalar(answer.replace(/^([\d.]+)\s*%?$/, '$1 %/year'));
+      const growth = growthText(answer);
       return { 'workload.growth': growth, 'workload.qpsGrowth': growth };
     },
   },
@@ -97,7 +79,7 @@ const rows: readonly Row[] = [
       ),
     ],
     suggested: 'zone',
-    changes: (answer) => ({ 'objectives.survive': scalar(answer) }),
+    changes: (answer) => ({ 'objectives.survive': quantityText(answer) }),
   },
 ];
 
@@ -124,7 +106,7 @@ export function askWorkload(
     const answer = answers[row.id]?.trim();
     if (answer === undefined) return { question: toQuestion(row, ids, undefined, language) };
     changes = { ...changes, ...row.changes(answer) };
-    const problem = row.problem?.(answer) ?? firstError(planText(changes));
+    const problem = row.problem?.(answer) ?? firstPlanError(planText(changes));
     if (problem !== undefined) return { question: toQuestion(row, ids, problem, language) };
   }
   const platform = readPlatform(answers.platform ?? '');
@@ -137,15 +119,6 @@ function problemOf(read: { readonly ok: true } | { readonly ok: false; readonly 
   return read.ok ? undefined : read.problem;
 }
 
-function scalar(text: string): string {
-  return /^\w[\w ./%]*$/.test(text) ? text : doubleQuoted(text);
-}
-
 function planText(changes: PlanChanges): string {
   return `${planLines(undefined, changes).join('\n')}\n`;
-}
-
-function firstError(text: string): Message | undefined {
-  const { findings } = readPlan(parseFile('topology.plan.yaml', text));
-  return findings.find(({ severity }) => severity === 'error')?.message;
 }

@@ -1,21 +1,14 @@
 /** A first plan for a cluster that has none, made from the cluster itself. */
 
-import { safetyQuestion } from '../../answers/survive/question';
-import { examiningSafety } from '../../answers/survive/survive';
 import { sizedRoles } from '../../base/facts/hardware';
 import type { Role } from '../../base/facts/roles';
 import { type Arguments, type Language, message, render, type Template } from '../../base/messages/message';
-import { toEnd } from '../../base/steps';
-import { stringText } from '../../base/text/edit/render';
+import { flowText, stringText } from '../../base/text/edit/render';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { isMachineLevel } from '../../input/cluster/level-names';
-import { standings } from '../../input/cluster/location';
 import { unnamedZoneSpread } from '../../input/formats/operator/domains';
 import { advisedMachine } from '../../input/formats/plan/advised-machine';
-import { levelPattern } from '../../input/formats/plan/keys/goals';
-import { describeCluster } from '../../model/description/describe';
-import { domainsOf } from '../../model/sizing/domains';
 import { zonesBySubnet } from '../../rules/labels/subnet-zones';
+import { zoneLevel } from '../plan/zones';
 
 const messages = {
   title: {
@@ -33,7 +26,6 @@ const messages = {
   growth: { en: 'or an amount, such as 5 GB/day', 'zh-cn': '也可写数据量，如 5 GB/day' },
   qps: { en: 'peak QPS', 'zh-cn': '峰值每秒查询数' },
   survive: { en: 'any one {level} may fail', 'zh-cn': '任意 1 个 {level} 可以故障' },
-  cannot: { en: 'not yet: the loss of one interrupts service', 'zh-cn': '目前做不到：1 台故障会中断服务' },
   rto: { en: 'longest interruption after a failure', 'zh-cn': '故障后最长中断时间' },
   headroom: { en: 'of each disk stays free', 'zh-cn': '每块磁盘保留的余量' },
   hardware: {
@@ -49,10 +41,11 @@ const messages = {
   },
 } satisfies Readonly<Record<string, Template>>;
 
-/** The text of a first plan. Workload and hardware are left open, so that no answer rests on made-up numbers. */
+/** The text of a first plan. Workload, objectives and hardware are comments, so that no answer rests on made-up values. */
 export function planDraft(cluster: Cluster, language: Language): string {
   const format = (template: Template, args: Arguments = {}) => render(message(template, args), language);
   const topology = cluster.path.split('/').at(-1) ?? cluster.path;
+  const level = zoneLevel(cluster);
   const sections = [
     [`# ${format(messages.title, { topology })}`, `# ${format(messages.assumed)}`],
     [
@@ -63,12 +56,15 @@ export function planDraft(cluster: Cluster, language: Language): string {
     ],
     [
       'objectives:',
-      surviveLine(cluster, format),
-      `  rto: 1 min # ${format(messages.rto)}`,
-      `  headroom: 20 % # ${format(messages.headroom)}`,
+      `  # survive: ${stringText(level ?? 'host')} # ${format(messages.survive, { level: level ?? 'host' })}`,
+      `  # rto: 1 min # ${format(messages.rto)}`,
+      `  # headroom: 20 % # ${format(messages.headroom)}`,
     ],
     titled(`hardware: # ${format(messages.hardware)}`, hardwareLines(cluster, format)),
-    titled(`hosts: # ${format(messages.hosts)}`, hostLines(cluster, format)),
+    titled(
+      `hosts: # ${format(messages.hosts)}`,
+      level === undefined ? [] : hostLines(cluster, level, format),
+    ),
     cluster.kubernetes?.podSets.some(unnamedZoneSpread)
       ? [`# sites: [{ zone: zone-a }, { zone: zone-b }, { zone: zone-c }] # ${format(messages.sites)}`]
       : [],
@@ -82,38 +78,6 @@ function titled(title: string, lines: readonly string[]): readonly string[] {
   return lines.length === 0 ? [] : [title, ...lines];
 }
 
-/** The widest failure that the cluster is built for; a wish that it misses would be an error at once. */
-function surviveLine(cluster: Cluster, format: Format): string {
-  const described = describeCluster(cluster, undefined);
-  const isMissed = (require: string) => {
-    const asked = safetyQuestion(described, { require });
-    return asked.ok && toEnd(examiningSafety(described, asked.result)).answer === 'unsafe';
-  };
-  if (isMissed('host')) return `  # survive: host # ${format(messages.cannot)}`;
-  const levels = cluster.replication.locationLabels.value;
-  const level = levels.find((name) => isSpreadOver(cluster, name) && !isMissed(name)) ?? 'host';
-  return `  survive: ${stringText(level)} # ${format(messages.survive, { level })}`;
-}
-
-/** Three places or more for the stores, the TiDB servers not all in one, nor most of PD's members. */
-function isSpreadOver(cluster: Cluster, name: string): boolean {
-  if (isMachineLevel(name) || !levelPattern.test(name)) return false;
-  const { level, domains } = domainsOf(cluster, name);
-  if (level === undefined || domains.length < 3) return false;
-  const where = standings(cluster);
-  const guesses = zonesBySubnet(cluster, name);
-  const mostInOne = (role: Role): number => {
-    const places = ofRole(cluster, role).flatMap(
-      (node) => where.get(node)?.value(name) ?? guesses.get(node.host?.value ?? '') ?? [],
-    );
-    return Math.max(0, ...places.map((place) => places.filter((other) => other === place).length));
-  };
-  const [servers, members] = [ofRole(cluster, 'tidb').length, ofRole(cluster, 'pd').length];
-  return (
-    (servers === 0 || mostInOne('tidb') < servers) && (members < 2 || mostInOne('pd') <= (members - 1) / 2)
-  );
-}
-
 function hardwareLines(cluster: Cluster, format: Format): string[] {
   return sizedRoles.flatMap((role) => {
     const nodes = ofRole(cluster, role);
@@ -124,16 +88,12 @@ function hardwareLines(cluster: Cluster, format: Format): string[] {
 }
 
 /** One line a machine, since each stands somewhere else. */
-function hostLines(cluster: Cluster, format: Format): string[] {
-  const levels = cluster.replication.locationLabels.value.filter((name) => !isMachineLevel(name));
-  const level = levels.find((name) => domainsOf(cluster, name).level === name) ?? levels[0];
-  if (level === undefined) return [];
-  return [...zonesBySubnet(cluster, level)].map(([host, zone]) => {
-    const start = `${stringText(host)}: { labels: { ${stringText(level)}:`;
-    return zone === undefined
-      ? `  # ${start} } }`
-      : `  ${start} ${stringText(zone)} } } # ${format(messages.subnet)}`;
-  });
+function hostLines(cluster: Cluster, level: string, format: Format): string[] {
+  return [...zonesBySubnet(cluster, level)].flatMap(([host, zone]) =>
+    zone === undefined
+      ? []
+      : `  ${stringText(host)}: ${flowText({ labels: { [level]: zone } })} # ${format(messages.subnet)}`,
+  );
 }
 
 function ofRole({ instances }: Cluster, role: Role): readonly Instance[] {

@@ -1,4 +1,5 @@
 import type { MessageActionItem } from 'vscode-languageserver';
+import type { TopologyQuestion } from '../../protocol/requests';
 import { messages } from '../messages';
 import { languageOfAll, type Session } from '../session';
 
@@ -35,4 +36,16 @@ export async function pick<T extends { readonly label: string; readonly detail: 
   const titles = choices.map(({ label, detail }) => (detail === '' ? label : `${label} · ${detail}`));
   const title = await choose(session, question, titles);
   return choices.find((_, at) => titles[at] === title);
+}
+
+/** The value of the choice that the reader picks for a question. The suggested one comes first. */
+export async function ask(session: Session, { title, choices, suggested }: TopologyQuestion) {
+  const likeliest = [...choices].sort(
+    (one, other) => Number(other.value === suggested) - Number(one.value === suggested),
+  );
+  const titles = new Map(
+    likeliest.map(({ value, label, detail }) => [detail === '' ? label : `${label} · ${detail}`, value]),
+  );
+  const picked = await choose(session, title, [...titles.keys()]);
+  return picked === undefined ? undefined : titles.get(picked);
 }

@@ -2,7 +2,7 @@ import type { CancellationToken } from 'vscode-languageserver';
 import { formatIn } from '#core/base';
 import { invitesTopology } from '#core/editor';
 import { type DesignParams, withFreePaths } from '../../protocol/design';
-import type { NewFile, NewTopologyParams, TopologyQuestion } from '../../protocol/requests';
+import type { NewFile, NewTopologyParams } from '../../protocol/requests';
 import { withNonce } from '../../report/page';
 import type { OpenDocument } from '../documents/document';
 import { resolveUri } from '../documents/neighbours';
@@ -12,7 +12,7 @@ import { design as search } from '../requests/design';
 import { createFile } from '../requests/new-plan';
 import { newTopology as next } from '../requests/new-topology';
 import { languageOfAll, type Session } from '../session';
-import { choose, pick } from './choose';
+import { ask, pick } from './choose';
 import { showMessage } from './show-message';
 import { fileStem, openFile, showPage } from './show-page';
 
@@ -71,18 +71,6 @@ async function askForFiles(
     if (answer === undefined) return undefined;
     answers[question.id] = answer;
   }
-}
-
-/** What is right for most comes first. */
-async function ask(session: Session, { title, choices, suggested }: TopologyQuestion) {
-  const likeliest = [...choices].sort(
-    (one, other) => Number(other.value === suggested) - Number(one.value === suggested),
-  );
-  const titles = new Map(
-    likeliest.map(({ value, label, detail }) => [detail === '' ? label : `${label} · ${detail}`, value]),
-  );
-  const picked = await choose(session, title, [...titles.keys()]);
-  return picked === undefined ? undefined : titles.get(picked);
 }
 
 /** The page opens in the browser, where no button reaches the editor: the editor asks. */

@@ -5,9 +5,10 @@ import { toRange, touches } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import { messages } from '../messages';
 import { CodeActionKind } from '../protocol-values';
-import { newPlanAction, newPlanEdit, planKeyActions } from '../requests/new-plan';
+import { newPlanEdit } from '../requests/new-plan';
 import { languageOf, type Session } from '../session';
 import { fixEdit } from './fixes';
+import { planActions } from './plan-actions';
 import { ruleAction } from './rule-action';
 import { suppressActions } from './suppress';
 
@@ -25,7 +26,7 @@ interface Reference {
 /** Edits up to this number travel with their action; more are made when the user has chosen it. */
 const editsSentMost = 20;
 
-/** `textDocument/codeAction`: the fixes of the findings under the cursor, all safe ones of the file, and a plan where there is none. */
+/** `textDocument/codeAction`: the fixes of the findings under the cursor, all safe ones of the file, and what fills its plan. */
 export async function codeActions(session: Session, params: CodeActionParams): Promise<CodeAction[]> {
   const document = session.documents.get(params.textDocument.uri);
   if (document === undefined) return [];
@@ -34,9 +35,8 @@ export async function codeActions(session: Session, params: CodeActionParams): P
   const here = wants(CodeActionKind.QuickFix) ? atCursor(session, document, params) : [];
   // An editor that asks at each move of the cursor, for any kind, gets all fixes only beside one.
   const all = wants(fixAllKind) && (only !== undefined || here.length > 0) ? fixAll(session, document) : [];
-  const plan = wants(CodeActionKind.Refactor) ? await newPlanAction(session, document, params) : [];
-  const keys = wants(CodeActionKind.Refactor) ? planKeyActions(session, document, params) : [];
-  return [...here, ...plan, ...keys, ...all];
+  const plan = wants(CodeActionKind.Refactor) ? planActions(session, document, params) : [];
+  return [...here, ...plan, ...all];
 }
 
 /** `codeAction/resolve`: the edit of an action that was sent without one. */

@@ -8,6 +8,7 @@ import { design, newTopology } from '../commands/new-topology';
 import { runScenario } from '../commands/run-scenario';
 import { showReport } from '../commands/show-report';
 import { simulateFailure } from '../commands/simulate-failure';
+import { sizeCluster } from '../commands/size-cluster';
 import type { Session } from '../session';
 
 type Run = (session: Session, args: readonly unknown[], token: CancellationToken) => Promise<void>;
@@ -17,6 +18,7 @@ const runs: Readonly<Record<(typeof commands)[keyof typeof commands], Run>> = {
   [commands.simulateFailure]: simulateFailure,
   [commands.playScenario]: runScenario,
   [commands.explainRule]: explainRule,
+  [commands.sizeCluster]: sizeCluster,
   [commands.createPlan]: createPlan,
   [commands.newTopology]: newTopology,
   [commands.design]: design,

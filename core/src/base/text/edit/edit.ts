@@ -101,7 +101,12 @@ export function setValue(map: MapNode, pair: Pair, value: EditValue): readonly E
     at: { block, from: start, to: end },
     newText,
   });
-  if (old === undefined) return [edit(from, from, (colon === undefined ? ':' : '') + fresh)];
+  if (old === undefined) {
+    // New lines go below a comment that stands behind the key.
+    const comment = fresh.startsWith(lineBreak) && /^[ \t]+#.*/.exec(text.slice(from, lineEnd(text, from)));
+    const at = from + (comment && colon !== undefined ? comment[0].length : 0);
+    return [edit(at, at, (colon === undefined ? ':' : '') + fresh)];
+  }
   const to = localOffset(block, old, old.to);
   const ends = lastBreak({ block, from, to });
   const headTo = from + text.slice(from, lineEnd(text, from)).trimEnd().length;

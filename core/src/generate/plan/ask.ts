@@ -1,0 +1,90 @@
+/** Asks for what the files of a cluster do not say, and writes the answers into its plan. */
+
+import { type Language, message, type Template } from '../../base/messages/message';
+import type { Result } from '../../base/result';
+import { withPlanValue } from '../../input/formats/plan/edit';
+import { firstPlanError } from '../../input/formats/plan/first-error';
+import { type Question, toQuestion } from '../new/question';
+import { hardwareQuestions } from './hardware';
+import { type Answers, type PlanEntry, type PlannedCluster, type PlanQuestion, unknown } from './question';
+import { workloadQuestions } from './workload';
+import { zoneQuestions } from './zones';
+
+const messages = {
+  empty: { en: 'Choose an answer, or type one.', 'zh-cn': '请选择或输入答案。' },
+  noChoice: { en: 'Choose one of the answers.', 'zh-cn': '请从选项中选择。' },
+  blocked: {
+    en: '{key} cannot be written: the plan has an alias, a list or a single value above it. Edit the plan there.',
+    'zh-cn': '无法写入 {key}：规划文件中其上级是别名、列表或单个值。请手动修改该处。',
+  },
+} satisfies Readonly<Record<string, Template>>;
+
+export interface AskOptions {
+  /** Of the plan; empty if there is none. */
+  readonly text: string;
+  readonly answers: Answers;
+  /** Asks only for these keys, also if a file has their values, and for what is open below them. */
+  readonly keys?: readonly string[] | undefined;
+  readonly language: Language;
+}
+
+/** The table of all questions. Answers may open or close later ones. */
+function planQuestions(planned: PlannedCluster, answers: Answers): PlanQuestion[] {
+  return [
+    ...workloadQuestions(planned, answers),
+    ...hardwareQuestions(planned.cluster),
+    ...zoneQuestions(planned, answers),
+  ];
+}
+
+const sizingKeys = ['workload.data', 'workload.qps', 'hardware.tikv.disk', 'hardware.tikv.memory'] as const;
+
+export type SizingKey = (typeof sizingKeys)[number];
+
+/** The keys without which a cluster cannot be sized, as far as no file has them. */
+export function missingSizingKeys(planned: PlannedCluster): SizingKey[] {
+  const rows = [...workloadQuestions(planned, {}), ...hardwareQuestions(planned.cluster)];
+  return sizingKeys.filter((key) => rows.some(({ id, isOpen }) => id === key && isOpen));
+}
+
+/** The first question whose answer is missing or refused, or else the plan's text with all answers. */
+export function askPlan(
+  planned: PlannedCluster,
+  { text, answers, keys, language }: AskOptions,
+): { readonly question: Question } | { readonly text: string } {
+  const asked = planQuestions(planned, answers).filter(({ id, isOpen }) =>
+    keys === undefined ? isOpen : keys.some((key) => id === key || (isOpen && id.startsWith(`${key}.`))),
+  );
+  const ids = asked.map(({ id }) => id);
+  let written = text;
+  for (const row of asked) {
+    const answer = answers[row.id]?.trim();
+    const next = answer === undefined ? undefined : withAnswer(written, row, answer);
+    if (!next?.ok) return { question: toQuestion(row, ids, next?.problem, language) };
+    written = next.result;
+  }
+  return { text: written };
+}
+
+function withAnswer(text: string, row: PlanQuestion, answer: string): Result<string> {
+  if (answer === unknown) return { ok: true, result: text };
+  if (answer === '') return { ok: false, problem: message(messages.empty) };
+  if (row.hint === undefined && !row.choices.some(({ value }) => value === answer))
+    return { ok: false, problem: message(messages.noChoice) };
+  const entries = row.entries(answer);
+  if (!entries.ok) return entries;
+  // The answer is checked alone: a mistake elsewhere in the plan is no reason to refuse it.
+  const alone = withEntries('', entries.result);
+  const problem = alone.ok ? firstPlanError(alone.result) : alone.problem;
+  return problem === undefined ? withEntries(text, entries.result) : { ok: false, problem };
+}
+
+function withEntries(text: string, entries: readonly PlanEntry[]): Result<string> {
+  let result = text;
+  for (const { path, yaml } of entries) {
+    const next = withPlanValue(result, path, yaml);
+    if (next === undefined) return { ok: false, problem: message(messages.blocked, { key: path.join('.') }) };
+    result = next;
+  }
+  return { ok: true, result };
+}

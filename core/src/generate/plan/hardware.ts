@@ -1,0 +1,160 @@
+/** The questions about the disks and the machines of each component. */
+
+import { groupBy } from '../../base/collections/maps';
+import { message, type Template } from '../../base/messages/message';
+import { stringText } from '../../base/text/edit/render';
+import { asMap, asScalar, find } from '../../base/text/tree/walk';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
+import { quantityText } from '../../input/formats/plan/edit';
+import { choice } from '../new/question';
+import { filled, type PlanQuestion, unknownChoice, writes } from './question';
+
+const messages = {
+  disk: { en: 'How large is the data disk of a {name}?', 'zh-cn': '每个 {name} 的数据盘多大？' },
+  sharedDisk: {
+    en: 'How large is the data disk that the {name} of a machine share?',
+    'zh-cn': '同一台机器上的 {name} 共用的数据盘多大？',
+  },
+  disks: {
+    en: 'How large is each data disk of {name} ({paths})?',
+    'zh-cn': '{name} 的每块数据盘（{paths}）多大？',
+  },
+  diskHint: { en: 'Choose, or type another size: 3.84 TB', 'zh-cn': '选择，或输入其他容量：3.84 TB' },
+  machine: { en: 'How large is a machine of {name}?', 'zh-cn': '{name} 的机器是什么规格？' },
+  pod: { en: 'How large is a Pod of {name}?', 'zh-cn': '{name} 的 Pod 是什么规格？' },
+  shape: { en: '{cores} cores, {memory}', 'zh-cn': '{cores} 核，{memory}' },
+  machineHint: {
+    en: 'Choose, or type the memory, with or without cores: 24 cores, 96 GiB',
+    'zh-cn': '选择，或输入内存（可带核数）：24 核 96 GiB',
+  },
+  noShape: {
+    en: 'Type the memory with its unit, such as 96 GiB or 24 cores, 96 GiB.',
+    'zh-cn': '请输入带单位的内存，如 96 GiB 或 24 核 96 GiB。',
+  },
+} satisfies Readonly<Record<string, Template>>;
+
+/** In the order in which they are asked for. A machine that several share is asked for with the first. */
+const components = [
+  { role: 'tikv', name: 'TiKV', usualGiB: 64 },
+  { role: 'tiflash', name: 'TiFlash', usualGiB: 128 },
+  { role: 'tidb', name: 'TiDB', usualGiB: 48 },
+  { role: 'pd', name: 'PD', usualGiB: 16 },
+] as const;
+
+type Component = (typeof components)[number];
+
+/** Cores and GiB. */
+const shapes = [
+  [4, 8],
+  [8, 16],
+  [8, 32],
+  [16, 48],
+  [16, 64],
+  [32, 128],
+] as const;
+
+/** For each component of the cluster its disk, if it has stores, and its machine. */
+export function hardwareQuestions({ instances }: Cluster): PlanQuestion[] {
+  const machines = [...groupBy(instances, machineOf).values()];
+  const owners = groupBy(machines, (processes) =>
+    components.find(({ role }) => processes.some((instance) => instance.role === role)),
+  );
+  return components.flatMap((component) => {
+    const { role } = component;
+    const stores = role === 'tikv' || role === 'tiflash' ? instances.filter((one) => one.role === role) : [];
+    const owned = owners.get(component);
+    return [
+      ...(stores.length === 0 ? [] : [diskQuestion(component, stores)]),
+      ...(owned === undefined ? [] : [machineQuestion(component, owned)]),
+    ];
+  });
+}
+
+function machineOf({ host, id }: Instance): string {
+  return host?.value ?? id;
+}
+
+function diskQuestion({ role, name }: Component, stores: readonly Instance[]): PlanQuestion {
+  const crowded = [...groupBy(stores, machineOf).values()].filter(({ length }) => length > 1);
+  const paths = [...new Set(crowded.flatMap(mountsOf))];
+  const title = crowded.length === 0 ? messages.disk : messages.sharedDisk;
+  return {
+    id: `hardware.${role}.disk`,
+    title: filled(paths.length > 0 ? messages.disks : title, { name, paths: paths.join(', ') }),
+    choices: [...['500 GB', '1 TB', '2 TB', '4 TB'].map((size) => choice(size)), unknownChoice()],
+    suggested: '2 TB',
+    hint: messages.diskHint,
+    isOpen: stores.some(({ resources }) => resources.diskBytes === undefined),
+    entries: (answer) => {
+      const size = quantityText(answer);
+      if (paths.length === 0) return writes({ path: ['hardware', role, 'disk'], yaml: size });
+      const disks = paths.map((path) => `{ path: ${stringText(path)}, size: ${size} }`);
+      return writes({ path: ['hardware', role, 'disks'], yaml: `[${disks.join(', ')}]` });
+    },
+  };
+}
+
+/** The folders above the data of a machine's stores. None if it is the same for all: they share a disk. */
+function mountsOf(stores: readonly Instance[]): string[] {
+  const directories = stores.map(({ node }) => asScalar(find(asMap(node), 'data_dir')?.value)?.text ?? '');
+  if (!directories.every((directory) => /^\/[^,]+$/.test(directory))) return [];
+  const mounts = new Set(directories.map((directory) => directory.replace(/(?<=.)\/[^/]+\/?$/, '')));
+  return mounts.size > 1 ? [...mounts] : [];
+}
+
+/** `machines` has the processes of each. A machine with other components gets its own entry, which holds for them too. */
+function machineQuestion(
+  { role, name, usualGiB }: Component,
+  machines: readonly (readonly Instance[])[],
+): PlanQuestion {
+  const open = machines.filter((processes) => !processes.some((one) => has(one, 'memory')));
+  const asked = open.length > 0 ? open : machines;
+  const knowsCores = asked.every((processes) => processes.some((one) => has(one, 'cpu')));
+  const isShared = (processes: readonly Instance[]) => processes.some((one) => one.role !== role);
+  const targets = [
+    ...(asked.every(isShared) ? [] : [['hardware', role]]),
+    ...asked.filter(isShared).flatMap(([first]) => (first ? [['hosts', machineOf(first)]] : [])),
+  ];
+  const choices = shapes.map(([cores, gib]) => {
+    const memory = `${gib} GiB`;
+    return knowsCores
+      ? choice(memory)
+      : choice(`${cores} cores, ${memory}`, filled(messages.shape, { cores, memory }));
+  });
+  return {
+    id: `hardware.${role}.memory`,
+    title: filled(asked[0]?.[0]?.host === undefined ? messages.pod : messages.machine, { name }),
+    choices: [...choices, unknownChoice()],
+    suggested: choices[shapes.findIndex(([, gib]) => gib === usualGiB)]?.value ?? '',
+    hint: messages.machineHint,
+    isOpen: open.length > 0,
+    entries: (answer) => {
+      const values = readShape(answer);
+      if (values === undefined) return { ok: false, problem: message(messages.noShape) };
+      return writes(
+        ...targets.flatMap((path) => values.map(([key, yaml]) => ({ path: [...path, key], yaml }))),
+      );
+    },
+  };
+}
+
+/** A limit in a TiUP file does not say how large the machine is. */
+function has({ host, resources }: Instance, what: 'cpu' | 'memory'): boolean {
+  const ofPod = what === 'cpu' ? resources.cpuCores : resources.memoryBytes;
+  const ofMachine = what === 'cpu' ? resources.machineCores : resources.machineMemoryBytes;
+  return (host === undefined ? ofPod : ofMachine) !== undefined;
+}
+
+/** `64 GiB`, `16 cores, 64 GiB` or `16c64g`, as keys of the plan. Memory is sold in GiB, so `G` alone means that. */
+function readShape(answer: string): [key: string, yaml: string][] | undefined {
+  const [, cores, amount, unit] =
+    /^(?:([\d.]+)\s*(?:cores?|v?cpus?|c|核)[\s,，/]*)?([\d.]+)\s*([mgt](?:i?b|i)?)$/i.exec(answer) ?? [];
+  if (amount === undefined || unit === undefined) return undefined;
+  const memory = `${amount} ${unit.charAt(0).toUpperCase()}${/^.b$/i.test(unit) ? 'B' : 'iB'}`;
+  return cores === undefined
+    ? [['memory', memory]]
+    : [
+        ['cpu', cores],
+        ['memory', memory],
+      ];
+}

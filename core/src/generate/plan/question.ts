@@ -1,0 +1,49 @@
+/** A question whose answer goes into the plan of a cluster. */
+
+import { type Arguments, message, render, type Template } from '../../base/messages/message';
+import type { Result } from '../../base/result';
+import type { Cluster } from '../../input/cluster/cluster';
+import type { Plan } from '../../input/formats/plan/plan';
+import { type Choice, choice, type QuestionRow } from '../new/question';
+
+/** A cluster with its plan applied, and that plan. */
+export interface PlannedCluster {
+  readonly cluster: Cluster;
+  readonly plan: Plan | undefined;
+}
+
+/** By the ids of the questions. */
+export type Answers = Readonly<Record<string, string>>;
+
+/** A value for the plan, as YAML on one line. */
+export interface PlanEntry {
+  readonly path: readonly string[];
+  readonly yaml: string;
+}
+
+/** Its `id` is the key of the plan that it asks for. */
+export interface PlanQuestion extends QuestionRow {
+  /** No file has the answer. */
+  readonly isOpen: boolean;
+  /** What an answer writes. The plan's reader checks the entries afterwards. */
+  readonly entries: (answer: string) => Result<readonly PlanEntry[]>;
+}
+
+/** The answer that writes nothing. */
+export const unknown = 'unknown';
+
+/** The choice of that answer, with what follows from it. */
+export function unknownChoice(consequence?: Template): Choice {
+  return choice(unknown, { en: 'I do not know', 'zh-cn': '不确定' }, consequence);
+}
+
+/** An answer that is taken. */
+export function writes(...entries: readonly PlanEntry[]): Result<readonly PlanEntry[]> {
+  return { ok: true, result: entries };
+}
+
+/** A template with its arguments filled in. */
+export function filled(template: Template, args: Arguments): Template {
+  const text = message(template, args);
+  return { en: render(text, 'en'), 'zh-cn': render(text, 'zh-cn') };
+}

@@ -1,0 +1,126 @@
+/** The questions about where PD, TiDB and the other processes without labels are. */
+
+import { message, type Template } from '../../base/messages/message';
+import { flowText, stringText } from '../../base/text/edit/render';
+import type { Cluster } from '../../input/cluster/cluster';
+import { isMachineLevel } from '../../input/cluster/level-names';
+import { standings } from '../../input/cluster/location';
+import { unnamedZoneSpread, withSites } from '../../input/formats/operator/domains';
+import { domainsOf } from '../../model/sizing/domains';
+import { zonesBySubnet } from '../../rules/labels/subnet-zones';
+import { choice } from '../new/question';
+import {
+  type Answers,
+  filled,
+  type PlanEntry,
+  type PlannedCluster,
+  type PlanQuestion,
+  unknown,
+  unknownChoice,
+  writes,
+} from './question';
+
+const messages = {
+  hosts: {
+    en: 'In which {level} are the machines of PD and TiDB?',
+    'zh-cn': 'PD 和 TiDB 的机器位于哪个 {level}？',
+  },
+  subnet: { en: 'With the stores of their subnet', 'zh-cn': '与同一子网内的 TiKV 相同' },
+  each: { en: 'Ask for each machine', 'zh-cn': '逐台选择' },
+  count: { en: '{count} to place', 'zh-cn': '共 {count} 台' },
+  host: { en: 'In which {level} is {host}?', 'zh-cn': '{host} 位于哪个 {level}？' },
+  hostHint: { en: 'Choose, or type another name', 'zh-cn': '选择，或输入其他名称' },
+  badName: {
+    en: '“{name}” cannot be the value of a label. Use letters, digits, - _ and .',
+    'zh-cn': '“{name}”不能用作标签值。请使用字母、数字及 - _ .',
+  },
+  sites: { en: 'In which zones are the Nodes?', 'zh-cn': 'Node 位于哪些可用区？' },
+  sitesHint: {
+    en: 'Type their names: us-east-1a, us-east-1b, us-east-1c',
+    'zh-cn': '输入可用区名称：cn-north-1a, cn-north-1b, cn-north-1c',
+  },
+  fewSites: {
+    en: 'Type the name of each zone, with commas between them.',
+    'zh-cn': '请输入每个可用区的名称，以逗号分隔。',
+  },
+} satisfies Readonly<Record<string, Template>>;
+
+/** The widest level above the machines at which the stores have places. */
+export function zoneLevel(cluster: Cluster): string | undefined {
+  const levels = cluster.replication.locationLabels.value.filter((name) => !isMachineLevel(name));
+  return levels.find((name) => domainsOf(cluster, name).level === name) ?? levels[0];
+}
+
+/** For a manifest the names of its zones. For machines one question for all, and then one for each that it leaves open. */
+export function zoneQuestions({ cluster }: PlannedCluster, answers: Answers): PlanQuestion[] {
+  if (cluster.kubernetes !== undefined) return sitesQuestions(cluster);
+  const level = zoneLevel(cluster);
+  if (level === undefined) return [];
+  const zones = [...new Set([...standings(cluster).values()].flatMap((one) => one.value(level) ?? []))];
+  const hosts = [...zonesBySubnet(cluster, level)];
+  if (zones.length < 2 || hosts.length === 0) return [];
+  const entry = (host: string, zone: string): PlanEntry => ({
+    path: ['hosts', host, 'labels', level],
+    yaml: stringText(zone),
+  });
+  const guesses = hosts.flatMap(([host, zone]) => (zone === undefined ? [] : [{ host, zone }]));
+  const guessed = guesses.map(({ host, zone }) => `${host}: ${zone}`).join(', ');
+  const all: PlanQuestion = {
+    id: 'hosts',
+    title: filled(messages.hosts, { level }),
+    choices: [
+      ...(guessed === '' ? [] : [choice('subnet', messages.subnet, { en: guessed, 'zh-cn': guessed })]),
+      choice('each', messages.each, filled(messages.count, { count: hosts.length })),
+      unknownChoice(),
+    ],
+    suggested: guessed === '' ? 'each' : 'subnet',
+    isOpen: true,
+    entries: (answer) =>
+      writes(...(answer === 'subnet' ? guesses.map(({ host, zone }) => entry(host, zone)) : [])),
+  };
+  const each = hosts.map(
+    ([host, guess]): PlanQuestion => ({
+      id: `hosts.${host}.labels.${level}`,
+      title: filled(messages.host, { level, host }),
+      choices: [...zones.map((zone) => choice(zone)), unknownChoice()],
+      suggested: guess ?? unknown,
+      hint: messages.hostHint,
+      isOpen: answers.hosts === 'each' || (answers.hosts === 'subnet' && guess === undefined),
+      entries: (name) => (zones.includes(name) || isName(name) ? writes(entry(host, name)) : badName(name)),
+    }),
+  );
+  return [all, ...each];
+}
+
+function sitesQuestions(cluster: Cluster): PlanQuestion[] {
+  const isUnnamed = cluster.kubernetes?.podSets.some((set) => set.role === 'tikv' && unnamedZoneSpread(set));
+  // Names alone place no Pod if PD has other levels than the zone and the host.
+  if (!isUnnamed || withSites(cluster, [{ zone: 'any', at: cluster.place }]).instances === cluster.instances)
+    return [];
+  return [
+    {
+      id: 'sites',
+      title: messages.sites,
+      choices: [unknownChoice()],
+      suggested: unknown,
+      hint: messages.sitesHint,
+      isOpen: true,
+      entries: (answer) => {
+        const names = [...new Set(answer.split(/[\s,，、]+/).filter((name) => name !== ''))];
+        const bad = names.find((name) => !isName(name));
+        if (bad !== undefined) return badName(bad);
+        // A single word is more often a number of zones, or a list that is not finished.
+        if (names.length < 2) return { ok: false, problem: message(messages.fewSites) };
+        return writes({ path: ['sites'], yaml: flowText(names.map((zone) => ({ zone }))) });
+      },
+    },
+  ];
+}
+
+function isName(name: string): boolean {
+  return /^[\w.-]+$/.test(name);
+}
+
+function badName(name: string) {
+  return { ok: false, problem: message(messages.badName, { name }) } as const;
+}

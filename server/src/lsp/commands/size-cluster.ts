@@ -1,0 +1,41 @@
+import { formatIn } from '#core/base';
+import type { PlanEdit } from '../../protocol/plan-questions';
+import { messages } from '../messages';
+import { toWorkspaceEdit } from '../methods/fixes';
+import { createFile } from '../requests/new-plan';
+import { planQuestions } from '../requests/plan-questions';
+import { languageOf, type Session } from '../session';
+import { ask } from './choose';
+import { showMessage } from './show-message';
+import { openFile } from './show-page';
+import { topologyOf } from './topology';
+
+/**
+ * `regionwise.sizeCluster [uri, key]`: asks for what the files do not say, and writes it into the plan. The protocol has
+ * no way to type an answer, so the plan is opened for exact values.
+ */
+export async function sizeCluster(session: Session, [uri, key]: readonly unknown[]): Promise<void> {
+  const document = await topologyOf(session, uri);
+  if (document === undefined) return;
+  const answers: Record<string, string> = {};
+  const params = { uri: document.uri, answers, ...(typeof key === 'string' && { keys: [key] }) };
+  for (;;) {
+    const next = await planQuestions(session, params);
+    if ('message' in next) return showMessage(session, 'information', next.message);
+    if ('edit' in next) return write(session, next);
+    const { question } = next;
+    if (question.problem !== undefined) return showMessage(session, 'warning', question.problem);
+    const answer = await ask(session, question);
+    if (answer === undefined) return;
+    answers[question.id] = answer;
+  }
+}
+
+async function write(session: Session, { uri, isNew, edit }: PlanEdit): Promise<void> {
+  const path = decodeURIComponent(uri.slice(uri.lastIndexOf('/') + 1));
+  const change = isNew ? createFile(uri, edit.newText) : toWorkspaceEdit(session, new Map([[uri, [edit]]]));
+  const isPossible = !isNew || session.client.createsFiles;
+  if (isPossible && (await session.connection.workspace.applyEdit(change)).applied)
+    return openFile(session, { uri, path, external: false });
+  showMessage(session, 'error', formatIn(languageOf(session, uri))(messages.notWritten, { path }));
+}

@@ -1,0 +1,55 @@
+import type { CodeAction, CodeActionParams } from 'vscode-languageserver';
+import type { Template } from '#core/base';
+import { planDraft, type SizingKey } from '#core/generate';
+import { isIn } from '#core/input';
+import { commands } from '../../protocol/requests';
+import { toRange, touches } from '../convert';
+import type { OpenDocument } from '../documents/document';
+import { messages } from '../messages';
+import { CodeActionKind } from '../protocol-values';
+import { createFile, planFileOf } from '../requests/new-plan';
+import { missingKeys } from '../requests/plan-questions';
+import { languageOf, type Session } from '../session';
+
+const keyTitles: Readonly<Record<SizingKey, Template>> = {
+  'workload.data': { en: 'Enter the amount of data…', 'zh-cn': '填写数据量…' },
+  'workload.qps': { en: 'Enter the peak QPS…', 'zh-cn': '填写峰值 QPS…' },
+  'hardware.tikv.disk': { en: 'Enter the size of TiKV’s disks…', 'zh-cn': '填写 TiKV 磁盘容量…' },
+  'hardware.tikv.memory': { en: 'Enter TiKV’s memory…', 'zh-cn': '填写 TiKV 内存…' },
+};
+
+/**
+ * The actions that fill the plan: on the line of a section, or wherever refactorings are asked for. They ask all open
+ * questions, ask one, or create a plan to fill in by hand.
+ */
+export function planActions(
+  session: Session,
+  document: OpenDocument,
+  { range, context }: CodeActionParams,
+): CodeAction[] {
+  const { uri, path } = document;
+  const reading = session.documents.read(document);
+  const file = planFileOf(session, document, reading);
+  const isOnSection = file?.cluster.sections.some(
+    ({ key }) => isIn(key, path) && touches(toRange(key, reading.lines), range),
+  );
+  if (file === undefined || (!isOnSection && context.only === undefined)) return [];
+  const language = languageOf(session, uri);
+  const kind = CodeActionKind.Refactor;
+  const running = ({ [language]: title }: Template, command: string, ...rest: string[]): CodeAction => ({
+    title,
+    kind,
+    command: { title, command, arguments: [uri, ...rest] },
+  });
+  const { runsCommands, createsFiles } = session.client;
+  const canWrite = runsCommands || createsFiles || file.text !== undefined;
+  const keys = canWrite ? missingKeys(session, document, reading) : [];
+  const actions = [
+    ...(keys.length === 0 ? [] : [running(messages.sizeCluster, commands.sizeCluster)]),
+    ...(runsCommands ? keys.map((key) => running(keyTitles[key], commands.sizeCluster, key)) : []),
+  ];
+  if (file.text !== undefined || !canWrite) return actions;
+  if (runsCommands) return [...actions, running(messages.createPlan, commands.createPlan)];
+  const edit = createFile(file.uri, planDraft(file.cluster, language));
+  return [...actions, { title: messages.createPlan[language], kind, edit }];
+}

@@ -1,0 +1,69 @@
+import { formatIn, LineIndex, type Template } from '#core/base';
+import { askPlan, missingSizingKeys, type SizingKey } from '#core/generate';
+import { isBrokenPlan } from '#core/input';
+import type { PlanEdit, PlanQuestionsAnswer, PlanQuestionsParams } from '../../protocol/plan-questions';
+import type { OpenDocument, Reading } from '../documents/document';
+import { languageOf, type Session } from '../session';
+import { planFileOf } from './new-plan';
+
+const messages = {
+  noTopology: {
+    en: 'Open and save the topology of a whole cluster first.',
+    'zh-cn': '请先打开并保存一个完整集群的拓扑文件。',
+  },
+  broken: {
+    en: '{path} cannot be read as a plan. Correct it first.',
+    'zh-cn': '无法将 {path} 读取为规划文件，请先修正。',
+  },
+  complete: {
+    en: 'There is nothing to ask. To change a value, edit {path}.',
+    'zh-cn': '没有需要询问的内容。如需修改，请编辑 {path}。',
+  },
+  unanswered: { en: 'No value was given, so nothing was written.', 'zh-cn': '未填写任何值，未写入文件。' },
+  title: { en: 'Plan for the cluster in {name}.', 'zh-cn': '{name} 中集群的规划。' },
+} satisfies Readonly<Record<string, Template>>;
+
+/** `regionwise/planQuestions`: the next question about a document's cluster, or the edit of its plan. */
+export async function planQuestions(
+  session: Session,
+  { uri, answers = {}, keys }: PlanQuestionsParams,
+): Promise<PlanQuestionsAnswer> {
+  const language = languageOf(session, uri);
+  const format = formatIn(language);
+  const document = session.documents.get(uri);
+  const file = document && planFileOf(session, document, await session.documents.settled(document));
+  if (document === undefined || file === undefined) return { message: format(messages.noTopology) };
+  // Editors keep a byte order mark out of a document's positions.
+  const before = file.text?.replace(/^\ufeff/, '');
+  if (before !== undefined && isBrokenPlan(before))
+    return { message: format(messages.broken, { path: file.path }) };
+  const text = before ?? `# ${format(messages.title, { name: document.path.split('/').at(-1) ?? '' })}\n`;
+  const next = askPlan(file, { text, answers, keys, language });
+  if ('question' in next) return next;
+  if (next.text !== text)
+    return { uri: file.uri, isNew: before === undefined, edit: difference(before ?? '', next.text) };
+  const isUnanswered = Object.values(answers).includes('unknown');
+  return { message: format(isUnanswered ? messages.unanswered : messages.complete, { path: file.path }) };
+}
+
+/** What the sizing of a document's cluster lacks. Nothing if the cluster cannot have a plan. */
+export function missingKeys(session: Session, document: OpenDocument, reading: Reading): SizingKey[] {
+  const file = planFileOf(session, document, reading);
+  return file === undefined ? [] : missingSizingKeys(file);
+}
+
+/** The whole lines in which two texts differ, so that the cursor and the marks on other lines stay. */
+function difference(before: string, after: string): PlanEdit['edit'] {
+  const old = before.split(/(?<=\n)/);
+  const fresh = after.split(/(?<=\n)/);
+  let from = 0;
+  while (old.length > 0 && old[0] === fresh[0]) {
+    from += old.shift()?.length ?? 0;
+    fresh.shift();
+  }
+  while (old.length > 0 && old.at(-1) === fresh.at(-1)) {
+    old.pop();
+    fresh.pop();
+  }
+  return { range: new LineIndex(before).range(from, from + old.join('').length), newText: fresh.join('') };
+}
