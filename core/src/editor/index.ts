@@ -7,6 +7,7 @@ export { type Completion, completionsAt } from './completion/own-files';
 export { holdsNothing, invitesTopology, wholeTopologies } from './completion/whole-topologies';
 export { configParagraphs } from './context/config-text';
 export { contextAt, isTopologyToBe } from './context/context-at';
+export { shareHints } from './hints/shares';
 export { hoverContextAt } from './hover/context';
 export { topologyHover } from './hover/hover';
 export { type Hover, hoverAt } from './hover/own-files';

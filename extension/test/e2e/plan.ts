@@ -8,31 +8,51 @@ import type { Workbench } from './workbench';
 /** A topology without a plan. */
 const topology = 'pd-majority/topology.yaml';
 
-/** What a person does who plans a cluster: creates the plan, fills it in, and reads the answers above it and in the report. */
+/** What a person does who plans a cluster: answers the questions for its plan, and reads the answers above it and in the report. */
 export async function planning(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const path = join(editor.workspace, topology.replace('.yaml', '.plan.yaml'));
 
-  await tally.step('a lens creates the plan of a topology, and opens it', async () => {
+  await tally.step('a lens asks a few questions, and writes the plan', async () => {
+    const { page } = workbench;
+    const box = page.locator('.quick-input-box input');
+    const asked = (words: string) => page.locator('.quick-input-title', { hasText: words });
+    const lens = page.locator('.codelens-decoration a', { hasText: 'Size this cluster…' });
     await workbench.closeAll();
     await workbench.openFile(topology);
-    await workbench.lenses('Create plan…');
-    await workbench.screenshot('plan-missing');
-    await workbench.clickUntil(
-      workbench.page.locator('.codelens-decoration a', { hasText: 'Create plan…' }),
-      workbench.tab('topology.plan.yaml'),
+    await workbench.clickUntil(lens, asked('How much data'));
+    await box.fill('90 TX');
+    await page.locator('.quick-input-list .codicon-error').waitFor();
+    await workbench.screenshot('size-refused');
+    await box.fill('90 TB');
+    await workbench.pick('90 TB');
+    await asked('QPS').waitFor();
+    await workbench.repeatUntil(
+      () => page.keyboard.press('Escape'),
+      page.locator('body:not(:has(.quick-input-widget:visible))'),
     );
-    assert.match(readFileSync(path, 'utf8'), /^workload:\n {2}# data: 500 GB #/m);
-  });
-
-  await tally.step('its lenses say whether the objectives are met', async () => {
-    await workbench.lenses('Recovers within');
-    await workbench.screenshot('plan-created');
-  });
-
-  await tally.step('they follow a value that is typed at the cursor', async () => {
-    await workbench.type('data: 90 TB ');
-    await workbench.lenses(/^\?\sAdd\s\d+\sTiKV.*assumed/);
-    await workbench.screenshot('plan-too-large');
+    await workbench.clickUntil(lens, asked('How much data'));
+    assert.equal(await box.inputValue(), '90 TB');
+    for (const [question, answer] of [
+      ['How much data', '90 TB'],
+      ['QPS', '10k'],
+      ['grow', 'No growth'],
+      ['data disk', '2 TB'],
+      ['machine of TiKV', '64 GiB'],
+    ] as const) {
+      await asked(question).waitFor();
+      await workbench.pick(answer);
+    }
+    const written = page.locator('.notification-list-item', { hasText: 'Your answers are in' });
+    const skip = () =>
+      page
+        .locator('.quick-input-list .monaco-list-row', { hasText: 'I do not know' })
+        .click({ timeout: 1000 })
+        .catch(() => undefined);
+    await workbench.repeatUntil(skip, written);
+    await workbench.lenses(/Needs\s\d+/);
+    await workbench.screenshot('size-lenses');
+    await workbench.clickUntil(written.getByText('Open the Plan'), workbench.tab('topology.plan.yaml'));
+    await workbench.lenses(/Add\s\d+\sTiKV/);
   });
 
   await tally.step('a hover says what a value comes to', async () => {

@@ -11,6 +11,7 @@ export interface Client {
    */
   readonly pullsDiagnostics: boolean;
   readonly refreshesCodeLenses: boolean;
+  readonly refreshesInlayHints: boolean;
   readonly hasConfiguration: boolean;
   /** Tells of changed settings only to a server that asks for it. */
   readonly registersSettings: boolean;
@@ -62,6 +63,7 @@ export function readClient(params: InitializeParams): Client {
     pullsDiagnostics:
       textDocument?.diagnostic !== undefined && workspace?.diagnostics?.refreshSupport === true,
     refreshesCodeLenses: workspace?.codeLens?.refreshSupport === true,
+    refreshesInlayHints: workspace?.inlayHint?.refreshSupport === true,
     hasConfiguration: workspace?.configuration === true,
     registersSettings: workspace?.didChangeConfiguration?.dynamicRegistration === true,
     watchesFiles: workspace?.didChangeWatchedFiles?.dynamicRegistration === true,

@@ -56,6 +56,7 @@ import { documentHighlights } from './methods/document-highlight';
 import { documentLinks } from './methods/document-link';
 import { documentSymbols } from './methods/document-symbol';
 import { executeCommand } from './methods/execute-command';
+import { inlayHints } from './methods/inlay-hint';
 import { references } from './methods/references';
 import { prepareRename, rename } from './methods/rename';
 import { selectionRanges } from './methods/selection-range';
@@ -160,6 +161,7 @@ function answer(session: Session): void {
   connection.onCompletionResolve(by('completionItem/resolve', same, resolveCompletion));
   connection.onCodeLens(by('codeLens', nothing, codeLenses));
   connection.onCodeLensResolve(by('codeLens/resolve', same, resolveCodeLens));
+  connection.languages.inlayHint.on(by('inlayHint', nothing, inlayHints));
   connection.onCodeAction(by('codeAction', nothing, codeActions));
   connection.onCodeActionResolve(by('codeAction/resolve', same, resolveCodeAction));
   connection.onDefinition(by('definition', nothing, definition));

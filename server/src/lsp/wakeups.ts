@@ -178,7 +178,13 @@ function renew(session: Session, uri: string): void {
 /** Has a client that asks do so again, since answers have changed without an edit. */
 function showAnew(session: Session): void {
   refresh(session);
-  if (session.client.refreshesCodeLenses) void session.connection.sendRequest('workspace/codeLens/refresh');
+  renewLenses(session);
+}
+
+/** The inlay hints too: they rest on the same files. */
+function renewLenses({ client, connection }: Session): void {
+  if (client.refreshesCodeLenses) void connection.sendRequest('workspace/codeLens/refresh');
+  if (client.refreshesInlayHints) void connection.sendRequest('workspace/inlayHint/refresh');
 }
 
 /** An edit that came meanwhile has its own wake-up; the older one then has nothing to do. */
@@ -202,11 +208,10 @@ function scheduleDependants(session: Session, document: OpenDocument): void {
 const lensPauseMs = 300;
 
 /** An editor asks for the lenses of a document when that is edited, not when its plan is. */
-function renewLensesSoon({ client, connection, host }: Session, document: OpenDocument): void {
+function renewLensesSoon(session: Session, document: OpenDocument): void {
   const { revision } = document;
-  if (!client.refreshesCodeLenses) return;
-  host.after(lensPauseMs, () => {
-    if (document.revision === revision) void connection.sendRequest('workspace/codeLens/refresh');
+  session.host.after(lensPauseMs, () => {
+    if (document.revision === revision) renewLenses(session);
   });
 }
 

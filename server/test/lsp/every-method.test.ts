@@ -141,6 +141,15 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
     const [found] = await client.ask<lsp.SelectionRange[]>(method, uri, { positions: [at('z2').position] });
     assert.deepEqual(found?.parent?.range.start, at('zone: z2').position);
   },
+  async 'textDocument/inlayHint'(method) {
+    client.openAt('file:///hints/topology.plan.yaml', 'hardware: { default: { memory: 64 GiB } }\n');
+    const text = `global: { resource_control: { memory_limit: 16G } }\n${healthy.replace(/^global:\n( .*\n)*/m, '')}`;
+    const textDocument = { uri: client.openAt('file:///hints/topology.yaml', text) };
+    const range = { start: { line: 0, character: 0 }, end: { line: 1, character: 0 } };
+    assert.deepEqual(await client.request(method, { textDocument, range }), [
+      { position: { line: 0, character: 47 }, label: '25 % of 64 GiB', paddingLeft: true },
+    ]);
+  },
   async 'textDocument/documentLink'(method) {
     const [link] = await client.ask<lsp.DocumentLink[]>(
       method,
@@ -222,6 +231,12 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
     assert.equal(plan.uri, document.replace('.yaml', '.plan.yaml'));
     assert.match(plan.text ?? '', /^workload:/m);
   },
+  async 'regionwise/planQuestions'(method) {
+    const params = { uri, keys: ['workload.qps'] };
+    assert.match(JSON.stringify(await client.request(method, params)), /How many QPS/);
+    const answer = await client.request(method, { ...params, answers: { 'workload.qps': '7k' } });
+    assert.match(JSON.stringify(answer), /"isNew":false.*data: 10 GB, qps: 7k/);
+  },
   async 'regionwise/newScenario'(method) {
     const { drafts } = await client.request<custom.NewScenarioAnswer>(method, { uri });
     assert.equal(drafts[0]?.uri, 'file:///shop/zone-outage.scenario.yaml');
@@ -280,6 +295,7 @@ const commandTests: Record<keyof typeof commands, [args: () => unknown[], expect
   explainRule: [() => ['labels/value-slip'], /`labels\/value-slip` · warning/],
   simulateFailure: [() => [uri, 'zone=z3'], /Failure of zone=z3/],
   playScenario: [() => [client.openAt(scenario, files.get(scenario) ?? '')], /Scenario outage/],
+  sizeCluster: [() => [client.open(healthy)], /topology\.plan\.yaml.*data: 500 GB/],
   createPlan: [() => [client.open(healthy)], /topology\.plan\.yaml.*workload:/],
   newTopology: [() => [client.open('')], /tikv_servers:/],
   design: [() => [client.open('workload: { data: 10 GB }\n', 'shop.plan.yaml')], /tikv_servers:/],

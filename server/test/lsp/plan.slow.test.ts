@@ -23,7 +23,7 @@ describe('language server: a plan for a topology', () => {
     actions.filter(({ title }) => title === 'Create plan…');
   const offered = async (uri: string) =>
     (await client.ask<CodeLens[]>('textDocument/codeLens', uri)).filter(
-      ({ command }) => command?.command === 'regionwise.createPlan',
+      ({ command }) => command?.command === 'regionwise.sizeCluster',
     );
 
   it('is created by an action on a section, which never writes over a file', async () => {
@@ -39,11 +39,7 @@ describe('language server: a plan for a topology', () => {
     assert.equal(write.textDocument.uri, create.uri);
     const [edit] = write.edits;
     const plan = client.openAt(create.uri, edit !== undefined && 'newText' in edit ? edit.newText : '');
-    // The plan makes up no amount of data, and says so.
-    assert.deepEqual(
-      (await client.diagnostics(plan)).map(({ code }) => code),
-      ['plan/objective-unknown'],
-    );
+    assert.deepEqual(await client.diagnostics(plan), []);
     assert.deepEqual(creating(await client.actionsAt(uri, 'tikv_servers')), []);
   });
 
@@ -99,19 +95,28 @@ describe('language server: a plan for a topology', () => {
     assert.deepEqual(await client.actionsAt(uri, 'tikv_servers', ['quickfix']), []);
   });
 
-  it('is offered by a lens, until it is there', async () => {
+  it('is offered by a lens, until it has what the sizing needs', async () => {
     const uri = client.openAt('file:///lens/topology.yaml', healthy);
     const [lens, ...more] = await offered(uri);
     assert.deepEqual(more, []);
     assert.equal(lens?.range.start.line, 0);
     assert.deepEqual(lens?.command?.arguments, [uri]);
-    client.openAt('file:///lens/topology.plan.yaml', 'workload: { data: 1 TB }\n');
+    const workload = 'workload: { data: 1 TB, qps: 5k }\n';
+    files.set('file:///half/topology.plan.yaml', workload);
+    assert.equal((await offered(client.openAt('file:///half/topology.yaml', healthy))).length, 1);
+    client.openAt(
+      'file:///lens/topology.plan.yaml',
+      `${workload}hardware: { tikv: { memory: 64 GiB, disk: 2 TB } }\n`,
+    );
     assert.deepEqual(await offered(uri), []);
   });
 
-  it('is not offered where a file has its name, whatever that holds', async () => {
+  it('is not written where a file has its name and holds something else', async () => {
     files.set('file:///taken/topology.plan.yaml', 'no plan');
     const uri = client.openAt('file:///taken/topology.yaml', healthy);
+    assert.deepEqual(await client.request('regionwise/planQuestions', { uri }), {
+      message: 'taken/topology.plan.yaml cannot be read as a plan. Correct it first.',
+    });
     assert.deepEqual(await offered(uri), []);
     assert.deepEqual(creating(await client.actionsAt(uri, 'tikv_servers')), []);
     assert.deepEqual(await client.request<NewPlanAnswer>('regionwise/newPlan', { uri }), {

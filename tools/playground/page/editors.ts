@@ -7,6 +7,7 @@ import { EditorView } from '@codemirror/view';
 import { basicSetup } from 'codemirror';
 import type { Opened } from './address';
 import { colours } from './colours';
+import { hints } from './hints';
 import type { TextFile } from './sample';
 
 interface Editor {
@@ -115,6 +116,7 @@ export class Editors {
         languages[kind](),
         colours,
         wholeAddresses,
+        hints,
         this.client.plugin(uri, kind),
         EditorView.contentAttributes.of({ 'aria-label': name, tabindex: '0' }),
         EditorView.updateListener.of(({ docChanged, transactions, state }) => {

@@ -6,6 +6,7 @@ import {
   serverDiagnostics,
 } from '@codemirror/lsp-client';
 import type { CodeAction, Diagnostic, PublishDiagnosticsParams, TextEdit } from 'vscode-languageserver';
+import { showHints } from './hints';
 
 const severities = ['error', 'warning', 'info', 'hint'] as const;
 
@@ -41,6 +42,8 @@ function show(client: LSPClient, { uri, version, diagnostics }: PublishDiagnosti
     }),
   );
   view.dispatch(setDiagnostics(view.state, marks));
+  // Findings come whenever the file or its plan has changed, and the hints change with them.
+  void showHints(view, plugin).catch(() => undefined);
   return true;
 }
 

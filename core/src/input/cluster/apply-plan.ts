@@ -106,6 +106,7 @@ function resourcesOf(instance: Instance, host: PlannedHost, stores: readonly Ins
     ...(memory === undefined ? {} : { memoryBytes: memory }),
     ...(cpuCores === undefined ? {} : { machineCores: cpuCores }),
     ...(memoryBytes === undefined ? {} : { machineMemoryBytes: memoryBytes }),
+    ...(disk?.wholeBytes === undefined ? {} : { machineDiskBytes: disk.wholeBytes }),
     ...(room === undefined ? {} : { diskBytes: room }),
     ...(disk?.smallFirstDisk === undefined || room !== disk.part
       ? {}
@@ -127,6 +128,7 @@ function smaller(
 
 interface DiskPart extends Pick<Resources, 'smallFirstDisk'> {
   readonly part: Sourced<number>;
+  readonly wholeBytes?: number;
   readonly iops?: Sourced<number>;
   readonly bytesPerSecond?: Sourced<number>;
   readonly shared?: string;
@@ -146,6 +148,7 @@ function diskOf(instance: Instance, host: PlannedHost, stores: readonly Instance
   return {
     // TiFlash needs a tenth of its data on the first of several disks.
     part: { ...first, value: Math.min(all, 10 * first.value) },
+    ...((instance.role !== 'tiflash' || host.disks.length === 1) && { wholeBytes: mine.sizeBytes.value }),
     ...(all > 10 * first.value && {
       smallFirstDisk: { path: mine.path ?? '', sizeBytes: first.value, allBytes: all },
     }),

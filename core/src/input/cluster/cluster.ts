@@ -41,6 +41,8 @@ export interface Resources {
   readonly numaNodes?: Sourced<number>;
   readonly machineCores?: Sourced<number>;
   readonly machineMemoryBytes?: Sourced<number>;
+  /** The whole disk under the data. Absent for TiFlash on a machine with several, since it may use each. */
+  readonly machineDiskBytes?: number;
 }
 
 /** What the processes of other clusters take of a machine. */

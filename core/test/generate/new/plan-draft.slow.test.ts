@@ -29,7 +29,7 @@ function drafts(files: readonly InputFile[], language: Language = 'en'): InputFi
 }
 
 describe('the draft of a plan', () => {
-  it('has the workload, what the cluster can keep to, its components and its machines', () => {
+  it('has examples of the workload, the objectives and its components, and chooses none', () => {
     const [draft] = drafts([{ path: 'a/topology.yaml', text: zones }]);
     assert.equal(draft?.path, 'a/topology.plan.yaml');
     const lines = draft?.text.split('\n').map((line) => line.replace(/(?<=\S) +# .*$/, ''));
@@ -39,45 +39,16 @@ describe('the draft of a plan', () => {
       '  # growth: 20 %/year',
       '  # qps: 5000',
       'objectives:',
-      '  survive: zone',
-      '  rto: 1 min',
-      '  headroom: 20 %',
+      '  # survive: zone',
+      '  # rto: 1 min',
+      '  # headroom: 20 %',
       'hardware:',
       '  # tidb: { cpu: 16, memory: 48 GB }',
       '  # tikv: { cpu: 16, memory: 64 GB, disk: 1.5 TB }',
       '  # pd: { cpu: 8, memory: 16 GB, disk: 100 GB }',
-      'hosts:',
-      '  # 10.0.9.1: { labels: { zone: } }',
       '',
     ]);
   });
-
-  const survives: readonly (readonly [name: string, text: string, line: string])[] = [
-    ['three zones', zones, '  survive: zone'],
-    ['two zones on three machines', zones.replace('zone: z3', 'zone: z2'), '  survive: host'],
-    [
-      'three zones with most PD in one',
-      `${zones.replace('10.0.9.1', '10.0.0.4')}  - { host: 10.0.0.4, config: { server.labels: { zone: z2, host: h4 } } }\n`,
-      '  survive: host',
-    ],
-    ['a store without a zone', zones.replace('zone: z3, ', ''), '  survive: host'],
-    [
-      'two stores on a machine, and no labels',
-      zones.replace('[zone, host]', '[]').replace('10.0.0.3,', '10.0.0.3, port: 20170, status_port: 20190,') +
-        '  - host: 10.0.0.3\n',
-      '  # survive: host',
-    ],
-    ['a single PD', zones.replace('  - host: 10.0.0.2\n  - host: 10.0.0.3\n', ''), '  # survive: host'],
-    ['a single replica', zones.replace('pd: {', 'pd: { replication.max-replicas: 1,'), '  # survive: host'],
-    ['a single TiDB', zones.replace('  - host: 10.0.0.1\n', ''), '  # survive: host'],
-    ['two machines', zones.replace(/ {2}- \{ host: 10\.0\.0\.3.*\n/, ''), '  # survive: host'],
-  ];
-  for (const [name, text, line] of survives) {
-    it(`asks of ${name} for what they survive: ${line.trim()}`, () => {
-      const [draft] = drafts([{ path: 'topology.yaml', text }]);
-      assert.ok(draft?.text.includes(`\n${line} #`), draft?.text);
-    });
-  }
 
   const samples = readdirSync('samples', { withFileTypes: true })
     .filter((entry) => entry.isDirectory() && entry.name !== 'changes')
@@ -96,16 +67,14 @@ describe('the draft of a plan', () => {
       findings.map(({ code, severity, message }) => `${path} ${severity} ${code} ${message}`),
     );
 
-  it('brings no finding to any sample or wrong example of a rule, but that its objectives need more input', () => {
+  it('brings no finding to any sample or wrong example of a rule', () => {
     let made = 0;
     for (const { name, files } of [...samples, ...examples]) {
       const plans = drafts(files);
       if (plans.length === 0 || files.some(({ path }) => path.endsWith('.plan.yaml'))) continue;
       made += plans.length;
       const before = new Set(told(files));
-      const news = told([...files, ...plans]).filter(
-        (finding) => !before.has(finding) && !finding.includes(' information plan/objective-unknown '),
-      );
+      const news = told([...files, ...plans]).filter((finding) => !before.has(finding));
       assert.deepEqual(news, [], `${name}\n${plans.map(({ text }) => text).join('\n')}`);
     }
     assert.ok(made > 50, `${made} plans`);
@@ -114,6 +83,6 @@ describe('the draft of a plan', () => {
   it('has its comments in the language of the reader', () => {
     const [draft] = drafts([{ path: 'topology.yaml', text: zones }], 'zh-cn');
     assert.match(draft?.text ?? '', /^# topology\.yaml 中集群的规划/);
-    assert.match(draft?.text ?? '', / {2}survive: zone # 任意 1 个 zone 可以故障\n/);
+    assert.match(draft?.text ?? '', / {2}# survive: zone # 任意 1 个 zone 可以故障\n/);
   });
 });

@@ -6,7 +6,7 @@ import { commands } from '../../protocol/requests';
 import { toRange } from '../convert';
 import type { OpenDocument, Reading } from '../documents/document';
 import { messages } from '../messages';
-import { withoutPlan } from '../requests/new-plan';
+import { missingKeys } from '../requests/plan-questions';
 import { languageOf, type Session } from '../session';
 import type { LensText } from './lens-line';
 import type { LensRow } from './lens-rows';
@@ -27,7 +27,7 @@ export function clusterRows(session: Session, document: OpenDocument, reading: R
     const cost = unanswerable(cluster, analysis)
       ? undefined
       : costLens(cluster, analysis.plans.get(cluster), language);
-    const lacksPlan = withoutPlan(session, document, reading) === cluster;
+    const lacksFacts = index === 0 && missingKeys(session, document, reading).length > 0;
     return {
       lines: { first: line, last: line },
       lenses: [
@@ -35,7 +35,7 @@ export function clusterRows(session: Session, document: OpenDocument, reading: R
         ...(cost === undefined ? [] : [lens(cost, commands.showReport, 'capacity')]),
         lens([messages.simulate[language]], commands.simulateFailure),
         lens([messages.openReport[language]], commands.showReport, 'overview'),
-        ...(lacksPlan ? [lens([messages.createPlan[language]], commands.createPlan)] : []),
+        ...(lacksFacts ? [lens([messages.sizeCluster[language]], commands.sizeCluster)] : []),
       ],
     };
   });

@@ -49,7 +49,8 @@ export async function planQuestions(
 /** What the sizing of a document's cluster lacks. Nothing if the cluster cannot have a plan. */
 export function missingKeys(session: Session, document: OpenDocument, reading: Reading): SizingKey[] {
   const file = planFileOf(session, document, reading);
-  return file === undefined ? [] : missingSizingKeys(file);
+  if (file === undefined || (file.plan === undefined && isBrokenPlan(file.text ?? ''))) return [];
+  return missingSizingKeys(file);
 }
 
 /** The whole lines in which two texts differ, so that the cursor and the marks on other lines stay. */

@@ -16,6 +16,7 @@ const commands = [
   'regionwise.explainRule',
   'regionwise.simulateFailure',
   'regionwise.playScenario',
+  'regionwise.sizeCluster',
   'regionwise.createPlan',
   'regionwise.newTopology',
   'regionwise.design',

@@ -65,7 +65,7 @@ describe('language server: sizing', () => {
       'server_configs: ?',
       'server_configs: Simulate…',
       'server_configs: Report',
-      'server_configs: Create plan…',
+      'server_configs: Size this cluster…',
     ]);
   });
 

@@ -1,0 +1,131 @@
+/** Beside each memory or disk setting, its share of the machine or Pod: `44 % of 64 GiB`. */
+
+import { formatIn, type Language, type Template } from '../../base/messages/message';
+import type { Place, YamlNode } from '../../base/text/tree/node';
+import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
+import { parseSystemdSize } from '../../base/units/bytes';
+import { printBytes } from '../../base/units/print';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
+import { sharedConfig } from '../../input/config/component-maps';
+import { componentOfRole, configMapsOf } from '../../input/config/maps';
+import type { Plan } from '../../input/formats/plan/plan';
+import { familiesOf } from '../../model/sizing/families';
+import { type SizedSetting, sizedSettings } from './sized-settings';
+
+export interface ShareHint {
+  /** The value that it stands behind. */
+  readonly at: Place;
+  readonly label: string;
+}
+
+const messages = {
+  share: { en: '{part} of {whole}', 'zh-cn': '{whole} 的 {part}' },
+  bytes: { en: '{part} of {whole}', 'zh-cn': '{part}，共 {whole}' },
+} satisfies Readonly<Record<string, Template>>;
+
+/** A setting as one instance has it. Bytes; undefined where no file says them. */
+interface Use {
+  readonly setting: SizedSetting;
+  readonly part: number | undefined;
+  readonly whole: number | undefined;
+}
+
+/**
+ * A size gets its share, and a share gets its size. Where the instances that use a value have different machines, the
+ * hint is a range. Where one of these machines is unknown, there is no hint.
+ */
+export function shareHints(given: Cluster, plan: Plan | undefined, language: Language): ShareHint[] {
+  // Dumps have a store's capacity, which these settings limit, and not its disk.
+  const cluster = given.running?.written ?? given;
+  const format = formatIn(language);
+  const families = familiesOf(cluster, plan);
+  return [...usesByValue(cluster)].flatMap(([at, uses]): ShareHint[] => {
+    const known = uses.flatMap(({ part, whole }) => (part && whole ? [{ part, whole }] : []));
+    const setting = uses[0]?.setting;
+    if (setting === undefined || known.length < uses.length) return [];
+    const bytes = (value: number) => printBytes(value, families[setting.resource]);
+    const whole = range(
+      known.map((use) => use.whole),
+      bytes,
+    );
+    const parts = known.map((use) => (setting.isShare ? use.part : use.part / use.whole));
+    const part = range(parts, setting.isShare ? bytes : percent);
+    return [{ at, label: format(setting.isShare ? messages.bytes : messages.share, { part, whole }) }];
+  });
+}
+
+function usesByValue(cluster: Cluster): Map<Place, Use[]> {
+  const settingsOf = settingsInForce(cluster);
+  const machines = new Map<string, number>();
+  for (const { host, resources } of cluster.instances)
+    if (host && resources.machineMemoryBytes) machines.set(host.value, resources.machineMemoryBytes.value);
+  const uses = new Map<Place, Use[]>();
+  for (const instance of cluster.instances) {
+    const memory = instance.host ? machines.get(instance.host.value) : podMemory(instance);
+    for (const setting of settingsOf(instance)) {
+      const seen = instance.resources.memoryBytes?.value ?? memory;
+      const part = setting.isShare ? seen && seen * setting.amount : setting.amount;
+      const whole = setting.resource === 'memory' ? memory : diskOf(instance);
+      const list = uses.get(setting.at) ?? [];
+      uses.set(setting.at, list);
+      list.push({ setting, part, whole });
+    }
+  }
+  return uses;
+}
+
+/** An instance's own settings, the shared ones that they do not replace, and the limit of its service. */
+function settingsInForce(cluster: Cluster): (instance: Instance) => SizedSetting[] {
+  const configs = new Map(configMapsOf(cluster).map((config) => [config.map, config]));
+  const inMap = (node: YamlNode | undefined) => {
+    const map = asMap(node);
+    const config = map && configs.get(map);
+    return config === undefined ? [] : sizedSettings(config);
+  };
+  const merged = (section: string, own: YamlNode | undefined) => {
+    const settings = [...inMap(sharedConfig(cluster, section)), ...inMap(own)];
+    return [...new Map(settings.map((setting) => [setting.key, setting])).values()];
+  };
+  const global = limitIn(find(asMap(cluster.root), 'global')?.value);
+  return ({ role, config, learnerConfig, node, host }) => {
+    if (componentOfRole(role) === undefined) return [];
+    const limit = host && (limitIn(node) ?? global);
+    return [
+      ...merged(role === 'ticdc' ? 'cdc' : role, config),
+      ...(role === 'tiflash' ? merged('tiflash-learner', learnerConfig) : []),
+      ...(limit ? [limit] : []),
+    ];
+  };
+}
+
+function limitIn(node: YamlNode | undefined): SizedSetting | undefined {
+  const key = 'memory_limit';
+  const at = asScalar(find(asMap(find(asMap(node), 'resource_control')?.value), key)?.value);
+  return at && { key, resource: 'memory', at, amount: parseSystemdSize(at.text) ?? 0, isShare: false };
+}
+
+/** A Pod with a request and no limit may take whatever its Node has. */
+function podMemory({ node, resources: { memoryBytes, machineMemoryBytes } }: Instance): number | undefined {
+  const has = (key: string) => find(asMap(find(asMap(node), key)?.value), 'memory') !== undefined;
+  return (has('requests') && !has('limits') ? machineMemoryBytes : memoryBytes)?.value;
+}
+
+/** Unknown too if a setting may be about any of several disks. */
+function diskOf({ host, node, resources }: Instance): number | undefined {
+  if (host !== undefined) return resources.machineDiskBytes;
+  const claims = asSequence(find(asMap(node), 'storageClaims')?.value)?.items ?? [];
+  return claims.length > 1 ? undefined : resources.diskBytes?.value;
+}
+
+function percent(share: number): string {
+  return share < 0.005 ? '<1 %' : `${Math.round(share * 100)} %`;
+}
+
+/** `22–44 %`, `32–64 GiB`, `500 GB–2 TB`, or one value. */
+function range(values: readonly number[], print: (value: number) => string): string {
+  const low = print(values.reduce((a, b) => Math.min(a, b)));
+  const high = print(values.reduce((a, b) => Math.max(a, b)));
+  if (low === high) return low;
+  const [number, unit] = low.split(' ');
+  return `${high.endsWith(` ${unit}`) ? number : low}–${high}`;
+}

@@ -1,0 +1,22 @@
+import type { InlayHint, InlayHintParams } from 'vscode-languageserver';
+import { shareHints } from '#core/editor';
+import { isIn } from '#core/input';
+import { toRange, touches } from '../convert';
+import { languageOf, type Session } from '../session';
+
+/** `textDocument/inlayHint`: behind each memory or disk setting, its share of the machine or Pod. */
+export async function inlayHints(
+  session: Session,
+  { textDocument, range }: InlayHintParams,
+): Promise<InlayHint[]> {
+  const document = session.documents.get(textDocument.uri);
+  if (document === undefined) return [];
+  const { clusters, analysis, lines } = await session.documents.settled(document);
+  const language = languageOf(session, document.uri);
+  return clusters
+    .flatMap((cluster) => shareHints(cluster, analysis.plans.get(cluster), language))
+    .flatMap(({ at, label }) => {
+      const place = isIn(at, document.path) ? toRange(at, lines) : undefined;
+      return place && touches(place, range) ? [{ position: place.end, label, paddingLeft: true }] : [];
+    });
+}
