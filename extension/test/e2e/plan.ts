@@ -43,12 +43,6 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
       await workbench.pick(answer);
     }
     const written = page.locator('.notification-list-item', { hasText: 'Your answers are in' });
-    const skip = () =>
-      page
-        .locator('.quick-input-list .monaco-list-row', { hasText: 'I do not know' })
-        .click({ timeout: 1000 })
-        .catch(() => undefined);
-    await workbench.repeatUntil(skip, written);
     await workbench.lenses(/Needs\s\d+/);
     await workbench.screenshot('size-lenses');
     await workbench.clickUntil(written.getByText('Open the Plan'), workbench.tab('topology.plan.yaml'));

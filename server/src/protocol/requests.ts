@@ -347,10 +347,7 @@ export interface ListFolderParams {
 /** The names of the files right in it; nothing where there is no such folder. */
 export type ListFolderAnswer = { readonly names: readonly string[] } | null;
 
-/**
- * Commands that lenses and quick fixes carry. The server runs them, but for a client that does so itself and says it with
- * `runsCommands`.
- */
+/** Commands that lenses and quick fixes carry. The server runs them, unless the client says `runsCommands`. */
 export const commands = {
   /** `[uri: string, tab?: ReportTab]`; without the first, the document of the active editor, or one that the reader chooses. */
   showReport: 'regionwise.showReport',

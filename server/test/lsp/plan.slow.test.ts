@@ -115,7 +115,7 @@ describe('language server: a plan for a topology', () => {
     files.set('file:///taken/topology.plan.yaml', 'no plan');
     const uri = client.openAt('file:///taken/topology.yaml', healthy);
     assert.deepEqual(await client.request('regionwise/planQuestions', { uri }), {
-      message: 'taken/topology.plan.yaml cannot be read as a plan. Correct it first.',
+      message: '/taken/topology.plan.yaml cannot be read as a plan. Correct it first.',
     });
     assert.deepEqual(await offered(uri), []);
     assert.deepEqual(creating(await client.actionsAt(uri, 'tikv_servers')), []);

@@ -65,7 +65,7 @@ export function hardwareQuestions({ instances }: Cluster): PlanQuestion[] {
     const owned = owners.get(component);
     return [
       ...(stores.length === 0 ? [] : [diskQuestion(component, stores)]),
-      ...(owned === undefined ? [] : [machineQuestion(component, owned)]),
+      ...(owned === undefined ? [] : [machineQuestion(component, owned, machines.length)]),
     ];
   });
 }
@@ -102,19 +102,26 @@ function mountsOf(stores: readonly Instance[]): string[] {
   return mounts.size > 1 ? [...mounts] : [];
 }
 
-/** `machines` has the processes of each. A machine with other components gets its own entry, which holds for them too. */
+/**
+ * `machines` has the processes of each. A machine with other components gets its own entry, which holds for them too.
+ * If the answer is for all `ofCluster` machines, it becomes the default.
+ */
 function machineQuestion(
   { role, name, usualGiB }: Component,
   machines: readonly (readonly Instance[])[],
+  ofCluster: number,
 ): PlanQuestion {
   const open = machines.filter((processes) => !processes.some((one) => has(one, 'memory')));
   const asked = open.length > 0 ? open : machines;
   const knowsCores = asked.every((processes) => processes.some((one) => has(one, 'cpu')));
   const isShared = (processes: readonly Instance[]) => processes.some((one) => one.role !== role);
-  const targets = [
-    ...(asked.every(isShared) ? [] : [['hardware', role]]),
-    ...asked.filter(isShared).flatMap(([first]) => (first ? [['hosts', machineOf(first)]] : [])),
-  ];
+  const targets =
+    open.length === ofCluster && open.some(isShared)
+      ? [['hardware', 'default']]
+      : [
+          ...(asked.every(isShared) ? [] : [['hardware', role]]),
+          ...asked.filter(isShared).flatMap(([first]) => (first ? [['hosts', machineOf(first)]] : [])),
+        ];
   const choices = shapes.map(([cores, gib]) => {
     const memory = `${gib} GiB`;
     return knowsCores

@@ -7,6 +7,8 @@ import type { Plan } from '../../input/formats/plan/plan';
 export interface Families {
   /** Of data and disks. */
   readonly data: ByteFamily;
+  /** Of a disk that stands alone, without data beside it. */
+  readonly disk: ByteFamily;
   readonly memory: ByteFamily;
 }
 
@@ -21,13 +23,13 @@ export function familiesOf(cluster: Cluster, plan: Plan | undefined): Families {
       const origin = resources[what]?.origin;
       return origin !== undefined && origin !== 'plan';
     });
-  const disk = first(
-    machines,
-    ({ disks }) => disks.find(({ size }) => size !== undefined)?.size?.value.family,
-  );
+  const disk =
+    first(machines, ({ disks }) => disks.find(({ size }) => size !== undefined)?.size?.value.family) ??
+    (stated('diskBytes') ? 'binary' : 'decimal');
   const memory = first(machines, (machine) => machine.memory?.value.family);
   return {
-    data: plan?.workload.data?.value.family ?? disk ?? (stated('diskBytes') ? 'binary' : 'decimal'),
+    data: plan?.workload.data?.value.family ?? disk,
+    disk,
     memory: memory ?? (stated('memoryBytes') ? 'binary' : 'decimal'),
   };
 }

@@ -96,6 +96,14 @@ hosts:
     );
   });
 
+  it('ask once for machines that all components share', () => {
+    const three = tiup.replace(/\.[89] /g, '.1 ').replace('10.0.9', '10.0.3');
+    assert.equal(
+      interview(three, 'hardware: { tikv: { disk: 1 TB } }', {}, ['hardware']).text,
+      'hardware: { tikv: { disk: 1 TB }, default: { cpu: 16, memory: 64 GiB } }',
+    );
+  });
+
   const edits = [
     ['# mine', '# mine\nworkload:\n  data: 3 TB\n'],
     ['workload: # ours\n  # qps: 5\n', 'workload: # ours\n  data: 3 TB\n  # qps: 5\n'],

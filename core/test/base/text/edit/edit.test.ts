@@ -99,7 +99,7 @@ const cases: readonly (readonly [string, string, (file: ParsedFile) => readonly 
     'sets a path below an empty key',
     'a:\n  b: # x\nc: 1\n',
     (file) => setPath(mapAt(file, ''), ['a', 'b', 'f'], 1),
-    'a:\n  b:\n    f: 1 # x\nc: 1\n',
+    'a:\n  b: # x\n    f: 1\nc: 1\n',
   ],
   [
     'replaces a collection and keeps the comment at its key',
