@@ -1,3 +1,5 @@
+import { judgedOutcome } from '../answers/objectives/judgement';
+import { judgingObjectives } from '../answers/objectives/objectives';
 import { surviving } from '../answers/survive/survive';
 import { render } from '../base/messages/message';
 import { toEnd } from '../base/steps';
@@ -89,6 +91,13 @@ function* clusterReport(
   const described = isUnknown ? undefined : describeCluster(cluster, plans.get(cluster));
   const checked = <Result extends Warned>(result: Result) => withErrors(result, cluster, analysis, language);
   const sharesFile = analysis.clusters.some((other) => other !== cluster && other.path === cluster.path);
+  const survive = described && checked(yield* surviving(described, asked));
+  const judged = described && survive?.errors === undefined ? yield* judgingObjectives(described, 0) : [];
+  const objectives = judged.map((one) => ({
+    key: one.objective,
+    status: judgedOutcome(one, one.objective, language).status,
+    headline: render(one.message, language),
+  }));
   return {
     id: clusterId(cluster),
     input: [cluster.path, ...(sharesFile ? ['--cluster', clusterId(cluster)] : [])],
@@ -100,7 +109,8 @@ function* clusterReport(
     ...(described && { seen: seenNodes(cluster, described) }),
     ...(template === undefined ? {} : { unfilled: render(template, language) }),
     ...(size?.ok === true ? { size: checked(size.result) } : {}),
-    survive: described && checked(yield* surviving(described, asked)),
+    survive,
+    ...(objectives.length > 0 && { objectives }),
     file,
   };
 }

@@ -42,7 +42,7 @@ export type {
 } from './results/results';
 export { withoutSecrets, withoutUrlSecrets } from './results/secrets';
 export { atLeast, countBySeverity, severities } from './results/severity';
-export type { Figure, SizeResult } from './results/size-result';
+export type { Figure, LimitCurve, SizeResult } from './results/size-result';
 export { recoveryOf } from './results/state';
 export { type TopologyInstance, type TopologyNode, topologyOf } from './results/topology';
 export { trouble, verdictOf } from './results/verdict';

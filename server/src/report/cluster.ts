@@ -4,7 +4,7 @@ import type { Language, Template } from '#core/base';
 import { type ClusterReport, countBySeverity, type Headline, type TopologyNode } from '#core/model';
 import { surviveSummary } from '#core/present';
 import { type ReportTab, reportTabs } from '../protocol/requests';
-import { capacitySection } from './capacity';
+import { capacitySection } from './capacity/section';
 import { comparisonSection } from './comparison';
 import { drawing } from './drawing';
 import { findingList, findingsOutcome } from './findings';
@@ -26,6 +26,7 @@ const messages = {
   fragment: { en: 'This file is only a part of a cluster', 'zh-cn': '该文件只是集群的一部分' },
   noSize: { en: 'Cannot tell what it needs', 'zh-cn': '无法判断所需资源' },
   all: { en: 'All clusters', 'zh-cn': '全部集群' },
+  objectives: { en: 'Objectives of the plan', 'zh-cn': '规划目标' },
   instances: { en: 'Instances', 'zh-cn': '实例' },
   instance: { en: 'Instance', 'zh-cn': '实例' },
   role: { en: 'Role', 'zh-cn': '组件' },
@@ -97,7 +98,7 @@ export function clusterSection(
 ${bodies}</section>`;
 }
 
-/** What it survives, its errors, a card that leads to each other answer, and the drawing. */
+/** What it survives, its errors, a card that leads to each other answer, its objectives, and the drawing. */
 function overview(cluster: ClusterReport, view: View): Markup {
   const { id, language } = view;
   const { path, topology, survive, input } = cluster;
@@ -115,7 +116,7 @@ function overview(cluster: ClusterReport, view: View): Markup {
     (head) => html`<th scope="col">${head[language]}</th>`,
   );
   const picture = html`${errors === 0 ? undefined : findingList(files, view, errors)}
-<div class="answers">${others.map(card)}</div>${clusterDrawing(cluster, view)}`;
+<div class="answers">${others.map(card)}</div>${objectiveList(cluster, language)}${clusterDrawing(cluster, view)}`;
   const { subject = [], notes = [], next = [] } = survive ? surviveSummary(survive, { language, input }) : {};
   // The next step matters more than the drawing's hint to click only in an outage, or where the answer is open.
   const showsNext = survive?.now !== undefined || outcomes.failures.status === 'unknown';
@@ -129,6 +130,14 @@ function overview(cluster: ClusterReport, view: View): Markup {
   };
   const instances = html`<p>${placeLink(path, { line: 0, character: 0 }, view, path)}</p><table><thead><tr>${heads}</tr></thead><tbody>${rows}</tbody></table>`;
   return html`${summaryBlock(summary, view, picture)}${fold(`${id}-instances`, messages.instances[language], rows.length, instances)}`;
+}
+
+function objectiveList({ objectives }: ClusterReport, language: Language): Markup | undefined {
+  const items = objectives?.map(
+    ({ key, status, headline }) =>
+      html`<li>${statusSign(status)}<code>${key}</code><span>${prose(headline)}</span></li>`,
+  );
+  return items && html`<h4>${messages.objectives[language]}</h4><ul class="objectives">${items}</ul>`;
 }
 
 function failures(cluster: ClusterReport, view: View): Markup {

@@ -48,7 +48,7 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
   const stops = stopsOf([result]);
   const pictures = [timeline(result, stops, cluster, view), writeCharts(result, stops, language)];
   // What limits the writes comes first, unless a failure or the disks are the story.
-  const isAboutWrites = failure === '' && result.writes?.lowSpaceMs === null;
+  const isAboutWrites = failure === '' && result.writes?.lowSpaceMs === null && !result.writes.growth;
   const picture = html`<div${result.writes && html` class="written"`}>${isAboutWrites ? pictures.toReversed() : pictures}</div>`;
   return html`<div class="simulation" data-failure="${failure}" data-cluster="${cluster.id}">
 <div class="toolbar"><h3>${title}</h3>${buttons}</div>

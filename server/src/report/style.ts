@@ -1,3 +1,4 @@
+import { barStyle } from './capacity/bar-style';
 import { pictureStyle } from './picture-style';
 
 /** The colours and fonts: the editor's where there is one (`--vscode-*`), else our own for light and dark. */
@@ -100,6 +101,9 @@ h4 + .tiles { margin-top: 0; }
 .answers a:hover { border-color: var(--link); }
 .answers small { grid-column: 1 / -1; }
 .answers small::after { content: "›"; float: right; }
+.objectives { display: grid; grid-template-columns: auto auto 1fr; gap: 4px 10px; align-items: baseline; font-size: 13px; }
+.objectives li { display: grid; grid-column: 1 / -1; grid-template-columns: subgrid; align-items: baseline; }
+.objectives code { white-space: nowrap; }
 .notes { margin-top: 12px; font-size: 13px; }
 .notes li + li { margin-top: 2px; }
 .notes .link { margin-left: 4px; }
@@ -145,6 +149,7 @@ details > div { margin-bottom: 14px; overflow-x: auto; font-size: 13px; }
 .findings p + p { color: var(--faint); font-size: 12.5px; }
 .findings .link { margin-right: 6px; }
 ${pictureStyle}
+${barStyle}
 @media screen and (scripting: enabled) {
   .cluster:not(.open), .panel:not(.open), .panel-title { display: none; }
   .cluster > header { position: sticky; top: 0; z-index: 2; }
@@ -184,7 +189,7 @@ ${pictureStyle}
   details > div { overflow: visible; }
   .cluster + .cluster { break-before: page; }
   h2, h3, h4, summary, .panel-title { break-after: avoid; }
-  .chart, .card, .tiles, tr, li { break-inside: avoid; }
+  .chart, .card, .tiles, .budget, tr, li { break-inside: avoid; }
   * { print-color-adjust: exact; }
 }
 `;

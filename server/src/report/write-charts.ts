@@ -49,5 +49,7 @@ export function writeCharts(
     ({ key, look }) => html`<li><i class="${look}"></i>${format(messages[key])}</li>`,
   );
   const times = ticks.map(({ x, label }) => ({ x, label }));
-  return html`<h4>${format(messages.title)}</h4><ul class="legend">${legend}</ul>${chart}${heatMap(result, stops, times, language)}`;
+  // Growth is about the disks. An even load would only be a wall of one colour.
+  const isEven = result.writes?.growth !== undefined && result.writes.hot === null;
+  return html`<h4>${format(messages.title)}</h4><ul class="legend">${legend}</ul>${chart}${isEven ? undefined : heatMap(result, stops, times, language)}`;
 }

@@ -9,6 +9,7 @@ import { lowSpace, obstacleOf } from '../diagnosis/advice/obstacle';
 import { stepsFrom } from '../diagnosis/advice/reached';
 import type { Trouble, TroubleObstacle } from '../diagnosis/advice/trouble';
 import { type Ending, regionsAtEnd } from './ending';
+import { growthLimit, isReached } from './growth';
 import { recoveredOf } from './recovery';
 
 const growth: Template = {
@@ -47,7 +48,7 @@ export function nextStepsOf(ending: Ending): readonly NextStep[] {
     },
     language,
   );
-  return isGrowth ? [...steps, sizeStep(ending)] : steps;
+  return isGrowth || isReached(growthLimit(ending), ending) ? [...steps, sizeStep(ending)] : steps;
 }
 
 function lastingFaults({ stage, cluster }: Ending): TroubleObstacle[] {

@@ -8,6 +8,7 @@ import { percent } from '../../model/results/percent';
 import type { SimulatedStore } from '../../model/results/results';
 import type { WriteLimit, WritesResult, WrittenResult } from '../../model/results/writes-result';
 import type { Ending } from './ending';
+import { growthHeadline, growthLimit } from './growth';
 
 const limits: Readonly<Record<WriteLimit, Template>> = {
   'hot-region': { en: 'one hot Region', 'zh-cn': '单个热点 Region' },
@@ -108,6 +109,7 @@ export function writtenOf(ending: Ending): WrittenResult | undefined {
   const lowMs = tikv
     .map(({ place }) => stage.ledger.fullAtMs[place])
     .map((ms) => (ms === Number.POSITIVE_INFINITY ? 0 : ms));
+  const growth = growthLimit(ending);
   return {
     series: stage.writing.series(),
     writes: {
@@ -120,6 +122,7 @@ export function writtenOf(ending: Ending): WrittenResult | undefined {
         hot?.range.part.table === undefined
           ? null
           : { table: hot.range.part.table, store: cluster.stores[hot.place]?.node.id ?? '' },
+      ...(growth && { growth }),
     },
     splits: Math.round(pieces.splits),
     merges: Math.round(merges.count),
@@ -214,6 +217,8 @@ export function writesHeadline(
       }),
     );
   if (offeredBytes > 0 && !knowsFill(ending)) return answer('unknown', message(headlines.room));
+  const growth = writes.growth && growthHeadline(writes.growth, series, ending);
+  if (growth?.status === 'warning') return growth;
   if (lowSpaceMs !== null && offeredBytes > 0)
     return answer('warning', lowSpaceMs === 0 ? message(headlines.lowNow) : after(headlines.low, lowSpaceMs));
   if ((series.at(-1)?.backlogBytes ?? 0) > 1024 ** 3) return answer('warning', message(headlines.backlog));
@@ -223,5 +228,5 @@ export function writesHeadline(
   if (heldBytes(ending) > 0) return answer('warning', after(headlines.held, ending.horizonMs));
   const freed = garbage.freed.at(-1);
   if (freed !== undefined) return answer('ok', after(headlines.freed, freed.tMs));
-  return offeredBytes > 0 && limit === null ? answer('ok', message(headlines.all)) : undefined;
+  return offeredBytes > 0 && limit === null ? (growth ?? answer('ok', message(headlines.all))) : undefined;
 }

@@ -4,7 +4,7 @@ import { fewest } from '../../base/collections/fewest';
 import { cached, groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { type Fleet, processesOf } from '../../model/capacity/fleet';
-import { judgeCapacity, needsNodes, type Shortfall, type TooFew } from '../../model/capacity/judge';
+import { judgeCapacity, judgedUsages, needsNodes, type Shortfall, type TooFew } from '../../model/capacity/judge';
 import type { Component } from '../../model/results/size-result';
 import { type Demand, knowsLoad, type Outlook } from '../../model/sizing/demand';
 import { type Counts, resized, type Site, sitesOf } from './sites';
@@ -54,10 +54,20 @@ export class Search {
 
   /** What more nodes of these components would mend in a fleet with these counts. The worst comes first. */
   lacks(counts: Counts, demand: Demand, outlook: Outlook): (Shortfall | TooFew)[] {
-    const isOurs = ({ component }: { readonly component: Component }) => this.components.includes(component);
-    const works = demand.works.filter((work) => isOurs(work) || work.component === 'pd');
-    const { shortfalls, tooFew } = judgeCapacity(this.fleetWith(counts), { ...demand, works }, outlook);
-    return [...shortfalls.filter(needsNodes), ...tooFew].filter(isOurs);
+    const { shortfalls, tooFew } = judgeCapacity(this.fleetWith(counts), this.partOf(demand), outlook);
+    return [...shortfalls.filter(needsNodes), ...tooFew].filter(this.isOurs);
+  }
+
+  /** The usages among which `lacks` finds its shortfalls. */
+  usages(counts: Counts, demand: Demand, outlook: Outlook): Shortfall[] {
+    return judgedUsages(this.fleetWith(counts), this.partOf(demand), outlook).filter(this.isOurs);
+  }
+
+  private readonly isOurs = ({ component }: { readonly component: Component }) =>
+    this.components.includes(component);
+
+  private partOf(demand: Demand): Demand {
+    return { ...demand, works: demand.works.filter((work) => this.isOurs(work) || work.component === 'pd') };
   }
 
   /**

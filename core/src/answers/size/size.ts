@@ -21,6 +21,7 @@ import { assumptionsOf } from './assumption-list';
 import { bottleneckOf } from './bottleneck';
 import { usualHorizon } from './count-nodes';
 import { countedSheet } from './counted-sheet';
+import { limitCurve } from './curve/limit-curve';
 import { cacheFigures, overcommits } from './figures/cache';
 import { capacityFigures, presentFigures, usableFigure } from './figures/capacity';
 import { type FigureContext, figure, figureContextOf } from './figures/figure';
@@ -100,6 +101,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     figures,
     growth: growth.map((row) => toGrowthLimit(row, language, today)),
     forecast: forecastOf(subject, sheet, growth),
+    curve: limitCurve(described, counters, needs, { horizon, language, today }),
     ...(notes.length === 0 ? {} : { notes }),
     assumptions: [...new Set(assumptions.map((message) => render(message, language)))],
   };

@@ -70,6 +70,15 @@ export function judgeCapacity(fleet: Fleet, demand: Demand, outlook: Outlook): C
   };
 }
 
+/** What `judgeCapacity` compares with the limits, also where it stays below them. Those with all nodes up come first. */
+export function judgedUsages(fleet: Fleet, demand: Demand, outlook: Outlook): Shortfall[] {
+  const loads = loadsOf(demand.works, coarsened(fleet).groups, outlook);
+  const failures = demand.subject.plan === undefined ? [] : afterFailures(fleet);
+  return [{ domain: undefined, situation: allUp(fleet) }, ...failures].flatMap(({ domain, situation }) =>
+    usagesOf(situation, loads).map((usage) => ({ ...usage, failure: domain })),
+  );
+}
+
 /** Whether more nodes of the component would remove the shortfall. */
 export function needsNodes({ scalable, limit }: Usage): boolean {
   return isBeyond(scalable, limit);

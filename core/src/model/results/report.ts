@@ -2,6 +2,7 @@
 
 import type { Language } from '../../base/messages/message';
 import type { DocumentKind } from '../../input/cluster/cluster';
+import type { Headline } from './outcome';
 import type { CheckedFile, SimulateResult, SurviveResult } from './results';
 import type { SizeResult } from './size-result';
 import type { TopologyNode } from './topology';
@@ -50,6 +51,8 @@ export interface ClusterReport {
   readonly survive: SurviveResult | undefined;
   /** What it holds and needs; absent for the same. */
   readonly size?: SizeResult;
+  /** The objectives of its plan under today's load, by their keys. Absent where the files have errors. */
+  readonly objectives?: readonly (Headline & { readonly key: string })[];
   /** The file that was checked: its own, or the scenario for which it was read. */
   readonly file: CheckedFile;
   /** Its plan, policies, dumps and the other files that describe it, where they have findings. */

@@ -32,6 +32,8 @@ export interface SizeResult extends Warned {
   readonly growth: readonly GrowthLimit[];
   /** The data of the coming months, for a curve; empty where the plan gives no growth. */
   readonly forecast: readonly ForecastPoint[];
+  /** The limit that decides when nodes must be added; null where the load or the hardware is unknown. */
+  readonly curve: LimitCurve | null;
   /** What to look at before nodes are bought. Absent where there is nothing. */
   readonly notes?: readonly string[];
   readonly assumptions: readonly string[];
@@ -139,6 +141,33 @@ export interface Bottleneck extends Use {
   /** Of what may be used; above 1 it does not suffice. */
   readonly share: number;
   readonly sentence: string;
+}
+
+/** The first resource that the present nodes run out of, or the one nearest to its limit. */
+export interface DecidingLimit {
+  readonly component: Component;
+  readonly resource: Resource;
+  /** The failure after which it is used most, as `--fail` takes it; null where no failure adds to the use. */
+  readonly failure: string | null;
+  /** Share that may be used. */
+  readonly limit: number;
+  /** The first month in which the use is beyond the limit, also past the horizon: 0 today, null not within 8 years. */
+  readonly month: number | null;
+  /** That month in the calendar, `2027-06`; null if it is not known. */
+  readonly date: string | null;
+  /** `Fullest TiKV disk after one store is lost`. */
+  readonly title: string;
+  readonly sentence: string;
+}
+
+export interface LimitCurve extends DecidingLimit {
+  /** From today on; only today where nothing grows. `ordered` is `use.mid` with the nodes that `needs` adds. */
+  readonly points: readonly {
+    readonly month: number;
+    readonly date: string | null;
+    readonly use: Interval;
+    readonly ordered?: number;
+  }[];
 }
 
 /** Data in bytes: one copy, before compression. */

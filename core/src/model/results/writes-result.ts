@@ -1,5 +1,7 @@
 /** What the JSON of `simulate` has besides where data is written. Bytes are of one copy before compression, unless they are on a disk. */
 
+import type { DecidingLimit } from './size-result';
+
 /** What keeps the cluster from taking all writes. */
 export type WriteLimit = 'hot-region' | 'disk-bandwidth' | 'cpu' | 'disk-space' | 'unavailable';
 
@@ -39,6 +41,8 @@ export interface WritesResult {
   readonly fullMs: number | null;
   /** The table with a Region that took more than a store's share of all writes for the longest time, and its last leader. */
   readonly hot: { readonly table: string; readonly store: string } | null;
+  /** Only where the plan's growth is all that happens: the limit that `size` finds first. */
+  readonly growth?: DecidingLimit;
 }
 
 /** The Regions that a store missed writes of, by how it caught up when it returned. */

@@ -12,6 +12,7 @@ import type { SummaryFigure, Value } from '../summary';
 const messages = {
   accepted: { en: 'Writes accepted', 'zh-cn': '写入成功' },
   all: { en: '{offered}, at up to {rate}/s', 'zh-cn': '共 {offered}，最高 {rate}/s' },
+  rate: { en: 'at up to {rate}/s', 'zh-cn': '最高 {rate}/s' },
   part: { en: '{accepted} of {offered}', 'zh-cn': '{offered} 中写入 {accepted}' },
   hottest: { en: 'Hottest store', 'zh-cn': '最热的 store' },
   leads: { en: '{share} of the writes', 'zh-cn': '承担 {share} 的写入' },
@@ -71,7 +72,9 @@ function acceptedValue({ series = [] }: SimulateResult, writes: WritesResult, la
   const bytes = { offered: printBytes(offeredBytes), accepted: printBytes(acceptedBytes) };
   if (limit === null) {
     const rate = printBytes(Math.max(0, ...series.map(({ written }) => written)));
-    return { text: percent(1, language), note: format(messages.all, { ...bytes, rate }) };
+    // Most writes of a year replace rows, so their sum would pass for a growth that is far too large.
+    const note = format(writes.growth ? messages.rate : messages.all, { ...bytes, rate });
+    return { text: percent(1, language), note };
   }
   return {
     text: percent(acceptedBytes / offeredBytes, language),
@@ -104,7 +107,7 @@ function hottestValue(
   };
 }
 
-function diskValue(result: SimulateResult, { lowSpaceMs, fullMs }: WritesResult, language: Language): Value {
+function diskValue(result: SimulateResult, { lowSpaceMs, fullMs, growth }: WritesResult, language: Language): Value {
   const format = formatIn(language);
   if (!hasKnownDisks(result)) return { text: format(messages.unknown), note: format(messages.noDisks) };
   const time = (ms: number) => ({ time: printLongDuration(ms, language) });
@@ -114,6 +117,7 @@ function diskValue(result: SimulateResult, { lowSpaceMs, fullMs }: WritesResult,
       ? undefined
       : format(lowSpaceMs === 0 ? messages.lowNow : messages.low, time(lowSpaceMs));
   if (fullMs !== null) return { text: format(messages.full, time(fullMs)), status: 'failed', note: low };
+  if (low !== undefined && growth) return { text: fill, status: 'warning', note: low };
   if (low !== undefined) return { text: low, status: 'warning', note: fill };
   const used = change(result, ({ usedBytes }) => printBytes(usedBytes));
   return { text: fill, note: format(messages.used, { change: used }) };

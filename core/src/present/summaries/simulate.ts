@@ -152,6 +152,7 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
     subject: [cluster, scenario ?? title],
     figures: all.filter((one) => !rest.includes(one)),
     notes: [
+      ...(writes?.growth ? [{ text: writes.growth.sentence }] : []),
       ...notesOf(result, language),
       ...rest.map(({ label, ...value }) => ({ ...value, text: label + colon + value.text })),
     ],
@@ -183,6 +184,7 @@ function figuresWithWrites(
   return [
     figure(messages.downtime, isDisturbed ? downtimeValue(result, language) : undefined),
     figure(messages.dataLost, loss.status || result.recovery ? loss : undefined),
+    writes.growth && disk,
     accepted,
     figure(messages.repair, hasFailure ? repairValue(result, language) : undefined),
     figure(
@@ -192,7 +194,7 @@ function figuresWithWrites(
     catchUp,
     figure(messages.load, isDisturbed || load?.status ? load : undefined),
     hottest,
-    disk,
+    writes.growth ? undefined : disk,
     regions,
   ].filter((one) => one !== undefined);
 }

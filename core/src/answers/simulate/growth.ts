@@ -1,0 +1,50 @@
+/** A simulation in which nothing happens but the plan's growth answers how full the disks get, and when to add nodes. */
+
+import { remembered } from '../../base/collections/remembered';
+import { type Message, message, type Template } from '../../base/messages/message';
+import { monthMs } from '../../model/results/amounts';
+import { percent } from '../../model/results/percent';
+import type { DecidingLimit } from '../../model/results/size-result';
+import type { SeriesPoint } from '../../model/results/writes-result';
+import { componentNames } from '../../model/sizing/components';
+import { decidingLimit } from '../size/curve/limit-curve';
+import type { Ending } from './ending';
+
+const headlines = {
+  enough: { en: 'Disks go from {from} to {to}', 'zh-cn': '磁盘使用率从 {from} 增至 {to}' },
+  now: {
+    en: 'Disks go from {from} to {to}; add {name} now',
+    'zh-cn': '磁盘使用率从 {from} 增至 {to}，现在需扩容 {name}',
+    short: { en: 'Add {name} now', 'zh-cn': '现在需扩容 {name}' },
+  },
+  later: {
+    en: 'Disks go from {from} to {to}; add {name} by month {month}',
+    'zh-cn': '磁盘使用率从 {from} 增至 {to}，第 {month} 个月前需扩容 {name}',
+    short: { en: 'Add {name} by month {month}', 'zh-cn': '第 {month} 个月前需扩容 {name}' },
+  },
+} satisfies Record<string, Template>;
+
+/** The limit that `size` finds first. Undefined where the data does not grow, or where something else happens too. */
+export const growthLimit = remembered(({ script, language }: Ending): DecidingLimit | undefined => {
+  const { start, steps, writing } = script;
+  const isGrowth = writing?.isPlanned && steps.length === 0 && start.demand.subject.plan?.workload.growth;
+  return isGrowth ? decidingLimit(start, language) : undefined;
+});
+
+/** Whether nodes are missing before the simulation ends. */
+export function isReached(limit: DecidingLimit | undefined, { horizonMs }: Ending): boolean {
+  return limit !== undefined && limit.month !== null && limit.month * monthMs <= horizonMs;
+}
+
+/** How the fullest disk changes, and the month of the limit. */
+export function growthHeadline(
+  limit: DecidingLimit,
+  series: readonly SeriesPoint[],
+  ending: Ending,
+): { readonly status: 'ok' | 'warning'; readonly headlines: readonly Message[] } {
+  const { component, month } = limit;
+  const fill = (at: number) => percent(series.at(at)?.fullest ?? 0, ending.language);
+  const template = month === null ? headlines.enough : month === 0 ? headlines.now : headlines.later;
+  const args = { from: fill(0), to: fill(-1), name: componentNames[component], month: month ?? 0 };
+  return { status: isReached(limit, ending) ? 'warning' : 'ok', headlines: [message(template, args)] };
+}

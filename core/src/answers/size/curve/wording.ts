@@ -1,0 +1,61 @@
+/** The deciding limit in words. */
+
+import { formatIn, type Language, message, type Template } from '../../../base/messages/message';
+import { printShare } from '../../../base/units/print';
+import { levelName } from '../../../model/results/names';
+import { resourceNames } from '../../../model/results/resource';
+import type { DecidingLimit } from '../../../model/results/size-result';
+import { componentNames } from '../../../model/sizing/components';
+import { dateAfter, dateRemark } from '../dates';
+import type { Deciding } from './deciding';
+
+const titles = {
+  disk: { en: 'Fullest {name} disk', 'zh-cn': '{name} 最高磁盘使用率' },
+  other: { en: 'Use of {resource} on the busiest {name}', 'zh-cn': '最繁忙 {name} 的使用率（{resource}）' },
+  regions: { en: 'Regions per {name} store', 'zh-cn': '每个 {name} store 的 Region 数' },
+  afterLoss: { en: '{title} after one {level} is lost', 'zh-cn': '任一 {level} 故障后，{title}' },
+  afterFailure: { en: '{title} after a failure', 'zh-cn': '故障后，{title}' },
+} satisfies Record<string, Template>;
+
+const sentences = {
+  now: {
+    en: '{title}: {use} today, over the limit of {limit}.',
+    'zh-cn': '{title}：当前为 {use}，已超过 {limit} 的上限。',
+  },
+  later: {
+    en: '{title}: {use} today, over {limit} from month {month}{date}.',
+    'zh-cn': '{title}：当前为 {use}，第 {month} 个月{date}起超过 {limit}。',
+  },
+  never: { en: '{title}: {use} today, with a limit of {limit}.', 'zh-cn': '{title}：当前为 {use}，上限 {limit}。' },
+} satisfies Record<string, Template>;
+
+/** The limit as a result has it. `use` is today's share. */
+export function toDecidingLimit(
+  { usage: { component, resource, failure, limit }, month }: Deciding,
+  use: number,
+  language: Language,
+  today?: string,
+): DecidingLimit {
+  const format = formatIn(language);
+  const what = format(titles[resource === 'disk-space' ? 'disk' : resource === 'regions' ? 'regions' : 'other'], {
+    name: componentNames[component],
+    resource: message(resourceNames[resource]),
+  });
+  const level = /([^/=]+)=[^=]*$/.exec(failure ?? '')?.[1];
+  const title =
+    failure === undefined
+      ? what
+      : format(level === undefined ? titles.afterFailure : titles.afterLoss, {
+          title: what,
+          level: levelName(level ?? ''),
+        });
+  const date = dateAfter(today, month);
+  const sentence = format(month === null ? sentences.never : month === 0 ? sentences.now : sentences.later, {
+    title,
+    use: printShare(use),
+    limit: printShare(limit),
+    month: month ?? 0,
+    date: dateRemark(date, language),
+  });
+  return { component, resource, failure: failure ?? null, limit, month, date, title, sentence };
+}

@@ -1,0 +1,77 @@
+import { strict as assert } from 'node:assert';
+import fc from 'fast-check';
+import { simulateScenario } from '#core/commands/simulate';
+import { size } from '#core/commands/size';
+import { runs } from '../../../../tools/mocha/runs';
+import { zoned } from '../../cluster-of';
+
+function filesOf(workload: string, { hosts = 2, survive = 'host', disk = ', disk: 1 TB' } = {}) {
+  const plan = `workload: { ${workload} }
+objectives: { survive: ${survive} }
+hardware: { default: { cpu: 16, memory: 256 GiB${disk} } }
+`;
+  return [
+    { path: 'topology.yaml', text: zoned(3, hosts) },
+    { path: 'topology.plan.yaml', text: plan },
+  ];
+}
+
+function sized(...args: Parameters<typeof filesOf>) {
+  const answer = size(filesOf(...args), { language: 'en', today: '2027-01-15' });
+  assert.ok(answer.ok);
+  return answer.result;
+}
+
+describe('the curve of the limit that decides', () => {
+  for (const [workload, title, month] of [
+    ['data: 1 TB, growth: 10 GB/day', 'Fullest TiKV disk after one machine is lost', 3],
+    ['data: 1 TB, growth: 1 GB/day', 'Fullest TiKV disk after one machine is lost', 20],
+    ['data: 10 GB, qps: 20000, qpsGrowth: 200 %/year', 'Use of CPU on the busiest TiDB after one machine is lost', 5],
+    ['data: 100 GB, growth: 1 %/year', 'Fullest TiKV disk after one machine is lost', null],
+  ] as const) {
+    it(`${workload}: ${title}, in month ${month}`, () => {
+      const { curve } = sized(workload);
+      assert.deepEqual([curve?.title, curve?.month], [title, month]);
+    });
+  }
+
+  it('has only today where nothing grows, and is absent for disks of an unknown size', () => {
+    assert.equal(sized('data: 1 TB').curve?.points.length, 1);
+    assert.equal(sized('data: 1 TB, growth: 10 GB/day', { disk: '' }).curve, null);
+  });
+
+  it('passes its limit in the month of the first order, and stays below it with that order', () => {
+    const plans = fc.record({
+      data: fc.integer({ min: 200, max: 2500 }),
+      growth: fc.integer({ min: 5, max: 150 }),
+      qps: fc.integer({ min: 1000, max: 30_000 }),
+      hosts: fc.integer({ min: 2, max: 4 }),
+      survive: fc.constantFrom('host', 'zone'),
+    });
+    const agrees = fc.property(plans, ({ data, growth, qps, ...cluster }) => {
+      const rate = `${growth} %/year`;
+      const { curve, needs } = sized(`data: ${data} GB, growth: ${rate}, qps: ${qps}, qpsGrowth: ${rate}`, cluster);
+      assert.ok(curve);
+      const months = needs.flatMap(({ short }) => short?.month ?? []);
+      if (months.length > 0) assert.equal(curve.month, Math.min(...months));
+      else assert.ok(curve.month === null || curve.month > 12);
+      for (const { month, use, ordered = 0 } of curve.points) {
+        assert.equal(use.mid > curve.limit, curve.month !== null && month >= curve.month);
+        assert.ok(month > 12 || ordered <= curve.limit);
+      }
+    });
+    fc.assert(agrees, runs(25));
+  });
+
+  it('gives a year of growth its headline', () => {
+    const workload = 'data: 1 TB, growth: 2 GB/day, qps: 100';
+    const scenario = { path: 'year.scenario.yaml', text: 'topology: topology.yaml\nwrites: plan\nuntil: 1 year\n' };
+    const answer = simulateScenario([...filesOf(workload), scenario], { scenario: scenario.path, language: 'en' });
+    assert.ok(answer.ok);
+    const { outcome, verdict } = answer.result;
+    const { curve } = sized(workload);
+    assert.match(outcome.headline, new RegExp(`^Disks go from .+ % to .+ %; add TiKV by month ${curve?.month}$`));
+    assert.equal(outcome.status, 'warning');
+    assert.match(verdict.next.at(-1)?.commands[0] ?? '', /^regionwise size/);
+  });
+});
