@@ -4,7 +4,13 @@ import { fewest } from '../../base/collections/fewest';
 import { cached, groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { type Fleet, processesOf } from '../../model/capacity/fleet';
-import { judgeCapacity, judgedUsages, needsNodes, type Shortfall, type TooFew } from '../../model/capacity/judge';
+import {
+  judgeCapacity,
+  judgedUsages,
+  needsNodes,
+  type Shortfall,
+  type TooFew,
+} from '../../model/capacity/judge';
 import type { Component } from '../../model/results/size-result';
 import { type Demand, knowsLoad, type Outlook } from '../../model/sizing/demand';
 import { type Counts, resized, type Site, sitesOf } from './sites';

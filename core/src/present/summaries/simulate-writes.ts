@@ -107,7 +107,11 @@ function hottestValue(
   };
 }
 
-function diskValue(result: SimulateResult, { lowSpaceMs, fullMs, growth }: WritesResult, language: Language): Value {
+function diskValue(
+  result: SimulateResult,
+  { lowSpaceMs, fullMs, growth }: WritesResult,
+  language: Language,
+): Value {
   const format = formatIn(language);
   if (!hasKnownDisks(result)) return { text: format(messages.unknown), note: format(messages.noDisks) };
   const time = (ms: number) => ({ time: printLongDuration(ms, language) });

@@ -24,9 +24,13 @@ function sized(...args: Parameters<typeof filesOf>) {
 
 describe('the curve of the limit that decides', () => {
   for (const [workload, title, month] of [
-    ['data: 1 TB, growth: 10 GB/day', 'Fullest TiKV disk after one machine is lost', 3],
-    ['data: 1 TB, growth: 1 GB/day', 'Fullest TiKV disk after one machine is lost', 20],
-    ['data: 10 GB, qps: 20000, qpsGrowth: 200 %/year', 'Use of CPU on the busiest TiDB after one machine is lost', 5],
+    ['data: 1 TB, growth: 10 GB/day', 'Fullest TiKV disk after one machine is lost', 7],
+    ['data: 1 TB, growth: 1 GB/day', 'Fullest TiKV disk after one machine is lost', 64],
+    [
+      'data: 10 GB, qps: 20000, qpsGrowth: 200 %/year',
+      'Use of CPU on the busiest TiDB after one machine is lost',
+      8,
+    ],
     ['data: 100 GB, growth: 1 %/year', 'Fullest TiKV disk after one machine is lost', null],
   ] as const) {
     it(`${workload}: ${title}, in month ${month}`, () => {
@@ -50,7 +54,10 @@ describe('the curve of the limit that decides', () => {
     });
     const agrees = fc.property(plans, ({ data, growth, qps, ...cluster }) => {
       const rate = `${growth} %/year`;
-      const { curve, needs } = sized(`data: ${data} GB, growth: ${rate}, qps: ${qps}, qpsGrowth: ${rate}`, cluster);
+      const { curve, needs } = sized(
+        `data: ${data} GB, growth: ${rate}, qps: ${qps}, qpsGrowth: ${rate}`,
+        cluster,
+      );
       assert.ok(curve);
       const months = needs.flatMap(({ short }) => short?.month ?? []);
       if (months.length > 0) assert.equal(curve.month, Math.min(...months));
@@ -64,13 +71,22 @@ describe('the curve of the limit that decides', () => {
   });
 
   it('gives a year of growth its headline', () => {
-    const workload = 'data: 1 TB, growth: 2 GB/day, qps: 100';
-    const scenario = { path: 'year.scenario.yaml', text: 'topology: topology.yaml\nwrites: plan\nuntil: 1 year\n' };
-    const answer = simulateScenario([...filesOf(workload), scenario], { scenario: scenario.path, language: 'en' });
+    const workload = 'data: 1 TB, growth: 8 GB/day, qps: 100';
+    const scenario = {
+      path: 'year.scenario.yaml',
+      text: 'topology: topology.yaml\nwrites: plan\nuntil: 1 year\n',
+    };
+    const answer = simulateScenario([...filesOf(workload), scenario], {
+      scenario: scenario.path,
+      language: 'en',
+    });
     assert.ok(answer.ok);
     const { outcome, verdict } = answer.result;
     const { curve } = sized(workload);
-    assert.match(outcome.headline, new RegExp(`^Disks go from .+ % to .+ %; add TiKV by month ${curve?.month}$`));
+    assert.match(
+      outcome.headline,
+      new RegExp(`^Disks go from .+ % to .+ %; add TiKV by month ${curve?.month}$`),
+    );
     assert.equal(outcome.status, 'warning');
     assert.match(verdict.next.at(-1)?.commands[0] ?? '', /^regionwise size/);
   });

@@ -43,7 +43,9 @@ export function limitChart(curve: LimitCurve, language: Language): Chart | undef
   const band = [...line(({ use }) => use.low), ...line(({ use }) => use.high).reverse()];
   const series: Series[] = [
     ...(points.some(({ use }) => use.low < use.high) ? [{ look: looks.range, points: band }] : []),
-    ...(last.ordered === undefined ? [] : [{ look: looks.ordered, points: line(({ ordered = 0 }) => ordered) }]),
+    ...(last.ordered === undefined
+      ? []
+      : [{ look: looks.ordered, points: line(({ ordered = 0 }) => ordered) }]),
     { look: looks.present, points: line(({ use }) => use.mid) },
   ];
   const tick = (month: number, event?: string) => ({
@@ -61,6 +63,8 @@ export function limitChart(curve: LimitCurve, language: Language): Chart | undef
     // The upper end of a wide range would flatten the line.
     yMost: Math.max(limit * 1.1, last.use.mid, Math.min(1, last.use.high)),
     yLabel: (share) => percent(share, language),
-    limits: [{ y: limit, label: format(messages.limit, { share: percent(limit, language) }), look: 'failed' }],
+    limits: [
+      { y: limit, label: format(messages.limit, { share: percent(limit, language) }), look: 'failed' },
+    ],
   };
 }

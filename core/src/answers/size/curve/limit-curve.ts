@@ -73,5 +73,7 @@ function useOf(
   // Where the copies are depends on how full the disks are.
   const works = demand.works.filter((work) => work.resource === resource || work.resource === 'disk-space');
   const usages = search.usages(counts, { ...demand, works }, outlook);
-  return closest(usages.filter((one) => one.component === component && one.resource === resource))?.scalable ?? 0;
+  return (
+    closest(usages.filter((one) => one.component === component && one.resource === resource))?.scalable ?? 0
+  );
 }

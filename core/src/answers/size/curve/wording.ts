@@ -26,7 +26,10 @@ const sentences = {
     en: '{title}: {use} today, over {limit} from month {month}{date}.',
     'zh-cn': '{title}：当前为 {use}，第 {month} 个月{date}起超过 {limit}。',
   },
-  never: { en: '{title}: {use} today, with a limit of {limit}.', 'zh-cn': '{title}：当前为 {use}，上限 {limit}。' },
+  never: {
+    en: '{title}: {use} today, with a limit of {limit}.',
+    'zh-cn': '{title}：当前为 {use}，上限 {limit}。',
+  },
 } satisfies Record<string, Template>;
 
 /** The limit as a result has it. `use` is today's share. */
@@ -37,10 +40,13 @@ export function toDecidingLimit(
   today?: string,
 ): DecidingLimit {
   const format = formatIn(language);
-  const what = format(titles[resource === 'disk-space' ? 'disk' : resource === 'regions' ? 'regions' : 'other'], {
-    name: componentNames[component],
-    resource: message(resourceNames[resource]),
-  });
+  const what = format(
+    titles[resource === 'disk-space' ? 'disk' : resource === 'regions' ? 'regions' : 'other'],
+    {
+      name: componentNames[component],
+      resource: message(resourceNames[resource]),
+    },
+  );
   const level = /([^/=]+)=[^=]*$/.exec(failure ?? '')?.[1];
   const title =
     failure === undefined
