@@ -29,9 +29,9 @@ export function summaryMarkdown(
       diff.map(({ text }) => sanitizeLine(text)),
       'diff',
     ),
-    figures.map((one) => `- ${inlineMarkdown(one.label)}${colon}${cellMarkdown(one, language)}`).join('\n'),
     // The tables of a hover have no padding.
     table === undefined ? '' : tableMarkdown(table, language, all ? '' : '&emsp;'),
+    figures.map((one) => `- ${inlineMarkdown(one.label)}${colon}${cellMarkdown(one, language)}`).join('\n'),
     ...notes.map((note) => cellMarkdown(note, language)),
     ...next.map((step, at) => stepMarkdown(step, at === 0 ? messages.next : messages.later, language)),
     ...(all ? sections.map((section) => sectionMarkdown(section, language)) : []),

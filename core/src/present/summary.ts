@@ -9,7 +9,7 @@ export interface Summary {
   readonly subject: readonly string[];
   /** Of a change: lines that begin with `+`, `-` or `~`. */
   readonly diff?: readonly Value[];
-  /** Up to four. An answer has figures or a table. */
+  /** Up to four. Where there is a table too, they stand below it. */
   readonly figures: readonly SummaryFigure[];
   readonly table?: Table;
   /** The answer beside its alternatives, one a column. */

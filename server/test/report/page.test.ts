@@ -88,7 +88,7 @@ describe('the report page', () => {
       'failures',
       ['✓ Survives the loss of zone z3', 'Data lost none', 'The cluster at 0 s', 'one zone ✓ stays up'],
     ],
-    ['capacity', ['Role Has Needs', 'Data, one copy', 'Use today']],
+    ['capacity', ['Role Has Needs', 'Memory of', 'Fullest TiKV disk']],
   ] as const) {
     it(`has the answer in the tab ${tab}`, () => {
       for (const text of texts) assert.ok(tabOf(page, tab).includes(text), `${text}\n${tabOf(page, tab)}`);

@@ -98,6 +98,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     uses,
     latency: latency === undefined ? null : formatOutcome(judgedOutcome(latency, 'p99', language)),
     budgets: mergedBudgets(budgetsOf(described, horizon)),
+    budgetsToday: mergedBudgets(budgetsOf(described, 0)),
     figures,
     growth: growth.map((row) => toGrowthLimit(row, language, today)),
     forecast: forecastOf(subject, sheet, growth),

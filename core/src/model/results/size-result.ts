@@ -28,6 +28,8 @@ export interface SizeResult extends Warned {
   readonly latency: string | null;
   /** What fills the memory and the disks of the nodes that are there, at the horizon. */
   readonly budgets: readonly Budget[];
+  /** The same today. */
+  readonly budgetsToday: readonly Budget[];
   readonly figures: readonly Figure[];
   readonly growth: readonly GrowthLimit[];
   /** The data of the coming months, for a curve; empty where the plan gives no growth. */

@@ -5,12 +5,16 @@ import { sum } from '../../base/collections/sum';
 import { formatIn, type Language, type Template } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printNumber } from '../../base/units/print';
+import type { BudgetComponent } from '../../model/results/budget';
 import type { NextStep } from '../../model/results/next-step';
+import { percent } from '../../model/results/percent';
 import { resourceNames } from '../../model/results/resource';
 import type { Figure, Need, SizeResult } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
 import type { Cell, Section, Summary, Table, Value } from '../summary';
 import { detailSection, left, right, type SummaryOptions, summaryOf } from './parts';
+import { budgetSection, componentName, tightest, useCell } from './size-budgets';
+import { horizonOf, sizeLines } from './size-lines';
 
 const messages = {
   horizon: { en: 'for the next {months} months', 'zh-cn': '未来 {months} 个月' },
@@ -18,6 +22,9 @@ const messages = {
   role: { en: 'Role', 'zh-cn': '组件' },
   has: { en: 'Has', 'zh-cn': '现有' },
   needs: { en: 'Needs', 'zh-cn': '需要' },
+  memory: { en: 'Memory', 'zh-cn': '内存' },
+  disk: { en: 'Disk', 'zh-cn': '磁盘' },
+  nodes: { en: 'The nodes and their limits', 'zh-cn': '节点规格与瓶颈' },
   machine: { en: 'Each node', 'zh-cn': '单节点规格' },
   limit: { en: 'Limited by', 'zh-cn': '瓶颈' },
   cost: { en: 'USD a month', 'zh-cn': '美元/月' },
@@ -25,12 +32,12 @@ const messages = {
   total: { en: 'Total', 'zh-cn': '合计' },
   cores: { en: '{cores} cores', 'zh-cn': '{cores} 核' },
   redundancy: { en: 'redundancy', 'zh-cn': '冗余度' },
-  unknown: { en: 'unknown load', 'zh-cn': '负载未知' },
+  unknown: { en: 'not sized', 'zh-cn': '未评估' },
   add: { en: 'Add {count} {name}.', 'zh-cn': '增加 {count} 个 {name}。' },
   addAt: { en: 'Add {count} {name}: {places}.', 'zh-cn': '增加 {count} 个 {name}：{places}。' },
   additions: { en: 'What to add, and when', 'zh-cn': '扩容时间表' },
   schedule: { en: 'the dates', 'zh-cn': '扩容时间表' },
-  growth: { en: 'As the data grows', 'zh-cn': '随数据增长' },
+  growth: { en: 'As the data grows, with all stores up', 'zh-cn': '随数据增长（所有 store 正常时）' },
   measure: { en: 'For a narrower range', 'zh-cn': '如何缩小范围' },
   figures: { en: 'All figures', 'zh-cn': '全部数值' },
   someFigures: { en: '{count} figures', 'zh-cn': '{count} 项数值' },
@@ -49,8 +56,8 @@ const messages = {
 export function sizeSummary(result: SizeResult, options: SummaryOptions): Summary {
   const { language } = options;
   const format = formatIn(language);
-  const { cluster, profile, needs, bottleneck, latency } = result;
-  const months = needs[0]?.byMonth.at(-1)?.month;
+  const { cluster, profile, outcome, latency } = result;
+  const months = horizonOf(result);
   const list = (id: string, title: Template, rows: readonly { readonly sentence: string }[]): Section => ({
     id,
     title: format(title),
@@ -58,7 +65,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   });
   const saturation = result.figures.find(({ name }) => name === 'tikv.diskSaturation');
   const notes: Value[] = [
-    ...(bottleneck === null ? [] : [{ text: bottleneck.sentence }]),
+    ...limitsOf(result).map(({ sentence }) => ({ text: sentence })),
     ...(result.notes ?? []).map((text) => ({ text, status: 'warning' as const })),
     ...(latency === null ? [] : [{ text: latency }]),
     ...(saturation ? [{ text: saturation.title + punctuation[language].colon + saturation.text }] : []),
@@ -66,15 +73,19 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   return summaryOf(result, options, {
     subject: [
       cluster,
-      ...(months ? [format(messages.horizon, { months })] : []),
+      // A tick names the months itself.
+      ...(months > 0 && outcome.status !== 'ok' ? [format(messages.horizon, { months })] : []),
       ...(profile === 'physical' ? [] : [format(messages.profile, { profile })]),
     ],
     table: needsTable(result, language),
+    figures: Object.values(sizeLines(result, language)).filter((line) => line !== undefined),
     notes,
     next: nextSteps(result, language),
     sections: [
       detailSection(result.answer, format),
       { ...list('additions', messages.additions, result.additions), contents: format(messages.schedule) },
+      nodeSection(result.needs, language),
+      budgetSection(result, months, language),
       list('growth', messages.growth, result.growth),
       list('measure', messages.measure, result.measureNext),
       figureSection(result.figures, language),
@@ -82,47 +93,55 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   });
 }
 
-function needsTable({ needs, figures }: SizeResult, language: Language): Table {
+/** One limit has one date: the use with all nodes up is left out where a failure reaches the same limit sooner. */
+function limitsOf({ curve, bottleneck }: SizeResult): { readonly sentence: string }[] {
+  if (curve === null) return bottleneck === null ? [] : [bottleneck];
+  if (bottleneck === null || bottleneck.month === null) return [curve];
+  const isSame = bottleneck.component === curve.component && bottleneck.resource === curve.resource;
+  if (curve.month !== null && curve.month <= bottleneck.month) return isSame ? [curve] : [curve, bottleneck];
+  return isSame ? [bottleneck] : [bottleneck, curve];
+}
+
+/** CPU, memory and disk are today's, of the node that has the least room. */
+function needsTable({ needs, uses, figures, budgetsToday }: SizeResult, language: Language): Table {
   const format = formatIn(language);
   const total = figures.find(({ name }) => name === 'total.cost')?.value;
   const money = (usd: number | null): Cell[] =>
     total === undefined ? [] : [usd === null ? '' : String(Math.round(usd)).replace(/\B(?=(\d{3})+$)/g, ',')];
   const other = (total ?? 0) - sum(needs.map(({ costPerMonth }) => costPerMonth ?? 0));
   const counts = (of: (need: Need) => number) => printNumber(sum(needs.map(of)));
+  const useCells = (component: BudgetComponent): Cell[] => {
+    const cpu = uses.find((use) => use.component === component && use.resource === 'cpu');
+    return [
+      cpu === undefined ? '' : { text: percent(cpu.use, language), status: cpu.month === 0 ? 'failed' : undefined },
+      useCell(tightest(budgetsToday, 'memory', component), language),
+      useCell(tightest(budgetsToday, 'disk', component), language),
+    ];
+  };
+  const uncounted = [...new Set(budgetsToday.flatMap(({ components }) => components))].filter((component) =>
+    needs.every((need) => need.component !== component),
+  );
   return {
     columns: [
       left(format(messages.role)),
       right(format(messages.has)),
-      ...[messages.needs, messages.machine, messages.limit].map((head) => left(format(head))),
+      left(format(messages.needs)),
+      right('CPU'),
+      ...[messages.memory, messages.disk].map((head) => left(format(head))),
       ...(total === undefined ? [] : [right(format(messages.cost))]),
     ],
     rows: [
-      ...needs.map((need) => [...needCells(need, language), ...money(need.costPerMonth)]),
-      ...(other >= 0.5 ? [[format(messages.other), '', '', '', '', ...money(other)]] : []),
-      [
-        format(messages.total),
-        counts(({ present }) => present),
-        counts(({ count }) => count.mid),
-        '',
-        '',
-        ...money(total ?? null),
-      ],
+      ...needs.map((need) => [...countCells(need), ...useCells(need.component), ...money(need.costPerMonth)]),
+      ...uncounted.map((one) => [componentName(one, language), '', '', ...useCells(one), ...money(null)]),
+      ...(other >= 0.5 ? [[format(messages.other), '', '', '', '', '', ...money(other)]] : []),
+      ...(total === undefined
+        ? []
+        : [[format(messages.total), counts(({ present }) => present), counts(({ count }) => count.mid), '', '', '', ...money(total)]]),
     ],
   };
 }
 
-function needCells({ component, present, count, each, because, short }: Need, language: Language): Cell[] {
-  const format = formatIn(language);
-  const reason =
-    because === null
-      ? messages.unknown
-      : because === 'failures'
-        ? messages.redundancy
-        : resourceNames[because];
-  const machine = [
-    format(messages.cores, { cores: printNumber(each.cores) }),
-    ...[each.memoryBytes, each.diskBytes].filter((bytes) => bytes > 0).map(printAsBought),
-  ];
+function countCells({ component, present, count, short }: Need): Cell[] {
   return [
     componentNames[component],
     printNumber(present),
@@ -131,9 +150,22 @@ function needCells({ component, present, count, each, because, short }: Need, la
       status: short === null ? undefined : short.month === 0 ? 'failed' : 'warning',
       note: count.low === count.high ? undefined : `${printNumber(count.low)}–${printNumber(count.high)}`,
     },
-    machine.join(' · '),
-    format(reason),
   ];
+}
+
+function nodeSection(needs: readonly Need[], language: Language): Section {
+  const format = formatIn(language);
+  const rows = needs.map(({ component, each, because }) => {
+    const reason =
+      because === null ? messages.unknown : because === 'failures' ? messages.redundancy : resourceNames[because];
+    const machine = [
+      format(messages.cores, { cores: printNumber(each.cores) }),
+      ...[each.memoryBytes, each.diskBytes].filter((bytes) => bytes > 0).map(printAsBought),
+    ];
+    return [componentNames[component], machine.join(' · '), format(reason)];
+  });
+  const columns = [messages.role, messages.machine, messages.limit].map((head) => left(format(head)));
+  return { id: 'nodes', title: format(messages.nodes), table: { columns, rows } };
 }
 
 /** In the unit that the size is round in: 64 GiB of memory, a disk of 4 TB. */

@@ -94,8 +94,9 @@ function top(
   return [
     [outcomeLine(outcome, style), ...about],
     changes,
+    table ? fittedTable(table, print, rowsMost) : [],
     lines,
-    ...[table, comparison].map((one) => (one ? fittedTable(one, print, rowsMost) : [])),
+    comparison ? fittedTable(comparison, print, rowsMost) : [],
   ];
 }
 

@@ -1,13 +1,51 @@
 /** The tab of the capacity: what fills the disks and the memory, the limit that decides, and the nodes to have. */
 
-import type { SizeResult } from '#core/model';
-import { sizeSummary } from '#core/present';
+import { formatIn, type Language, type Template } from '#core/base';
+import type { Budget, SizeResult } from '#core/model';
+import { type SummaryFigure, sizeLines, sizeSummary, tightest } from '#core/present';
 import type { View } from '../links';
 import { html, type Markup } from '../markup';
-import { summaryBlock } from '../summary';
+import { fold, summaryBlock, tableBlock } from '../summary';
+import { budgetBar } from './bars';
 import { limitPicture } from './curve';
 
+const messages = {
+  others: { en: 'Other disks and machines', 'zh-cn': '其他磁盘与机器' },
+  line: { en: '{label}: {text}.', 'zh-cn': '{label}：{text}。' },
+  sentence: { en: '{text}.', 'zh-cn': '{text}。' },
+} satisfies Record<string, Template>;
+
+/** More bars than this push the curve out of sight. The fold has at most `foldedMost`, and the table of parts all. */
+const [barsMost, foldedMost] = [4, 24];
+
 export function capacitySection(size: SizeResult, input: readonly string[], view: View): Markup {
-  const { language } = view;
-  return html`<div class="capacity">${summaryBlock(sizeSummary(size, { language, input }), view, limitPicture(size, language))}</div>`;
+  const { id, language } = view;
+  const { table, ...summary } = sizeSummary(size, { language, input });
+  const notes = notesOf(size, language);
+  const bar = (budget: Budget) => budgetBar(size, budget, notes.get(budget) ?? [], language);
+  const isTight = ({ status }: Budget) => status === 'failed' || status === 'warning';
+  const shown = [...new Set([...notes.keys(), ...size.budgetsToday.filter(isTight)])]
+    .filter((budget) => budget !== undefined)
+    .slice(0, barsMost);
+  const rest = size.budgetsToday.filter((budget) => !shown.includes(budget)).slice(0, foldedMost);
+  const lead = html`${shown.map(bar)}${limitPicture(size, language)}`;
+  const others =
+    rest.length === 0 ? undefined : fold(`${id}-bars`, messages.others[language], rest.length, html`${rest.map(bar)}`);
+  const picture = html`${table && tableBlock(table, view, 'answer')}`;
+  return html`<div class="capacity">${summaryBlock({ ...summary, figures: [] }, view, picture, lead)}${others}</div>`;
+}
+
+/** The budgets that are always in view, with what the terminal says of them below its table. */
+function notesOf(size: SizeResult, language: Language): Map<Budget | undefined, string[]> {
+  const format = formatIn(language);
+  const { budgetsToday } = size;
+  const { storage, memory, hot } = sizeLines(size, language);
+  const whole = (line?: SummaryFigure) => (line ? [format(messages.line, { label: line.label, text: line.text })] : []);
+  const rule = (line?: SummaryFigure) =>
+    line?.note ? [format(messages.sentence, { text: line.note.replace(/^./, (first) => first.toUpperCase()) })] : [];
+  return new Map([
+    [tightest(budgetsToday, 'disk', 'tikv'), [...whole(storage), ...rule(storage)]],
+    [tightest(budgetsToday, 'memory', 'tikv'), [...rule(memory), ...whole(hot)]],
+    [budgetsToday.find(({ resource }) => resource === 's3'), []],
+  ]);
 }

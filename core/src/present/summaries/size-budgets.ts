@@ -1,0 +1,174 @@
+/** The budgets of memory, disks and S3 in words: for the cells of a table, for lines and for bars. */
+
+import { groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
+import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { printBytes, printInterval } from '../../base/units/print';
+import type { ByteFamily } from '../../base/units/unit';
+import type { Budget, BudgetComponent, BudgetPart } from '../../model/results/budget';
+import { statusMarks } from '../../model/results/outcome';
+import type { SizeResult } from '../../model/results/size-result';
+import { isWorse } from '../../model/results/verdict';
+import { componentNames } from '../../model/sizing/components';
+import type { Cell, Section } from '../summary';
+import { left, right } from './parts';
+
+type PartName = BudgetPart['name'];
+
+/** In the order in which they are shown. */
+const partNames: Readonly<Record<PartName, Template>> = {
+  'block-cache': { en: 'block cache', 'zh-cn': 'block cache' },
+  memtables: { en: 'memtables', 'zh-cn': 'memtable' },
+  raft: { en: 'Raft', 'zh-cn': 'Raft' },
+  caches: { en: 'other caches', 'zh-cn': '其他缓存' },
+  queries: { en: 'queries', 'zh-cn': '查询' },
+  connections: { en: 'connections', 'zh-cn': '连接' },
+  regions: { en: 'Regions', 'zh-cn': 'Region 元数据' },
+  system: { en: 'system', 'zh-cn': '操作系统' },
+  data: { en: 'data', 'zh-cn': '数据' },
+  'old-versions': { en: 'old versions', 'zh-cn': '历史版本' },
+  'raft-log': { en: 'Raft log', 'zh-cn': 'Raft 日志' },
+  cache: { en: 'cache', 'zh-cn': '缓存' },
+  temporary: { en: 'temporary files', 'zh-cn': '临时文件' },
+  metrics: { en: 'metrics', 'zh-cn': '监控数据' },
+  repair: { en: 'repair', 'zh-cn': '补副本空间' },
+  reserve: { en: 'reserve', 'zh-cn': '预留空间' },
+};
+
+const messages = {
+  of: { en: '{used} of {total}', 'zh-cn': '{used} / {total}' },
+  needs: { en: 'needs {bytes}', 'zh-cn': '需要 {bytes}' },
+  monitoring: { en: 'Monitoring', 'zh-cn': '监控' },
+  memory: { en: 'Memory of {names}', 'zh-cn': '{names} 的内存' },
+  disk: { en: 'Disk of {names}', 'zh-cn': '{names} 的磁盘' },
+  s3: { en: 'S3 of {names}', 'zh-cn': '{names} 的 S3' },
+  alike: { en: '{scope} and {count} more', 'zh-cn': '{scope} 及另外 {count} 个' },
+  title: { en: 'Parts of memory and disks', 'zh-cn': '内存与磁盘的构成' },
+  contents: { en: 'all parts', 'zh-cn': '各项构成' },
+  part: { en: 'Part', 'zh-cn': '项目' },
+  owner: { en: 'Of', 'zh-cn': '所属' },
+  today: { en: 'Today', 'zh-cn': '当前' },
+  later: { en: 'In month {month}', 'zh-cn': '第 {month} 个月' },
+} satisfies Record<string, Template>;
+
+/** The sum of a budget's parts of one name. */
+export interface NamedPart {
+  readonly name: PartName;
+  readonly label: string;
+  readonly bytes: number;
+  readonly text: string;
+}
+
+/** The budget of a component that has the least room. */
+export function tightest(
+  budgets: readonly Budget[],
+  resource: Budget['resource'],
+  component: BudgetComponent,
+): Budget | undefined {
+  const share = ({ neededBytes, totalBytes }: Budget) => neededBytes.mid / (totalBytes ?? 1);
+  const isTighter = (one: Budget, than: Budget) =>
+    one.status === than.status ? share(one) > share(than) : isWorse(one.status, than.status);
+  let found: Budget | undefined;
+  for (const one of budgets)
+    if (one.resource === resource && one.components.includes(component) && (!found || isTighter(one, found)))
+      found = one;
+  return found;
+}
+
+/** Without those that are empty. */
+export function namedParts(budget: Budget, language: Language): NamedPart[] {
+  const order = Object.keys(partNames);
+  return [...groupBy(budget.parts, ({ name }) => name)]
+    .sort(([a], [b]) => order.indexOf(a) - order.indexOf(b))
+    .flatMap(([name, own]) => {
+      const bytes = sum(own.map((part) => part.bytes.mid));
+      return bytes > 0 ? [{ name, label: partNames[name][language], bytes, text: bytesOf(budget, bytes) }] : [];
+    });
+}
+
+/** Bytes in the unit that the budget's total is round in: 64 GiB of memory, a disk of 4 TB. */
+export function bytesOf(budget: Budget, bytes: number): string {
+  return printBytes(bytes, familyOf(budget));
+}
+
+function familyOf({ resource, totalBytes }: Budget): ByteFamily {
+  const isBinary = totalBytes === null ? resource === 'memory' : totalBytes % 1e8 !== 0;
+  return isBinary ? 'binary' : 'decimal';
+}
+
+/** `47 of 64 GiB`, without the room that a disk only keeps free. Of an unknown total, all that it must have. */
+export function useCell(budget: Budget | undefined, language: Language): Cell {
+  if (budget === undefined) return '';
+  const { parts, totalBytes, status } = budget;
+  const used = sum(parts.map(({ name, bytes }) => (name === 'repair' || name === 'reserve' ? 0 : bytes.mid)));
+  const text = amountOf(budget, totalBytes === null ? budget.neededBytes.mid : used, language);
+  return status === 'ok' || status === 'unknown' ? text : { text: `${statusMarks[status]} ${text}`, status };
+}
+
+/** Some bytes against the total; where that is unknown, as a need. */
+export function amountOf(budget: Budget, bytes: number, language: Language): string {
+  const format = formatIn(language);
+  const used = bytesOf(budget, bytes);
+  if (budget.resource === 's3') return used;
+  if (budget.totalBytes === null) return format(messages.needs, { bytes: used });
+  const total = bytesOf(budget, budget.totalBytes);
+  const [number = used, unit] = used.split(' ');
+  return format(messages.of, { used: total.endsWith(` ${unit}`) ? number : used, total });
+}
+
+export function componentName(component: BudgetComponent, language: Language): string {
+  const monitoring = messages.monitoring[language];
+  return { ...componentNames, ticdc: 'TiCDC', tiproxy: 'TiProxy', monitoring }[component];
+}
+
+/** `Memory of TiKV + PD`. */
+export function budgetTitle({ resource, components }: Budget, language: Language): string {
+  const names = components.map((component) => componentName(component, language)).join(' + ');
+  return formatIn(language)(messages[resource], { names });
+}
+
+/** `10.0.1.1 and 8 more`. */
+export function budgetScope({ scope, count }: Budget, language: Language): string {
+  return count === 1 ? scope : formatIn(language)(messages.alike, { scope, count: count - 1 });
+}
+
+/** The same budget at the horizon. */
+export function atHorizon({ budgets }: SizeResult, { resource, scope }: Budget): Budget | undefined {
+  return budgets.find((one) => one.resource === resource && one.scope === scope);
+}
+
+/** Every part of every budget with its range, today and, where anything grows, in the horizon's `month`. */
+export function budgetSection(result: SizeResult, month: number, language: Language): Section {
+  const format = formatIn(language);
+  const grows = result.budgetsToday.some((one) => atHorizon(result, one)?.neededBytes.mid !== one.neededBytes.mid);
+  const rows = result.budgetsToday.flatMap((budget): Cell[][] => {
+    const times = grows ? [budget, atHorizon(result, budget)] : [budget];
+    const range = ({ name, of }: BudgetPart) =>
+      times.map((one) => {
+        const bytes = one?.parts.find((part) => part.name === name && part.of === of)?.bytes;
+        return bytes === undefined ? '' : printInterval(bytes, 'bytes', familyOf(budget));
+      });
+    return [
+      [
+        budgetTitle(budget, language),
+        budgetScope(budget, language),
+        ...times.map((one) => (one ? amountOf(one, one.neededBytes.mid, language) : '')),
+      ],
+      ...budget.parts.map((part) => [`· ${partNames[part.name][language]}`, part.of ?? '', ...range(part)]),
+    ];
+  });
+  return {
+    id: 'budgets',
+    title: format(messages.title),
+    contents: format(messages.contents),
+    table: {
+      columns: [
+        left(format(messages.part)),
+        left(format(messages.owner)),
+        right(format(messages.today)),
+        ...(grows ? [right(format(messages.later, { month }))] : []),
+      ],
+      rows,
+    },
+  };
+}
