@@ -11,7 +11,17 @@ export { importSummary } from './summaries/import';
 export { left, marked, ownCommand, type SummaryOptions } from './summaries/parts';
 export { simulateSummary } from './summaries/simulate';
 export { sizeSummary } from './summaries/size';
-export { amountOf, atHorizon, budgetScope, budgetTitle, bytesOf, type NamedPart, namedParts, tightest } from './summaries/size-budgets';
+export {
+  amountOf,
+  atHorizon,
+  budgetScope,
+  budgetTitle,
+  bytesOf,
+  isSized,
+  type NamedPart,
+  namedParts,
+  tightest,
+} from './summaries/size-budgets';
 export { horizonOf, sizeLines } from './summaries/size-lines';
 export { surviveSummary } from './summaries/survive';
 export { whySummary } from './summaries/why';

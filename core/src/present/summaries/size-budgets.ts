@@ -59,6 +59,13 @@ export interface NamedPart {
   readonly text: string;
 }
 
+/** False where its largest part is not known: the data on a store's disk, or the cache of a TiKV of unknown memory. */
+export function isSized({ resource, components, totalBytes, parts }: Budget): boolean {
+  const has = (name: PartName) => parts.some((part) => part.name === name && part.bytes.mid > 0);
+  if (resource === 'memory') return totalBytes !== null || has('block-cache');
+  return has('data') || !components.some((one) => one === 'tikv' || one === 'tiflash' || one === 'tiflash-write');
+}
+
 /** The budget of a component that has the least room. */
 export function tightest(
   budgets: readonly Budget[],
@@ -82,7 +89,9 @@ export function namedParts(budget: Budget, language: Language): NamedPart[] {
     .sort(([a], [b]) => order.indexOf(a) - order.indexOf(b))
     .flatMap(([name, own]) => {
       const bytes = sum(own.map((part) => part.bytes.mid));
-      return bytes > 0 ? [{ name, label: partNames[name][language], bytes, text: bytesOf(budget, bytes) }] : [];
+      return bytes > 0
+        ? [{ name, label: partNames[name][language], bytes, text: bytesOf(budget, bytes) }]
+        : [];
     });
 }
 
@@ -108,8 +117,8 @@ export function useCell(budget: Budget | undefined, language: Language): Cell {
 /** Some bytes against the total; where that is unknown, as a need. */
 export function amountOf(budget: Budget, bytes: number, language: Language): string {
   const format = formatIn(language);
-  const used = bytesOf(budget, bytes);
-  if (budget.resource === 's3') return used;
+  const used = isSized(budget) ? bytesOf(budget, bytes) : '?';
+  if (budget.resource === 's3' || (used === '?' && budget.totalBytes === null)) return used;
   if (budget.totalBytes === null) return format(messages.needs, { bytes: used });
   const total = bytesOf(budget, budget.totalBytes);
   const [number = used, unit] = used.split(' ');
@@ -140,7 +149,9 @@ export function atHorizon({ budgets }: SizeResult, { resource, scope }: Budget):
 /** Every part of every budget with its range, today and, where anything grows, in the horizon's `month`. */
 export function budgetSection(result: SizeResult, month: number, language: Language): Section {
   const format = formatIn(language);
-  const grows = result.budgetsToday.some((one) => atHorizon(result, one)?.neededBytes.mid !== one.neededBytes.mid);
+  const grows = result.budgetsToday.some(
+    (one) => atHorizon(result, one)?.neededBytes.mid !== one.neededBytes.mid,
+  );
   const rows = result.budgetsToday.flatMap((budget): Cell[][] => {
     const times = grows ? [budget, atHorizon(result, budget)] : [budget];
     const range = ({ name, of }: BudgetPart) =>

@@ -6,7 +6,7 @@ import { printNumber, printShare } from '../../base/units/print';
 import type { Derivation } from '../../engines/formula/derivation';
 import type { Figure, SizeResult } from '../../model/results/size-result';
 import type { SummaryFigure } from '../summary';
-import { atHorizon, bytesOf, namedParts, tightest } from './size-budgets';
+import { atHorizon, bytesOf, isSized, namedParts, tightest } from './size-budgets';
 
 const messages = {
   storage: { en: 'Storage', 'zh-cn': '存储' },
@@ -24,18 +24,21 @@ const messages = {
   },
   memory: { en: 'TiKV memory', 'zh-cn': 'TiKV 内存' },
   usualCache: {
-    en: 'the usual rule counts only a block cache of {usual}, {bytes}; here it is {share}',
-    'zh-cn': '常用规则只计 {usual} 的 block cache，即 {bytes}；此处占 {share}',
+    en: 'the usual rule counts only a cache of {usual}, or {bytes}; here it takes {share}',
+    'zh-cn': '常用规则只计 {usual} 的 block cache，即 {bytes}；此处为 {share}',
   },
   sameCache: {
-    en: 'the usual rule counts only the block cache of {usual}',
+    en: 'the usual rule counts only the cache, at {usual}',
     'zh-cn': '常用规则只计 {usual} 的 block cache，不含其余各项',
   },
   bucket: { en: '{bytes} in {bucket} today', 'zh-cn': '{bucket} 中当前有 {bytes}' },
   bucketLater: { en: '{bytes} in month {month}', 'zh-cn': '第 {month} 个月为 {bytes}' },
   hot: { en: 'Hot data', 'zh-cn': '热数据' },
   blockCaches: { en: 'TiKV’s block caches hold {share}', 'zh-cn': 'TiKV 的 block cache 可容纳 {share}' },
-  computeCaches: { en: 'the caches of the Compute Nodes hold {share}', 'zh-cn': 'Compute Node 的缓存可容纳 {share}' },
+  computeCaches: {
+    en: 'the caches of the Compute Nodes hold {share}',
+    'zh-cn': 'Compute Node 的缓存可容纳 {share}',
+  },
 } satisfies Record<string, Template>;
 
 /** Of a machine's memory. Source: TiKV, `storage.block-cache.capacity`. */
@@ -87,10 +90,14 @@ function storageLine(result: SizeResult, language: Language): SummaryFigure | un
 function memoryLine({ budgetsToday }: SizeResult, language: Language): SummaryFigure | undefined {
   const format = formatIn(language);
   const budget = tightest(budgetsToday, 'memory', 'tikv');
-  if (budget === undefined) return undefined;
+  if (budget === undefined || !isSized(budget)) return undefined;
   const parts = namedParts(budget, language);
-  const unit = ` ${parts[0]?.text.split(' ')[1]}`;
-  const texts = parts.map(({ label, text }, at) => `${label} ${at === 0 ? text : text.replace(unit, '')}`);
+  // All parts are in the unit of the first.
+  const [first] = parts;
+  const unit = first ? first.bytes / Number.parseFloat(first.text.replaceAll(',', '')) : 1;
+  const texts = parts.map(
+    ({ label, text, bytes }, at) => `${label} ${at === 0 ? text : printNumber(Number((bytes / unit).toPrecision(2)))}`,
+  );
   const cache = parts.find(({ name }) => name === 'block-cache');
   const total = budget.totalBytes;
   const share = cache && total ? printShare(cache.bytes / total) : undefined;
@@ -99,19 +106,25 @@ function memoryLine({ budgetsToday }: SizeResult, language: Language): SummaryFi
   return {
     label: format(messages.memory),
     text: texts.join(punctuation[language].comma),
-    note: share && format(share === usual ? messages.sameCache : messages.usualCache, { usual, bytes, share }),
+    note:
+      share && format(share === usual ? messages.sameCache : messages.usualCache, { usual, bytes, share }),
   };
 }
 
 function s3Line(result: SizeResult, language: Language): SummaryFigure | undefined {
   const format = formatIn(language);
   const budget = result.budgetsToday.find(({ resource }) => resource === 's3');
-  if (budget === undefined) return undefined;
-  const [bytes, later] = [budget, atHorizon(result, budget) ?? budget].map((one) => bytesOf(one, one.neededBytes.mid));
+  if (budget === undefined || !isSized(budget)) return undefined;
+  const [bytes, later] = [budget, atHorizon(result, budget) ?? budget].map((one) =>
+    bytesOf(one, one.neededBytes.mid),
+  );
   return {
     label: 'S3',
     text: format(messages.bucket, { bytes: bytes ?? '', bucket: budget.scope }),
-    note: later === bytes ? undefined : format(messages.bucketLater, { bytes: later ?? '', month: horizonOf(result) }),
+    note:
+      later === bytes
+        ? undefined
+        : format(messages.bucketLater, { bytes: later ?? '', month: horizonOf(result) }),
   };
 }
 
@@ -139,5 +152,7 @@ function middleOf({ text }: Figure): string {
 }
 
 function find(derivation: Derivation, name: string): Derivation | undefined {
-  return derivation.name === name ? derivation : derivation.children.flatMap((child) => find(child, name) ?? [])[0];
+  return derivation.name === name
+    ? derivation
+    : derivation.children.flatMap((child) => find(child, name) ?? [])[0];
 }

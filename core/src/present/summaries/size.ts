@@ -113,7 +113,9 @@ function needsTable({ needs, uses, figures, budgetsToday }: SizeResult, language
   const useCells = (component: BudgetComponent): Cell[] => {
     const cpu = uses.find((use) => use.component === component && use.resource === 'cpu');
     return [
-      cpu === undefined ? '' : { text: percent(cpu.use, language), status: cpu.month === 0 ? 'failed' : undefined },
+      cpu === undefined
+        ? ''
+        : { text: percent(cpu.use, language), status: cpu.month === 0 ? 'failed' : undefined },
       useCell(tightest(budgetsToday, 'memory', component), language),
       useCell(tightest(budgetsToday, 'disk', component), language),
     ];
@@ -136,7 +138,17 @@ function needsTable({ needs, uses, figures, budgetsToday }: SizeResult, language
       ...(other >= 0.5 ? [[format(messages.other), '', '', '', '', '', ...money(other)]] : []),
       ...(total === undefined
         ? []
-        : [[format(messages.total), counts(({ present }) => present), counts(({ count }) => count.mid), '', '', '', ...money(total)]]),
+        : [
+            [
+              format(messages.total),
+              counts(({ present }) => present),
+              counts(({ count }) => count.mid),
+              '',
+              '',
+              '',
+              ...money(total),
+            ],
+          ]),
     ],
   };
 }
@@ -157,7 +169,11 @@ function nodeSection(needs: readonly Need[], language: Language): Section {
   const format = formatIn(language);
   const rows = needs.map(({ component, each, because }) => {
     const reason =
-      because === null ? messages.unknown : because === 'failures' ? messages.redundancy : resourceNames[because];
+      because === null
+        ? messages.unknown
+        : because === 'failures'
+          ? messages.redundancy
+          : resourceNames[because];
     const machine = [
       format(messages.cores, { cores: printNumber(each.cores) }),
       ...[each.memoryBytes, each.diskBytes].filter((bytes) => bytes > 0).map(printAsBought),

@@ -156,6 +156,6 @@ describe('the summary of size', () => {
     const { table } = sizeSummary(resultOf(size(filesOf({ plan: 'workload: { data: 10 GB }' }))), {
       language,
     });
-    assert.equal(table?.columns.at(-1)?.title, 'Limited by');
+    assert.equal(table?.columns.at(-1)?.title, 'Disk');
   });
 });

@@ -2,7 +2,16 @@
 
 import { formatIn, type Language, type Template } from '#core/base';
 import type { Budget, SizeResult } from '#core/model';
-import { amountOf, atHorizon, budgetScope, budgetTitle, bytesOf, horizonOf, type NamedPart, namedParts } from '#core/present';
+import {
+  amountOf,
+  atHorizon,
+  budgetScope,
+  budgetTitle,
+  bytesOf,
+  horizonOf,
+  type NamedPart,
+  namedParts,
+} from '#core/present';
 import { html, type Markup, prose } from '../markup';
 import { statusSign } from '../summary';
 
@@ -39,11 +48,17 @@ const shades: Readonly<Record<NamedPart['name'], number | 'kept'>> = {
 const growthLeast = 0.02;
 
 /** Today's bar, a thin one for the horizon where it grows, and every part in words. `notes` are whole sentences. */
-export function budgetBar(size: SizeResult, budget: Budget, notes: readonly string[], language: Language): Markup {
+export function budgetBar(
+  size: SizeResult,
+  budget: Budget,
+  notes: readonly string[],
+  language: Language,
+): Markup {
   const format = formatIn(language);
   const { resource, totalBytes, limitBytes, neededBytes, status } = budget;
   const horizon = atHorizon(size, budget);
-  const later = horizon && horizon.neededBytes.mid > neededBytes.mid * (1 + growthLeast) ? horizon : undefined;
+  const later =
+    horizon && horizon.neededBytes.mid > neededBytes.mid * (1 + growthLeast) ? horizon : undefined;
   const scale = Math.max(totalBytes ?? 0, (later ?? budget).neededBytes.mid);
   const amount = (one: Budget) => amountOf(one, one.neededBytes.mid, language);
   const free = (totalBytes ?? neededBytes.mid) - neededBytes.mid;

@@ -2,7 +2,7 @@
 
 import { formatIn, type Language, type Template } from '#core/base';
 import type { Budget, SizeResult } from '#core/model';
-import { type SummaryFigure, sizeLines, sizeSummary, tightest } from '#core/present';
+import { isSized, type SummaryFigure, sizeLines, sizeSummary, tightest } from '#core/present';
 import type { View } from '../links';
 import { html, type Markup } from '../markup';
 import { fold, summaryBlock, tableBlock } from '../summary';
@@ -24,13 +24,17 @@ export function capacitySection(size: SizeResult, input: readonly string[], view
   const notes = notesOf(size, language);
   const bar = (budget: Budget) => budgetBar(size, budget, notes.get(budget) ?? [], language);
   const isTight = ({ status }: Budget) => status === 'failed' || status === 'warning';
-  const shown = [...new Set([...notes.keys(), ...size.budgetsToday.filter(isTight)])]
+  const sized = size.budgetsToday.filter(isSized);
+  const shown = [...new Set([...notes.keys(), ...sized.filter(isTight)])]
     .filter((budget) => budget !== undefined)
+    .filter(isSized)
     .slice(0, barsMost);
-  const rest = size.budgetsToday.filter((budget) => !shown.includes(budget)).slice(0, foldedMost);
+  const rest = sized.filter((budget) => !shown.includes(budget)).slice(0, foldedMost);
   const lead = html`${shown.map(bar)}${limitPicture(size, language)}`;
   const others =
-    rest.length === 0 ? undefined : fold(`${id}-bars`, messages.others[language], rest.length, html`${rest.map(bar)}`);
+    rest.length === 0
+      ? undefined
+      : fold(`${id}-bars`, messages.others[language], rest.length, html`${rest.map(bar)}`);
   const picture = html`${table && tableBlock(table, view, 'answer')}`;
   return html`<div class="capacity">${summaryBlock({ ...summary, figures: [] }, view, picture, lead)}${others}</div>`;
 }
@@ -40,9 +44,12 @@ function notesOf(size: SizeResult, language: Language): Map<Budget | undefined, 
   const format = formatIn(language);
   const { budgetsToday } = size;
   const { storage, memory, hot } = sizeLines(size, language);
-  const whole = (line?: SummaryFigure) => (line ? [format(messages.line, { label: line.label, text: line.text })] : []);
+  const whole = (line?: SummaryFigure) =>
+    line ? [format(messages.line, { label: line.label, text: line.text })] : [];
   const rule = (line?: SummaryFigure) =>
-    line?.note ? [format(messages.sentence, { text: line.note.replace(/^./, (first) => first.toUpperCase()) })] : [];
+    line?.note
+      ? [format(messages.sentence, { text: line.note.replace(/^./, (first) => first.toUpperCase()) })]
+      : [];
   return new Map([
     [tightest(budgetsToday, 'disk', 'tikv'), [...whole(storage), ...rule(storage)]],
     [tightest(budgetsToday, 'memory', 'tikv'), [...rule(memory), ...whole(hot)]],
