@@ -12,7 +12,6 @@ export { left, marked, ownCommand, type SummaryOptions } from './summaries/parts
 export { simulateSummary } from './summaries/simulate';
 export { sizeSummary } from './summaries/size';
 export {
-  amountOf,
   atHorizon,
   budgetScope,
   budgetTitle,

@@ -24,6 +24,14 @@ export interface Tick {
   readonly event?: string | undefined;
 }
 
+export interface Limit {
+  readonly y: number;
+  readonly label: string;
+  readonly look: string;
+  /** The label stands at the left end, for curves that crowd the right one. */
+  readonly isLeft?: boolean;
+}
+
 export interface Chart {
   /** What a screen reader says. */
   readonly label: string;
@@ -33,7 +41,7 @@ export interface Chart {
   /** The axis ends at the next round number. */
   readonly yMost: number;
   readonly yLabel: (y: number) => string;
-  readonly limits?: readonly { readonly y: number; readonly label: string; readonly look: string }[];
+  readonly limits?: readonly Limit[];
   /** Drawn over the plot. */
   readonly overlay?: Markup;
 }
@@ -75,7 +83,7 @@ export function lineChart({ label, series, ticks, yMost, yLabel, limits = [], ov
     limits.every((other) => other.y >= value) && ends.some((end) => end > value) && y(value) < height - 18;
   const marks = limits.map(
     (limit) =>
-      html`<g class="limit ${limit.look}">${across(limit.y, 'dashed')}<text class="end" x="100%" y="${y(limit.y) + (isBelow(limit.y) ? 14 : -5)}">${limit.label}</text></g>`,
+      html`<g class="limit ${limit.look}">${across(limit.y, 'dashed')}<text ${limit.isLeft ? html`x="6"` : html`class="end" x="100%"`} y="${y(limit.y) + (!limit.isLeft && isBelow(limit.y) ? 14 : -5)}">${limit.label}</text></g>`,
   );
   return html`<div class="chart"><svg width="100%" height="${height}" role="img" aria-label="${label}">${grid}<svg viewBox="0 0 1000 ${height}" preserveAspectRatio="none">${lines}</svg>${marks}${axis(ticks)}</svg>${overlay}</div>`;
 }

@@ -1,20 +1,23 @@
-import { formatIn, type Template } from '#core/base';
+import { formatIn, type Language, type Template } from '#core/base';
 import {
   type ClusterReport,
+  componentNames,
   hasKnownDisks,
+  monthMs,
+  printMonths,
   percent,
   printLongDuration,
   type SimulateResult,
 } from '#core/model';
 import { simulateSummary } from '#core/present';
-import { lineChart } from './chart';
+import { lineChart, type Tick } from './chart';
 import { allCurves, type Curve, changes, failedRequests, fullestDisk } from './curves';
 import { drawing, instancesIn, type Look, nodeStates } from './drawing';
 import { askButton, type View } from './links';
 import { html, type Markup } from './markup';
 import { momentAt } from './moments';
 import { summaryBlock } from './summary';
-import { eventTicks, pointsOf, stopsOf, worstTime } from './time-axis';
+import { eventTicks, pointsOf, positionOf, stopsOf, worstTime } from './time-axis';
 import { writeCharts } from './write-charts';
 
 const messages = {
@@ -23,6 +26,7 @@ const messages = {
   writes: { en: '{time} of writes', 'zh-cn': '持续写入 {time}' },
   slider: { en: 'Time since the first event', 'zh-cn': '首个事件后的时间' },
   lowSpace: { en: 'low space', 'zh-cn': '空间不足' },
+  add: { en: 'add {name}', 'zh-cn': '扩容 {name}' },
   play: { en: 'Play', 'zh-cn': '播放' },
   pause: { en: 'Pause', 'zh-cn': '暂停' },
   cluster: { en: 'The cluster at {time}', 'zh-cn': '{time}时的集群' },
@@ -53,6 +57,14 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
   return html`<div class="simulation" data-failure="${failure}" data-cluster="${cluster.id}">
 <div class="toolbar"><h3>${title}</h3>${buttons}</div>
 ${summaryBlock(summary, view, picture)}</div>`;
+}
+
+/** The month in which the headline of a growth asks for nodes. */
+function orderTick({ writes, horizonMs }: SimulateResult, stops: readonly number[], language: Language): Tick[] {
+  const { month, component } = writes?.growth ?? {};
+  if (!month || component === undefined || month * monthMs > horizonMs) return [];
+  const event = formatIn(language)(messages.add, { name: componentNames[component] });
+  return [{ x: positionOf(stops, month * monthMs), label: printMonths(month * monthMs, language), event }];
 }
 
 /** It opens at the worst moment, also where no script runs. */
@@ -96,7 +108,7 @@ function timeline(
         steps: !isWritten || look !== fullestDisk.look,
       }))
       .reverse(),
-    ticks: eventTicks(result, stops, language),
+    ticks: [...orderTick(result, stops, language), ...eventTicks(result, stops, language)],
     yMost: drawn
       .flatMap((curve) => curve.shares)
       .reduce((most, { share }) => Math.max(most, Math.min(1, share)), isFilling ? lowSpaceRatio : 0.01),

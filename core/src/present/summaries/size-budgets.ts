@@ -37,11 +37,11 @@ const partNames: Readonly<Record<PartName, Template>> = {
 
 const messages = {
   of: { en: '{used} of {total}', 'zh-cn': '{used} / {total}' },
-  needs: { en: 'needs {bytes}', 'zh-cn': '需要 {bytes}' },
+  needs: { en: 'needs ≥ {bytes}', 'zh-cn': '至少需要 {bytes}' },
   monitoring: { en: 'Monitoring', 'zh-cn': '监控' },
   memory: { en: 'Memory of {names}', 'zh-cn': '{names} 的内存' },
   disk: { en: 'Disk of {names}', 'zh-cn': '{names} 的磁盘' },
-  s3: { en: 'S3 of {names}', 'zh-cn': '{names} 的 S3' },
+  s3: { en: 'S3 of TiFlash', 'zh-cn': 'TiFlash 的 S3' },
   alike: { en: '{scope} and {count} more', 'zh-cn': '{scope} 及另外 {count} 个' },
   title: { en: 'Parts of memory and disks', 'zh-cn': '内存与磁盘的构成' },
   contents: { en: 'all parts', 'zh-cn': '各项构成' },
@@ -60,10 +60,12 @@ export interface NamedPart {
 }
 
 /** False where its largest part is not known: the data on a store's disk, or the cache of a TiKV of unknown memory. */
-export function isSized({ resource, components, totalBytes, parts }: Budget): boolean {
+export function isSized({ resource, components, parts }: Budget): boolean {
   const has = (name: PartName) => parts.some((part) => part.name === name && part.bytes.mid > 0);
-  if (resource === 'memory') return totalBytes !== null || has('block-cache');
-  return has('data') || !components.some((one) => one === 'tikv' || one === 'tiflash' || one === 'tiflash-write');
+  if (resource === 'memory') return has('block-cache') || !components.includes('tikv');
+  return (
+    has('data') || !components.some((one) => one === 'tikv' || one === 'tiflash' || one === 'tiflash-write')
+  );
 }
 
 /** The budget of a component that has the least room. */
@@ -115,7 +117,7 @@ export function useCell(budget: Budget | undefined, language: Language): Cell {
 }
 
 /** Some bytes against the total; where that is unknown, as a need. */
-export function amountOf(budget: Budget, bytes: number, language: Language): string {
+function amountOf(budget: Budget, bytes: number, language: Language): string {
   const format = formatIn(language);
   const used = isSized(budget) ? bytesOf(budget, bytes) : '?';
   if (budget.resource === 's3' || (used === '?' && budget.totalBytes === null)) return used;

@@ -96,7 +96,8 @@ function memoryLine({ budgetsToday }: SizeResult, language: Language): SummaryFi
   const [first] = parts;
   const unit = first ? first.bytes / Number.parseFloat(first.text.replaceAll(',', '')) : 1;
   const texts = parts.map(
-    ({ label, text, bytes }, at) => `${label} ${at === 0 ? text : printNumber(Number((bytes / unit).toPrecision(2)))}`,
+    ({ label, text, bytes }, at) =>
+      `${label} ${at === 0 ? text : printNumber(Number((bytes / unit).toPrecision(2)))}`,
   );
   const cache = parts.find(({ name }) => name === 'block-cache');
   const total = budget.totalBytes;

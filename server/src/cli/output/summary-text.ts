@@ -74,7 +74,9 @@ function top(
   print: Print,
   isWhole: boolean,
 ): Block[] {
-  const [figureLines, rowsMost] = isWhole ? [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY] : [table ? 3 : 2, 12];
+  const [figureLines, rowsMost] = isWhole
+    ? [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]
+    : [table ? 3 : 2, 12];
   const { style, language } = print;
   const labels = Math.max(0, ...figures.map(({ label }) => width(label)));
   const lines = figures.flatMap(({ label, text, note, status }) => {

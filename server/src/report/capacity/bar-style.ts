@@ -9,10 +9,14 @@ export const barStyle = `
 .gauge.thin { height: 10px; margin-top: 4px; }
 .gauge div { height: 100%; container-type: inline-size; box-shadow: -1px 0 var(--bg) inset; font-size: 12px; line-height: 28px; white-space: nowrap; }
 .gauge span { display: block; padding: 0 7px; overflow: hidden; text-overflow: ellipsis; }
-.gauge span::first-letter, .budget li::first-letter { text-transform: uppercase; }
-@container (max-width: 72px) { .gauge span { display: none; } }
+.gauge span::first-letter { text-transform: uppercase; }
+.gauge b { font-weight: 400; }
+@container (max-width: 150px) { .gauge b { display: none; } }
+@container (max-width: 62px) { .gauge span { display: none; } }
 .gauge rect { fill: none; stroke: color-mix(in srgb, var(--fg) 35%, var(--bg)); }
 .gauge line { stroke: var(--red); stroke-width: 2; }
+.budget + details { border-bottom: 1px solid var(--line); }
+.capacity .budget + details { margin-top: 12px; }
 .later { text-align: right; }
 .budget .legend { gap: 0 14px; margin-top: 6px; }
 .budget .legend i { width: 10px; height: 10px; margin-right: 5px; border: 1px solid color-mix(in srgb, var(--fg) 30%, var(--bg)); border-radius: 2px; vertical-align: -1px; }

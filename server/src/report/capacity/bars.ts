@@ -1,9 +1,8 @@
 /** A budget as a bar: its parts from the left, what is kept for others at the right, and the free room between. */
 
-import { formatIn, type Language, type Template } from '#core/base';
+import { formatIn, type Language, punctuation, type Template } from '#core/base';
 import type { Budget, SizeResult } from '#core/model';
 import {
-  amountOf,
   atHorizon,
   budgetScope,
   budgetTitle,
@@ -16,12 +15,12 @@ import { html, type Markup, prose } from '../markup';
 import { statusSign } from '../summary';
 
 const messages = {
-  today: { en: '{amount} today', 'zh-cn': '当前 {amount}' },
-  later: { en: '{amount} in month {month}', 'zh-cn': '第 {month} 个月 {amount}' },
+  today: { en: 'today', 'zh-cn': '当前' },
+  later: { en: 'Month {month} needs {bytes}', 'zh-cn': '第 {month} 个月需要 {bytes}' },
   free: { en: 'free', 'zh-cn': '空闲' },
   missing: { en: '{bytes} are missing.', 'zh-cn': '缺少 {bytes}。' },
   mayTake: { en: 'The processes may take up to {bytes}.', 'zh-cn': '各进程最多可占用 {bytes}。' },
-  unknown: { en: 'Its size is unknown.', 'zh-cn': '实际容量未知。' },
+  unknown: { en: 'Its size is unknown; it needs at least {bytes}.', 'zh-cn': '实际容量未知，至少需要 {bytes}。' },
 } satisfies Record<string, Template>;
 
 /** A part has one shade in all bars. */
@@ -60,25 +59,24 @@ export function budgetBar(
   const later =
     horizon && horizon.neededBytes.mid > neededBytes.mid * (1 + growthLeast) ? horizon : undefined;
   const scale = Math.max(totalBytes ?? 0, (later ?? budget).neededBytes.mid);
-  const amount = (one: Budget) => amountOf(one, one.neededBytes.mid, language);
   const free = (totalBytes ?? neededBytes.mid) - neededBytes.mid;
   const key = namedParts(budget, language).map(
     ({ name, label, text }) => html`<li><i class="shade-${shades[name]}"></i>${label} ${prose(text)}</li>`,
   );
   const sentences = [
     ...(free < 0 ? [format(messages.missing, { bytes: bytesOf(budget, -free) })] : []),
-    ...(totalBytes === null && resource !== 's3' ? [format(messages.unknown)] : []),
+    ...(totalBytes === null && resource !== 's3' ? [format(messages.unknown, { bytes: bytesOf(budget, (later ?? budget).neededBytes.mid) })] : []),
     ...(limitBytes === null ? [] : [format(messages.mayTake, { bytes: bytesOf(budget, limitBytes) })]),
     ...notes,
   ];
-  const about = [budgetScope(budget, language), format(messages.today, { amount: amount(budget) })];
+  const about = [...(totalBytes === null ? [] : [bytesOf(budget, totalBytes)]), budgetScope(budget, language), format(messages.today)];
   const sign = (one: Budget) => (one.status === 'ok' ? undefined : html`${statusSign(one.status)} `);
   const laterBar =
     later &&
-    html`${gauge(later, scale, language, 'thin')}<p class="note later">${later.status === status ? undefined : sign(later)}${prose(format(messages.later, { amount: amount(later), month: horizonOf(size) }))}</p>`;
+    html`${gauge(later, scale, language, 'thin')}<p class="note later">${later.status === status ? undefined : sign(later)}${prose(format(messages.later, { bytes: bytesOf(later, later.neededBytes.mid), month: horizonOf(size) }))}</p>`;
   return html`<div class="budget"><h4>${sign(budget)}${budgetTitle(budget, language)} <small>· ${prose(about.join(' · '))}</small></h4>
 ${gauge(budget, scale, language)}${laterBar}<ul class="legend">${key}${free > 0 ? html`<li><i></i>${format(messages.free)} ${prose(bytesOf(budget, free))}</li>` : undefined}</ul>
-${sentences.length === 0 ? undefined : html`<p class="note">${sentences.map((sentence) => html`${prose(sentence)} `)}</p>`}</div>`;
+${sentences.length === 0 ? undefined : html`<p class="note">${prose(sentences.join(punctuation[language].sentence))}</p>`}</div>`;
 }
 
 /** `scale` is the bytes of the whole width. It is an SVG, because a page may not have inline styles. */
@@ -91,7 +89,7 @@ function gauge(budget: Budget, scale: number, language: Language, kind?: 'thin')
     const shade = shades[name];
     const x = from + (shade === 'kept' ? free : 0);
     from += bytes;
-    const words = kind ? undefined : html`<span>${label} ${text}</span>`;
+    const words = kind ? undefined : html`<span>${label} <b>${text}</b></span>`;
     return html`<foreignObject x="${share(x)}" width="${share(bytes)}" height="100%"><div class="shade-${shade}" title="${label} ${text}">${words}</div></foreignObject>`;
   });
   const end =

@@ -30,13 +30,13 @@ export function capacitySection(size: SizeResult, input: readonly string[], view
     .filter(isSized)
     .slice(0, barsMost);
   const rest = sized.filter((budget) => !shown.includes(budget)).slice(0, foldedMost);
-  const lead = html`${shown.map(bar)}${limitPicture(size, language)}`;
   const others =
     rest.length === 0
       ? undefined
       : fold(`${id}-bars`, messages.others[language], rest.length, html`${rest.map(bar)}`);
+  const lead = html`${shown.map(bar)}${others}${limitPicture(size, language)}`;
   const picture = html`${table && tableBlock(table, view, 'answer')}`;
-  return html`<div class="capacity">${summaryBlock({ ...summary, figures: [] }, view, picture, lead)}${others}</div>`;
+  return html`<div class="capacity">${summaryBlock({ ...summary, figures: [] }, view, picture, lead)}</div>`;
 }
 
 /** The budgets that are always in view, with what the terminal says of them below its table. */

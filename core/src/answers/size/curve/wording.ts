@@ -14,6 +14,7 @@ const titles = {
   other: { en: 'Use of {resource} on the busiest {name}', 'zh-cn': '最繁忙 {name} 的使用率（{resource}）' },
   regions: { en: 'Regions per {name} store', 'zh-cn': '每个 {name} store 的 Region 数' },
   afterLoss: { en: '{title} after one {level} is lost', 'zh-cn': '任一 {level} 故障后，{title}' },
+  afterMachine: { en: '{title} after one machine is lost', 'zh-cn': '任一机器故障后，{title}' },
   afterFailure: { en: '{title} after a failure', 'zh-cn': '故障后，{title}' },
 } satisfies Record<string, Template>;
 
@@ -48,10 +49,11 @@ export function toDecidingLimit(
     },
   );
   const level = /([^/=]+)=[^=]*$/.exec(failure ?? '')?.[1];
+  const after = level === undefined ? titles.afterFailure : level === 'machine' ? titles.afterMachine : titles.afterLoss;
   const title =
     failure === undefined
       ? what
-      : format(level === undefined ? titles.afterFailure : titles.afterLoss, {
+      : format(after, {
           title: what,
           level: levelName(level ?? ''),
         });
