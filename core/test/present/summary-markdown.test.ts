@@ -20,8 +20,8 @@ const summary: Summary = {
 
 describe('a summary as Markdown', () => {
   const inView = (gap: string) => [
-    '- Downtime: 18 s (at most 37 s)',
     `| Role${gap} | Has |\n| :-- | --: |\n| TiKV${gap} | 6 |`,
+    '- Downtime: 18 s (at most 37 s)',
     'The amount of data is assumed.',
     '**Next**: Bring back z3. Stop no other node.',
     '```sh\ntiup cluster start orders\n```',

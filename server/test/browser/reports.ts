@@ -50,6 +50,15 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
     await page.goBack();
     assert.equal(await page.getByRole('tab').count(), 0);
   });
+  await tally.step('the bars of the capacity and its red line are on the first screen', async () => {
+    await open(page, dataOf(filesIn('samples/writes'), 'en'));
+    await page.getByRole('tab', { name: 'Capacity' }).click();
+    const boxes = await page
+      .locator('.capacity > .budget .gauge:not(.thin), .capacity .limit')
+      .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().bottom < 800));
+    assert.deepEqual(boxes, [true, true, true]);
+    assert.deepEqual(await problemsOf(page, true), []);
+  });
   await tally.step('the tabs follow the arrow keys', async () => {
     await open(page, threeZones);
     await page.getByRole('tab', { selected: true }).focus();

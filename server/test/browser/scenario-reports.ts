@@ -76,6 +76,8 @@ export async function scenarioReports(browser: Browser, tally: Tally): Promise<v
     await show('zh-cn', 'writes', 'growth');
     const labels = await page.locator('.timeline .chart text:visible').allTextContents();
     assert.ok(labels.includes('12 个月') && labels.includes('空间不足'), labels.join());
+    assert.ok(labels.includes('扩容 TiKV'), labels.join());
+    assert.equal(await page.locator('.heat').count(), 0);
     assert.deepEqual(await problemsOf(page, false), []);
   });
   await page.close();

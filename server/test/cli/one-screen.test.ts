@@ -28,7 +28,7 @@ function assertFits(summary: Summary, language: Language): void {
     (line) => width(line) > 100 && !commands.some((one) => one.trim() === line.trim()),
   );
   assert.deepEqual({ tooWide, fits: lines.length <= 30 }, { tooWide: [], fits: true }, text);
-  assert.ok(summary.figures.length <= 4 && (summary.figures.length === 0 || summary.table === undefined));
+  assert.ok(summary.figures.length <= 4);
   assert.doesNotMatch(print(summary, language, true), /undefined|NaN|(?<!\$)\{[a-z]+\}/);
 }
 
@@ -110,7 +110,7 @@ describe('an answer in the terminal', () => {
     });
     const bodies = fc.oneof(
       fc.record({ figures }),
-      rows.map((own) => ({ figures: [], table: { columns, rows: own } })),
+      fc.record({ figures, table: rows.map((own) => ({ columns, rows: own })) }),
     );
     fc.assert(
       fc.property(summaries, bodies, (summary, body) => assertFits({ ...summary, ...body }, 'en')),

@@ -26,6 +26,22 @@ describe('the capacity in the report', () => {
     assert.equal(limitChart(curve, 'en'), undefined);
   });
 
+  it('draws the parts of a disk and of the memory, and names each in words', () => {
+    const page = reportPage(dataOf('data: 1 TB, growth: 10 GB/day'));
+    const [disk = '', , memory = ''] = page.match(/<svg class="gauge.*?<\/svg>/g) ?? [];
+    const ends = (bar: string) =>
+      [...bar.matchAll(/x="([\d.]+)%" width="([\d.]+)%"/g)].map(([, x, width]) => Number(x) + Number(width));
+    // The disk is outgrown, so its end is inside the picture, and the reserve ends there.
+    const line = Number(/<line x1="([\d.]+)%"/.exec(disk)?.[1]);
+    assert.ok(line < 100 && Math.abs((ends(disk).at(-1) ?? 0) - line) < 0.02);
+    assert.ok(Math.abs((ends(memory).at(-1) ?? 0) - 100) < 0.02);
+    assert.match(textOf(page), /data \d+ GB old versions .+ repair .+ reserve .+ free .+ usual factor of 1\.8/);
+  });
+
+  it('draws no disk while the amount of data is unknown', () => {
+    assert.doesNotMatch(textOf(reportPage(dataOf('qps: 1000'))).split('Other disks')[0] ?? '', /Disk of .*TiKV/);
+  });
+
   it('has the objectives on the overview, also a missed one', () => {
     const page = textOf(reportPage(dataOf('data: 100 GB', 'objectives: { survive: zone, rto: 5 s }\n')));
     assert.match(page, /Objectives of the plan ✓ survive .+ ✕ rto .+5\.0 s/);

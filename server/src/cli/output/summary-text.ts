@@ -23,6 +23,9 @@ type Block = readonly string[];
 /** Lines that the notes may take of a screen; `notesLeast` even where the steps want them. */
 const [notesLeast, notesMost] = [3, 8];
 
+/** Lines for the rows of a table and the figures below it. */
+const bodyLines = 16;
+
 /** One screen, or with `all` everything. Only commands are longer than a line of the screen. */
 export function summaryText(summary: Summary, print: Print & { readonly all: boolean }): string {
   return textOf(print.all ? everything(summary, print) : oneScreen(summary, print));
@@ -74,9 +77,10 @@ function top(
   print: Print,
   isWhole: boolean,
 ): Block[] {
-  const [figureLines, rowsMost] = isWhole
-    ? [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]
-    : [table ? 3 : 2, 12];
+  const rowsMost = isWhole ? Number.POSITIVE_INFINITY : 12;
+  // Below a table, the figures share the lines that its rows leave.
+  const left = table && Math.floor((bodyLines - Math.min(rowsMost, table.rows.length)) / figures.length);
+  const figureLines = isWhole ? Number.POSITIVE_INFINITY : Math.min(3, left ?? 2);
   const { style, language } = print;
   const labels = Math.max(0, ...figures.map(({ label }) => width(label)));
   const lines = figures.flatMap(({ label, text, note, status }) => {
