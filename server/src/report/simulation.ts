@@ -4,9 +4,9 @@ import {
   componentNames,
   hasKnownDisks,
   monthMs,
-  printMonths,
   percent,
   printLongDuration,
+  printMonths,
   type SimulateResult,
 } from '#core/model';
 import { simulateSummary } from '#core/present';
@@ -60,7 +60,11 @@ ${summaryBlock(summary, view, picture)}</div>`;
 }
 
 /** The month in which the headline of a growth asks for nodes. */
-function orderTick({ writes, horizonMs }: SimulateResult, stops: readonly number[], language: Language): Tick[] {
+function orderTick(
+  { writes, horizonMs }: SimulateResult,
+  stops: readonly number[],
+  language: Language,
+): Tick[] {
   const { month, component } = writes?.growth ?? {};
   if (!month || component === undefined || month * monthMs > horizonMs) return [];
   const event = formatIn(language)(messages.add, { name: componentNames[component] });

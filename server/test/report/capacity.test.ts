@@ -35,11 +35,17 @@ describe('the capacity in the report', () => {
     const line = Number(/<line x1="([\d.]+)%"/.exec(disk)?.[1]);
     assert.ok(line < 100 && Math.abs((ends(disk).at(-1) ?? 0) - line) < 0.02);
     assert.ok(Math.abs((ends(memory).at(-1) ?? 0) - 100) < 0.02);
-    assert.match(textOf(page), /data \d+ GB old versions .+ repair .+ reserve .+ free .+ usual factor of 1\.8/);
+    assert.match(
+      textOf(page),
+      /data \d+ GB old versions .+ repair .+ reserve .+ free .+ usual factor of 1\.8/,
+    );
   });
 
   it('draws no disk while the amount of data is unknown', () => {
-    assert.doesNotMatch(textOf(reportPage(dataOf('qps: 1000'))).split('Other disks')[0] ?? '', /Disk of .*TiKV/);
+    assert.doesNotMatch(
+      textOf(reportPage(dataOf('qps: 1000'))).split('Other disks')[0] ?? '',
+      /Disk of .*TiKV/,
+    );
   });
 
   it('has the objectives on the overview, also a missed one', () => {

@@ -20,7 +20,10 @@ const messages = {
   free: { en: 'free', 'zh-cn': '空闲' },
   missing: { en: '{bytes} are missing.', 'zh-cn': '缺少 {bytes}。' },
   mayTake: { en: 'The processes may take up to {bytes}.', 'zh-cn': '各进程最多可占用 {bytes}。' },
-  unknown: { en: 'Its size is unknown; it needs at least {bytes}.', 'zh-cn': '实际容量未知，至少需要 {bytes}。' },
+  unknown: {
+    en: 'Its size is unknown; it needs at least {bytes}.',
+    'zh-cn': '实际容量未知，至少需要 {bytes}。',
+  },
 } satisfies Record<string, Template>;
 
 /** A part has one shade in all bars. */
@@ -65,11 +68,17 @@ export function budgetBar(
   );
   const sentences = [
     ...(free < 0 ? [format(messages.missing, { bytes: bytesOf(budget, -free) })] : []),
-    ...(totalBytes === null && resource !== 's3' ? [format(messages.unknown, { bytes: bytesOf(budget, (later ?? budget).neededBytes.mid) })] : []),
+    ...(totalBytes === null && resource !== 's3'
+      ? [format(messages.unknown, { bytes: bytesOf(budget, (later ?? budget).neededBytes.mid) })]
+      : []),
     ...(limitBytes === null ? [] : [format(messages.mayTake, { bytes: bytesOf(budget, limitBytes) })]),
     ...notes,
   ];
-  const about = [...(totalBytes === null ? [] : [bytesOf(budget, totalBytes)]), budgetScope(budget, language), format(messages.today)];
+  const about = [
+    ...(totalBytes === null ? [] : [bytesOf(budget, totalBytes)]),
+    budgetScope(budget, language),
+    format(messages.today),
+  ];
   const sign = (one: Budget) => (one.status === 'ok' ? undefined : html`${statusSign(one.status)} `);
   const laterBar =
     later &&

@@ -64,7 +64,12 @@ export function limitChart(curve: LimitCurve, language: Language): Chart | undef
     yMost: Math.max(limit * 1.1, last.use.mid, Math.min(1, last.use.high)),
     yLabel: (share) => percent(share, language),
     limits: [
-      { y: limit, label: format(messages.limit, { share: percent(limit, language) }), look: 'failed', isLeft: true },
+      {
+        y: limit,
+        label: format(messages.limit, { share: percent(limit, language) }),
+        look: 'failed',
+        isLeft: true,
+      },
     ],
   };
 }

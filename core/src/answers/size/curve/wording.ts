@@ -49,7 +49,8 @@ export function toDecidingLimit(
     },
   );
   const level = /([^/=]+)=[^=]*$/.exec(failure ?? '')?.[1];
-  const after = level === undefined ? titles.afterFailure : level === 'machine' ? titles.afterMachine : titles.afterLoss;
+  const after =
+    level === undefined ? titles.afterFailure : level === 'machine' ? titles.afterMachine : titles.afterLoss;
   const title =
     failure === undefined
       ? what
