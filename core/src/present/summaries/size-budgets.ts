@@ -60,12 +60,12 @@ export interface NamedPart {
 }
 
 /** False where its largest part is not known: the data on a store's disk, or the cache of a TiKV of unknown memory. */
-export function isSized({ resource, components, parts }: Budget): boolean {
+export function isSized({ resource, components, parts, neededBytes }: Budget): boolean {
   const has = (name: PartName) => parts.some((part) => part.name === name && part.bytes.mid > 0);
   if (resource === 'memory') return has('block-cache') || !components.includes('tikv');
-  return (
-    has('data') || !components.some((one) => one === 'tikv' || one === 'tiflash' || one === 'tiflash-write')
-  );
+  // A store's disk gets its reserve only once the store's data is known.
+  const isStores = resource === 'disk' && components.some((one) => one === 'tikv' || one === 'tiflash');
+  return isStores ? has('reserve') : neededBytes.mid > 0;
 }
 
 /** The budget of a component that has the least room. */
@@ -107,12 +107,22 @@ function familyOf({ resource, totalBytes }: Budget): ByteFamily {
   return isBinary ? 'binary' : 'decimal';
 }
 
-/** `47 of 64 GiB`, without the room that a disk only keeps free. Of an unknown total, all that it must have. */
-export function useCell(budget: Budget | undefined, language: Language): Cell {
+/** `47 of 64 GiB`, without the room that a disk only keeps free. Of an unknown total, what to buy for the horizon. */
+export function useCell(
+  result: SizeResult,
+  resource: Budget['resource'],
+  component: BudgetComponent,
+  language: Language,
+): Cell {
+  const budget = tightest(result.budgetsToday, resource, component);
   if (budget === undefined) return '';
   const { parts, totalBytes, status } = budget;
   const used = sum(parts.map(({ name, bytes }) => (name === 'repair' || name === 'reserve' ? 0 : bytes.mid)));
-  const text = amountOf(budget, totalBytes === null ? budget.neededBytes.mid : used, language);
+  const text = amountOf(
+    budget,
+    totalBytes === null ? (atHorizon(result, budget) ?? budget).neededBytes.mid : used,
+    language,
+  );
   return status === 'ok' || status === 'unknown' ? text : { text: `${statusMarks[status]} ${text}`, status };
 }
 

@@ -13,7 +13,7 @@ import type { Figure, Need, SizeResult } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
 import type { Cell, Section, Summary, Table, Value } from '../summary';
 import { detailSection, left, right, type SummaryOptions, summaryOf } from './parts';
-import { budgetSection, componentName, tightest, useCell } from './size-budgets';
+import { budgetSection, componentName, useCell } from './size-budgets';
 import { horizonOf, sizeLines } from './size-lines';
 
 const messages = {
@@ -103,7 +103,8 @@ function limitsOf({ curve, bottleneck }: SizeResult): { readonly sentence: strin
 }
 
 /** CPU, memory and disk are today's, of the node that has the least room. */
-function needsTable({ needs, uses, figures, budgetsToday }: SizeResult, language: Language): Table {
+function needsTable(result: SizeResult, language: Language): Table {
+  const { needs, uses, figures, budgetsToday } = result;
   const format = formatIn(language);
   const total = figures.find(({ name }) => name === 'total.cost')?.value;
   const money = (usd: number | null): Cell[] =>
@@ -116,8 +117,8 @@ function needsTable({ needs, uses, figures, budgetsToday }: SizeResult, language
       cpu === undefined
         ? ''
         : { text: percent(cpu.use, language), status: cpu.month === 0 ? 'failed' : undefined },
-      useCell(tightest(budgetsToday, 'memory', component), language),
-      useCell(tightest(budgetsToday, 'disk', component), language),
+      useCell(result, 'memory', component, language),
+      useCell(result, 'disk', component, language),
     ];
   };
   const uncounted = [...new Set(budgetsToday.flatMap(({ components }) => components))].filter((component) =>

@@ -57,7 +57,7 @@ describe('the first screen of size', () => {
   });
 
   it('gives one limit one date, although all stores together would last longer', () => {
-    const { notes, sections } = summaryOf(`workload: { data: 3 TB, growth: 100 %/year }\n${hardware}`);
+    const { notes, sections } = summaryOf(`workload: { data: 2 TB, growth: 100 %/year }\n${hardware}`);
     const [order = ''] = sections.find(({ id }) => id === 'additions')?.items ?? [];
     const months = (text: string) => text.match(/month \d+/g);
     assert.ok(months(toValue(order).text));
