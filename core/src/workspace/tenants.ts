@@ -9,6 +9,7 @@ import { describeCluster } from '../model/description/describe';
 import { componentOf } from '../model/sizing/components';
 import { machineCaches } from '../model/sizing/memory/block-cache';
 import { cacheBytes } from '../model/sizing/memory/cache-bytes';
+import { idleNeeds } from '../model/sizing/memory/process-needs';
 import { coexisting } from './coexisting';
 import { type PlannedClusters, plannedBy } from './plans';
 
@@ -32,6 +33,7 @@ export function withTenants(planned: PlannedClusters): PlannedClusters {
           {
             busyCores: total('busyCores'),
             memoryBytes: total('memoryBytes'),
+            memoryLimitBytes: total('memoryLimitBytes'),
             stores: total('stores'),
             cacheBytes: total('cacheBytes'),
           },
@@ -49,7 +51,8 @@ export function withTenants(planned: PlannedClusters): PlannedClusters {
 /** For each process. Its cores are an equal part of its component's. */
 function takenBy(cluster: Cluster, plan: Plan | undefined): (Tenants & { readonly host: string })[] {
   if (exceededLimits(cluster).length > 0) return [];
-  const { demand, hardware } = describeCluster(cluster, plan);
+  const { demand } = describeCluster(cluster, plan);
+  const needs = idleNeeds(cluster, plan);
   const caches = new Map(
     machineCaches(cluster).flatMap((machine) =>
       machine.caches.map((cache) => [cache.instance, cacheBytes(cache)]),
@@ -61,7 +64,8 @@ function takenBy(cluster: Cluster, plan: Plan | undefined): (Tenants & { readonl
     return nodes.map((node) => ({
       host: node.host?.value ?? '',
       busyCores,
-      memoryBytes: hardware.get(node.id)?.reservedBytes ?? 0,
+      memoryBytes: needs.get(node)?.bytes ?? 0,
+      memoryLimitBytes: needs.get(node)?.limitBytes ?? 0,
       stores: Number(component === 'tikv'),
       cacheBytes: caches.get(node) ?? 0,
     }));

@@ -209,7 +209,9 @@ export class Sheet {
     const { value: given, restOf } = this.given.get(name) ?? {};
     if (restOf !== undefined) return [operators.subtract(1, this.column(restOf, of))];
     const { factor } = unitOf(unit);
-    return given === undefined ? [] : [given.low * factor, given.mid * factor, given.high * factor];
+    if (given === undefined) return [];
+    // The ends of a given range may be sampled only when they are read.
+    return of === 'middle' ? [given.mid * factor] : [given.low * factor, given.mid * factor, given.high * factor];
   }
 }
 

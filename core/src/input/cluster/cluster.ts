@@ -27,7 +27,8 @@ export type { Label, Role };
 /** Hardware that the file or the plan promises; absent where nothing is said. Bytes and cores. */
 export interface Resources {
   readonly cpuCores?: Sourced<number>;
-  readonly memoryBytes?: Sourced<number>;
+  /** `isRequest`: a Pod asks for it and has no limit, so its process sees the whole Node. */
+  readonly memoryBytes?: Sourced<number> & { readonly isRequest?: boolean };
   /** The store's part, where several share a disk. */
   readonly diskBytes?: Sourced<number>;
   /** TiFlash's first disk, where it is so small that `diskBytes` is less than `allBytes` of all its disks. */
@@ -52,8 +53,9 @@ export interface Tenants {
   /** Their TiKV, and the block caches of all of those. */
   readonly stores: number;
   readonly cacheBytes: number;
-  /** That their caches and limits may take. */
+  /** What they need of the memory without any load, and what they allow themselves. */
   readonly memoryBytes: number;
+  readonly memoryLimitBytes: number;
 }
 
 export type TiFlashMode = 'coupled' | 'write' | 'compute';

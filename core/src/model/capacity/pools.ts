@@ -14,9 +14,11 @@ export interface Pool {
   readonly capacity: number | undefined;
   /** The processes, by their index on the machine. */
   readonly users: readonly number[];
-  /** Taken whatever the load is: TiKV's caches. */
+  /** Taken whatever runs there: the memory of the system. */
   readonly reserved: number;
-  /** Taken by other clusters and, of memory, by other components. A new machine has none of it. */
+  /** Of memory: what each process of the machine takes without any load, by its index. */
+  readonly idle?: readonly number[];
+  /** Taken by other clusters and, of memory, by components that are not counted. A new machine has none of it. */
   readonly foreign: number;
 }
 
@@ -54,7 +56,7 @@ export function poolsOf(nodes: readonly Equipped[], observed: Observed): Pool[] 
       use(index, 'regions');
     }
   });
-  return [...pools.values(), ...memoryPool(nodes)];
+  return [...pools.values(), ...memoryPools(nodes)];
 }
 
 /**
@@ -70,24 +72,19 @@ function measuredApart(nodes: readonly Equipped[], observed: Observed): (role: R
   return (role) => total > 1 || (role === 'pd' && total > 0);
 }
 
-function memoryPool(nodes: readonly Equipped[]): Pool[] {
-  const takers = nodes.flatMap(({ node, hardware }, index) =>
-    hardware?.reservedBytes ? [{ ...hardware, index, isStore: node.role === 'tikv' }] : [],
-  );
-  const stores = takers.filter(({ isStore }) => isStore);
-  const tenants = takers[0]?.tenants?.memoryBytes ?? 0;
-  // A TiDB or TiFlash that is alone keeps within its memory.
-  if (stores.length === 0 && takers.length < 2 && tenants === 0) return [];
-  const machine = Math.max(...takers.map(({ machineMemoryBytes = 0 }) => machineMemoryBytes));
-  const limits = sum(takers.map(({ memoryBytes = 0 }) => memoryBytes));
-  const reserved = sum(stores.map(({ reservedBytes }) => reservedBytes));
-  return [
-    {
-      resource: 'memory',
-      capacity: Math.min(machine || Number.POSITIVE_INFINITY, limits + tenants),
-      users: (stores.length > 0 ? stores : takers).map(({ index }) => index),
-      reserved,
-      foreign: sum(takers.map(({ reservedBytes }) => reservedBytes)) - reserved + tenants,
-    },
-  ];
+/** The budget of the machine or of each Pod, and the cap of each process that has one of its own. */
+function memoryPools(nodes: readonly Equipped[]): Pool[] {
+  const idle = nodes.map(({ hardware }) => hardware?.memory?.idleBytes ?? 0);
+  const pool = { resource: 'memory', idle, reserved: 0, foreign: 0 } as const;
+  return nodes.flatMap(({ hardware }, index) => {
+    if (hardware?.memory === undefined) return [];
+    const { totalBytes, capBytes, systemBytes, otherBytes, isPod } = hardware.memory;
+    const users = isPod ? [index] : [...nodes.keys()];
+    const whole = { ...pool, capacity: totalBytes, users, reserved: systemBytes, foreign: otherBytes };
+    const isCapped = capBytes !== undefined && capBytes !== totalBytes;
+    return [
+      ...(index === users[0] ? [whole] : []),
+      ...(isCapped ? [{ ...pool, capacity: capBytes, users: [index] }] : []),
+    ];
+  });
 }

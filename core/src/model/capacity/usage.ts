@@ -86,14 +86,26 @@ function peaksOf(situation: Situation, loads: readonly Load[]): Peak[] {
   const rows = rowsOf(situation);
   const own = byResource(loads);
   const disks = peaksOn(rows.get('disk-space') ?? [], own.get('disk-space') ?? [], 1);
-  const tikv = disks.find(({ drawer }) => drawer.work.component === 'tikv');
-  const limit = tikv?.drawer.work.limit ?? 0;
-  const fullness = tikv === undefined || !(limit > 0) ? 0 : Math.min(1, rounded(tikv.use) / limit);
+  const fullness = fullnessOf(disks);
   const peaks: Peak[] = [];
   own.forEach((sharing, resource) => {
     peaks.push(...(resource === 'disk-space' ? disks : peaksOn(rows.get(resource) ?? [], sharing, fullness)));
   });
   return peaks;
+}
+
+/** How near TiKV's fullest disk is to its limit, 0..1. */
+function fullnessOf(disks: readonly Peak[]): number {
+  const tikv = disks.find(({ drawer }) => drawer.work.component === 'tikv');
+  const limit = tikv?.drawer.work.limit ?? 0;
+  return tikv === undefined || !(limit > 0) ? 0 : Math.min(1, rounded(tikv.use) / limit);
+}
+
+/** The part of one of the loads' works that each process gets, 0..1. */
+export function partsOf(situation: Situation, loads: readonly Load[], work: Work): (share: Share) => number {
+  const rows = rowsOf(situation);
+  const disks = peaksOn(rows.get('disk-space') ?? [], byResource(loads).get('disk-space') ?? [], 1);
+  return drawerOf({ work, amount: 1, perNode: 0 }, rows.get(work.resource) ?? [], fullnessOf(disks)).drawn;
 }
 
 /** Of the loads on one resource. */
@@ -127,14 +139,17 @@ interface Sized {
 
 function drawerOf({ work, amount, perNode }: Load, all: readonly Row[], fullness: number): Drawer {
   const { component, resource, copied, copies, usual, place } = work;
+  // A server with more memory gets no more connections, and one whose memory is unknown gets its part too.
+  const isEven = resource === 'memory';
   const rows: Row[] = [];
   const sizes = new Map<Share, Sized>();
   let isAnyNear = false;
   for (const row of all) {
     const own = row.users.filter((share) => share.component === component);
-    const size = (row.pool.capacity ?? usual ?? 0) / own.length;
+    const known = row.pool.capacity ?? usual;
+    const size = (known ?? (isEven ? Number.POSITIVE_INFINITY : 0)) / own.length;
     if (own.length === 0 || size <= 0) continue;
-    rows.push(row);
+    if (known !== undefined) rows.push(row);
     const isNear = place !== undefined && isAt(row.group.place, place);
     isAnyNear ||= isNear;
     for (const share of own) {
@@ -146,13 +161,13 @@ function drawerOf({ work, amount, perNode }: Load, all: readonly Row[], fullness
   let askedCapacity = 0;
   for (const { count, size, isNear } of sizes.values()) {
     capacity += count * size;
-    if (isNear === isAnyNear) askedCapacity += count * size;
+    if (isNear === isAnyNear) askedCapacity += count * (isEven ? 1 : size);
   }
   const drawn = (share: Share) => {
     // Any member of PD may be the one that leads. Servers without Regions get queries by their size.
     if (component === 'pd') return amount;
     const sized = sizes.get(share);
-    const asked = sized?.isNear === isAnyNear ? sized.size : 0;
+    const asked = sized?.isNear !== isAnyNear ? 0 : isEven ? 1 : sized.size;
     const queries = component === 'tikv' ? share.leaders : asked / (askedCapacity || 1);
     const held =
       resource === 'disk-space'
@@ -174,6 +189,9 @@ interface Peak {
   readonly scalable: number;
 }
 
+/** A machine whose caches alone take more of its memory needs other settings, and not more machines beside it. */
+const fixedMemoryMost = 0.9;
+
 function peakOf(drawer: Drawer, drawers: readonly Drawer[]): Peak | undefined {
   const { component, resource, limit, usual = 0 } = drawer.work;
   let scalable = component === 'pd' ? 0 : drawer.mean;
@@ -181,17 +199,24 @@ function peakOf(drawer: Drawer, drawers: readonly Drawer[]): Peak | undefined {
   const uses: number[] = [];
   for (const { pool, users } of drawer.rows) {
     const capacity = pool.capacity ?? usual;
-    // What the neighbours may take of the memory is lowered by their limits, and not by more stores.
-    const apart = resource === 'memory' ? pool.foreign : 0;
+    const isMemory = resource === 'memory';
+    let apart = isMemory ? pool.foreign : 0;
     let fixed = pool.reserved + pool.foreign - apart;
     let variable = 0;
     for (const share of users) {
       const drawn = drawers.find((other) => other.work.component === share.component)?.drawn(share) ?? 0;
-      if (share.component === 'pd') fixed += drawn;
-      else if (component !== 'pd') variable += drawn;
+      const idle = pool.idle?.[share.index] ?? 0;
+      if (isMemory && share.component !== component) apart += idle + drawn;
+      else {
+        fixed += idle;
+        if (share.component === 'pd') fixed += drawn;
+        else if (component !== 'pd') variable += drawn;
+      }
     }
-    if (fixed < limit * capacity) scalable = Math.max(scalable, (fixed + variable) / capacity);
     const own = (fixed + variable + apart) / capacity;
+    const room = (isMemory ? fixedMemoryMost : limit) * capacity;
+    // What the neighbours take of the memory is lowered by their settings, and not by more nodes of this component.
+    if (fixed < room) scalable = Math.max(scalable, fixed + apart < room ? own : (fixed + variable) / capacity);
     uses.push(own);
     use = Math.max(use, own);
   }
@@ -227,7 +252,8 @@ function scopeOf(
     pool.foreign > 0 ||
     users.some((share) => share.component !== component && share.component !== 'pd') ||
     (pool.resource === 'memory' && users.length > 1);
-  if (node === undefined || component === 'pd') return roleOf(component);
+  if (node === undefined) return roleOf(component);
+  if (component === 'pd' && !(hasNeighbours && pool.resource === 'memory')) return 'pd';
   if (hasNeighbours) return `machine=${node.machineName}`;
   if (busiest.length === rows.length) return roleOf(component);
   const busy = new Set(busiest.flatMap((row) => row.users));

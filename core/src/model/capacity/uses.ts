@@ -2,21 +2,24 @@
 
 import { fewest } from '../../base/collections/fewest';
 import { cached, groupBy } from '../../base/collections/maps';
+import { idleMemoryBudgets } from '../budgets/memory/machines';
 import type { Description } from '../description/describe';
 import type { Use } from '../results/size-result';
+import { roleOf } from '../sizing/components';
 import type { Demand } from '../sizing/demand';
 import { placedFleetOf } from './assumed-domains';
 import { usagesAllUp } from './judge';
-import type { Usage } from './usage';
+import { isBeyond, type Usage } from './usage';
 
 /** The first to reach its limit first; of those that have passed it, the one that is used most. */
 export function usesOf(cluster: Description, horizon: number): Use[] {
   const { demand } = cluster;
+  const overcommitted = overcommittedOf(demand);
   const months = new Map<number, readonly Usage[]>();
   const usagesIn = (month: number) =>
     cached(months, month, () =>
       usagesAllUp(placedFleetOf(cluster), demand, { month, end: 'mid' }).map((usage) =>
-        withHotRegion(usage, demand, month),
+        withLimits(withHotRegion(usage, demand, month), overcommitted),
       ),
     );
   const uses = usagesIn(0).flatMap(({ component, scope, resource, use, limit }, at): Use[] => {
@@ -32,6 +35,27 @@ export function usesOf(cluster: Description, horizon: number): Use[] {
 
 function rankOf({ month }: Use): number {
   return month ?? Number.MAX_SAFE_INTEGER;
+}
+
+/** The memory budgets whose processes allow themselves more than there is, the worst first. */
+function overcommittedOf({ subject: { cluster, plan } }: Demand) {
+  return idleMemoryBudgets(cluster, plan)
+    .flatMap((budget) => {
+      const use = (budget.limitBytes ?? 0) / (budget.totalBytes ?? Number.POSITIVE_INFINITY);
+      return isBeyond(use, 1) ? [{ budget, use }] : [];
+    })
+    .sort((a, b) => b.use - a.use);
+}
+
+/** Memory that suffices is still a bottleneck where the processes may take more than the machine has. */
+function withLimits(usage: Usage, overcommitted: ReturnType<typeof overcommittedOf>): Usage {
+  const { resource, component } = usage;
+  if (resource !== 'memory' || component === 'pd' || isBeyond(usage.use, usage.limit)) return usage;
+  const worst = overcommitted.find(({ budget }) => budget.components.includes(component));
+  if (worst === undefined) return usage;
+  const { instances, scope, tenants } = worst.budget;
+  const isAlone = instances.length === 1 && tenants === undefined;
+  return { ...usage, use: worst.use, scope: isAlone ? roleOf(component) : `machine=${scope}` };
 }
 
 /** The CPU of the store that leads the Region which takes all inserts; more stores take nothing off it. */

@@ -202,7 +202,7 @@ function make(cluster: Cluster, plan: Plan | undefined, standings: Standings): D
     areSharesAssumed,
     data,
     demand,
-    hardware: hardwareOf(cluster),
+    hardware: hardwareOf(cluster, plan),
     regions: dump === undefined ? undefined : regionSource(dump, isWhole),
     raftstore: raftstoreOf(cluster),
     requests: requestsOf(cluster, plan),

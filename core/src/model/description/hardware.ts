@@ -1,38 +1,44 @@
 /** What each node may use of its machine, as far as the files give it. Disk sizes are with the stores. */
 
+import { sum } from '../../base/collections/sum';
 import type { Cluster, Instance, Tenants } from '../../input/cluster/cluster';
+import type { Plan } from '../../input/formats/plan/plan';
+import { idleMemoryBudgets } from '../budgets/memory/machines';
+import { componentOf } from '../sizing/components';
 import { connectionLimits } from '../sizing/connections';
 import { type CorePool, corePools } from '../sizing/core-pools';
-import { machineMemories } from '../sizing/memory/process-memory';
 
 export interface NodeHardware {
   readonly cores: readonly CorePool[];
-  /** Bytes that the process sees. */
-  readonly memoryBytes: number | undefined;
-  /** Bytes of the whole machine. */
-  readonly machineMemoryBytes: number | undefined;
-  /** Bytes that its caches and limits may take, whatever the load is. */
-  readonly reservedBytes: number;
+  readonly memory: NodeMemory | undefined;
   readonly iops: number | undefined;
   readonly diskBytesPerSecond: number | undefined;
   readonly connections: number | undefined;
   readonly tenants: Tenants | undefined;
 }
 
+/** A node's place in the memory budget of its machine or Pod, without any load. Bytes. */
+interface NodeMemory {
+  readonly idleBytes: number;
+  readonly capBytes: number | undefined;
+  /** Of the machine or the Pod. */
+  readonly totalBytes: number | undefined;
+  readonly systemBytes: number;
+  /** Of other clusters, and of components that are not counted, such as TiCDC. */
+  readonly otherBytes: number;
+  readonly isPod: boolean;
+}
+
 /** By the node's id. */
-export function hardwareOf(cluster: Cluster): ReadonlyMap<string, NodeHardware> {
+export function hardwareOf(cluster: Cluster, plan: Plan | undefined): ReadonlyMap<string, NodeHardware> {
   const connectionsOf = connectionLimits(cluster);
-  const reserved = new Map<Instance, number>();
-  for (const { processes } of machineMemories(cluster))
-    for (const { instance, bytes } of processes) reserved.set(instance, bytes);
+  const memories = memoriesOf(cluster, plan);
   return new Map(
     cluster.instances.map((instance) => {
       const { id, role, host, resources } = instance;
       const hardware: NodeHardware = {
         cores: corePools(instance),
-        memoryBytes: resources.memoryBytes?.value,
-        machineMemoryBytes: resources.machineMemoryBytes?.value,
-        reservedBytes: reserved.get(instance) ?? 0,
+        memory: memories.get(instance),
         iops: resources.diskIops?.value,
         diskBytesPerSecond: resources.diskBytesPerSecond?.value,
         connections: role === 'tidb' ? connectionsOf(instance) : undefined,
@@ -41,4 +47,22 @@ export function hardwareOf(cluster: Cluster): ReadonlyMap<string, NodeHardware> 
       return [id, hardware];
     }),
   );
+}
+
+function memoriesOf(cluster: Cluster, plan: Plan | undefined): ReadonlyMap<Instance, NodeMemory> {
+  const memories = new Map<Instance, NodeMemory>();
+  for (const { processes, totalBytes, system, tenants } of idleMemoryBudgets(cluster, plan)) {
+    const others = processes.filter(({ instance }) => componentOf(instance) === undefined);
+    const otherBytes = sum(others.map(({ needs }) => needs.bytes)) + (tenants?.memoryBytes ?? 0);
+    for (const { instance, needs, capBytes } of processes)
+      memories.set(instance, {
+        idleBytes: needs.bytes,
+        capBytes,
+        totalBytes: totalBytes ?? undefined,
+        systemBytes: system.bytes.mid,
+        otherBytes,
+        isPod: instance.host === undefined,
+      });
+  }
+  return memories;
 }

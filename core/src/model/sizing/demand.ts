@@ -15,6 +15,7 @@ import type { Component } from '../results/size-result';
 import { instancesOf } from './components';
 import { coresOf } from './core-pools';
 import { type End, type Grower, type Growing, growingOf, grown } from './growing';
+import { memoryLoadsOf } from './memory/loads';
 import type { Growth } from './months';
 import { type FilledSheet, fillSheet } from './sheet';
 import { storageInputs } from './storage-inputs';
@@ -102,7 +103,7 @@ function worksOf(source: Source, cpuSheet: Values): Work[] {
   const { subject } = source;
   return [
     ...(subject.workload.knowsData ? dataWorks(source) : []),
-    ...reservedMemory(subject),
+    ...memoryWorks(source),
     ...(subject.plan === undefined
       ? []
       : [...cpuWorks({ ...source, sheet: cpuSheet }), ...trafficWorks(source), ...tiflashWorks(source)]),
@@ -152,7 +153,6 @@ function dataWorks(source: Source): Work[] {
       ...peers,
       usual: sheet.value('peers_most')?.mid,
     }),
-    ...work(source, 'tikv', 'memory', sheet.value('memory_peers'), peers),
   ];
 }
 
@@ -264,18 +264,15 @@ function tiflashWorks(source: Source): Work[] {
   ];
 }
 
-/** Caches and limits take memory under any load, so every component with memory is looked at. */
-function reservedMemory({ workload }: Subject): Work[] {
-  const components: Component[] = workload.knowsData ? ['tidb', 'tiflash'] : ['tikv', 'tidb', 'tiflash'];
-  return components.map((component) => ({
-    component,
-    resource: 'memory',
-    amount: () => 0,
-    copied: 0,
-    copies: 1,
-    limit: 1,
-    usual: undefined,
-  }));
+/** Caches take memory under any load, so every component has a work. The machine's pool holds what they take. */
+function memoryWorks(source: Source): Work[] {
+  const { sheet, subject } = source;
+  return memoryLoadsOf(subject).map(({ component, memory, factor, grows, copies }) => {
+    const placed = { limit: 1, copied: copies === undefined ? 0 : 1, copies: copies ?? 1 };
+    const today = memory === undefined ? undefined : sheet.value(memory);
+    const [loaded] = work(source, component, 'memory', today, { ...placed, factor, grows });
+    return loaded ?? { ...placed, component, resource: 'memory', amount: () => 0, usual: undefined };
+  });
 }
 
 /** Whether the plan or a dump gives any load of the component. */

@@ -70,12 +70,10 @@ function clusterInputs({
 
 function connectionInputs({ cluster, plan }: Subject): [string, GivenValue][] {
   const open = plan?.workload.connections?.value;
-  const limit = open && meanConnectionLimit(cluster);
-  if (open === undefined || limit === undefined) return [];
-  return [
-    ['connections', value(open, sources.plan)],
-    ['tidb_connection_limit', value(limit, sources.topology)],
-  ];
+  if (open === undefined) return [];
+  const given: [string, GivenValue][] = [['connections', value(open, sources.plan)]];
+  const limit = meanConnectionLimit(cluster);
+  return limit === undefined ? given : [...given, ['tidb_connection_limit', value(limit, sources.topology)]];
 }
 
 /** Machines as stated, else as the profile's text advises them. */

@@ -58,6 +58,14 @@ export const serverMemory: readonly Formula[] = [
     source: derived,
   },
   {
+    name: 'all_connections_memory',
+    unit: 'B',
+    expression: 'connections * connection_memory',
+    title: { en: 'Memory of all connections to TiDB', 'zh-cn': '全部 TiDB 连接占用的内存' },
+    explanation: { en: 'The servers that are up share them evenly.', 'zh-cn': '由在线的节点平均分担。' },
+    source: derived,
+  },
+  {
     name: 'coprocessor_cache',
     unit: 'B',
     expression: '1000 MiB',
@@ -200,6 +208,25 @@ export const serverMemory: readonly Formula[] = [
       'zh-cn': '每个有写入的 Region 最多缓存 32 MiB。',
     },
     source: 'TiFlash: flash.compact_log_min_bytes; the size is an estimate of Regionwise',
+  },
+  {
+    name: 'tiflash_peers',
+    unit: 'count',
+    expression: 'regions_count * tiflash_data / data',
+    title: { en: 'Peers on all TiFlash stores', 'zh-cn': '全部 TiFlash 节点的 peer 数' },
+    explanation: {
+      en: 'Each replica of a table has a learner for each of its Regions.',
+      'zh-cn': '表的每个 TiFlash 副本对其每个 Region 各有一个 learner。',
+    },
+    source: derived,
+  },
+  {
+    name: 'tiflash_peers_memory',
+    unit: 'B',
+    expression: 'tiflash_peers * peer_memory',
+    title: { en: 'Memory of all peers on TiFlash', 'zh-cn': '全部 TiFlash peer 占用的内存' },
+    explanation: { en: 'Its proxy is a TiKV without RocksDB’s data.', 'zh-cn': '其 proxy 是不存行数据的 TiKV。' },
+    source: derived,
   },
   {
     name: 'ticdc_caches',

@@ -13,7 +13,8 @@ export function readPodResources(component: MapNode | undefined, role: Role, spe
   const requests = asMap(find(component, 'requests')?.value);
   const limits = asMap(find(component, 'limits')?.value);
   const cpuCores = quantityAt(limits, 'cpu') ?? quantityAt(requests, 'cpu');
-  const memoryBytes = quantityAt(limits, 'memory') ?? quantityAt(requests, 'memory');
+  const requested = quantityAt(requests, 'memory');
+  const memoryBytes = quantityAt(limits, 'memory') ?? (requested && { ...requested, isRequest: true });
   const claimed = quantityAt(requests, 'storage') ?? claimedBytes(component);
   const capacity = role === 'tikv' ? quantityAt(limits, 'storage') : undefined;
   const storageClass = find(component, 'storageClassName') ?? find(spec, 'storageClassName');

@@ -1,32 +1,82 @@
 /** The memory budgets under the plan's workload. */
 
 import { cached } from '../../../base/collections/maps';
-import type { Role } from '../../../base/facts/roles';
-import { derived } from '../../../engines/formula/formula';
+import { remembered } from '../../../base/collections/remembered';
+import type { Template } from '../../../base/messages/message';
+import type { Interval } from '../../../base/units/quantity';
+import { placedFleetOf } from '../../capacity/assumed-domains';
+import { nodeParts } from '../../capacity/node-parts';
 import type { Description } from '../../description/describe';
+import { componentOf } from '../../sizing/components';
 import { value } from '../../sizing/given';
-import { grown } from '../../sizing/growing';
-import { type LoadName, type ProcessNeeds, underLoad } from '../../sizing/memory/process-needs';
+import { type End, grown } from '../../sizing/growing';
+import { type MemoryLoad, memoryLoadsOf } from '../../sizing/memory/loads';
+import { type ProcessNeeds, underLoad } from '../../sizing/memory/process-needs';
 import { type MemoryBudget, machineBudgets } from './machines';
 
+/** Puts a load on the process of one node. */
+type Loader = (id: string, idle: ProcessNeeds) => ProcessNeeds;
+
+const byMonth = remembered((_: Description) => new Map<number, readonly MemoryBudget[]>());
+
 /** The memory budget of each machine and Pod with all nodes up, `month` months from now, in the order of the file. */
-export function memoryBudgetsOf({ demand }: Description, month: number): readonly MemoryBudget[] {
-  const { sheet, growing, subject } = demand;
-  const count = (role: Role) => subject.cluster.instances.filter((one) => one.role === role).length;
-  const loads: Partial<Record<Role, readonly [LoadName, string, 'data' | 'queries', number]>> = {
-    tikv: ['peers_per_store', 'peers_per_store', 'data', 1],
-    pd: ['regions_count', 'regions_count', 'data', 1],
-    tidb: ['open_connections', 'connections', 'queries', count('tidb')],
-    tiproxy: ['open_connections', 'connections', 'queries', count('tiproxy')],
+export function memoryBudgetsOf(described: Description, month: number): readonly MemoryBudget[] {
+  return cached(byMonth(described), month, () => {
+    const { subject } = described.demand;
+    const proxies = subject.cluster.instances.filter(({ role }) => role === 'tiproxy').length;
+    const loaders = new Map<string, Loader | undefined>();
+    for (const load of memoryLoadsOf(subject)) {
+      loaders.set(load.component, judgedLoader(described, load, month));
+      // All connections pass through the proxies.
+      if (load.component === 'tidb') loaders.set('tiproxy', loaderOf(described, load, month, () => 1 / proxies));
+    }
+    return machineBudgets(
+      subject.cluster,
+      subject.plan,
+      (instance, idle) => loaders.get(componentOf(instance) ?? instance.role)?.(instance.id, idle) ?? idle,
+    );
+  });
+}
+
+/** Each node gets the part that the judge gives it. */
+function judgedLoader(described: Description, load: MemoryLoad, month: number): Loader | undefined {
+  const { demand } = described;
+  const work = demand.works.find((one) => one.component === load.component && one.resource === 'memory');
+  if (work === undefined || load.count === undefined) return undefined;
+  const parts = nodeParts(placedFleetOf(described), demand, work, month);
+  return loaderOf(described, load, month, (id) => parts.get(id) ?? 0);
+}
+
+function loaderOf(
+  { demand: { sheet, growing } }: Description,
+  { name, count, factor, grows }: MemoryLoad,
+  month: number,
+  partOf: (id: string) => number,
+): Loader | undefined {
+  const today = count === undefined ? undefined : sheet.value(count);
+  if (today === undefined) return undefined;
+  const source: Template = {
+    en: `this node’s part of ${count} in month ${month}`,
+    'zh-cn': `第 ${month} 个月 ${count} 中由该节点承担的部分`,
   };
-  const equal = new Map<ProcessNeeds, ProcessNeeds>();
-  return machineBudgets(subject.cluster, subject.plan, ({ role }, idle) =>
-    cached(equal, idle, () => {
-      const [name, formula, grows, sharers] = loads[role] ?? [];
-      const today = formula && sheet.value(formula);
-      if (!name || !today || !grows || !sharers) return idle;
-      const mid = grown(today, growing[grows], month, 'mid') / sharers;
-      return underLoad(idle, name, value(mid, derived));
-    }),
-  );
+  const equal = new Map<ProcessNeeds, Map<number, ProcessNeeds>>();
+  return (id, idle) => {
+    // The last digits of a part are noise, which would tell equal nodes apart.
+    const part = Number((partOf(id) * factor).toPrecision(10));
+    const at = (end: End) => part * grown(today, growing[grows], month, end);
+    const make = () => underLoad(idle, name, value(lazily(at), source));
+    return cached(cached(equal, idle, () => new Map()), part, make);
+  };
+}
+
+function lazily(at: (end: End) => number): Interval {
+  return {
+    get low() {
+      return at('low');
+    },
+    mid: at('mid'),
+    get high() {
+      return at('high');
+    },
+  };
 }

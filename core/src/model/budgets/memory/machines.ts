@@ -2,11 +2,13 @@
 
 import { cached, groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
-import type { Cluster, Instance } from '../../../input/cluster/cluster';
+import { exactly } from '../../../base/units/quantity';
+import type { Cluster, Instance, Tenants } from '../../../input/cluster/cluster';
 import type { Plan } from '../../../input/formats/plan/plan';
 import type { BudgetPart } from '../../results/budget';
 import type { OutcomeStatus } from '../../results/outcome';
 import { idleNeeds, type ProcessNeeds } from '../../sizing/memory/process-needs';
+import { seenMemory } from '../../sizing/memory/seen-memory';
 import { type SystemNeeds, storingBytes, systemNeeds } from '../../sizing/memory/system-needs';
 import { componentsOf, neededOf, type OwnBudget } from '../own-budget';
 
@@ -22,6 +24,8 @@ export interface MemoryBudget extends OwnBudget {
   readonly resource: 'memory';
   readonly processes: readonly BudgetedProcess[];
   readonly system: SystemNeeds;
+  /** The processes of other clusters on the machine. They are one part `caches` without `of`. */
+  readonly tenants: Tenants | undefined;
   /** False where parts are missing, because they are shares of a memory that no file gives. */
   readonly isComplete: boolean;
   /** The process that makes the status, where it is beyond its own cap and the machine has room. */
@@ -51,12 +55,13 @@ export function machineBudgets(
       needs: loaded(instance, idle),
       capBytes: capOf(instance),
     }));
-    return budgetOf(host?.value ?? id, processes, system);
+    return budgetOf(host?.value ?? id, processes, system, host && cluster.tenants?.get(host.value));
   });
 }
 
-function capOf({ resources: { memoryBytes } }: Instance): number | undefined {
-  return memoryBytes?.origin === 'plan' ? undefined : memoryBytes?.value;
+function capOf(instance: Instance): number | undefined {
+  const seen = seenMemory(instance);
+  return seen?.origin === 'plan' ? undefined : seen?.value;
 }
 
 /** The machine's memory. A process that is alone has its own cap, in a Pod and where the machine is not known. */
@@ -68,14 +73,16 @@ function totalOf(instances: readonly Instance[]): { bytes: number; isCap: boolea
   return machine > 0 ? { bytes: machine, isCap: false } : undefined;
 }
 
-function budgetOf(scope: string, processes: readonly BudgetedProcess[], system: SystemNeeds): MemoryBudget {
+function budgetOf(scope: string, processes: readonly BudgetedProcess[], system: SystemNeeds, tenants: Tenants | undefined): MemoryBudget {
   const instances = processes.map(({ instance }) => instance);
   const parts: BudgetPart[] = [];
   for (const { instance, needs } of processes)
     for (const { name, bytes } of needs.parts) parts.push({ name, of: instance.id, bytes });
+  if (tenants?.memoryBytes) parts.push({ name: 'caches', bytes: exactly(tenants.memoryBytes) });
   if (system.bytes.mid > 0) parts.push({ name: 'system', bytes: system.bytes });
   const totalBytes = totalOf(instances)?.bytes ?? null;
   const limits = processes.flatMap(({ needs }) => needs.limitBytes ?? []);
+  if (tenants?.memoryLimitBytes) limits.push(tenants.memoryLimitBytes);
   const limitBytes = limits.length === 0 ? null : sum(limits);
   const neededBytes = neededOf(parts);
   return {
@@ -89,6 +96,7 @@ function budgetOf(scope: string, processes: readonly BudgetedProcess[], system: 
     parts,
     processes,
     system,
+    tenants,
     isComplete: processes.every(({ needs }) => needs.isComplete),
     ...statusOf(neededBytes.mid, limitBytes ?? 0, totalBytes, processes),
   };

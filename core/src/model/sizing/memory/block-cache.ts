@@ -8,6 +8,7 @@ import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import { sharedConfig } from '../../../input/config/component-maps';
 import { engineIn, isPartitionedEngine } from '../../../input/config/storage-engine';
 import { findPath } from '../../../input/formats/keys';
+import { seenMemory } from './seen-memory';
 
 export interface BlockCache {
   readonly instance: Instance;
@@ -34,7 +35,7 @@ export const machineCaches = remembered((cluster: Cluster): readonly MachineCach
   for (const instance of cluster.instances) {
     if (instance.role !== 'tikv') continue;
     const configuredBytes = configured(asMap(instance.config)) ?? shared;
-    const memoryBytes = instance.resources.memoryBytes?.value;
+    const memoryBytes = seenMemory(instance)?.value;
     const machine = instance.host?.value ?? instance.id;
     const list = byMachine.get(machine) ?? [];
     byMachine.set(machine, list);

@@ -15,6 +15,7 @@ import type { Plan } from '../../../input/formats/plan/plan';
 import type { MemoryPartName } from '../../results/budget';
 import { sources } from '../assumptions';
 import { value } from '../given';
+import { seenMemory } from './seen-memory';
 import { memorySettings } from './settings';
 
 /** A part of a budget with the formula that gives it. */
@@ -132,11 +133,11 @@ export function idleNeeds(cluster: Cluster, plan?: Plan): ReadonlyMap<Instance, 
     const equal = new Map<string, ProcessNeeds>();
     const all = new Map<Instance, ProcessNeeds>();
     for (const instance of cluster.instances) {
-      const { role, tiflashMode, resources } = instance;
+      const { role, tiflashMode } = instance;
       const name = tiflashMode === 'write' || tiflashMode === 'compute' ? tiflashMode : role;
       const kind = kinds[name];
       if (kind === undefined) continue;
-      const [seen, settings] = [resources.memoryBytes, settingsOf(instance)];
+      const [seen, settings] = [seenMemory(instance), settingsOf(instance)];
       let key = `${name} ${seen?.value} ${seen?.origin}`;
       for (const { name, expression } of settings) key += ` ${name}=${expression}`;
       const make = () => {
