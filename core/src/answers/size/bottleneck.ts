@@ -27,7 +27,6 @@ const figures: Readonly<Record<string, string>> = {
   'tikv disk-space': 'tikv.diskUse',
   'tikv cpu': 'tikv.cpuUse',
   'tikv regions': 'tikv.regionUse',
-  'tikv memory': 'memory.peers',
   'tikv iops': 'tikv.diskOperations',
   'tikv disk-bandwidth': 'tikv.diskTraffic',
   'tidb network': 'tidb.traffic',
@@ -58,7 +57,7 @@ export function bottleneckOf([first]: readonly Use[], language: Language, today?
 }
 
 function figureOf({ scope, component: kind, resource }: Use): string {
-  if (resource === 'memory' && scope.startsWith('machine=')) return 'memory.machineUse';
+  if (resource === 'memory') return scope.startsWith('machine=') ? 'memory.machineUse' : 'memory.needed';
   const component = roleOf(kind);
   return figures[`${component} ${resource}`] ?? `${component}.count`;
 }

@@ -15,6 +15,7 @@ import { locationAssumption, pdAssumptions, quorumAssumptions } from '../conditi
 import { guessBehind } from '../objectives/capacity';
 import type { Judgement } from '../objectives/judgement';
 import type { ObjectiveJudgement } from '../objectives/objectives';
+import { memoryCheck } from './memory-check';
 import { isEnough, type Order } from './order';
 
 const messages = {
@@ -82,7 +83,7 @@ export function sizeOutcome(
   cluster: Description,
   {
     needs,
-    uses: [first],
+    uses,
     horizon,
   }: Pick<SizeResult, 'uses'> & { readonly needs: readonly Order[]; readonly horizon: number },
   objectives: readonly ObjectiveJudgement[],
@@ -91,7 +92,7 @@ export function sizeOutcome(
   const guesses = guessesOf(cluster);
   const order = orderTrouble(needs, guesses, language);
   const larger = needs.find((need) => need.larger !== null)?.larger;
-  const limited = first !== undefined && first.month !== null ? first : undefined;
+  const limited = uses.find(({ month, resource }) => month !== null && resource !== 'memory');
   const [guess] = guesses;
   const { knowsData, knowsQueries } = cluster.demand.subject.workload;
   // An order already names the limit, and the guess behind it.
@@ -128,6 +129,7 @@ export function sizeOutcome(
               )
             : guess && trouble('unknown', message(messages[guess.missing ?? 'places'])),
     },
+    memoryCheck(cluster, horizon),
     ...(cluster.nodes.some(({ isDown }) => isDown)
       ? [{ what: 'states', trouble: trouble('warning', message(messages.down)) }]
       : []),

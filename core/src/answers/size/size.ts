@@ -25,6 +25,7 @@ import { limitCurve } from './curve/limit-curve';
 import { cacheFigures, overcommits } from './figures/cache';
 import { capacityFigures, presentFigures, usableFigure } from './figures/capacity';
 import { type FigureContext, figure, figureContextOf } from './figures/figure';
+import { memoryFigures } from './figures/memory';
 import type { FigureRow } from './figures/row';
 import { figureRows } from './figures/rows';
 import { tableFigures } from './figures/tables';
@@ -70,6 +71,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     ...presentFigures(context),
     ...capacityFigures(context),
     ...cacheFigures(context, caches),
+    ...memoryFigures(context, horizon),
     ...tableFigures(context),
   ];
   const figures = [...own, ...figuresOf(context, second.sheet, `@${other}`)];

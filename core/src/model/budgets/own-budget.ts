@@ -7,6 +7,7 @@ import type { Interval } from '../../base/units/quantity';
 import type { Instance } from '../../input/cluster/cluster';
 import type { Budget, BudgetComponent, BudgetPart } from '../results/budget';
 import { componentOf } from '../sizing/components';
+import { lazily } from '../sizing/intervals';
 
 /** Ranges are sampled when `low` or `high` is read. Read only `mid` where time counts. */
 export interface OwnBudget extends Omit<Budget, 'count'> {
@@ -31,13 +32,5 @@ export function neededOf(parts: readonly Pick<BudgetPart, 'name' | 'bytes'>[]): 
   const byName = once(() => [...groupBy(parts, ({ name }) => name).values()]);
   const error = (end: 'low' | 'high') =>
     Math.hypot(...byName().map((same) => sum(same.map(({ bytes }) => bytes[end] - bytes.mid))));
-  return {
-    get low() {
-      return mid - error('low');
-    },
-    mid,
-    get high() {
-      return mid + error('high');
-    },
-  };
+  return lazily((end) => (end === 'mid' ? mid : end === 'low' ? mid - error(end) : mid + error(end)));
 }

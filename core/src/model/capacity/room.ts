@@ -5,6 +5,7 @@ import { coarsened } from './coarsen';
 import { kindsInDomain } from './failures';
 import type { Fleet } from './fleet';
 import { afterFailures, allUp } from './judge';
+import { forAllNodes } from './node-parts';
 
 /** In copies of all data. */
 export interface Room {
@@ -34,12 +35,5 @@ export const roomsOf = remembered((fleet: Fleet): ReadonlyMap<string, Room> => {
       const room = { held, repair: repair > 1e-9 ? repair : 0 };
       for (const nodes of group.machines) rooms.set(nodes[index]?.id ?? '', room);
     }
-  // A coarsened group lists only the first machines of the groups that it has merged.
-  for (const { machines } of fleet.groups)
-    for (const nodes of machines)
-      nodes.forEach(({ id }, index) => {
-        const room = rooms.get(machines[0]?.[index]?.id ?? '');
-        if (room !== undefined) rooms.set(id, room);
-      });
-  return rooms;
+  return forAllNodes(fleet, rooms);
 });

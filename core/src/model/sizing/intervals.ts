@@ -14,3 +14,17 @@ export function add(all: readonly Interval[]): Interval {
     high: sum(all.map(({ high }) => high)),
   };
 }
+
+/** An interval whose ends are worked out when they are read, because they need samples of the formulas. */
+export function lazily(at: (end: keyof Interval) => number): Interval {
+  const mid = at('mid');
+  return {
+    get low() {
+      return Math.min(mid, at('low'));
+    },
+    mid,
+    get high() {
+      return Math.max(mid, at('high'));
+    },
+  };
+}

@@ -1,40 +1,28 @@
 /** What TiKV's block caches take of the memory. */
 
+import { cached } from '../../../base/collections/maps';
 import { type Message, message, type Template } from '../../../base/messages/message';
 import { printBytes } from '../../../base/units/print';
 import { exactly } from '../../../base/units/quantity';
-import { allInputs } from '../../../engines/formula/catalogue';
 import type { Derivation } from '../../../engines/formula/derivation';
-import { type GivenValue, Sheet } from '../../../engines/formula/sheet';
+import type { Sheet } from '../../../engines/formula/sheet';
 import type { Figure } from '../../../model/results/size-result';
 import { assumed, sources } from '../../../model/sizing/assumptions';
 import type { BlockCache, MachineCaches } from '../../../model/sizing/memory/block-cache';
-import { memoryFormulas, partitionedShare } from '../../../model/sizing/memory/cache-bytes';
+import { idleNeeds } from '../../../model/sizing/memory/process-needs';
 import { computed, type FigureContext, figure } from './figure';
-import { processFigures } from './memory';
 
 const titles = {
   machineCache: { en: 'Block caches of the machine', 'zh-cn': '整机 block cache' },
   cacheUse: { en: 'Block caches against memory', 'zh-cn': 'block cache 占内存比例' },
   memory: { en: 'Memory of the machine', 'zh-cn': '整机内存' },
-  configured: { en: 'storage.block-cache.capacity', 'zh-cn': 'storage.block-cache.capacity' },
 } as const satisfies Readonly<Record<string, Template>>;
 
-/** The block caches, and the processes that they are a part of. */
+/** A thousand stores share a few derivations. */
 export function cacheFigures(context: FigureContext, machines: readonly MachineCaches[]): Figure[] {
-  return [...blockCacheFigures(context, machines), ...processFigures(context)];
-}
-
-/**
- * Derivations of block caches by what they depend on, since a thousand stores share a few kinds of machines.
- */
-function blockCacheFigures(context: FigureContext, machines: readonly MachineCaches[]): Figure[] {
-  const known = new Map<string, Derivation | undefined>();
-  const derivationOf = (cache: BlockCache) => {
-    const kind = `${cache.configuredBytes} ${cache.memoryBytes} ${cache.isPartitioned} ${cache.instance.resources.memoryBytes?.origin}`;
-    if (!known.has(kind)) known.set(kind, cacheDerivation(context, cache));
-    return known.get(kind);
-  };
+  const known = new Map<Sheet | undefined, Derivation | undefined>();
+  const derivationOf = (cache: BlockCache) =>
+    cached(known, sheetOf(context, cache), (sheet) => sheet?.derivation('block_cache', context.language));
   return machines.flatMap(({ machine, caches, memoryBytes }) => {
     const each = caches.flatMap((cache) => {
       const derivation = derivationOf(cache);
@@ -54,27 +42,8 @@ function blockCacheFigures(context: FigureContext, machines: readonly MachineCac
   });
 }
 
-function cacheDerivation(
-  context: FigureContext,
-  { configuredBytes, memoryBytes, instance, isPartitioned }: BlockCache,
-): Derivation | undefined {
-  if (configuredBytes !== undefined) {
-    const value = exactly(configuredBytes);
-    return computed(context, 'block_cache', titles.configured, value, 'B', '', sources.topology);
-  }
-  if (memoryBytes === undefined) return undefined;
-  const planned = instance.resources.memoryBytes?.origin === 'plan';
-  const source = planned ? sources.plan : sources.topology;
-  const given = new Map<string, GivenValue>([['memory_seen', { value: exactly(memoryBytes), source }]]);
-  const smaller = {
-    name: 'block_cache_share',
-    expression: `${partitionedShare}`,
-    source: 'TiKV: storage.engine',
-  };
-  return new Sheet(memoryFormulas, allInputs, given, isPartitioned === true ? [smaller] : []).derivation(
-    'block_cache',
-    context.language,
-  );
+function sheetOf({ subject: { cluster, plan } }: FigureContext, { instance }: BlockCache): Sheet | undefined {
+  return idleNeeds(cluster, plan).get(instance)?.sheet;
 }
 
 function machineFigures(
@@ -127,7 +96,7 @@ export const cacheShareMax = 0.6;
 export function overcommits(context: FigureContext, machines: readonly MachineCaches[]): Message[] {
   return machines.flatMap(({ machine, caches, memoryBytes }) => {
     if (caches.length < 2 || memoryBytes === undefined) return [];
-    const sizes = caches.map((cache) => cacheDerivation(context, cache)?.mid ?? 0);
+    const sizes = caches.map((cache) => sheetOf(context, cache)?.value('block_cache')?.mid ?? 0);
     const cache = sizes.reduce((sum, size) => sum + size, 0);
     if (cache <= memoryBytes * cacheShareMax) return [];
     const args = {

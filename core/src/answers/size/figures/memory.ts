@@ -1,49 +1,92 @@
-/** The printed figures of what each process may take, and the processes of a shared machine together. */
+/** The memory budgets as figures, so that `--explain` derives them. */
 
-import { sum } from '../../../base/collections/sum';
+import { cached } from '../../../base/collections/maps';
 import type { Template } from '../../../base/messages/message';
 import { exactly } from '../../../base/units/quantity';
+import type { Derivation } from '../../../engines/formula/derivation';
+import { derived } from '../../../engines/formula/formula';
+import { equalBudgets } from '../../../model/budgets/budgets';
+import { memoryBudgetsOf } from '../../../model/budgets/memory/loaded';
+import type { MemoryBudget } from '../../../model/budgets/memory/machines';
 import type { Figure } from '../../../model/results/size-result';
 import { sources } from '../../../model/sizing/assumptions';
-import { machineMemories } from '../../../model/sizing/memory/process-memory';
+import type { ProcessNeeds } from '../../../model/sizing/memory/process-needs';
 import { computed, type FigureContext, figure } from './figure';
 
 const titles = {
-  process: { en: 'Memory that the process may take', 'zh-cn': '进程最多可占用的内存' },
+  needed: { en: 'Memory that is needed', 'zh-cn': '所需内存' },
+  atLeast: {
+    en: 'Memory that is needed, without the shares of the unknown memory',
+    'zh-cn': '所需内存（不含按未知内存比例计算的部分）',
+  },
+  tenants: { en: 'Processes of other clusters', 'zh-cn': '其他集群的进程' },
+  limits: { en: 'Limits of the processes together', 'zh-cn': '各进程的内存上限之和' },
+  total: { en: 'Memory of the machine', 'zh-cn': '整机内存' },
   use: { en: 'Processes against the machine’s memory', 'zh-cn': '各进程占整机内存的比例' },
 } as const satisfies Readonly<Record<string, Template>>;
 
-export function processFigures(context: FigureContext): Figure[] {
-  return machineMemories(context.subject.cluster).flatMap(({ machine, memoryBytes, processes }) => {
-    const each = processes.map(({ instance, bytes, parts }) =>
-      figure(
-        context,
-        'memory.process',
-        instance.id,
-        computed(
-          context,
-          `${instance.role}_process_memory`,
-          titles.process,
-          exactly(bytes),
-          'B',
-          parts,
-          sources.topology,
-        ),
-      ),
-    );
-    if (each.length < 2 || memoryBytes === undefined) return each;
-    const share = exactly(sum(processes.map(({ bytes }) => bytes)) / memoryBytes);
-    const children = each.map(({ derivation }) => derivation);
-    const use = computed(
-      context,
-      'machine_memory_use',
-      titles.use,
-      share,
-      'share',
-      'sum / machine_memory',
-      sources.plan,
-      children,
-    );
-    return [...each, figure(context, 'memory.machineUse', `machine=${machine}`, use)];
+/**
+ * `memory.needed` for the first of each set of equal machines in that month, `memory.process` for each process with a
+ * limit, and `memory.machineUse` for each shared machine.
+ */
+export function memoryFigures(context: FigureContext, month: number): Figure[] {
+  const budgets = memoryBudgetsOf(context.cluster, month);
+  const needed = equalBudgets(budgets).map(([budget]) =>
+    figure(context, 'memory.needed', scopeOf(budget), neededDerivation(context, budget)),
+  );
+  const known = new Map<ProcessNeeds, Derivation | undefined>();
+  const limitOf = (needs: ProcessNeeds) =>
+    cached(known, needs, () => needs.sheet.derivation(needs.limitFormula ?? '', context.language));
+  const limits = budgets.flatMap((budget) => {
+    const each = budget.processes.flatMap(({ instance, needs }) => {
+      const limit = limitOf(needs);
+      return limit === undefined ? [] : [figure(context, 'memory.process', instance.id, limit)];
+    });
+    return [...each, ...machineUse(context, budget, each)];
   });
+  return [...needed, ...limits];
+}
+
+function scopeOf({ scope }: MemoryBudget): string {
+  return `machine=${scope}`;
+}
+
+function neededDerivation(context: FigureContext, budget: MemoryBudget): Derivation {
+  const { language } = context;
+  const { processes, tenants, system, neededBytes, isComplete } = budget;
+  const parts = processes.flatMap(({ instance, needs }) =>
+    needs.parts.map(({ formula }) => {
+      const part = needs.sheet.derivation(formula, language);
+      return part && processes.length > 1 ? { ...part, title: `${part.title} · ${instance.id}` } : part;
+    }),
+  );
+  const others =
+    tenants && computed(context, 'other_clusters', titles.tenants, exactly(tenants.memoryBytes), 'B', '', sources.topology);
+  const children = [...parts, others, system.sheet.derivation('system_memory', language)];
+  const title = isComplete ? titles.needed : titles.atLeast;
+  return computed(context, 'needed_memory', title, neededBytes, 'B', 'sum', derived, children);
+}
+
+function machineUse(context: FigureContext, budget: MemoryBudget, limits: readonly Figure[]): Figure[] {
+  const { processes, tenants, totalBytes, limitBytes, neededBytes } = budget;
+  if (totalBytes === null || (processes.length < 2 && tenants === undefined)) return [];
+  const bytes = (name: string, title: Template, value: number, source: Template, parts: Derivation[] = []) =>
+    computed(context, name, title, exactly(value), 'B', parts.length > 0 ? 'sum' : '', source, parts);
+  const own = limits.map(({ derivation }) => derivation);
+  if (tenants) own.push(bytes('other_clusters', titles.tenants, tenants.memoryLimitBytes, sources.topology));
+  const use = computed(
+    context,
+    'machine_memory_use',
+    titles.use,
+    exactly(Math.max(neededBytes.mid, limitBytes ?? 0) / totalBytes),
+    'share',
+    'max(needed_memory, memory_limits) / machine_memory',
+    derived,
+    [
+      bytes('needed_memory', titles.needed, neededBytes.mid, { en: 'memory.needed', 'zh-cn': 'memory.needed' }),
+      bytes('memory_limits', titles.limits, limitBytes ?? 0, derived, own),
+      bytes('machine_memory', titles.total, totalBytes, sources.plan),
+    ],
+  );
+  return [figure(context, 'memory.machineUse', scopeOf(budget), use)];
 }

@@ -5,6 +5,7 @@ import type { Interval } from '../../../base/units/quantity';
 import type { Sheet } from '../../../engines/formula/sheet';
 import type { DiskPartName } from '../../results/budget';
 import type { End } from '../../sizing/growing';
+import { lazily } from '../../sizing/intervals';
 
 /** A number that follows from the cluster, and not from a formula. */
 export interface Factor {
@@ -26,16 +27,7 @@ export interface DiskPart {
 
 /** Whole bytes. The ends need samples of the formulas, so they are worked out when they are read. */
 export function bytesBy(at: (end: End) => number): Interval {
-  const mid = Math.round(at('mid'));
-  return {
-    get low() {
-      return Math.min(mid, Math.round(at('low')));
-    },
-    mid,
-    get high() {
-      return Math.max(mid, Math.round(at('high')));
-    },
-  };
+  return lazily((end) => Math.round(at(end)));
 }
 
 /** The part that is one formula of the sheet. Nothing where that has no value. */

@@ -3,13 +3,13 @@
 import { cached } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
 import type { Template } from '../../../base/messages/message';
-import type { Interval } from '../../../base/units/quantity';
 import { placedFleetOf } from '../../capacity/assumed-domains';
 import { nodeParts } from '../../capacity/node-parts';
 import type { Description } from '../../description/describe';
 import { componentOf } from '../../sizing/components';
 import { value } from '../../sizing/given';
 import { type End, grown } from '../../sizing/growing';
+import { lazily } from '../../sizing/intervals';
 import { type MemoryLoad, memoryLoadsOf } from '../../sizing/memory/loads';
 import { type ProcessNeeds, underLoad } from '../../sizing/memory/process-needs';
 import { type MemoryBudget, machineBudgets } from './machines';
@@ -66,17 +66,5 @@ function loaderOf(
     const at = (end: End) => part * grown(today, growing[grows], month, end);
     const make = () => underLoad(idle, name, value(lazily(at), source));
     return cached(cached(equal, idle, () => new Map()), part, make);
-  };
-}
-
-function lazily(at: (end: End) => number): Interval {
-  return {
-    get low() {
-      return at('low');
-    },
-    mid: at('mid'),
-    get high() {
-      return at('high');
-    },
   };
 }

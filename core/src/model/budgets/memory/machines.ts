@@ -117,5 +117,6 @@ function statusOf(
   const capped = processes.find(
     ({ needs, capBytes }) => capBytes !== undefined && (needs.limitBytes ?? 0) > capBytes + 1,
   );
-  return { status: capped === undefined ? 'ok' : 'warning', capped };
+  if (capped !== undefined) return { status: 'warning', capped };
+  return { status: processes.every(({ needs }) => needs.isComplete) ? 'ok' : 'unknown', capped };
 }

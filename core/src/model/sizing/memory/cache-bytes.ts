@@ -1,14 +1,10 @@
 /** What a block cache takes of the memory that its TiKV sees. */
-import { allInputs, formulasOf } from '../../../engines/formula/catalogue';
-import type { Formula } from '../../../engines/formula/formula';
+import { allInputs } from '../../../engines/formula/catalogue';
+import { memory } from '../../../engines/formula/catalogue/memory';
 import { Sheet } from '../../../engines/formula/sheet';
 import type { BlockCache } from './block-cache';
 
-export const memoryFormulas: readonly Formula[] = formulasOf.physical.filter(({ name }) =>
-  name.startsWith('block_cache'),
-);
-
-const share = new Sheet(memoryFormulas, allInputs, new Map()).value('block_cache_share')?.mid ?? 0;
+const share = new Sheet(memory, allInputs, new Map()).value('block_cache_share')?.mid ?? 0;
 
 /** Source: TiKV, RAFTSTORE_V2_BLOCK_CACHE_RATE. */
 export const partitionedShare = 0.3;

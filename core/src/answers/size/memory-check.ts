@@ -1,0 +1,115 @@
+/** The memory budgets as a condition of `size`'s verdict. */
+
+import { fewest } from '../../base/collections/fewest';
+import { sum } from '../../base/collections/sum';
+import { type Message, message, type Template } from '../../base/messages/message';
+import { printBytes } from '../../base/units/print';
+import { memoryBudgetsOf } from '../../model/budgets/memory/loaded';
+import type { MemoryBudget } from '../../model/budgets/memory/machines';
+import type { Description } from '../../model/description/describe';
+import type { OutcomeStatus } from '../../model/results/outcome';
+import { type Check, type Trouble, trouble } from '../../model/results/verdict';
+import { familiesOf } from '../../model/sizing/families';
+
+const tooLittle = { en: 'Too little memory on {scope}', 'zh-cn': '{scope} 内存不足' };
+const overcommitted = { en: 'Memory is overcommitted on {scope}', 'zh-cn': '{scope} 内存超配' };
+
+const messages = {
+  because: {
+    en: '{scope} needs {needed} of memory and has {total}: {cause}',
+    'zh-cn': '{scope} 需要 {needed} 内存，只有 {total}：{cause}',
+  },
+  failed: {
+    en: '{scope} needs {needed} of memory and has {total}',
+    'zh-cn': '{scope} 需要 {needed} 内存，只有 {total}',
+    short: tooLittle,
+  },
+  killed: {
+    en: '{scope} needs {needed} of memory, and its limit is {total}',
+    'zh-cn': '{scope} 需要 {needed} 内存，限额只有 {total}',
+    short: tooLittle,
+  },
+  later: {
+    en: '{scope} runs out of memory in month {month}',
+    'zh-cn': '{scope} 将在第 {month} 个月内存不足',
+  },
+  overcommitted: {
+    en: 'Memory is overcommitted: {scope} has {total}, and its limits allow {limit}',
+    'zh-cn': '内存超配：{scope} 只有 {total}，而各进程的内存上限合计 {limit}',
+  },
+} as const satisfies Readonly<Record<string, Template>>;
+
+/** The parts that a setting or the workload makes large. */
+const causes: Readonly<Record<string, Template>> = {
+  'block-cache': { en: 'block caches take {bytes}', 'zh-cn': 'block cache 占 {bytes}' },
+  connections: { en: 'connections take {bytes}', 'zh-cn': '连接占 {bytes}' },
+  memtables: { en: 'memtables take {bytes}', 'zh-cn': 'memtable 占 {bytes}' },
+  raft: { en: 'Raft peers take {bytes}', 'zh-cn': 'Raft peer 占 {bytes}' },
+  regions: { en: 'Regions take {bytes}', 'zh-cn': 'Region 元数据占 {bytes}' },
+};
+
+/**
+ * Fails where a machine or Pod has too little memory today. It warns where that comes within `horizon` months, or where
+ * the processes allow themselves more than there is. A memory that no file gives is listed, and changes no verdict.
+ */
+export function memoryCheck(cluster: Description, horizon: number): Check {
+  const unknown = memoryBudgetsOf(cluster, horizon).filter(({ status }) => status === 'unknown');
+  const roles = unknown.flatMap(({ instances }) => instances.map(({ role }) => role));
+  const sources = [...new Set(roles)].map((role) => `hardware.${keyOf(role)}.memory`);
+  return { what: 'memory', trouble: troubleOf(cluster, horizon), rests: [{ sources }] };
+}
+
+/** Grafana and Alertmanager usually stand on the machine of Prometheus. */
+function keyOf(role: string): string {
+  return role === 'grafana' || role === 'alertmanager' ? 'monitoring' : role;
+}
+
+function troubleOf(cluster: Description, horizon: number): Trouble | undefined {
+  const worst = (status: OutcomeStatus, month: number) =>
+    memoryBudgetsOf(cluster, month)
+      .filter((budget) => budget.status === status)
+      .map(excessOf)
+      .sort((a, b) => b.bytes / b.total - a.bytes / a.total)[0];
+  const { subject } = cluster.demand;
+  const print = (bytes: number) => printBytes(bytes, familiesOf(subject.cluster, subject.plan).memory);
+  if (worst('failed', horizon) !== undefined) {
+    const month = fewest((tried) => worst('failed', tried) !== undefined, 0, horizon) ?? horizon;
+    const first = worst('failed', month);
+    if (first !== undefined && month === 0) return trouble('failed', ...failedHeadlines(first, print));
+    if (first !== undefined) return trouble('warning', message(messages.later, { scope: first.scope, month }));
+  }
+  const over = worst('warning', horizon);
+  if (over === undefined) return undefined;
+  const args = { scope: over.scope, total: print(over.total), limit: print(over.bytes) };
+  return trouble('warning', message(messages.overcommitted, args), message(overcommitted, args));
+}
+
+/** What makes the status of a budget: its need or its limits, against the machine or against the cap of one process. */
+function excessOf(budget: MemoryBudget) {
+  const { status, capped } = budget;
+  const [needed, limit] = capped
+    ? [capped.needs.bytes, capped.needs.limitBytes]
+    : [budget.neededBytes.mid, budget.limitBytes];
+  return {
+    scope: capped?.instance.id ?? budget.scope,
+    bytes: status === 'failed' ? needed : (limit ?? 0),
+    total: capped?.capBytes ?? budget.totalBytes ?? 0,
+    parts: capped?.needs.parts ?? budget.parts,
+    isCapped: capped !== undefined,
+  };
+}
+
+/** A part is the cause if it takes more than half of what is needed. */
+function failedHeadlines(
+  { scope, bytes, total, parts, isCapped }: ReturnType<typeof excessOf>,
+  print: (bytes: number) => string,
+): Message[] {
+  const args = { scope, needed: print(bytes), total: print(total) };
+  const because = Object.entries(causes).flatMap(([name, cause]) => {
+    const taken = sum(parts.map((part) => (part.name === name ? part.bytes.mid : 0)));
+    return taken > bytes / 2
+      ? [message(messages.because, { ...args, cause: message(cause, { bytes: print(taken) }) })]
+      : [];
+  });
+  return [...because, message(isCapped ? messages.killed : messages.failed, args)];
+}
