@@ -7,8 +7,10 @@ import { printBytes } from '../../base/units/print';
 import { memoryBudgetsOf } from '../../model/budgets/memory/loaded';
 import type { MemoryBudget } from '../../model/budgets/memory/machines';
 import type { Description } from '../../model/description/describe';
+import type { BudgetComponent } from '../../model/results/budget';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import { type Check, type Trouble, trouble } from '../../model/results/verdict';
+import { roleOf } from '../../model/sizing/components';
 import { familiesOf } from '../../model/sizing/families';
 
 const tooLittle = { en: 'Too little memory on {scope}', 'zh-cn': '{scope} 内存不足' };
@@ -54,14 +56,15 @@ const causes: Readonly<Record<string, Template>> = {
  */
 export function memoryCheck(cluster: Description, horizon: number): Check {
   const unknown = memoryBudgetsOf(cluster, horizon).filter(({ status }) => status === 'unknown');
-  const roles = unknown.flatMap(({ instances }) => instances.map(({ role }) => role));
-  const sources = [...new Set(roles)].map((role) => `hardware.${keyOf(role)}.memory`);
+  const roles = unknown.flatMap(({ components }) => components.map(hardwareKeyOf));
+  const sources = [...new Set(roles)].map((role) => `hardware.${role}.memory`);
   return { what: 'memory', trouble: troubleOf(cluster, horizon), rests: [{ sources }] };
 }
 
-/** Grafana and Alertmanager usually stand on the machine of Prometheus. */
-function keyOf(role: string): string {
-  return role === 'grafana' || role === 'alertmanager' ? 'monitoring' : role;
+/** The plan has no hardware for monitoring of its own. */
+function hardwareKeyOf(component: BudgetComponent): string {
+  if (component === 'monitoring') return 'default';
+  return component === 'ticdc' || component === 'tiproxy' ? component : roleOf(component);
 }
 
 function troubleOf(cluster: Description, horizon: number): Trouble | undefined {
@@ -76,7 +79,8 @@ function troubleOf(cluster: Description, horizon: number): Trouble | undefined {
     const month = fewest((tried) => worst('failed', tried) !== undefined, 0, horizon) ?? horizon;
     const first = worst('failed', month);
     if (first !== undefined && month === 0) return trouble('failed', ...failedHeadlines(first, print));
-    if (first !== undefined) return trouble('warning', message(messages.later, { scope: first.scope, month }));
+    if (first !== undefined)
+      return trouble('warning', message(messages.later, { scope: first.scope, month }));
   }
   const over = worst('warning', horizon);
   if (over === undefined) return undefined;

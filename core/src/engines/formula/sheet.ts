@@ -211,7 +211,9 @@ export class Sheet {
     const { factor } = unitOf(unit);
     if (given === undefined) return [];
     // The ends of a given range may be sampled only when they are read.
-    return of === 'middle' ? [given.mid * factor] : [given.low * factor, given.mid * factor, given.high * factor];
+    return of === 'middle'
+      ? [given.mid * factor]
+      : [given.low * factor, given.mid * factor, given.high * factor];
   }
 }
 

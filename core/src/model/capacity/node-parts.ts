@@ -7,7 +7,12 @@ import { allUp } from './judge';
 import { loadsOf, partsOf } from './usage';
 
 /** Shares of the work's amount in that month, by the id of the node. Each PD member has all of it. */
-export function nodeParts(fleet: Fleet, demand: Demand, work: Work, month: number): ReadonlyMap<string, number> {
+export function nodeParts(
+  fleet: Fleet,
+  demand: Demand,
+  work: Work,
+  month: number,
+): ReadonlyMap<string, number> {
   const situation = allUp(fleet);
   const disks = demand.works.filter(({ resource }) => resource === 'disk-space');
   const partOf = partsOf(situation, loadsOf(disks, coarsened(fleet).groups, { month, end: 'mid' }), work);

@@ -216,7 +216,8 @@ function peakOf(drawer: Drawer, drawers: readonly Drawer[]): Peak | undefined {
     const own = (fixed + variable + apart) / capacity;
     const room = (isMemory ? fixedMemoryMost : limit) * capacity;
     // What the neighbours take of the memory is lowered by their settings, and not by more nodes of this component.
-    if (fixed < room) scalable = Math.max(scalable, fixed + apart < room ? own : (fixed + variable) / capacity);
+    if (fixed < room)
+      scalable = Math.max(scalable, fixed + apart < room ? own : (fixed + variable) / capacity);
     uses.push(own);
     use = Math.max(use, own);
   }

@@ -61,7 +61,16 @@ function neededDerivation(context: FigureContext, budget: MemoryBudget): Derivat
     }),
   );
   const others =
-    tenants && computed(context, 'other_clusters', titles.tenants, exactly(tenants.memoryBytes), 'B', '', sources.topology);
+    tenants &&
+    computed(
+      context,
+      'other_clusters',
+      titles.tenants,
+      exactly(tenants.memoryBytes),
+      'B',
+      '',
+      sources.topology,
+    );
   const children = [...parts, others, system.sheet.derivation('system_memory', language)];
   const title = isComplete ? titles.needed : titles.atLeast;
   return computed(context, 'needed_memory', title, neededBytes, 'B', 'sum', derived, children);
@@ -83,7 +92,10 @@ function machineUse(context: FigureContext, budget: MemoryBudget, limits: readon
     'max(needed_memory, memory_limits) / machine_memory',
     derived,
     [
-      bytes('needed_memory', titles.needed, neededBytes.mid, { en: 'memory.needed', 'zh-cn': 'memory.needed' }),
+      bytes('needed_memory', titles.needed, neededBytes.mid, {
+        en: 'memory.needed',
+        'zh-cn': 'memory.needed',
+      }),
       bytes('memory_limits', titles.limits, limitBytes ?? 0, derived, own),
       bytes('machine_memory', titles.total, totalBytes, sources.plan),
     ],

@@ -225,7 +225,10 @@ export const serverMemory: readonly Formula[] = [
     unit: 'B',
     expression: 'tiflash_peers * peer_memory',
     title: { en: 'Memory of all peers on TiFlash', 'zh-cn': '全部 TiFlash peer 占用的内存' },
-    explanation: { en: 'Its proxy is a TiKV without RocksDB’s data.', 'zh-cn': '其 proxy 是不存行数据的 TiKV。' },
+    explanation: {
+      en: 'Its proxy is a TiKV without RocksDB’s data.',
+      'zh-cn': '其 proxy 是不存行数据的 TiKV。',
+    },
     source: derived,
   },
   {

@@ -28,7 +28,11 @@ export function memoryBudgetsOf(described: Description, month: number): readonly
     for (const load of memoryLoadsOf(subject)) {
       loaders.set(load.component, judgedLoader(described, load, month));
       // All connections pass through the proxies.
-      if (load.component === 'tidb') loaders.set('tiproxy', loaderOf(described, load, month, () => 1 / proxies));
+      if (load.component === 'tidb')
+        loaders.set(
+          'tiproxy',
+          loaderOf(described, load, month, () => 1 / proxies),
+        );
     }
     return machineBudgets(
       subject.cluster,
@@ -65,6 +69,10 @@ function loaderOf(
     const part = Number((partOf(id) * factor).toPrecision(10));
     const at = (end: End) => part * grown(today, growing[grows], month, end);
     const make = () => underLoad(idle, name, value(lazily(at), source));
-    return cached(cached(equal, idle, () => new Map()), part, make);
+    return cached(
+      cached(equal, idle, () => new Map()),
+      part,
+      make,
+    );
   };
 }

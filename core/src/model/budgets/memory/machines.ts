@@ -73,7 +73,12 @@ function totalOf(instances: readonly Instance[]): { bytes: number; isCap: boolea
   return machine > 0 ? { bytes: machine, isCap: false } : undefined;
 }
 
-function budgetOf(scope: string, processes: readonly BudgetedProcess[], system: SystemNeeds, tenants: Tenants | undefined): MemoryBudget {
+function budgetOf(
+  scope: string,
+  processes: readonly BudgetedProcess[],
+  system: SystemNeeds,
+  tenants: Tenants | undefined,
+): MemoryBudget {
   const instances = processes.map(({ instance }) => instance);
   const parts: BudgetPart[] = [];
   for (const { instance, needs } of processes)

@@ -21,7 +21,14 @@ export interface MemoryLoad {
 }
 
 /** One for each component. PD is last: where it shares a machine, the others name the shortage. */
-export function memoryLoadsOf({ cluster, workload, stores, replicas, copies, measured }: Subject): MemoryLoad[] {
+export function memoryLoadsOf({
+  cluster,
+  workload,
+  stores,
+  replicas,
+  copies,
+  measured,
+}: Subject): MemoryLoad[] {
   const ofData = (component: Component, name: LoadName, count?: string, memory?: string): MemoryLoad => ({
     component,
     name,
