@@ -124,7 +124,7 @@ describe('the bottleneck', () => {
     [`workload: { qps: 100 }\n${used(0.7, ', qps: 100, tidbCpu: 90 %, tikvCpu: 85 %')}`, 'tidb', 'cpu', 0],
     [`workload: { data: 50 GB }\nobserved: { regions: 3e6 }\n${machines}`, 'tikv', 'regions', 0],
     [
-      `workload: { data: 50 GB }\nobserved: { regions: 90000 }\nhardware: { tikv: { memory: 12 GiB } }\n`,
+      `workload: { data: 50 GB }\nobserved: { regions: 90000 }\nhardware: { tikv: { memory: 16 GiB } }\n`,
       'tikv',
       'regions',
       null,

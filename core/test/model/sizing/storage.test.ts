@@ -114,16 +114,16 @@ describe('a table of a billion rows of 1 kB under 1,000 writes a second', () => 
 describe('a machine of 100 GiB with a TiKV', () => {
   const limit = 'profiles.default.max_memory_usage_for_all_queries';
   const rows: readonly (readonly [role: string, version: string, configs: string, gibs: number])[] = [
-    ['tidb', 'v8.5.0', '', 46 + 80],
-    ['tidb', 'v6.1.0', '', 46 + 100],
-    ['tidb', 'v8.5.0', 'tikv: { storage.engine: partitioned-raft-kv }', 31 + 80],
-    ['tiflash', 'v6.5.0', '', 46 + 100],
-    ['tiflash', 'v8.5.0', '', 46 + 82],
-    ['tiflash', 'v8.5.0', `tiflash: { ${limit}: 0.3 }`, 46 + 32],
-    ['tiflash', 'v8.5.0', `tiflash: { ${limit}: ${20 * gib} }`, 46 + 22],
+    ['tidb', 'v8.5.0', '', 75 + 80],
+    ['tidb', 'v6.1.0', '', 75 + 100],
+    ['tidb', 'v8.5.0', 'tikv: { storage.engine: partitioned-raft-kv }', 50 + 80],
+    ['tiflash', 'v6.5.0', '', 75 + 100],
+    ['tiflash', 'v8.5.0', '', 75 + 80],
+    ['tiflash', 'v8.5.0', `tiflash: { ${limit}: 0.3 }`, 75 + 30],
+    ['tiflash', 'v8.5.0', `tiflash: { ${limit}: ${20 * gib} }`, 75 + 20],
   ];
   for (const [role, version, configs, gibs] of rows) {
-    it(`and ${role} ${version} ${configs} may need ${gibs} GiB`, () => {
+    it(`and ${role} ${version} ${configs} may take ${gibs} GiB`, () => {
       const plan = `version: ${version}\nhardware: { default: { memory: 100 GiB } }`;
       const result = sized(plan, configs, `${role}_servers: [{ host: 10.0.1.1 }]`);
       near(value(result, 'memory.machineUse'), gibs / 100, 0.001);

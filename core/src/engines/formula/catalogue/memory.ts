@@ -51,7 +51,7 @@ other processes.',
   {
     name: 'tikv_memory_limit',
     unit: 'B',
-    expression: 'block_cache / block_cache_share * 75 %',
+    expression: 'block_cache / 60 %',
     title: { en: 'TiKV’s memory limit', 'zh-cn': 'TiKV 的内存上限' },
     explanation: {
       en: 'Without memory-usage-limit, TiKV takes the cache ÷ 0.6 as its limit: 75 % of the memory by default.',

@@ -42,6 +42,7 @@ function sizes({ stated }: InstanceSettings, keys: Readonly<Record<string, strin
   return overrides;
 }
 
+/** Source: TiKV, src/config/mod.rs. The later of two overrides counts. */
 function ofTiKV(settings: InstanceSettings): Override[] {
   const own = sizes(settings, {
     block_cache: 'storage.block-cache.capacity',
@@ -51,7 +52,14 @@ function ofTiKV(settings: InstanceSettings): Override[] {
     lock_write_buffer: 'rocksdb.lockcf.write-buffer-size',
   });
   if (!isPartitionedEngine(settings.stated('storage.engine'))) return own;
-  return [...own, set('block_cache_share', `${partitionedShare}`, 'storage.engine')];
+  // Each Region has memtables of its own there, so they fill their common limit.
+  return [
+    set('block_cache_share', `${partitionedShare}`, 'storage.engine'),
+    set('tikv_memtables', 'min(20 % * memory_seen, 8 GiB)', 'storage.engine'),
+    set('tikv_memory_limit', 'max(block_cache / 60 %, tikv_memtables / 20 % * 75 %)', 'storage.engine'),
+    ...sizes(settings, { tikv_memtables: 'rocksdb.write-buffer-limit' }),
+    ...own,
+  ];
 }
 
 /** Source: TiDB documentation, configure-memory-usage. */
