@@ -22,6 +22,10 @@ const messages = {
     en: 'the usual factor; with compression to {share} and no reserve it is {bytes}',
     'zh-cn': '按常用系数；计入压缩至 {share} 且不含预留空间时为 {bytes}',
   },
+  measured: {
+    en: 'measured or set in the plan; the usual factor of {factor} gives {bytes}',
+    'zh-cn': '来自实测或规划文件；按常用系数 {factor} 为 {bytes}',
+  },
   memory: { en: 'TiKV memory', 'zh-cn': 'TiKV 内存' },
   usualCache: {
     en: 'the usual rule counts only a cache of {usual}, or {bytes}; here it takes {share}',
@@ -75,6 +79,8 @@ function storageLine(result: SizeResult, language: Language): SummaryFigure | un
   const factorOf = ({ value }: Figure) => printNumber(value / copies.value);
   const compression = find((isUsual ? other : own).derivation, 'compression_ratio');
   const usual = { factor: factorOf(other), bytes: middleOf(other), share: printShare(compression?.mid ?? 1) };
+  const [estimated, given] = isUsual ? [messages.compressed] : [messages.usualFactor, messages.measured];
+  const template = compression ? estimated : given;
   return {
     label: format(messages.storage),
     text: format(messages.product, {
@@ -83,7 +89,7 @@ function storageLine(result: SizeResult, language: Language): SummaryFigure | un
       factor: factorOf(own),
       stored: middleOf(own),
     }),
-    note: compression && format(isUsual ? messages.compressed : messages.usualFactor, usual),
+    note: template && format(template, usual),
   };
 }
 

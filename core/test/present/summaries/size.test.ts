@@ -3,7 +3,7 @@ import { size } from '#core/commands/size';
 import { sizeSummary } from '#core/present/summaries/size';
 import { toValue } from '#core/present/summary';
 
-const topology = `pd_servers: [{ host: p }]
+const topology = `pd_servers: [{ host: p }, { host: q }, { host: r }]
 tidb_servers: [{ host: d }, { host: e }]
 tikv_servers: [{ host: a }, { host: b }, { host: c }, { host: f }]
 `;
@@ -48,6 +48,11 @@ describe('the first screen of size', () => {
     assert.match(storage?.note ?? '', /1\.8 gives 54 TB.+compression to 40 %$/);
     assert.match(memory?.text ?? '', /^block cache 60 GiB, memtables 0\.\d+, .+ system \d/);
     assert.match(memory?.note ?? '', /45 %, or 28\.8 GiB; here it takes 93\.8 %$/);
+  });
+
+  it('keeps the usual factor beside a measured size', () => {
+    const [storage] = summaryOf(`workload: { data: 1 TB }\nobserved: { storeUsed: 300 GB }\n${hardware}`).figures;
+    assert.match(`${storage?.text} (${storage?.note})`, /= 1\.2 TB today \(measured.+1\.8 gives 5\.4 TB\)$/);
   });
 
   it('has lines for S3 and hot data where there are such', () => {
