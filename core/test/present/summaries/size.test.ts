@@ -51,7 +51,9 @@ describe('the first screen of size', () => {
   });
 
   it('keeps the usual factor beside a measured size', () => {
-    const [storage] = summaryOf(`workload: { data: 1 TB }\nobserved: { storeUsed: 300 GB }\n${hardware}`).figures;
+    const [storage] = summaryOf(
+      `workload: { data: 1 TB }\nobserved: { storeUsed: 300 GB }\n${hardware}`,
+    ).figures;
     assert.match(`${storage?.text} (${storage?.note})`, /= 1\.2 TB today \(measured.+1\.8 gives 5\.4 TB\)$/);
   });
 
