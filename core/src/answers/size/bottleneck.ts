@@ -1,11 +1,13 @@
 /** What reaches its limit first, in words. */
 
-import { type Language, message, render, type Template } from '../../base/messages/message';
+import { type Language, message, type Template } from '../../base/messages/message';
+import { joinSentences } from '../../base/messages/punctuation';
 import { printShare } from '../../base/units/print';
 import { resourceNames } from '../../model/results/resource';
 import type { Bottleneck, Use } from '../../model/results/size-result';
 import { roleOf, scopeName } from '../../model/sizing/components';
 import { dateAfter, dateRemark } from './dates';
+import { type Order, reasons } from './order';
 
 const messages = {
   never: {
@@ -19,6 +21,10 @@ const messages = {
   now: {
     en: '{scope} is already over its limit for {resource}, with {use} used.',
     'zh-cn': '{scope} 的 {resource} 现已超过上限，已用 {use}。',
+  },
+  beforeFailure: {
+    en: 'With all nodes up, {scope} uses {use} of its {resource}.',
+    'zh-cn': '所有节点正常时，{scope} 的{resource}使用率为 {use}。',
   },
 } as const satisfies Readonly<Record<string, Template>>;
 
@@ -35,9 +41,18 @@ const figures: Readonly<Record<string, string>> = {
   'tiflash disk-space': 'tiflash.disk',
 };
 
-export function bottleneckOf([first]: readonly Use[], language: Language, today?: string): Bottleneck | null {
+/** A limit has one date. Where a failure brings it forward, the sentence gives that of the order, and `month` that with all nodes up. */
+export function bottleneckOf(
+  [first]: readonly Use[],
+  orders: readonly Order[],
+  language: Language,
+  today?: string,
+): Bottleneck | null {
   if (first === undefined) return null;
-  const { scope, resource, use, limit, month } = first;
+  const { scope, component, resource, use, limit, month } = first;
+  const order = orders.find(
+    (one) => one.component === component && one.because === resource && one.short?.allUp === false,
+  );
   const template = month === null ? messages.never : month === 0 ? messages.now : messages.later;
   const date = dateAfter(today, month);
   const args = {
@@ -52,7 +67,12 @@ export function bottleneckOf([first]: readonly Use[], language: Language, today?
     date,
     figure: figureOf(first),
     share: use / limit,
-    sentence: render(message(template, args), language),
+    sentence: joinSentences(
+      order === undefined
+        ? [message(template, args)]
+        : [...reasons(order, today), message(messages.beforeFailure, args)],
+      language,
+    ),
   };
 }
 

@@ -4,6 +4,7 @@ import { fewest } from '../../base/collections/fewest';
 import type { Language } from '../../base/messages/message';
 import type { Interval } from '../../base/units/quantity';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
+import { fillsUnknownDisks } from '../../model/capacity/stated-disks';
 import type { Description } from '../../model/description/describe';
 import type { Resource } from '../../model/results/resource';
 import type { Component, Need, NodeMachine } from '../../model/results/size-result';
@@ -16,6 +17,7 @@ import { type Counter, countedInputs, countersOf, usualHorizon } from './count-n
 import { newNodesOf, withMore } from './new-nodes';
 import { needSentence, type Order } from './order';
 import { type Counts, sitesOf } from './sites';
+import { type DiskOrder, diskOrdersOf } from './verdict/disks';
 
 /** Formulas by which a plan sets a count itself. */
 const countFormula = /^(?:tidb|tikv|tiflash)_count$|^tikv_stores_for_/;
@@ -36,7 +38,14 @@ export function ordersOf(
       ? order
       : fixedOrder(cluster, demand, counter.component, own);
   });
-  return [...orders, ...pdOrder(cluster, demand, horizon)];
+  const disks = demand === cluster.demand ? diskOrdersOf(cluster, horizon) : [];
+  return [...orders.map((order) => withDisk(order, disks)), ...pdOrder(cluster, demand, horizon)];
+}
+
+/** Where no disk of a component is known, its nodes have the one that they need. */
+function withDisk(order: Order, disks: readonly DiskOrder[]): Order {
+  const disk = disks.find(({ component, scope }) => component === order.component && scope === undefined);
+  return disk === undefined ? order : { ...order, each: { ...order.each, diskBytes: disk.bytes } };
 }
 
 function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon: number): Order {
@@ -47,7 +56,10 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
   const lacks = (tried: Counts, month: number) =>
     search.lacks(tried, demand, { month, end: 'mid' }).filter((lack) => lack.component === component);
   const isShort = count.mid > present;
-  const because = isShort || knowsLoad(demand, component) ? reasonFor(counter, demand, horizon) : null;
+  const reason = isShort || knowsLoad(demand, component) ? reasonFor(counter, demand, horizon) : null;
+  // Stores whose disks are unknown stay for their data.
+  const because =
+    !isShort && reason === 'failures' && fillsUnknownDisks(demand, component) ? 'disk-space' : reason;
   const month = isShort
     ? (fewest((tried) => lacks(search.today, tried).length > 0, 0, horizon) ?? horizon)
     : undefined;
@@ -141,6 +153,7 @@ export function needOf(
   counters: readonly Counter[],
   horizon: number,
   language: Language,
+  today?: string,
 ): Omit<Need, 'costPerMonth'> {
   const counter =
     order.because === null ? undefined : counters.find(({ component }) => component === order.component);
@@ -153,7 +166,7 @@ export function needOf(
     return [...between(from, middle), ...between(middle, to)];
   };
   const byMonth = [...between(0, horizon), countIn(horizon)].map((count, month) => ({ month, count }));
-  return { ...order, count: { ...order.count }, byMonth, sentence: needSentence(order, language) };
+  return { ...order, count: { ...order.count }, byMonth, sentence: needSentence(order, language, today) };
 }
 
 /**

@@ -18,6 +18,7 @@ import { resourceNames } from '../../model/results/resource';
 import type { Need, NodeMachine, Use } from '../../model/results/size-result';
 import { componentNames, scopeName } from '../../model/sizing/components';
 import type { Families } from '../../model/sizing/families';
+import { dateAfter, monthName } from './dates';
 
 /** A need without what only the answer of `size` shows. */
 export type Order = Omit<Need, 'sentence' | 'byMonth' | 'costPerMonth'>;
@@ -32,6 +33,11 @@ const messages = {
     en: 'Nothing to order for {months} months: {nodes} are enough.',
     'zh-cn': '{months} 个月内无需采购：{nodes} 已足够。',
   },
+  nothingToday: {
+    en: 'Nothing to order: {nodes} are enough for today’s workload. Give workload.growth to look ahead.',
+    'zh-cn': '无需采购：{nodes} 可满足当前负载。填写 workload.growth 后可预测未来需求。',
+  },
+  disks: { en: '{order}.', 'zh-cn': '{order}。' },
   atLimit: {
     en: 'No machines to order. {limited} It uses {use} now.',
     'zh-cn': '无需采购机器。{limited}当前已用 {use}。',
@@ -56,16 +62,24 @@ const messages = {
     'zh-cn': '{name} 现已达到上限（瓶颈：{resource}）。',
   },
   later: {
-    en: '{name} is limited by {resource} from month {month}.',
-    'zh-cn': '{name} 从第 {month} 个月起达到上限（瓶颈：{resource}）。',
+    en: '{name} is limited by {resource} from {when}.',
+    'zh-cn': '{name} 从{when}起达到上限（瓶颈：{resource}）。',
   },
   failedNow: {
     en: 'After a failure, {name} would already be limited by {resource}.',
     'zh-cn': '若发生故障，{name} 现在就会达到上限（瓶颈：{resource}）。',
   },
   failedLater: {
-    en: 'After a failure, {name} would be limited by {resource} from month {month}.',
-    'zh-cn': '若发生故障，{name} 从第 {month} 个月起会达到上限（瓶颈：{resource}）。',
+    en: 'After a failure, {name} would be limited by {resource} from {when}.',
+    'zh-cn': '若发生故障，{name} 从{when}起会达到上限（瓶颈：{resource}）。',
+  },
+  repairNow: {
+    en: 'A lost store could not be repaired within the usable disk space.',
+    'zh-cn': '若有节点故障，可用磁盘空间不足以补齐其副本。',
+  },
+  repairLater: {
+    en: 'From {when}, a lost store could not be repaired within the usable disk space.',
+    'zh-cn': '{when}起，若有节点故障，可用磁盘空间不足以补齐其副本。',
   },
   faster: { en: 'Faster disks would also help.', 'zh-cn': '也可更换更快的磁盘。' },
   failures: { en: 'Fewer would not survive a failure.', 'zh-cn': '更少的节点无法承受一次故障。' },
@@ -79,34 +93,62 @@ export function isEnough(needs: readonly Order[]): boolean | undefined {
   return loaded(needs).length > 0 ? true : undefined;
 }
 
+/** Whether the data fits with all nodes up, and only the copies of a failure find no room. */
+export function lacksRepairRoom({ because, short }: Order): boolean {
+  return because === 'disk-space' && short?.allUp === false;
+}
+
 function loaded<One extends Order>(needs: readonly One[]): One[] {
   return needs.filter(({ because, component }) => because !== null && component !== 'pd');
 }
 
+/** What the answer of `size` needs besides the counts. */
+export interface OrderContext {
+  readonly uses: readonly Use[];
+  /** The sizes that unknown disks must have, in words. */
+  readonly disks: readonly Message[];
+  /** Months for which the counts hold. Undefined where the plan gives no growth. */
+  readonly months: number | undefined;
+  readonly families: Families;
+  readonly language: Language;
+  readonly today: string | undefined;
+}
+
 /** The answer of `size`: what is to be ordered of each component, or that nothing is. */
-export function orderSentence(
-  needs: readonly Need[],
-  [first]: readonly Use[],
-  families: Families,
-  language: Language,
-): string {
+export function orderSentence(needs: readonly Need[], context: OrderContext): string {
+  const {
+    uses: [first],
+    disks,
+    months,
+    language,
+    today,
+  } = context;
   const format = formatIn(language);
-  const orders = needs.flatMap((need) => orderMessages(need, families, language));
+  const orders = [
+    ...needs.flatMap((need) => orderMessages(need, context)),
+    ...disks.map((order) => message(messages.disks, { order })),
+  ];
   if (orders.length > 0) return joinSentences(orders, language);
   const known = loaded(needs);
   if (known.length === 0) return format(messages.unknown);
   if (first !== undefined && first.month !== null) {
     const { scope, resource, use, month } = first;
-    const args = { name: scopeName(scope), resource: message(resourceNames[resource]), month };
+    const args = {
+      name: scopeName(scope),
+      resource: message(resourceNames[resource]),
+      when: monthName({ month, date: dateAfter(today, month) }),
+    };
     const limited = message(month === 0 ? messages.now : messages.later, args);
     return format(messages.atLimit, { limited, use: printShare(use) });
   }
-  const months = known[0]?.byMonth.at(-1)?.month ?? 0;
   const nodes = known.map((need) => render(enough(need), language));
-  return format(messages.nothing, { months, nodes: joinList(nodes, language) });
+  return format(months === undefined ? messages.nothingToday : messages.nothing, {
+    months: months ?? 0,
+    nodes: joinList(nodes, language),
+  });
 }
 
-function orderMessages(need: Need, families: Families, language: Language): Message[] {
+function orderMessages(need: Need, { families, language, today }: OrderContext): Message[] {
   const { component, present, count, short, larger, each } = need;
   const upgrade = larger === null ? [] : [message(messages.larger, { cores: larger.cores, own: each.cores })];
   if (short === null) return upgrade;
@@ -118,17 +160,17 @@ function orderMessages(need: Need, families: Families, language: Language): Mess
       total: total(need),
       machine: machineText(each, families, language),
     }),
-    ...reasons(need),
+    ...reasons(need, today),
     ...(places === '' ? [] : [message(messages.where, { places })]),
     ...upgrade,
   ];
 }
 
 /** One component's part of it. */
-export function needSentence(need: Order, language: Language): string {
+export function needSentence(need: Order, language: Language, today?: string): string {
   if (need.short === null) return formatIn(language)(messages.needs, { nodes: enough(need) });
   const lacks = message(messages.lacks, { total: total(need), present: need.present });
-  return joinSentences([lacks, ...reasons(need)], language);
+  return joinSentences([lacks, ...reasons(need, today)], language);
 }
 
 function enough({ component, present, count: { mid } }: Order): Message {
@@ -146,12 +188,17 @@ function total({ component, count }: Order): Message {
   });
 }
 
-function reasons({ component, because, short }: Order): Message[] {
+/** Why and from when the nodes are too few. */
+export function reasons(order: Order, today: string | undefined): Message[] {
+  const { component, because, short } = order;
   if (because === null) return [message(messages.own)];
   if (because === 'failures' || short === null) return [message(messages.failures)];
   const { month, allUp } = short;
+  const when = monthName({ month, date: dateAfter(today, month) });
+  if (lacksRepairRoom(order))
+    return [message(month === 0 ? messages.repairNow : messages.repairLater, { when })];
   const [now, later] = allUp ? [messages.now, messages.later] : [messages.failedNow, messages.failedLater];
-  const args = { name: componentNames[component], resource: message(resourceNames[because]), month };
+  const args = { name: componentNames[component], resource: message(resourceNames[because]), when };
   const isDisk = because === 'iops' || because === 'disk-bandwidth';
   return [message(month === 0 ? now : later, args), ...(isDisk ? [message(messages.faster)] : [])];
 }

@@ -1,7 +1,6 @@
 /** The conditions of `size`'s verdict. */
 
-import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
+import { type Language, message, type Template } from '../../base/messages/message';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { usagesAllUp } from '../../model/capacity/judge';
 import type { Usage } from '../../model/capacity/usage';
@@ -10,34 +9,22 @@ import type { AnswerOutcome } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
 import type { SizeResult } from '../../model/results/size-result';
 import { type Check, type Trouble, trouble, verdictOf } from '../../model/results/verdict';
-import { componentNames, roleOf, scopeName } from '../../model/sizing/components';
+import { roleOf, scopeName } from '../../model/sizing/components';
 import { locationAssumption, pdAssumptions, quorumAssumptions } from '../conditions/assumptions';
 import { guessBehind } from '../objectives/capacity';
 import type { Judgement } from '../objectives/judgement';
 import type { ObjectiveJudgement } from '../objectives/objectives';
 import { memoryCheck } from './memory-check';
 import { isEnough, type Order } from './order';
+import { diskCheck } from './verdict/disks';
+import { orderHeadlines, type Step, wholeSteps } from './verdict/order-headline';
 
 const messages = {
-  now: {
-    en: 'Add {nodes} now: limited by {reasons}',
-    'zh-cn': '现在需增加 {nodes}，瓶颈：{reasons}',
-    short: { en: 'Add {nodes} now', 'zh-cn': '现在需增加 {nodes}' },
-  },
-  later: {
-    en: 'Add {nodes} by month {month}: limited by {reasons}',
-    'zh-cn': '第 {month} 个月前需增加 {nodes}，瓶颈：{reasons}',
-    short: { en: 'Add {nodes} by month {month}', 'zh-cn': '第 {month} 个月前需增加 {nodes}' },
-  },
   guessed: {
     en: '{headline} (assumed)',
     'zh-cn': '{headline}（基于假设）',
     short: { en: '{headline} (assumed)', 'zh-cn': '{headline}（基于假设）' },
   },
-  more: { en: '{more} {name}', 'zh-cn': '{more} 个 {name}' },
-  total: { en: '{more} {name} ({total} in all)', 'zh-cn': '{more} 个 {name}（共 {total} 个）' },
-  redundancy: { en: 'redundancy', 'zh-cn': '冗余度' },
-  formula: { en: 'the plan’s formula', 'zh-cn': '规划文件中的公式' },
   larger: { en: 'PD needs larger machines, with {cores} cores', 'zh-cn': 'PD 需要更大的机器（{cores} 核）' },
   limited: {
     en: 'More nodes do not help: {scope} is limited by {resource}',
@@ -76,6 +63,7 @@ const messages = {
     'zh-cn': '宕机节点恢复后，现有节点可满足需求',
   },
   enough: { en: 'The nodes are enough for {months} months', 'zh-cn': '现有节点可满足未来 {months} 个月' },
+  enoughToday: { en: 'The nodes are enough for today’s workload', 'zh-cn': '现有节点可满足当前负载' },
 } satisfies Record<string, Template>;
 
 /** `objectives`: those of the plan, judged on the nodes that are there. */
@@ -85,15 +73,21 @@ export function sizeOutcome(
     needs,
     uses,
     horizon,
-  }: Pick<SizeResult, 'uses'> & { readonly needs: readonly Order[]; readonly horizon: number },
+    steps = wholeSteps(needs),
+  }: Pick<SizeResult, 'uses'> & {
+    readonly needs: readonly Order[];
+    readonly horizon: number;
+    readonly steps?: readonly Step[] | undefined;
+  },
   objectives: readonly ObjectiveJudgement[],
   language: Language,
 ): AnswerOutcome {
   const guesses = guessesOf(cluster);
-  const order = orderTrouble(needs, guesses, language);
+  const order = orderTrouble(needs, steps, guesses, language);
   const larger = needs.find((need) => need.larger !== null)?.larger;
   const limited = uses.find(({ month, resource }) => month !== null && resource !== 'memory');
-  const [guess] = guesses;
+  // The condition `disks` speaks of an unknown disk.
+  const guess = guesses.find(({ resource, missing }) => resource !== 'disk-space' || missing !== 'hardware');
   const { knowsData, knowsQueries } = cluster.demand.subject.workload;
   // An order already names the limit, and the guess behind it.
   const isOrdered = order !== undefined;
@@ -130,26 +124,38 @@ export function sizeOutcome(
             : guess && trouble('unknown', message(messages[guess.missing ?? 'places'])),
     },
     memoryCheck(cluster, horizon),
+    diskCheck(
+      cluster,
+      horizon,
+      needs.flatMap(({ component, short }) => (short === null ? [] : component)),
+    ),
     ...(cluster.nodes.some(({ isDown }) => isDown)
       ? [{ what: 'states', trouble: trouble('warning', message(messages.down)) }]
       : []),
     ...objectives.map((objective) => objectiveCheck(cluster, objective)),
   ];
-  return verdictOf(checks, [message(messages.enough, { months: horizon })], language);
+  const months = monthsAhead(cluster, horizon);
+  const enough = months === undefined ? message(messages.enoughToday) : message(messages.enough, { months });
+  return verdictOf(checks, [enough], language);
+}
+
+/** The months for which an answer holds. Undefined where the plan gives no growth: nothing is known of later months. */
+export function monthsAhead({ demand }: Description, horizon: number): number | undefined {
+  const { growth, qpsGrowth } = demand.subject.plan?.workload ?? {};
+  return (growth ?? qpsGrowth) === undefined ? undefined : horizon;
 }
 
 /** The nodes that are missing now or within the horizon. */
 function orderTrouble(
   needs: readonly Order[],
+  steps: readonly Step[],
   guesses: readonly Usage[],
   language: Language,
 ): Trouble | undefined {
   const short = needs.filter((need) => need.short !== null);
   if (short.length === 0) return undefined;
   const month = Math.min(...short.map((need) => need.short?.month ?? 0));
-  const headlines = [messages.total, messages.more].map((each) =>
-    orderHeadline(short, month, each, language),
-  );
+  const headlines = orderHeadlines(short, steps, language);
   const isGuessed = short.every(({ component, because }) =>
     guesses.some((guess) => guess.component === component && guess.resource === because),
   );
@@ -177,28 +183,5 @@ export function guessesOf(cluster: Description): (Usage & Judgement)[] {
   return usagesAllUp(placedFleetOf(cluster), cluster.demand, { month: 0, end: 'mid' }).flatMap((usage) => {
     const guess = guessBehind(cluster, usage);
     return guess === undefined ? [] : [{ ...usage, ...guess }];
-  });
-}
-
-function orderHeadline(short: readonly Order[], month: number, each: Template, language: Language): Message {
-  const { comma } = punctuation[language];
-  const nodes = short.map(({ component, count, present }) =>
-    render(
-      message(each, { name: componentNames[component], more: count.mid - present, total: count.mid }),
-      language,
-    ),
-  );
-  const reasons = short.map(
-    ({ because }) =>
-      (because === null
-        ? messages.formula
-        : because === 'failures'
-          ? messages.redundancy
-          : resourceNames[because])[language],
-  );
-  return message(month === 0 ? messages.now : messages.later, {
-    month,
-    nodes: nodes.join(comma),
-    reasons: [...new Set(reasons)].join(comma),
   });
 }

@@ -4,13 +4,13 @@ import { fewest } from '../../base/collections/fewest';
 import { cached, groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { type Fleet, processesOf } from '../../model/capacity/fleet';
-import {
-  judgeCapacity,
-  judgedUsages,
-  needsNodes,
-  type Shortfall,
-  type TooFew,
-} from '../../model/capacity/judge';
+import { judgeCapacity } from '../../model/capacity/judge';
+import { judgedUsages } from '../../model/capacity/judge';
+import { needsNodes } from '../../model/capacity/judge';
+import { type Shortfall } from '../../model/capacity/judge';
+import { type TooFew } from '../../model/capacity/judge';
+import { fillsUnknownDisks } from '../../model/capacity/stated-disks';
+import { onStatedDisks } from '../../model/capacity/stated-disks';
 import type { Component } from '../../model/results/size-result';
 import { type Demand, knowsLoad, type Outlook } from '../../model/sizing/demand';
 import { type Counts, resized, type Site, sitesOf } from './sites';
@@ -73,7 +73,7 @@ export class Search {
     this.components.includes(component);
 
   private partOf(demand: Demand): Demand {
-    return { ...demand, works: demand.works.filter((work) => this.isOurs(work) || work.component === 'pd') };
+    return { ...demand, works: onStatedDisks(demand).works.filter((work) => this.isOurs(work) || work.component === 'pd') };
   }
 
   /**
@@ -82,7 +82,7 @@ export class Search {
    */
   smallest(demand: Demand, outlook: Outlook): Smallest {
     const accepts = (counts: Counts) => this.lacks(counts, demand, outlook).length === 0;
-    const guess = (sites: readonly Site[]) => firstGuess(sites, demand, outlook);
+    const guess = (sites: readonly Site[]) => firstGuess(sites, onStatedDisks(demand), outlook);
     let counts = this.today;
     if (!accepts(counts)) {
       const at = (level: number): Counts =>
@@ -99,7 +99,8 @@ export class Search {
       counts = this.traded(this.trimmedOrder(counts, this.sites, accepts), accepts);
     }
     for (const [component, own] of groupBy(this.sites, (site) => site.component)) {
-      if (!knowsLoad(demand, component) || own.some((site) => counts.get(site) !== site.present)) continue;
+      if (!knowsLoad(demand, component) || fillsUnknownDisks(demand, component)) continue;
+      if (own.some((site) => counts.get(site) !== site.present)) continue;
       const tiers = groupBy(own, ({ tier }) => tier);
       // A rule that spans several tiers keeps its copies apart only if every site stays.
       const least = tiers.size > 1 ? 1 : 0;

@@ -28,6 +28,7 @@ import { type FigureContext, figure, figureContextOf } from './figures/figure';
 import { memoryFigures } from './figures/memory';
 import type { FigureRow } from './figures/row';
 import { figureRows } from './figures/rows';
+import { spaceFigures } from './figures/space';
 import { tableFigures } from './figures/tables';
 import { forecastOf, growthOf, toGrowthLimit } from './growth';
 import { costOf } from './machines';
@@ -35,8 +36,10 @@ import { measureNext } from './measure-next';
 import { needOf } from './needs';
 import { isEnough, type Order, orderSentence } from './order';
 import { outOfReach } from './out-of-reach';
-import { sizeOutcome } from './outcome';
+import { monthsAhead, sizeOutcome } from './outcome';
 import { smallFirstDiskNotes } from './small-first-disk';
+import { diskOrderMessages } from './verdict/disks';
+import type { Step } from './verdict/order-headline';
 
 export interface SizeOptions {
   readonly language: Language;
@@ -61,7 +64,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
   const capped = outOfReach(counters, demand, { month: horizon, end: 'high' });
   const second = countedSheet(described, demandOf(subject, other), horizon);
   const needs = orders.map((order) => ({
-    ...needOf(order, counters, horizon, language),
+    ...needOf(order, counters, horizon, language, today),
     costPerMonth: costOf(order.component, subject, orders),
   }));
   const context = figureContextOf(described, language);
@@ -73,6 +76,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     ...cacheFigures(context, caches),
     ...memoryFigures(context, horizon),
     ...tableFigures(context),
+    ...spaceFigures(context, horizon),
   ];
   const figures = [...own, ...figuresOf(context, second.sheet, `@${other}`)];
   const assumptions = [
@@ -81,7 +85,15 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
   ];
   const growth = growthOf(described);
   const latency = judgeLatency(described);
-  const { outcome, uses, objectives } = judgeOrders(described, needs, horizon, language);
+  const additions = additionsOf(needs, language, today);
+  const { outcome, uses, objectives } = judgeOrders(
+    described,
+    needs,
+    horizon,
+    language,
+    undefined,
+    additions,
+  );
   const missed = objectives.find(({ status, objective }) => status === 'missed' && objective !== 'p99');
   const notes = smallFirstDiskNotes(cluster).map((note) => render(note, language));
   const result: SizeResult = {
@@ -92,11 +104,18 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     profile,
     answer: missed
       ? render(missed.message, language)
-      : orderSentence(needs, uses, context.families, language),
+      : orderSentence(needs, {
+          uses,
+          disks: diskOrderMessages(described, horizon),
+          months: monthsAhead(described, horizon),
+          families: context.families,
+          language,
+          today,
+        }),
     needs,
-    additions: additionsOf(needs, language, today),
+    additions,
     measureNext: measureNext(described, needs, { profile, horizon, language }),
-    bottleneck: bottleneckOf(uses, language, today),
+    bottleneck: bottleneckOf(uses, needs, language, today),
     uses,
     latency: latency === undefined ? null : formatOutcome(judgedOutcome(latency, 'p99', language)),
     budgets: mergedBudgets(budgetsOf(described, horizon)),
@@ -133,6 +152,7 @@ export function judgeOrders(
   horizon: number,
   language: Language,
   names: readonly ('survive' | 'rpo' | 'p99')[] = ['survive', 'rpo', 'p99'],
+  steps?: readonly Step[],
 ) {
   const { plan } = described.demand.subject;
   const uses = usesOf(described, horizon);
@@ -140,7 +160,7 @@ export function judgeOrders(
   const only = names.filter((name) => plan?.objectives[name] && isEnough(needs) !== false);
   const objectives = toEnd(judgingObjectives(described, horizon, { only, depth: 'quorums' }));
   return {
-    outcome: sizeOutcome(described, { needs, uses, horizon }, objectives, language),
+    outcome: sizeOutcome(described, { needs, uses, horizon, steps }, objectives, language),
     uses,
     objectives,
   };

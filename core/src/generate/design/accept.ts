@@ -62,7 +62,7 @@ export function* accept(
   if (problem !== undefined) return { cause: 'other', reason: problem };
   const needs = ordersOf(cluster, horizon, cluster.demand, counters);
   const { outcome, uses } = judgeOrders(cluster, needs, horizon, language, wish.isTrial ? [] : undefined);
-  const size = { outcome, needs, uses, bottleneck: bottleneckOf(uses, language) };
+  const size = { outcome, needs, uses, bottleneck: bottleneckOf(uses, needs, language) };
   yield;
   const ordered = localized(() => size.outcome.headline);
   const short = size.needs.filter((need) => need.short !== null);

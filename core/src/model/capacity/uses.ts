@@ -9,12 +9,14 @@ import { roleOf } from '../sizing/components';
 import type { Demand } from '../sizing/demand';
 import { placedFleetOf } from './assumed-domains';
 import { usagesAllUp } from './judge';
-import { isBeyond, type Usage } from './usage';
+import { isBeyond } from './usage';
+import { type Usage } from './usage';
+import { onStatedDisks } from './stated-disks';
 
 /** The first to reach its limit first; of those that have passed it, the one that is used most. */
 export function usesOf(cluster: Description, horizon: number): Use[] {
-  const { demand } = cluster;
-  const overcommitted = overcommittedOf(demand);
+  const demand = onStatedDisks(cluster.demand);
+  const overcommitted = overcommittedOf(cluster.demand);
   const months = new Map<number, readonly Usage[]>();
   const usagesIn = (month: number) =>
     cached(months, month, () =>

@@ -62,13 +62,13 @@ are not checked.',
     'zh-cn': '假定每个 {role} 节点为 {machine}。',
   },
   diskClass: {
-    en: 'No disk is given for TiKV: the next larger class is assumed.',
-    'zh-cn': '未给出 TiKV 的磁盘：取能容纳的下一档规格。',
+    en: 'No disk is given for TiKV: no count follows from its size. The totals take the next larger class.',
+    'zh-cn': '未给出 TiKV 的磁盘：节点数不受磁盘大小影响，合计值按能容纳的下一档规格计算。',
   },
   someDisks: {
-    en: 'The disks of {unknown} of {all} TiKV stores are not given: they are assumed to be as large as the \
+    en: 'The disks of {unknown} of {all} TiKV stores are not given: they are assumed to hold as much as the \
 others.',
-    'zh-cn': '{all} 个 TiKV 节点中有 {unknown} 个未给出磁盘：按与其他节点相同计算。',
+    'zh-cn': '{all} 个 TiKV 节点中有 {unknown} 个未给出磁盘：假定其数据量与其他节点相同。',
   },
   survive: {
     en: 'objectives.survive: {level} is not a location label of the topology with two values or more. The counts allow for the loss of one machine.',

@@ -25,6 +25,8 @@ export interface Engine extends Amplified {
   /** Raft's log and RocksDB's write-ahead log. */
   readonly logBytes: number;
   readonly purgeBytes: number;
+  /** The size of a file of Raft Engine; 0 where RocksDB holds the log. */
+  readonly logFileBytes: number;
   /** Of the data. */
   readonly titanShare: number;
 }
@@ -50,7 +52,8 @@ export const engineOf = remembered((subject: Subject): Engine => {
   const mean = (what: keyof Amplified) =>
     Number(sum(parts.map((part) => part.share * part[what])).toFixed(2));
   // RaftDB has a log of its own and flushes; most entries are deleted before a second compaction.
-  const raft = booleanOf(settings.word('raft-engine.enable'), 'tiup') === true ? 1 : 3;
+  const hasRaftEngine = booleanOf(settings.word('raft-engine.enable'), 'tiup') === true;
+  const raft = hasRaftEngine ? 1 : 3;
   return {
     flushBytes: mean('flushBytes'),
     compactionBytes: mean('compactionBytes'),
@@ -58,6 +61,7 @@ export const engineOf = remembered((subject: Subject): Engine => {
     codecLoss: mean('codecLoss'),
     logBytes: raft + (isPartitionedEngine(settings.stated('storage.engine')) ? 0 : 1),
     purgeBytes: settings.amount('raft-engine.purge-threshold') ?? 10 * 2 ** 30,
+    logFileBytes: hasRaftEngine ? settings.amount('raft-engine.target-file-size') || 128 * 2 ** 20 : 0,
     titanShare: blobs,
   };
 });

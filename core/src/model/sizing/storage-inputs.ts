@@ -37,6 +37,7 @@ export function storageInputs(subject: Subject): Inputs {
     ['steady_space', engine.space, messages.model],
     ['codec_loss', engine.codecLoss, messages.settings],
     ['purge_setting', engine.purgeBytes, messages.settings],
+    ['log_file_size', engine.logFileBytes, messages.settings],
     ['compute_caches', computeCaches(subject), sources.topology],
     ['write_nodes', instancesOf(cluster, 'tiflash-write').length, sources.topology],
     ['changefeed_nodes', countOf(['ticdc']), sources.topology],

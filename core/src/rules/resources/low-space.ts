@@ -3,7 +3,7 @@ import { printShare } from '../../base/units/print';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
 import { planned, storageSources, storesIn } from './example';
-import { dataRelated, sizedOf } from './sized';
+import { dataRelated, fits, sizedOf } from './sized';
 
 export const lowSpace: Rule = {
   code: 'resources/low-space',
@@ -23,11 +23,11 @@ writes. The space that data takes on disk is worked out as in `regionwise size`,
   check: function* (cluster, context) {
     const sized = sizedOf(cluster, context);
     // Of a cluster that runs PD tells how full each store is.
-    if (sized === undefined || sized.subject.measured.usedBytes?.isCounted === true) return;
+    if (sized === undefined || sized.subject.measured.usedBytes?.isCounted === true || fits(sized)) return;
     const { described, sheet, print, fillMax } = sized;
     const data = sheet.value('data');
-    const fits = usableBytes(described, sheet, fillMax);
-    if (data === undefined || fits === undefined || data.mid <= fits.mid) return;
+    const most = usableBytes(described, sheet, fillMax);
+    if (data === undefined || most === undefined) return;
     yield {
       at: sectionKey(cluster, 'tikv'),
       template: {
@@ -39,9 +39,9 @@ before PD counts them as {share} full and places nothing more. Add stores or dis
       },
       args: {
         data: print(data.mid),
-        fits: print(fits.mid),
-        low: print(fits.low),
-        high: print(fits.high),
+        fits: print(most.mid),
+        low: print(most.low),
+        high: print(most.high),
         share: printShare(cluster.replication.lowSpaceRatio.value),
       },
       related: dataRelated(sized),

@@ -1,6 +1,5 @@
 /** A cluster and its plan as sizing sees them, worked out once for all rules. */
 
-import { usableBytes } from '../../answers/size/usable';
 import type { Related } from '../../base/findings/finding';
 import { printBytes } from '../../base/units/print';
 import type { Sheet } from '../../engines/formula/sheet';
@@ -8,7 +7,8 @@ import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { usagesAllUp } from '../../model/capacity/judge';
-import type { Usage } from '../../model/capacity/usage';
+import { onStatedDisks } from '../../model/capacity/stated-disks';
+import { isBeyond, type Usage } from '../../model/capacity/usage';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { Resource } from '../../model/results/resource';
 import type { Component } from '../../model/results/size-result';
@@ -52,11 +52,16 @@ export function sizedOf(cluster: Cluster, { plan }: RuleContext): Sized | undefi
   return made;
 }
 
-/** Whether all data find room as it is. True where no disk is known. */
-export function fits({ described, sheet, fillMax }: Sized): boolean {
-  const data = sheet.value('data');
-  const most = usableBytes(described, sheet, fillMax);
-  return data === undefined || most === undefined || data.mid <= most.mid;
+/** Whether all data finds room with all nodes up, as the judge counts it. True where no disk is known. */
+export function fits({ described, fillMax }: Sized): boolean {
+  const today = usagesAllUp(placedFleetOf(described), onStatedDisks(described.demand), {
+    month: 0,
+    end: 'mid',
+  });
+  return !today.some(
+    ({ component, resource, use }) =>
+      component === 'tikv' && resource === 'disk-space' && isBeyond(use, fillMax),
+  );
 }
 
 /** Where the plan says how much data there is; nowhere where PD has counted it. */

@@ -40,7 +40,12 @@ export class Costs {
       ? this.figure('data') + this.figure('mvcc_garbage')
       : onDisk / this.diskPerByte;
     const settings = usualStoreSettings(subject.cluster);
-    this.files = new StoreFiles(settings, this.figure('raft_engine_purge_threshold'), this.diskPerByte);
+    this.files = new StoreFiles(
+      settings,
+      this.figure('log_file_size'),
+      this.figure('raft_engine_purge_threshold'),
+      this.diskPerByte,
+    );
     const { amount } = settings;
     const softBytes = amount('storage.flow-control.soft-pending-compaction-bytes-limit') || 192 * gib;
     const hardBytes = amount('storage.flow-control.hard-pending-compaction-bytes-limit') || 1024 * gib;

@@ -1,25 +1,21 @@
 /** What TiKV counts as used besides its SST files. Source: tikv/tikv components/server/src/server.rs, init_storage_stats_task. */
 
 import { sum } from '../../base/collections/sum';
-import { booleanOf } from '../../base/text/tree/scalar';
 import type { InstanceSettings } from '../../input/config/instance-settings';
 
 const mib = 1024 ** 2;
 
 /** All sizes are bytes. Those of writes are of one copy before compression. */
 export class StoreFiles {
-  /** The size of a file of Raft Engine; 0 where RocksDB holds the log. */
-  readonly fileBytes: number;
   private readonly bufferBytes: number;
 
-  /** `purgeBytes`: `raft-engine.purge-threshold`. `diskPerByte`: what a byte takes in an SST file. */
+  /** `fileBytes`: of Raft Engine, 0 where RocksDB holds the log. `purgeBytes`: `raft-engine.purge-threshold`. `diskPerByte`: what a byte takes in an SST file. */
   constructor(
-    { amount, word }: InstanceSettings,
+    { amount }: InstanceSettings,
+    readonly fileBytes: number,
     private readonly purgeBytes: number,
     private readonly diskPerByte: number,
   ) {
-    const hasRaftEngine = booleanOf(word('raft-engine.enable'), 'tiup') === true;
-    this.fileBytes = hasRaftEngine ? amount('raft-engine.target-file-size') || 128 * mib : 0;
     const buffers = Object.entries({ defaultcf: 128 * mib, writecf: 128 * mib, lockcf: 32 * mib });
     this.bufferBytes = sum(
       buffers.map(([name, usual]) => amount(`rocksdb.${name}.write-buffer-size`) || usual),

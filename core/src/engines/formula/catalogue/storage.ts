@@ -13,6 +13,11 @@ export const engineInputs: readonly Input[] = [
     title: { en: 'Saving lost against Zstandard', 'zh-cn': '相比 Zstandard 损失的压缩收益' },
   },
   {
+    name: 'log_file_size',
+    unit: 'B',
+    title: { en: 'raft-engine.target-file-size', 'zh-cn': 'raft-engine.target-file-size' },
+  },
+  {
     name: 'purge_setting',
     unit: 'B',
     title: { en: 'raft-engine.purge-threshold', 'zh-cn': 'raft-engine.purge-threshold' },
@@ -249,13 +254,17 @@ by. A long transaction or TiCDC’s gc-ttl adds to it.',
   {
     name: 'raft_log',
     unit: 'B',
-    expression: 'min(peers_per_store * 0.75 * region_size, raft_engine_purge_threshold)',
+    expression:
+      'max(min(peers_per_store * 0.75 * region_size, raft_engine_purge_threshold), 2 * log_file_size)',
     title: { en: 'Raft log of a store', 'zh-cn': '单节点 Raft 日志' },
     explanation: {
-      en: 'Each peer keeps at most three quarters of a Region’s size, all together what Raft Engine allows.',
-      'zh-cn': '每个 peer 最多保留 Region 大小的四分之三，总量不超过 Raft Engine 的阈值。',
+      en: 'Each peer keeps at most three quarters of a Region’s size, all together what Raft Engine allows. \
+The open files of its two queues count as full.',
+      'zh-cn':
+        '每个 peer 最多保留 Region 大小的四分之三，总量不超过 Raft Engine 的阈值。其两个队列正在写入的文件按写满计算。',
     },
-    source: 'TiKV: raftstore.raft-log-gc-size-limit, raft-engine.purge-threshold',
+    source:
+      'TiKV: raftstore.raft-log-gc-size-limit, raft-engine.purge-threshold; raft-engine: pipe.rs, total_size',
   },
   {
     name: 'storage_provisioned',

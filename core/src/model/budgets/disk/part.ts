@@ -1,5 +1,6 @@
 /** A part of a disk's budget, with what `--explain` needs to derive it. */
 
+import { sum } from '../../../base/collections/sum';
 import type { Template } from '../../../base/messages/message';
 import type { Interval } from '../../../base/units/quantity';
 import type { Sheet } from '../../../engines/formula/sheet';
@@ -19,7 +20,7 @@ export interface Factor {
 export interface DiskPart {
   readonly name: DiskPartName;
   readonly bytes: Interval;
-  /** In the names of formulas of `sheet`, of `factors` and of the other parts. */
+  /** In the names of formulas of `sheet` and of `factors`. */
   readonly expression: string;
   readonly sheet: Sheet;
   readonly factors: readonly Factor[];
@@ -28,6 +29,11 @@ export interface DiskPart {
 /** Whole bytes. The ends need samples of the formulas, so they are worked out when they are read. */
 export function bytesBy(at: (end: End) => number): Interval {
   return lazily((end) => Math.round(at(end)));
+}
+
+/** The large parts all follow the amount of data and its compression, so their ends add up. */
+export function bytesIn(parts: readonly DiskPart[], end: End): number {
+  return sum(parts.map(({ bytes }) => bytes[end]));
 }
 
 /** The part that is one formula of the sheet. Nothing where that has no value. */

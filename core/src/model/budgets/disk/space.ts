@@ -1,6 +1,7 @@
 /** The space budget of each disk, and of TiFlash's bucket on S3. */
 
-import { sum } from '../../../base/collections/sum';
+import { cached } from '../../../base/collections/maps';
+import { remembered } from '../../../base/collections/remembered';
 import type { Template } from '../../../base/messages/message';
 import { derived } from '../../../engines/formula/formula';
 import type { Sheet } from '../../../engines/formula/sheet';
@@ -11,12 +12,11 @@ import type { Description } from '../../description/describe';
 import { holdsRegions } from '../../description/stores';
 import { sources } from '../../sizing/assumptions';
 import { instancesOf } from '../../sizing/components';
-import type { End } from '../../sizing/growing';
 import { componentsOf, type OwnBudget } from '../own-budget';
 import { bucketParts } from './copies';
 import { type Disk, usedDisks } from './disks';
 import { partsReader } from './instance-parts';
-import { bytesBy, type DiskPart } from './part';
+import { bytesBy, bytesIn, type DiskPart } from './part';
 
 export interface SpaceBudget extends OwnBudget {
   readonly parts: readonly (DiskPart & { readonly of?: string })[];
@@ -29,13 +29,17 @@ const titles = {
   others: { en: 'All other parts', 'zh-cn': '其余各部分之和' },
 } as const satisfies Readonly<Record<string, Template>>;
 
-/** In `month`: the disks in the order of the file, then the buckets. */
-export function spaceBudgetsOf(cluster: Description, month: number): SpaceBudget[] {
-  const partsOf = partsReader(cluster, month);
-  return [
-    ...usedDisks(cluster).flatMap((disk) => diskBudget(cluster, disk, partsOf)),
-    ...buckets(cluster, month),
-  ];
+const byMonth = remembered((_: Description) => new Map<number, readonly SpaceBudget[]>());
+
+/** In `month`: the disks in the order of the file, then the bucket. */
+export function spaceBudgetsOf(cluster: Description, month: number): readonly SpaceBudget[] {
+  return cached(byMonth(cluster), month, () => {
+    const partsOf = partsReader(cluster, month);
+    return [
+      ...usedDisks(cluster).flatMap((disk) => diskBudget(cluster, disk, partsOf)),
+      ...buckets(cluster, month),
+    ];
+  });
 }
 
 function diskBudget(
@@ -71,11 +75,6 @@ function diskBudget(
       parts,
     },
   ];
-}
-
-/** The large parts all follow the amount of data and its compression, so their ends add up. */
-function bytesIn(parts: readonly DiskPart[], end: End): number {
-  return sum(parts.map(({ bytes }) => bytes[end]));
 }
 
 /** The headroom. Of an unknown disk, that of the smallest one which holds the other parts. */

@@ -1,0 +1,103 @@
+/** The parts of the space budgets as figures, so that `--explain` derives them. */
+
+import { groupBy } from '../../../base/collections/maps';
+import type { Template } from '../../../base/messages/message';
+import { exactly } from '../../../base/units/quantity';
+import type { Derivation } from '../../../engines/formula/derivation';
+import { namesIn } from '../../../engines/formula/expression';
+import { derived } from '../../../engines/formula/formula';
+import { bytesBy, bytesIn, type DiskPart } from '../../../model/budgets/disk/part';
+import { type SpaceBudget, spaceBudgetsOf } from '../../../model/budgets/disk/space';
+import type { DiskPartName } from '../../../model/results/budget';
+import type { Figure } from '../../../model/results/size-result';
+import { computed, type FigureContext, figure } from './figure';
+
+const titles: Readonly<Record<DiskPartName, Template>> = {
+  data: { en: 'Data', 'zh-cn': '数据' },
+  'old-versions': { en: 'Old versions', 'zh-cn': '旧版本数据' },
+  'raft-log': { en: 'Raft log', 'zh-cn': 'Raft 日志' },
+  repair: { en: 'Room to repair a failure', 'zh-cn': '故障后补副本所需空间' },
+  reserve: { en: 'Headroom', 'zh-cn': '预留空间' },
+  cache: { en: 'Cache of data in S3', 'zh-cn': 'S3 数据的缓存' },
+  temporary: { en: 'Temporary files', 'zh-cn': '临时文件' },
+  metrics: { en: 'Metrics', 'zh-cn': '监控数据' },
+};
+
+const totals = {
+  disk: { en: 'Space needed on the disk at the horizon', 'zh-cn': '规划期末所需磁盘空间' },
+  s3: { en: 'Space needed in S3 at the horizon', 'zh-cn': '规划期末所需 S3 空间' },
+} as const satisfies Readonly<Record<string, Template>>;
+
+/** `disk.needed`, `disk.repair`, `s3.data` and so on. Of the disks with the same components, the fullest stands for all. */
+export function spaceFigures(context: FigureContext, month: number): Figure[] {
+  const known = spaceBudgetsOf(context.cluster, month).filter(({ parts }) => parts.length > 0);
+  const fill = ({ neededBytes, totalBytes }: SpaceBudget) => neededBytes.mid / (totalBytes ?? 1);
+  return [...groupBy(known, ({ resource, components }) => `${resource} ${components}`).values()].flatMap(
+    (alike) =>
+      budgetFigures(
+        context,
+        alike.reduce((a, b) => (fill(b) > fill(a) ? b : a)),
+      ),
+  );
+}
+
+function budgetFigures(
+  context: FigureContext,
+  { resource, scope, parts, neededBytes }: SpaceBudget,
+): Figure[] {
+  const named = [...groupBy(parts, ({ name }) => name)].map(([name, same]) => {
+    const key = name.replace(/-(\w)/, (_, letter: string) => letter.toUpperCase());
+    const own = same.map((part) => partDerivation(context, part));
+    const bytes = bytesBy((end) => bytesIn(same, end));
+    return {
+      key,
+      derivation: own.length === 1 && own[0] ? own[0] : sumOf(context, key, titles[name], bytes, own),
+    };
+  });
+  const title = totals[resource === 's3' ? 's3' : 'disk'];
+  const all = named.map(({ derivation }) => derivation);
+  return [
+    figure(context, `${resource}.needed`, scope, sumOf(context, 'space_needed', title, neededBytes, all)),
+    ...named.map(({ key, derivation }) => figure(context, `${resource}.${key}`, scope, derivation)),
+  ];
+}
+
+function sumOf(
+  context: FigureContext,
+  name: string,
+  title: Template,
+  bytes: DiskPart['bytes'],
+  terms: readonly Derivation[],
+): Derivation {
+  return computed(
+    context,
+    name,
+    title,
+    bytes,
+    'B',
+    terms.map((term) => term.name).join(' + '),
+    derived,
+    terms,
+  );
+}
+
+function partDerivation(
+  context: FigureContext,
+  { name, bytes, expression, sheet, factors }: DiskPart,
+): Derivation {
+  const children = namesIn(expression).map((used) => {
+    const factor = factors.find((one) => one.name === used);
+    if (factor === undefined) return sheet.derivation(used, context.language);
+    return computed(context, used, factor.title, exactly(factor.value), factor.unit, '', factor.source);
+  });
+  return computed(
+    context,
+    `space_${name.replace('-', '_')}`,
+    titles[name],
+    bytes,
+    'B',
+    expression,
+    derived,
+    children,
+  );
+}

@@ -1,0 +1,124 @@
+/** What the space budgets add to the verdict of `size`: the size that an unknown disk needs, and a disk that is too small. */
+
+import { advisedStoreBytes } from '../../../base/facts/hardware';
+import { type Message, message, type Template } from '../../../base/messages/message';
+import { printBytes } from '../../../base/units/print';
+import type { ByteFamily } from '../../../base/units/unit';
+import { type SpaceBudget, spaceBudgetsOf } from '../../../model/budgets/disk/space';
+import type { Description } from '../../../model/description/describe';
+import type { Component } from '../../../model/results/size-result';
+import { type Check, type Trouble, trouble } from '../../../model/results/verdict';
+import { componentNames, instancesOf, roleOf } from '../../../model/sizing/components';
+import { familiesOf } from '../../../model/sizing/families';
+
+const messages = {
+  store: {
+    en: 'Each store needs a disk of at least {size}',
+    'zh-cn': '每个 TiKV 节点至少需要 {size} 的磁盘',
+  },
+  huge: {
+    en: 'Each store needs a disk of at least {size}, more than the advised 4 TB',
+    'zh-cn': '每个 TiKV 节点至少需要 {size} 的磁盘，超过了建议的 4 TB',
+  },
+  each: { en: 'Each {name} needs a disk of at least {size}', 'zh-cn': '每个 {name} 至少需要 {size} 的磁盘' },
+  one: { en: '{scope} needs a disk of at least {size}', 'zh-cn': '{scope} 至少需要 {size} 的磁盘' },
+  small: {
+    en: 'The disk of {scope} is too small: {total}, needs {size}',
+    'zh-cn': '{scope} 的磁盘过小：现有 {total}，需要 {size}',
+    short: {
+      en: 'A disk is too small: {total}, needs {size}',
+      'zh-cn': '磁盘过小：现有 {total}，需要 {size}',
+    },
+  },
+} satisfies Record<string, Template>;
+
+const stores: readonly Component[] = ['tikv', 'tiflash', 'tiflash-write', 'tiflash-compute'];
+
+export interface DiskOrder {
+  readonly component: Component;
+  /** Enough for each of its nodes whose disk is unknown. Rounded up to two digits. */
+  readonly bytes: number;
+  /** The node that needs most. Undefined where all need the same. */
+  readonly scope: string | undefined;
+}
+
+/** The disks that the nodes of TiKV and TiFlash need in `month`, where no file gives their size. */
+export function diskOrdersOf(cluster: Description, month: number): DiskOrder[] {
+  const { subject } = cluster.demand;
+  const unknown = spaceBudgetsOf(cluster, month).filter(
+    ({ totalBytes, leastBytes }) => totalBytes === null && leastBytes > 0,
+  );
+  return stores.flatMap((component) => {
+    const own = unknown.filter(({ components }) => components.includes(component));
+    const [most] = own.sort((a, b) => b.leastBytes - a.leastBytes);
+    if (most === undefined) return [];
+    const isEach = own.length === instancesOf(subject.cluster, component).length;
+    return [
+      {
+        component,
+        bytes: roundedUp(most.leastBytes, familyOf(cluster)),
+        scope: isEach ? undefined : most.scope,
+      },
+    ];
+  });
+}
+
+/** `Each store needs a disk of at least 2.2 TB`, for each of these orders. */
+export function diskOrderMessages(cluster: Description, month: number): Message[] {
+  return diskOrdersOf(cluster, month).map(({ component, bytes, scope }) => {
+    const size = printBytes(bytes, familyOf(cluster));
+    if (scope !== undefined) return message(messages.one, { scope, size });
+    if (component !== 'tikv') return message(messages.each, { name: componentNames[component], size });
+    return message(bytes > advisedStoreBytes ? messages.huge : messages.store, { size });
+  });
+}
+
+/** The condition `disks`. It leaves out the disks of the components in `ordered`, whose new nodes bring the space. */
+export function diskCheck(cluster: Description, horizon: number, ordered: readonly Component[]): Check {
+  const [unknown] = diskOrderMessages(cluster, horizon);
+  const small = tooSmall(cluster, horizon, ordered);
+  return {
+    what: 'disks',
+    trouble: small?.status === 'failed' || unknown === undefined ? small : trouble('unknown', unknown),
+    rests: diskOrdersOf(cluster, horizon).map(({ component }) => ({
+      sources: [`hardware.${roleOf(component)}.disk`],
+    })),
+  };
+}
+
+/** Only TiFlash on S3 fails here. Logs, sort space and metrics are estimates, and their lack stops no query. */
+function tooSmall(cluster: Description, horizon: number, ordered: readonly Component[]): Trouble | undefined {
+  const fullIn = (month: number) =>
+    spaceBudgetsOf(cluster, month).filter(
+      ({ status, components }) => status === 'failed' && !ordered.some((one) => components.includes(one)),
+    );
+  const [first] = fullIn(horizon);
+  if (first === undefined) return undefined;
+  const failing = fullIn(0).find(isOnS3);
+  const { scope, totalBytes, leastBytes } =
+    fullIn(horizon).find((one) => one.scope === failing?.scope) ?? first;
+  const family = familyOf(cluster);
+  const args = {
+    scope,
+    total: printBytes(totalBytes ?? 0, family),
+    size: printBytes(roundedUp(leastBytes, family), family),
+  };
+  return trouble(failing === undefined ? 'warning' : 'failed', message(messages.small, args));
+}
+
+function isOnS3({ components }: SpaceBudget): boolean {
+  return components.every((component) => component === 'tiflash-write' || component === 'tiflash-compute');
+}
+
+function familyOf({ demand: { subject } }: Description): ByteFamily {
+  return familiesOf(subject.cluster, subject.plan).data;
+}
+
+/** To two digits of the unit in which it is printed. */
+function roundedUp(bytes: number, family: ByteFamily): number {
+  const base = family === 'binary' ? 1024 : 1000;
+  let step = 1;
+  while (bytes >= step * base) step *= base;
+  const digit = bytes >= 100 * step ? 10 * step : bytes >= 10 * step ? step : step / 10;
+  return Math.ceil(Math.ceil(bytes / digit) * digit);
+}

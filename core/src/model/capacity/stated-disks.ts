@@ -1,0 +1,35 @@
+/** Keeps a guessed disk out of every count and date. */
+
+import { remembered } from '../../base/collections/remembered';
+import type { Component } from '../results/size-result';
+import { instancesOf } from '../sizing/components';
+import type { Demand } from '../sizing/demand';
+import { diskParts } from '../sizing/disk-parts';
+import type { Subject } from '../sizing/subject';
+
+/** The components with a store whose disk no file gives. Nodes that are still to be bought get the disk that the order names. */
+export const withUnknownDisks = remembered(({ cluster, plan }: Subject): readonly Component[] => {
+  const diskOf = diskParts(cluster);
+  const isFormula = plan?.formulas.some(({ name }) => name === 'store_disk');
+  return (isFormula ? (['tiflash'] as const) : (['tikv', 'tiflash'] as const)).filter((component) =>
+    instancesOf(cluster, component).some((store) => diskOf(store) === undefined),
+  );
+});
+
+/** The demand in which a disk of unknown size has no limit. */
+export const onStatedDisks = remembered((demand: Demand): Demand => {
+  const unknown = withUnknownDisks(demand.subject);
+  if (unknown.length === 0) return demand;
+  const works = demand.works.map((work) =>
+    work.resource === 'disk-space' && unknown.includes(work.component) ? { ...work, usual: undefined } : work,
+  );
+  return { ...demand, works };
+});
+
+/** Whether the component holds data on disks of unknown size. None of its stores can then be called spare. */
+export function fillsUnknownDisks({ subject, works }: Demand, component: Component): boolean {
+  return (
+    withUnknownDisks(subject).includes(component) &&
+    works.some((work) => work.component === component && work.resource === 'disk-space')
+  );
+}
