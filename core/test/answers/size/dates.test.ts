@@ -23,11 +23,16 @@ describe('dates of a sizing', () => {
     }));
     const answer = size(files, { language: 'en', horizon: 96, today: '2027-01-15' });
     assert.ok(answer.ok);
-    const { growth, additions, bottleneck } = answer.result;
-    for (const row of [growth[0], additions[0], bottleneck]) {
+    const { growth, additions, bottleneck, outcome } = answer.result;
+    for (const row of [growth[0], additions[0]]) {
       assert.ok(row?.date);
       assert.equal(row.date, dateAfter('2027-01-15', row.month));
       assert.ok(row.sentence.includes(`(${row.date})`), row.sentence);
     }
+    // The room for a repair runs out first. Its date is the only one on the first screen.
+    assert.equal(additions[0]?.date, '2031-03');
+    for (const text of [outcome.headline, answer.result.answer, bottleneck?.sentence])
+      assert.match(text ?? '', /(?:by|From) March 2031/);
+    assert.equal(bottleneck?.date, dateAfter('2027-01-15', bottleneck?.month ?? null));
   });
 });

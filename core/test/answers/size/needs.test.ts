@@ -86,7 +86,7 @@ describe('TiKV stores needed', () => {
     assert.equal(tikv?.because, 'disk-space');
     assert.match(
       result.answer,
-      /^Order 7 more TiKV with 10 cores, 64 GiB and 1 TB each, for a total of 12 TiKV\. After a failure, TiKV would be limited by disk space from month \d+\.$/,
+      /^Order 7 more TiKV with 10 cores, 64 GiB and 1 TB each, for a total of 12 TiKV\. From month \d+, a lost store could not be repaired within the usable disk space\.$/,
     );
   });
 });
