@@ -38,7 +38,7 @@ import { isEnough, type Order, orderSentence } from './order';
 import { outOfReach } from './out-of-reach';
 import { monthsAhead, sizeOutcome } from './outcome';
 import { smallFirstDiskNotes } from './small-first-disk';
-import { diskOrderMessages } from './verdict/disks';
+import { diskOrderMessages, unknownDiskNotes } from './verdict/disks';
 import type { Step } from './verdict/order-headline';
 
 export interface SizeOptions {
@@ -95,7 +95,9 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     additions,
   );
   const missed = objectives.find(({ status, objective }) => status === 'missed' && objective !== 'p99');
-  const notes = smallFirstDiskNotes(cluster).map((note) => render(note, language));
+  const notes = [...smallFirstDiskNotes(cluster), ...unknownDiskNotes(described, horizon)].map((note) =>
+    render(note, language),
+  );
   const result: SizeResult = {
     schema: 'regionwise/size/1',
     outcome,

@@ -62,6 +62,7 @@ export function measuredFormulas({ measured, stores, ingest }: MeasuredOn, profi
   add('disk_per_byte', 'storage_provisioned / (data * replicas)', source);
   // Raft's log and old versions are among the bytes that were measured.
   for (const part of ['raft_log', 'mvcc_garbage']) add(part, '0 B', source);
+  add('stored_data', 'stored_copies', source);
   return overrides;
 }
 

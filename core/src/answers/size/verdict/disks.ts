@@ -22,6 +22,10 @@ const messages = {
   },
   each: { en: 'Each {name} needs a disk of at least {size}', 'zh-cn': '每个 {name} 至少需要 {size} 的磁盘' },
   one: { en: '{scope} needs a disk of at least {size}', 'zh-cn': '{scope} 至少需要 {size} 的磁盘' },
+  ask: {
+    en: 'The size of some disks is unknown. Give it in the plan as {keys}.',
+    'zh-cn': '部分磁盘的容量未知。请在规划文件的 {keys} 中填写。',
+  },
   small: {
     en: 'The disk of {scope} is too small: {total}, needs {size}',
     'zh-cn': '{scope} 的磁盘过小：现有 {total}，需要 {size}',
@@ -80,10 +84,20 @@ export function diskCheck(cluster: Description, horizon: number, ordered: readon
   return {
     what: 'disks',
     trouble: small?.status === 'failed' || unknown === undefined ? small : trouble('unknown', unknown),
-    rests: diskOrdersOf(cluster, horizon).map(({ component }) => ({
-      sources: [`hardware.${roleOf(component)}.disk`],
-    })),
+    rests: [{ sources: missingKeys(cluster, horizon) }],
   };
+}
+
+/** How to state the disks that are unknown. */
+export function unknownDiskNotes(cluster: Description, horizon: number): Message[] {
+  const keys = missingKeys(cluster, horizon);
+  return keys.length === 0 ? [] : [message(messages.ask, { keys: keys.join(', ') })];
+}
+
+function missingKeys(cluster: Description, horizon: number): string[] {
+  return [
+    ...new Set(diskOrdersOf(cluster, horizon).map(({ component }) => `hardware.${roleOf(component)}.disk`)),
+  ];
 }
 
 /** Only TiFlash on S3 fails here. Logs, sort space and metrics are estimates, and their lack stops no query. */

@@ -1,0 +1,99 @@
+import { strict as assert } from 'node:assert';
+import { size } from '#core/commands/size';
+import { byZone, exampleTopology, grid, serverAt } from '#core/rules/example';
+
+const nine = { levels: 'zone', pdConfig: ['replication.isolation-level: zone'], tikv: grid(byZone, 3, 3) };
+const measured = 'formulas: { compression_ratio: 0.5, space_amplification: 1.2 }';
+const disks = (disk: string) => `hardware: { tikv: { disk: ${disk} } }`;
+
+function sized(workload: string, more = '', text = exampleTopology(nine)) {
+  const plan = `version: v8.5.0\nworkload: { ${workload} }\n${measured}\n${more}\n`;
+  const files = [
+    { path: 'a.yaml', text },
+    { path: 'a.plan.yaml', text: plan },
+  ];
+  const answer = size(files, { language: 'en', today: '2030-01-15' });
+  assert.ok(answer.ok);
+  return answer.result;
+}
+
+// After the loss of its neighbour a store holds 30 % of the data and 11 GB of log. It may fill 79 % of its disk.
+describe('the headline of size on disks', () => {
+  const compute = serverAt(
+    '10.0.7.3',
+    `config: { flash.disaggregated_mode: tiflash_compute, storage.remote.cache.capacity: ${3e11} }`,
+  );
+  const write = (host: string) => serverAt(host, 'config: { flash.disaggregated_mode: tiflash_write }');
+  const onS3 = exampleTopology({ ...nine, tiflash: [write('10.0.7.1'), write('10.0.7.2'), compute] });
+  const rows = [
+    ['data: 2 TB', '', 'unknown: Each store needs a disk of at least 780 GB'],
+    ['data: 2 TB, growth: 100 %/year', '', 'unknown: Each store needs a disk of at least 1.6 TB'],
+    ['data: 20 TB', '', 'unknown: Each store needs a disk of at least 7.7 TB, more than the advised 4 TB'],
+    [
+      'data: 2 TB',
+      'hosts: { 10.0.1.1: { disk: 1 TB } }',
+      'unknown: 10.0.1.2:20160 needs a disk of at least 780 GB',
+    ],
+    ['data: 2 TB', disks('1 TB'), 'ok: The nodes are enough for today’s workload'],
+    ['data: 2 TB, growth: 0', disks('1 TB'), 'ok: The nodes are enough for 12 months'],
+    ['data: 3 TB', disks('1 TB'), 'failed: Add 3 TiKV (12 in all) now: no disk space to repair a lost store'],
+    ['data: 5 TB', disks('1 TB'), 'failed: Add 6 TiKV (15 in all) now: limited by disk space'],
+    [
+      'data: 2 TB, growth: 50 %/year',
+      disks('1 TB'),
+      'warning: Add 3 TiKV (12 in all) by September 2030: no disk space to repair a lost store',
+    ],
+    [
+      'data: 3 TB, growth: 50 %/year',
+      disks('1 TB'),
+      'failed: Add 3 TiKV now, 3 more by September 2030: no disk space to repair a lost store',
+    ],
+    [
+      'data: 2 TB',
+      'hardware: { tikv: { disk: 1 TB }, tidb: { disk: 50 GB } }',
+      'warning: The disk of 10.0.1.1:4000 is too small: 50 GB, needs 130 GB',
+    ],
+    [
+      'data: 2 TB',
+      'hardware: { tikv: { disk: 1 TB }, tiflash: { disk: 200 GB } }',
+      'failed: The disk of 10.0.7.3:9000 is too small: 200 GB, needs 300 GB',
+      onS3,
+    ],
+  ] as const;
+  for (const [workload, more, expected, topology] of rows)
+    it(expected, () => {
+      const { status, headline } = sized(workload, more, topology).outcome;
+      assert.equal(`${status}: ${headline}`, expected);
+    });
+
+  it('takes no count and no date from an unknown disk, and names a size that is enough', () => {
+    const workload = 'data: 5 TB, growth: 60 %/year';
+    const { needs, additions, uses } = sized(workload);
+    const [tikv] = needs;
+    assert.deepEqual(
+      [tikv?.count.mid, additions, uses.filter(({ resource }) => resource === 'disk-space')],
+      [9, [], []],
+    );
+    const bytes = tikv?.each.diskBytes ?? 0;
+    assert.equal(sized(workload, disks(`${bytes} B`)).outcome.status, 'ok');
+    assert.equal(sized(workload, disks(`${0.9 * bytes} B`)).outcome.status, 'warning');
+  });
+
+  it('derives each part of the budget', () => {
+    const { budgets, figures } = sized('data: 2 TB, growth: 100 %/year', disks('2 TB'));
+    const budget = budgets.find(
+      ({ resource, components }) => resource === 'disk' && components.includes('tikv'),
+    );
+    const needed = figures.find(({ name, scope }) => name === 'disk.needed' && scope === budget?.scope);
+    assert.deepEqual(
+      needed?.derivation.children.map(({ expression, mid, children }) => [expression, mid, children.length]),
+      [
+        ['stored_data * held_share * growth', 3],
+        ['stored_old_versions * held_share * growth', 3],
+        ['raft_log', 1],
+        ['stored_copies * repair_share * growth', 3],
+        ['disk * (1 - usable_share)', 2],
+      ].map(([expression, terms], at) => [expression, budget?.parts[at]?.bytes.mid, terms]),
+    );
+  });
+});
