@@ -4,13 +4,14 @@ import { fewest } from '../../base/collections/fewest';
 import { cached, groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { type Fleet, processesOf } from '../../model/capacity/fleet';
-import { judgeCapacity } from '../../model/capacity/judge';
-import { judgedUsages } from '../../model/capacity/judge';
-import { needsNodes } from '../../model/capacity/judge';
-import { type Shortfall } from '../../model/capacity/judge';
-import { type TooFew } from '../../model/capacity/judge';
-import { fillsUnknownDisks } from '../../model/capacity/stated-disks';
-import { onStatedDisks } from '../../model/capacity/stated-disks';
+import {
+  judgeCapacity,
+  judgedUsages,
+  needsNodes,
+  type Shortfall,
+  type TooFew,
+} from '../../model/capacity/judge';
+import { fillsUnknownDisks, onStatedDisks } from '../../model/capacity/stated-disks';
 import type { Component } from '../../model/results/size-result';
 import { type Demand, knowsLoad, type Outlook } from '../../model/sizing/demand';
 import { type Counts, resized, type Site, sitesOf } from './sites';
@@ -73,7 +74,10 @@ export class Search {
     this.components.includes(component);
 
   private partOf(demand: Demand): Demand {
-    return { ...demand, works: onStatedDisks(demand).works.filter((work) => this.isOurs(work) || work.component === 'pd') };
+    return {
+      ...demand,
+      works: onStatedDisks(demand).works.filter((work) => this.isOurs(work) || work.component === 'pd'),
+    };
   }
 
   /**

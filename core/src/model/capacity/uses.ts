@@ -9,9 +9,8 @@ import { roleOf } from '../sizing/components';
 import type { Demand } from '../sizing/demand';
 import { placedFleetOf } from './assumed-domains';
 import { usagesAllUp } from './judge';
-import { isBeyond } from './usage';
-import { type Usage } from './usage';
 import { onStatedDisks } from './stated-disks';
+import { isBeyond, type Usage } from './usage';
 
 /** The first to reach its limit first; of those that have passed it, the one that is used most. */
 export function usesOf(cluster: Description, horizon: number): Use[] {
