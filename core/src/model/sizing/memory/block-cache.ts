@@ -1,23 +1,16 @@
 /** TiKV's block caches, and what several TiKV on one machine do to its memory. */
 
 import { remembered } from '../../../base/collections/remembered';
-import type { MapNode } from '../../../base/text/tree/node';
-import { asMap, asScalar } from '../../../base/text/tree/walk';
-import { parseReadableSize } from '../../../base/units/bytes';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
-import { sharedConfig } from '../../../input/config/component-maps';
-import { engineIn, isPartitionedEngine } from '../../../input/config/storage-engine';
-import { findPath } from '../../../input/formats/keys';
+import { instanceSettings } from '../../../input/config/instance-settings';
+import { isPartitionedEngine } from '../../../input/config/storage-engine';
+import type { CacheSize } from './cache-bytes';
 import { seenMemory } from './seen-memory';
+import { hasOwnSettings } from './settings';
+import { statedCache } from './stated-cache';
 
-export interface BlockCache {
+export interface BlockCache extends CacheSize {
   readonly instance: Instance;
-  /** What it is set to; absent where TiKV takes its share of the memory. Bytes. */
-  readonly configuredBytes?: number;
-  /** What the process sees: the machine's memory, or its own limit. */
-  readonly memoryBytes?: number;
-  /** With the engine `partitioned-raft-kv`, which takes a smaller share. */
-  readonly isPartitioned?: boolean;
 }
 
 export interface MachineCaches {
@@ -29,19 +22,26 @@ export interface MachineCaches {
 
 /** The TiKV instances by machine; on Kubernetes each Pod is a machine of its own. */
 export const machineCaches = remembered((cluster: Cluster): readonly MachineCaches[] => {
-  const shared = configured(sharedConfig(cluster, 'tikv'));
-  const sharedEngine = engineIn(sharedConfig(cluster, 'tikv'));
+  const settingsOf = instanceSettings(cluster, 'tikv');
+  const read = (instance?: Instance) => {
+    const settings = settingsOf(instance);
+    return {
+      configuredBytes: statedCache(settings)?.bytes,
+      isPartitioned: isPartitionedEngine(settings.stated('storage.engine')),
+    };
+  };
+  const shared = read();
   const byMachine = new Map<string, BlockCache[]>();
   for (const instance of cluster.instances) {
     if (instance.role !== 'tikv') continue;
-    const configuredBytes = configured(asMap(instance.config)) ?? shared;
+    const { configuredBytes, isPartitioned } = hasOwnSettings(instance) ? read(instance) : shared;
     const memoryBytes = seenMemory(instance)?.value;
     const machine = instance.host?.value ?? instance.id;
     const list = byMachine.get(machine) ?? [];
     byMachine.set(machine, list);
     list.push({
       instance,
-      isPartitioned: isPartitionedEngine(engineIn(asMap(instance.config)) ?? sharedEngine),
+      isPartitioned,
       ...(configuredBytes === undefined ? {} : { configuredBytes }),
       ...(memoryBytes === undefined ? {} : { memoryBytes }),
     });
@@ -53,9 +53,3 @@ export const machineCaches = remembered((cluster: Cluster): readonly MachineCach
     return { machine, caches, ...(memoryBytes === undefined ? {} : { memoryBytes }) };
   });
 });
-
-function configured(map: MapNode | undefined): number | undefined {
-  const scalar = asScalar(findPath(map, 'storage.block-cache.capacity')?.value);
-  const bytes = scalar === undefined ? undefined : parseReadableSize(scalar.text);
-  return bytes === undefined || bytes === 0 ? undefined : bytes;
-}

@@ -2,7 +2,15 @@
 import { allInputs } from '../../../engines/formula/catalogue';
 import { memory } from '../../../engines/formula/catalogue/memory';
 import { Sheet } from '../../../engines/formula/sheet';
-import type { BlockCache } from './block-cache';
+
+export interface CacheSize {
+  /** What it is set to; absent where TiKV takes its share of the memory. Bytes. */
+  readonly configuredBytes?: number;
+  /** What the process sees: the machine's memory, or its own limit. */
+  readonly memoryBytes?: number;
+  /** With the engine `partitioned-raft-kv`, which takes a smaller share. */
+  readonly isPartitioned?: boolean;
+}
 
 const share = new Sheet(memory, allInputs, new Map()).value('block_cache_share')?.mid ?? 0;
 
@@ -15,11 +23,7 @@ export function defaultCacheShare(isPartitioned = false): number {
 }
 
 /** What a TiKV takes: as it is set, else its share of the memory that it sees. */
-export function cacheBytes({
-  configuredBytes,
-  memoryBytes,
-  isPartitioned,
-}: Omit<BlockCache, 'instance'>): number | undefined {
+export function cacheBytes({ configuredBytes, memoryBytes, isPartitioned }: CacheSize): number | undefined {
   if (configuredBytes !== undefined || memoryBytes === undefined) return configuredBytes;
   return defaultCacheShare(isPartitioned) * memoryBytes;
 }

@@ -4,11 +4,13 @@ import { remembered } from '../../../base/collections/remembered';
 import type { Role } from '../../../base/facts/roles';
 import { atLeast } from '../../../base/facts/versions';
 import type { Template } from '../../../base/messages/message';
+import { asMap, entries } from '../../../base/text/tree/walk';
 import type { Override } from '../../../engines/formula/sheet';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import { amountIn, type InstanceSettings, instanceSettings } from '../../../input/config/instance-settings';
 import { isPartitionedEngine } from '../../../input/config/storage-engine';
 import { partitionedShare } from './cache-bytes';
+import { statedCache } from './stated-cache';
 
 const readers = { tikv: ofTiKV, tidb: ofTiDB, tiflash: ofTiFlash, tiproxy: ofTiProxy };
 
@@ -18,10 +20,16 @@ export const memorySettings = remembered((cluster: Cluster) => {
   for (const role of ['tikv', 'tidb', 'tiflash', 'tiproxy'] as const) {
     const settingsOf = instanceSettings(cluster, role);
     const shared = readers[role](settingsOf(undefined));
-    byRole.set(role, (instance) => (instance.config ? readers[role](settingsOf(instance)) : shared));
+    byRole.set(role, (instance) => (hasOwnSettings(instance) ? readers[role](settingsOf(instance)) : shared));
   }
   return (instance: Instance) => byRole.get(instance.role)?.(instance) ?? [];
 });
+
+/** Most instances set nothing but their labels, and a keystroke may look at a thousand. */
+export function hasOwnSettings({ config }: Instance): boolean {
+  const map = asMap(config);
+  return map !== undefined && entries(map).some(({ key }) => !key.text.startsWith('server'));
+}
 
 function set(name: string, expression: string, key: string): Override {
   return { name, expression, source: { en: `topology: ${key}`, 'zh-cn': `拓扑：${key}` } };
@@ -45,12 +53,13 @@ function sizes({ stated }: InstanceSettings, keys: Readonly<Record<string, strin
 /** Source: TiKV, src/config/mod.rs. The later of two overrides counts. */
 function ofTiKV(settings: InstanceSettings): Override[] {
   const own = sizes(settings, {
-    block_cache: 'storage.block-cache.capacity',
     tikv_memory_limit: 'memory-usage-limit',
     default_write_buffer: 'rocksdb.defaultcf.write-buffer-size',
     write_write_buffer: 'rocksdb.writecf.write-buffer-size',
     lock_write_buffer: 'rocksdb.lockcf.write-buffer-size',
   });
+  const cache = statedCache(settings);
+  if (cache !== undefined) own.push(set('block_cache', `${cache.bytes} B`, cache.key));
   if (!isPartitionedEngine(settings.stated('storage.engine'))) return own;
   // Each Region has memtables of its own there, so they fill their common limit.
   return [

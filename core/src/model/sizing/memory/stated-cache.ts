@@ -1,0 +1,23 @@
+/** The size that the settings of a TiKV give its block cache. */
+
+import { sum } from '../../../base/collections/sum';
+import { atLeast } from '../../../base/facts/versions';
+import { amountIn, type InstanceSettings } from '../../../input/config/instance-settings';
+
+const capacityKey = 'storage.block-cache.capacity';
+const familyKeys = ['defaultcf', 'writecf', 'lockcf'].map((family) => `rocksdb.${family}.block-cache-size`);
+
+/**
+ * Bytes, and the key that gives them. Undefined where TiKV takes its share of the memory. Where the three column families
+ * have a size each, as old files do, their sum is the cache. Since v7.3 it even replaces the capacity.
+ * Source: TiKV, src/config/mod.rs, compatible_adjust.
+ */
+export function statedCache({ stated, version }: InstanceSettings): { bytes: number; key: string } | undefined {
+  const bytesAt = (key: string) => amountIn(stated(key)) ?? 0;
+  const capacity = bytesAt(capacityKey);
+  if (familyKeys.every(bytesAt) && (capacity === 0 || atLeast(version, 'v7.3.0'))) {
+    const bytes = sum([...familyKeys, 'raftdb.defaultcf.block-cache-size'].map(bytesAt));
+    return { bytes, key: 'rocksdb.*.block-cache-size' };
+  }
+  return capacity === 0 ? undefined : { bytes: capacity, key: capacityKey };
+}

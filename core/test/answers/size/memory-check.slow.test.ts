@@ -1,0 +1,63 @@
+import { strict as assert } from 'node:assert';
+import { sum } from '#core/base/collections/sum';
+import { size } from '#core/commands/size';
+import type { SizeResult } from '#core/model/results/size-result';
+
+function sized(workload: string, cache: string, pd = '16 GiB'): SizeResult {
+  const text = `server_configs: { tikv: { storage.block-cache.capacity: ${cache} } }
+pd_servers: [{ host: p1 }, { host: p2 }, { host: p3 }]
+tidb_servers: [{ host: d1 }, { host: d2 }]
+tikv_servers: [{ host: k1 }, { host: k2 }, { host: k3 }]
+cdc_servers: [{ host: c1 }]`;
+  const plan = `version: v8.5.0
+workload: { data: 100 GB, qps: 1000, ${workload} }
+hardware:
+  tikv: { cpu: 16, memory: 64 GiB, disk: 2 TB }
+  tidb: { cpu: 16, memory: 32 GiB }
+  pd: { cpu: 8, memory: ${pd} }`;
+  const files = [
+    { path: 'a.yaml', text },
+    { path: 'a.plan.yaml', text: plan },
+  ];
+  const answer = size(files, { language: 'en' });
+  assert.ok(answer.ok);
+  return answer.result;
+}
+
+describe('memory in the verdict of size', () => {
+  const rows: readonly (readonly [workload: string, cache: string, status: string, headline: RegExp])[] = [
+    ['', '28GB', 'ok', /^The nodes are enough/],
+    ['', '42GB', 'warning', /^Memory is overcommitted: k1 has 64 GiB, and its limits allow 70 GiB$/],
+    // No store is ordered, however little of the memory is left for peers.
+    ['', '50GB', 'warning', /^Memory is overcommitted/],
+    ['', '60GB', 'failed', /^k1 needs 7\d.* GiB of memory and has 64 GiB: block caches take 60 GiB$/],
+    // One server could not carry them after the other has failed.
+    ['connections: 200000', '28GB', 'failed', /^Add 1 TiDB .* now: limited by memory$/],
+    ['connections: 100000, qpsGrowth: 100 %/year', '28GB', 'warning', /^Add 1 TiDB .* by month \d+: .* memory$/],
+  ];
+  for (const [workload, cache, status, headline] of rows) {
+    it(`is ${status} with a cache of ${cache} ${workload}`, () => {
+      const { outcome } = sized(workload, cache);
+      assert.match(outcome.headline, headline);
+      assert.equal(outcome.status, status);
+    });
+  }
+
+  it('warns of a machine that becomes too small later', () => {
+    const { outcome } = sized('growth: 1000 %/year', '28GB', '1530 MiB');
+    assert.match(outcome.headline, /^p1 runs out of memory in month [1-9]\d?$/);
+    assert.equal(outcome.status, 'warning');
+  });
+
+  it('lists a memory that no file gives, and derives each budget from its parts', () => {
+    const { outcome, budgets, figures } = sized('connections: 500', '28GB');
+    assert.deepEqual(outcome.conditions.find(({ what }) => what === 'memory')?.rests, ['hardware.ticdc.memory']);
+    for (const { scope, parts, neededBytes } of budgets.filter(({ resource }) => resource === 'memory')) {
+      const figure = figures.find((one) => one.name === 'memory.needed' && one.scope === `machine=${scope}`);
+      const children = figure?.derivation.children ?? [];
+      assert.equal(children.length, parts.length, scope);
+      assert.ok(children.every(({ source, expression }) => source !== '' && expression !== ''));
+      assert.ok(Math.abs(sum(children.map(({ mid }) => mid)) - neededBytes.mid) < parts.length);
+    }
+  });
+});
