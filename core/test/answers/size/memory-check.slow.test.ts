@@ -33,7 +33,12 @@ describe('memory in the verdict of size', () => {
     ['', '60GB', 'failed', /^k1 needs 7\d.* GiB of memory and has 64 GiB: block caches take 60 GiB$/],
     // One server could not carry them after the other has failed.
     ['connections: 200000', '28GB', 'failed', /^Add 1 TiDB .* now: limited by memory$/],
-    ['connections: 100000, qpsGrowth: 100 %/year', '28GB', 'warning', /^Add 1 TiDB .* by month \d+: .* memory$/],
+    [
+      'connections: 100000, qpsGrowth: 100 %/year',
+      '28GB',
+      'warning',
+      /^Add 1 TiDB .* by month \d+: .* memory$/,
+    ],
   ];
   for (const [workload, cache, status, headline] of rows) {
     it(`is ${status} with a cache of ${cache} ${workload}`, () => {
@@ -51,7 +56,9 @@ describe('memory in the verdict of size', () => {
 
   it('lists a memory that no file gives, and derives each budget from its parts', () => {
     const { outcome, budgets, figures } = sized('connections: 500', '28GB');
-    assert.deepEqual(outcome.conditions.find(({ what }) => what === 'memory')?.rests, ['hardware.ticdc.memory']);
+    assert.deepEqual(outcome.conditions.find(({ what }) => what === 'memory')?.rests, [
+      'hardware.ticdc.memory',
+    ]);
     for (const { scope, parts, neededBytes } of budgets.filter(({ resource }) => resource === 'memory')) {
       const figure = figures.find((one) => one.name === 'memory.needed' && one.scope === `machine=${scope}`);
       const children = figure?.derivation.children ?? [];

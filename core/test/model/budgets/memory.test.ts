@@ -54,14 +54,22 @@ describe('the memory budget of a machine of 100 GiB', () => {
     [`${tikv('')}\ntidb_servers: [{ host: m }]`, 45, 155, 'warning'],
     [`${tikv('')}\ntidb_servers: [{ host: m, ${cap('25G')} }]`, 45, 95, 'ok'],
     ['tikv_servers: [{ host: m }, { host: m, port: 20161, status_port: 20181 }]', 90, 150, 'failed'],
-    ['pd_servers: [{ host: m }]\ncdc_servers: [{ host: m }]\nmonitoring_servers: [{ host: m }]', 0, null, 'ok'],
+    [
+      'pd_servers: [{ host: m }]\ncdc_servers: [{ host: m }]\nmonitoring_servers: [{ host: m }]',
+      0,
+      null,
+      'ok',
+    ],
   ];
   for (const [servers, ...wanted] of rows) {
     it(`is ${wanted[2]} with ${servers.replaceAll('\n', ' ')}`, () => {
       const text = servers.includes('pd_servers') ? servers : `${servers}\npd_servers: [{ host: p }]`;
       const cluster = described(text, 'version: v8.5.0\nhardware: { default: { memory: 100 GiB } }');
       const budget = budgetAt(cluster, 'm');
-      assert.deepEqual([inGib(partOf(budget, 'block-cache')), inGib(budget.limitBytes), budget.status], wanted);
+      assert.deepEqual(
+        [inGib(partOf(budget, 'block-cache')), inGib(budget.limitBytes), budget.status],
+        wanted,
+      );
       const idle = idleMemoryBudgets(cluster.demand.subject.cluster).find(({ scope }) => scope === 'm');
       assert.equal(idle?.status, budget.status, 'without a workload');
     });
@@ -76,18 +84,22 @@ spec:
   version: v8.5.0
   pd: { replicas: 1 }
   tikv: { replicas: 1, ${resources} }`;
-  const rows: readonly (readonly [pod: string, plan: string, total: number | null, cache: number, string])[] = [
-    ['limits: { memory: 20Gi }', '', 20, 9, 'ok'],
-    ['limits: { memory: 1Gi }', '', 1, 0.5, 'failed'],
-    ['limits: { memory: 20Gi }', 'hardware: { tikv: { memory: 100 GiB } }', 20, 9, 'ok'],
-    // TiKV does not see a request.
-    ['requests: { memory: 20Gi }', '', null, 0, 'unknown'],
-    ['requests: { memory: 20Gi }', 'hardware: { tikv: { memory: 100 GiB } }', 100, 45, 'ok'],
-  ];
+  const rows: readonly (readonly [pod: string, plan: string, total: number | null, cache: number, string])[] =
+    [
+      ['limits: { memory: 20Gi }', '', 20, 9, 'ok'],
+      ['limits: { memory: 1Gi }', '', 1, 0.5, 'failed'],
+      ['limits: { memory: 20Gi }', 'hardware: { tikv: { memory: 100 GiB } }', 20, 9, 'ok'],
+      // TiKV does not see a request.
+      ['requests: { memory: 20Gi }', '', null, 0, 'unknown'],
+      ['requests: { memory: 20Gi }', 'hardware: { tikv: { memory: 100 GiB } }', 100, 45, 'ok'],
+    ];
   for (const [pod, plan, ...wanted] of rows) {
     it(`is ${wanted[2]} with ${pod} ${plan}`, () => {
       const budget = budgetAt(described(v1(pod), plan || 'workload: { data: 1 GB }'), 'db-tikv-0');
-      assert.deepEqual([inGib(budget.totalBytes), inGib(partOf(budget, 'block-cache')), budget.status], wanted);
+      assert.deepEqual(
+        [inGib(budget.totalBytes), inGib(partOf(budget, 'block-cache')), budget.status],
+        wanted,
+      );
       assert.equal(budget.isComplete, budget.totalBytes !== null);
     });
   }
@@ -130,7 +142,9 @@ describe('the memory budgets of a random cluster', () => {
     .map(({ servers, memory, cache, data, connections }) => ({
       text: [
         `server_configs: { tikv: { storage.block-cache.capacity: ${cache}GB } }`,
-        ...Object.entries(servers).map(([role, own]) => `${role}_servers: [${own.map((host) => `{ host: ${host} }`)}]`),
+        ...Object.entries(servers).map(
+          ([role, own]) => `${role}_servers: [${own.map((host) => `{ host: ${host} }`)}]`,
+        ),
       ].join('\n'),
       plan: `workload: { data: ${data} TB, growth: 50 %/year, connections: ${connections} }
 hardware: { default: { memory: ${memory} GiB, disk: 2 TB } }

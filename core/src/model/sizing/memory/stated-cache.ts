@@ -12,7 +12,10 @@ const familyKeys = ['defaultcf', 'writecf', 'lockcf'].map((family) => `rocksdb.$
  * have a size each, as old files do, their sum is the cache. Since v7.3 it even replaces the capacity.
  * Source: TiKV, src/config/mod.rs, compatible_adjust.
  */
-export function statedCache({ stated, version }: InstanceSettings): { bytes: number; key: string } | undefined {
+export function statedCache({
+  stated,
+  version,
+}: InstanceSettings): { bytes: number; key: string } | undefined {
   const bytesAt = (key: string) => amountIn(stated(key)) ?? 0;
   const capacity = bytesAt(capacityKey);
   if (familyKeys.every(bytesAt) && (capacity === 0 || atLeast(version, 'v7.3.0'))) {
