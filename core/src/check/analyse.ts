@@ -8,6 +8,7 @@ import { absolute } from '../base/text/tree/place';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf, holdsClusters } from '../input/cluster/described-in';
 import { catalogue } from '../rules/catalogue';
+import type { Trial } from '../rules/context';
 import { runRulesOn } from '../rules/run';
 import { offlineNow } from '../rules/state/offline-now';
 import type { InputFile } from '../workspace/files';
@@ -25,6 +26,7 @@ import { crossClusterFindings } from './cross-cluster';
 import { scenarioFindings } from './scenarios';
 import { settingsFindings } from './settings-findings';
 import { restsOnTemplate } from './templates';
+import { trialOf } from './trial';
 
 export interface AnalysisOptions extends VersionOptions {
   readonly language: Language;
@@ -66,8 +68,11 @@ export function analyse(files: readonly InputFile[], options: AnalysisOptions): 
     if (!options.withoutRules && !file.companion) all.push(...scenarioFindings(file, workspace));
     if (file.encoding !== undefined) all.push(encodingFinding(file.parsed, file.encoding));
   }
+  // A fix that held the last analysis would keep all earlier ones alive.
+  const { previous: _, ...versions } = options;
   for (const cluster of options.withoutRules ? [] : workspace.clusters) {
-    all.push(...watch.time(cluster.path, () => clusterFindings(cluster, workspace)));
+    const tryEdits = trialOf(cluster, workspace, files, versions);
+    all.push(...watch.time(cluster.path, () => clusterFindings(cluster, workspace, tryEdits)));
   }
   all.push(...crossClusterFindings(workspace.clusters));
   const lines = new Map(workspace.files.map((file) => [file.path, linesOf(file, options.previous)]));
@@ -91,8 +96,8 @@ export function withFindingsOf(paths: ReadonlySet<string>, analysis: Analysis): 
 }
 
 /** A scale-out file answers for itself alone: what is wrong with its base is told at the base. */
-function clusterFindings(cluster: Cluster, { clusters, plans }: Workspace): Finding[] {
-  const found = runRulesOn(cluster, { clusters, plan: plans.get(cluster) });
+function clusterFindings(cluster: Cluster, { clusters, plans }: Workspace, tryEdits: Trial): Finding[] {
+  const found = runRulesOn(cluster, { clusters, plan: plans.get(cluster), tryEdits });
   const findings =
     cluster.running === undefined ? found : found.map((finding) => withFixesOf(finding, cluster));
   if (cluster.kind !== 'tiup-scale-out') return findings;
@@ -109,9 +114,9 @@ function withFixesOf(finding: Finding, { path, replication, running }: Cluster):
   );
   const dumps = running?.state.place.block.path.replace(/[^/]*$/, '') ?? path;
   const fixes = finding.fixes.filter(
-    ({ edits }) =>
+    (fix) =>
       (!isOverruled || finding.code.startsWith('state/')) &&
-      edits.every(({ at }) => !at.block.path.startsWith(dumps)),
+      (fix.isDeferred || fix.edits.every(({ at }) => !at.block.path.startsWith(dumps))),
   );
   return fixes.length === finding.fixes.length ? finding : { ...finding, fixes };
 }

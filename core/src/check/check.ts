@@ -54,11 +54,13 @@ function toFindingResult(finding: Finding, analysis: Analysis): FindingResult {
       range: rangeOf(related.at, analysis),
       message: format(related.message),
     })),
-    fixes: finding.fixes.map(({ title, safe, edits }) => ({
-      title: format(title),
-      safe,
-      edits: edits.map((edit) => editResult(edit, analysis)),
-    })),
+    fixes: finding.fixes
+      .filter(({ edits }) => edits.length > 0)
+      .map(({ title, safe, edits }) => ({
+        title: format(title),
+        safe,
+        edits: edits.map((edit) => editResult(edit, analysis)),
+      })),
     fingerprint: fingerprint(finding),
     ...(upstreamPath === undefined ? {} : { upstreamPath }),
     ...(topic === undefined ? {} : { topic }),

@@ -37,6 +37,9 @@ export function baselineOf(result: CheckResult, within: BaselinePath): Baseline 
 const stableCodes =
   /^(?:tiup\/(?!cross-cluster)|json\/|yaml\/duplicate-key$|labels\/value-pattern$)|\/unknown-(?:key|field)$/;
 
+/** Codes whose findings have changed both their line and their message since a release. */
+const movedCodes = new Set(['resources/block-caches', 'resources/memory-on-machine']);
+
 interface Matcher {
   readonly key: (entry: BaselineEntry) => string;
   readonly applies: (entry: BaselineEntry) => boolean;
@@ -50,7 +53,7 @@ const matchers: readonly Matcher[] = [
   // Once its message has changed, an entry without an anchor tells only the file and the code.
   {
     key: ({ path, code }) => `${path}\n${code}`,
-    applies: ({ anchor, code }) => anchor === undefined && !stableCodes.test(code),
+    applies: ({ anchor, code }) => (anchor === undefined && !stableCodes.test(code)) || movedCodes.has(code),
   },
 ];
 

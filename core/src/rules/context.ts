@@ -1,12 +1,17 @@
 import { append } from '../base/collections/maps';
 import { once } from '../base/collections/remembered';
+import type { Edit } from '../base/findings/finding';
 import type { Cluster, Instance } from '../input/cluster/cluster';
 import { type Standing, standingOf } from '../input/cluster/location';
 import type { Plan } from '../input/formats/plan/plan';
 import type { EffectiveTopology } from '../input/formats/tiup/effective';
 import { topologyOf } from '../input/formats/tiup/of-cluster';
+import type { Description } from '../model/description/describe';
 import { type Located, type Locations, locate, locationsOf } from './locations';
 import { type RuleStore, ruleStoresOf } from './placement-stores';
+
+/** The cluster as it would run after these edits. Nothing where they bring a new error. Too slow for a keystroke. */
+export type Trial = (edits: readonly Edit[]) => Description | undefined;
 
 /** Indexes over a cluster that many rules share, each made at most once for a run. */
 export interface RuleContext {
@@ -27,9 +32,16 @@ export interface RuleContext {
   readonly clusters: readonly Cluster[];
   /** The plan beside the cluster's file. */
   readonly plan: Plan | undefined;
+  /** Absent where the files are not at hand. */
+  readonly tryEdits: Trial | undefined;
 }
 
-export function ruleContext(cluster: Cluster, clusters: readonly Cluster[], plan?: Plan): RuleContext {
+export function ruleContext(
+  cluster: Cluster,
+  clusters: readonly Cluster[],
+  plan?: Plan,
+  tryEdits?: Trial,
+): RuleContext {
   const byRole = new Map<Instance['role'], Instance[]>();
   const byHost = new Map<string, Instance[]>();
   for (const instance of cluster.instances) {
@@ -51,5 +63,6 @@ export function ruleContext(cluster: Cluster, clusters: readonly Cluster[], plan
     topology: once(() => topologyOf(cluster)),
     clusters,
     plan,
+    tryEdits,
   };
 }

@@ -6,7 +6,7 @@ import { exceededLimits } from '../input/formats/count-limits';
 import type { Plan } from '../input/formats/plan/plan';
 import { standingsOf } from '../model/description/facts';
 import { catalogue } from './catalogue';
-import { type RuleContext, ruleContext } from './context';
+import { type RuleContext, ruleContext, type Trial } from './context';
 import { beyondLimit } from './replicas/beyond-limit';
 import type { Rule, Violation } from './rule';
 
@@ -20,16 +20,17 @@ export interface Surroundings {
   /** All clusters of the run. */
   readonly clusters: readonly Cluster[];
   readonly plan?: Plan | undefined;
+  readonly tryEdits?: Trial;
 }
 
 /** Runs every rule over one cluster. A rule that throws is left out and reported as a finding. */
 export function runRulesOn(
   cluster: Cluster,
-  { clusters, plan }: Surroundings,
+  { clusters, plan, tryEdits }: Surroundings,
   rules: readonly Rule[] = catalogue,
 ): Finding[] {
   const findings: Finding[] = [];
-  const context = ruleContext(cluster, clusters, plan);
+  const context = ruleContext(cluster, clusters, plan, tryEdits);
   const isTooLarge = exceededLimits(cluster).length > 0;
   const standings = standingsOf(cluster);
   for (const rule of rules) {

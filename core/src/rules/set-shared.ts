@@ -3,7 +3,7 @@ import type { Edit } from '../base/findings/finding';
 import { lineBreakOf, localOffset, setPath } from '../base/text/edit/edit';
 import { type EditValue, pairLines } from '../base/text/edit/render';
 import type { MapNode, Pair } from '../base/text/tree/node';
-import { find } from '../base/text/tree/walk';
+import { asMap, find } from '../base/text/tree/walk';
 import { lineStart } from '../base/text/yaml/lexical';
 
 const section = 'server_configs';
@@ -15,10 +15,35 @@ export function setShared(
   path: readonly string[],
   value: EditValue,
 ): readonly Edit[] {
+  if (find(root, section) !== undefined) return setPath(root, [section, component, ...path], value);
+  return addSection(
+    root,
+    [component, ...path].reduceRight<EditValue>((inner, key) => ({ [key]: inner }), value),
+  );
+}
+
+/** Sets keys of several components at once. */
+export function setAllShared(
+  root: MapNode,
+  byComponent: Readonly<Record<string, Readonly<Record<string, EditValue>>>>,
+): readonly Edit[] {
+  const all = Object.entries(byComponent);
+  const shared = asMap(find(root, section)?.value);
+  if (all.length === 0) return [];
+  if (shared === undefined || shared.pairs.length === 0) return addSection(root, byComponent);
+  // A new component goes behind the keys that the last one gets.
+  all.sort(([a], [b]) => Number(!find(shared, a)) - Number(!find(shared, b)));
+  return all.flatMap(([component, values]) =>
+    asMap(find(shared, component)?.value) === undefined
+      ? setPath(shared, [component], values)
+      : Object.entries(values).flatMap(([key, value]) => setPath(shared, [component, key], value)),
+  );
+}
+
+function addSection(root: MapNode, nested: EditValue): readonly Edit[] {
   const place = find(root, section) === undefined && !root.flow ? aboveServers(root) : undefined;
-  if (place === undefined) return setPath(root, [section, component, ...path], value);
+  if (place === undefined) return setPath(root, [section], nested);
   const { at, blank } = place;
-  const nested = [component, ...path].reduceRight<EditValue>((inner, key) => ({ [key]: inner }), value);
   const lineBreak = lineBreakOf(at.block.text);
   const lines = pairLines(section, nested, 0, lineBreak) + lineBreak;
   return [{ at, newText: lines + (blank ? lineBreak : '') }];

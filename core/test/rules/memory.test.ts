@@ -92,7 +92,7 @@ describe('the default block cache of the partitioned engine is 30 %', () => {
     const large = [engine, cache('30GiB')];
     const rows = [
       ['resources/cache-beyond-limit', tiup('v8.5.0', large, limited), /6 GiB \(30 %\)/],
-      ['resources/block-caches', tiup('v8.5.0', large), /at most 12 GiB each/],
+      ['resources/block-caches', tiup('v8.5.0', large), /at most 12 GiB\./],
       ['k8s/block-cache', manifest('limits: { memory: 40Gi }', ...large), /12 GiB \(30 %\)/],
       ['k8s/no-memory-limit', manifest('', engine), /30 % of its Node/],
     ] as const;

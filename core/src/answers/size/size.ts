@@ -22,7 +22,7 @@ import { bottleneckOf } from './bottleneck';
 import { usualHorizon } from './count-nodes';
 import { countedSheet } from './counted-sheet';
 import { limitCurve } from './curve/limit-curve';
-import { cacheFigures, overcommits } from './figures/cache';
+import { cacheFigures } from './figures/cache';
 import { capacityFigures, presentFigures, usableFigure } from './figures/capacity';
 import { type FigureContext, figure, figureContextOf } from './figures/figure';
 import { memoryFigures } from './figures/memory';
@@ -80,7 +80,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
   ];
   const figures = [...own, ...figuresOf(context, second.sheet, `@${other}`)];
   const assumptions = [
-    ...sizeAssumptions(described, horizon, language, sheet),
+    ...sizeAssumptions(described, horizon, sheet),
     ...(capped === undefined ? [] : [capped]),
   ];
   const growth = growthOf(described);
@@ -136,15 +136,10 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
 export function sizeAssumptions(
   described: Description,
   horizon: number,
-  language: Language,
   sheet = countedSheet(described, described.demand, horizon).sheet,
 ): Message[] {
   const { subject, assumptions } = described.demand;
-  return [
-    ...assumptionsOf(described, subject.plan?.profile?.value ?? 'physical', sheet),
-    ...assumptions,
-    ...overcommits(figureContextOf(described, language), machineCaches(subject.cluster)),
-  ];
+  return [...assumptionsOf(described, subject.plan?.profile?.value ?? 'physical', sheet), ...assumptions];
 }
 
 /** The headline of `size` for these orders, with the objectives of these `names`. It reads no range and derives no figure. */

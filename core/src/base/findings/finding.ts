@@ -16,7 +16,7 @@ export interface Fix {
   /** Cannot change what the cluster does, or only in the way that the finding asks for: fix-all takes it. */
   readonly safe: boolean;
   readonly edits: readonly Edit[];
-  /** The edits are made when they are first read, so diagnostics do not carry them. */
+  /** The edits are made when they are first read, so diagnostics do not carry them. Without any, it is not offered. */
   readonly isDeferred?: true;
   /** Where an editor offers it besides the finding, also in another file. */
   readonly alsoAt?: readonly Place[];

@@ -210,7 +210,7 @@ function* answer({ wish, search }: Task): Steps<Designed> {
       ...findings.filter(isIdle).map((finding) => finding.message),
     ].map(text),
     assumptions: [
-      ...new Set(sizeAssumptions(cluster, horizon, language).map(text)),
+      ...new Set(sizeAssumptions(cluster, horizon).map(text)),
       text(message(regretAssumption, { count: futureCount, weight: missingWeight })),
       ...new Set(
         findings.filter((one) => !isIdle(one) && !isAboutLoad(one)).map((finding) => text(finding.message)),

@@ -123,13 +123,6 @@ three TiDB of 16 cores and 32 GB, three TiKV of 16 cores and 64 GB and three PD 
     en: 'The size of Regions is assumed to be {size}, the default of {version}.',
     'zh-cn': 'Region 大小取 {version} 的默认值 {size}。',
   },
-  overcommit: {
-    en: 'The block caches on {machine} may take {cache} of {memory} of memory: {count} TiKV each take \
-their share of the whole machine. Set storage.block-cache.capacity.',
-    'zh-cn':
-      '{machine} 上的 block cache 最多可占 {cache}，而内存为 {memory}：{count} 个 TiKV 各自按整机内存取比例。请设置 \
-storage.block-cache.capacity。',
-  },
   beyond: {
     en: 'No published cluster has {count} Regions, so the figures are extrapolated. Use larger Regions, fewer small tables, or several clusters.',
     'zh-cn':

@@ -60,7 +60,8 @@ const large = /(?:capacity|reserve-space|write-buffer-size|raft-entry-max-size|b
 function fewBytes({ entry, key }: Setting, config: ConfigMap): Violation | undefined {
   const { value } = entry;
   if (config.component !== 'tikv' || key.type !== 'size' || value?.kind !== 'scalar') return undefined;
-  if (!/^[1-9]\d{0,3}$/.test(value.text) || !large.test(entry.key)) return undefined;
+  const few = entry.key.endsWith('block-cache.capacity') ? /^[1-9]\d{0,5}$/ : /^[1-9]\d{0,3}$/;
+  if (!few.test(value.text) || !large.test(entry.key)) return undefined;
   const units = /capacity$|space$/.test(entry.key) ? ['GiB', 'MiB'] : ['MiB'];
   return {
     at: value,

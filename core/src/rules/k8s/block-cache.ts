@@ -1,15 +1,6 @@
-import { asScalar } from '../../base/text/tree/walk';
-import { parseKubernetesQuantity, parseReadableSize } from '../../base/units/bytes';
-import { printBytes } from '../../base/units/print';
-import { findPath } from '../../input/formats/keys';
-import { related } from '../messages';
+import { cachesInLimits } from '../resources/memory/caches-in-limits';
 import type { Rule } from '../rule';
-import { usualCacheShare } from '../usual-cache';
 import { tidbCluster } from './example';
-import { memoryLimit, podSetsOf } from './pod-sets';
-
-/** More of the memory than this leaves too little for memtables, Raft entries and the coprocessor. */
-const shareMax = 0.6;
 
 const cache = (capacity: string) =>
   tidbCluster({ tikv: 'limits:\n  memory: 32Gi' }).replace(
@@ -36,30 +27,11 @@ the limit it is a warning. By default TiKV uses 45 % of the Pod’s limit, or 30
   liveCheck: 'kubectl get pod -l app.kubernetes.io/component=tikv -o jsonpath="{..lastState}"',
   example: { bad: cache('32GiB'), good: cache('14GiB') },
   onFragments: true,
-  check: function* (cluster) {
-    for (const set of podSetsOf(cluster, 'tikv')) {
-      const limit = memoryLimit(set);
-      const at = asScalar(findPath(set.config, 'storage.block-cache.capacity')?.value);
-      const bytes = at === undefined || at.template ? undefined : parseReadableSize(at.text);
-      const limitBytes = limit === undefined ? undefined : parseKubernetesQuantity(limit.text);
-      if (at === undefined || limit === undefined || bytes === undefined || limitBytes === undefined)
-        continue;
-      const share = bytes / limitBytes;
-      if (limitBytes <= 0 || share <= shareMax) continue;
-      const usual = usualCacheShare(cluster, set);
-      yield {
-        at,
-        ...(share < 1 ? { severity: 'warning' as const } : {}),
-        template: share < 1 ? messages.much : messages.all,
-        args: {
-          cache: at.text,
-          limit: limit.text,
-          share: Math.round(share * 100),
-          wanted: printBytes(Math.round(limitBytes * usual), 'binary'),
-          usual: Math.round(usual * 100),
-        },
-        related: [related(limit, { en: 'The limit.', 'zh-cn': '内存上限。' })],
-      };
+  check: function* (cluster, context) {
+    if (cluster.kubernetes === undefined) return;
+    for (const { share, violation } of cachesInLimits(cluster, context)) {
+      const template = share < 1 ? messages.much : messages.all;
+      yield { ...violation, template };
     }
   },
 };

@@ -8,7 +8,7 @@ import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
 
 /** Less than any of the servers needs to start. */
-const memoryLeast = 64 * 2 ** 20;
+export const memoryLeast = 64 * 2 ** 20;
 /** More than any machine has. */
 const coresMost = 1000;
 

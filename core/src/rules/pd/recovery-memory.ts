@@ -24,7 +24,7 @@ it.',
   example: {
     bad: storesIn(40, '  tikv:\n    coprocessor.region-split-size: 96MiB\n'),
     good: storesIn(40),
-    beside: planned('30 TB', '4 TB }\n  pd: { memory: 4 GiB'),
+    beside: planned('30 TB', '4 TB, memory: 64 GiB }\n  pd: { memory: 4 GiB'),
   },
   check: function* (cluster, context) {
     const members = context.ofRole('pd');

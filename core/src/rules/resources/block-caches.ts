@@ -1,12 +1,11 @@
-import { cacheShareMax } from '../../answers/size/figures/cache';
-import { sum } from '../../base/collections/sum';
-import { message, type Template } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
-import { type MachineCaches, machineCaches } from '../../model/sizing/memory/block-cache';
-import { cacheBytes } from '../../model/sizing/memory/cache-bytes';
 import { exampleTopology, twoPerMachine, withLabels } from '../example';
 import { relatedAll } from '../messages';
 import type { Rule } from '../rule';
+import { usualCacheShare } from '../usual-cache';
+import { shareOut } from './memory/share-out';
+import { memoryShortages } from './memory/shortages';
+import { whereOf } from './memory/where';
 
 const topology = (cache: string) =>
   exampleTopology({
@@ -15,9 +14,19 @@ const topology = (cache: string) =>
     tikv: twoPerMachine((n) => [withLabels(`host: h${n}`)]),
   });
 
-const withOthers: Template = {
-  en: '{machine} ({others} of other clusters)',
-  'zh-cn': '{machine}（含其他集群的 {others} 个）',
+const messages = {
+  one: {
+    en: 'The block cache is {share} % of the memory ({cache} of {memory}) on {where}. Set `storage.block-cache.capacity` to at most {each}.',
+    'zh-cn':
+      '{where}：block cache 占内存的 {share}%（{cache}，内存 {memory}）。请将 `storage.block-cache.capacity` 设为不超过 {each}。',
+  },
+  several: {
+    en: 'The block caches of {count} TiKV are {share} % of the memory ({cache} of {memory}) on {where}. Set \
+`storage.block-cache.capacity` to at most {each} each.',
+    'zh-cn':
+      '{where}：{count} 个 TiKV 的 block cache 合计占内存的 {share}%（{cache}，内存 {memory}）。请将 `storage.block-cache.capacity` \
+各设为不超过 {each}。',
+  },
 };
 
 export const blockCaches: Rule = {
@@ -28,11 +37,11 @@ export const blockCaches: Rule = {
     en: 'Every TiKV takes 45 % of the memory that it sees for its block cache and knows nothing of its neighbours. \
 Together they must leave room for memtables, Raft, the page cache and the other processes: 45 % of the machine \
 divided by the number of TiKV each. Beyond that the kernel kills one of them under load, and all of a machine soon \
-after.\n\nAbove 60 % of the machine it is a warning, above all of it an error. The memory comes from the plan. With `partitioned-raft-kv` the default is 30 %.',
+after.\n\nIt is reported where the memory budget of the machine does not hold and the caches take more than 60 %: as a warning, and above 100 % as an error. The memory comes from the plan. With `partitioned-raft-kv` the default is 30 %.',
     'zh-cn':
       '每个 TiKV 默认将所见内存的 45% 用作 block cache，并不知道同机的其他实例。所有实例合计必须为 memtable、Raft、page cache 和\
-其他进程留出空间：各取“整机内存的 45% ÷ TiKV 数量”。否则高负载时会被内核 OOM kill，同机的实例往往接连被杀。\n\n超过\
-整机内存的 60% 为警告，超过整机内存为错误。内存大小取自 plan。`partitioned-raft-kv` 的默认值为 30%。',
+其他进程留出空间：各取“整机内存的 45% ÷ TiKV 数量”。否则高负载时会被内核 OOM kill，同机的实例往往接连被杀。\n\n机器的内存预算不足且 block cache 超过\
+整机内存的 60% 时为警告，超过整机内存为错误。内存大小取自 plan。`partitioned-raft-kv` 的默认值为 30%。',
   },
   sources: [
     'https://docs.pingcap.com/tidb/stable/hybrid-deployment-topology',
@@ -45,61 +54,31 @@ after.\n\nAbove 60 % of the machine it is a warning, above all of it an error. T
     good: topology('28GiB'),
     beside: { 'topology.plan.yaml': 'hardware:\n  tikv: { memory: 128 GiB }\n' },
   },
-  check: function* (cluster, { plan }) {
-    // Only a plan tells the memory of whole machines.
-    if (plan === undefined) return;
-    const all = machineCaches(cluster).flatMap((machine) => {
-      const own = allBytes(machine);
-      const bytes = own && own + (cluster.tenants?.get(machine.machine)?.cacheBytes ?? 0);
-      const { memoryBytes } = machine;
-      const share = bytes === undefined || memoryBytes === undefined ? 0 : bytes / memoryBytes;
-      return share > cacheShareMax
-        ? [{ ...machine, bytes: bytes ?? 0, memory: memoryBytes ?? 0, share }]
-        : [];
-    });
-    const worst = all.reduce<(typeof all)[number] | undefined>(
-      (most, one) => (most === undefined || one.share > most.share ? one : most),
-      undefined,
-    );
-    const first = worst?.caches[0];
-    if (worst === undefined || first === undefined) return;
-    const { caches, bytes, memory, share } = worst;
-    const others = cluster.tenants?.get(worst.machine)?.stores ?? 0;
-    yield {
-      at: first.instance.head,
-      ...(share > 1 ? {} : { severity: 'warning' as const }),
-      template: {
-        en: '{count} TiKV on {machine} take {cache} of block cache, {share} % of its {memory} (machines like it: \
-{machines}). Set `storage.block-cache.capacity` to at most {each} each.',
-        'zh-cn':
-          '{machine} 上的 {count} 个 TiKV 共占用 {cache} block cache，为其 {memory} 内存的 {share} %（同样的机器：{machines} 台）。\
-请将 `storage.block-cache.capacity` 各设为不超过 {each}。',
-      },
-      args: {
-        count: caches.length + others,
-        machine: others === 0 ? worst.machine : message(withOthers, { machine: worst.machine, others }),
-        cache: printBytes(bytes, 'binary'),
-        memory: printBytes(memory, 'binary'),
-        share: Math.round(share * 100),
-        machines: all.length,
-        each: printBytes(
-          (cacheBytes({ memoryBytes: memory, isPartitioned: first.isPartitioned === true }) ?? 0) /
-            (caches.length + others),
-          'binary',
+  check: function* (cluster, context) {
+    for (const shortages of memoryShortages(cluster, context.plan, 'caches')) {
+      const [{ budget, process, typed, bytes, ofBytes }] = shortages;
+      const stores = budget.instances.filter(({ role }) => role === 'tikv');
+      const count = stores.length + (budget.tenants?.stores ?? 0);
+      yield {
+        at: typed ?? process.instance.head,
+        ...(bytes > ofBytes ? {} : { severity: 'warning' as const }),
+        template: count === 1 ? messages.one : messages.several,
+        args: {
+          count,
+          where: whereOf(shortages),
+          cache: printBytes(bytes, 'binary'),
+          memory: printBytes(ofBytes, 'binary'),
+          share: Math.round((bytes / ofBytes) * 100),
+          each: printBytes((usualCacheShare(cluster, process.instance) * ofBytes) / count, 'binary'),
+        },
+        related: relatedAll(
+          stores.filter((store) => typed !== undefined || store !== process.instance),
+          ({ head }) => head,
+          { en: '{store}.', 'zh-cn': '{store}。' },
+          ({ id }) => ({ store: id }),
         ),
-      },
-      related: relatedAll(
-        caches.slice(1),
-        ({ instance }) => instance.head,
-        { en: '{store}.', 'zh-cn': '{store}。' },
-        ({ instance }) => ({ store: instance.id }),
-      ),
-    };
+        fixes: shareOut(cluster, context, shortages),
+      };
+    }
   },
 };
-
-/** Of all TiKV of a machine; nothing where one is not known. */
-function allBytes({ caches }: MachineCaches): number | undefined {
-  const each = caches.map(cacheBytes);
-  return each.every((bytes) => bytes !== undefined) ? sum(each) : undefined;
-}

@@ -1,20 +1,9 @@
 import { atLeast } from '../../base/facts/versions';
-import type { ScalarNode } from '../../base/text/tree/node';
-import { asMap, asScalar } from '../../base/text/tree/walk';
-import { parseReadableSize } from '../../base/units/bytes';
-import { printBytes } from '../../base/units/print';
-import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { sharedConfig } from '../../input/config/component-maps';
 import { judgedBy } from '../../input/config/maps';
-import { findPath } from '../../input/formats/keys';
-import { related } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
-import { usualCacheShare } from '../usual-cache';
 import { cachesWithin } from './example';
-
-/** More of the limit than this leaves too little for memtables, Raft entries and the coprocessor. */
-const shareMax = 0.6;
+import { cachesInLimits } from './memory/caches-in-limits';
 
 export const cacheBeyondLimit: Rule = {
   code: 'resources/cache-beyond-limit',
@@ -35,43 +24,15 @@ Raft 日志和请求需要其余内存，超出限制的进程会被终止。未
   liveCheck: 'systemctl show tikv-20160 -p MemoryMax -p MemoryLimit',
   example: { bad: cachesWithin('16G', '24GB'), good: cachesWithin('16G', '7GB') },
   onFragments: true,
-  check: function* (cluster, { tikv }) {
+  check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
-    const stated = new Set<ScalarNode>();
-    for (const store of tikv) {
-      const limit = store.resources.memoryBytes;
-      if (limit?.at === undefined || limit.origin === 'plan') continue;
-      const at = cacheOf(cluster, store);
-      const cache = at === undefined || at.template ? undefined : parseReadableSize(at.text);
-      if (at === undefined || stated.has(at)) continue;
-      if (cache === undefined || limit.value <= 0 || cache <= limit.value * shareMax) continue;
-      stated.add(at);
-      const usual = usualCacheShare(cluster, store);
-      const isAll = cache >= limit.value;
-      const isRefused = cache > limit.value && atLeast(judgedBy(cluster, 'tikv').version, 'v7.3.0');
-      yield {
-        at,
-        ...(isAll ? {} : { severity: 'warning' as const }),
-        template: isAll ? (isRefused ? messages.all : messages.killed) : messages.much,
-        args: {
-          cache: at.text,
-          limit: printBytes(limit.value, 'binary'),
-          share: Math.round((cache / limit.value) * 100),
-          wanted: printBytes(Math.round(limit.value * usual), 'binary'),
-          usual: Math.round(usual * 100),
-        },
-        related: [related(limit.at, { en: 'The memory limit.', 'zh-cn': '内存限制。' })],
-      };
+    const refuses = atLeast(judgedBy(cluster, 'tikv').version, 'v7.3.0');
+    for (const { share, violation } of cachesInLimits(cluster, context)) {
+      const template = share < 1 ? messages.much : share > 1 && refuses ? messages.all : messages.killed;
+      yield { ...violation, template };
     }
   },
 };
-
-/** The store's own setting, else the one that all share. */
-function cacheOf(cluster: Cluster, store: Instance): ScalarNode | undefined {
-  const maps = [asMap(store.config), sharedConfig(cluster, 'tikv')];
-  const [found] = maps.flatMap((map) => findPath(map, 'storage.block-cache.capacity') ?? []);
-  return asScalar(found?.value);
-}
 
 const messages = {
   all: {

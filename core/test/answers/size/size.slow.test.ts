@@ -194,7 +194,7 @@ ${[0, 1, 2, 3].map((n) => `  - { host: 10.0.1.1, port: ${20160 + n}, status_port
     assert.equal(value(result, 'memory.blockCache', '10.0.1.1:20160'), Math.round(57.6 * gib));
     assert.equal(value(result, 'memory.blockCache', 'machine=10.0.1.1'), Math.round(230.4 * gib));
     assert.equal(value(result, 'memory.blockCacheUse', 'machine=10.0.1.1'), 1.8);
-    assert.ok(result.assumptions.some((line) => /230 GiB of 128 GiB/.test(line)));
+    assert.equal(result.budgets.find(({ scope }) => scope === '10.0.1.1')?.status, 'failed');
     assert.equal(result.bottleneck?.figure, 'memory.machineUse');
     assert.equal(value(result, 'storage.capacity', '10.0.1.1:20161'), 2e12, 'a shared disk is divided');
     assert.equal(value(result, 'tikv.cores'), 32, 'and so are the cores');
@@ -204,7 +204,7 @@ ${[0, 1, 2, 3].map((n) => `  - { host: 10.0.1.1, port: ${20160 + n}, status_port
     const shared = 'server_configs: { tikv: { storage.block-cache.capacity: 14GiB } }\n';
     const result = sized(text + shared, plan);
     assert.equal(value(result, 'memory.blockCache', 'machine=10.0.1.1'), 56 * gib);
-    assert.ok(!result.assumptions.some((line) => /block caches/.test(line)));
+    assert.equal(result.budgets.find(({ scope }) => scope === '10.0.1.1')?.status, 'ok');
   });
 });
 

@@ -123,6 +123,7 @@ function quickFixes(
   const preferred = finding.fixes.findIndex((fix) => fix.safe);
   const reading = session.documents.read(document);
   return finding.fixes.flatMap((fix, position) => {
+    if (fix.edits.length === 0) return [];
     const needsFile = fix.edits.some(({ at }) => !reading.analysis.lines.has(at.block.path));
     const created = needsFile ? newPlanEdit(session, document, fix.edits) : undefined;
     if (needsFile && created === undefined) return [];

@@ -1,13 +1,12 @@
 /** What TiKV's block caches take of the memory. */
 
 import { cached } from '../../../base/collections/maps';
-import { type Message, message, type Template } from '../../../base/messages/message';
-import { printBytes } from '../../../base/units/print';
+import type { Template } from '../../../base/messages/message';
 import { exactly } from '../../../base/units/quantity';
 import type { Derivation } from '../../../engines/formula/derivation';
 import type { Sheet } from '../../../engines/formula/sheet';
 import type { Figure } from '../../../model/results/size-result';
-import { assumed, sources } from '../../../model/sizing/assumptions';
+import { sources } from '../../../model/sizing/assumptions';
 import type { BlockCache, MachineCaches } from '../../../model/sizing/memory/block-cache';
 import { idleNeeds } from '../../../model/sizing/memory/process-needs';
 import { computed, type FigureContext, figure } from './figure';
@@ -86,25 +85,4 @@ function machineFigures(
     [all, memory],
   );
   return [...figures, figure(context, 'memory.blockCacheUse', scope, use)];
-}
-
-/**
- * Block caches together take at most 60 % of a machine (`memory-usage-limit` is 0.75 of it, the cache 0.45).
- */
-export const cacheShareMax = 0.6;
-
-export function overcommits(context: FigureContext, machines: readonly MachineCaches[]): Message[] {
-  return machines.flatMap(({ machine, caches, memoryBytes }) => {
-    if (caches.length < 2 || memoryBytes === undefined) return [];
-    const sizes = caches.map((cache) => sheetOf(context, cache)?.value('block_cache')?.mid ?? 0);
-    const cache = sizes.reduce((sum, size) => sum + size, 0);
-    if (cache <= memoryBytes * cacheShareMax) return [];
-    const args = {
-      machine,
-      cache: printBytes(cache, 'binary'),
-      memory: printBytes(memoryBytes, 'binary'),
-      count: caches.length,
-    };
-    return [message(assumed.overcommit, args)];
-  });
 }

@@ -1,0 +1,53 @@
+/** Tries the edits of a fix on the files of a cluster. */
+
+import { applyEdits } from '../base/text/edit/edit';
+import type { Cluster } from '../input/cluster/cluster';
+import { describeCluster } from '../model/description/describe';
+import type { Trial } from '../rules/context';
+import { runRulesOn } from '../rules/run';
+import type { InputFile } from '../workspace/files';
+import { filesAbout } from '../workspace/files-about';
+import { openWorkspace, type VersionOptions, type Workspace } from '../workspace/workspace';
+
+/** `workspace` was opened from `files` with `versions`. Each trial reads the files of the cluster anew. */
+export function trialOf(
+  cluster: Cluster,
+  workspace: Workspace,
+  files: readonly InputFile[],
+  versions: VersionOptions,
+): Trial {
+  return (edits) => {
+    const own = new Set([...filesAbout(cluster, workspace), ...workspace.settings.keys()]);
+    // What other clusters take of the machines, and the base of a scale-out file, are in further files.
+    const needsAll = cluster.tenants !== undefined || cluster.kind === 'tiup-scale-out';
+    const changed = files
+      .filter(({ path }) => needsAll || own.has(path))
+      .map((file) => {
+        const here = edits.filter(({ at }) => at.block.path === file.path);
+        return { ...file, text: applyEdits(file.text, here) };
+      });
+    const opened = openWorkspace(changed, versions);
+    const after = opened.clusters.find(({ path, name }) => path === cluster.path && name === cluster.name);
+    if (after === undefined) return undefined;
+    const known = new Set(errorsOf(cluster, workspace, own));
+    const isSound = errorsOf(after, opened, own).every((code) => known.has(code));
+    return isSound ? describeCluster(after, opened.plans.get(after)) : undefined;
+  };
+}
+
+/** The codes of the errors in a cluster and in its files. */
+function errorsOf(
+  cluster: Cluster,
+  { files, clusters, plans }: Workspace,
+  paths: ReadonlySet<string>,
+): string[] {
+  const own = files.filter(({ path }) => paths.has(path));
+  const findings = [
+    ...own.flatMap(({ read }) => read.findings),
+    ...runRulesOn(cluster, { clusters, plan: plans.get(cluster) }),
+  ];
+  return [
+    ...own.flatMap(({ parsed }) => parsed.problems.map(({ code }) => code)),
+    ...findings.flatMap(({ code, severity }) => (severity === 'error' ? [code] : [])),
+  ];
+}

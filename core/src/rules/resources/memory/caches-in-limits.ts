@@ -1,0 +1,36 @@
+import { printBytes } from '../../../base/units/print';
+import type { Cluster } from '../../../input/cluster/cluster';
+import type { RuleContext } from '../../context';
+import { related } from '../../messages';
+import type { Violation } from '../../rule';
+import { usualCacheShare } from '../../usual-cache';
+import { cacheKey, typedSetting } from './settings';
+import { shareOut } from './share-out';
+import { memoryShortages } from './shortages';
+
+/** Each typed block cache that is too large for the limit of its process or Pod, with all of its violation but the words. */
+export function* cachesInLimits(cluster: Cluster, context: RuleContext) {
+  for (const shortages of memoryShortages(cluster, context.plan, 'cache-in-limit')) {
+    const [{ process, bytes, ofBytes }] = shortages;
+    const [at, limit] = [
+      typedSetting(cluster, process.instance, cacheKey),
+      process.instance.resources.memoryBytes,
+    ];
+    if (at === undefined || limit?.at === undefined) continue;
+    const [share, usual] = [bytes / ofBytes, usualCacheShare(cluster, process.instance)];
+    const violation: Omit<Violation, 'template'> = {
+      at,
+      ...(share < 1 ? { severity: 'warning' } : {}),
+      args: {
+        cache: at.text,
+        limit: printBytes(ofBytes, 'binary'),
+        share: Math.round(share * 100),
+        wanted: printBytes(Math.round(ofBytes * usual), 'binary'),
+        usual: Math.round(usual * 100),
+      },
+      related: [related(limit.at, { en: 'The memory limit.', 'zh-cn': '内存限制。' })],
+      fixes: shareOut(cluster, context, shortages),
+    };
+    yield { share, violation };
+  }
+}

@@ -1,0 +1,112 @@
+/** The quick fix that shares the memory of machines and Pods out among their processes. */
+
+import { usualHorizon } from '../../../answers/size/count-nodes';
+import { sum } from '../../../base/collections/sum';
+import { atLeast } from '../../../base/facts/versions';
+import type { Edit, Fix } from '../../../base/findings/finding';
+import type { Cluster } from '../../../input/cluster/cluster';
+import { judgedBy } from '../../../input/config/maps';
+import { memoryBudgetsOf } from '../../../model/budgets/memory/loaded';
+import type { BudgetedProcess, MemoryBudget } from '../../../model/budgets/memory/machines';
+import { levelOut } from '../../../model/capacity/level-out';
+import { describeCluster } from '../../../model/description/describe';
+import { defaultCacheShare, partitionedShare } from '../../../model/sizing/memory/cache-bytes';
+import { seenMemory } from '../../../model/sizing/memory/seen-memory';
+import type { RuleContext } from '../../context';
+import { deferredFix } from '../../messages';
+import { usualCacheShare } from '../../usual-cache';
+import { cacheBytesOf, cacheKey, limitKeys, typedSetting, usageLimitKey } from './settings';
+import type { MemoryShortage } from './shortages';
+import { type NewSize, processLimit, writeSizes } from './write-sizes';
+
+const titles = {
+  shared: { en: 'Share the memory out among the processes', 'zh-cn': '在各进程之间分配内存' },
+  alone: { en: 'Fit the settings to the memory', 'zh-cn': '按内存大小调整配置' },
+};
+
+/** What the processes of a machine get together. The first is the default of one alone; small machines need another. */
+const machineShares = [0.8, 0.9, 0.65, 0.5];
+
+/** What a process allows itself by default, of the memory that it sees. */
+const usualShares = { tikv: 0.75, others: 0.8 };
+
+/** With `partitioned-raft-kv`, TiKV's limit also follows its write buffers, which take this share of its memory. */
+const [buffersKey, buffersShare] = ['rocksdb.write-buffer-limit', 0.2];
+
+/** A smaller cache or limit makes the budget hold, but not the cluster work. */
+const leastBytes = 256 * 2 ** 20;
+
+/** Lowers caches and limits. It has no edits unless the changed files make these budgets `ok`, and no other worse. */
+export function shareOut(
+  cluster: Cluster,
+  { plan, tryEdits }: RuleContext,
+  shortages: readonly MemoryShortage[],
+): Fix[] {
+  if (tryEdits === undefined) return [];
+  const isShared = shortages.some(({ budget }) => budget.processes.length > 1);
+  const makeEdits = (): readonly Edit[] => {
+    const scopes = new Set(shortages.map(({ budget }) => budget.scope));
+    const before = memoryBudgetsOf(describeCluster(cluster, plan), usualHorizon);
+    const statuses = new Map(before.map(({ scope, status }) => [scope, status]));
+    // Of a machine whose memory is unknown, only the limits of its processes can be judged.
+    const holds = ({ scope, status, totalBytes, capped }: MemoryBudget) =>
+      status === 'ok' ||
+      (scopes.has(scope) ? totalBytes === null && !capped : status === statuses.get(scope));
+    for (const share of machineShares) {
+      const sizes = before.flatMap((budget) =>
+        scopes.has(budget.scope) ? sizesOn(cluster, budget, share) : [],
+      );
+      const edits = sizes.some(({ bytes }) => bytes < leastBytes) ? [] : writeSizes(cluster, sizes);
+      const after = edits.length === 0 ? undefined : tryEdits(edits);
+      if (after !== undefined && memoryBudgetsOf(after, usualHorizon).every(holds)) return edits;
+    }
+    return [];
+  };
+  return [deferredFix(isShared ? titles.shared : titles.alone, makeEdits)];
+}
+
+/** Processes with a limit get equal parts of what the others leave. One that asks for less keeps its settings. */
+function sizesOn(
+  cluster: Cluster,
+  { totalBytes, processes, tenants }: MemoryBudget,
+  share: number,
+): NewSize[] {
+  const limited = processes.filter(({ needs }) => needs.limitFormula !== undefined);
+  const others = sum(processes.map(({ needs }) => (needs.limitFormula === undefined ? needs.bytes : 0)));
+  const room = share * (totalBytes ?? Number.POSITIVE_INFINITY) - others - (tenants?.memoryLimitBytes ?? 0);
+  const takers = limited.map(({ instance, needs }) => {
+    const seen = seenMemory(instance)?.value ?? totalBytes ?? Number.POSITIVE_INFINITY;
+    const usual = Math.min(share, usualShares[instance.role === 'tikv' ? 'tikv' : 'others']) * seen;
+    return { count: 1, weight: 1, held: 0, least: 0, most: Math.min(needs.limitBytes ?? usual, usual) };
+  });
+  const parts = levelOut(takers, Math.max(0, Math.min(room, sum(takers.map(({ most }) => most)))));
+  return limited.flatMap((process, at) => sizesOf(cluster, process, parts[at] ?? 0));
+}
+
+/** The settings that keep a process within `bytes`. */
+function sizesOf(cluster: Cluster, process: BudgetedProcess, bytes: number): NewSize[] {
+  const { instance, needs } = process;
+  const lower = (key: string, to: number, from = needs.limitBytes ?? Number.POSITIVE_INFINITY) =>
+    to < from - 1 ? [{ instance, key, bytes: to }] : [];
+  if (instance.role === 'tikv') {
+    const cacheShare = usualCacheShare(cluster, instance);
+    const isPartitioned = cacheShare === partitionedShare;
+    const memory = bytes / usualShares.tikv;
+    const cache = Math.min(
+      defaultCacheShare() * memory,
+      cacheShare * (seenMemory(instance)?.value ?? memory),
+    );
+    return [
+      ...lower(cacheKey, cache, cacheBytesOf(process) || Number.POSITIVE_INFINITY),
+      ...(typedSetting(cluster, instance, usageLimitKey) ? lower(usageLimitKey, bytes) : []),
+      ...(isPartitioned
+        ? lower(buffersKey, buffersShare * memory, needs.sheet.value('tikv_memtables')?.mid)
+        : []),
+    ];
+  }
+  // Since v6.5, TiDB's own limit is set by SQL. A file can only change the memory that it sees.
+  if (instance.role === 'tidb' && atLeast(judgedBy(cluster, 'tidb').version, 'v6.5.0'))
+    return lower(processLimit, bytes).map((size) => ({ ...size, bytes: bytes / usualShares.others }));
+  const key = limitKeys[instance.role];
+  return key === undefined ? [] : lower(key, bytes);
+}

@@ -1,0 +1,20 @@
+import { type Message, message } from '../../../base/messages/message';
+import type { MemoryShortage } from './shortages';
+
+const messages = {
+  machines: { en: '{count} machines', 'zh-cn': '{count} 台机器' },
+  pods: { en: '{count} Pods', 'zh-cn': '{count} 个 Pod' },
+  worst: { en: '{scope} (the worst of {count})', 'zh-cn': '{scope}（{count} 处中最严重的一处）' },
+  tenants: { en: '{where}, counting other clusters', 'zh-cn': '{where}（含其他集群）' },
+};
+
+/** The machines or Pods for which the figures of the first shortage hold: `10.0.1.3`, `9 machines`. */
+export function whereOf(shortages: readonly [MemoryShortage, ...MemoryShortage[]]): Message | string {
+  const [{ budget, process, bytes, ofBytes }] = shortages;
+  const { scope, tenants } = budget;
+  const count = new Set(shortages.map((one) => one.budget)).size;
+  const all = process.instance.host === undefined ? messages.pods : messages.machines;
+  const areEqual = shortages.every((one) => one.bytes === bytes && one.ofBytes === ofBytes);
+  const where = count === 1 ? scope : message(areEqual ? all : messages.worst, { scope, count });
+  return tenants === undefined ? where : message(messages.tenants, { where });
+}
