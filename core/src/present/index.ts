@@ -17,6 +17,7 @@ export {
   budgetTitle,
   bytesOf,
   isSized,
+  leastOf,
   type NamedPart,
   namedParts,
   tightest,

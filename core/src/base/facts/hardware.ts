@@ -34,6 +34,9 @@ const physical: Readonly<Record<SizedRole, NodeShape>> = {
 /** The most for one store: 4 TB as the documentation writes it; what is sold as 4 TiB is still meant. */
 export const advisedStoreBytes = 4 * 1024 ** 4;
 
+/** The least disk for PD: what its data, the logs of its writes and its own logs may come to. */
+export const advisedPdBytes = 20 * gb;
+
 export const advisedShapes = { textbook, physical } as const;
 
 export const shapeSource: Readonly<Record<keyof typeof advisedShapes, Template>> = {

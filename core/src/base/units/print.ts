@@ -66,6 +66,13 @@ export function printBytes(bytes: number, family: ByteFamily = 'decimal'): strin
   return inSteps(bytes, byteSteps[family]);
 }
 
+/** Up to the three digits that `printBytes` shows in decimal units, so that a printed least size is enough. */
+export function roundedUp(bytes: number): number {
+  let digit = 1;
+  while (bytes > 1000 * digit) digit *= 10;
+  return Math.ceil(bytes / digit) * digit;
+}
+
 /** `30 s`, `11 h`, `14 days`; of milliseconds. */
 export function printDuration(ms: number): string {
   // Two days are still told in hours, since TiDB's own times (GC, repair) are.

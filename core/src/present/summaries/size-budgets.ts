@@ -3,7 +3,7 @@
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { formatIn, type Language, type Template } from '../../base/messages/message';
-import { printBytes, printInterval } from '../../base/units/print';
+import { printBytes, printInterval, roundedUp } from '../../base/units/print';
 import type { ByteFamily } from '../../base/units/unit';
 import type { Budget, BudgetComponent, BudgetPart } from '../../model/results/budget';
 import { statusMarks } from '../../model/results/outcome';
@@ -102,6 +102,11 @@ export function bytesOf(budget: Budget, bytes: number): string {
   return printBytes(bytes, familyOf(budget));
 }
 
+/** What a machine or disk of unknown size must have. A disk is rounded up, as in the headline. */
+export function leastOf(budget: Budget, bytes: number): string {
+  return bytesOf(budget, budget.resource === 'disk' ? roundedUp(bytes) : bytes);
+}
+
 function familyOf({ resource, totalBytes }: Budget): ByteFamily {
   const isBinary = totalBytes === null ? resource === 'memory' : totalBytes % 1e8 !== 0;
   return isBinary ? 'binary' : 'decimal';
@@ -131,7 +136,7 @@ function amountOf(budget: Budget, bytes: number, language: Language): string {
   const format = formatIn(language);
   const used = isSized(budget) ? bytesOf(budget, bytes) : '?';
   if (budget.resource === 's3' || (used === '?' && budget.totalBytes === null)) return used;
-  if (budget.totalBytes === null) return format(messages.needs, { bytes: used });
+  if (budget.totalBytes === null) return format(messages.needs, { bytes: leastOf(budget, bytes) });
   const total = bytesOf(budget, budget.totalBytes);
   const [number = used, unit] = used.split(' ');
   return format(messages.of, { used: total.endsWith(` ${unit}`) ? number : used, total });

@@ -73,8 +73,10 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   return summaryOf(result, options, {
     subject: [
       cluster,
-      // A tick names the months itself.
-      ...(months > 0 && outcome.status !== 'ok' ? [format(messages.horizon, { months })] : []),
+      // A tick names the months itself. Without a growth, nothing is known of them.
+      ...(months > 0 && result.forecast.length > 0 && outcome.status !== 'ok'
+        ? [format(messages.horizon, { months })]
+        : []),
       ...(profile === 'physical' ? [] : [format(messages.profile, { profile })]),
     ],
     table: needsTable(result, language),

@@ -1,9 +1,7 @@
+import { advisedPdBytes } from '../../base/facts/hardware';
 import { printBytes } from '../../base/units/print';
 import { exampleTopology } from '../example';
 import type { Rule } from '../rule';
-
-/** What PD’s data, the logs of its writes and its own logs may come to. */
-const leastBytes = 20e9;
 
 const plan = (disk: string) => `hardware:\n  pd: { disk: ${disk} }\n`;
 
@@ -32,7 +30,7 @@ GB are enough for all of it.',
   },
   check: function* (_, context) {
     const [small] = context.ofRole('pd').flatMap(({ id, resources: { diskBytes: disk } }) => {
-      return disk?.at !== undefined && disk.value < leastBytes
+      return disk?.at !== undefined && disk.value < advisedPdBytes
         ? [{ id, value: disk.value, at: disk.at }]
         : [];
     });

@@ -26,13 +26,13 @@ describe('the headline of size on disks', () => {
   const write = (host: string) => serverAt(host, 'config: { flash.disaggregated_mode: tiflash_write }');
   const onS3 = exampleTopology({ ...nine, tiflash: [write('10.0.7.1'), write('10.0.7.2'), compute] });
   const rows = [
-    ['data: 2 TB', '', 'unknown: Each store needs a disk of at least 780 GB'],
-    ['data: 2 TB, growth: 100 %/year', '', 'unknown: Each store needs a disk of at least 1.6 TB'],
-    ['data: 20 TB', '', 'unknown: Each store needs a disk of at least 7.7 TB, more than the advised 4 TB'],
+    ['data: 2 TB', '', 'unknown: Each store needs a disk of at least 774 GB'],
+    ['data: 2 TB, growth: 100 %/year', '', 'unknown: Each store needs a disk of at least 1.54 TB'],
+    ['data: 20 TB', '', 'unknown: Each store needs a disk of at least 7.61 TB, more than the advised 4 TB'],
     [
       'data: 2 TB',
       'hosts: { 10.0.1.1: { disk: 1 TB } }',
-      'unknown: 10.0.1.2:20160 needs a disk of at least 780 GB',
+      'unknown: 10.0.1.2:20160 needs a disk of at least 774 GB',
     ],
     ['data: 2 TB', disks('1 TB'), 'ok: The nodes are enough for today’s workload'],
     ['data: 2 TB, growth: 0', disks('1 TB'), 'ok: The nodes are enough for 12 months'],

@@ -8,6 +8,7 @@ import {
   budgetTitle,
   bytesOf,
   horizonOf,
+  leastOf,
   type NamedPart,
   namedParts,
 } from '#core/present';
@@ -69,7 +70,7 @@ export function budgetBar(
   const sentences = [
     ...(free < 0 ? [format(messages.missing, { bytes: bytesOf(budget, -free) })] : []),
     ...(totalBytes === null && resource !== 's3'
-      ? [format(messages.unknown, { bytes: bytesOf(budget, (later ?? budget).neededBytes.mid) })]
+      ? [format(messages.unknown, { bytes: leastOf(budget, (later ?? budget).neededBytes.mid) })]
       : []),
     ...(limitBytes === null ? [] : [format(messages.mayTake, { bytes: bytesOf(budget, limitBytes) })]),
     ...notes,

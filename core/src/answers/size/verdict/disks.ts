@@ -2,8 +2,7 @@
 
 import { advisedStoreBytes } from '../../../base/facts/hardware';
 import { type Message, message, type Template } from '../../../base/messages/message';
-import { printBytes } from '../../../base/units/print';
-import type { ByteFamily } from '../../../base/units/unit';
+import { printBytes, roundedUp } from '../../../base/units/print';
 import { type SpaceBudget, spaceBudgetsOf } from '../../../model/budgets/disk/space';
 import type { Description } from '../../../model/description/describe';
 import type { Component } from '../../../model/results/size-result';
@@ -40,7 +39,7 @@ const stores: readonly Component[] = ['tikv', 'tiflash', 'tiflash-write', 'tifla
 
 export interface DiskOrder {
   readonly component: Component;
-  /** Enough for each of its nodes whose disk is unknown. Rounded up to two digits. */
+  /** Enough for each of its nodes whose disk is unknown. Rounded up to three digits. */
   readonly bytes: number;
   /** The node that needs most. Undefined where all need the same. */
   readonly scope: string | undefined;
@@ -60,7 +59,7 @@ export function diskOrdersOf(cluster: Description, month: number): DiskOrder[] {
     return [
       {
         component,
-        bytes: roundedUp(most.leastBytes, familyOf(cluster)),
+        bytes: roundedUp(most.leastBytes),
         scope: isEach ? undefined : most.scope,
       },
     ];
@@ -70,7 +69,7 @@ export function diskOrdersOf(cluster: Description, month: number): DiskOrder[] {
 /** `Each store needs a disk of at least 2.2 TB`, for each of these orders. */
 export function diskOrderMessages(cluster: Description, month: number): Message[] {
   return diskOrdersOf(cluster, month).map(({ component, bytes, scope }) => {
-    const size = printBytes(bytes, familyOf(cluster));
+    const size = printBytes(bytes);
     if (scope !== undefined) return message(messages.one, { scope, size });
     if (component !== 'tikv') return message(messages.each, { name: componentNames[component], size });
     return message(bytes > advisedStoreBytes ? messages.huge : messages.store, { size });
@@ -111,28 +110,16 @@ function tooSmall(cluster: Description, horizon: number, ordered: readonly Compo
   const failing = fullIn(0).find(isOnS3);
   const { scope, totalBytes, leastBytes } =
     fullIn(horizon).find((one) => one.scope === failing?.scope) ?? first;
-  const family = familyOf(cluster);
+  const { subject } = cluster.demand;
+  const family = familiesOf(subject.cluster, subject.plan).data;
   const args = {
     scope,
     total: printBytes(totalBytes ?? 0, family),
-    size: printBytes(roundedUp(leastBytes, family), family),
+    size: printBytes(leastBytes, family),
   };
   return trouble(failing === undefined ? 'warning' : 'failed', message(messages.small, args));
 }
 
 function isOnS3({ components }: SpaceBudget): boolean {
   return components.every((component) => component === 'tiflash-write' || component === 'tiflash-compute');
-}
-
-function familyOf({ demand: { subject } }: Description): ByteFamily {
-  return familiesOf(subject.cluster, subject.plan).data;
-}
-
-/** To two digits of the unit in which it is printed. */
-function roundedUp(bytes: number, family: ByteFamily): number {
-  const base = family === 'binary' ? 1024 : 1000;
-  let step = 1;
-  while (bytes >= step * base) step *= base;
-  const digit = bytes >= 100 * step ? 10 * step : bytes >= 10 * step ? step : step / 10;
-  return Math.ceil(Math.ceil(bytes / digit) * digit);
 }

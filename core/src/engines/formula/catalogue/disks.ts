@@ -1,4 +1,5 @@
 /** The parts of the space budget of a disk, for every component. */
+import { advisedPdBytes } from '../../../base/facts/hardware';
 import { assumed, derived, type Formula, type Input } from '../formula';
 
 export const diskInputs: readonly Input[] = [
@@ -194,6 +195,17 @@ export const physicalDisks: readonly Formula[] = [
       'zh-cn': 'etcd 的日志和数据库、Region 信息及一周的热点记录。官方文档要求 20 GB。',
     },
     source: `${requirements}; the lower figures are an assumption of Regionwise`,
+  },
+  {
+    name: 'pd_reserve',
+    unit: 'B',
+    expression: `max(${advisedPdBytes} B - pd_files, 0 B)`,
+    title: { en: 'Room for PD’s files to grow', 'zh-cn': 'PD 文件的增长余量' },
+    explanation: {
+      en: 'Up to the smallest disk that the documentation advises.',
+      'zh-cn': '补足到官方文档建议的最小磁盘容量。',
+    },
+    source: requirements,
   },
   {
     name: 'changefeed_stop',

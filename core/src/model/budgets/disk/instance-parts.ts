@@ -42,7 +42,7 @@ export function partsReader(
   };
   const once = (key: string, make: () => DiskPart[]) => cached(known, key, make);
   return (instance) => {
-    const { id, role, tiflashMode } = instance;
+    const { id, role, tiflashMode, resources } = instance;
     if (tiflashMode === 'compute') {
       const bytes = tiflashSettings(instance).amount(cacheKey) ?? 0;
       return once(`cache ${bytes}`, () => [settingPart('cache', sheet, cacheKey, bytes)]);
@@ -62,7 +62,11 @@ export function partsReader(
           formulaPart('temporary', sheet, subject.workload.knowsData ? 'tidb_temporary' : 'tidb_logs'),
         );
       case 'pd':
-        return once(role, () => formulaPart('data', sheet, 'pd_files'));
+        // A disk that is still to be chosen should have the advised size. One that is there need only hold the files.
+        return once(`pd ${resources.diskBytes === undefined}`, () => [
+          ...formulaPart('data', sheet, 'pd_files'),
+          ...(resources.diskBytes === undefined ? formulaPart('reserve', sheet, 'pd_reserve') : []),
+        ]);
       case 'ticdc':
         return once(role, () =>
           grownPart('temporary', demand, month, 'changefeed_backlog', 'queries').filter(
