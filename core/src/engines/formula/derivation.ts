@@ -66,8 +66,10 @@ export function derivationLines(
     const given = node.source === '' ? render({ template: words.given, args: {} }, language) : node.source;
     const formula = node.children.length === 0 ? signs.remark(given) : ` = ${node.expression}`;
     lines.push('  '.repeat(depth) + node.title + signs.colon + value + formula);
-    if (stated.has(node.name) || depth >= depthLimit) return;
-    stated.add(node.name);
+    // Two processes on one machine have the same formulas, with values of their own.
+    const key = `${node.name} ${node.mid}`;
+    if (stated.has(key) || depth >= depthLimit) return;
+    stated.add(key);
     for (const child of node.children) report(child, depth + 1);
   };
   report(derivation, 0);

@@ -54,6 +54,8 @@ export interface Figure {
   readonly high: number;
   /** For people: `2.7 TB`, `11,940 (11,000–13,000)`. */
   readonly text: string;
+  /** `binary` where `text` and the derivation are in GiB. Absent for GB. */
+  readonly family?: 'binary';
   readonly derivation: Derivation;
 }
 

@@ -5,8 +5,8 @@ import type { Print } from './check-text';
 
 /** How figures are calculated, line by line. */
 export function derivationText(figures: readonly Figure[], { style, language }: Print): string {
-  const blocks = figures.map(({ name, scope, derivation }) => {
-    const lines = derivationLines(derivation, language).map((line) => `  ${sanitizeLine(line)}`);
+  const blocks = figures.map(({ name, scope, derivation, family }) => {
+    const lines = derivationLines(derivation, language, family).map((line) => `  ${sanitizeLine(line)}`);
     return [style.strong(`${name} · ${scope}`), ...lines].join('\n');
   });
   return `${blocks.join('\n\n')}\n`;

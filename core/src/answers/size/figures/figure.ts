@@ -33,6 +33,7 @@ export function figure(context: FigureContext, name: string, scope: string, deri
     mid: clean(derivation.mid),
     high: clean(derivation.high),
   };
+  const family = familyOf(context, name);
   return {
     name,
     scope,
@@ -41,7 +42,8 @@ export function figure(context: FigureContext, name: string, scope: string, deri
     unit,
     low: interval.low,
     high: interval.high,
-    text: printFigureInterval(interval, unit, familyOf(context, name)),
+    text: printFigureInterval(interval, unit, family),
+    ...(family === 'binary' && { family }),
     derivation,
   };
 }

@@ -47,8 +47,8 @@ export function memoryFigures(context: FigureContext, month: number): Figure[] {
   return [...needed, ...limits];
 }
 
-function scopeOf({ scope }: MemoryBudget): string {
-  return `machine=${scope}`;
+function scopeOf({ scope, instances }: MemoryBudget): string {
+  return instances[0]?.host === undefined ? scope : `machine=${scope}`;
 }
 
 function neededDerivation(context: FigureContext, budget: MemoryBudget): Derivation {
