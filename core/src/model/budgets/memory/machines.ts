@@ -1,6 +1,7 @@
 /** The memory budget of each machine and Pod, from the needs of its processes. */
 
 import { cached, groupBy } from '../../../base/collections/maps';
+import { remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
 import { exactly } from '../../../base/units/quantity';
 import type { Cluster, Instance, Tenants } from '../../../input/cluster/cluster';
@@ -32,9 +33,12 @@ export interface MemoryBudget extends OwnBudget {
   readonly capped: BudgetedProcess | undefined;
 }
 
+const byPlan = remembered((_: Cluster) => new Map<Plan | undefined, readonly MemoryBudget[]>());
+
 /** The budgets without any load: what the settings alone take. They need no description, so a rule can afford them. */
-export function idleMemoryBudgets(cluster: Cluster, plan?: Plan): MemoryBudget[] {
-  return machineBudgets(cluster, plan, (_, idle) => idle);
+export function idleMemoryBudgets(cluster: Cluster, plan?: Plan): readonly MemoryBudget[] {
+  const own = plan?.formulas.length ? plan : undefined;
+  return cached(byPlan(cluster), own, () => machineBudgets(cluster, own, (_, idle) => idle));
 }
 
 /** One budget for each machine or Pod, in the order of the file. `loaded` gives the needs of a process under its load. */
@@ -44,19 +48,49 @@ export function machineBudgets(
   loaded: (instance: Instance, idle: ProcessNeeds) => ProcessNeeds,
 ): MemoryBudget[] {
   const systems = new Map<string, SystemNeeds>();
-  const machines = groupBy(idleNeeds(cluster, plan), ([{ host, id }]) => host?.value.toLowerCase() ?? id);
+  const alone = new Map<ProcessNeeds, MemoryBudget>();
+  const idle = idleNeeds(cluster, plan);
+  const machines = groupBy(idle, (entry) => entry[0].host?.value.toLowerCase() ?? entry[0].id);
   return [...machines.values()].map((own) => {
-    const [[{ host, id }]] = own;
-    const storing = sum(own.map(([instance, idle]) => storingBytes(instance, idle)));
+    const { host, id } = own[0][0];
+    const scope = host?.value ?? id;
+    const tenants = host && cluster.tenants?.get(host.value);
+    const processes = own.map((entry) => ({
+      instance: entry[0],
+      needs: loaded(entry[0], entry[1]),
+      capBytes: capOf(entry[0]),
+    }));
+    const only = processes.length === 1 && tenants === undefined ? processes[0] : undefined;
+    const copy = only && copyFor(alone.get(only.needs), scope, only);
+    if (copy !== undefined) return copy;
+    const storing = sum(own.map(([instance, needs]) => storingBytes(instance, needs)));
     const isMachine = host !== undefined && totalOf(own.map(([instance]) => instance))?.isCap !== true;
     const system = cached(systems, `${storing} ${isMachine}`, () => systemNeeds(storing, isMachine, plan));
-    const processes = own.map(([instance, idle]) => ({
-      instance,
-      needs: loaded(instance, idle),
-      capBytes: capOf(instance),
-    }));
-    return budgetOf(host?.value ?? id, processes, system, host && cluster.tenants?.get(host.value));
+    const budget = budgetOf(scope, processes, system, tenants);
+    if (only !== undefined) alone.set(only.needs, budget);
+    return budget;
   });
+}
+
+/** The budget of an equal process that is alone too, if its machine is the same. A keystroke may ask for a thousand. */
+function copyFor(
+  model: MemoryBudget | undefined,
+  scope: string,
+  one: BudgetedProcess,
+): MemoryBudget | undefined {
+  const { instance } = one;
+  const machineOf = (other: Instance | undefined) => other?.resources.machineMemoryBytes?.value;
+  if (model === undefined || machineOf(model.instances[0]) !== machineOf(instance)) return undefined;
+  return {
+    ...model,
+    scope,
+    instances: [instance],
+    processes: [one],
+    parts: model.parts.map((part) =>
+      part.of ? { name: part.name, of: instance.id, bytes: part.bytes } : part,
+    ),
+    capped: model.capped && one,
+  };
 }
 
 function capOf(instance: Instance): number | undefined {
