@@ -43,6 +43,8 @@ export function shareHints(given: Cluster, plan: Plan | undefined, language: Lan
     const known = uses.flatMap(({ part, whole }) => (part && whole ? [{ part, whole }] : []));
     const setting = uses[0]?.setting;
     if (setting === undefined || known.length < uses.length) return [];
+    // A YAML anchor may give one value to a memory and a disk setting.
+    if (uses.some((use) => use.setting.resource !== setting.resource)) return [];
     const bytes = (value: number) => printBytes(value, families[setting.resource]);
     const whole = range(
       known.map((use) => use.whole),
@@ -82,9 +84,12 @@ function settingsInForce(cluster: Cluster): (instance: Instance) => SizedSetting
     const config = map && configs.get(map);
     return config === undefined ? [] : sizedSettings(config);
   };
+  const shared = new Map<string, readonly SizedSetting[]>();
   const merged = (section: string, own: YamlNode | undefined) => {
-    const settings = [...inMap(sharedConfig(cluster, section)), ...inMap(own)];
-    return [...new Map(settings.map((setting) => [setting.key, setting])).values()];
+    const settings = inMap(own);
+    const inherited = shared.get(section) ?? inMap(sharedConfig(cluster, section));
+    shared.set(section, inherited);
+    return [...inherited.filter(({ key }) => !settings.some((one) => one.key === key)), ...settings];
   };
   const global = limitIn(find(asMap(cluster.root), 'global')?.value);
   return ({ role, config, learnerConfig, node, host }) => {

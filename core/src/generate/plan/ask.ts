@@ -2,11 +2,11 @@
 
 import { type Language, message, type Template } from '../../base/messages/message';
 import type { Result } from '../../base/result';
-import { withPlanValue } from '../../input/formats/plan/edit';
+import { withPlanEntries } from '../../input/formats/plan/entries';
 import { firstPlanError } from '../../input/formats/plan/first-error';
 import { type Question, toQuestion } from '../new/question';
 import { hardwareQuestions } from './hardware';
-import { type Answers, type PlanEntry, type PlannedCluster, type PlanQuestion, unknown } from './question';
+import { type Answers, type PlannedCluster, type PlanQuestion, unknown } from './question';
 import { workloadQuestions } from './workload';
 import { zoneQuestions } from './zones';
 
@@ -74,17 +74,10 @@ function withAnswer(text: string, row: PlanQuestion, answer: string): Result<str
   const entries = row.entries(answer);
   if (!entries.ok) return entries;
   // The answer is checked alone: a mistake elsewhere in the plan is no reason to refuse it.
-  const alone = withEntries('', entries.result);
-  const problem = alone.ok ? firstPlanError(alone.result) : alone.problem;
-  return problem === undefined ? withEntries(text, entries.result) : { ok: false, problem };
-}
-
-function withEntries(text: string, entries: readonly PlanEntry[]): Result<string> {
-  let result = text;
-  for (const { path, yaml } of entries) {
-    const next = withPlanValue(result, path, yaml);
-    if (next === undefined) return { ok: false, problem: message(messages.blocked, { key: path.join('.') }) };
-    result = next;
-  }
-  return { ok: true, result };
+  const problem = firstPlanError(withPlanEntries('', entries.result) ?? '');
+  if (problem !== undefined) return { ok: false, problem };
+  const result = withPlanEntries(text, entries.result);
+  return result === undefined
+    ? { ok: false, problem: message(messages.blocked, { key: row.id }) }
+    : { ok: true, result };
 }

@@ -3,6 +3,7 @@
 import { type Arguments, message, render, type Template } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import type { Cluster } from '../../input/cluster/cluster';
+import type { PlanEntry } from '../../input/formats/plan/entries';
 import type { Plan } from '../../input/formats/plan/plan';
 import { type Choice, choice, type QuestionRow } from '../new/question';
 
@@ -14,12 +15,6 @@ export interface PlannedCluster {
 
 /** By the ids of the questions. */
 export type Answers = Readonly<Record<string, string>>;
-
-/** A value for the plan, as YAML on one line. */
-export interface PlanEntry {
-  readonly path: readonly string[];
-  readonly yaml: string;
-}
 
 /** Its `id` is the key of the plan that it asks for. */
 export interface PlanQuestion extends QuestionRow {

@@ -6,13 +6,13 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { standings } from '../../input/cluster/location';
 import { unnamedZoneSpread, withSites } from '../../input/formats/operator/domains';
+import type { PlanEntry } from '../../input/formats/plan/entries';
 import { domainsOf } from '../../model/sizing/domains';
 import { zonesBySubnet } from '../../rules/labels/subnet-zones';
 import { choice } from '../new/question';
 import {
   type Answers,
   filled,
-  type PlanEntry,
   type PlannedCluster,
   type PlanQuestion,
   unknown,

@@ -64,6 +64,7 @@ describe('the share of a setting', () => {
     ['a size that TiKV refuses', shared('tikv: { storage.block-cache.capacity: 28gigs }'), machines, []],
     ['a size without a unit', shared('tikv: { storage.block-cache.capacity: 28 }'), machines, ['28 → <1 % of 64 GiB']],
     ['0 for the whole disk', shared('tikv: { raftstore.capacity: 0 }'), machines, []],
+    ['one anchor for memory and disk', shared('tikv: { memory-usage-limit: &a 9GB, storage.reserve-space: *a }'), machines, []],
     ['a capacity', shared('tikv: { raftstore.capacity: 1TB }'), machines, ['1TB → 50 % of 2 TiB']],
     ['a capacity beyond the disk', shared('tikv: { raftstore.capacity: 3TB }'), machines, ['3TB → 150 % of 2 TiB']],
     ['limits of services', tiup('global: { resource_control: { memory_limit: 16G } }', 'resource_control: { memory_limit: 48G }'), machines, ['16G → 25 % of 64 GiB', '48G → 75 % of 64 GiB']],

@@ -117,6 +117,13 @@ hosts:
     it(`write one answer into ${JSON.stringify(before)}`, () =>
       assert.equal(interview(tiup, before, { 'workload.data': '3 TB' }, ['workload.data']).text, after));
 
+  for (const hosts of ['{}', '{ 10.0.2.8: { cpu: 4 } }', '\n  10.0.2.8:\n    cpu: 4', '\n  10.0.2.8:\n'])
+    it(`place several machines at once in hosts: ${JSON.stringify(hosts)}`, () => {
+      const { text } = interview(tiup, `hosts: ${hosts}`, { 'hosts.10.0.9.8.labels.zone': 'z3' }, ['hosts']);
+      assert.deepEqual(check(files(tiup, text), { language: 'en' }).files[1]?.findings, [], text);
+      assert.deepEqual(interview(tiup, text, {}, ['hosts']).asked, [], text);
+    });
+
   const refused = [
     ['workload.data', '', ''],
     ['workload.data', '500', ''],
