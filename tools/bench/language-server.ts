@@ -144,14 +144,17 @@ export async function measureKeys({ name, large }: BenchFiles, build: Build): Pr
 /** All lenses but the verdicts, and a completion and a hover, each right after a key in 1,000 instances. */
 export async function measureAnswers({ name, large }: BenchFiles): Promise<Figure[]> {
   const client = await LanguageClient.ready();
-  const plan = 'workload: { data: 400 TB, qps: 800000 }\nhardware: { default: { cpu: 16, disk: 2 TB } }\n';
+  const plan = `workload: { data: 400 TB, growth: 30 %/year, qps: 800000 }
+hardware: { default: { cpu: 16, memory: 64 GiB, disk: 2 TB } }
+prices: { node: 1 USD/h }
+`;
   client.openAt('file:///bench/topology.plan.yaml', plan);
   const uri = client.openAt('file:///bench/topology.yaml', large);
   await firstSeen(client, uri, planted);
   await new Promise((resolve) => setTimeout(resolve, lookMs));
   const position = { line: large.split('\n').findLastIndex((text) => /^ {4}port:/.test(text)), character: 6 };
   const asked = [
-    { what: 'lenses', method: 'textDocument/codeLens', aim: 20 },
+    { what: 'lenses after the diagnostics', method: 'textDocument/codeLens', aim: 100 },
     { what: 'completion', method: 'textDocument/completion', aim: 5 },
     { what: 'hover', method: 'textDocument/hover', aim: 5 },
   ];

@@ -87,7 +87,7 @@ export function measureLenses(): Figure[] {
       aim: 1000,
       values: withStores(1000, (one) => sizeCluster(one, { language: 'en' })),
     },
-    { name: 'the sizing lenses of 1,000 instances and 100 tables', unit: 'ms', aim: 20, values: valuesMs },
+    { name: 'the sizing lenses of 1,000 instances and 100 tables', unit: 'ms', aim: 100, values: valuesMs },
     { name: `10,000 samples of ${ends.length} formulas, cold`, unit: 'ms', aim: 250, values: [sampledMs] },
     {
       name: 'the high end of a range with other seeds, largest error',

@@ -37,8 +37,8 @@ export interface ClientOptions {
   readonly root?: string;
   /** Answers to `workspace/configuration`; may be replaced while the server runs. */
   readonly settings?: unknown;
-  /** The same by section, for servers that ask for several. */
-  readonly settingsOf?: (section: string | undefined) => unknown;
+  /** The same by section and document, for servers that ask for several. */
+  readonly settingsOf?: (section: string | undefined, uri: string | undefined) => unknown;
 }
 
 const usualCapabilities: ClientCapabilities = {
@@ -92,7 +92,7 @@ export class LanguageClient {
       this.wake();
     });
     connection.onRequest('workspace/configuration', ({ items }: { items: { section?: string }[] }) =>
-      items.map(({ section }) => options.settingsOf?.(section) ?? this.settings),
+      items.map(({ section, scopeUri }) => options.settingsOf?.(section, scopeUri) ?? this.settings),
     );
     connection.onRequest('regionwise/readFile', ({ uri }: { uri: string }) => {
       this.asked.push(uri);

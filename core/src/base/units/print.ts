@@ -73,6 +73,11 @@ export function roundedUp(bytes: number): number {
   return Math.ceil(bytes / digit) * digit;
 }
 
+/** The family in which a size of hardware is round: 64 GiB of memory, a disk of 4 TB. */
+export function roundFamily(bytes: number): ByteFamily {
+  return bytes % 1e8 === 0 ? 'decimal' : 'binary';
+}
+
 /** `30 s`, `11 h`, `14 days`; of milliseconds. */
 export function printDuration(ms: number): string {
   // Two days are still told in hours, since TiDB's own times (GC, repair) are.

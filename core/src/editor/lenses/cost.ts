@@ -1,8 +1,6 @@
 /** What the nodes that the files list cost today. `size` prices those that are needed at its horizon instead. */
 
-import { usualHorizon } from '../../answers/size/count-nodes';
 import { machineInputs } from '../../answers/size/machines';
-import { ordersOf } from '../../answers/size/needs';
 import { formatIn, type Language, type Template } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
 import { exactly } from '../../base/units/quantity';
@@ -13,6 +11,7 @@ import { type Description, describeCluster } from '../../model/description/descr
 import { sources } from '../../model/sizing/assumptions';
 import { value } from '../../model/sizing/given';
 import { isDisaggregated } from '../../model/sizing/subject';
+import { countsOf } from './count';
 
 const messages = {
   cost: { en: '{usd} USD a month', 'zh-cn': '每月 {usd} 美元' },
@@ -22,15 +21,18 @@ const messages = {
 /** Machines, S3 and traffic in a month, in ever fewer words. Undefined where a machine has no price. */
 export function costLens(cluster: Cluster, plan: Plan | undefined, language: Language): string[] | undefined {
   if (!plan?.prices.nodes.size) return undefined;
-  const usd = pricedSheet(describeCluster(cluster, plan)).value('total_cost')?.mid;
+  const described = describeCluster(cluster, plan);
+  if (countsOf(described).problem !== undefined) return undefined;
+  const usd = pricedSheet(described).value('total_cost')?.mid;
   if (usd === undefined) return undefined;
   const format = formatIn(language);
   return [messages.cost, messages.short].map((words) => format(words, { usd: printNumber(usd) }));
 }
 
-function pricedSheet(described: Description): Sheet {
+/** The formulas with the machines that the files list, and with today's data in S3. */
+export function pricedSheet(described: Description): Sheet {
   const { subject, sheet } = described.demand;
-  const listed = ordersOf(described, usualHorizon).map((order) => ({
+  const listed = countsOf(described).orders.map((order) => ({
     ...order,
     count: exactly(order.present),
     add: [],

@@ -1,108 +1,110 @@
-/** A few words above each section of a topology: what it needs, or else what it holds. */
+/** The lenses above each section of a topology: its count, its disk and its memory, in that order. */
 
-import { countersOf, usualHorizon } from '../../answers/size/count-nodes';
-import { ordersOf } from '../../answers/size/needs';
-import type { Order } from '../../answers/size/order';
-import { outOfReach } from '../../answers/size/out-of-reach';
-import { guessesOf } from '../../answers/size/outcome';
-import { usableBytes } from '../../answers/size/usable';
-import { sizedRoles } from '../../base/facts/hardware';
-import { formatIn, type Language, message, type Template } from '../../base/messages/message';
-import { printFigure } from '../../engines/formula/derivation';
-import type { Cluster, Section } from '../../input/cluster/cluster';
+import type { Role } from '../../base/facts/roles';
+import { formatIn, type Language } from '../../base/messages/message';
+import type { Place } from '../../base/text/tree/node';
+import type { Cluster, Instance, Section } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
-import { resourceNames } from '../../model/results/resource';
-import { componentNames, roleOf } from '../../model/sizing/components';
-import { familiesOf } from '../../model/sizing/families';
+import { statusMarks } from '../../model/results/outcome';
+import { componentOf } from '../../model/sizing/components';
+import { diskFigures, memoryFigures } from './budgets';
+import { countFigure, countsOf, cpuFigures } from './count';
+import type { LensContext, LensFigure } from './figure';
+import { type Kinds, kindNames, s3Figures } from './s3';
 
-export interface SizeLens {
+/** One row of lenses. Their titles have their marks. */
+export interface SizeRow {
   readonly section: Section;
-  /** The same in ever fewer words. */
-  readonly titles: readonly string[];
-  /** The section does not have what it needs. */
-  readonly isShort: boolean;
+  /** What it stands above: the section's key, or the first node of a kind of TiFlash. */
+  readonly at: Place;
+  readonly figures: readonly LensFigure[];
 }
 
-const messages = {
-  needs: { en: 'Needs {count}, has {present}', 'zh-cn': '需 {count}，现有 {present}' },
-  guessed: { en: 'May need {count}, has {present}', 'zh-cn': '或需 {count}，现有 {present}' },
-  later: {
-    en: 'Needs {count} by month {month}, has {present}',
-    'zh-cn': '第 {month} 个月需 {count}，现有 {present}',
-  },
-  limited: { en: '{needs}: limited by {resource}', 'zh-cn': '{needs}；瓶颈：{resource}' },
-  named: { en: '{name}: {needs}', 'zh-cn': '{name}：{needs}' },
-  larger: { en: 'Needs machines with {cores} cores', 'zh-cn': '需要 {cores} 核的机器' },
-  tooMany: { en: 'No count is enough', 'zh-cn': '扩容也无法满足' },
-  usable: { en: '{bytes} usable', 'zh-cn': '可用 {bytes}' },
-} satisfies Record<string, Template>;
+const roles: readonly Role[] = ['pd', 'tidb', 'tikv', 'tiflash', 'ticdc', 'tiproxy', 'monitoring'];
 
-/**
- * The lenses of the sections of which something is known: a topology without a plan and without disks has
- * none. Fast enough for every keystroke in a thousand instances.
- */
-export function sizeLenses(cluster: Cluster, plan: Plan | undefined, language: Language): SizeLens[] {
-  if (
-    plan === undefined &&
-    cluster.running === undefined &&
-    cluster.instances.every(({ resources }) => resources.diskBytes === undefined)
-  )
-    return [];
-  const format = formatIn(language);
-  const described = describeCluster(cluster, plan);
-  const { demand } = described;
-  const counters = plan === undefined ? [] : countersOf(described, demand);
-  const isOutOfReach = outOfReach(counters, demand, { month: usualHorizon, end: 'mid' }) !== undefined;
-  const needs = isOutOfReach || plan === undefined ? [] : ordersOf(described, usualHorizon, demand, counters);
-  const guesses = needs.some(({ short }) => short !== null) ? guessesOf(described) : [];
-  const isGuessed = ({ component, because, short }: Order) =>
-    short !== null && guesses.some((guess) => guess.component === component && guess.resource === because);
-  return cluster.sections.flatMap((section): SizeLens[] => {
-    const role = sizedRoles.find((sized) => sized === section.role);
-    // What is needed is worth a lens only where somebody says what the load is.
-    const needed = needs.filter(
-      ({ component, because, short, larger }) =>
-        roleOf(component) === role &&
-        because !== null &&
-        (role !== 'pd' || demand.subject.workload.knowsQueries || short !== null || larger !== null),
-    );
-    if (needed.length > 0)
-      return needed.map((need) => ({
-        section,
-        titles: isGuessed(need)
-          ? [format(messages.guessed, { count: need.count.mid, present: need.present })]
-          : needTitles(need, language),
-        isShort: need.short !== null || need.larger !== null,
-      }));
-    if (role !== 'tikv') return [];
-    if (isOutOfReach) return [{ section, titles: [format(messages.tooMany)], isShort: true }];
-    const share = demand.sheet.value('usable_share')?.mid;
-    const usable = share === undefined ? undefined : usableBytes(described, demand.sheet, share);
-    if (usable === undefined) return [];
-    const bytes = printFigure(usable.mid, 'B', familiesOf(cluster, plan).data);
-    return [{ section, titles: [format(messages.usable, { bytes })], isShort: false }];
-  });
-}
-
-function needTitles(
-  { component, present, count, because, short, larger }: Order,
+/** The rows of all sections. A topology of which neither load nor hardware is known has none. */
+export function sizeLenses(
+  cluster: Cluster,
+  plan: Plan | undefined,
   language: Language,
-): string[] {
-  const format = formatIn(language);
-  if (short === null && larger !== null) return [format(messages.larger, larger)];
-  const args = { count: count.mid, present, month: short?.month ?? 0 };
-  const plain = format(messages.needs, args);
-  // The two kinds of TiFlash share a section.
-  if (component !== roleOf(component))
-    return [
-      format(messages.named, { name: componentNames[component].replace('TiFlash ', ''), needs: plain }),
-    ];
-  if (short === null) return [plain];
-  const needs = short.month === 0 ? plain : format(messages.later, args);
-  const reason =
-    because === null || because === 'failures'
-      ? []
-      : [format(messages.limited, { needs, resource: message(resourceNames[because]) })];
-  return [...new Set([...reason, needs, plain])];
+  today?: string,
+): SizeRow[] {
+  const hasHardware = ({ resources }: Instance) =>
+    (resources.diskBytes ?? resources.memoryBytes) !== undefined;
+  if (plan === undefined && cluster.running === undefined && !cluster.instances.some(hasHardware)) return [];
+  const context = { described: describeCluster(cluster, plan), language, format: formatIn(language), today };
+  return cluster.sections
+    .filter(({ role }) => roles.includes(role))
+    .flatMap((section) => rowsOf(context, section, nodesIn(cluster, section)));
+}
+
+/** The nodes that a section describes. Stores that only a dump knows count for the first section of their role. */
+export function nodesIn({ instances, sections }: Cluster, section: Section): Instance[] {
+  const alike = sections.filter(({ role }) => role === section.role);
+  const ofRole = instances.filter(({ role }) => role === section.role);
+  if (alike.length === 1) return ofRole;
+  const isIn = (node: Instance, { name, key }: Section) =>
+    node.section === name && node.place.block.path === key.block.path;
+  return ofRole.filter((node) => (alike.find((one) => isIn(node, one)) ?? alike[0]) === section);
+}
+
+function rowsOf(context: LensContext, section: Section, nodes: readonly Instance[]): SizeRow[] {
+  const kinds: Kinds = (['write', 'compute'] as const)
+    .map((kind) => [kind, nodes.filter(({ tiflashMode }) => tiflashMode === kind)] as const)
+    .filter(([, own]) => own.length > 0);
+  if (kinds.length === 0)
+    return [{ section, at: section.key, figures: marked(figuresOf(context, section.role, nodes)) }];
+  const ofKinds = kinds.map(([kind, own]) => {
+    const [count, ...budgets] = figuresOf(context, 'tiflash', own);
+    const isCounted = countsOf(context.described).orders.some(
+      ({ component, because }) => component === `tiflash-${kind}` && because !== null,
+    );
+    const named = isCounted
+      ? { ...count, titles: count.titles.map((title) => `${kindNames[kind]}: ${title}`) }
+      : { titles: [`${kindNames[kind]} Node`] };
+    const judged = [...(isCounted ? [count] : []), ...budgets].map(({ status = 'unknown' }) => status);
+    return { section, at: own[0]?.place ?? section.key, figures: [named, ...budgets], judged };
+  });
+  // The section's own mark sums up those of its kinds.
+  const below = ofKinds.flatMap(({ judged }) => judged);
+  const status = (['failed', 'warning', 'unknown', 'ok'] as const).find((one) => below.includes(one));
+  const figures = s3Figures(context, kinds).map((figure, at) => (at === 0 ? { ...figure, status } : figure));
+  return [{ section, at: section.key, figures }, ...ofKinds].map((row) => ({
+    section,
+    at: row.at,
+    figures: marked(row.figures),
+  }));
+}
+
+function figuresOf(
+  context: LensContext,
+  role: Role,
+  nodes: readonly Instance[],
+): [LensFigure, ...LensFigure[]] {
+  const component = componentOf(nodes[0] ?? { role });
+  const count = countFigure(context, component, nodes.length);
+  const order = countsOf(context.described).orders.find((one) => one.component === component);
+  const isShortOfDisks = order?.because === 'disk-space' && order.short !== null;
+  return [
+    count,
+    ...(component === 'tidb' ? cpuFigures(context, component) : []),
+    // One shortage gets one mark.
+    ...diskFigures(context, nodes).map((disk) =>
+      isShortOfDisks && disk.status === count.status ? { ...disk, status: undefined } : disk,
+    ),
+    ...memoryFigures(context, nodes),
+  ];
+}
+
+/** Each figure that is not well has its mark. A row without such a figure has one tick, or a `?` if nothing was judged. */
+function marked(figures: readonly LensFigure[]): LensFigure[] {
+  const troubled = figures.filter(({ status }) => status !== undefined && status !== 'ok');
+  const shown =
+    troubled.length > 0 ? troubled : [figures.find(({ status }) => status === 'ok') ?? figures[0]];
+  return figures.map((figure) => {
+    if (!shown.includes(figure)) return figure;
+    const mark = statusMarks[figure.status ?? 'unknown'];
+    return { ...figure, titles: figure.titles.map((title) => `${mark} ${title}`) };
+  });
 }

@@ -3,7 +3,7 @@
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { formatIn, type Language, type Template } from '../../base/messages/message';
-import { printBytes, printInterval, roundedUp } from '../../base/units/print';
+import { printBytes, printInterval, roundedUp, roundFamily } from '../../base/units/print';
 import type { ByteFamily } from '../../base/units/unit';
 import type { Budget, BudgetComponent, BudgetPart } from '../../model/results/budget';
 import { statusMarks } from '../../model/results/outcome';
@@ -74,14 +74,15 @@ export function tightest(
   resource: Budget['resource'],
   component: BudgetComponent,
 ): Budget | undefined {
-  const share = ({ neededBytes, totalBytes }: Budget) => neededBytes.mid / (totalBytes ?? 1);
-  const isTighter = (one: Budget, than: Budget) =>
+  return tightestOf(budgets.filter((one) => one.resource === resource && one.components.includes(component)));
+}
+
+/** The worst of these budgets, and of those the fullest. */
+export function tightestOf<One extends Omit<Budget, 'count'>>(budgets: readonly One[]): One | undefined {
+  const share = ({ neededBytes, totalBytes }: One) => neededBytes.mid / (totalBytes ?? 1);
+  const isTighter = (one: One, than: One) =>
     one.status === than.status ? share(one) > share(than) : isWorse(one.status, than.status);
-  let found: Budget | undefined;
-  for (const one of budgets)
-    if (one.resource === resource && one.components.includes(component) && (!found || isTighter(one, found)))
-      found = one;
-  return found;
+  return budgets.reduce((found, one) => (found && !isTighter(one, found) ? found : one), budgets[0]);
 }
 
 /** Without those that are empty. */
@@ -108,8 +109,8 @@ export function leastOf(budget: Budget, bytes: number): string {
 }
 
 function familyOf({ resource, totalBytes }: Budget): ByteFamily {
-  const isBinary = totalBytes === null ? resource === 'memory' : totalBytes % 1e8 !== 0;
-  return isBinary ? 'binary' : 'decimal';
+  if (totalBytes !== null) return roundFamily(totalBytes);
+  return resource === 'memory' ? 'binary' : 'decimal';
 }
 
 /** `47 of 64 GiB`, without the room that a disk only keeps free. Of an unknown total, what to buy for the horizon. */

@@ -22,10 +22,10 @@ type HoverPart = (
 /** What may be said of a place, in the order in which it is shown. */
 const parts: readonly HoverPart[] = [
   findingHover,
-  survivalHover,
-  sizingHover,
   settingHover,
   topologyHoverPart,
+  sizingHover,
+  survivalHover,
   placeHover,
   ownFileHover,
   policyHover,

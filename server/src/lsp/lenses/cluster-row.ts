@@ -34,8 +34,10 @@ export function clusterRows(session: Session, document: OpenDocument, reading: R
         { data: { uri, cluster: index }, columns: verdictColumns },
         ...(cost === undefined ? [] : [lens(cost, commands.showReport, 'capacity')]),
         lens([messages.simulate[language]], commands.simulateFailure),
-        lens([messages.openReport[language]], commands.showReport, 'overview'),
-        ...(lacksFacts ? [lens([messages.sizeCluster[language]], commands.sizeCluster)] : []),
+        // The line has no room for both, and the verdict opens the report too.
+        lacksFacts
+          ? lens([messages.sizeCluster[language], messages.size[language]], commands.sizeCluster)
+          : lens([messages.openReport[language]], commands.showReport, 'overview'),
       ],
     };
   });

@@ -14,15 +14,13 @@ export type LensText =
       /** The same in ever fewer words. A last title that is empty lets the lens go. */
       readonly titles: readonly string[];
       readonly command: Omit<Command, 'title'>;
-      /** It gets what the others leave. */
-      readonly isMinor?: boolean;
     }
   /** Its title comes later. It is told its `room`: at least `columns`, and its share of what the others leave. */
   | { readonly data: object; readonly columns: number };
 
 export type LensDraft = LensText & { readonly range: Range };
 
-/** Gives each lens the longest title that its line has room for. No title is ever cut. */
+/** The lenses of a line take turns at their next longer title, while the line has room. No title is ever cut. */
 export function fitLenses(drafts: readonly LensDraft[]): CodeLens[] {
   return [...groupBy(drafts, ({ range }) => range.start.line).values()].flatMap(fitLine);
 }
@@ -34,15 +32,19 @@ export function fitTitle(titles: readonly string[], columns: number): string {
 
 function fitLine(drafts: readonly LensDraft[]): CodeLens[] {
   const cost = (title = '') => (title === '' ? 0 : width(title) + separatorColumns);
-  const least = (draft: LensDraft) =>
-    'data' in draft ? draft.columns + separatorColumns : cost(draft.titles.at(-1));
-  let free = drafts.reduce((left, draft) => left - least(draft), lineColumns + separatorColumns);
   const titled = drafts.filter((draft) => 'titles' in draft);
-  const titles = new Map<LensDraft, string>();
-  for (const draft of [...titled].sort((a, b) => Number(a.isMinor ?? false) - Number(b.isMinor ?? false))) {
-    const title = fitTitle(draft.titles, free + least(draft) - separatorColumns);
-    titles.set(draft, title);
-    free += least(draft) - cost(title);
+  const titles = new Map<LensDraft, string | undefined>(titled.map((draft) => [draft, draft.titles.at(-1)]));
+  const least = (draft: LensDraft) =>
+    'data' in draft ? draft.columns + separatorColumns : cost(titles.get(draft));
+  let free = drafts.reduce((left, draft) => left - least(draft), lineColumns + separatorColumns);
+  for (let step = 2; titled.some((draft) => draft.titles.length >= step); step++) {
+    for (const draft of titled) {
+      const longer = draft.titles.at(-step);
+      const more = cost(longer) - cost(titles.get(draft));
+      if (longer === undefined || more > free) continue;
+      titles.set(draft, longer);
+      free -= more;
+    }
   }
   const share = Math.floor(free / (drafts.length - titled.length));
   return drafts.flatMap((draft): CodeLens[] => {

@@ -1,6 +1,6 @@
 import type { Language } from '#core/base';
 import type { Analysis } from '#core/check';
-import { type SizeLens, sizeLenses } from '#core/editor';
+import { type SizeRow, sizeLenses } from '#core/editor';
 import { type Cluster, isIn } from '#core/input';
 import { unanswerable } from '#core/workspace';
 import { commands } from '../../protocol/requests';
@@ -14,25 +14,17 @@ export function sizingRows(session: Session, { uri, path }: OpenDocument, readin
   const { analysis, clusters, lines } = reading;
   const command = { command: commands.showReport, arguments: [uri, 'capacity'] };
   return clusters
-    .flatMap((cluster) => sizeSections(analysis, cluster, path, languageOf(session, uri)))
-    .map(({ section, titles }) => ({
-      lines: linesBetween(toRange(section.key, lines), toRange(section.place, lines)),
-      lenses: [{ titles, command }],
+    .flatMap((cluster) => sizeRows(analysis, cluster, path, languageOf(session, uri)))
+    .map(({ section, at, figures }) => ({
+      lines: linesBetween(toRange(at, lines), toRange(section.place, lines)),
+      lenses: figures.map(({ titles }) => ({ titles, command })),
     }));
 }
 
-/**
- * What the sections of a cluster that stand in a file hold and need; nothing of a template. It takes some milliseconds for a thousand instances, so that
- * it can be made with the lenses.
- */
-export function sizeSections(
-  analysis: Analysis,
-  cluster: Cluster,
-  path: string,
-  language: Language,
-): SizeLens[] {
+/** The rows of the sections that stand in a file; none for a template. They take milliseconds, so no worker makes them. */
+export function sizeRows(analysis: Analysis, cluster: Cluster, path: string, language: Language): SizeRow[] {
   if (cluster.fragment || unanswerable(cluster, analysis) !== undefined) return [];
-  return sizeLenses(cluster, analysis.plans.get(cluster), language).filter(({ section }) =>
+  return sizeLenses(cluster, analysis.plans.get(cluster), language, analysis.today).filter(({ section }) =>
     isIn(section.key, path),
   );
 }

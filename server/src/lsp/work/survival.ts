@@ -50,7 +50,10 @@ export function* survival(
   });
   const result = withErrors({ ...found.result, path: cluster.path }, cluster, analysis, language);
   const { outcome } = result;
-  const summary = summaryMarkdown(surviveSummary(result, { language }), { language });
+  const whole = surviveSummary(result, { language });
+  // A hover links to the report, and advises no shell command.
+  const next = whole.next.filter(({ commands }) => commands.length === 0);
+  const summary = summaryMarkdown({ ...whole, next }, { language });
   return {
     titles: [formatShortOutcome(outcome), `${statusMarks[outcome.status]} ${messages.seeReport[language]}`],
     tab: outcome.headline === found.result.outcome.headline ? 'failures' : 'findings',

@@ -2,10 +2,9 @@ import { strict as assert } from 'node:assert';
 import { fitLenses, type LensDraft } from '#server/lsp/lenses/lens-line';
 
 const range = { start: { line: 3, character: 0 }, end: { line: 3, character: 0 } };
-const lens = (titles: string[], isMinor = false): LensDraft => ({
+const lens = (titles: string[]): LensDraft => ({
   range,
   titles,
-  isMinor,
   command: { command: 'c' },
 });
 const later = (columns: number): LensDraft => ({ range, data: {}, columns });
@@ -22,14 +21,18 @@ describe('a line of lenses', () => {
       '(41) | Needs 9, has 6 | Simulate…',
     ],
     [
-      'serves the first lens first',
-      [later(30), lens(needs), simulate, change],
-      '(32) | Needs 9, has 6 | Simulate… | Δ HEAD',
+      'lets a lens go whose last title is empty',
+      [later(48), lens(needs), simulate, change],
+      '(49) | Simulate… | Δ HEAD',
     ],
     [
-      'lets a minor lens go',
-      [later(30), lens(needs, true), simulate, change],
-      '(35) | Simulate… | Δ adds 12 TiKV in z1',
+      'gives each lens a longer title before any gets its longest',
+      [
+        lens(['Needs 9, has 6: limited by disk space', 'Needs 9, has 6', 'Has 6']),
+        lens(['Disk 1.6 of 3 TB', 'Disk 53 %']),
+        lens(['Memory 47 of 64 GiB', 'Memory 73 %']),
+      ],
+      'Needs 9, has 6 | Disk 1.6 of 3 TB | Memory 47 of 64 GiB',
     ],
     ['shares the room among titles that come later', [later(0), later(0), later(0)], '(21) | (21) | (21)'],
   ];

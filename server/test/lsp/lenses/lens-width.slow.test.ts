@@ -17,25 +17,27 @@ function filesOf(sample: string): InputFile[] {
 
 const withoutPlans = (files: readonly InputFile[]) => files.filter(({ path }) => !path.includes('.plan.'));
 
-for (const language of ['en', 'zh-cn']) {
-  describe(`language server: a line of lenses has at most 70 columns (${language})`, () => {
-    const saved = new Map<string, string>();
-    let client: LanguageClient;
-    let folders = 0;
+// One server has both languages, so that it starts and warms up once.
+describe('language server: a line of lenses has at most 70 columns', () => {
+  const saved = new Map<string, string>();
+  let client: LanguageClient;
+  let folders = 0;
 
-    before(async () => {
-      client = await LanguageClient.ready({ files: saved, settings: { language } });
-    });
+  before(async () => {
+    const settingsOf = (_: unknown, uri = '') => ({ language: uri.includes('/zh-cn/') ? 'zh-cn' : 'en' });
+    client = await LanguageClient.ready({ files: saved, settingsOf });
+  });
 
-    after(async () => {
-      assert.deepEqual(client.logged, []);
-      assert.equal(await client.stop(), 0);
-    });
+  after(async () => {
+    assert.deepEqual(client.logged, []);
+    assert.equal(await client.stop(), 0);
+  });
 
+  for (const language of ['en', 'zh-cn']) {
     const save = (files: readonly InputFile[]): string => {
       folders += 1;
-      for (const { path, text } of files) saved.set(`file:///${folders}/${path}`, text);
-      return `file:///${folders}/`;
+      for (const { path, text } of files) saved.set(`file:///${language}/${folders}/${path}`, text);
+      return `file:///${language}/${folders}/`;
     };
 
     /** The lines as an editor shows them. No lens has had to fall back on its last resort. */
@@ -63,8 +65,9 @@ for (const language of ['en', 'zh-cn']) {
       );
       for (const uri of uris) lines.push(...(await checkedLines(uri)));
       for (const uri of uris) client.close(uri);
+      const simulate = language === 'en' ? ' | Simulate…' : ' | 模拟…';
       assert.ok(
-        lines.some((line) => /^[✓▲✕?] .* \| (?:Simulate|模拟)…/.test(line)),
+        lines.some((line) => /^[✓▲✕?] /.test(line) && line.includes(simulate)),
         lines.join('\n'),
       );
     };
@@ -72,14 +75,14 @@ for (const language of ['en', 'zh-cn']) {
     const samples = readdirSync('samples').filter((name) => name !== 'README.md');
     // Each sample is asked in one language, unless all cases are tried.
     for (const name of samples.filter((_, at) => isExhaustive || at % 2 === Number(language === 'en'))) {
-      it(`samples/${name}, with and without its plan`, async () => {
+      it(`samples/${name}, with and without its plan (${language})`, async () => {
         const files = filesOf(name);
         await assertFit(files);
         if (withoutPlans(files).length < files.length) await assertFit(withoutPlans(files));
       });
     }
 
-    it('drawn clusters', () =>
+    it(`drawn clusters (${language})`, () =>
       fc.assert(
         fc.asyncProperty(questions, fc.boolean(), ({ files }, hasPlan) =>
           assertFit(hasPlan ? files : withoutPlans(files)),
@@ -87,7 +90,7 @@ for (const language of ['en', 'zh-cn']) {
         runs(10),
       ));
 
-    it('a plan with every objective on one line', () =>
+    it(`a plan with every objective on one line (${language})`, () =>
       assertFit([
         ...withoutPlans(filesOf('six-stores')),
         {
@@ -97,7 +100,7 @@ for (const language of ['en', 'zh-cn']) {
       ]));
 
     for (const plan of ['', 'workload: { data: 10 GB }', 'workload: { data: 900 TB }']) {
-      it(`changed sections, with ${plan || 'no plan'}`, async () => {
+      it(`changed sections, with ${plan || 'no plan'} (${language})`, async () => {
         const text = (name: string) => readFileSync(`samples/changes/${name}.yaml`, 'utf8');
         const deployed = {
           kind: 'file',
@@ -115,5 +118,5 @@ for (const language of ['en', 'zh-cn']) {
         client.close(uri);
       });
     }
-  });
-}
+  }
+});

@@ -8,11 +8,12 @@ const sample = (name: string) => readFileSync(`samples/worked-example/${name}`, 
 
 describe('language server: sizing', () => {
   let client: LanguageClient;
+  const files = new Map<string, string>();
   let uri: string;
   let plan: string;
 
   beforeEach(async () => {
-    client = await LanguageClient.ready();
+    client = await LanguageClient.ready({ files });
     plan = client.openAt('file:///c/topology.plan.yaml', sample('topology.plan.yaml'));
     uri = client.openAt('file:///c/topology.yaml', sample('topology.yaml'));
   });
@@ -30,13 +31,19 @@ describe('language server: sizing', () => {
   };
 
   it('stands above each section, below the verdict on the first line', async () => {
-    assert.deepEqual(await lenses(uri), [
+    const withoutMemory = (lens: string) => lens.replace(/Memory [\d.]+/, 'Memory N');
+    assert.deepEqual((await lenses(uri)).map(withoutMemory), [
       '# regionwise: version=v8.5.0 ?',
       '# regionwise: version=v8.5.0 Simulate…',
       '# regionwise: version=v8.5.0 Report',
-      'pd_servers: Needs 3, has 3',
-      'tidb_servers: Needs 3, has 3',
-      'tikv_servers: Needs 3, has 3',
+      'pd_servers: ✓ Needs 3, has 3',
+      'pd_servers: Memory N of 16 GB',
+      'tidb_servers: ✓ Needs 3, has 3',
+      'tidb_servers: CPU 44 %',
+      'tidb_servers: Memory N of 32 GB',
+      'tikv_servers: ✓ Needs 3, has 3',
+      'tikv_servers: Disk 0.9 of 1.5 TB',
+      'tikv_servers: Memory N of 64 GB',
     ]);
     const found = await client.ask<CodeLens[]>('textDocument/codeLens', uri);
     assert.deepEqual(
@@ -51,7 +58,7 @@ describe('language server: sizing', () => {
 
   it('follows the plan while that is typed', async () => {
     client.edit(plan, 'qps: 10000', 'qps: 90000');
-    assert.match((await lenses(uri)).join('\n'), /tidb_servers: Needs 16, has 3: limited by CPU/);
+    assert.match((await lenses(uri)).join('\n'), /tidb_servers: ✕ Needs 16, has 3\ntidb_servers: CPU 400 %/);
   });
 
   it('stays while the grammar is hurt, and moves with the text', async () => {
@@ -64,17 +71,52 @@ describe('language server: sizing', () => {
     assert.deepEqual(await lenses(client.open(healthy)), [
       'server_configs: ?',
       'server_configs: Simulate…',
-      'server_configs: Report',
       'server_configs: Size this cluster…',
     ]);
   });
 
-  it('tells in a hover how its figures come about', async () => {
-    const position = client.position(uri, 'tidb_servers');
-    const hover = await client.ask<Hover | null>('textDocument/hover', uri, { position });
-    assert.ok(hover !== null && 'value' in Object(hover.contents));
-    const { value } = Object(hover.contents);
-    assert.match(value, /^\| TiDB&emsp; \| 3&emsp; \| 3.*\*\*How it is calculated\*\*\n\n- /ms);
-    assert.match(value, /\n {2}- .*10,000/);
+  const hoverOn = async (of: string, what: string): Promise<string> => {
+    const hover = await client.ask<Hover | null>('textDocument/hover', of, {
+      position: client.position(of, what),
+    });
+    return Object(hover?.contents).value ?? '';
+  };
+
+  it('explains a section in a short hover: its meaning, its own figures, a link', async () => {
+    client.edit(plan, 'qps: 10000', 'qps: 90000');
+    const text = await hoverOn(uri, 'tikv_servers');
+    assert.match(
+      text,
+      /^\*\*tikv_servers\*\* — .*\*\*Disk .*\*\*Memory .*\[How it is calculated\]\(\S+size\.md\)$/s,
+    );
+    assert.doesNotMatch(text, /\d TiDB|```/);
+    assert.ok(text.split('\n').filter((line) => line !== '').length <= 15, text);
+  });
+
+  it('names the memory of the machine on a setting of memory', async () => {
+    client.openAt('file:///m/a.plan.yaml', 'hardware: { default: { memory: 64 GiB } }\n');
+    const cache = 'server_configs:\n  tikv: { storage.block-cache.capacity: 60GB }\n';
+    const topology = client.openAt('file:///m/a.yaml', healthy.replace('server_configs:\n', cache));
+    assert.match(
+      await hoverOn(topology, 'capacity'),
+      /\*\*storage\.block-cache.*✕ Memory .*has 64 GiB of memory/s,
+    );
+  });
+
+  it('keeps every lens of a manifest’s section when that changes, and gives the change its own line', async () => {
+    const text = readFileSync('samples/kubernetes/tidb-cluster.yaml', 'utf8');
+    const deployed = { kind: 'file', at: 'file:///deployed/tc.yaml' };
+    files.set(deployed.at, text);
+    client.openAt('file:///k/tc.plan.yaml', 'workload: { data: 200 GB, qps: 5000 }\n');
+    const manifest = client.openAt('file:///k/tc.yaml', text);
+    await client.request('regionwise/change', { uri: manifest, deployed });
+    client.edit(manifest, '32Gi', '48Gi');
+    let all: string[] = [];
+    while (!all.some((lens) => lens.includes('Δ'))) {
+      await new Promise((resume) => setTimeout(resume, 450));
+      all = await lenses(manifest);
+    }
+    const ofStores = all.filter((lens) => lens.startsWith('  tikv:')).join('\n');
+    assert.match(ofStores, /^.*✓ Needs 3, has 6\n.*Disk .* of 1 TiB\n.*Memory .*GiB$/);
   });
 });

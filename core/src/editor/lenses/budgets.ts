@@ -1,0 +1,194 @@
+/** The lenses of disk and memory. Each shows the worst budget of its nodes, with today's figures. */
+
+import { usualHorizon } from '../../answers/size/count-nodes';
+import { usableBytes } from '../../answers/size/usable';
+import { sum } from '../../base/collections/sum';
+import type { Template } from '../../base/messages/message';
+import { printBytes, roundedUp, roundFamily } from '../../base/units/print';
+import type { ByteFamily } from '../../base/units/unit';
+import type { Instance } from '../../input/cluster/cluster';
+import { budgetsOf } from '../../model/budgets/budgets';
+import type { SpaceBudget } from '../../model/budgets/disk/space';
+import type { MemoryBudget } from '../../model/budgets/memory/machines';
+import type { OwnBudget } from '../../model/budgets/own-budget';
+import type { Description } from '../../model/description/describe';
+import type { OutcomeStatus } from '../../model/results/outcome';
+import { familiesOf } from '../../model/sizing/families';
+import { namedParts, tightestOf } from '../../present/summaries/size-budgets';
+import { printPart, printRoughly } from './amounts';
+import type { LensContext, LensFigure } from './figure';
+
+const titles = {
+  disk: { en: 'Disk {part} of {total}', 'zh-cn': '磁盘 {part} / {total}' },
+  diskTight: { en: 'Disk {part}/{total}', 'zh-cn': '磁盘 {part}/{total}' },
+  diskShare: { en: 'Disk {percent} %', 'zh-cn': '磁盘 {percent} %' },
+  diskSize: { en: 'Disk {total}', 'zh-cn': '磁盘 {total}' },
+  diskNeeded: { en: 'Disk: needs {bytes}', 'zh-cn': '磁盘需 {bytes}' },
+  diskLeast: { en: 'Disk ≥ {bytes}', 'zh-cn': '磁盘 ≥ {bytes}' },
+  usable: { en: '{bytes} usable', 'zh-cn': '可用 {bytes}' },
+  memory: { en: 'Memory {part} of {total}', 'zh-cn': '内存 {part} / {total}' },
+  memoryTight: { en: 'Memory {part}/{total}', 'zh-cn': '内存 {part}/{total}' },
+  memoryShare: { en: 'Memory {percent} %', 'zh-cn': '内存 {percent} %' },
+  limits: { en: 'Memory limits {part} of {total}', 'zh-cn': '内存上限 {part} / {total}' },
+  limitsShare: { en: 'Memory limits {percent} %', 'zh-cn': '内存上限 {percent} %' },
+  memoryNeeded: { en: 'Memory: needs {bytes}', 'zh-cn': '内存需 {bytes}' },
+  memoryLeast: { en: 'Memory ≥ {bytes}', 'zh-cn': '内存 ≥ {bytes}' },
+  memoryUnknown: { en: 'Memory unknown', 'zh-cn': '内存未知' },
+} satisfies Record<string, Template>;
+
+const sentences = {
+  parts: { en: 'Today on {scope}: {parts}.', 'zh-cn': '{scope} 当前：{parts}。' },
+  part: { en: '{name} {bytes}', 'zh-cn': '{name} {bytes}' },
+  least: {
+    en: 'For the next {months} months it needs a disk of at least {bytes}.',
+    'zh-cn': '未来 {months} 个月至少需要 {bytes} 的磁盘。',
+  },
+  usable: {
+    en: 'The disks hold {bytes} of data, counted as one copy before compression.',
+    'zh-cn': '现有磁盘可容纳 {bytes} 数据（按压缩前的单副本计）。',
+  },
+  machine: { en: 'The machine {scope} has {total} of memory.', 'zh-cn': '机器 {scope} 的内存为 {total}。' },
+  shared: {
+    en: 'The machine {scope} has {total} of memory for {count} processes.',
+    'zh-cn': '机器 {scope} 的内存为 {total}，由 {count} 个进程共用。',
+  },
+  cap: { en: '{scope} may use {total} of memory.', 'zh-cn': '{scope} 的内存限制为 {total}。' },
+  noMemory: { en: 'No file gives the memory of {scope}.', 'zh-cn': '没有文件给出 {scope} 的内存大小。' },
+  needs: { en: 'Needed today: {parts}.', 'zh-cn': '当前需要：{parts}。' },
+  limits: {
+    en: 'Its settings allow {bytes}, so the kernel may kill a process under load.',
+    'zh-cn': '按当前配置最多可占用 {bytes}，高负载时进程可能被 OOM kill。',
+  },
+  later: { en: 'In {months} months it needs {bytes}.', 'zh-cn': '{months} 个月后需要 {bytes}。' },
+} satisfies Record<string, Template>;
+
+interface Budgets {
+  memory: MemoryBudget;
+  disk: SpaceBudget;
+  s3: SpaceBudget;
+}
+
+/** Of the budgets that these nodes use in `month`: the worst, and of those the fullest. */
+export function worstBudget<Resource extends keyof Budgets>(
+  described: Description,
+  resource: Resource,
+  nodes: readonly Instance[],
+  month = 0,
+): Budgets[Resource] | undefined {
+  const { growth, qpsGrowth } = described.demand.subject.plan?.workload ?? {};
+  const ids = new Set(nodes.map(({ id }) => id));
+  const own = budgetsOf(described, (growth ?? qpsGrowth) ? month : 0).filter(
+    (one): one is Budgets[Resource] =>
+      one.resource === resource && one.instances.some(({ id }) => ids.has(id)),
+  );
+  return tightestOf(own);
+}
+
+/** What the fullest disk holds, without the room that it keeps free. Of an unknown disk, the size to buy. */
+export function diskFigures(context: LensContext, nodes: readonly Instance[]): LensFigure[] {
+  const { described, format } = context;
+  const today = worstBudget(described, 'disk', nodes);
+  const later = worstBudget(described, 'disk', nodes, usualHorizon);
+  if (today === undefined || later === undefined) return [];
+  const { totalBytes, scope } = today;
+  const family = totalBytes === null ? 'decimal' : roundFamily(totalBytes);
+  if (today.leastBytes === 0) return totalBytes === null ? [] : [emptyDisk(context, nodes, totalBytes)];
+  const bytes = printBytes(roundedUp(later.leastBytes));
+  const explain = () => [
+    format(sentences.parts, { scope, parts: partsText(context, today, family) }),
+    format(sentences.least, { months: usualHorizon, bytes }),
+  ];
+  if (totalBytes === null)
+    return [
+      { titles: [titles.diskNeeded, titles.diskLeast].map((words) => format(words, { bytes })), explain },
+    ];
+  const held = today.parts.filter(({ name }) => name !== 'repair' && name !== 'reserve');
+  const used = sum(held.map((part) => part.bytes.mid));
+  const own = shareTitles(context, [titles.disk, titles.diskTight, titles.diskShare], used, totalBytes);
+  return [{ status: statusOf(today, later), titles: own, explain }];
+}
+
+/** Where nobody says how much data there is: what the disks of TiKV would hold, and of others their size. */
+function emptyDisk(
+  { described, format }: LensContext,
+  nodes: readonly Instance[],
+  total: number,
+): LensFigure {
+  const { sheet, subject } = described.demand;
+  const share = sheet.value('usable_share')?.mid;
+  const isAll = nodes[0]?.role === 'tikv' && nodes.length === subject.shapes.tikv.count;
+  const usable = isAll && share !== undefined ? usableBytes(described, sheet, share) : undefined;
+  if (usable === undefined)
+    return { titles: [format(titles.diskSize, { total: printBytes(total, roundFamily(total)) })] };
+  const bytes = printBytes(usable.mid, familiesOf(subject.cluster, subject.plan).data);
+  return { titles: [format(titles.usable, { bytes })], explain: () => [format(sentences.usable, { bytes })] };
+}
+
+/** What the fullest machine or Pod needs. Where only the limits of its processes exceed it, their sum. */
+export function memoryFigures(context: LensContext, nodes: readonly Instance[]): LensFigure[] {
+  const { described, format } = context;
+  const today = worstBudget(described, 'memory', nodes);
+  const later = worstBudget(described, 'memory', nodes, usualHorizon);
+  if (today === undefined || later === undefined || today.parts.length === 0) return [];
+  const { capped } = today;
+  const total = capped?.capBytes ?? today.totalBytes;
+  const family = total === null ? 'binary' : roundFamily(total);
+  const rough = (bytes: number) => printRoughly(bytes, family);
+  const limit = (capped ? capped.needs.limitBytes : today.limitBytes) ?? 0;
+  const status = statusOf(today, later);
+  const explain = () => [
+    memorySentence(context, today),
+    ...(today.isComplete ? [format(sentences.needs, { parts: partsText(context, today, family) })] : []),
+    ...(today.status === 'warning' ? [format(sentences.limits, { bytes: rough(limit) })] : []),
+    ...(status === today.status
+      ? []
+      : [format(sentences.later, { months: usualHorizon, bytes: rough(later.neededBytes.mid) })]),
+  ];
+  if (total === null) {
+    const bytes = rough(later.neededBytes.mid);
+    const words = today.isComplete ? [titles.memoryNeeded, titles.memoryLeast] : [titles.memoryUnknown];
+    return [{ titles: words.map((one) => format(one, { bytes })), explain }];
+  }
+  const needed = capped?.needs.bytes ?? today.neededBytes.mid;
+  const own =
+    today.status === 'warning'
+      ? shareTitles(context, [titles.limits, titles.limitsShare], limit, total)
+      : shareTitles(context, [titles.memory, titles.memoryTight, titles.memoryShare], needed, total);
+  return [{ status, titles: own, explain }];
+}
+
+function memorySentence({ format }: LensContext, budget: MemoryBudget): string {
+  const { scope, totalBytes, capped, instances } = budget;
+  const bytes = capped?.capBytes ?? totalBytes;
+  if (bytes === null) return format(sentences.noMemory, { scope });
+  const total = printBytes(bytes, roundFamily(bytes));
+  if (capped !== undefined) return format(sentences.cap, { scope: capped.instance.id, total });
+  if (budget.processes.some(({ capBytes }) => capBytes === bytes))
+    return format(sentences.cap, { scope, total });
+  return format(instances.length > 1 ? sentences.shared : sentences.machine, {
+    scope,
+    total,
+    count: instances.length,
+  });
+}
+
+/** A budget that holds today and fails within the horizon is a warning. */
+function statusOf(today: OwnBudget, later: OwnBudget): OutcomeStatus {
+  return today.status === 'ok' && later.status === 'failed' ? 'warning' : today.status;
+}
+
+function shareTitles(
+  { format }: LensContext,
+  words: readonly Template[],
+  bytes: number,
+  total: number,
+): string[] {
+  const args = { ...printPart(bytes, total), percent: Math.round((100 * bytes) / total) };
+  return words.map((one) => format(one, args));
+}
+
+function partsText({ format, language }: LensContext, budget: OwnBudget, family: ByteFamily): string {
+  return namedParts({ ...budget, count: 1 }, language)
+    .map(({ label, bytes }) => format(sentences.part, { name: label, bytes: printRoughly(bytes, family) }))
+    .join(' · ');
+}

@@ -1,0 +1,141 @@
+/** The first lens of a section: how many nodes it needs, and how many it has. */
+
+import { countersOf, usualHorizon } from '../../answers/size/count-nodes';
+import { dateAfter, monthName } from '../../answers/size/dates';
+import { ordersOf } from '../../answers/size/needs';
+import { needSentence, type Order } from '../../answers/size/order';
+import { outOfReach } from '../../answers/size/out-of-reach';
+import { guessesOf } from '../../answers/size/outcome';
+import { remembered } from '../../base/collections/remembered';
+import { message, render, type Template } from '../../base/messages/message';
+import { usesOf } from '../../model/capacity/uses';
+import type { Description } from '../../model/description/describe';
+import type { OutcomeStatus } from '../../model/results/outcome';
+import { resourceNames } from '../../model/results/resource';
+import type { Component } from '../../model/results/size-result';
+import type { LensContext, LensFigure } from './figure';
+
+const messages = {
+  has: { en: 'Has {present}', 'zh-cn': '现有 {present}' },
+  noLoad: { en: 'Has {present}, load unknown', 'zh-cn': '现有 {present}，负载未知' },
+  noDisks: { en: 'Has {present}, disks unknown', 'zh-cn': '现有 {present}，磁盘容量未知' },
+  needs: { en: 'Needs {count}, has {present}', 'zh-cn': '需 {count}，现有 {present}' },
+  guessed: { en: 'May need {count}, has {present}', 'zh-cn': '或需 {count}，现有 {present}' },
+  later: { en: 'Needs {count} by {when}, has {present}', 'zh-cn': '{when}需 {count}，现有 {present}' },
+  inAll: { en: '{needs} in all', 'zh-cn': '合计{needs}' },
+  limited: { en: '{needs}: limited by {resource}', 'zh-cn': '{needs}；瓶颈：{resource}' },
+  larger: { en: 'Needs machines with {cores} cores', 'zh-cn': '需要 {cores} 核的机器' },
+  cores: { en: 'Needs {cores} cores', 'zh-cn': '需 {cores} 核' },
+  tooMany: { en: 'No count is enough', 'zh-cn': '扩容也无法满足' },
+  noHelp: {
+    en: 'One node is limited by {resource}, and more nodes do not help.',
+    'zh-cn': '单个节点的瓶颈是{resource}，扩容无济于事。',
+  },
+  fillIn: {
+    en: 'Give the data and the QPS in the plan to see how many are needed.',
+    'zh-cn': '在规划文件中填写数据量与 QPS 后，可得出所需数量。',
+  },
+  assumed: {
+    en: 'This count rests on an assumption: the hardware or the size of the tables is unknown.',
+    'zh-cn': '该数量基于假设：硬件规格或各表的数据量未知。',
+  },
+  cpu: { en: 'CPU {percent} %', 'zh-cn': 'CPU {percent} %' },
+} satisfies Record<string, Template>;
+
+/** What `size` finds of the counts. Without a plan nothing is counted. */
+export const countsOf = remembered((described: Description) => {
+  const { demand } = described;
+  if (demand.subject.plan === undefined) return { problem: undefined, orders: [], guesses: [], uses: [] };
+  const counters = countersOf(described, demand);
+  const problem = outOfReach(counters, demand, { month: usualHorizon, end: 'mid' });
+  return {
+    problem,
+    orders: problem === undefined ? ordersOf(described, usualHorizon, demand, counters) : [],
+    guesses: guessesOf(described),
+    uses: usesOf(described, usualHorizon),
+  };
+});
+
+/** `here` nodes stand in the section. A component whose need is never counted is `undefined`. */
+export function countFigure(
+  context: LensContext,
+  component: Component | undefined,
+  here: number,
+): LensFigure {
+  const { described, format, language } = context;
+  const { problem, orders } = countsOf(described);
+  const has = format(messages.has, { present: here });
+  if (component === undefined) return { titles: [has] };
+  if (problem !== undefined)
+    return component === 'tikv'
+      ? { status: 'failed', titles: [format(messages.tooMany)], explain: () => [render(problem, language)] }
+      : { status: 'unknown', titles: [has] };
+  const order = orders.find((one) => one.component === component);
+  if (order === undefined || (order.because === null && order.short === null)) {
+    const titles = [format(messages.noLoad, { present: here }), has];
+    return { status: 'unknown', titles, explain: () => [format(messages.fillIn)] };
+  }
+  const figure = orderFigure(context, order);
+  if (here === order.present || order.larger !== null) return figure;
+  // Several sections share the component.
+  const inAll = figure.titles.map((needs) => format(messages.inAll, { needs }));
+  return { ...figure, titles: [...inAll, ...figure.titles.slice(-1)] };
+}
+
+function orderFigure(context: LensContext, order: Order): LensFigure {
+  const { described, format, language } = context;
+  const { component, present, count, because, short, larger } = order;
+  if (short === null && larger !== null)
+    return { status: 'failed', titles: [format(messages.larger, larger), format(messages.cores, larger)] };
+  const { guesses, uses } = countsOf(described);
+  const args = { count: count.mid, present };
+  const explain = () => [needSentence(order, language, context.today)];
+  // A shortage stands whatever else is guessed. "Enough" does not.
+  const guess = guesses.find((one) => one.component === component && (!short || one.resource === because));
+  if (guess?.resource === 'disk-space' && guess.missing === 'hardware')
+    return { status: 'unknown', titles: [format(messages.noDisks, args), format(messages.has, args)] };
+  if (guess !== undefined)
+    return {
+      status: 'unknown',
+      titles: [format(messages.guessed, args)],
+      explain: () => [...explain(), format(messages.assumed)],
+    };
+  const plain = format(messages.needs, args);
+  if (short !== null) {
+    const status: OutcomeStatus = short.month === 0 ? 'failed' : 'warning';
+    return { status, titles: shortTitles(context, order, short.month), explain };
+  }
+  // Memory and disk space have lenses of their own.
+  const limit = uses.find(
+    ({ resource, month, ...use }) =>
+      use.component === component && month !== null && resource !== 'memory' && resource !== 'disk-space',
+  );
+  if (limit === undefined) return { status: 'ok', titles: [plain] };
+  const resource = message(resourceNames[limit.resource]);
+  return {
+    status: 'warning',
+    titles: [format(messages.limited, { needs: plain, resource }), plain],
+    explain: () => [format(messages.noHelp, { resource })],
+  };
+}
+
+function shortTitles({ format, language, today }: LensContext, order: Order, month: number): string[] {
+  const args = { count: order.count.mid, present: order.present };
+  const plain = format(messages.needs, args);
+  // Three letters of an English month are enough.
+  const when = render(monthName({ month, date: dateAfter(today, month) }), language).replace(
+    /^([A-Z]..)\w*/,
+    '$1',
+  );
+  return month === 0 ? [plain] : [format(messages.later, { ...args, when }), plain];
+}
+
+/** The busiest CPU of a component today, with all nodes up. Nothing where its load or its cores are unknown. */
+export function cpuFigures({ described, format }: LensContext, component: Component): LensFigure[] {
+  const { uses, guesses } = countsOf(described);
+  const isCpu = (one: { component: Component; resource: string }) =>
+    one.component === component && one.resource === 'cpu';
+  const own = guesses.some(isCpu) ? [] : uses.filter(isCpu).map(({ use }) => use);
+  if (own.length === 0) return [];
+  return [{ titles: [format(messages.cpu, { percent: Math.round(100 * Math.max(...own)) })] }];
+}

@@ -1,0 +1,104 @@
+/** The lenses of TiFlash with its data in S3: its two kinds of nodes, the bucket and the caches. */
+
+import { hotDataInputs } from '../../answers/size/figures/hot-data';
+import type { Template } from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
+import { printBytes, printNumber, roundFamily } from '../../base/units/print';
+import type { Instance } from '../../input/cluster/cluster';
+import { instanceSettings } from '../../input/config/instance-settings';
+import { familiesOf } from '../../model/sizing/families';
+import { printRoughly } from './amounts';
+import { worstBudget } from './budgets';
+import { pricedSheet } from './cost';
+import type { LensContext, LensFigure } from './figure';
+
+const messages = {
+  kind: { en: '{count} {name}', 'zh-cn': '{count} {name}' },
+  mark: {
+    en: 'The mark is for their disks and memory. The count of Compute Nodes is checked only with `observed.tiflashCpu`.',
+    'zh-cn': '该标记针对其磁盘和内存。只有给出 `observed.tiflashCpu` 时才会评估 Compute Node 的数量。',
+  },
+  bytes: { en: 'S3 {bytes}', 'zh-cn': 'S3 {bytes}' },
+  priced: { en: 'S3 {bytes}, {usd} USD a month', 'zh-cn': 'S3 {bytes}，每月 {usd} 美元' },
+  pricedShort: { en: 'S3 {bytes}, {usd} USD/mo', 'zh-cn': 'S3 {bytes}，{usd} 美元/月' },
+  noBytes: { en: 'S3 size unknown', 'zh-cn': 'S3 数据量未知' },
+  bucket: {
+    en: 'The bucket {bucket} holds each replica of the tables, with their old versions.',
+    'zh-cn': '存储桶 {bucket} 保存各表的每个副本及其历史版本。',
+  },
+  requests: { en: 'The price leaves out requests.', 'zh-cn': '费用不含请求费。' },
+  noPrice: {
+    en: 'Set `prices.s3` in the plan to see its cost.',
+    'zh-cn': '在规划文件中设置 `prices.s3` 可查看费用。',
+  },
+  noTables: {
+    en: 'The plan lists no table with TiFlash replicas.',
+    'zh-cn': '规划文件中没有带 TiFlash 副本的表。',
+  },
+  noCache: { en: 'No cache', 'zh-cn': '无缓存' },
+  each: { en: 'Cache {bytes} each', 'zh-cn': '每节点缓存 {bytes}' },
+  all: { en: 'Cache {bytes} in all', 'zh-cn': '缓存共 {bytes}' },
+  size: { en: 'Cache {bytes}', 'zh-cn': '缓存 {bytes}' },
+  ofHot: { en: '{cache}, {percent} % of the hot data', 'zh-cn': '{cache}，占热数据的 {percent} %' },
+  ofAll: { en: '{cache}, {percent} % of the data', 'zh-cn': '{cache}，占数据的 {percent} %' },
+  hot: { en: 'Cache {percent} % of hot data', 'zh-cn': '缓存 {percent} % 热数据' },
+  rest: { en: 'Queries read from S3 what no cache holds.', 'zh-cn': '未缓存的数据需从 S3 读取。' },
+} satisfies Record<string, Template>;
+
+/** As TiFlash's documentation calls them, in both languages. */
+export const kindNames = { write: 'Write', compute: 'Compute' } as const;
+
+/** The nodes of one section. */
+export type Kinds = readonly (readonly [kind: keyof typeof kindNames, nodes: readonly Instance[]])[];
+
+/** How many there are of each kind; the bucket where Write Nodes are among them, and the caches of the Compute Nodes. */
+export function s3Figures(context: LensContext, kinds: Kinds): LensFigure[] {
+  const { format, language } = context;
+  const counts = kinds.map(([kind, { length }]) =>
+    format(messages.kind, { count: length, name: kindNames[kind] }),
+  );
+  return [
+    { titles: [counts.join(punctuation[language].comma)], explain: () => [format(messages.mark)] },
+    ...kinds.map(([kind, nodes]) => (kind === 'write' ? bucketFigure : cacheFigure)(context, nodes)),
+  ];
+}
+
+function bucketFigure({ described, format }: LensContext, nodes: readonly Instance[]): LensFigure {
+  const budget = worstBudget(described, 's3', nodes);
+  if (!budget?.neededBytes.mid)
+    return { titles: [format(messages.noBytes)], explain: () => [format(messages.noTables)] };
+  const { cluster, plan } = described.demand.subject;
+  const bytes = printRoughly(budget.neededBytes.mid, familiesOf(cluster, plan).data);
+  const usd = plan?.prices.s3 && pricedSheet(described).value('object_cost')?.mid;
+  const words = usd === undefined ? [messages.bytes] : [messages.priced, messages.pricedShort];
+  return {
+    titles: words.map((one) => format(one, { bytes, usd: printNumber(Math.ceil(usd ?? 0)) })),
+    explain: () => [
+      format(messages.bucket, { bucket: budget.scope }),
+      format(usd === undefined ? messages.noPrice : messages.requests),
+    ],
+  };
+}
+
+function cacheFigure({ described, format }: LensContext, nodes: readonly Instance[]): LensFigure {
+  const { subject, sheet } = described.demand;
+  const settingsOf = instanceSettings(subject.cluster, 'tiflash');
+  const sizes = nodes.map((node) => settingsOf(node).amount('storage.remote.cache.capacity') ?? 0);
+  const isEqual = sizes.every((size) => size === sizes[0]);
+  const size = isEqual ? (sizes[0] ?? 0) : sizes.reduce((all, one) => all + one);
+  const explain = () => [format(messages.rest)];
+  if (size === 0) return { titles: [format(messages.noCache)], explain };
+  const bytes = printBytes(size, roundFamily(size));
+  const cache = format(isEqual ? messages.each : messages.all, { bytes });
+  const least = format(messages.size, { bytes });
+  const hasData = (sheet.value('tiflash_replica_storage')?.mid ?? 0) > 0;
+  const hot = sheet.with(hotDataInputs(described)).value('tiflash_hot_cache_share');
+  const share = hasData ? (hot ?? sheet.value('tiflash_cache_share')) : undefined;
+  if (share === undefined) return { titles: [cache, least], explain };
+  const args = { cache, percent: Math.floor(100 * share.mid) };
+  const longer =
+    hot === undefined
+      ? [format(messages.ofAll, args), cache]
+      : [messages.ofHot, messages.hot].map((one) => format(one, args));
+  return { titles: [...longer, least], explain };
+}
