@@ -168,7 +168,7 @@ describe('language server: scenarios', () => {
           lines.some(({ text }) => wanted[at]?.test(text)),
           lines.map(({ text }) => text).join('\n'),
         );
-        assert.ok(html.includes('class="heat"'));
+        assert.equal(html.includes('class="heat"'), at > 0, 'an even growth has no heat map');
       }
       assert.match((await play({ uri, operation: 'write', rate: '20' })).problem ?? '', /unit/);
       assert.match((await play({ uri, operation: 'write', table: 'a, b: }' })).problem ?? '', /a, b: }/);
