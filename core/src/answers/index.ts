@@ -6,4 +6,5 @@ export { type Phrase, phrasesOf } from './change/difference/phrases';
 export { type Judgement, judgedOutcome } from './objectives/judgement';
 export { judgingObjectives } from './objectives/objectives';
 export { simulatingScript } from './simulate/simulate';
+export { monthName } from './size/dates';
 export { surviving } from './survive/survive';

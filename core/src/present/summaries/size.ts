@@ -35,6 +35,7 @@ const messages = {
   unknown: { en: 'not sized', 'zh-cn': '未评估' },
   add: { en: 'Add {count} {name}.', 'zh-cn': '增加 {count} 个 {name}。' },
   addAt: { en: 'Add {count} {name}: {places}.', 'zh-cn': '增加 {count} 个 {name}：{places}。' },
+  inAll: { en: '{name} in all', 'zh-cn': '{name}（分批合计）' },
   additions: { en: 'What to add, and when', 'zh-cn': '扩容时间表' },
   schedule: { en: 'the dates', 'zh-cn': '扩容时间表' },
   growth: { en: 'As the data grows, with all stores up', 'zh-cn': '随数据增长（所有 store 正常时）' },
@@ -193,13 +194,19 @@ function printAsBought(bytes: number): string {
 }
 
 /** The judge has accepted these counts in these places. */
-function nextSteps({ needs, measureNext, outcome, answer }: SizeResult, language: Language): NextStep[] {
+function nextSteps(
+  { needs, additions, measureNext, outcome, answer }: SizeResult,
+  language: Language,
+): NextStep[] {
   const format = formatIn(language);
   const orders = needs
     .filter(({ short }) => short !== null)
     .map((need) => {
       const places = newDomains(need, language);
-      const args = { count: need.count.mid - need.present, name: componentNames[need.component], places };
+      const isStaged = additions.filter(({ component }) => component === need.component).length > 1;
+      const own = componentNames[need.component];
+      const name = isStaged ? format(messages.inAll, { name: own }) : own;
+      const args = { count: need.count.mid - need.present, name, places };
       return format(places === '' ? messages.add : messages.addAt, args);
     });
   const lacksLoad =

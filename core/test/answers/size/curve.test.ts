@@ -39,7 +39,13 @@ describe('the curve of the limit that decides', () => {
     });
   }
 
+  it('names the date of the headline', () => {
+    const { outcome, curve } = sized('data: 1 TB, growth: 10 GB/day');
+    assert.match(`${outcome.headline} ${curve?.sentence}`, /by August 2027.+from August 2027\.$/);
+  });
+
   it('has only today where nothing grows, and is absent for disks of an unknown size', () => {
+    assert.equal(sized('data: 4 TB, growth: 30 %/year', { disk: '' }).curve, null);
     assert.equal(sized('data: 1 TB').curve?.points.length, 1);
     assert.equal(sized('data: 1 TB, growth: 10 GB/day', { disk: '' }).curve, null);
   });

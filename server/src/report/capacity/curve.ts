@@ -1,6 +1,7 @@
 /** The use of the resource that decides, against its limit. */
 
-import { formatIn, type Language, type Template } from '#core/base';
+import { monthName } from '#core/answers';
+import { formatIn, type Language, render, type Template } from '#core/base';
 import { componentNames, type LimitCurve, percent, type SizeResult } from '#core/model';
 import { type Chart, lineChart, type Series } from '../chart';
 import { html, type Markup } from '../markup';
@@ -10,7 +11,6 @@ const messages = {
   range: { en: 'likely range', 'zh-cn': '可能的范围' },
   limit: { en: 'limit {share}', 'zh-cn': '上限 {share}' },
   now: { en: 'now', 'zh-cn': '现在' },
-  month: { en: 'month {month}', 'zh-cn': '第 {month} 个月' },
   reached: { en: 'over the limit', 'zh-cn': '超过上限' },
 } satisfies Record<string, Template>;
 
@@ -50,7 +50,10 @@ export function limitChart(curve: LimitCurve, language: Language): Chart | undef
   ];
   const tick = (month: number, event?: string) => ({
     x: month / last.month,
-    label: format(month === 0 ? messages.now : messages.month, { month }),
+    label:
+      month === 0
+        ? format(messages.now)
+        : render(monthName(points.find((point) => point.month === month) ?? { month, date: null }), language),
     event,
   });
   return {

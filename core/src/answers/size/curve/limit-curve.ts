@@ -21,6 +21,7 @@ const steps = 12;
 
 /** The first limit of the present nodes, without a search for the nodes to add. */
 export function decidingLimit(cluster: Description, language: Language): DecidingLimit | undefined {
+  if (hasUnknownDisks(cluster.demand)) return undefined;
   const deciding = decidingOf(cluster, countersOf(cluster, cluster.demand));
   return (
     deciding && toDecidingLimit(deciding, useOf(deciding, cluster.demand, { month: 0, end: 'mid' }), language)
@@ -39,6 +40,7 @@ export function limitCurve(
   const judged = counters.filter((counter) => orderOf(counter)?.because !== null);
   // On shared machines several components lack the same cores, and more of one of them are enough.
   const short = judged.filter((counter) => orderOf(counter)?.short);
+  if (short.length === 0 && hasUnknownDisks(demand)) return null;
   const deciding = decidingOf(cluster, short.length > 0 ? short : judged);
   if (deciding === undefined) return null;
   const { counter } = deciding;
@@ -54,6 +56,11 @@ export function limitCurve(
     };
   });
   return { ...toDecidingLimit(deciding, points[0]?.use.mid ?? 0, language, today), points };
+}
+
+/** Such disks may be full long before any other limit is reached. */
+function hasUnknownDisks({ subject: { workload, shapes } }: Demand): boolean {
+  return workload.knowsData && shapes.tikv.diskBytes === undefined;
 }
 
 /** Whole years that reach past the horizon and the limit. The months on both sides of the limit are among them. */

@@ -6,7 +6,7 @@ import { levelName } from '../../../model/results/names';
 import { resourceNames } from '../../../model/results/resource';
 import type { DecidingLimit } from '../../../model/results/size-result';
 import { componentNames } from '../../../model/sizing/components';
-import { dateAfter, dateRemark } from '../dates';
+import { dateAfter, monthName } from '../dates';
 import type { Deciding } from './deciding';
 
 const titles = {
@@ -24,8 +24,8 @@ const sentences = {
     'zh-cn': '{title}：当前为 {use}，已超过 {limit} 的上限。',
   },
   later: {
-    en: '{title}: {use} today, over {limit} from month {month}{date}.',
-    'zh-cn': '{title}：当前为 {use}，第 {month} 个月{date}起超过 {limit}。',
+    en: '{title}: {use} today, over {limit} from {month}.',
+    'zh-cn': '{title}：当前为 {use}，{month}起超过 {limit}。',
   },
   never: {
     en: '{title}: {use} today, with a limit of {limit}.',
@@ -63,8 +63,7 @@ export function toDecidingLimit(
     title,
     use: printShare(use),
     limit: printShare(limit),
-    month: month ?? 0,
-    date: dateRemark(date, language),
+    month: monthName({ month: month ?? 0, date }),
   });
   return { component, resource, failure: failure ?? null, limit, month, date, title, sentence };
 }
