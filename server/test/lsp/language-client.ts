@@ -91,8 +91,10 @@ export class LanguageClient {
       this.logged.push(message);
       this.wake();
     });
-    connection.onRequest('workspace/configuration', ({ items }: { items: { section?: string }[] }) =>
-      items.map(({ section, scopeUri }) => options.settingsOf?.(section, scopeUri) ?? this.settings),
+    connection.onRequest(
+      'workspace/configuration',
+      ({ items }: { items: { section?: string; scopeUri?: string }[] }) =>
+        items.map(({ section, scopeUri }) => options.settingsOf?.(section, scopeUri) ?? this.settings),
     );
     connection.onRequest('regionwise/readFile', ({ uri }: { uri: string }) => {
       this.asked.push(uri);
