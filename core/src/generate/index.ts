@@ -14,7 +14,6 @@ export { dumpPath } from './import/from-dumps';
 export { type Imported, importFiles } from './import/import';
 export { updatePlan } from './import/update';
 export { beginCluster, type NewFiles, type StarterOptions } from './new/begin';
-export { planDraft } from './new/plan-draft';
 export { type ScenarioDraft, scenarioDrafts } from './new/scenario-drafts';
 export { type Platform, platforms, survivals } from './new/wishes';
 export {
@@ -26,3 +25,4 @@ export {
   writeTitles,
 } from './new/write-drafts';
 export { askPlan, missingSizingKeys, type SizingKey } from './plan/ask';
+export { planDraft } from './plan/draft';

@@ -8,7 +8,7 @@ import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { unnamedZoneSpread } from '../../input/formats/operator/domains';
 import { advisedMachine } from '../../input/formats/plan/advised-machine';
 import { zonesBySubnet } from '../../rules/labels/subnet-zones';
-import { zoneLevel } from '../plan/zones';
+import { zoneLevel } from './zones';
 
 const messages = {
   title: {

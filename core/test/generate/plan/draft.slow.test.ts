@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import type { Language } from '#core/base/messages/message';
 import { check } from '#core/check/check';
 import { exampleFiles } from '#core/check/example-files';
-import { planDraft } from '#core/generate/new/plan-draft';
+import { planDraft } from '#core/generate/plan/draft';
 import { documented } from '#core/rules/documented';
 import type { InputFile } from '#core/workspace/files';
 import { planPath } from '#core/workspace/plans';
