@@ -5,13 +5,13 @@ import { sum } from '../../base/collections/sum';
 import { type Message, message, type Template } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { memoryBudgetsOf } from '../../model/budgets/memory/loaded';
-import type { MemoryBudget } from '../../model/budgets/memory/machines';
 import type { Description } from '../../model/description/describe';
 import type { BudgetComponent } from '../../model/results/budget';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import { type Check, type Trouble, trouble } from '../../model/results/verdict';
 import { roleOf } from '../../model/sizing/components';
 import { familiesOf } from '../../model/sizing/families';
+import type { MemoryBudget } from '../../model/sizing/memory/machines';
 
 const tooLittle = { en: 'Too little memory on {scope}', 'zh-cn': '{scope} 内存不足' };
 const overcommitted = { en: 'Memory is overcommitted on {scope}', 'zh-cn': '{scope} 内存超配' };

@@ -6,9 +6,9 @@ import { sum } from '../../base/collections/sum';
 import type { Interval } from '../../base/units/quantity';
 import type { Description } from '../description/describe';
 import type { Budget } from '../results/budget';
+import type { OwnBudget } from '../sizing/own-budget';
 import { spaceBudgetsOf } from './disk/space';
 import { memoryBudgetsOf } from './memory/loaded';
-import type { OwnBudget } from './own-budget';
 
 const byMonth = remembered((_: Description) => new Map<number, readonly OwnBudget[]>());
 

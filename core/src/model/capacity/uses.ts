@@ -2,11 +2,11 @@
 
 import { fewest } from '../../base/collections/fewest';
 import { cached, groupBy } from '../../base/collections/maps';
-import { idleMemoryBudgets } from '../budgets/memory/machines';
 import type { Description } from '../description/describe';
 import type { Use } from '../results/size-result';
 import { roleOf } from '../sizing/components';
 import type { Demand } from '../sizing/demand';
+import { idleMemoryBudgets } from '../sizing/memory/machines';
 import { placedFleetOf } from './assumed-domains';
 import { usagesAllUp } from './judge';
 import { onStatedDisks } from './stated-disks';

@@ -3,10 +3,10 @@
 import { sum } from '../../base/collections/sum';
 import type { Cluster, Instance, Tenants } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
-import { idleMemoryBudgets } from '../budgets/memory/machines';
 import { componentOf } from '../sizing/components';
 import { connectionLimits } from '../sizing/connections';
 import { type CorePool, corePools } from '../sizing/core-pools';
+import { idleMemoryBudgets } from '../sizing/memory/machines';
 
 export interface NodeHardware {
   readonly cores: readonly CorePool[];

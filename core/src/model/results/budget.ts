@@ -2,7 +2,7 @@
 
 import type { Interval } from '../../base/units/quantity';
 import type { OutcomeStatus } from './outcome';
-import type { Component } from './size-result';
+import type { Component } from './resource';
 
 export type MemoryPartName =
   | 'block-cache'

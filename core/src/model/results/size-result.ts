@@ -4,7 +4,7 @@ import type { Interval } from '../../base/units/quantity';
 import type { Profile } from '../../engines/formula/catalogue';
 import type { Derivation } from '../../engines/formula/derivation';
 import type { Budget } from './budget';
-import type { Resource } from './resource';
+import type { Component, Resource } from './resource';
 import type { Warned } from './results';
 
 export interface SizeResult extends Warned {
@@ -59,7 +59,7 @@ export interface Figure {
   readonly derivation: Derivation;
 }
 
-export type Component = 'tidb' | 'tikv' | 'pd' | 'tiflash' | 'tiflash-write' | 'tiflash-compute';
+export type { Component };
 
 /** What one of them has. */
 export interface NodeMachine {

@@ -4,10 +4,10 @@ import { sum } from '#core/base/collections/sum';
 import { analyse } from '#core/check/analyse';
 import { mergedBudgets } from '#core/model/budgets/budgets';
 import { memoryBudgetsOf } from '#core/model/budgets/memory/loaded';
-import { idleMemoryBudgets, type MemoryBudget } from '#core/model/budgets/memory/machines';
 import { placedFleetOf } from '#core/model/capacity/assumed-domains';
 import { usagesAllUp } from '#core/model/capacity/judge';
 import { type Description, describeCluster } from '#core/model/description/describe';
+import { idleMemoryBudgets, type MemoryBudget } from '#core/model/sizing/memory/machines';
 import { runs } from '../../../../tools/mocha/runs';
 
 const gib = 2 ** 30;

@@ -7,9 +7,9 @@ import type { Derivation } from '../../../engines/formula/derivation';
 import { derived } from '../../../engines/formula/formula';
 import { equalBudgets } from '../../../model/budgets/budgets';
 import { memoryBudgetsOf } from '../../../model/budgets/memory/loaded';
-import type { MemoryBudget } from '../../../model/budgets/memory/machines';
 import type { Figure } from '../../../model/results/size-result';
 import { sources } from '../../../model/sizing/assumptions';
+import type { MemoryBudget } from '../../../model/sizing/memory/machines';
 import type { ProcessNeeds } from '../../../model/sizing/memory/process-needs';
 import { computed, type FigureContext, figure } from './figure';
 

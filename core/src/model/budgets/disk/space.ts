@@ -12,7 +12,7 @@ import type { Description } from '../../description/describe';
 import { holdsRegions } from '../../description/stores';
 import { sources } from '../../sizing/assumptions';
 import { instancesOf } from '../../sizing/components';
-import { componentsOf, type OwnBudget } from '../own-budget';
+import { componentsOf, type OwnBudget } from '../../sizing/own-budget';
 import { bucketParts } from './copies';
 import { type Disk, usedDisks } from './disks';
 import { partsReader } from './instance-parts';

@@ -11,8 +11,8 @@ import { value } from '../../sizing/given';
 import { type End, grown } from '../../sizing/growing';
 import { lazily } from '../../sizing/intervals';
 import { type MemoryLoad, memoryLoadsOf } from '../../sizing/memory/loads';
+import { type MemoryBudget, machineBudgets } from '../../sizing/memory/machines';
 import { type ProcessNeeds, underLoad } from '../../sizing/memory/process-needs';
-import { type MemoryBudget, machineBudgets } from './machines';
 
 /** Puts a load on the process of one node. */
 type Loader = (id: string, idle: ProcessNeeds) => ProcessNeeds;

@@ -5,7 +5,7 @@ import { asMap, asScalar } from '../../../base/text/tree/walk';
 import type { Cluster, Instance, Role } from '../../../input/cluster/cluster';
 import { sharedConfig } from '../../../input/config/component-maps';
 import { findPath } from '../../../input/formats/keys';
-import type { BudgetedProcess } from '../../../model/budgets/memory/machines';
+import type { BudgetedProcess } from '../../../model/sizing/memory/machines';
 
 export const cacheKey = 'storage.block-cache.capacity';
 export const usageLimitKey = 'memory-usage-limit';

@@ -10,7 +10,7 @@ import {
   type BudgetedProcess,
   idleMemoryBudgets,
   type MemoryBudget,
-} from '../../../model/budgets/memory/machines';
+} from '../../../model/sizing/memory/machines';
 import { seenMemory } from '../../../model/sizing/memory/seen-memory';
 import { memoryLeast } from '../../k8s/resource-unit';
 import { cacheBytesOf, cacheKey, limitKeys, typedSetting, usageLimitKey } from './settings';

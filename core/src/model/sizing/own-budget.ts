@@ -6,8 +6,8 @@ import { sum } from '../../base/collections/sum';
 import type { Interval } from '../../base/units/quantity';
 import type { Instance } from '../../input/cluster/cluster';
 import type { Budget, BudgetComponent, BudgetPart } from '../results/budget';
-import { componentOf } from '../sizing/components';
-import { lazily } from '../sizing/intervals';
+import { componentOf } from './components';
+import { lazily } from './intervals';
 
 /** Ranges are sampled when `low` or `high` is read. Read only `mid` where time counts. */
 export interface OwnBudget extends Omit<Budget, 'count'> {

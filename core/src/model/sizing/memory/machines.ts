@@ -8,10 +8,10 @@ import type { Cluster, Instance, Tenants } from '../../../input/cluster/cluster'
 import type { Plan } from '../../../input/formats/plan/plan';
 import type { BudgetPart } from '../../results/budget';
 import type { OutcomeStatus } from '../../results/outcome';
-import { idleNeeds, type ProcessNeeds } from '../../sizing/memory/process-needs';
-import { seenMemory } from '../../sizing/memory/seen-memory';
-import { type SystemNeeds, storingBytes, systemNeeds } from '../../sizing/memory/system-needs';
 import { componentsOf, neededOf, type OwnBudget } from '../own-budget';
+import { idleNeeds, type ProcessNeeds } from './process-needs';
+import { seenMemory } from './seen-memory';
+import { type SystemNeeds, storingBytes, systemNeeds } from './system-needs';
 
 /** A process on its machine. */
 export interface BudgetedProcess {
