@@ -56,11 +56,11 @@ after.\n\nIt is reported where the memory budget of the machine does not hold an
   },
   check: function* (cluster, context) {
     for (const shortages of memoryShortages(cluster, context.plan, 'caches')) {
-      const [{ budget, process, typed, bytes, ofBytes }] = shortages;
+      const [{ budget, taker, typed, bytes, ofBytes }] = shortages;
       const stores = budget.instances.filter(({ role }) => role === 'tikv');
       const count = stores.length + (budget.tenants?.stores ?? 0);
       yield {
-        at: typed ?? process.instance.head,
+        at: typed ?? taker.instance.head,
         ...(bytes > ofBytes ? {} : { severity: 'warning' as const }),
         template: count === 1 ? messages.one : messages.several,
         args: {
@@ -69,10 +69,10 @@ after.\n\nIt is reported where the memory budget of the machine does not hold an
           cache: printBytes(bytes, 'binary'),
           memory: printBytes(ofBytes, 'binary'),
           share: Math.round((bytes / ofBytes) * 100),
-          each: printBytes((usualCacheShare(cluster, process.instance) * ofBytes) / count, 'binary'),
+          each: printBytes((usualCacheShare(cluster, taker.instance) * ofBytes) / count, 'binary'),
         },
         related: relatedAll(
-          stores.filter((store) => typed !== undefined || store !== process.instance),
+          stores.filter((store) => typed !== undefined || store !== taker.instance),
           ({ head }) => head,
           { en: '{store}.', 'zh-cn': '{store}。' },
           ({ id }) => ({ store: id }),

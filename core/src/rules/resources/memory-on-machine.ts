@@ -53,9 +53,9 @@ It limits TiDB by `resource_control.memory_limit`, and is offered only if the bu
   },
   check: function* (cluster, context) {
     for (const shortages of memoryShortages(cluster, context.plan, 'processes')) {
-      const [{ budget, process, typed, bytes, ofBytes, isNeeded }] = shortages;
+      const [{ budget, taker, typed, bytes, ofBytes, isNeeded }] = shortages;
       yield {
-        at: typed ?? process.instance.head,
+        at: typed ?? taker.instance.head,
         ...(isNeeded ? {} : { severity: 'information' as const }),
         template: isNeeded ? messages.needed : messages.allowed,
         args: {
@@ -64,7 +64,7 @@ It limits TiDB by `resource_control.memory_limit`, and is offered only if the bu
           memory: printBytes(ofBytes, 'binary'),
         },
         related: relatedAll(
-          budget.instances.filter((instance) => instance !== process.instance),
+          budget.instances.filter((instance) => instance !== taker.instance),
           ({ head }) => head,
           { en: '{id}.', 'zh-cn': '{id}。' },
           ({ id }) => ({ id }),

@@ -63,7 +63,7 @@ function cachesRead(cluster: Description, onlyLeaders: boolean): (number | undef
   );
   return stores
     .filter((_, at) => (shares[at] ?? 0) > 0)
-    .flatMap(({ group, process }) =>
-      group.machines.map((nodes) => bytesById.get(nodes[process.index]?.id ?? '')),
+    .flatMap(({ group, process: { index } }) =>
+      group.machines.map((nodes) => bytesById.get(nodes[index]?.id ?? '')),
     );
 }

@@ -11,13 +11,13 @@ import { memoryShortages } from './shortages';
 /** Each typed block cache that is too large for the limit of its process or Pod, with all of its violation but the words. */
 export function* cachesInLimits(cluster: Cluster, context: RuleContext) {
   for (const shortages of memoryShortages(cluster, context.plan, 'cache-in-limit')) {
-    const [{ process, bytes, ofBytes }] = shortages;
+    const [{ taker, bytes, ofBytes }] = shortages;
     const [at, limit] = [
-      typedSetting(cluster, process.instance, cacheKey),
-      process.instance.resources.memoryBytes,
+      typedSetting(cluster, taker.instance, cacheKey),
+      taker.instance.resources.memoryBytes,
     ];
     if (at === undefined || limit?.at === undefined) continue;
-    const [share, usual] = [bytes / ofBytes, usualCacheShare(cluster, process.instance)];
+    const [share, usual] = [bytes / ofBytes, usualCacheShare(cluster, taker.instance)];
     const violation: Omit<Violation, 'template'> = {
       at,
       ...(share < 1 ? { severity: 'warning' } : {}),

@@ -80,12 +80,12 @@ function sizesOn(
     return { count: 1, weight: 1, held: 0, least: 0, most: Math.min(needs.limitBytes ?? usual, usual) };
   });
   const parts = levelOut(takers, Math.max(0, Math.min(room, sum(takers.map(({ most }) => most)))));
-  return limited.flatMap((process, at) => sizesOf(cluster, process, parts[at] ?? 0));
+  return limited.flatMap((taker, at) => sizesOf(cluster, taker, parts[at] ?? 0));
 }
 
 /** The settings that keep a process within `bytes`. */
-function sizesOf(cluster: Cluster, process: BudgetedProcess, bytes: number): NewSize[] {
-  const { instance, needs } = process;
+function sizesOf(cluster: Cluster, taker: BudgetedProcess, bytes: number): NewSize[] {
+  const { instance, needs } = taker;
   const lower = (key: string, to: number, from = needs.limitBytes ?? Number.POSITIVE_INFINITY) =>
     to < from - 1 ? [{ instance, key, bytes: to }] : [];
   if (instance.role === 'tikv') {
@@ -97,7 +97,7 @@ function sizesOf(cluster: Cluster, process: BudgetedProcess, bytes: number): New
       cacheShare * (seenMemory(instance)?.value ?? memory),
     );
     return [
-      ...lower(cacheKey, cache, cacheBytesOf(process) || Number.POSITIVE_INFINITY),
+      ...lower(cacheKey, cache, cacheBytesOf(taker) || Number.POSITIVE_INFINITY),
       ...(typedSetting(cluster, instance, usageLimitKey) ? lower(usageLimitKey, bytes) : []),
       ...(isPartitioned
         ? lower(buffersKey, buffersShare * memory, needs.sheet.value('tikv_memtables')?.mid)

@@ -22,7 +22,7 @@ export interface MemoryShortage {
   readonly cause: Cause;
   readonly budget: MemoryBudget;
   /** The process that takes most, or that is beyond its own limit. */
-  readonly process: BudgetedProcess;
+  readonly taker: BudgetedProcess;
   /** The setting that decides for that process. Absent where defaults do. */
   readonly typed: Place | undefined;
   /** What is taken, and what there is. */
@@ -50,24 +50,24 @@ function shortagesOf(cluster: Cluster, plan: Plan | undefined): MemoryShortage[]
   const shortages: MemoryShortage[] = [];
   for (const budget of idleMemoryBudgets(cluster, plan)) {
     if (budget.status === 'ok') continue;
-    const beyond = budget.processes.flatMap((process) => beyondCap(cluster, budget, process));
+    const beyond = budget.processes.flatMap((taker) => beyondCap(cluster, budget, taker));
     shortages.push(...beyond);
     if (beyond.length < budget.processes.length) shortages.push(...beyondTotal(cluster, budget));
   }
   return shortages.filter((one) => one.cause !== 'processes' || !hasOwnRule(cluster, one));
 }
 
-function beyondCap(cluster: Cluster, budget: MemoryBudget, process: BudgetedProcess): MemoryShortage[] {
-  const { needs, capBytes: ofBytes } = process;
+function beyondCap(cluster: Cluster, budget: MemoryBudget, taker: BudgetedProcess): MemoryShortage[] {
+  const { needs, capBytes: ofBytes } = taker;
   const { limitBytes = 0 } = needs;
   if (!ofBytes || Math.max(needs.bytes, limitBytes - 1) <= ofBytes) return [];
   const isNeeded = needs.bytes > ofBytes;
-  const common = { budget, process, ofBytes, isNeeded };
-  const [cache, typed] = [cacheBytesOf(process), typedSetting(cluster, process.instance, cacheKey)];
+  const common = { budget, taker, ofBytes, isNeeded };
+  const [cache, typed] = [cacheBytesOf(taker), typedSetting(cluster, taker.instance, cacheKey)];
   if (typed !== undefined && cache > cacheShareMax * ofBytes)
     return [{ ...common, cause: 'cache-in-limit', typed, bytes: cache }];
   const bytes = isNeeded ? needs.bytes : limitBytes;
-  return [{ ...common, cause: 'processes', typed: deciding(cluster, process), bytes }];
+  return [{ ...common, cause: 'processes', typed: deciding(cluster, taker), bytes }];
 }
 
 function beyondTotal(cluster: Cluster, budget: MemoryBudget): MemoryShortage[] {
@@ -78,16 +78,16 @@ function beyondTotal(cluster: Cluster, budget: MemoryBudget): MemoryShortage[] {
   if (!ofBytes || Math.max(neededBytes.mid, allowed - 1) <= ofBytes) return [];
   const isNeeded = neededBytes.mid > ofBytes;
   const common = { budget, ofBytes, isNeeded };
-  const largest = (bytesOf: (process: BudgetedProcess) => number) =>
+  const largest = (bytesOf: (taker: BudgetedProcess) => number) =>
     processes.reduce((a, b) => (bytesOf(b) > bytesOf(a) ? b : a));
   if (allCaches > cacheShareMax * ofBytes) {
-    const process = largest(cacheBytesOf);
-    const typed = typedSetting(cluster, process.instance, cacheKey);
-    return [{ ...common, cause: 'caches', process, typed, bytes: allCaches }];
+    const taker = largest(cacheBytesOf);
+    const typed = typedSetting(cluster, taker.instance, cacheKey);
+    return [{ ...common, cause: 'caches', taker, typed, bytes: allCaches }];
   }
-  const process = largest(({ needs }) => needs.limitBytes ?? needs.bytes);
+  const taker = largest(({ needs }) => needs.limitBytes ?? needs.bytes);
   const bytes = isNeeded ? neededBytes.mid : allowed;
-  return [{ ...common, cause: 'processes', process, typed: deciding(cluster, process), bytes }];
+  return [{ ...common, cause: 'processes', taker, typed: deciding(cluster, taker), bytes }];
 }
 
 function deciding(cluster: Cluster, { instance, capBytes }: BudgetedProcess): Place | undefined {
@@ -98,7 +98,7 @@ function deciding(cluster: Cluster, { instance, capBytes }: BudgetedProcess): Pl
 }
 
 /** `k8s/resource-unit` reports a Pod of a few bytes, and `resources/usage-limit` a limit that TiKV refuses. */
-function hasOwnRule(cluster: Cluster, { process: { instance, needs }, ofBytes }: MemoryShortage): boolean {
+function hasOwnRule(cluster: Cluster, { taker: { instance, needs }, ofBytes }: MemoryShortage): boolean {
   if (cluster.kubernetes !== undefined && ofBytes < memoryLeast) return true;
   const isAbove = (needs.limitBytes ?? 0) > (seenMemory(instance)?.value ?? Number.POSITIVE_INFINITY);
   return isAbove && instance.role === 'tikv' && typedSetting(cluster, instance, usageLimitKey) !== undefined;

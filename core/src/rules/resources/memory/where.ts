@@ -10,10 +10,10 @@ const messages = {
 
 /** The machines or Pods for which the figures of the first shortage hold: `10.0.1.3`, `9 machines`. */
 export function whereOf(shortages: readonly [MemoryShortage, ...MemoryShortage[]]): Message | string {
-  const [{ budget, process, bytes, ofBytes }] = shortages;
+  const [{ budget, taker, bytes, ofBytes }] = shortages;
   const { scope, tenants } = budget;
   const count = new Set(shortages.map((one) => one.budget)).size;
-  const all = process.instance.host === undefined ? messages.pods : messages.machines;
+  const all = taker.instance.host === undefined ? messages.pods : messages.machines;
   const areEqual = shortages.every((one) => one.bytes === bytes && one.ofBytes === ofBytes);
   const where = count === 1 ? scope : message(areEqual ? all : messages.worst, { scope, count });
   return tenants === undefined ? where : message(messages.tenants, { where });
