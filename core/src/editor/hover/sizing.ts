@@ -30,9 +30,7 @@ export function figureParagraphs(figures: readonly LensFigure[], language: Langu
     else paragraphs.push({ titles: [title], text });
   }
   return paragraphs.map(({ titles, text }) =>
-    [`**${inlineMarkdown(titles.join(' · '))}**`, ...(text === '' ? [] : [inlineMarkdown(text)])].join(
-      '  \n',
-    ),
+    [`**${inlineMarkdown(titles.join(' · '))}**`, ...(text === '' ? [] : [inlineMarkdown(text)])].join(' — '),
   );
 }
 

@@ -19,8 +19,7 @@ const messages = {
     'zh-cn': '该标记针对其磁盘和内存。只有给出 `observed.tiflashCpu` 时才会评估 Compute Node 的数量。',
   },
   bytes: { en: 'S3 {bytes}', 'zh-cn': 'S3 {bytes}' },
-  priced: { en: 'S3 {bytes}, {usd} USD a month', 'zh-cn': 'S3 {bytes}，每月 {usd} 美元' },
-  pricedShort: { en: 'S3 {bytes}, {usd} USD/mo', 'zh-cn': 'S3 {bytes}，{usd} 美元/月' },
+  priced: { en: 'S3 {bytes}, {usd} USD/mo', 'zh-cn': 'S3 {bytes}，{usd} 美元/月' },
   noBytes: { en: 'S3 size unknown', 'zh-cn': 'S3 数据量未知' },
   bucket: {
     en: 'The bucket {bucket} holds each replica of the tables, with their old versions.',
@@ -70,9 +69,9 @@ function bucketFigure({ described, format }: LensContext, nodes: readonly Instan
   const { cluster, plan } = described.demand.subject;
   const bytes = printRoughly(budget.neededBytes.mid, familiesOf(cluster, plan).data);
   const usd = plan?.prices.s3 && pricedSheet(described).value('object_cost')?.mid;
-  const words = usd === undefined ? [messages.bytes] : [messages.priced, messages.pricedShort];
+  const words = usd === undefined ? messages.bytes : messages.priced;
   return {
-    titles: words.map((one) => format(one, { bytes, usd: printNumber(Math.ceil(usd ?? 0)) })),
+    titles: [format(words, { bytes, usd: printNumber(Math.ceil(usd ?? 0)) })],
     explain: () => [
       format(messages.bucket, { bucket: budget.scope }),
       format(usd === undefined ? messages.noPrice : messages.requests),

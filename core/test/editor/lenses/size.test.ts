@@ -57,7 +57,7 @@ const hover: FixtureCommand = (input) => {
   const paragraphs = context
     ? memoryHover(context, marked.path, offset)
     : rows.flatMap(({ figures }) => figureParagraphs(figures, language));
-  return paragraphs.join('\n').replaceAll('  \n', '\n') || '(nothing)';
+  return paragraphs.join('\n') || '(nothing)';
 };
 
 describe('the lenses of sections', () => {
