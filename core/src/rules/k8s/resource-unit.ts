@@ -3,12 +3,11 @@ import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../base/units/bytes';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { choiceFix, valueFix } from '../messages';
+import { memoryLeast } from '../resources/memory/settings';
 import type { Rule, Violation } from '../rule';
 import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
 
-/** Less than any of the servers needs to start. */
-export const memoryLeast = 64 * 2 ** 20;
 /** More than any machine has. */
 const coresMost = 1000;
 

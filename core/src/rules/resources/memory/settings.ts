@@ -7,6 +7,9 @@ import { sharedConfig } from '../../../input/config/component-maps';
 import { findPath } from '../../../input/formats/keys';
 import type { BudgetedProcess } from '../../../model/sizing/memory/machines';
 
+/** Less than any of the servers needs to start. */
+export const memoryLeast = 64 * 2 ** 20;
+
 export const cacheKey = 'storage.block-cache.capacity';
 export const usageLimitKey = 'memory-usage-limit';
 

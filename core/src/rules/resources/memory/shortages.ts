@@ -12,8 +12,7 @@ import {
   type MemoryBudget,
 } from '../../../model/sizing/memory/machines';
 import { seenMemory } from '../../../model/sizing/memory/seen-memory';
-import { memoryLeast } from '../../k8s/resource-unit';
-import { cacheBytesOf, cacheKey, limitKeys, typedSetting, usageLimitKey } from './settings';
+import { cacheBytesOf, cacheKey, limitKeys, memoryLeast, typedSetting, usageLimitKey } from './settings';
 
 /** A block cache is too large for its process's limit, the caches are for their machine, or the processes are as a whole. */
 export type Cause = 'cache-in-limit' | 'caches' | 'processes';
