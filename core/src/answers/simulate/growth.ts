@@ -2,12 +2,16 @@
 
 import { remembered } from '../../base/collections/remembered';
 import { type Message, message, type Template } from '../../base/messages/message';
+import { placedFleetOf } from '../../model/capacity/assumed-domains';
+import { judgedUsages } from '../../model/capacity/judge';
+import { leastNodes } from '../../model/capacity/least-nodes';
+import { decidingOf, hasUnknownDisks, type Judged, useOf } from '../../model/capacity/limit/deciding';
+import { toDecidingLimit } from '../../model/capacity/limit/wording';
 import { monthMs } from '../../model/results/amounts';
 import { percent } from '../../model/results/percent';
-import type { DecidingLimit } from '../../model/results/size-result';
+import type { DecidingLimit } from '../../model/results/resource';
 import type { SeriesPoint } from '../../model/results/writes-result';
 import { componentNames } from '../../model/sizing/components';
-import { decidingLimit } from '../size/curve/limit-curve';
 import type { Ending } from './ending';
 
 const headlines = {
@@ -27,8 +31,17 @@ const headlines = {
 /** The limit that `size` finds first. Undefined where the data does not grow, or where something else happens too. */
 export const growthLimit = remembered(({ script, language }: Ending): DecidingLimit | undefined => {
   const { start, steps, writing } = script;
-  const isGrowth = writing?.isPlanned && steps.length === 0 && start.demand.subject.plan?.workload.growth;
-  return isGrowth ? decidingLimit(start, language) : undefined;
+  const { demand } = start;
+  const isGrowth = writing?.isPlanned && steps.length === 0 && demand.subject.plan?.workload.growth;
+  if (!isGrowth || hasUnknownDisks(demand)) return undefined;
+  const usages: Judged['usages'] = (asked, outlook) => judgedUsages(placedFleetOf(start), asked, outlook);
+  const deciding = decidingOf(
+    [...leastNodes(demand.subject).keys()].map((component) => ({ component, usages })),
+    demand,
+  );
+  if (deciding === undefined || deciding.usage.isAssumed) return undefined;
+  const use = useOf(deciding.judged, deciding.usage, demand, { month: 0, end: 'mid' });
+  return toDecidingLimit(deciding, use, language);
 });
 
 /** Whether nodes are missing before the simulation ends. */

@@ -27,3 +27,20 @@ export const resourceNames: Readonly<Record<Resource, Template>> = {
   regions: { en: 'Region capacity', 'zh-cn': 'Region 数量' },
   timestamps: { en: 'timestamps', 'zh-cn': '时间戳' },
 };
+
+/** The first resource that the present nodes run out of, or the one nearest to its limit. */
+export interface DecidingLimit {
+  readonly component: Component;
+  readonly resource: Resource;
+  /** The failure after which it is used most, as `--fail` takes it; null where no failure adds to the use. */
+  readonly failure: string | null;
+  /** Share that may be used. */
+  readonly limit: number;
+  /** The first month in which the use is beyond the limit, also past the horizon: 0 today, null not within 8 years. */
+  readonly month: number | null;
+  /** That month in the calendar, `2027-06`; null if it is not known. */
+  readonly date: string | null;
+  /** `Fullest TiKV disk after one store is lost`. */
+  readonly title: string;
+  readonly sentence: string;
+}

@@ -4,7 +4,7 @@ import type { Interval } from '../../base/units/quantity';
 import type { Profile } from '../../engines/formula/catalogue';
 import type { Derivation } from '../../engines/formula/derivation';
 import type { Budget } from './budget';
-import type { Component, Resource } from './resource';
+import type { Component, DecidingLimit, Resource } from './resource';
 import type { Warned } from './results';
 
 export interface SizeResult extends Warned {
@@ -144,23 +144,6 @@ export interface Bottleneck extends Use {
   readonly figure: string;
   /** Of what may be used; above 1 it does not suffice. */
   readonly share: number;
-  readonly sentence: string;
-}
-
-/** The first resource that the present nodes run out of, or the one nearest to its limit. */
-export interface DecidingLimit {
-  readonly component: Component;
-  readonly resource: Resource;
-  /** The failure after which it is used most, as `--fail` takes it; null where no failure adds to the use. */
-  readonly failure: string | null;
-  /** Share that may be used. */
-  readonly limit: number;
-  /** The first month in which the use is beyond the limit, also past the horizon: 0 today, null not within 8 years. */
-  readonly month: number | null;
-  /** That month in the calendar, `2027-06`; null if it is not known. */
-  readonly date: string | null;
-  /** `Fullest TiKV disk after one store is lost`. */
-  readonly title: string;
   readonly sentence: string;
 }
 

@@ -1,6 +1,6 @@
 /** What the JSON of `simulate` has besides where data is written. Bytes are of one copy before compression, unless they are on a disk. */
 
-import type { DecidingLimit } from './size-result';
+import type { DecidingLimit } from './resource';
 
 /** What keeps the cluster from taking all writes. */
 export type WriteLimit = 'hot-region' | 'disk-bandwidth' | 'cpu' | 'disk-space' | 'unavailable';

@@ -1,12 +1,16 @@
 /** The deciding limit in words. */
 
-import { formatIn, type Language, message, type Template } from '../../../base/messages/message';
+import {
+  formatIn,
+  type Language,
+  type Message,
+  message,
+  type Template,
+} from '../../../base/messages/message';
 import { printShare } from '../../../base/units/print';
-import { levelName } from '../../../model/results/names';
-import { resourceNames } from '../../../model/results/resource';
-import type { DecidingLimit } from '../../../model/results/size-result';
-import { componentNames } from '../../../model/sizing/components';
-import { dateAfter, monthName } from '../dates';
+import { levelName } from '../../results/names';
+import { type DecidingLimit, resourceNames } from '../../results/resource';
+import { componentNames } from '../../sizing/components';
 import type { Deciding } from './deciding';
 
 const titles = {
@@ -33,12 +37,14 @@ const sentences = {
   },
 } satisfies Record<string, Template>;
 
-/** The limit as a result has it. `use` is today's share. */
+const counted: Template = { en: 'month {month}', 'zh-cn': '第 {month} 个月' };
+
+/** The limit as a result has it. `use` is today's share, and `when` the limit's month in the calendar. */
 export function toDecidingLimit(
   { usage: { component, resource, failure, limit }, month }: Deciding,
   use: number,
   language: Language,
-  today?: string,
+  when?: { readonly date: string | null; readonly name: Message },
 ): DecidingLimit {
   const format = formatIn(language);
   const what = format(
@@ -58,12 +64,20 @@ export function toDecidingLimit(
           title: what,
           level: levelName(level ?? ''),
         });
-  const date = dateAfter(today, month);
   const sentence = format(month === null ? sentences.never : month === 0 ? sentences.now : sentences.later, {
     title,
     use: printShare(use),
     limit: printShare(limit),
-    month: monthName({ month: month ?? 0, date }),
+    month: when?.name ?? message(counted, { month: month ?? 0 }),
   });
-  return { component, resource, failure: failure ?? null, limit, month, date, title, sentence };
+  return {
+    component,
+    resource,
+    failure: failure ?? null,
+    limit,
+    month,
+    date: when?.date ?? null,
+    title,
+    sentence,
+  };
 }

@@ -1,0 +1,76 @@
+/** The use of the deciding resource over the coming months. The judge of the orders gives every point. */
+
+import type { Language } from '../../base/messages/message';
+import {
+  type Deciding,
+  decidingOf,
+  grows,
+  hasUnknownDisks,
+  type Judged,
+  monthsMost,
+  useOf,
+} from '../../model/capacity/limit/deciding';
+import { toDecidingLimit } from '../../model/capacity/limit/wording';
+import type { Description } from '../../model/description/describe';
+import type { LimitCurve } from '../../model/results/size-result';
+import type { Outlook } from '../../model/sizing/demand';
+import { guessBehind } from '../objectives/capacity';
+import type { Counter } from './count-nodes';
+import { dateAfter, monthName } from './dates';
+import type { Order } from './order';
+
+interface CurveOptions {
+  readonly horizon: number;
+  readonly language: Language;
+  readonly today?: string | undefined;
+}
+
+/** A curve has this many equal steps of whole months. */
+const steps = 12;
+
+/** Null where the first limit rests on a guess. A component whose count a formula of the plan sets has no curve. */
+export function limitCurve(
+  cluster: Description,
+  counters: readonly Counter[],
+  orders: readonly Order[],
+  { horizon, language, today }: CurveOptions,
+): LimitCurve | null {
+  const { demand } = cluster;
+  const orderOf = ({ component }: Counter) => orders.find((order) => order.component === component);
+  const counted = counters.filter((counter) => orderOf(counter)?.because !== null);
+  // On shared machines several components lack the same cores, and more of one of them are enough.
+  const short = counted.filter((counter) => orderOf(counter)?.short);
+  if (short.length === 0 && hasUnknownDisks(demand)) return null;
+  const deciding = decidingOf(
+    (short.length > 0 ? short : counted).map((counter) => judgedWith(counter)),
+    demand,
+  );
+  if (deciding === undefined || guessBehind(cluster, deciding.usage) !== undefined) return null;
+  const { judged, usage } = deciding;
+  const ordered =
+    short.length > 0 ? judgedWith(judged, judged.smallest({ month: horizon, end: 'mid' }).counts) : undefined;
+  const points = (grows(demand) ? monthsOf(deciding, horizon) : [0]).map((month) => {
+    const at = (end: Outlook['end'], nodes = judged) => useOf(nodes, usage, demand, { month, end });
+    const mid = at('mid');
+    return {
+      month,
+      date: dateAfter(today, month),
+      use: { low: Math.min(mid, at('low')), mid, high: Math.max(mid, at('high')) },
+      ...(ordered && { ordered: at('mid', ordered) }),
+    };
+  });
+  const date = dateAfter(today, deciding.month);
+  const when = { date, name: monthName({ month: deciding.month ?? 0, date }) };
+  return { ...toDecidingLimit(deciding, points[0]?.use.mid ?? 0, language, when), points };
+}
+
+function judgedWith(counter: Counter, counts = counter.search.today): Counter & Judged {
+  return { ...counter, usages: (demand, outlook) => counter.search.usages(counts, demand, outlook) };
+}
+
+/** Whole years that reach past the horizon and the limit. The months on both sides of the limit are among them. */
+function monthsOf({ month }: Deciding, horizon: number): number[] {
+  const years = Math.ceil(Math.max(horizon, Math.min(monthsMost, (month ?? 0) * 1.25), 1) / 12);
+  const even = Array.from({ length: steps + 1 }, (_, step) => step * years);
+  return [...new Set([...even, ...(month ? [month - 1, month] : [])])].sort((a, b) => a - b);
+}
