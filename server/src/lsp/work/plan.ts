@@ -14,6 +14,7 @@ import {
 } from '#core/model';
 import { inlineMarkdown, sizeSummary, summaryMarkdown } from '#core/present';
 import { openObjectives } from '#core/rules';
+import { messages } from '../messages';
 import type { Asked } from './asked';
 import { basisOf } from './basis';
 import { Lately } from './lately';
@@ -84,7 +85,10 @@ export function* plan(
   if (missed !== undefined && judgement.status === 'met') {
     const what = `objectives.${missed.objective}`;
     const outcome = verdictOf([{ what, trouble: trouble('warning', missed.message) }], [], language);
-    return { ...answerOf(outcome, render(missed.message, language)), tab: 'capacity' };
+    const answer = answerOf(outcome, render(missed.message, language));
+    if (answer.tab === 'findings') return answer;
+    const titles = [...answer.titles.slice(0, -1), messages.runsShort[language], ...answer.titles.slice(-1)];
+    return { ...answer, titles, tab: 'capacity' };
   }
   const fail = question === 'rto' ? judgement.failure : undefined;
   return {
