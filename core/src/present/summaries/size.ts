@@ -98,6 +98,8 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
 
 /** One limit has one date: the use with all nodes up is left out where a failure reaches the same limit sooner. */
 function limitsOf({ curve, bottleneck }: SizeResult): { readonly sentence: string }[] {
+  // The headline and the table have the bytes of a machine whose memory is short today.
+  if (bottleneck?.resource === 'memory' && bottleneck.month === 0) return curve?.month === 0 ? [curve] : [];
   if (curve === null) return bottleneck === null ? [] : [bottleneck];
   if (bottleneck === null || bottleneck.month === null) return [curve];
   const isSame = bottleneck.component === curve.component && bottleneck.resource === curve.resource;

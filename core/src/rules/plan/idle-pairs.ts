@@ -4,7 +4,6 @@ import { sizedRoles } from '../../base/facts/hardware';
 import type { Cluster } from '../../input/cluster/cluster';
 import { otherSizeKeys } from '../../input/formats/plan/other-sizes';
 import type { Plan, Table } from '../../input/formats/plan/plan';
-import { meanConnectionLimit } from '../../model/sizing/connections';
 import { isClustered } from '../../model/sizing/tables/bytes';
 import { type IdleKey, reasons } from './idle-reasons';
 
@@ -51,11 +50,6 @@ function lacking(cluster: Cluster, plan: Plan, unpriced: string | undefined): Ro
   return [
     [!hasQueries, ['workload.reads', 'workload.statements'], 'workload.qps'],
     [!hasQueries && observed.ingest === undefined, ['prices.traffic'], 'workload.qps'],
-    [
-      workload.connections !== undefined && meanConnectionLimit(cluster) === undefined,
-      ['workload.connections'],
-      'instance.max_connections (TiDB)',
-    ],
     [!hasData, ['workload.growth'], 'workload.data'],
     [!hasData && workload.hotData?.value.dimension === 'share', ['workload.hotData'], 'workload.data'],
     [failures.levels.size === 0, ['failures.repair'], 'failures.host'],

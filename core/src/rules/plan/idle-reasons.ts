@@ -37,10 +37,6 @@ export const reasons = {
     en: '{key} changes no answer: the cluster has no TiFlash.',
     'zh-cn': '{key} 不影响任何结果：集群中没有 TiFlash。',
   },
-  noDisk: {
-    en: '{key} changes no answer: TiDB servers keep no data.',
-    'zh-cn': '{key} 不影响任何结果：TiDB 节点不存储数据。',
-  },
   role: {
     en: '{key} changes no answer: the topology has no {name}.',
     'zh-cn': '{key} 不影响任何结果：拓扑中没有 {name}。',

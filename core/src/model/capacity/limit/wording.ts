@@ -10,7 +10,7 @@ import {
 import { printShare } from '../../../base/units/print';
 import { levelName } from '../../results/names';
 import { type DecidingLimit, resourceNames } from '../../results/resource';
-import { componentNames } from '../../sizing/components';
+import { componentNames, scopeName } from '../../sizing/components';
 import type { Deciding } from './deciding';
 
 const titles = {
@@ -62,7 +62,7 @@ export function toDecidingLimit(
       ? what
       : format(after, {
           title: what,
-          level: levelName(level ?? ''),
+          level: scopeName(levelName(level ?? '')),
         });
   const sentence = format(month === null ? sentences.never : month === 0 ? sentences.now : sentences.later, {
     title,

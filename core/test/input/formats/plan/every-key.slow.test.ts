@@ -76,7 +76,7 @@ function answers(keys: Readonly<Record<string, string>>, isPlayed: boolean) {
   const options = { language: 'en' } as const;
   const sized = size(files, options);
   assert.ok(sized.ok);
-  const { figures, needs, uses, growth } = sized.result;
+  const { figures, needs, uses, growth, budgets } = sized.result;
   const findings = check(files, options).files.flatMap((file) => file.findings);
   const others = findings.filter(({ code }) => code !== 'plan/idle-key').map(({ message }) => message);
   const numbers = figures.map(({ name, scope, value }) => [name, scope, value]);
@@ -88,6 +88,7 @@ function answers(keys: Readonly<Record<string, string>>, isPlayed: boolean) {
       needs,
       uses,
       growth,
+      budgets,
       others,
       survived.ok && survived.result,
       played?.ok && played.result,
