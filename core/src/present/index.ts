@@ -5,7 +5,7 @@ export { changeDocument, changeWords, linksMost, stepFacts } from './change-docu
 export { sarif } from './sarif';
 export { changeSummary } from './summaries/change';
 export { type DesignSummaryOptions, designSummary, machineText } from './summaries/design';
-export { designNames, factsOf } from './summaries/design-comparison';
+export { designNames, designTitle, factsOf } from './summaries/design-comparison';
 export { repairCell, repairNote, serviceCell } from './summaries/failure-cells';
 export { importSummary } from './summaries/import';
 export { left, marked, ownCommand, type SummaryOptions } from './summaries/parts';

@@ -24,7 +24,7 @@ const messages = {
 const style = `
 main { max-width: 1240px; }
 .cheapest { --design: var(--blue); }
-.least-regret { --design: var(--purple); }
+.recommended { --design: var(--purple); }
 .safer { --design: var(--green); }
 .designs { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 250px), 1fr)); gap: 12px; margin-top: 16px; }
 .design { display: grid; grid-row: span 5; grid-template-rows: subgrid; grid-template-columns: minmax(0, 1fr); gap: 10px; padding: 12px 14px;

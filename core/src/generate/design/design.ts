@@ -170,6 +170,7 @@ function* answer({ wish, search }: Task): Steps<Designed> {
       summary: text(message(messages.because, { ...rejected[0] })),
       horizon,
       designs: [],
+      recommended: null,
       objectiveCosts: [],
       priceSources: priceSourcesOf(wish),
       rejected,
@@ -197,6 +198,7 @@ function* answer({ wish, search }: Task): Steps<Designed> {
     summary: text(message(messages.summary, { headline, cost })),
     horizon,
     designs: [designOf('cheapest', found, horizon)],
+    recommended: 'cheapest',
     objectiveCosts: [],
     priceSources: priceSourcesOf(wish),
     rejected,
@@ -226,7 +228,7 @@ function* answer({ wish, search }: Task): Steps<Designed> {
   yield 0.85;
   const others = (
     [
-      ['least-regret', roomier],
+      ['recommended', roomier],
       ['safer', safer],
     ] as const
   ).flatMap(([name, one]) => (one === undefined ? [] : [{ name, ...one }]));
@@ -304,6 +306,7 @@ function designOf(name: Design['name'], { design, cluster }: Found, horizon: num
     name,
     ...design,
     holds: holdsOf(cluster, horizon),
+    risks: [],
     runsOut: runsOutOf(cluster, horizon),
     costPerMonth: cents(design.costPerMonth),
     nodes: design.nodes.map((one) => ({ ...one, costPerMonth: cents(one.costPerMonth) })),

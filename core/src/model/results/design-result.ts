@@ -11,8 +11,10 @@ export interface DesignResult extends Warned {
   readonly summary: string;
   /** Months for which the designs are enough. */
   readonly horizon: number;
-  /** The cheapest first. `least-regret` is left out where that is the cheapest. */
+  /** The cheapest first. `recommended` is left out where the cheapest is recommended. */
   readonly designs: readonly Design[];
+  /** The name of the design to order. `outcome`, `summary` and `notes` speak of it. Null without a design. */
+  readonly recommended: 'cheapest' | 'recommended' | null;
   /** What the objectives of the plan add to the cheapest design. */
   readonly objectiveCosts: readonly ObjectiveCost[];
   /** Where the prices of a built-in catalogue come from. Empty for relative costs and for the user's own prices. */
@@ -26,7 +28,7 @@ export interface DesignResult extends Warned {
 }
 
 export interface Design {
-  readonly name: 'cheapest' | 'least-regret' | 'safer';
+  readonly name: 'cheapest' | 'recommended' | 'safer';
   readonly replicas: number;
   /** Of the machines, and of the traffic between zones where the plan has a price for it. */
   readonly costPerMonth: number;
@@ -39,6 +41,8 @@ export interface Design {
   readonly survives: string;
   /** The share of sampled futures in which its nodes are enough until the horizon, from 0 to 1. */
   readonly holds: number;
+  /** Why it is not fit to be recommended, in whole sentences: what may run short, and machines that are too small. */
+  readonly risks: readonly string[];
   /** What is not enough first, by the middle figures and after any failure of the plan. Null where ten years bring no such month. */
   readonly runsOut: {
     readonly component: Component;
@@ -97,4 +101,9 @@ export interface DesignNodes {
   /** Nodes whose zone is unknown are left out. */
   readonly byZone: Readonly<Record<string, number>>;
   readonly costPerMonth: number;
+}
+
+/** The designs in the order in which they are shown: the recommended one first. */
+export function shownDesigns({ designs, recommended }: DesignResult): Design[] {
+  return designs.toSorted((a, b) => Number(b.name === recommended) - Number(a.name === recommended));
 }

@@ -2,7 +2,7 @@
 
 import type { Format, Template } from '../../base/messages/message';
 import { printNumber, printShare } from '../../base/units/print';
-import type { Design } from '../../model/results/design-result';
+import type { Design, DesignResult } from '../../model/results/design-result';
 import { resourceNames } from '../../model/results/resource';
 import { componentNames } from '../../model/sizing/components';
 import type { SummaryFigure, Table } from '../summary';
@@ -11,13 +11,16 @@ import { left } from './parts';
 /** As a title. */
 export const designNames: Readonly<Record<Design['name'], Template>> = {
   cheapest: { en: 'Cheapest', 'zh-cn': '成本最低' },
-  'least-regret': { en: 'Least regret', 'zh-cn': '最小后悔' },
+  recommended: { en: 'Recommended', 'zh-cn': '推荐' },
   safer: { en: 'Safer', 'zh-cn': '更安全' },
 };
 
 const messages = {
   design: { en: 'Design', 'zh-cn': '方案' },
-  both: { en: 'Cheapest, and least regret', 'zh-cn': '成本最低，也是最小后悔' },
+  both: { en: 'Recommended, cheapest', 'zh-cn': '推荐，成本最低' },
+  replicas: { en: '{replicas} replicas', 'zh-cn': '{replicas} 副本' },
+  zone: { en: 'Across zones', 'zh-cn': '跨可用区' },
+  region: { en: 'Across regions', 'zh-cn': '跨地域' },
   USD: { en: 'USD a month', 'zh-cn': '美元/月' },
   relative: { en: 'Relative cost', 'zh-cn': '相对成本' },
   survives: { en: 'Survives', 'zh-cn': '可承受故障' },
@@ -32,10 +35,19 @@ const messages = {
   futures: { en: '{share} of futures', 'zh-cn': '{share}' },
 } satisfies Record<string, Template>;
 
+/** “Recommended”, “Cheapest”, or what makes the third design safer: “5 replicas”, “Across zones”. */
+export function designTitle(design: Design, { designs, recommended }: DesignResult, format: Format): string {
+  const { name, survives, replicas } = design;
+  if (name !== 'safer')
+    return format(name === 'cheapest' && name === recommended ? messages.both : designNames[name]);
+  if (survives === designs[0]?.survives) return format(messages.replicas, { replicas });
+  return format(survives === 'region' ? messages.region : messages.zone);
+}
+
 /** A component has a row only where the designs differ in it. */
 export function comparisonOf(designs: readonly Design[], format: Format): Table {
   const [first] = designs;
-  const isLeast = !designs.some(({ name }) => name === 'least-regret');
+  const isLeast = !designs.some(({ name }) => name === 'recommended');
   const row = (title: string, cell: (design: Design) => string) => [title, ...designs.map(cell)];
   const components = [...new Set(designs.flatMap(({ nodes }) => nodes.map(({ component }) => component)))];
   const nodeRows = components.map((component) =>
