@@ -72,7 +72,7 @@ export async function firstHour(workbench: Workbench, editor: Editor, tally: Tal
       ['Find a mistake, and fix it', 'Open a Sample with a Mistake'],
       ['See what it survives', 'Show Report'],
       ['Simulate a failure', 'Simulate Failure…'],
-      ['Size it', 'Open the Plan'],
+      ['Size it', 'Size This Cluster'],
     ] as const;
     for (const [title, button] of steps) {
       await workbench.clickUntil(step(title), step(title).locator('.monaco-button', { hasText: button }));
