@@ -4,9 +4,9 @@ import type { GivenValue, Sheet } from '../../engines/formula/sheet';
 import { cpuSkew } from '../../model/capacity/uses';
 import type { Description } from '../../model/description/describe';
 import { sources } from '../../model/sizing/assumptions';
+import { billedMonthInputs } from '../../model/sizing/billed-month';
 import type { Demand } from '../../model/sizing/demand';
 import { value } from '../../model/sizing/given';
-import { isDisaggregated } from '../../model/sizing/subject';
 import { type Counter, countedInputs, countersOf } from './count-nodes';
 import { hotDataInputs } from './figures/hot-data';
 import { machineInputs } from './machines';
@@ -20,18 +20,14 @@ export interface Counted {
 }
 
 export function countedSheet(cluster: Description, demand: Demand, horizon: number): Counted {
-  const { subject, sheet, growing } = demand;
+  const { subject, sheet } = demand;
   const counters = countersOf(cluster, demand);
   const orders = ordersOf(cluster, horizon, demand, counters);
-  const objects = isDisaggregated(subject.cluster) ? (sheet.value('tiflash_storage')?.mid ?? 0) : 0;
   const given: [string, GivenValue][] = [
     ...countedInputs(cluster, demand, counters, horizon),
     ...machineInputs(subject, orders),
     ...hotDataInputs(cluster),
-    [
-      'object_bytes',
-      { ...value(objects * growing.data(horizon, 'mid'), sources.grown), from: ['tiflash_storage'] },
-    ],
+    ...billedMonthInputs(demand, horizon),
     ['cpu_skew', value(cpuSkew(cluster, demand), sources.topology)],
   ];
   return { counters, orders, sheet: sheet.with(given) };

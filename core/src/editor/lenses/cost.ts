@@ -8,9 +8,7 @@ import type { Sheet } from '../../engines/formula/sheet';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
-import { sources } from '../../model/sizing/assumptions';
-import { value } from '../../model/sizing/given';
-import { isDisaggregated } from '../../model/sizing/subject';
+import { billedMonthInputs } from '../../model/sizing/billed-month';
 import { countsOf } from './count';
 
 const messages = {
@@ -29,7 +27,7 @@ export function costLens(cluster: Cluster, plan: Plan | undefined, language: Lan
   return [messages.cost, messages.short].map((words) => format(words, { usd: printNumber(usd) }));
 }
 
-/** The formulas with the machines that the files list, and with today's data in S3. */
+/** The formulas with the machines that the files list, and with today's traffic and data in S3. */
 export function pricedSheet(described: Description): Sheet {
   const { subject, sheet } = described.demand;
   const listed = countsOf(described).orders.map((order) => ({
@@ -37,6 +35,5 @@ export function pricedSheet(described: Description): Sheet {
     count: exactly(order.present),
     add: [],
   }));
-  const objects = isDisaggregated(subject.cluster) ? (sheet.value('tiflash_storage')?.mid ?? 0) : 0;
-  return sheet.with([...machineInputs(subject, listed), ['object_bytes', value(objects, sources.plan)]]);
+  return sheet.with([...machineInputs(subject, listed), ...billedMonthInputs(described.demand, 0)]);
 }

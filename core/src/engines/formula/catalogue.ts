@@ -1,6 +1,6 @@
 /** Every formula of the sizing, by profile. */
 import { compute, physicalCompute, textbookCompute } from './catalogue/compute';
-import { cost } from './catalogue/cost';
+import { cost, costInputs } from './catalogue/cost';
 import { diskInputs, disks, physicalDisks, textbookDisks } from './catalogue/disks';
 import { failures } from './catalogue/failures';
 import { hotData, hotDataInputs } from './catalogue/hot-data';
@@ -47,6 +47,7 @@ export const allInputs: ReadonlyMap<string, Input> = new Map([
     ...diskInputs,
     ...regionInputs,
     ...trafficInputs,
+    ...costInputs,
     ...tiflashInputs,
     ...hotDataInputs,
   ].map((input) => [input.name, input] as const),

@@ -26,10 +26,10 @@ import type { InputFile } from '../../workspace/files';
 import { openWorkspace } from '../../workspace/workspace';
 import { accept } from './accept';
 import { type Accepted, type Attempt, overBudget, type Rejection } from './attempt';
+import { billOf, serviceLines } from './bill/bill';
 import { costOf, mayRun } from './catalogue';
 import { fileNames, priceText } from './files';
 import { planLines } from './plan-lines';
-import { trafficCost } from './proposer';
 import { changed, hasPrices, levelOf, type Wish } from './wish';
 
 const messages = {
@@ -168,12 +168,12 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
   if (zone !== undefined) return reject('other', message(messages.site, { zone }));
   if (unpriced !== undefined && wish.plan.objectives.budget !== undefined)
     return reject('other', message(messages.noPrice, { role: componentNames[unpriced] }));
-  const cost = sum(nodes.map((one) => one.costPerMonth)) + (unpriced ? 0 : trafficCost(verdict.cluster));
-  const over = overBudget(wish, cost);
+  const costs = billOf(nodes, unpriced ? [] : serviceLines(verdict.cluster, wish));
+  const over = overBudget(wish, costs.costPerMonth);
   if (over !== undefined) return reject('budget', over);
   const design = {
     replicas: verdict.cluster.demand.subject.replicas,
-    costPerMonth: cost,
+    ...costs,
     costUnit: unpriced === undefined ? 'USD' : 'relative',
     nodes,
     survives: levelOf(wish),

@@ -9,6 +9,7 @@ import { share } from '../new/layout';
 import { accept, type Refused } from './accept';
 import { arrangementsOf, domainsOf, spreadLevel } from './arrangements';
 import { type Accepted, type Attempt, costMessage, type Found, overBudget, type Rejection } from './attempt';
+import { billOf } from './bill/bill';
 import { choicesOf, groupsOf } from './candidate';
 import { type Role, roles } from './catalogue';
 import { filesOf } from './files';
@@ -168,7 +169,7 @@ function tooFewSites(wish: Wish): Rejection {
   return { cause: 'sites', what: message(messages[level]), reason };
 }
 
-function foundOf(wish: Wish, { candidate, cost, s3Cost }: Proposal, accepted: Accepted): Found {
+function foundOf(wish: Wish, { candidate, services }: Proposal, accepted: Accepted): Found {
   const { places, replicas, tiflash } = candidate;
   const hasPods = wish.options.platform === 'kubernetes';
   const zones = [...groupBy([...places.entries()], ([, { zone }]) => zone)];
@@ -180,25 +181,7 @@ function foundOf(wish: Wish, { candidate, cost, s3Cost }: Proposal, accepted: Ac
       find(prices, key) ? `prices.${key}` : [],
     ),
   ];
-  return {
-    ...accepted,
-    candidate,
-    notes: [
-      ...(unused.length === 0 ? [] : [message(messages.unused, { keys: unused.join(', ') })]),
-      ...(tiflash ? [message(messages.tiflash)] : []),
-      ...(wish.plan.workload.tables.some((table) => table.tiflash?.value === 1)
-        ? [message(messages.oneReplica)]
-        : []),
-      ...(hasPods ? [message(messages.pods)] : []),
-      ...(hasPods && tiflash?.computeNodes ? [message(messages.computePods)] : []),
-      ...(hasPods && wish.plan.sharing.length > 0 ? [message(messages.notShared)] : []),
-    ],
-    design: {
-      replicas,
-      costPerMonth: cost,
-      costUnit: hasPrices(wish) ? 'USD' : 'relative',
-      ...(s3Cost !== undefined && { s3CostPerMonth: Math.round(s3Cost * 100) / 100 }),
-      nodes: groupsOf(wish, candidate).map(({ component, machine, nodes: count, machines, cost: own }) => {
+  const nodes = groupsOf(wish, candidate).map(({ component, machine, nodes: count, machines, cost: own }) => {
         const spread = machines || count;
         return {
           component,
@@ -215,7 +198,25 @@ function foundOf(wish: Wish, { candidate, cost, s3Cost }: Proposal, accepted: Ac
           ),
           costPerMonth: own,
         };
-      }),
+      });
+  return {
+    ...accepted,
+    candidate,
+    notes: [
+      ...(unused.length === 0 ? [] : [message(messages.unused, { keys: unused.join(', ') })]),
+      ...(tiflash ? [message(messages.tiflash)] : []),
+      ...(wish.plan.workload.tables.some((table) => table.tiflash?.value === 1)
+        ? [message(messages.oneReplica)]
+        : []),
+      ...(hasPods ? [message(messages.pods)] : []),
+      ...(hasPods && tiflash?.computeNodes ? [message(messages.computePods)] : []),
+      ...(hasPods && wish.plan.sharing.length > 0 ? [message(messages.notShared)] : []),
+    ],
+    design: {
+      replicas,
+      ...billOf(nodes, services),
+      costUnit: hasPrices(wish) ? 'USD' : 'relative',
+      nodes,
       survives: levelOf(wish),
       limit: accepted.size.bottleneck,
       simulated: accepted.simulated,

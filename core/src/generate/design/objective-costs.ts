@@ -7,6 +7,7 @@ import { printDuration, printShare } from '../../base/units/print';
 import type { ObjectiveCost } from '../../model/results/design-result';
 import { componentNames } from '../../model/sizing/components';
 import type { Found, Search } from './attempt';
+import { costIn } from './bill/bill';
 import { changed, levelOf, type Wish } from './wish';
 
 const messages = {
@@ -35,10 +36,6 @@ export function* objectiveCosts(wish: Wish, found: Found, search: Search): Steps
   return costs;
 }
 
-function trafficOf({ costPerMonth, s3CostPerMonth = 0, nodes }: Found['design']): number {
-  return costPerMonth - s3CostPerMonth - sum(nodes.map((one) => one.costPerMonth));
-}
-
 function costOf(
   wish: Wish,
   objective: ObjectiveCost['objective'],
@@ -61,7 +58,7 @@ function costOf(
   const machinesOf = (own: Found['design']) => own.nodes.map(({ machine }) => machine).join();
   const parts = [
     ...(added.length > 0 || machinesOf(design) === machinesOf(without) ? added : [format(messages.larger)]),
-    ...(trafficOf(design) > trafficOf(without) + 0.5 ? [format(messages.traffic)] : []),
+    ...(costIn(design, 'traffic') > costIn(without, 'traffic') + 0.5 ? [format(messages.traffic)] : []),
     `+${printShare(Math.max(0.01, Math.round(100 * share) / 100))}`,
   ];
   const text = format(messages[objective], {

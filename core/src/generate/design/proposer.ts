@@ -1,8 +1,6 @@
 /** The cheapest machines for all roles of one arrangement, within the stock and the latency. */
 
 import { modelledLatency } from '../../answers/objectives/latency';
-import { usualHorizon } from '../../answers/size/count-nodes';
-import { countedSheet } from '../../answers/size/counted-sheet';
 import { fewestInSteps } from '../../base/collections/fewest';
 import { cached } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -10,11 +8,12 @@ import { localized, type Message, message, type Template } from '../../base/mess
 import { joinList } from '../../base/messages/punctuation';
 import { mapInSteps, type Steps } from '../../base/steps';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
-import type { Description } from '../../model/description/describe';
+import type { BillLine } from '../../model/results/design-result';
 import { componentNames } from '../../model/sizing/components';
 import { tooSlow } from './accept';
 import { type Arrangement, rolesOf } from './arrangements';
 import type { Rejection } from './attempt';
+import { serviceLines, totalOf } from './bill/bill';
 import { type Candidate, candidateOf, choicesOf, machineCost } from './candidate';
 import type { Role } from './catalogue';
 import { describeCandidate } from './files';
@@ -38,9 +37,9 @@ const messages = {
 
 export interface Proposal {
   readonly candidate: Candidate;
-  /** A month, with the traffic between zones and the data in S3. */
+  /** In the month of the horizon, with the `services`. */
   readonly cost: number;
-  readonly s3Cost?: number;
+  readonly services: readonly BillLine[];
 }
 
 /** For a lower latency, the limit of the CPUs goes down by a twentieth at a time, to a tenth. */
@@ -88,14 +87,9 @@ export class Proposer {
     if (step === undefined || candidate === undefined)
       return { cause: 'p99', what, reason: slow ?? what, lowestMs };
     this.step = step;
-    const hasTraffic = wish.plan.prices.traffic !== undefined && hasPrices(wish);
-    const traffic = hasTraffic ? trafficCost(describeCandidate(wish, candidate)) : 0;
-    const cost = machineCost(wish, candidate) + traffic;
-    if (!candidate.tiflash?.computeNodes) return { candidate, cost };
-    const cluster = describeCandidate(wish, candidate);
-    const { sheet } = countedSheet(cluster, cluster.demand, wish.options.horizon ?? usualHorizon);
-    const s3Cost = sheet.value('object_cost')?.mid ?? 0;
-    return { candidate, cost: cost + s3Cost, s3Cost };
+    const { traffic, s3 } = wish.plan.prices;
+    const services = (traffic ?? s3) && hasPrices(wish) ? serviceLines(describeCandidate(wish, candidate), wish) : [];
+    return { candidate, cost: machineCost(wish, candidate) + totalOf(services), services };
   }
 
   /** The search behind the last proposal. */
@@ -149,11 +143,4 @@ export class Proposer {
       ? { cause: 'machine', what: this.what, reason: message(messages.noMachine, { role }) }
       : { cause: 'stock', what: this.what, reason: message(messages.stock, { role }) };
   }
-}
-
-/** USD a month for the traffic between zones; 0 where the plan has no price for it. */
-export function trafficCost({ demand }: Description): number {
-  return demand.subject.plan?.prices.traffic === undefined
-    ? 0
-    : (demand.sheet.value('traffic_cost')?.mid ?? 0);
 }

@@ -1,5 +1,6 @@
 /** The JSON of `design`: plain data, keys may be added and never renamed within a version. */
 
+import type { Interval } from '../../base/units/quantity';
 import type { Resource } from './resource';
 import type { Warned } from './results';
 import type { Bottleneck, Component, NodeMachine } from './size-result';
@@ -30,8 +31,10 @@ export interface DesignResult extends Warned {
 export interface Design {
   readonly name: 'cheapest' | 'recommended' | 'safer';
   readonly replicas: number;
-  /** Of the machines, and of the traffic between zones where the plan has a price for it. */
+  /** The sum of the middle values of `bill`. */
   readonly costPerMonth: number;
+  /** The month of the horizon. Traffic, S3 and backups have a line only where they have a price. */
+  readonly bill: readonly BillLine[];
   /** `relative`: points that only compare designs. They are not money. */
   readonly costUnit: 'USD' | 'relative';
   /** The part of `costPerMonth` for TiFlash's data in S3 at the horizon. Absent without S3. */
@@ -62,6 +65,13 @@ export interface Design {
   } | null;
   /** The failure with the longest downtime of those that were simulated; null where none has to be survived. */
   readonly simulated: { readonly failure: string; readonly downtimeMs: number } | null;
+}
+
+export interface BillLine {
+  /** `traffic`: between zones. `s3`: TiFlash's data. */
+  readonly what: Component | 'traffic' | 's3' | 'backups';
+  /** In the `costUnit` of the design. */
+  readonly costPerMonth: Interval;
 }
 
 /** The cheapest design against the cheapest without one objective. */

@@ -127,8 +127,8 @@ function priceInputs({ plan, wanted, application }: Subject): [string, GivenValu
   const { level, domains } = wanted.domains;
   // Clouds charge for what leaves a zone, not for what leaves a rack.
   const zones = level !== undefined && !isWithinZone(level) ? domains.length : 1;
-  const isLocal =
-    workload?.replicaRead?.value.startsWith('closest') === true || application?.areLeadersNear === true;
+  const areLeadersNear = application?.areLeadersNear === true;
+  const isLocal = workload?.replicaRead?.value.startsWith('closest') === true || areLeadersNear;
   const priced = (price: Interval | undefined) =>
     value(price ?? 0, price === undefined ? sources.assumption : sources.plan);
   return [
@@ -139,6 +139,7 @@ function priceInputs({ plan, wanted, application }: Subject): [string, GivenValu
     ['s3_price', priced(prices?.s3?.value)],
     ['traffic_price', priced(prices?.traffic?.value)],
     ['crossing_share', value((zones - 1) / Math.max(1, zones), sources.topology)],
+    ['crossing_writes', value(isLocal && !areLeadersNear ? 1 : 0, sources.plan)],
     ['crossing_reads', value(isLocal ? 0 : 1, isLocal ? sources.plan : sources.assumption)],
   ];
 }

@@ -24,6 +24,12 @@ export function monthsUntil(
   return (Math.log(limit / data) / Math.log(1 + rate)) * monthsOfYear;
 }
 
+/** The bytes a second by which `data` grows today. */
+export function growthRate(data: number, { value }: Growth, end: 'low' | 'mid' | 'high'): number {
+  if (value.dimension === 'byteRate') return value[end];
+  return Math.max(0, (data * Math.log(1 + value[end])) / (monthsOfYear * secondsOfMonth));
+}
+
 /** What `data` has grown to after some months. */
 export function dataAfter(
   data: number,

@@ -72,7 +72,7 @@ function unknown({ plan, shapes, workload }: Subject): Override[] {
       overrides.push({ name, expression, source: sources.assumption });
     }
     if (plan?.observed.ingest === undefined) {
-      overrides.push({ name: 'write_rate', expression: '0 B/s', source: sources.assumption });
+      overrides.push({ name: 'write_rate', expression: 'new_data', source: sources.assumption });
     }
   }
   if ((plan === undefined || plan.objectives.survive?.unit === 'nothing') && shapes.pd.count > 0) {

@@ -8,6 +8,7 @@ import type { Plan, Planned } from '../../input/formats/plan/plan';
 import { assumed, sources } from './assumptions';
 import { add, times } from './intervals';
 import type { Measured, Measurement } from './measured';
+import { growthRate } from './months';
 import { tableBytes } from './tables/bytes';
 import { tableInputs } from './tables/inputs';
 import { type RegionLimits, type SizedTable, sizedTables } from './tables/regions';
@@ -41,6 +42,7 @@ export function workloadInputs(
     give('data', data.value, data.source);
     assumptions.push(message(data.template));
   }
+  give('new_data', newData(plan, data?.value.mid ?? 0), sources.plan);
   const tables = sizedTables(plan?.workload.tables ?? [], data?.value.mid, sizes);
   const qps = plan?.workload.qps ?? plan?.observed.qps;
   const ofTables = tableInputs(tables, regionBytes);
@@ -62,6 +64,14 @@ export function workloadInputs(
     knowsData: data !== undefined,
     knowsQueries: qps !== undefined,
   };
+}
+
+/** Bytes a second. */
+function newData(plan: Plan | undefined, data: number): Interval {
+  const growth = plan?.workload.growth;
+  if (growth === undefined) return exactly(0);
+  const at = (end: keyof Interval) => growthRate(data, growth, end);
+  return { low: at('low'), mid: at('mid'), high: at('high') };
 }
 
 interface Data {

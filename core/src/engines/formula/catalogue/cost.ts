@@ -1,5 +1,18 @@
 /** What all that is needed costs in a month of 730 hours. */
-import { assumed, derived, type Formula } from '../formula';
+import { assumed, derived, type Formula, type Input } from '../formula';
+
+export const costInputs: readonly Input[] = [
+  {
+    name: 'load_factor',
+    unit: 'factor',
+    title: { en: 'QPS of the billed month against today’s', 'zh-cn': '计费当月 QPS 与当前之比' },
+  },
+  {
+    name: 'growth_factor',
+    unit: 'factor',
+    title: { en: 'New data of the billed month against today’s', 'zh-cn': '计费当月新增数据与当前之比' },
+  },
+];
 
 export const cost: readonly Formula[] = [
   {
@@ -22,9 +35,21 @@ export const cost: readonly Formula[] = [
     source: assumed,
   },
   {
+    name: 'billed_traffic',
+    unit: 'B/s',
+    expression: 'crossing_traffic * load_factor * mean_load + crossing_share * replicas * \
+max(new_data * growth_factor - write_rate * load_factor * mean_load, 0 B/s)',
+    title: { en: 'Mean traffic between zones in the billed month', 'zh-cn': '计费当月可用区间的平均流量' },
+    explanation: {
+      en: 'It grows with the QPS. New data is copied in full, however low the mean load is.',
+      'zh-cn': '随 QPS 增长。无论平均负载多低，新增数据都要完整复制。',
+    },
+    source: derived,
+  },
+  {
     name: 'traffic_cost',
     unit: 'USD/month',
-    expression: 'crossing_traffic * mean_load * traffic_price',
+    expression: 'billed_traffic * traffic_price',
     title: { en: 'Price of the traffic between zones', 'zh-cn': '可用区间流量的费用' },
     explanation: {
       en: 'Copies written to other zones, and queries whose leader is in another zone than their TiDB.',

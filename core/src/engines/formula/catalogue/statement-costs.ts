@@ -107,7 +107,7 @@ function costsOf(role: 'tidb' | 'tikv', name: string): Formula[] {
     {
       name: `${role}_read_cost`,
       unit: 'us',
-      expression: `(10 * ${role}_point_cost + 4 * ${role}_range_cost * scan_factor) / 14`,
+      expression: `(1 - scans_of_reads) * ${role}_point_cost + scans_of_reads * ${role}_range_cost * scan_factor`,
       title: title('a read', '读语句'),
       explanation: {
         en: 'Of unknown kind: ten point gets to four scans of a hundred rows. The plan’s statements replace it.',

@@ -7,6 +7,15 @@ export const trafficInputs: readonly Input[] = [
     unit: 'B',
     title: { en: 'A row with its index entries', 'zh-cn': '一行及其索引项的大小' },
   },
+  { name: 'new_data', unit: 'B/s', title: { en: 'Growth of the data today', 'zh-cn': '当前的数据增长速率' } },
+  {
+    name: 'crossing_writes',
+    unit: 'share',
+    title: {
+      en: 'Writes that go to a leader in any zone while reads stay near',
+      'zh-cn': '就近读取时仍发往任意可用区 leader 的写入占比',
+    },
+  },
   {
     name: 'log_work',
     unit: 'factor',
@@ -47,15 +56,26 @@ export const traffic: readonly Formula[] = [
   {
     name: 'write_rate',
     unit: 'B/s',
-    expression: 'qps * write_share * write_bytes',
+    expression: 'max(qps * write_share * write_bytes, new_data)',
     title: { en: 'Bytes written per second', 'zh-cn': '每秒写入字节数' },
-    explanation: { en: 'One copy, before compression.', 'zh-cn': '单副本，压缩前。' },
+    explanation: { en: 'One copy, before compression. What the data grows by must be written.', 'zh-cn': '单副本，压缩前。不低于数据的增长速率。' },
     source: derived,
+  },
+  {
+    name: 'scans_of_reads',
+    unit: 'share',
+    expression: '4 / 14',
+    title: { en: 'Range scans among reads of unknown kind', 'zh-cn': '未细分的读语句中范围扫描的占比' },
+    explanation: {
+      en: 'The others are point gets. The models of CPU and of traffic both use this mix.',
+      'zh-cn': '其余为点查。CPU 模型与流量模型均使用此比例。',
+    },
+    source: 'sysbench: oltp_read_only',
   },
   {
     name: 'rows_read',
     unit: 'factor',
-    expression: { low: '1', mid: '10', high: '100' },
+    expression: { low: '1', mid: '1 + 99 * scans_of_reads', high: '100' },
     title: { en: 'Rows of a read of unknown kind', 'zh-cn': '未细分的读语句返回的行数' },
     explanation: {
       en: 'Between a point get and a scan. The plan’s statements narrow it.',
@@ -93,7 +113,7 @@ export const traffic: readonly Formula[] = [
   {
     name: 'crossing_traffic',
     unit: 'B/s',
-    expression: 'crossing_share * (tidb_traffic * crossing_reads + write_rate * replicas)',
+    expression: 'crossing_share * (tidb_traffic * crossing_reads + write_rate * (replicas + crossing_writes))',
     title: { en: 'Traffic between zones', 'zh-cn': '可用区间流量' },
     explanation: {
       en: 'With equal zones, of three copies two are in another zone than the leader, and so are two leaders of three.',
