@@ -63,10 +63,10 @@ const holes = (text: string): string[] => [...new Set(text.match(/\{\w+\}/g))];
 
 /** Names that are the same in both languages, alone or in a list; a Region is the same in any number. */
 const names =
-  /^(?:(?:Region|store|leader|peer|bundle|down|pending|LTS|TiDB|TiKV|PD|TiFlash|TiUP|TidbCluster|Operator|Regionwise|Write|Compute|Node|block|cache|CPU|v\d|\S*[.-]\S*)\s*)*$/;
+  /^(?:(?:Region|store|leader|peer|bundle|down|pending|LTS|TiDB|TiKV|PD|TiFlash|TiUP|TidbCluster|Operator|Regionwise|Write|Compute|Node|block|cache|memtable|Raft|S3|Prometheus|Grafana|Alertmanager|CPU|v\d|\S*[.-]\S*)\s*)*$/;
 
-/** Says itself in other words in Chinese: “and three more” is “eight in all”. */
-const otherHoles = new Set(['{names} and {count} more']);
+/** Chinese has other words for these: “and three more” is “eight in all”, and a month has a number. */
+const otherHoles = new Set(['{names} and {count} more', '{name} {year}']);
 
 /** Words that English messages do not use, with what to write instead. Code in backticks and holes may have them. */
 const replacedWords: readonly (readonly [RegExp, string])[] = [

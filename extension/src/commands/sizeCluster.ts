@@ -35,7 +35,7 @@ export async function sizeCluster(session: Session, argument: unknown, key?: unk
   // The topology stays in view: the lenses are the answer.
   void window
     .showInformationMessage(l10n.t('Your answers are in {0}.', name), l10n.t('Open the Plan'))
-    .then((open) => open && window.showTextDocument(plan, { preview: false }));
+    .then((open) => (open === undefined ? undefined : window.showTextDocument(plan, { preview: false })));
 }
 
 async function write(plan: Uri, { isNew, edit: { range, newText } }: PlanEdit): Promise<boolean> {
