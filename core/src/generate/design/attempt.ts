@@ -33,7 +33,7 @@ export interface Accepted {
 }
 
 export interface Found extends Accepted {
-  readonly design: Omit<Design, 'name' | 'holds' | 'risks' | 'runsOut'>;
+  readonly design: Omit<Design, 'name' | 'holds' | 'risks' | 'runsOut' | 'purchases'>;
   /** Of a new cluster. */
   readonly candidate?: Candidate;
   /** Of the search: the keys that it did not use. */

@@ -23,6 +23,10 @@ import { componentNames, roleOf } from '../../model/sizing/components';
 import type { InputFile } from '../../workspace/files';
 import { alternativesOf } from './alternatives';
 import { type Attempt, costMessage, type Found, type Search } from './attempt';
+import { cents } from './bill/bill';
+import { closeReadsNotes, closeReadsOffer } from './bill/close-reads';
+import { computeCacheOf } from './bill/compute-cache';
+import { purchasesOf } from './bill/purchases';
 import { relativeCosts } from './catalogue';
 import { futureCount, holdsOf, runsOutOf } from './futures';
 import { designGrownCluster, readToday, wishFor } from './grown-cluster';
@@ -197,7 +201,7 @@ function* answer({ wish, search }: Task): Steps<Designed> {
     ok: true,
     summary: text(message(messages.summary, { headline, cost })),
     horizon,
-    designs: [designOf('cheapest', found, horizon)],
+    designs: [designOf('cheapest', found, horizon, yield* purchasesOf(wish, found, search))],
     recommended: 'cheapest',
     objectiveCosts: [],
     priceSources: priceSourcesOf(wish),
@@ -208,6 +212,7 @@ function* answer({ wish, search }: Task): Steps<Designed> {
       ...(design.costUnit === 'relative' ? [message(relativeCosts)] : []),
       ...found.notes,
       ...leaderNotes(design),
+      ...closeReadsNotes(wish, found),
       ...catalogueNotes(wish, design),
       ...findings.filter(isIdle).map((finding) => finding.message),
     ].map(text),
@@ -232,8 +237,10 @@ function* answer({ wish, search }: Task): Steps<Designed> {
       ['safer', safer],
     ] as const
   ).flatMap(([name, one]) => (one === undefined ? [] : [{ name, ...one }]));
-  const designs = [...first.designs, ...others.map((one) => designOf(one.name, one, horizon))];
-  const result = { ...first, designs, objectiveCosts: yield* objectiveCosts(wish, found, search) };
+  const designs = [...first.designs];
+  for (const one of others) designs.push(designOf(one.name, one, horizon, yield* purchasesOf(wish, one, search)));
+  const notes = [...first.notes, ...(yield* closeReadsOffer(wish, found, search)).map(text)];
+  const result = { ...first, designs, notes, objectiveCosts: yield* objectiveCosts(wish, found, search) };
   return { result, files: [found, ...others].map(({ files }) => files) };
 }
 
@@ -300,15 +307,15 @@ function headlineOf({ nodes: all, survives: level }: Found['design'], isGrown: b
   return message(level === 'none' ? messages.carries : messages.survives, { nodes, level });
 }
 
-function designOf(name: Design['name'], { design, cluster }: Found, horizon: number): Design {
-  const cents = (cost: number) => Math.round(cost * 100) / 100;
+function designOf(name: Design['name'], { design, cluster }: Found, horizon: number, purchases: Design['purchases']): Design {
   return {
     name,
     ...design,
     holds: holdsOf(cluster, horizon),
     risks: [],
     runsOut: runsOutOf(cluster, horizon),
-    costPerMonth: cents(design.costPerMonth),
+    purchases,
+    ...computeCacheOf(cluster, horizon),
     nodes: design.nodes.map((one) => ({ ...one, costPerMonth: cents(one.costPerMonth) })),
   };
 }

@@ -13,6 +13,7 @@ import { exampleAddress, type Layout, share } from '../new/layout';
 import { comment } from '../new/messages';
 import { bucketPolicy, isOnS3, policyFileName } from '../new/tiflash-s3';
 import { versionOf } from './arrangements';
+import { readsClose } from './bill/close-reads';
 import { type Candidate, type Choice, choicesOf, groupsOf } from './candidate';
 import type { Role } from './catalogue';
 import { leaderFiles } from './leaders';
@@ -50,6 +51,7 @@ export function filesOf(wish: Wish, candidate: Candidate): InputFile[] {
       'objectives.survive': levelOf(wish),
       'objectives.budget': undefined,
       ...(!layout.hasZones && { 'workload.zone': undefined }),
+      ...(!layout.hasZones && readsClose(wish) && { 'workload.replicaRead': undefined }),
       catalogue: undefined,
       sharing: undefined,
       hardware: undefined,
@@ -127,6 +129,7 @@ function layoutOf(wish: Wish, candidate: Candidate): Layout {
     machines: machines.map((machine, at) => ({ ...machine, monitoring: at === monitor })),
     zones: [...new Set(places.map(({ zone }) => zone))],
     hasZones: level === 'zone' || level === 'region',
+    readsClose: readsClose(wish),
     isShared: false,
     stores: nodes.tikv.count,
     copies: replicas,

@@ -10,6 +10,7 @@ import { flowText } from '../../base/text/edit/render';
 import { replicas } from '../new/wishes';
 import { domainsOf } from './arrangements';
 import { type Attempt, costMessage, type Found, type Rejection, type Search } from './attempt';
+import { paysOff, withCloseReads } from './bill/close-reads';
 import { genericCatalogue } from './catalogue';
 import type { PlanChanges } from './plan-lines';
 import { changed, hasPrices, levelOf, type Wish } from './wish';
@@ -27,6 +28,7 @@ const messages = {
   stock: { en: '{count} machines {machine} available', 'zh-cn': '将 {machine} 的可用台数增加到 {count}' },
   generic: { en: '`catalogue: generic` and no budget', 'zh-cn': '改用 `catalogue: generic` 且不设预算' },
   genericAlone: { en: '`catalogue: generic`', 'zh-cn': '改用 `catalogue: generic`' },
+  closeReads: { en: '`replicaRead: closest-replicas`', 'zh-cn': '改用 `replicaRead: closest-replicas`' },
   level: { en: '`survive: {level}`', 'zh-cn': '改为 `survive: {level}`' },
 } satisfies Record<string, Template>;
 
@@ -44,6 +46,7 @@ export function* insteadOf(wish: Wish, attempt: Attempt, search: Search): Steps<
   const found = lower && (yield* search(lower.wish)).found;
   return [
     ...(yield* withLowestLatency(wish, attempt, search)),
+    ...(yield* withLessTraffic(wish, attempt, search)),
     ...(yield* loosen(wish, attempt, search, [])),
     ...(lower && found ? [sentence(found, [lower])] : []),
   ];
@@ -56,6 +59,19 @@ function* withLowestLatency(wish: Wish, { rejected: [first] }: Attempt, search: 
   const slower = changed(wish, { 'objectives.p99': `${ms} ms` });
   const { found } = yield* search(slower);
   return found ? [sentence(found, [{ wish: slower, changes: () => [message(messages.p99, { ms })] }])] : [];
+}
+
+/** Close reads, where the budget is missed: alone if they keep it, else with the budget that they need. */
+function* withLessTraffic(wish: Wish, { rejected: [first] }: Attempt, search: Search): Steps<Message[]> {
+  const close = first?.cause === 'budget' ? withCloseReads(wish) : undefined;
+  if (close === undefined) return [];
+  const reads = { wish: close, changes: () => [message(messages.closeReads)] };
+  const { found } = yield* search(close);
+  if (found !== undefined) return [sentence(found, [reads])];
+  const [near, far] = [without(close, 'budget'), without(wish, 'budget')];
+  const cheaper = near && (yield* search(near.wish)).found;
+  const usual = far && cheaper && (yield* search({ ...far.wish, isTrial: true })).found;
+  return near && cheaper && usual && paysOff(usual, cheaper) ? [sentence(cheaper, [reads, near])] : [];
 }
 
 function* loosen(

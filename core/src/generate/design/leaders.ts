@@ -9,6 +9,7 @@ import { type Description, describeCluster } from '../../model/description/descr
 import type { Design } from '../../model/results/design-result';
 import type { InputFile } from '../../workspace/files';
 import { openWorkspace } from '../../workspace/workspace';
+import { storeLabel } from '../new/kubernetes-file';
 import type { Layout } from '../new/layout';
 import type { Wish } from './wish';
 
@@ -46,12 +47,7 @@ export function leaderFiles({ plan, options }: Wish, layout: Layout): InputFile[
   const zone = plan.workload.zone && layout.hasZones ? layout.zones[0] : undefined;
   if (zone === undefined) return [];
   const { platform = 'tiup', language } = options;
-  const keyOf = (level: string) =>
-    platform === 'tiup'
-      ? level
-      : level === 'host'
-        ? 'kubernetes.io/hostname'
-        : `topology.kubernetes.io/${level}`;
+  const keyOf = (level: string) => (platform === 'tiup' ? level : storeLabel(layout, level));
   const region = layout.machines[0]?.region;
   const rule = (id: string, role: string, count: number, key: string, op: string, value: string) => ({
     group_id: 'pd',

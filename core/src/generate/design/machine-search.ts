@@ -14,6 +14,7 @@ import { componentNames } from '../../model/sizing/components';
 import { evenCount } from './application-zone';
 import { type Arrangement, leastCount } from './arrangements';
 import { costMessage, type Rejection } from './attempt';
+import { inEveryZone } from './bill/close-reads';
 import { type Choice, candidateOf } from './candidate';
 import { costOf, covers, genericCatalogue, type Hardware, mayRun, type Role } from './catalogue';
 import { describeCandidate } from './files';
@@ -206,7 +207,7 @@ export class MachineSearch {
     const machines =
       evenCount(wish, zones, role, smallest) ??
       Math.ceil((counter?.count(outlook) ?? 0) / nodesOn(wish, role, hardware));
-    return { count: Math.max(least, machines) };
+    return { count: inEveryZone(wish, zones, role, Math.max(least, machines)) };
   }
 }
 

@@ -7,11 +7,17 @@ import type { TiFlashMode } from '../../input/cluster/cluster';
 import type { Layout } from './layout';
 import { comment, survivalWords } from './messages';
 import { cacheCapacity, isOnS3, policyFileName, s3Settings } from './tiflash-s3';
+import { levelsOf } from './tiup-file';
 import { type Purpose, replicas } from './wishes';
 
-const regionKey = 'topology.kubernetes.io/region';
 const zoneKey = 'topology.kubernetes.io/zone';
 const hostKey = 'kubernetes.io/hostname';
+
+/** PD's location label for a level. TiDB finds the closest replica only by `zone`, which TiDB Operator translates. */
+export function storeLabel({ readsClose }: Layout, level: string): string {
+  if (readsClose) return level;
+  return level === 'host' ? hostKey : `topology.kubernetes.io/${level}`;
+}
 
 /** What one Pod of each component gets. */
 export type Pods = Readonly<Record<'pd' | 'tikv' | 'tidb', Resources>> & { readonly tiflash?: Resources };
@@ -36,7 +42,7 @@ export function kubernetesFile(
     comment(word, language, column, args);
   const count = (role: 'pd' | 'tidb') => machines.filter((machine) => machine[role]).length;
   const levels = hasZones ? [zoneKey, hostKey] : [hostKey];
-  const labels = machines[0]?.region === undefined ? levels : [regionKey, ...levels];
+  const labels = levelsOf(layout).map((level) => storeLabel(layout, level));
   const header = (clusterName: string) => [
     'apiVersion: pingcap.com/v1alpha1',
     'kind: TidbCluster',
@@ -82,12 +88,13 @@ export function kubernetesFile(
     ...format(stores < replicas ? 'oneCopy' : copies > replicas ? 'fiveCopies' : 'copies', 6),
     `      max-replicas = ${stores < replicas ? 1 : copies}`,
     ...format(hasZones ? 'zoneLevels' : 'hostLevel', 6),
+    ...(layout.readsClose ? format('shortLabels', 6) : []),
     `      location-labels = [${labels.map((key) => JSON.stringify(key)).join(', ')}]`,
     ...(isolation === 'host'
       ? []
       : [
           ...format('wideIsolation', 6, { level: isolation }),
-          `      isolation-level = "${isolation === 'zone' ? zoneKey : regionKey}"`,
+          `      isolation-level = "${storeLabel(layout, isolation)}"`,
         ]),
     '  tikv:',
     '    baseImage: pingcap/tikv',

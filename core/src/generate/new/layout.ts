@@ -27,6 +27,8 @@ export interface Layout {
    * holds a majority of the copies, and labels for zones would promise what is not there.
    */
   readonly hasZones: boolean;
+  /** TiDB reads from the replica in its own zone. */
+  readonly readsClose?: boolean;
   /** TiKV shares machines with TiDB. */
   readonly isShared: boolean;
   /** Machines with TiKV. */

@@ -44,6 +44,10 @@ const words = {
     en: 'PD puts the copies in different zones, and within a zone on different machines.',
     'zh-cn': 'PD 将副本放在不同的可用区；同一可用区内放在不同的机器上。',
   },
+  shortLabels: {
+    en: 'Close reads need the name "zone". TiDB Operator gives each store and TiDB the zone of its Node.',
+    'zh-cn': '就近读取要求标签名为 "zone"。TiDB Operator 会将 Node 的可用区设置到各 TiKV 和 TiDB。',
+  },
   rackLevels: {
     en: 'PD puts the copies in different racks, and within a rack on different machines.',
     'zh-cn': 'PD 将副本放在不同的机架；同一机架内放在不同的机器上。',

@@ -66,9 +66,10 @@ export function tiupFile(layout: Layout, wishes: Purpose, name: string, language
     '',
     ...format(layout.stores < replicas ? 'oneTidb' : 'tidb', 0),
     ...(tidbMemoryBytes === undefined ? [] : format('besidePd', 0)),
-    ...section('tidb_servers', 'tidb', (machine) =>
-      tidbLimit(machine) ? ['    resource_control:', `      memory_limit: ${tidbLimit(machine)}`] : [],
-    ),
+    ...section('tidb_servers', 'tidb', (machine) => [
+      ...(hasZones ? ['    config:', `      labels: { ${placeLabels(machine)} }`] : []),
+      ...(tidbLimit(machine) ? ['    resource_control:', `      memory_limit: ${tidbLimit(machine)}`] : []),
+    ]),
     '',
     ...format(hasAllInEachZone ? 'storesInZones' : layout.stores < replicas ? 'oneStore' : 'stores', 0),
     ...section('tikv_servers', 'tikv', (machine, index) =>
@@ -137,7 +138,8 @@ function modeLines({ tiflash }: Machine, layout: Layout): string[] {
   ];
 }
 
-function levelsOf({ hasZones, machines }: Layout): string[] {
+/** The location labels, the widest first. */
+export function levelsOf({ hasZones, machines }: Layout): string[] {
   if (!hasZones) return machines[0]?.rack === undefined ? ['host'] : ['rack', 'host'];
   return [...(machines[0]?.region === undefined ? [] : ['region']), 'zone', 'host'];
 }

@@ -40,6 +40,10 @@ export interface Design {
   /** The part of `costPerMonth` for TiFlash's data in S3 at the horizon. Absent without S3. */
   readonly s3CostPerMonth?: number;
   readonly nodes: readonly DesignNodes[];
+  /** What to buy now and what later. The last brings the cluster to `nodes`; without growth it is the only one. */
+  readonly purchases: readonly Purchase[];
+  /** The share of one TiFlash replica in S3, and of its hot data, that the Compute Nodes can cache at the horizon. */
+  readonly computeCache?: { readonly share: number; readonly hotShare: number | null };
   /** The level of which any one domain may fail, or `none`. */
   readonly survives: string;
   /** The share of sampled futures in which its nodes are enough until the horizon, from 0 to 1. */
@@ -65,6 +69,19 @@ export interface Design {
   } | null;
   /** The failure with the longest downtime of those that were simulated; null where none has to be survived. */
   readonly simulated: { readonly failure: string; readonly downtimeMs: number } | null;
+}
+
+/** Nodes on the design's own machines. `size` and `check` accept the cluster that they make, until the next purchase. */
+export interface Purchase {
+  /** From now: the nodes must run by then. */
+  readonly month: number;
+  readonly untilMonth: number;
+  /** `count` is the total after the purchase. */
+  readonly nodes: readonly Pick<DesignNodes, 'component' | 'count' | 'added'>[];
+  /** Of all machines after the purchase, in the `costUnit` of the design. */
+  readonly machineCostPerMonth: number;
+  /** The share of sampled futures in which they are enough until `untilMonth`. */
+  readonly holds: number;
 }
 
 export interface BillLine {

@@ -10,6 +10,7 @@ import type { Design, DesignNodes, DesignResult } from '../../model/results/desi
 import type { NextStep } from '../../model/results/next-step';
 import { componentNames } from '../../model/sizing/components';
 import type { Section, Summary, Table } from '../summary';
+import { billNotes, serviceCosts } from './design/bill';
 import { comparisonOf, designNames } from './design-comparison';
 import { left, right, type SummaryOptions, summaryOf } from './parts';
 
@@ -30,7 +31,6 @@ const messages = {
   USD: { en: 'USD a month', 'zh-cn': '美元/月' },
   relative: { en: 'Relative cost', 'zh-cn': '相对成本' },
   cores: { en: '{cores} cores', 'zh-cn': '{cores} 核' },
-  traffic: { en: 'Traffic', 'zh-cn': '流量' },
   machines: { en: '{machines} machines', 'zh-cn': '{machines} 台机器' },
   besideTidb: { en: 'on the machines of TiDB', 'zh-cn': '与 TiDB 混部' },
   total: { en: 'Total', 'zh-cn': '合计' },
@@ -115,6 +115,7 @@ export function designSummary(result: DesignResult, options: DesignSummaryOption
             ...(output === undefined || chosen === 'cheapest'
               ? []
               : [format(messages.written, { folder: output, name: format(designNames[chosen]) })]),
+            ...billNotes(first, language),
             ...result.priceSources.map((one) => format(priceSourceText, { ...one })),
             ...result.notes,
             ...simulatedRemark(first, language),
@@ -136,13 +137,13 @@ function otherSection(design: Design, language: Language): Section {
     id: design.name,
     title: format(designNames[design.name]),
     contents: format(messages.others),
-    items: [...simulatedRemark(design, language), ...(design.replicas === 5 ? [format(messages.five)] : [])],
+    items: [...billNotes(design, language), ...simulatedRemark(design, language), ...(design.replicas === 5 ? [format(messages.five)] : [])],
     table: tableOf(design, format),
   };
 }
 
 function tableOf(design: Design, format: Format): Table {
-  const { nodes, costPerMonth, s3CostPerMonth, costUnit } = design;
+  const { nodes, costPerMonth, costUnit } = design;
   const isShared = nodes.some(({ machines }) => machines !== undefined);
   const zones = [...new Set(nodes.flatMap(({ byZone }) => Object.keys(byZone)))];
   const counts = (own: readonly DesignNodes[]) => {
@@ -150,7 +151,6 @@ function tableOf(design: Design, format: Format): Table {
     const byZone = zones.map((zone) => sum(own.map((one) => one.byZone[zone] ?? 0)));
     return [added === count || added === 0 ? `${count}` : `${count} (+${added})`, byZone.join(' + ')];
   };
-  const traffic = costPerMonth - (s3CostPerMonth ?? 0) - sum(nodes.map((one) => one.costPerMonth));
   const names = zones.join(' + ');
   return {
     columns: [
@@ -167,8 +167,7 @@ function tableOf(design: Design, format: Format): Table {
         machineText(one, format),
         printNumber(one.costPerMonth),
       ]),
-      ...(s3CostPerMonth === undefined ? [] : [['S3', '', '', '', printNumber(s3CostPerMonth)]]),
-      ...(traffic < 0.5 ? [] : [[format(messages.traffic), '', '', '', printNumber(traffic)]]),
+      ...serviceCosts(design, format).map(({ name, range, cost }) => [name, '', '', range, cost]),
       [
         format(messages.total),
         ...counts(nodes),

@@ -1,0 +1,75 @@
+/** Reads from the replica in TiDB's own zone: what they ask of a design, and what they would save. */
+
+import { type Message, message, type Template } from '../../../base/messages/message';
+import type { Steps } from '../../../base/steps';
+import { costMessage, type Found, type Search } from '../attempt';
+import type { Role } from '../catalogue';
+import { changed, type Wish } from '../wish';
+import { costIn } from './bill';
+
+const messages = {
+  offer: {
+    en: 'With `replicaRead: closest-replicas`, reads stay in their zone. The cheapest design then costs {cost}, and saves {saved}.',
+    'zh-cn': '设置 `replicaRead: closest-replicas` 后读请求不再跨可用区，成本最低的方案为{cost}，节省{saved}。',
+  },
+  set: {
+    en: "Once the cluster is up, run SET GLOBAL tidb_replica_read = '{mode}'.",
+    'zh-cn': "集群启动后，请执行 SET GLOBAL tidb_replica_read = '{mode}'。",
+  },
+  adaptive: {
+    en: 'The bill counts all reads as local. With closest-adaptive, results under 4 KiB still come from the leader.',
+    'zh-cn': '费用按全部就近读取计算。使用 closest-adaptive 时，小于 4 KiB 的结果仍从 leader 读取。',
+  },
+  oneZone: {
+    en: 'The design does not use workload.replicaRead: all its nodes are in one zone.',
+    'zh-cn': '设计方案未使用 workload.replicaRead：所有节点位于同一可用区。',
+  },
+} satisfies Record<string, Template>;
+
+/** Close reads make each read ask the leader for its read index, so a smaller share of the bill is not worth them. */
+const savingLeast = 0.05;
+
+/** Whether the plan reads from the closest replicas. */
+export function readsClose({ plan }: Wish): boolean {
+  return plan.workload.replicaRead?.value.startsWith('closest') === true;
+}
+
+/** With close reads, a zone's stores serve the reads of its TiDB servers. Only equal zones keep that load even. */
+export function inEveryZone(wish: Wish, zones: number, role: Role, machines: number): number {
+  const isSpread = role === 'tidb' && readsClose(wish) && wish.plan.workload.zone === undefined;
+  return isSpread ? zones * Math.ceil(machines / zones) : machines;
+}
+
+/** The wish with close reads. Undefined where the plan says how it reads, or its reads pay for no traffic. */
+export function withCloseReads(wish: Wish): Wish | undefined {
+  const { prices, workload } = wish.plan;
+  return prices.traffic === undefined || workload.replicaRead !== undefined || workload.zone !== undefined
+    ? undefined
+    : changed(wish, { 'workload.replicaRead': 'closest-replicas' });
+}
+
+/** Searches again with close reads, and offers them if the cheapest design gets clearly cheaper. */
+export function* closeReadsOffer(wish: Wish, usual: Found, search: Search): Steps<Message[]> {
+  const { design } = usual;
+  const close = costIn(design, 'traffic') > savingLeast * design.costPerMonth ? withCloseReads(wish) : undefined;
+  const found = close && (yield* search({ ...close, isTrial: true })).found;
+  if (found === undefined || !paysOff(usual, found)) return [];
+  const cost = found.design.costPerMonth;
+  const saved = design.costPerMonth - cost;
+  const args = { cost: costMessage(cost, 'USD'), saved: costMessage(saved, 'USD') };
+  return [message(messages.offer, args)];
+}
+
+/** Whether the design with `close` reads is clearly cheaper than the `usual` one. */
+export function paysOff(usual: Found, close: Found): boolean {
+  return close.design.costPerMonth < (1 - savingLeast) * usual.design.costPerMonth;
+}
+
+/** What the files cannot do for a plan with close reads. */
+export function closeReadsNotes(wish: Wish, { cluster, design }: Found): Message[] {
+  if (!readsClose(wish)) return [];
+  const mode = cluster.demand.subject.plan?.workload.replicaRead?.value;
+  if (mode === undefined) return [message(messages.oneZone)];
+  const isOptimistic = mode === 'closest-adaptive' && costIn(design, 'traffic') > 0;
+  return [message(messages.set, { mode }), ...(isOptimistic ? [message(messages.adaptive)] : [])];
+}

@@ -1,0 +1,121 @@
+/** What to buy now and what later: the fewest of a design's own machines that last each quarter of the horizon. */
+
+import { countersOf, usualHorizon } from '../../../answers/size/count-nodes';
+import { sum } from '../../../base/collections/sum';
+import type { Steps } from '../../../base/steps';
+import type { Description } from '../../../model/description/describe';
+import type { Purchase } from '../../../model/results/design-result';
+import type { Component } from '../../../model/results/size-result';
+import { accept } from '../accept';
+import { leastCount } from '../arrangements';
+import type { Found, Search } from '../attempt';
+import { type Candidate, type Choice, groupsOf } from '../candidate';
+import { filesOf } from '../files';
+import { holdsOf, reserveFor } from '../futures';
+import { nodesOn } from '../sharing';
+import type { Wish } from '../wish';
+import { cents } from './bill';
+import { inEveryZone } from './close-reads';
+
+/** A design that holds in this share of the futures keeps it in every step. The others follow the middle figures. */
+const safeShare = 0.8;
+
+/** All resources must be enough together, so each is sized for more of the futures than that. */
+const reserves = [0.9, 0.98];
+
+/** A cluster on the way to the design. */
+interface Stage {
+  readonly cluster: Description;
+  readonly counts: readonly { readonly component: Component; readonly count: number }[];
+}
+
+interface Lasting extends Stage {
+  readonly untilMonth: number;
+}
+
+/** One purchase without growth. A smaller cluster that is refused is left out, so its nodes are bought earlier. */
+export function* purchasesOf(wish: Wish, found: Found, search: Search): Steps<Purchase[]> {
+  const { horizon = usualHorizon } = wish.options;
+  const { growth, qpsGrowth } = wish.plan.workload;
+  const quarters = (growth ?? qpsGrowth) ? [3, 2, 1].map((at) => Math.ceil((horizon * at) / 4)) : [];
+  let next: Lasting = { cluster: found.cluster, counts: found.design.nodes, untilMonth: horizon };
+  const stages = [next];
+  const isSafe = holdsOf(found.cluster, horizon) >= safeShare;
+  for (const untilMonth of new Set(quarters.filter((month) => month < horizon))) {
+    for (const share of isSafe ? reserves : [undefined]) {
+      const trial: Wish = {
+        ...wish,
+        isTrial: true,
+        options: { ...wish.options, horizon: untilMonth },
+        reserve: share === undefined ? (demand) => demand : reserveFor(found.cluster, untilMonth, share),
+      };
+      const stage = yield* smallerStage(trial, found, next, search);
+      if (stage === undefined) break;
+      if (isSafe && holdsOf(stage.cluster, untilMonth) < safeShare) continue;
+      next = { ...stage, untilMonth };
+      stages.unshift(next);
+      break;
+    }
+  }
+  return stages.map((stage, at) => purchaseOf(found, stage, stages[at - 1]));
+}
+
+/** An accepted cluster with fewer nodes than `next`, and no more of any component. */
+function* smallerStage(trial: Wish, found: Found, next: Stage, search: Search): Steps<Stage | undefined> {
+  const isSmaller = (stage: Pick<Stage, 'counts'>) => {
+    const more = next.counts.map(({ component, count }) => count - countIn(stage, component));
+    return more.every((count) => count >= 0) && sum(more) > 0;
+  };
+  if (found.candidate === undefined) {
+    const grown = (yield* search(trial)).found;
+    const stage = grown && { cluster: grown.cluster, counts: grown.design.nodes };
+    return stage && isSmaller(stage) ? stage : undefined;
+  }
+  const candidate = fewerMachines(trial, found.cluster, found.candidate, next);
+  const counts = groupsOf(trial, candidate).map(({ component, nodes }) => ({ component, count: nodes }));
+  if (!isSmaller({ counts })) return undefined;
+  const verdict = yield* accept(filesOf(trial, candidate), trial);
+  return 'cause' in verdict ? undefined : { cluster: verdict.cluster, counts };
+}
+
+/** The candidate with the machines that `size` counts for the trial's horizon. */
+function fewerMachines(trial: Wish, cluster: Description, candidate: Candidate, next: Stage): Candidate {
+  const counters = countersOf(cluster, trial.reserve?.(cluster.demand) ?? cluster.demand);
+  const outlook = { month: trial.options.horizon ?? usualHorizon, end: 'mid' } as const;
+  const places = candidate.places.length;
+  const fewer = (role: 'tikv' | 'tidb' | 'tiflash', choice: Choice): Choice => {
+    const nodes = counters.find(({ component }) => component === role)?.count(outlook);
+    if (nodes === undefined) return choice;
+    const each = nodesOn(trial, role, choice.machine);
+    const needed = Math.max(leastCount(candidate, role), Math.ceil(nodes / each));
+    const even = role === 'tikv' ? places * Math.ceil(needed / places) : inEveryZone(trial, places, role, needed);
+    return { ...choice, count: Math.min(even, countIn(next, role) / each) };
+  };
+  const { tikv, tidb, tiflash } = candidate.nodes;
+  const nodes = {
+    ...candidate.nodes,
+    tikv: fewer('tikv', tikv),
+    tidb: fewer('tidb', tidb),
+    ...(tiflash && { tiflash: fewer('tiflash', tiflash) }),
+  };
+  return { ...candidate, nodes };
+}
+
+function purchaseOf({ design }: Found, stage: Lasting, before: Lasting | undefined): Purchase {
+  const { untilMonth, cluster } = stage;
+  const costs = design.nodes.map((one) => (one.costPerMonth * countIn(stage, one.component)) / (one.count || 1));
+  return {
+    month: before?.untilMonth ?? 0,
+    untilMonth,
+    nodes: design.nodes.map(({ component, count: all, added }) => {
+      const count = countIn(stage, component);
+      return { component, count, added: count - (before ? countIn(before, component) : all - added) };
+    }),
+    machineCostPerMonth: cents(sum(costs)),
+    holds: holdsOf(cluster, untilMonth),
+  };
+}
+
+function countIn({ counts }: Pick<Stage, 'counts'>, component: Component): number {
+  return counts.find((one) => one.component === component)?.count ?? 0;
+}
