@@ -11,7 +11,13 @@ export { monthMs, printBytes, printLongDuration, printMonths } from './results/a
 export type { Budget, BudgetPart } from './results/budget';
 export type { ChangedLine, ChangeResult, ChangeStep } from './results/change-result';
 export type { CollectResult } from './results/collect-result';
-export { type BillLine, type Design, type DesignResult, type ObjectiveCost, shownDesigns } from './results/design-result';
+export {
+  type BillLine,
+  type Design,
+  type DesignResult,
+  type ObjectiveCost,
+  shownDesigns,
+} from './results/design-result';
 export { hasKnownDisks, isInS3 } from './results/disk-fill';
 export type { ImportResult } from './results/import-result';
 export { toJson } from './results/json';

@@ -238,7 +238,8 @@ function* answer({ wish, search }: Task): Steps<Designed> {
     ] as const
   ).flatMap(([name, one]) => (one === undefined ? [] : [{ name, ...one }]));
   const designs = [...first.designs];
-  for (const one of others) designs.push(designOf(one.name, one, horizon, yield* purchasesOf(wish, one, search)));
+  for (const one of others)
+    designs.push(designOf(one.name, one, horizon, yield* purchasesOf(wish, one, search)));
   const notes = [...first.notes, ...(yield* closeReadsOffer(wish, found, search)).map(text)];
   const result = { ...first, designs, notes, objectiveCosts: yield* objectiveCosts(wish, found, search) };
   return { result, files: [found, ...others].map(({ files }) => files) };
@@ -307,7 +308,12 @@ function headlineOf({ nodes: all, survives: level }: Found['design'], isGrown: b
   return message(level === 'none' ? messages.carries : messages.survives, { nodes, level });
 }
 
-function designOf(name: Design['name'], { design, cluster }: Found, horizon: number, purchases: Design['purchases']): Design {
+function designOf(
+  name: Design['name'],
+  { design, cluster }: Found,
+  horizon: number,
+  purchases: Design['purchases'],
+): Design {
   return {
     name,
     ...design,

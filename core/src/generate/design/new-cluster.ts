@@ -182,23 +182,23 @@ function foundOf(wish: Wish, { candidate, services }: Proposal, accepted: Accept
     ),
   ];
   const nodes = groupsOf(wish, candidate).map(({ component, machine, nodes: count, machines, cost: own }) => {
-        const spread = machines || count;
-        return {
-          component,
-          machine: machine.name,
-          each: { cores: machine.cpuCores, memoryBytes: machine.memoryBytes, diskBytes: machine.diskBytes },
-          count,
-          ...(machines !== count && { machines }),
-          added: count,
-          byZone: Object.fromEntries(
-            zones.map(([zone, own]) => [
-              zone,
-              (count / spread) * sum(own.map(([at]) => share(spread, places.length, at))),
-            ]),
-          ),
-          costPerMonth: own,
-        };
-      });
+    const spread = machines || count;
+    return {
+      component,
+      machine: machine.name,
+      each: { cores: machine.cpuCores, memoryBytes: machine.memoryBytes, diskBytes: machine.diskBytes },
+      count,
+      ...(machines !== count && { machines }),
+      added: count,
+      byZone: Object.fromEntries(
+        zones.map(([zone, own]) => [
+          zone,
+          (count / spread) * sum(own.map(([at]) => share(spread, places.length, at))),
+        ]),
+      ),
+      costPerMonth: own,
+    };
+  });
   return {
     ...accepted,
     candidate,

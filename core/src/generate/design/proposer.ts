@@ -88,7 +88,8 @@ export class Proposer {
       return { cause: 'p99', what, reason: slow ?? what, lowestMs };
     this.step = step;
     const { traffic, s3 } = wish.plan.prices;
-    const services = (traffic ?? s3) && hasPrices(wish) ? serviceLines(describeCandidate(wish, candidate), wish) : [];
+    const services =
+      (traffic ?? s3) && hasPrices(wish) ? serviceLines(describeCandidate(wish, candidate), wish) : [];
     return { candidate, cost: machineCost(wish, candidate) + totalOf(services), services };
   }
 

@@ -8,7 +8,10 @@ import { type End, grown } from './growing';
 import { isDisaggregated } from './subject';
 
 /** The inputs for the bill of `month`, from now. */
-export function billedMonthInputs({ subject, sheet, growing }: Demand, month: number): [string, GivenValue][] {
+export function billedMonthInputs(
+  { subject, sheet, growing }: Demand,
+  month: number,
+): [string, GivenValue][] {
   const source = month === 0 ? sources.plan : sources.grown;
   const objects = isDisaggregated(subject.cluster) ? sheet.value('tiflash_storage') : undefined;
   // A share a year adds more bytes each month, and bytes a day do not.

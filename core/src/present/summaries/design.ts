@@ -137,7 +137,11 @@ function otherSection(design: Design, language: Language): Section {
     id: design.name,
     title: format(designNames[design.name]),
     contents: format(messages.others),
-    items: [...billNotes(design, language), ...simulatedRemark(design, language), ...(design.replicas === 5 ? [format(messages.five)] : [])],
+    items: [
+      ...billNotes(design, language),
+      ...simulatedRemark(design, language),
+      ...(design.replicas === 5 ? [format(messages.five)] : []),
+    ],
     table: tableOf(design, format),
   };
 }

@@ -37,7 +37,8 @@ export const cost: readonly Formula[] = [
   {
     name: 'billed_traffic',
     unit: 'B/s',
-    expression: 'crossing_traffic * load_factor * mean_load + crossing_share * replicas * \
+    expression:
+      'crossing_traffic * load_factor * mean_load + crossing_share * replicas * \
 max(new_data * growth_factor - write_rate * load_factor * mean_load, 0 B/s)',
     title: { en: 'Mean traffic between zones in the billed month', 'zh-cn': '计费当月可用区间的平均流量' },
     explanation: {

@@ -58,7 +58,10 @@ export const traffic: readonly Formula[] = [
     unit: 'B/s',
     expression: 'max(qps * write_share * write_bytes, new_data)',
     title: { en: 'Bytes written per second', 'zh-cn': '每秒写入字节数' },
-    explanation: { en: 'One copy, before compression. What the data grows by must be written.', 'zh-cn': '单副本，压缩前。不低于数据的增长速率。' },
+    explanation: {
+      en: 'One copy, before compression. What the data grows by must be written.',
+      'zh-cn': '单副本，压缩前。不低于数据的增长速率。',
+    },
     source: derived,
   },
   {
@@ -113,7 +116,8 @@ export const traffic: readonly Formula[] = [
   {
     name: 'crossing_traffic',
     unit: 'B/s',
-    expression: 'crossing_share * (tidb_traffic * crossing_reads + write_rate * (replicas + crossing_writes))',
+    expression:
+      'crossing_share * (tidb_traffic * crossing_reads + write_rate * (replicas + crossing_writes))',
     title: { en: 'Traffic between zones', 'zh-cn': '可用区间流量' },
     explanation: {
       en: 'With equal zones, of three copies two are in another zone than the leader, and so are two leaders of three.',

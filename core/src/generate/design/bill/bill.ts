@@ -38,7 +38,11 @@ export function billOf(
     costPerMonth: { low: cents(low), mid: cents(mid), high: cents(high) },
   }));
   const s3CostPerMonth = bill.find(({ what }) => what === 's3')?.costPerMonth.mid;
-  return { bill, costPerMonth: cents(totalOf(bill)), ...(s3CostPerMonth !== undefined && { s3CostPerMonth }) };
+  return {
+    bill,
+    costPerMonth: cents(totalOf(bill)),
+    ...(s3CostPerMonth !== undefined && { s3CostPerMonth }),
+  };
 }
 
 /** The middle value of one line; 0 where the bill has none. */

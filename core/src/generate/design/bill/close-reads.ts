@@ -10,7 +10,8 @@ import { costIn } from './bill';
 const messages = {
   offer: {
     en: 'With `replicaRead: closest-replicas`, reads stay in their zone. The cheapest design then costs {cost}, and saves {saved}.',
-    'zh-cn': '设置 `replicaRead: closest-replicas` 后读请求不再跨可用区，成本最低的方案为{cost}，节省{saved}。',
+    'zh-cn':
+      '设置 `replicaRead: closest-replicas` 后读请求不再跨可用区，成本最低的方案为{cost}，节省{saved}。',
   },
   set: {
     en: "Once the cluster is up, run SET GLOBAL tidb_replica_read = '{mode}'.",
@@ -51,7 +52,8 @@ export function withCloseReads(wish: Wish): Wish | undefined {
 /** Searches again with close reads, and offers them if the cheapest design gets clearly cheaper. */
 export function* closeReadsOffer(wish: Wish, usual: Found, search: Search): Steps<Message[]> {
   const { design } = usual;
-  const close = costIn(design, 'traffic') > savingLeast * design.costPerMonth ? withCloseReads(wish) : undefined;
+  const close =
+    costIn(design, 'traffic') > savingLeast * design.costPerMonth ? withCloseReads(wish) : undefined;
   const found = close && (yield* search({ ...close, isTrial: true })).found;
   if (found === undefined || !paysOff(usual, found)) return [];
   const cost = found.design.costPerMonth;

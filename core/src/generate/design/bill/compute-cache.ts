@@ -3,8 +3,8 @@
 import { hotDataInputs } from '../../../answers/size/figures/hot-data';
 import type { Description } from '../../../model/description/describe';
 import type { Design } from '../../../model/results/design-result';
-import { value } from '../../../model/sizing/given';
 import { sources } from '../../../model/sizing/assumptions';
+import { value } from '../../../model/sizing/given';
 import { isDisaggregated } from '../../../model/sizing/subject';
 
 /** By the middle figures, in month `horizon`. Nothing without Compute Nodes. */

@@ -88,7 +88,8 @@ function fewerMachines(trial: Wish, cluster: Description, candidate: Candidate, 
     if (nodes === undefined) return choice;
     const each = nodesOn(trial, role, choice.machine);
     const needed = Math.max(leastCount(candidate, role), Math.ceil(nodes / each));
-    const even = role === 'tikv' ? places * Math.ceil(needed / places) : inEveryZone(trial, places, role, needed);
+    const even =
+      role === 'tikv' ? places * Math.ceil(needed / places) : inEveryZone(trial, places, role, needed);
     return { ...choice, count: Math.min(even, countIn(next, role) / each) };
   };
   const { tikv, tidb, tiflash } = candidate.nodes;
@@ -103,7 +104,9 @@ function fewerMachines(trial: Wish, cluster: Description, candidate: Candidate, 
 
 function purchaseOf({ design }: Found, stage: Lasting, before: Lasting | undefined): Purchase {
   const { untilMonth, cluster } = stage;
-  const costs = design.nodes.map((one) => (one.costPerMonth * countIn(stage, one.component)) / (one.count || 1));
+  const costs = design.nodes.map(
+    (one) => (one.costPerMonth * countIn(stage, one.component)) / (one.count || 1),
+  );
   return {
     month: before?.untilMonth ?? 0,
     untilMonth,

@@ -62,13 +62,20 @@ function purchaseNotes({ purchases: [first, ...later] }: Design, language: Langu
     joinList(
       nodes
         .filter((one) => one.added > 0)
-        .map(({ component, added: count }) => format(messages.nodes, { count, name: componentNames[component] })),
+        .map(({ component, added: count }) =>
+          format(messages.nodes, { count, name: componentNames[component] }),
+        ),
       language,
     );
   const nodes = added(first);
   const now = nodes === '' ? messages.nothingNow : messages.now;
   const steps = later.map((one) => format(messages.step, { nodes: added(one), month: one.month }));
-  return [format(messages.later, { now: format(now, { nodes }), steps: steps.join(language === 'en' ? '; ' : '；') })];
+  return [
+    format(messages.later, {
+      now: format(now, { nodes }),
+      steps: steps.join(language === 'en' ? '; ' : '；'),
+    }),
+  ];
 }
 
 function cacheNotes({ computeCache }: Design, language: Language): string[] {

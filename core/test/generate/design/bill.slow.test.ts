@@ -1,0 +1,144 @@
+import { strict as assert } from 'node:assert';
+import { sum } from '#core/base/collections/sum';
+import { size, survive } from '#core/index';
+import type { Design } from '#core/model/results/design-result';
+import { designSummary } from '#core/present/summaries/design';
+import { catalogue, designed, type Options } from './wishes';
+
+const prices = 'prices: { traffic: 0.02 USD/GB, s3: 0.02 USD/GB/month }\n';
+
+function plan(workload: string, rest = '', objectives = 'survive: zone'): string {
+  return `workload: { ${workload} }\nobjectives: { ${objectives} }\n${prices}${catalogue}${rest}`;
+}
+
+function cheapest(text: string, options?: Options): Design {
+  const [design] = designed(text, options).result.designs;
+  assert.ok(design);
+  return design;
+}
+
+function lineOf({ bill }: Design, what: string) {
+  const line = bill.find((one) => one.what === what);
+  assert.ok(line, `the bill has no ${what}`);
+  return line.costPerMonth;
+}
+
+function notesOf(text: string, options?: Options): string {
+  const { notes } = designSummary(designed(text, options).result, { language: 'en', input: [] });
+  return notes.map((note) => note.text).join('\n');
+}
+
+const growing = plan(
+  'data: 200 GB, qps: 2k, growth: 20 GB/day, qpsGrowth: 50 %/year',
+  'backups: { snapshots: 2 }\n',
+);
+
+describe('the bill of a design', () => {
+  it('adds up to its cost, which is the total of `size` for its files', () => {
+    const design = cheapest(growing);
+    assert.deepEqual(design.bill.map(({ what }) => what).sort(), [
+      'backups',
+      'pd',
+      'tidb',
+      'tikv',
+      'traffic',
+    ]);
+    assert.ok(Math.abs(sum(design.bill.map((line) => line.costPerMonth.mid)) - design.costPerMonth) < 0.005);
+    const sized = size(designed(growing).files);
+    assert.ok(sized.ok);
+    const total = sized.result.figures.find(({ name }) => name === 'total.cost');
+    assert.ok(Math.abs((total?.mid ?? 0) - design.costPerMonth) < 0.05, `${total?.mid}`);
+    const { low, mid, high } = lineOf(design, 'traffic');
+    assert.ok(low < mid && mid < high);
+  });
+
+  // A MB/s between zones costs 52.56 USD a month. A third of the leaders and copies are in the same zone.
+  const gets = 'statements: { pointGet: 100 % }, data: 100 GB, qps: 3k';
+  for (const [what, workload, formulas, mbps] of [
+    ['3,000 rows of 1 kB a second', gets, 'mean_load: 100 %', 2],
+    ['half of them on average', gets, 'mean_load: 50 %', 1],
+    ['the QPS of the horizon', `${gets}, qpsGrowth: 200 %/year`, 'mean_load: 100 %', 6],
+    ['two copies of all new data, at any mean load', `${gets}, growth: 8.64 GB/day`, 'mean_load: 50 %', 1.2],
+    [
+      'reads of 10 % scans',
+      'reads: 100 %, data: 100 GB, qps: 3k',
+      'mean_load: 100 %, scans_of_reads: 10 %',
+      21.8,
+    ],
+  ] as const)
+    it(`charges ${mbps} MB/s for ${what}`, () => {
+      const { mid } = lineOf(cheapest(plan(workload, `formulas: { ${formulas} }\n`)), 'traffic');
+      assert.ok(Math.abs(mid / 52.56 - mbps) < 0.01, `${mid / 52.56}`);
+    });
+
+  it('shows how little of the data in S3 the Compute Nodes cache', () => {
+    const tables = 'tables: [{ name: facts, rows: 5e9, row: 1 kB, tiflash: 2 }], qps: 1k';
+    const text = plan(
+      tables,
+      '  - { name: olap, cpu: 32, memory: 128 GiB, disk: 250 GB, price: 900 USD/month, for: [tiflash] }\n',
+    );
+    const { computeCache } = cheapest(text);
+    assert.ok(computeCache && computeCache.share > 0 && computeCache.share < 0.5);
+    assert.match(notesOf(text), /The Compute Nodes can cache [\d.]+\s% of TiFlash’s data/);
+  });
+});
+
+describe('buying in steps', () => {
+  it('starts with fewer of the same machines, and ends with the design', () => {
+    const { purchases, nodes } = cheapest(growing);
+    assert.deepEqual(
+      purchases.map(({ month }) => month),
+      [0, ...purchases.slice(0, -1).map(({ untilMonth }) => untilMonth)],
+    );
+    assert.equal(purchases.at(-1)?.untilMonth, 12);
+    for (const { component, count } of nodes) {
+      const added = purchases.flatMap((one) => one.nodes.filter((own) => own.component === component));
+      assert.equal(sum(added.map((one) => one.added)), count);
+    }
+    const [first, second] = purchases;
+    assert.ok(first && second);
+    const stores = (own: typeof first.nodes) => own.find(({ component }) => component === 'tikv')?.count;
+    assert.equal(stores(first.nodes), stores(cheapest(growing, { horizon: first.untilMonth }).nodes));
+    assert.match(notesOf(growing), /Buy \d TiKV, .* now\. Add 3 TiKV by month \d/);
+  });
+
+  it('buys at once where nothing grows', () => {
+    const text = plan('data: 500 GB, qps: 20k');
+    assert.equal(cheapest(text).purchases.length, 1);
+    assert.doesNotMatch(notesOf(text), /Buy /);
+  });
+});
+
+describe('close reads', () => {
+  const close = 'data: 500 GB, qps: 20k, replicaRead: closest-replicas';
+
+  for (const [platform, label] of [
+    ['tiup', /tidb_servers:\n.*\n {4}config:\n {6}labels: \{ zone: z1 \}/],
+    ['kubernetes', /location-labels = \["zone", "host"\]/],
+  ] as const)
+    it(`get the label zone and a TiDB in each zone with ${platform}`, () => {
+      const { files } = designed(plan(close), { platform });
+      assert.match(files[0]?.text ?? '', label);
+      const tidb = cheapest(plan(close), { platform }).nodes.find(({ component }) => component === 'tidb');
+      assert.deepEqual(Object.values(tidb?.byZone ?? {}), [1, 1, 1]);
+      const survived = survive(files, { require: 'zone' });
+      assert.ok(survived.ok && survived.result.outcome.status !== 'failed');
+    });
+
+  it('are left out of a design in one zone', () => {
+    assert.match(notesOf(plan(close, '', 'survive: host')), /does not use workload\.replicaRead/);
+  });
+
+  it('are offered at the price of their design, and only where they pay', () => {
+    const offered = (qps: string) => notesOf(plan(`data: 500 GB, qps: ${qps}`), { onlyCheapest: false });
+    const cost = Math.round(cheapest(plan(close)).costPerMonth).toLocaleString('en');
+    assert.match(offered('20k'), new RegExp(`closest-replicas.*then costs ${cost} USD`));
+    assert.doesNotMatch(offered('100'), /closest-replicas/);
+  });
+
+  it('are the first way out of a missed budget', () => {
+    const budget = `survive: zone, budget: ${Math.ceil(cheapest(plan(close)).costPerMonth)} USD/month`;
+    const { instead } = designed(plan('data: 500 GB, qps: 20k', '', budget)).result;
+    assert.match(instead[0] ?? '', /^With `replicaRead: closest-replicas`, a design costs/);
+  });
+});
