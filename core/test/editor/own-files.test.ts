@@ -67,6 +67,8 @@ describe('completion', () => {
       'connections',
       'reads',
       'statements',
+      'costPerQuery',
+      'autocommit',
       'replicaRead',
       'zone',
       'tables',

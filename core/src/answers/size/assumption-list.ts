@@ -1,5 +1,6 @@
 /** What was assumed for one cluster. */
 
+import { queryFactors } from '../../base/facts/query-costs';
 import { type Message, message, type Template } from '../../base/messages/message';
 import { printBytes, printNumber } from '../../base/units/print';
 import type { Interval } from '../../base/units/quantity';
@@ -96,12 +97,18 @@ function computeNotes(subject: Subject, sheet: Sheet): Message[] {
   const { tidbCpu, tikvCpu } = plan.observed;
   const wanted = plan.objectives.p99?.value;
   const notes: Message[] = [];
-  if (workload.knowsQueries && (tidbCpu === undefined || tikvCpu === undefined))
+  if (workload.knowsQueries && (tidbCpu === undefined || tikvCpu === undefined)) {
+    const { costPerQuery, autocommit } = plan.workload;
     notes.push(message(assumed.statements));
+    if (!costPerQuery) notes.push(message(assumed.costPerQuery, { most: queryFactors.unknown.tidb.high }));
+    if (!autocommit && sheet.value('write_share')?.high) notes.push(message(assumed.autocommit));
+  }
   if (tidbCpu !== undefined) notes.push(...correction(sheet, 'TiDB'));
   if (tikvCpu !== undefined) notes.push(...correction(sheet, 'TiKV'));
   const latency = subject.application?.areLeadersNear ? assumed.nearLatency : assumed.latency;
-  return wanted === undefined || !workload.knowsQueries ? notes : [...notes, message(latency)];
+  return wanted === undefined || !workload.knowsQueries
+    ? notes
+    : [...notes, message(latency), message(assumed.latencyGuide)];
 }
 
 function correction(sheet: Sheet, role: 'TiDB' | 'TiKV'): Message[] {

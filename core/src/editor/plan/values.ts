@@ -40,6 +40,8 @@ const parts: Readonly<Record<string, readonly Part[]>> = {
   'workload.qps': [tidbCount, tidbUse, tikvUse, timestamps],
   'workload.reads': [tidbUse, tikvUse],
   'workload.statements': [tidbUse, tikvUse],
+  'workload.costPerQuery': [tidbUse, tikvUse],
+  'workload.autocommit': [tidbUse, tikvUse],
   'observed.storeUsed': [onDisk, diskUse],
   'objectives.headroom': [fits, diskUse],
   'hardware.default': [fits, diskUse, tikvUse, tidbUse],

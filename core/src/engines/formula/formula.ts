@@ -1,5 +1,6 @@
 import type { Template } from '../../base/messages/message';
 import { dimensionless, type Exponents } from '../../base/units/dimension';
+import type { Interval } from '../../base/units/quantity';
 import { parseUnit } from '../../base/units/unit';
 
 /**
@@ -26,6 +27,12 @@ export interface UncertainConstant {
   readonly low: string;
   readonly mid: string;
   readonly high: string;
+}
+
+/** A number or a range as the expression of a formula. */
+export function constant({ low, mid, high }: Interval, unit = ''): Formula['expression'] {
+  const text = (number: number) => `${number} ${unit}`.trim();
+  return low === high ? text(mid) : { low: text(low), mid: text(mid), high: text(high) };
 }
 
 /** A value that comes from outside: the plan, the topology. */

@@ -84,10 +84,23 @@ topology.',
     'zh-cn': 'TiFlash 为存算分离架构：数据位于 S3；Write Node 与 Compute Node 数取自拓扑。',
   },
   statements: {
-    en: 'Queries are assumed to cost what those of sysbench do, with six writes to a transaction. Writes in autocommit \
-and complex queries may cost several times that: observed.qps, tidbCpu and tikvCpu replace the model.',
+    en: 'The CPU time of a query is estimated from benchmarks. observed.qps, tidbCpu and tikvCpu replace the estimate.',
+    'zh-cn': '查询的 CPU 开销按基准测试估算。填写 observed.qps、tidbCpu 与 tikvCpu 后以实测为准。',
+  },
+  costPerQuery: {
+    en: 'Queries are assumed to cost what those of sysbench do. The range goes up to {most} times that on TiDB, as without prepared statements. workload.costPerQuery narrows it.',
     'zh-cn':
-      '查询开销按 sysbench 估算，每个事务六条写语句。自动提交的写入与复杂查询可能高出数倍：填写 observed.qps、tidbCpu 与 tikvCpu 后以实测为准。',
+      '假定查询开销与 sysbench 相当。TiDB 的范围上限为其 {most} 倍，对应未使用预处理语句的情况。可用 workload.costPerQuery 缩小范围。',
+  },
+  autocommit: {
+    en: 'Writes are assumed to come six to a transaction. The range includes autocommit, where a write costs about twice as much. workload.autocommit narrows it.',
+    'zh-cn':
+      '假定每个事务包含六条写语句。范围涵盖自动提交的情况，此时写入开销约为两倍。可用 workload.autocommit 缩小范围。',
+  },
+  latencyGuide: {
+    en: 'For a p99 of 100 ms, TiDB Cloud’s sizing guide takes 3 times the TiDB and 4 times the TiKV nodes that the load fills, and twice as many for 300 ms. No measurement checks our p99, so test it under load.',
+    'zh-cn':
+      '按 TiDB Cloud 的规格指南，p99 达到 100 ms 需要满载节点数 3 倍的 TiDB 和 4 倍的 TiKV，300 ms 则需要 2 倍。这里的 p99 未经实测验证，请通过压测确认。',
   },
   measuredCpu: {
     en: 'By its measured CPU, {role} needs {measured} cores; the model gave {modelled}. The interval goes from \

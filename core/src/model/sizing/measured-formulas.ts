@@ -2,6 +2,7 @@
 
 import type { Interval } from '../../base/units/quantity';
 import type { Profile } from '../../engines/formula/catalogue';
+import { constant } from '../../engines/formula/formula';
 import type { Override } from '../../engines/formula/sheet';
 import { sources } from './assumptions';
 import type { Measured } from './measured';
@@ -51,7 +52,7 @@ export function measuredFormulas({ measured, stores, ingest }: MeasuredOn, profi
   const overrides: Override[] = [];
   const add = (name: string, expression: Override['expression'], source: Override['source']) =>
     overrides.push({ name, expression, source });
-  if (regions !== undefined) add('regions_count', constant(regions.value, ''), sourceOf(regions));
+  if (regions !== undefined) add('regions_count', constant(regions.value), sourceOf(regions));
   if (peers !== undefined) add('peers_per_store', `${peers / stores}`, sources.counted);
   if (profile === 'physical' && ingest !== undefined) {
     add('write_rate', constant(ingest, 'B/s'), sources.measured);
@@ -64,9 +65,4 @@ export function measuredFormulas({ measured, stores, ingest }: MeasuredOn, profi
   for (const part of ['raft_log', 'mvcc_garbage']) add(part, '0 B', source);
   add('stored_data', 'stored_copies', source);
   return overrides;
-}
-
-function constant({ low, mid, high }: Interval, unit: string): Override['expression'] {
-  const text = (number: number) => `${number} ${unit}`.trim();
-  return low === high ? text(mid) : { low: text(low), mid: text(mid), high: text(high) };
 }

@@ -1,7 +1,9 @@
 /** The formulas of a profile over one cluster and its plan. */
 
+import { queryFactors } from '../../base/facts/query-costs';
 import type { Message } from '../../base/messages/message';
 import { allInputs, formulasOf, type Profile } from '../../engines/formula/catalogue';
+import { constant } from '../../engines/formula/formula';
 import { type Sampling, usualSampling } from '../../engines/formula/sampling';
 import { type Override, Sheet } from '../../engines/formula/sheet';
 import { sources } from './assumptions';
@@ -56,11 +58,23 @@ function overridesOf(subject: Subject, profile: Profile): Override[] {
     ),
     ...(profile === 'physical' ? measuredCores(subject) : []),
     ...stated,
+    ...statedQueries(subject),
     ...unknown(subject),
   ];
   const first = new Map<string, Override>();
   for (const override of all) if (!first.has(override.name)) first.set(override.name, override);
   return [...first.values()];
+}
+
+/** What `workload.costPerQuery` and `workload.autocommit` settle. */
+function statedQueries({ plan }: Subject): Override[] {
+  const { costPerQuery, autocommit } = plan?.workload ?? {};
+  const factors = costPerQuery && queryFactors[costPerQuery.value];
+  return Object.entries({
+    tidb_query_factor: factors?.tidb,
+    tikv_query_factor: factors?.tikv,
+    autocommit_share: autocommit?.value,
+  }).flatMap(([name, range]) => (range ? { name, expression: constant(range), source: sources.plan } : []));
 }
 
 /** What takes no cores and writes nothing, as far as anybody knows; and PD as it is where there is no plan. */

@@ -48,7 +48,11 @@ function lacking(cluster: Cluster, plan: Plan, unpriced: string | undefined): Ro
     undefined;
   const allPrices = [...sizedRoles, 's3', 'traffic'].map((key) => `prices.${key}`);
   return [
-    [!hasQueries, ['workload.reads', 'workload.statements'], 'workload.qps'],
+    [
+      !hasQueries,
+      ['workload.reads', 'workload.statements', 'workload.costPerQuery', 'workload.autocommit'],
+      'workload.qps',
+    ],
     [!hasQueries && observed.ingest === undefined, ['prices.traffic'], 'workload.qps'],
     [!hasData, ['workload.growth'], 'workload.data'],
     [!hasData && workload.hotData?.value.dimension === 'share', ['workload.hotData'], 'workload.data'],

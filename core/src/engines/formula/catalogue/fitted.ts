@@ -2,7 +2,7 @@
 
 import type { Template } from '../../../base/messages/message';
 import type { Interval } from '../../../base/units/quantity';
-import type { Formula } from '../formula';
+import { constant, type Formula } from '../formula';
 import { calibration } from '../generated/calibration';
 
 export const fittedSource: Template = {
@@ -26,12 +26,6 @@ export function fitted(name: string, value: number, unit: string, en: string, zh
 }
 
 /** A factor that holds 80 % of the errors. */
-export function fittedError(
-  name: string,
-  { low, mid, high }: Interval,
-  title: Template,
-  explanation: Template,
-): Formula {
-  const expression = { low: `${low}`, mid: `${mid}`, high: `${high}` };
-  return { name, unit: 'factor', expression, title, explanation, source: fittedSource };
+export function fittedError(name: string, error: Interval, title: Template, explanation: Template): Formula {
+  return { name, unit: 'factor', expression: constant(error), title, explanation, source: fittedSource };
 }

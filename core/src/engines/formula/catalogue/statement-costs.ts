@@ -1,6 +1,7 @@
 /** CPU time of a statement on TiDB and TiKV, by its class. */
 
-import { derived, type Formula } from '../formula';
+import { queryFactors } from '../../../base/facts/query-costs';
+import { assumed, constant, derived, type Formula } from '../formula';
 import { calibration } from '../generated/calibration';
 import { fitted, fittedError, fittedSource } from './fitted';
 
@@ -41,22 +42,50 @@ export const statementCosts: readonly Formula[] = [
     source: fittedSource,
   },
   {
+    name: 'autocommit_share',
+    unit: 'share',
+    expression: { low: '0 %', mid: '0 %', high: '100 %' },
+    title: { en: 'Share of the writes in autocommit', 'zh-cn': '自动提交的写语句占比' },
+    explanation: {
+      en: 'Each of them is a transaction of its own. workload.autocommit of the plan replaces it.',
+      'zh-cn': '每条语句单独构成一个事务。规划文件给出 workload.autocommit 时以其为准。',
+    },
+    source: assumed,
+  },
+  {
+    name: 'keys_in_autocommit',
+    unit: 'factor',
+    expression: { low: '1.5', mid: '2.5', high: '3.5' },
+    title: {
+      en: 'Rows and index entries of a write in autocommit',
+      'zh-cn': '每条自动提交的写语句涉及的行与索引项',
+    },
+    explanation: {
+      en: 'An update of a plain column has 1, an insert with one index 2, an update of an indexed column 3.',
+      'zh-cn': '更新非索引列为 1，带一个索引的插入为 2，更新索引列为 3。',
+    },
+    source: 'sysbench: oltp_update_non_index, oltp_insert, oltp_update_index',
+  },
+  {
     name: 'keys_per_write',
     unit: 'factor',
-    expression: '8 / 6',
+    expression: '(1 - autocommit_share) * 8 / 6 + autocommit_share * keys_in_autocommit',
     title: { en: 'Rows and index entries of a write', 'zh-cn': '每条写语句涉及的行与索引项' },
     explanation: {
-      en: 'BEGIN and COMMIT count as writes. In autocommit, an insert with one index has 2, an update of an indexed column 3.',
-      'zh-cn': 'BEGIN 与 COMMIT 也计为写语句。自动提交时，带一个索引的插入为 2，更新索引列为 3。',
+      en: 'In a transaction, six writes have eight. BEGIN and COMMIT count as writes.',
+      'zh-cn': '显式事务中每六条写语句涉及八项，BEGIN 与 COMMIT 也计为写语句。',
     },
     source: 'sysbench: oltp_write_only',
   },
   {
     name: 'commits_per_write',
     unit: 'factor',
-    expression: '1 / 6',
+    expression: '(1 - autocommit_share) / 6 + autocommit_share',
     title: { en: 'Commits for each write', 'zh-cn': '每条写语句对应的提交次数' },
-    explanation: { en: '1 in autocommit.', 'zh-cn': '自动提交时为 1。' },
+    explanation: {
+      en: 'A transaction has six writes. In autocommit, each write commits.',
+      'zh-cn': '显式事务按六条写语句计；自动提交时每条语句提交一次。',
+    },
     source: 'sysbench: oltp_write_only',
   },
   ...errorsOf('tidb', 'TiDB'),
@@ -105,6 +134,21 @@ function costsOf(role: 'tidb' | 'tikv', name: string): Formula[] {
     cost('key', c[`${role}Key`], 'a written row or index entry', '写入一行或一个索引项'),
     cost('commit', c[`${role}Commit`], 'a commit', '提交'),
     {
+      name: `${role}_query_factor`,
+      unit: 'factor',
+      expression: constant(queryFactors.unknown[role]),
+      title: {
+        en: `${name}’s work for a query, against sysbench`,
+        'zh-cn': `${name} 单个查询的开销（相对 sysbench）`,
+      },
+      explanation: {
+        en: 'Applications take more than benchmarks, most of all without prepared statements. workload.costPerQuery of the plan narrows it.',
+        'zh-cn':
+          '实际业务的开销高于基准测试，未使用预处理语句时尤其明显。可用规划文件的 workload.costPerQuery 缩小范围。',
+      },
+      source: role === 'tidb' ? 'TiDB documentation: performance-tuning-practices' : assumed,
+    },
+    {
       name: `${role}_read_cost`,
       unit: 'us',
       expression: `(1 - scans_of_reads) * ${role}_point_cost + scans_of_reads * ${role}_range_cost * scan_factor`,
@@ -118,16 +162,19 @@ function costsOf(role: 'tidb' | 'tikv', name: string): Formula[] {
     {
       name: `${role}_write_cost`,
       unit: 'us',
-      expression: `keys_per_write * ${role}_key_cost + commits_per_write * ${role}_commit_cost`,
+      expression: `(keys_per_write + ${role}_query_factor - 1) * ${role}_key_cost + commits_per_write * ${role}_commit_cost`,
       title: title('a write', '写语句'),
-      explanation: { en: 'Measured with three replicas.', 'zh-cn': '在三副本下测得。' },
+      explanation: {
+        en: 'Measured with three replicas. What a heavier statement adds counts once, not for each key.',
+        'zh-cn': '在三副本下测得。较重语句的额外开销只计一次，不随 key 数增加。',
+      },
       source: derived,
     },
     {
       name: `${role}_cost`,
       unit: 'us',
       expression: `((point_share * ${role}_point_cost + range_share * ${role}_range_cost * scan_factor + \
-read_share * ${role}_read_cost) * mix_factor + write_share * ${role}_write_cost) * \
+read_share * ${role}_read_cost) * mix_factor * ${role}_query_factor + write_share * ${role}_write_cost) * \
 (1 + ${c.idleCores} cores / ${role}_node_cores) * release_factor * ${role}_cpu_error`,
       title: title('a query', '平均每查询'),
       explanation: {

@@ -1,5 +1,6 @@
 /** A plan as it is used: what the user said, each value with its place. Quantities are in canonical units. */
 
+import type { CostPerQuery } from '../../../base/facts/query-costs';
 import type { MapNode, Place } from '../../../base/text/tree/node';
 import type { DimensionName } from '../../../base/units/dimension';
 import type { Quantity } from '../../../base/units/quantity';
@@ -54,6 +55,9 @@ export interface Workload {
   readonly connections?: Planned<'count'>;
   readonly reads?: Planned<'share'>;
   readonly statements?: Statements;
+  readonly costPerQuery?: Sourced<CostPerQuery>;
+  /** Of the writes. */
+  readonly autocommit?: Planned<'share'>;
   readonly replicaRead?: Sourced<string>;
   /** Where the application runs. */
   readonly zone?: Sourced<string>;

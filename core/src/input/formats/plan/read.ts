@@ -1,5 +1,6 @@
 /** Reads `<topology>.plan.yaml`. What is wrong is a finding; what is right is used. */
 
+import { costsPerQuery } from '../../../base/facts/query-costs';
 import type { Finding } from '../../../base/findings/finding';
 import type { Template } from '../../../base/messages/message';
 import type { MapNode, ParsedFile, YamlNode } from '../../../base/text/tree/node';
@@ -8,7 +9,7 @@ import { asMap, asScalar, asSequence, entries, find } from '../../../base/text/t
 import type { DimensionName } from '../../../base/units/dimension';
 import { printShare } from '../../../base/units/print';
 import type { Quantity } from '../../../base/units/quantity';
-import { type Profile, profiles } from '../../../engines/formula/catalogue';
+import { profiles } from '../../../engines/formula/catalogue';
 import type { Sourced } from '../../cluster/source';
 import { surviveLevel } from '../../cluster/survive-objective';
 import { readAmount } from '../schema/amount';
@@ -75,7 +76,7 @@ export function readPlan(parsed: ParsedFile): PlanFile {
   const formulas = readFormulas(at.below('formulas').map);
   const version = at.text('version');
   const catalogueName = at.text('catalogue');
-  const profile = readProfile(at.text('profile'));
+  const profile = oneOf(profiles, at.text('profile'));
   const plan: Plan = {
     path: parsed.path,
     place,
@@ -185,8 +186,11 @@ function present<T extends object>(values: { readonly [K in keyof T]: T[K] | und
   return Object.fromEntries(kept) as T;
 }
 
-function readProfile(text: Sourced<string> | undefined): Sourced<Profile> | undefined {
-  const value = profiles.find((profile) => profile === text?.value);
+function oneOf<T extends string>(
+  words: readonly T[],
+  text: Sourced<string> | undefined,
+): Sourced<T> | undefined {
+  const value = words.find((word) => word === text?.value);
   return text === undefined || value === undefined ? undefined : { ...text, value };
 }
 
@@ -200,6 +204,8 @@ function readWorkload(at: Reader): Workload {
     connections: at.quantity('connections', 'count'),
     reads: at.quantity('reads', 'share'),
     statements: readStatements(at.below('statements')),
+    costPerQuery: oneOf(costsPerQuery, at.text('costPerQuery')),
+    autocommit: at.quantity('autocommit', 'share'),
     replicaRead: at.text('replicaRead'),
     zone: at.text('zone'),
     tables: at.items('tables', readTable),

@@ -1,4 +1,5 @@
 /** `workload`: what the cluster has to hold and to answer. */
+import { costsPerQuery } from '../../../../base/facts/query-costs';
 import type { KeySpec } from '../../schema/key-spec';
 import { count, share, size } from './types';
 
@@ -136,6 +137,26 @@ const load: readonly KeySpec[] = [
     type: share,
     description: { en: 'Share of writes.', 'zh-cn': '写的占比。' },
     example: '30 %',
+  },
+  {
+    path: 'workload.costPerQuery',
+    type: { kind: 'word', words: costsPerQuery },
+    description: {
+      en: 'How much CPU a query takes. `simple` is like sysbench. `typical` is an application whose prepared statements hit the plan cache. `heavy` is one whose statements are planned or prepared anew each time. Without it, the range covers all three.',
+      'zh-cn':
+        '单个查询的 CPU 开销。`simple` 与 sysbench 相当；`typical` 指使用预处理语句且命中执行计划缓存的业务；`heavy` 指每次都重新生成执行计划或重新预处理的业务。未给出时，范围涵盖这三种情况。',
+    },
+    example: 'typical',
+  },
+  {
+    path: 'workload.autocommit',
+    type: share,
+    description: {
+      en: 'Share of the writes that are a transaction of their own. Such a write takes about twice the CPU. Without it, the middle is 0 % and the range goes up to 100 %.',
+      'zh-cn':
+        '以自动提交方式执行的写语句占比，这类语句的 CPU 开销约为两倍。未给出时，中间值取 0 %，范围上限为 100 %。',
+    },
+    example: '50 %',
   },
   {
     path: 'workload.replicaRead',

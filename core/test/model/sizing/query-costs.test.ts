@@ -1,0 +1,49 @@
+import { strict as assert } from 'node:assert';
+import type { Interval } from '#core/base/units/quantity';
+import { describeCluster } from '#core/model/description/describe';
+import { openWorkspace } from '#core/workspace/workspace';
+import { zoned } from '../../cluster-of';
+
+/** µs of a core for a query, on nodes of 16 cores. */
+function cost(role: 'tidb' | 'tikv', workload: string, more = ''): Interval {
+  const text = `workload: { qps: 10000, ${workload} }\nhardware: { default: { cpu: 16 } }\n${more}`;
+  const { clusters, plans } = openWorkspace([
+    { path: 'a.yaml', text: zoned(3, 2) },
+    { path: 'a.plan.yaml', text },
+  ]);
+  const [cluster] = clusters;
+  assert.ok(cluster);
+  const cores = describeCluster(cluster, plans.get(cluster)).demand.sheet.value(`${role}_cores_needed`);
+  assert.ok(cores);
+  const micros = (needed: number) => Math.round((needed * 0.8 * 1e6) / 10_000);
+  return { low: micros(cores.low), mid: micros(cores.mid), high: micros(cores.high) };
+}
+
+describe('the CPU time of a query', () => {
+  // The bank of performance-tuning-practices. The updates filled 96 cores of TiKV at 58,856 a second.
+  const published = [
+    ['the bank, with cached tables', 'tidb', 'reads: 90 %', 'costPerQuery: simple', 351],
+    ['the bank, with cached prepared statements', 'tidb', 'reads: 90 %', 'costPerQuery: typical', 560],
+    ['the bank, with cached prepared statements', 'tikv', 'reads: 90 %', 'costPerQuery: typical', 304],
+    ['the bank, without prepared statements', 'tidb', 'reads: 90 %', 'costPerQuery: heavy', 1083],
+    ['the bank, preparing each statement anew', 'tidb', 'reads: 90 %', 'costPerQuery: heavy', 1425],
+    ['updates of an indexed column', 'tikv', 'reads: 0 %', 'autocommit: 100 %', 1631],
+  ] as const;
+  for (const [name, role, mix, key, measured] of published) {
+    it(`holds ${name} on ${role}, and ${key} narrows the range`, () => {
+      const [wide, narrow] = [cost(role, mix), cost(role, `${mix}, ${key}`)];
+      for (const { low, high } of [wide, narrow])
+        assert.ok(low <= measured && measured <= high, `${measured} is not within ${low}–${high}`);
+      assert.ok(narrow.high / narrow.low < wide.high / wide.low);
+    });
+  }
+
+  it('follows a measurement, whatever the keys say', () => {
+    const observed = 'observed: { tidbCpu: 30 %, tikvCpu: 20 % }';
+    for (const role of ['tidb', 'tikv'] as const) {
+      const measured = cost(role, 'costPerQuery: heavy, autocommit: 100 %', observed);
+      assert.deepEqual(measured, cost(role, '', observed));
+      assert.equal(measured.low, measured.high);
+    }
+  });
+});
