@@ -23,6 +23,7 @@ import { componentNames, roleOf } from '../../model/sizing/components';
 import type { InputFile } from '../../workspace/files';
 import { alternativesOf } from './alternatives';
 import { type Attempt, costMessage, type Found, type Search } from './attempt';
+import { billAssumptions } from './bill/assumptions';
 import { cents } from './bill/bill';
 import { closeReadsNotes, closeReadsOffer } from './bill/close-reads';
 import { computeCacheOf } from './bill/compute-cache';
@@ -217,6 +218,7 @@ function* answer({ wish, search }: Task): Steps<Designed> {
       ...findings.filter(isIdle).map((finding) => finding.message),
     ].map(text),
     assumptions: [
+      ...billAssumptions(found).map(text),
       ...new Set(sizeAssumptions(cluster, horizon).map(text)),
       text(message(regretAssumption, { count: futureCount, weight: missingWeight })),
       ...new Set(

@@ -47,7 +47,7 @@ describe('the bill of a design', () => {
     const sized = size(designed(growing).files);
     assert.ok(sized.ok);
     const total = sized.result.figures.find(({ name }) => name === 'total.cost');
-    assert.ok(Math.abs((total?.mid ?? 0) - design.costPerMonth) < 0.05, `${total?.mid}`);
+    assert.ok(Math.abs((total?.value ?? 0) - design.costPerMonth) < 0.05, `${total?.value}`);
     const { low, mid, high } = lineOf(design, 'traffic');
     assert.ok(low < mid && mid < high);
   });
@@ -70,6 +70,14 @@ describe('the bill of a design', () => {
       const { mid } = lineOf(cheapest(plan(workload, `formulas: { ${formulas} }\n`)), 'traffic');
       assert.ok(Math.abs(mid / 52.56 - mbps) < 0.01, `${mid / 52.56}`);
     });
+
+  it('names the defaults behind its disks and its traffic, unless the plan replaces them', () => {
+    const keys = /compression_ratio.*4\.5\sTB|workload\.growth and|rows of 1\skB/;
+    const named = (text: string) => designed(text).result.assumptions.filter((one) => keys.test(one)).length;
+    assert.equal(named(plan('data: 833 GB, qps: 1k')), 3);
+    const formulas = 'formulas: { compression_ratio: 0.5, crossing_traffic: 1 MB/s }\n';
+    assert.equal(named(plan('data: 833 GB, qps: 1k, growth: 1 %/year', formulas)), 0);
+  });
 
   it('shows how little of the data in S3 the Compute Nodes cache', () => {
     const tables = 'tables: [{ name: facts, rows: 5e9, row: 1 kB, tiflash: 2 }], qps: 1k';
