@@ -1,5 +1,6 @@
 import {
   type CancellationToken,
+  CancellationTokenSource,
   type Disposable,
   type ExtensionContext,
   commands as editorCommands,
@@ -31,10 +32,8 @@ import { syncOnlyOurs } from './synchronization';
 const runningKey = 'regionwise.running';
 
 /** Only for the compiler: the library's own would have to be loaded before the first start. */
-const workDone: ProgressType<{ readonly percentage?: number; readonly message?: string }> = {
-  __: undefined,
-  _pr: undefined,
-};
+const progressOf = <Value>(): ProgressType<Value> => ({ __: undefined, _pr: undefined });
+const workDone = progressOf<{ readonly percentage?: number; readonly message?: string }>();
 
 /** Makes the client of one host: a process beside VS Code's own, or a worker in the browser. */
 export type CreateClient = (
@@ -101,6 +100,37 @@ export class Session implements Disposable {
         listener.dispose();
       }
     });
+  }
+
+  /** Sends a request whose answer comes in growing parts before it is whole. The caller shows that it is under way. */
+  async requestInParts<Answer>(
+    method: string,
+    params: object,
+    onPartial: (answer: Answer) => void,
+    signal: AbortSignal,
+  ): Promise<Answer> {
+    const client = await this.start();
+    signal.throwIfAborted();
+    const [partialResultToken, workDoneToken] = [
+      globalThis.crypto.randomUUID(),
+      globalThis.crypto.randomUUID(),
+    ];
+    const source = new CancellationTokenSource();
+    signal.addEventListener('abort', () => source.cancel());
+    const listeners = [
+      source,
+      client.onProgress(progressOf<Answer>(), partialResultToken, onPartial),
+      client.onProgress(progressOf(), workDoneToken, () => undefined),
+    ];
+    try {
+      return await client.sendRequest<Answer>(
+        method,
+        { ...params, partialResultToken, workDoneToken },
+        source.token,
+      );
+    } finally {
+      for (const listener of listeners) listener.dispose();
+    }
   }
 
   /** From now on the server may run git. */

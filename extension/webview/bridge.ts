@@ -2,6 +2,7 @@
  * Runs inside the page of the report. The page knows nothing of the editor; this makes its `data-line` elements
  * links into the source, lets its `data-simulate` and `data-ask` buttons play failures, and keeps what is needed to show the page again where it was.
  */
+import { connectInputs } from './live/inputs';
 import { asks, type PageMessage, type PageState, readShown, readState } from './messages';
 
 interface EditorApi {
@@ -60,7 +61,10 @@ document.addEventListener('click', (event) => {
   api.postMessage(message);
 });
 
-const boxes = [...document.querySelectorAll<HTMLInputElement>('input[type=checkbox]')];
+const form = document.querySelector<HTMLElement>('[data-inputs]');
+if (form !== null) connectInputs(form, (message) => api.postMessage(message));
+
+const boxes = [...document.querySelectorAll<HTMLInputElement>('input[type=checkbox]:not([data-inputs] *)')];
 for (const box of boxes)
   box.addEventListener('change', () =>
     api.postMessage({ type: 'ticks', ticks: boxes.map(({ checked }) => checked) }),

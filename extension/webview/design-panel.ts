@@ -1,25 +1,63 @@
-import { ViewColumn, window } from 'vscode';
-import type { DesignPage } from '../../server/src/protocol/design';
-import type { NewFile } from '../../server/src/protocol/requests';
+import { l10n, Uri, ViewColumn, window, workspace } from 'vscode';
+import {
+  type ChosenDesign,
+  chosenDesign,
+  type DesignAnswer,
+  type DesignPage,
+  type DesignParams,
+  designRequest,
+} from '../../server/src/protocol/design';
+import type { Session } from '../src/client';
+import { PageRequests } from './live/requests';
 import { readMessage } from './messages';
 import { showPage } from './show-page';
 
-/** Shows the designs until one is chosen, and gives its files. Nothing where the reader closes the page. */
-export function chooseDesign({ title, html, designs }: DesignPage): Promise<readonly NewFile[] | undefined> {
-  const panel = window.createWebviewPanel('regionwise.design', title, ViewColumn.Active, {
+/** Shows the answers and their designs until one is chosen. Nothing where the reader closes the page. */
+export async function chooseDesign(session: Session, wish: DesignParams): Promise<ChosenDesign | undefined> {
+  const form = await session.request<DesignAnswer | null>(designRequest, {
+    ...wish,
+    inputs: {},
+    onlyForm: true,
+  });
+  if (form === null) return undefined;
+  if ('problem' in form) return void window.showErrorMessage(form.problem);
+  const panel = window.createWebviewPanel('regionwise.design', form.title, ViewColumn.Active, {
     enableScripts: true,
     enableFindWidget: true,
+    // What was typed is only in the page.
+    retainContextWhenHidden: true,
     localResourceRoots: [],
   });
+  const stopped = { problem: l10n.t('The search was stopped. Press Enter in a field to search again.') };
+  const requests = new PageRequests<DesignPage>(
+    async (inputs, onPartial, signal) => {
+      // The server answers for open documents only, and the page may outlive the plan's editor.
+      if (wish.uri !== undefined) await workspace.openTextDocument(Uri.parse(wish.uri));
+      return (
+        (await session.requestInParts<DesignAnswer>(designRequest, { ...wish, inputs }, onPartial, signal)) ??
+        stopped
+      );
+    },
+    (update) => void panel.webview.postMessage(update),
+  );
+  const edits = workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
+    if (document.uri.toString() === wish.uri && contentChanges.length > 0)
+      void panel.webview.postMessage('refresh');
+  });
   return new Promise((resolve) => {
-    panel.onDidDispose(() => resolve(undefined));
+    panel.onDidDispose(() => {
+      requests.cancel();
+      edits.dispose();
+      resolve(undefined);
+    });
     panel.webview.onDidReceiveMessage((value: unknown) => {
       const message = readMessage(value);
-      const chosen = message?.type === 'design' ? designs[message.index] : undefined;
-      if (chosen === undefined) return;
-      resolve(chosen.files);
+      if (message?.type === 'inputs') void requests.answer(message);
+      const chosen = message?.type === 'design' && chosenDesign(requests.current, message.index);
+      if (!chosen) return;
+      resolve(chosen);
       panel.dispose();
     });
-    showPage(panel.webview, html, 'regionwise.design');
+    showPage(panel.webview, form.html, 'regionwise.design');
   });
 }

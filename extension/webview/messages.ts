@@ -36,7 +36,27 @@ export interface DesignMessage {
   readonly index: number;
 }
 
-export type PageMessage = DesignMessage | TicksMessage | RevealMessage | SimulateMessage | AskMessage;
+/** The controls of a live page that the reader has changed, by their names. The page wants to be drawn for them. */
+export interface InputsMessage {
+  readonly type: 'inputs';
+  /** Counts the page's requests. */
+  readonly serial: number;
+  readonly inputs: Readonly<Record<string, string>>;
+}
+
+/** What a live page gets for its request `serial`: a page to take the parts from, or why there is none. */
+export type PageUpdate = { readonly serial: number } & (
+  | { readonly html: string }
+  | { readonly problem: string }
+);
+
+export type PageMessage =
+  | InputsMessage
+  | DesignMessage
+  | TicksMessage
+  | RevealMessage
+  | SimulateMessage
+  | AskMessage;
 
 /** What a page leaves behind, so that it can be shown again after a restart. */
 export interface PageState {
@@ -62,6 +82,10 @@ export function readMessage(value: unknown): PageMessage | undefined {
   if (value.type === 'ticks' && Array.isArray(value.ticks))
     return { type: 'ticks', ticks: value.ticks.map((tick) => tick === true) };
   if (value.type === 'design' && isPosition(value.index)) return { type: 'design', index: value.index };
+  if (value.type === 'inputs' && isPosition(value.serial) && isRecord(value.inputs)) {
+    const inputs = Object.entries(value.inputs).map(([name, text]) => [name, String(text)] as const);
+    return { type: 'inputs', serial: value.serial, inputs: Object.fromEntries(inputs) };
+  }
   const ask = asks.find((type) => type === value.type);
   if (ask !== undefined) return { type: ask };
   if (value.type !== 'reveal') return undefined;

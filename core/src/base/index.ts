@@ -5,6 +5,7 @@
 
 export { cached, groupBy } from './collections/maps';
 export { remembered } from './collections/remembered';
+export { sum } from './collections/sum';
 export { sizedRoles } from './facts/hardware';
 export type { Role } from './facts/roles';
 export { parseVersion } from './facts/versions';
@@ -25,7 +26,7 @@ export {
 export { joinList, punctuation } from './messages/punctuation';
 export { sanitize, sanitizeLine } from './messages/sanitize';
 export type { Result } from './result';
-export { Preview, toEnd } from './steps';
+export { mapProgress, Preview, toEnd } from './steps';
 export { limits } from './text/tree/limits';
 export { LineIndex, type Position, type Range } from './text/tree/lines';
 export type { LongText } from './text/tree/long-text';
@@ -34,4 +35,4 @@ export { absolute } from './text/tree/place';
 export { asMap, asScalar, find } from './text/tree/walk';
 export { findDirectives, isSql } from './text/yaml/directives';
 export { parseQuantity } from './units/parse-quantity';
-export { printBytes, printNumber } from './units/print';
+export { printBytes, printNumber, printShare } from './units/print';

@@ -3,7 +3,9 @@
  * (`import`). `plan` asks for what the plan of a cluster lacks.
  */
 
+export { type AnswerField, answerPlan } from './design/answer-fields';
 export { costMessage } from './design/attempt';
+export { relativeCosts } from './design/catalogue';
 export { countedStart } from './design/counted-start';
 export { costingObjectives, type Designed, designing } from './design/design';
 export { sizeFlags } from './design/wish';

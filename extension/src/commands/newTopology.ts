@@ -1,5 +1,5 @@
 import {
-  l10n,
+  commands as editorCommands,
   Range,
   type TextDocument,
   type Uri,
@@ -8,14 +8,9 @@ import {
   window,
   workspace,
 } from 'vscode';
+import { type WizardAnswer, withFreePaths } from '../../../server/src/protocol/design';
 import {
-  type DesignAnswer,
-  type DesignParams,
-  designRequest,
-  type WizardAnswer,
-  withFreePaths,
-} from '../../../server/src/protocol/design';
-import {
+  commands,
   type NewFile,
   type NewTopologyParams,
   newTopologyRequest,
@@ -60,9 +55,19 @@ async function begin(
   const last = await askAll<Exclude<WizardAnswer, { question: unknown }>>((answers) =>
     session.request<WizardAnswer>(newTopologyRequest, { ...params, design: true, answers }),
   );
-  const files = last && ('files' in last ? last.files : await designFiles(session, last.wish, place));
-  const [topology, ...others] = files ?? [];
-  if (topology === undefined) return;
+  if (last === undefined) return;
+  if ('files' in last) return void (await write(last.files, place));
+  const chosen = await chooseDesign(session, last.wish);
+  const topology = chosen && (await write(await freePaths(chosen.files, place), place));
+  if (chosen === undefined || topology === undefined) return;
+  await editorCommands.executeCommand(commands.showReport, topology.uri);
+  void window.showInformationMessage(chosen.next);
+}
+
+/** Creates and opens the files. Returns the topology. */
+async function write(files: readonly NewFile[], place: Destination): Promise<TextDocument | undefined> {
+  const [topology, ...others] = files;
+  if (topology === undefined) return undefined;
   const show = (document: TextDocument) =>
     window.showTextDocument(document, { preview: false, viewColumn: ViewColumn.Active });
   // The topology last: it is read with the others, and is what the reader wants to see.
@@ -70,19 +75,12 @@ async function begin(
   const { empty } = place;
   const fills =
     empty !== undefined && isEmpty(empty) && (empty.isUntitled || topology.name === savedName(empty));
-  await show(fills ? await fill(empty, topology) : await createFile(topology, place.folder));
+  const editor = await show(fills ? await fill(empty, topology) : await createFile(topology, place.folder));
+  return editor.document;
 }
 
-async function designFiles(session: Session, wish: DesignParams, { folder, empty }: Destination) {
-  const title = l10n.t('Searching for designs');
-  const answer = await session.requestWithProgress<DesignAnswer | null>(title, designRequest, wish);
-  if (answer === null) return undefined;
-  if ('problem' in answer) {
-    void window.showErrorMessage(answer.problem);
-    return undefined;
-  }
-  const files = await chooseDesign(answer);
-  if (files === undefined || folder === undefined) return files;
+async function freePaths(files: readonly NewFile[], { folder, empty }: Destination) {
+  if (folder === undefined) return files;
   // The page may have been open for long, and the reader may have typed meanwhile.
   return withFreePaths(
     files,

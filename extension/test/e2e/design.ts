@@ -10,7 +10,14 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
   const folder = join(editor.workspace, '../shop');
   const read = (path: string) => readFileSync(join(folder, path), 'utf8');
   const button = (name: string) =>
-    workbench.webview().getByRole('region', { name }).getByRole('button', { name: 'Write this design' });
+    workbench
+      .webview()
+      .getByRole('region', { name })
+      .first()
+      .getByRole('button', { name: 'Write this design' });
+  const result = (hasText: string | RegExp) =>
+    workbench.webview().locator('#result:not([inert]):has(.write:enabled)', { hasText });
+  const field = (name: string) => workbench.webview().getByRole('textbox', { name });
 
   await tally.step('five answers in an empty folder lead to designs', async () => {
     mkdirSync(folder);
@@ -22,16 +29,32 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
     await workbench.pick('40k', () => workbench.screenshot('design-2-qps'));
     await workbench.pick('20 % a year', () => workbench.screenshot('design-3-growth'));
     await workbench.pick('Any one zone', () => workbench.screenshot('design-4-survive'));
-    await workbench.webview().getByRole('heading', { name: 'Cost against safety' }).waitFor();
+    await result('5 replicas').waitFor();
     await workbench.screenshot('design-5-page');
     assert.deepEqual(readdirSync(folder), []);
   });
 
-  await tally.step('the chosen design is written and opened', async () => {
-    await workbench.clickUntil(button('Cheapest'), workbench.tab('topology.yaml'));
+  await tally.step('the answers are changed beside the designs: prices, and TiFlash', async () => {
+    await field('Data in TiFlash').fill('5 TB');
+    await workbench.webview().getByText('Enter at most 2 TB.').waitFor();
+    await workbench.screenshot('design-5-refused');
+    await workbench.webview().getByRole('switch', { name: 'Prices in USD' }).check();
+    await field('Data in TiFlash').fill('500 GB');
+    await result(/USD a month.*\d TiFlash/s).waitFor();
+    await workbench.screenshot('design-5-prices');
+  });
+
+  await tally.step('the chosen design is written, and opens with its report and a next step', async () => {
+    await workbench.clickUntil(button('Recommended'), workbench.tab('topology.yaml'));
+    await workbench.page.locator('.notification-toast', { hasText: 'Next: replace the example' }).waitFor();
+    await workbench.webview().getByRole('tab', { name: 'Capacity' }).waitFor();
     await workbench.lenses('Survives any one zone');
     await workbench.screenshot('design-6-written');
-    assert.match(read('topology.plan.yaml'), /data: 2 TB.*qps: 40k.*growth: 20 %\/year.*survive: zone/s);
+    assert.match(
+      read('topology.plan.yaml'),
+      /data: 2 TB.*qps: 40k.*growth: 20 %\/year.*tiflash: 2.*survive: zone/s,
+    );
+    await workbench.closeAll();
   });
 
   await tally.step(
@@ -50,10 +73,11 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
         workbench.page.locator('.quick-input-title', { hasText: 'Where will TiDB run?' }),
       );
       await workbench.pick('Kubernetes');
-      await button('Safer').waitFor();
+      await result('5 replicas').waitFor();
+      assert.equal(await field('Data').first().inputValue(), '8 TB');
       await workbench.screenshot('design-8-kubernetes');
       await workbench.clickUntil(
-        button('Safer'),
+        button('5 replicas'),
         workbench.page.locator('.view-lines', { hasText: 'TidbCluster' }),
       );
       await workbench.screenshot('design-9-folder');

@@ -12,6 +12,15 @@ export interface DesignParams extends WorkDone {
   readonly plan?: string;
   /** `tiup`, the default, or `kubernetes`. */
   readonly platform?: string;
+  /**
+   * With it, the page has a form of the plan's answers. These are the ones that the reader changed, by the names of their
+   * controls. The page of a refused answer has the message and no designs.
+   */
+  readonly inputs?: Readonly<Record<string, string>>;
+  /** With `inputs`: the page has the form alone, and nothing is searched. */
+  readonly onlyForm?: boolean;
+  /** Under it, `$/progress` brings a `DesignPage` whenever another design is found. Such a page has no files yet. */
+  readonly partialResultToken?: string | number;
 }
 
 /** What `regionwise/newTopology` answers with `design`: at last either files, or what to ask `regionwise/design` for. */
@@ -25,12 +34,26 @@ export type DesignAnswer = { readonly problem: string } | DesignPage;
 /** A button of the page with `data-design` chooses the design with that index. */
 export interface DesignPage extends ReportAnswer {
   readonly summary: string;
-  /** Empty where no design meets the plan. The first file of each is its topology. */
+  /** The recommended one first. Empty where no design meets the plan. The first file of each is its topology. */
   readonly designs: readonly {
     readonly label: string;
     readonly detail: string;
     readonly files: readonly NewFile[];
   }[];
+  /** What to do once the files are written. */
+  readonly next: string;
+}
+
+/** The files of a design, and what to do once they are written. */
+export interface ChosenDesign {
+  readonly files: readonly NewFile[];
+  readonly next: string;
+}
+
+/** The design of a button. Undefined where the page does not have it. */
+export function chosenDesign(page: DesignPage | undefined, index: number): ChosenDesign | undefined {
+  const design = page?.designs[index];
+  return page && design && { files: design.files, next: page.next };
 }
 
 /**

@@ -1,5 +1,5 @@
 import axe, { type RunOptions } from 'axe-core';
-import type { Page } from 'playwright-core';
+import type { Frame, Page } from 'playwright-core';
 
 /** WCAG 2.2 up to AA, and what axe advises beyond it. */
 export const everyRule: RunOptions = {
@@ -12,7 +12,7 @@ export const coloursOnly: RunOptions = { runOnly: { type: 'rule', values: ['colo
 export const withoutColours: RunOptions = { ...everyRule, rules: { 'color-contrast': { enabled: false } } };
 
 /** What axe has to object, a line each. */
-export async function audit(page: Page, rules: RunOptions): Promise<string[]> {
+export async function audit(page: Pick<Frame, 'evaluate'>, rules: RunOptions): Promise<string[]> {
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axe.source);
   return page.evaluate(async (options) => {
     const { axe: auditor } = globalThis as unknown as { axe: typeof import('axe-core') };

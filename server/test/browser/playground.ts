@@ -1,6 +1,6 @@
 /** The playground, opened from the disk: it answers as one types, and reaches for nothing. */
 import { strict as assert } from 'node:assert';
-import { mkdirSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Dialog, FrameLocator, Page } from 'playwright-core';
@@ -8,11 +8,11 @@ import type { Tally } from '../../../tools/ci/tally';
 import { buildPlayground } from '../../../tools/playground/build';
 import { brokenDisplay, display } from '../pasted';
 import { audit, everyRule } from './audit';
+import { designs } from './designs';
 import { samples } from './samples';
 
 const bytesMost = 3_000_000;
 const patienceMs = 30_000;
-const screenshots = 'out/screenshots';
 
 export async function playground(browser: Browser, tally: Tally): Promise<void> {
   const path = await buildPlayground();
@@ -117,34 +117,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await page.goBack();
     await verdict(page, /9 stores/);
   });
-  await tally.step('a workload leads to designs, and the chosen one opens', async () => {
-    mkdirSync(screenshots, { recursive: true });
-    const screenshot = (name: string) => page.screenshot({ path: `${screenshots}/playground-${name}.png` });
-    const dialog = page.getByRole('dialog');
-    const designs = page.frameLocator('#designs iframe:not(.coming)');
-    await page.getByRole('button', { name: 'New cluster…' }).click();
-    await dialog.getByRole('button', { name: /TiUP/ }).click();
-    await dialog.getByRole('button', { name: '2 TB' }).waitFor();
-    await screenshot('design-data');
-    for (const name of ['2 TB', '40k', '20 % a year', 'Any one zone'])
-      await dialog.getByRole('button', { name }).click();
-    await designs.getByRole('heading', { name: 'Cost against safety' }).waitFor();
-    await screenshot('design-page');
-    await designs.getByRole('region', { name: 'Safer' }).getByRole('button', { name: 'Write' }).click();
-    await verdict(page, /Survives the loss of any one zone.*5 replicas/);
-    await screenshot('design-written');
-    await page.getByRole('tab', { name: 'topology.plan.yaml' }).click();
-    await page
-      .locator('.editor:visible .cm-content')
-      .fill(
-        'workload: { data: 1 TB, zone: a }\nobjectives: { survive: zone }\nsites: [{ zone: a }, { zone: b }, { zone: c }]\n',
-      );
-    await page.getByRole('button', { name: 'Design…' }).click();
-    await dialog.getByRole('button', { name: /Kubernetes/ }).click();
-    await designs.getByRole('button', { name: 'Write' }).first().click();
-    await page.locator('.editor:visible', { hasText: 'TidbCluster' }).waitFor();
-    await page.getByRole('tab', { name: 'leaders.sh' }).waitFor();
-  });
+  await designs(page, tally, (expected) => verdict(page, expected));
   await tally.step('pasted output becomes a cluster, or says why not', () => pasteOutput(page));
   await tally.step('a scenario of a sample is played from the menu', async () => {
     await page.locator('#samples').selectOption('scenarios');

@@ -1,5 +1,8 @@
 import type { LSPClient } from '@codemirror/lsp-client';
+import { PageRequests } from '../../../extension/webview/live/requests';
 import {
+  type ChosenDesign,
+  chosenDesign,
   type DesignAnswer,
   type DesignPage,
   type DesignParams,
@@ -8,60 +11,66 @@ import {
 import { byId } from './document';
 import type { Word } from './messages';
 import { ReportFrame } from './report-frame';
-import type { TextFile } from './sample';
 
-/** The dialog with the search for designs, and then their page. Closing it cancels the search. */
+/** The dialog with the answers and their designs. Closing it cancels the search. */
 export class Designs {
   private readonly dialog = byId<HTMLDialogElement>('designs');
-  private readonly progress = byId<HTMLProgressElement>('design-progress');
   private readonly message = byId('design-message');
   private readonly frame: ReportFrame;
-  private asked: DesignParams | undefined;
-  private designs: DesignPage['designs'] = [];
+  private wish: DesignParams = {};
+  /** Of the search under way. */
+  private partial: { readonly token: string; readonly show: (answer: DesignAnswer) => void } | undefined;
 
   constructor(
     private readonly client: LSPClient,
     private readonly say: (word: Word) => string,
     frameScript: string,
-    onChosen: (files: readonly TextFile[]) => void,
+    onChosen: (design: ChosenDesign) => void,
   ) {
+    const requests = new PageRequests<DesignPage>(
+      (inputs, show, signal) => {
+        this.partial = { token: `design-${performance.now()}`, show };
+        const asked = { ...this.wish, inputs, partialResultToken: this.partial.token };
+        signal.addEventListener('abort', () => client.cancelRequest(asked));
+        return this.request(asked);
+      },
+      (update) => this.frame.post(update),
+    );
     this.frame = new ReportFrame(byId('design-frames'), frameScript, (message) => {
-      const chosen = message.type === 'design' ? this.designs[message.index] : undefined;
-      if (chosen === undefined) return;
+      if (message.type === 'inputs') void requests.answer(message);
+      const chosen = message.type === 'design' && chosenDesign(requests.current, message.index);
+      if (!chosen) return;
       this.dialog.close();
-      onChosen(chosen.files);
+      onChosen(chosen);
     });
     byId('design-cancel').addEventListener('click', () => this.dialog.close());
     this.dialog.addEventListener('close', () => {
-      if (this.asked !== undefined) client.cancelRequest(this.asked);
-      this.asked = undefined;
+      requests.cancel();
       this.frame.clear();
     });
   }
 
   async show(wish: DesignParams): Promise<void> {
-    const asked = { ...wish, workDoneToken: `design-${performance.now()}` };
-    this.asked = asked;
-    Object.assign(this.progress, { hidden: false, value: 0 });
-    this.message.textContent = this.say('searching');
+    this.wish = wish;
+    this.message.textContent = '';
     this.dialog.showModal();
     this.client.sync();
-    const answer = await this.client
-      .request<DesignParams, DesignAnswer | null>(designRequest, asked)
-      .catch((error: { readonly message?: string }) => ({
-        problem: `${this.say('failed')}${error.message}`,
-      }));
-    if (this.asked !== asked) return;
-    if (answer === null) return this.dialog.close();
-    this.progress.hidden = true;
-    this.message.textContent = 'problem' in answer ? answer.problem : '';
-    if ('problem' in answer) return;
-    this.designs = answer.designs;
-    this.frame.show(answer.html, 'design');
+    const form = await this.request({ ...wish, inputs: {}, onlyForm: true });
+    if (this.wish !== wish || !this.dialog.open) return;
+    if ('problem' in form) this.message.textContent = form.problem;
+    else this.frame.show(form.html, 'design');
   }
 
   /** Takes in a `$/progress` of the server. */
-  reached(token: unknown, percent: number | undefined): void {
-    if (token === this.asked?.workDoneToken && percent !== undefined) this.progress.value = percent;
+  progressed(token: unknown, answer: DesignAnswer): void {
+    const { partial } = this;
+    if (partial !== undefined && token === partial.token) partial.show(answer);
+  }
+
+  private request(params: DesignParams): Promise<DesignAnswer> {
+    return this.client.request<DesignParams, DesignAnswer | null>(designRequest, params).then(
+      (answer) => answer ?? { problem: this.say('stopped') },
+      (error: { readonly message?: string }) => ({ problem: `${this.say('failed')}${error.message}` }),
+    );
   }
 }

@@ -1,6 +1,7 @@
 import { hoverTooltips, LSPClient, renameKeymap, serverCompletion } from '@codemirror/lsp-client';
 import { keymap } from '@codemirror/view';
 import type { Language } from '#core/base/messages/message';
+import type { DesignAnswer } from '../../../server/src/protocol/design';
 import { type ImportAnswer, type ImportParams, importRequest } from '../../../server/src/protocol/import';
 import {
   type InitializationOptions,
@@ -40,8 +41,8 @@ const client = new LSPClient({
   initializationOptions,
   sanitizeHTML: (html) => html.replaceAll('<a href', '<a target="_blank" rel="noreferrer" href'),
   notificationHandlers: {
-    '$/progress': (_, { token, value }: { token: unknown; value: { percentage?: number } }) => {
-      designs.reached(token, value.percentage);
+    '$/progress': (_, { token, value }: { token: unknown; value: DesignAnswer }) => {
+      designs.progressed(token, value);
       return true;
     },
     [statusNotification]: (_, { uri }: StatusParams) => {
@@ -76,7 +77,10 @@ const answers = new Answers(
 );
 
 const openNew = (files: readonly TextFile[]) => turnTo({ name: 'new-cluster', files });
-const designs = new Designs(client, say, dataOf('frame-script'), openNew);
+const designs = new Designs(client, say, dataOf('frame-script'), async ({ files, next }) => {
+  await openNew(files);
+  showImport(next, []);
+});
 const newCluster = new NewCluster(client, (last) =>
   'files' in last ? openNew(last.files) : designs.show(last.wish),
 );

@@ -17,7 +17,10 @@ export const words = {
   newCluster: { en: 'New cluster…', 'zh-cn': '新建集群…' },
   design: { en: 'Design…', 'zh-cn': '设计集群…' },
   designs: { en: 'Designs', 'zh-cn': '设计方案' },
-  searching: { en: 'Searching for designs', 'zh-cn': '正在搜索设计方案' },
+  stopped: {
+    en: 'The search was stopped. Press Enter in a field to search again.',
+    'zh-cn': '搜索已中止。在任一输入框中按 Enter 可重新搜索。',
+  },
   back: { en: 'Back', 'zh-cn': '上一步' },
   cancel: { en: 'Cancel', 'zh-cn': '取消' },
   copyLink: { en: 'Copy link', 'zh-cn': '复制链接' },

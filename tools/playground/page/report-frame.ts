@@ -1,6 +1,7 @@
 import {
   type PageMessage,
   type PageState,
+  type PageUpdate,
   readMessage,
   readState,
 } from '../../../extension/webview/messages';
@@ -51,6 +52,11 @@ export class ReportFrame {
     });
     this.current = frame;
     this.place.append(frame);
+  }
+
+  /** Answers a request of the live page on show. */
+  post(update: PageUpdate): void {
+    this.current?.contentWindow?.postMessage(update, '*');
   }
 
   private withScript(html: string, uri: string): string {

@@ -39,6 +39,8 @@ export const sizeFlags = ['data', 'innodb-size', 'export-size', 'size-on-disk'] 
 export interface DesignOptions {
   readonly language: Language;
   readonly flags?: Readonly<Partial<Record<keyof typeof planFlags, string | undefined>>>;
+  /** Keys that an editor's form changes in the plan. `answerPlan` has checked them. */
+  readonly changes?: PlanChanges;
   /** Default: `tiup`. */
   readonly platform?: Platform | undefined;
   /** Of the topology of a new cluster. Default: `topology.yaml`. */
@@ -102,7 +104,7 @@ export function readWish(file: InputFile | undefined, options: DesignOptions): R
   const [size, second] = sizeFlags.filter((flag) => options.flags?.[flag] !== undefined);
   if (size !== undefined && second !== undefined)
     return { ok: false, problem: message(messages.twoSizes, { size, second }) };
-  const changes: Record<string, string | undefined> = {};
+  const changes: Record<string, string | undefined> = { ...options.changes };
   // A flag replaces the plan's size, whichever key has it.
   for (const flag of sizeFlags) if (size !== undefined && flag !== size) changes[planFlags[flag]] = undefined;
   for (const [flag, text] of Object.entries(options.flags ?? {})) {

@@ -5,7 +5,7 @@ import { designing, platforms, sizeFlags } from '#core/generate';
 import { builtInCatalogues } from '#core/input';
 import type { DesignResult } from '#core/model';
 import { designNames, designSummary } from '#core/present';
-import { designPage } from '../../report/design-page';
+import { designPage } from '../../report/design/page';
 import { type Call, type Command, type Flag, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readInput } from '../files/read';

@@ -26,8 +26,8 @@ export async function newTopology(
   if (document === undefined)
     return showMessage(session, 'warning', messages.openEmpty[languageOfAll(session)]);
   const name = document.path.split('/').at(-1) ?? document.path;
-  const files = await askForFiles(session, document, { name }, token);
-  if (files !== undefined) await write(session, document, files, name);
+  const chosen = await askForFiles(session, document, { name }, token);
+  if (chosen !== undefined) await write(session, document, chosen, name);
 }
 
 /** `regionwise.design [uri]`: shows the designs for a plan, and writes the chosen one. */
@@ -39,8 +39,14 @@ export async function design(
   const document = candidates(session, uri).find((open) => session.documents.read(open).kind === 'plan');
   if (document === undefined)
     return showMessage(session, 'warning', messages.openPlan[languageOfAll(session)]);
-  const files = await askForFiles(session, document, { plan: document.uri }, token);
-  if (files !== undefined) await write(session, document, await freePaths(session, document, files));
+  const chosen = await askForFiles(session, document, { plan: document.uri }, token);
+  if (chosen !== undefined) await write(session, document, chosen);
+}
+
+/** The files to write, and for a design what to do with them. */
+interface Chosen {
+  readonly files: readonly NewFile[];
+  readonly next?: string;
 }
 
 function candidates({ documents }: Session, uri: unknown): OpenDocument[] {
@@ -53,14 +59,14 @@ async function askForFiles(
   document: OpenDocument,
   params: Pick<NewTopologyParams, 'name' | 'plan'>,
   token: CancellationToken,
-): Promise<readonly NewFile[] | undefined> {
+): Promise<Chosen | undefined> {
   const answers: Record<string, string> = {};
   for (;;) {
     const step = next(session, { ...params, answers, design: true });
-    if ('files' in step) return step.files;
+    if ('files' in step) return step;
     if ('wish' in step) {
-      const files = await chooseDesign(session, document, step.wish, token);
-      return files && params.name !== undefined ? freePaths(session, document, files, params.name) : files;
+      const chosen = await chooseDesign(session, document, step.wish, token);
+      return chosen && { ...chosen, files: await freePaths(session, document, chosen.files, params.name) };
     }
     const { question } = step;
     if (question.problem !== undefined) {
@@ -89,7 +95,8 @@ async function chooseDesign(
   const text = withNonce(answer.html, crypto.randomUUID());
   await showPage(session, { name: `${fileStem(path)}-designs.html`, text, external: true });
   if (answer.designs.length === 0) showMessage(session, 'warning', answer.summary);
-  return (await pick(session, messages.whichDesign[languageOfAll(session)], answer.designs))?.files;
+  const design = await pick(session, messages.whichDesign[languageOfAll(session)], answer.designs);
+  return design && { files: design.files, next: answer.next };
 }
 
 function freePaths({ documents }: Session, { uri }: OpenDocument, files: readonly NewFile[], empty?: string) {
@@ -101,7 +108,12 @@ function freePaths({ documents }: Session, { uri }: OpenDocument, files: readonl
 }
 
 /** The file called `empty` is the document itself. */
-async function write(session: Session, document: OpenDocument, files: readonly NewFile[], empty?: string) {
+async function write(
+  session: Session,
+  document: OpenDocument,
+  { files, next: step }: Chosen,
+  empty?: string,
+) {
   const { connection, client } = session;
   const language = languageOfAll(session);
   for (const { name, text } of files) {
@@ -124,4 +136,5 @@ async function write(session: Session, document: OpenDocument, files: readonly N
   const uri = topology && resolveUri(document.uri, topology.name);
   if (topology !== undefined && uri !== undefined && topology.name !== empty)
     await openFile(session, { uri, path: topology.name, external: false });
+  if (step !== undefined) showMessage(session, 'information', step);
 }

@@ -12,17 +12,33 @@ export async function design(
   params: DesignParams,
   token: CancellationToken,
 ): Promise<DesignAnswer | null> {
-  const { uri, plan = '' } = params;
+  const { uri, plan = '', inputs, onlyForm, partialResultToken } = params;
   const document = uri === undefined ? unsaved(session, plan) : session.documents.get(uri);
   if (document === undefined) return null;
   if (uri !== undefined) await session.documents.settled(document);
   if (token.isCancellationRequested) return null;
   const language = uri === undefined ? languageOfAll(session) : languageOf(session, uri);
-  const asked = { path: document.path, language, platform: platforms.find((one) => one === params.platform) };
+  const asked = {
+    path: document.path,
+    language,
+    platform: platforms.find((one) => one === params.platform),
+    inputs: inputs && Object.fromEntries(Object.entries(inputs).map(([id, value]) => [id, String(value)])),
+    onlyForm: onlyForm === true,
+    wantsPartial: partialResultToken !== undefined,
+  };
+  const order = {
+    work: 'design',
+    asked,
+    document,
+    // Two pages of designs do not end each other's search. Each cancels its own.
+    purpose: `${partialResultToken}`,
+    onPartial: (value: unknown) =>
+      void session.connection.sendNotification('$/progress', { token: partialResultToken, value }),
+  } as const;
   const answer = await withProgress(
     session,
     { title: progressTexts.design[language], params, token },
-    (stop, onShare) => session.longWork.do({ work: 'design', asked, document, token: stop, onShare }),
+    (stop, onShare) => session.longWork.do({ ...order, token: stop, onShare }),
   );
   return answer ?? null;
 }

@@ -1,38 +1,62 @@
-import { render } from '#core/base';
+import { mapProgress, Preview, render, type Template } from '#core/base';
 import type { Analysis } from '#core/check';
-import { costingObjectives, designing, type Platform } from '#core/generate';
-import type { ObjectiveCost } from '#core/model';
+import { answerPlan, costingObjectives, type Designed, designing, type Platform } from '#core/generate';
+import { type ObjectiveCost, shownDesigns } from '#core/model';
 import type { InputFile } from '#core/workspace';
-import type { DesignAnswer } from '../../protocol/design';
-import { designWords } from '../../report/design-names';
-import { designPage, designTitle } from '../../report/design-page';
+import type { DesignAnswer, DesignPage } from '../../protocol/design';
+import { designWords } from '../../report/design/names';
+import { designPage, designsTitle, liveDesignPage } from '../../report/design/page';
 import type { Asked } from './asked';
+import { PartialAnswer } from './slices';
 
 export interface DesignAsked extends Asked {
   readonly platform: Platform | undefined;
+  /** As in `DesignParams`. */
+  readonly inputs: Readonly<Record<string, string>> | undefined;
+  readonly onlyForm: boolean;
+  readonly wantsPartial: boolean;
 }
 
+const nextStep: Template = {
+  en: 'Next: replace the example addresses and names with yours. The comment at the top of the topology has the command that deploys it.',
+  'zh-cn': '下一步：将示例地址和名称改为实际值。部署命令见拓扑文件开头的注释。',
+};
+
 /** What `regionwise design` answers for the plan, as a page and the files of each design. */
-export function* design(
-  analysis: Analysis,
-  { path, language, platform }: DesignAsked,
-): Generator<unknown, DesignAnswer> {
-  const answer = yield* designing(planAt(analysis, path), { language, platform });
-  if (!answer.ok) return { problem: render(answer.problem, language) };
-  const { result, files } = answer.result;
-  return {
-    title: designTitle[language],
-    html: designPage(answer.result, { language }),
-    summary: result.summary,
-    designs: result.designs.map((one, at) => {
-      const { name, cost, survives } = designWords(one, language);
-      return {
-        label: name,
-        detail: `${cost} · ${survives}`,
-        files: (files[at] ?? []).map(({ path: file, text }) => ({ name: file, text })),
-      };
-    }),
-  };
+export function* design(analysis: Analysis, asked: DesignAsked): Generator<unknown, DesignAnswer> {
+  const { path, language, platform, inputs } = asked;
+  const plan = planAt(analysis, path);
+  const form = inputs && answerPlan(plan, inputs, { language, platform });
+  const pageOf = (designed?: Designed, problem?: string): DesignPage => ({
+    title: designsTitle[language],
+    html:
+      form === undefined && designed !== undefined
+        ? designPage(designed, { language })
+        : liveDesignPage(form?.fields ?? [], designed, language, problem),
+    summary: designed?.result.summary ?? '',
+    designs: designed === undefined ? [] : designsOf(designed, asked),
+    next: nextStep[language],
+  });
+  if (form !== undefined && (asked.onlyForm || form.options === undefined)) return pageOf();
+  const answer = yield* mapProgress(designing(plan, { language, platform, ...form?.options }), (step) =>
+    step instanceof Preview && asked.wantsPartial
+      ? new PartialAnswer(pageOf({ result: step.result, files: [] }))
+      : step,
+  );
+  if (answer.ok) return pageOf(answer.result);
+  const problem = render(answer.problem, language);
+  return form === undefined ? { problem } : pageOf(undefined, problem);
+}
+
+function designsOf({ result, files }: Designed, { language }: Asked): DesignPage['designs'] {
+  return shownDesigns(result).map((one) => {
+    const { name, cost, survives, holds } = designWords(one, result, language);
+    return {
+      label: name,
+      detail: [cost, survives, holds].join(' · '),
+      files: (files[result.designs.indexOf(one)] ?? []).map(({ path, text }) => ({ name: path, text })),
+    };
+  });
 }
 
 /** What each objective of the plan adds to the cheapest design. Empty where the plan has an error or no design. */

@@ -19,6 +19,8 @@ export interface Order<W extends Work> {
   /** Without one, nobody gives it up. */
   readonly token?: CancellationToken;
   readonly onShare?: OnShare;
+  /** Gets each `PartialAnswer` of the work. */
+  readonly onPartial?: (answer: unknown) => void;
 }
 
 interface Waiting {
@@ -108,6 +110,7 @@ export class LongWork {
     if ('isReady' in message) this.isReady = true;
     else if ('share' in message)
       this.waiting.get(message.id)?.order.onShare?.(message.share, message.headline);
+    else if ('partial' in message) this.waiting.get(message.id)?.order.onPartial?.(message.partial);
     else if ('fault' in message) this.close(message.id)?.fail(new Error(message.fault));
     else this.close(message.id)?.settle(message.answer);
   }
@@ -151,7 +154,10 @@ export class LongWork {
   }
 
   /** On the thread that answers everything else, in slices. */
-  private async doHere(id: number, { work, asked, document, onShare }: Order<Work>): Promise<void> {
+  private async doHere(
+    id: number,
+    { work, asked, document, onShare, onPartial }: Order<Work>,
+  ): Promise<void> {
     const { latest } = document;
     if (latest === undefined) return this.close(id)?.settle(undefined);
     const answer = await valueInSlices(
@@ -159,6 +165,7 @@ export class LongWork {
       start(work, latest.analysis, asked),
       () => !this.waiting.has(id),
       (share, headline) => onShare?.(share, headline),
+      onPartial,
     );
     this.close(id)?.settle(answer);
   }

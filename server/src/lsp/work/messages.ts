@@ -28,5 +28,6 @@ export type FromWorker =
   | { readonly isReady: true }
   /** From 0 to 1: so much of it is done. */
   | { readonly id: number; readonly share: number; readonly headline?: string | undefined }
+  | { readonly id: number; readonly partial: unknown }
   | { readonly id: number; readonly answer: unknown }
   | { readonly id: number; readonly fault: string };

@@ -34,8 +34,12 @@ export class WorkerProgram {
     try {
       const steps = start(work, this.read(question), asked);
       const isGivenUp = () => !this.wanted.has(id);
-      const answer = await valueInSlices(this.host, steps, isGivenUp, (share, headline) =>
-        this.post({ id, share, headline }),
+      const answer = await valueInSlices(
+        this.host,
+        steps,
+        isGivenUp,
+        (share, headline) => this.post({ id, share, headline }),
+        (partial) => this.post({ id, partial }),
       );
       if (!isGivenUp()) this.post({ id, answer });
     } catch (failure) {

@@ -5,6 +5,11 @@ import type { Host } from '../host';
 /** Reports how much is done, from 0 to 1, and the answer's headline once only extras are left. */
 export type OnShare = (share: number, headline?: string) => void;
 
+/** A step of a work with as much of its answer as there is by now. */
+export class PartialAnswer {
+  constructor(readonly answer: unknown) {}
+}
+
 /** Long work lets go after this time, so that whatever arrives meanwhile is taken up. */
 const sliceMs = 20;
 
@@ -14,12 +19,14 @@ export async function valueInSlices<T>(
   steps: Generator<unknown, T>,
   isGivenUp: () => boolean,
   onShare: OnShare,
+  onPartial?: (answer: unknown) => void,
 ): Promise<T | undefined> {
   let fromMs = host.nowMs();
   for (let step = steps.next(); ; step = steps.next()) {
     if (step.done === true) return step.value;
     if (typeof step.value === 'number') onShare(step.value);
     if (step.value instanceof Preview) onShare(0, formatOutcome(step.value.result.outcome));
+    if (step.value instanceof PartialAnswer) onPartial?.(step.value.answer);
     const isWaiting = step.value instanceof Promise;
     if (!isWaiting && host.nowMs() - fromMs < sliceMs) continue;
     await (isWaiting ? step.value : new Promise<void>(host.defer));

@@ -1,6 +1,11 @@
 import { strict as assert } from 'node:assert';
 import { CancellationTokenSource, type CodeLens, type Hover } from 'vscode-languageserver';
-import { type DesignAnswer, designRequest, type WizardAnswer } from '#server/protocol/design';
+import {
+  type DesignAnswer,
+  type DesignPage,
+  designRequest,
+  type WizardAnswer,
+} from '#server/protocol/design';
 import { newTopologyRequest } from '#server/protocol/requests';
 import { LanguageClient, mistakes } from '../language-client';
 
@@ -38,6 +43,7 @@ describe('language server: designs', () => {
     assert.ok('html' in answer && answer.designs.length > 1);
     assert.deepEqual([...new Set(told)], ['begin', 'report', 'end']);
     const cards = answer.html.split('<section class="design ').slice(1);
+    assert.doesNotMatch(answer.html, /<input|<select|data-design="\d">/, 'a browser can use no control');
     assert.equal(cards.length, answer.designs.length);
     assert.equal(answer.html.match(/<circle/g)?.length, cards.length);
     for (const [at, { label, files }] of answer.designs.entries()) {
@@ -48,6 +54,32 @@ describe('language server: designs', () => {
       const uris = files.map(({ name, text }) => client.openAt(`file:///designs/${at}/${name}`, text));
       assert.deepEqual(mistakes(await client.diagnostics(uris[0] ?? '')), []);
     }
+  });
+
+  it('sends the recommended design ahead, for the changed answers and with nothing to write yet', async () => {
+    const early: DesignPage[] = [];
+    client.connection.onUnhandledProgress(
+      ({ token, value }) => token === 'parts' && early.push(Object(value)),
+    );
+    const inputs = { 'workload.data': '300 GB', 'workload.qps': '4k', prices: 'on', platform: 'kubernetes' };
+    const whole = await client.request<DesignPage>(designRequest, {
+      plan,
+      inputs,
+      partialResultToken: 'parts',
+    });
+    const [first] = early;
+    assert.match(first?.designs[0]?.label ?? '', /^Recommended/);
+    assert.match(first?.html ?? '', /data-design="0" disabled/);
+    assert.equal(first?.designs[0]?.detail, whole.designs[0]?.detail);
+    assert.match(whole.designs[0]?.detail ?? '', /USD a month/);
+    assert.match(JSON.stringify(whole.designs[0]?.files), /kind: TidbCluster.*data: 300 GB/);
+  });
+
+  it('keeps the form where the answers do not go together', async () => {
+    const budget = `${plan}  budget: 9000 USD/month\n`;
+    const { html, designs } = await client.request<DesignPage>(designRequest, { plan: budget, inputs: {} });
+    assert.deepEqual(designs, []);
+    assert.match(html, /role="switch".*role="status".*A budget needs prices/s);
   });
 
   it('ends a search that is cancelled', async () => {

@@ -1,10 +1,10 @@
 /** Cost against safety. Safety is an order and no number, so each design has a row: the safest at the top. */
 
 import { type Language, printNumber, type Template } from '#core/base';
-import type { Design } from '#core/model';
-import { roundTicks } from './chart';
-import { designWords } from './design-names';
-import { html, type Markup } from './markup';
+import type { Design, DesignResult } from '#core/model';
+import { roundTicks } from '../chart';
+import { html, type Markup } from '../markup';
+import { designWords } from './names';
 
 const messages = {
   title: { en: 'Cost against safety', 'zh-cn': '成本与安全性' },
@@ -34,7 +34,8 @@ export const plotStyle = `
 }
 `;
 
-export function designPlot(designs: readonly Design[], language: Language): Markup | undefined {
+export function designPlot(result: DesignResult, language: Language): Markup | undefined {
+  const { designs } = result;
   const [first, second] = designs;
   if (first === undefined || second === undefined) return undefined;
   const ticks = roundTicks(Math.max(...designs.map(({ costPerMonth }) => costPerMonth)));
@@ -42,10 +43,10 @@ export function designPlot(designs: readonly Design[], language: Language): Mark
   const x = (cost: number) => `${(100 * share(cost)).toFixed(1)}%`;
   const grid = ticks.slice(1).map((tick) => html`<line x1="${x(tick)}" x2="${x(tick)}" y2="100%"/>`);
   const row = (design: Design) => {
-    const { name, cost, survives, holds } = designWords(design, language);
+    const { name, cost, survives, holds } = designWords(design, result, language);
     const at = x(design.costPerMonth);
     const side = share(design.costPerMonth) > 0.5 ? html`dx="-12" text-anchor="end"` : html`dx="12"`;
-    return html`<p>${survives}<small>${holds}</small></p><svg class="dot ${design.name}" width="100%" height="44" role="img" aria-label="${name} · ${cost}">${grid}<line class="stem" x2="${at}" y1="50%" y2="50%"/><circle cx="${at}" cy="50%" r="6"/><text x="${at}" y="50%" dy="4" ${side}>${name} · ${cost}</text></svg>`;
+    return html`<p>${survives}<small>${holds}</small></p><svg class="dot ${design.name === result.recommended ? 'leading' : design.name}" width="100%" height="44" role="img" aria-label="${name} · ${cost}">${grid}<line class="stem" x2="${at}" y1="50%" y2="50%"/><circle cx="${at}" cy="50%" r="6"/><text x="${at}" y="50%" dy="4" ${side}>${name} · ${cost}</text></svg>`;
   };
   const labels = ticks.map(
     (tick) => html`<text x="${x(tick)}" y="16" text-anchor="middle">${printNumber(tick)}</text>`,

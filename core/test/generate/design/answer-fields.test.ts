@@ -1,0 +1,107 @@
+import { strict as assert } from 'node:assert';
+import { answerPlan } from '#core/generate/design/answer-fields';
+
+const plain = 'workload: { data: 2 TB, qps: 40k, growth: 20 %/year }\nobjectives: { survive: rack }\n';
+const tables =
+  'workload:\n  tables:\n    - { name: orders, rows: 1e9, row: 200 B, tiflash: 3 }\n    - { name: items, rows: 2e9, row: 90 B }\n';
+const mysql = 'workload: { innodbSize: 600 GB }\ncatalogue: aws\n';
+
+const answer = (text: string, answers: Record<string, string> = {}) =>
+  answerPlan({ path: 'shop.plan.yaml', text }, answers, { language: 'en' });
+
+describe('the answers beside the designs', () => {
+  it('show what the plan says, and change nothing until one is given', () => {
+    const { fields = [], options } = answer(plain) ?? {};
+    assert.deepEqual(
+      fields.map(({ id, value }) => `${id}=${value}`),
+      [
+        'prices=',
+        'platform=tiup',
+        'workload.data=2 TB',
+        'workload.qps=40k',
+        'workload.growth=20 %/year',
+        'workload.qpsGrowth=',
+        'objectives.survive=rack',
+        'tiflash=',
+      ],
+    );
+    for (const { kind, value, choices } of fields)
+      assert.ok(kind !== 'choice' || choices.some((one) => one.value === value), value);
+    assert.deepEqual(options, { platform: 'tiup', changes: {} });
+  });
+
+  const taken = [
+    [plain, 'prices', 'on', { catalogue: 'aws' }],
+    [mysql, 'prices', '', { catalogue: undefined }],
+    [plain, 'workload.qps', '', { 'workload.qps': undefined }],
+    [plain, 'workload.qpsGrowth', ' 30 ', { 'workload.qpsGrowth': '30 %/year' }],
+    [plain, 'objectives.survive', 'zone', { 'objectives.survive': 'zone' }],
+    [
+      mysql,
+      'workload.data',
+      '1 TB',
+      {
+        'workload.data': '1 TB',
+        'workload.innodbSize': undefined,
+        'workload.exportSize': undefined,
+        'workload.sizeOnDisk': undefined,
+      },
+    ],
+    [
+      plain,
+      'tiflash',
+      '500 GB',
+      { 'workload.tables': '[{ name: analytics, rows: 2000000000, row: 250 B, tiflash: 2 }]' },
+    ],
+    [
+      tables,
+      'tiflash',
+      'items',
+      {
+        'workload.tables':
+          '[{ name: orders, rows: 1e9, row: 200 B }, { name: items, rows: 2e9, row: 90 B, tiflash: 2 }]',
+      },
+    ],
+    [
+      tables,
+      'tiflash',
+      'items，orders',
+      {
+        'workload.tables':
+          '[{ name: orders, rows: 1e9, row: 200 B, tiflash: 3 }, { name: items, rows: 2e9, row: 90 B, tiflash: 2 }]',
+      },
+    ],
+  ] as const;
+  for (const [plan, id, text, changes] of taken)
+    it(`take ${JSON.stringify(text)} for ${id}`, () =>
+      assert.deepEqual(answer(plan, { [id]: text })?.options?.changes, changes));
+
+  const refused = [
+    [plain, 'platform', 'docker'],
+    [plain, 'workload.data', ''],
+    [plain, 'workload.data', '0 GB'],
+    [plain, 'workload.qps', 'many'],
+    [plain, 'workload.qps', '1\nsites: []'],
+    [plain, 'workload.growth', '-5 %'],
+    [plain, 'tiflash', 'yes'],
+    [plain, 'tiflash', '3 TB'],
+    [tables, 'tiflash', 'order'],
+  ] as const;
+  for (const [plan, id, text] of refused)
+    it(`refuse ${JSON.stringify(text)} for ${id}, at that field alone`, () => {
+      const { fields = [], options } = answer(plan, { [id]: text }) ?? {};
+      assert.equal(options, undefined);
+      assert.deepEqual(
+        fields.flatMap((field) => (field.problem === undefined ? [] : field.id)),
+        [id],
+      );
+    });
+
+  it('have no switch for prices beside the user’s own machines', () => {
+    const own = `${plain}catalogue: [{ name: m, cpu: 16, memory: 64 GiB, disk: 2 TB }]\n`;
+    assert.equal(answer(own)?.fields[0]?.id, 'platform');
+  });
+
+  it('leave an error of the plan to the search, which names its line', () =>
+    assert.equal(answer('workload: { data: much }\n'), undefined));
+});

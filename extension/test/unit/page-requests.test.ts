@@ -1,0 +1,41 @@
+import { strict as assert } from 'node:assert';
+import { PageRequests } from '../../webview/live/requests';
+import type { PageUpdate } from '../../webview/messages';
+
+type Page = { readonly html: string };
+
+describe('the requests of a live page', () => {
+  it('let the last one win, and have no current answer while it is under way', async () => {
+    const drawing: { part: (page: Page) => void; end: (page: Page) => void; signal: AbortSignal }[] = [];
+    const posted: PageUpdate[] = [];
+    const requests = new PageRequests<Page>(
+      (_, part, signal) => new Promise((end) => drawing.push({ part, end, signal })),
+      (update) => posted.push(update),
+    );
+    const [early, late] = [1, 2].map((serial) => requests.answer({ type: 'inputs', serial, inputs: {} }));
+    const [first, second] = drawing;
+    assert.deepEqual([first?.signal.aborted, second?.signal.aborted], [true, false]);
+    second?.part({ html: 'part' });
+    first?.part({ html: 'old part' });
+    first?.end({ html: 'old' });
+    await early;
+    assert.deepEqual([requests.current], [undefined]);
+    second?.end({ html: 'whole' });
+    await late;
+    assert.deepEqual(requests.current, { html: 'whole' });
+    assert.deepEqual(posted, [
+      { serial: 2, html: 'part' },
+      { serial: 2, html: 'whole' },
+    ]);
+  });
+
+  it('tell the page of a failure', async () => {
+    const posted: PageUpdate[] = [];
+    const requests = new PageRequests<Page>(
+      () => Promise.reject(new Error('The server ended.')),
+      (update) => posted.push(update),
+    );
+    await requests.answer({ type: 'inputs', serial: 1, inputs: {} });
+    assert.deepEqual(posted, [{ serial: 1, problem: 'The server ended.' }]);
+  });
+});

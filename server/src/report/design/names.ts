@@ -1,0 +1,27 @@
+/** A design in a few words, the same in the plot, on its card and in a list to choose from. */
+
+import { formatIn, type Language, render, sum, type Template } from '#core/base';
+import { costMessage } from '#core/generate';
+import type { Design, DesignResult } from '#core/model';
+import { designTitle, factsOf } from '#core/present';
+
+const machines: Template = { en: '{count} machines', 'zh-cn': '{count} 台机器' };
+
+/** Without prices, `cost` is the number of machines: points mean nothing to a buyer. */
+export function designWords(
+  design: Design,
+  result: DesignResult,
+  language: Language,
+): Record<'name' | 'cost' | 'survives' | 'holds', string> {
+  const format = formatIn(language);
+  const { survives, holds } = factsOf(design, format);
+  return {
+    name: designTitle(design, result, format),
+    cost:
+      design.costUnit === 'USD'
+        ? render(costMessage(design.costPerMonth, design.costUnit), language)
+        : format(machines, { count: sum(design.nodes.map((one) => one.machines ?? one.count)) }),
+    survives: `${survives.label} ${survives.text}`,
+    holds: `${holds.label} ${holds.text}`,
+  };
+}

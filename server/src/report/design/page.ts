@@ -1,0 +1,185 @@
+/** The designs for a plan side by side, the recommended one first. In an editor each has a button, and the answers stand beside them. */
+
+import { formatIn, type Language, printShare, type Template } from '#core/base';
+import { analyse } from '#core/check';
+import { type AnswerField, type Designed, relativeCosts } from '#core/generate';
+import { componentNames, type Design, shownDesigns, topologyOf } from '#core/model';
+import { type DesignSummaryOptions, designSummary, factsOf, machineText } from '#core/present';
+import type { InputFile } from '#core/workspace';
+import { drawing } from '../drawing';
+import { formStyle, liveParts } from '../form';
+import type { View } from '../links';
+import { html, type Markup, prose } from '../markup';
+import { wholePage } from '../page';
+import { pageStyle } from '../style';
+import { statusSign, summaryBlock, tableBlock } from '../summary';
+import { designWords } from './names';
+import { designPlot, plotStyle } from './plot';
+
+export const designsTitle: Template = { en: 'Designs', 'zh-cn': '设计方案' };
+
+const messages = {
+  write: { en: 'Write this design', 'zh-cn': '生成此方案的文件' },
+  more: { en: 'costs {share} more', 'zh-cn': '成本高 {share}' },
+  less: { en: 'costs {share} less', 'zh-cn': '成本低 {share}' },
+  order: { en: 'The whole order: {name}', 'zh-cn': '采购清单：{name}' },
+  answers: { en: 'Your answers', 'zh-cn': '需求' },
+  searching: { en: 'Searching for designs…', 'zh-cn': '正在搜索设计方案…' },
+  searchingMore: { en: 'Searching for other designs…', 'zh-cn': '正在搜索其他方案…' },
+  refused: { en: 'Correct “{label}” to see the designs.', 'zh-cn': '请修正“{label}”后查看设计方案。' },
+} satisfies Record<string, Template>;
+
+const style = `
+main { max-width: 1440px; }
+.cheapest { --design: var(--purple); }
+.leading { --design: var(--blue); }
+.safer { --design: var(--green); }
+.designs { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 230px), 1fr)); gap: 12px; margin-top: 16px; }
+.design { display: grid; grid-row: span 6; grid-template-rows: subgrid; grid-template-columns: minmax(0, 1fr); gap: 10px; padding: 12px 14px;
+  border: 1px solid var(--line); border-top: 3px solid var(--design); border-radius: 8px; font-size: 13px; }
+.design h3 { margin: 0; }
+.design .cost { font-size: 20px; font-weight: 650; line-height: 1.3; }
+.design dl { display: grid; grid-template-columns: auto 1fr; gap: 2px 12px; align-content: start; align-items: baseline; }
+.design table { align-self: start; }
+.design :is(th, td) { padding: 4px 10px 4px 0; }
+.design th { font-weight: 600; white-space: nowrap; }
+.design td { color: var(--faint); font-size: 12px; }
+.design h4, .design .topology figcaption { margin: 4px 0; }
+.design .cards { gap: 6px; }
+.design .card { flex-basis: 68px; padding: 4px 6px 6px; }
+.design .card > small { line-height: 1.3; }
+.design .store { width: 16px; height: 16px; }
+.design .chip { height: 16px; padding: 0 3px; font-size: 10px; line-height: 14px; }
+.design .row > .name { display: none; }
+.design .named > .row { padding: 0; background: none; }
+.design .card > .rows { gap: 4px; }
+.design.leading { border-color: var(--design); }
+.design .risks { display: grid; gap: 4px; align-content: start; font-size: 12.5px; line-height: 1.4; }
+.design .risks li { display: flex; gap: 6px; }
+.design .risks .sign { font-size: 10px; }
+.design header small { display: block; }
+.write { width: 100%; padding: 6px 12px; border: 1px solid var(--link); border-radius: 6px; color: var(--link); font-weight: 600; }
+.write:disabled { opacity: .5; cursor: progress; }
+.leading .write { border-color: var(--vscode-contrastBorder, transparent);
+  background: var(--vscode-button-background, var(--link)); color: var(--vscode-button-foreground, var(--bg)); }
+.write:hover { filter: brightness(1.12); }
+${plotStyle}`;
+
+type Options = Pick<DesignSummaryOptions, 'language'> & Partial<DesignSummaryOptions>;
+
+/** The whole page, with `{{nonce}}` still to be filled in. Without `input` it names no command, as in an editor. */
+export function designPage(designed: Designed, options: Options): string {
+  return pageOf(designsBlock(designed, options, false), style, options.language);
+}
+
+/**
+ * The same with the form of the answers. `designed` has no files while the search goes on, and is absent before it
+ * and where there is a `problem`.
+ */
+export function liveDesignPage(
+  fields: readonly AnswerField[],
+  designed: Designed | undefined,
+  language: Language,
+  problem?: string,
+): string {
+  const format = formatIn(language);
+  const refused = fields.find(({ problem }) => problem !== undefined);
+  const isWhole = designed !== undefined && designed.files.length === designed.result.designs.length;
+  const status = refused
+    ? format(messages.refused, { label: refused.label })
+    : isWhole
+      ? designed.result.outcome.headline
+      : format(designed ? messages.searchingMore : messages.searching);
+  const parts = liveParts({
+    title: format(messages.answers),
+    fields,
+    busy: format(messages.searching),
+    // The headline is in sight already. A screen reader hears of it here.
+    status: html`<span class="${isWhole ? 'unseen' : ''}">${prose(problem ?? status)}</span>`,
+    result: designed && designsBlock(designed, { language }, true),
+  });
+  return pageOf(parts, style + formStyle, language);
+}
+
+function pageOf(content: Markup, own: string, language: Language): string {
+  const title = designsTitle[language];
+  return wholePage(
+    title,
+    language,
+    pageStyle + own,
+    html`<main><h1 class="unseen">${title}</h1>${content}</main>`,
+  );
+}
+
+function designsBlock(designed: Designed, options: Options, isLive: boolean): Markup {
+  const { result } = designed;
+  const { language, input } = options;
+  const view = { id: 'design', language };
+  const designs = shownDesigns(result);
+  const [leading] = designs;
+  // The cards stand in for the comparison.
+  const { table, comparison, ...summary } = designSummary(result, { ...options, input: input ?? [] });
+  const onCards = designs.flatMap(({ risks }) => risks);
+  const shown = {
+    ...summary,
+    // A page leaves out the first and the last part.
+    subject: ['', ...summary.subject, ''],
+    notes: summary.notes.filter(
+      ({ text }) =>
+        !onCards.some((risk) => text.includes(risk)) && !(isLive && text === relativeCosts[language]),
+    ),
+    next: summary.next.filter(({ commands }) => input !== undefined || commands.length === 0),
+  };
+  const heading = html`<h2 class="unseen">${result.summary}</h2>`;
+  if (leading === undefined) return html`${heading}${summaryBlock(shown, view)}`;
+  const cards = html`<div class="designs">${designs.map((design, at) => card(design, at, designed, view, isLive))}</div>`;
+  const { name } = designWords(leading, result, language);
+  const order =
+    table &&
+    html`<h3>${formatIn(language)(messages.order, { name })}</h3>${tableBlock(table, view, 'answer')}`;
+  const plot = designPlot(result, language);
+  // Where the answer is in doubt, the notes say why, and come before the buttons.
+  return result.outcome.status === 'ok'
+    ? html`${heading}${summaryBlock(shown, view, plot, html`${cards}${order}`)}`
+    : html`${heading}${summaryBlock(shown, view, html`${cards}${order}${plot}`)}`;
+}
+
+/** `at` is its place among the cards. Outside a live page, only an editor's script shows the button. */
+function card(design: Design, at: number, { result, files }: Designed, view: View, isLive: boolean): Markup {
+  const { language } = view;
+  const format = formatIn(language);
+  const { name, cost } = designWords(design, result, language);
+  const own = files[result.designs.indexOf(design)];
+  const [leading = design] = shownDesigns(result);
+  const more = Math.round(100 * (design.costPerMonth / leading.costPerMonth - 1) || 0) / 100;
+  const difference =
+    more === 0
+      ? undefined
+      : html`<small>${format(more > 0 ? messages.more : messages.less, { share: printShare(Math.abs(more)) })}</small>`;
+  const nodes = design.nodes.map(
+    (one) =>
+      html`<tr><th scope="row">${one.count} ${componentNames[one.component]}</th><td>${prose(machineText(one, format))}</td></tr>`,
+  );
+  const facts = Object.values(factsOf(design, format)).map(
+    ({ label, text }) => html`<dt>${label}</dt><dd>${prose(text)}</dd>`,
+  );
+  const risks = design.risks.map(
+    (risk) => html`<li>${statusSign('warning')}<span>${prose(risk)}</span></li>`,
+  );
+  const state = !isLive ? html` hidden` : own === undefined ? html` disabled` : undefined;
+  return html`<section class="design ${at === 0 ? 'leading' : design.name}" aria-label="${name}">
+<header><h3>${name}</h3><p class="cost">${cost}</p>${difference}</header>
+<div><button type="button" class="write" id="write-${design.name}" data-design="${at}"${state}>${format(messages.write)}</button></div>
+<dl>${facts}</dl>
+<ul class="risks">${risks}</ul>
+<table><tbody>${nodes}</tbody></table>
+<div>${own && clusterDrawing(own, { ...view, id: `${view.id}-${at + 1}` })}</div></section>`;
+}
+
+/** Read from the files, so that it shows what will be written. */
+function clusterDrawing(files: readonly InputFile[], view: View): Markup | undefined {
+  const { clusters, lines } = analyse(files, { language: view.language, withoutRules: true });
+  const [cluster] = clusters;
+  const look = { caption: 'squares', fillOf: () => undefined } as const;
+  return cluster && drawing(topologyOf(cluster, lines), [], look, { ...view, cluster: view.id });
+}
