@@ -87,7 +87,7 @@ export function why(files: readonly InputFile[], options: WhyOptions = {}): Outc
 }
 
 /**
- * Finds the cheapest cluster for a plan, and up to two alternatives. `files` holds the plan; it may be empty if the options
+ * Finds the cheapest cluster for a plan, the one to order, and a safer one. `files` holds the plan; it may be empty if the options
  * state the requirements. The result's `files` holds the files of each design. A plan that no design meets gives a
  * result, not a `problem`.
  */

@@ -31,6 +31,14 @@ const physical: Readonly<Record<SizedRole, NodeShape>> = {
   tiflash: { cpuCores: 48, memoryBytes: 128 * gb, diskBytes: 2000 * gb },
 };
 
+/** The same page, for development and tests. */
+export const testShapes: Readonly<Record<SizedRole, Omit<NodeShape, 'diskBytes'>>> = {
+  tidb: { cpuCores: 8, memoryBytes: 16 * gb },
+  tikv: { cpuCores: 8, memoryBytes: 32 * gb },
+  pd: { cpuCores: 4, memoryBytes: 8 * gb },
+  tiflash: { cpuCores: 32, memoryBytes: 64 * gb },
+};
+
 /** The most for one store: 4 TB as the documentation writes it; what is sold as 4 TiB is still meant. */
 export const advisedStoreBytes = 4 * 1024 ** 4;
 

@@ -18,11 +18,13 @@ import { analyse } from '../../check/analyse';
 import type { SurviveLevel } from '../../input/cluster/survive-objective';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { FailureDomain } from '../../model/description/failures/levels';
+import { printDuration as printTime } from '../../model/results/amounts';
 import type { Design } from '../../model/results/design-result';
 import { chooseCluster } from '../../workspace/choose-cluster';
 import type { InputFile } from '../../workspace/files';
-import type { Accepted, Found, Rejection } from './attempt';
+import type { Accepted, Rejection } from './attempt';
 import type { Role } from './catalogue';
+import { beyondPd } from './pd-limit';
 import { survivalOf, type Wish } from './wish';
 
 export interface Refused extends Pick<Rejection, 'cause' | 'reason'> {
@@ -36,6 +38,7 @@ export interface Refused extends Pick<Rejection, 'cause' | 'reason'> {
 
 const messages = {
   finding: { en: '`check` reports {code}: {problem}', 'zh-cn': '`check` 报告 {code}：{problem}' },
+  late: { en: '{late}. It usually takes {usual}', 'zh-cn': '{late}，通常需要 {usual}' },
   slow: {
     en: 'Its p99 is about {got}, and the goal is {wanted}',
     'zh-cn': 'p99 约为 {got}，而目标为 {wanted}',
@@ -57,6 +60,8 @@ export function* accept(
   const chosen = chooseCluster(analysis, undefined);
   if (!chosen.ok) return { cause: 'other', reason: chosen.problem };
   const cluster = describeCluster(chosen.result, analysis.plans.get(chosen.result));
+  const beyond = beyondPd(cluster.demand, horizon);
+  if (beyond !== undefined) return { cause: 'load', reason: beyond };
   const counters = countersOf(cluster, cluster.demand);
   const problem = outOfReach(counters, cluster.demand, { month: horizon, end: 'mid' });
   if (problem !== undefined) return { cause: 'other', reason: problem };
@@ -82,19 +87,13 @@ export function* accept(
   if (finding?.code.startsWith('resources/')) return refusalOf(finding);
   const missed = wish.isTrial ? undefined : yield* missedSurvival(cluster);
   if (missed !== undefined) return missed;
+  // `check` and `size` only bound the time of a recovery, so the simulation gives the better reason.
+  const simulated = wish.isTrial ? null : yield* simulateWorst(cluster, wish);
+  const isRefused = simulated !== null && 'cause' in simulated;
+  if (isRefused && simulated.cause === 'rto') return simulated;
   if (finding !== undefined) return refusalOf(finding);
   if (size.outcome.status === 'failed') return { cause: 'other', reason: ordered };
-  const simulated = wish.isTrial ? null : yield* simulateWorst(cluster, wish);
-  return simulated !== null && 'cause' in simulated
-    ? simulated
-    : { files, cluster, size, simulated, findings };
-}
-
-/** Accepts the design of a trial in full. Undefined where it is refused then. */
-export function* confirm(found: Found, wish: Wish): Steps<Found | undefined> {
-  const verdict = yield* accept(found.files, wish, new Set(found.findings.map(({ code }) => code)));
-  if ('cause' in verdict) return undefined;
-  return { ...found, ...verdict, design: { ...found.design, simulated: verdict.simulated } };
+  return isRefused ? simulated : { files, cluster, size, simulated, findings };
 }
 
 /** Why the middle figure of the latency misses `objectives.p99`. Undefined where it does not, or is not known. */
@@ -134,18 +133,24 @@ function* simulateWorst(cluster: Description, wish: Wish): Steps<Design['simulat
   const [rto] = wish.plan.objectives.rto
     ? yield* withoutShares(judgingObjectives(cluster, 0, { only: ['rto'] }))
     : [];
-  if (rto !== undefined && rto.status !== 'met')
-    return { cause: rto.cause === 'time' ? 'rto' : 'other', reason: rto.message };
+  const isLate = rto !== undefined && rto.status !== 'met';
+  if (isLate && rto.cause !== 'time') return { cause: 'other', reason: rto.message };
   const failure = rto?.failure ?? largestDomain(cluster, survivalOf(wish));
-  if (failure === undefined) return null;
+  if (failure === undefined) return isLate ? { cause: 'rto', reason: rto.message } : null;
   const { language } = wish.options;
   const run = yield* withoutShares(
     simulating(cluster, { fail: failure, how: 'crash', untilMs, seed: 1, language }),
   );
   if (!run.ok) return { cause: 'other', reason: run.problem };
   const { verdict, client } = run.result;
+  const usualMs = client.recoveredMs?.mid;
+  if (isLate) {
+    if (usualMs === undefined) return { cause: 'rto', reason: rto.message };
+    const usual = localized((own) => printTime(usualMs, own));
+    return { cause: 'rto', reason: message(messages.late, { late: rto.message, usual }) };
+  }
   return verdict.ok && client.longestMs !== null
-    ? { failure, downtimeMs: client.longestMs }
+    ? { failure, downtimeMs: client.longestMs, usualMs: usualMs ?? client.longestMs }
     : { cause: 'other', reason: localized(() => verdict.sentence) };
 }
 

@@ -14,8 +14,8 @@ import type { Candidate } from './candidate';
 import type { Wish } from './wish';
 
 export interface Rejection {
-  /** The part of the wish that stands in the way. `cost`: it would do, but another is cheaper. */
-  readonly cause: 'sites' | 'stock' | 'machine' | 'p99' | 'rto' | 'budget' | 'cost' | 'other';
+  /** The part of the wish that stands in the way. `load`: it is beyond PD. `cost`: it would do, but another is cheaper. */
+  readonly cause: 'sites' | 'stock' | 'machine' | 'load' | 'p99' | 'rto' | 'budget' | 'cost' | 'other';
   readonly what: Message;
   readonly reason: Message;
   /** Of `p99`: the lowest that more nodes gave, in ms. */
@@ -33,7 +33,10 @@ export interface Accepted {
 }
 
 export interface Found extends Accepted {
-  readonly design: Omit<Design, 'name' | 'holds' | 'risks' | 'runsOut' | 'purchases'>;
+  readonly design: Omit<
+    Design,
+    'name' | 'holds' | 'shortages' | 'isForProduction' | 'risks' | 'runsOut' | 'purchases'
+  >;
   /** Of a new cluster. */
   readonly candidate?: Candidate;
   /** Of the search: the keys that it did not use. */

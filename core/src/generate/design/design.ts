@@ -2,41 +2,36 @@
 
 import { usualHorizon } from '../../answers/size/count-nodes';
 import { sizeAssumptions } from '../../answers/size/size';
-import { groupBy } from '../../base/collections/maps';
-import { sum } from '../../base/collections/sum';
-import type { Finding } from '../../base/findings/finding';
-import {
-  type Language,
-  localized,
-  type Message,
-  message,
-  render,
-  type Template,
-} from '../../base/messages/message';
-import { joinList } from '../../base/messages/punctuation';
+import { type Message, message, render, type Template } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { Preview, type Steps } from '../../base/steps';
-import type { Design, DesignResult, ObjectiveCost } from '../../model/results/design-result';
-import type { AnswerOutcome } from '../../model/results/outcome';
+import {
+  type Design,
+  type DesignResult,
+  type ObjectiveCost,
+  printLikelihood,
+  recommendedShare,
+} from '../../model/results/design-result';
 import { trouble, verdictOf } from '../../model/results/verdict';
-import { componentNames, roleOf } from '../../model/sizing/components';
 import type { InputFile } from '../../workspace/files';
 import { alternativesOf } from './alternatives';
-import { type Attempt, costMessage, type Found, type Search } from './attempt';
+import type { Attempt, Found, Search } from './attempt';
 import { billAssumptions } from './bill/assumptions';
 import { cents } from './bill/bill';
 import { closeReadsNotes, closeReadsOffer } from './bill/close-reads';
 import { computeCacheOf } from './bill/compute-cache';
 import { purchasesOf } from './bill/purchases';
 import { relativeCosts } from './catalogue';
-import { futureCount, holdsOf, runsOutOf } from './futures';
+import { futureCount, holdsOf, runsOutOf, shortagesOf } from './futures';
 import { designGrownCluster, readToday, wishFor } from './grown-cluster';
-import { insteadOf } from './instead';
+import { insteadOf, soundInstead } from './instead';
 import { leaderNotes } from './leaders';
-import { leastRegret, missingWeight, regretAssumption } from './least-regret';
 import { designNewCluster, newClusterProblem } from './new-cluster';
 import { objectiveCosts } from './objective-costs';
+import { designOutcome, doubtsOf, isAboutLoad, risksOf, sentenceOf } from './outcome';
 import { catalogueNotes, priceSourcesOf } from './price-notes';
+import { flawsOf } from './recommend/grades';
+import { isSound, lasting, nearestDesign, soundDesign } from './recommend/recommend';
 import { changed, type DesignOptions, levelOf, readWish, sizeFlags, type Wish } from './wish';
 
 const messages = {
@@ -49,28 +44,15 @@ const messages = {
     en: 'observed.storeUsed overrides --{flag}. Remove one of them.',
     'zh-cn': 'observed.storeUsed 会覆盖 --{flag}，请去掉其中之一。',
   },
-  nodes: { en: '{count} {name}', 'zh-cn': '{count} 个 {name}' },
-  survives: {
-    en: '{nodes} survive the loss of any one {level}',
-    'zh-cn': '{nodes} 可承受任意 1 个 {level} 故障',
-  },
-  carries: { en: '{nodes} carry the workload', 'zh-cn': '{nodes} 可承载该负载' },
-  add: { en: 'Add {nodes} to meet the plan', 'zh-cn': '增加 {nodes} 即可满足规划' },
-  enough: { en: 'Today’s nodes meet the plan', 'zh-cn': '现有节点已满足规划' },
-  priced: { en: '{headline}, for {cost}', 'zh-cn': '{headline}，{cost}' },
-  summary: { en: '{headline}. The cluster costs {cost}.', 'zh-cn': '{headline}。集群成本：{cost}。' },
   nothing: { en: 'No design meets the plan', 'zh-cn': '没有满足规划的方案' },
   because: {
     en: 'No design meets the plan. {what}: {reason}.',
     'zh-cn': '没有满足规划的方案。{what}：{reason}。',
   },
-  noQps: {
-    en: 'The QPS is unknown, so only the data decides the counts. Give it with --qps or workload.qps.',
-    'zh-cn': 'QPS 未知，节点数仅由数据量决定。请用 --qps 或 workload.qps 给出。',
-  },
-  known: {
-    en: 'The topology had warnings before, and still has them. `regionwise check` lists them.',
-    'zh-cn': '拓扑文件原有的警告仍然存在，可用 `regionwise check` 查看。',
+  futures: {
+    en: 'How likely a design lasts comes from {count} samples of the ranges in the plan and in the sizing formulas. The recommended design is the cheapest that reaches {share}.',
+    'zh-cn':
+      '方案够用的概率来自对规划文件和容量公式中取值范围的 {count} 次抽样。推荐方案是概率达到 {share} 的方案中成本最低的。',
   },
 } satisfies Record<string, Template>;
 
@@ -82,7 +64,8 @@ export interface Designed {
 
 /**
  * Without `plan`, that of `options.from` is used, or the flags alone. A wish that nothing meets is a result, not a problem.
- * A step that is a number tells the share that is done, and a `Preview` has the result with the cheapest design alone.
+ * A step that is a number tells the share that is done, and a `Preview` has the result so far: the first has the recommended
+ * design and the cheapest.
  */
 export function* designing(plan: InputFile | undefined, options: DesignOptions): Steps<Result<Designed>> {
   const task = readTask(plan, options);
@@ -132,197 +115,177 @@ function readTask(plan: InputFile | undefined, options: DesignOptions): Result<T
     : { ok: false, problem };
 }
 
-/** Five replicas cost more than three, so a trial, which lists no rejections, takes them only if it must. */
+/** Five replicas cost more than three, so a search whose rejections are not listed takes them only if it must. */
 function* searchNewCluster(wish: Wish): Steps<Attempt> {
-  if (!wish.isTrial) return yield* designNewCluster(wish);
+  if (!wish.isTrial && wish.odds === undefined) return yield* designNewCluster(wish);
   const attempt = yield* designNewCluster(wish, [3]);
   return attempt.found || attempt.rejected[0]?.cause === 'budget'
     ? attempt
     : yield* designNewCluster(wish, [5]);
 }
 
-/** The next level that the sites allow, else five replicas. It keeps to the other objectives, the budget too. */
-function* saferDesign(wish: Wish, { design }: Found): Steps<Found | undefined> {
+/**
+ * The next level that the sites allow, else five replicas. It keeps to the other objectives, the budget too, and is at least as
+ * likely to last as the other designs.
+ */
+function* saferDesign(wish: Wish, cheapest: Found, best: Found): Steps<Found | undefined> {
+  const { horizon = usualHorizon } = wish.options;
+  const share = Math.max(holdsOf(cheapest.cluster, horizon), holdsOf(best.cluster, horizon));
+  const grade = flawsOf(wish, best).length === 0 ? 'production' : 'tests';
+  function* withCopies(own: Wish, copies: number): Steps<Found | undefined> {
+    return (yield* lasting({ ...own, grade }, cheapest, share, (one) => designNewCluster(one, [copies])))
+      .found;
+  }
   const level = ['zone', 'region'].find((wide) => wide === levelOf(wish)) ?? 'host';
   // Regions that the plan does not name would look as cheap and as fast as zones.
   const next =
     level === 'host' ? 'zone' : level === 'zone' && wish.plan.sites.length > 0 ? 'region' : undefined;
-  const wider = next && (yield* designNewCluster(changed(wish, { 'objectives.survive': next }), [3])).found;
-  return wider ?? (design.replicas < 5 ? (yield* designNewCluster(wish, [5])).found : undefined);
+  const wider = next && (yield* withCopies(changed(wish, { 'objectives.survive': next }), 3));
+  return wider ?? (best.design.replicas < 5 ? yield* withCopies(wish, 5) : undefined);
 }
 
-function* answer({ wish, search }: Task): Steps<Designed> {
-  const { language, horizon = usualHorizon, onlyCheapest } = wish.options;
-  const text = (one: Message) => render(one, language);
+function* answer(task: Task): Steps<Designed> {
+  const { wish, search } = task;
   const attempt = yield* search(wish);
-  const { found } = attempt;
-  const rejected = [...attempt.rejected, ...(yield* alternativesOf(wish, found?.candidate))].map(
-    ({ what, reason }) => ({
-      what: text(what),
-      reason: text(reason).replace(/[.。]$/, ''),
-    }),
-  );
-  const schema = 'regionwise/design/1';
-  if (found === undefined) {
-    const result: DesignResult = {
-      schema,
-      outcome: verdictOf(
-        [{ what: 'design', trouble: trouble('failed', message(messages.nothing)) }],
-        [],
-        language,
-      ),
-      ok: false,
-      summary: text(message(messages.because, { ...rejected[0] })),
-      horizon,
-      designs: [],
-      recommended: null,
-      objectiveCosts: [],
-      priceSources: priceSourcesOf(wish),
+  const { found: cheapest } = attempt;
+  if (cheapest === undefined) return { result: yield* noDesign(task, attempt), files: [] };
+  const { onlyCheapest, from } = wish.options;
+  yield 0.3;
+  const sound = onlyCheapest ? attempt : yield* soundDesign(wish, cheapest, search);
+  const best = sound.found ?? (yield* nearestDesign(wish, cheapest, search));
+  const first = yield* resultOf(task, cheapest, best);
+  const files = [...new Set([cheapest, best])].map((one) => one.files);
+  if (!onlyCheapest) yield new Preview(first);
+  yield 0.6;
+  const rejected = rejectedOf(wish, [
+    ...attempt.rejected,
+    ...(yield* alternativesOf(wish, cheapest.candidate)),
+  ]);
+  if (onlyCheapest) return { result: { ...first, rejected }, files };
+  const safer = from ? undefined : yield* saferDesign(wish, cheapest, best);
+  const designs = [...first.designs, ...(safer ? [yield* designOf('safer', task, safer)] : [])];
+  if (safer) yield new Preview({ ...first, designs });
+  yield 0.85;
+  const instead = isSound(wish, best) ? [] : yield* waysToSound(task, cheapest, sound);
+  const offers = yield* closeReadsOffer(wish, cheapest, search);
+  const text = (one: Message) => render(one, wish.options.language);
+  return {
+    result: {
+      ...first,
+      designs,
+      notes: [...first.notes, ...offers.map(text)],
+      objectiveCosts: yield* objectiveCosts(wish, cheapest, search),
       rejected,
-      instead: [...new Set((yield* insteadOf(wish, attempt, search)).map(text))],
-      notes: [],
-      assumptions: [],
-    };
-    return { result, files: [] };
-  }
-  const { design, cluster, findings } = found;
-  const doubts = doubtsOf(found);
-  const headline = headlineOf(design, wish.options.from !== undefined);
-  const cost = costMessage(design.costPerMonth, design.costUnit);
-  const isIdle = ({ code }: (typeof findings)[number]) => code === 'plan/idle-key';
-  const first: DesignResult = {
+      instead: instead.map(text),
+    },
+    files: safer ? [...files, safer.files] : files,
+  };
+}
+
+/** Changes of the wish with which a sound design is found. `attempt` is the search for one without them. */
+function waysToSound({ wish, search }: Task, cheapest: Found, attempt: Attempt): Steps<Message[]> {
+  const strict = (own: Wish, tried: Attempt): Attempt => {
+    const [flaw] = tried.found ? flawsOf(own, tried.found) : [];
+    return flaw ? { rejected: [{ cause: 'machine', what: flaw.reason, reason: flaw.reason }] } : tried;
+  };
+  return soundInstead(wish, strict(wish, attempt), function* (own) {
+    return strict(own, yield* soundDesign(own, cheapest, search));
+  });
+}
+
+const schema = 'regionwise/design/1';
+
+function rejectedOf({ options: { language } }: Wish, all: Attempt['rejected']): DesignResult['rejected'] {
+  return all.map(({ what, reason }) => ({
+    what: render(what, language),
+    reason: render(reason, language).replace(/[.。]$/, ''),
+  }));
+}
+
+function* noDesign({ wish, search }: Task, attempt: Attempt): Steps<DesignResult> {
+  const { language, horizon = usualHorizon } = wish.options;
+  const text = (one: Message) => render(one, language);
+  const rejected = rejectedOf(wish, attempt.rejected);
+  return {
     schema,
-    outcome: designOutcome(
-      found,
-      design.costUnit === 'USD' && !wish.options.from
-        ? [message(messages.priced, { headline, cost }), headline]
-        : [headline],
+    outcome: verdictOf(
+      [{ what: 'design', trouble: trouble('failed', message(messages.nothing)) }],
+      [],
       language,
     ),
-    ok: true,
-    summary: text(message(messages.summary, { headline, cost })),
+    ok: false,
+    summary: text(message(messages.because, { ...rejected[0] })),
     horizon,
-    designs: [designOf('cheapest', found, horizon, yield* purchasesOf(wish, found, search))],
-    recommended: 'cheapest',
+    designs: [],
+    recommended: null,
     objectiveCosts: [],
     priceSources: priceSourcesOf(wish),
     rejected,
+    instead: [...new Set((yield* insteadOf(wish, attempt, search)).map(text))],
+    notes: [],
+    assumptions: [],
+  };
+}
+
+/** Without what takes more searches. `found` is the recommended design. */
+function* resultOf(task: Task, cheapest: Found, found: Found): Steps<DesignResult> {
+  const { wish } = task;
+  const { language, horizon = usualHorizon, onlyCheapest } = wish.options;
+  const text = (one: Message) => render(one, language);
+  const { design, cluster, findings } = found;
+  const isIdle = ({ code }: (typeof findings)[number]) => code === 'plan/idle-key';
+  return {
+    schema,
+    outcome: designOutcome(wish, found),
+    ok: true,
+    summary: text(sentenceOf(wish, found)),
+    horizon,
+    designs: [
+      yield* designOf('cheapest', task, cheapest),
+      ...(found === cheapest ? [] : [yield* designOf('recommended', task, found)]),
+    ],
+    recommended: found === cheapest ? 'cheapest' : 'recommended',
+    objectiveCosts: [],
+    priceSources: priceSourcesOf(wish),
+    rejected: [],
     instead: [],
     notes: [
-      ...doubts,
-      ...(design.costUnit === 'relative' ? [message(relativeCosts)] : []),
-      ...found.notes,
-      ...leaderNotes(design),
-      ...closeReadsNotes(wish, found),
-      ...catalogueNotes(wish, design),
-      ...findings.filter(isIdle).map((finding) => finding.message),
-    ].map(text),
+      ...new Set(
+        [
+          ...(onlyCheapest ? [] : risksOf(wish, found)),
+          ...doubtsOf(found),
+          ...(design.costUnit === 'relative' ? [message(relativeCosts)] : []),
+          ...found.notes,
+          ...leaderNotes(design),
+          ...closeReadsNotes(wish, found),
+          ...catalogueNotes(wish, design),
+          ...findings.filter(isIdle).map((finding) => finding.message),
+        ].map(text),
+      ),
+    ],
     assumptions: [
       ...billAssumptions(found).map(text),
       ...new Set(sizeAssumptions(cluster, horizon).map(text)),
-      text(message(regretAssumption, { count: futureCount, weight: missingWeight })),
+      text(message(messages.futures, { count: futureCount, share: printLikelihood(recommendedShare) })),
       ...new Set(
         findings.filter((one) => !isIdle(one) && !isAboutLoad(one)).map((finding) => text(finding.message)),
       ),
     ],
   };
-  if (onlyCheapest) return { result: first, files: [found.files] };
-  yield new Preview(first);
-  yield 0.3;
-  const roomier = yield* leastRegret(wish, found, search);
-  yield 0.6;
-  const safer = wish.options.from ? undefined : yield* saferDesign(wish, found);
-  yield 0.85;
-  const others = (
-    [
-      ['recommended', roomier],
-      ['safer', safer],
-    ] as const
-  ).flatMap(([name, one]) => (one === undefined ? [] : [{ name, ...one }]));
-  const designs = [...first.designs];
-  for (const one of others)
-    designs.push(designOf(one.name, one, horizon, yield* purchasesOf(wish, one, search)));
-  const notes = [...first.notes, ...(yield* closeReadsOffer(wish, found, search)).map(text)];
-  const result = { ...first, designs, notes, objectiveCosts: yield* objectiveCosts(wish, found, search) };
-  return { result, files: [found, ...others].map(({ files }) => files) };
 }
 
-/** A limit that the design passes and that more nodes do not lift, such as PD's for Regions. */
-function isAboutLoad({ code }: Finding): boolean {
-  return code === 'resources/region-heartbeats';
-}
-
-/** What keeps the answer from being `ok`. */
-function doubtsOf({ size: { outcome }, cluster, findings }: Found): Message[] {
-  return [
-    ...(outcome.status === 'ok'
-      ? []
-      : [localized((language) => outcome.headline + (language === 'en' ? '.' : '。'))]),
-    ...findings.filter(isAboutLoad).map((finding) => finding.message),
-    ...(cluster.demand.subject.workload.knowsQueries ? [] : [message(messages.noQps)]),
-    ...(findings.some(({ severity }) => severity === 'warning') ? [message(messages.known)] : []),
-  ];
-}
-
-/** The conditions of `size` on the design, and the design's own. The headline always names the design. */
-function designOutcome(
-  { size, cluster, findings }: Found,
-  headlines: Message[],
-  language: Language,
-): AnswerOutcome {
-  const { knowsQueries } = cluster.demand.subject.workload;
-  const warning = (isTrue: boolean) => (isTrue ? trouble('warning', ...headlines) : undefined);
-  const checks = [
-    ...size.outcome.conditions.map(({ what, status, rests }) => ({
-      what,
-      trouble: status === 'ok' ? undefined : trouble(status, ...headlines),
-      rests: [{ sources: rests }],
-    })),
-    { what: 'pd-regions', trouble: warning(findings.some(isAboutLoad)) },
-    {
-      what: 'workload',
-      trouble: warning(!knowsQueries),
-      rests: knowsQueries ? [] : [{ sources: ['workload.qps'] }],
-    },
-    { what: 'files', trouble: warning(findings.some(({ severity }) => severity === 'warning')) },
-  ];
-  return verdictOf(checks, headlines, language);
-}
-
-function headlineOf({ nodes: all, survives: level }: Found['design'], isGrown: boolean): Message {
-  const added = all.filter((one) => one.added > 0);
-  const nodes = localized((language) =>
-    joinList(
-      [...groupBy(added, ({ component }) => (isGrown ? component : roleOf(component)))].map(
-        ([component, own]) =>
-          render(
-            message(messages.nodes, {
-              count: sum(own.map((one) => one.added)),
-              name: componentNames[component],
-            }),
-            language,
-          ),
-      ),
-      language,
-    ),
-  );
-  if (isGrown) return message(added.length === 0 ? messages.enough : messages.add, { nodes });
-  return message(level === 'none' ? messages.carries : messages.survives, { nodes, level });
-}
-
-function designOf(
-  name: Design['name'],
-  { design, cluster }: Found,
-  horizon: number,
-  purchases: Design['purchases'],
-): Design {
+function* designOf(name: Design['name'], { wish, search }: Task, found: Found): Steps<Design> {
+  const { language, horizon = usualHorizon } = wish.options;
+  const { design, cluster } = found;
   return {
     name,
     ...design,
     holds: holdsOf(cluster, horizon),
-    risks: [],
+    shortages: shortagesOf(cluster, horizon),
+    isForProduction: flawsOf(wish, found).length === 0,
+    risks: [...new Set(risksOf(wish, found).map((risk) => render(risk, language)))],
     runsOut: runsOutOf(cluster, horizon),
-    purchases,
+    purchases: yield* purchasesOf(wish, found, search),
     ...computeCacheOf(cluster, horizon),
     nodes: design.nodes.map((one) => ({ ...one, costPerMonth: cents(one.costPerMonth) })),
   };

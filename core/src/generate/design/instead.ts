@@ -1,12 +1,14 @@
 /** Where nothing fits: changes of the wish with which a design is found. */
 
 import { modelledLatency } from '../../answers/objectives/latency';
+import { fewestInSteps } from '../../base/collections/fewest';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { localized, type Message, message, render, type Template } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import type { Steps } from '../../base/steps';
 import { flowText } from '../../base/text/edit/render';
+import { printNumber } from '../../base/units/print';
 import { replicas } from '../new/wishes';
 import { domainsOf } from './arrangements';
 import { type Attempt, costMessage, type Found, type Rejection, type Search } from './attempt';
@@ -20,6 +22,11 @@ const messages = {
     en: 'With {changes}, a design costs {cost}.',
     'zh-cn': '若{changes}，则有可行方案，成本为 {cost}。',
   },
+  sound: {
+    en: 'With {changes}, a design without this risk costs {cost}.',
+    'zh-cn': '若{changes}，则有无此风险的方案，成本为 {cost}。',
+  },
+  qps: { en: 'at most {qps} QPS on this cluster', 'zh-cn': '将本集群的 QPS 降到 {qps} 以内' },
   budget: { en: 'a budget of {usd} USD/month', 'zh-cn': '将预算提高到 {usd} USD/month' },
   zone: { en: 'three zones in `sites`', 'zh-cn': '在 `sites` 中提供三个可用区' },
   region: { en: 'three regions in `sites`', 'zh-cn': '在 `sites` 中提供三个地域' },
@@ -44,12 +51,44 @@ interface Loosened {
 export function* insteadOf(wish: Wish, attempt: Attempt, search: Search): Steps<Message[]> {
   const lower = lowerLevel(wish);
   const found = lower && (yield* search(lower.wish)).found;
-  return [
+  const changes = [
     ...(yield* withLowestLatency(wish, attempt, search)),
     ...(yield* withLessTraffic(wish, attempt, search)),
-    ...(yield* loosen(wish, attempt, search, [])),
+    ...(yield* loosen(wish, attempt, search, [], messages.works)),
+  ];
+  return [
+    ...(changes.length > 0 ? changes : yield* withFewerQueries(wish, attempt, search)),
     ...(lower && found ? [sentence(found, [lower])] : []),
   ];
+}
+
+/** The same for a design that is found but is not sound. `search` finds only sound ones. */
+export function soundInstead(wish: Wish, attempt: Attempt, search: Search): Steps<Message[]> {
+  return loosen(wish, attempt, search, [], messages.sound);
+}
+
+/** The load is lowered by a twentieth at a time. */
+const loadSteps = 20;
+
+/** The most queries that one cluster takes, where PD or the largest machine is its limit. */
+function* withFewerQueries(wish: Wish, { rejected: [first] }: Attempt, search: Search): Steps<Message[]> {
+  const qps = wish.plan.workload.qps?.value;
+  if (qps === undefined || (first?.cause !== 'load' && first?.cause !== 'machine')) return [];
+  const lowered = (steps: number) => {
+    const [low, mid = 0, high] = [qps.low, qps.mid, qps.high].map((end) =>
+      Math.floor(end * (1 - steps / loadSteps)),
+    );
+    const text = low === high ? `${mid}` : `{ low: ${low}, mid: ${mid}, high: ${high} }`;
+    const changes = () => [message(messages.qps, { qps: printNumber(mid) })];
+    return { wish: changed(wish, { 'workload.qps': text }), changes };
+  };
+  function* isCarried(steps: number): Steps<boolean> {
+    return (yield* search({ ...lowered(steps).wish, isTrial: true })).found !== undefined;
+  }
+  const steps = yield* fewestInSteps(isCarried, loadSteps / 2, loadSteps - 1);
+  const less = steps === undefined ? undefined : lowered(steps);
+  const found = less && (yield* search(less.wish)).found;
+  return less && found ? [sentence(found, [less])] : [];
 }
 
 /** The least change of `objectives.p99`. It may take many more nodes than the latency of the cheapest design. */
@@ -79,23 +118,30 @@ function* loosen(
   { found, rejected: [first] }: Attempt,
   search: Search,
   done: readonly (Loosened & Pick<Rejection, 'cause'>)[],
+  template: Template,
 ): Steps<Message[]> {
   if (found !== undefined) {
     const keys = done.flatMap((one) => Object.entries(one.keys?.(found) ?? {}));
     const holds =
       keys.length === 0 || (yield* search(changed(wish, Object.fromEntries(keys)))).found !== undefined;
-    return holds ? [sentence(found, done)] : [];
+    return holds ? [sentence(found, done, template)] : [];
   }
   if (first === undefined || done.some(({ cause }) => cause === first.cause)) return [];
   const next = without(wish, first.cause);
   return next === undefined
     ? []
-    : yield* loosen(next.wish, yield* search(next.wish), search, [...done, { ...next, cause: first.cause }]);
+    : yield* loosen(
+        next.wish,
+        yield* search(next.wish),
+        search,
+        [...done, { ...next, cause: first.cause }],
+        template,
+      );
 }
 
-function sentence(found: Found, done: readonly Loosened[]): Message {
+function sentence(found: Found, done: readonly Loosened[], template: Template = messages.works): Message {
   const all = done.flatMap(({ changes }) => changes(found));
-  return message(messages.works, {
+  return message(template, {
     changes: localized((language) =>
       joinList(
         all.map((one) => render(one, language)),

@@ -7,10 +7,11 @@ import { type Message, message, type Template } from '../../base/messages/messag
 import type { Steps } from '../../base/steps';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
-import { judgeCapacity, needsNodes } from '../../model/capacity/judge';
+import { judgeCapacity, needsNodes, type Shortfall } from '../../model/capacity/judge';
 import type { Description } from '../../model/description/describe';
 import { resourceNames } from '../../model/results/resource';
 import { componentNames } from '../../model/sizing/components';
+import type { Demand } from '../../model/sizing/demand';
 import { evenCount } from './application-zone';
 import { type Arrangement, leastCount } from './arrangements';
 import { costMessage, type Rejection } from './attempt';
@@ -18,6 +19,10 @@ import { inEveryZone } from './bill/close-reads';
 import { type Choice, candidateOf } from './candidate';
 import { costOf, covers, genericCatalogue, type Hardware, mayRun, type Role } from './catalogue';
 import { describeCandidate } from './files';
+import { shortfallsOf } from './futures';
+import { beyondPd } from './pd-limit';
+import { graded } from './recommend/grades';
+import type { Reserve } from './recommend/room';
 import { nodesOn } from './sharing';
 import { hasPrices, type Wish } from './wish';
 
@@ -40,8 +45,15 @@ interface Trial {
   /** Infinite where no number is enough. */
   readonly count: number;
   readonly reason?: Message;
+  /** Default: `machine`. */
+  readonly cause?: 'load';
   /** The count bounds no other machine. */
   readonly isAlone?: boolean;
+}
+
+interface Counted extends Omit<Trial, 'hardware'> {
+  /** What so many machines lack under another reserve. */
+  readonly lacks?: (reserve: Reserve) => Shortfall[];
 }
 
 /** A machine, with the most that the trials say of its count. */
@@ -77,9 +89,10 @@ export class MachineSearch {
     private readonly role: Role,
     private readonly cpuShare: number,
   ) {
-    this.machines = wish.machines.filter(
+    const allowed = wish.machines.filter(
       (machine) => mayRun(machine, role) && (!this.runsPd || mayRun(machine, 'pd')),
     );
+    this.machines = graded(wish, arrangement, role, allowed);
     const bound = { count: leastCount(arrangement, role) };
     this.kinds = this.machines.map((machine) => {
       const hardware = this.hardwareOf(machine);
@@ -92,8 +105,11 @@ export class MachineSearch {
     return this.role === (this.arrangement.isPdShared ? 'tidb' : 'pd');
   }
 
-  /** Undefined where no machine but the `banned` ones will do. */
-  *cheapest(banned: readonly CatalogueMachine[]): Steps<Choice | undefined> {
+  /** Undefined where no machine but the `banned` ones will do for less than `below`. */
+  *cheapest(
+    banned: readonly CatalogueMachine[],
+    below = Number.POSITIVE_INFINITY,
+  ): Steps<Choice | undefined> {
     for (;;) {
       let best: Kind | undefined;
       for (const kind of this.kinds) {
@@ -109,15 +125,21 @@ export class MachineSearch {
         )
           best = kind;
       }
-      if (best === undefined) return undefined;
+      if (best === undefined || best.bound.count * best.cost >= below) return undefined;
       const { machine, key, bound } = best;
       const untried = this.trials.has(key)
         ? undefined
         : this.toTry(machine).find((one) => !this.trials.has(keyOf(one)));
       if (untried === undefined) return { machine, count: bound.count };
-      this.record({ hardware: untried, ...this.count(untried) });
+      this.record({ hardware: untried, ...this.count(untried, this.wish.reserve) });
       yield;
     }
+  }
+
+  /** How many of a machine a reserve takes, and what they lack under another. Infinite where no number is enough. */
+  sized(machine: CatalogueMachine, reserve: Reserve): Required<Pick<Counted, 'count' | 'lacks'>> {
+    const { count, lacks = () => [] } = this.count(this.hardwareOf(machine), reserve);
+    return { count, lacks };
   }
 
   /** Takes note that the whole cluster needs more of a machine than its role alone did, or cannot use it. */
@@ -131,9 +153,9 @@ export class MachineSearch {
   rejections(chosen: Choice | undefined): Rejection[] {
     return this.kinds.flatMap(({ machine, bound }): Rejection[] => {
       const what = message(messages.what, { role: componentNames[this.role], machine: machine.name });
-      const { count, reason = message(messages.many) } = bound;
+      const { count, reason = message(messages.many), cause = 'machine' } = bound;
       const { available = count } = machine;
-      if (!Number.isFinite(count)) return [{ cause: 'machine', what, reason }];
+      if (!Number.isFinite(count)) return [{ cause, what, reason }];
       if (count > available)
         return [{ cause: 'stock', what, reason: message(messages.stock, { count, available }) }];
       const cost = count * costOf(machine);
@@ -180,7 +202,7 @@ export class MachineSearch {
   }
 
   /** Describes the smallest cluster with this hardware, and asks how many nodes it needs. */
-  private count(hardware: Hardware): Omit<Trial, 'hardware'> {
+  private count(hardware: Hardware, reserve: Reserve | undefined): Counted {
     const { wish, arrangement, role, cpuShare } = this;
     const least = leastCount(arrangement, role);
     // No model sizes Write and Compute Nodes, so the documentation's least disk decides.
@@ -188,26 +210,33 @@ export class MachineSearch {
       return hardware.diskBytes >= writeNodeDiskBytes ? { count: least } : tooSmall('disk-space');
     const key = `${JSON.stringify(arrangement)} ${role} ${keyOf(hardware)}`;
     const cluster = cached(seedsOf(wish.plan), key, () => seedCluster(wish, arrangement, role, hardware));
-    const works = (wish.reserve?.(cluster.demand) ?? cluster.demand).works.map((work) =>
+    const works = (reserve?.(cluster.demand) ?? cluster.demand).works.map((work) =>
       work.resource === 'cpu' && role !== 'pd' ? { ...work, limit: work.limit * cpuShare } : work,
     );
     const demand = { ...cluster.demand, works };
     const outlook = { month: wish.options.horizon ?? usualHorizon, end: 'mid' } as const;
+    const beyond = this.runsPd ? beyondPd(demand, outlook.month) : undefined;
+    if (beyond !== undefined) return { count: Number.POSITIVE_INFINITY, reason: beyond, cause: 'load' };
     const counter = countersOf(cluster, demand).find(({ component }) => component === role);
     const smallest = counter?.smallest(outlook);
     if (smallest?.isAccepted === false) return { count: Number.POSITIVE_INFINITY };
-    const lack = judgeCapacity(smallest?.fleet ?? placedFleetOf(cluster), demand, outlook).shortfalls.find(
-      (one) =>
-        one.component === 'pd'
-          ? this.runsPd && ['cpu', 'memory'].includes(one.resource)
-          : one.component === role && !needsNodes(one),
+    const fleet = smallest?.fleet ?? placedFleetOf(cluster);
+    const own = (all: Demand): Demand => ({
+      ...all,
+      works: all.works.filter(({ component }) => component === role || (component === 'pd' && this.runsPd)),
+    });
+    const lack = judgeCapacity(fleet, own(demand), outlook).shortfalls.find((one) =>
+      one.component === 'pd'
+        ? this.runsPd && ['cpu', 'memory'].includes(one.resource)
+        : one.component === role && !needsNodes(one),
     );
     if (lack !== undefined) return tooSmall(lack.resource);
     const zones = new Set(arrangement.places.map(({ zone }) => zone)).size;
     const machines =
       evenCount(wish, zones, role, smallest) ??
       Math.ceil((counter?.count(outlook) ?? 0) / nodesOn(wish, role, hardware));
-    return { count: inEveryZone(wish, zones, role, Math.max(least, machines)) };
+    const lacks = (other: Reserve) => shortfallsOf(fleet, other(own(cluster.demand)), outlook.month);
+    return { count: inEveryZone(wish, zones, role, Math.max(least, machines)), lacks };
   }
 }
 

@@ -5,6 +5,7 @@ import { formatIn, type Template } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { printDuration, printShare } from '../../base/units/print';
 import type { ObjectiveCost } from '../../model/results/design-result';
+import type { Component } from '../../model/results/resource';
 import { componentNames } from '../../model/sizing/components';
 import type { Found, Search } from './attempt';
 import { costIn } from './bill/bill';
@@ -52,12 +53,15 @@ function costOf(
     const count = countIn(design) - countIn(without);
     return count === 0 || costPerMonth === 0 ? [] : [{ component, count }];
   });
-  const added = nodes.flatMap(({ component, count }) =>
-    count > 0 ? `+${count} ${componentNames[component]}` : [],
-  );
-  const machinesOf = (own: Found['design']) => own.nodes.map(({ machine }) => machine).join();
+  const machinesOf = ({ nodes: own }: Found['design'], component: Component) =>
+    own.flatMap((one) => (one.component === component ? one.machine : [])).join();
+  // Counts of unlike machines cannot be subtracted.
+  const isAlike = (component: Component) => machinesOf(design, component) === machinesOf(without, component);
   const parts = [
-    ...(added.length > 0 || machinesOf(design) === machinesOf(without) ? added : [format(messages.larger)]),
+    ...nodes.flatMap(({ component, count }) =>
+      count > 0 && isAlike(component) ? `+${count} ${componentNames[component]}` : [],
+    ),
+    ...(design.nodes.every(({ component }) => isAlike(component)) ? [] : [format(messages.larger)]),
     ...(costIn(design, 'traffic') > costIn(without, 'traffic') + 0.5 ? [format(messages.traffic)] : []),
     `+${printShare(Math.max(0.01, Math.round(100 * share) / 100))}`,
   ];

@@ -14,10 +14,11 @@ import { tooSlow } from './accept';
 import { type Arrangement, rolesOf } from './arrangements';
 import type { Rejection } from './attempt';
 import { serviceLines, totalOf } from './bill/bill';
-import { type Candidate, candidateOf, choicesOf, machineCost } from './candidate';
+import { type Candidate, type Choice, candidateOf, choicesOf, machineCost } from './candidate';
 import type { Role } from './catalogue';
 import { describeCandidate } from './files';
 import { MachineSearch } from './machine-search';
+import { cheapestTogether, Offers } from './recommend/offers';
 import { hasPrices, type Wish } from './wish';
 
 const messages = {
@@ -83,7 +84,7 @@ export class Proposer {
       return !slowness(yield* cheapest(tried));
     }
     const step = slow === undefined ? 0 : yield* fewestInSteps(isFast, 1, stepsMost);
-    const candidate = step === undefined ? undefined : yield* this.cheapest(step);
+    const candidate = step ? yield* this.cheapest(step) : first;
     if (step === undefined || candidate === undefined)
       return { cause: 'p99', what, reason: slow ?? what, lowestMs };
     this.step = step;
@@ -106,7 +107,7 @@ export class Proposer {
   /** Where roles together take more of a machine than there is, one of them must take another. */
   private *cheapest(step: number, banned: Banned = {}): Steps<Candidate | undefined> {
     const { wish, roles } = this;
-    const found = yield* mapInSteps(roles, (role) => this.searchOf(role, step).cheapest(banned[role] ?? []));
+    const found = yield* this.choices(step, banned);
     const candidate = candidateOf(this.arrangement, (role) => found[roles.indexOf(role)]);
     if (candidate === undefined) return undefined;
     const choices = choicesOf(candidate).filter(({ count }) => count > 0);
@@ -123,10 +124,23 @@ export class Proposer {
     return candidate;
   }
 
+  /** One for each role, where it has one. */
+  private *choices(step: number, banned: Banned): Steps<(Choice | undefined)[]> {
+    const { odds } = this.wish;
+    const searches = this.roles.map((role) => [this.searchOf(role, step), banned[role] ?? []] as const);
+    if (odds === undefined) return yield* mapInSteps(searches, ([search, own]) => search.cheapest(own));
+    const offers = searches.map(([search, own]) => new Offers(search, own, odds.room, odds.misses));
+    return (yield* cheapestTogether(offers, odds.misses)) ?? [];
+  }
+
   private *shortage(): Steps<Rejection> {
     const { roles } = this;
     const choices = yield* mapInSteps(roles, (role) => this.searchOf(role, 0).cheapest([]));
     const lacking = roles.filter((_, at) => choices[at] === undefined);
+    const beyond = lacking
+      .flatMap((role) => this.searchOf(role, 0).rejections(undefined))
+      .find(({ cause }) => cause === 'load');
+    if (beyond !== undefined) return { ...beyond, what: this.what };
     const unfit = lacking.filter(
       (role) =>
         !this.searchOf(role, 0)

@@ -14,13 +14,14 @@ import type { CatalogueMachine, Plan } from '../../input/formats/plan/plan';
 import { readPlan } from '../../input/formats/plan/read';
 import { readParsed } from '../../input/formats/read';
 import { levelWord } from '../../model/results/names';
-import type { Demand } from '../../model/sizing/demand';
 import { hasTiFlashTables } from '../../model/sizing/subject';
 import type { InputFile } from '../../workspace/files';
 import type { Platform } from '../new/wishes';
 import { awsCatalogue, awsPlanPrices } from './aws-catalogue';
 import { genericCatalogue } from './catalogue';
 import { type PlanChanges, planLines } from './plan-lines';
+import type { Grade } from './recommend/grades';
+import type { Reserve, Room } from './recommend/room';
 
 /** The flags that override a key of the plan. */
 export const planFlags = {
@@ -49,7 +50,7 @@ export interface DesignOptions {
   readonly horizon?: number | undefined;
   /** The files of today's cluster, to which nodes are added. */
   readonly from?: readonly InputFile[] | undefined;
-  /** Leaves out the other designs and what the objectives cost, which take most of the time. */
+  /** Answers for the cheapest design by the middle figures alone. The other designs take most of the time. */
   readonly onlyCheapest?: boolean;
 }
 
@@ -58,7 +59,11 @@ export interface Wish {
   readonly machines: readonly CatalogueMachine[];
   readonly options: DesignOptions;
   /** Changes the demand that nodes are counted for. Default: its middle figures. */
-  readonly reserve?: (demand: Demand) => Demand;
+  readonly reserve?: Reserve;
+  /** How many futures a new cluster may miss, with all resources together. `reserve` then has the same for each alone. */
+  readonly odds?: { readonly room: Room; readonly misses: number };
+  /** The least that a new cluster's machines must be good for. Default: any will do. */
+  readonly grade?: Grade;
   /** The design is only compared with others, so its failures are neither examined nor simulated. */
   readonly isTrial?: boolean;
   /** The keys of `prices` that come from the built-in catalogue, and not from the user. */

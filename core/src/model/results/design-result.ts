@@ -1,9 +1,13 @@
 /** The JSON of `design`: plain data, keys may be added and never renamed within a version. */
 
+import { printShare } from '../../base/units/print';
 import type { Interval } from '../../base/units/quantity';
 import type { Resource } from './resource';
 import type { Warned } from './results';
 import type { Bottleneck, Component, NodeMachine } from './size-result';
+
+/** A design is recommended without a warning only if it holds in at least this share of the futures. */
+export const recommendedShare = 0.8;
 
 export interface DesignResult extends Warned {
   readonly schema: 'regionwise/design/1';
@@ -21,7 +25,7 @@ export interface DesignResult extends Warned {
   /** Where the prices of a built-in catalogue come from. Empty for relative costs and for the user's own prices. */
   readonly priceSources: readonly PriceSource[];
   readonly rejected: readonly { readonly what: string; readonly reason: string }[];
-  /** Changes of the plan with which a design was found. Empty where there is one without them. */
+  /** Changes of the plan with which a design was found, or one without the `risks` of the recommended design. */
   readonly instead: readonly string[];
   /** What qualifies the answer: keys of the plan that were not used, and what is not known. */
   readonly notes: readonly string[];
@@ -48,6 +52,15 @@ export interface Design {
   readonly survives: string;
   /** The share of sampled futures in which its nodes are enough until the horizon, from 0 to 1. */
   readonly holds: number;
+  /** What is not enough in the other futures, the most frequent first. */
+  readonly shortages: readonly {
+    readonly component: Component;
+    readonly resource: Resource;
+    /** Of all futures. */
+    readonly share: number;
+  }[];
+  /** Its machines are what TiDB's documentation asks for in production. */
+  readonly isForProduction: boolean;
   /** Why it is not fit to be recommended, in whole sentences: what may run short, and machines that are too small. */
   readonly risks: readonly string[];
   /** What is not enough first, by the middle figures and after any failure of the plan. Null where ten years bring no such month. */
@@ -68,7 +81,12 @@ export interface Design {
     readonly spreadP99Ms: number | null;
   } | null;
   /** The failure with the longest downtime of those that were simulated; null where none has to be survived. */
-  readonly simulated: { readonly failure: string; readonly downtimeMs: number } | null;
+  readonly simulated: {
+    readonly failure: string;
+    /** At the high end, which `objectives.rto` limits. */
+    readonly downtimeMs: number;
+    readonly usualMs: number;
+  } | null;
 }
 
 /** Nodes on the design's own machines. `size` and `check` accept the cluster that they make, until the next purchase. */
@@ -128,6 +146,11 @@ export interface DesignNodes {
   /** Nodes whose zone is unknown are left out. */
   readonly byZone: Readonly<Record<string, number>>;
   readonly costPerMonth: number;
+}
+
+/** `holds` for people. It is rounded down, so that 79.7 % does not look like enough. */
+export function printLikelihood(holds: number): string {
+  return printShare(Math.floor(100 * holds) / 100);
 }
 
 /** The designs in the order in which they are shown: the recommended one first. */

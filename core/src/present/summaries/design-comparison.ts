@@ -1,8 +1,15 @@
 /** The designs of `design` side by side. */
 
+import { usualHorizon } from '../../answers/size/count-nodes';
 import type { Format, Template } from '../../base/messages/message';
-import { printNumber, printShare } from '../../base/units/print';
-import type { Design, DesignResult } from '../../model/results/design-result';
+import { printBytes, printNumber, printShare } from '../../base/units/print';
+import {
+  type Design,
+  type DesignNodes,
+  type DesignResult,
+  printLikelihood,
+  shownDesigns,
+} from '../../model/results/design-result';
 import { resourceNames } from '../../model/results/resource';
 import { componentNames } from '../../model/sizing/components';
 import type { SummaryFigure, Table } from '../summary';
@@ -31,8 +38,17 @@ const messages = {
   later: { en: '{name} {resource}, month {month}', 'zh-cn': '{name} {resource}，第 {month} 个月' },
   now: { en: '{name} {resource}, now', 'zh-cn': '{name} {resource}，现已达到' },
   never: { en: '{name} {resource}, not reached', 'zh-cn': '{name} {resource}，未达到' },
-  holds: { en: 'Holds in', 'zh-cn': '够用的概率' },
-  futures: { en: '{share} of futures', 'zh-cn': '{share}' },
+  holds: { en: 'Lasts {horizon} months', 'zh-cn': '够用 {horizon} 个月' },
+  likely: { en: '{share} likely', 'zh-cn': '概率 {share}' },
+  risk: { en: 'Main risk', 'zh-cn': '主要风险' },
+  shortage: { en: '{name} {resource}', 'zh-cn': '{name} {resource}' },
+  unfit: { en: 'not for production', 'zh-cn': '不适合生产环境' },
+  differs: { en: 'Differs in', 'zh-cn': '差异' },
+  nodes: { en: '{count} {name}', 'zh-cn': '{count} 个 {name}' },
+  nodesOf: { en: '{count} {name} of {size}', 'zh-cn': '{count} 个 {size} 的 {name}' },
+  nodesOn: { en: '{count} {name} on {machine}', 'zh-cn': '{count} 个 {name}（{machine}）' },
+  cores: { en: '{cores} cores', 'zh-cn': '{cores} 核' },
+  comma: { en: ', ', 'zh-cn': '，' },
 } satisfies Record<string, Template>;
 
 /** “Recommended”, “Cheapest”, or what makes the third design safer: “5 replicas”, “Across zones”. */
@@ -44,54 +60,76 @@ export function designTitle(design: Design, { designs, recommended }: DesignResu
   return format(survives === 'region' ? messages.region : messages.zone);
 }
 
-/** A component has a row only where the designs differ in it. */
-export function comparisonOf(designs: readonly Design[], format: Format): Table {
+/** One row for each design, the recommended one first. The others say how they differ from it. */
+export function comparisonOf(result: DesignResult, format: Format): Table {
+  const designs = shownDesigns(result);
   const [first] = designs;
-  const isLeast = !designs.some(({ name }) => name === 'recommended');
-  const row = (title: string, cell: (design: Design) => string) => [title, ...designs.map(cell)];
-  const components = [...new Set(designs.flatMap(({ nodes }) => nodes.map(({ component }) => component)))];
-  const nodeRows = components.map((component) =>
-    row(componentNames[component], ({ nodes }) =>
-      nodes
-        .flatMap((one) =>
-          one.component === component ? `${one.machines ?? one.count} × ${one.machine}` : [],
-        )
-        .join(', '),
-    ),
-  );
+  const costOf = (design: Design) => {
+    const more = Math.round(100 * (design.costPerMonth / (first?.costPerMonth ?? 0) - 1) || 0) / 100;
+    const cost = printNumber(design.costPerMonth);
+    return more === 0 ? cost : `${cost} (${more < 0 ? '−' : '+'}${printShare(Math.abs(more))})`;
+  };
+  const titles = [messages.design, messages[first?.costUnit ?? 'relative'], messages.holds, messages.risk];
+  const { horizon } = result;
+  const columns = [...titles, ...(designs.length > 1 ? [messages.differs] : [])];
   return {
-    columns: [
-      left(format(messages.design)),
-      ...designs.map(({ name }) =>
-        left(format(name === 'cheapest' && isLeast ? messages.both : designNames[name])),
-      ),
-    ],
-    rows: [
-      ...nodeRows.filter(([, ...cells]) => new Set(cells).size > 1),
-      row(format(messages[first?.costUnit ?? 'relative']), (design) => {
-        const more = Math.round(100 * (design.costPerMonth / (first?.costPerMonth ?? 0) - 1) || 0) / 100;
-        const cost = printNumber(design.costPerMonth);
-        return design === first ? cost : `${cost} (${more < 0 ? '−' : '+'}${printShare(Math.abs(more))})`;
-      }),
-      ...(['survives', 'limit', 'holds'] as const).map((fact) =>
-        row(format(messages[fact]), (design) => factsOf(design, format)[fact].text),
-      ),
-    ],
+    columns: columns.map((title) => left(format(title, { horizon }))),
+    rows: designs.map((design) =>
+      [
+        designTitle(design, result, format),
+        costOf(design),
+        format(messages.likely, { share: printLikelihood(design.holds) }),
+        riskText(design, format),
+        design.nodes
+          .flatMap((one) => differenceOf(one, first ?? design, format))
+          .join(format(messages.comma)),
+      ].slice(0, columns.length),
+    ),
   };
 }
 
-/** What designs are compared by, besides their cost. */
+function riskText({ isForProduction, shortages: [first] }: Design, format: Format): string {
+  if (!isForProduction) return format(messages.unfit);
+  if (first === undefined) return '';
+  const { component, resource } = first;
+  return format(messages.shortage, {
+    name: componentNames[component],
+    resource: format(resourceNames[resource]),
+  });
+}
+
+/** `9 TiKV of 3 TB`. Empty where the other design has the same nodes. */
+function differenceOf(
+  { component, count, machine, each }: DesignNodes,
+  other: Design,
+  format: Format,
+): string[] {
+  const theirs = other.nodes.find((one) => one.component === component);
+  const args = { count, name: componentNames[component], machine };
+  if (theirs === undefined || theirs.machine === machine)
+    return theirs?.count === count ? [] : [format(messages.nodes, args)];
+  const size = [
+    ...(each.cores === theirs.each.cores ? [] : [format(messages.cores, { cores: each.cores })]),
+    ...(each.diskBytes === theirs.each.diskBytes ? [] : [printBytes(each.diskBytes, 'decimal')]),
+  ].join('/');
+  return [format(size === '' ? messages.nodesOn : messages.nodesOf, { ...args, size })];
+}
+
+/** What designs are compared by, besides their cost. `horizon` is in months. */
 export function factsOf(
   design: Design,
   format: Format,
+  horizon = usualHorizon,
 ): Record<'survives' | 'limit' | 'holds', SummaryFigure> {
   const { survives: level, replicas, holds } = design;
   const survives = level === 'none' ? messages.none : replicas === 5 ? messages.five : messages.level;
-  const share = printShare(Math.floor(100 * holds) / 100);
   return {
     survives: { label: format(messages.survives), text: format(survives, { level }) },
     limit: { label: format(messages.limit), text: limitText(design, format) },
-    holds: { label: format(messages.holds), text: format(messages.futures, { share }) },
+    holds: {
+      label: format(messages.holds, { horizon }),
+      text: format(messages.likely, { share: printLikelihood(holds) }),
+    },
   };
 }
 

@@ -6,12 +6,17 @@ import { type Format, formatIn, type Language, type Template } from '../../base/
 import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printNumber } from '../../base/units/print';
 import { printDuration } from '../../model/results/amounts';
-import type { Design, DesignNodes, DesignResult } from '../../model/results/design-result';
+import {
+  type Design,
+  type DesignNodes,
+  type DesignResult,
+  shownDesigns,
+} from '../../model/results/design-result';
 import type { NextStep } from '../../model/results/next-step';
 import { componentNames } from '../../model/sizing/components';
 import type { Section, Summary, Table } from '../summary';
 import { billNotes, serviceCosts } from './design/bill';
-import { comparisonOf, designNames } from './design-comparison';
+import { comparisonOf, designTitle, factsOf } from './design-comparison';
 import { left, right, type SummaryOptions, summaryOf } from './parts';
 
 /** A `PriceSource` in one line. */
@@ -21,7 +26,7 @@ export const priceSourceText: Template = {
 };
 
 const messages = {
-  cheapest: { en: 'the cheapest design', 'zh-cn': '成本最低的方案' },
+  recommended: { en: 'the recommended design', 'zh-cn': '推荐方案' },
   replicas: { en: '{replicas} replicas', 'zh-cn': '{replicas} 副本' },
   horizon: { en: 'for {horizon} months', 'zh-cn': '满足未来 {horizon} 个月' },
   role: { en: 'Role', 'zh-cn': '组件' },
@@ -35,27 +40,27 @@ const messages = {
   besideTidb: { en: 'on the machines of TiDB', 'zh-cn': '与 TiDB 混部' },
   total: { en: 'Total', 'zh-cn': '合计' },
   simulated: {
-    en: 'In a simulated failure of {failure}, service is back within {time}.',
-    'zh-cn': '模拟 {failure} 故障，服务在 {time}内恢复。',
+    en: 'In a simulated failure of {failure}, service is back in about {usual}, at most {time}.',
+    'zh-cn': '模拟 {failure} 故障，服务通常在 {usual}后恢复，最长 {time}。',
   },
-  futures: {
-    en: 'A future is one sample of what is uncertain, such as compression and the cost of a query.',
-    'zh-cn': '够用的概率来自对压缩率、查询开销等不确定因素的抽样。',
-  },
+  limit: { en: '{label}: {text}.', 'zh-cn': '{label}：{text}。' },
   five: {
     en: 'Five replicas keep their majority if any two machines fail.',
     'zh-cn': '五副本在任意两台机器故障时仍保持多数派。',
   },
   sentence: { en: '{text}.', 'zh-cn': '{text}。' },
-  written: { en: '{folder} has the design “{name}”.', 'zh-cn': '{folder} 中是“{name}”方案。' },
+  written: {
+    en: '{folder} has the design “{name}”. For the design above, add --choose recommended.',
+    'zh-cn': '{folder} 中是“{name}”方案。如需上表的方案，请加上 --choose recommended。',
+  },
   others: { en: 'the other designs', 'zh-cn': '其他方案' },
   rejected: { en: 'Rejected', 'zh-cn': '未采用的方案' },
   rejectedContents: { en: 'what was rejected', 'zh-cn': '未采用的方案' },
   reason: { en: '{what}: {reason}.', 'zh-cn': '{what}：{reason}。' },
   write: { en: 'Write the topology and its plan.', 'zh-cn': '生成拓扑文件及其规划文件。' },
   choose: {
-    en: 'Write the files of the cheapest design. For another, add --choose {names}.',
-    'zh-cn': '生成成本最低方案的文件。如需其他方案，请加上 --choose {names}。',
+    en: 'Write the files of the recommended design. For another, use --choose {names}.',
+    'zh-cn': '生成推荐方案的文件。如需其他方案，请改用 --choose {names}。',
   },
   check: {
     en: 'Replace the example addresses and names in {folder} with yours, and check the files.',
@@ -82,7 +87,8 @@ export interface DesignSummaryOptions extends SummaryOptions {
 export function designSummary(result: DesignResult, options: DesignSummaryOptions): Summary {
   const { language, output, chosen = 'cheapest' } = options;
   const format = formatIn(language);
-  const [first, ...others] = result.designs;
+  const [first, ...others] = shownDesigns(result);
+  const written = output === undefined ? undefined : others.find(({ name }) => name === chosen);
   const rejected: Section = {
     id: 'rejected',
     title: format(messages.rejected),
@@ -106,39 +112,53 @@ export function designSummary(result: DesignResult, options: DesignSummaryOption
         }
       : {
           subject: [
-            options.from ?? format(messages.cheapest),
+            options.from ?? format(messages.recommended),
             format(messages.replicas, { replicas: first.replicas }),
           ],
           table: tableOf(first, format),
-          comparison: comparisonOf(result.designs, format),
+          comparison: comparisonOf(result, format),
           notes: [
-            ...(output === undefined || chosen === 'cheapest'
-              ? []
-              : [format(messages.written, { folder: output, name: format(designNames[chosen]) })]),
+            ...(written
+              ? [
+                  format(messages.written, {
+                    folder: output ?? '',
+                    name: designTitle(written, result, format),
+                  }),
+                ]
+              : []),
+            ...first.risks,
+            ...result.instead,
             ...billNotes(first, language),
+            ...result.notes.filter((note) => !first.risks.includes(note)),
             ...result.priceSources.map((one) => format(priceSourceText, { ...one })),
-            ...result.notes,
             ...simulatedRemark(first, language),
             ...(costs.length === 0 ? [] : [costs.join(punctuation[language].sentence)]),
-            format(messages.futures),
+            format(messages.limit, limitOf(first, result, format)),
           ].map((text) => ({ text })),
           next: result.designs.some(({ nodes }) => nodes.some(({ added }) => added > 0))
             ? [nextStep(result, options, format)]
             : [],
-          sections: [...others.map((one) => otherSection(one, language)), rejected],
+          sections: [...others.map((one) => otherSection(one, result, language)), rejected],
         };
   // The last part of the subject is the path of other answers.
   return summaryOf({ ...result, path: horizon }, options, parts);
 }
 
-function otherSection(design: Design, language: Language): Section {
+function limitOf(design: Design, { horizon }: DesignResult, format: Format) {
+  const { label, text } = factsOf(design, format, horizon).limit;
+  return { label, text };
+}
+
+function otherSection(design: Design, result: DesignResult, language: Language): Section {
   const format = formatIn(language);
   return {
     id: design.name,
-    title: format(designNames[design.name]),
+    title: designTitle(design, result, format),
     contents: format(messages.others),
     items: [
+      ...design.risks,
       ...billNotes(design, language),
+      format(messages.limit, limitOf(design, result, format)),
       ...simulatedRemark(design, language),
       ...(design.replicas === 5 ? [format(messages.five)] : []),
     ],
@@ -203,22 +223,20 @@ export function machineText(
 
 function simulatedRemark({ simulated }: Design, language: Language): string[] {
   if (simulated === null) return [];
-  const time = printDuration(simulated.downtimeMs, language);
-  return [formatIn(language)(messages.simulated, { failure: simulated.failure, time })];
+  const { failure, usualMs, downtimeMs } = simulated;
+  const [usual, time] = [printDuration(usualMs, language), printDuration(downtimeMs, language)];
+  return [formatIn(language)(messages.simulated, { failure, usual, time })];
 }
 
 function nextStep(
-  { designs }: DesignResult,
+  { designs, recommended }: DesignResult,
   { input, output: folder, from }: DesignSummaryOptions,
   format: Format,
 ): NextStep {
   const step = (title: Template, ...words: readonly string[]) => ({
     title: format(title, {
       folder: folder ?? '',
-      names: designs
-        .slice(1)
-        .map(({ name }) => name)
-        .join('|'),
+      names: designs.flatMap(({ name }) => (name === recommended ? [] : name)).join('|'),
     }),
     commands: [['regionwise', ...words].map(shellWord).join(' ')],
   });
@@ -227,6 +245,7 @@ function nextStep(
       designs.length > 1 ? messages.choose : messages.write,
       'design',
       ...input,
+      ...(designs.length > 1 ? ['--choose', 'recommended'] : []),
       '--output',
       'cluster',
     );

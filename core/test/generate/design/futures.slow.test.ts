@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { toEnd } from '#core/base/steps';
 import { costingObjectives } from '#core/generate/design/design';
-import { missingNodes } from '#core/generate/design/futures';
+import { holdsOf } from '#core/generate/design/futures';
 import { designNewCluster } from '#core/generate/design/new-cluster';
 import { readWish } from '#core/generate/design/wish';
 import { design, type InputFile, size } from '#core/index';
@@ -46,11 +46,9 @@ describe('the futures of design', function () {
     });
   }
 
-  it('lack more nodes where the plan is less sure', () => {
+  it('are missed more often where the plan is less sure', () => {
     const [sure = 0, unsure = 0] = ['4 TB', '{ low: 2 TB, mid: 4 TB, high: 8 TB }'].map(
-      (data) =>
-        toEnd(missingNodes(cheapest(`workload: { data: ${data} }\n${catalogue}`).cluster, 12)).get('tikv') ??
-        0,
+      (data) => 1 - holdsOf(cheapest(`workload: { data: ${data} }\n${catalogue}`).cluster, 12),
     );
     assert.ok(unsure > sure, `${sure} ${unsure}`);
   });
@@ -63,11 +61,11 @@ describe('the futures of design', function () {
       result = answer.result;
     });
 
-    it('the least regret costs more and holds more often', () => {
+    it('the recommended design costs more and holds more often', () => {
       const [first, second] = result.designs;
       assert.deepEqual(
         result.designs.map(({ name }) => name),
-        ['cheapest', 'least-regret', 'safer'],
+        ['cheapest', 'recommended', 'safer'],
       );
       assert.ok(first && second && second.costPerMonth > first.costPerMonth && second.holds > first.holds);
     });

@@ -36,6 +36,9 @@ const messages = {
   },
 } as const;
 
+/** Earlier releases called the design with more room so. */
+const formerName = 'least-regret';
+
 /** The flags that say what is wanted. */
 const wishFlags: readonly Flag[] = [
   {
@@ -121,13 +124,13 @@ const wishFlags: readonly Flag[] = [
   },
 ];
 
-/** `regionwise design`: the cheapest cluster for a workload, and its files. */
+/** `regionwise design`: the cluster to order for a workload, and its files. */
 export const design: Command = {
   name: 'design',
   operands: '[PLAN]',
   about: {
-    en: 'find the cheapest cluster for a workload, and write its files',
-    'zh-cn': '为给定负载找出成本最低的集群，并生成其文件',
+    en: 'recommend a cluster for a workload, and write its files',
+    'zh-cn': '为给定负载推荐集群方案，并生成其文件',
   },
   examples: [
     {
@@ -161,11 +164,11 @@ export const design: Command = {
     {
       name: 'choose',
       type: 'text',
-      values: Object.keys(designNames),
+      values: [...Object.keys(designNames), formerName],
       placeholder: 'DESIGN',
       about: {
-        en: 'the design that --output writes: cheapest (default), least-regret or safer',
-        'zh-cn': '--output 生成的方案：cheapest（默认）、least-regret 或 safer',
+        en: 'the design that --output writes: recommended, cheapest (default) or safer',
+        'zh-cn': '--output 生成的方案：recommended、cheapest（默认）或 safer',
       },
     },
     formatFlag('text', 'json'),
@@ -185,7 +188,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const horizon = horizonOf(call);
   if (isRefusal(horizon)) return horizon;
   if (from !== undefined && flags.has('platform')) return refuse(message(messages.platform));
-  const chosen = flags.text('choose');
+  const chosen = flags.text('choose')?.replace(formerName, 'recommended');
   if (chosen !== undefined && output === undefined) return refuse(message(messages.chooseAlone));
   // Dumps describe the running cluster, and are not part of the files that are written.
   const read = (own: readonly string[]) => readInput(own, terminal, undefined, false);
@@ -238,7 +241,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const at = result.designs.findIndex(({ name }) => name === chosen);
   if (output !== undefined) {
     if (result.ok && at < 0 && chosen === 'safer') return refuse(message(messages.noSafer));
-    // Where no design has less regret than the cheapest, that one is meant.
+    // Where the cheapest design is recommended, it is listed only as the cheapest.
     const files = (answer.result.files[Math.max(0, at)] ?? []).map(({ path, text }) => ({
       path: join(output, path),
       text,

@@ -29,10 +29,10 @@ export class AnswerPrinter<Result extends Warned> {
     private readonly all = call.flags.has('all'),
   ) {}
 
-  /** JSON waits for the whole result. */
+  /** JSON waits for the whole result. Later previews have the same head. */
   preview(result: Result): void {
     const { call, all } = this;
-    if (call.flags.text('format') === 'json') return;
+    if (call.flags.text('format') === 'json' || this.head !== '') return;
     printWarnings(result, call);
     this.head = summaryHead(this.summaryOf(result), { ...call, all });
     call.terminal.out(this.head);

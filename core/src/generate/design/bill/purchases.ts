@@ -4,21 +4,19 @@ import { countersOf, usualHorizon } from '../../../answers/size/count-nodes';
 import { sum } from '../../../base/collections/sum';
 import type { Steps } from '../../../base/steps';
 import type { Description } from '../../../model/description/describe';
-import type { Purchase } from '../../../model/results/design-result';
+import { type Purchase, recommendedShare } from '../../../model/results/design-result';
 import type { Component } from '../../../model/results/size-result';
 import { accept } from '../accept';
 import { leastCount } from '../arrangements';
 import type { Found, Search } from '../attempt';
 import { type Candidate, type Choice, groupsOf } from '../candidate';
 import { filesOf } from '../files';
-import { holdsOf, reserveFor } from '../futures';
+import { holdsOf, missesFor } from '../futures';
+import { Room } from '../recommend/room';
 import { nodesOn } from '../sharing';
 import type { Wish } from '../wish';
 import { cents } from './bill';
 import { inEveryZone } from './close-reads';
-
-/** A design that holds in this share of the futures keeps it in every step. The others follow the middle figures. */
-const safeShare = 0.8;
 
 /** All resources must be enough together, so each is sized for more of the futures than that. */
 const reserves = [0.9, 0.98];
@@ -40,18 +38,22 @@ export function* purchasesOf(wish: Wish, found: Found, search: Search): Steps<Pu
   const quarters = (growth ?? qpsGrowth) ? [3, 2, 1].map((at) => Math.ceil((horizon * at) / 4)) : [];
   let next: Lasting = { cluster: found.cluster, counts: found.design.nodes, untilMonth: horizon };
   const stages = [next];
-  const isSafe = holdsOf(found.cluster, horizon) >= safeShare;
+  // A design that is likely to last stays so in every step. The others follow the middle figures.
+  const isSafe = holdsOf(found.cluster, horizon) >= recommendedShare;
   for (const untilMonth of new Set(quarters.filter((month) => month < horizon))) {
     for (const share of isSafe ? reserves : [undefined]) {
       const trial: Wish = {
         ...wish,
         isTrial: true,
         options: { ...wish.options, horizon: untilMonth },
-        reserve: share === undefined ? (demand) => demand : reserveFor(found.cluster, untilMonth, share),
+        reserve:
+          share === undefined
+            ? (demand) => demand
+            : new Room(found.cluster, untilMonth).reserve(missesFor(share)),
       };
       const stage = yield* smallerStage(trial, found, next, search);
       if (stage === undefined) break;
-      if (isSafe && holdsOf(stage.cluster, untilMonth) < safeShare) continue;
+      if (isSafe && holdsOf(stage.cluster, untilMonth) < recommendedShare) continue;
       next = { ...stage, untilMonth };
       stages.unshift(next);
       break;

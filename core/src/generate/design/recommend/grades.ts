@@ -1,0 +1,92 @@
+/** What TiDB's documentation says that a machine is good for. */
+
+import { advisedShapes, advisedStoreBytes, testShapes } from '../../../base/facts/hardware';
+import { type Message, message, type Template } from '../../../base/messages/message';
+import { printBytes } from '../../../base/units/print';
+import { componentNames, roleOf } from '../../../model/sizing/components';
+import type { Arrangement } from '../arrangements';
+import type { Found } from '../attempt';
+import type { Hardware, Role } from '../catalogue';
+import { nodesOn } from '../sharing';
+import type { Wish } from '../wish';
+
+/** The best first. */
+export const grades = ['production', 'tests', 'any'] as const;
+export type Grade = (typeof grades)[number];
+
+const messages = {
+  tests: {
+    en: '{name} has {cores} cores and {memory}. TiDB’s documentation asks for {leastCores} cores and {leastMemory} in production.',
+    'zh-cn':
+      '{name} 只有 {cores} 核、{memory} 内存。TiDB 文档要求生产环境至少 {leastCores} 核、{leastMemory} 内存。',
+  },
+  any: {
+    en: '{name} has {cores} cores and {memory}, too little even for tests. Production takes {leastCores} cores and {leastMemory}.',
+    'zh-cn':
+      '{name} 只有 {cores} 核、{memory} 内存，低于测试环境的要求。生产环境至少需要 {leastCores} 核、{leastMemory} 内存。',
+  },
+  large: {
+    en: 'A TiKV store has {disk} of disk. TiDB’s documentation advises at most 4 TB.',
+    'zh-cn': '单个 TiKV 的磁盘为 {disk}。TiDB 文档建议不超过 4 TB。',
+  },
+} satisfies Record<string, Template>;
+
+type Shape = Pick<Hardware, 'cpuCores' | 'memoryBytes'>;
+
+/** Write and Compute Nodes. Source: TiDB documentation, hardware-and-software-requirements. */
+const tiflashOnS3: Shape = { cpuCores: 32, memoryBytes: 64e9 };
+
+/** Why a machine is not one for production. */
+interface Flaw {
+  readonly grade: Grade;
+  readonly reason: Message;
+}
+
+function sizeFlaw(role: Role, machine: Shape, isOnS3: boolean): Flaw | undefined {
+  const has = (shape: Shape) =>
+    machine.cpuCores >= shape.cpuCores && machine.memoryBytes >= shape.memoryBytes;
+  const least = role === 'tiflash' && isOnS3 ? tiflashOnS3 : advisedShapes.physical[role];
+  if (has(least)) return undefined;
+  const grade = has(testShapes[role]) ? 'tests' : 'any';
+  const reason = message(messages[grade], {
+    name: componentNames[role],
+    cores: machine.cpuCores,
+    memory: printBytes(machine.memoryBytes, machine.memoryBytes % 1024 ** 3 === 0 ? 'binary' : 'decimal'),
+    leastCores: least.cpuCores,
+    leastMemory: printBytes(least.memoryBytes, 'decimal'),
+  });
+  return { grade, reason };
+}
+
+function flawOf(wish: Wish, { tiflash }: Arrangement, role: Role, machine: Hardware): Flaw | undefined {
+  const small = sizeFlaw(role, machine, Boolean(tiflash?.computeNodes));
+  const storeBytes = machine.diskBytes / nodesOn(wish, role, machine);
+  if (small !== undefined || role !== 'tikv' || storeBytes <= advisedStoreBytes) return small;
+  return { grade: 'tests', reason: message(messages.large, { disk: printBytes(storeBytes, 'decimal') }) };
+}
+
+/** The machines that reach `wish.grade` for a role. Where none does, the best that there are. */
+export function graded<Machine extends Hardware>(
+  wish: Wish,
+  arrangement: Arrangement,
+  role: Role,
+  machines: readonly Machine[],
+): readonly Machine[] {
+  if (wish.grade === undefined) return machines;
+  const ranks = machines.map((one) =>
+    grades.indexOf(flawOf(wish, arrangement, role, one)?.grade ?? 'production'),
+  );
+  const worst = Math.max(grades.indexOf(wish.grade), Math.min(...ranks));
+  return machines.filter((_, at) => (ranks[at] ?? 0) <= worst);
+}
+
+/** Of the machines of a design. Today's nodes may be Pods, which have less than their machines, so the least for tests is enough. */
+export function flawsOf(wish: Wish, { candidate, design }: Found): Flaw[] {
+  return design.nodes.flatMap(({ component, each: { cores, memoryBytes } }) => {
+    const role = roleOf(component);
+    const machine = candidate?.nodes[role]?.machine;
+    if (candidate && machine) return flawOf(wish, candidate, role, machine) ?? [];
+    const flaw = sizeFlaw(role, { cpuCores: cores, memoryBytes }, component !== role);
+    return flaw?.grade === 'any' ? flaw : [];
+  });
+}
