@@ -77,7 +77,9 @@ function nodeOf(node: KeyNode): Json {
 function typeOf(type: ValueType, node: KeyNode): { readonly [key: string]: Json } {
   switch (type.kind) {
     case 'quantity':
-      return quantityType(type);
+      return type.words === undefined
+        ? quantityType(type)
+        : { anyOf: [{ enum: type.words }, quantityType(type)] };
     case 'integer':
       return { type: 'integer', minimum: type.min, maximum: type.max };
     case 'boolean':

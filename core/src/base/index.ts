@@ -6,7 +6,7 @@
 export { cached, groupBy } from './collections/maps';
 export { remembered } from './collections/remembered';
 export { sum } from './collections/sum';
-export { sizedRoles } from './facts/hardware';
+export { databaseRoles } from './facts/hardware';
 export type { Role } from './facts/roles';
 export { parseVersion } from './facts/versions';
 export type { Described } from './findings/described';

@@ -40,7 +40,9 @@ type Parts = (readonly Edit[])[];
 
 function addServers({ root }: Cluster, machines: readonly NewMachine[]): Parts {
   const top = asMap(root);
-  const sections = [...groupBy(machines, ({ component }) => `${roleOf(component)}_servers`)];
+  const sections = [
+    ...groupBy(machines, ({ component }) => `${component === 'ticdc' ? 'cdc' : roleOf(component)}_servers`),
+  ];
   // A new section goes behind the items that the last one gets.
   sections.sort(([a], [b]) => Number(find(top, a) === undefined) - Number(find(top, b) === undefined));
   return sections.map(([section, own]) => {
@@ -70,7 +72,7 @@ function firstServer({ component, address, processes }: NewMachine) {
 }
 
 function isStore(component: Component): boolean {
-  return component !== 'pd' && component !== 'tidb';
+  return component === 'tikv' || roleOf(component) === 'tiflash';
 }
 
 function replacer(address: string, { like, labels, name }: NewProcess): Replace {

@@ -14,7 +14,7 @@ import { levelWord } from '../../model/results/names';
 import { assumed } from '../../model/sizing/assumptions';
 import { instancesOf } from '../../model/sizing/components';
 import { hasTiFlashTables, isDisaggregated, type Subject } from '../../model/sizing/subject';
-import { otherMachines } from './machines';
+import { unpricedMachines } from './machines';
 
 /** TiDB's documentation speaks of tens of millions of Regions, and of none beyond. */
 const regionsPublished = 5e7;
@@ -65,12 +65,8 @@ export function assumptionsOf(described: Description, profile: Profile, sheet: S
       rules.some(({ dataClass }) => dataClass > 0),
     assumed.equalClasses,
   );
-  const others = otherMachines(cluster.instances).length;
-  add(
-    others > 0 && sheet.value('total_cost') !== undefined && plan?.prices.nodes.has('node') !== true,
-    assumed.unpriced,
-    { count: others },
-  );
+  const others = unpricedMachines(subject);
+  add(others > 0 && sheet.value('total_cost') !== undefined, assumed.unpriced, { count: others });
   const regions = sheet.value('regions_count')?.mid ?? 0;
   add(regions > regionsPublished, assumed.beyond, { count: printNumber(regions) });
   const machines = domains.domains.reduce((sum, domain) => sum + domain.machines.length, 0);

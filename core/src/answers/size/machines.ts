@@ -1,6 +1,7 @@
 /** The machines under the nodes that are needed: shared ones count once, and cost what they run. */
 
 import { groupBy } from '../../base/collections/maps';
+import { isCompanion } from '../../base/facts/hardware';
 import { exactly } from '../../base/units/quantity';
 import type { GivenValue } from '../../engines/formula/sheet';
 import type { Instance } from '../../input/cluster/cluster';
@@ -86,7 +87,9 @@ export function costOf(
   const prices = [...present(cluster.instances, needs), ...missing(needs)]
     .filter((machines) => payer(machines) === component)
     .map((machines) => priceOf(machines, plan, needs));
-  if (!plan?.prices.nodes.size || prices.includes(undefined)) return null;
+  const isPriced = plan?.prices.nodes.has('node') || plan?.prices.nodes.has(roleOf(component));
+  if (!plan?.prices.nodes.size || prices.includes(undefined) || (isCompanion(component) && !isPriced))
+    return null;
   return prices.reduce<number>((total, price = 0) => total + price * hoursOfMonth, 0);
 }
 
@@ -100,7 +103,9 @@ function present(instances: readonly Instance[], needs: readonly Order[]): Machi
   }
   const others = instances.filter((node) => componentOf(node) === undefined).map(machineOf);
   const chosen = new Set(others.filter((machine) => onMachine.has(machine)));
-  for (const { component, count } of needs) {
+  // The machine of a companion is needed anyway, so the database's nodes on it stay first.
+  const rank = ({ component }: Order) => Number(!isCompanion(component));
+  for (const { component, count } of needs.toSorted((a, b) => rank(a) - rank(b))) {
     const sharers = (node: Instance) => onMachine.get(machineOf(node))?.length ?? 0;
     const nodes = instances
       .filter((node) => componentOf(node) === component)
@@ -110,7 +115,14 @@ function present(instances: readonly Instance[], needs: readonly Order[]): Machi
     );
     for (const node of order.slice(0, count.mid)) chosen.add(machineOf(node));
   }
-  return [...chosen].map((machine) => machineUnder(onMachine.get(machine) ?? [], needs));
+  return [...chosen].map((machine) => machineUnder(ownersOf(onMachine.get(machine) ?? []), needs));
+}
+
+/** The nodes that a machine is bought for. Companions on a machine of the database are its guests. */
+export function ownersOf<One extends Pick<Instance, 'role' | 'tiflashMode'>>(nodes: readonly One[]): One[] {
+  const counted = nodes.filter((node) => componentOf(node) !== undefined);
+  const ofDatabase = counted.filter(({ role }) => !isCompanion(role));
+  return ofDatabase.length > 0 ? ofDatabase : counted;
 }
 
 function machineUnder(nodes: readonly Instance[], needs: readonly Order[]): Machines {
@@ -124,7 +136,10 @@ function machineUnder(nodes: readonly Instance[], needs: readonly Order[]): Mach
     return nodes.reduce((sum, node, at) => sum + (stated[at]?.value ?? eachOf(node)?.[name] ?? 0), 0);
   };
   const stores = nodes.filter(({ role }) => role === 'tikv' || role === 'tiflash');
-  const disks = stores.length > 0 ? stores : nodes.filter(({ role }) => role === 'pd').slice(0, 1);
+  const disks =
+    stores.length > 0
+      ? stores
+      : nodes.filter(({ role }) => ['pd', 'ticdc', 'monitoring'].includes(role)).slice(0, 1);
   return {
     count: 1,
     runs,
@@ -152,11 +167,20 @@ function missing(needs: readonly Order[]): Machines[] {
   );
 }
 
-/** The machines that run only what is not sized, such as TiCDC or monitoring. They count as the topology has them. */
-export function otherMachines(instances: readonly Instance[]): Machines[] {
+/** The machines that run only what is not sized, such as Grafana. They count as the topology has them. */
+function otherMachines(instances: readonly Instance[]): Machines[] {
   return [...groupBy(instances, machineOf).values()]
     .filter((nodes) => nodes.every((node) => componentOf(node) === undefined))
     .map((nodes) => machineUnder(nodes, []));
+}
+
+/** How many machines cost nothing in the total, because they run no part of the database and the plan has no price for them. */
+export function unpricedMachines({ cluster, plan }: Subject): number {
+  const isPriced = (key: string) => plan?.prices.nodes.has(key) === true;
+  if (isPriced('node')) return 0;
+  return [...groupBy(cluster.instances, machineOf).values()].filter((nodes) =>
+    ownersOf(nodes).every(({ role }) => isCompanion(role) && !isPriced(role)),
+  ).length;
 }
 
 /** Of all that are alike, USD an hour on average over the day. */
@@ -168,9 +192,8 @@ function priceOf(
   if (runs.length === 0) return count * (plan?.prices.nodes.get('node')?.value.mid ?? 0);
   const prices = runs.map((component) => {
     const price = plan?.prices.nodes.get(roleOf(component)) ?? plan?.prices.nodes.get('node');
-    return price === undefined
-      ? undefined
-      : price.value.mid * (component === 'tiflash-compute' ? dutyOf(plan, needs) : 1);
+    if (price === undefined) return isCompanion(component) ? 0 : undefined;
+    return price.value.mid * (component === 'tiflash-compute' ? dutyOf(plan, needs) : 1);
   });
   // A machine that runs several components is the dearest of theirs.
   return prices.every((price) => price !== undefined) ? count * Math.max(0, ...prices) : undefined;

@@ -6,7 +6,6 @@ import { type Message, message, type Template } from '../../base/messages/messag
 import { printBytes } from '../../base/units/print';
 import { memoryBudgetsOf } from '../../model/budgets/memory/loaded';
 import type { Description } from '../../model/description/describe';
-import type { BudgetComponent } from '../../model/results/budget';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import { type Check, type Trouble, trouble } from '../../model/results/verdict';
 import { roleOf } from '../../model/sizing/components';
@@ -56,15 +55,9 @@ const causes: Readonly<Record<string, Template>> = {
  */
 export function memoryCheck(cluster: Description, horizon: number): Check {
   const unknown = memoryBudgetsOf(cluster, horizon).filter(({ status }) => status === 'unknown');
-  const roles = unknown.flatMap(({ components }) => components.map(hardwareKeyOf));
+  const roles = unknown.flatMap(({ components }) => components.map(roleOf));
   const sources = [...new Set(roles)].map((role) => `hardware.${role}.memory`);
   return { what: 'memory', trouble: troubleOf(cluster, horizon), rests: [{ sources }] };
-}
-
-/** The plan has no hardware for monitoring of its own. */
-function hardwareKeyOf(component: BudgetComponent): string {
-  if (component === 'monitoring') return 'default';
-  return component === 'ticdc' || component === 'tiproxy' ? component : roleOf(component);
 }
 
 function troubleOf(cluster: Description, horizon: number): Trouble | undefined {

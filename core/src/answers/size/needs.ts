@@ -2,7 +2,9 @@
 
 import { fewest } from '../../base/collections/fewest';
 import type { Language } from '../../base/messages/message';
-import type { Interval } from '../../base/units/quantity';
+import { roundedUp } from '../../base/units/print';
+import { exactly, type Interval } from '../../base/units/quantity';
+import { leastDiskOf } from '../../model/budgets/disk/space';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { fillsUnknownDisks } from '../../model/capacity/stated-disks';
 import type { Description } from '../../model/description/describe';
@@ -39,7 +41,11 @@ export function ordersOf(
       : fixedOrder(cluster, demand, counter.component, own);
   });
   const disks = demand === cluster.demand ? diskOrdersOf(cluster, horizon) : [];
-  return [...orders.map((order) => withDisk(order, disks)), ...pdOrder(cluster, demand, horizon)];
+  return [
+    ...orders.map((order) => withDisk(order, disks)),
+    ...pdOrder(cluster, demand, horizon),
+    ...monitoringOrder(cluster, demand, horizon),
+  ];
 }
 
 /** Where no disk of a component is known, its nodes have the one that they need. */
@@ -147,6 +153,16 @@ function pdOrder(cluster: Description, demand: Demand, horizon: number): Order[]
   ];
 }
 
+/** One Prometheus scrapes all processes. A disk that no file gives is the advised one, or larger if the metrics need that. */
+function monitoringOrder(cluster: Description, demand: Demand, horizon: number): Order[] {
+  const { count, diskBytes } = demand.subject.shapes.monitoring;
+  if (count === 0) return [];
+  const order = fixedOrder(cluster, demand, 'monitoring', exactly(1));
+  const needed = diskBytes ?? roundedUp(leastDiskOf(cluster, 'monitoring', horizon));
+  const each = { ...order.each, diskBytes: Math.max(order.each.diskBytes, needed) };
+  return [{ ...order, each, because: 'disk-space' }];
+}
+
 /** An order with its count for each month up to the horizon, and its sentence. */
 export function needOf(
   order: Order,
@@ -189,6 +205,6 @@ function eachOf(
   return {
     cores: stated(coresOf(nodes)) ?? usual(`${role}_node_cores`),
     memoryBytes: Math.round(stated(memoryOf(nodes)) ?? usual(`${role}_node_memory`)),
-    diskBytes: role === 'tidb' ? 0 : Math.round(disk),
+    diskBytes: role === 'tidb' || role === 'tiproxy' ? 0 : Math.round(disk),
   };
 }

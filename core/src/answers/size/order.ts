@@ -99,7 +99,9 @@ export function lacksRepairRoom({ because, short }: Order): boolean {
 }
 
 function loaded<One extends Order>(needs: readonly One[]): One[] {
-  return needs.filter(({ because, component }) => because !== null && component !== 'pd');
+  return needs.filter(
+    ({ because, component }) => because !== null && component !== 'pd' && component !== 'monitoring',
+  );
 }
 
 /** What the answer of `size` needs besides the counts. */

@@ -98,6 +98,7 @@ export function sizeOutcome(
         order ?? (isEnough(needs) === undefined ? trouble('unknown', message(messages.noLoad)) : undefined),
       rests: [
         { sources: [...(knowsData ? [] : ['workload.data']), ...(knowsQueries ? [] : ['workload.qps'])] },
+        { sources: needs.some(isUnsizedChangefeed) ? ['workload.cdc'] : [] },
         ...guesses.map(({ component, resource, missing }) => ({
           sources: [
             missing === 'hardware'
@@ -137,6 +138,10 @@ export function sizeOutcome(
   const months = monthsAhead(cluster, horizon);
   const enough = months === undefined ? message(messages.enoughToday) : message(messages.enough, { months });
   return verdictOf(checks, [enough], language);
+}
+
+function isUnsizedChangefeed({ component, because }: Order): boolean {
+  return component === 'ticdc' && because === null;
 }
 
 /** The months for which an answer holds. Undefined where the plan gives no growth: nothing is known of later months. */

@@ -1,10 +1,22 @@
 /** Machines as the texts advise them, for what neither plan nor topology says. Bytes are decimal, as printed there. */
 import type { Template } from '../messages/message';
 
-/** The components that sizing counts. */
-export type SizedRole = 'tidb' | 'tikv' | 'pd' | 'tiflash';
+/** The components that run the queries and hold the data. */
+export const databaseRoles = ['tidb', 'tikv', 'pd', 'tiflash'] as const;
 
-export const sizedRoles: readonly SizedRole[] = ['tidb', 'tikv', 'pd', 'tiflash'];
+/** The components beside the database. It works without them. */
+export const companionRoles = ['tiproxy', 'ticdc', 'monitoring'] as const;
+
+export type CompanionRole = (typeof companionRoles)[number];
+
+/** The components that sizing counts. */
+export type SizedRole = (typeof databaseRoles)[number] | CompanionRole;
+
+export const sizedRoles: readonly SizedRole[] = [...databaseRoles, ...companionRoles];
+
+export function isCompanion(role: string): role is CompanionRole {
+  return companionRoles.some((one) => one === role);
+}
 
 export interface NodeShape {
   readonly cpuCores: number;
@@ -15,12 +27,20 @@ export interface NodeShape {
 
 const gb = 1e9;
 
+/** TiDB documentation, hardware-and-software-requirements (v8.5), production; tiproxy-deployment-topology for monitoring's disk. */
+const companions: Readonly<Record<CompanionRole, NodeShape>> = {
+  tiproxy: { cpuCores: 8, memoryBytes: 16 * gb, diskBytes: 0 },
+  ticdc: { cpuCores: 16, memoryBytes: 64 * gb, diskBytes: 500 * gb },
+  monitoring: { cpuCores: 8, memoryBytes: 16 * gb, diskBytes: 500 * gb },
+};
+
 /** The worked example of TiDB's capacity-planning text; its range for TiFlash begins at 16 cores and 64 GB. */
 const textbook: Readonly<Record<SizedRole, NodeShape>> = {
   tidb: { cpuCores: 16, memoryBytes: 32 * gb, diskBytes: 0 },
   tikv: { cpuCores: 16, memoryBytes: 64 * gb, diskBytes: 1500 * gb },
   pd: { cpuCores: 4, memoryBytes: 16 * gb, diskBytes: 100 * gb },
   tiflash: { cpuCores: 16, memoryBytes: 64 * gb, diskBytes: 1000 * gb },
+  ...companions,
 };
 
 /** TiDB documentation, hardware-and-software-requirements (v8.5), production. */
@@ -29,6 +49,7 @@ const physical: Readonly<Record<SizedRole, NodeShape>> = {
   tikv: { cpuCores: 16, memoryBytes: 64 * gb, diskBytes: 1500 * gb },
   pd: { cpuCores: 8, memoryBytes: 16 * gb, diskBytes: 100 * gb },
   tiflash: { cpuCores: 48, memoryBytes: 128 * gb, diskBytes: 2000 * gb },
+  ...companions,
 };
 
 /** The same page, for development and tests. */

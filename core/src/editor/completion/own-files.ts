@@ -68,7 +68,11 @@ function valuesOf(type: ValueType, typed: string, example: string | undefined): 
       return ['true', 'false'];
     case 'quantity': {
       const number = /^[0-9][0-9_.]*(?:e[0-9]+)?/i.exec(typed)?.[0];
-      if (number === undefined) return example === undefined ? [dimensions[type.dimension].example] : given;
+      if (number === undefined)
+        return [
+          ...(example === undefined ? [dimensions[type.dimension].example] : given),
+          ...(type.words ?? []),
+        ];
       const units = [type.dimension, ...(type.or === undefined ? [] : [type.or])].flatMap(
         (dimension) => dimensions[dimension].units,
       );

@@ -1,7 +1,7 @@
 /** What may be written in a plan, from the cluster that it belongs to: its machines, places and components. */
 
 import { sortedNaturally } from '../../base/collections/natural';
-import { advisedShapes, type SizedRole, sizedRoles } from '../../base/facts/hardware';
+import { advisedShapes, databaseRoles, type SizedRole } from '../../base/facts/hardware';
 import { ltsReleases } from '../../base/facts/versions';
 import { type Language, message, render, type Template } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
@@ -90,7 +90,7 @@ function offersAt(cursor: Cursor, cluster: Cluster | undefined, language: Langua
 function sectionOffers(cluster: Cluster | undefined, language: Language): Offer[] {
   const levels =
     cluster === undefined ? ['zone', 'host'] : levelOffers(cluster, language).map(({ label }) => label);
-  const roles = sizedRoles.filter((role) => cluster === undefined || countOf(cluster, role) > 0);
+  const roles = databaseRoles.filter((role) => cluster === undefined || countOf(cluster, role) > 0);
   const snippet = (
     section: 'workload' | 'objectives' | 'hardware' | 'prices',
     lines: readonly string[],
@@ -144,7 +144,7 @@ function hardwareOffers(
 ): Offer[] {
   const [, name, key] = path;
   if (name === undefined && side === 'key') {
-    return sizedRoles.flatMap((role): Offer[] => {
+    return databaseRoles.flatMap((role): Offer[] => {
       const count = cluster === undefined ? 0 : countOf(cluster, role);
       if (count === 0 || present.includes(role)) return [];
       return [
@@ -152,7 +152,7 @@ function hardwareOffers(
       ];
     });
   }
-  const role = sizedRoles.find((one) => one === name);
+  const role = databaseRoles.find((one) => one === name);
   if (role === undefined || side !== 'value') return [];
   const { cpuCores, memoryBytes, diskBytes } = advisedShapes.physical[role];
   const texts: Readonly<Record<string, string>> = {

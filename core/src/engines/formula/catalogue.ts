@@ -1,4 +1,5 @@
 /** Every formula of the sizing, by profile. */
+import { companions } from './catalogue/companions';
 import { compute, physicalCompute, textbookCompute } from './catalogue/compute';
 import { cost, costInputs } from './catalogue/cost';
 import { diskInputs, disks, physicalDisks, textbookDisks } from './catalogue/disks';
@@ -32,6 +33,7 @@ const shared = [
   ...serverMemory,
   ...tiflash,
   ...hotData,
+  ...companions,
 ];
 
 export const formulasOf: Readonly<Record<Profile, readonly Formula[]>> = {

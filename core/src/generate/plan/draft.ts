@@ -1,6 +1,6 @@
 /** A first plan for a cluster that has none, made from the cluster itself. */
 
-import { sizedRoles } from '../../base/facts/hardware';
+import { databaseRoles } from '../../base/facts/hardware';
 import type { Role } from '../../base/facts/roles';
 import { type Arguments, type Language, message, render, type Template } from '../../base/messages/message';
 import { flowText, stringText } from '../../base/text/edit/render';
@@ -79,7 +79,7 @@ function titled(title: string, lines: readonly string[]): readonly string[] {
 }
 
 function hardwareLines(cluster: Cluster, format: Format): string[] {
-  return sizedRoles.flatMap((role) => {
+  return databaseRoles.flatMap((role) => {
     const nodes = ofRole(cluster, role);
     const isTold = nodes.every(({ resources }) => resources.cpuCores !== undefined);
     if (nodes.length === 0 || isTold) return [];

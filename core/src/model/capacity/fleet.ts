@@ -14,7 +14,7 @@ import type { HostPlan } from '../../input/formats/plan/plan';
 import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
 import type { Component } from '../results/size-result';
-import { componentOf, roleOf } from '../sizing/components';
+import { loadedComponentOf, roleOf } from '../sizing/components';
 import { type CopyRule, copyRulesOf, rulesFor } from './copy-rules';
 import { type Equipped, type Pool, poolsOf } from './pools';
 import { type Tolerance, toleranceOf } from './tolerance';
@@ -140,7 +140,7 @@ function membersOf({ nodes, stores, hardware: hardwareById }: Description): Memb
   const onDisk = groupBy(stores, ({ disk }) => disk);
   const members: Member[] = [];
   for (const node of nodes) {
-    const component = componentOf(node);
+    const component = loadedComponentOf(node);
     if (component === undefined) continue;
     const described = storeOf.get(node.id);
     const diskBytes =

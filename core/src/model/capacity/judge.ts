@@ -3,7 +3,9 @@
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
+import { companionRoles } from '../../base/facts/hardware';
 import type { Component } from '../results/size-result';
+import { isLoaded } from '../sizing/companions';
 import type { Demand, Outlook } from '../sizing/demand';
 import { coarsened } from './coarsen';
 import type { CopyRule } from './copy-rules';
@@ -102,6 +104,10 @@ function tooFewOf(fleet: Fleet, { subject }: Demand, failures: readonly SingleFa
   const sets = [...onTikv.map((rule) => [rule]), ...groupBy(onTikv, ({ dataClass }) => dataClass).values()];
   if (sets.some((own) => placesFor(own) < sum(own.map(({ count }) => count))))
     result.push({ component: 'tikv' });
-  const fatal = failures.find(({ survivors }) => nodeCount(survivors, 'tidb') === 0);
-  return fatal === undefined ? result : [{ component: 'tidb', failure: fatal.domain }, ...result];
+  const companions = companionRoles.filter((role) => isLoaded(subject, role));
+  const allLost = (['tidb', ...companions] as const).flatMap((component) => {
+    const fatal = failures.find(({ survivors }) => nodeCount(survivors, component) === 0);
+    return fatal === undefined ? [] : [{ component, failure: fatal.domain }];
+  });
+  return [...allLost, ...result];
 }

@@ -2,28 +2,32 @@
 
 import { remembered } from '../../base/collections/remembered';
 import type { Component } from '../results/size-result';
+import { isLoaded } from '../sizing/companions';
 import { hasTiFlashTables, isDisaggregated, type Subject } from '../sizing/subject';
 
 /**
  * The components whose nodes are counted, each with the number that it needs whatever the load is. Where the data is
- * not known, no store can be called spare. PD is not among them: its count follows from the replicas.
+ * not known, no store can be called spare. PD and monitoring are not among them: no load changes their count.
  */
-export const leastNodes = remembered(
-  ({ cluster, plan, shapes, workload, replicas }: Subject): ReadonlyMap<Component, number> => {
-    const spare = plan?.objectives.survive?.unit === 'nothing' ? 0 : 1;
-    const least = new Map<Component, number>([
-      ['tikv', workload.knowsData ? 1 : shapes.tikv.count || Math.ceil(replicas)],
-      ['tidb', 1 + spare],
-    ]);
-    const tiflash = Math.max(
-      1 + spare,
-      ...(plan?.workload.tables ?? []).map((table) => table.tiflash?.value ?? 0),
-    );
-    if (isDisaggregated(cluster)) {
-      least.set('tiflash-write', tiflash);
-      least.set('tiflash-compute', Math.max(0, ...(plan?.computeNodes ?? []).map((hours) => hours.replicas)));
-    } else if (hasTiFlashTables(plan)) least.set('tiflash', tiflash);
-    else if (shapes.tiflash.count > 0) least.set('tiflash', shapes.tiflash.count);
-    return least;
-  },
-);
+export const leastNodes = remembered((subject: Subject): ReadonlyMap<Component, number> => {
+  const { cluster, plan, shapes, workload, replicas } = subject;
+  const spare = plan?.objectives.survive?.unit === 'nothing' ? 0 : 1;
+  const least = new Map<Component, number>([
+    ['tikv', workload.knowsData ? 1 : shapes.tikv.count || Math.ceil(replicas)],
+    ['tidb', 1 + spare],
+  ]);
+  const tiflash = Math.max(
+    1 + spare,
+    ...(plan?.workload.tables ?? []).map((table) => table.tiflash?.value ?? 0),
+  );
+  if (isDisaggregated(cluster)) {
+    least.set('tiflash-write', tiflash);
+    least.set('tiflash-compute', Math.max(0, ...(plan?.computeNodes ?? []).map((hours) => hours.replicas)));
+  } else if (hasTiFlashTables(plan)) least.set('tiflash', tiflash);
+  else if (shapes.tiflash.count > 0) least.set('tiflash', shapes.tiflash.count);
+  for (const role of ['tiproxy', 'ticdc'] as const) {
+    const count = isLoaded(subject, role) ? 1 + spare : shapes[role].count;
+    if (count > 0) least.set(role, count);
+  }
+  return least;
+});

@@ -2,11 +2,12 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
+import { isCompanion } from '../../base/facts/hardware';
 import { copyBytesOn, tiflashCopiesOf } from '../description/data';
 import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
 import type { Overload } from '../results/overload';
-import type { Resource } from '../results/resource';
+import type { Component, Resource } from '../results/resource';
 import { roleOf } from '../sizing/components';
 import type { Outlook, Work } from '../sizing/demand';
 import { placedFleetOf } from './assumed-domains';
@@ -19,7 +20,12 @@ import { type Load, loadsOf, type Usage, usagesOf } from './usage';
 const hardLimits: readonly Resource[] = ['cpu', 'iops', 'disk-bandwidth', 'network', 'connections'];
 
 export function isHardLimit({ component, resource }: Pick<Work, 'component' | 'resource'>): boolean {
-  return component !== 'pd' && hardLimits.includes(resource);
+  return holdsUpQueries(component) && hardLimits.includes(resource);
+}
+
+/** PD's use is only an estimate. A TiCDC that is short of something falls behind, and no query waits for it. */
+function holdsUpQueries(component: Component): boolean {
+  return component !== 'pd' && component !== 'ticdc';
 }
 
 const now: Outlook = { month: 0, end: 'mid' };
@@ -53,7 +59,8 @@ const loadsToday = remembered((cluster: Description): Load[] => {
 
 /**
  * The use of disks and hard limits on the `serving` nodes. Nodes that are `away` keep their copies; those of all others
- * are rebuilt. An estimated load on guessed hardware is left out: it is no ground for a verdict.
+ * are rebuilt. An estimated load on guessed hardware is left out: it is no ground for a verdict. So are
+ * the companions: the callers do not track which of those fail.
  */
 export function servingLoad(
   cluster: Description,
@@ -68,6 +75,7 @@ export function servingLoad(
   return usagesOf(situationOf(rules, up, isRepair, waiting), loads).filter(
     ({ component, isAssumed }) =>
       component !== 'pd' &&
+      !isCompanion(component) &&
       (!isAssumed || cluster.demand.subject.shapes[roleOf(component)].cpuCores !== undefined),
   );
 }
@@ -111,7 +119,7 @@ export function mayBeOverloaded(cluster: Description): boolean {
   const { demand } = cluster;
   const isGuessed = ({ component, resource }: Pick<Work, 'component' | 'resource'>) =>
     resource === 'cpu' &&
-    component !== 'pd' &&
+    holdsUpQueries(component) &&
     demand.subject.shapes[roleOf(component)].cpuCores === undefined;
   return (
     demand.works.some(isGuessed) &&

@@ -3,7 +3,7 @@
 import { sum } from '../../base/collections/sum';
 import type { Cluster, Instance, Tenants } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
-import { componentOf } from '../sizing/components';
+import { loadedComponentOf } from '../sizing/components';
 import { connectionLimits } from '../sizing/connections';
 import { type CorePool, corePools } from '../sizing/core-pools';
 import { idleMemoryBudgets } from '../sizing/memory/machines';
@@ -24,7 +24,7 @@ interface NodeMemory {
   /** Of the machine or the Pod. */
   readonly totalBytes: number | undefined;
   readonly systemBytes: number;
-  /** Of other clusters, and of components that are not counted, such as TiCDC. */
+  /** Of other clusters, and of components that are not counted, such as monitoring. */
   readonly otherBytes: number;
   readonly isPod: boolean;
 }
@@ -52,7 +52,7 @@ export function hardwareOf(cluster: Cluster, plan: Plan | undefined): ReadonlyMa
 function memoriesOf(cluster: Cluster, plan: Plan | undefined): ReadonlyMap<Instance, NodeMemory> {
   const memories = new Map<Instance, NodeMemory>();
   for (const { processes, totalBytes, system, tenants } of idleMemoryBudgets(cluster, plan)) {
-    const others = processes.filter(({ instance }) => componentOf(instance) === undefined);
+    const others = processes.filter(({ instance }) => loadedComponentOf(instance) === undefined);
     const otherBytes = sum(others.map(({ needs }) => needs.bytes)) + (tenants?.memoryBytes ?? 0);
     for (const { instance, needs, capBytes } of processes)
       memories.set(instance, {

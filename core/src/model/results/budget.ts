@@ -31,17 +31,14 @@ export interface BudgetPart {
   readonly bytes: Interval;
 }
 
-/** What can have a budget. Prometheus, Grafana and Alertmanager are `monitoring`. */
-export type BudgetComponent = Component | 'ticdc' | 'tiproxy' | 'monitoring';
-
 export interface Budget {
   readonly resource: 'memory' | 'disk' | 's3';
   /** A machine's host, a Pod's name, the address of the first instance on a disk, or a bucket. */
   readonly scope: string;
   /** How many have these figures. `scope` is the first of them in the file. */
   readonly count: number;
-  /** What runs on it, each once. */
-  readonly components: readonly BudgetComponent[];
+  /** What runs on it, each once. Prometheus, Grafana and Alertmanager are `monitoring`. */
+  readonly components: readonly Component[];
   /** What it has. Null where no file says it. */
   readonly totalBytes: number | null;
   /** The sum of what its processes allow themselves. Null where they have no limit. */

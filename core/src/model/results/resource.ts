@@ -1,8 +1,9 @@
 /** What a cluster can run out of: one list for `size`, `survive` and `simulate`. */
+import type { SizedRole } from '../../base/facts/hardware';
 import type { Template } from '../../base/messages/message';
 
 /** What uses resources, and has its nodes counted. */
-export type Component = 'tidb' | 'tikv' | 'pd' | 'tiflash' | 'tiflash-write' | 'tiflash-compute';
+export type Component = SizedRole | 'tiflash-write' | 'tiflash-compute';
 
 export type Resource =
   | 'cpu'

@@ -1,6 +1,6 @@
 /** The components whose machines are counted, and those that the topology has of each. */
 
-import type { SizedRole } from '../../base/facts/hardware';
+import { type SizedRole, sizedRoles } from '../../base/facts/hardware';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { Component } from '../results/size-result';
 
@@ -11,6 +11,9 @@ export const componentNames: Readonly<Record<Component, string>> = {
   tiflash: 'TiFlash',
   'tiflash-write': 'TiFlash Write Node',
   'tiflash-compute': 'TiFlash Compute Node',
+  tiproxy: 'TiProxy',
+  ticdc: 'TiCDC',
+  monitoring: 'Prometheus',
 };
 
 /** A scope of a figure: components by their names, the others as they are. */
@@ -26,7 +29,12 @@ export function componentOf({
   if (role === 'tiflash') {
     return tiflashMode === 'write' || tiflashMode === 'compute' ? `tiflash-${tiflashMode}` : 'tiflash';
   }
-  return role === 'tidb' || role === 'tikv' || role === 'pd' ? role : undefined;
+  return sizedRoles.find((one) => one === role);
+}
+
+/** The component as the capacity judge sees it. Monitoring takes no part of the workload: only its budgets judge it. */
+export function loadedComponentOf(node: Pick<Instance, 'role' | 'tiflashMode'>): Component | undefined {
+  return node.role === 'monitoring' ? undefined : componentOf(node);
 }
 
 export function roleOf(component: Component): SizedRole {

@@ -3,7 +3,7 @@
 import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
-import type { SizedRole } from '../../base/facts/hardware';
+import type { CompanionRole, SizedRole } from '../../base/facts/hardware';
 import { exactly, type Interval } from '../../base/units/quantity';
 import type { Profile } from '../../engines/formula/catalogue';
 import { drawn, type Sampling, usualSampling } from '../../engines/formula/sampling';
@@ -12,6 +12,7 @@ import type { Planned } from '../../input/formats/plan/plan';
 import { busyShare } from '../results/overload';
 import type { Resource } from '../results/resource';
 import type { Component } from '../results/size-result';
+import { isLoaded } from './companions';
 import { instancesOf } from './components';
 import { coresOf } from './core-pools';
 import { type End, type Grower, type Growing, growingOf, grown } from './growing';
@@ -106,7 +107,12 @@ function worksOf(source: Source, cpuSheet: Values): Work[] {
     ...memoryWorks(source),
     ...(subject.plan === undefined
       ? []
-      : [...cpuWorks({ ...source, sheet: cpuSheet }), ...trafficWorks(source), ...tiflashWorks(source)]),
+      : [
+          ...cpuWorks({ ...source, sheet: cpuSheet }),
+          ...trafficWorks(source),
+          ...tiflashWorks(source),
+          ...companionWorks(source),
+        ]),
   ];
 }
 
@@ -261,6 +267,25 @@ function tiflashWorks(source: Source): Work[] {
       copies: tiflashCopies || 1,
     }),
     ...queries,
+  ];
+}
+
+function companionWorks(source: Source): Work[] {
+  const { sheet, subject } = source;
+  const cpu = (role: CompanionRole, cores: string, factor: number) => {
+    const usual = sheet.value(`${role}_node_cores`)?.mid;
+    return work(source, role, 'cpu', sheet.value(cores), { factor, usual, isUsualAssumed: true });
+  };
+  const line = sheet.value('machine_bandwidth')?.mid;
+  const network = (role: CompanionRole, traffic: string) =>
+    line === undefined ? [] : work(source, role, 'network', sheet.value(traffic), { usual: line });
+  return [
+    ...(isLoaded(subject, 'tiproxy')
+      ? [...cpu('tiproxy', 'tiproxy_cores_busy', 1), ...network('tiproxy', 'tidb_traffic')]
+      : []),
+    ...(isLoaded(subject, 'ticdc')
+      ? [...cpu('ticdc', 'ticdc_cores_needed', busyShare), ...network('ticdc', 'changefeed_traffic')]
+      : []),
   ];
 }
 

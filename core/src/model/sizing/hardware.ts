@@ -53,7 +53,15 @@ export function statedShapes(
       ...(diskBytesPerSecond === undefined ? {} : { diskBytesPerSecond }),
     };
   };
-  return { tidb: shapeOf('tidb'), tikv: shapeOf('tikv'), pd: shapeOf('pd'), tiflash: shapeOf('tiflash') };
+  return {
+    tidb: shapeOf('tidb'),
+    tikv: shapeOf('tikv'),
+    pd: shapeOf('pd'),
+    tiflash: shapeOf('tiflash'),
+    tiproxy: shapeOf('tiproxy'),
+    ticdc: shapeOf('ticdc'),
+    monitoring: shapeOf('monitoring'),
+  };
 }
 
 /** Bytes for each of these nodes. A machine's memory is divided among those on it; a limit is the node's own. */

@@ -1,6 +1,6 @@
 /** What the formulas take from the topology and the plan. */
 
-import { advisedShapes, shapeSource, sizedRoles } from '../../base/facts/hardware';
+import { advisedShapes, isCompanion, shapeSource, sizedRoles } from '../../base/facts/hardware';
 import { roleName } from '../../base/facts/roles';
 import { newestLts, parseVersion } from '../../base/facts/versions';
 import { type Message, message, type Template } from '../../base/messages/message';
@@ -11,6 +11,7 @@ import type { GivenValue } from '../../engines/formula/sheet';
 import { isWithinZone, rankOf } from '../../input/cluster/level-names';
 import { standings } from '../../input/cluster/location';
 import { assumed, sources } from './assumptions';
+import { isLoaded } from './companions';
 import { meanConnectionLimit } from './connections';
 import { type Inputs, value } from './given';
 import type { StatedShape } from './hardware';
@@ -77,7 +78,8 @@ function connectionInputs({ cluster, plan }: Subject): [string, GivenValue][] {
 }
 
 /** Machines as stated, else as the profile's text advises them. */
-function nodeInputs({ shapes }: Subject, profile: Profile): Inputs {
+function nodeInputs(subject: Subject, profile: Profile): Inputs {
+  const { shapes } = subject;
   const given: [string, GivenValue][] = [];
   const assumptions: Message[] = [];
   for (const role of sizedRoles) {
@@ -95,7 +97,8 @@ function nodeInputs({ shapes }: Subject, profile: Profile): Inputs {
       // TiKV's disk is a formula, to be overridden where it is stated.
       ...(role === 'tikv' ? [] : add('diskBytes', 'disk', 'B')),
     ];
-    if (guessed.length === 0 || stated.count === 0) continue;
+    const isUsed = isCompanion(role) ? isLoaded(subject, role) : stated.count > 0;
+    if (guessed.length === 0 || !isUsed) continue;
     assumptions.push(message(assumed.shape, { role: roleName(role), machine: guessed.join(', ') }));
   }
   return { given, assumptions };

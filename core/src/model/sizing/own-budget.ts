@@ -5,7 +5,8 @@ import { once } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import type { Interval } from '../../base/units/quantity';
 import type { Instance } from '../../input/cluster/cluster';
-import type { Budget, BudgetComponent, BudgetPart } from '../results/budget';
+import type { Budget, BudgetPart } from '../results/budget';
+import type { Component } from '../results/resource';
 import { componentOf } from './components';
 import { lazily } from './intervals';
 
@@ -16,13 +17,12 @@ export interface OwnBudget extends Omit<Budget, 'count'> {
 }
 
 /** What runs there, each once. */
-export function componentsOf(instances: readonly Instance[]): BudgetComponent[] {
+export function componentsOf(instances: readonly Instance[]): Component[] {
   return [...new Set(instances.flatMap((instance) => budgetComponentOf(instance) ?? []))];
 }
 
-function budgetComponentOf(instance: Instance): BudgetComponent | undefined {
+function budgetComponentOf(instance: Instance): Component | undefined {
   const { role } = instance;
-  if (role === 'ticdc' || role === 'tiproxy' || role === 'monitoring') return role;
   return role === 'grafana' || role === 'alertmanager' ? 'monitoring' : componentOf(instance);
 }
 

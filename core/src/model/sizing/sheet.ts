@@ -7,6 +7,7 @@ import { constant } from '../../engines/formula/formula';
 import { type Sampling, usualSampling } from '../../engines/formula/sampling';
 import { type Override, Sheet } from '../../engines/formula/sheet';
 import { sources } from './assumptions';
+import { changefeedOverrides } from './companions';
 import { inputsOf, statedBy } from './inputs';
 import { measuredCores, measuredFormulas } from './measured-formulas';
 import type { Subject } from './subject';
@@ -59,6 +60,8 @@ function overridesOf(subject: Subject, profile: Profile): Override[] {
     ...(profile === 'physical' ? measuredCores(subject) : []),
     ...stated,
     ...statedQueries(subject),
+||||||| base
+    ...changefeedOverrides(subject),
     ...unknown(subject),
   ];
   const first = new Map<string, Override>();

@@ -5,8 +5,9 @@ import { sum } from '../../base/collections/sum';
 import { formatIn, type Language, type Template } from '../../base/messages/message';
 import { printBytes, printInterval, roundedUp, roundFamily } from '../../base/units/print';
 import type { ByteFamily } from '../../base/units/unit';
-import type { Budget, BudgetComponent, BudgetPart } from '../../model/results/budget';
+import type { Budget, BudgetPart } from '../../model/results/budget';
 import { statusMarks } from '../../model/results/outcome';
+import type { Component } from '../../model/results/resource';
 import type { SizeResult } from '../../model/results/size-result';
 import { isWorse } from '../../model/results/verdict';
 import { componentNames } from '../../model/sizing/components';
@@ -72,7 +73,7 @@ export function isSized({ resource, components, parts, neededBytes }: Budget): b
 export function tightest(
   budgets: readonly Budget[],
   resource: Budget['resource'],
-  component: BudgetComponent,
+  component: Component,
 ): Budget | undefined {
   return tightestOf(budgets.filter((one) => one.resource === resource && one.components.includes(component)));
 }
@@ -117,7 +118,7 @@ function familyOf({ resource, totalBytes }: Budget): ByteFamily {
 export function useCell(
   result: SizeResult,
   resource: Budget['resource'],
-  component: BudgetComponent,
+  component: Component,
   language: Language,
 ): Cell {
   const budget = tightest(result.budgetsToday, resource, component);
@@ -143,9 +144,9 @@ function amountOf(budget: Budget, bytes: number, language: Language): string {
   return format(messages.of, { used: total.endsWith(` ${unit}`) ? number : used, total });
 }
 
-export function componentName(component: BudgetComponent, language: Language): string {
-  const monitoring = messages.monitoring[language];
-  return { ...componentNames, ticdc: 'TiCDC', tiproxy: 'TiProxy', monitoring }[component];
+/** As a table or a title names it. Sentences count nodes, and take `componentNames`. */
+export function componentName(component: Component, language: Language): string {
+  return component === 'monitoring' ? messages.monitoring[language] : componentNames[component];
 }
 
 /** `Memory of TiKV + PD`. */

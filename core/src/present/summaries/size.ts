@@ -5,10 +5,9 @@ import { sum } from '../../base/collections/sum';
 import { formatIn, type Language, type Template } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printNumber } from '../../base/units/print';
-import type { BudgetComponent } from '../../model/results/budget';
 import type { NextStep } from '../../model/results/next-step';
 import { percent } from '../../model/results/percent';
-import { resourceNames } from '../../model/results/resource';
+import { type Component, resourceNames } from '../../model/results/resource';
 import type { Figure, Need, SizeResult } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
 import type { Cell, Section, Summary, Table, Value } from '../summary';
@@ -116,7 +115,7 @@ function needsTable(result: SizeResult, language: Language): Table {
     total === undefined ? [] : [usd === null ? '' : String(Math.round(usd)).replace(/\B(?=(\d{3})+$)/g, ',')];
   const other = (total ?? 0) - sum(needs.map(({ costPerMonth }) => costPerMonth ?? 0));
   const counts = (of: (need: Need) => number) => printNumber(sum(needs.map(of)));
-  const useCells = (component: BudgetComponent): Cell[] => {
+  const useCells = (component: Component): Cell[] => {
     const cpu = uses.find((use) => use.component === component && use.resource === 'cpu');
     return [
       cpu === undefined
@@ -139,7 +138,11 @@ function needsTable(result: SizeResult, language: Language): Table {
       ...(total === undefined ? [] : [right(format(messages.cost))]),
     ],
     rows: [
-      ...needs.map((need) => [...countCells(need), ...useCells(need.component), ...money(need.costPerMonth)]),
+      ...needs.map((need) => [
+        ...countCells(need, language),
+        ...useCells(need.component),
+        ...money(need.costPerMonth),
+      ]),
       ...uncounted.map((one) => [componentName(one, language), '', '', ...useCells(one), ...money(null)]),
       ...(other >= 0.5 ? [[format(messages.other), '', '', '', '', '', ...money(other)]] : []),
       ...(total === undefined
@@ -159,9 +162,9 @@ function needsTable(result: SizeResult, language: Language): Table {
   };
 }
 
-function countCells({ component, present, count, short }: Need): Cell[] {
+function countCells({ component, present, count, short }: Need, language: Language): Cell[] {
   return [
-    componentNames[component],
+    componentName(component, language),
     printNumber(present),
     {
       text: printNumber(count.mid),
@@ -184,7 +187,7 @@ function nodeSection(needs: readonly Need[], language: Language): Section {
       format(messages.cores, { cores: printNumber(each.cores) }),
       ...[each.memoryBytes, each.diskBytes].filter((bytes) => bytes > 0).map(printAsBought),
     ];
-    return [componentNames[component], machine.join(' · '), format(reason)];
+    return [componentName(component, language), machine.join(' · '), format(reason)];
   });
   const columns = [messages.role, messages.machine, messages.limit].map((head) => left(format(head)));
   return { id: 'nodes', title: format(messages.nodes), table: { columns, rows } };

@@ -5,6 +5,8 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Plan } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
+import { askedCompanions } from '../../model/sizing/companions';
+import { hasTiFlashTables } from '../../model/sizing/subject';
 import { tiflashMeasures } from '../../model/sizing/tiflash-queries';
 import type { RuleContext } from '../context';
 import { removalFix } from '../messages';
@@ -73,6 +75,7 @@ const names: Readonly<Record<string, string>> = {
   tiflash: 'TiFlash',
   tiproxy: 'TiProxy',
   ticdc: 'TiCDC',
+  monitoring: 'Prometheus',
 };
 
 interface Facts {
@@ -87,11 +90,10 @@ interface Facts {
 function factsOf(cluster: Cluster, plan: Plan, { ofRole }: RuleContext): Facts {
   const labels = [...new Set(cluster.instances.flatMap((instance) => instance.labels.map(({ key }) => key)))];
   const levels = [...labels, ...cluster.replication.locationLabels.value];
-  const wantsTiflash = plan.workload.tables.some(({ tiflash }) => (tiflash?.value ?? 0) > 0);
+  const asked: readonly string[] = [...askedCompanions(plan), ...(hasTiFlashTables(plan) ? ['tiflash'] : [])];
   return {
     plan,
-    has: (role) =>
-      cluster.instances.some((instance) => instance.role === role) || (role === 'tiflash' && wantsTiflash),
+    has: (role) => cluster.instances.some((instance) => instance.role === role) || asked.includes(role),
     hasS3: ofRole('tiflash').some(({ tiflashMode }) => tiflashMode === 'write' || tiflashMode === 'compute'),
     hasLevel: (name) => isMachineLevel(name) || levelNamed(levels, name) !== undefined,
   };
@@ -121,6 +123,7 @@ function idleKeys({ plan, has, hasS3, hasLevel }: Facts): IdleKey[] {
   }
   idle.push({ path: ['catalogue'], reason: reasons.onlyDesign });
   idle.push({ path: ['sharing'], reason: reasons.onlyDesign });
+  idle.push({ path: ['environment'], reason: reasons.onlyDesign });
   add(true, 'objectives', 'budget', reasons.onlyDesign);
   add(!hasS3, 'prices', 's3', reasons.s3);
   add(!hasS3, 'schedule', 'computeNodes', reasons.compute);
@@ -135,7 +138,7 @@ function idleKeys({ plan, has, hasS3, hasLevel }: Facts): IdleKey[] {
   for (const [key] of tiflashMeasures) add(!has('tiflash'), 'observed', key, reasons.noTiflash);
   const isMeasured = tiflashMeasures.some(([key]) => observed[key] !== undefined);
   add(
-    !isMeasured && workload.qps === undefined && observed.qps === undefined,
+    !isMeasured && workload.cdc === undefined && workload.qps === undefined && observed.qps === undefined,
     'workload',
     'qpsGrowth',
     reasons.noQps,

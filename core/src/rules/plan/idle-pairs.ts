@@ -1,6 +1,6 @@
 /** Keys of a plan that need another key, or give way to one. */
 
-import { sizedRoles } from '../../base/facts/hardware';
+import { databaseRoles, isCompanion, sizedRoles } from '../../base/facts/hardware';
 import type { Cluster } from '../../input/cluster/cluster';
 import { otherSizeKeys } from '../../input/formats/plan/other-sizes';
 import type { Plan, Table } from '../../input/formats/plan/plan';
@@ -11,7 +11,7 @@ type Row = readonly [isIdle: boolean, keys: readonly string[], other: string];
 
 export function idlePairs(cluster: Cluster, plan: Plan): IdleKey[] {
   const { workload, prices } = plan;
-  const roles = sizedRoles.filter(
+  const roles = databaseRoles.filter(
     (role) => role !== 'tiflash' || cluster.instances.some((one) => one.role === role),
   );
   const unpriced = roles.find((role) => !prices.nodes.has(role));
@@ -24,9 +24,11 @@ export function idlePairs(cluster: Cluster, plan: Plan): IdleKey[] {
     ],
     [workload.statements !== undefined, ['workload.reads'], 'workload.statements'],
     [
-      sizedRoles.every((role) => prices.nodes.has(role)),
+      [...databaseRoles, ...cluster.instances.map(({ role }) => role).filter(isCompanion)].every((role) =>
+        prices.nodes.has(role),
+      ),
       ['prices.node'],
-      sizedRoles.map((role) => `prices.${role}`).join(', '),
+      databaseRoles.map((role) => `prices.${role}`).join(', '),
     ],
   ];
   const keysOf = (rows: readonly Row[], reason: IdleKey['reason']) =>

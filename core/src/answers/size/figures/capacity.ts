@@ -1,7 +1,7 @@
 /** The disks at hand, and the data that they take. */
 
 import { remembered } from '../../../base/collections/remembered';
-import { sizedRoles } from '../../../base/facts/hardware';
+import { databaseRoles } from '../../../base/facts/hardware';
 import type { Template } from '../../../base/messages/message';
 import { exactly } from '../../../base/units/quantity';
 import type { Derivation } from '../../../engines/formula/derivation';
@@ -83,7 +83,7 @@ export function capacityFigures(context: FigureContext): Figure[] {
 
 /** The nodes that the topology has, beside those that are needed. */
 export function presentFigures(context: FigureContext): Figure[] {
-  return sizedRoles.flatMap((role) => {
+  return databaseRoles.flatMap((role) => {
     const { count } = context.subject.shapes[role];
     if (count === 0) return [];
     const name = `${role}_present`;

@@ -221,11 +221,11 @@ export const physicalDisks: readonly Formula[] = [
   {
     name: 'changefeed_backlog',
     unit: 'B',
-    expression: 'write_rate * changefeed_stop / changefeed_nodes',
+    expression: 'changefeed_traffic * changefeed_stop / changefeed_nodes',
     title: { en: 'Changes that a TiCDC node sorts on disk', 'zh-cn': 'TiCDC 节点在磁盘上排序的变更' },
     explanation: {
-      en: 'All writes wait there while the sink is away. The documentation advises 500 GB or more.',
-      'zh-cn': '下游不可用期间，全部写入都暂存于此。官方文档建议至少 500 GB。',
+      en: 'All changes wait there while the sink is away. The documentation advises 500 GB or more.',
+      'zh-cn': '下游不可用期间，全部变更都暂存于此。官方文档建议至少 500 GB。',
     },
     source: `TiDB documentation: ticdc-server-config; ${requirements}`,
   },

@@ -1,4 +1,7 @@
 /** What formulas take from the plan and the topology. */
+
+import { type SizedRole, sizedRoles } from '../../../base/facts/hardware';
+import { roleName } from '../../../base/facts/roles';
 import type { Input } from '../formula';
 
 const rows: readonly Input[] = [
@@ -166,11 +169,11 @@ const rows: readonly Input[] = [
   },
   { name: 'repair_time', unit: 'h', title: { en: 'Time of a repair', 'zh-cn': '修复时间' } },
   { name: 'machine_price', unit: 'USD/h', title: { en: 'Price of the machines', 'zh-cn': '各机器的价格' } },
-  ...(['tidb', 'tikv', 'pd', 'tiflash'] as const).flatMap((role) => nodeInputs(role)),
+  ...sizedRoles.flatMap((role) => nodeInputs(role)),
 ];
 
-function nodeInputs(role: 'tidb' | 'tikv' | 'pd' | 'tiflash'): Input[] {
-  const name = { tidb: 'TiDB', tikv: 'TiKV', pd: 'PD', tiflash: 'TiFlash' }[role];
+function nodeInputs(role: SizedRole): Input[] {
+  const name = roleName(role);
   const node: Input[] = [
     {
       name: `${role}_node_cores`,

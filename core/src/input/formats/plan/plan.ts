@@ -32,6 +32,10 @@ export interface Plan {
   readonly catalogueName?: Sourced<string>;
   /** The components that may share a machine in a design. */
   readonly sharing: readonly string[];
+  /** The proxy in front of TiDB that is part of the cluster. */
+  readonly proxy?: Sourced<string>;
+  /** `production` or `test`: which machines a design may take. */
+  readonly environment?: Sourced<string>;
   readonly network: Network;
   readonly failures: Failures;
   readonly prices: Prices;
@@ -53,6 +57,8 @@ export interface Workload {
   readonly qpsGrowth?: Planned<'growth'>;
   /** Of clients, to all TiDB servers together. */
   readonly connections?: Planned<'count'>;
+  /** Changed rows a second that TiCDC reads, or `all` for those of the plan's writes. */
+  readonly cdc?: Sourced<Quantity<'rate'> | 'all'>;
   readonly reads?: Planned<'share'>;
   readonly statements?: Statements;
   readonly costPerQuery?: Sourced<CostPerQuery>;

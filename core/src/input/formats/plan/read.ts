@@ -74,14 +74,17 @@ export function readPlan(parsed: ParsedFile): PlanFile {
   };
   const at = new Reader(root, planTree);
   const formulas = readFormulas(at.below('formulas').map);
-  const version = at.text('version');
   const catalogueName = at.text('catalogue');
   const profile = oneOf(profiles, at.text('profile'));
   const plan: Plan = {
     path: parsed.path,
     place,
     root,
-    ...(version === undefined ? {} : { version }),
+    ...present<Pick<Plan, 'version' | 'proxy' | 'environment'>>({
+      version: at.text('version'),
+      proxy: at.text('proxy'),
+      environment: at.text('environment'),
+    }),
     workload: readWorkload(at.below('workload')),
     observed: readObserved(at.below('observed')),
     objectives: readObjectives(at.below('objectives')),
@@ -195,6 +198,7 @@ function oneOf<T extends string>(
 }
 
 function readWorkload(at: Reader): Workload {
+  const cdc = at.text('cdc');
   return present<Workload>({
     ...readData(at),
     hotData: at.quantity('hotData', 'share') ?? at.quantity('hotData', 'bytes'),
@@ -202,6 +206,7 @@ function readWorkload(at: Reader): Workload {
     qps: at.quantity('qps', 'rate'),
     qpsGrowth: at.quantity('qpsGrowth', 'growth'),
     connections: at.quantity('connections', 'count'),
+    cdc: cdc?.value === 'all' ? { ...cdc, value: 'all' } : at.quantity('cdc', 'rate'),
     reads: at.quantity('reads', 'share'),
     statements: readStatements(at.below('statements')),
     costPerQuery: oneOf(costsPerQuery, at.text('costPerQuery')),

@@ -32,6 +32,8 @@ export interface QuantityType {
   readonly max: string;
   /** May be given as `{low, mid, high}`. */
   readonly interval: boolean;
+  /** One of these may stand in place of a quantity. */
+  readonly words?: readonly string[];
 }
 
 export interface KeySpec {

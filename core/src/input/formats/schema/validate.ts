@@ -52,6 +52,7 @@ function validateValue(pair: Pair, value: YamlNode | undefined, node: KeyNode, c
     case 'formula':
       return [];
     case 'quantity': {
+      if (found.kind === 'scalar' && type.words?.includes(found.text)) return [];
       const amount = readAmount(found, type, codes);
       return amount.ok ? [] : [...amount.findings];
     }

@@ -2,6 +2,7 @@
 
 import { cached } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
+import type { Role } from '../../../base/facts/roles';
 import type { Template } from '../../../base/messages/message';
 import { derived } from '../../../engines/formula/formula';
 import type { Sheet } from '../../../engines/formula/sheet';
@@ -40,6 +41,13 @@ export function spaceBudgetsOf(cluster: Description, month: number): readonly Sp
       ...buckets(cluster, month),
     ];
   });
+}
+
+/** Bytes of the smallest disk that holds what any one node of the role writes in `month`. For roles that hold no Regions. */
+export function leastDiskOf(cluster: Description, role: Role, month: number): number {
+  const partsOf = partsReader(cluster, month);
+  const own = cluster.demand.subject.cluster.instances.filter((instance) => instance.role === role);
+  return Math.max(0, ...own.map((instance) => bytesIn(partsOf(instance), 'mid')));
 }
 
 function diskBudget(

@@ -23,17 +23,9 @@ const byMonth = remembered((_: Description) => new Map<number, readonly MemoryBu
 export function memoryBudgetsOf(described: Description, month: number): readonly MemoryBudget[] {
   return cached(byMonth(described), month, () => {
     const { subject } = described.demand;
-    const proxies = subject.cluster.instances.filter(({ role }) => role === 'tiproxy').length;
-    const loaders = new Map<string, Loader | undefined>();
-    for (const load of memoryLoadsOf(subject)) {
-      loaders.set(load.component, judgedLoader(described, load, month));
-      // All connections pass through the proxies.
-      if (load.component === 'tidb')
-        loaders.set(
-          'tiproxy',
-          loaderOf(described, load, month, () => 1 / proxies),
-        );
-    }
+    const loaders = new Map<string, Loader | undefined>(
+      memoryLoadsOf(subject).map((load) => [load.component, judgedLoader(described, load, month)]),
+    );
     return machineBudgets(
       subject.cluster,
       subject.plan,

@@ -43,6 +43,15 @@ export function memoryLoadsOf({
     ofData('tiflash-write', 'peers_per_store', 'tiflash_peers', 'tiflash_peers_memory'),
     ofData('tiflash-compute', 'peers_per_store'),
   ];
+  const ofConnections = (component: Component, memory: string): MemoryLoad => ({
+    component,
+    name: 'open_connections',
+    count: 'connections',
+    memory,
+    factor: 1,
+    grows: 'queries',
+  });
+  const proxy = ofConnections('tiproxy', 'all_tiproxy_connections');
   return [
     {
       ...ofData('tikv', 'peers_per_store', 'peers_per_store', 'memory_peers'),
@@ -50,15 +59,8 @@ export function memoryLoadsOf({
       // Measurements are of the copies that exist. The formulas count all that the rules ask for.
       copies: measured.peers === undefined ? replicas : copies,
     },
-    {
-      component: 'tidb',
-      name: 'open_connections',
-      count: 'connections',
-      memory: 'all_connections_memory',
-      factor: 1,
-      grows: 'queries',
-    },
-    ...tiflash.filter(({ component }) => has(component)),
+    ofConnections('tidb', 'all_connections_memory'),
+    ...[...tiflash, proxy].filter(({ component }) => has(component)),
     ofData('pd', 'regions_count', 'regions_count', 'pd_region_memory'),
   ];
 }

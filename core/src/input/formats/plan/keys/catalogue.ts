@@ -1,9 +1,12 @@
 /** `catalogue`: the machines from which `design` chooses. */
+import { sizedRoles } from '../../../../base/facts/hardware';
 import type { KeySpec } from '../../schema/key-spec';
 import { machine } from './machine';
 import { price } from './types';
 
 export const builtInCatalogues = ['generic', 'aws'] as const;
+
+export const environments = ['production', 'test'] as const;
 
 export const catalogue: readonly KeySpec[] = [
   {
@@ -34,8 +37,8 @@ export const catalogue: readonly KeySpec[] = [
         ? {
             ...spec,
             description: {
-              en: 'The data disk of the machine. Without one, it runs only TiDB.',
-              'zh-cn': '机器的数据盘。没有数据盘的机型只能运行 TiDB。',
+              en: 'The data disk of the machine. Without one, it runs only TiDB or TiProxy.',
+              'zh-cn': '机器的数据盘。没有数据盘的机型只能运行 TiDB 或 TiProxy。',
             },
           }
         : spec,
@@ -53,13 +56,14 @@ export const catalogue: readonly KeySpec[] = [
     path: 'catalogue[].for',
     type: { kind: 'list' },
     description: {
-      en: 'The components that the machine may run: `pd`, `tidb`, `tikv` or `tiflash`. By default, any.',
-      'zh-cn': '该机型可运行的组件：`pd`、`tidb`、`tikv` 或 `tiflash`。默认不限。',
+      en: 'The components that the machine may run: `pd`, `tidb`, `tikv`, `tiflash`, `tiproxy`, `ticdc` or `monitoring`. By default, any but monitoring.',
+      'zh-cn':
+        '该机型可运行的组件：`pd`、`tidb`、`tikv`、`tiflash`、`tiproxy`、`ticdc` 或 `monitoring`。默认为监控以外的全部组件。',
     },
   },
   {
     path: 'catalogue[].for[]',
-    type: { kind: 'word', words: ['pd', 'tidb', 'tikv', 'tiflash'] },
+    type: { kind: 'word', words: sizedRoles },
     description: { en: 'A component.', 'zh-cn': '一个组件。' },
     example: 'tikv',
   },
@@ -71,6 +75,17 @@ export const catalogue: readonly KeySpec[] = [
       'zh-cn': '该机型的可用台数（各组件合计）。默认不限。',
     },
     example: '12',
+  },
+  {
+    path: 'environment',
+    type: { kind: 'word', words: environments },
+    description: {
+      en: 'What a cluster from `regionwise design` is for. With `test`, it may take the small machines that TiDB documents for tests, and monitoring shares a machine.',
+      'zh-cn':
+        '`regionwise design` 所设计集群的用途。设为 `test` 时可选用 TiDB 文档中用于测试的小规格机型，监控也不再独占机器。',
+    },
+    fallback: 'production',
+    example: 'test',
   },
   {
     path: 'sharing',

@@ -1,9 +1,19 @@
 /** Machines, network, failures, prices: what the cluster stands on. */
+import { sizedRoles } from '../../../../base/facts/hardware';
 import type { KeySpec } from '../../schema/key-spec';
 import { machine } from './machine';
 import { byteRate, frequency, price, time } from './types';
 
 export const machines: readonly KeySpec[] = [
+  {
+    path: 'proxy',
+    type: { kind: 'word', words: ['tiproxy'] },
+    description: {
+      en: 'Clients connect through TiProxy. `size` and `design` then count its nodes.',
+      'zh-cn': '客户端通过 TiProxy 连接。填写后 `size` 和 `design` 会计算其节点数。',
+    },
+    example: 'tiproxy',
+  },
   {
     path: 'hardware',
     type: { kind: 'map' },
@@ -12,7 +22,7 @@ export const machines: readonly KeySpec[] = [
       'zh-cn': '各组件的机器规格；其余用 `default`。',
     },
   },
-  ...['default', 'tidb', 'tikv', 'pd', 'tiflash', 'tiproxy', 'ticdc'].flatMap((role) => [
+  ...['default', ...sizedRoles].flatMap((role) => [
     {
       path: `hardware.${role}`,
       type: { kind: 'map' } as const,
@@ -175,7 +185,7 @@ export const prices: readonly KeySpec[] = [
     type: { kind: 'map' },
     description: { en: 'What nodes and storage cost.', 'zh-cn': '节点与存储的价格。' },
   },
-  ...['node', 'tidb', 'tikv', 'pd', 'tiflash'].map(
+  ...['node', ...sizedRoles].map(
     (role): KeySpec => ({
       path: `prices.${role}`,
       type: price,

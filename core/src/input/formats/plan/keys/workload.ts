@@ -106,6 +106,23 @@ const load: readonly KeySpec[] = [
     example: '3000',
   },
   {
+    path: 'workload.cdc',
+    type: {
+      kind: 'quantity',
+      dimension: 'rate',
+      min: '0',
+      max: '1000000000',
+      interval: true,
+      words: ['all'],
+    },
+    description: {
+      en: 'Changed rows a second that TiCDC reads, or `all` for one row for each write. They grow with the queries. `size` and `design` then count TiCDC nodes.',
+      'zh-cn':
+        'TiCDC 每秒读取的变更行数；`all` 表示每条写入语句计一行。随查询量增长。填写后 `size` 和 `design` 会计算 TiCDC 节点数。',
+    },
+    example: '20000',
+  },
+  {
     path: 'workload.reads',
     type: share,
     description: { en: 'Share of reads among the queries.', 'zh-cn': '查询中读的占比。' },
