@@ -13,7 +13,7 @@ export { findPath } from './formats/keys';
 export { contentOf, type DumpKind, jsonStart } from './formats/pd/kind';
 export { isBrokenPlan, withPlanKey } from './formats/plan/edit';
 export { type JudgedObjective, judgedObjectives } from './formats/plan/judged-objectives';
-export { builtInCatalogues } from './formats/plan/keys/catalogue';
+export { builtInCatalogues, environments } from './formats/plan/keys/catalogue';
 export type { Plan } from './formats/plan/plan';
 export { scriptCodes } from './formats/scenario/codes';
 export { scenarioTree } from './formats/scenario/keys';

@@ -58,6 +58,10 @@ export const testShapes: Readonly<Record<SizedRole, Omit<NodeShape, 'diskBytes'>
   tikv: { cpuCores: 8, memoryBytes: 32 * gb },
   pd: { cpuCores: 4, memoryBytes: 8 * gb },
   tiflash: { cpuCores: 32, memoryBytes: 64 * gb },
+  tiproxy: { cpuCores: 4, memoryBytes: 8 * gb },
+  ticdc: { cpuCores: 8, memoryBytes: 16 * gb },
+  // The page has none. Source: book.tidb.io, hardware-selection.
+  monitoring: { cpuCores: 2, memoryBytes: 4 * gb },
 };
 
 /** The most for one store: 4 TB as the documentation writes it; what is sold as 4 TiB is still meant. */

@@ -3,10 +3,11 @@
 import { groupBy } from '../../base/collections/maps';
 import { atLeast, newestLts } from '../../base/facts/versions';
 import type { Site } from '../../input/formats/plan/plan';
+import { askedCompanions } from '../../model/sizing/companions';
 import { hasTiFlashTables } from '../../model/sizing/subject';
 import { replicas } from '../new/wishes';
 import { exampleZones, sitesInOrder } from './application-zone';
-import { type Role, roles } from './catalogue';
+import type { Role } from './catalogue';
 import { mayShare } from './sharing';
 import { hasPrices, levelOf, survivalOf, type Wish } from './wish';
 
@@ -22,6 +23,8 @@ export interface Arrangement {
   /** PD may put two copies into one place, where there are no others. */
   readonly isIsolatedByHost?: boolean;
   readonly tiflash?: TiFlashNodes;
+  /** Those of TiProxy and TiCDC that the plan asks for. */
+  readonly companions?: readonly Role[];
 }
 
 /** The fewest nodes of TiFlash. With Compute Nodes its data is in S3, and the others are Write Nodes. */
@@ -72,9 +75,10 @@ export function arrangementsOf(wish: Wish, copies: readonly number[]): Arrangeme
   const kinds = [{}, ...(mayShare(wish, 'pd') ? [{ isPdShared: true }] : [])].flatMap((kind) =>
     analytics.length === 0 ? [kind] : analytics.map((one) => ({ ...kind, ...one })),
   );
+  const companions = askedCompanions(wish.plan);
   return copies.flatMap((own) =>
     counts.flatMap((count) =>
-      kinds.map((kind) => ({ level, places: places.slice(0, count), replicas: own, ...kind })),
+      kinds.map((kind) => ({ level, places: places.slice(0, count), replicas: own, companions, ...kind })),
     ),
   );
 }
@@ -100,17 +104,23 @@ export function versionOf({ plan }: Wish): string {
   return plan.version?.value.replace(/^(?=\d)/, 'v') ?? newestLts;
 }
 
-/** The roles that have machines of their own. */
-export function rolesOf({ isPdShared, tiflash }: Arrangement): Role[] {
-  return roles.filter((role) => (role === 'pd' ? !isPdShared : role !== 'tiflash' || tiflash !== undefined));
+/** The roles whose machines are searched for. That of monitoring follows from theirs. */
+export function rolesOf({ isPdShared, tiflash, companions = [] }: Arrangement): Role[] {
+  return [
+    'tikv',
+    'tidb',
+    ...(isPdShared ? [] : ['pd' as const]),
+    ...(tiflash ? ['tiflash' as const] : []),
+    ...companions,
+  ];
 }
 
-/** The fewest machines: TiDB's documentation asks for 3 PD, 2 TiDB and 3 TiKV in production. Five replicas take two more failures. */
+/** The fewest machines: TiDB's documentation asks for 3 PD, 3 TiKV and 2 of the others in production. Five replicas take two more failures. */
 export function leastCount(
   { places, replicas: copies, isPdShared, tiflash }: Arrangement,
   role: Role,
 ): number {
   if (role === 'tiflash') return tiflash === undefined ? 0 : tiflash.stores + tiflash.computeNodes;
   if (role === 'tikv') return places.length * Math.ceil(copies / places.length);
-  return role === 'pd' || isPdShared ? copies : (copies + 1) / 2;
+  return role === 'pd' || (role === 'tidb' && isPdShared) ? copies : (copies + 1) / 2;
 }

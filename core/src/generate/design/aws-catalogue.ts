@@ -3,6 +3,7 @@
 import { hoursOfMonth } from '../../answers/size/machines';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 import { awsInstances, awsTrafficPerGib, gp3, s3PerGib } from './aws';
+import { tidbGigabytes } from './catalogue';
 
 type InstanceName = keyof typeof awsInstances;
 
@@ -23,8 +24,6 @@ export const awsPlanPrices = { traffic: `${awsTrafficPerGib} USD/GiB`, s3: `${s3
 /** Each machine has at least what TiDB's documentation asks for in production, and a store has at most 4 TB. */
 export function awsCatalogue(): CatalogueMachine[] {
   const sizes = [500, 1000, 1500, 2000, 3000, 4000];
-  const withVolumes = (role: string, names: readonly InstanceName[], volumes: readonly Volume[]) =>
-    names.flatMap((name) => volumes.map((volume) => withVolume(machineOf(name, role), volume)));
   return [
     ...withVolumes(
       'tikv',
@@ -32,18 +31,40 @@ export function awsCatalogue(): CatalogueMachine[] {
       sizes.flatMap((gigabytes) => [4000, 16_000].map((iops) => ({ gigabytes, iops, mibps: tikvMibps }))),
     ),
     ...(['m6id.4xlarge', 'm6id.8xlarge', 'i4i.4xlarge'] as const).map((name) => machineOf(name, 'tikv')),
-    ...(['m6i.4xlarge', 'c6i.8xlarge'] as const).map((name) => machineOf(name, 'tidb')),
-    ...withVolumes(
-      'pd',
-      ['c6i.2xlarge', 'c6i.4xlarge', 'c6i.8xlarge', 'c6i.16xlarge'],
-      [{ gigabytes: 200, iops: gp3.freeIops, mibps: gp3.freeMibps }],
-    ),
+    ...withVolumes('tidb', ['m6i.4xlarge', 'c6i.8xlarge'], plain(tidbGigabytes)),
+    ...withVolumes('pd', ['c6i.2xlarge', 'c6i.4xlarge', 'c6i.8xlarge', 'c6i.16xlarge'], plain(200)),
     ...withVolumes(
       'tiflash',
       ['m6i.12xlarge'],
       sizes.map((gigabytes) => ({ gigabytes, iops: 6000, mibps: 625 })),
     ),
+    ...(['c6i.2xlarge', 'c6i.4xlarge'] as const).map((name) => machineOf(name, 'tiproxy')),
+    ...withVolumes('ticdc', ['m6i.4xlarge'], plain(500, 2000)),
+    ...withVolumes('monitoring', ['c6i.2xlarge'], plain(500, 1000)),
+    ...withVolumes('monitoring', ['m6i.2xlarge', 'm6i.4xlarge', 'r6i.4xlarge'], plain(2000, 4000, 8000)),
+    ...withVolumes('monitoring', ['m6i.12xlarge'], plain(16_000)),
   ];
+}
+
+/** The smaller machines that TiDB documents for tests. */
+export function awsTestMachines(): CatalogueMachine[] {
+  return [
+    ...withVolumes('tikv', ['m6i.2xlarge'], plain(200, 500, 1000, 2000)),
+    ...withVolumes('tidb', ['c6i.2xlarge'], plain(tidbGigabytes)),
+    ...withVolumes('pd', ['c6i.xlarge'], plain(200)),
+    ...withVolumes('tiflash', ['c6i.8xlarge'], plain(200, 1000)),
+    machineOf('c6i.xlarge', 'tiproxy'),
+    ...withVolumes('ticdc', ['c6i.2xlarge'], plain(200)),
+  ];
+}
+
+/** Volumes with the speed that costs nothing more. */
+function plain(...sizes: number[]): Volume[] {
+  return sizes.map((gigabytes) => ({ gigabytes, iops: gp3.freeIops, mibps: gp3.freeMibps }));
+}
+
+function withVolumes(role: string, names: readonly InstanceName[], volumes: readonly Volume[]) {
+  return names.flatMap((name) => volumes.map((volume) => withVolume(machineOf(name, role), volume)));
 }
 
 function machineOf(name: InstanceName, role: string): CatalogueMachine {

@@ -22,10 +22,12 @@ export const awsOrigins = {
 
 /** Intel only: the model counts cores, and knows no difference between processors. Local disks are those of Netflix's profiles. */
 export const awsInstances = {
+  'c6i.xlarge': { cores: 4, memoryGib: 8, localGib: 0, hourly: 0.17 },
   'c6i.2xlarge': { cores: 8, memoryGib: 16, localGib: 0, hourly: 0.34 },
   'c6i.4xlarge': { cores: 16, memoryGib: 32, localGib: 0, hourly: 0.68 },
   'c6i.8xlarge': { cores: 32, memoryGib: 64, localGib: 0, hourly: 1.36 },
   'c6i.16xlarge': { cores: 64, memoryGib: 128, localGib: 0, hourly: 2.72 },
+  'm6i.2xlarge': { cores: 8, memoryGib: 32, localGib: 0, hourly: 0.384 },
   'm6i.4xlarge': { cores: 16, memoryGib: 64, localGib: 0, hourly: 0.768 },
   'm6i.8xlarge': { cores: 32, memoryGib: 128, localGib: 0, hourly: 1.536 },
   'm6i.12xlarge': { cores: 48, memoryGib: 192, localGib: 0, hourly: 2.304 },

@@ -4,7 +4,7 @@ import { scheduledNodes } from '../../answers/size/machines';
 import { sum } from '../../base/collections/sum';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 import type { Component } from '../../model/results/size-result';
-import type { Arrangement } from './arrangements';
+import { type Arrangement, rolesOf } from './arrangements';
 import { costOf, type Role, roles } from './catalogue';
 import { nodesOn } from './sharing';
 import type { Wish } from './wish';
@@ -17,7 +17,7 @@ export interface Choice {
 
 export interface Candidate extends Arrangement {
   /** PD beside TiDB has TiDB's machine, and none of its own. Write and Compute Nodes have the same machine. */
-  readonly nodes: Readonly<Record<Exclude<Role, 'tiflash'>, Choice>> & { readonly tiflash?: Choice };
+  readonly nodes: Readonly<Record<'tikv' | 'tidb' | 'pd', Choice> & Partial<Record<Role, Choice>>>;
 }
 
 /** Undefined where a role of the arrangement has no choice. */
@@ -25,11 +25,14 @@ export function candidateOf(
   arrangement: Arrangement,
   choiceOf: (role: Role) => Choice | undefined,
 ): Candidate | undefined {
-  const [tikv, tidb] = [choiceOf('tikv'), choiceOf('tidb')];
-  const pd = arrangement.isPdShared ? tidb && { ...tidb, count: 0 } : choiceOf('pd');
-  const tiflash = arrangement.tiflash && choiceOf('tiflash');
-  if (!tikv || !tidb || !pd || (arrangement.tiflash && !tiflash)) return undefined;
-  return { ...arrangement, nodes: { tikv, tidb, pd, ...(tiflash && { tiflash }) } };
+  const nodes: Partial<Record<Role, Choice>> = {};
+  for (const role of rolesOf(arrangement)) {
+    const choice = choiceOf(role);
+    if (choice === undefined) return undefined;
+    nodes[role] = choice;
+  }
+  const { tikv, tidb, pd = tidb && { ...tidb, count: 0 } } = nodes;
+  return tikv && tidb && pd && { ...arrangement, nodes: { ...nodes, tikv, tidb, pd } };
 }
 
 export function choicesOf({ nodes }: Candidate): (Choice & { readonly role: Role })[] {

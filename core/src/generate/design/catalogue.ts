@@ -1,11 +1,11 @@
 /** The machines to choose from, and what they cost. */
 
 import { hoursOfMonth } from '../../answers/size/machines';
-import { advisedShapes } from '../../base/facts/hardware';
+import { advisedShapes, companionRoles, testShapes } from '../../base/facts/hardware';
 import type { Template } from '../../base/messages/message';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 
-export const roles = ['tikv', 'tidb', 'pd', 'tiflash'] as const;
+export const roles = ['tikv', 'tidb', 'pd', 'tiflash', ...companionRoles] as const;
 export type Role = (typeof roles)[number];
 
 export type Hardware = Pick<
@@ -26,34 +26,89 @@ export function costOf({ price, cpuCores, memoryBytes, diskBytes }: CatalogueMac
   return price === undefined ? cpuCores + memoryBytes / (8 * gib) + diskBytes / 250e9 : price * hoursOfMonth;
 }
 
-/** The machines that TiDB's documentation asks for in production, and larger ones. It advises at most 4 TB for a store. */
+/** Gigabytes for TiDB's logs and for the sorting of ADD INDEX and IMPORT INTO. Their budget ends at 137 GB. */
+export const tidbGigabytes = 150;
+
+/** Each is so many times the machine for production, with disks of so many gigabytes. A store has at most 4 TB, as advised. */
+const genericSizes: Readonly<
+  Record<Role, readonly (readonly [times: number, gigabytes: readonly number[]])[]>
+> = {
+  tikv: [
+    [1, [500, 1000, 1500, 2000, 3000, 4000]],
+    [2, [500, 1000, 1500, 2000, 3000, 4000]],
+  ],
+  tidb: [
+    [1, [tidbGigabytes]],
+    [2, [tidbGigabytes]],
+  ],
+  // One PD leads and one Prometheus scrapes, so a larger cluster needs larger machines for them.
+  pd: [
+    [1, [200]],
+    [2, [200]],
+    [4, [200]],
+    [8, [200]],
+  ],
+  monitoring: [
+    [1, [500, 1000]],
+    [2, [2000]],
+    [4, [4000]],
+    [8, [8000]],
+    [16, [16_000]],
+  ],
+  tiflash: [[1, [1000, 2000, 4000]]],
+  tiproxy: [
+    [1, [0]],
+    [2, [0]],
+  ],
+  ticdc: [[1, [500, 2000]]],
+};
+
+/** The machines that TiDB's documentation asks for in production, and larger ones. */
 export function genericCatalogue(): CatalogueMachine[] {
-  const disks = {
-    pd: [200],
-    tidb: [0],
-    tikv: [500, 1000, 1500, 2000, 3000, 4000],
-    tiflash: [1000, 2000, 4000],
-  };
   return roles.flatMap((role) =>
-    // One PD leads, so a larger load needs a larger machine.
-    (role === 'pd' ? [1, 2, 4, 8] : role === 'tiflash' ? [1] : [1, 2]).flatMap((times) =>
-      disks[role].map((gigabytes) => {
-        const { cpuCores, memoryBytes } = advisedShapes.physical[role];
-        return {
-          name: `${role}-${times * cpuCores}c${role === 'tikv' || role === 'tiflash' ? `-${gigabytes / 1000}t` : ''}`,
-          cpuCores: times * cpuCores,
-          memoryBytes: times * (memoryBytes / 1e9) * gib,
-          diskBytes: gigabytes * 1e9,
-          for: [role],
-        };
-      }),
+    genericSizes[role].flatMap(([times, disks]) =>
+      disks.map((gigabytes) => genericMachine(role, advisedShapes.physical[role], times, gigabytes)),
     ),
   );
 }
 
-/** Whether the catalogue allows it, and the machine has a disk where the role needs one. */
+/** The smaller machines that it documents for tests. */
+export function genericTestMachines(): CatalogueMachine[] {
+  const disks = {
+    tikv: [200, 500, 1000, 2000],
+    tidb: [tidbGigabytes],
+    pd: [200],
+    tiflash: [200, 1000],
+    tiproxy: [0],
+    ticdc: [200],
+  };
+  return roles.flatMap((role) =>
+    role === 'monitoring'
+      ? []
+      : disks[role].map((gigabytes) => genericMachine(role, testShapes[role], 1, gigabytes)),
+  );
+}
+
+function genericMachine(
+  role: Role,
+  { cpuCores, memoryBytes }: Pick<Hardware, 'cpuCores' | 'memoryBytes'>,
+  times: number,
+  gigabytes: number,
+): CatalogueMachine {
+  const hasOneDisk = role === 'tidb' || role === 'pd' || role === 'tiproxy';
+  return {
+    name: `${role}-${times * cpuCores}c${hasOneDisk ? '' : `-${gigabytes / 1000}t`}`,
+    cpuCores: times * cpuCores,
+    memoryBytes: times * (memoryBytes / 1e9) * gib,
+    diskBytes: gigabytes * 1e9,
+    for: [role],
+  };
+}
+
+/** Whether the catalogue allows it, and the machine has a disk where the role needs one. Monitoring takes only those that name it. */
 export function mayRun(machine: CatalogueMachine, role: string): boolean {
-  return (machine.for?.includes(role) ?? true) && (role === 'tidb' || machine.diskBytes > 0);
+  const needsDisk = role !== 'tidb' && role !== 'tiproxy';
+  return (machine.for?.includes(role) ?? role !== 'monitoring') && (!needsDisk || machine.diskBytes > 0);
 }
 
 /** Whether `a` has at least as much of everything as `b`. */

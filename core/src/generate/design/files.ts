@@ -1,6 +1,7 @@
 /** The files of a candidate, and the cluster that they describe. */
 
 import { hoursOfMonth } from '../../answers/size/machines';
+import { companionRoles } from '../../base/facts/hardware';
 import { flowText } from '../../base/text/edit/render';
 import type { TiFlashMode } from '../../input/cluster/cluster';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
@@ -41,6 +42,9 @@ export function filesOf(wish: Wish, candidate: Candidate): InputFile[] {
     tikv: podOf(nodes.tikv),
     tidb: podOf(nodes.tidb, false),
     ...(nodes.tiflash && { tiflash: podOf(nodes.tiflash) }),
+    ...(nodes.tiproxy && { tiproxy: podOf(nodes.tiproxy, false) }),
+    ...(nodes.ticdc && { ticdc: podOf(nodes.ticdc) }),
+    ...(nodes.monitoring && { monitoring: podOf(nodes.monitoring) }),
   };
   const choices = choicesOf(candidate);
   // A manifest names its zones, but not their regions.
@@ -54,11 +58,14 @@ export function filesOf(wish: Wish, candidate: Candidate): InputFile[] {
       ...(!layout.hasZones && readsClose(wish) && { 'workload.replicaRead': undefined }),
       catalogue: undefined,
       sharing: undefined,
+      environment: undefined,
       hardware: undefined,
       hosts: undefined,
       sites: isTiUP || machines[0]?.region === undefined ? undefined : flowText(sites),
       'prices.node': undefined,
       ...Object.fromEntries(choices.map(({ role, machine }) => [`prices.${role}`, priceText(machine)])),
+      // A TidbMonitor is no node of the cluster.
+      ...((!isTiUP || !nodes.monitoring) && { 'prices.monitoring': undefined }),
       ...(candidate.tiflash && !isOnS3(layout) && { 'prices.s3': undefined }),
     }),
     ...(isTiUP
@@ -104,7 +111,7 @@ function layoutOf(wish: Wish, candidate: Candidate): Layout {
   const regions = new Set(places.map(({ region }) => region));
   const hasRegions = regions.size > 1 && !regions.has(undefined);
   const groups = groupsOf(wish, candidate);
-  const order = (['pd', 'tidb', 'tikv', 'tiflash'] as const).flatMap((own) =>
+  const order = (['pd', 'tidb', 'tikv', 'tiflash', ...companionRoles] as const).flatMap((own) =>
     groups.filter(({ role }) => role === own),
   );
   const machines = places.flatMap(({ zone, region, rack }, place) =>
@@ -121,10 +128,13 @@ function layoutOf(wish: Wish, candidate: Candidate): Layout {
         tidb: component === 'tidb',
         tikv: component === 'tikv',
         tiflash: tiflashModes[component],
+        tiproxy: component === 'tiproxy',
+        ticdc: component === 'ticdc',
+        monitoring: component === 'monitoring',
       })),
   );
   const stores = nodesOn(wish, 'tikv', nodes.tikv.machine);
-  const monitor = machines.findLastIndex(({ tidb }) => tidb);
+  const monitor = machines.findLastIndex(({ tidb, monitoring }) => (nodes.monitoring ? monitoring : tidb));
   return {
     machines: machines.map((machine, at) => ({ ...machine, monitoring: at === monitor })),
     zones: [...new Set(places.map(({ zone }) => zone))],
@@ -148,9 +158,9 @@ function diskText({ diskBytes, diskIops, diskBytesPerSecond }: CatalogueMachine)
   return `disks: [{ size: ${size}, iops: ${diskIops}, bandwidth: ${exactBytes(diskBytesPerSecond, planUnits)}/s }]`;
 }
 
-function hardwareText(machine: CatalogueMachine, role: Role): string {
+export function hardwareText(machine: CatalogueMachine, role: Role): string {
   const { cpuCores, memoryBytes } = machine;
-  const disk = role === 'tidb' ? '' : `, ${diskText(machine)}`;
+  const disk = role === 'tiproxy' || machine.diskBytes === 0 ? '' : `, ${diskText(machine)}`;
   return `{ cpu: ${cpuCores}, memory: ${exactBytes(memoryBytes, planUnits)}${disk} }`;
 }
 

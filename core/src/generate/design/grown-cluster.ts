@@ -1,9 +1,11 @@
 /** Today's cluster with the nodes that `size` orders for a wish. Its files keep their comments and their order. */
 
 import { addNodes } from '../../answers/size/add-nodes';
+import { ownersOf } from '../../answers/size/machines';
 import { ordersOf } from '../../answers/size/needs';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
+import { advisedShapes, isCompanion } from '../../base/facts/hardware';
 import { type Message, message, type Template } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import type { Steps } from '../../base/steps';
@@ -20,6 +22,7 @@ import { type Description, describeCluster } from '../../model/description/descr
 import { domainOf } from '../../model/description/nodes';
 import type { DesignNodes } from '../../model/results/design-result';
 import type { Need } from '../../model/results/size-result';
+import { askedCompanions } from '../../model/sizing/companions';
 import { componentNames, componentOf, instancesOf, roleOf } from '../../model/sizing/components';
 import { chooseCluster } from '../../workspace/choose-cluster';
 import type { InputFile } from '../../workspace/files';
@@ -28,7 +31,7 @@ import { accept } from './accept';
 import { type Accepted, type Attempt, overBudget, type Rejection } from './attempt';
 import { billOf, serviceLines } from './bill/bill';
 import { costOf, mayRun } from './catalogue';
-import { fileNames, priceText } from './files';
+import { fileNames, hardwareText, priceText } from './files';
 import { planLines } from './plan-lines';
 import { changed, hasPrices, levelOf, type Wish } from './wish';
 
@@ -122,9 +125,11 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
   });
   const filesWith = (prices: Readonly<Record<string, string | undefined>>) => {
     const lines = planLines(wish.plan.root, {
+      ...firstHardware(wish, today.cluster),
       ...prices,
       catalogue: undefined,
       sharing: undefined,
+      environment: undefined,
       'objectives.budget': undefined,
       ...(today.cluster.kubernetes === undefined && { sites: undefined }),
     });
@@ -152,7 +157,11 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
   const verdict = yield* accept(files, wish, today.knownCodes);
   if ('cause' in verdict)
     return reject(verdict.cause === 'machine' ? 'other' : verdict.cause, verdict.reason);
-  const unpriced = [...machines].find(([, { price }]) => price === undefined)?.[0];
+  // A companion without a price is left out of the cost, as in `size`, unless more of it must be bought.
+  const unpriced = orders.find(
+    ({ component, short: lack }) =>
+      machines.get(component)?.price === undefined && (!isCompanion(component) || lack !== null),
+  )?.component;
   const nodes = nodesOf(verdict, before, machines, unpriced === undefined);
   for (const machine of new Set(machines.values())) {
     const own = nodes.filter(({ component }) => machines.get(component) === machine);
@@ -189,6 +198,21 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
   return { found: { ...verdict, design, notes }, rejected: [] };
 }
 
+/** The cheapest machine of the catalogue for each companion that is asked for, and of which no file knows any. */
+function firstHardware({ plan, machines }: Wish, cluster: Cluster): Record<string, string> {
+  const missing = askedCompanions(plan).filter(
+    (role) => instancesOf(cluster, role).length === 0 && !plan.hardware.has(role),
+  );
+  return Object.fromEntries(
+    missing.flatMap((role) => {
+      const usable = machines.filter((one) => mayRun(one, role)).sort((a, b) => costOf(a) - costOf(b));
+      const machine =
+        usable.find((one) => one.cpuCores >= advisedShapes.physical[role].cpuCores) ?? usable.at(-1);
+      return machine === undefined ? [] : [[`hardware.${role}`, hardwareText(machine, role)]];
+    }),
+  );
+}
+
 function describeFiles(files: readonly InputFile[]): Description | undefined {
   const workspace = openWorkspace(files);
   const chosen = chooseCluster(workspace, undefined);
@@ -209,7 +233,7 @@ function machineLike(
         mayRun(one, role) &&
         one.cpuCores === each.cores &&
         isNear(one.memoryBytes, each.memoryBytes) &&
-        (role === 'tidb' || role === 'pd' || isNear(one.diskBytes, each.diskBytes)),
+        (role === 'tidb' || role === 'pd' || role === 'tiproxy' || isNear(one.diskBytes, each.diskBytes)),
     )
     .sort((a, b) => costOf(a) - costOf(b));
   const price = (plan.prices.nodes.get(role) ?? plan.prices.nodes.get('node'))?.value.mid;
@@ -234,12 +258,15 @@ function nodesOf(
 ): DesignNodes[] {
   const costFor = (component: Need['component']) => {
     const machine = machines.get(component);
-    if (machine === undefined) return 0;
+    if (machine === undefined || (isPriced && machine.price === undefined)) return 0;
     const { price: _, ...unpriced } = machine;
     return costOf(isPriced ? machine : unpriced);
   };
   const payers = [...groupBy(cluster.nodes, ({ machine }) => machine).values()].map(
-    (own) => own.flatMap((node) => componentOf(node) ?? []).sort((a, b) => costFor(b) - costFor(a))[0],
+    (own) =>
+      ownersOf(own)
+        .flatMap((node) => componentOf(node) ?? [])
+        .sort((a, b) => costFor(b) - costFor(a))[0],
   );
   const zoneKey = cluster.levels.find(isZone) ?? 'zone';
   return size.needs.map(({ component, present, each }) => {

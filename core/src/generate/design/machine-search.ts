@@ -18,6 +18,7 @@ import { costMessage, type Rejection } from './attempt';
 import { inEveryZone } from './bill/close-reads';
 import { type Choice, candidateOf } from './candidate';
 import { costOf, covers, genericCatalogue, type Hardware, mayRun, type Role } from './catalogue';
+import { countForDisks } from './companions/scratch-disks';
 import { describeCandidate } from './files';
 import { shortfallsOf } from './futures';
 import { beyondPd } from './pd-limit';
@@ -166,8 +167,7 @@ export class MachineSearch {
   }
 
   private hardwareOf({ cpuCores, memoryBytes, diskBytes, diskIops, diskBytesPerSecond }: Hardware): Hardware {
-    const disk =
-      this.role === 'tidb' && !this.runsPd ? { diskBytes: 0 } : { diskBytes, diskIops, diskBytesPerSecond };
+    const disk = this.role === 'tiproxy' ? { diskBytes: 0 } : { diskBytes, diskIops, diskBytesPerSecond };
     return { cpuCores, memoryBytes, ...disk };
   }
 
@@ -210,6 +210,8 @@ export class MachineSearch {
       return hardware.diskBytes >= writeNodeDiskBytes ? { count: least } : tooSmall('disk-space');
     const key = `${JSON.stringify(arrangement)} ${role} ${keyOf(hardware)}`;
     const cluster = cached(seedsOf(wish.plan), key, () => seedCluster(wish, arrangement, role, hardware));
+    const forDisks = countForDisks(wish, cluster, role, hardware.diskBytes);
+    if (!Number.isFinite(forDisks)) return tooSmall('disk-space');
     const works = (reserve?.(cluster.demand) ?? cluster.demand).works.map((work) =>
       work.resource === 'cpu' && role !== 'pd' ? { ...work, limit: work.limit * cpuShare } : work,
     );
@@ -236,7 +238,7 @@ export class MachineSearch {
       evenCount(wish, zones, role, smallest) ??
       Math.ceil((counter?.count(outlook) ?? 0) / nodesOn(wish, role, hardware));
     const lacks = (other: Reserve) => shortfallsOf(fleet, other(own(cluster.demand)), outlook.month);
-    return { count: inEveryZone(wish, zones, role, Math.max(least, machines)), lacks };
+    return { count: inEveryZone(wish, zones, role, Math.max(least, forDisks, machines)), lacks };
   }
 }
 

@@ -2,12 +2,13 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
+import { atLeast } from '../../base/facts/versions';
 import { type Message, message, type Template } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { asMap, find } from '../../base/text/tree/walk';
 import { share } from '../new/layout';
 import { accept, type Refused } from './accept';
-import { arrangementsOf, domainsOf, spreadLevel } from './arrangements';
+import { arrangementsOf, domainsOf, spreadLevel, versionOf } from './arrangements';
 import { type Accepted, type Attempt, costMessage, type Found, overBudget, type Rejection } from './attempt';
 import { billOf } from './bill/bill';
 import { choicesOf, groupsOf } from './candidate';
@@ -16,7 +17,7 @@ import { filesOf } from './files';
 import { leadersOf } from './leaders';
 import { type Proposal, Proposer } from './proposer';
 import { nodesOn } from './sharing';
-import { hasPrices, levelOf, type Wish } from './wish';
+import { hasPrices, isForTests, levelOf, type Wish } from './wish';
 
 const messages = {
   level: {
@@ -26,6 +27,19 @@ const messages = {
   observed: {
     en: 'observed.{key} was measured on certain nodes. Give their topology with --from, or remove the key.',
     'zh-cn': 'observed.{key} 是在特定节点上测得的。请用 --from 指定其拓扑，或删除此键。',
+  },
+  oldProxy: {
+    en: 'TiProxy needs TiDB v6.5 or later, and the plan has {version}. Raise `version`, or remove `proxy`.',
+    'zh-cn':
+      'TiProxy 需要 TiDB v6.5 及以上版本，而规划文件中为 {version}。请提高 `version`，或删除 `proxy`。',
+  },
+  sharedMonitoring: {
+    en: 'Monitoring shares the machine of a TiDB server. For one of its own, list a machine with `for: [monitoring]`.',
+    'zh-cn': '监控与一个 TiDB 节点共用机器。如需独占，请在 catalogue 中列出带有 `for: [monitoring]` 的机型。',
+  },
+  noMonitoring: {
+    en: 'The manifest has no TidbMonitor. To get one, list a machine with `for: [monitoring]`.',
+    'zh-cn': '清单中没有 TidbMonitor。如需监控，请在 catalogue 中列出带有 `for: [monitoring]` 的机型。',
   },
   twice: {
     en: 'The zone {zone} occurs twice. Give each site a zone of its own.',
@@ -90,6 +104,9 @@ export function newClusterProblem(wish: Wish): Message | undefined {
       ? problem
       : problemAt(({ objectives }) => objectives.survive?.at, problem);
   }
+  const version = versionOf(wish);
+  if (plan.proxy !== undefined && !atLeast(version, 'v6.5.0'))
+    return problemAt(({ proxy }) => proxy?.at, message(messages.oldProxy, { version }));
   const key = measuredKeys.find((one) => plan.observed[one] !== undefined);
   if (key !== undefined)
     return problemAt(({ observed }) => observed[key]?.at, message(messages.observed, { key }));
@@ -145,7 +162,7 @@ function correct(wish: Wish, proposer: Proposer, { candidate }: Proposal, refuse
   const { role, needsStores, short = [], reason } = refused;
   const counts = new Map<Role, number>();
   for (const { component, count } of short)
-    if (component === 'tikv' || component === 'tidb' || component === 'tiflash')
+    if (component !== 'pd' && component !== 'tiflash-write' && component !== 'tiflash-compute')
       counts.set(component, Math.ceil(count.mid / nodesOn(wish, component, nodes.tikv.machine)));
   if (role !== undefined) counts.set(role === 'pd' && isPdShared ? 'tidb' : role, Number.POSITIVE_INFINITY);
   if (needsStores) {
@@ -204,6 +221,9 @@ function foundOf(wish: Wish, { candidate, services }: Proposal, accepted: Accept
     candidate,
     notes: [
       ...(unused.length === 0 ? [] : [message(messages.unused, { keys: unused.join(', ') })]),
+      ...(candidate.nodes.monitoring || isForTests(wish)
+        ? []
+        : [message(hasPods ? messages.noMonitoring : messages.sharedMonitoring)]),
       ...(tiflash ? [message(messages.tiflash)] : []),
       ...(wish.plan.workload.tables.some((table) => table.tiflash?.value === 1)
         ? [message(messages.oneReplica)]

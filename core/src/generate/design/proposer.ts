@@ -16,6 +16,7 @@ import type { Rejection } from './attempt';
 import { serviceLines, totalOf } from './bill/bill';
 import { type Candidate, type Choice, candidateOf, choicesOf, machineCost } from './candidate';
 import type { Role } from './catalogue';
+import { withMonitoring } from './companions/monitoring';
 import { describeCandidate } from './files';
 import { MachineSearch } from './machine-search';
 import { cheapestTogether, Offers } from './recommend/offers';
@@ -96,7 +97,7 @@ export class Proposer {
 
   /** The search behind the last proposal. */
   searchOf(role: Role, step = this.step): MachineSearch {
-    const share = role === 'pd' || role === 'tiflash' ? 1 : 1 - step / stepsInAll;
+    const share = role === 'tikv' || role === 'tidb' ? 1 - step / stepsInAll : 1;
     return cached(
       this.searches,
       `${role} ${share}`,
@@ -108,7 +109,8 @@ export class Proposer {
   private *cheapest(step: number, banned: Banned = {}): Steps<Candidate | undefined> {
     const { wish, roles } = this;
     const found = yield* this.choices(step, banned);
-    const candidate = candidateOf(this.arrangement, (role) => found[roles.indexOf(role)]);
+    const searched = candidateOf(this.arrangement, (role) => found[roles.indexOf(role)]);
+    const candidate = searched && withMonitoring(wish, searched, banned.monitoring ?? []);
     if (candidate === undefined) return undefined;
     const choices = choicesOf(candidate).filter(({ count }) => count > 0);
     for (const { machine } of choices) {

@@ -17,8 +17,8 @@ import { levelWord } from '../../model/results/names';
 import { hasTiFlashTables } from '../../model/sizing/subject';
 import type { InputFile } from '../../workspace/files';
 import type { Platform } from '../new/wishes';
-import { awsCatalogue, awsPlanPrices } from './aws-catalogue';
-import { genericCatalogue } from './catalogue';
+import { awsCatalogue, awsPlanPrices, awsTestMachines } from './aws-catalogue';
+import { genericCatalogue, genericTestMachines } from './catalogue';
 import { type PlanChanges, planLines } from './plan-lines';
 import type { Grade } from './recommend/grades';
 import type { Reserve, Room } from './recommend/room';
@@ -32,6 +32,7 @@ export const planFlags = {
   qps: 'workload.qps',
   survive: 'objectives.survive',
   catalogue: 'catalogue',
+  environment: 'environment',
 } as const;
 
 /** The flags that give the amount of data. */
@@ -126,8 +127,7 @@ export function readWish(file: InputFile | undefined, options: DesignOptions): R
       };
   }
   const { plan } = reread(own.plan, changes);
-  const builtIn = isOnAws({ plan }) ? awsCatalogue : genericCatalogue;
-  const machines = plan.catalogue.length > 0 ? plan.catalogue : builtIn();
+  const machines = plan.catalogue.length > 0 ? plan.catalogue : builtInMachines(plan);
   const asked = { plan, machines, options, problemAt };
   const wish = options.from === undefined ? withListPrices(asked) : asked;
   if (survivalOf(wish).unit === 'nothing' && plan.objectives.rto !== undefined)
@@ -145,6 +145,18 @@ function budgetProblem({ problemAt }: Wish): Message {
 export function changed(wish: Wish, changes: PlanChanges): Wish {
   const listed = Object.fromEntries((wish.listPrices ?? []).map((key) => [`prices.${key}`, undefined]));
   return withListPrices({ ...wish, plan: reread(wish.plan, { ...listed, ...changes }).plan });
+}
+
+/** A test cluster may take the small machines too. */
+function builtInMachines(plan: Plan): CatalogueMachine[] {
+  const [usual, small] = isOnAws({ plan })
+    ? [awsCatalogue, awsTestMachines]
+    : [genericCatalogue, genericTestMachines];
+  return [...(isForTests({ plan }) ? small() : []), ...usual()];
+}
+
+export function isForTests({ plan }: Pick<Wish, 'plan'>): boolean {
+  return plan.environment?.value === 'test';
 }
 
 export function isOnAws({ plan }: Pick<Wish, 'plan'>): boolean {

@@ -1,10 +1,11 @@
 /** The TidbCluster for TiDB Operator, with the reason for each setting. */
 
 import { shellWord } from '../../answers/actions/shell';
+import type { SizedRole } from '../../base/facts/hardware';
 import type { Language } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import type { TiFlashMode } from '../../input/cluster/cluster';
-import type { Layout } from './layout';
+import { gracefulSeconds, type Layout } from './layout';
 import { comment, survivalWords } from './messages';
 import { cacheCapacity, isOnS3, policyFileName, s3Settings } from './tiflash-s3';
 import { levelsOf } from './tiup-file';
@@ -20,7 +21,9 @@ export function storeLabel({ readsClose }: Layout, level: string): string {
 }
 
 /** What one Pod of each component gets. */
-export type Pods = Readonly<Record<'pd' | 'tikv' | 'tidb', Resources>> & { readonly tiflash?: Resources };
+export type Pods = Readonly<
+  Record<'pd' | 'tikv' | 'tidb', Resources> & Partial<Record<SizedRole, Resources>>
+>;
 
 /** The Pods of `new`. `diskBytes` is left out where it is still to be found. */
 export function usualPods(diskBytes: number | undefined): Pods {
@@ -40,7 +43,7 @@ export function kubernetesFile(
   const { machines, zones, hasZones, stores, copies, isolation, version } = layout;
   const format = (word: Parameters<typeof comment>[0], column: number, args = {}) =>
     comment(word, language, column, args);
-  const count = (role: 'pd' | 'tidb') => machines.filter((machine) => machine[role]).length;
+  const count = (role: SizedRole) => machines.filter((machine) => machine[role]).length;
   const levels = hasZones ? [zoneKey, hostKey] : [hostKey];
   const labels = levelsOf(layout).map((level) => storeLabel(layout, level));
   const header = (clusterName: string) => [
@@ -60,6 +63,12 @@ export function kubernetesFile(
     '  topologySpreadConstraints:',
     ...levels.map((key) => `    - topologyKey: ${key}`),
     ...(hasZones ? zoneLines(zones, wishes.zones.given === undefined ? format('zoneNames', 16) : []) : []),
+  ];
+  const tidbConfig = [
+    ...(pods.tiproxy
+      ? [...format('graceful', 6), `      graceful-wait-before-shutdown = ${gracefulSeconds}`]
+      : []),
+    ...(isOnS3(layout) ? ['      disaggregated-tiflash = true'] : []),
   ];
   const hint = format('tiflash', 4, { labels: labels.map((key) => JSON.stringify(key)).join(', ') });
   const tiflash = (mode: TiFlashMode) =>
@@ -110,10 +119,11 @@ export function kubernetesFile(
     '    service:',
     '      type: ClusterIP',
     ...resources(pods.tidb),
+    ...(tidbConfig.length === 0 ? ['    config: {}'] : ['    config: |', ...tidbConfig]),
+    ...(pods.tiproxy ? tiproxyLines(count('tiproxy'), pods.tiproxy) : []),
+    ...(pods.ticdc ? ticdcLines(count('ticdc'), pods.ticdc, format('ticdc', 4)) : []),
     ...(isOnS3(layout)
       ? [
-          '    config: |',
-          '      disaggregated-tiflash = true',
           ...tiflash('write'),
           '---',
           ...format('computePart', 0),
@@ -122,7 +132,8 @@ export function kubernetesFile(
           '    name: tidb',
           ...tiflash('compute'),
         ]
-      : ['    config: {}', ...tiflash('coupled')]),
+      : tiflash('coupled')),
+    ...(pods.monitoring ? monitorLines(pods.monitoring, version, isOnS3(layout)) : []),
     '',
   ].join('\n');
 }
@@ -163,6 +174,71 @@ function tiflashLines(
           ...table('storage.s3', s3Settings),
           ...(mode === 'compute' ? table('storage.remote.cache', cache) : []),
         ]),
+  ];
+}
+
+/** TiProxy has releases of its own, so it cannot take the cluster's version. */
+function tiproxyLines(count: number, pod: Resources): readonly string[] {
+  return [
+    '  tiproxy:',
+    '    baseImage: pingcap/tiproxy',
+    '    version: v1.3.2',
+    `    replicas: ${count}`,
+    ...resources(pod),
+    '    config: {}',
+  ];
+}
+
+function ticdcLines(
+  count: number,
+  { storage, ...pod }: Resources,
+  about: readonly string[],
+): readonly string[] {
+  const directory = '/var/lib/ticdc-data';
+  return [
+    '  ticdc:',
+    '    baseImage: pingcap/ticdc',
+    ...about,
+    `    replicas: ${count}`,
+    ...resources(pod),
+    '    storageVolumes:',
+    `      - { name: data, storageSize: ${storage}, mountPath: ${directory} }`,
+    '    config: |',
+    `      data-dir = "${directory}"`,
+  ];
+}
+
+/** Source: TiDB Operator v1.6, examples/basic/tidb-monitor.yaml. Grafana and the helpers request nothing. */
+function monitorLines(
+  { storage, ...pod }: Resources,
+  version: string,
+  hasComputePart: boolean,
+): readonly string[] {
+  const image = (key: string, name: string, tag: string) => [
+    `  ${key}:`,
+    `    baseImage: ${name}`,
+    `    version: ${tag}`,
+  ];
+  return [
+    '---',
+    'apiVersion: pingcap.com/v1alpha1',
+    'kind: TidbMonitor',
+    'metadata:',
+    '  name: tidb',
+    '  namespace: tidb',
+    'spec:',
+    '  clusters:',
+    '    - name: tidb',
+    ...(hasComputePart ? ['    - name: tidb-compute'] : []),
+    '  persistent: true',
+    `  storage: ${storage}`,
+    ...image('prometheus', 'prom/prometheus', 'v2.27.1'),
+    '    reserveDays: 30',
+    ...resources(pod),
+    ...image('grafana', 'grafana/grafana', '7.5.11'),
+    ...image('initializer', 'pingcap/tidb-monitor-initializer', version),
+    ...image('reloader', 'pingcap/tidb-monitor-reloader', 'v1.0.1'),
+    ...image('prometheusReloader', 'quay.io/prometheus-operator/prometheus-config-reloader', 'v0.49.0'),
   ];
 }
 

@@ -15,6 +15,8 @@ export interface Machine {
   readonly tidb: boolean;
   readonly tikv: boolean;
   readonly tiflash?: TiFlashMode | undefined;
+  readonly tiproxy?: boolean;
+  readonly ticdc?: boolean;
   readonly monitoring: boolean;
 }
 
@@ -45,6 +47,9 @@ export interface Layout {
   /** Of each TiFlash node. */
   readonly tiflashDiskBytes?: number | undefined;
 }
+
+/** Source: TiDB documentation, tiproxy-overview. */
+export const gracefulSeconds = 15;
 
 /** One machine in so many serves SQL, the others hold data. */
 const machinesPerTidb = 4;

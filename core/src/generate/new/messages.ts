@@ -84,6 +84,22 @@ const words = {
     en: 'SQL. Put a load balancer in front of them.',
     'zh-cn': 'SQL 服务。请在前面部署负载均衡。',
   },
+  behindProxy: {
+    en: 'SQL. Clients reach them through TiProxy.',
+    'zh-cn': 'SQL 服务。客户端通过 TiProxy 访问。',
+  },
+  tiproxy: {
+    en: 'Clients connect here. Put a load balancer or a virtual IP in front of them.',
+    'zh-cn': '客户端连接入口。请在前面部署负载均衡或配置虚拟 IP。',
+  },
+  graceful: {
+    en: 'Seconds for TiProxy to move the sessions off a server that stops. Keep it above your longest transaction.',
+    'zh-cn': 'TiDB 停止前留给 TiProxy 迁移会话的秒数。应大于最长事务的耗时。',
+  },
+  ticdc: {
+    en: 'They copy the changes. Create the changefeeds once the cluster is up.',
+    'zh-cn': '用于同步数据变更。请在集群启动后创建 changefeed。',
+  },
   oneTidb: { en: 'SQL.', 'zh-cn': 'SQL 服务。' },
   oneStore: { en: 'The data.', 'zh-cn': '数据节点。' },
   stores: {

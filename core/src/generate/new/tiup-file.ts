@@ -1,10 +1,11 @@
 /** The topology for TiUP, with the reason for each setting. */
 
 import { shellWord } from '../../answers/actions/shell';
+import type { SizedRole } from '../../base/facts/hardware';
 import type { Arguments, Language } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import { cacheBytes } from '../../model/sizing/memory/cache-bytes';
-import type { Layout, Machine } from './layout';
+import { gracefulSeconds, type Layout, type Machine } from './layout';
 import { comment, survivalWords } from './messages';
 import { cacheCapacity, isOnS3, policyFileName, s3Settings } from './tiflash-s3';
 import { type Purpose, replicas } from './wishes';
@@ -12,13 +13,10 @@ import { type Purpose, replicas } from './wishes';
 export function tiupFile(layout: Layout, wishes: Purpose, name: string, language: Language): string {
   const { machines, hasZones, copies, version, split, tidbMemoryBytes } = layout;
   const hasAllInEachZone = hasZones && layout.zones.length <= copies;
+  const hasProxy = machines.some(({ tiproxy }) => tiproxy);
   const format = (word: Parameters<typeof comment>[0], column: number, args = {}) =>
     comment(word, language, column, args);
-  const section = (
-    key: string,
-    role: 'pd' | 'tidb' | 'tikv' | 'tiflash' | 'monitoring',
-    more: Lines = () => [],
-  ) => [
+  const section = (key: string, role: SizedRole, more: Lines = () => []) => [
     `${key}:`,
     ...machines
       .filter((machine) => machine[role])
@@ -51,9 +49,10 @@ export function tiupFile(layout: Layout, wishes: Purpose, name: string, language
     ...(split === undefined
       ? []
       : ['  tikv:', ...format('severalStores', 4, { stores: split.stores }), ...shareLines(split)]),
+    ...(isOnS3(layout) || hasProxy ? ['  tidb:'] : []),
+    ...(hasProxy ? [...format('graceful', 4), `    graceful-wait-before-shutdown: ${gracefulSeconds}`] : []),
     ...(isOnS3(layout)
       ? [
-          '  tidb:',
           '    disaggregated-tiflash: true',
           '  tiflash:',
           ...format('bucket', 4, { policy: policyFileName }),
@@ -64,7 +63,7 @@ export function tiupFile(layout: Layout, wishes: Purpose, name: string, language
     ...(layout.stores < replicas ? [] : format(copies > replicas ? 'fiveMembers' : 'members', 0)),
     ...section('pd_servers', 'pd'),
     '',
-    ...format(layout.stores < replicas ? 'oneTidb' : 'tidb', 0),
+    ...format(layout.stores < replicas ? 'oneTidb' : hasProxy ? 'behindProxy' : 'tidb', 0),
     ...(tidbMemoryBytes === undefined ? [] : format('besidePd', 0)),
     ...section('tidb_servers', 'tidb', (machine) => [
       ...(hasZones ? ['    config:', `      labels: { ${placeLabels(machine)} }`] : []),
@@ -98,6 +97,10 @@ export function tiupFile(layout: Layout, wishes: Purpose, name: string, language
           ]),
           '',
         ]
+      : []),
+    ...(hasProxy ? [...format('tiproxy', 0), ...section('tiproxy_servers', 'tiproxy'), ''] : []),
+    ...(machines.some(({ ticdc }) => ticdc)
+      ? [...format('ticdc', 0), ...section('cdc_servers', 'ticdc'), '']
       : []),
     ...section('monitoring_servers', 'monitoring'),
     ...section('grafana_servers', 'monitoring'),

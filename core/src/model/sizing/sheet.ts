@@ -60,7 +60,6 @@ function overridesOf(subject: Subject, profile: Profile): Override[] {
     ...(profile === 'physical' ? measuredCores(subject) : []),
     ...stated,
     ...statedQueries(subject),
-||||||| base
     ...changefeedOverrides(subject),
     ...unknown(subject),
   ];

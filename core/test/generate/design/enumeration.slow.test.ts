@@ -10,7 +10,7 @@ import { readWish, type Wish } from '#core/generate/design/wish';
 import { placedFleetOf } from '#core/model/capacity/assumed-domains';
 import { judgeCapacity } from '#core/model/capacity/judge';
 
-const most = { tikv: 18, tidb: 6, pd: 3, tiflash: 6 };
+const most: Partial<Record<Role, number>> = { tikv: 18, tidb: 6, pd: 3, tiflash: 6 };
 
 /** Every machine with every count for every role, the cheapest first. It uses neither the search of `size` nor a bound. */
 function cheapestByEnumeration(wish: Wish): number | undefined {
@@ -19,7 +19,7 @@ function cheapestByEnumeration(wish: Wish): number | undefined {
       wish.machines
         .filter((machine) => mayRun(machine, role))
         .filter((machine) => role !== 'tidb' || !arrangement.isPdShared || mayRun(machine, 'pd'))
-        .flatMap((machine) => Array.from({ length: most[role] + 1 }, (_, count) => ({ machine, count })))
+        .flatMap((machine) => Array.from({ length: (most[role] ?? 0) + 1 }, (_, count) => ({ machine, count })))
         .filter(({ count }) => count >= leastCount(arrangement, role))
         // Each of three zones holds a whole copy.
         .filter(({ count }) => role !== 'tikv' || arrangement.places.length !== 3 || count % 3 === 0);

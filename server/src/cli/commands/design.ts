@@ -2,7 +2,7 @@ import { stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { limits, message, render, toEnd } from '#core/base';
 import { designing, platforms, sizeFlags } from '#core/generate';
-import { builtInCatalogues } from '#core/input';
+import { builtInCatalogues, environments } from '#core/input';
 import type { DesignResult } from '#core/model';
 import { designNames, designSummary } from '#core/present';
 import { designPage } from '../../report/design/page';
@@ -90,6 +90,16 @@ const wishFlags: readonly Flag[] = [
     about: {
       en: 'the loss that it must survive: host, rack, zone or region (default: host)',
       'zh-cn': '须承受的故障级别：host、rack、zone 或 region（默认：host）',
+    },
+  },
+  {
+    name: 'environment',
+    type: 'text',
+    values: environments,
+    placeholder: 'NAME',
+    about: {
+      en: 'production, or test for a small cluster on smaller machines (default: production)',
+      'zh-cn': 'production，或 test（使用小规格机型的小集群）（默认：production）',
     },
   },
   {
@@ -212,6 +222,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
       qps: flags.text('qps'),
       survive: flags.text('survive'),
       catalogue: flags.text('catalogue'),
+      environment: flags.text('environment'),
     },
     platform: platforms.find((one) => one === flags.text('platform')),
     horizon,

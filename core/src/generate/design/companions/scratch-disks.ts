@@ -1,0 +1,22 @@
+/** The disks of TiDB and TiCDC. They hold no Regions, so their budgets judge them, and not the capacity judge. */
+
+import { usualHorizon } from '../../../answers/size/count-nodes';
+import { leastDiskOf } from '../../../model/budgets/disk/space';
+import type { Description } from '../../../model/description/describe';
+import { instancesOf } from '../../../model/sizing/components';
+import { mayRun, type Role } from '../catalogue';
+import type { Wish } from '../wish';
+
+/**
+ * The fewest nodes of a role with disks of `diskBytes`, by the budgets of `cluster`. TiCDC's nodes share the backlog. Each
+ * TiDB needs the whole space: infinite where its disk is too small and the catalogue has one that is not.
+ */
+export function countForDisks(wish: Wish, cluster: Description, role: Role, diskBytes: number): number {
+  if ((role !== 'tidb' && role !== 'ticdc') || diskBytes === 0) return 0;
+  const each = leastDiskOf(cluster, role, wish.options.horizon ?? usualHorizon);
+  if (role === 'ticdc')
+    return Math.ceil((each * instancesOf(cluster.demand.subject.cluster, role).length) / diskBytes);
+  const hasBetter =
+    diskBytes < each && wish.machines.some((one) => mayRun(one, role) && one.diskBytes >= each);
+  return hasBetter ? Number.POSITIVE_INFINITY : 0;
+}
